@@ -50,6 +50,31 @@ def import_nginx(locations, upstream=""):
     return run("import", "nginx.conf", f"upstream app {{ server app1:8080; {upstream} }}\nserver {{ listen 80;\n{locations}\n}}\n")
 
 
+def import_compose(services, conf=""):
+    """Imports the services, which can mount `conf` as ./a.conf."""
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "a.conf").write_text(conf)
+        Path(folder, "compose.yaml").write_text(json.dumps({"services": services}))
+        return subprocess.run([PROGRAM, "import", "compose.yaml", "--as", "compose", "--lang", "en"], cwd=folder, capture_output=True, encoding="utf-8", check=True).stdout
+
+
+def import_sentinel(conf, main=None, **keys):
+    watcher = {"image": "redis:7", "command": "redis-sentinel /a.conf", "volumes": ["./a.conf:/a.conf"], **keys}
+    return import_compose({"main": {"image": "redis:7", **(main or {})}, "watcher": watcher}, conf)
+
+
+def import_app(environment, db=None, **keys):
+    app = {"image": "shop:1", "depends_on": ["db", "cache"], "environment": environment, **keys}
+    return import_compose({"db": {"image": "mysql:8", **(db or {})}, "cache": {"image": "redis:7", "ports": ["6379:6379"]}, "app": app})
+
+
+def import_proxy(program, address, **keys):
+    path, conf = {"nginx": ("/etc/nginx/conf.d/a.conf", "server { listen 80; location / { proxy_pass http://%s; } }"),
+                  "haproxy": ("/etc/haproxy/haproxy.cfg", "listen web\n bind *:80\n mode http\n server one %s\n server two app:8080\n")}[program]
+    proxy = {"image": program, "volumes": [f"./a.conf:{path}"], "depends_on": ["app"], **keys}
+    return import_compose({"proxy": proxy, "app": {"image": "shop:1"}}, conf % address)
+
+
 class UserMistakes(unittest.TestCase):
     def test_a_table_that_ends_during_its_fault_gets_a_warning(self):
         for freeze, settle, warns in (("30s", "", True), ("30s", "settle 25s", True), ("30s", "settle 60s", False), ("3s", "", False)):
@@ -69,6 +94,61 @@ class UserMistakes(unittest.TestCase):
         self.assertIn("watch=main", run("import", "compose.yaml", SENTINEL.format("REDIS_MASTER_HOST=main")))
         self.assertIn("replicaof=main", run("import", "compose.yaml", REPLICA.format("main")))
         self.assertIn("Assumed: watcher monitors main", run("import", "compose.yaml", SENTINEL.format("")))
+
+    def test_a_wrong_master_port_is_not_repaired(self):
+        for main, port, listens in (({}, 6380, 6379), ({"ports": ["7001:6379"]}, 7001, 6379), ({"command": "redis-server --port 6380"}, 6379, 6380),
+                                    ({"image": "bitnami/redis", "environment": {"REDIS_PORT_NUMBER": 7000}}, 6379, 7000),
+                                    ({}, 6379, None), ({"command": "--port 6380"}, 6380, None), ({"command": "--tls-port 6380"}, 6380, None),
+                                    ({"image": "bitnami/redis", "environment": {"REDIS_PORT_NUMBER": 7000}}, 7000, None),
+                                    ({"image": "shop/redis"}, 7000, None), ({"command": "redis-server /unread.conf"}, 7000, None),
+                                    ({"command": "/start.sh"}, 7000, None), ({"command": ["sh", "-c", "redis-server --port $$P"]}, 7000, None)):
+            services = {"main": {"image": "redis:7", **main}, "second": {"image": "redis:7", "command": f"--replicaof main {port}"},
+                        "watcher": {"image": "bitnami/redis-sentinel", "environment": {"REDIS_MASTER_HOST": "main", "REDIS_MASTER_PORT_NUMBER": port}}}
+            worlds = import_compose(services), import_sentinel(f"sentinel resolve-hostnames yes\nsentinel monitor m main {port} 1\n", main)
+            self.assertEqual("replicaof=main" in worlds[0], listens is None, worlds[0])
+            for world, reports in zip(worlds, (2, 1)):
+                self.assertEqual("watch=main" in world, listens is None, world)
+                self.assertEqual(world.count(f"port {port} of main, which listens on port {listens}"), reports if listens else 0, world)
+
+    def test_a_sentinel_that_cannot_start_is_left_out(self):
+        monitor, resolve = "sentinel monitor mm main 6379 1\n", "SENTINEL resolve-hostnames yes\n"
+        other = "sentinel down-after-milliseconds other 2000\n"
+        for conf, reason in ((monitor + resolve + other, "the master `other`"), (monitor, "the host name main"),
+                             (monitor + "# " + resolve, "the host name main"), (monitor + resolve.replace("yes", "no"), "the host name main")):
+            world = import_sentinel(conf)
+            self.assertRegex(world, f"Assumed: watcher cannot start, .*{reason}")
+            self.assertNotIn("add sentinel", world)
+        for world in (import_sentinel("# sentinel monitor <name> <ip> <port> <quorum>\n" + monitor + resolve + "# " + other),
+                      import_sentinel(monitor + resolve + "sentinel monitor other 10.0.0.9 6379 1\n" + other),
+                      import_sentinel(monitor, image="redis:6.0"), import_sentinel(monitor, image="shop/redis"),
+                      import_sentinel(monitor, command="sh -c 'sed s/main/$$IP/ /a.conf > /b.conf && redis-sentinel /b.conf'"),
+                      import_sentinel(monitor.replace("main", "10.0.0.2"), {"networks": {"a": {"ipv4_address": "10.0.0.2"}}})):
+            self.assertIn("watch=main quorum=1 restart_by", world)
+
+    def test_an_app_address_that_cannot_work_is_reported(self):
+        url, host = "SPRING_DATASOURCE_URL", "SPRING_DATA_REDIS_HOST"
+        for environment, reason in (({host: "localhost"}, "cache .* own container"), ({url: "jdbc:mysql://127.0.0.1/a"}, "db .* own container"),
+                                    ({"REDIS_URL": "redis://localhost:6379"}, "cache .* own container"), ({"DB_HOST": "localhost"}, "db .* own container"),
+                                    ({url: "jdbc:mysql://db:3307/a"}, "db .* port 3307 .* port 3306"),
+                                    ({host: "cache", "SPRING_DATA_REDIS_PORT": 6380}, "cache .* port 6380 .* port 6379")):
+            self.assertRegex(import_app(environment), f"Assumed: app connects to {reason}")
+        for world in (import_app({url: "jdbc:mysql://db/a", host: "cache"}), import_app({host: "localhost"}, network_mode="host"),
+                      import_app({host: "localhost", "SPRING_DATA_REDIS_URL": "redis://cache"}), import_app({host: "host.docker.internal"}),
+                      *(import_app({url: "jdbc:mysql://db:3307/a"}, db) for db in (
+                          {"command": "--port=3307"}, {"command": "-P 3307"}, {"environment": {"MYSQL_TCP_PORT": 3307}}, {"image": "shop/mysql"},
+                          {"volumes": ["/etc/a.cnf:/etc/mysql/conf.d/a.cnf"]}))):
+            self.assertNotIn("real connection fails", world)
+
+    def test_an_unreachable_proxy_backend_is_reported(self):
+        for program in "nginx", "haproxy":
+            for address in "localhost:8080", "127.0.0.1:8080", "app3:8080":
+                world = import_proxy(program, address)
+                self.assertIn(f"Assumed: proxy cannot reach its backend {address}", world)
+                self.assertEqual(world.count("add server"), 1, world)
+            for address, keys in (("app:8080", {}), ("localhost:8080", {"network_mode": "host"}), ("127.0.0.1:80", {}), ("shop-app-1:8080", {}),
+                                  ("host.docker.internal:8080", {}), ("old:8080", {"extra_hosts": ["old:10.0.0.9"]})):
+                self.assertNotIn("cannot reach", import_proxy(program, address, **keys))
+        self.assertIn("the model adds a healthy server", import_proxy("haproxy", "10.0.0.9:8080"))
 
     def test_each_location_keeps_its_timeout(self):
         socket = f"location /ws {{ proxy_pass http://app; {UPGRADE} proxy_read_timeout 2h; }}"

@@ -262,7 +262,8 @@ spec: {scaleTargetRef: {name: web}, maxReplicas: 4, targetCPUUtilizationPercenta
     command: sh -c "cp /s.conf /tmp/s.conf && redis-server /tmp/s.conf --sentinel"
     volumes: ["./s.conf:/s.conf"]
 """, "r.conf": "slaveof 172.17.0.1 6402\n",
-                 "s.conf": "sentinel monitor m host.docker.internal 6402 1\n"}
+                 "s.conf": "sentinel resolve-hostnames yes\n"
+                           "sentinel monitor m host.docker.internal 6402 1\n"}
         text = self.outage(files, "import", "--with-client", "compose.yml")
         for expected in "c-host replicaof=a", "d-host replicaof=b", "e: replicaof", "watch=b":
             self.assertIn(expected, text)

@@ -16,6 +16,7 @@ struct component_settings {
     char primary[128];        /* For a database, the host that it replicates from, or "". */
     char standbys[256];       /* synchronous_standby_names, as written. */
     char data_directory[256]; /* The value of datadir or data_directory, or "". */
+    char port[16];            /* A database's `port` as written, or "". */
 };
 
 /* Stores a setting. Returns false if the kind has no such numeric, choice or boolean parameter,

@@ -63,6 +63,8 @@ void database_import_setting(struct component_settings *settings, uint32_t line,
     text_add_bytes(&TEXT_CLEARED(name), raw_name, strcspn(raw_name, " \t"));
     if (text_same_key(name, settings->kind == KIND_POSTGRES ? "data_directory" : "datadir"))
         text_add(&TEXT_CLEARED(settings->data_directory), value);
+    if (text_same_key(name, "port"))
+        text_add(&TEXT_CLEARED(settings->port), value);
     if (name[0] == '!' || strncmp(name, "include", 7) == 0)
         plan_skip_line_tr(settings->plan, line, name,
                           "includes are not followed; import that file separately",

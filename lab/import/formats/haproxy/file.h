@@ -75,6 +75,7 @@ void haproxy_free(struct haproxy_file *file);
 struct haproxy_component {
     char name[PLAN_NAME_BYTES], address[HAPROXY_NAME];
     bool is_redis;
+    bool is_unreachable; /* Nothing has the address, so no server is created for it. */
     bool is_unsupported; /* The component cannot be a backend of a simulated balancer. */
 };
 

@@ -95,11 +95,15 @@ static const struct haproxy_component *find_existing_component(const struct make
 
 static bool is_redis_backend(const struct maker *builder, const struct haproxy_proxy *backend)
 {
-    const struct haproxy_component *existing =
-        backend->server_count > 0 ? find_existing_component(builder, backend->servers[0].address)
-                                  : NULL;
-    return existing ? existing->is_redis
-                    : backend->server_count > 0 && is_redis(backend, &backend->servers[0]);
+    for (uint32_t i = 0; i < backend->server_count; i++) {
+        const struct haproxy_component *existing =
+            find_existing_component(builder, backend->servers[i].address);
+        if (!existing)
+            return is_redis(backend, &backend->servers[i]);
+        if (!existing->is_unreachable)
+            return existing->is_redis;
+    }
+    return false;
 }
 
 /* Finds or creates the server's component. The same address in another backend is the same
@@ -241,6 +245,12 @@ static bool can_use_existing_component(struct maker *builder, const struct hapro
     const struct haproxy_component *existing = find_existing_component(builder, server->address);
     if (!existing)
         return true;
+    if (existing->is_unreachable) {
+        skip_haproxy_item(builder, server->line, server->name,
+                          "no imported server has this address",
+                          "이 주소를 사용하는 서버가 없습니다");
+        return false;
+    }
     if (existing->is_unsupported || existing->is_redis != serves_redis) {
         skip_haproxy_item(builder, server->line, server->name,
                           "a simulated load balancer cannot mix web servers and Redis",

@@ -237,6 +237,11 @@ static void add_setting_entry(struct settings *settings, const struct command *c
     bool is_set = is_complete && fill_placeholders(&filled, command);
     if (command->count > 1 && strcmp(entry->name, "dir") == 0)
         text_add(&TEXT_CLEARED(settings->directory), command_word(is_set ? &filled : command, 1));
+    if (command->count > 1 && strcmp(entry->name, "port") == 0) {
+        settings->port = strtoul(command_word(command, 1), NULL, 10);
+        settings->has_other_port |= settings->port == 0;
+    }
+    settings->has_other_port |= strcmp(entry->name, "tls-port") == 0;
     if (!is_complete && entry->row >= 0) {
         line_too_long(&error);
         setting_report_error(settings, command, &error);
@@ -286,6 +291,13 @@ void settings_mark_complete_dump(struct settings *settings)
 const char *settings_directory(const struct settings *settings)
 {
     return settings->directory;
+}
+
+unsigned long settings_port(const struct settings *settings, unsigned long default_port)
+{
+    if (settings->has_other_port)
+        return 0;
+    return settings->port != 0 ? settings->port : default_port;
 }
 
 uint32_t settings_known_count(const struct settings *settings)

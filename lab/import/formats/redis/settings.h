@@ -46,6 +46,8 @@ void settings_print(const struct settings *settings);
 bool settings_has(const struct settings *settings, const char *name);
 /* Returns the value of `dir`, or "" if nothing sets it. */
 const char *settings_directory(const struct settings *settings);
+/* Returns the only port on which the server listens, or 0 if that is uncertain. */
+unsigned long settings_port(const struct settings *settings, unsigned long default_port);
 /* Returns the line of a configuration file that sets it, or `fallback` if no such file does. */
 struct source_line settings_source(const struct settings *settings, const char *name,
                                    struct source_line fallback);

@@ -65,6 +65,8 @@ struct settings {
     uint32_t file_count, file, depth;
     uint32_t suggestion_count; /* The number of searches for a similar name. */
     uint32_t known_count;      /* The number of lines whose name Redis knows. */
+    unsigned long port;        /* The value of the last `port`, or 0. */
+    bool has_other_port;       /* It listens for TLS, or `port` is 0 or a placeholder. */
     char directory[256];       /* The value of the last `dir`, or "". */
     bool is_complete_dump;
     bool has_save_line; /* A file has had a `save` line. */

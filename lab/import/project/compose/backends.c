@@ -2,6 +2,8 @@
 #include "lab/import/project/compose/backends.h"
 
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/words.h"
+#include "lab/import/project/compose/addresses.h"
 #include "lab/import/project/spring/clients.h"
 #include "lab/import/formats/nginx/nginx.h"
 #include "sim/engine/ascii.h"
@@ -56,9 +58,8 @@ static const struct backend *backend_of_url(const char *url)
 
 bool host_is_local(const char *host)
 {
-    return strcmp(host, "localhost") == 0 || strncmp(host, "127.", 4) == 0 ||
-           strcmp(host, "0.0.0.0") == 0 || strcmp(host, "host.docker.internal") == 0 ||
-           strcmp(host, "172.17.0.1") == 0;
+    return host_is_loopback(host) || strcmp(host, "0.0.0.0") == 0 ||
+           strcmp(host, "host.docker.internal") == 0 || strcmp(host, "172.17.0.1") == 0;
 }
 
 static bool is_of_kind(const struct compose_service *service, const struct backend *backend)
@@ -115,6 +116,12 @@ static int add_external_backend(struct compose *compose, const struct backend *b
     return index;
 }
 
+static bool has_unread_settings(const struct compose_service *service)
+{
+    return service->unread_variables.file ||
+           (service->spring && service->spring->unread_source.file);
+}
+
 /* Connects the caller to the backend at an address. A host name without a dot can only be
  * resolved inside the deployment, so it is matched to a local service, as is an unresolved
  * placeholder. */
@@ -137,15 +144,17 @@ static void connect_backend(struct compose *compose, struct compose_service *cal
                               (found >= 0 &&
                                compose_publishes(compose, &compose->services[found], address.port))
                         : found >= 0 && compose_uses(caller, (uint32_t)found);
-        if (found >= 0 && !compose->services[found].is_external && !fits) {
-            flags |= USE_LIKELY;
+        const bool is_guess = found >= 0 && !compose->services[found].is_external && !fits;
+        flags |= is_guess ? USE_LIKELY : 0;
+        /* For the caller's own container, compose_addresses_check gives a more exact reason. */
+        if (is_guess && (!compose_is_own_container(compose, caller, address.host) ||
+                         has_unread_settings(caller)))
             import_assume(
                 compose->import,
                 TR("%s connects to the service %s in the model, although no address in these files "
                    "says so.",
                    "모델에서 %s의 접속 대상은 %s 서비스이지만 파일에 일치하는 주소는 없습니다."),
                 caller->name, compose->services[found].name);
-        }
     }
     if (found < 0)
         found = add_external_backend(compose, backend, is_remote ? address.host : NULL, is_replica,
@@ -352,11 +361,166 @@ void compose_backends_find(struct compose *compose, struct compose_service *serv
     }
 }
 
+/* --- Addresses that cannot work --- */
+
+struct backend_address {
+    const struct backend *backend; /* NULL if the setting is not the address of a backend. */
+    struct address address;        /* Its port is 0 if it is unknown. */
+    bool is_effective; /* The app reads the setting, and no unread file can override it. */
+};
+
+/* Parses an address, and fills in the default port if it is a URL without one. */
+static struct address backend_address_parse(const char *text)
+{
+    const struct backend *backend = backend_of_url(text);
+    struct address address = address_parse(text);
+    if (!backend || address.port != 0 || is_template_word(text) || import_has(text, "port="))
+        return address;
+    if (backend->type == PART_STORE)
+        address.port = REDIS_DEFAULT_PORT;
+    else if (backend->driver)
+        address.port = backend->type == PART_POSTGRES ? POSTGRES_DEFAULT_PORT : MYSQL_DEFAULT_PORT;
+    return address;
+}
+
+static struct backend_address property_address(const struct compose_service *service,
+                                               uint32_t index)
+{
+    const struct property *property = service->spring->properties.active[index];
+    const char *key = property->key;
+    char value[PROPERTY_VALUE_BYTES], port_key[128];
+    properties_value(&service->spring->properties, property, value);
+    struct backend_address result = {backend_of_url(value), backend_address_parse(value), false};
+    result.is_effective =
+        (property->rank != RANK_ENVIRONMENT || strncmp(key, "spring", 6) == 0 || result.backend) &&
+        (property->rank >= RANK_ENVIRONMENT || !has_unread_settings(service)) &&
+        !import_has(key, "flyway|liquibase|test|password|secret|management");
+    result.backend = result.backend ? result.backend : backend_of_key(key);
+    if (word_listed(key, "springdataredishost springredishost")) {
+        snprintf(port_key, sizeof port_key, "%.*sport", (int)strlen(key) - 4, key);
+        if (spring_value(service, port_key, value)[0])
+            result.address.port = strtoul(value, NULL, 10);
+        else if (!has_unread_settings(service))
+            result.address.port = REDIS_DEFAULT_PORT;
+    }
+    return result;
+}
+
+static struct backend_address variable_address(const struct compose_service *service,
+                                               uint32_t index)
+{
+    const struct variable *row = &service->environment.rows[index];
+    struct backend_address result = {backend_of_url(row->value), backend_address_parse(row->value),
+                                     true};
+    char port_name[32];
+    if (variables_find(&service->environment, row->name) != row->value ||
+        import_has_word(row->name, "TEST"))
+        return (struct backend_address){0};
+    if (!word_listed(row->name, "REDIS_HOST DB_HOST DATABASE_HOST MYSQL_HOST POSTGRES_HOST"))
+        return result;
+    snprintf(port_name, sizeof port_name, "%.*sPORT", (int)strlen(row->name) - 4, row->name);
+    const char *port = variables_find(&service->environment, port_name);
+    result.backend = &backends[row->name[0] == 'R' ? REDIS : MYSQL];
+    result.address.port = port ? strtoul(port, NULL, 10) : result.address.port;
+    return result;
+}
+
+static uint32_t address_count(const struct compose_service *service)
+{
+    return service->spring ? service->spring->properties.active_count : service->environment.count;
+}
+
+static struct backend_address address_at(const struct compose_service *service, uint32_t index)
+{
+    return service->spring ? property_address(service, index) : variable_address(service, index);
+}
+
+/* One setting can replace another, as spring.data.redis.url replaces spring.data.redis.host. */
+static bool has_other_host(const struct compose_service *service,
+                           const struct backend_address *setting)
+{
+    for (uint32_t i = 0; i < address_count(service); i++) {
+        const struct backend_address other = address_at(service, i);
+        if (other.backend == setting->backend && other.address.host[0] &&
+            !host_is_loopback(other.address.host))
+            return true;
+    }
+    return false;
+}
+
+static void check_backend_address(const struct compose *compose,
+                                  const struct compose_service *service,
+                                  const struct backend_address *setting)
+{
+    const struct address *address = &setting->address;
+    const int named = compose_find(compose, address->host, strlen(address->host));
+    if (named >= 0 && compose_is_wrong_port(compose, &compose->services[named], address->port))
+        import_assume(compose->import,
+                      TR("%s connects to %s in the model, but it uses port %lu and the service "
+                         "listens on port %lu, so the real connection fails.",
+                         "모델에서는 %s의 %s 접속이 성공하지만, 접속 포트는 %lu번이고 수신 포트는 "
+                         "%lu번이므로 실제로는 실패합니다."),
+                      service->name, compose->services[named].name, address->port,
+                      compose->services[named].port);
+    if (!compose_is_own_container(compose, service, address->host) ||
+        has_other_host(service, setting))
+        return;
+    for (uint32_t i = 0; i < service->use_count; i++) {
+        const struct compose_service *used = &compose->services[service->uses[i].service];
+        if (!is_of_kind(used, setting->backend) &&
+            !(setting->backend->driver && compose_is_sql(used)))
+            continue;
+        import_assume(compose->import,
+                      TR("%s connects to %s in the model, but its address %s is the app's own "
+                         "container, so the real connection fails. Use the service name.",
+                         "모델에서는 %s의 %s 접속이 성공하지만, 접속 주소(%s)가 앱 자신의 "
+                         "컨테이너이므로 실제로는 실패합니다. 서비스 이름을 지정하세요."),
+                      service->name, used->name, address->host);
+        return;
+    }
+}
+
+void compose_addresses_check(const struct compose *compose, const struct compose_service *service)
+{
+    if (service->type != PART_SERVER || service->component_count == 0 || !service->value)
+        return;
+    for (uint32_t i = 0; i < address_count(service); i++) {
+        const struct backend_address setting = address_at(service, i);
+        if (setting.backend && setting.is_effective)
+            check_backend_address(compose, service, &setting);
+    }
+}
+
+/* --- nginx --- */
+
+static void report_unreachable_upstream(const struct compose *compose,
+                                        const struct compose_service *nginx,
+                                        const struct nginx_server *server)
+{
+    const struct nginx_file *file = &nginx->nginx->file;
+    const struct address address = address_parse(server->address);
+    bool is_own_port = false, may_be_upstream = false;
+    for (const struct nginx_directive *at = file->directives; at < file->directives + file->count;
+         at++) {
+        const char *value = at->count > 1 ? at->words[1] : "", *colon = strrchr(value, ':');
+        if (strcmp(at->words[0], "listen") == 0)
+            is_own_port |=
+                strtoul(colon ? colon + 1 : value, NULL, 10) == (address.port ? address.port : 80);
+        /* A name without a port may be an upstream block in a file that was not read. */
+        if (strcmp(at->words[0], "include") == 0 && !import_has(value, "mime.types|_params"))
+            may_be_upstream = address.port == 0;
+    }
+    if (!server->down && !may_be_upstream)
+        compose_report_unreachable_backend(compose, nginx, server->address, is_own_port);
+}
+
 /* An nginx may proxy to servers that another file starts, or to the app that runs beside Docker. */
 void compose_upstreams_find(struct compose *compose, struct compose_service *nginx)
 {
     const struct nginx_site *site = nginx->nginx;
     uint32_t declared = compose->service_count;
+    for (uint32_t i = 0; i < site->server_count; i++)
+        report_unreachable_upstream(compose, nginx, &site->servers[i]);
     for (uint32_t i = 0; i < nginx->use_count; i++)
         if (nginx->uses[i].flags & USE_NAMES)
             return;

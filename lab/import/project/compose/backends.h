@@ -17,6 +17,9 @@ bool host_is_local(const char *host);
 /* Adds a service that runs outside the deployment. Returns its index, or -1 if there is no room. */
 int compose_add_external(struct compose *compose, const char *name, enum compose_service_type type,
                          struct source_line source);
+/* Records an assumption for each backend that the model connects although the app's address for it
+ * cannot work. Call it after all components are generated. */
+void compose_addresses_check(const struct compose *compose, const struct compose_service *service);
 
 /* --- source_dependencies.c --- */
 

@@ -9,6 +9,7 @@
 #include "lab/base/words/secrets.h"
 #include "lab/cli/batch.h"
 #include "lab/import/project/spring/applications.h"
+#include "lab/import/project/compose/backends.h"
 #include "lab/import/project/compose/world.h"
 
 #define MAX_IMPORTED_CLIENTS 8u
@@ -396,6 +397,7 @@ static void generate_components(struct compose *compose)
     for (uint32_t i = 0; i < compose->service_count; i++) {
         compose_write_standbys(compose, i);
         compose_consumer_assume(compose, i);
+        compose_addresses_check(compose, &compose->services[i]);
     }
     if (compose->monitor)
         compose_alerts_make(compose, compose->monitor);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/import/project/compose/addresses.h"
 #include "lab/import/project/compose/world.h"
 
 /* --- Settings --------------------------------------------------------------------------------- */
@@ -254,6 +255,25 @@ static int primary_of(const struct compose *compose, const struct compose_servic
 
 /* --- Components ------------------------------------------------------------------------------- */
 
+/* Returns 0 if a script or a short option may choose the port. */
+static unsigned long database_port(const struct compose_service *service,
+                                   const struct component_settings *settings)
+{
+    const bool is_postgres = service->type == PART_POSTGRES;
+    const char *port =
+        variables_find(&service->environment, is_postgres ? "PGPORT" : "MYSQL_TCP_PORT");
+    if (import_has(service->command, "sh -|.sh| -p") || strncmp(service->command, "-p", 2) == 0 ||
+        strncmp(service->command, "-P", 2) == 0)
+        return 0;
+    if (import_has(service->image, "bitnami"))
+        port = database_variable(service, "PORT_NUMBER");
+    if (settings->port[0])
+        port = settings->port;
+    if (port && port[0])
+        return strtoul(port, NULL, 10);
+    return is_postgres ? POSTGRES_DEFAULT_PORT : MYSQL_DEFAULT_PORT;
+}
+
 void compose_database_make(struct compose *compose, struct compose_service *service,
                            const char *name)
 {
@@ -264,6 +284,7 @@ void compose_database_make(struct compose *compose, struct compose_service *serv
     apply_database_config_files(compose, service, &settings);
     apply_database_variables(service, &settings);
     apply_database_command(compose, service, &settings);
+    service->port = database_port(service, &settings);
     int found = primary_of(compose, service, &settings);
     if (found >= 0)
         compose_make(compose, (uint32_t)found);

@@ -136,7 +136,8 @@ struct compose_service {
     bool behind_balancer;   /* It is behind a balancer. */
     bool called_at_startup; /* A server calls it during startup. */
 
-    bool cluster; /* It is a Redis Cluster node. */
+    unsigned long port; /* The port that a Redis or a database is configured with, or 0. */
+    bool cluster;       /* It is a Redis Cluster node. */
     bool has_client;
     bool has_consumer;        /* It is a queue that a worker consumes from. */
     bool is_worker;           /* It is a worker that consumes from a queue. */

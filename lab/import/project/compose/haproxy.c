@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/import/project/compose/addresses.h"
 #include "lab/import/project/compose/world.h"
 #include "lab/import/formats/haproxy/file.h"
 
@@ -37,6 +38,47 @@ static bool is_known(const struct haproxy_site *site, const char *address)
         if (strcmp(site->components[i].address, address) == 0)
             return true;
     return false;
+}
+
+/* Returns true if a `bind` line has this port, as when one frontend forwards to another. */
+static bool binds_port(const char *text, uint32_t port)
+{
+    const char *line;
+    char suffix[16];
+    size_t bytes;
+    snprintf(suffix, sizeof suffix, ":%u", port);
+    while ((line = import_line(&text, &bytes)) != NULL) {
+        const char *at = memmem(line, bytes, suffix, strlen(suffix));
+        if (at && strtoul(at + 1, NULL, 10) == port &&
+            strncmp(line + strspn(line, " \t"), "bind", 4) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* An address that belongs to no service is either a mistake or a server outside the files. */
+static void check_unknown_backend(const struct compose *compose,
+                                  const struct compose_service *balancer, struct haproxy_site *site,
+                                  const struct haproxy_server *server)
+{
+    struct import *import = compose->import;
+    if (is_known(site, server->address))
+        return;
+    if (compose_report_unreachable_backend(compose, balancer, server->address,
+                                           binds_port(import->text, server->port))) {
+        site->components =
+            plan_grow_array(site->components, site->component_count, sizeof *site->components);
+        struct haproxy_component *component = &site->components[site->component_count++];
+        component->is_unreachable = true;
+        memcpy(component->address, server->address, sizeof component->address);
+    } else if (compose_find(compose, server->address, strcspn(server->address, ":")) < 0) {
+        import_assume(import,
+                      tr(import->language,
+                         "The backend %s of %s matches no service, so the model adds a healthy "
+                         "server for it.",
+                         "%s 백엔드(%s)와 일치하는 서비스가 없어 모델에 정상 서버를 추가합니다."),
+                      server->address, balancer->name);
+    }
 }
 
 /* Adds the components of the service that a server's address refers to. */
@@ -87,8 +129,10 @@ bool compose_haproxy_make(struct compose *compose, struct compose_service *servi
         import->file = path;
         haproxy_read(&file, import, compose->plan);
         for (uint32_t i = 0; i < file.proxy_count; i++)
-            for (uint32_t j = 0; j < file.proxies[i].server_count; j++)
+            for (uint32_t j = 0; j < file.proxies[i].server_count; j++) {
                 add_haproxy_backends(compose, service, &site, file.proxies[i].servers[j].address);
+                check_unknown_backend(compose, service, &site, &file.proxies[i].servers[j]);
+            }
         haproxy_site_build(&site, import, compose->plan, &file);
         haproxy_free(&file);
         import->text = outer_text;

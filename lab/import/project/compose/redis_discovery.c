@@ -3,11 +3,10 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "lab/import/project/compose/addresses.h"
 #include "lab/import/project/compose/backends.h"
 #include "lab/import/project/compose/world.h"
 #include "lab/import/project/spring/applications.h"
-
-#define REDIS_DEFAULT_PORT 6379UL
 
 /* --- Sentinels --- */
 
@@ -121,8 +120,7 @@ int compose_find_redis(const struct compose *compose, const struct compose_servi
     if (found >= 0 || !host_is_local(host))
         return found;
     /* In a container with its own network, a loopback address is the container itself. */
-    const bool is_loopback = strcmp(host, "localhost") == 0 || strncmp(host, "127.", 4) == 0;
-    if (is_loopback && !shares_host_network(compose, caller))
+    if (host_is_loopback(host) && !shares_host_network(compose, caller))
         return -1;
     const unsigned long port = strtoul(address + bytes, NULL, 10);
     for (uint32_t i = 0; i < compose->service_count; i++) {

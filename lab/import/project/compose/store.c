@@ -1,5 +1,5 @@
 /*
- * Imports Redis, Valkey and Sentinel services from a compose file, using their flags, variables and
+ * Imports Redis and Valkey services from a compose file, using their flags, variables and
  * mounted files.
  */
 #include <stdlib.h>
@@ -7,8 +7,8 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
+#include "lab/import/project/compose/addresses.h"
 #include "lab/import/project/compose/world.h"
-#include "sim/engine/ascii.h"
 
 /* --- Replication ------------------------------------------------------------------------------ */
 
@@ -54,6 +54,15 @@ const char *compose_redis_variable(const struct compose_service *service, const 
     return value ? value : "";
 }
 
+const char *compose_master_port(const struct compose_service *service)
+{
+    const char *port = compose_redis_variable(service, "MASTER_PORT_NUMBER");
+    port = port[0] ? port : compose_redis_variable(service, "PRIMARY_PORT_NUMBER");
+    const bool has_default =
+        import_has(service->image, "bitnami") && !service->unread_variables.file;
+    return !port[0] && has_default ? "6379" : port;
+}
+
 /* Reads the master from the variables of Bitnami's image: REDIS_REPLICATION_MODE=replica and
  * REDIS_MASTER_HOST. */
 static void read_master_from_variables(const struct compose_service *service, struct text *master)
@@ -64,9 +73,7 @@ static void read_master_from_variables(const struct compose_service *service, st
     bool is_replica = strcmp(mode, "slave") == 0 || strcmp(mode, "replica") == 0;
     if (!is_replica || master->used != 0)
         return;
-    const char *port = compose_redis_variable(service, "MASTER_PORT_NUMBER");
-    text_printf(master, "%s %s", host,
-                port[0] ? port : compose_redis_variable(service, "PRIMARY_PORT_NUMBER"));
+    text_printf(master, "%s %s", host, compose_master_port(service));
 }
 
 /* --- Settings --------------------------------------------------------------------------------- */
@@ -258,6 +265,51 @@ static void settings_read(struct compose *compose, const struct compose_service 
     read_master_from_variables(service, master);
 }
 
+/* Returns the port that applies unless `port` is set, or 0 if it is uncertain. */
+static unsigned long redis_default_port(const struct compose_service *service)
+{
+    if (!import_has(service->image, "bitnami"))
+        return REDIS_DEFAULT_PORT;
+    const char *port = compose_redis_variable(service, "PORT_NUMBER");
+    if (compose_conf_mount(service) || variables_find(&service->environment, "REDIS_PORT") ||
+        compose_redis_variable(service, "TLS_ENABLED")[0])
+        return 0;
+    return port[0] ? strtoul(port, NULL, 10) : REDIS_DEFAULT_PORT;
+}
+
+/* `master` is the service at the replica's master address, or NULL. */
+static void report_standalone_replica(const struct compose *compose,
+                                      const struct compose_service *service, const char *address,
+                                      const struct compose_service *master,
+                                      unsigned long wrong_port)
+{
+    const enum language language = compose->import->language;
+    char label[128];
+    snprintf(label, sizeof label, "%s: replicaof", service->name);
+    compose_report_skipped(
+        compose, service->line, label,
+        "no other imported Redis has this address, so the replica is simulated as a standalone "
+        "server",
+        "이 주소를 사용하는 다른 Redis가 없어 레플리카를 단독 서버로 시뮬레이션합니다");
+    if (master && wrong_port != 0)
+        import_assume(
+            compose->import,
+            tr(language,
+               "%s cannot replicate, because it connects to port %lu of %s, which listens "
+               "on port %lu.",
+               "%s의 복제 대상 포트는 %lu번이지만 %s의 수신 포트는 %lu번이므로 복제할 수 "
+               "없습니다."),
+            service->name, wrong_port, master->name, master->port);
+    else
+        import_assume(compose->import,
+                      tr(language,
+                         "%s is a standalone server in the model, because no other Redis of these "
+                         "files has its master's address (%.*s).",
+                         "%s의 마스터 주소(%.*s)를 사용하는 다른 Redis가 파일에 없어 단독 서버로 "
+                         "간주합니다."),
+                      service->name, (int)strcspn(address, " \t"), address);
+}
+
 void compose_redis_make(struct compose *compose, struct compose_service *service, const char *name)
 {
     char machine[PLAN_NAME_BYTES];
@@ -271,21 +323,20 @@ void compose_redis_make(struct compose *compose, struct compose_service *service
     const struct compose_service *master = found >= 0 ? &compose->services[found] : NULL;
     if (master && master != service && master->type == PART_STORE)
         compose_make(compose, (uint32_t)found);
+    /* Bitnami's replica asks this Sentinel for the master's address instead. */
+    const bool asks_sentinel = variables_find(&service->environment, "REDIS_SENTINEL_HOST") != NULL;
+    const unsigned long wrong_port = asks_sentinel ? 0 : compose_wrong_redis_port(compose, address);
+    service->port = settings_port(settings, redis_default_port(service));
     settings_end(settings);
     compose_assign_machine(compose, service, name, machine);
     fprintf(compose->import->world, "add store %s on %s", name, machine);
     settings_print(settings);
-    if (master && master->component_count > 0 && master != service && master->type == PART_STORE) {
+    if (master && master->component_count > 0 && master != service && master->type == PART_STORE &&
+        wrong_port == 0) {
         fprintf(compose->import->world, " replicaof=%s", master->address);
         service->primary = (uint32_t)found + 1;
     } else if (is_replica) {
-        char label[128];
-        snprintf(label, sizeof label, "%s: replicaof", service->name);
-        compose_report_skipped(
-            compose, service->line, label,
-            "no other imported Redis has this address, so the replica is simulated as a standalone "
-            "server",
-            "이 주소를 사용하는 다른 Redis가 없어 레플리카를 단독 서버로 시뮬레이션합니다");
+        report_standalone_replica(compose, service, address, master, wrong_port);
     }
     fputc('\n', compose->import->world);
     const char *operation = is_replica ? "op=get" : "op=set";
@@ -325,216 +376,7 @@ void compose_memcached_make(struct compose *compose, struct compose_service *ser
     service->workload = "op=set";
 }
 
-/* --- Sentinels
- * -------------------------------------------------------------------------------------- */
-
-struct sentinel_config {
-    const struct compose_service *sentinel;
-    bool has_monitor_line;
-    char host[64];    /* The master's address as the file gives it, or "". */
-    int master_index; /* The master's service index, or -1 if it is unknown. */
-    unsigned long quorum, down_after, failover_timeout, parallel_syncs; /* 0 if not set. */
-};
-
-/* Reads `sentinel NAME MASTER VALUE` directives anywhere in a text, which may be a file or an
- * echo command that writes one. */
-static void sentinel_config_parse(const struct compose *compose, const char *text,
-                                  struct sentinel_config *sentinel_config)
-{
-    static const char *const names[] = {"sentinel down-after-milliseconds",
-                                        "sentinel failover-timeout", "sentinel parallel-syncs"};
-    unsigned long *const numbers[] = {&sentinel_config->down_after,
-                                      &sentinel_config->failover_timeout,
-                                      &sentinel_config->parallel_syncs};
-    char master[64], host[64];
-    const char *monitor = strstr(text, "sentinel monitor ");
-    unsigned long port, quorum;
-    sentinel_config->has_monitor_line |= monitor != NULL;
-    if (monitor &&
-        sscanf(monitor, "sentinel monitor" ASCII_SCAN_WORD(63) ASCII_SCAN_WORD(63) " %lu %lu",
-               master, host, &port, &quorum) == 4) {
-        char address[96];
-        snprintf(address, sizeof address, "%s %lu", host, port);
-        sentinel_config->master_index =
-            compose_find_redis(compose, sentinel_config->sentinel, address);
-        sentinel_config->quorum = quorum;
-        text_add(&TEXT_CLEARED(sentinel_config->host), host);
-    }
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        const char *at = strstr(text, names[i]);
-        if (at)
-            sscanf(at + strlen(names[i]), ASCII_SCAN_WORD(63) " %lu", master, numbers[i]);
-    }
-}
-
-static void sentinel_config_read_variables(const struct compose *compose,
-                                           const struct compose_service *service,
-                                           struct sentinel_config *sentinel_config)
-{
-    static const char *const quorum_names[] = {"REDIS_SENTINEL_QUORUM", "SENTINEL_QUORUM",
-                                               "QUORUM"};
-    static const char *const down_after_names[] = {"REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS",
-                                                   "SENTINEL_DOWN_AFTER", "DOWN_AFTER"};
-    static const char *const timeout_names[] = {"REDIS_SENTINEL_FAILOVER_TIMEOUT",
-                                                "SENTINEL_FAILOVER", "FAILOVER_TIMEOUT"};
-    const char *host = compose_redis_variable(service, "MASTER_HOST");
-    char address[300];
-    snprintf(address, sizeof address, "%s %s", host,
-             compose_redis_variable(service, "MASTER_PORT_NUMBER"));
-    if (host[0]) {
-        sentinel_config->master_index = compose_find_redis(compose, service, address);
-        text_add(&TEXT_CLEARED(sentinel_config->host), host);
-    }
-    for (size_t i = 0; i < 3; i++) {
-        const char *quorum = compose_variable(service, quorum_names[i]);
-        const char *down_after_text = compose_variable(service, down_after_names[i]);
-        const char *timeout = compose_variable(service, timeout_names[i]);
-        sentinel_config->quorum = quorum ? strtoul(quorum, NULL, 10) : sentinel_config->quorum;
-        sentinel_config->down_after =
-            down_after_text ? strtoul(down_after_text, NULL, 10) : sentinel_config->down_after;
-        sentinel_config->failover_timeout =
-            timeout ? strtoul(timeout, NULL, 10) : sentinel_config->failover_timeout;
-    }
-}
-
-/* Sentinel rewrites its file, so the command often generates it or copies a mounted template. */
-static void sentinel_config_read_command(const struct compose *compose,
-                                         struct sentinel_config *sentinel_config)
-{
-    static const char separators[] = " \t\r\n;&|<>\"'";
-    for (const char *at = sentinel_config->sentinel->command; *at; at += strspn(at, separators)) {
-        char *word = xstrndup(at, strcspn(at, separators));
-        struct variables files = {0};
-        if (import_has(word, ".conf|.template|.tmpl|.tpl"))
-            compose_mounted_all(sentinel_config->sentinel, word, &files);
-        char *text = files.count > 0 ? compose_config_read(compose, sentinel_config->sentinel,
-                                                           files.rows[0].value)
-                                     : NULL;
-        if (text)
-            sentinel_config_parse(compose, text, sentinel_config);
-        at += strlen(word);
-        variables_free(&files);
-        free(text);
-        free(word);
-    }
-    sentinel_config_parse(compose, sentinel_config->sentinel->command, sentinel_config);
-}
-
-/* Guesses the master when the files do not name it. Returns a non-replica Redis that the
- * Sentinel depends on, or else any non-replica Redis, or -1. */
-static int guess_monitored_master(const struct compose *compose,
-                                  const struct compose_service *service)
-{
-    for (uint32_t i = 0; i < service->use_count; i++) {
-        const struct compose_service *dependency = &compose->services[service->uses[i].service];
-        if (dependency->type == PART_STORE && !dependency->primary)
-            return (int)service->uses[i].service;
-    }
-    for (uint32_t i = 0; i < compose->service_count; i++)
-        if (compose->services[i].type == PART_STORE && !compose->services[i].primary)
-            return (int)i;
-    return -1;
-}
-
-/* Returns false, after a report, if the Sentinel monitors an address that no Redis has.  An address
- * that a script fills in at startup is unknown rather than wrong. */
-static bool sentinel_resolve_master(struct compose *compose,
-                                    struct sentinel_config *sentinel_config)
-{
-    const struct compose_service *sentinel = sentinel_config->sentinel;
-    const enum language language = compose->import->language;
-    char label[200];
-    if (sentinel_config->master_index >= 0)
-        return true;
-    if (!sentinel_config->host[0] || strpbrk(sentinel_config->host, "$`{%<")) {
-        sentinel_config->master_index = guess_monitored_master(compose, sentinel);
-        if (sentinel_config->master_index >= 0)
-            import_assume(compose->import,
-                          tr(language,
-                             "%s monitors %s. The files do not give its master's address.",
-                             "%s의 감시 대상은 %s입니다. 파일에 마스터 주소가 없습니다."),
-                          sentinel->name, compose->services[sentinel_config->master_index].name);
-        return true;
-    }
-    const bool is_loopback = strcmp(sentinel_config->host, "localhost") == 0 ||
-                             strncmp(sentinel_config->host, "127.", 4) == 0;
-    snprintf(label, sizeof label, "%s: %s", sentinel->name, sentinel_config->host);
-    compose_report_skipped(
-        compose, sentinel->line, label,
-        is_loopback ? "this Sentinel monitors its own container, so it can never fail "
-                      "over; give it the master's service name"
-                    : "no Redis in this file has the address that this Sentinel monitors, "
-                      "so it is left out",
-        is_loopback ? "Sentinel이 자기 컨테이너를 감시하므로 페일오버할 수 없습니다. "
-                      "마스터의 서비스 이름을 지정하세요"
-                    : "이 Sentinel이 감시하는 주소의 Redis가 파일에 없어 제외합니다");
-    import_assume(compose->import,
-                  tr(language,
-                     "%s cannot fail over, because it monitors %s, where no Redis of these files "
-                     "listens. Give it the master's service name.",
-                     "%s의 감시 주소 %s에는 이 파일의 Redis가 없어 페일오버할 수 없습니다. "
-                     "마스터의 서비스 이름을 지정하세요."),
-                  sentinel->name, sentinel_config->host);
-    return false;
-}
-
-static void write_sentinel_parameter(FILE *out, const char *name, unsigned long number,
-                                     unsigned long max)
-{
-    if (number > 0 && number <= max)
-        fprintf(out, " %s=%lu", name, number);
-}
-
-void compose_sentinel_make(struct compose *compose, struct compose_service *service,
-                           const char *name)
-{
-    struct sentinel_config sentinel_config = {.sentinel = service, .master_index = -1};
-    char machine[PLAN_NAME_BYTES];
-    uint32_t count;
-    struct flag *flags = compose_split_command(compose, service, &count);
-    /* The Redis servers are generated first, because that reveals which of them are replicas. */
-    for (uint32_t i = 0; i < compose->service_count; i++)
-        if (compose->services[i].type == PART_STORE)
-            compose_make(compose, i);
-    sentinel_config_read_variables(compose, service, &sentinel_config);
-    sentinel_config_read_command(compose, &sentinel_config);
-    for (uint32_t i = 0; i < count; i++) {
-        sentinel_config_parse(compose, flags[i].text, &sentinel_config);
-        bool is_config_file = !sentinel_config.has_monitor_line && strstr(flags[i].text, ".conf") &&
-                              !strchr(flags[i].text, ' ');
-        char *path = is_config_file ? compose_mounted(service, flags[i].text) : NULL;
-        char *text = is_config_file ? compose_config_read(compose, service, path) : NULL;
-        if (text)
-            sentinel_config_parse(compose, text, &sentinel_config);
-        free(text);
-        free(path);
-    }
-    flags_free(flags, count);
-    if (!sentinel_resolve_master(compose, &sentinel_config)) {
-        service->is_omitted = true;
-        return;
-    }
-    if (sentinel_config.master_index < 0 ||
-        compose->services[sentinel_config.master_index].type != PART_STORE ||
-        compose->services[sentinel_config.master_index].component_count == 0) {
-        compose_report_skipped(compose, service->line, service->name,
-                               "this Sentinel does not monitor any Redis server in this file",
-                               "감시 대상인 Redis가 이 파일에 없습니다");
-        service->is_omitted = true;
-        return;
-    }
-    service->watched_redis = (uint32_t)sentinel_config.master_index + 1;
-    compose_assign_machine(compose, service, name, machine);
-    FILE *out = compose->import->world;
-    fprintf(out, "add sentinel %s on %s watch=%s", name, machine,
-            compose->services[sentinel_config.master_index].address);
-    write_sentinel_parameter(out, "quorum", sentinel_config.quorum, 1000);
-    write_sentinel_parameter(out, "down-after-milliseconds", sentinel_config.down_after,
-                             1000000000);
-    write_sentinel_parameter(out, "failover-timeout", sentinel_config.failover_timeout, 1000000000);
-    write_sentinel_parameter(out, "parallel-syncs", sentinel_config.parallel_syncs, 1000);
-    fputc('\n', out);
-}
+/* --- Callers --- */
 
 /* Returns true if `service` belongs in the address list for `target`, as one of its Sentinels, a
  * node of its Redis Cluster or a broker of its Kafka cluster. */

@@ -61,6 +61,8 @@ void compose_sentinel_make(struct compose *compose, struct compose_service *serv
 
 /* Returns REDIS_NAME or VALKEY_NAME, or "" if neither is set. */
 const char *compose_redis_variable(const struct compose_service *service, const char *name);
+/* Returns the master's port from the variables of Bitnami's images, or "" if it is unknown. */
+const char *compose_master_port(const struct compose_service *service);
 /* Writes `cluster create` for each Redis Cluster. Call it after all Redis servers are generated. */
 void compose_clusters_make(struct compose *compose);
 /* Writes the synchronous standbys of this database. Call it after all databases are generated. */
