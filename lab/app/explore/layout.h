@@ -6,11 +6,11 @@
 
 /* The timeline and the rows' strips share one scale, so they share these columns. */
 struct explore_columns {
-    int label;       /* Where a value's label starts. */
+    int label; /* Where a value's label starts. */
     /* The scale's first column and the column after its last. They are equal if there is no room
      * for it. */
     int scale, end;
-    int figures_end; /* The column after the last figure. */
+    int figures_end;       /* The column after the last figure. */
     struct live_axis axis; /* Its count is 0 without a timeline, and the rows then have bars. */
 };
 
