@@ -105,16 +105,25 @@ struct sql_query {
     uint8_t locking;   /* enum sql_locking, for a select */
     uint8_t isolation; /* enum sql_isolation. Only a transaction's first statement decides it. */
     uint8_t is_count;  /* 1: SELECT COUNT(*) */
-    uint32_t has_cpu;
+    uint16_t has_cpu;
+    uint16_t
+        returns_entities; /* 1: the result of a list has each row's value as well as its key. */
     uint32_t skip_locked; /* 1: SKIP LOCKED */
     int64_t keys[];
+};
+
+struct sql_entity {
+    int64_t key;
+    struct sql_value value;
 };
 
 struct sql_result {
     /* The value of a selected row, or NULL if there is none; the key of an inserted row; otherwise
      * the number of rows that were found or changed. */
     struct sql_value value;
-    uint64_t rows; /* Found or changed. With SQL_FIRST, this many keys follow. */
+    /* The rows that were found or changed. With SQL_FIRST, this many keys follow, and with
+     * `returns_entities`, this many of struct sql_entity. */
+    uint64_t rows;
     int64_t keys[];
 };
 

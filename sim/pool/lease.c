@@ -52,9 +52,11 @@ void pools_send(struct world *world, uint32_t id, uint32_t lease, struct message
 }
 
 COLD static void keys_copy(struct world *world, struct lease_result *copy,
-                           const struct sql_result *result)
+                           const struct sql_result *result, uint64_t payload_bytes)
 {
-    uint64_t bytes = result->rows * sizeof(int64_t);
+    const bool has_entities = payload_bytes >= result->rows * sizeof(struct sql_entity);
+    copy->row_bytes = has_entities ? sizeof(struct sql_entity) : sizeof(int64_t);
+    const uint64_t bytes = result->rows * copy->row_bytes;
     copy->keys = bytes != 0 ? arena_take(&world->region, bytes) : 0;
     if (copy->keys != 0)
         memcpy(arena_at(&world->region, copy->keys), result->keys, bytes);
@@ -79,7 +81,7 @@ void lease_notify(struct world *world, uint32_t id, uint32_t lease, const struct
         call->lease_result.value = result->value;
         call->lease_result.rows = result->rows;
         if (response->payload_bytes > sizeof *result)
-            keys_copy(world, &call->lease_result, result);
+            keys_copy(world, &call->lease_result, result, response->payload_bytes - sizeof *result);
     } else if (response->type == SQL_ERROR && !call->rolling_back) {
         call->refusal = pool_throw_exception(world, id, lease, call->connection,
                                              pool_failure_from_response(response));
@@ -101,7 +103,7 @@ void lease_discard_result(struct world *world, uint32_t id, uint32_t lease)
         return;
     if (call->lease_result.keys != 0)
         arena_give(&world->region, call->lease_result.keys,
-                   call->lease_result.rows * sizeof(int64_t));
+                   call->lease_result.rows * call->lease_result.row_bytes);
     remove_lease_notification(world, id, call, lease);
 }
 

@@ -27,8 +27,9 @@ void pools_release(struct world *world, uint32_t id, uint32_t lease);
 struct lease_result {
     struct sql_value value;
     uint64_t rows, log_position;
-    ref keys;       /* `rows` keys in the arena, which the caller must free, or 0. */
-    uint32_t flags; /* The flags of the response message. */
+    ref keys;       /* `rows` keys or entities in the arena, which the caller must free, or 0. */
+    uint16_t flags; /* The flags of the response message. */
+    uint16_t row_bytes; /* The size of one item of `keys`. */
 };
 struct lease_event {
     uint32_t caller;

@@ -137,6 +137,9 @@ struct sql_value run_statement_result(struct world *world, struct run *run,
 
 /* --- persistence_context.c, only for a run with open-in-view --------------------------------- */
 
+/* Returns true if a later line could get a row of this table from the context. */
+bool persistence_context_keeps_rows(const struct world *world, const struct run *run,
+                                    name_id table);
 /* Returns what the application sees of the row that a `select` has read. */
 struct sql_value persistence_context_load(struct world *world, struct run *run,
                                           const struct route_step *step, int64_t key,

@@ -7,15 +7,17 @@
  */
 #include "sim/route/interpreter.h"
 
-#define ENTITIES_MAX ROUTE_LINES_MAX
+/* The search for an entity is linear, so further rows of a long list are not kept. */
+#define ENTITIES_MAX 1000u
+
+struct entity {
+    uint64_t table;
+    int64_t key;
+    struct sql_value value;
+};
 
 struct persistence_context {
-    uint64_t count;
-    struct entity {
-        uint64_t table;
-        int64_t key;
-        struct sql_value value;
-    } entities[ENTITIES_MAX];
+    struct vector entities;
 };
 
 /* REQUIRES_NEW has an EntityManager of its own. */
@@ -41,16 +43,22 @@ static bool is_table_read_later(const struct world *world, const struct run *run
     return false;
 }
 
+bool persistence_context_keeps_rows(const struct world *world, const struct run *run, name_id table)
+{
+    return uses_request_context(world, run) && is_table_read_later(world, run, table);
+}
+
 static struct entity *find_entity(const struct world *world, const struct run *run, name_id table,
                                   int64_t key)
 {
     if (run->persistence_context == 0)
         return NULL;
-    struct persistence_context *context = arena_at(&world->region, run->persistence_context);
-    for (struct entity *entity = context->entities; entity < context->entities + context->count;
-         entity++)
+    const struct persistence_context *context = arena_at(&world->region, run->persistence_context);
+    for (uint32_t i = 0; i < context->entities.count; i++) {
+        struct entity *entity = vector_at(&world->region, &context->entities, i);
         if (entity->table == table && entity->key == key)
             return entity;
+    }
     return NULL;
 }
 
@@ -63,9 +71,12 @@ static void add_entity(struct world *world, struct run *run, struct entity entit
         return;
     struct persistence_context *context = arena_at(&world->region, run->persistence_context);
     if (is_new)
-        context->count = 0;
-    if (context->count < ENTITIES_MAX)
-        context->entities[context->count++] = entity;
+        *context = (struct persistence_context){0};
+    struct entity *added = context->entities.count < ENTITIES_MAX
+                               ? vector_push(&world->region, &context->entities, sizeof *added)
+                               : NULL;
+    if (added != NULL)
+        *added = entity;
 }
 
 struct sql_value persistence_context_load(struct world *world, struct run *run,
@@ -104,6 +115,8 @@ void persistence_context_update(struct world *world, struct run *run, const stru
 
 void persistence_context_clear(struct world *world, struct run *run)
 {
+    struct persistence_context *context = arena_at(&world->region, run->persistence_context);
+    vector_clear(&world->region, &context->entities);
     arena_give(&world->region, run->persistence_context, sizeof(struct persistence_context));
     run->persistence_context = 0;
 }

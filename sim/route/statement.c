@@ -139,6 +139,9 @@ bool run_statement_build(struct world *world, struct run *run, const struct rout
     query->locking = (uint8_t)locking_of(step);
     query->skip_locked = (step->flags & STEP_SKIP_LOCKED) != 0;
     query->is_count = (step->flags & STEP_COUNT_ROWS) != 0;
+    query->returns_entities = run->view != 0 && step->type == STEP_SELECT && !query->is_count &&
+                              (scope == SQL_FIRST || scope == SQL_BY_LIST) &&
+                              persistence_context_keeps_rows(world, run, step->name);
     if (keys != 0)
         memcpy(query->keys, arena_at(&world->region, (ref)run->variables[step->key.number].source),
                keys * sizeof(int64_t));
@@ -171,6 +174,24 @@ COLD static void check_staleness(struct world *world, struct run *run, uint32_t 
     anomaly_report(world, &stale, 1);
 }
 
+/* Loads the entities of a list into the persistence context, and frees them.  Returns their keys
+ * if the step has a `limit`, and otherwise 0. */
+COLD static ref load_entities(struct world *world, struct run *run, const struct route_step *step,
+                              const struct lease_result *result)
+{
+    const ref keys =
+        step->limit != 0 ? arena_take(&world->region, result->rows * sizeof(int64_t)) : 0;
+    for (uint64_t i = 0; i < result->rows; i++) {
+        const struct sql_entity row =
+            ((const struct sql_entity *)arena_at(&world->region, result->keys))[i];
+        persistence_context_load(world, run, step, row.key, row.value);
+        if (keys != 0)
+            ((int64_t *)arena_at(&world->region, keys))[i] = row.key;
+    }
+    arena_give(&world->region, result->keys, result->rows * result->row_bytes);
+    return keys;
+}
+
 struct sql_value run_statement_result(struct world *world, struct run *run,
                                       const struct route_step *step,
                                       const struct lease_event *event)
@@ -186,10 +207,12 @@ struct sql_value run_statement_result(struct world *world, struct run *run,
         if (step->type != STEP_SELECT && answer->rows != 0)
             persistence_context_update(world, run, step, key);
     }
+    ref keys = answer->keys;
+    if (keys != 0 && answer->row_bytes == sizeof(struct sql_entity))
+        keys = load_entities(world, run, step, answer);
     if (step->limit == 0)
         return answer->value;
     run->has_lists = 1;
-    return (struct sql_value){.number = answer->keys != 0 ? (int64_t)answer->rows : 0,
-                              .source = answer->keys,
-                              .type = RUN_LIST};
+    return (struct sql_value){
+        .number = keys != 0 ? (int64_t)answer->rows : 0, .source = keys, .type = RUN_LIST};
 }

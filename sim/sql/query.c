@@ -6,6 +6,8 @@
  * step before a change must be repeatable. The rules are based on the measurements in TRUTH
  * races.step.*.
  */
+#include <string.h>
+
 #include "sim/sql/query_state.h"
 
 /* A locking select also locks the rows before its offset. The simulator locks at most this many
@@ -213,6 +215,17 @@ static unsigned innodb_row_lock(const struct statement *stmt, struct row_id row)
     return SQL_NO_ERROR;
 }
 
+/* The transaction keeps the rows as the 64-bit words that follow struct sql_result. */
+static void append_result_row(const struct statement *stmt, struct sql_entity row)
+{
+    const size_t bytes = stmt->query->returns_entities ? sizeof row : sizeof row.key;
+    for (size_t offset = 0; offset < bytes; offset += sizeof(int64_t)) {
+        int64_t *word = vector_push(&stmt->world->region, &stmt->txn->keys, sizeof *word);
+        if (word != NULL)
+            memcpy(word, (const char *)&row + offset, sizeof *word);
+    }
+}
+
 enum sql_error query_visit_row(const struct statement *stmt, struct row_id row)
 {
     struct transaction *txn = stmt->txn;
@@ -242,11 +255,8 @@ enum sql_error query_visit_row(const struct statement *stmt, struct row_id row)
     }
     if (txn->rows++ == 0)
         txn->value = value;
-    int64_t *key = stmt->query->scope == SQL_FIRST
-                       ? vector_push(&stmt->world->region, &txn->keys, sizeof *key)
-                       : NULL;
-    if (key != NULL)
-        *key = row.key;
+    if (stmt->query->returns_entities || stmt->query->scope == SQL_FIRST)
+        append_result_row(stmt, (struct sql_entity){row.key, value});
     return SQL_NO_ERROR;
 }
 
@@ -276,7 +286,8 @@ static enum sql_error visit_range(const struct statement *stmt, int64_t last)
     struct transaction *txn = stmt->txn;
     const bool limited = stmt->query->scope == SQL_FIRST;
     const bool single = txn->cursor.key == last && !stmt->table.data->has_serials;
-    if (!limited && stmt->mode == 0 && stmt->query->where.op == SQL_NO_OPERATOR)
+    if (!limited && stmt->mode == 0 && stmt->query->where.op == SQL_NO_OPERATOR &&
+        !stmt->query->returns_entities)
         return count_range(stmt, last);
     while ((!limited || txn->rows < stmt->query->count) &&
            rows_find(&stmt->view, &txn->cursor, last, 0)) {

@@ -22,7 +22,12 @@ static const struct error_code KEPT_BY_OPEN_IN_VIEW[1] = {
 
 static bool step_loads_entities(const struct route_step *step)
 {
-    return step->type == STEP_SELECT && (step->flags & STEP_COUNT_ROWS) == 0 && step->limit == 0;
+    return step->type == STEP_SELECT && (step->flags & STEP_COUNT_ROWS) == 0;
+}
+
+static bool step_loads_list(const struct route_step *step)
+{
+    return step->limit != 0 || step->key.is_list;
 }
 
 static bool step_locks_entities(const struct route_step *step)
@@ -61,7 +66,8 @@ static bool is_same_row(struct route_term a, struct route_term b)
     return a.type == b.type && a.number == b.number;
 }
 
-/* Returns the line that first reads the row of `line` in its context, which may be itself. */
+/* Returns the line that first reads the row of `line` in its context, which may be itself. A
+ * list may contain any row. */
 static unsigned find_first_entity_load(const struct route_definition *code, unsigned line,
                                        bool open_in_view)
 {
@@ -70,10 +76,11 @@ static unsigned find_first_entity_load(const struct route_definition *code, unsi
     unsigned first = line;
     for (int i = (int)line - 1; (begin >= 0 || open_in_view) && i > begin; i--) {
         const struct route_step *earlier = &code->lines[i].step;
-        if (step->key.type == TERM_VARIABLE && code->lines[i].variable == step->key.number + 1)
+        if (step->key.type == TERM_VARIABLE && code->lines[i].variable == step->key.number + 1 &&
+            !step_loads_list(earlier))
             break; /* Before this assignment, the key named another row. */
         if (!step_loads_entities(earlier) || earlier->name != step->name ||
-            !is_same_row(earlier->key, step->key) ||
+            !(step_loads_list(earlier) || is_same_row(earlier->key, step->key)) ||
             find_persistence_context(code, (unsigned)i, open_in_view) != begin)
             continue;
         first = (unsigned)i;
@@ -97,7 +104,7 @@ bool loaded_entity_find_warning(const struct world *world, uint32_t process,
 {
     const struct route_step *step = &code->lines[line].step;
     char locking[16] = "", plain[16] = "";
-    if (code->lines[line].variable == 0 || !step_loads_entities(step) ||
+    if (code->lines[line].variable == 0 || !step_loads_entities(step) || step->limit != 0 ||
         (step->flags & STEP_REFRESH) != 0)
         return false;
     const bool open_in_view = has_open_in_view(world, process);
