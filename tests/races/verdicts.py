@@ -92,6 +92,40 @@ class Verdicts(unittest.TestCase):
         self.expect("safe", f"lock x in redis lease=3s; {RACY} where value == n; unlock x", invariant="t.lost_updates == 0")
         self.expect("safe", f"lock x in redis lease=3s; {RACY}; unlock x", invariant="t.lost_updates == 0", setup="no-stalls")
 
+    def test_giving_up_is_safe_for_any_wait_unless_the_invariant_counts_outcomes(self):
+        for lock in ("lock x wait=0s", "lock x in redis wait=0s", "lock x in redis wait=10ms"):
+            self.expect("safe", f"{lock} catch lock-timeout return busy; {RACY}; unlock x", invariant="t.sum == 3")
+        self.expect("safe", f"ok = set redis x = 1 nx; if ok == 0 return busy; {RACY}; delete redis x", invariant="t.sum == 3")
+        self.expect("broken", f"lock x wait=2s; {RACY}; unlock x", invariant="b.failed == 0")
+        self.expect("broken", "lock x wait=2s catch lock-timeout return; insert log; unlock x", "lock x; work 1ms; unlock x", invariant="log.rows == a.ok")
+
+    def test_a_hand_written_lock_can_expire(self):
+        for claim in ("ok = set redis x = 1 nx ttl=2h; if ok == 0 return busy", "n = incr redis x ttl=3s; if n > 1 return busy",
+                      "ok = set redis x = 1 nx; if ok == 0 return busy; expire redis x 3s"):
+            self.expect("broken", f"{claim}; {RACY}; delete redis x", invariant="t.lost_updates == 0")
+
+    def test_a_caught_wait_for_a_row_lock_can_run_out(self):
+        world = {"setup": "add table guard on db rows=1", "invariant": "t.sum == 3"}
+        for handler in ("catch lock-timeout", "timeout=2s catch timeout"):
+            self.expect("broken", f"begin; select guard 1 for update {handler}; {RACY}; commit", **world)
+            self.expect("safe", f"begin; select guard 1 for update {handler} return busy; {RACY}; commit", **world)
+
+    def test_open_in_view_keeps_the_entities_of_a_list(self):
+        view = {"setup": "set shop open-in-view=yes", "invariant": "t.sum == 3"}
+        rest = "begin; n = select t 1 for update{}; update t 1 = n - 1; commit"
+        for first in ("l = select t limit 10", "begin; l = select t limit 1 for update; commit"):
+            self.assertEqual(len(self.expect("broken", f"{first}; {rest.format('')}", **view)["warnings"]), 1)
+            self.expect("safe", f"{first}; {rest.format(' refresh')}", **view)
+        view["setup"] += "\nadd table ids on db rows=1"
+        self.expect("broken", f"l = select ids limit 1; m = select t l; {rest.format('')}", **view)
+
+    def test_a_conditional_write_may_match_no_row(self):
+        for write in ("delete log user", "update t 1 = 0 where value > 100"):
+            done = run("explore --compare --fail", f"begin; {ATOMIC}; {write}; commit", invariant="t.sum == 3")
+            self.assertEqual(done.returncode, 0, done.stdout)
+            self.assertIn("Line 3 of a changed no row", done.stdout)
+        self.expect("write-not-run", f"{ATOMIC}; update t 9 = 0")
+
     def test_a_long_wait_is_tried_or_reported(self):
         route = "lock x in db wait={} catch lock-timeout; " + RACY + "; unlock x"
         self.expect("broken", route.format("24h"), invariant="t.sum == 3")
@@ -121,6 +155,8 @@ class Verdicts(unittest.TestCase):
         self.assertTrue(self.expect("deadlocks", code, invariant="t.lost_updates == 0")["needs_only_retry"])
         self.assertIn("data is safe, needs a retry", run("explore --compare", code, invariant="t.lost_updates == 0").stdout)
         self.assertFalse(self.expect("deadlocks", code, invariant="t.sum == 3")["needs_only_retry"])
+        self.assertIn("the invariant does not hold afterward", run("explore --compare", code, invariant="t.sum == 3").stdout)
+        self.assertIn("already handles", run("explore --compare", code.replace(";", " retry=3;", 1), invariant="t.sum == 3").stdout)
         cycle = (f"lock {x} wait=2s; lock {y} wait=2s; unlock {y}; unlock {x}" for x, y in ("xy", "yx"))
         self.assertFalse(self.expect("deadlocks", *cycle)["needs_only_retry"])
 

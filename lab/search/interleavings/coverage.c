@@ -28,6 +28,14 @@ static int find_side_of_event(const struct race_run *run, const struct request_e
     return event->origin.request != run->watch.a;
 }
 
+/* These statements are branches in SQL, because correct code expects them to match no row at times.
+ */
+static bool is_conditional_write(const struct route_step *step)
+{
+    return step->type == STEP_DELETE ||
+           (step->type == STEP_UPDATE && step->where.left.type != TERM_ABSENT);
+}
+
 static void inspect_reached_route(struct race_coverage *coverage, struct route_coverage *route,
                                   const struct race_run *run, const struct request_event *event,
                                   int side)
@@ -38,6 +46,8 @@ static void inspect_reached_route(struct race_coverage *coverage, struct route_c
     struct race_scope *scope = &coverage->scope;
     text_add(&TEXT(route->name), component_at(world, code->route)->name);
     route->lines = (uint32_t)((UINT64_C(1) << code->line_count) - 1);
+    for (unsigned i = 0; i < code->line_count; i++)
+        route->conditional_writes |= (uint32_t)is_conditional_write(&code->lines[i].step) << i;
     route->writes =
         route_facts_list_writes(code, route_facts_get_code(world, requests[!side].route));
     coverage->has_per_request_terms |=
@@ -214,6 +224,11 @@ void coverage_record_order(struct race_coverage *coverage, const struct race_run
     for (int side = 0; side < RACE_SIDES; side++)
         record_request_end(coverage, run, side);
     record_conflicts(coverage, run);
+    if (run->outcome == ORDER_DEADLOCK) {
+        coverage->scope.has_violating_deadlock |= run->violated != 0;
+        coverage->scope.has_failed_victim |=
+            !race_has_request_succeeded(run, 0) || !race_has_request_succeeded(run, 1);
+    }
     coverage->scope.has_excused_order |= run->is_violation_excused;
     coverage->has_two_processes |=
         run->sides[0].run.process != run->sides[1].run.process && !race_has_played_fault(run);
@@ -237,12 +252,15 @@ static void list_unreached_lines(struct race_coverage *coverage)
         const struct route_coverage *a = &coverage->requests[0].routes[slot],
                                     *b = &coverage->requests[1].routes[slot];
         const uint32_t lines = (a->lines | b->lines) & ~(a->started_lines | b->started_lines);
-        if (!lines)
+        const uint32_t ineffective = (a->conditional_writes | b->conditional_writes) & ~lines &
+                                     ~(a->effective_writes | b->effective_writes);
+        if (!lines && !ineffective)
             continue;
         struct unreached_lines *unreached = &scope->unreached[scope->unreached_count++];
         text_add(&TEXT(unreached->route), a->name[0] ? a->name : b->name);
         unreached->lines = lines;
-        scope->has_unreached_write |= (lines & (a->writes | b->writes)) != 0;
+        unreached->ineffective_writes = ineffective;
+        scope->has_unreached_write |= ((lines | ineffective) & (a->writes | b->writes)) != 0;
     }
 }
 
@@ -266,8 +284,9 @@ static void find_gaps_of_request(struct race_coverage *coverage, const struct ra
     const bool was_tested = coverage->has_effective_conflict && has_effective_write(request);
     for (unsigned slot = 0; slot < ROUTES_MAX; slot++) {
         const struct route_coverage *route = &request->routes[slot];
-        const uint32_t missing = route->writes & ~route->effective_writes &
-                                 (was_tested ? route->started_lines : route->lines);
+        const uint32_t missing =
+            route->writes & ~route->effective_writes &
+            (was_tested ? route->started_lines & ~route->conditional_writes : route->lines);
         if (missing)
             keep_first_gap(&gaps[RACE_GAP_WRITE_NOT_RUN], side, route->name,
                            (unsigned)__builtin_ctz(missing));

@@ -17,6 +17,7 @@ struct race_coverage {
             char name[NAME_BYTES]; /* It is empty until the route has run. */
             /* These have a bit for each line. */
             uint32_t lines, started_lines, writes, effective_writes;
+            uint32_t conditional_writes; /* The writes that may rightly match no row. */
         } routes[ROUTES_MAX];
         bool has_started, has_ended_as_intended;
         struct race_gap failure;

@@ -10,6 +10,7 @@
 #include "lab/search/interleavings/stall.h"
 #include "sim/engine/names.h"
 #include "sim/engine/hash.h"
+#include "sim/ids.h"
 
 /* This outlasts the defaults of InnoDB's lock timeout (50 s) and of a pool's timeout (30 s). */
 #define STUCK_NS         (120 * SECOND_NS)
@@ -150,6 +151,22 @@ static enum order_outcome classify_finished_order(const struct race_run *run)
     return has_success || race_has_played_fault(run) ? ORDER_SAFE : ORDER_INCONCLUSIVE;
 }
 
+/* Returns true if the condition has a route's metric, such as `orders.rows == checkout.ok`, and so
+ * already allows for a request that fails. */
+static bool counts_outcomes(const struct world *world, const char *condition)
+{
+    struct command command;
+    struct metric_ref metric;
+    struct error error;
+    if (!language_split(&command, condition, 0, &error))
+        return false;
+    for (unsigned i = 0; i < command.count; i++)
+        if (world_metric(world, command_word(&command, i), &metric, &error) &&
+            metric.component != 0 && component_at(world, metric.component)->kind == KIND_ROUTE)
+            return true;
+    return false;
+}
+
 static void decide_order_outcome(struct race_run *run)
 {
     assert(run->outcome == ORDER_UNFINISHED);
@@ -165,10 +182,12 @@ static void decide_order_outcome(struct race_run *run)
         check_invariants(run);
     /* An invariant such as `stock.sum == 8` assumes that both requests do their work.  If one gave
      * up, the other ran alone, and nothing raced. */
-    run->is_violation_excused =
-        run->violated && stall_find_request_that_gave_up(run) != RACE_NO_SIDE;
-    if (run->is_violation_excused)
-        run->violated = 0;
+    if (run->violated && stall_find_request_that_gave_up(run) != RACE_NO_SIDE) {
+        for (int i = 0; i < run->race->invariant_count; i++)
+            if (!counts_outcomes(world, run->race->invariants[i].condition))
+                run->violated &= ~(1u << i);
+        run->is_violation_excused = run->violated == 0;
+    }
     if (run->outcome != ORDER_ERROR)
         run->outcome = classify_finished_order(run);
 }

@@ -135,8 +135,7 @@ struct race_run {
     bool had_timeout_deadlock;      /* Only a timeout or an expired lease has ended a deadlock. */
     struct race_coverage *coverage; /* A search sets it after race_run_open(). May be NULL. */
     enum order_outcome outcome;
-    bool is_violation_excused; /* An invariant is violated only because a request gave up its wait.
-                                */
+    bool is_violation_excused; /* An invariant is violated only because a request gave up. */
     uint32_t violated;         /* A bit for each violated invariant. */
     struct error error;
 };

@@ -2,26 +2,50 @@
 #include "lab/search/interleavings/stall.h"
 
 #include "lab/search/interleavings/route_facts.h"
+#include "sim/engine/minmax.h"
 #include "sim/engine/names.h"
+#include "sim/sql/table.h"
 
 #define STALLS_MAX 3 /* The maximum per order, which is enough for one wait and both leases. */
 /* Every second of a stall is simulated, so a longer wait or lease is reported as untested. */
 #define STALL_MAX_NS (24 * 3600 * SECOND_NS)
-/* A key that lives longer is an idempotency key, which a route deletes only after a failure. */
-#define KEY_LEASE_MAX_NS (3600 * SECOND_NS)
+/* The database starts its timer only when the statement has arrived. */
+#define STATEMENT_MARGIN_NS SECOND_NS
 
-/* A `set ... nx` with a TTL is a hand-written lock if the route deletes the key later.  Returns
- * that line, or 0.  Without one, the key is a marker or a cached value. */
+static bool step_claims_key(const struct route_step *step)
+{
+    return (step->type == STEP_SET && (step->flags & STEP_NX) != 0) || step->type == STEP_INCR;
+}
+
+/* A key is a hand-written lock if `set ... nx` or `incr` claims it at or before this line, and the
+ * route deletes it later.  Returns the line of the `delete`, or 0.  Without one, the key is a
+ * marker, a counter or a cached value. */
 static unsigned find_release_of_key(const struct route_definition *code, unsigned line)
 {
-    const struct route_step *set = &code->lines[line].step;
-    if (set->type != STEP_SET || (set->flags & STEP_NX) == 0 ||
-        step_option(set, OPTION_TTL, TIME_NEVER) > KEY_LEASE_MAX_NS)
-        return 0;
-    for (unsigned i = code->line_count - 1; i > line; i--)
-        if (code->lines[i].step.type == STEP_DEL && code->lines[i].step.name == set->name)
+    const name_id key = code->lines[line].step.name;
+    bool is_claimed = false;
+    for (unsigned i = 0; i <= line; i++)
+        is_claimed |= step_claims_key(&code->lines[i].step) && code->lines[i].step.name == key;
+    for (unsigned i = code->line_count - 1; is_claimed && i > line; i--)
+        if (code->lines[i].step.type == STEP_DEL && code->lines[i].step.name == key)
             return i;
     return 0;
+}
+
+/* Returns how long the statement waits for a row lock if the route continues after that timeout,
+ * and otherwise 0.  An uncaught timeout only rolls the request back. */
+static uint64_t get_caught_wait_ns(const struct world *world, const struct route_line *line)
+{
+    const uint32_t table = route_step_target(world, &line->step);
+    if (line->caught_error == NAME_TIMEOUT)
+        return step_option(&line->step, OPTION_TIMEOUT, 0);
+    if (line->caught_error != NAME_LOCK_TIMEOUT || table == 0)
+        return 0;
+    const uint32_t database = table_database(world, table);
+    if (database == 0)
+        return 0;
+    return max_u64(parameter_by_name(world, database, "innodb_lock_wait_timeout"),
+                   parameter_by_name(world, database, "lock_timeout") * MS_NS);
 }
 
 static bool is_within_stall(const struct route_step *step, enum step_option option)
@@ -52,13 +76,24 @@ void stall_record_event(struct race_run *run, int side, const struct request_eve
     struct lock_deadline deadline = {.side = side, .move_count = run->move_count};
     if (step->type == STEP_DEL)
         deadlines[line].time_ns = 0;
-    if (event->kind == REQUEST_STEP_DONE && event->value != 0 && find_release_of_key(code, line)) {
+    /* A key that lives for a day is an idempotency key, which is deleted only after a failure. */
+    const bool sets_lease = event->kind == REQUEST_STEP_DONE &&
+                            step_option(step, OPTION_TTL, TIME_NEVER) < STALL_MAX_NS &&
+                            (step_claims_key(step) || step->type == STEP_EXPIRE) &&
+                            event->value == 1;
+    if (sets_lease && find_release_of_key(code, line)) {
         /* Redis counts a TTL in whole milliseconds, and `jitter` can lengthen it. */
         const uint64_t ttl_ns = step->options[OPTION_TTL];
         deadline.time_ns =
             world->now_ns + ttl_ns + (step_has_option(step, OPTION_JITTER) ? ttl_ns : MS_NS);
         deadline.is_lease = true;
         deadlines[find_release_of_key(code, line)] = deadline;
+    }
+    if (step_is_sql(step)) {
+        const uint64_t wait_ns = get_caught_wait_ns(world, &code->lines[line]);
+        if (event->kind == REQUEST_STEP_STARTED && wait_ns != 0 && wait_ns <= STALL_MAX_NS)
+            deadline.time_ns = world->now_ns + wait_ns + STATEMENT_MARGIN_NS;
+        deadlines[line] = deadline;
     }
     if (step->type != STEP_LOCK)
         return;
@@ -82,7 +117,7 @@ static bool may_still_lock(const struct race_run *run, int side)
     for (unsigned i = 0; run->sides[side].state != SIDE_ENDED && i < code->line_count; i++) {
         const struct route_step *step = &code->lines[i].step;
         may_repeat |= step_has_option(step, OPTION_RETRY);
-        if ((step->type == STEP_LOCK || (step->flags & STEP_NX) != 0) &&
+        if ((step->type == STEP_LOCK || step_claims_key(step)) &&
             (may_repeat || i >= run->sides[side].run.origin.line))
             return true;
     }
@@ -120,30 +155,51 @@ bool stall_is_redundant(const struct race_run *run)
            run->steps[run->move_count - 1].side != RACE_NO_SIDE;
 }
 
-static bool has_timed_out_in_stall(const struct race_run *run, const struct order_step *step)
+static bool has_played_action(const struct race_run *run)
 {
-    return step->status == ORDER_STEP_FAILED && run->order[step->ended_at] == RACE_STALL &&
-           name_lookup(race_get_world(run), step->error) == NAME_LOCK_TIMEOUT;
+    for (int i = 0; i < run->move_count; i++)
+        if (run->steps[i].side == RACE_NO_SIDE && run->order[i] != RACE_STALL)
+            return true;
+    return false;
+}
+
+/* Returns true if the step did not get its lock because the other request held it.  After a fault,
+ * the holder may have died instead, so only a wait that a stall has ended counts then. */
+static bool was_refused_lock(const struct race_run *run, const struct order_step *step)
+{
+    const struct world *world = race_get_world(run);
+    const struct route_step *source = race_get_played_step(run, step);
+    const name_id error = name_lookup(world, step->error);
+    if (step->status == ORDER_STEP_FAILED && run->order[step->ended_at] == RACE_STALL)
+        return error == NAME_LOCK_TIMEOUT || (error == NAME_TIMEOUT && step_is_sql(source));
+    if (has_played_action(run) || run->sides[step->side].has_timed_out_in_deadlock)
+        return false;
+    if (step->status == ORDER_STEP_FAILED)
+        return error == NAME_LOCK_TIMEOUT && source->type == STEP_LOCK;
+    return source->type == STEP_SET && step_claims_key(source) && step->result == 0 &&
+           find_release_of_key(route_facts_get_code(world, run->race->requests[step->side].route),
+                               step->line) != 0;
 }
 
 static bool has_given_up(const struct race_run *run, int side)
 {
-    bool has_timed_out = false, has_uncommitted_writes = false;
+    bool was_refused = false, has_uncommitted_writes = false;
     int depth = 0;
     for (const struct order_step *step = run->steps; step < run->steps + run->move_count; step++) {
         if (step->side != side || step->status == ORDER_STEP_SKIPPED)
             continue;
         const struct route_step *source = race_get_played_step(run, step);
-        const bool writes = route_facts_may_write(source);
+        const bool is_refused = was_refused_lock(run, step);
+        const bool writes = route_facts_may_write(source) && !is_refused;
         if ((writes && !(step_is_sql(source) && depth > 0)) ||
-            (has_timed_out && (writes || step_has_trait(source->type, TRAIT_READS))) ||
+            (was_refused && (writes || step_has_trait(source->type, TRAIT_READS))) ||
             (source->type == STEP_COMMIT && !step->is_rollback && has_uncommitted_writes))
             return false;
-        has_timed_out |= has_timed_out_in_stall(run, step);
+        was_refused |= is_refused;
         depth += (source->type == STEP_BEGIN) - (source->type == STEP_COMMIT);
         has_uncommitted_writes = (has_uncommitted_writes || writes) && depth > 0;
     }
-    return has_timed_out && run->sides[side].state == SIDE_ENDED;
+    return was_refused && run->sides[side].state == SIDE_ENDED;
 }
 
 int stall_find_request_that_gave_up(const struct race_run *run)

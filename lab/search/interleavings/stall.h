@@ -15,8 +15,8 @@ const struct lock_deadline *stall_find_deadline(const struct race_run *run);
 /* Returns true if the same stall was possible before the last line.  The earlier one allows every
  * order that this one does, so a search can leave this one out. */
 bool stall_is_redundant(const struct race_run *run);
-/* Returns the request whose wait for a lock ran out in a stall, and that then ended without leaving
- * any change, or RACE_NO_SIDE. */
+/* Returns the request that did not get its lock and then ended without leaving a change, or
+ * RACE_NO_SIDE. */
 int stall_find_request_that_gave_up(const struct race_run *run);
 
 #endif

@@ -90,23 +90,38 @@ void verdict_append_gap(struct text *to, const struct race_scope *scope, enum ra
                   GROUPED(gap->line + 1), gap->route, gap->error);
 }
 
+/* `texts` has the sentence for one line, and then the sentence for several. */
+static void append_line_list(struct text *to, const struct words texts[2], uint32_t lines,
+                             const char *route, enum language language)
+{
+    char numbers[4 * ROUTE_LINES_MAX] = "";
+    struct text list = TEXT(numbers);
+    if (!lines)
+        return;
+    for (unsigned line = 0; line < ROUTE_LINES_MAX; line++)
+        if (lines >> line & 1)
+            text_printf(&list, "%s%u", list.used ? ", " : "", line + 1);
+    text_add(to, to->used ? " " : "");
+    TEXT_TEMPLATE(to, texts[(lines & (lines - 1)) != 0].in[language], numbers, route);
+}
+
 void verdict_append_unreached_lines(struct text *to, const struct race_scope *scope,
                                     enum language language)
 {
-    static const struct words
-        singular = {{"Line {0} of {1} never ran with this data.",
-                     "이 데이터로는 {1} {0}번 줄이 한 번도 실행되지 않았습니다."}},
-        plural = {{"Lines {0} of {1} never ran with this data.",
-                   "이 데이터로는 {1} {0}번 줄이 한 번도 실행되지 않았습니다."}};
+    static const struct words never_ran[] = {
+        {{"Line {0} of {1} never ran with this data.",
+          "이 데이터로는 {1} {0}번 줄이 한 번도 실행되지 않았습니다."}},
+        {{"Lines {0} of {1} never ran with this data.",
+          "이 데이터로는 {1} {0}번 줄이 한 번도 실행되지 않았습니다."}}};
+    static const struct words changed_nothing[] = {
+        {{"Line {0} of {1} changed no row with this data.",
+          "이 데이터로는 {1} {0}번 줄이 어떤 행도 바꾸지 않았습니다."}},
+        {{"Lines {0} of {1} changed no row with this data.",
+          "이 데이터로는 {1} {0}번 줄이 어떤 행도 바꾸지 않았습니다."}}};
     for (int i = 0; i < scope->unreached_count; i++) {
-        const uint32_t lines = scope->unreached[i].lines;
-        char numbers[4 * ROUTE_LINES_MAX] = "";
-        struct text list = TEXT(numbers);
-        for (unsigned line = 0; line < ROUTE_LINES_MAX; line++)
-            if (lines >> line & 1)
-                text_printf(&list, "%s%u", list.used ? ", " : "", line + 1);
-        text_add(to, to->used ? " " : "");
-        TEXT_TEMPLATE(to, (lines & (lines - 1) ? plural : singular).in[language], numbers,
-                      scope->unreached[i].route);
+        const struct unreached_lines *unreached = &scope->unreached[i];
+        append_line_list(to, never_ran, unreached->lines, unreached->route, language);
+        append_line_list(to, changed_nothing, unreached->ineffective_writes, unreached->route,
+                         language);
     }
 }

@@ -55,10 +55,13 @@ struct race_scope {
     struct unreached_lines {
         char route[NAME_BYTES];
         uint32_t lines; /* A bit for each line that neither request ran in any order. */
+        uint32_t ineffective_writes; /* The conditional writes that ran, but never matched a row. */
     } unreached[RACE_LISTED_ROUTES];
     int unreached_count;
     bool has_unreached_write, has_excused_order;
-    bool has_untested_deadline; /* No stall can reach the end of a `wait=` or a `lease=`. */
+    bool has_violating_deadlock; /* An invariant is violated after a deadlock. */
+    bool has_failed_victim;      /* A request has not recovered from a deadlock. */
+    bool has_untested_deadline;  /* No stall can reach the end of a `wait=` or a `lease=`. */
 };
 
 /* The English label is also the value in JSON. */

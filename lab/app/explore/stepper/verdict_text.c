@@ -44,8 +44,8 @@ static void append_verdict_reasons(struct text *to, const struct order_counts *c
     if (counts->verdict == RACE_SAFE && counts->scope.has_excused_order)
         text_add(to,
                  tr(language,
-                    " The exception is a request that times out on its lock and changes nothing.",
-                    " 락 대기 시간이 초과돼 아무것도 바꾸지 않고 끝난 요청은 예외로 봅니다."));
+                    " The exception is a request that does not get its lock and changes nothing.",
+                    " 락을 얻지 못해 아무것도 바꾸지 않고 끝난 요청은 예외로 봅니다."));
     if (counts->violations)
         text_add(to, tr(language, " The invariant can break.", " 불변 조건이 깨질 수 있습니다."));
     if (counts->needs_only_retry)
@@ -54,8 +54,15 @@ static void append_verdict_reasons(struct text *to, const struct order_counts *c
                         "order keeps the invariant.",
                         " 데드락이 나면 데이터베이스가 한 요청을 롤백하며, 모든 순서에서 불변 "
                         "조건이 지켜집니다."));
+    else if (counts->scope.has_violating_deadlock)
+        text_add(to,
+                 tr(language, " A deadlock can occur, and the invariant does not hold afterward.",
+                    " 데드락이 생길 수 있고, 그러면 불변 조건이 지켜지지 않습니다."));
     else if (counts->deadlocks)
         text_add(to, tr(language, " A deadlock can occur.", " 데드락이 생길 수 있습니다."));
+    if (counts->needs_only_retry && !counts->scope.has_failed_victim)
+        text_add(to, tr(language, " This code already handles the rollback.",
+                        " 이 코드는 롤백을 이미 처리합니다."));
     if (counts->verdict == RACE_SAFE || counts->needs_only_retry)
         verdict_append_unreached_lines(to, &counts->scope, language);
     if (counts->verdict == RACE_SAFE && counts->scope.has_untested_deadline)
