@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "lab/base/files/alloc.h"
+#include "sim/engine/minmax.h"
 
 /* If requests queue up within half of this time, a setting that prevents queueing for all of it
  * counts as a fix. Resources that fill slowly, or that make requests fail, need a full step. */
@@ -237,18 +238,24 @@ static bool identify_bottleneck(struct diagnosis *diagnosis, uint64_t failing_lo
     return true;
 }
 
+/* Just above the limit, almost any change can make a run pass, so the load is a quarter higher. */
+static uint64_t choose_diagnosis_load(struct limit_trial_pool *pool, uint64_t limit,
+                                      uint64_t failing_load)
+{
+    return max_u64(failing_load,
+                   min_u64(limit + (limit + 2) / 4, limit_trial_pool_setting(pool)->max));
+}
+
 bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_changes *prior_changes,
                            uint64_t limit, uint64_t failing_load, bool is_first,
                            struct limit_bottleneck *bottleneck, bool *is_generator)
 {
     struct diagnosis *diagnosis = malloc(sizeof *diagnosis);
-    uint64_t load = limit + (limit + 2) / 4, max_load = limit_trial_pool_setting(pool)->max;
+    const uint64_t load = choose_diagnosis_load(pool, limit, failing_load);
     bool is_done = true; /* If allocation fails, the bottleneck stays unnamed. */
     bottleneck->fix.count = 0;
     bottleneck->description[LANGUAGE_EN][0] = bottleneck->description[LANGUAGE_KO][0] = '\0';
     *is_generator = false;
-    load = load < max_load ? load : max_load;
-    load = load > failing_load ? load : failing_load;
     for (unsigned attempt = 0; diagnosis && (attempt == 0 || diagnosis->was_misled); attempt++) {
         *diagnosis =
             (struct diagnosis){.pool = pool,
@@ -266,7 +273,7 @@ bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_cha
 }
 
 bool limit_bottleneck_find_for_retest(struct limit_trial_pool *pool,
-                                      const struct limit_step *retest,
+                                      const struct limit_step *retest, uint64_t limit,
                                       struct limit_bottleneck *bottleneck)
 {
     struct diagnosis *diagnosis = xcalloc(1, sizeof *diagnosis);
@@ -274,7 +281,7 @@ bool limit_bottleneck_find_for_retest(struct limit_trial_pool *pool,
     *bottleneck = (struct limit_bottleneck){.limit = LIMIT_UNKNOWN};
     *diagnosis = (struct diagnosis){.pool = pool,
                                     .groups = bottleneck_groups_open(pool, retest->changes),
-                                    .load = retest->load,
+                                    .load = choose_diagnosis_load(pool, limit, retest->load),
                                     .retest = retest,
                                     .is_first = true};
     const bool is_done = !diagnosis->groups ||

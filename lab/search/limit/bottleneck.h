@@ -25,7 +25,7 @@ bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_cha
 /* Does the same for a load that failed only in a longer run or with another seed, as `retest`
  * did. */
 bool limit_bottleneck_find_for_retest(struct limit_trial_pool *pool,
-                                      const struct limit_step *retest,
+                                      const struct limit_step *retest, uint64_t limit,
                                       struct limit_bottleneck *bottleneck);
 
 /* Tests recovery from a load above result->limit, and fills in recovery_tested, recovers_at,

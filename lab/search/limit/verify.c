@@ -156,5 +156,6 @@ bool limit_verify(struct limit_search *search, const struct limit_verdict *first
                                       .seed = seed,
                                       .changes = &search->changes,
                                       .is_soak = seed == 0};
-    return limit_bottleneck_find_for_retest(&search->pool, &retest, &result->bottlenecks[0]);
+    return limit_bottleneck_find_for_retest(&search->pool, &retest, passed,
+                                            &result->bottlenecks[0]);
 }
