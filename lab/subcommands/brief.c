@@ -203,6 +203,14 @@ static void write_requirement_json(struct json *json, const struct brief *brief,
     json_close(json, '}');
 }
 
+static void write_hosts_json(struct json *json, const char *key, const struct brief_hosts *hosts)
+{
+    json_open(json, key, '[');
+    for (uint32_t i = 0; i < hosts->count; i++)
+        json_string(json, NULL, hosts->names[i]);
+    json_close(json, ']');
+}
+
 static void write_result_json(const struct brief *brief, const struct brief_result *result,
                               enum language language)
 {
@@ -218,8 +226,10 @@ static void write_result_json(const struct brief *brief, const struct brief_resu
     json_string(&json, "currency", brief->currency);
     json_u64(&json, "machines", result->host_count);
     write_optional_string(&json, "too_large", result->unpriced_host);
-    write_optional_string(&json, "unused_host", result->unused_host);
+    write_optional_string(&json, "unused_host", result->unused_hosts.names[0]);
+    write_hosts_json(&json, "unused_hosts", &result->unused_hosts);
     write_optional_string(&json, "oversized_heap", result->oversized_heap);
+    write_hosts_json(&json, "overcommitted_hosts", &result->overcommitted_hosts);
     json_open(&json, "needs", '[');
     json_open(&json, NULL, '{');
     json_string(&json, "text", line);

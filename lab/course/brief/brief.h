@@ -127,14 +127,20 @@ struct brief_finding {
     uint32_t run;      /* The index of the failing run. */
 };
 
+struct brief_hosts {
+    char names[BRIEF_MAX_HOSTS][NAME_BYTES];
+    uint32_t count;
+};
+
 struct brief_result {
     bool done, passed;
     uint64_t cost; /* Per month, in the brief's currency. */
     uint32_t host_count;
-    char unpriced_host[NAME_BYTES]; /* A host that is too large to have a price, or "". */
-    /* The first host without a process, and the first server whose heap exceeds the RAM of its
-     * host.  Each is "" if there is none. */
-    char unused_host[NAME_BYTES], oversized_heap[NAME_BYTES];
+    char unpriced_host[NAME_BYTES];  /* A host that is too large to have a price, or "". */
+    struct brief_hosts unused_hosts; /* They run no process. */
+    /* On these hosts, the `heap` settings of the servers add up to more than the RAM. */
+    struct brief_hosts overcommitted_hosts;
+    char oversized_heap[NAME_BYTES]; /* The server with the largest heap on the first one, or "". */
     bool within_budget;
     uint32_t passed_count,
         total_count; /* The number of passed and of all requirements, including the budget. */

@@ -5,22 +5,37 @@
 #include "sim/machine/machine.h"
 #include "sim/server/server.h"
 
+static void add_listed_host(struct brief_hosts *hosts, const struct component *host)
+{
+    if (hosts->count < BRIEF_MAX_HOSTS)
+        memcpy(hosts->names[hosts->count++], host->name, NAME_BYTES);
+}
+
 static void design_inspect_host(const struct world *world, uint32_t host,
                                 struct brief_result *result)
 {
     bool is_used = false;
+    uint64_t total_heap = 0;
+    uint32_t largest = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct component *process = component_at(world, id);
         if (!component_is_process(world, id) || process->machine != host)
             continue;
         is_used = true;
-        if (!result->oversized_heap[0] && process->kind == KIND_SERVER &&
-            parameter_is_written(world, id, SERVER_HEAP) &&
-            parameter_get(world, id, SERVER_HEAP) > parameter_get(world, host, MACHINE_RAM))
-            memcpy(result->oversized_heap, process->name, NAME_BYTES);
+        if (process->kind != KIND_SERVER || !parameter_is_written(world, id, SERVER_HEAP))
+            continue;
+        const uint64_t heap = parameter_get(world, id, SERVER_HEAP);
+        total_heap += heap;
+        if (!largest || heap > parameter_get(world, largest, SERVER_HEAP))
+            largest = id;
     }
-    if (!is_used && !result->unused_host[0])
-        memcpy(result->unused_host, component_at(world, host)->name, NAME_BYTES);
+    if (!is_used)
+        add_listed_host(&result->unused_hosts, component_at(world, host));
+    if (total_heap <= parameter_get(world, host, MACHINE_RAM))
+        return;
+    add_listed_host(&result->overcommitted_hosts, component_at(world, host));
+    if (!result->oversized_heap[0])
+        memcpy(result->oversized_heap, component_at(world, largest)->name, NAME_BYTES);
 }
 
 bool design_cost(const struct brief *brief, const struct world *world, struct brief_result *result,

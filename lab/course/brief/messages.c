@@ -36,21 +36,29 @@ void brief_money_add(struct text *to, const struct brief *brief, uint64_t amount
     money_add_amount(to, amount, brief_is_in_won(brief), language);
 }
 
+static void append_host_warning(struct text *to, const char *warning,
+                                const struct brief_hosts *hosts)
+{
+    if (!hosts->count)
+        return;
+    text_printf(to, " %s: ", warning);
+    for (uint32_t i = 0; i < hosts->count; i++)
+        text_printf(to, "%s%s", hosts->names[i], i + 1 < hosts->count ? ", " : ".");
+}
+
 static void append_design_warnings(struct text *to, const struct brief_result *result,
                                    enum language language)
 {
-    if (result->unused_host[0])
-        text_printf(to,
-                    tr(language, " Host %s is unused: it runs nothing, but costs money.",
-                       " %s 호스트는 아무것도 실행하지 않는데 비용이 듭니다."),
-                    result->unused_host);
-    if (result->oversized_heap[0])
-        text_printf(
-            to,
-            tr(language,
-               " The heap of %s exceeds the RAM of its host, so the kernel can kill it under load.",
-               " %s 서버의 힙이 호스트의 RAM보다 커서 부하가 걸리면 커널이 종료할 수 있습니다."),
-            result->oversized_heap);
+    append_host_warning(to,
+                        tr(language, "Unused hosts run nothing, but cost money",
+                           "아무것도 실행하지 않는데 비용이 드는 호스트가 있습니다"),
+                        &result->unused_hosts);
+    append_host_warning(
+        to,
+        tr(language,
+           "The kernel can kill a server under load where the total heap exceeds the host's RAM",
+           "힙의 합계가 RAM보다 큰 호스트에서는 부하가 걸리면 커널이 서버를 종료할 수 있습니다"),
+        &result->overcommitted_hosts);
 }
 
 void brief_summary_add(struct text *to, const struct brief *brief,
