@@ -111,6 +111,33 @@ static void write_table_json(const struct explore *explore, const int *values, i
     putchar('\n');
 }
 
+static void print_experiment_warning(void *file, const char *line)
+{
+    fprintf(file, "%s\n", PRINTABLE(line));
+}
+
+static struct experiment_warning_output make_stderr_output(enum language language)
+{
+    return (struct experiment_warning_output){
+        .language = language, .report = print_experiment_warning, .user = stderr};
+}
+
+static void warn_about_stalled_rows(const struct explore *explore, const int *values, int count,
+                                    enum language language)
+{
+    const struct experiment *experiment = explore->experiment;
+    const uint32_t line = experiment->controls[explore->position.tab].line;
+    struct error warning = {0};
+    for (int i = 0; i < count; i++) {
+        const struct explore_row *row = explore_find_value_row(explore, values[i]);
+        for (int k = 0; row && k < experiment->measure_count && !warning.id; k++)
+            experiment_result_describe_stall(experiment, &row->result,
+                                             experiment->measures[k].probe, line, &warning);
+    }
+    if (warning.id)
+        experiment_report_warning(experiment, &warning, make_stderr_output(language));
+}
+
 /* Returns false with the first failed row's error in `why`, and then prints nothing. */
 static bool compute_and_print_rows(struct explore *explore, const struct explore_arguments *command,
                                    enum language language, struct text *why)
@@ -129,6 +156,7 @@ static bool compute_and_print_rows(struct explore *explore, const struct explore
             return false;
         }
     }
+    warn_about_stalled_rows(explore, values, count, language);
     if (command->prints_json)
         write_table_json(explore, values, count);
     else if (command->prints_markdown)
@@ -191,6 +219,8 @@ static int compute_and_print_tradeoffs(struct explore *explore,
         experiment_append_error(why, explore->experiment, &report.error, language);
         return STATUS_WRONG;
     }
+    if (report.stall.id)
+        experiment_report_warning(explore->experiment, &report.stall, make_stderr_output(language));
     if (command->prints_json) {
         explore_write_tradeoffs_json(&(struct json){.file = stdout}, NULL, &report, true);
         putchar('\n');
@@ -261,11 +291,6 @@ static int compute_and_print_table(struct explore *explore, const struct explore
     return printed ? STATUS_HELD : STATUS_WRONG;
 }
 
-static void print_experiment_warning(void *file, const char *line)
-{
-    fprintf(file, "%s\n", PRINTABLE(line));
-}
-
 static int print_comparison_table(const struct explore_arguments *command, enum language language)
 {
     struct explore *explore = xcalloc(1, sizeof *explore);
@@ -275,10 +300,8 @@ static int print_comparison_table(const struct explore_arguments *command, enum 
     if (explore->experiment && explore->experiment->parent)
         explore->tour = NULL;
     if (explore->experiment)
-        experiment_report_warnings(
-            explore->experiment, &explore->position.plan,
-            (struct experiment_warning_output){
-                .language = language, .report = print_experiment_warning, .user = stderr});
+        experiment_report_warnings(explore->experiment, &explore->position.plan,
+                                   make_stderr_output(language));
     int status =
         explore->experiment ? compute_and_print_table(explore, command, &TEXT(why)) : STATUS_WRONG;
     if (status == STATUS_WRONG)

@@ -327,6 +327,8 @@ static inline bool request_is_refused(enum request_outcome how)
 {
     return how >= REQUEST_NOT_CONNECTED;
 }
+/* Returns the age of the oldest request that has not ended, even if it is waiting to retry. */
+uint64_t request_oldest_age_ns(const struct world *world, uint32_t id);
 void request_due(struct world *world, uint32_t id, bool user);
 void request_think(struct world *world, uint32_t id, uint32_t users, uint64_t delay_ns);
 void request_delay_over(struct world *world, uint32_t id, uint32_t request);

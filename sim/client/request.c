@@ -486,3 +486,17 @@ void request_end_all(struct world *world, uint32_t id)
     world_cancel_timer(world, &c->timer);
     c->timer_ns = 0;
 }
+
+uint64_t request_oldest_age_ns(const struct world *world, uint32_t id)
+{
+    const struct client *client = client_of(world, id);
+    const uint32_t lists[] = {client->open.first, client->delayed.first};
+    uint64_t oldest_ns = world->now_ns;
+    for (size_t list = 0; list < sizeof lists / sizeof *lists; list++)
+        for (uint32_t i = lists[list]; i != 0; i = request_at(world, i)->after) {
+            const struct request *request = request_at(world, i);
+            if (request->state != REQUEST_THINKING && request->due_ns < oldest_ns)
+                oldest_ns = request->due_ns;
+        }
+    return world->now_ns - oldest_ns;
+}

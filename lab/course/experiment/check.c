@@ -428,8 +428,8 @@ static void report_comparison_mistake(void *check, const struct error *error,
 }
 
 /* Users' files that passed before these rules existed must keep passing, so they get warnings. */
-static void report_caption_mistake(void *user, const struct error *error,
-                                   const struct experiment_plan *plan)
+static void report_mistake_or_warning(void *user, const struct error *error,
+                                      const struct experiment_plan *plan)
 {
     struct experiment_check *check = user;
     if (check->experiment->is_built_in)
@@ -447,7 +447,7 @@ static uint32_t check_experiment(struct experiment_check *check,
     const struct experiment_check initial = *check;
     check->experiment = experiment;
     check->captions = (struct caption_check){
-        .experiment = experiment, .handler = report_caption_mistake, .user = check};
+        .experiment = experiment, .handler = report_mistake_or_warning, .user = check};
     check_all_values_build(check);
     if (!check->count)
         experiment_report_warnings(experiment, &experiment->defaults,
@@ -461,7 +461,8 @@ static uint32_t check_experiment(struct experiment_check *check,
                                             : check_plan_with_each_fault);
     bool can_run = check->count == 0;
     if (can_run && !tour)
-        experiment_check_comparisons(experiment, report_comparison_mistake, check);
+        experiment_check_comparisons(experiment, report_comparison_mistake,
+                                     report_mistake_or_warning, check);
     if (can_run && !tour && !experiment_is_stepper(experiment)) {
         captions_check_conditions(&check->captions);
         captions_sweep_states(&check->captions, check->state_count);

@@ -13,7 +13,7 @@
 
 struct comparison_check {
     const struct experiment *experiment;
-    experiment_mistake_handler *handler;
+    experiment_mistake_handler *handler, *warning_handler;
     void *user;
     struct experiment_run runs[MAX_COMPARED_RUNS]; /* Cells, claims and scenes share many plans. */
     int run_count;
@@ -87,11 +87,15 @@ static void check_tradeoffs_table(struct comparison_check *check, const struct t
     for (int option = 0; option < table->option_total; option++)
         for (int column = 0; column < table->column_total; column++) {
             const struct tradeoffs_cell cell = {option, column};
-            results[option][column] = run_plan_once(check, tradeoffs_make_plan(table, cell));
+            const struct experiment_plan plan = tradeoffs_make_plan(table, cell);
+            results[option][column] = run_plan_once(check, plan);
             if (!tradeoffs_verify_run(table, cell, results[option][column], &error)) {
                 check->handler(check->user, &error, NULL);
                 return;
             }
+            if (tradeoffs_describe_stall(check->experiment, &table->columns[column],
+                                         results[option][column], &error))
+                check->warning_handler(check->user, &error, &plan);
         }
     for (int i = 0; i < table->claim_count; i++)
         check_claim(check, table, results, &table->claims[i], true);
@@ -105,11 +109,13 @@ static void check_tradeoffs_table(struct comparison_check *check, const struct t
 }
 
 void experiment_check_comparisons(const struct experiment *experiment,
-                                  experiment_mistake_handler *handler, void *user)
+                                  experiment_mistake_handler *handler,
+                                  experiment_mistake_handler *warning_handler, void *user)
 {
     struct comparison_check *check = xcalloc(1, sizeof *check);
     check->experiment = experiment;
     check->handler = handler;
+    check->warning_handler = warning_handler;
     check->user = user;
     for (int i = 0; i < experiment->question_count; i++)
         if (experiment->questions[i].table)

@@ -9,6 +9,7 @@ typedef void experiment_mistake_handler(void *user, const struct error *error,
                                         const struct experiment_plan *plan);
 
 void experiment_check_comparisons(const struct experiment *experiment,
-                                  experiment_mistake_handler *handler, void *user);
+                                  experiment_mistake_handler *handler,
+                                  experiment_mistake_handler *warning_handler, void *user);
 
 #endif

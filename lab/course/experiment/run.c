@@ -91,8 +91,10 @@ static void apply_next_fault(struct experiment_run *run)
     const struct experiment_fault *fault = &run->plan.faults[run->next_fault];
     struct plan_operation operation;
     bool is_possible;
-    if (run->next_fault == 0)
+    if (run->next_fault == 0) {
         store_measured_metric_values(run, true);
+        experiment_run_record_usual_latency(run);
+    }
     if (fault->action == EXPERIMENT_REPAIR) {
         is_possible = experiment_run_find_repair(run, fault->repaired, &operation);
     } else {
@@ -253,6 +255,7 @@ void experiment_run_measure_results(struct experiment_run *run)
         return;
     store_measured_metric_values(run, false);
     run->result.damage = measure_damage(run);
+    run->result.stall = experiment_run_find_stall(run);
     run->result.growing_probes = 0;
     for (int i = 0; i < experiment->probe_count; i++)
         if (is_downtime_growing(run, i))

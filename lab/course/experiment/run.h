@@ -9,13 +9,20 @@
 #include "lab/course/experiment/operation.h"
 #include "lab/search/limit/capacity.h"
 
-#define EXPERIMENT_POLL_NS (50 * MS_NS) /* How often the `until` lines are evaluated. */
+#define EXPERIMENT_POLL_NS       (50 * MS_NS) /* How often the `until` lines are evaluated. */
+#define EXPERIMENT_TIMED_CLIENTS 16
 
 /* The totals of the whole system. */
 struct experiment_damage {
     int64_t lost, failed;
     uint64_t downtime_ns;
     bool is_down;
+};
+
+/* The requests of a client that have waited unusually long, and that no metric has counted yet. */
+struct experiment_stall {
+    char client[NAME_BYTES];
+    uint64_t requests, oldest_ns; /* Both are 0 if no client has such requests. */
 };
 
 struct experiment_result {
@@ -30,6 +37,7 @@ struct experiment_result {
     struct plan_operation operations[EXPERIMENT_FAULTS];
     /* Their difference is the damage that the latest fault caused. */
     struct experiment_damage damage, baseline;
+    struct experiment_stall stall;   /* It is measured only in a user's experiment. */
     struct capacity_search capacity; /* For a capacity search, only this and `error` are set. */
     struct error error; /* Why the run failed, with its line and column; `id` is NULL otherwise. */
 };
@@ -43,6 +51,8 @@ struct experiment_run {
     bool is_warm;
     uint64_t polled_ns; /* When the `until` lines were last evaluated. */
     struct experiment_result result;
+    /* The maximum latency of each client before the first fault, or 0 if it is unknown. */
+    uint64_t usual_latency_ns[EXPERIMENT_TIMED_CLIENTS];
     /* An earlier fault has scheduled a command on each of these hosts, such as a restart. */
     struct busy_host {
         uint32_t machine;
@@ -86,6 +96,15 @@ bool experiment_run_targets_component(const struct experiment_run *run,
 bool experiment_run_has_pending_commands(const struct experiment_run *run);
 /* Records that the plan's next fault is about to run as this operation. */
 void experiment_run_record_operation(struct experiment_run *run, struct plan_operation operation);
+
+/* --- Waiting requests (run_stall.c) ----------------------------------------------------------- */
+
+void experiment_run_record_usual_latency(struct experiment_run *run);
+struct experiment_stall experiment_run_find_stall(const struct experiment_run *run);
+/* Returns true, and sets a warning about this line, if the probe's value omits a stall. */
+bool experiment_result_describe_stall(const struct experiment *experiment,
+                                      const struct experiment_result *result, int probe,
+                                      uint32_t line, struct error *warning);
 
 /* --- Capacity (run_capacity.c) ---------------------------------------------------------------- */
 

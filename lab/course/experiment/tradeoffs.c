@@ -119,6 +119,15 @@ bool tradeoffs_verify_run(const struct tradeoffs *table, struct tradeoffs_cell c
     return !error->id;
 }
 
+bool tradeoffs_describe_stall(const struct experiment *experiment,
+                              const struct tradeoffs_column *column,
+                              const struct experiment_result *result, struct error *warning)
+{
+    return column->kind == TRADEOFFS_METRIC &&
+           experiment_result_describe_stall(experiment, result, column->measure.probe, column->line,
+                                            warning);
+}
+
 /* Also appends the value for the error message. Returns false if the cell has no value. */
 static bool read_claimed_value(const struct tradeoffs_column *column,
                                const struct experiment_result *result, struct value *value,

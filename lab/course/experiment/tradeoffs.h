@@ -134,6 +134,10 @@ enum capacity_cause tradeoffs_get_cause(const struct tradeoffs_column *column,
 /* Returns false, with the reason and its line, if the cell's run failed or skipped a fault. */
 bool tradeoffs_verify_run(const struct tradeoffs *table, struct tradeoffs_cell cell,
                           const struct experiment_result *result, struct error *error);
+/* Returns true, with a warning, if the cell's figure omits requests that were still waiting. */
+bool tradeoffs_describe_stall(const struct experiment *experiment,
+                              const struct tradeoffs_column *column,
+                              const struct experiment_result *result, struct error *warning);
 /* `left` and `right` are the results of the claim's cells. Returns false with the reason, which
  * is ERROR_EXPLORE_EXPECT unless the claim itself is invalid. */
 bool tradeoffs_verify_claim(const struct tradeoffs *table, const struct tradeoffs_claim *claim,

@@ -9,6 +9,7 @@
 #include "lab/course/experiment/run.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/session/language/script.h"
+#include "sim/engine/hash.h"
 #include "sim/engine/minmax.h"
 
 #define BUILD_WARNINGS 16
@@ -49,6 +50,13 @@ static void report_error_as_warning(const struct warning_search *search, const s
     struct warning warning = {.line = line, .column = 1};
     error_add(&TEXT(warning.text), error, search->output.language);
     report_experiment_warning(search, &warning);
+}
+
+void experiment_report_warning(const struct experiment *experiment, const struct error *warning,
+                               struct experiment_warning_output output)
+{
+    report_error_as_warning(&(struct warning_search){experiment, NULL, output}, warning,
+                            warning->line);
 }
 
 /* --- Settings without effect ------------------------------------------------------------------ */
@@ -195,34 +203,126 @@ static bool are_options_identical(const struct experiment *experiment, int a, in
     return true;
 }
 
+static uint64_t hash_setting_text(uint64_t hash, const char *text)
+{
+    return hash_add_bytes(hash, text, strlen(text) + 1);
+}
+
+static uint64_t hash_world_parameters(uint64_t hash, const struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct kind *kind = component_kind(world, id);
+        hash = hash_setting_text(hash, component_at(world, id)->name);
+        for (unsigned i = 0; i < kind->parameter_count; i++) {
+            char value[COMMAND_BYTES] = "";
+            parameter_add(&TEXT(value), world, &kind->parameters[i], parameter_get(world, id, i));
+            hash = hash_setting_text(hash, value);
+        }
+    }
+    return hash;
+}
+
+/* A value's `set` is left out, because the parameters show whether it changed anything. */
+static uint64_t hash_operation_commands(uint64_t hash, const struct experiment_run *run,
+                                        struct plan_operation operation)
+{
+    struct operation_cursor cursor = {
+        .experiment = run->experiment, .plan = &run->plan, .operation = operation};
+    for (struct command command; operation_next_command(&cursor, &command);) {
+        char line[2 * COMMAND_BYTES] = "";
+        if (operation.action == EXPERIMENT_NONE && strcmp(command_word(&command, 0), "set") == 0)
+            continue;
+        language_join(&TEXT(line), &command);
+        hash = hash_setting_text(hash, line);
+    }
+    return hash;
+}
+
+/* A value can also act through the `when=` of an action, a role or a line that times the run. */
+static uint64_t hash_run_schedule(uint64_t hash, const struct experiment_run *run)
+{
+    const struct experiment *experiment = run->experiment;
+    const uint64_t times_ns[] = {plan_get_warm_up_ns(experiment, &run->plan),
+                                 plan_get_end_ns(experiment, &run->plan)};
+    hash = hash_add_bytes(hash, times_ns, sizeof times_ns);
+    for (int i = 0; i < experiment->ending_count; i++)
+        if (plan_meets_filter(experiment, &run->plan, EXPERIMENT_NONE,
+                              &experiment->endings[i].when))
+            hash = hash_add_bytes(hash, &i, sizeof i);
+    for (int i = 0; i < run->plan.fault_count; i++) {
+        if (run->plan.faults[i].action == EXPERIMENT_REPAIR)
+            continue;
+        struct plan_operation operation =
+            experiment_run_resolve_action(run, run->plan.faults[i].action);
+        hash = hash_operation_commands(hash, run, operation);
+        operation.is_repair = true;
+        hash = hash_operation_commands(hash, run, operation);
+    }
+    return hash;
+}
+
+/* Summarizes what the option's runs are given. Returns 0 if one of its systems cannot be built. */
+static uint64_t hash_option_settings(const struct experiment *experiment, int option)
+{
+    uint64_t hash = HASH_START;
+    for (int column = 0; hash && column < experiment->tradeoffs->column_count; column++) {
+        const struct experiment_plan plan =
+            tradeoffs_make_plan(experiment->tradeoffs, (struct tradeoffs_cell){option, column});
+        struct experiment_run run = {0};
+        if (plan_has_all_typed_numbers(experiment, &plan) &&
+            experiment_run_open(&run, experiment, &plan, (struct session_options){0})) {
+            hash = hash_world_parameters(hash, session_variant(run.session, 0)->world);
+            hash = hash_operation_commands(hash, &run,
+                                           (struct plan_operation){.action = EXPERIMENT_NONE});
+            hash = hash_run_schedule(hash, &run);
+        } else {
+            hash = 0;
+        }
+        session_close(run.session);
+    }
+    return hash;
+}
+
 static void warn_about_identical_options(const struct warning_search *search)
 {
     const struct tradeoffs *table = search->experiment->tradeoffs;
-    for (int b = 1; table && b < table->option_count; b++) {
+    uint64_t hashes[TRADEOFFS_OPTIONS];
+    for (int b = 0; table && b < table->option_count; b++) {
         struct error error;
         int a = 0;
-        while (a < b && !are_options_identical(search->experiment, a, b))
+        hashes[b] = hash_option_settings(search->experiment, b);
+        while (hashes[a] != hashes[b])
             a++;
-        if (a == b)
+        if (a == b || !hashes[b])
             continue;
-        error_set(&error, ERROR_EXPLORE_SAME_OPTIONS, 0, table->options[a].name,
-                  table->options[b].name);
+        error_set(&error,
+                  are_options_identical(search->experiment, a, b) ? ERROR_EXPLORE_SAME_OPTIONS
+                                                                  : ERROR_EXPLORE_SAME_SYSTEMS,
+                  0, table->options[a].name, table->options[b].name);
         report_error_as_warning(search, &error, table->options[b].line);
     }
 }
 
-/* A column can have a fault and a `settle` that no action has by itself. */
-static uint64_t find_shortest_time_after(const struct experiment *experiment, int action,
-                                         uint64_t shortest_ns)
+/* Returns how long the run continues after the action, or TIME_NEVER if the plan lacks it. */
+static uint64_t find_time_after(const struct experiment *experiment,
+                                const struct experiment_plan *plan, int action)
 {
-    const struct tradeoffs *table = experiment->tradeoffs;
-    for (int i = 0; table && i < table->option_count * table->column_count; i++) {
+    const uint64_t end_ns = plan_get_end_ns(experiment, plan);
+    for (int i = plan->fault_count - 1; i >= 0; i--)
+        if (plan->faults[i].action == action && plan->faults[i].time_ns < end_ns)
+            return end_ns - plan->faults[i].time_ns;
+    return TIME_NEVER;
+}
+
+/* Only the runs that are shown count: the requested one, and those of the table's cells. */
+static uint64_t find_shortest_time_after(const struct warning_search *search, int action)
+{
+    const struct tradeoffs *table = search->experiment->tradeoffs;
+    uint64_t shortest_ns = find_time_after(search->experiment, search->plan, action);
+    for (int i = 0; i < table->option_count * table->column_count; i++) {
         const struct experiment_plan plan = tradeoffs_make_plan(
             table, (struct tradeoffs_cell){i / table->column_count, i % table->column_count});
-        const uint64_t end_ns = plan_get_end_ns(experiment, &plan);
-        for (int k = 0; k < plan.fault_count; k++)
-            if (plan.faults[k].action == action && plan.faults[k].time_ns < end_ns)
-                shortest_ns = min_u64(shortest_ns, end_ns - plan.faults[k].time_ns);
+        shortest_ns = min_u64(shortest_ns, find_time_after(search->experiment, &plan, action));
     }
     return shortest_ns;
 }
@@ -259,8 +359,8 @@ static void warn_about_action(const struct warning_search *search, int action)
     plan_add_fault(&plan, action, 0);
     struct operation_cursor cursor = {
         .experiment = experiment, .plan = &plan, .operation.action = action};
-    const uint64_t end_ns =
-        find_shortest_time_after(experiment, action, plan_get_end_ns(experiment, &plan));
+    const uint64_t end_ns = experiment->tradeoffs ? find_shortest_time_after(search, action)
+                                                  : plan_get_end_ns(experiment, &plan);
     while (operation_next_line(&cursor, &command))
         warn_if_unfinished(search, &command, end_ns);
 }

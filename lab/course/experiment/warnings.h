@@ -18,5 +18,8 @@ struct experiment_warning_output {
 void experiment_report_warnings(const struct experiment *experiment,
                                 const struct experiment_plan *plan,
                                 struct experiment_warning_output output);
+/* Reports one warning that a run revealed, in the same form. */
+void experiment_report_warning(const struct experiment *experiment, const struct error *warning,
+                               struct experiment_warning_output output);
 
 #endif

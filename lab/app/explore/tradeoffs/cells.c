@@ -127,6 +127,8 @@ static void describe_tradeoffs_cell(struct tradeoffs_report *report,
             report->error = error;
         return;
     }
+    if (!report->stall.id)
+        tradeoffs_describe_stall(report->experiment, column, &row->result, &report->stall);
     figure->rank =
         tradeoffs_is_failure(column, &row->result) ? TRADEOFFS_FAILURE : TRADEOFFS_ORDINARY;
     if (column->kind == TRADEOFFS_VERDICT)

@@ -28,6 +28,8 @@ struct tradeoffs_report {
     size_t advice_bytes;
     char conditions[EXPLORE_TEXT_BYTES]; /* The fields and the `conditions` line. */
     struct error error; /* The error of the first cell that failed. `id` is NULL if none did. */
+    struct error
+        stall; /* Likewise, the warning about the first cell that omits waiting requests. */
 };
 
 /* --- The runs (cells.c) ----------------------------------------------------------------------- */

@@ -146,13 +146,19 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
 {
     const struct explore *explore = explore_get_state(model);
     const char *warning = explore->experiment->tradeoffs->warning.in[model->language];
-    char styled[EXPLORE_TEXT_BYTES] = "";
+    char styled[EXPLORE_TEXT_BYTES] = "", stall[EXPLORE_TEXT_BYTES] = "";
     struct canvas content;
     struct tradeoffs_drawing drawing = {.view = &explore->tradeoffs,
                                         .canvas = &content,
                                         .typed_text =
                                             tradeoffs_is_editing(model) ? model->field.text : NULL};
     struct rect buttons = {body.row + body.rows - 2 - canvas->large, body.column, 1, body.columns};
+    tradeoffs_make_report(&drawing.report, explore, model->language);
+    /* A figure that may be wrong matters more than the author's own warning. */
+    if (drawing.report.stall.id) {
+        error_add(&TEXT(stall), &drawing.report.stall, model->language);
+        warning = stall;
+    }
     if (warning)
         text_printf(&TEXT(styled), UI_WARN_BOLD("%s") " %s",
                     tradeoffs_get_warning_label(model->language), warning);
@@ -160,7 +166,6 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
     int warning_rows = warning ? ui_paragraph_rows(body.columns, styled) : 0;
     int warning_gap = warning != NULL;
     body.rows = buttons.row - 1 - body.row - warning_rows - warning_gap;
-    tradeoffs_make_report(&drawing.report, explore, model->language);
     int rows = draw_into_part(&drawing, canvas, body.columns);
     if (!rows)
         return;
