@@ -85,6 +85,47 @@ class UserMistakes(unittest.TestCase):
     def test_identical_options_get_a_warning(self):
         self.assertIn("`short` and `long` have identical", run("check", "table.lab", TABLE.format(freeze="3s", settle="", setting="")))
 
+    def test_a_table_that_omits_waiting_requests_gets_a_warning(self):
+        table = TABLE.format(freeze="3s", settle="", setting="timeout=long").replace("rate=20/s", "rate=20/s connections=400")
+        for fault, warns in (("pause web", True), ("power-cut app", True), ("set web external=60s\nalso after 1s set web external=0s", True),
+                             ("kill web && set users retry=100 retry_delay=3s", True), ("kill web", False), ("pause web for 3s", False)):
+            for command, *options in (["check"], ["explore", "--tradeoffs"], ["explore", "z@2s", "--compare", "timeout"]):
+                output = run(command, "table.lab", table.replace("pause web for 3s", fault), *options)
+                self.assertEqual("are still waiting" in output, warns, output)
+        self.assertNotIn("warning", run("check", "table.lab", table.replace(" for 3s", "").replace("failed users.failed", "failed users.throughput")))
+        slow = table.replace("web on app", "web on app external=3s").replace("pause web for 3s", "set web maxThreads=300")
+        self.assertNotIn("warning", run("check", "table.lab", slow.replace("timeout=1s", "timeout=5s")))
+
+    def test_only_the_runs_of_a_table_can_end_during_a_fault(self):
+        unused = TABLE.format(freeze="3s", settle='action x "Long" pause web for 300s', setting="timeout=long")
+        later = TABLE.format(freeze="15s", settle='action x "Grow" set web maxThreads=100', setting="timeout=long").replace("z@2s", "z@2s x@30s")
+        for table in (unused, later):
+            self.assertNotIn("warning", run("check", "table.lab", table))
+        self.assertIn("in the middle of this fault", run("explore", "table.lab", unused, "x@2s", "--compare", "timeout"))
+
+    def test_options_are_identical_if_their_values_have_the_same_effect(self):
+        table = TABLE.format(freeze="3s", settle="", setting="timeout=long")
+        for short, long, warns in (("", "", True), ("set users timeout=20s", "set users timeout=20000ms", True), ("", "set users timeout=1s", True),
+                                   ("", "set web maxThreads=200", True), ("", "set web maxThreads=201", False), ("", "at 1s kill web", False),
+                                   ("", '\nsettle 30s when=timeout:long', False)):
+            text = table.replace('"20 s" set users timeout=20s', f'"20 s" {long}').replace('value short "1 s"', f'value short "1 s" {short}')
+            output = run("check", "table.lab", text)
+            self.assertEqual("identical settings" in output, warns, output)
+
+    def test_a_limit_that_a_retest_lowers_names_the_setting_that_raises_it(self):
+        world = """machine p
+machine a cores=4
+machine d
+add mysql db on d
+add table t on db rows=100
+route q "begin; select t random(100); sleep 150ms; commit"
+route f "work 1ms"
+add server web on a stack=tomcat service=1ms external=20ms maximumPoolSize=1 maxThreads=4
+add client u on p to=web route=q:2%,f:98% rate=10/s connections=500 timeout=5s
+goal "max" u.latency_max < 400ms
+"""
+        self.assertIn("Bottleneck: the connection pool of web", run("limit", "world.lab", world))
+
     def test_a_wrong_master_address_is_not_repaired(self):
         for host in ("127.0.0.1", "localhost", "mian"):
             world = run("import", "compose.yaml", SENTINEL.format(f"REDIS_MASTER_HOST={host}"))
@@ -177,6 +218,10 @@ class UserMistakes(unittest.TestCase):
         extra = "machine idle\nmachine small ram=1GiB\nadd server big on small heap=2GiB\n"
         results = [json.loads(run("brief orders-never-lost", "design.lab", text, "--json")) for text in (design, design + extra)]
         self.assertEqual([(result["unused_host"], result["oversized_heap"]) for result in results], [(None, None), ("idle", "big")])
+        design += "machine idle\nmachine spare\nmachine small ram=1GiB\nadd server one on small heap=700m\nadd server two on small heap=700m\n"
+        result = json.loads(run("brief orders-never-lost", "design.lab", design, "--json"))
+        self.assertEqual((result["unused_hosts"], result["overcommitted_hosts"]), (["idle", "spare"], ["small"]))
+        self.assertRegex(" ".join(run("brief orders-never-lost", "design.lab", design).split()), "idle, spare.*RAM: small")
 
 
 unittest.main()
