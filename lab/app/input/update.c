@@ -11,6 +11,7 @@
 #include "lab/app/input/timeline_drag.h"
 #include "lab/app/model/screens.h"
 #include "lab/app/clock/task.h"
+#include "sim/engine/ascii.h"
 
 bool update_is_too_small(const struct model *model)
 {
@@ -97,6 +98,11 @@ void update_type(struct model *model, struct field *field, const struct key *key
         field_key(field, key);
 }
 
+static bool is_letter_key(const struct key *key)
+{
+    return key->code == KEY_CODE_TEXT && (key->utf8[0] & 0x80 || ascii_is_letter(key->utf8[0]));
+}
+
 static void act(struct model *model, const struct key *key)
 {
     if (update_is_too_small(model)) {
@@ -116,6 +122,8 @@ static void act(struct model *model, const struct key *key)
         return;
     if (field)
         update_type(model, field, key);
+    else if (model_place(model)->start_typing && is_letter_key(key))
+        model_place(model)->start_typing(model, key);
     else if (key->code == KEY_CODE_TEXT && key->syllable)
         model_tell(model, "%s",
                    tr(model->language, "Korean input is on. Switch your keyboard to English.",

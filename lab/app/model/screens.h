@@ -134,6 +134,8 @@ struct screen {
     struct field *(*field)(struct model *model); /* If NULL, the model's field is used. */
     /* Handles a key that has no action. If NULL, the key goes into the field. */
     void (*type)(struct model *model, struct field *field, const struct key *key);
+    /* Opens the screen's text field with a letter that is not one of its keys. May be NULL. */
+    void (*start_typing)(struct model *model, const struct key *key);
 };
 
 /* Returns the screen's state, which starts zeroed and lives as long as the model. The screen
