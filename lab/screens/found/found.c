@@ -79,9 +79,12 @@ void view_found(const struct model *model, struct canvas *canvas)
     const char *title = found->query[0] ? tr(model->language, "Search", "검색")
                                         : tr(model->language, "All questions", "모든 질문");
     struct rect body = page_header(canvas, &(struct page_header){.title = title, .right = count});
-    snprintf(query, sizeof query, "/ %s",
-             found->query[0] ? found->query
-                             : tr(model->language, "Ask in your own words", "직접 질문하기"));
+    if (found->query[0])
+        snprintf(query, sizeof query, "/ %s", found->query);
+    else
+        snprintf(query, sizeof query, "%s",
+                 tr(model->language, "Press / to ask in your own words",
+                    "/를 누르고 직접 질문해 보세요"));
     ui_text_ellipsis(canvas, body.row, body.column, body.column + body.columns, STYLE_STRONG,
                      query);
     canvas_spot(canvas, body.row, body.column, 1, body.columns, spot_key("/"));

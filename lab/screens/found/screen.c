@@ -25,6 +25,12 @@ static void open_search_prompt(struct model *model)
     field_clear(&model->field);
 }
 
+static void start_query(struct model *model, const struct key *key)
+{
+    open_search_prompt(model);
+    field_key(&model->field, key);
+}
+
 static void open_search(struct model *model, uint64_t mode)
 {
     if (mode != SEARCH_ALL_ANSWERS) {
@@ -189,5 +195,6 @@ const struct screen found_screen = {.name = "found",
                                     .draw = view_found,
                                     .keys = keys,
                                     .step = step,
+                                    .start_typing = start_query,
                                     .open = open_search,
                                     .listener = &listener};
