@@ -81,7 +81,9 @@ export default {
     await host.press('f', 'Next person');
     await paste('Minsu: Check the volume\nJiyeong: SIGTERM is not a crash\nHajun: Test a restart');
     await host.shows('See the summary');
-    const summary = await host.press('Enter', 'Markdown');
+    await host.press('Enter', 'Markdown');
+    await until(async () => !(await host.text()).includes('Computing the table'), () => 'the table is not finished');
+    const summary = await host.shows('Markdown');
     for (const words of ['40,000', '1,500', '700', 'Check the volume', 'Test a restart']) assert.ok(summary.includes(words), summary);
     await host.page.waitForURL(/#list=summary$/);
     await host.stored();

@@ -4,10 +4,20 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "sim/engine/minmax.h"
 
 #define CONCLUSION_MAX_COLUMNS 16
 
-static struct saved_result make_conclusion_key(const struct saved_attempt *attempt,
+/* The first answer has no suffix, because older versions store and read only that one. */
+static struct saved_result add_answer_suffix(struct saved_result key, uint32_t answer)
+{
+    struct text name = {key.name, sizeof key.name, strlen(key.name), false};
+    if (answer)
+        text_printf(&name, "/%u", answer + 1);
+    return key;
+}
+
+static struct saved_result make_conclusion_key(const struct saved_attempt *attempt, uint32_t answer,
                                                enum language language, enum conclusion_part part)
 {
     static const char *const names[CONCLUSION_PARTS] = {"question", "conditions", "cells",
@@ -15,14 +25,15 @@ static struct saved_result make_conclusion_key(const struct saved_attempt *attem
     struct saved_result key = {.topic = "meeting-conclusion", .started_ms = attempt->started_ms};
     memcpy(key.subject, attempt->lesson, sizeof key.subject);
     text_printf(&TEXT(key.name), "%s/%s", names[part], tr(language, "en", "ko"));
-    return key;
+    return add_answer_suffix(key, answer);
 }
 
 bool conclusion_store(struct progress *progress, const struct saved_attempt *attempt,
-                      enum language language, const struct conclusion *conclusion, uint64_t now_ms)
+                      uint32_t answer, enum language language, const struct conclusion *conclusion,
+                      uint64_t now_ms)
 {
     for (enum conclusion_part part = 0; part < CONCLUSION_PARTS; part++) {
-        struct saved_result key = make_conclusion_key(attempt, language, part);
+        struct saved_result key = make_conclusion_key(attempt, answer, language, part);
         key.number = conclusion->column_count;
         if (!progress_result_text(progress, &key, conclusion->parts[part], now_ms))
             return false;
@@ -31,10 +42,10 @@ bool conclusion_store(struct progress *progress, const struct saved_attempt *att
 }
 
 bool conclusion_load(struct progress *progress, const struct saved_attempt *attempt,
-                     enum language language, struct conclusion *conclusion)
+                     uint32_t answer, enum language language, struct conclusion *conclusion)
 {
     for (enum conclusion_part part = 0; part < CONCLUSION_PARTS; part++) {
-        struct saved_result key = make_conclusion_key(attempt, language, part);
+        struct saved_result key = make_conclusion_key(attempt, answer, language, part);
         if (!progress_result_find(progress, &key, conclusion->parts[part], CONCLUSION_BYTES) ||
             key.number < 1 || key.number > CONCLUSION_MAX_COLUMNS) {
             memset(conclusion, 0, sizeof *conclusion);
@@ -45,12 +56,45 @@ bool conclusion_load(struct progress *progress, const struct saved_attempt *atte
     return true;
 }
 
-struct saved_result conclusion_make_question_key(uint64_t meeting_ms, const char *lesson)
+static struct saved_result make_due_count_key(const struct saved_attempt *attempt)
+{
+    struct saved_result key = {
+        .topic = "meeting-conclusion", .started_ms = attempt->started_ms, .name = "due"};
+    memcpy(key.subject, attempt->lesson, sizeof key.subject);
+    return key;
+}
+
+void conclusion_store_due_count(struct progress *progress, const struct saved_attempt *attempt,
+                                uint32_t count, uint64_t now_ms)
+{
+    struct saved_result key = make_due_count_key(attempt);
+    key.number = count;
+    progress_result(progress, &key, now_ms);
+}
+
+uint32_t conclusion_load_due_count(struct progress *progress, const struct saved_attempt *attempt)
+{
+    struct saved_result key = make_due_count_key(attempt);
+    char unused[1];
+    progress_result_find(progress, &key, unused, sizeof unused);
+    return min_u32((uint32_t)key.number, TOPIC_ANSWERS_MAX);
+}
+
+struct saved_result conclusion_make_question_key(uint64_t meeting_ms, const char *lesson,
+                                                 uint32_t answer)
 {
     struct saved_result key = {
         .topic = "meeting-asked", .started_ms = meeting_ms, .name = "question"};
     text_add(&TEXT(key.subject), lesson);
-    return key;
+    return add_answer_suffix(key, answer);
+}
+
+struct saved_result conclusion_make_answer_key(uint64_t meeting_ms, const char *lesson,
+                                               uint32_t answer)
+{
+    struct saved_result key = {.topic = "meeting-answer", .started_ms = meeting_ms, .name = "name"};
+    text_add(&TEXT(key.subject), lesson);
+    return add_answer_suffix(key, answer);
 }
 
 void progress_result_update(struct progress *progress, struct saved_result key, const char *text,

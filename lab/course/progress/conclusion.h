@@ -5,8 +5,9 @@
 
 #include "lab/course/progress/progress.h"
 
-#define ASKED_BYTES      512
-#define CONCLUSION_BYTES 4096
+#define ASKED_BYTES       512
+#define CONCLUSION_BYTES  4096
+#define TOPIC_ANSWERS_MAX 8 /* Each question of a lesson's experiment can have its own. */
 
 enum conclusion_part {
     CONCLUSION_QUESTION, /* The table's own question. */
@@ -22,14 +23,26 @@ struct conclusion {
     int column_count; /* 0 if the topic has no conclusion. */
 };
 
+/* `answer` counts the topic's answers from 0, here and below. */
 bool conclusion_store(struct progress *progress, const struct saved_attempt *attempt,
-                      enum language language, const struct conclusion *conclusion, uint64_t now_ms);
+                      uint32_t answer, enum language language, const struct conclusion *conclusion,
+                      uint64_t now_ms);
 /* Returns false and empties `conclusion` if the attempt has none. */
 bool conclusion_load(struct progress *progress, const struct saved_attempt *attempt,
-                     enum language language, struct conclusion *conclusion);
-/* Returns the key of the group's question on a lesson. A `meeting_ms` of 0 means the next
+                     uint32_t answer, enum language language, struct conclusion *conclusion);
+/* Stores how many conclusions the topic has once its tables are complete, so that a missing one is
+ * noticed after a restart. */
+void conclusion_store_due_count(struct progress *progress, const struct saved_attempt *attempt,
+                                uint32_t count, uint64_t now_ms);
+/* Returns 0 if the group has not reached the topic's answers, or if an older version stored it. */
+uint32_t conclusion_load_due_count(struct progress *progress, const struct saved_attempt *attempt);
+/* Returns the key of a question that the group has on a lesson. A `meeting_ms` of 0 means the next
  * meeting. */
-struct saved_result conclusion_make_question_key(uint64_t meeting_ms, const char *lesson);
+struct saved_result conclusion_make_question_key(uint64_t meeting_ms, const char *lesson,
+                                                 uint32_t answer);
+/* Returns the key of the name of the experiment's question that answers it. */
+struct saved_result conclusion_make_answer_key(uint64_t meeting_ms, const char *lesson,
+                                               uint32_t answer);
 /* Stores a text of up to ASKED_BYTES, unless it is already stored. An empty text is stored only
  * to replace an earlier one. */
 void progress_result_update(struct progress *progress, struct saved_result key, const char *text,

@@ -132,7 +132,6 @@ void retro_write(const struct retro *retro, const struct saved_meeting *meeting)
     struct saved_attempt *attempts = calloc(PAGE_ATTEMPTS, sizeof *attempts);
     struct retro_lesson *pages = calloc(PAGE_ATTEMPTS, sizeof *pages);
     uint32_t count = 0, people = 0, questions = 0;
-    const char *names[PAGE_COUNTS];
     if (attempts && pages)
         count = progress_meeting_attempts(retro->progress, meeting->started_ms, attempts,
                                           PAGE_ATTEMPTS);
@@ -141,8 +140,7 @@ void retro_write(const struct retro *retro, const struct saved_meeting *meeting)
         retro_lesson_read(retro, &attempts[i], &pages[i]);
         uint32_t here = people_of(&pages[i]);
         people = here > people ? here : people;
-        /* The screen counts a lesson as one question, however many guesses it has. */
-        questions += retro_lesson_questions(retro, &pages[i], names) > 0;
+        questions += retro_lesson_count_answers(&pages[i]);
     }
     struct discussions discussions;
     discussions_load(retro->progress, meeting->started_ms, &discussions);

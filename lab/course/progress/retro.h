@@ -63,11 +63,14 @@ struct retro_lesson {
     struct saved_sentence sentences[PAGE_SENTENCES];
     struct saved_note notes[PAGE_NOTES];
     uint32_t guess_count, counted_count, sentence_count, note_count;
+    uint32_t due_count; /* See conclusion_load_due_count(). */
     bool has_run, has_comparison;
 };
 void retro_lesson_read(const struct retro *retro, const struct saved_attempt *attempt,
                        struct retro_lesson *page);
 void retro_lesson_write(const struct retro *retro, const struct retro_lesson *page);
+/* Returns 0 for a lesson that was only opened, which the page leaves out. */
+uint32_t retro_lesson_count_answers(const struct retro_lesson *page);
 void retro_opening_write(const struct retro *retro, const struct retro_lesson *page);
 /* Returns whether a takeaway is about the whole meeting. Older versions took one for each lesson.
  */

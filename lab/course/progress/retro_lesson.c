@@ -5,6 +5,7 @@
 #include "lab/base/words/markdown.h"
 #include "lab/course/progress/retired.h"
 #include "lab/course/progress/comparisons.h"
+#include "lab/course/progress/conclusion.h"
 #include "lab/course/progress/retro.h"
 #include "lab/base/words/words.h"
 #include "sim/engine/minmax.h"
@@ -32,6 +33,7 @@ void retro_lesson_read(const struct retro *retro, const struct saved_attempt *at
     char *run = progress_run_find(progress, attempt);
     page->has_comparison = comparison_load(retro->progress, attempt, 0, &(struct comparison){0});
     page->has_run = run != NULL;
+    page->due_count = conclusion_load_due_count(progress, attempt);
     free(run);
 }
 
@@ -128,9 +130,10 @@ static void answer_value_add(struct text *to, const struct asked *asked, int64_t
         retro_marks_add(asked->page->lesson, asked->question, number, to);
         return;
     }
-    const char *unit = word_unit(asked->retro->language, asked->unit);
+    const char *unit = word_counted(asked->retro->language, asked->unit, number);
     retro_number_add(to, number);
-    text_printf(to, "%s%s", unit == asked->unit && *unit ? " " : "", unit);
+    bool is_korean_counter = asked->retro->language == LANGUAGE_KO && unit != asked->unit;
+    text_printf(to, "%s%s", *unit && !is_korean_counter ? " " : "", unit);
 }
 
 static void put_value(const struct asked *asked, int64_t number)
@@ -331,12 +334,18 @@ static void put_sentences(const struct retro *retro, const struct retro_lesson *
     fputs(written ? "\n" : "", retro->file);
 }
 
+uint32_t retro_lesson_count_answers(const struct retro_lesson *page)
+{
+    bool was_played = page->guess_count || page->counted_count || page->sentence_count ||
+                      page->note_count || page->has_comparison;
+    return page->due_count ? page->due_count : was_played;
+}
+
 void retro_lesson_write(const struct retro *retro, const struct retro_lesson *page)
 {
     const char *names[PAGE_COUNTS];
     uint32_t count = retro_lesson_questions(retro, page, names);
-    if (!count && !page->counted_count && !page->sentence_count && !page->note_count &&
-        !page->has_comparison) /* only opened */
+    if (!retro_lesson_count_answers(page))
         return;
     retro_opening_write(retro, page);
     struct recap recap;

@@ -25,14 +25,16 @@ static void write_conclusion_table(FILE *file, char *cells, int columns)
     putc('\n', file);
 }
 
-void retro_opening_write(const struct retro *retro, const struct retro_lesson *page)
+static void write_topic_answer(const struct retro *retro, const struct retro_lesson *page,
+                               uint32_t index)
 {
     struct conclusion conclusion;
     char group_question[ASKED_BYTES] = "";
     struct saved_result key =
-        conclusion_make_question_key(page->attempt.meeting_ms, page->attempt.lesson);
+        conclusion_make_question_key(page->attempt.meeting_ms, page->attempt.lesson, index);
     progress_result_find(retro->progress, &key, group_question, sizeof group_question);
-    bool has_table = conclusion_load(retro->progress, &page->attempt, retro->language, &conclusion);
+    bool has_table =
+        conclusion_load(retro->progress, &page->attempt, index, retro->language, &conclusion);
     const char *heading = page->attempt.lesson;
     if (group_question[0])
         heading = group_question;
@@ -41,6 +43,8 @@ void retro_opening_write(const struct retro *retro, const struct retro_lesson *p
     else if (page->lesson)
         heading = page->lesson->text[retro->language].title;
     retro_write_block(retro->file, "## ", heading, MARKDOWN_HEADING | MARKDOWN_BACKTICKS);
+    if (!has_table && index < page->due_count)
+        retro_write_block(retro->file, "", retro_say(retro->language, RETRO_NO_TABLE), 0);
     if (!has_table)
         return;
     /* The table may answer a narrower question than the group's, so the reader sees both. */
@@ -55,4 +59,10 @@ void retro_opening_write(const struct retro *retro, const struct retro_lesson *p
                            conclusion.column_count);
     retro_write_block(retro->file, "", conclusion.parts[CONCLUSION_CONDITIONS],
                       MARKDOWN_BLOCK | MARKDOWN_BACKTICKS);
+}
+
+void retro_opening_write(const struct retro *retro, const struct retro_lesson *page)
+{
+    for (uint32_t i = 0; i < retro_lesson_count_answers(page); i++)
+        write_topic_answer(retro, page, i);
 }

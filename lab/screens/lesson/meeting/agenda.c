@@ -30,7 +30,7 @@ uint32_t agenda_act(const struct agenda *agenda, const struct lesson *lesson)
 void agenda_append(struct agenda *plan, const struct lesson *lesson)
 {
     text_add(&TEXT_CLEARED(plan->acts[plan->lesson_count]), act_name(lesson, act_default(lesson)));
-    plan->questions[plan->lesson_count][0] = plan->answers[plan->lesson_count][0] = 0;
+    memset(plan->answers[plan->lesson_count], 0, sizeof *plan->answers);
     memcpy(plan->lessons[plan->lesson_count++], lesson->id, SAVED_LESSON_BYTES);
 }
 
@@ -196,8 +196,6 @@ static void remove_selected(struct model *model)
             (--plan->lesson_count - position) * sizeof *plan->lessons);
     memmove(plan->acts[position], plan->acts + position + 1,
             (plan->lesson_count - position) * sizeof *plan->acts);
-    memmove(plan->questions[position], plan->questions + position + 1,
-            (plan->lesson_count - position) * sizeof *plan->questions);
     memmove(plan->answers[position], plan->answers + position + 1,
             (plan->lesson_count - position) * sizeof *plan->answers);
     meeting_of(model)->is_proposal = false;
@@ -249,6 +247,14 @@ static void open_question_field(struct model *model)
 {
     field_clear(&model->field);
     model->asking = &question_field;
+}
+
+static void start_question(struct model *model, const struct key *key)
+{
+    if (!is_planning(model))
+        return;
+    open_question_field(model);
+    field_key(&model->field, key);
 }
 
 static void move_cursor(struct model *model, int delta)
@@ -397,6 +403,7 @@ const struct screen meeting_screen = {.name = "meeting",
                                       .keys = keys,
                                       .entry_keys = offers,
                                       .step = move_cursor,
+                                      .start_typing = start_question,
                                       .row_clicked = toggle_selected,
                                       .open = enter_agenda,
                                       .listener = &meeting_listener,

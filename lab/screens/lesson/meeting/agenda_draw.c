@@ -53,10 +53,11 @@ static void draw_question_field(const struct model *model, struct canvas *canvas
     }
     ui_text(canvas, area.row, area.column + 1, area.column + area.columns, STYLE_TEXT,
             UI_FIT(area.columns - 2,
-                   tr(model->language, UI_YOU("/") " Type a question, or paste several with Ctrl-V",
-                      UI_YOU("/") " 질문을 입력하거나 Ctrl-V로 여러 개를 붙여 넣으세요"),
-                   tr(model->language, UI_YOU("/") " Type or paste your questions",
-                      UI_YOU("/") " 질문 입력 또는 붙여 넣기")));
+                   tr(model->language,
+                      "Press " UI_YOU("/") " to type a question, or paste several with Ctrl-V",
+                      UI_YOU("/") "를 누르고 질문을 입력하거나 Ctrl-V로 여러 개를 붙여 넣으세요"),
+                   tr(model->language, "Press " UI_YOU("/") " to type a question",
+                      UI_YOU("/") "를 누르고 질문을 입력하세요")));
     canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("/"));
 }
 
@@ -72,7 +73,7 @@ static const char *headline_of(const struct model *model, const struct lesson *l
     const struct lesson_text *lesson_text = &lesson->text[model->language];
     uint32_t act = agenda_act(shown_agenda(model), lesson);
     const struct agenda *agenda = shown_agenda(model);
-    const char *group_question = agenda->questions[agenda_position(agenda, lesson->id)];
+    const char *group_question = agenda->answers[agenda_position(agenda, lesson->id)][0].question;
     if (act == act_default(lesson))
         return group_question[0] ? group_question : lesson_text->asks;
     const struct question *question = act_first_question(lesson_text, act);
@@ -90,15 +91,19 @@ static void draw_lessons(const struct model *model, struct canvas *canvas, struc
         const struct lesson *lesson = meeting_lesson(model, agenda->lessons[i]);
         const char *title = lesson ? lesson->text[model->language].title : agenda->lessons[i];
         int row = area.row + (int)i * (1 + canvas->large);
-        char minutes[24], headline[HEADLINE_BYTES];
-        snprintf(minutes, sizeof minutes, tr(model->language, "%u min", "%u분"),
-                 agenda_topic_minutes(model, agenda, i));
-        ui_printf(canvas, row, area.column, end, STYLE_YOU | STYLE_BOLD, "%u", i + 1);
-        int column =
-            ui_text_ellipsis(canvas, row, area.column + 2 + canvas->large, end, STYLE_TEXT, title);
+        char plan[64], headline[HEADLINE_BYTES];
+        struct text text = TEXT_CLEARED(plan);
+        if (agenda_count_answers(agenda, i) > 1)
+            text_printf(&text, tr(model->language, "%u questions", "질문 %u개"),
+                        agenda_count_answers(agenda, i));
+        else
+            text_printf(&text, tr(model->language, "%u min", "%u분"),
+                        agenda_topic_minutes(model, agenda, i));
         bool done = meeting_is_unfinished(model) && i < meeting_of(model)->at;
-        ui_right(canvas, row, end, STYLE_MUTED,
-                 UI_FIT(end - column - 1, done ? UI_GOOD("✓") : minutes));
+        int plan_column = ui_right(canvas, row, end, STYLE_MUTED, done ? UI_GOOD("✓") : plan);
+        ui_printf(canvas, row, area.column, end, STYLE_YOU | STYLE_BOLD, "%u", i + 1);
+        ui_text_ellipsis(canvas, row, area.column + 2 + canvas->large, plan_column - 1, STYLE_TEXT,
+                         title);
         if (canvas->large && lesson)
             ui_text_ellipsis(canvas, row + 1, area.column + 3, end, STYLE_MUTED,
                              headline_of(model, lesson, headline));
@@ -160,8 +165,9 @@ static void draw_chapter_key(const struct model *model, struct canvas *canvas, s
                 spot_key("p"));
 }
 
-static void describe_progress(struct text *out, const struct model *model, uint32_t count)
+static void describe_progress(struct text *out, const struct model *model)
 {
+    uint32_t count = agenda_count_questions(shown_agenda(model));
     if (meeting_is_unfinished(model))
         text_printf(out, tr(model->language, "at question %u of %u", "질문 %u/%u에서 멈춤"),
                     home_of(model)->meeting_at, count);
@@ -180,7 +186,7 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     uint32_t count = (uint32_t)lesson_count + shown_agenda(model)->discussions.count;
     bool unfinished = meeting_is_unfinished(model);
     char tag[80];
-    describe_progress(&TEXT(tag), model, count);
+    describe_progress(&TEXT(tag), model);
     int list_rows = ui_max(canvas->large ? 6 : 3, (int)count + canvas->large * lesson_count);
     int field_rows = unfinished ? 0 : 1 + canvas->large;
     bool offers_chapters = home_has_book(model) && !unfinished && !model->asking;

@@ -5,6 +5,7 @@
 #include "lab/screens/lesson/meeting/meeting.h"
 
 #include "lab/app/view/page.h"
+#include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
 
@@ -72,6 +73,9 @@ void meeting_read_outline(struct model *model, uint32_t index)
     experiment_free(experiment);
     experiment = tradeoffs_open_lesson_experiment(lesson, model->language);
     outline->has_table = experiment != NULL;
+    if (experiment)
+        text_add(&TEXT(outline->default_answer),
+                 questions_get_name(experiment, questions_find_selected(experiment)));
     experiment_free(experiment);
 }
 
@@ -93,7 +97,8 @@ static uint32_t get_step_minutes(const struct model *model, const struct agenda 
         [GUESS] = question_count * GUESS_MINUTES,
         [WATCH] = WATCH_MINUTES,
         [WHY] = agenda->has_tours || !outline->has_table ? WHY_MINUTES : 0,
-        [CONCLUSION] = outline->has_table ? CONCLUSION_MINUTES : 0};
+        [CONCLUSION] =
+            outline->has_table ? agenda_count_answers(agenda, position) * CONCLUSION_MINUTES : 0};
     return minutes[step];
 }
 
@@ -124,9 +129,16 @@ uint32_t agenda_minutes(const struct model *model, const struct agenda *agenda)
 uint64_t meeting_expected_end_ms(const struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
-    if (current_step(model) == TAKEAWAY)
+    if (meeting->stage == MEETING_AT_TAKEAWAYS)
         return meeting_elapsed_ms(model);
     uint32_t minutes = count_minutes_from(model, &meeting->agenda, meeting->at + 1);
+    if (meeting->stage == MEETING_AT_DISCUSSION)
+        return meeting_elapsed_ms(model) +
+               (minutes - (meeting->stage_index + 1) * DISCUSSION_MINUTES) * MINUTE_MS;
+    if (meeting->stage == MEETING_AT_ANSWER)
+        minutes +=
+            (agenda_count_answers(&meeting->agenda, meeting->at) - meeting->stage_index - 1) *
+            CONCLUSION_MINUTES;
     for (int step = current_step(model) + 1; step < TAKEAWAY; step++)
         minutes += get_step_minutes(model, &meeting->agenda, meeting->at, step);
     return meeting_elapsed_ms(model) + minutes * MINUTE_MS;
@@ -142,6 +154,23 @@ void meeting_add_minutes(struct text *to, uint64_t time_ms)
 {
     text_printf(to, "%u:%02u", (unsigned)(time_ms / MINUTE_MS),
                 (unsigned)(time_ms % MINUTE_MS / 1000));
+}
+
+static char get_clock_style(const struct model *model)
+{
+    return UI_LETTER(meeting_runs_late(model) ? STYLE_WARN : STYLE_MUTED);
+}
+
+void meeting_append_progress(struct text *to, const struct model *model)
+{
+    const struct agenda *agenda = &meeting_of(model)->agenda;
+    char time[24] = "";
+    meeting_add_minutes(&TEXT(time), meeting_elapsed_ms(model));
+    text_printf(
+        to,
+        tr(model->language, "%u/%u  " UI_STYLED("%s of %u:00"), "%u/%u  " UI_STYLED("%s / %u:00")),
+        meeting_get_question_number(model), agenda_count_questions(agenda), get_clock_style(model),
+        time, agenda_minutes(model, agenda));
 }
 
 static const struct page_tab step_tabs[LANGUAGES][MEETING_STEPS] = {
@@ -163,18 +192,15 @@ void meeting_header(const struct model *model, struct page_header *header)
     static char notes[4][96]; /* The header is drawn after this function has returned. */
     static struct page_tab tabs[MEETING_STEPS];
     const struct meeting *meeting = meeting_of(model);
-    uint32_t number = meeting->at + 1,
-             count = meeting->agenda.lesson_count + meeting->agenda.discussions.count;
-    char style = UI_LETTER(meeting_runs_late(model) ? STYLE_WARN : STYLE_MUTED), time[24] = "";
+    uint32_t number = meeting_get_question_number(model),
+             count = agenda_count_questions(&meeting->agenda);
+    char style = get_clock_style(model), time[24] = "";
     meeting_add_minutes(&TEXT(time), meeting_elapsed_ms(model));
     text_printf(&TEXT(notes[0]),
                 tr(model->language, "question %u of %u   " UI_STYLED("%s of %u:00"),
                    "질문 %u/%u   " UI_STYLED("%s / %u:00")),
                 number, count, style, time, agenda_minutes(model, &meeting->agenda));
-    text_printf(
-        &TEXT(notes[1]),
-        tr(model->language, "%u/%u  " UI_STYLED("%s of %u:00"), "%u/%u  " UI_STYLED("%s / %u:00")),
-        number, count, style, time, agenda_minutes(model, &meeting->agenda));
+    meeting_append_progress(&TEXT(notes[1]), model);
     text_printf(&TEXT(notes[2]), "%u/%u  " UI_STYLED("%s"), number, count, style, time);
     text_printf(&TEXT(notes[3]), UI_STYLED("%s"), style, time);
     int step = model->screen == &what_if_screen ? EXPLORE : current_step(model);
@@ -190,8 +216,10 @@ void meeting_header(const struct model *model, struct page_header *header)
         end = ui_min(end, first + SMALL_SCREEN_TABS);
     }
     int reserved_columns = is_wide ? 56 + 12 * (first == EXPLORE) : model->columns >= 80 ? 38 : 7;
-    header->note = UI_FIT(model->columns - reserved_columns - ui_width(header->title), notes[0],
-                          notes[1], notes[2], notes[3]);
+    int free_columns = model->columns - reserved_columns - ui_width(header->title);
+    if (model->columns >= 80) /* The header then shortens a long title instead of the times. */
+        free_columns = ui_max(free_columns, ui_width(notes[1]));
+    header->note = UI_FIT(free_columns, notes[0], notes[1], notes[2], notes[3]);
     header->tabs = tabs;
     header->tab_count = 0;
     for (int i = first; i < end; i++) {

@@ -2,6 +2,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/screens/lesson/meeting/pending_conclusions.h"
+#include "lab/screens/lesson/meeting/storage.h"
 #include "lab/screens/lesson/steps/screen.h"
 
 void meeting_record_conclusion(struct model *model)
@@ -31,22 +32,23 @@ bool meeting_skips_why(const struct model *model)
     return !meeting->agenda.has_tours && meeting->outlines[flow_lesson_index(model)].has_table;
 }
 
-/* The experiment may have lost the question since the plan was made. */
-static void open_planned_answer(struct model *model)
+static bool has_next_answer(const struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
-    int question = questions_parse_name(explore_get_state(model)->experiment,
-                                        meeting->agenda.answers[meeting->at], &(struct error){0});
-    if (meeting->agenda.answers[meeting->at][0] && question != EXPERIMENT_NONE)
-        tradeoffs_open_question(model, question);
+    return meeting->stage_index + 1 < agenda_count_answers(&meeting->agenda, meeting->at);
+}
+
+static void open_next_answer(struct model *model)
+{
+    meeting_open_answer(model, meeting_of(model)->stage_index + 1);
 }
 
 static void go_past_conclusion(struct model *model)
 {
-    leave_conclusion(model, meeting_end_topic);
+    leave_conclusion(model, has_next_answer(model) ? open_next_answer : meeting_end_topic);
 }
 
-void meeting_open_conclusion(struct model *model)
+void meeting_open_answer(struct model *model, uint32_t answer)
 {
     static const struct words next_topic = {{"Next question", "다음 질문"}};
     static const struct words takeaways = {{"Write takeaways", "한 줄 정리 쓰기"}};
@@ -58,10 +60,21 @@ void meeting_open_conclusion(struct model *model)
         meeting_end_topic(model);
         return;
     }
-    bool has_next = meeting_has_next_topic(model) || meeting_of(model)->agenda.discussions.count;
+    const struct meeting *meeting = meeting_of(model);
+    meeting_set_stage(model, MEETING_AT_ANSWER, answer);
+    meeting_save_due_count(model);
+    bool has_next = has_next_answer(model) || meeting_has_next_topic(model) ||
+                    meeting->agenda.discussions.count;
     explore_get_state(model)->host = &hosts[has_next];
-    open_planned_answer(model);
+    tradeoffs_open_question(
+        model, planned_answer_find_question(&meeting->agenda.answers[meeting->at][answer],
+                                            explore_get_state(model)->experiment));
     model_show_first(model, &conclusion_screen);
+}
+
+void meeting_open_conclusion(struct model *model)
+{
+    meeting_open_answer(model, 0);
 }
 
 /* While a cell's run is shown, the key may belong to one of the experiment's faults. */
@@ -81,11 +94,16 @@ void meeting_end_early(struct model *model)
         leave_conclusion(model, meeting_open_takeaways);
     else
         meeting_open_takeaways(model);
+    pending_tables_add_missing(model, meeting_of(model)->at, &flow_of(model)->attempt);
 }
 
-static void return_from_conclusion(struct model *model)
+void meeting_return_to_why(struct model *model)
 {
-    flow_step(model, STEP_EXPLAIN);
+    meeting_set_stage(model, MEETING_AT_LESSON, 0);
+    if (flow_of(model)->ended)
+        flow_step(model, STEP_EXPLAIN);
+    else
+        flow_step_after_run(model, STEP_EXPLAIN);
 }
 
 static void draw_conclusion(const struct model *model, struct canvas *canvas)
@@ -95,7 +113,7 @@ static void draw_conclusion(const struct model *model, struct canvas *canvas)
 
 static const struct action conclusion_keys[] = {
     {.also = explore_screen_keys, .here = explore_is_shown},
-    {"[", IF_ROOM, {"explain the run", "해설 보기"}, .call = return_from_conclusion},
+    {"[", IF_ROOM, {"explain the run", "해설 보기"}, .call = meeting_return_to_why},
     {"Esc", IN_HELP, {"leave", "나가기"}, .call = model_home, .group = KEYS_GENERAL},
     {0}};
 

@@ -16,18 +16,20 @@ static const struct screen outcome_field;
 
 static struct discussion *get_shown_discussion(const struct model *model)
 {
-    return &meeting_of(model)->agenda.discussions.items[meeting_of(model)->discussed];
+    return &meeting_of(model)->agenda.discussions.items[meeting_of(model)->stage_index];
 }
 
 static bool has_next_discussion(const struct model *model)
 {
-    return meeting_of(model)->discussed + 1 < meeting_of(model)->agenda.discussions.count;
+    return meeting_of(model)->stage_index + 1 < meeting_of(model)->agenda.discussions.count;
 }
 
 void discussion_keep_draft(struct model *model)
 {
+    if (model->asking != &outcome_field)
+        return;
     struct discussion *discussion = get_shown_discussion(model);
-    if (model->asking != &outcome_field || strcmp(discussion->outcome, model->field.text) == 0)
+    if (strcmp(discussion->outcome, model->field.text) == 0)
         return;
     text_add(&TEXT_CLEARED(discussion->outcome), model->field.text);
     meeting_save_discussions(model);
@@ -36,8 +38,8 @@ void discussion_keep_draft(struct model *model)
 static void open_discussion(struct model *model, uint64_t index)
 {
     drive_play(model, false);
-    meeting_of(model)->discussed = (uint32_t)index;
     model_show_first(model, &discussion_screen);
+    meeting_set_stage(model, MEETING_AT_DISCUSSION, (uint32_t)index);
     model->asking = &outcome_field;
     field_set(&model->field, get_shown_discussion(model)->outcome);
 }
@@ -47,7 +49,7 @@ static void go_past_discussion(struct model *model)
     discussion_keep_draft(model);
     model->asking = FIELD_NONE;
     if (has_next_discussion(model))
-        open_discussion(model, meeting_of(model)->discussed + 1);
+        open_discussion(model, meeting_of(model)->stage_index + 1);
     else
         meeting_end_discussions(model);
 }
@@ -60,13 +62,9 @@ static void leave_discussion(struct model *model)
 
 static void draw_discussion(const struct model *model, struct canvas *canvas)
 {
-    const struct meeting *meeting = meeting_of(model);
     enum language language = model->language;
     char progress[64];
-    struct text text = TEXT_CLEARED(progress);
-    text_printf(&text, "%u/%u  ", meeting->agenda.lesson_count + meeting->discussed + 1,
-                meeting->agenda.lesson_count + meeting->agenda.discussions.count);
-    meeting_add_minutes(&text, meeting_elapsed_ms(model));
+    meeting_append_progress(&TEXT_CLEARED(progress), model);
     struct rect area =
         page_header(canvas, &(struct page_header){.title = tr(language, "Discussion", "토론"),
                                                   .right = progress});

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/app/clock/task.h"
 #include "lab/app/messenger/paste_preview.h"
 #include "lab/app/open/home.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
@@ -14,6 +15,7 @@
 #include "lab/screens/lesson/meeting/guess_rounds.h"
 #include "lab/screens/lesson/meeting/storage.h"
 #include "lab/tui/ui/text.h"
+#include "sim/engine/minmax.h"
 
 uint32_t meeting_find_lesson(const struct model *model, const char *id)
 {
@@ -44,6 +46,27 @@ bool meeting_can_play(struct model *model, uint32_t index)
 bool agenda_is_empty(const struct agenda *agenda)
 {
     return !agenda->lesson_count && !agenda->discussions.count;
+}
+
+uint32_t agenda_count_answers(const struct agenda *agenda, uint32_t position)
+{
+    uint32_t count = 1;
+    while (count < TOPIC_ANSWERS_MAX && agenda->answers[position][count].question[0])
+        count++;
+    return count;
+}
+
+static uint32_t count_answers_before(const struct agenda *agenda, uint32_t position)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < position; i++)
+        count += agenda_count_answers(agenda, i);
+    return count;
+}
+
+uint32_t agenda_count_questions(const struct agenda *agenda)
+{
+    return count_answers_before(agenda, agenda->lesson_count) + agenda->discussions.count;
 }
 
 const char *agenda_name(const struct agenda *agenda, uint32_t person)
@@ -132,15 +155,36 @@ bool meeting_is_unfinished(const struct model *model)
 
 /* --- From lesson to lesson -------------------------------------------------------------------- */
 
+uint32_t meeting_get_question_number(const struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    const struct agenda *agenda = &meeting->agenda;
+    bool is_last_topic = !meeting_has_next_topic(model);
+    if (meeting->stage == MEETING_AT_TAKEAWAYS)
+        return is_last_topic ? agenda_count_questions(agenda)
+                             : count_answers_before(agenda, meeting->at + 1);
+    uint32_t position =
+        meeting->stage == MEETING_AT_DISCUSSION ? agenda->lesson_count : meeting->at;
+    return min_u32(count_answers_before(agenda, position) + meeting->stage_index + 1,
+                   agenda_count_questions(agenda));
+}
+
 /* Home and the flow cannot see the meeting, so they get a copy of where it stands. */
 static void publish(struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
-    uint32_t count = meeting->agenda.lesson_count + meeting->agenda.discussions.count;
     lessons_of(model)->meeting_ms = meeting->started_ms;
     home_of(model)->half_done = meeting->started_ms != 0;
-    home_of(model)->meeting_questions = count;
-    home_of(model)->meeting_at = meeting->at < count ? meeting->at + 1 : count;
+    home_of(model)->meeting_questions = agenda_count_questions(&meeting->agenda);
+    home_of(model)->meeting_at = meeting_get_question_number(model);
+}
+
+void meeting_set_stage(struct model *model, enum meeting_stage stage, uint32_t index)
+{
+    meeting_of(model)->stage = stage;
+    meeting_of(model)->stage_index = index;
+    meeting_save_stage(model);
+    publish(model);
 }
 
 static void show_summary(struct model *model)
@@ -150,7 +194,8 @@ static void show_summary(struct model *model)
     store_agenda(model);
     store_finish(model);
     meeting->took_ms = meeting_elapsed_ms(model);
-    meeting->started_ms = 0;
+    meeting->started_ms = meeting->stage_index = 0;
+    meeting->stage = MEETING_AT_LESSON;
     meeting->plan.lesson_count = meeting->plan.discussions.count = 0;
     home_of(model)->cursor = home_next(model);
     publish(model);
@@ -192,8 +237,7 @@ static void open_first_step(struct model *model)
     }
     home_of(model)->cursor = HOME_MEETING;
     store_agenda(model);
-    publish(model);
-    discussion_screen.open(model, 0);
+    discussion_screen.open(model, meeting_of(model)->stage_index);
 }
 
 void meeting_start(struct model *model)
@@ -203,7 +247,8 @@ void meeting_start(struct model *model)
     meeting->agenda = meeting->plan;
     meeting->started_ms = meeting->now_ms ? meeting->now_ms : 1;
     meeting->language = model->language;
-    meeting->at = meeting->pause_count = 0;
+    meeting->at = meeting->pause_count = meeting->stage_index = 0;
+    meeting->stage = MEETING_AT_LESSON;
     meeting->saved_as[0] = 0;
     memset(meeting->records, 0, sizeof meeting->records);
     memset(meeting->takeaways, 0, sizeof meeting->takeaways);
@@ -215,18 +260,42 @@ void meeting_start(struct model *model)
     open_first_step(model);
 }
 
+/* A lesson resumes at Watch at the latest, so the meeting's own steps are opened from there. */
+static void resume_stage(struct model *model, enum meeting_stage stage, uint32_t index)
+{
+    if (stage == MEETING_AT_LESSON || flow_of(model)->step != STEP_WATCH) {
+        meeting_set_stage(model, MEETING_AT_LESSON, 0);
+        return;
+    }
+    if (task_is_on(model)) /* It would start Watch's run. */
+        task_end(model, TASK_DROPPED);
+    if (stage == MEETING_AT_ANSWER)
+        meeting_open_answer(model, index);
+    else if (stage == MEETING_AT_DISCUSSION)
+        discussion_screen.open(model, index);
+    else
+        meeting_open_takeaways(model);
+}
+
 void meeting_resume(struct model *model)
 {
+    const struct meeting *meeting = meeting_of(model);
+    uint32_t position = meeting->at;
     meeting_tick(model);
     store_pause(model);
     records_from_progress(model);
     open_first_step(model);
+    if (meeting_is_on(model))
+        resume_stage(model, meeting->at == position ? meeting->stage : MEETING_AT_LESSON,
+                     meeting->stage_index);
 }
 
 void meeting_next(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);
     uint32_t index = meeting_find_lesson(model, meeting->agenda.lessons[meeting->at++]);
+    meeting->stage = MEETING_AT_LESSON;
+    meeting->stage_index = 0;
     if (index < HOME_LESSONS)
         meeting->played[index] = true;
     open_current(model);
@@ -316,6 +385,7 @@ static void restored(struct model *model)
 const struct listener meeting_listener = {.restored = restored,
                                           .holds = summary_leave_replay,
                                           .released = pending_tables_drop,
+                                          .moves = pending_tables_exist,
                                           .work = pending_tables_work,
                                           .ticks = shows_clock,
                                           .tick = on_tick};

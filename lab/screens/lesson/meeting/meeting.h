@@ -22,15 +22,28 @@
 #define MINUTE_MS          UINT64_C(60000)
 #define NAME_COLUMNS       8 /* Four names must fit above a guess bar. */
 
+/* A question of the group, and the table that answers it. */
+struct planned_answer {
+    char question[ASKED_BYTES]; /* As the group pasted it. Only a topic's first one can be "". */
+    char name[ACT_NAME_BYTES];  /* The experiment's question, or "" for the lesson's own. */
+};
+
+/* The step at which an interrupted meeting resumes. Progress files contain these numbers. */
+enum meeting_stage {
+    MEETING_AT_LESSON,
+    MEETING_AT_ANSWER,
+    MEETING_AT_DISCUSSION,
+    MEETING_AT_TAKEAWAYS,
+    MEETING_STAGES
+};
+
 /* Who takes part, and which lessons they play. An empty name is shown as a letter. */
 struct agenda {
     uint32_t people, lesson_count;
     char names[PEOPLE_MAX][SAVED_NAME_BYTES];
     char lessons[MEETING_LESSONS][SAVED_LESSON_BYTES];
-    char acts[MEETING_LESSONS][ACT_NAME_BYTES];   /* See act_find(). */
-    char questions[MEETING_LESSONS][ASKED_BYTES]; /* As the group pasted them, or "". */
-    char answers[MEETING_LESSONS]
-                [ACT_NAME_BYTES]; /* The question whose table ends a topic, or "". */
+    char acts[MEETING_LESSONS][ACT_NAME_BYTES]; /* See act_find(). */
+    struct planned_answer answers[MEETING_LESSONS][TOPIC_ANSWERS_MAX];
     bool has_tours; /* Each topic also plays Explore and Why, as all meetings did before 0.11.0. */
     struct discussions discussions;
 };
@@ -39,6 +52,7 @@ struct agenda {
 struct topic_outline {
     bool is_read, has_table;
     uint32_t tour_stops;
+    char default_answer[ACT_NAME_BYTES]; /* The name of the lesson's own table. */
 };
 
 struct guess_record {
@@ -58,7 +72,7 @@ struct lesson_record {
     struct question_record questions[QUESTIONS_MAX];
     uint32_t question_count;
     char takeaways[PEOPLE_MAX][LINE_BYTES]; /* Only older versions took them for each lesson. */
-    struct conclusion conclusions[LANGUAGES];
+    struct conclusion conclusions[TOPIC_ANSWERS_MAX][LANGUAGES];
     struct recap recaps[LANGUAGES];
     struct comparison comparisons[COMPARISONS_MAX];
     uint32_t comparison_count;
@@ -83,7 +97,8 @@ struct meeting {
     uint32_t pause_count;
     struct lesson_record records[MEETING_LESSONS];
     char takeaways[PEOPLE_MAX][LINE_BYTES];
-    uint32_t discussed;                        /* The index of the discussion that is shown. */
+    enum meeting_stage stage;
+    uint32_t stage_index; /* The index of the topic's answer or of the discussion that is shown. */
     void (*after_tables)(struct model *model); /* It is called once every table is complete. */
     bool overtype;                             /* The next character replaces the focused guess. */
     char draft[FIELD_BYTES + 64]; /* The guess that was last stored as a draft, with its key. */
@@ -114,6 +129,9 @@ bool meeting_is_on(const struct model *model); /* The open lesson belongs to it.
 void meeting_start(struct model *model);       /* Starts the plan. */
 void meeting_resume(struct model *model);
 void meeting_next(struct model *model); /* Goes to the next lesson, or to the summary. */
+void meeting_set_stage(struct model *model, enum meeting_stage stage, uint32_t index);
+/* Counts from 1, through every topic's answers and then the discussions. */
+uint32_t meeting_get_question_number(const struct model *model);
 bool meeting_has_next_topic(const struct model *model);
 /* Goes to the next lesson, or else to the discussions and the takeaways. */
 void meeting_end_topic(struct model *model);
@@ -131,6 +149,9 @@ const struct lesson *meeting_lesson(const struct model *model, const char *id); 
 /* Returns false, with a message, if the lesson cannot be read or has no question. */
 bool meeting_can_play(struct model *model, uint32_t index);
 bool agenda_is_empty(const struct agenda *agenda);
+/* A topic has at least one, although its lesson may have no table. */
+uint32_t agenda_count_answers(const struct agenda *agenda, uint32_t position);
+uint32_t agenda_count_questions(const struct agenda *agenda); /* With the discussions. */
 const char *agenda_name(const struct agenda *agenda, uint32_t person);
 /* Appends the people of a bit set: "A, B and C". */
 void agenda_add_names(struct text *to, const struct model *model, const struct agenda *agenda,
@@ -152,6 +173,8 @@ uint32_t agenda_minutes(const struct model *model,
                         const struct agenda *agenda); /* With the takeaways. */
 bool meeting_runs_late(const struct model *model);
 void meeting_add_minutes(struct text *to, uint64_t time_ms); /* "2:27" */
+/* Appends the current question and the time, as in "2/4  6:10 of 27:00". */
+void meeting_append_progress(struct text *to, const struct model *model);
 void meeting_header(const struct model *model, struct page_header *header);
 
 /* --- Explore after Watch (what_if.c), and its tables in the notes (completed_tables.c)
@@ -165,6 +188,9 @@ void meeting_record_comparison(
 /* --- The trade-off table that ends a topic (conclusion_screen.c) ------------------------------ */
 
 void meeting_open_conclusion(struct model *model); /* Ends the topic if it has no table. */
+void meeting_open_answer(struct model *model, uint32_t answer); /* Likewise. */
+/* Opens Why, after running the lesson if the meeting has resumed at a later step. */
+void meeting_return_to_why(struct model *model);
 bool meeting_skips_why(const struct model *model);
 void meeting_record_conclusion(struct model *model); /* Does nothing until the table is complete. */
 bool meeting_can_end_early(const struct model *model);

@@ -1,22 +1,34 @@
 /* Turns trade-off tables into a meeting's conclusions. See pending_conclusions.h. */
 #include "lab/screens/lesson/meeting/pending_conclusions.h"
 
+#include <assert.h>
+
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/update.h"
 #include "lab/app/open/open.h"
 #include "lab/base/files/alloc.h"
 #include "lab/screens/lesson/meeting/storage.h"
 
+static_assert(TOPIC_ANSWERS_MAX >= EXPERIMENT_QUESTIONS, "Every table of a lesson must fit.");
+
 struct pending_tables {
     struct pending_table {
-        bool is_queued;
-        struct saved_attempt attempt;
-        int question;
+        bool is_queued, has_field_values;
+        uint32_t position, answer;
         int64_t field_values[SCRIPT_FIELDS_MAX];
-    } topics[MEETING_LESSONS];
-    struct model *worker; /* It is NULL while no table is being computed. */
-    uint32_t position;    /* The topic that the worker has open. */
+    } tables[MEETING_LESSONS][TOPIC_ANSWERS_MAX];
+    struct saved_attempt attempts[MEETING_LESSONS];
+    struct model *worker;         /* It is NULL while no table is being computed. */
+    struct pending_table *active; /* The table that the worker has open. */
 };
+
+int planned_answer_find_question(const struct planned_answer *answer,
+                                 const struct experiment *experiment)
+{
+    int question = questions_parse_name(experiment, answer->name, &(struct error){0});
+    return answer->name[0] && question != EXPERIMENT_NONE ? question
+                                                          : questions_find_selected(experiment);
+}
 
 static struct pending_tables *get_pending_tables(const struct model *model)
 {
@@ -77,12 +89,13 @@ static void describe_conclusion(struct conclusion *out, const struct explore *ex
 }
 
 /* The group may type other numbers, and the summary keeps the last ones. */
-static void record_conclusion(struct model *model, uint32_t position,
+static void record_conclusion(struct model *model, uint32_t position, uint32_t answer,
                               const struct saved_attempt *attempt, const struct explore *explore)
 {
     bool is_changed = false;
     for (enum language language = 0; language < LANGUAGES; language++) {
-        struct conclusion *stored = &meeting_of(model)->records[position].conclusions[language],
+        struct conclusion *stored =
+                              &meeting_of(model)->records[position].conclusions[answer][language],
                           current;
         describe_conclusion(&current, explore, language);
         if (current.column_count && memcmp(&current, stored, sizeof current) != 0) {
@@ -91,7 +104,7 @@ static void record_conclusion(struct model *model, uint32_t position,
         }
     }
     if (is_changed)
-        meeting_save_conclusions(model, position, attempt);
+        meeting_save_conclusions(model, position, answer, attempt);
 }
 
 static void release_worker(struct pending_tables *pending)
@@ -102,66 +115,92 @@ static void release_worker(struct pending_tables *pending)
     pending->worker = NULL;
 }
 
-static void dequeue_table(struct pending_tables *pending, uint32_t position)
+static void dequeue_table(struct pending_tables *pending, struct pending_table *table)
 {
-    pending->topics[position].is_queued = false;
-    if (pending->position == position)
+    table->is_queued = false;
+    if (pending->active == table)
         release_worker(pending);
+}
+
+static struct pending_table *enqueue_table(struct pending_tables *pending, uint32_t position,
+                                           uint32_t answer, const struct saved_attempt *attempt)
+{
+    struct pending_table *table = &pending->tables[position][answer];
+    dequeue_table(pending, table);
+    *table = (struct pending_table){.is_queued = true, .position = position, .answer = answer};
+    pending->attempts[position] = *attempt;
+    return table;
 }
 
 void pending_tables_record_shown(struct model *model)
 {
-    uint32_t position = meeting_of(model)->at;
-    dequeue_table(get_pending_tables(model), position);
-    record_conclusion(model, position, &flow_of(model)->attempt, explore_get_state(model));
+    struct pending_tables *pending = get_pending_tables(model);
+    uint32_t position = meeting_of(model)->at, answer = meeting_of(model)->stage_index;
+    dequeue_table(pending, &pending->tables[position][answer]);
+    record_conclusion(model, position, answer, &flow_of(model)->attempt, explore_get_state(model));
 }
 
 void pending_tables_add_shown(struct model *model)
 {
-    const struct explore *explore = explore_get_state(model);
-    struct pending_tables *pending = get_pending_tables(model);
-    struct pending_table *table = &pending->topics[meeting_of(model)->at];
-    dequeue_table(pending, meeting_of(model)->at);
-    *table = (struct pending_table){
-        .is_queued = true, flow_of(model)->attempt, explore->tradeoffs.question};
-    for (int i = 0; i < explore->experiment->fields.count; i++)
-        table->field_values[i] = explore->experiment->fields.items[i].value;
+    const struct script_fields *fields = &explore_get_state(model)->experiment->fields;
+    struct pending_table *table =
+        enqueue_table(get_pending_tables(model), meeting_of(model)->at,
+                      meeting_of(model)->stage_index, &flow_of(model)->attempt);
+    table->has_field_values = true;
+    for (int i = 0; i < fields->count; i++)
+        table->field_values[i] = fields->items[i].value;
 }
 
-static uint32_t find_queued_topic(const struct pending_tables *pending)
+void pending_tables_add_missing(struct model *model, uint32_t position,
+                                const struct saved_attempt *attempt)
 {
-    uint32_t position = 0;
-    while (position < MEETING_LESSONS && !pending->topics[position].is_queued)
-        position++;
-    return position;
+    const struct lesson_record *record = &meeting_of(model)->records[position];
+    uint32_t due_count = conclusion_load_due_count(model->progress, attempt);
+    for (uint32_t i = 0; i < due_count; i++)
+        if (!record->conclusions[i][model->language].column_count &&
+            !pending_table_is_queued(model, position, i))
+            enqueue_table(get_pending_tables(model), position, i, attempt);
+}
+
+bool pending_table_is_queued(const struct model *model, uint32_t position, uint32_t answer)
+{
+    return get_pending_tables(model)->tables[position][answer].is_queued;
+}
+
+static struct pending_table *find_queued_table(struct pending_tables *pending)
+{
+    for (uint32_t position = 0; position < MEETING_LESSONS; position++)
+        for (uint32_t answer = 0; answer < TOPIC_ANSWERS_MAX; answer++)
+            if (pending->tables[position][answer].is_queued)
+                return &pending->tables[position][answer];
+    return NULL;
 }
 
 bool pending_tables_exist(const struct model *model)
 {
-    return find_queued_topic(get_pending_tables(model)) < MEETING_LESSONS;
+    return find_queued_table(get_pending_tables(model)) != NULL;
 }
 
 /* Returns false if the lesson's experiment can no longer be read. */
 static bool start_worker(struct model *model, struct pending_tables *pending)
 {
     static const struct explore_host host = {0};
-    pending->position = find_queued_topic(pending);
-    const struct pending_table *table = &pending->topics[pending->position];
-    const struct lesson *lesson = meeting_lesson(model, table->attempt.lesson);
+    const struct pending_table *table = pending->active = find_queued_table(pending);
+    const struct lesson *lesson = meeting_lesson(model, pending->attempts[table->position].lesson);
     struct experiment *experiment =
         lesson ? tradeoffs_open_lesson_experiment(lesson, model->language) : NULL;
-    if (!experiment || table->question >= questions_count(experiment)) {
-        experiment_free(experiment);
+    if (!experiment)
         return false;
-    }
+    int question = planned_answer_find_question(
+        &meeting_of(model)->agenda.answers[table->position][table->answer], experiment);
     struct model *worker = pending->worker = xmalloc(sizeof *worker);
     model_init(worker, model->screens, model->language);
     worker->slices = true;
     explore_open(worker, experiment, &(struct explore_options){.host = &host});
     model_show(worker, screen_named(worker, "experiment"));
-    tradeoffs_open_question(worker, table->question);
+    tradeoffs_open_question(worker, question);
     struct script_fields fields = explore_get_state(worker)->experiment->fields;
-    for (int i = 0; i < fields.count; i++)
+    for (int i = 0; table->has_field_values && i < fields.count; i++)
         fields.items[i].value = table->field_values[i];
     return tradeoffs_apply_fields(worker, &fields);
 }
@@ -173,12 +212,13 @@ bool pending_tables_work(struct model *model)
         return false;
     if (pending->worker || start_worker(model, pending)) {
         const struct explore *explore = explore_get_state(pending->worker);
+        const struct pending_table *table = pending->active;
         if (update_work(pending->worker) && explore_is_computing(explore))
             return true;
-        record_conclusion(model, pending->position, &pending->topics[pending->position].attempt,
-                          explore);
+        record_conclusion(model, table->position, table->answer,
+                          &pending->attempts[table->position], explore);
     }
-    dequeue_table(pending, pending->position);
+    dequeue_table(pending, pending->active);
     model->redraw = true;
     void (*step)(struct model *) = meeting_of(model)->after_tables;
     if (step && !pending_tables_exist(model)) {

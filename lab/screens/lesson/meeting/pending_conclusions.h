@@ -3,12 +3,20 @@
 #ifndef LAB_SCREENS_LESSON_MEETING_PENDING_CONCLUSIONS_H
 #define LAB_SCREENS_LESSON_MEETING_PENDING_CONCLUSIONS_H
 
+#include "lab/course/experiment/experiment.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 
-/* Records the complete table that Explore has open, as that of the current topic. */
+/* Returns the selected question if the plan names none, or one that the experiment has lost. */
+int planned_answer_find_question(const struct planned_answer *answer,
+                                 const struct experiment *experiment);
+/* Records the complete table that Explore has open, as the current answer. */
 void pending_tables_record_shown(struct model *model);
 /* Queues the table that Explore has open, with its question and its numbers. */
 void pending_tables_add_shown(struct model *model);
+/* Queues a topic's tables that are due, but neither recorded nor queued, with default numbers. */
+void pending_tables_add_missing(struct model *model, uint32_t position,
+                                const struct saved_attempt *attempt);
+bool pending_table_is_queued(const struct model *model, uint32_t position, uint32_t answer);
 bool pending_tables_exist(const struct model *model);
 /* Does one slice of work, and returns true while more is due. */
 bool pending_tables_work(struct model *model);

@@ -70,6 +70,23 @@ static bool add_discussion(struct discussions *discussions, const char *question
     return true;
 }
 
+static const char *get_table_name(const struct topic_outline *outline, const char *name)
+{
+    return name[0] && outline->has_table ? name : outline->default_answer;
+}
+
+/* Returns the topic's answer that has this table, or else its first unused one. */
+static struct planned_answer *find_planned_answer(struct planned_answer answers[TOPIC_ANSWERS_MAX],
+                                                  const struct topic_outline *outline,
+                                                  const char *name)
+{
+    uint32_t index = 0;
+    while (index + 1 < TOPIC_ANSWERS_MAX && answers[index].question[0] &&
+           strcmp(get_table_name(outline, answers[index].name), get_table_name(outline, name)) != 0)
+        index++;
+    return &answers[index];
+}
+
 bool planner_add_question(struct model *model, const char *question)
 {
     struct agenda *plan = &meeting_of(model)->plan;
@@ -83,10 +100,12 @@ bool planner_add_question(struct model *model, const char *question)
         return false;
     if (position == plan->lesson_count)
         agenda_append(plan, lesson);
-    char *questions = plan->questions[position];
+    struct planned_answer *answer = find_planned_answer(
+        plan->answers[position], &meeting_of(model)->outlines[match.lesson], match.answer);
+    char *questions = answer->question;
     struct text text = {questions, ASKED_BYTES, strlen(questions), false};
     if (!text.used)
-        memcpy(plan->answers[position], match.answer, sizeof match.answer);
+        memcpy(answer->name, match.answer, sizeof match.answer);
     if (!strstr(questions, question) && text.used + 1 + strlen(question) < ASKED_BYTES)
         text_printf(&text, "%s%s", text.used ? " " : "", question);
     return true;

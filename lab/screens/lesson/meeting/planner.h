@@ -14,8 +14,8 @@ struct planner_match {
 
 /* Finds the lesson that search ranks first, if the question is about it. */
 struct planner_match planner_match_question(const struct model *model, const char *question);
-/* Questions on the same lesson share a topic, and one without a lesson becomes a discussion.
- * Returns false if the plan has no room for it. */
+/* Questions on the same lesson share a topic, which shows each table that they match. One without a
+ * lesson becomes a discussion. Returns false if the plan has no room for it. */
 bool planner_add_question(struct model *model, const char *question);
 void planner_clear(struct model *model);
 

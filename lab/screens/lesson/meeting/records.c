@@ -12,6 +12,7 @@
 #include "lab/course/progress/retired.h"
 #include "lab/course/progress/retro.h"
 #include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/screens/lesson/meeting/pending_conclusions.h"
 #include "lab/screens/lesson/meeting/storage.h"
 
 /* Returns NULL if there is no room for another question. */
@@ -153,30 +154,35 @@ void records_from_progress(struct model *model)
         retro_lesson_read(&retro, &attempt, page);
         read_page(&meeting->records[i], &retro, page);
         read_closing_takeaways(meeting, page);
-        for (enum language language = 0; language < LANGUAGES; language++)
-            conclusion_load(model->progress, &attempt, language,
-                            &meeting->records[i].conclusions[language]);
+        for (uint32_t k = 0; k < agenda_count_answers(&meeting->agenda, i); k++)
+            for (enum language language = 0; language < LANGUAGES; language++)
+                conclusion_load(model->progress, &attempt, k, language,
+                                &meeting->records[i].conclusions[k][language]);
+        pending_tables_add_missing(model, i, &attempt);
         load_comparisons(&meeting->records[i], model->progress, &attempt);
     }
     free(page);
 }
 
-const char *record_topic_question(const struct model *model, uint32_t position)
+const char *record_topic_question(const struct model *model, uint32_t position, uint32_t answer)
 {
     const struct meeting *meeting = meeting_of(model);
-    const struct conclusion *conclusion = &meeting->records[position].conclusions[model->language];
+    const struct conclusion *conclusion =
+        &meeting->records[position].conclusions[answer][model->language];
     const struct lesson *lesson = meeting_lesson(model, meeting->agenda.lessons[position]);
-    if (meeting->agenda.questions[position][0])
-        return meeting->agenda.questions[position];
+    if (meeting->agenda.answers[position][answer].question[0])
+        return meeting->agenda.answers[position][answer].question;
     if (conclusion->column_count)
         return conclusion->parts[CONCLUSION_QUESTION];
     return lesson ? lesson->text[model->language].title : meeting->agenda.lessons[position];
 }
 
-const char *record_topic_answer(const struct model *model, uint32_t position)
+const char *record_topic_answer(const struct model *model, uint32_t position, uint32_t answer)
 {
     const struct lesson_record *record = &meeting_of(model)->records[position];
-    const struct conclusion *conclusion = &record->conclusions[model->language];
+    const struct conclusion *conclusion = &record->conclusions[answer][model->language];
+    if (!conclusion->column_count && pending_table_is_queued(model, position, answer))
+        return tr(model->language, "Computing the table...", "표를 계산하고 있습니다...");
     return conclusion->column_count ? conclusion->parts[CONCLUSION_ANSWER]
                                     : record->recaps[model->language].parts[RECAP_CAUSE];
 }
@@ -259,7 +265,10 @@ void record_add_verdict(struct text *out, const struct model *model,
                         const struct question_record *record)
 {
     uint32_t correct_mask = record_correct_mask(model, record);
-    if (!record_is_judged(model, record))
+    bool has_guess = false;
+    for (uint32_t i = 0; i < PEOPLE_MAX; i++)
+        has_guess |= record->guesses[i].guessed;
+    if (!has_guess || !record_is_judged(model, record))
         return;
     if (!correct_mask) {
         text_add(out, tr(model->language, "nobody was right", "맞힌 사람 없음"));

@@ -7,14 +7,14 @@
 
 /* Records the current lesson, so that the summary does not depend on a progress file. */
 void records_from_flow(struct model *model);
-/* Reads what an unfinished meeting has stored so far. */
+/* Reads what an unfinished meeting has stored so far, and queues the tables that it lacks. */
 void records_from_progress(struct model *model);
 
 /* Returns the group's question on a topic of the agenda, or else the table's, or the lesson's
  * title. */
-const char *record_topic_question(const struct model *model, uint32_t position);
+const char *record_topic_question(const struct model *model, uint32_t position, uint32_t answer);
 /* Returns the table's answer, or else the cause that Why stated. It may be empty. */
-const char *record_topic_answer(const struct model *model, uint32_t position);
+const char *record_topic_answer(const struct model *model, uint32_t position, uint32_t answer);
 
 /* Returns the question in the current language, or NULL if the lesson no longer has its name. */
 const struct question *record_question(const struct model *model,
@@ -29,7 +29,7 @@ void record_add_value(struct text *out, const struct model *model,
 bool record_is_judged(const struct model *model, const struct question_record *record);
 /* Returns one bit for each person who guessed correctly. */
 uint32_t record_correct_mask(const struct model *model, const struct question_record *record);
-/* Appends "B and C were right". */
+/* Appends "B and C were right", or nothing if nobody guessed. */
 void record_add_verdict(struct text *out, const struct model *model,
                         const struct question_record *record);
 

@@ -121,7 +121,6 @@ void agenda_list_read(struct agenda *agenda, const char *list)
 {
     char item[SAVED_LESSON_BYTES + ACT_NAME_BYTES];
     agenda->lesson_count = 0;
-    memset(agenda->questions, 0, sizeof agenda->questions);
     memset(agenda->answers, 0, sizeof agenda->answers);
     while (agenda->lesson_count < MEETING_LESSONS && text_list_next(&list, item, sizeof item)) {
         size_t bytes = strcspn(item, ":");

@@ -11,6 +11,7 @@
 #include "sim/engine/minmax.h"
 
 #define MAX_ATTEMPTS 16
+#define STAGE_FACTOR 100 /* A stored stage is this multiple of its kind, plus its index. */
 #define SHORT_FORMAT "short"
 #define MIN_PAUSE_MS (30 * MINUTE_MS) /* A shorter break counts as time of the meeting. */
 
@@ -28,10 +29,12 @@ static struct saved_result act_key(const struct meeting *meeting, uint32_t posit
     return key;
 }
 
-static struct saved_result make_answer_key(uint64_t meeting_ms, const char *lesson)
+/* Each topic has its own key, so a new topic starts at its lesson. */
+static struct saved_result make_stage_key(const struct meeting *meeting)
 {
-    struct saved_result key = {.topic = "meeting-answer", .started_ms = meeting_ms, .name = "name"};
-    text_add(&TEXT(key.subject), lesson);
+    struct saved_result key = {
+        .topic = "meeting-stage", .started_ms = meeting->started_ms, .name = "stage"};
+    text_printf(&TEXT(key.subject), "%u", meeting->at + 1);
     return key;
 }
 
@@ -47,11 +50,14 @@ static void save_details(struct model *model, const struct agenda *agenda, uint6
 {
     uint64_t now_ms = wall_ms(model);
     for (uint32_t i = 0; i < agenda->lesson_count; i++) {
-        progress_result_update(model->progress,
-                               conclusion_make_question_key(meeting_ms, agenda->lessons[i]),
-                               agenda->questions[i], now_ms);
-        progress_result_update(model->progress, make_answer_key(meeting_ms, agenda->lessons[i]),
-                               agenda->answers[i], now_ms);
+        for (uint32_t k = 0; k < TOPIC_ANSWERS_MAX; k++) {
+            progress_result_update(model->progress,
+                                   conclusion_make_question_key(meeting_ms, agenda->lessons[i], k),
+                                   agenda->answers[i][k].question, now_ms);
+            progress_result_update(model->progress,
+                                   conclusion_make_answer_key(meeting_ms, agenda->lessons[i], k),
+                                   agenda->answers[i][k].name, now_ms);
+        }
     }
     progress_result_update(model->progress, make_format_key(meeting_ms),
                            agenda->has_tours ? "" : SHORT_FORMAT, now_ms);
@@ -65,10 +71,13 @@ static void load_details(struct model *model, struct agenda *agenda, uint64_t me
     char format[16] = "";
     progress_result_find(model->progress, &key, format, sizeof format);
     for (uint32_t i = 0; i < agenda->lesson_count; i++) {
-        key = conclusion_make_question_key(meeting_ms, agenda->lessons[i]);
-        progress_result_find(model->progress, &key, agenda->questions[i], ASKED_BYTES);
-        key = make_answer_key(meeting_ms, agenda->lessons[i]);
-        progress_result_find(model->progress, &key, agenda->answers[i], ACT_NAME_BYTES);
+        for (uint32_t k = 0; k < TOPIC_ANSWERS_MAX; k++) {
+            struct planned_answer *answer = &agenda->answers[i][k];
+            key = conclusion_make_question_key(meeting_ms, agenda->lessons[i], k);
+            progress_result_find(model->progress, &key, answer->question, sizeof answer->question);
+            key = conclusion_make_answer_key(meeting_ms, agenda->lessons[i], k);
+            progress_result_find(model->progress, &key, answer->name, sizeof answer->name);
+        }
     }
     discussions_load(model->progress, meeting_ms, &agenda->discussions);
     agenda->has_tours = agenda->lesson_count && strcmp(format, SHORT_FORMAT) != 0;
@@ -134,13 +143,30 @@ void store_recaps(struct model *model)
     save_trouble(model);
 }
 
-void meeting_save_conclusions(struct model *model, uint32_t position,
+void meeting_save_conclusions(struct model *model, uint32_t position, uint32_t answer,
                               const struct saved_attempt *attempt)
 {
     const struct lesson_record *record = &meeting_of(model)->records[position];
     for (enum language language = 0; language < LANGUAGES; language++)
-        conclusion_store(model->progress, attempt, language, &record->conclusions[language],
-                         wall_ms(model));
+        conclusion_store(model->progress, attempt, answer, language,
+                         &record->conclusions[answer][language], wall_ms(model));
+    save_trouble(model);
+}
+
+void meeting_save_due_count(struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    conclusion_store_due_count(model->progress, &flow_of(model)->attempt,
+                               agenda_count_answers(&meeting->agenda, meeting->at), wall_ms(model));
+    save_trouble(model);
+}
+
+void meeting_save_stage(struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    struct saved_result key = make_stage_key(meeting);
+    key.number = meeting->stage * STAGE_FACTOR + meeting->stage_index;
+    progress_result(model->progress, &key, wall_ms(model));
     save_trouble(model);
 }
 
@@ -311,11 +337,32 @@ static bool load_meeting(struct model *model, uint64_t started_ms)
     return true;
 }
 
+/* A meeting of an older version has no stage, and resumes in its lesson. */
+static void load_stage(struct model *model)
+{
+    struct meeting *meeting = meeting_of(model);
+    const struct agenda *agenda = &meeting->agenda;
+    const uint32_t index_counts[MEETING_STAGES] = {
+        [MEETING_AT_ANSWER] =
+            meeting->at < agenda->lesson_count ? agenda_count_answers(agenda, meeting->at) : 0,
+        [MEETING_AT_DISCUSSION] = agenda->discussions.count,
+        [MEETING_AT_TAKEAWAYS] = 1};
+    struct saved_result key = make_stage_key(meeting);
+    char unused[1];
+    progress_result_find(model->progress, &key, unused, sizeof unused);
+    uint64_t stage = (uint64_t)key.number / STAGE_FACTOR,
+             index = (uint64_t)key.number % STAGE_FACTOR;
+    bool is_valid = stage < MEETING_STAGES && index < index_counts[stage];
+    meeting->stage = is_valid ? (enum meeting_stage)stage : MEETING_AT_LESSON;
+    meeting->stage_index = is_valid ? (uint32_t)index : 0;
+}
+
 void load_unfinished(struct model *model)
 {
     struct saved_meeting unfinished;
-    if (progress_meeting_open(model->progress, &unfinished))
-        load_meeting(model, unfinished.started_ms);
+    if (progress_meeting_open(model->progress, &unfinished) &&
+        load_meeting(model, unfinished.started_ms))
+        load_stage(model);
 }
 
 bool load_finished(struct model *model)

@@ -14,8 +14,11 @@ void store_plan(struct model *model);
 void store_recaps(struct model *model);
 /* Stores a comparison of the current lesson. */
 void meeting_save_comparison(struct model *model, uint32_t index);
-void meeting_save_conclusions(struct model *model, uint32_t position,
+void meeting_save_conclusions(struct model *model, uint32_t position, uint32_t answer,
                               const struct saved_attempt *attempt);
+/* Stores that the summary needs every table of the current topic. */
+void meeting_save_due_count(struct model *model);
+void meeting_save_stage(struct model *model);
 void meeting_save_discussions(struct model *model);
 void store_finish(struct model *model);
 /* Records the time since the meeting's last change as a pause, if it was long. */

@@ -174,13 +174,17 @@ static void copy(struct model *model)
     struct text text = TEXT_CLEARED(styled);
     if (wait_for_tables(model, copy))
         return;
+    uint32_t number = 0;
     for (uint32_t i = 0; i < agenda->lesson_count; i++) {
         const struct lesson_record *record = &meeting->records[i];
         const struct recap *recap = &record->recaps[model->language];
         bool answered = false;
-        text_printf(&text, "%s[%u] %s\n", i ? "\n" : "", i + 1, record_topic_question(model, i));
-        add_labeled(&text, model, RETRO_ANSWER,
-                    record->conclusions[model->language].parts[CONCLUSION_ANSWER]);
+        for (uint32_t k = 0; k < agenda_count_answers(agenda, i); k++) {
+            text_printf(&text, "%s[%u] %s\n", text.used ? "\n" : "", ++number,
+                        record_topic_question(model, i, k));
+            add_labeled(&text, model, RETRO_ANSWER,
+                        record->conclusions[k][model->language].parts[CONCLUSION_ANSWER]);
+        }
         add_labeled(&text, model, RETRO_SCENARIO, recap->parts[RECAP_SCENARIO]);
         for (uint32_t k = 0; k < record->question_count; k++) {
             add_question(&text, model, &record->questions[k]);
@@ -195,7 +199,7 @@ static void copy(struct model *model)
         append_takeaways(&text, model, recap->parts[RECAP_PROMPT], record->takeaways);
     }
     for (uint32_t i = 0; i < agenda->discussions.count; i++) {
-        text_printf(&text, "%s[%u] %s\n", text.used ? "\n" : "", agenda->lesson_count + i + 1,
+        text_printf(&text, "%s[%u] %s\n", text.used ? "\n" : "", ++number,
                     agenda->discussions.items[i].question);
         add_labeled(&text, model, RETRO_ANSWER, agenda->discussions.items[i].outcome);
     }

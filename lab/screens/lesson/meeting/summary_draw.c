@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "lab/app/view/page.h"
+#include "lab/screens/lesson/meeting/pending_conclusions.h"
 #include "lab/screens/lesson/steps/close_guesses.h"
 #include "lab/screens/lesson/steps/scroll_marks.h"
 #include "lab/tui/ui/chart.h"
@@ -168,15 +169,15 @@ static int draw_takeaways(const struct model *model, struct canvas *canvas, int 
 }
 
 static int draw_topic_answer(const struct model *model, struct canvas *canvas, struct rect area,
-                             uint32_t position)
+                             uint32_t position, uint32_t answer)
 {
     char buffer[CONCLUSION_BYTES];
     struct text text = TEXT_CLEARED(buffer);
     text_add_char(&text, '\x01');
-    question_add_styled(&text, record_topic_question(model, position));
+    question_add_styled(&text, record_topic_question(model, position, answer));
     text_add(&text, "\x02\n");
-    question_add_styled(&text, record_topic_answer(model, position));
-    return add_text(canvas, area, area.row + 1, 0, STYLE_TEXT, buffer);
+    question_add_styled(&text, record_topic_answer(model, position, answer));
+    return add_text(canvas, area, area.row, 0, STYLE_TEXT, buffer);
 }
 
 static int draw_lesson(const struct model *model, struct canvas *canvas, int top, uint32_t index)
@@ -194,8 +195,12 @@ static int draw_lesson(const struct model *model, struct canvas *canvas, int top
         record_add_verdict(&TEXT(verdict), model, &record->questions[0]);
     ui_heading(canvas, top, 0, canvas->columns, title, verdict);
     canvas_spot(canvas, top, 0, 1, ui_width(title), spot_key(number));
-    if (record->conclusions[model->language].column_count)
-        row += draw_topic_answer(model, canvas, area, index) + 1;
+    for (uint32_t i = 0; i < agenda_count_answers(agenda, index); i++)
+        if (record->conclusions[i][model->language].column_count ||
+            pending_table_is_queued(model, index, i))
+            row +=
+                draw_topic_answer(model, canvas, (struct rect){row, 2, 0, area.columns}, index, i) +
+                1;
     for (uint32_t i = 0; i < record->question_count; i++) {
         row += i > 0;
         row += summary_draw_question(model, canvas, (struct rect){row, 2, 0, area.columns},
@@ -280,7 +285,7 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
 void summary_draw(const struct model *model, struct canvas *canvas)
 {
     const struct meeting *meeting = meeting_of(model);
-    uint32_t count = meeting->agenda.lesson_count + meeting->agenda.discussions.count;
+    uint32_t count = agenda_count_questions(&meeting->agenda);
     char time[24] = "", right[80];
     meeting_add_minutes(&TEXT(time), meeting->took_ms);
     snprintf(right, sizeof right,

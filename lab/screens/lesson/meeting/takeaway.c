@@ -85,12 +85,8 @@ static void open_takeaway(struct model *model, uint64_t unused)
     model->screen = &takeaway_screen;
     model->message[0] = 0;
     model->scroll = 0;
+    meeting_set_stage(model, MEETING_AT_TAKEAWAYS, 0);
     edit(model, next_missing(model, 0));
-}
-
-static void back_to_why(struct model *model)
-{
-    flow_step(model, STEP_EXPLAIN);
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
@@ -169,13 +165,15 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
 
 static void append_reminders(struct text *out, const struct model *model, bool has_answers)
 {
-    for (uint32_t i = 0; i <= meeting_of(model)->at; i++) {
-        text_printf(out, UI_YOU("%u") " \x01", i + 1);
-        question_add_styled(out, record_topic_question(model, i));
-        text_add(out, "\x02\n");
-        if (has_answers) {
-            question_add_styled(out, record_topic_answer(model, i));
-            text_add_char(out, '\n');
+    for (uint32_t i = 0, number = 0; i <= meeting_of(model)->at; i++) {
+        for (uint32_t k = 0; k < agenda_count_answers(&meeting_of(model)->agenda, i); k++) {
+            text_printf(out, UI_YOU("%u") " \x01", ++number);
+            question_add_styled(out, record_topic_question(model, i, k));
+            text_add(out, "\x02\n");
+            if (has_answers) {
+                question_add_styled(out, record_topic_answer(model, i, k));
+                text_add_char(out, '\n');
+            }
         }
     }
 }
@@ -216,7 +214,7 @@ static const struct action keys[] = {
     {"Enter", IN_HELP, {"go on", "계속"}, .call = meeting_finish, .second = ']'},
     {"e", ON_LINE, {"edit the takeaways", "한 줄 정리 고치기"}, .call = edit_focused},
     {"Tab", UNLISTED, {"edit the takeaways", "한 줄 정리 고치기"}, .call = edit_focused},
-    {"[", ON_LINE, {"previous step", "이전 단계"}, .call = back_to_why},
+    {"[", ON_LINE, {"previous step", "이전 단계"}, .call = meeting_return_to_why},
     {"Esc", ON_LINE, {"leave", "나가기"}, .call = model_home},
     {0}};
 

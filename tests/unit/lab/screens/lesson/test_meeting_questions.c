@@ -3,6 +3,7 @@
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 
+#include "lab/app/search/search.h"
 #include "lab/screens.h"
 #include "lab/screens/lesson/meeting/planner.h"
 
@@ -23,6 +24,14 @@ static unsigned count_occurrences(const char *text, const char *needle)
     return count;
 }
 
+/* The main loop works only while the model asks for frames. */
+static void run_until_idle(struct lab *lab)
+{
+    while (update_wants_frames(&lab->model))
+        update_work(&lab->model);
+    assert_false(pending_tables_exist(&lab->model));
+}
+
 /* Returns the number of clicks. The group leaves each table before it is complete. */
 static unsigned play_with_pasted_guesses(struct lab *lab)
 {
@@ -38,8 +47,7 @@ static unsigned play_with_pasted_guesses(struct lab *lab)
         press(lab, KEY_CODE_ENTER);
     }
     assert_true(pending_tables_exist(&lab->model));
-    while (pending_tables_exist(&lab->model))
-        update_work(&lab->model);
+    run_until_idle(lab);
     return clicks;
 }
 
@@ -162,7 +170,7 @@ static void a_paste_is_read_as_questions_or_names(void **state)
     }
     assert_string_equal(plan->names[0], "Ha");
     assert_int_equal(plan->lesson_count, 2);
-    assert_string_equal(plan->questions[1], "킵얼라이브가 뭐예요?");
+    assert_string_equal(plan->answers[1][0].question, "킵얼라이브가 뭐예요?");
     close_lab(lab);
 }
 
@@ -192,15 +200,15 @@ static void questions_are_read_in_any_layout(void **state)
         assert_int_equal(plan->discussions.count, 0);
         assert_string_equal(plan->names[0], "");
     }
-    assert_string_equal(plan->questions[0], "Redis는 데이터를 잃나요?");
-    assert_string_equal(plan->questions[2], "SPOF는 어떻게 없애나요?");
+    assert_string_equal(plan->answers[0][0].question, "Redis는 데이터를 잃나요?");
+    assert_string_equal(plan->answers[2][0].question, "SPOF는 어떻게 없애나요?");
     struct text text = TEXT_CLEARED(buffer);
     text_add(&text, "센티널은 왜 3대인가요?");
     for (int i = 0; i < 20; i++)
         text_add(&text, " 책을 읽다가 궁금해졌습니다.");
     paste_and_accept(lab, buffer);
     assert_string_equal(plan->lessons[3], "05-referees");
-    assert_string_equal(plan->answers[3], "sentinels");
+    assert_string_equal(plan->answers[3][0].name, "sentinels");
     close_lab(lab);
 }
 
@@ -232,6 +240,134 @@ static void a_question_without_a_lesson_is_discussed(void **state)
     assert_contains(page, "## Do we need a CDN?\n\nOnly for \\*images\\*\n");
     free(page);
     place_remove(&location);
+}
+
+/* Unlike go_on_to(), it gives the tables no time. */
+static void hurry_to(struct lab *lab, const struct screen *screen)
+{
+    for (int i = 0; i < 40 && lab->model.screen != screen; i++) {
+        finish_run(lab);
+        press(lab, KEY_CODE_ENTER);
+    }
+    assert_ptr_equal(lab->model.screen, screen);
+}
+
+/* The caller frees the text. */
+static char *write_summary(const struct where *location, const char *name)
+{
+    char output[1024], command[64], path[1024];
+    text_printf(&TEXT(command), "retro %s", name);
+    assert_int_equal(place_outage(location, command, output, sizeof output), 0);
+    text_printf(&TEXT(path), "%s/%s", location->folder, name);
+    return read_whole(path);
+}
+
+static void a_table_is_finished_after_a_restart(void **state)
+{
+    (void)state;
+    struct where location = place_make();
+    struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
+    type(lab, "g");
+    submit_words(lab, "What is the Keep-Alive header?");
+    hurry_to(lab, &summary_screen);
+    assert_shows(lab, "Computing the table");
+    kill_lab(lab);
+    char *page = write_summary(&location, "early.md");
+    assert_contains(page, "- Questions: 1\n");
+    assert_contains(page, "The answer is missing");
+    free(page);
+
+    lab = start_with_progress(&location, LANGUAGE_EN);
+    type(lab, "gry");
+    run_until_idle(lab);
+    assert_contains(host.copied, "Answer: You need not send it");
+    kill_lab(lab);
+    page = write_summary(&location, "late.md");
+    assert_contains(page, "**Answer** ");
+    assert_null(strstr(page, "The answer is missing"));
+    free(page);
+    place_remove(&location);
+}
+
+static struct lab *restart_at(struct lab *lab, const struct where *location, const char *progress,
+                              const struct screen *screen)
+{
+    kill_lab(lab);
+    lab = start_with_progress(location, LANGUAGE_EN);
+    set_size(lab, 80, 24);
+    type(lab, "g");
+    assert_shows(lab, progress);
+    press(lab, KEY_CODE_ENTER);
+    assert_ptr_equal(lab->model.screen, screen);
+    assert_fits_everywhere(lab);
+    return lab;
+}
+
+static void each_question_is_answered_and_resumed(void **state)
+{
+    (void)state;
+    struct where location = place_make();
+    struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
+    type(lab, "g");
+    paste_and_accept(lab, "What does a chat need to run on two servers?\n"
+                          "Redis Pub/Sub, RabbitMQ or Kafka between chat servers?\n"
+                          "Do we need a CDN?\nHow does a web crawler avoid loops?");
+    assert_shows(lab, "4 questions in 17 min");
+    assert_fits_everywhere(lab);
+    hurry_to(lab, &conclusion_screen);
+    press(lab, KEY_CODE_ENTER);
+    lab = restart_at(lab, &location, "at question 2 of 4", &conclusion_screen);
+    assert_shows(lab, "RabbitMQ or Kafka");
+    assert_shows(lab, "of 17:00");
+    type(lab, "[");
+    pass_all(lab);
+    assert_int_equal(flow_of(&lab->model)->step, STEP_EXPLAIN);
+    hurry_to(lab, &discussion_screen);
+    press(lab, KEY_CODE_ENTER);
+    lab = restart_at(lab, &location, "at question 4 of 4", &discussion_screen);
+    assert_shows(lab, "web crawler");
+    assert_shows(lab, "of 17:00");
+    press(lab, KEY_CODE_ENTER);
+    lab = restart_at(lab, &location, "at question 4 of 4", &takeaway_screen);
+    hurry_to(lab, &summary_screen);
+    run_until_idle(lab);
+    assert_fits_everywhere(lab);
+    kill_lab(lab);
+    char *page = write_summary(&location, "summary.md");
+    assert_contains(page, "- Questions: 4\n");
+    assert_contains(page,
+                    "## Redis Pub/Sub, RabbitMQ or Kafka between chat servers?\n\n**Answer**");
+    assert_int_equal(count_occurrences(page, "\n| --- |"), 2);
+    free(page);
+    place_remove(&location);
+}
+
+static void a_guess_of_one_is_singular(void **state)
+{
+    (void)state;
+    struct where location = place_make();
+    struct lab *lab = begin_meeting(&location, "01-plug:restart");
+    guess_of_three(lab, "1", "2", "3");
+    hurry_to(lab, &conclusion_screen);
+    kill_lab(lab);
+    char *page = write_summary(&location, "summary.md");
+    assert_contains(page, "- Guess by A: 1 order\n- Guess by B: 2 orders\n");
+    free(page);
+    place_remove(&location);
+}
+
+static void a_letter_that_is_no_key_starts_a_question(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_KO);
+    type(lab, "g");
+    submit_words(lab, "Is a replica a backup?");
+    assert_string_equal(meeting_of(&lab->model)->plan.answers[0][0].question,
+                        "Is a replica a backup?");
+    screen_enter(&lab->model, "found", SEARCH_ALL_ANSWERS);
+    type_words(lab, "레플리카");
+    assert_string_equal(lab->model.field.text, "레플리카");
+    close_lab(lab);
 }
 
 static void a_note_on_the_table_has_the_selected_row(void **state)
@@ -283,6 +419,10 @@ int main(void)
         cmocka_unit_test(a_paste_is_read_as_questions_or_names),
         cmocka_unit_test(questions_are_read_in_any_layout),
         cmocka_unit_test(a_question_without_a_lesson_is_discussed),
+        cmocka_unit_test(a_table_is_finished_after_a_restart),
+        cmocka_unit_test(each_question_is_answered_and_resumed),
+        cmocka_unit_test(a_guess_of_one_is_singular),
+        cmocka_unit_test(a_letter_that_is_no_key_starts_a_question),
         cmocka_unit_test(a_note_on_the_table_has_the_selected_row),
         cmocka_unit_test(circled_numbers_and_words_meaning_all_count_as_guesses),
     };
