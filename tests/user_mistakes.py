@@ -55,7 +55,8 @@ def import_compose(services, conf=""):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "a.conf").write_text(conf)
         Path(folder, "compose.yaml").write_text(json.dumps({"services": services}))
-        return subprocess.run([PROGRAM, "import", "compose.yaml", "--as", "compose", "--lang", "en"], cwd=folder, capture_output=True, encoding="utf-8", check=True).stdout
+        command = [PROGRAM, "import", "compose.yaml", "--as", "compose", "--lang", "en"]
+        return subprocess.run(command, cwd=folder, capture_output=True, encoding="utf-8", check=True).stdout
 
 
 def import_sentinel(conf, main=None, **keys):
