@@ -160,7 +160,7 @@ static void add_meeting_progress(struct text *to, const struct model *model)
 {
     text_printf(to,
                 tr(model->language, "You stopped at question %u of %u.",
-                   "%u번째 문제에서 멈췄습니다 (전체 %u문제)."),
+                   "%u번째 질문에서 멈췄습니다 (전체 %u개)."),
                 home_of(model)->meeting_at, home_of(model)->meeting_questions);
 }
 
