@@ -32,10 +32,11 @@ static const struct {
 };
 
 static const struct {
-    const char *experiment, *question;
+    const char *experiment, *question, *lesson;
     struct words words;
 } answer_vocabularies[] = {
-#define ANSWER_VOCABULARY(experiment, question, en, ko) {experiment, question, {{en, ko}}},
+#define ANSWER_VOCABULARY(experiment, question, lesson, en, ko)                                    \
+    {experiment, question, lesson, {{en, ko}}},
 #include "lab/app/search/answer_vocabulary.def"
 #undef ANSWER_VOCABULARY
 };
@@ -82,6 +83,10 @@ void corpus_visit_lesson_keywords(const struct corpus_visitor *visitor, const st
     for (size_t i = 0; i < sizeof vocabularies / sizeof *vocabularies; i++)
         if (strcmp(vocabularies[i].lesson, skip_lesson_number(lesson)) == 0)
             visit_label(visitor, vocabularies[i].words.in[visitor->language], WEIGHT_KEYWORD);
+    for (size_t i = 0; i < sizeof answer_vocabularies / sizeof *answer_vocabularies; i++)
+        if (strcmp(answer_vocabularies[i].lesson, skip_lesson_number(lesson)) == 0)
+            visit_label(visitor, answer_vocabularies[i].words.in[visitor->language],
+                        WEIGHT_KEYWORD);
     /* A topic has its names of both languages in one list. */
     if (visitor->language == LANGUAGE_EN)
         visit_topic_synonyms(visitor, lesson);

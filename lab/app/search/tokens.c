@@ -10,6 +10,7 @@
 #define SYLLABLE_BYTES    3
 #define MIN_STEM_BYTES    3
 #define EXACT_WORD_WEIGHT 0.3f
+#define WORD_PART_WEIGHT  0.5f
 #define SYLLABLE_WEIGHT   0.5f
 
 /* Each entry has a space on both sides. The Korean ones are question words and verb endings. */
@@ -34,6 +35,8 @@ static const char *const particles[] = {"에서는", "에서", "에게", "으로
                                         "과",     "도",   "만",   "랑"};
 /* Few nouns have one syllable, so the 도 of 속도 is not taken for a particle. */
 static const char short_nouns[] = " 락 풀 큐 키 힙 값 ";
+/* Their last syllable is no particle. Without it, 재시도 would match 재시작. */
+static const char nouns_with_particle_ending[] = " 재시도 리트라이 릴레이 게이트웨이 모듈로 ";
 
 struct tokenizer {
     token_visitor *visit;
@@ -81,25 +84,52 @@ static size_t stem_english(char *word, size_t length)
     return length;
 }
 
-static void emit_english_word(struct tokenizer *tokenizer, const char *text, size_t length)
+static void emit_english_word(struct tokenizer *tokenizer, const char *text, size_t length,
+                              float weight)
 {
     char word[WORD_BYTES];
     for (size_t i = 0; i < length; i++)
         word[i] = ascii_lower(text[i]);
     if (is_listed(english_stop_words, word, length))
         return;
-    emit(tokenizer, hash_add_bytes(~HASH_START, word, length), EXACT_WORD_WEIGHT);
+    emit(tokenizer, hash_add_bytes(~HASH_START, word, length), weight * EXACT_WORD_WEIGHT);
     length = stem_english(word, length);
     uint64_t stem = hash_add_bytes(HASH_START, word, length);
-    emit(tokenizer, stem, 1);
+    emit(tokenizer, stem, weight);
     /* Without a separator in the hash, "keep alive" gives the same token as "keepalive". */
     if (tokenizer->previous_stem)
         emit(tokenizer, hash_add_bytes(tokenizer->previous_stem, word, length), 1);
     tokenizer->previous_stem = stem;
 }
 
+/* Returns the length of the "max" of maxThreads or the "8" of 8GB, or else of the whole word. */
+static size_t measure_word_part(const char *word, size_t length)
+{
+    for (size_t i = 1; i < length; i++) {
+        bool is_upper = word[i] != ascii_lower(word[i]);
+        bool follows_lower = word[i - 1] >= 'a' && word[i - 1] <= 'z';
+        if ((is_upper && follows_lower) ||
+            (ascii_is_digit(word[i - 1]) && ascii_is_letter(word[i])))
+            return i;
+    }
+    return length;
+}
+
+static void emit_word_parts(const struct tokenizer *tokenizer, const char *word, size_t length)
+{
+    if (measure_word_part(word, length) == length)
+        return;
+    for (size_t part; length; word += part, length -= part) {
+        part = measure_word_part(word, length);
+        emit_english_word(&(struct tokenizer){tokenizer->visit, tokenizer->user, 0}, word, part,
+                          WORD_PART_WEIGHT);
+    }
+}
+
 static size_t strip_particle(const char *word, size_t length)
 {
+    if (is_listed(nouns_with_particle_ending, word, length))
+        return length;
     for (size_t i = 0; i < sizeof particles / sizeof *particles; i++) {
         if (!ends_with(word, length, particles[i]))
             continue;
@@ -151,7 +181,8 @@ void tokens_visit(const char *text, size_t length, token_visitor *visit, void *u
         size_t english = measure_english_word(text, rest), korean = measure_korean_word(text, rest);
         const char *brace = *text == '{' ? memchr(text, '}', rest) : NULL;
         if (english) {
-            emit_english_word(&tokenizer, text, english);
+            emit_english_word(&tokenizer, text, english, 1);
+            emit_word_parts(&tokenizer, text, english);
             text += english;
         } else if (korean) {
             emit_korean_word(&tokenizer, text, korean);

@@ -1,8 +1,9 @@
 /*
  * Splits English and Korean text into the tokens that search compares.
  *
- * An English word gives its stem, and a pair with the word before it. Korean attaches particles and
- * endings to its words, and often omits spaces, so a word gives each pair of adjacent syllables.
+ * An English word gives its stem, a pair with the word before it, and its parts if it is in camel
+ * case. Korean attaches particles and endings to its words, and often omits spaces, so a word gives
+ * each pair of adjacent syllables.
  */
 #ifndef LAB_APP_SEARCH_TOKENS_H
 #define LAB_APP_SEARCH_TOKENS_H

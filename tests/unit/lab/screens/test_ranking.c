@@ -22,44 +22,80 @@ static bool is_row_of_lesson(const struct model *model, const struct found_row *
                                          home_of(model)->lessons[lesson]);
 }
 
-static bool is_row_relevant(const struct model *model, const struct found_row *row, const char *ids)
+static bool is_row_on_topic(const struct model *model, const struct found_row *row, char *id)
 {
-    for (char id[64]; text_list_next(&ids, id, sizeof id);)
-        for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
-            if (strcmp(home_of(model)->lessons[i]->id + strlen("01-"), id) == 0 &&
-                is_row_of_lesson(model, row, i))
-                return true;
+    for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
+        if (strcmp(home_of(model)->lessons[i]->id + strlen("01-"), id) == 0)
+            return is_row_of_lesson(model, row, i);
     return false;
+}
+
+/* The answer fits, and so does its experiment or lesson, but another answer of theirs does not. */
+static bool is_row_of_answer(const struct model *model, const struct found_row *row, char *id)
+{
+    const struct home_experiments *experiments = home_get_experiments(model);
+    char *question = NULL;
+    const char *name = strtok_r(id, "/", &question);
+    for (uint32_t i = 0; i < experiments->searchable_count; i++) {
+        const struct experiment *experiment = experiments->items[i];
+        if (strcmp(experiment->name, name) != 0)
+            continue;
+        if (row->kind == FOUND_LESSON)
+            return experiment_is_named_by_lesson(experiment, home_of(model)->lessons[row->lesson]);
+        return row->kind <= FOUND_EXPERIMENT && row->experiment == i &&
+               (row->kind != FOUND_ANSWER || !question[0] ||
+                strcmp(questions_get_name(experiment, row->question), question) == 0);
+    }
+    return is_row_on_topic(model, row, id);
+}
+
+static void assert_most_first_results_fit(const char *path,
+                                          bool (*fits)(const struct model *model,
+                                                       const struct found_row *row, char *id))
+{
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    char *table = read_whole(path), *rest = NULL;
+    unsigned count = 0, relevant = 0;
+    for (char *line = strtok_r(table, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+        char *question = strchr(line, '\t');
+        const char *ids = line;
+        bool is_relevant = false;
+        if (!question)
+            continue;
+        *question++ = 0;
+        search_lessons_and_answers(&lab->model, question, &found);
+        for (char id[64]; found.count && text_list_next(&ids, id, sizeof id);)
+            is_relevant |= fits(&lab->model, &found.rows[0], id);
+        count++;
+        relevant += is_relevant;
+        if (!is_relevant)
+            print_message("%s: %s -> %s\n", line, question, found.rows[0].name);
+    }
+    print_message("%u of %u questions found a fitting result first.\n", relevant, count);
+    assert_true(count > 0 && 100 * relevant >= MIN_RELEVANT_PERCENT * count);
+    free(table);
+    close_lab(lab);
 }
 
 static void most_questions_find_their_topic_first(void **state)
 {
     (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    char *table = read_whole(OUTAGE_SOURCE_DIR "/tests/search/questions.tsv"), *rest = NULL;
-    unsigned count = 0, relevant = 0;
-    for (char *ids = strtok_r(table, "\n", &rest); ids; ids = strtok_r(NULL, "\n", &rest)) {
-        char *question = strchr(ids, '\t');
-        if (!question)
-            continue;
-        *question++ = 0;
-        count++;
-        search_lessons_and_answers(&lab->model, question, &found);
-        if (found.count && is_row_relevant(&lab->model, &found.rows[0], ids))
-            relevant++;
-        else
-            print_message("%s: %s -> %s\n", ids, question, found.rows[0].name);
-    }
-    print_message("%u of %u questions found their topic first.\n", relevant, count);
-    assert_true(count > 0 && 100 * relevant >= MIN_RELEVANT_PERCENT * count);
-    free(table);
-    close_lab(lab);
+    assert_most_first_results_fit(OUTAGE_SOURCE_DIR "/tests/search/questions.tsv", is_row_on_topic);
+}
+
+static void most_questions_find_no_other_answer_first(void **state)
+{
+    (void)state;
+    assert_most_first_results_fit(OUTAGE_SOURCE_DIR "/tests/search/answers.tsv", is_row_of_answer);
 }
 
 static void a_question_that_has_an_answer_finds_it_first(void **state)
 {
     static const char *const cases[][2] = {
         {"how long does a Redis restart take with 8 GB", "size"},
+        {"how long does a Redis restart take", "size"},
+        {"레디스 재시작 얼마나 걸려요?", "size"},
+        {"should we shard redis", "cluster"},
         {"Does kill -9 lose data with the AOF?", "loss"},
         {"Is a replica a backup?", "backup"},
         {"레플리카가 있으면 백업은 필요 없나요?", "backup"},
@@ -118,6 +154,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(most_questions_find_their_topic_first),
+        cmocka_unit_test(most_questions_find_no_other_answer_first),
         cmocka_unit_test(a_question_that_has_an_answer_finds_it_first),
         cmocka_unit_test(the_preview_is_the_sentence_that_matched),
         cmocka_unit_test(home_opens_all_questions),
