@@ -50,7 +50,7 @@ export default {
     await click(host, 'CHAT LINE');
     await click(host, 'Use these guesses');
     await until(async () => !(await host.text()).includes('From the chat'), () => 'the paste is still shown');
-    const screen = await host.shows(AT_GROUP_GUESS);
+    const screen = await host.shows(FIRST_LESSON.questions.at(-1).button);
     for (const words of ['Minsu', '40,000', 'Jiyeong', '1,500', 'Hajun', '700']) assert.ok(screen.includes(words), screen);
   },
 

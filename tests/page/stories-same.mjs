@@ -26,7 +26,7 @@ const SCRIPTS = [
   ['local function f() return 1 + f() end return f()', 'stack overflow'],
   ["local function f() return (('a'):gsub('a', f)) end return f()", 'C stack overflow'],
   ["return #cjson.encode(cjson.decode(('['):rep(1000) .. (']'):rep(1000)))", '(integer) 2000'],
-  ['while true do end', 'it waits'],
+  ['while true do end', '(blocked: '],
 ];
 
 /** In the page: its cells with their looks, and those of a second terminal that is shown `captured`. */
