@@ -103,6 +103,8 @@ export default {
     await tab.isAt('#explore=persistence,persistence=both');
     await tapWords(tab, 'Power cut');
     await tab.waitForState(({address}) => address.includes(',p@'));
+    // The fault changes which others the menu offers, so its rows move until the fault is shown.
+    await tab.shows('NO POWER');
     await tapWords(tab, '···');
     await tapWords(tab, 'Undo');
     await tab.isAt('#explore=persistence,persistence=both');
