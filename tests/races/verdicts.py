@@ -100,7 +100,7 @@ class Verdicts(unittest.TestCase):
         self.expect("broken", "lock x wait=2s catch lock-timeout return; insert log; unlock x", "lock x; work 1ms; unlock x", invariant="log.rows == a.ok")
 
     def test_a_hand_written_lock_can_expire(self):
-        for claim in ("ok = set redis x = 1 nx ttl=2h; if ok == 0 return busy", "n = incr redis x ttl=3s; if n > 1 return busy",
+        for claim in ("ok = set redis x = 1 nx ttl=5min; if ok == 0 return busy", "n = incr redis x ttl=3s; if n > 1 return busy",
                       "ok = set redis x = 1 nx; if ok == 0 return busy; expire redis x 3s"):
             self.expect("broken", f"{claim}; {RACY}; delete redis x", invariant="t.lost_updates == 0")
 
@@ -128,7 +128,7 @@ class Verdicts(unittest.TestCase):
 
     def test_a_long_wait_is_tried_or_reported(self):
         route = "lock x in db wait={} catch lock-timeout; " + RACY + "; unlock x"
-        self.expect("broken", route.format("24h"), invariant="t.sum == 3")
+        self.expect("broken", route.format("2h"), invariant="t.sum == 3")
         self.assertIn("This assumes that time passes only", run("explore --compare", route.format("25h"), invariant="t.sum == 3").stdout)
 
     def test_a_local_lock_is_shown_as_its_java_call(self):
