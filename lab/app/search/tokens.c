@@ -87,7 +87,7 @@ static size_t stem_english(char *word, size_t length)
 static void emit_english_word(struct tokenizer *tokenizer, const char *text, size_t length,
                               float weight)
 {
-    char word[WORD_BYTES];
+    char word[WORD_BYTES] = "";
     for (size_t i = 0; i < length; i++)
         word[i] = ascii_lower(text[i]);
     if (is_listed(english_stop_words, word, length))
