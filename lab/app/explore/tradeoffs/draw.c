@@ -142,11 +142,24 @@ static int draw_into_part(struct tradeoffs_drawing *drawing, const struct canvas
                : 0;
 }
 
+/* A figure that may be wrong matters more than the author's own warning. */
+static void append_table_warning(struct text *to, const struct tradeoffs_report *report,
+                                 enum language language)
+{
+    const char *warning = report->experiment->tradeoffs->warning.in[language];
+    char stall[EXPLORE_TEXT_BYTES] = "";
+    if (report->stall.id) {
+        error_add(&TEXT(stall), &report->stall, language);
+        warning = stall;
+    }
+    if (warning)
+        text_printf(to, UI_WARN_BOLD("%s") " %s", tradeoffs_get_warning_label(language), warning);
+}
+
 void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
     const struct explore *explore = explore_get_state(model);
-    const char *warning = explore->experiment->tradeoffs->warning.in[model->language];
-    char styled[EXPLORE_TEXT_BYTES] = "", stall[EXPLORE_TEXT_BYTES] = "";
+    char styled[EXPLORE_TEXT_BYTES] = "";
     struct canvas content;
     struct tradeoffs_drawing drawing = {.view = &explore->tradeoffs,
                                         .canvas = &content,
@@ -154,17 +167,10 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
                                             tradeoffs_is_editing(model) ? model->field.text : NULL};
     struct rect buttons = {body.row + body.rows - 2 - canvas->large, body.column, 1, body.columns};
     tradeoffs_make_report(&drawing.report, explore, model->language);
-    /* A figure that may be wrong matters more than the author's own warning. */
-    if (drawing.report.stall.id) {
-        error_add(&TEXT(stall), &drawing.report.stall, model->language);
-        warning = stall;
-    }
-    if (warning)
-        text_printf(&TEXT(styled), UI_WARN_BOLD("%s") " %s",
-                    tradeoffs_get_warning_label(model->language), warning);
+    append_table_warning(&TEXT(styled), &drawing.report, model->language);
     /* The warning stays outside the part that scrolls. */
-    int warning_rows = warning ? ui_paragraph_rows(body.columns, styled) : 0;
-    int warning_gap = warning != NULL;
+    int warning_rows = styled[0] ? ui_paragraph_rows(body.columns, styled) : 0;
+    int warning_gap = styled[0] != 0;
     body.rows = buttons.row - 1 - body.row - warning_rows - warning_gap;
     int rows = draw_into_part(&drawing, canvas, body.columns);
     if (!rows)
