@@ -51,6 +51,7 @@ static const struct {
     {"progress-0.8.0.db", "progress-0.8.0.txt", "outage-progress 2\n", NULL},
     {"progress-0.9.0.db", "progress-0.9.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
     {"progress-0.10.0.db", "progress-0.10.0.txt", "outage-progress 2\n", NULL},
+    {"progress-0.11.0.db", "progress-0.11.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
 };
 
 static void a_progress_file_keeps_every_record(void **state)
@@ -217,6 +218,12 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
          "edit issue replace select \"n = select coupons 1 for update\""},
         {"0.10.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
         {"0.10.0-chat", "200  disconnected with no retries left", "set chat stack=tomcat"},
+        {"0.11.0", "9,050  succeeded\n", "add server web on web-1 maxThreads=4 external=20ms"},
+        {"0.11.0-worker", "processed by a worker\n", "kill db"},
+        {"0.11.0-route", "900  runs ended with sold-out\n",
+         "edit issue replace select \"n = select coupons 1 for update\""},
+        {"0.11.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
+        {"0.11.0-chat", "200  disconnected with no retries left", "set chat stack=tomcat"},
     };
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
         struct where place = released_copy();
@@ -270,6 +277,8 @@ static void a_sealed_incident_opens_as_it_was_and_rings(void **state)
         {"0.9.0", "269dd9607c55e0813857af6f95a26d8f5097d87cdec59871deb61ecfe687627f",
          "Customers report errors when they place an order."},
         {"0.10.0", "665304146a71dcf32f3b56e712490e951a605097dae46e5ad1161872e6ffc515",
+         "Customers report errors when they place an order."},
+        {"0.11.0", "2cf81eaa4a3903e3e53f413655b20e8423e5b8dc77538bdc57eac2c4a83a74e4",
          "Customers report errors when they place an order."},
     };
     for (size_t i = 0; i < sizeof sealed / sizeof *sealed; i++) {
@@ -419,6 +428,17 @@ static void a_users_trade_off_table_passes_the_check_and_keeps_its_figures(void 
     place_remove(&place);
 }
 
+static void a_users_field_and_inline_settings_print_the_same_markdown(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    strcpy(wanted, shell(&place, "cp \"$OUTAGE_SOURCE\"/tests/released/authored-0.11.0/* . && "
+                                 "cat timeout.md"));
+    outage(&place, "explore timeout.lab --tradeoffs --markdown --lang en", 0);
+    assert_memory_equal(said, wanted, strlen(wanted)); /* Notes may follow the settings. */
+    place_remove(&place);
+}
+
 /* Copying the link again shows that no setting, fault or tab has changed. */
 static void a_link_opens_the_same_run(void **state)
 {
@@ -482,6 +502,7 @@ int main(void)
         cmocka_unit_test(a_lesson_with_try_and_own_values_plays_as_it_did),
         cmocka_unit_test(a_users_experiment_and_race_pass_the_check_and_keep_their_tables),
         cmocka_unit_test(a_users_trade_off_table_passes_the_check_and_keeps_its_figures),
+        cmocka_unit_test(a_users_field_and_inline_settings_print_the_same_markdown),
         cmocka_unit_test(a_link_opens_the_same_run),
         cmocka_unit_test(a_setting_without_a_tab_is_compared_as_in_0_9_0),
         cmocka_unit_test(a_shared_run_of_this_version_keeps_its_digest),
