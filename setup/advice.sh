@@ -26,7 +26,8 @@ install_advice_programs() {
     install_packages $ADVICE_TOOLS
     install_postgresql
     unpack_with_libraries nginx haproxy sysstat
-    unpack_packages prometheus prometheus-alertmanager prometheus-blackbox-exporter
+    # Only Debian's redis.conf is used from redis-server.
+    unpack_packages redis-server prometheus prometheus-alertmanager prometheus-blackbox-exporter
     for program in sbin/{nginx,haproxy} lib/postgresql/current/bin/psql \
         bin/{iostat,prometheus,promtool,amtool,prometheus-blackbox-exporter}; do
         provide "${program##*/}" 'exec "$servers/debian/usr/'"$program"'" "$@"'

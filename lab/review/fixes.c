@@ -14,27 +14,44 @@ bool planner_cite(const struct planner *planner, uint32_t id, const char *key, c
     return fact != NULL;
 }
 
-void fix_try(const struct planner *planner, struct fix_description description,
-             const char *commands)
+struct review_fix *fix_try(const struct planner *planner, struct fix_description description,
+                           const char *commands)
 {
     struct review_finding *finding = planner->finding;
     if (finding->fix_count == REVIEW_FIXES_MAX || !commands[0] ||
         strlen(commands) + 1 >= sizeof finding->fixes->commands)
-        return;
+        return NULL;
     struct review_fix *fix =
         finding_add_fix(finding, description.change, description.precondition, description.risk);
     fix->is_trial_value = description.is_trial_value;
     text_add(&TEXT(fix->commands), commands);
     trial_add(planner->review, TRIAL_FAULT, commands, &planner->origin->trial->target)->fix = fix;
+    return fix;
 }
 
-void fix_try_settings(const struct planner *planner, struct fix_description description,
-                      const char *settings)
+struct review_fix *fix_try_settings(const struct planner *planner,
+                                    struct fix_description description, const char *settings)
 {
     char commands[512];
     snprintf(commands, sizeof commands, "set %s %s\n", review_name(planner->review, planner->id),
              settings);
-    fix_try(planner, description, commands);
+    return fix_try(planner, description, commands);
+}
+
+struct advice review_fix_make_advice(const struct review_fix *fix)
+{
+    struct advice advice = {0};
+    struct command reference;
+    const char *names = fix->blocks;
+    for (char name[NAME_BYTES]; names && text_list_next(&names, name, sizeof name);) {
+        command_of(&reference, name, NULL);
+        /* Some of the steps alone could do harm. */
+        if (!advice_add_block(&advice, &reference, &(struct error){0})) {
+            advice_release(&advice);
+            break;
+        }
+    }
+    return advice;
 }
 
 /* --- Instance failures ------------------------------------------------------------------------ */

@@ -64,7 +64,7 @@ static void aof_plan(const struct planner *planner, bool is_ephemeral)
                      : TR(", keeping any other options", "(기존 옵션은 유지)"));
         snprintf(settings, sizeof settings, "%sappendonly=yes%s",
                  is_ephemeral ? "storage=disk " : "", is_always ? " appendfsync=always" : "");
-        fix_try_settings(
+        struct review_fix *fix = fix_try_settings(
             planner,
             (struct fix_description){
                 change,
@@ -82,6 +82,10 @@ static void aof_plan(const struct planner *planner, bool is_ephemeral)
                          "AOF가 생기기 전에 이 옵션으로 재시작하면 빈 상태로 시작합니다."),
                 false},
             settings);
+        if (fix && has_aof)
+            fix->blocks = "redis-fsync-always";
+        else if (fix)
+            fix->blocks = is_always ? "redis-aof,redis-fsync-always" : "redis-aof";
     }
 }
 

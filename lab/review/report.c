@@ -11,6 +11,8 @@
 #include "lab/review/report_writer.h"
 #include "lab/tui/canvas/canvas.h"
 
+#define STEPS_BYTES 16384
+
 /* A short report takes the first layout that fits into LINES_MAX lines. */
 static const struct layout layouts[] = {
     {3, 0, ALL, 4, true}, {3, 0, 3, 3, true},   {2, 1, ALL, 4, true}, {2, 1, 3, 3, true},
@@ -65,6 +67,25 @@ static void fix_write(struct writer *writer, const struct review_finding *findin
                   fix->precondition, fix->risk);
 }
 
+/* Commands are never wrapped, so that they can be copied. */
+static void fix_steps_write(struct writer *writer, const struct review_fix *fix)
+{
+    const enum language language = writer->review->options.language;
+    struct advice advice = review_fix_make_advice(fix);
+    char steps[STEPS_BYTES] = "";
+    if (advice.count && writer->is_markdown) {
+        advice_write_markdown(writer->out, &advice, language);
+        putc('\n', writer->out);
+    } else if (advice.count) {
+        advice_append_text(&TEXT(steps), &advice, language);
+        char *rest = steps;
+        putc('\n', writer->out);
+        for (const char *line; (line = strsep(&rest, "\n")) && rest;)
+            fprintf(writer->out, "%s%s\n", line[0] ? "     " : "", line);
+    }
+    advice_release(&advice);
+}
+
 static void finding_write(struct writer *writer, uint32_t index, uint32_t position)
 {
     const struct review_finding *finding = &writer->review->findings[index];
@@ -94,6 +115,8 @@ static void finding_write(struct writer *writer, uint32_t index, uint32_t positi
     omitted_write(writer, finding, writer->layout.facts);
     if (main_fix)
         fix_write(writer, finding, main_fix);
+    if (main_fix && writer->shows_all)
+        fix_steps_write(writer, main_fix);
     for (uint32_t i = 0; writer->shows_all && i < finding->fix_count; i++)
         if (&finding->fixes[i] != main_fix)
             fix_write(writer, finding, &finding->fixes[i]);

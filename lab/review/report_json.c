@@ -64,7 +64,7 @@ static void write_json_review_component(struct json *json, const struct review_c
 }
 
 static void write_json_finding(struct json *json, const struct review_finding *finding,
-                               uint32_t number)
+                               uint32_t number, enum language language)
 {
     static const char *const severities[] = {"high", "medium", "note"};
     json_open(json, NULL, '{');
@@ -95,6 +95,9 @@ static void write_json_finding(struct json *json, const struct review_finding *f
         json_string(json, "outcome", fix->outcome);
         json_string(json, "commands", fix->commands);
         json_bool(json, "recommended", fix->is_recommended);
+        struct advice advice = review_fix_make_advice(fix);
+        advice_write_json(json, &advice, language);
+        advice_release(&advice);
         write_json_review_counts(json, &fix->counts);
         json_close(json, '}');
     }
@@ -127,7 +130,7 @@ void review_write_json(const struct review *review, FILE *out)
     json_u64(&json, "faults_tried", review->faults_tried);
     json_open(&json, "findings", '[');
     for (uint32_t i = 0; i < review->finding_count; i++)
-        write_json_finding(&json, &review->findings[i], i + 1);
+        write_json_finding(&json, &review->findings[i], i + 1, review->options.language);
     json_close(&json, ']');
     json_bool(&json, "cpu_measured", review->is_cpu_measured);
     json_open(&json, "capacity", '[');

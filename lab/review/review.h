@@ -13,6 +13,7 @@
 #ifndef LAB_REVIEW_REVIEW_H
 #define LAB_REVIEW_REVIEW_H
 
+#include "lab/advice/advice.h"
 #include "lab/import/common/facts.h"
 #include "lab/output/report/spof.h"
 
@@ -58,12 +59,16 @@ struct review_fix {
     char precondition[REVIEW_TEXT_BYTES], risk[REVIEW_TEXT_BYTES]; /* One sentence each. */
     char outcome[REVIEW_TEXT_BYTES]; /* The effect of the same fault with this fix, or "". */
     char commands[1024];             /* The lines that were simulated, or "". */
+    const char *blocks;              /* The names of the tested blocks that apply it, or NULL. */
     struct review_counts counts;
     /* At most one fix per finding is recommended. The others were only tried. */
     bool is_recommended;
     bool is_trial_value; /* Its number was chosen for the simulation and is not a recommendation. */
     bool is_best;        /* It helped the most, although it may be only a trial value. */
 };
+
+/* Returns the steps of its blocks, which the caller releases. */
+struct advice review_fix_make_advice(const struct review_fix *fix);
 
 enum review_severity {
     SEVERITY_HIGH,   /* Acknowledged data is lost, or the failure spreads to unrelated requests. */

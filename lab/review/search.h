@@ -191,12 +191,12 @@ bool planner_cite(const struct planner *planner, uint32_t id, const char *key, c
 /* Cites a sentence that the review has written itself. `location` may be NULL. */
 void finding_cite_text(struct review_finding *finding, enum fact_basis basis,
                        const struct fact *location, const char *text);
-/* Adds a fix and queues its trial, unless the finding is full or there are no commands. */
-void fix_try(const struct planner *planner, struct fix_description description,
-             const char *commands);
+/* Adds a fix and queues its trial. Returns NULL if the finding is full or there are no commands. */
+struct review_fix *fix_try(const struct planner *planner, struct fix_description description,
+                           const char *commands);
 /* Tries these settings in the finding's component. */
-void fix_try_settings(const struct planner *planner, struct fix_description description,
-                      const char *settings);
+struct review_fix *fix_try_settings(const struct planner *planner,
+                                    struct fix_description description, const char *settings);
 /* Returns the precondition and the risk of giving this component a volume. */
 struct fix_description volume_fix_description(const struct review *review, uint32_t id,
                                               const char *change);

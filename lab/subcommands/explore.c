@@ -178,19 +178,6 @@ static const char *find_unsupported_argument(const struct experiment *experiment
     return request->compared_setting ? "--compare" : NULL;
 }
 
-static void print_recommended_settings(const struct tradeoffs_report *report)
-{
-    char settings[EXPLORE_TEXT_BYTES] = "", label[EXPLORE_TEXT_BYTES] = "";
-    int option = report->table->selected_option;
-    tradeoffs_append_settings(&TEXT(settings), report, option);
-    if (!settings[0])
-        return;
-    markdown_escape(&TEXT(label), report->table->options[option].label.in[report->language],
-                    MARKDOWN_BACKTICKS);
-    printf(tr(report->language, "\nSettings for \"%s\":\n\n", "\n\"%s\" 설정:\n\n"), label);
-    markdown_write_fence(stdout, "text", settings);
-}
-
 /* Returns the exit status, which is STATUS_WRONG if `why` has an error. */
 static int compute_and_print_tradeoffs(struct explore *explore,
                                        const struct explore_arguments *command, struct text *why)
@@ -226,7 +213,8 @@ static int compute_and_print_tradeoffs(struct explore *explore,
         putchar('\n');
     } else if (command->prints_markdown) {
         explore_print_markdown(explore, language);
-        print_recommended_settings(&report);
+        if (report.recommended_option != EXPERIMENT_NONE)
+            tradeoffs_write_settings(stdout, &report, report.recommended_option);
         tradeoffs_append_caveats(&TEXT(table), &report);
     } else {
         tradeoffs_append_text(&TEXT(table), &report);

@@ -226,6 +226,10 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
     int rows[EXPLORE_SECTIONS];
     if (!explore->experiment)
         return;
+    if (tradeoffs_shows_notes(model)) {
+        tradeoffs_draw_notes(model, canvas, body);
+        return;
+    }
     if (tradeoffs_is_open(explore)) {
         tradeoffs_draw(model, canvas, body);
         return;

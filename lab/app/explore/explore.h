@@ -55,6 +55,9 @@ struct tradeoffs_view {
     /* In a lesson, Enter goes to the next step until the learner selects a figure. */
     bool has_cursor;
     bool follows_cursor;    /* If the table has to scroll, it keeps the cursor in view. */
+    bool is_option_chosen;  /* The learner has moved the cursor since the numbers changed. */
+    bool shows_notes;       /* The option's settings and the notes replace the table. */
+    int selected_step;      /* The step of those settings that `y` copies. */
     bool computes_unlisted; /* JSON also has the `unlisted` options and columns. */
     int field;              /* The index of the field that is being edited. */
     struct script_fields fields_before; /* Esc restores them. */
@@ -263,6 +266,7 @@ const struct action *explore_list_fault_keys(const struct model *model);
 #define EXPLORE_FIRST_OPTION    3000
 #define EXPLORE_FIRST_FIELD     3100
 #define EXPLORE_NEXT_COLUMN     3200
+#define EXPLORE_FIRST_STEP      3300
 #define EXPLORE_FIRST_CELL      4000 /* Plus TRADEOFFS_COLUMNS times the option, plus the column. */
 #define EXPLORE_FIRST_COMPONENT 5000
 

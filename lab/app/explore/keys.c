@@ -411,8 +411,14 @@ static bool shows_live_picture(const struct model *model)
     return !stepper_is_open(model) && !tradeoffs_is_shown(model);
 }
 
+static bool shows_tradeoffs_table(const struct model *model)
+{
+    return tradeoffs_is_shown(model) && !tradeoffs_shows_notes(model);
+}
+
 const struct action explore_screen_keys[] = {
     {.also = stepper_keys, .here = stepper_is_open},
-    {.also = tradeoffs_keys, .here = tradeoffs_is_shown},
+    {.also = tradeoffs_notes_keys, .here = tradeoffs_shows_notes},
+    {.also = tradeoffs_keys, .here = shows_tradeoffs_table},
     {.also = live_picture_keys, .here = shows_live_picture},
     {0}};

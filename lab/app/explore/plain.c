@@ -177,7 +177,10 @@ static void append_caption_and_table(struct text *to, const struct model *model)
     if (tradeoffs_is_shown(model)) {
         struct tradeoffs_report report;
         tradeoffs_make_report(&report, explore_get_state(model), model->language);
-        tradeoffs_append_text(to, &report);
+        if (tradeoffs_shows_notes(model))
+            tradeoffs_append_notes(to, &report, explore_get_state(model)->tradeoffs.cursor.option);
+        else
+            tradeoffs_append_text(to, &report);
         return;
     }
     explore_make_caption(&caption, model);

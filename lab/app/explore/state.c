@@ -394,6 +394,7 @@ bool explore_set_fields(struct explore *explore, const struct script_fields *fie
     discard_runs(explore);
     bool is_set = experiment_set_fields(explore->experiment, fields, language, error_text);
     restore_runs(explore);
+    explore->tradeoffs.is_option_chosen = false;
     return is_set;
 }
 
@@ -471,6 +472,7 @@ static bool run_simulation_slice(struct model *model)
     }
     if (tradeoffs_is_open(explore)) {
         model->redraw |= explore_rows_run_slice(&explore->rows);
+        tradeoffs_select_recommended(explore);
         return explore_is_computing(explore);
     }
     if (explore_rows_run_slice(&explore->rows))

@@ -10,9 +10,8 @@
 
 #define NAME_TOPIC "chat-name"
 
-enum { LINK, LINE, SETTINGS };
-static const char *const titles[][2] = {[SETTINGS] = {"Settings and notes", "설정과 참고 사항"},
-                                        [LINK] = {"Link to paste in chat", "채팅창에 보낼 링크"},
+enum { LINK, LINE };
+static const char *const titles[][2] = {[LINK] = {"Link to paste in chat", "채팅창에 보낼 링크"},
                                         [LINE] = {"Text to paste in chat", "채팅에 보낼 내용"}};
 
 struct shown_link {
@@ -97,18 +96,6 @@ void share_text_markdown(struct model *model, const char *table)
         table);
 }
 
-void share_text_settings(struct model *model, const char *settings, const char *notes)
-{
-    begin_share_overlay(model, SETTINGS, "");
-    struct text output = TEXT_CLEARED(model->answer);
-    if (settings[0]) {
-        text_add(&output, tr(model->language, "These settings have been copied.\n\n",
-                             "아래 설정을 복사했습니다.\n\n"));
-        host_copy(settings);
-    }
-    text_add(&output, notes);
-}
-
 static bool is_share_text_shown(const struct model *model, int kind)
 {
     return model->overlay == OVERLAY_ANSWER && (strcmp(model->last_command, titles[kind][0]) == 0 ||
@@ -118,7 +105,6 @@ static bool is_share_text_shown(const struct model *model, int kind)
 bool share_text_is_shown(const struct model *model)
 {
     return is_share_text_shown(model, LINK) || is_share_text_shown(model, LINE) ||
-           is_share_text_shown(model, SETTINGS) ||
            (!model->asking && strcmp(model->screen->name, SHARE_TEXT_SCREEN) == 0);
 }
 

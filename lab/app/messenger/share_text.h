@@ -17,8 +17,6 @@ bool share_text_append_link(struct text *to, const char *address);
 /* Shows and copies a line. */
 void share_text_line(struct model *model, const char *intro, const char *line);
 void share_text_markdown(struct model *model, const char *table); /* Shows and copies a table. */
-/* Shows the notes, and copies the settings among them unless there are none. */
-void share_text_settings(struct model *model, const char *settings, const char *notes);
 /* Returns the message to show after host_copy. */
 const char *share_text_copied_message(const struct model *model);
 /* Returns true if text to copy is on the screen, in which case the mouse is left to the

@@ -130,8 +130,9 @@ void corpus_visit_answer(const struct corpus_visitor *visitor, const struct trad
     for (int i = 0; i < table->option_count; i++) {
         visit_label(visitor, table->options[i].label.in[language], WEIGHT_KEYWORD);
         visit_label(visitor, table->options[i].use_case.in[language], WEIGHT_PROSE);
-        if (language == LANGUAGE_EN)
-            visit_label(visitor, table->options[i].settings, WEIGHT_PROSE);
+        /* The later steps mostly verify the first, and would drown the answer's own words. */
+        if (language == LANGUAGE_EN && table->options[i].advice.count)
+            visit_label(visitor, table->options[i].advice.steps[0].code[language], WEIGHT_PROSE);
     }
     for (int i = 0; i < table->column_count; i++)
         visit_label(visitor, table->columns[i].measure.label.in[language], WEIGHT_KEYWORD);

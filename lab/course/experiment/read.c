@@ -5,6 +5,7 @@
 #include "lab/base/paths/content_paths.h"
 #include "lab/base/words/words.h"
 #include "lab/course/experiment/loader.h"
+#include "lab/course/experiment/tradeoffs.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/language/pasted.h"
 #include "lab/session/language/script.h"
@@ -392,7 +393,7 @@ static void free_experiment_contents(struct experiment *experiment)
         if (experiment->questions[i].included)
             free_experiment_contents(experiment->questions[i].included);
         free(experiment->questions[i].included);
-        free(experiment->questions[i].table);
+        tradeoffs_free(experiment->questions[i].table);
     }
     for (uint32_t i = 0; i < experiment->string_count; i++)
         free(experiment->strings[i]);

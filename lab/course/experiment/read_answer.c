@@ -14,11 +14,10 @@
 static bool parse_cell_or_fail(struct experiment_loader *loader, const char *name,
                                struct tradeoffs_cell *cell)
 {
-    const struct tradeoffs *table = loader->table;
-    /* No screen computes an unlisted cell, so a sentence would wait for it forever. */
-    return (tradeoffs_parse_cell(table, name, cell) && cell->option < table->option_count &&
-            cell->column < table->column_count) ||
-           loader_fail_with_error(loader, ERROR_TRADEOFFS_CELL, name, NULL);
+    if (!tradeoffs_parse_cell(loader->table, name, cell))
+        return loader_fail_with_error(loader, ERROR_TRADEOFFS_CELL, name, NULL);
+    loader->table->is_quoted[cell->option][cell->column] = true;
+    return true;
 }
 
 static bool read_claim_cause(struct experiment_loader *loader, struct tradeoffs_claim *claim)
@@ -77,6 +76,8 @@ static bool read_claim(struct experiment_loader *loader, struct tradeoffs_claim 
         claim->kind = TRADEOFFS_PASSES;
     else if (loader_accept_flag(loader, "fails"))
         claim->kind = TRADEOFFS_FAILS;
+    else if (loader_accept_flag(loader, "tight"))
+        claim->kind = TRADEOFFS_IS_TIGHT;
     else if (loader->table->columns[claim->left.column].kind != TRADEOFFS_METRIC &&
              loader_accept_flag(loader, "by"))
         return read_claim_cause(loader, claim);
@@ -144,10 +145,15 @@ static bool read_sentence(struct experiment_loader *loader, size_t max_columns,
 
 bool loader_read_tradeoffs_recommendation(struct experiment_loader *loader, struct tradeoffs *table)
 {
-    return loader_check_list_capacity(loader, table->recommendation_count,
-                                      TRADEOFFS_RECOMMENDATIONS, "tradeoffs recommend") &&
-           read_sentence(loader, RECOMMENDATION_MAX_WIDTH,
-                         &table->recommendations[table->recommendation_count++]);
+    if (!loader_check_list_capacity(loader, table->recommendation_count, TRADEOFFS_RECOMMENDATIONS,
+                                    "tradeoffs recommend"))
+        return false;
+    struct tradeoffs_sentence *sentence = &table->recommendations[table->recommendation_count++];
+    const char *name = loader_accept_option(loader, "option");
+    sentence->option = name ? tradeoffs_find_option(table, name) : EXPERIMENT_NONE;
+    if (name && (sentence->option == EXPERIMENT_NONE || sentence->option >= table->option_count))
+        return loader_fail_with_error(loader, ERROR_TRADEOFFS_OPTION, name, NULL);
+    return read_sentence(loader, RECOMMENDATION_MAX_WIDTH, sentence);
 }
 
 bool loader_read_tradeoffs_answer(struct experiment_loader *loader, struct tradeoffs *table)

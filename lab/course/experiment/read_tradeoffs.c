@@ -13,6 +13,7 @@
 #define TWO_ROWS_WIDTH        156
 #define DEFAULT_QUESTION_NAME "main"
 #define MIN_OPTIONS           2
+#define MAX_OPTION_STEPS      24
 
 /* --- The question and the options ------------------------------------------------------------- */
 
@@ -123,11 +124,11 @@ static bool read_tradeoffs_conditions(struct experiment_loader *loader, struct t
 
 /* Counts an option or a column. A listed one cannot follow an unlisted one. */
 static bool count_entry(struct experiment_loader *loader, int *count, int *total, bool is_unlisted,
-                        const char *line)
+                        int max_listed, const char *line)
 {
     if (!is_unlisted && *count < *total)
         return loader_fail_with_error(loader, ERROR_TRADEOFFS_UNLISTED, line, NULL);
-    if (!is_unlisted && !loader_check_list_capacity(loader, *count, TRADEOFFS_LISTED, line))
+    if (!is_unlisted && !loader_check_list_capacity(loader, *count, max_listed, line))
         return false;
     *count += !is_unlisted;
     ++*total;
@@ -153,7 +154,7 @@ static bool read_tradeoffs_option(struct experiment_loader *loader, struct trade
         return false;
     table->options[table->option_total] = option;
     return count_entry(loader, &table->option_count, &table->option_total, is_unlisted,
-                       "tradeoffs option");
+                       TRADEOFFS_LISTED_OPTIONS, "tradeoffs option");
 }
 
 static bool read_tradeoffs_suits(struct experiment_loader *loader, struct tradeoffs *table)
@@ -173,16 +174,34 @@ static bool read_tradeoffs_settings(struct experiment_loader *loader, struct tra
     if (!table->option_total)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs settings",
                                       "tradeoffs option");
-    const char **settings = &table->options[table->option_total - 1].settings;
-    text_add(&text, *settings ? *settings : "");
+    struct advice *advice = &table->options[table->option_total - 1].advice;
     do {
         if (!loader_read_word(loader, &line))
             return false;
         text_printf(&text, "%s\n", line);
     } while (loader->word < loader->command.count);
-    *settings = loader_copy_string(loader, lines, text.used);
-    return !text.cut ||
+    advice_add_inline(advice, lines);
+    return (!text.cut &&
+            strlen(advice->steps[advice->count - 1].code[LANGUAGE_EN]) < COMMAND_BYTES) ||
            loader_fail_with_error(loader, ERROR_EXPLORE_LONG, GROUPED(COMMAND_BYTES), NULL);
+}
+
+static bool read_tradeoffs_block(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    struct command reference;
+    const char *name;
+    if (!table->option_total)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs block",
+                                      "tradeoffs option");
+    struct advice *advice = &table->options[table->option_total - 1].advice;
+    if (!loader_check_list_capacity(loader, advice->count, MAX_OPTION_STEPS, "tradeoffs block") ||
+        !loader_read_word(loader, &name))
+        return false;
+    command_tail(&reference, &loader->command, loader->word - 1);
+    if (!advice_add_block(advice, &reference, &loader->error))
+        return loader_fail_at_last_word(loader);
+    loader->word = loader->command.count;
+    return true;
 }
 
 /* --- The columns ------------------------------------------------------------------------------ */
@@ -215,6 +234,11 @@ static bool read_column_options(struct experiment_loader *loader, struct tradeof
         const char *good = loader_accept_option(loader, "good");
         if (good && !loader_add_condition(loader, good, &column->good_condition))
             return false;
+        /* A released file may have a setting with this name. */
+        bool is_setting = experiment_find_control(loader->experiment, "tight") != EXPERIMENT_NONE;
+        const char *tight = is_setting ? NULL : loader_accept_option(loader, "tight");
+        if (tight && !loader_add_condition(loader, tight, &column->tight_condition))
+            return false;
         const char *best = loader_accept_option(loader, "best");
         if (best) {
             column->is_higher_better = strcmp(best, "high") == 0;
@@ -238,6 +262,7 @@ static bool read_tradeoffs_column(struct experiment_loader *loader, struct trade
     struct tradeoffs_column column = {
         .measure = {.red_condition = EXPERIMENT_NONE, .blank_condition = EXPERIMENT_NONE},
         .good_condition = EXPERIMENT_NONE,
+        .tight_condition = EXPERIMENT_NONE,
         .plan = table->base,
         .tab = EXPERIMENT_NONE,
         .line = loader->command.line};
@@ -263,7 +288,7 @@ static bool read_tradeoffs_column(struct experiment_loader *loader, struct trade
         return loader_fail_with_error(loader, ERROR_TRADEOFFS_CAPACITY_FAULT, NULL, NULL);
     table->columns[table->column_total] = column;
     return count_entry(loader, &table->column_count, &table->column_total, is_unlisted,
-                       "tradeoffs column");
+                       TRADEOFFS_LISTED_COLUMNS, "tradeoffs column");
 }
 
 static bool read_tradeoffs_note(struct experiment_loader *loader, struct tradeoffs *table)
@@ -296,9 +321,10 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
         {"option", "tradeoffs option NAME \"LABEL\" [SETTING=VALUE...]", read_tradeoffs_option},
         {"suits", "tradeoffs suits \"TEXT\"", read_tradeoffs_suits},
         {"settings", "tradeoffs settings \"LINE\"...", read_tradeoffs_settings},
+        {"block", "tradeoffs block NAME [PARAMETER=VALUE...]", read_tradeoffs_block},
         {"column", "tradeoffs column NAME METRIC \"LABEL\" [CHANGE...]", read_tradeoffs_column},
         {"note", "tradeoffs note [instead|exact] if=\"CONDITION\" \"TEXT\"", read_tradeoffs_note},
-        {"recommend", "tradeoffs recommend [if=\"CLAIM\"...] \"TEXT\"",
+        {"recommend", "tradeoffs recommend [option=NAME] [if=\"CLAIM\"...] \"TEXT\"",
          loader_read_tradeoffs_recommendation},
         {"answer", "tradeoffs answer [if=\"CLAIM\"...] \"SENTENCE\"", loader_read_tradeoffs_answer},
         {"warning", "tradeoffs warning \"TEXT\"", loader_read_tradeoffs_warning},

@@ -5,11 +5,19 @@
 #include "lab/course/experiment/tradeoffs.h"
 
 #include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* The value for an outage that never ends. It exceeds any real duration, but leaves room for
  * arithmetic. */
 #define ENDLESS_DOWNTIME_NS (INT64_C(86400) * (int64_t)SECOND_NS)
+
+void tradeoffs_free(struct tradeoffs *table)
+{
+    for (int i = 0; table && i < table->option_total; i++)
+        advice_release(&table->options[i].advice);
+    free(table);
+}
 
 int tradeoffs_find_option(const struct tradeoffs *table, const char *name)
 {
@@ -96,6 +104,13 @@ bool tradeoffs_is_failure(const struct tradeoffs_column *column,
            experiment_result_meets_condition(result, column->measure.red_condition);
 }
 
+bool tradeoffs_is_tight(const struct tradeoffs_column *column,
+                        const struct experiment_result *result)
+{
+    return column->kind == TRADEOFFS_METRIC && !tradeoffs_is_failure(column, result) &&
+           experiment_result_meets_condition(result, column->tight_condition);
+}
+
 enum capacity_cause tradeoffs_get_cause(const struct tradeoffs_column *column,
                                         const struct experiment_result *result)
 {
@@ -152,6 +167,9 @@ static bool verify_outcome_claim(const struct tradeoffs_column *column,
 {
     bool fails = tradeoffs_is_failure(column, result);
     enum capacity_cause cause = tradeoffs_get_cause(column, result);
+    if (claim->kind == TRADEOFFS_IS_TIGHT)
+        return tradeoffs_is_tight(column, result) ||
+               error_set(error, ERROR_EXPLORE_EXPECT, 0, claim->text, fails ? "fails" : "passes");
     if (claim->kind != TRADEOFFS_BY_CAUSE)
         return fails == (claim->kind == TRADEOFFS_FAILS) ||
                error_set(error, ERROR_EXPLORE_EXPECT, 0, claim->text, fails ? "fails" : "passes");

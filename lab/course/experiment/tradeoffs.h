@@ -5,17 +5,19 @@
 #ifndef LAB_COURSE_EXPERIMENT_TRADEOFFS_H
 #define LAB_COURSE_EXPERIMENT_TRADEOFFS_H
 
+#include "lab/advice/advice.h"
 #include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/run.h"
 
-/* A screen shows at most this many options, and as many columns. */
-#define TRADEOFFS_LISTED          5
-#define TRADEOFFS_OPTIONS         6
+/* A screen shows at most this many options and columns. */
+#define TRADEOFFS_LISTED_OPTIONS  6
+#define TRADEOFFS_LISTED_COLUMNS  5
+#define TRADEOFFS_OPTIONS         7
 #define TRADEOFFS_COLUMNS         6
 #define TRADEOFFS_CELLS           (TRADEOFFS_OPTIONS * TRADEOFFS_COLUMNS)
 #define TRADEOFFS_SENTENCES       8
 #define TRADEOFFS_RECOMMENDATIONS 12
-#define TRADEOFFS_NOTES           8 /* The maximum per column. */
+#define TRADEOFFS_NOTES           16 /* The maximum per column. */
 #define TRADEOFFS_CLAIMS          48
 #define TRADEOFFS_CAVEATS         8
 
@@ -26,7 +28,7 @@ struct tradeoffs_cell {
 struct tradeoffs_option {
     const char *name;
     struct words label, use_case;
-    const char *settings; /* The configuration lines for the real programs. May be NULL. */
+    struct advice advice; /* Its `block` and `settings` lines. */
     struct experiment_plan plan;
     uint32_t controls; /* The set of controls that its line sets. */
     int tab;           /* The last of those controls, or EXPERIMENT_NONE. */
@@ -39,8 +41,9 @@ struct tradeoffs_column {
      * the maximum load. */
     enum { TRADEOFFS_METRIC, TRADEOFFS_VERDICT, TRADEOFFS_CAPACITY } kind;
     struct experiment_measure measure;
-    int good_condition; /* The condition under which a cell is marked as good, or EXPERIMENT_NONE.
-                         */
+    int good_condition;  /* The condition under which a cell is marked as good, or EXPERIMENT_NONE.
+                          */
+    int tight_condition; /* Likewise, for a cell that passes without enough headroom. */
     bool is_higher_better;
     bool is_unranked; /* Every value is a cost, so even the best one is not marked as good. */
     struct experiment_plan plan; /* Only its faults and the values of `controls` are used. */
@@ -67,6 +70,7 @@ struct tradeoffs_claim {
         TRADEOFFS_WITH_DOWN,
         TRADEOFFS_PASSES,
         TRADEOFFS_FAILS,
+        TRADEOFFS_IS_TIGHT,
         TRADEOFFS_BY_CAUSE
     } kind;
     enum capacity_cause cause;
@@ -80,6 +84,7 @@ struct tradeoffs_sentence {
     struct words text; /* With {OPTION:COLUMN} placeholders. */
     struct tradeoffs_claim conditions[EXPERIMENT_GUARD_TERMS];
     int condition_count;
+    int option; /* The option that a recommendation names, or EXPERIMENT_NONE. */
 };
 
 struct tradeoffs {
@@ -97,7 +102,9 @@ struct tradeoffs {
     int option_count, column_count, recommendation_count, sentence_count, claim_count, caveat_count;
     /* These include the `unlisted` ones, which follow the others and appear only in JSON. */
     int option_total, column_total;
-    int selected_option; /* The option at which the cursor starts. */
+    /* The cells that a sentence needs, which are computed even if they are unlisted. */
+    bool is_quoted[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS];
+    int selected_option; /* The cursor starts here, until a recommendation names an option. */
     uint32_t line;
 };
 
@@ -105,6 +112,8 @@ struct tradeoffs {
  * NULL if there is no table, or on an error that experiment_open_lesson() reports. */
 struct experiment *tradeoffs_open_lesson_experiment(const struct lesson *lesson,
                                                     enum language language);
+
+void tradeoffs_free(struct tradeoffs *table); /* The table may be NULL. */
 
 /* These return EXPERIMENT_NONE if nothing has the name. */
 int tradeoffs_find_option(const struct tradeoffs *table, const char *name);
@@ -127,6 +136,9 @@ bool tradeoffs_get_value(const struct tradeoffs_column *column,
                          const struct experiment_result *result, struct value *value);
 bool tradeoffs_is_failure(const struct tradeoffs_column *column,
                           const struct experiment_result *result);
+/* Returns whether the cell passes, but without enough headroom. */
+bool tradeoffs_is_tight(const struct tradeoffs_column *column,
+                        const struct experiment_result *result);
 /* Returns what limits a verdict or a capacity, or CAPACITY_CAUSES if the cell names nothing. */
 enum capacity_cause tradeoffs_get_cause(const struct tradeoffs_column *column,
                                         const struct experiment_result *result);

@@ -61,15 +61,29 @@ static bool append_known_sentences(struct text *to, const struct tradeoffs_repor
     return true;
 }
 
-/* Returns false while the cells that it needs are pending. */
-static bool append_recommendation(struct text *to, const struct tradeoffs_report *report)
+/* In a table whose recommendations name no options, all of them mean the selected one. */
+static int get_default_recommendation(const struct tradeoffs *table)
 {
+    for (int i = 0; i < table->recommendation_count; i++)
+        if (table->recommendations[i].option != EXPERIMENT_NONE)
+            return EXPERIMENT_NONE;
+    return table->selected_option;
+}
+
+/* Returns false while the cells that it needs are pending. */
+static bool append_recommendation(struct text *to, struct tradeoffs_report *report)
+{
+    report->recommended_option = get_default_recommendation(report->table);
     for (int i = 0; i < report->table->recommendation_count; i++) {
         const struct tradeoffs_sentence *sentence = &report->table->recommendations[i];
         enum sentence_state state = evaluate_sentence(report, sentence);
-        if (state != SENTENCE_FALSE)
-            return state == SENTENCE_TRUE &&
-                   append_known_sentences(to, report, sentence->text.in[report->language]);
+        if (state == SENTENCE_FALSE)
+            continue;
+        if (state == SENTENCE_PENDING)
+            return false;
+        if (sentence->option != EXPERIMENT_NONE)
+            report->recommended_option = sentence->option;
+        return append_known_sentences(to, report, sentence->text.in[report->language]);
     }
     return true;
 }

@@ -20,14 +20,22 @@ static int count_computed_columns(const struct explore *explore)
     return explore->tradeoffs.computes_unlisted ? table->column_total : table->column_count;
 }
 
+static bool is_cell_computed(const struct explore *explore, int option, int column)
+{
+    return (option < count_computed_options(explore) && column < count_computed_columns(explore)) ||
+           explore->experiment->tradeoffs->is_quoted[option][column];
+}
+
 void tradeoffs_request_rows(struct explore *explore)
 {
     const struct tradeoffs *table = explore->experiment->tradeoffs;
     struct experiment_plan plans[TRADEOFFS_CELLS];
     int count = 0;
-    for (int column = 0; column < count_computed_columns(explore); column++)
-        for (int option = 0; option < count_computed_options(explore); option++)
-            plans[count++] = tradeoffs_make_plan(table, (struct tradeoffs_cell){option, column});
+    for (int column = 0; column < table->column_total; column++)
+        for (int option = 0; option < table->option_total; option++)
+            if (is_cell_computed(explore, option, column))
+                plans[count++] =
+                    tradeoffs_make_plan(table, (struct tradeoffs_cell){option, column});
     explore_rows_request(&explore->rows, explore->experiment, plans, count);
 }
 
@@ -131,6 +139,8 @@ static void describe_tradeoffs_cell(struct tradeoffs_report *report,
         tradeoffs_describe_stall(report->experiment, column, &row->result, &report->stall);
     figure->rank =
         tradeoffs_is_failure(column, &row->result) ? TRADEOFFS_FAILURE : TRADEOFFS_ORDINARY;
+    if (tradeoffs_is_tight(column, &row->result))
+        figure->rank = TRADEOFFS_TIGHT;
     if (column->kind == TRADEOFFS_VERDICT)
         text_add(&TEXT(figure->text), tradeoffs_get_outcome_label(
                                           row->result.capacity.initial.outcome, report->language));
@@ -175,12 +185,12 @@ static void mark_best_figures(struct tradeoffs_report *report, int index)
     }
 }
 
-/* Returns whether no cell of the option has failed or may still fail. */
+/* Returns whether no cell of the option is tight, has failed or may still fail. */
 static bool has_option_passed(const struct tradeoffs_report *report, int option)
 {
     for (int i = 0; i < report->table->column_count; i++) {
         enum tradeoffs_rank rank = report->figures[option][i].rank;
-        if (rank == TRADEOFFS_FAILURE ||
+        if (rank == TRADEOFFS_FAILURE || rank == TRADEOFFS_TIGHT ||
             (rank == TRADEOFFS_PENDING && report->table->columns[i].kind != TRADEOFFS_CAPACITY))
             return false;
     }
@@ -241,12 +251,14 @@ void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore
     *report = (struct tradeoffs_report){.experiment = explore->experiment,
                                         .table = table,
                                         .language = language,
+                                        .recommended_option = EXPERIMENT_NONE,
                                         .computed_options = count_computed_options(explore),
                                         .computed_columns = count_computed_columns(explore)};
-    for (int column = 0; column < report->computed_columns; column++) {
-        for (int option = 0; option < report->computed_options; option++)
-            describe_tradeoffs_cell(report, &explore->rows,
-                                    (struct tradeoffs_cell){option, column});
+    for (int column = 0; column < table->column_total; column++) {
+        for (int option = 0; option < table->option_total; option++)
+            if (is_cell_computed(explore, option, column))
+                describe_tradeoffs_cell(report, &explore->rows,
+                                        (struct tradeoffs_cell){option, column});
         mark_best_figures(report, column);
     }
     for (int option = 0; option < table->option_count; option++)
@@ -264,11 +276,17 @@ void tradeoffs_append_marked_figure(struct text *to, const struct tradeoffs_figu
     static const char *const marks[] = {[TRADEOFFS_PENDING] = "",
                                         [TRADEOFFS_ORDINARY] = "",
                                         [TRADEOFFS_GOOD] = "✓ ",
+                                        [TRADEOFFS_TIGHT] = "! ",
                                         [TRADEOFFS_FAILURE] = "× "};
     text_printf(to, "%s%s", marks[figure->rank], figure->text);
 }
 
-const char *tradeoffs_get_legend(enum language language)
+const char *tradeoffs_get_legend(const struct tradeoffs_report *report)
 {
-    return tr(language, "✓ good, × failure", "✓ 좋음, × 실패");
+    for (int option = 0; option < report->table->option_count; option++)
+        for (int column = 0; column < report->table->column_count; column++)
+            if (report->figures[option][column].rank == TRADEOFFS_TIGHT)
+                return tr(report->language, "✓ good, ! tight, × failure",
+                          "✓ 좋음, ! 빠듯함, × 실패");
+    return tr(report->language, "✓ good, × failure", "✓ 좋음, × 실패");
 }

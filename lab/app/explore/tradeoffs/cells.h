@@ -6,7 +6,13 @@
 
 #define TRADEOFFS_FIGURE_BYTES 128
 
-enum tradeoffs_rank { TRADEOFFS_PENDING, TRADEOFFS_ORDINARY, TRADEOFFS_GOOD, TRADEOFFS_FAILURE };
+enum tradeoffs_rank {
+    TRADEOFFS_PENDING,
+    TRADEOFFS_ORDINARY,
+    TRADEOFFS_GOOD,
+    TRADEOFFS_TIGHT,
+    TRADEOFFS_FAILURE
+};
 
 struct tradeoffs_figure {
     const struct explore_row *row; /* NULL while it is pending. */
@@ -26,6 +32,8 @@ struct tradeoffs_report {
     char answer[2 * EXPLORE_TEXT_BYTES]; /* After an error, it is that error instead. */
     /* The length of the answer's first sentence, if that is a recommendation. */
     size_t advice_bytes;
+    /* This is EXPERIMENT_NONE while the answer is pending, and if it recommends no option. */
+    int recommended_option;
     char conditions[EXPLORE_TEXT_BYTES]; /* The fields and the `conditions` line. */
     struct error error; /* The error of the first cell that failed. `id` is NULL if none did. */
     struct error
@@ -40,14 +48,15 @@ void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore
                            enum language language);
 /* Appends the figure after the sign that shows its rank without color. */
 void tradeoffs_append_marked_figure(struct text *to, const struct tradeoffs_figure *figure);
-const char *tradeoffs_get_legend(enum language language);
+const char *tradeoffs_get_legend(const struct tradeoffs_report *report);
 const char *tradeoffs_get_outcome_label(enum capacity_outcome outcome, enum language language);
 /* CAPACITY_CAUSES gives the label of a search that is still running. */
 const char *tradeoffs_get_cause_label(enum capacity_cause cause, enum language language);
 
 /* --- The sentences (answer.c) ----------------------------------------------------------------- */
 
-/* Writes `answer` and `advice_bytes` from the figures that are known so far. */
+/* Writes `answer`, `advice_bytes` and `recommended_option` from the figures that are known so far.
+ */
 void tradeoffs_write_answer(struct tradeoffs_report *report);
 const char *tradeoffs_get_warning_label(enum language language); /* "Watch out:" */
 /* These are the headings above the options' labels, and above their `suits` lines. */
@@ -62,9 +71,15 @@ void tradeoffs_append_markdown(struct text *to, const struct tradeoffs_report *r
 
 /* Appends the `caveat` lines as a Markdown list, or nothing. */
 void tradeoffs_append_caveats(struct text *to, const struct tradeoffs_report *report);
-/* Appends the configuration lines that apply this option to the real programs, or nothing. */
+/* Returns the steps that apply this option to the real programs. The caller releases them. */
+struct advice tradeoffs_make_advice(const struct tradeoffs_report *report, int option);
+/* Returns a sentence to read before these steps are copied, or NULL. */
+const char *tradeoffs_get_option_caution(const struct tradeoffs_report *report, int option);
+/* Writes these steps as Markdown, or nothing. */
+void tradeoffs_write_settings(FILE *file, const struct tradeoffs_report *report, int option);
+/* Appends the option's label, its use case and its steps as plain text. */
 void tradeoffs_append_settings(struct text *to, const struct tradeoffs_report *report, int option);
-/* Appends the option's settings under its label, and then the conditions and the caveats. */
+/* Appends the same, and then the conditions and the caveats. */
 void tradeoffs_append_notes(struct text *to, const struct tradeoffs_report *report, int option);
 
 #endif

@@ -25,6 +25,7 @@ void tradeoffs_draw_figure(const struct tradeoffs_drawing *drawing, struct trade
     static const enum style styles[] = {[TRADEOFFS_PENDING] = STYLE_MUTED,
                                         [TRADEOFFS_ORDINARY] = STYLE_TEXT,
                                         [TRADEOFFS_GOOD] = STYLE_GOOD,
+                                        [TRADEOFFS_TIGHT] = STYLE_WARN,
                                         [TRADEOFFS_FAILURE] = STYLE_BAD};
     const struct tradeoffs_figure *figure = &drawing->report.figures[cell.option][cell.column];
     const struct tradeoffs_view *view = drawing->view;

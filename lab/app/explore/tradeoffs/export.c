@@ -57,7 +57,7 @@ void tradeoffs_append_text(struct text *to, const struct tradeoffs_report *repor
     TEXT_TABLE_COLUMNS(&rows, {.fit = true}, {.gap = 3, .right = true, .fit = true});
     text_table_fit(&rows, append_exported_rows, report);
     append_exported_rows(&rows, report);
-    text_printf(to, "%s\n\n", tradeoffs_get_legend(language));
+    text_printf(to, "%s\n\n", tradeoffs_get_legend(report));
     if (table->warning.in[language]) {
         text_printf(to, "%s ", tradeoffs_get_warning_label(language));
         append_without_markup(to, table->warning.in[language], "\n\n");
@@ -93,7 +93,7 @@ void tradeoffs_append_markdown(struct text *to, const struct tradeoffs_report *r
         }
         markdown_table_end_row(&rows);
     }
-    text_printf(to, "\n%s\n", tradeoffs_get_legend(report->language));
+    text_printf(to, "\n%s\n", tradeoffs_get_legend(report));
     if (!table->warning.in[report->language])
         return;
     text_printf(to, "\n**%s** ", tradeoffs_get_warning_label(report->language));
@@ -111,37 +111,72 @@ void tradeoffs_append_caveats(struct text *to, const struct tradeoffs_report *re
     }
 }
 
-/* Without `settings` lines, the option's values may still have their real configuration syntax. */
-static void append_option_settings(struct text *to, const struct experiment *experiment,
-                                   const struct tradeoffs_option *option)
+/* Without its own settings, the option's values may still have their real configuration syntax. */
+static void add_option_advice(struct advice *to, const struct experiment *experiment,
+                              const struct tradeoffs_option *option)
 {
-    if (option->settings) {
-        text_add(to, option->settings);
-        return;
-    }
-    for (int i = 0; i < experiment->control_count; i++) {
+    advice_add_all(to, &option->advice);
+    for (int i = 0; !option->advice.count && i < experiment->control_count; i++) {
         const char *config_syntax =
             experiment->controls[i].values[option->plan.values[i]].real_name;
-        if (config_syntax && bitset_contains(option->controls, i))
-            text_printf(to, "%s\n", config_syntax);
+        if (config_syntax && bitset_contains(option->controls, i)) {
+            advice_add_inline(to, config_syntax);
+            advice_add_inline(to, "\n");
+        }
     }
+}
+
+struct advice tradeoffs_make_advice(const struct tradeoffs_report *report, int option)
+{
+    struct advice advice = {0};
+    for (int i = report->table->is_cumulative ? 0 : option; i <= option; i++)
+        add_option_advice(&advice, report->experiment, &report->table->options[i]);
+    return advice;
+}
+
+const char *tradeoffs_get_option_caution(const struct tradeoffs_report *report, int option)
+{
+    if (option == report->recommended_option || !report->table->recommendation_count)
+        return NULL;
+    if (report->recommended_option == EXPERIMENT_NONE)
+        return tr(report->language,
+                  "Read the answer first. These settings may not be safe with your numbers.",
+                  "답변을 먼저 읽으세요. 입력한 수치에서는 이 설정이 안전하지 않을 수 있습니다.");
+    return tr(report->language, "The answer recommends another row.",
+              "답변에서 권장하는 것은 다른 행입니다.");
+}
+
+void tradeoffs_write_settings(FILE *file, const struct tradeoffs_report *report, int option)
+{
+    struct advice advice = tradeoffs_make_advice(report, option);
+    char label[EXPLORE_TEXT_BYTES] = "";
+    markdown_escape(&TEXT(label), report->table->options[option].label.in[report->language],
+                    MARKDOWN_BACKTICKS);
+    if (advice.count)
+        fprintf(file, tr(report->language, "\nSettings for \"%s\":\n", "\n\"%s\" 설정:\n"), label);
+    advice_write_markdown(file, &advice, report->language);
+    advice_release(&advice);
 }
 
 void tradeoffs_append_settings(struct text *to, const struct tradeoffs_report *report, int option)
 {
-    for (int i = report->table->is_cumulative ? 0 : option; i <= option; i++)
-        append_option_settings(to, report->experiment, &report->table->options[i]);
+    const struct tradeoffs_option *entry = &report->table->options[option];
+    const char *caution = tradeoffs_get_option_caution(report, option);
+    struct advice advice = tradeoffs_make_advice(report, option);
+    append_without_markup(to, entry->label.in[report->language], ": ");
+    append_without_markup(to, entry->use_case.in[report->language], "\n");
+    if (caution && advice.count)
+        text_printf(to, "%s\n", caution);
+    text_add(to, "\n");
+    advice_append_text(to, &advice, report->language);
+    advice_release(&advice);
 }
 
 void tradeoffs_append_notes(struct text *to, const struct tradeoffs_report *report, int option)
 {
     const struct tradeoffs *table = report->table;
     enum language language = report->language;
-    append_without_markup(to, table->options[option].label.in[language], ": ");
-    append_without_markup(to, table->options[option].use_case.in[language], "\n\n");
-    size_t before_settings = to->used;
     tradeoffs_append_settings(to, report, option);
-    text_add(to, to->used > before_settings ? "\n" : "");
     append_without_markup(to, report->conditions, "\n");
     for (int i = 0; i < table->caveat_count; i++) {
         text_add(to, "\n");

@@ -36,6 +36,7 @@ static void write_tradeoffs_cell_json(struct json *json, const struct tradeoffs_
     struct value value;
     append_cell_arguments(&TEXT(changes), report, cell, ' ');
     json_open(json, NULL, '{');
+    json_string(json, "column", column->name);
     json_string(json, "text", figure->text);
     json_string(json, "metric", experiment->probes[probe].metric);
     if (tradeoffs_get_value(column, &row->result, &value) ||
@@ -47,6 +48,7 @@ static void write_tradeoffs_cell_json(struct json *json, const struct tradeoffs_
         json_string(json, "cause", capacity_get_cause_name(cause));
     json_bool(json, "best", figure->is_best);
     json_bool(json, "good", figure->rank == TRADEOFFS_GOOD);
+    json_bool(json, "tight", figure->rank == TRADEOFFS_TIGHT);
     json_bool(json, "failure", figure->rank == TRADEOFFS_FAILURE);
     json_bool(json, "down", experiment_result_is_still_down(&row->result, probe));
     json_bool(json, "reached", row->result.ended_early_ns != 0);
@@ -77,9 +79,12 @@ static void write_tradeoffs_option_json(struct json *json, const struct tradeoff
     json_bool(json, "listed", index < report->table->option_count);
     write_prose_json(json, "label", option->label.in[report->language]);
     write_prose_json(json, "suits", option->use_case.in[report->language]);
-    char settings[EXPLORE_TEXT_BYTES] = "";
-    tradeoffs_append_settings(&TEXT(settings), report, index);
-    json_string(json, "settings", settings);
+    /* The web page gets the table with every frame, and does not use its settings. */
+    if (has_scripts) {
+        struct advice advice = tradeoffs_make_advice(report, index);
+        advice_write_json(json, &advice, report->language);
+        advice_release(&advice);
+    }
     json_open(json, "cells", '[');
     for (int column = 0; column < report->computed_columns; column++)
         write_tradeoffs_cell_json(json, report, (struct tradeoffs_cell){index, column},
@@ -127,6 +132,10 @@ void explore_write_tradeoffs_json(struct json *json, const char *name,
     write_prose_json(json, "warning",
                      table->warning.in[report->language] ? table->warning.in[report->language]
                                                          : "");
+    if (report->recommended_option == EXPERIMENT_NONE)
+        json_null(json, "recommended");
+    else
+        json_string(json, "recommended", table->options[report->recommended_option].name);
     write_question_names_json(json, report->experiment);
     write_fields_json(json, report);
     json_open(json, "columns", '[');

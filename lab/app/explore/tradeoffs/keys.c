@@ -1,11 +1,20 @@
 /* Opens the trade-off table, moves its cursor, and opens a cell's run. */
 #include "lab/app/explore/shared_keys.h"
-#include "lab/app/messenger/share_text.h"
 #include "lab/app/explore/tradeoffs/view.h"
 
 #define SCROLL_ROWS 8
 
 /* --- Opening and leaving ---------------------------------------------------------------------- */
+
+void tradeoffs_select_recommended(struct explore *explore)
+{
+    struct tradeoffs_report report;
+    if (explore->tradeoffs.is_option_chosen)
+        return;
+    tradeoffs_make_report(&report, explore, LANGUAGE_EN);
+    if (report.recommended_option != EXPERIMENT_NONE)
+        explore->tradeoffs.cursor.option = report.recommended_option;
+}
 
 void tradeoffs_open_question(struct model *model, int index)
 {
@@ -14,13 +23,17 @@ void tradeoffs_open_question(struct model *model, int index)
     if (!explore->experiment || !tradeoffs_is_offered(explore))
         return;
     struct experiment *owner = questions_select(explore->experiment, index);
-    if (!view->has_cursor || view->question != index)
+    if (!view->has_cursor || view->question != index) {
         view->cursor = (struct tradeoffs_cell){owner->tradeoffs->selected_option, 0};
+        view->is_option_chosen = false;
+    }
+    view->shows_notes = false;
     view->follows_cursor &= view->question == index;
     view->has_cursor |= !explore->host->go_next;
     view->question = index;
     view->state = TRADEOFFS_OPEN;
     explore_switch_experiment(explore, owner);
+    tradeoffs_select_recommended(explore);
     model->scroll = 0;
     model->redraw = true;
 }
@@ -63,17 +76,6 @@ void tradeoffs_close(struct model *model)
 static void edit_first_field(struct model *model)
 {
     tradeoffs_edit_field(model, 0);
-}
-
-static void show_settings_and_notes(struct model *model)
-{
-    const struct explore *explore = explore_get_state(model);
-    char settings[EXPLORE_TEXT_BYTES] = "", notes[ANSWER_BYTES] = "";
-    struct tradeoffs_report report;
-    tradeoffs_make_report(&report, explore, model->language);
-    tradeoffs_append_settings(&TEXT(settings), &report, explore->tradeoffs.cursor.option);
-    tradeoffs_append_notes(&TEXT(notes), &report, explore->tradeoffs.cursor.option);
-    share_text_settings(model, settings, notes);
 }
 
 static void watch_selected_cell(struct model *model)
@@ -125,11 +127,15 @@ static void move_tradeoffs_cursor(struct model *model, int options, int columns)
     cursor->option = ui_max(0, ui_min(cursor->option + options, table->option_count - 1));
     cursor->column = ui_max(0, ui_min(cursor->column + columns, table->column_count - 1));
     explore->tradeoffs.has_cursor = explore->tradeoffs.follows_cursor = true;
+    explore->tradeoffs.is_option_chosen |= options != 0;
 }
 
 void tradeoffs_select_adjacent_option(struct model *model, int by)
 {
-    move_tradeoffs_cursor(model, by, 0);
+    if (tradeoffs_shows_notes(model))
+        scroll_step(model, by);
+    else
+        move_tradeoffs_cursor(model, by, 0);
 }
 
 static void select_adjacent_column(struct model *model, int by)
@@ -149,6 +155,10 @@ void tradeoffs_click_item(struct model *model, int32_t item)
     struct tradeoffs_view *view = &explore->tradeoffs;
     int option = item - EXPLORE_FIRST_OPTION, cell = item - EXPLORE_FIRST_CELL;
     int field = item - EXPLORE_FIRST_FIELD;
+    if (view->shows_notes) {
+        tradeoffs_select_step(model, item - EXPLORE_FIRST_STEP);
+        return;
+    }
     if (field >= 0 && field < explore->experiment->fields.count) {
         tradeoffs_edit_field(model, field);
         return;
@@ -166,7 +176,7 @@ void tradeoffs_click_item(struct model *model, int32_t item)
         watch_selected_cell(model);
     } else if (option >= 0 && option < explore->experiment->tradeoffs->option_count) {
         view->cursor.option = option;
-        view->follows_cursor = true;
+        view->follows_cursor = view->is_option_chosen = true;
         view->has_cursor |= explore_is_phone_sized(model);
     }
 }
@@ -242,7 +252,7 @@ const struct action tradeoffs_keys[] = {
      {"use my numbers", "내 수치 입력"},
      .call = edit_first_field,
      .here = tradeoffs_has_fields},
-    {"i", IN_HELP, {"settings and notes", "설정과 참고 사항"}, .call = show_settings_and_notes},
+    {"i", IN_HELP, {"settings and notes", "설정과 참고 사항"}, .call = tradeoffs_toggle_notes},
     {"]",
      ON_LINE,
      {"next question", "다음 질문"},

@@ -21,22 +21,23 @@ void tradeoffs_print_plain_choices(const struct model *model)
     puts(tr(model->language, "Enter: Back to Explore", "Enter: 실험으로 돌아가기"));
 }
 
-/* No row can be selected here, so every option's settings are printed. */
+/* No row can be selected here, so every option's settings are printed. The recommended ones come
+ * last, where they stay in view. */
 static void print_settings_and_notes(const struct model *model)
 {
-    char buffer[EXPLORE_TABLE_BYTES] = "";
-    struct text text = TEXT(buffer);
+    char buffer[EXPLORE_TABLE_BYTES];
     struct tradeoffs_report report;
     tradeoffs_make_report(&report, explore_get_state(model), model->language);
-    int last = report.table->option_count - 1;
-    for (int i = 0; i < last; i++) {
-        const char *label = report.table->options[i].label.in[model->language];
-        lesson_plain(&text, label, label + strlen(label));
-        text_add(&text, ":\n");
-        tradeoffs_append_settings(&text, &report, i);
-        text_add(&text, "\n");
+    int last = report.recommended_option;
+    if (last == EXPERIMENT_NONE)
+        last = report.table->selected_option;
+    for (int i = 0; i < report.table->option_count; i++) {
+        if (i == last)
+            continue;
+        tradeoffs_append_settings(&TEXT_CLEARED(buffer), &report, i);
+        fputs(buffer, stdout);
     }
-    tradeoffs_append_notes(&text, &report, last);
+    tradeoffs_append_notes(&TEXT_CLEARED(buffer), &report, last);
     fputs(buffer, stdout);
 }
 

@@ -30,6 +30,8 @@ void tradeoffs_open_question(struct model *model, int index);
 /* Returns false in a lesson, which has only its own question. */
 bool tradeoffs_has_next_question(const struct model *model);
 void tradeoffs_open_next_question(struct model *model);
+/* Moves the cursor to the recommended option, unless the learner has chosen one. */
+void tradeoffs_select_recommended(struct explore *explore);
 void tradeoffs_close(struct model *model);
 void tradeoffs_select_adjacent_option(struct model *model, int by);
 void tradeoffs_click_item(struct model *model, int32_t item);
@@ -37,6 +39,14 @@ unsigned tradeoffs_list_menu_items(const struct model *model, struct action rows
 /* Whether Explore shows the run of the cell that was opened. */
 bool tradeoffs_shows_watched_cell(const struct explore *explore);
 const char *tradeoffs_get_main_button_label(const struct explore *explore, enum language language);
+
+/* --- Settings and notes (notes.c) ------------------------------------------------------------- */
+
+extern const struct action tradeoffs_notes_keys[];
+bool tradeoffs_shows_notes(const struct model *model);
+void tradeoffs_toggle_notes(struct model *model);
+void tradeoffs_select_step(struct model *model, int index); /* It ignores an invalid index. */
+void tradeoffs_draw_notes(const struct model *model, struct canvas *canvas, struct rect body);
 
 /* --- Typing numbers (fields.c) ---------------------------------------------------------------- */
 

@@ -83,7 +83,7 @@ static void describe_conclusion(struct conclusion *out, const struct explore *ex
         recap_append_prose(&answer, report.table->warning.in[language]);
     }
     recap_append_prose(&conditions, report.conditions);
-    text_printf(&conditions, " (%s)", tradeoffs_get_legend(language));
+    text_printf(&conditions, " (%s)", tradeoffs_get_legend(&report));
     append_conclusion_cells(&TEXT(out->parts[CONCLUSION_CELLS]), &report);
     out->column_count = report.table->column_count + 2;
 }

@@ -12,7 +12,7 @@
 #include "lab/base/errors.h"
 #include "lab/course/progress/retro.h"
 #include "lab/screens/lesson/meeting/pending_conclusions.h"
-#include "lab/screens/lesson/steps/markdown_file.h"
+#include "lab/app/view/markdown_file.h"
 #include "lab/session/link.h"
 #include "lab/tui/term/host.h"
 

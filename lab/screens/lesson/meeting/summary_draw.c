@@ -6,7 +6,7 @@
 #include "lab/app/view/page.h"
 #include "lab/screens/lesson/meeting/pending_conclusions.h"
 #include "lab/screens/lesson/steps/close_guesses.h"
-#include "lab/screens/lesson/steps/scroll_marks.h"
+#include "lab/app/view/scroll_marks.h"
 #include "lab/tui/ui/chart.h"
 
 #define NUMBER_COLUMNS 34 /* The large number and its label, to the left of the bar. */

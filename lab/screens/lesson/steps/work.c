@@ -7,9 +7,8 @@
 #include "lab/base/words/markdown.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
-#include "lab/screens/lesson/steps/markdown_file.h"
-#include "lab/screens/lesson/steps/work_code.h"
-#include "lab/tui/term/host.h"
+#include "lab/app/view/markdown_file.h"
+#include "lab/app/view/code_block.h"
 
 static struct work_state *work_of(const struct model *model)
 {
@@ -68,13 +67,8 @@ static void select_next(struct model *model)
 
 static void copy_block(struct model *model)
 {
-    host_copy(work_block(model, work_of(model)->selected)->words);
-    model_tell(model,
-               host_is_page() ? tr(model->language, "Copied block %u.", "%u번 블록을 복사했습니다.")
-                              : tr(model->language,
-                                   "Copied block %u. If pasting fails, press w to save a file.",
-                                   "%u번 블록을 복사했습니다. 복사가 안 되면 w로 저장하세요."),
-               work_of(model)->selected + 1);
+    uint32_t selected = work_of(model)->selected;
+    code_block_copy(model, selected + 1, work_block(model, selected)->words);
 }
 
 static void write_page(FILE *file, const struct model *model)

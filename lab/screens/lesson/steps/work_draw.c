@@ -6,8 +6,8 @@
 #include "lab/app/view/page.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
-#include "lab/screens/lesson/steps/scroll_marks.h"
-#include "lab/screens/lesson/steps/work_code.h"
+#include "lab/app/view/scroll_marks.h"
+#include "lab/app/view/code_block.h"
 
 #define SIDEBAR_COLUMNS      37
 #define TWO_COLUMN_MIN_WIDTH 108
@@ -61,34 +61,20 @@ static void add_block(struct column *column, const struct block *block, uint32_t
     const struct work_state *state = screen_state(column->model, &work_screen);
     struct code_heading heading = code_heading_of(block, column->model->language);
     bool selected = index == state->selected;
-    int inset = column->canvas->large ? 3 : 2, top = column->row;
-    char number[12], title[sizeof heading.title + 20];
+    int top = column->row;
+    char number[12];
     snprintf(number, sizeof number, "%u", index + 1);
-    snprintf(title, sizeof title, UI_YOU("%s") " %s", number, heading.title);
-    column->row += 1 + column->spacing.padding;
-    if (ui_width(title) > column->columns - 6) { /* The border would cut the title. */
-        snprintf(title, sizeof title, UI_YOU("%s"), number);
-        column->row += ui_paragraph(
-            column->canvas,
-            (struct rect){column->row, column->left + inset, 9, column->columns - 2 * inset}, 0,
-            STYLE_STRONG, heading.title);
-    }
+    const struct code_block shown = {.number = index + 1,
+                                     .title = heading.title,
+                                     .tag = heading.tag,
+                                     .syntax = heading.language,
+                                     .code = block->words,
+                                     .is_selected = selected,
+                                     .is_padded = column->spacing.padding,
+                                     .select = spot_key(number)};
     column->row +=
-        code_draw(column->canvas,
-                  (struct rect){column->row, column->left + inset, 0, column->columns - inset - 2},
-                  heading.language, block->words);
-    column->row += column->spacing.padding + 1;
-    const char *copy = column->canvas->phone
-                           ? tr(column->model->language, UI_YOU("Copy"), UI_YOU("복사"))
-                           : tr(column->model->language, UI_YOU("y") " copy", UI_YOU("y") " 복사");
-    struct rect area = {top, column->left, column->row - top, column->columns};
-    ui_frame(column->canvas, area, 0,
-             &(struct ui_frame){.title = title,
-                                .tag = heading.tag,
-                                .legend = selected ? copy : NULL,
-                                .border = selected ? STYLE_YOU : STYLE_LINE});
-    canvas_spot(column->canvas, top, area.column, area.rows, area.columns,
-                spot_key(selected ? "y" : number));
+        code_block_draw(column->canvas, (struct rect){top, column->left, 0, column->columns},
+                        &shown, column->model->language);
     if (selected) {
         column->selected_top = top;
         column->selected_end = column->row;

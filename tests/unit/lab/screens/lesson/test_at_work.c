@@ -10,7 +10,7 @@
 #include <sys/resource.h>
 
 #include "lab/screens/lesson/steps/work.h"
-#include "lab/screens/lesson/steps/work_code.h"
+#include "lab/app/view/code_block.h"
 
 static void open_work(struct lab *lab, uint32_t index)
 {

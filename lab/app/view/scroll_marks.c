@@ -1,5 +1,5 @@
 /* Draws the scrollbar and the hint of a page that scrolls. */
-#include "lab/screens/lesson/steps/scroll_marks.h"
+#include "lab/app/view/scroll_marks.h"
 
 void scroll_marks_draw(const struct model *model, struct canvas *canvas, struct rect area,
                        int first, int total)

@@ -1,5 +1,5 @@
 /* Finds an unused file name for a Markdown page, and reports whether saving it succeeded. */
-#include "lab/screens/lesson/steps/markdown_file.h"
+#include "lab/app/view/markdown_file.h"
 
 #include <string.h>
 #include <unistd.h>

@@ -1,6 +1,6 @@
 /* Shows that a page is taller than its area. */
-#ifndef LAB_SCREENS_LESSON_STEPS_SCROLL_MARKS_H
-#define LAB_SCREENS_LESSON_STEPS_SCROLL_MARKS_H
+#ifndef LAB_APP_VIEW_SCROLL_MARKS_H
+#define LAB_APP_VIEW_SCROLL_MARKS_H
 
 #include "lab/app/model/model.h"
 #include "lab/tui/ui/controls.h"

@@ -1,6 +1,6 @@
 /* Saves a page of Markdown in the current folder, or offers it as a download in a browser. */
-#ifndef LAB_SCREENS_LESSON_STEPS_MARKDOWN_FILE_H
-#define LAB_SCREENS_LESSON_STEPS_MARKDOWN_FILE_H
+#ifndef LAB_APP_VIEW_MARKDOWN_FILE_H
+#define LAB_APP_VIEW_MARKDOWN_FILE_H
 
 #include "lab/app/model/model.h"
 #include "lab/base/files/output_file.h"

@@ -1,10 +1,12 @@
 /* Colors code by a few rules that suit shell commands, SQL and configuration files. */
-#include "lab/screens/lesson/steps/work_code.h"
+#include "lab/app/view/code_block.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/tui/term/host.h"
+#include "lab/tui/ui/controls.h"
 #include "sim/engine/ascii.h"
 
 enum syntax { SYNTAX_OTHER, SYNTAX_SHELL, SYNTAX_SQL, SYNTAX_CONFIG };
@@ -126,4 +128,44 @@ int code_draw(struct canvas *canvas, struct rect area, const char *language, con
         area.row += draw_line(canvas, area, strsep(&rest, "\n"), find_language(language)->syntax);
     free(copy);
     return area.row - top;
+}
+
+int code_block_draw(struct canvas *canvas, struct rect area, const struct code_block *block,
+                    enum language language)
+{
+    const int inset = canvas->large ? 3 : 2;
+    const char *copy = canvas->phone ? tr(language, UI_YOU("Copy"), UI_YOU("복사"))
+                                     : tr(language, UI_YOU("y") " copy", UI_YOU("y") " 복사");
+    int row = area.row + 1 + block->is_padded;
+    char title[512] = "";
+    text_printf(&TEXT(title), UI_YOU("%u") "%s%s", block->number, block->title[0] ? " " : "",
+                block->title);
+    if (ui_width(title) > area.columns - 6) { /* The border would cut the title. */
+        text_printf(&TEXT(title), UI_YOU("%u"), block->number);
+        row += ui_paragraph(canvas,
+                            (struct rect){row, area.column + inset, 9, area.columns - 2 * inset}, 0,
+                            STYLE_STRONG, block->title);
+    }
+    row += code_draw(canvas, (struct rect){row, area.column + inset, 0, area.columns - inset - 2},
+                     block->syntax, block->code);
+    area.rows = row + block->is_padded + 1 - area.row;
+    ui_frame(canvas, area, 0,
+             &(struct ui_frame){.title = title,
+                                .tag = block->tag,
+                                .legend = block->is_selected ? copy : NULL,
+                                .border = block->is_selected ? STYLE_YOU : STYLE_LINE});
+    canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
+                block->is_selected ? spot_key("y") : block->select);
+    return area.rows;
+}
+
+void code_block_copy(struct model *model, unsigned number, const char *code)
+{
+    host_copy(code);
+    model_tell(model,
+               host_is_page() ? tr(model->language, "Copied block %u.", "%u번 블록을 복사했습니다.")
+                              : tr(model->language,
+                                   "Copied block %u. If pasting fails, press w to save a file.",
+                                   "%u번 블록을 복사했습니다. 복사가 안 되면 w로 저장하세요."),
+               number);
 }
