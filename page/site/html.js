@@ -115,9 +115,10 @@ ${answers.map(answer => `<p class="answer">${words.answer}: ${escape(answer)}</p
 }
 
 /** @param {import('../main/state.js').TradeoffCell} cell @param {string} column @param {Language} language */
-function renderTradeoffCell({text, note, good, failure, address}, column, language) {
+function renderTradeoffCell({text, note, good, tight, failure, address}, column, language) {
   let figure = escape(text);
   if (good) figure = `<b class="good">✓ ${figure}</b>`;
+  if (tight) figure = `<b>! ${figure}</b>`;
   if (failure) figure = `<b class="failure">× ${figure}</b>`;
   return `<td data-column="${escape(column)}"><a href="${linkToLab(address, language)}">${figure}</a>${note && `<small>${escape(note)}</small>`}</td>`;
 }

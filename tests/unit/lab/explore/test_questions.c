@@ -155,7 +155,7 @@ static void an_included_question_carries_its_numbers_and_returns_to_its_parent(v
     assert_shows(lab, "100 MB");
     assert_true(open_link(lab, "#explore=persistence,question=size,ram=1GiB&step=tradeoffs"));
     finish_frame(lab);
-    assert_shows(lab, "RAM 1 GiB에 들어가지 않습니다");
+    assert_shows(lab, "RAM이 4 GiB인 서버를 쓰세요");
     assert_false(open_link(lab, "#explore=persistence,question=size,ram=1TB&step=tradeoffs"));
     assert_false(open_link(lab, "#explore=persistence,question=cost"));
     close_lab(lab);
