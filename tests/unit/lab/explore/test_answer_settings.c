@@ -1,0 +1,144 @@
+/* Tests the settings of an answer: which row they belong to, and how they are shown and copied. */
+#include "tests/unit/fixtures/host_fixture.h"
+
+#include "lab/app/explore/tradeoffs/view.h"
+#include "tests/unit/fixtures/explore_fixture.h"
+
+/* Ten threads serve 200 requests a second, and fifty serve 1,000. */
+static const char threads_question[] =
+    "field rate \"Requests\" 100/s 10/s..2000/s\n"
+    "machine app-1 cores=8\n"
+    "machine users-1\n"
+    "add server web on app-1 maxThreads=10 service=0.1ms external=50ms\n"
+    "add client users on users-1 to=web op=http rate=${rate} connections=2000 timeout=0.6s\n"
+    "control threads \"Threads\"\n"
+    "value few \"10\"\n"
+    "value many \"50\" set web maxThreads=50\n"
+    "measure users.failed \"Failed\"\n"
+    "settle 2s\n"
+    "tradeoffs question \"How many threads?\"\n"
+    "tradeoffs option few \"Ten threads\" threads=few\n"
+    "tradeoffs suits \"A fast API\"\n"
+    "tradeoffs settings \"threads.max=10\"\n"
+    "tradeoffs settings \"threads.min=1\"\n"
+    "tradeoffs option many \"Fifty threads\" threads=many\n"
+    "tradeoffs suits \"A slow API\"\n"
+    "tradeoffs block redis-aof\n"
+    "tradeoffs column failed users.failed \"Failed\" red=\"users.failed > 0\" "
+    "tight=\"users.latency_max > 150ms\"\n"
+    "tradeoffs recommend option=many if=\"few:failed tight\" \"Ten are tight.\"\n"
+    "tradeoffs recommend option=few if=\"few:failed passes\" \"Keep ten.\"\n"
+    "tradeoffs recommend option=many if=\"many:failed passes\" \"Use fifty.\"\n"
+    "tradeoffs recommend \"Add a server.\"\n";
+
+static void set_rate(struct lab *lab, const char *rate)
+{
+    type(lab, "e");
+    type(lab, rate);
+    press(lab, KEY_CODE_ENTER);
+    finish_frame(lab);
+}
+
+static struct lab *open_answer(int columns, int rows, const char *rate)
+{
+    struct lab *lab = open_experiment_text(threads_question, columns, rows);
+    type(lab, "]");
+    set_rate(lab, rate);
+    host.copied[0] = 0;
+    return lab;
+}
+
+static void inline_settings_are_called_unchecked_and_copied_only_on_request(void **state)
+{
+    struct lab *lab = open_answer(80, 24, "50");
+    (void)state;
+    type(lab, "i");
+    assert_shows(lab, "Not checked on a real program.");
+    assert_string_equal(host.copied, "");
+    type(lab, "y");
+    assert_string_equal(host.copied, "threads.max=10\nthreads.min=1\n");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_shows(lab, "Keep ten.");
+    close_lab(lab);
+}
+
+static void the_recommended_row_is_selected_until_the_learner_moves(void **state)
+{
+    struct lab *lab = open_answer(80, 24, "500");
+    (void)state;
+    assert_shows(lab, "Suits: A slow API");
+    type(lab, "k");
+    finish_frame(lab);
+    type(lab, "i");
+    assert_shows(lab, "The answer recommends another row.");
+    type(lab, "i");
+    set_rate(lab, "225");
+    assert_shows(lab, "Ten are tight.");
+    assert_shows(lab, "! 0");
+    assert_shows(lab, "Suits: A slow API");
+    set_rate(lab, "2000");
+    type(lab, "i");
+    assert_shows(lab, "may not be safe with your numbers");
+    close_lab(lab);
+}
+
+static void each_step_scrolls_into_view_and_is_copied_alone(void **state)
+{
+    struct lab *lab = open_answer(80, 24, "500");
+    (void)state;
+    type(lab, "i3");
+    assert_shows(lab, "Tested on Redis 7.0.");
+    type(lab, "29y");
+    assert_string_equal(host.copied, "--appendonly yes\n");
+    close_lab(lab);
+}
+
+static void a_phone_copies_and_returns_by_touch(void **state)
+{
+    struct lab *lab = open_answer(40, 28, "500");
+    (void)state;
+    type(lab, "i");
+    page_assert_nothing_cut(lab);
+    page_click_on(lab, "Do not stop");
+    assert_non_null(strstr(host.copied, "redis-cli CONFIG SET appendonly yes\n"));
+    page_click_on(lab, "Back to the table");
+    assert_shows(lab, "Use fifty.");
+    close_lab(lab);
+}
+
+static const struct error_code *add_block(struct advice *advice, const char *name,
+                                          const char *argument)
+{
+    struct command reference;
+    struct error error = {0};
+    command_of(&reference, name, argument, NULL);
+    return advice_add_block(advice, &reference, &error) ? NULL : error.id;
+}
+
+static void a_block_has_both_languages_and_refuses_paths_and_unknown_parameters(void **state)
+{
+    struct advice advice = {0};
+    (void)state;
+    assert_null(add_block(&advice, "redis-aof", NULL));
+    assert_null(strstr(advice.steps[0].code[LANGUAGE_EN], "확인"));
+    assert_null(strstr(advice.steps[0].code[LANGUAGE_KO], "Check"));
+    assert_non_null(strstr(advice.steps[0].code[LANGUAGE_KO], "CONFIG REWRITE\n# 확인: "));
+    advice_release(&advice);
+    assert_null(add_block(&advice, "hikari-pool", "size=77"));
+    assert_non_null(strstr(advice.steps[0].code[LANGUAGE_KO], "maximum-pool-size=77\n"));
+    assert_ptr_equal(add_block(&advice, "../01-plug/en", NULL), ERROR_BLOCK_UNKNOWN);
+    assert_ptr_equal(add_block(&advice, "hikari-pool", "siz=7"), ERROR_BLOCK_PARAMETER);
+    advice_release(&advice);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(inline_settings_are_called_unchecked_and_copied_only_on_request),
+        cmocka_unit_test(the_recommended_row_is_selected_until_the_learner_moves),
+        cmocka_unit_test(each_step_scrolls_into_view_and_is_copied_alone),
+        cmocka_unit_test(a_phone_copies_and_returns_by_touch),
+        cmocka_unit_test(a_block_has_both_languages_and_refuses_paths_and_unknown_parameters),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
