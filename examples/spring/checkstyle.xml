@@ -11,7 +11,10 @@
     <property name="message" value="The line has trailing spaces."/>
   </module>
   <module name="TreeWalker">
-    <module name="AvoidStarImport"/>
+    <!-- A full import from this package is too wide for a lesson's block. -->
+    <module name="AvoidStarImport">
+      <property name="excludes" value="org.springframework.web.socket.config.annotation"/>
+    </module>
     <module name="RedundantImport"/>
     <module name="UnusedImports"/>
     <module name="UnusedLocalVariable"/>

@@ -27,6 +27,11 @@ def libraries(jars: str) -> list[str]:
     return [jar for jar in (TARGET / "classpath").read_text().strip().split(":") if re.match(rf"({COMMON_JARS}|{jars})-\d", Path(jar).name)]
 
 
+def read_app(name: str) -> str:
+    """Returns a class of pasted_apps, which stands for the code that a user already has."""
+    return (Path(__file__).with_name("pasted_apps") / f"{name}.java").read_text()
+
+
 def code_of(steps: Iterable[Step], syntax: str) -> list[str]:
     return [step.code for step in steps if step.syntax == syntax]
 

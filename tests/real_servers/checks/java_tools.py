@@ -4,7 +4,9 @@ import shlex
 import time
 
 from lessons import ROOT
+from pasted_java import libraries
 from registry import check
+from spring_programs import QUICK_START, WEBFLUX_JARS
 from web_servers import request
 from workspace import LOOPBACK, Process, Workspace, expect, expect_match
 
@@ -21,6 +23,19 @@ def java(workspace: Workspace, main: str, level: str = "INFO") -> list[str]:
     logging = workspace.write(f"logback-{level}.xml", LOGBACK.replace("${level}", level))
     options = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", f"-Djava.io.tmpdir={workspace.folder}"]
     return ["java", *options, f"-Dlogback.configurationFile={logging}", "-cp", classpath.read_text().strip(), main]
+
+
+@check("08.3")
+def reactor_netty_reads_the_options(workspace: Workspace, block: str) -> None:
+    """The effect on Spring's clients is checked in pasted_checks/keep_alive.py."""
+    source = workspace.write("Pool.java", """import reactor.netty.resources.ConnectionProvider;
+        class Pool {
+            public static void main(String[] arguments) {
+                System.out.println(ConnectionProvider.builder("own").build().maxConnections() + " " + ConnectionProvider.DEFAULT_POOL_MAX_IDLE_TIME);
+            }
+        }""")
+    options = workspace.write("http.args", block)
+    expect_match("^500 15000$", workspace.run("java", *QUICK_START, f"@{options}", "-cp", ":".join(libraries(WEBFLUX_JARS)), source))
 
 
 @check("09.3")

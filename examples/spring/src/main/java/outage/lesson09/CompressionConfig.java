@@ -1,5 +1,7 @@
 package outage.lesson09;
 
+import org.springframework.context.annotation.Profile;
+// snippet: 09.4
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
@@ -7,27 +9,32 @@ import java.util.Collections;
 import java.util.Enumeration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Profile;
+// end snippet
 
 /**
  * Tomcat accepts every browser's offer of permessage-deflate, and no property changes that. It reads the offer from
  * the servlet request, so a filter can hide it, whereas a HandshakeInterceptor cannot.
  */
 @Profile("no-compression")
+// snippet: 09.4
 @Configuration
 public class CompressionConfig {
-    // snippet: 09.4
     @Bean
     Filter noWebSocketCompression() {
         return (request, response, chain) -> chain.doFilter(
-            new HttpServletRequestWrapper((HttpServletRequest) request) {
-                @Override
-                public Enumeration<String> getHeaders(String name) {
-                    if ("Sec-WebSocket-Extensions".equalsIgnoreCase(name))
-                        return Collections.emptyEnumeration();
-                    return super.getHeaders(name);
-                }
-            }, response);
+            hide((HttpServletRequest) request), response);
     }
-    // end snippet
+
+    private static HttpServletRequest hide(HttpServletRequest request) {
+        return new HttpServletRequestWrapper(request) {
+            @Override
+            public Enumeration<String> getHeaders(String name) {
+                if ("Sec-WebSocket-Extensions".equalsIgnoreCase(name))
+                    return Collections.emptyEnumeration();
+                return super.getHeaders(name);
+            }
+        };
+    }
 }
+// Check: a browser's 101 response has no Sec-WebSocket-Extensions.
+// end snippet

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.web.reactive.function.client.WebClient;
 import outage.support.App;
 import outage.support.Boot;
 import outage.support.Relay;
@@ -26,15 +25,11 @@ import reactor.util.retry.Retry;
 class KeepAliveTest {
     private static ConfigurableApplicationContext app;
     private static AbstractHttp11Protocol<?> tomcat;
-    private static ConnectionProvider fixedPool;
 
     @BeforeAll
     static void start() {
         app = App.of(KeepAliveApplication.class).web().start();
         tomcat = Boot.tomcat(app);
-        Object connector = ReflectionTestUtils.getField(app.getBean(WebClient.class).mutate(), "connector");
-        var http = (HttpClient) ReflectionTestUtils.getField(connector, "httpClient");
-        fixedPool = http.configuration().connectionProvider();
     }
 
     @AfterAll
@@ -53,11 +48,9 @@ class KeepAliveTest {
     }
 
     @Test
-    void fixedPoolGivesUpFirstAndIsAsLargeAsTheDefaultPool() {
+    void defaultsAreThoseOfTheLesson() {
         assertThat(tomcat.getKeepAliveTimeout()).isEqualTo(60_000);
-        assertThat(ReflectionTestUtils.getField(fixedPool.mutate(), "maxIdleTime")).isEqualTo(Duration.ofSeconds(15));
-        assertThat(fixedPool.maxConnections())
-            .isEqualTo(HttpClient.create().configuration().connectionProvider().maxConnections());
+        assertThat(HttpClient.create().configuration().connectionProvider().maxConnections()).isEqualTo(500);
         assertThat(ConnectionProvider.builder("plain").build().maxConnections())
             .isEqualTo(2 * Math.max(8, Runtime.getRuntime().availableProcessors()));
     }
@@ -65,7 +58,7 @@ class KeepAliveTest {
     @Test
     void requestThatCrossesTheFinFails() {
         tomcat.setKeepAliveTimeout(1500);
-        ConnectionProvider shortIdleTime = fixedPool.mutate().maxIdleTime(Duration.ofMillis(400)).build();
+        var shortIdleTime = ConnectionProvider.builder("api").maxIdleTime(Duration.ofMillis(400)).build();
         // real: HttpClient.create()
         try (Race plain = new Race(HttpClient.create());
                 // real: Connection: keep-alive

@@ -7,6 +7,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Profile;
 import org.springframework.messaging.handler.annotation.DestinationVariable;
 import org.springframework.messaging.handler.annotation.MessageMapping;
 import org.springframework.messaging.simp.SimpMessagingTemplate;
@@ -18,12 +19,12 @@ import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBr
 import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
 import outage.lesson09.CompressionConfig;
-import outage.lesson09.StompConfig;
+import outage.lesson09.StompThreads;
 
 /** A chat with STOMP and the simple broker. It saves each message with JPA, and then sends it to the room. */
 @EnableAutoConfiguration
 @EnableWebSocketMessageBroker
-@Import({CompressionConfig.class, StompConfig.class, StompChat.Rooms.class})
+@Import({CompressionConfig.class, StompThreads.class, StompChat.LargeCache.class, StompChat.Rooms.class})
 public class StompChat implements WebSocketMessageBrokerConfigurer {
     private static final LongAdder SAVES = new LongAdder();
     private static final LongAdder SAVE_NANOS = new LongAdder();
@@ -48,6 +49,15 @@ public class StompChat implements WebSocketMessageBrokerConfigurer {
     }
 
     public record Line(String text) {
+    }
+
+    /** The table's row with more threads also caches more rooms. */
+    @Profile("stomp-threads")
+    static class LargeCache implements WebSocketMessageBrokerConfigurer {
+        @Override
+        public void configureMessageBroker(MessageBrokerRegistry registry) {
+            registry.setCacheLimit(200_000);
+        }
     }
 
     @RestController

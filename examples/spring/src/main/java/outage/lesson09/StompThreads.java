@@ -1,0 +1,38 @@
+package outage.lesson09;
+
+import org.springframework.context.annotation.Profile;
+// snippet: 09.5
+import org.springframework.context.annotation.Configuration;
+import org.springframework.messaging.simp.config.ChannelRegistration;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.web.socket.config.annotation.*;
+// end snippet
+
+/** The pools are not beans of their own, because an executor bean could take over the app's @Async methods. */
+@Profile("stomp-threads")
+// snippet: 09.5
+// Spring Boot ignores taskExecutor().corePoolSize() if the app has one
+// executor bean, such as a heartbeat scheduler, and uses that bean.
+@Configuration
+public class StompThreads implements WebSocketMessageBrokerConfigurer {
+    @Override
+    public void configureClientInboundChannel(ChannelRegistration r) {
+        r.executor(pool("stomp-in-"));
+    }
+
+    @Override
+    public void configureClientOutboundChannel(ChannelRegistration r) {
+        r.executor(pool("stomp-out-"));
+    }
+
+    private static ThreadPoolTaskExecutor pool(String name) {
+        var pool = new ThreadPoolTaskExecutor();
+        pool.setCorePoolSize(32);
+        pool.setThreadNamePrefix(name);
+        // Spring starts the pool, and stops it with the broker.
+        pool.setPhase(0);
+        return pool;
+    }
+}
+// Check: your handlers log from threads stomp-in-1 to stomp-in-32.
+// end snippet
