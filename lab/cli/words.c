@@ -38,6 +38,8 @@ void batch_error(const char *path, const struct command *command, const struct e
     const char *file = name.text;
     bool option = strncmp(file, "--", 2) == 0, placed = !option && (command || error->line);
     struct error shown = *error;
+    if (placed && !command && shown.id == ERROR_FILE_ZERO_BYTE)
+        shown.id = ERROR_ZERO_BYTE; /* The position already names the file and the line. */
     if (option)
         diagnose_paste_error_in_arguments(&shown);
     shown = printable_error(&shown);

@@ -273,9 +273,7 @@ static int verify_design_file(const struct brief *brief, const char *file,
         return STATUS_WRONG;
     brief_arguments->options.file = file;
     batch_warn(file, design, NULL, language);
-    if (strlen(design) != bytes) {
-        batch_error(file, NULL, &(struct error){.id = ERROR_ZERO_BYTE}, language);
-    } else if (!brief_evaluate(brief, design, &brief_arguments->options, &result, &why)) {
+    if (!brief_evaluate(brief, design, &brief_arguments->options, &result, &why)) {
         fprintf(stderr, "%s\n", PRINTABLE(line));
     } else if (brief_arguments->replay) {
         print_replay_script(brief, design, &result);

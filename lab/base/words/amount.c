@@ -42,12 +42,19 @@ static const struct amount_unit units[] = {
     {"G", UNIT_SIZE, 1000000000},
     {"GB", UNIT_SIZE, 1000000000},
     {"TB", UNIT_SIZE, 1000000000000},
+    {"킬로바이트", UNIT_SIZE, 1000},
+    {"메가바이트", UNIT_SIZE, 1000000},
+    {"기가바이트", UNIT_SIZE, 1000000000},
     {"메가", UNIT_SIZE, 1000000},
     {"기가", UNIT_SIZE, 1000000000},
     {"KiB", UNIT_SIZE, 1 << 10},
     {"MiB", UNIT_SIZE, 1 << 20},
     {"GiB", UNIT_SIZE, 1 << 30},
     {"TiB", UNIT_SIZE, INT64_C(1) << 40},
+    {"Ki", UNIT_SIZE, 1 << 10},
+    {"Mi", UNIT_SIZE, 1 << 20},
+    {"Gi", UNIT_SIZE, 1 << 30},
+    {"Ti", UNIT_SIZE, INT64_C(1) << 40},
     {"%", UNIT_PERCENT, PERCENT_ONE},
     {"percent", UNIT_PERCENT, PERCENT_ONE},
     {"퍼센트", UNIT_PERCENT, PERCENT_ONE},
@@ -62,13 +69,25 @@ size_t amount_match_word(const char *at, const char *word)
     return ascii_is_letter(word[bytes - 1]) && ascii_is_letter(at[bytes]) ? 0 : bytes;
 }
 
-/* Returns the unit of this kind that the text starts with, or NULL. */
-static const struct amount_unit *unit_at(const char *at, enum unit kind)
+const struct amount_unit *amount_match_unit(const char *at, enum unit kind)
 {
     for (size_t i = 0; i < sizeof units / sizeof *units; i++)
         if (units[i].kept == kind && amount_match_word(at, units[i].text))
             return &units[i];
     return NULL;
+}
+
+bool amount_has_misplaced_comma(const char *text)
+{
+    bool allows_comma = text[0] >= '1' && text[0] <= '9';
+    for (size_t i = 0, bytes = strspn(text, "0123456789,."); i < bytes; i++) {
+        allows_comma &= text[i] != '.';
+        /* A comma without digits after it is punctuation, as in a pasted "300, I think". */
+        size_t digits = text[i] == ',' ? strspn(text + i + 1, "0123456789") : 0;
+        if (digits && (digits != 3 || !allows_comma))
+            return true;
+    }
+    return false;
 }
 
 /* Reads digits with commas and a fraction, and returns their length in bytes. */
@@ -92,7 +111,7 @@ static size_t read_digits(const char *text, int64_t *thousandths)
         else if (has_point && scale > 1)
             fraction += (text[n] - '0') * (scale /= 10);
     }
-    if (!has_digits)
+    if (!has_digits || amount_has_misplaced_comma(text))
         return 0;
     *thousandths = whole * 1000 + fraction;
     return n;
@@ -109,7 +128,8 @@ bool amount_read_number(const char **at, enum unit kind, amount_wide *number)
         size_t n = read_digits(text, &thousandths);
         int64_t scale = 1;
         const char *suffix = text + n + strspn(text + n, " ");
-        for (unsigned i = 0; i < sizeof scales / sizeof scales[0] && !unit_at(suffix, kind); i++)
+        for (unsigned i = 0;
+             i < sizeof scales / sizeof scales[0] && !amount_match_unit(suffix, kind); i++)
             if ((n || (unsigned char)scales[i].text[0] >= 0x80) &&
                 strncmp(suffix, scales[i].text, strlen(scales[i].text)) == 0 &&
                 !(ascii_is_letter(suffix[0]) && ascii_is_letter(suffix[1]))) {
@@ -156,7 +176,7 @@ bool amount_read_with_units(const char **at, const struct amount_unit *implied, 
         if (!amount_read_number(at, kind, &thousandths))
             return false;
         int64_t scale = implied ? implied->scale : 1;
-        if ((unit = unit_at(*at, kind))) {
+        if ((unit = amount_match_unit(*at, kind))) {
             scale = unit->scale;
             *at += amount_match_word(*at, unit->text);
         }

@@ -14,6 +14,11 @@ struct amount_unit {
 
 /* Returns the unit with exactly this spelling, or NULL. */
 const struct amount_unit *amount_find_unit(const char *text);
+/* Returns the unit of this kind that the text starts with, or NULL. */
+const struct amount_unit *amount_match_unit(const char *at, enum unit kind);
+/* Returns whether the text starts with a number such as 0,5, whose comma separates no thousands.
+ * The functions below refuse it. */
+bool amount_has_misplaced_comma(const char *text);
 /* Returns the word's length if the text starts with that whole word in any case, or else 0. */
 size_t amount_match_word(const char *at, const char *word);
 

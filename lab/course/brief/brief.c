@@ -22,17 +22,25 @@ char *brief_strdup(const char *string)
     return xstrdup(string ? string : "");
 }
 
-static char *read_brief_file(const char *folder, const char *file, char path[CONTENT_PATH_BYTES])
+static char *read_brief_file(const char *folder, const char *file, char path[CONTENT_PATH_BYTES],
+                             struct error *error)
 {
-    struct error error;
     snprintf(path, CONTENT_PATH_BYTES, "%s/%s", folder, file);
-    return reading_file(path, NULL, &error);
+    return reading_file(path, NULL, error);
+}
+
+static bool report_unread_brief_file(struct reading *reader, const char *file,
+                                     const struct error *error)
+{
+    if (error->id == ERROR_FILE_ZERO_BYTE)
+        return reading_fail(reader, error->line, error->column, ERROR_ZERO_BYTE, NULL, NULL);
+    return reading_fail(reader, 1, 1, ERROR_LESSON_FILE, file, NULL);
 }
 
 char *brief_read_reference_design(const struct brief *brief, const char *file)
 {
     char path[CONTENT_PATH_BYTES];
-    return file ? read_brief_file(brief->folder, file, path) : NULL;
+    return file ? read_brief_file(brief->folder, file, path, &(struct error){0}) : NULL;
 }
 
 bool brief_is_folder(const char *path)
@@ -40,7 +48,7 @@ bool brief_is_folder(const char *path)
     char name[CONTENT_PATH_BYTES];
     bool found = false;
     for (unsigned i = 0; i < LANGUAGES && !found; i++) {
-        char *text = read_brief_file(path, text_files[i], name);
+        char *text = read_brief_file(path, text_files[i], name, &(struct error){0});
         found = text && (strstr(text, "\n## trials") || strstr(text, "\nbudget:"));
         free(text);
     }
@@ -167,11 +175,12 @@ static bool read_brief_text(struct brief *brief, enum language file_language,
                              .more = &extension,
                              .to = &brief->text[file_language],
                              .why = error_text};
-    char *source = read_brief_file(brief->folder, text_files[file_language], path);
-    bool ok =
-        source ? reading_text(&reader, source) && load_brief_keys(&reader, brief, file_language) &&
-                     check_brief_fences(&reader, &fences)
-               : reading_fail(&reader, 1, 1, ERROR_LESSON_FILE, text_files[file_language], NULL);
+    struct error error = {0};
+    char *source = read_brief_file(brief->folder, text_files[file_language], path, &error);
+    bool ok = source ? reading_text(&reader, source) &&
+                           load_brief_keys(&reader, brief, file_language) &&
+                           check_brief_fences(&reader, &fences)
+                     : report_unread_brief_file(&reader, text_files[file_language], &error);
     if (ok && !reader.to->asks)
         reader.to->asks = "";
     for (unsigned i = 0; i < KEYS; i++)
@@ -223,9 +232,10 @@ static bool load_brief_world(struct brief *brief, enum language language, struct
     const struct reading_more extension = {.sentence = error_message_override};
     struct reading reader = {
         .path = path, .language = language, .more = &extension, .why = error_text};
-    brief->world = read_brief_file(brief->folder, "world.lab", path);
+    struct error error = {0};
+    brief->world = read_brief_file(brief->folder, "world.lab", path, &error);
     if (!brief->world)
-        return reading_fail(&reader, 1, 1, ERROR_LESSON_FILE, "world.lab", NULL);
+        return report_unread_brief_file(&reader, "world.lab", &error);
     visit_add_commands(brief, &provided, collect_given_host);
     visit_add_commands(brief, &provided, collect_given_component);
     brief->provided_names = brief_strdup(names);

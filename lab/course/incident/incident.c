@@ -9,6 +9,7 @@
 
 #include "lab/course/lesson/reading.h"
 #include "lab/base/paths/content_paths.h"
+#include "lab/session/language/text_file.h"
 
 #define PATH_BYTES 4096
 
@@ -118,12 +119,12 @@ void incident_files_release(struct incident_files *files)
     memset(files, 0, sizeof *files);
 }
 
-/* Reports error `id`, unless the real cause is that the file is too large. */
+/* Reports error `id`, unless the real cause is that the file is too large or is not text. */
 static bool report_file_error(const char *path, const struct error_code *id, struct error *error,
                               enum language language, struct text *error_text)
 {
     struct command no_command = {.line = 1};
-    if (error->id != ERROR_FILE_HUGE)
+    if (!text_file_was_refused(error))
         error_set(error, id, 0, path);
     return incident_fail(error_text, path, &no_command, error, language);
 }
@@ -151,8 +152,8 @@ bool incident_files_read(const char *path, struct incident_files *files, enum la
     memset(files, 0, sizeof *files);
     struct error error = {0};
     char *sealed = reading_file(path, &bytes, &error); /* This fails if the path is a folder. */
-    if (error.id == ERROR_FILE_HUGE)
-        return report_file_error(path, ERROR_FILE_HUGE, &error, language, error_text);
+    if (text_file_was_refused(&error))
+        return report_file_error(path, error.id, &error, language, error_text);
     const struct error_code *seal_error = sealed ? seal_read(sealed, bytes, files) : ERROR_NONE;
     bool ok = sealed ? seal_error == ERROR_NONE ||
                            report_file_error(path, seal_error, &error, language, error_text)

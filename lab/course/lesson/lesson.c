@@ -162,6 +162,8 @@ static char *file_read(struct reading *reading)
     char *source = reading_file(reading->path, NULL, &error);
     if (!source && error.id == ERROR_FILE_HUGE)
         reading_fail(reading, 1, 1, error.id, error.arguments[0], NULL);
+    else if (!source && error.id == ERROR_FILE_ZERO_BYTE)
+        reading_fail(reading, error.line, error.column, ERROR_ZERO_BYTE, NULL, NULL);
     else if (!source)
         reading_fail(reading, 1, 1, ERROR_LESSON_FILE, reading->path, NULL);
     return source;

@@ -255,5 +255,11 @@ bool project_has(const struct project *project, const char *path)
 
 char *project_read(const char *path)
 {
-    return text_file_read(path, &(size_t){0}, &(struct error){0});
+    size_t bytes = 0;
+    char *text = text_file_read_with_nuls(path, &bytes, &(struct error){0});
+    /* These files are only searched, and Java allows a NUL, which must not hide the rest. */
+    for (size_t i = 0; text && i < bytes; i++)
+        if (!text[i])
+            text[i] = ' ';
+    return text;
 }

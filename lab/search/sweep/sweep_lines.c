@@ -327,7 +327,9 @@ bool sweep_lines_read(struct sweep_results *results, FILE *file, struct error *e
             line[--bytes] = 0;
         if (number == 1 && strncmp(at, "\xEF\xBB\xBF", 3) == 0)
             at += 3; /* Skip the byte order mark. */
-        if (*at && strncmp(at, FIRST ",", strlen(FIRST) + 1) != 0)
+        if (memchr(line, 0, (size_t)bytes))
+            valid = error_set(error, ERROR_ZERO_BYTE, 0, NULL);
+        else if (*at && strncmp(at, FIRST ",", strlen(FIRST) + 1) != 0)
             valid = line_read(results, at, error);
     }
     free(line);

@@ -1,4 +1,4 @@
-/* Reads `field` lines and typed values, and expands a script. See script_fields.h. */
+/* Reads `field` lines, and expands a script. See script_fields.h. */
 #include "lab/session/language/script_fields.h"
 
 #include <stdlib.h>
@@ -7,10 +7,10 @@
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
 #include "lab/session/language/script.h"
+#include "lab/session/language/text_file.h"
+#include "sim/engine/ascii.h"
 
 #define LABEL_MAX_CELLS 24
-#define VALUE_BYTES     48
-#define MAX_VALUE       (INT64_C(1) << 50) /* A double holds such a number exactly. */
 
 /* --- Values ----------------------------------------------------------------------------------- */
 
@@ -30,46 +30,6 @@ void script_field_append_value(struct text *to, const struct script_field *field
                                enum language language)
 {
     quantity_append_readable(to, script_field_get_quantity(field, field->value), language);
-}
-
-static const char *skip_any_word(const char *at, const char *const *words)
-{
-    size_t bytes = 0;
-    for (; *words && !bytes; words++)
-        bytes = amount_match_word(at, *words);
-    return at + bytes + strspn(at + bytes, " ");
-}
-
-static bool read_field_value(const struct script_field *field, const char *at, int64_t *value)
-{
-    static const char *const counters[] = {"명", "건", "개", "회", "users", "cores", "코어", NULL};
-    static const char *const per_second[] = {"/s", "/sec", "/초", NULL};
-    amount_wide thousandths;
-    if (!amount_read_with_units(&at, field->unit, &thousandths))
-        return false;
-    if (!field->unit)
-        at = skip_any_word(at, counters);
-    if (field->is_per_second)
-        at = skip_any_word(at, per_second);
-    /* Half a core or half a user would be rounded silently. */
-    if (*at || thousandths / 1000 > MAX_VALUE || (!field->unit && thousandths % 1000))
-        return false;
-    *value = (int64_t)(thousandths / 1000);
-    return true;
-}
-
-bool script_field_parse(struct script_field *field, const char *text, enum language language,
-                        struct error *error)
-{
-    char min[VALUE_BYTES] = "", max[VALUE_BYTES] = "";
-    int64_t value;
-    if (read_field_value(field, text, &value) && value >= field->min && value <= field->max) {
-        field->value = value;
-        return true;
-    }
-    quantity_append_readable(&TEXT(min), script_field_get_quantity(field, field->min), language);
-    quantity_append_readable(&TEXT(max), script_field_get_quantity(field, field->max), language);
-    return error_set(error, ERROR_FIELD_VALUE, 0, field->labels[language], min, max);
 }
 
 int script_fields_find(const struct script_fields *fields, const char *name, size_t bytes)
@@ -100,6 +60,25 @@ void script_fields_append_changes(struct text *to, const struct script_fields *f
         text_printf(to, "%c%s=", separator, field.name);
         quantity_append_exact(to, script_field_get_quantity(&field, field.value));
     }
+}
+
+bool script_fields_parse_changes(struct script_fields *fields, const char *changes, char separator)
+{
+    const char separators[] = {separator, 0};
+    char *copy = xstrdup(changes);
+    bool is_valid = true;
+    for (char *rest = copy; rest && is_valid;) {
+        char *value = strsep(&rest, separators);
+        if (!value[0])
+            continue;
+        const char *name = strsep(&value, "=");
+        int index = script_fields_find(fields, name, strlen(name));
+        is_valid =
+            value && index >= 0 &&
+            script_field_parse(&fields->items[index], value, LANGUAGE_EN, &(struct error){0});
+    }
+    free(copy);
+    return is_valid;
 }
 
 /* --- `field` lines ---------------------------------------------------------------------------- */
@@ -133,7 +112,7 @@ static bool read_field_label(char label[SCRIPT_FIELD_LABEL_BYTES], const struct 
 static bool read_field_numbers(struct script_field *field, const char *default_text,
                                const char *range)
 {
-    char unit[VALUE_BYTES] = "", min[VALUE_BYTES] = "";
+    char unit[SCRIPT_FIELD_VALUE_BYTES] = "", min[SCRIPT_FIELD_VALUE_BYTES] = "";
     const char *suffix = default_text + strspn(default_text, "0123456789,."),
                *dots = strstr(range, "..");
     text_add_bytes(&TEXT(unit), suffix, strcspn(suffix, "/"));
@@ -143,9 +122,9 @@ static bool read_field_numbers(struct script_field *field, const char *default_t
     if (field->unit && field->unit->kept != UNIT_SIZE &&
         (field->unit->kept != UNIT_DURATION || field->is_per_second))
         return false;
-    if (!dots || !read_field_value(field, default_text, &field->default_value) ||
-        !read_field_value(field, min, &field->min) ||
-        !read_field_value(field, dots + 2, &field->max))
+    if (!dots || !script_field_read_value(field, default_text, &field->default_value) ||
+        !script_field_read_value(field, min, &field->min) ||
+        !script_field_read_value(field, dots + 2, &field->max))
         return false;
     field->value = field->default_value;
     return field->min <= field->value && field->value <= field->max;
@@ -216,14 +195,44 @@ bool script_fields_read(struct script_fields *fields, const char *script, size_t
 
 /* --- Expansion -------------------------------------------------------------------------------- */
 
+/* Recognizes the inside of ${REDIS_HOST}, ${redis.host} and ${port:6379}. A plain lowercase word
+ * may be a misspelled field, so it remains an error. */
+static bool is_spring_placeholder(const char *name, const char *end)
+{
+    bool is_foreign = false;
+    if (name == end || !ascii_is_letter(*name))
+        return false;
+    for (const char *at = name; at < end; at++) {
+        if (*at == ':' || *at == '}')
+            return is_foreign || *at == ':';
+        if (!ascii_is_letter(*at) && !strchr("0123456789_.-", *at))
+            return false;
+        /* In ${ram-1.5GB}, the point and the capitals belong to a number. */
+        if (at > name && at[-1] == '-' && !ascii_is_letter(*at) && !is_foreign)
+            return false;
+        is_foreign |= *at == '.' || (*at >= 'A' && *at <= 'Z');
+    }
+    return false;
+}
+
+static bool starts_expression(const char *at, const char *end)
+{
+    return end - at >= 2 && at[0] == '$' && at[1] == '{';
+}
+
 static bool expand_line(struct text *to, const struct script_fields *fields, const char *line,
                         const char *end, struct error *error)
 {
-    bool is_comment = false, is_quoted = false;
+    bool is_comment = false, is_quoted = false, is_escaped = false;
     for (const char *at = line; at < end; at++) {
-        is_quoted ^= *at == '"' && (at == line || at[-1] != '\\');
+        is_quoted ^= *at == '"' && !is_escaped;
         is_comment |= *at == '#' && !is_quoted && (at == line || at[-1] == ' ' || at[-1] == '\t');
-        if (is_comment || end - at < 2 || at[0] != '$' || at[1] != '{') {
+        bool is_text = is_comment || is_escaped || !starts_expression(at, end) ||
+                       (is_quoted && is_spring_placeholder(at + 2, end));
+        is_escaped = *at == '\\' && !is_escaped && !is_comment;
+        if (is_escaped && starts_expression(at + 1, end))
+            continue;
+        if (is_text) {
             text_add_char(to, *at);
             continue;
         }
@@ -250,8 +259,10 @@ char *script_fields_expand(const struct script_fields *fields, const char *scrip
 {
     const char *end = script + bytes;
     size_t capacity = bytes + 1;
+    if (!text_file_check_no_nul(script, bytes, error))
+        return NULL;
     for (const char *at = script; at < end; at++)
-        capacity += *at == '$' ? VALUE_BYTES : 0;
+        capacity += *at == '$' ? SCRIPT_FIELD_VALUE_BYTES : 0;
     struct text expanded = {xcalloc(capacity, 1), capacity, 0, false};
     for (uint32_t number = 1; script < end; number++) {
         const char *line_end = find_line_end(script, end);

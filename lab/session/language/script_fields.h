@@ -3,7 +3,8 @@
  * `field ram "RAM" 4GiB 1GiB..64GiB`, a script can say `add server chat on chat-1 heap=${ram / 4}`.
  *
  * Each ${EXPRESSION} is replaced before the script is read, so a field works in any command. A
- * script without `field` lines is never changed.
+ * script without `field` lines is never changed. Spring's placeholders in quoted text, such as
+ * ${REDIS_HOST}, are kept, and a backslash before the dollar sign keeps any other.
  */
 #ifndef LAB_SESSION_LANGUAGE_SCRIPT_FIELDS_H
 #define LAB_SESSION_LANGUAGE_SCRIPT_FIELDS_H
@@ -13,6 +14,7 @@
 
 #define SCRIPT_FIELDS_MAX        6
 #define SCRIPT_FIELD_LABEL_BYTES 96
+#define SCRIPT_FIELD_VALUE_BYTES 48
 #define SCRIPT_FIELD_USAGE       "field NAME \"LABEL\" [ko=\"LABEL\"] DEFAULT MIN..MAX"
 
 /* A number in bytes and nanoseconds, with the powers of these two units. */
@@ -48,14 +50,21 @@ bool script_fields_are_default(const struct script_fields *fields);
 /* Appends `NAME=VALUE` for each field that has been changed, after a `separator`. */
 void script_fields_append_changes(struct text *to, const struct script_fields *fields,
                                   char separator);
+/* Reads that list back. Returns false if a field is unknown, or if its value is refused. */
+bool script_fields_parse_changes(struct script_fields *fields, const char *changes, char separator);
 
-/* Sets the value from typed text. The error names the field and its range in that language. */
-bool script_field_parse(struct script_field *field, const char *text, enum language language,
-                        struct error *error);
 struct quantity script_field_get_quantity(const struct script_field *field, int64_t value);
 /* Appends the value for a reader: "30,000", "8 GiB". script_field_parse() accepts it again. */
 void script_field_append_value(struct text *to, const struct script_field *field,
                                enum language language);
+
+/* --- Typed values (script_field_value.c) ------------------------------------------------------ */
+
+/* Sets the value from typed text. The error names the field in that language, and the cause. */
+bool script_field_parse(struct script_field *field, const char *text, enum language language,
+                        struct error *error);
+/* Reads a value in the field's unit, without checking its range. */
+bool script_field_read_value(const struct script_field *field, const char *text, int64_t *value);
 
 /* --- Expressions (script_expression.c) -------------------------------------------------------- */
 

@@ -7,6 +7,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/input_file.h"
+#include "lab/base/words/words.h"
 #include "lab/session/language/text_file.h"
 
 /* --- UTF-16 --------------------------------------------------------------------------------- */
@@ -73,7 +74,25 @@ static size_t text_file_size_limit(const char *beginning)
     return (size_t)(strncmp(beginning, shared, sizeof shared - 1) == 0 ? 512 : 32) << 20;
 }
 
-char *text_file_read(const char *path, size_t *bytes, struct error *error)
+bool text_file_check_no_nul(const char *text, size_t bytes, struct error *error)
+{
+    if (!memchr(text, 0, bytes))
+        return true;
+    error_set(error, ERROR_ZERO_BYTE, 0, NULL);
+    error->line = error->column = 1;
+    for (; *text; text++) {
+        error->line += *text == '\n';
+        error->column = *text == '\n' ? 1 : error->column + ((*text & 0xC0) != 0x80);
+    }
+    return false;
+}
+
+bool text_file_was_refused(const struct error *error)
+{
+    return error->id == ERROR_FILE_HUGE || error->id == ERROR_FILE_ZERO_BYTE;
+}
+
+char *text_file_read_with_nuls(const char *path, size_t *bytes, struct error *error)
 {
     char limit[32];
     char *text = input_file_read(path, text_file_size_limit, bytes);
@@ -96,4 +115,18 @@ char *text_file_read(const char *path, size_t *bytes, struct error *error)
     text = converted ? converted : text;
     normalize_cr_line_endings(text, *bytes);
     return text;
+}
+
+char *text_file_read(const char *path, size_t *bytes, struct error *error)
+{
+    struct error nul;
+    char *text = text_file_read_with_nuls(path, bytes, error);
+    if (!text || text_file_check_no_nul(text, *bytes, &nul))
+        return text;
+    /* The message names the file, because another file may have included it. */
+    error_set(error, ERROR_FILE_ZERO_BYTE, 0, path, GROUPED(nul.line));
+    error->line = nul.line;
+    error->column = nul.column;
+    free(text);
+    return NULL;
 }

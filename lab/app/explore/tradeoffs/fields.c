@@ -103,11 +103,20 @@ void tradeoffs_reset_fields(struct model *model)
     tradeoffs_apply_fields(model, &fields);
 }
 
+/* After a number, a typed R is a letter of its unit, as in "2000 RPS". */
+static bool reset_fields_for_key(struct model *model, const struct key *key)
+{
+    if (model->field.text[0] && !key->clicked)
+        return false;
+    tradeoffs_reset_fields(model);
+    return true;
+}
+
 static const struct action field_keys[] = {
     {"Enter", IN_HELP, {"done", "완료"}, .call = tradeoffs_finish_editing},
     {"Tab", ON_LINE, {"next field", "다음 항목"}, .step = edit_adjacent_field, .by = 1},
     {"Shift Tab", UNLISTED, .step = edit_adjacent_field, .by = -1},
-    {"R", IN_HELP, {"reset the numbers", "기본값으로"}, .call = tradeoffs_reset_fields},
+    {"R", IN_HELP, {"reset the numbers", "기본값으로"}, .act = reset_fields_for_key},
     {"Esc", ON_LINE, {"cancel", "취소"}, .call = cancel_editing},
     {"?", ON_LINE, {"help", "도움말"}, .call = keys_help, .group = KEYS_GENERAL},
     {0}};

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/base/words/amount.h"
 #include "lab/base/paste/answers.h"
 #include "lab/base/paste/choices.h"
 #include "lab/course/lesson/run.h"
@@ -193,9 +194,12 @@ static bool read_takeaway(const struct model *model, struct chat_entry *message)
 {
     int64_t number;
     const char *rest = message->text;
-    bool is_old_guess =
-        (lesson_guess_number(message->text, &number) && !strchr(message->text, ' ')) ||
-        result_line_next(&rest, &(struct result_line){0}) || chat_keeps_guess(message->text);
+    /* A guess of several components, such as 1,4, is not a number. */
+    bool is_numeric =
+        lesson_guess_number(message->text, &number) || amount_has_misplaced_comma(message->text);
+    bool is_old_guess = (is_numeric && !strchr(message->text, ' ')) ||
+                        result_line_next(&rest, &(struct result_line){0}) ||
+                        chat_keeps_guess(message->text);
     if (!message->picked && (is_old_guess || strlen(message->text) < 2))
         return reject_chat_line(message, tr(model->language, "not a sentence", "문장이 아님"));
     if (!message->picked && chat_is_pleasantry(message->text))

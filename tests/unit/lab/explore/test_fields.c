@@ -27,14 +27,38 @@ static void a_field_accepts_common_number_formats(void **state)
     static const struct {
         int field;
         const char *typed, *formatted;
-    } inputs[] = {{ONLINE, "30,000", "30,000"},  {ONLINE, "30k", "30,000"},
-                  {ONLINE, "3만", "30,000"},     {ONLINE, " 1.5만 명 ", "15,000"},
-                  {RAM, "8GB", "8 GB"},          {RAM, "8 GiB", "8 GiB"},
-                  {RAM, "8", "8 GiB"},           {RAM, "8gib", "8 GiB"},
-                  {RAM, "1.5기가", "1.5 GB"},    {RAM, "1536MiB", "1.5 GiB"},
-                  {EVERY, "1분", "60 s"},        {EVERY, "250 ms", "250 ms"},
-                  {WRITES, "3000/s", "3,000/s"}, {WRITES, "3k", "3,000/s"},
-                  {DISK, "1 GB/s", "1 GB/s"},    {DISK, "250", "250 MB/s"}};
+    } inputs[] = {{ONLINE, "30,000", "30,000"},
+                  {ONLINE, "30k", "30,000"},
+                  {ONLINE, "3만", "30,000"},
+                  {ONLINE, " 1.5만 명 ", "15,000"},
+                  {RAM, "8GB", "8 GB"},
+                  {RAM, "8 GiB", "8 GiB"},
+                  {RAM, "8", "8 GiB"},
+                  {RAM, "8gib", "8 GiB"},
+                  {RAM, "1.5기가", "1.5 GB"},
+                  {RAM, "1536MiB", "1.5 GiB"},
+                  {EVERY, "1분", "60 s"},
+                  {EVERY, "250 ms", "250 ms"},
+                  {WRITES, "3000/s", "3,000/s"},
+                  {WRITES, "3k", "3,000/s"},
+                  {DISK, "1 GB/s", "1 GB/s"},
+                  {DISK, "250", "250 MB/s"},
+                  {ONLINE, "약 3만", "30,000"},
+                  {ONLINE, "4vCPU", "4"},
+                  {RAM, "8Gi", "8 GiB"},
+                  {RAM, "8192Mi", "8 GiB"},
+                  {RAM, "512MB", "512 MiB"},
+                  {RAM, "0.5g", "512 MiB"},
+                  {WRITES, "2000 TPS", "2,000/s"},
+                  {WRITES, "2k rps", "2,000/s"},
+                  {WRITES, "초당 2000건", "2,000/s"},
+                  {WRITES, "6000/min", "100/s"},
+                  {WRITES, "하루 100만", "12/s"},
+                  {WRITES, "20 req/s", "20/s"},
+                  {DISK, "1Gbps", "125 MB/s"},
+                  {DISK, "1000Mb/s", "125 MB/s"},
+                  {DISK, "250MBps", "250 MB/s"},
+                  {DISK, "250mb/s", "250 MB/s"}};
     (void)state;
     for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
         struct script_field field = read_fields().items[inputs[i].field];
@@ -46,20 +70,46 @@ static void a_field_accepts_common_number_formats(void **state)
     }
 }
 
-static void a_wrong_value_names_the_range_and_changes_nothing(void **state)
+static void a_wrong_value_names_its_cause_and_changes_nothing(void **state)
 {
-    static const char *const inputs[] = {"0",   "200001", "1.5", "many", "-3",
-                                         "8GB", "3 4",    "",    "1e99", "99999999999999999999999"};
+    static const struct {
+        int field;
+        const char *typed, *cause;
+    } inputs[] = {{ONLINE, "0", "Users takes a number from 1 to 200,000, not 0"},
+                  {ONLINE, "200001", "not 200,001"},
+                  {RAM, "8192", "not 8,192 GiB"},
+                  {RAM, "511MiB", "not 511 MiB"},
+                  {RAM, "500MB", "not 500 MB"},
+                  {ONLINE, "1.5", "whole number"},
+                  {WRITES, "90/min", "whole number"},
+                  {ONLINE, "many", "such as 5,000, not `many`"},
+                  {ONLINE, "-3", "not `-3`"},
+                  {ONLINE, "3 4", "not `3 4`"},
+                  {ONLINE, "", "such as"},
+                  {ONLINE, "1e99", "not `1e99`"},
+                  {ONLINE, "99999999999999999999999", "takes a number"},
+                  {EVERY, "0.0015s", "not `0.0015s`"},
+                  {ONLINE, "8GB", "unit `GB`"},
+                  {ONLINE, "20 TPS", "unit `TPS`"},
+                  {RAM, "8ㅎ", "unit `ㅎ`"},
+                  {WRITES, "20/week", "unit `/week`"},
+                  {WRITES, "분당 600 TPS", "unit `TPS`"},
+                  {EVERY, "0,5", "comma"},
+                  {EVERY, "0,500", "comma"},
+                  {RAM, "1,5", "comma"},
+                  {ONLINE, "1,5k", "comma"},
+                  {ONLINE, "1.000,500", "comma"}};
     (void)state;
     for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
-        struct script_field field = read_fields().items[ONLINE];
+        struct script_field field = read_fields().items[inputs[i].field];
         char message[256] = "";
         struct error error;
-        if (script_field_parse(&field, inputs[i], LANGUAGE_EN, &error))
-            fail_msg("`%s` was accepted", inputs[i]);
+        if (script_field_parse(&field, inputs[i].typed, LANGUAGE_EN, &error))
+            fail_msg("`%s` was accepted", inputs[i].typed);
         error_add(&TEXT(message), &error, LANGUAGE_EN);
-        assert_string_equal(message, "Users takes a number from 1 to 200,000");
-        assert_int_equal(field.value, 5000);
+        if (!strstr(message, inputs[i].cause))
+            fail_msg("`%s`: %s", inputs[i].typed, message);
+        assert_int_equal(field.value, field.default_value);
     }
 }
 
@@ -83,15 +133,20 @@ static void any_value_survives_a_round_trip_through_a_link(void **state)
 
 static void an_expression_keeps_its_unit(void **state)
 {
-    static const char *const cases[][2] = {{"heap=${ram / 4}", "heap=1GiB"},
-                                           {"${1 / every}", "0.1/s"},
-                                           {"${online / every}", "500/s"},
-                                           {"${writes * 5s}", "5000"},
-                                           {"${disk * 1s}", "125MB"},
-                                           {"${max(32, online / 3)}", "1666"},
-                                           {"${2s - (every + 0s) / 200}", "1.95s"},
-                                           {"a # ${none}", "a # ${none}"},
-                                           {"\"# ${online}\"", "\"# 5000\""}};
+    static const char *const cases[][2] = {
+        {"heap=${ram / 4}", "heap=1GiB"},
+        {"${1 / every}", "0.1/s"},
+        {"${online / every}", "500/s"},
+        {"${writes * 5s}", "5000"},
+        {"${disk * 1s}", "125MB"},
+        {"${max(32, online / 3)}", "1666"},
+        {"${2s - (every + 0s) / 200}", "1.95s"},
+        {"\"${REDIS_HOST}:${redis.port}\"", "\"${REDIS_HOST}:${redis.port}\""},
+        {"\"${max-users:${online}}\"", "\"${max-users:5000}\""},
+        {"\"\\${host} \\${ram}\"", "\"${host} ${ram}\""},
+        {"\"${ram-1.5GiB}\"", "\"2.5GiB\""},
+        {"a # ${none}", "a # ${none}"},
+        {"\"# ${online}\"", "\"# 5000\""}};
     const struct script_fields fields = read_fields();
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -105,9 +160,11 @@ static void an_expression_keeps_its_unit(void **state)
 
 static void an_invalid_expression_reports_its_position(void **state)
 {
-    static const char *const lines[] = {
-        "\nx ${users}",     "\nx ${ram + every}", "\nx ${1 / 0}", "\nx ${1s - every}",
-        "\nx ${ram * ram}", "\nx ${online",       "\nx ${}",      "\nx ${((((((((((((((((((((1}"};
+    static const char *const lines[] = {"\nx ${users}",     "\nx\"${users}\"",
+                                        "\nx ${RAM}",       "\nx ${ram + every}",
+                                        "\nx ${1 / 0}",     "\nx ${1s - every}",
+                                        "\nx ${ram * ram}", "\nx ${online",
+                                        "\nx ${}",          "\nx ${((((((((((((((((((((1}"};
     const struct script_fields fields = read_fields();
     (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
@@ -161,7 +218,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_field_accepts_common_number_formats),
-        cmocka_unit_test(a_wrong_value_names_the_range_and_changes_nothing),
+        cmocka_unit_test(a_wrong_value_names_its_cause_and_changes_nothing),
         cmocka_unit_test(any_value_survives_a_round_trip_through_a_link),
         cmocka_unit_test(an_expression_keeps_its_unit),
         cmocka_unit_test(an_invalid_expression_reports_its_position),
