@@ -56,6 +56,31 @@ bool conclusion_load(struct progress *progress, const struct saved_attempt *atte
     return true;
 }
 
+static struct saved_result make_numbers_key(const struct saved_attempt *attempt, uint32_t answer)
+{
+    struct saved_result key = {
+        .topic = "meeting-conclusion", .started_ms = attempt->started_ms, .name = "numbers"};
+    memcpy(key.subject, attempt->lesson, sizeof key.subject);
+    return add_answer_suffix(key, answer);
+}
+
+void conclusion_store_numbers(struct progress *progress, const struct saved_attempt *attempt,
+                              uint32_t answer, const struct conclusion_numbers *numbers,
+                              uint64_t now_ms)
+{
+    struct saved_result key = make_numbers_key(attempt, answer);
+    key.number = numbers->is_pending;
+    progress_result_text(progress, &key, numbers->changes, now_ms);
+}
+
+void conclusion_load_numbers(struct progress *progress, const struct saved_attempt *attempt,
+                             uint32_t answer, struct conclusion_numbers *numbers)
+{
+    struct saved_result key = make_numbers_key(attempt, answer);
+    progress_result_find(progress, &key, numbers->changes, sizeof numbers->changes);
+    numbers->is_pending = key.number != 0;
+}
+
 static struct saved_result make_due_count_key(const struct saved_attempt *attempt)
 {
     struct saved_result key = {

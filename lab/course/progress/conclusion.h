@@ -23,6 +23,12 @@ struct conclusion {
     int column_count; /* 0 if the topic has no conclusion. */
 };
 
+/* The numbers that the group typed into an answer's fields. */
+struct conclusion_numbers {
+    char changes[ASKED_BYTES]; /* " NAME=VALUE" for each field that differs from its default. */
+    bool is_pending;           /* The conclusion for these numbers has not been stored yet. */
+};
+
 /* `answer` counts the topic's answers from 0, here and below. */
 bool conclusion_store(struct progress *progress, const struct saved_attempt *attempt,
                       uint32_t answer, enum language language, const struct conclusion *conclusion,
@@ -30,6 +36,12 @@ bool conclusion_store(struct progress *progress, const struct saved_attempt *att
 /* Returns false and empties `conclusion` if the attempt has none. */
 bool conclusion_load(struct progress *progress, const struct saved_attempt *attempt,
                      uint32_t answer, enum language language, struct conclusion *conclusion);
+void conclusion_store_numbers(struct progress *progress, const struct saved_attempt *attempt,
+                              uint32_t answer, const struct conclusion_numbers *numbers,
+                              uint64_t now_ms);
+/* Empties `numbers` if the group typed none, or if an older version stored the meeting. */
+void conclusion_load_numbers(struct progress *progress, const struct saved_attempt *attempt,
+                             uint32_t answer, struct conclusion_numbers *numbers);
 /* Stores how many conclusions the topic has once its tables are complete, so that a missing one is
  * noticed after a restart. */
 void conclusion_store_due_count(struct progress *progress, const struct saved_attempt *attempt,

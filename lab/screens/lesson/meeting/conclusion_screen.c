@@ -8,8 +8,10 @@
 void meeting_record_conclusion(struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
-    if (model->screen == &conclusion_screen && tradeoffs_is_open(explore) &&
-        !explore_is_computing(explore))
+    if (model->screen != &conclusion_screen || !explore->experiment)
+        return;
+    pending_tables_record_numbers(model);
+    if (tradeoffs_is_open(explore) && !explore_is_computing(explore))
         pending_tables_record_shown(model);
 }
 
@@ -17,6 +19,7 @@ static void leave_conclusion(struct model *model, void (*step)(struct model *))
 {
     if (!tradeoffs_is_shown(model))
         tradeoffs_open(model);
+    pending_tables_record_numbers(model);
     if (explore_is_computing(explore_get_state(model)))
         pending_tables_add_shown(model);
     else
@@ -70,6 +73,7 @@ void meeting_open_answer(struct model *model, uint32_t answer)
         model, planned_answer_find_question(&meeting->agenda.answers[meeting->at][answer],
                                             explore_get_state(model)->experiment));
     model_show_first(model, &conclusion_screen);
+    pending_tables_restore_numbers(model);
 }
 
 void meeting_open_conclusion(struct model *model)
@@ -99,11 +103,19 @@ void meeting_end_early(struct model *model)
 
 void meeting_return_to_why(struct model *model)
 {
+    meeting_record_conclusion(model);
     meeting_set_stage(model, MEETING_AT_LESSON, 0);
     if (flow_of(model)->ended)
         flow_step(model, STEP_EXPLAIN);
     else
         flow_step_after_run(model, STEP_EXPLAIN);
+}
+
+/* The key may arrive before the tick that would have stored the numbers. */
+static void leave_conclusion_for_home(struct model *model)
+{
+    meeting_record_conclusion(model);
+    model_home(model);
 }
 
 static void draw_conclusion(const struct model *model, struct canvas *canvas)
@@ -114,7 +126,7 @@ static void draw_conclusion(const struct model *model, struct canvas *canvas)
 static const struct action conclusion_keys[] = {
     {.also = explore_screen_keys, .here = explore_is_shown},
     {"[", IF_ROOM, {"explain the run", "해설 보기"}, .call = meeting_return_to_why},
-    {"Esc", IN_HELP, {"leave", "나가기"}, .call = model_home, .group = KEYS_GENERAL},
+    {"Esc", IN_HELP, {"leave", "나가기"}, .call = leave_conclusion_for_home, .group = KEYS_GENERAL},
     {0}};
 
 const struct screen conclusion_screen = {.name = "conclusion",

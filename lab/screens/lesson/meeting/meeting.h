@@ -73,6 +73,7 @@ struct lesson_record {
     uint32_t question_count;
     char takeaways[PEOPLE_MAX][LINE_BYTES]; /* Only older versions took them for each lesson. */
     struct conclusion conclusions[TOPIC_ANSWERS_MAX][LANGUAGES];
+    struct conclusion_numbers numbers[TOPIC_ANSWERS_MAX];
     struct recap recaps[LANGUAGES];
     struct comparison comparisons[COMPARISONS_MAX];
     uint32_t comparison_count;
@@ -192,7 +193,8 @@ void meeting_open_answer(struct model *model, uint32_t answer); /* Likewise. */
 /* Opens Why, after running the lesson if the meeting has resumed at a later step. */
 void meeting_return_to_why(struct model *model);
 bool meeting_skips_why(const struct model *model);
-void meeting_record_conclusion(struct model *model); /* Does nothing until the table is complete. */
+/* Stores the typed numbers at once, and the table when it is complete. */
+void meeting_record_conclusion(struct model *model);
 bool meeting_can_end_early(const struct model *model);
 void meeting_end_early(struct model *model); /* Goes to the takeaways. */
 

@@ -13,13 +13,14 @@ static_assert(TOPIC_ANSWERS_MAX >= EXPERIMENT_QUESTIONS, "Every table of a lesso
 
 struct pending_tables {
     struct pending_table {
-        bool is_queued, has_field_values;
+        bool is_queued;
         uint32_t position, answer;
-        int64_t field_values[SCRIPT_FIELDS_MAX];
     } tables[MEETING_LESSONS][TOPIC_ANSWERS_MAX];
     struct saved_attempt attempts[MEETING_LESSONS];
-    struct model *worker;         /* It is NULL while no table is being computed. */
-    struct pending_table *active; /* The table that the worker has open. */
+    struct model *worker;                    /* It is NULL while no table is being computed. */
+    struct pending_table *active;            /* The table that the worker has open. */
+    struct conclusion_numbers shown_numbers; /* The fields on the screen, when last compared. */
+    bool is_shown_recorded;                  /* The table for those fields has been handled. */
 };
 
 int planned_answer_find_question(const struct planned_answer *answer,
@@ -88,23 +89,44 @@ static void describe_conclusion(struct conclusion *out, const struct explore *ex
     out->column_count = report.table->column_count + 2;
 }
 
-/* The group may type other numbers, and the summary keeps the last ones. */
+static bool needs_conclusion(const struct model *model, uint32_t position, uint32_t answer)
+{
+    const struct lesson_record *record = &meeting_of(model)->records[position];
+    return record->numbers[answer].is_pending ||
+           !record->conclusions[answer][model->language].column_count;
+}
+
 static void record_conclusion(struct model *model, uint32_t position, uint32_t answer,
                               const struct saved_attempt *attempt, const struct explore *explore)
 {
-    bool is_changed = false;
+    struct lesson_record *record = &meeting_of(model)->records[position];
     for (enum language language = 0; language < LANGUAGES; language++) {
-        struct conclusion *stored =
-                              &meeting_of(model)->records[position].conclusions[answer][language],
-                          current;
+        struct conclusion current;
         describe_conclusion(&current, explore, language);
-        if (current.column_count && memcmp(&current, stored, sizeof current) != 0) {
-            *stored = current;
-            is_changed = true;
-        }
+        if (!current.column_count)
+            return;
+        record->conclusions[answer][language] = current;
     }
-    if (is_changed)
-        meeting_save_conclusions(model, position, answer, attempt);
+    meeting_save_conclusions(model, position, answer, attempt);
+    if (record->numbers[answer].is_pending) {
+        record->numbers[answer].is_pending = false;
+        meeting_save_numbers(model, position, answer, attempt);
+    }
+}
+
+/* The answers differ if another version recorded the first one, or if the experiment changed. */
+static void tell_if_recorded_answer_differs(struct model *model, const struct conclusion *recorded)
+{
+    struct conclusion shown;
+    describe_conclusion(&shown, explore_get_state(model), model->language);
+    bool differs = false;
+    for (enum conclusion_part part = 0; part < CONCLUSION_PARTS; part++)
+        differs |= strcmp(shown.parts[part], recorded->parts[part]) != 0;
+    if (differs && recorded->column_count)
+        model_tell(model, "%s",
+                   tr(model->language,
+                      "The summary keeps your earlier answer, which differs from this table.",
+                      "요약에는 이 표 대신 이전에 기록한 결론이 그대로 남습니다."));
 }
 
 static void release_worker(struct pending_tables *pending)
@@ -122,14 +144,58 @@ static void dequeue_table(struct pending_tables *pending, struct pending_table *
         release_worker(pending);
 }
 
-static struct pending_table *enqueue_table(struct pending_tables *pending, uint32_t position,
-                                           uint32_t answer, const struct saved_attempt *attempt)
+static void enqueue_table(struct pending_tables *pending, uint32_t position, uint32_t answer,
+                          const struct saved_attempt *attempt)
 {
     struct pending_table *table = &pending->tables[position][answer];
     dequeue_table(pending, table);
     *table = (struct pending_table){.is_queued = true, .position = position, .answer = answer};
     pending->attempts[position] = *attempt;
-    return table;
+}
+
+/* Returns false and changes nothing if the experiment no longer accepts the numbers. */
+static bool apply_stored_numbers(struct model *model, const struct conclusion_numbers *numbers)
+{
+    struct script_fields fields = explore_get_state(model)->experiment->fields;
+    return script_fields_parse_changes(&fields, numbers->changes, ' ') &&
+           tradeoffs_apply_fields(model, &fields);
+}
+
+static struct conclusion_numbers read_shown_numbers(const struct model *model)
+{
+    struct conclusion_numbers numbers = {.is_pending = true};
+    script_fields_append_changes(&TEXT(numbers.changes),
+                                 &explore_get_state(model)->experiment->fields, ' ');
+    return numbers;
+}
+
+void pending_tables_restore_numbers(struct model *model)
+{
+    struct meeting *meeting = meeting_of(model);
+    struct conclusion_numbers *numbers =
+        &meeting->records[meeting->at].numbers[meeting->stage_index];
+    if (!apply_stored_numbers(model, numbers)) {
+        numbers->is_pending = false; /* The defaults must not replace the recorded answer. */
+        model_tell(model, "%s",
+                   tr(model->language,
+                      "This table no longer accepts your numbers, so it shows its defaults.",
+                      "입력했던 수치를 이 표에 더는 쓸 수 없어 기본값을 표시합니다."));
+    }
+    get_pending_tables(model)->shown_numbers = read_shown_numbers(model);
+    get_pending_tables(model)->is_shown_recorded = false;
+}
+
+void pending_tables_record_numbers(struct model *model)
+{
+    struct pending_tables *pending = get_pending_tables(model);
+    struct meeting *meeting = meeting_of(model);
+    const struct conclusion_numbers numbers = read_shown_numbers(model);
+    if (strcmp(numbers.changes, pending->shown_numbers.changes) == 0)
+        return;
+    meeting->records[meeting->at].numbers[meeting->stage_index] = pending->shown_numbers = numbers;
+    pending->is_shown_recorded = false;
+    meeting_save_numbers(model, meeting->at, meeting->stage_index, &flow_of(model)->attempt);
+    pending_tables_add_shown(model);
 }
 
 void pending_tables_record_shown(struct model *model)
@@ -137,28 +203,29 @@ void pending_tables_record_shown(struct model *model)
     struct pending_tables *pending = get_pending_tables(model);
     uint32_t position = meeting_of(model)->at, answer = meeting_of(model)->stage_index;
     dequeue_table(pending, &pending->tables[position][answer]);
-    record_conclusion(model, position, answer, &flow_of(model)->attempt, explore_get_state(model));
+    if (pending->is_shown_recorded)
+        return;
+    pending->is_shown_recorded = true;
+    if (needs_conclusion(model, position, answer))
+        record_conclusion(model, position, answer, &flow_of(model)->attempt,
+                          explore_get_state(model));
+    tell_if_recorded_answer_differs(
+        model, &meeting_of(model)->records[position].conclusions[answer][model->language]);
 }
 
 void pending_tables_add_shown(struct model *model)
 {
-    const struct script_fields *fields = &explore_get_state(model)->experiment->fields;
-    struct pending_table *table =
-        enqueue_table(get_pending_tables(model), meeting_of(model)->at,
-                      meeting_of(model)->stage_index, &flow_of(model)->attempt);
-    table->has_field_values = true;
-    for (int i = 0; i < fields->count; i++)
-        table->field_values[i] = fields->items[i].value;
+    uint32_t position = meeting_of(model)->at, answer = meeting_of(model)->stage_index;
+    if (needs_conclusion(model, position, answer))
+        enqueue_table(get_pending_tables(model), position, answer, &flow_of(model)->attempt);
 }
 
 void pending_tables_add_missing(struct model *model, uint32_t position,
                                 const struct saved_attempt *attempt)
 {
-    const struct lesson_record *record = &meeting_of(model)->records[position];
     uint32_t due_count = conclusion_load_due_count(model->progress, attempt);
     for (uint32_t i = 0; i < due_count; i++)
-        if (!record->conclusions[i][model->language].column_count &&
-            !pending_table_is_queued(model, position, i))
+        if (needs_conclusion(model, position, i) && !pending_table_is_queued(model, position, i))
             enqueue_table(get_pending_tables(model), position, i, attempt);
 }
 
@@ -167,25 +234,31 @@ bool pending_table_is_queued(const struct model *model, uint32_t position, uint3
     return get_pending_tables(model)->tables[position][answer].is_queued;
 }
 
-static struct pending_table *find_queued_table(struct pending_tables *pending)
+/* The table on the screen is skipped, because Explore is already computing it. */
+static struct pending_table *find_queued_table(const struct model *model)
 {
+    struct pending_tables *pending = get_pending_tables(model);
+    const struct pending_table *shown = NULL;
+    if (model->screen == &conclusion_screen)
+        shown = &pending->tables[meeting_of(model)->at][meeting_of(model)->stage_index];
     for (uint32_t position = 0; position < MEETING_LESSONS; position++)
         for (uint32_t answer = 0; answer < TOPIC_ANSWERS_MAX; answer++)
-            if (pending->tables[position][answer].is_queued)
+            if (pending->tables[position][answer].is_queued &&
+                &pending->tables[position][answer] != shown)
                 return &pending->tables[position][answer];
     return NULL;
 }
 
 bool pending_tables_exist(const struct model *model)
 {
-    return find_queued_table(get_pending_tables(model)) != NULL;
+    return find_queued_table(model) != NULL;
 }
 
 /* Returns false if the lesson's experiment can no longer be read. */
 static bool start_worker(struct model *model, struct pending_tables *pending)
 {
     static const struct explore_host host = {0};
-    const struct pending_table *table = pending->active = find_queued_table(pending);
+    const struct pending_table *table = pending->active = find_queued_table(model);
     const struct lesson *lesson = meeting_lesson(model, pending->attempts[table->position].lesson);
     struct experiment *experiment =
         lesson ? tradeoffs_open_lesson_experiment(lesson, model->language) : NULL;
@@ -199,10 +272,8 @@ static bool start_worker(struct model *model, struct pending_tables *pending)
     explore_open(worker, experiment, &(struct explore_options){.host = &host});
     model_show(worker, screen_named(worker, "experiment"));
     tradeoffs_open_question(worker, question);
-    struct script_fields fields = explore_get_state(worker)->experiment->fields;
-    for (int i = 0; table->has_field_values && i < fields.count; i++)
-        fields.items[i].value = table->field_values[i];
-    return tradeoffs_apply_fields(worker, &fields);
+    return apply_stored_numbers(
+        worker, &meeting_of(model)->records[table->position].numbers[table->answer]);
 }
 
 bool pending_tables_work(struct model *model)

@@ -9,11 +9,16 @@
 /* Returns the selected question if the plan names none, or one that the experiment has lost. */
 int planned_answer_find_question(const struct planned_answer *answer,
                                  const struct experiment *experiment);
-/* Records the complete table that Explore has open, as the current answer. */
+/* Gives the table that Explore has just opened the numbers that the group typed earlier. */
+void pending_tables_restore_numbers(struct model *model);
+/* Stores the open table's numbers if the group has changed them, and queues their table. */
+void pending_tables_record_numbers(struct model *model);
+/* Records the complete table that Explore has open, as the current answer. A recorded answer is
+ * replaced only after the group has changed its numbers. */
 void pending_tables_record_shown(struct model *model);
-/* Queues the table that Explore has open, with its question and its numbers. */
+/* Queues the table that Explore has open, unless it is already recorded. */
 void pending_tables_add_shown(struct model *model);
-/* Queues a topic's tables that are due, but neither recorded nor queued, with default numbers. */
+/* Queues a topic's tables that are due, but neither recorded nor queued. */
 void pending_tables_add_missing(struct model *model, uint32_t position,
                                 const struct saved_attempt *attempt);
 bool pending_table_is_queued(const struct model *model, uint32_t position, uint32_t answer);

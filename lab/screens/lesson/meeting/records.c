@@ -154,10 +154,12 @@ void records_from_progress(struct model *model)
         retro_lesson_read(&retro, &attempt, page);
         read_page(&meeting->records[i], &retro, page);
         read_closing_takeaways(meeting, page);
-        for (uint32_t k = 0; k < agenda_count_answers(&meeting->agenda, i); k++)
+        for (uint32_t k = 0; k < agenda_count_answers(&meeting->agenda, i); k++) {
+            conclusion_load_numbers(model->progress, &attempt, k, &meeting->records[i].numbers[k]);
             for (enum language language = 0; language < LANGUAGES; language++)
                 conclusion_load(model->progress, &attempt, k, language,
                                 &meeting->records[i].conclusions[k][language]);
+        }
         pending_tables_add_missing(model, i, &attempt);
         load_comparisons(&meeting->records[i], model->progress, &attempt);
     }

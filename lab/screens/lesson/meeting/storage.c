@@ -143,6 +143,14 @@ void store_recaps(struct model *model)
     save_trouble(model);
 }
 
+void meeting_save_numbers(struct model *model, uint32_t position, uint32_t answer,
+                          const struct saved_attempt *attempt)
+{
+    conclusion_store_numbers(model->progress, attempt, answer,
+                             &meeting_of(model)->records[position].numbers[answer], wall_ms(model));
+    save_trouble(model);
+}
+
 void meeting_save_conclusions(struct model *model, uint32_t position, uint32_t answer,
                               const struct saved_attempt *attempt)
 {

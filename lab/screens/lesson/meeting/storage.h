@@ -14,6 +14,8 @@ void store_plan(struct model *model);
 void store_recaps(struct model *model);
 /* Stores a comparison of the current lesson. */
 void meeting_save_comparison(struct model *model, uint32_t index);
+void meeting_save_numbers(struct model *model, uint32_t position, uint32_t answer,
+                          const struct saved_attempt *attempt);
 void meeting_save_conclusions(struct model *model, uint32_t position, uint32_t answer,
                               const struct saved_attempt *attempt);
 /* Stores that the summary needs every table of the current topic. */

@@ -9,11 +9,13 @@
 
 bool meeting_offers_what_if(const struct model *model)
 {
-    return meeting_is_on(model) && flow_has_explore_step(model) && flow_of(model)->ended &&
-           flow_of(model)->step >= STEP_WATCH && !explore_is_shown(model);
+    const struct flow *flow = flow_of(model);
+    return meeting_is_on(model) && flow->ended && flow->step >= STEP_WATCH &&
+           !flow->explore_is_broken && lesson_has_experiment(flow->lesson) &&
+           !explore_is_shown(model);
 }
 
-/* Explore opens where the tour ended, because the group knows that table. */
+/* Explore opens where the tour ends, because that table shows the lesson's comparison. */
 void meeting_open_what_if(struct model *model)
 {
     static const struct explore_host host = {.open_sandbox = flow_open_sandbox};
