@@ -82,10 +82,17 @@ static bool share_end(struct outputs *outputs, struct session *session, bool com
                       struct error *error)
 {
     struct output_file *file = outputs->files[OUTPUT_share];
-    if (completed)
-        return session_share_output(session, file, outputs->no_values, error);
-    output_file_discard(file);
-    return true;
+    struct output_backup backup = {0};
+    if (!completed)
+        return finish_file(file, false, error);
+    bool is_written = session_share_output(session, file, outputs->no_values, &backup, error);
+    if (backup.path[0]) {
+        char notice[2 * FILE_PATH_BYTES] = "";
+        output_backup_append_notice(&TEXT(notice), &backup, outputs->language);
+        fflush(stdout);
+        fprintf(stderr, "outage: %s\n", notice);
+    }
+    return is_written;
 }
 
 static void files_begin(struct outputs *outputs)

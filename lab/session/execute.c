@@ -137,6 +137,20 @@ void session_say_written(struct session *session, const struct call *call, const
     session_say(session, -1, line);
 }
 
+void session_say_backup(struct session *session, const struct call *call,
+                        const struct output_backup *backup)
+{
+    const struct session_output *output = &session->options.output;
+    struct warning notice = {.line = call->command->line, .column = 1};
+    if (!backup->path[0] || host_is_page()) /* A download replaces none of the user's files. */
+        return;
+    output_backup_append_notice(&TEXT(notice.text), backup, session->options.language);
+    if (call->source != SOURCE_TYPED && output->warning)
+        output->warning(output->user, &notice);
+    else
+        session_say(session, -1, notice.text);
+}
+
 void session_fail(struct session *session, const struct command *command, const struct error *error)
 {
     const struct session_output *output = &session->options.output;

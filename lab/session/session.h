@@ -95,7 +95,8 @@ struct session_options {
     uint64_t history_every;            /* events between checkpoints; 0: a good number */
     const struct world_limits *limits; /* NULL: the defaults */
     uint64_t arena_bytes;              /* of each world; 0: as much as can be reserved */
-    uint64_t tape_bytes;               /* budget of what apps outside say; 0: 256 MiB */
+    uint32_t max_worlds; /* The worlds that share a limited address space; 0 allows for variants. */
+    uint64_t tape_bytes; /* budget of what apps outside say; 0: 256 MiB */
     uint64_t events_max; /* past so many events, of all variants, the run fails; 0: any number */
     uint64_t sample_ns;  /* 0: none */
     bool branches; /* going back forgets nothing: what was done is ahead, then another branch */
@@ -284,12 +285,13 @@ uint64_t session_events(const struct session *session);
 bool session_share(struct session *session, void (*line)(void *user, const char *words),
                    void *user);
 /* `no_values`: letters stand for the data that apps sent; keys and commands stay.  The file is
- * complete or as it was, and never the one that the session read. */
+ * complete or as it was, and never the one that the session read. A file that is not a shared run
+ * is backed up first. */
 bool session_share_file(struct session *session, const char *path, bool no_values,
-                        struct error *error);
+                        struct output_backup *backup, struct error *error);
 /* The same to a file that is open; it is closed in any case. */
 bool session_share_output(struct session *session, struct output_file *output, bool no_values,
-                          struct error *error);
+                          struct output_backup *backup, struct error *error);
 
 /* The version that wrote this shared run, when it is another one: the actions are the same, the
  * results may differ.  NULL: this version, or no shared run. */

@@ -308,6 +308,9 @@ void session_say_written(struct session *session, const struct call *call,
 /* The same words of any path; in a page the file is downloaded, and they say that. */
 void session_written(const struct session *session, const char *path, const struct words *word,
                      char *line, size_t bytes);
+/* Says where a replaced file was kept, if one was. A script gets this as a warning. */
+void session_say_backup(struct session *session, const struct call *call,
+                        const struct output_backup *backup);
 bool session_due_again(void *user, struct world *world, const struct command *command);
 
 /* --- until.c: run until ----------------------------------------------------------------------- */

@@ -1,6 +1,7 @@
 /* Writes output files atomically through temporary files, and removes those on fatal signals. */
 #include "lab/base/files/output_file.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -11,6 +12,8 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/words.h"
+#include "sim/engine/controls.h"
 
 #define MAX_SYMLINK_HOPS 40 /* The kernel's limit on following symbolic links. */
 /* Temporary names may be in use by other processes, or left over from killed ones. */
@@ -52,6 +55,15 @@ static void install_cleanup_handlers(void)
     for (size_t i = 0; i < sizeof signals / sizeof *signals; i++)
         if (sigaction(signals[i], NULL, &old) == 0 && old.sa_handler == SIG_DFL)
             sigaction(signals[i], &action, NULL);
+}
+
+/* Delays every signal that can be delayed, and returns the mask to restore. */
+static sigset_t block_all_signals(void)
+{
+    sigset_t all, previous;
+    sigfillset(&all);
+    pthread_sigmask(SIG_BLOCK, &all, &previous);
+    return previous;
 }
 
 /* --- Resolving the destination ---------------------------------------------------------------- */
@@ -271,23 +283,59 @@ struct output_file *output_file_new(const char *path, struct error *error)
 
 /* --- Closing ---------------------------------------------------------------------------------- */
 
-/* Copies the data to a destination that cannot be replaced by renaming, because it has several
- * hard links, belongs to another user or is a mount point. */
-static bool copy_stream(FILE *from, const char *to)
+/* Copies the bytes from `offset` up to `end` to the same position, and flushes them to disk. */
+static bool copy_byte_range(int from, int to, off_t offset, off_t end)
 {
     char bytes[16384];
-    size_t bytes_read;
-    FILE *file = fopen(to, "w");
-    if (!file)
-        return false;
-    rewind(from);
-    while ((bytes_read = fread(bytes, 1, sizeof bytes, from)) > 0)
-        fwrite(bytes, 1, bytes_read, file);
-    bool written = !ferror(from) && !ferror(file) && fflush(file) == 0;
+    while (offset < end) {
+        size_t wanted = end - offset < (off_t)sizeof bytes ? (size_t)(end - offset) : sizeof bytes;
+        errno = EIO; /* A file that ends early sets none. */
+        ssize_t count = pread(from, bytes, wanted, offset);
+        if (count > 0)
+            count = pwrite(to, bytes, (size_t)count, offset);
+        if (count <= 0)
+            return false;
+        offset += count;
+    }
+    return fsync(to) == 0 || errno == EINVAL;
+}
+
+static void close_keeping_errno(int file)
+{
     int reason = errno;
-    written = fclose(file) == 0 && written;
-    errno = written ? 0 : reason ? reason : errno;
-    return written;
+    close(file);
+    errno = reason;
+}
+
+/* The part beyond the old end is written first. Only that part needs new space, so a full disk is
+ * noticed while the old content is still whole. */
+static bool overwrite_in_place(int from, int to)
+{
+    off_t new_size = lseek(from, 0, SEEK_END), old_size = lseek(to, 0, SEEK_END);
+    if (new_size < 0 || old_size < 0)
+        return false;
+    if (!copy_byte_range(from, to, old_size, new_size)) {
+        int reason = errno;
+        if (ftruncate(to, old_size) == 0)
+            errno = reason;
+        return false;
+    }
+    return copy_byte_range(from, to, 0, old_size < new_size ? old_size : new_size) &&
+           ftruncate(to, new_size) == 0;
+}
+
+/* Copies the data to a destination that cannot be replaced by renaming, because it has several
+ * hard links, belongs to another user, is in a read-only folder or is a mount point. */
+static bool copy_stream(FILE *from, const char *to)
+{
+    int file = open(to, O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
+    if (file < 0)
+        return false;
+    const sigset_t signals = block_all_signals();
+    bool is_written = overwrite_in_place(fileno(from), file);
+    close_keeping_errno(file);
+    pthread_sigmask(SIG_SETMASK, &signals, NULL);
+    return is_written;
 }
 
 static bool move_to_destination(struct output_file *output)
@@ -338,4 +386,78 @@ void output_file_discard(struct output_file *output)
     *at = output->next;
     fclose(output->stream);
     free_output(output);
+}
+
+/* --- Backups ---------------------------------------------------------------------------------- */
+
+static bool file_has_signature(int file, const char *signature)
+{
+    char start[64];
+    size_t bytes = strlen(signature);
+    assert(bytes <= sizeof start);
+    return pread(file, start, bytes, 0) == (ssize_t)bytes && memcmp(start, signature, bytes) == 0;
+}
+
+static int create_backup_file(const char *original, mode_t mode, struct output_backup *backup)
+{
+    for (unsigned number = 1;; number++) {
+        struct text path = TEXT_CLEARED(backup->path);
+        text_printf(&path, "%s.bak", original);
+        if (number > 1)
+            text_printf(&path, "-%u", number);
+        errno = ENAMETOOLONG;
+        int file = path.cut ? -1 : open(path.at, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+        if (file >= 0 || errno != EEXIST)
+            return file;
+    }
+}
+
+/* Returns false and sets errno if a backup is needed, but cannot be made. */
+static bool back_up_file(const char *path, const char *signature, struct output_backup *backup)
+{
+    struct stat status;
+    if (stat(path, &status) != 0 || status.st_size == 0)
+        return true;
+    int original = open(path, O_RDONLY | O_CLOEXEC);
+    if (original < 0)
+        return false;
+    bool is_safe = file_has_signature(original, signature);
+    int copy = is_safe ? -1 : create_backup_file(path, status.st_mode & 0777, backup);
+    if (copy >= 0) {
+        is_safe = copy_byte_range(original, copy, 0, status.st_size);
+        if (!is_safe)
+            unlink(backup->path);
+        close_keeping_errno(copy);
+    }
+    close_keeping_errno(original);
+    return is_safe;
+}
+
+bool output_file_commit_with_backup(struct output_file *output, const char *signature,
+                                    struct output_backup *backup, struct error *error)
+{
+    backup->path[0] = 0;
+    /* If the new data is incomplete, the commit reports that and replaces nothing. */
+    if (!output->own || fflush(output->stream) != 0 || ferror(output->stream))
+        return output_file_commit(output, error);
+    const sigset_t signals = block_all_signals();
+    int reason = back_up_file(output->destination, signature, backup) ? 0 : errno;
+    pthread_sigmask(SIG_SETMASK, &signals, NULL);
+    if (!reason)
+        return output_file_commit(output, error);
+    backup->path[0] = 0;
+    set_output_error(error, ERROR_NO_BACKUP, output->path, reason);
+    output_file_discard(output);
+    return false;
+}
+
+void output_backup_append_notice(struct text *to, const struct output_backup *backup,
+                                 enum language language)
+{
+    size_t start = to->used;
+    text_printf(
+        to,
+        tr(language, "The previous file was kept as %s.", "기존 파일은 %s 파일로 백업했습니다."),
+        backup->path);
+    mask_controls(to->at + start);
 }

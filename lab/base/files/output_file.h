@@ -3,7 +3,8 @@
  *
  * Data goes to a temporary file beside the destination, which is renamed on commit. Until then, the
  * destination is unchanged, even after an error, Ctrl-C or SIGTERM. Devices and pipes are written
- * directly.
+ * directly. A destination that cannot be renamed over is overwritten in place, where SIGKILL or a
+ * failing disk can leave it incomplete.
  */
 #ifndef LAB_BASE_FILES_OUTPUT_FILE_H
 #define LAB_BASE_FILES_OUTPUT_FILE_H
@@ -11,6 +12,7 @@
 #include <stdio.h>
 #include <sys/stat.h>
 
+#include "lab/base/files/file_system.h"
 #include "sim/engine/error.h"
 
 struct output_file {
@@ -40,6 +42,19 @@ struct output_file *output_file_new(const char *path, struct error *error);
 /* Commits the file to its destination and closes it. Returns false and sets `error` if not
  * everything could be written. */
 bool output_file_commit(struct output_file *output, struct error *error);
+
+/* The path of the copy that was kept of a replaced file, or "" if none was needed. */
+struct output_backup {
+    char path[FILE_PATH_BYTES];
+};
+
+/* Like output_file_commit, but if the destination has content that does not start with `signature`,
+ * it is first copied to NAME.bak, or to the first unused NAME.bak-N. If that fails, the destination
+ * is not replaced. */
+bool output_file_commit_with_backup(struct output_file *output, const char *signature,
+                                    struct output_backup *backup, struct error *error);
+void output_backup_append_notice(struct text *to, const struct output_backup *backup,
+                                 enum language language);
 
 /* Closes the file and discards its data. `output` may be NULL. */
 void output_file_discard(struct output_file *output);

@@ -85,10 +85,11 @@ static int export_to(const char *path, enum language language)
     struct output output;
     int status = STATUS_WRONG;
     if (look(progress, language) && output_open(&output, path, language)) {
-        bool whole = progress_export(progress, line_put, output.stream);
-        if (!whole)
+        /* A write error stays in the stream, and closing the output reports it. */
+        bool is_read = progress_export(progress, line_put, output.stream) || ferror(output.stream);
+        if (!is_read)
             complain(progress, language);
-        status = output_close(&output, whole ? STATUS_HELD : STATUS_WRONG, language);
+        status = output_close(&output, is_read ? STATUS_HELD : STATUS_WRONG, language);
     }
     progress_close(progress);
     return status;

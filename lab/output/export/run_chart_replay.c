@@ -8,6 +8,7 @@
 #include "lab/base/words/words.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/session_state.h"
+#include "lab/output/export/svg.h"
 #include "sim/engine/need.h"
 
 /* --- Replay ----------------------------------------------------------------------------------- */
@@ -129,11 +130,13 @@ bool act_chart(struct session *session, struct call *call)
         output_file_discard(output);
         return false;
     }
-    if (!output_file_commit(output, call->error))
+    struct output_backup backup;
+    if (!output_file_commit_with_backup(output, SVG_SIGNATURE, &backup, call->error))
         return false;
     static const struct words success_message = {
         {"Saved the chart as %s. Open it in a browser.",
          "차트를 %s 파일로 저장했습니다. 브라우저에서 열 수 있습니다."}};
     session_say_written(session, call, &success_message);
+    session_say_backup(session, call, &backup);
     return true;
 }

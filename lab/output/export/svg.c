@@ -63,9 +63,8 @@ void svg_open(struct svg *svg, FILE *file, int width, int height, const char *ti
 {
     *svg = (struct svg){.file = file};
     fprintf(file,
-            "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" "
-            "viewBox=\"0 0 %d %d\" font-family=\"" FONTS "\">\n",
+            SVG_SIGNATURE "xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" "
+                          "viewBox=\"0 0 %d %d\" font-family=\"" FONTS "\">\n",
             width, height, width, height);
     if (title) {
         fputs("<title>", file);

@@ -36,6 +36,8 @@
 #define SVG_FLOW    "#0060a8"
 #define SVG_GUESS   "#6a3d9a"
 
+#define SVG_SIGNATURE "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<svg "
+
 struct svg {
     FILE *file;
     const char *const *colours; /* SVG_CURVES colors for the curves, or NULL for the defaults. */

@@ -174,7 +174,7 @@ static void append_link_message(struct text *to, const struct session *session,
 /* Shares the run as a link and, if `path` is set, as a file. If there is no path and no link can
  * be created, writes a file with an unused name. */
 static bool share_linked(struct session *session, const char *path, bool hide_values,
-                         struct error *error)
+                         struct output_backup *backup, struct error *error)
 {
     char name[32], written[COMMAND_BYTES + 200];
     struct link link;
@@ -185,7 +185,7 @@ static bool share_linked(struct session *session, const char *path, bool hide_va
         find_unused_file_name(name, sizeof name);
         path = name;
     }
-    if (path && !session_share_file(session, path, hide_values, error))
+    if (path && !session_share_file(session, path, hide_values, backup, error))
         return false;
     text_clear(&answer);
     if (!link.url[0])
@@ -215,11 +215,15 @@ bool act_share(struct session *session, struct call *call)
     if (has_path &&
         !need_count(command, 2, 2u + hide_values, "share FILE [no-values]", call->error))
         return false;
-    if (makes_link)
-        return share_linked(session, has_path ? command_word(command, 1) : NULL, hide_values,
-                            call->error);
-    if (!session_share_file(session, command_word(command, 1), hide_values, call->error))
+    const char *path = has_path ? command_word(command, 1) : NULL;
+    struct output_backup backup = {0};
+    bool is_shared = makes_link
+                         ? share_linked(session, path, hide_values, &backup, call->error)
+                         : session_share_file(session, path, hide_values, &backup, call->error);
+    if (!is_shared)
         return false;
-    session_say_written(session, call, &run_saved);
+    if (!makes_link)
+        session_say_written(session, call, &run_saved);
+    session_say_backup(session, call, &backup);
     return true;
 }

@@ -11,6 +11,8 @@
 #include "lab/session/share/external_input_write.h"
 #include "lab/session/snapshot.h"
 
+#define SHARED_RUN_SIGNATURE "made-with "
+
 typedef void line_writer(void *user, const char *line);
 
 static void seed_write(const struct session *session, line_writer *line, void *user)
@@ -52,7 +54,8 @@ static void script_write(const struct session *session, line_writer *line, void 
             sets_write(session, line, user);
         bool own = word_listed(name, "act made-with expect-digest share files heard chart") ||
                    (session->seeded && strcmp(name, "seed") == 0);
-        if (!own && (rest || *at))
+        /* The script is already expanded, and with its fields it would be expanded again. */
+        if (!own && strcmp(name, "field") != 0 && (rest || *at))
             line(user, at);
     }
     if (!session->set_line)
@@ -134,7 +137,7 @@ bool session_share(struct session *session, void (*line)(void *user, const char 
         return false;
     snapshot_here(session);
     speeches_open(session, &speeches);
-    text_add(&text, "made-with " OUTAGE_VERSION " end ");
+    text_add(&text, SHARED_RUN_SIGNATURE OUTAGE_VERSION " end ");
     value_add_exact(&text, session_now(session), UNIT_DURATION, NULL);
     contents_add(session, &speeches, &text);
     line(user, words);
@@ -219,19 +222,19 @@ bool session_share_lines(struct session *session, bool no_values, line_writer *l
 }
 
 bool session_share_output(struct session *session, struct output_file *output, bool no_values,
-                          struct error *error)
+                          struct output_backup *backup, struct error *error)
 {
     if (session_share_lines(session, no_values, line_put, output->stream, error))
-        return output_file_commit(output, error);
+        return output_file_commit_with_backup(output, SHARED_RUN_SIGNATURE, backup, error);
     output_file_discard(output);
     return false;
 }
 
 bool session_share_file(struct session *session, const char *path, bool no_values,
-                        struct error *error)
+                        struct output_backup *backup, struct error *error)
 {
     struct output_file *output = output_file_open(path, session->options.file, error);
-    if (output && session_share_output(session, output, no_values, error))
+    if (output && session_share_output(session, output, no_values, backup, error))
         return true;
     error->word = 1;
     return false;

@@ -139,7 +139,7 @@ static void placeholders_replace_the_data(void **unused)
     assert_true(says(session, 1, "SET count 41"));
     assert_true(says(session, 1, "INCR count"));
     advance_to(session, SECOND_NS);
-    assert_true(session_share_file(session, path, true, &error));
+    assert_true(session_share_file(session, path, true, &(struct output_backup){0}, &error));
     session_close(session);
     FILE *file = fopen(path, "r");
     assert_non_null(file);
