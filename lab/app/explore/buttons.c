@@ -153,6 +153,22 @@ int explore_list_buttons(const struct model *model, struct ui_button buttons[EXP
 
 /* --- Keys ------------------------------------------------------------------------------------- */
 
+static bool is_plan_full(const struct explore *explore)
+{
+    struct experiment_plan past = explore->position.plan;
+    plan_drop_faults_after(&past, explore->player.clock_ns);
+    return past.fault_count == EXPERIMENT_FAULTS;
+}
+
+static void tell_plan_is_full(struct model *model)
+{
+    model_tell(model,
+               tr(model->language,
+                  "A run holds at most %d faults and repairs. Press R to start over.",
+                  "장애와 복구는 한 실행에 %d개까지입니다. R을 눌러 처음부터 시작하세요."),
+               EXPERIMENT_FAULTS);
+}
+
 static bool add_fault_for_key(struct model *model, const struct key *key)
 {
     const struct explore *explore = explore_get_state(model);
@@ -163,6 +179,8 @@ static bool add_fault_for_key(struct model *model, const struct key *key)
         explore_add_fault(model, action, EXPERIMENT_NONE);
     else if (repair)
         explore_add_fault(model, EXPERIMENT_REPAIR, repair->action);
+    if (is_plan_full(explore))
+        tell_plan_is_full(model);
     return true;
 }
 
@@ -171,7 +189,13 @@ const struct action *explore_list_fault_keys(const struct model *model)
     static const struct state_type type = {(EXPLORE_BUTTONS + 1) * sizeof(struct action)};
     const struct explore *explore = explore_get_state(model);
     struct action *rows = model_state(model, &type), *row = rows;
+    bool is_full = is_plan_full(explore);
     for (int i = 0; i <= EXPERIMENT_REPAIR; i++) {
+        if (is_full && (i == EXPERIMENT_REPAIR || i < explore->experiment->action_count)) {
+            *row++ = (struct action){explore->experiment->actions[i].key, UNLISTED,
+                                     .call = tell_plan_is_full};
+            continue;
+        }
         bool is_repair =
             i == EXPERIMENT_REPAIR && find_offered_repair(explore, explore->menu_component);
         if (!is_repair &&

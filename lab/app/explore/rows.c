@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "lab/app/background/worker.h"
+#include "lab/base/files/memory.h"
 
 #define MAX_WORKERS 4 /* Each one keeps a world in memory. */
 
@@ -56,6 +57,7 @@ static bool open_row_session(const struct experiment *experiment, struct row_wor
         .owner = worker, .on_record = row->plan.searches_capacity ? NULL : record_request_end_time};
     struct session_options options = trial_worker_make_options(&worker->trial);
     options.sample_ns = 0;
+    options.max_worlds = 2; /* A row has one world, and leaves half for the rest of the program. */
     /* Only a second fault can make a delayed command pointless. Otherwise its error is a mistake.
      */
     if (row->plan.fault_count < 2)
@@ -192,8 +194,11 @@ bool explore_rows_run_slice(struct explore_rows *rows)
                                           .step = advance_row_run,
                                           .finish = store_row_result,
                                           .release = release_row_worker};
-    return explore_rows_are_pending(rows) &&
-           trials_run_for_time_slice(&rows->runner, &ops, rows, MAX_WORKERS, TRIALS_PARALLEL);
+    if (!explore_rows_are_pending(rows))
+        return false;
+    /* Under `ulimit -v`, parallel rows would divide the address space until none of them fits. */
+    unsigned workers = memory_address_space_left() == UINT64_MAX ? MAX_WORKERS : 1;
+    return trials_run_for_time_slice(&rows->runner, &ops, rows, workers, TRIALS_PARALLEL);
 }
 
 void explore_rows_clear(struct explore_rows *rows)

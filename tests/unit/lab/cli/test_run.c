@@ -276,6 +276,7 @@ static void worlds_are_as_large_as_people_have(void **unused)
                         "variant d\nvariant e\nvariant f\nvariant g\nvariant h\nrun 1s' |"
                         "$O run --quiet -"),
                      0);
+    assert_int_equal(sh("ulimit -v 2097152; $O explore keep-alive --tradeoffs"), 0);
 #endif
 }
 

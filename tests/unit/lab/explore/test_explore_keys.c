@@ -324,9 +324,30 @@ static void a_run_ends_after_five_minutes_and_the_next_needs_no_more_memory(void
     close_lab(lab);
 }
 
+static void a_fault_key_says_that_the_run_is_full(void **state)
+{
+    struct lab *lab =
+        open_experiment_text(SMALL_EXPERIMENT "action z \"Freeze\" pause cache for 10ms\n", 80, 24);
+    const struct experiment_plan *plan = &explore_get_state(&lab->model)->position.plan;
+    (void)state;
+    for (int i = 0; i < 200 && plan->fault_count < EXPERIMENT_FAULTS; i++) {
+        page_wait(lab, 100 * MS_NS);
+        finish_frame(lab);
+        type(lab, "z");
+    }
+    assert_shows(lab, "at most 24 faults and repairs");
+    lab->model.message[0] = 0;
+    type(lab, "p");
+    assert_shows(lab, "at most 24 faults and repairs");
+    type(lab, "R");
+    assert_int_equal(plan->fault_count, 0);
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_fault_key_says_that_the_run_is_full),
         cmocka_unit_test(a_run_ends_after_five_minutes_and_the_next_needs_no_more_memory),
         cmocka_unit_test(a_fault_happens_at_the_key_press_and_the_run_continues),
         cmocka_unit_test(a_setting_replays_the_same_faults_and_undo_reverts_each_step),
