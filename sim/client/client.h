@@ -131,6 +131,7 @@ enum client_resume { CLIENT_NO_RESUME, CLIENT_RESUMES, CLIENT_EARLY_DATA };
 /* Where a request is in its life. */
 enum request_state {
     REQUEST_WAITING = 1, /* for a connection */
+    REQUEST_CONNECTING,  /* It waits for a connection of its own, in whose queue it is. */
     REQUEST_ASKED,       /* sent, no answer yet */
     REQUEST_RETRYING,    /* waits for its next attempt */
     REQUEST_HELD,        /* with the cures, among the delayed */
@@ -388,7 +389,9 @@ void pool_trim(struct world *world, uint32_t id); /* there may be fewer connecti
 /* Closes a connection; its requests come to nothing in this way. */
 void pool_close(struct world *world, uint32_t id, uint32_t place, enum request_outcome how);
 void pool_time_out(struct world *world, uint32_t id); /* those that connect for too long */
-/* A connection could not be made: the request that has waited longest for one fails. */
+/* Gives up a connection attempt, because the request that owns it has timed out. */
+void pool_cancel_connect(struct world *world, uint32_t id, uint32_t place);
+/* A connection could not be made, so its own request fails, or else the oldest that waits. */
 void pool_failed(struct world *world, uint32_t id, uint32_t place, enum request_outcome how);
 void pool_turn(struct world *world, uint32_t id); /* of several brokers in `to` it is the next */
 /* When the connection that has been connecting the longest is given up. */

@@ -41,6 +41,20 @@ static bool by_sentinel(const struct world *world, uint32_t id)
 
 static void pool_connected(struct world *world, uint32_t id, uint32_t place);
 
+/* Without keep-alive there is no pool, so a request cannot take another one's connection. */
+static void pool_reserve(struct world *world, struct client *c, uint32_t place)
+{
+    struct place *p = place_at(world, c, place);
+    struct target *target = target_at(world, c, p->target);
+    const uint32_t request = request_pop(world, &target->waiting);
+    if (request == 0)
+        return;
+    target->waiting_count--;
+    request_at(world, request)->state = REQUEST_CONNECTING;
+    request_at(world, request)->place = place;
+    request_push(world, &p->asked, request);
+}
+
 COLD void pool_open(struct world *world, uint32_t id, uint32_t target)
 {
     struct client *c = client_of(world, id);
@@ -57,6 +71,8 @@ COLD void pool_open(struct world *world, uint32_t id, uint32_t target)
     target_at(world, c, target)->place_count++;
     target_at(world, c, target)->connecting_count++;
     place_put_last(world, c, &c->connecting, place);
+    if (parameter_get(world, id, CLIENT_KEEPALIVE) == 0)
+        pool_reserve(world, c, place);
     if (quic_is(p->on.socket) && quic_is_early(world, p->on.socket, id))
         pool_connected(world, id, place);
 }
@@ -294,10 +310,14 @@ static void pool_opened(struct world *world, uint32_t id, uint32_t place)
     target->connecting_count--;
     p->state = PLACE_OPEN;
     p->since_ns = world->now_ns;
-    if (target_has_too_many(world, id, p->target))
+    const uint32_t owner = request_pop(world, &p->asked);
+    if (owner == 0 && target_has_too_many(world, id, p->target)) {
         pool_close(world, id, place, REQUEST_BROKEN);
-    else
-        place_make_roomy(world, id, place);
+        return;
+    }
+    place_make_roomy(world, id, place);
+    if (owner != 0)
+        pool_ask(world, id, place, owner);
 }
 
 static void pool_connected(struct world *world, uint32_t id, uint32_t place)
@@ -366,6 +386,8 @@ static void pool_answered(struct world *world, uint32_t id, uint32_t place,
 {
     struct client *c = client_of(world, id);
     struct place *p = place_at(world, c, place);
+    if (p->state == PLACE_SECURING)
+        return; /* The request that owns this connection has not been sent yet. */
     uint32_t request = speak_answered(world, id, p, answer);
     if (request == 0)
         return;

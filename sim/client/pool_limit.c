@@ -14,17 +14,21 @@ static uint32_t target_limit(const struct world *world, uint32_t id)
     return user_count != 0 ? (limit + user_count - 1) / user_count : limit;
 }
 
+/* Returns how many of the waiting requests a connection will serve once it is open. */
+static uint64_t waiters_per_connection(const struct world *world, uint32_t id)
+{
+    if (parameter_get(world, id, CLIENT_KEEPALIVE) == 0)
+        return 0; /* It already has its request. */
+    if (client_publishes(world, id))
+        return UINT32_MAX;
+    return http_has_streams((enum http_version)parameter_get(world, id, CLIENT_HTTP)) ? H2_STREAMS
+                                                                                      : 1;
+}
+
 bool target_needs_more(const struct world *world, uint32_t id, uint32_t i)
 {
     const struct target *target = target_at(world, client_of(world, id), i);
-    /* One multiplexed connection serves many requests, unless it closes after the first. */
-    bool is_multiplexed =
-        http_has_streams((enum http_version)parameter_get(world, id, CLIENT_HTTP)) &&
-        parameter_get(world, id, CLIENT_KEEPALIVE) != 0;
-    uint64_t per_connection = client_publishes(world, id) ? UINT32_MAX
-                              : is_multiplexed            ? H2_STREAMS
-                                                          : 1;
-    return target->connecting_count * per_connection < target->waiting_count &&
+    return target->connecting_count * waiters_per_connection(world, id) < target->waiting_count &&
            target->place_count < target_limit(world, id) && !world->region.full;
 }
 

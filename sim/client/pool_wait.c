@@ -44,11 +44,21 @@ static void abandon_connection_attempt(struct world *world, uint32_t id, uint32_
     nodes_ask(world, id);
 }
 
+void pool_cancel_connect(struct world *world, uint32_t id, uint32_t place)
+{
+    struct client *c = client_of(world, id);
+    connector_skip_discovery_node(&place_at(world, c, place)->on, &c->route);
+    abandon_connection_attempt(world, id, place, REQUEST_TIMED_OUT);
+}
+
 void pool_failed(struct world *world, uint32_t id, uint32_t place, enum request_outcome how)
 {
     struct client *c = client_of(world, id);
     uint32_t i = place_at(world, c, place)->target;
+    const bool has_owner = place_at(world, c, place)->asked.first != 0;
     abandon_connection_attempt(world, id, place, how);
+    if (has_owner)
+        return;
     struct target *target = target_at(world, c, i);
     uint32_t request = request_pop(world, &target->waiting);
     if (request == 0)

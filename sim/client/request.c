@@ -423,6 +423,8 @@ COLD void request_time_out(struct world *world, uint32_t id)
             break;
         if (r->state == REQUEST_GATED) {
             arrival_users_done(world, id, request_fail(world, id, i, REQUEST_TIMED_OUT));
+        } else if (r->state == REQUEST_CONNECTING) {
+            pool_cancel_connect(world, id, r->place);
         } else if (client_produces(world, id)) {
             produce_give_up(world, id, i);
         } else if (r->state == REQUEST_ASKED && client_queries(world, id)) {
