@@ -121,7 +121,7 @@ static bool pour(struct world *world, uint32_t id, uint32_t from, uint32_t to, b
 {
     struct message message;
     while (tcp_waiting(world, from, id) > 0) {
-        if (!tcp_writable(world, to, id))
+        if (!tcp_writable_direct(world, to, id))
             return true;
         tcp_receive(world, from, id, &message);
         tcp_send(world, to, id, &message);

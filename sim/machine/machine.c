@@ -389,7 +389,7 @@ static const struct parameter parameters[] = {
                           "최대 수신 윈도. 프로그램이 읽지 않는 동안에는 128 KiB로 제한됩니다. "
                           "Linux의 기본값은 net.ipv4.tcp_rmem 세 번째 값의 절반인 3MiB입니다"},
     [MACHINE_TCP_WMEM] = {"tcp_wmem", UNIT_SIZE, 4096, 1 << 30, "4MiB", NULL, true,
-                          "Socket send buffer size", "소켓 송신 버퍼 크기"},
+                          "Maximum size of a socket's send buffer", "소켓 송신 버퍼의 최대 크기"},
     [MACHINE_FLUSH] =
         {"flush", UNIT_PERCENT, 0, SHARE_ALL, "25%", NULL, true,
          "Share of fsync time spent flushing the disk cache. The rest is spent writing data, "

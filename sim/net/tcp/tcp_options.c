@@ -25,17 +25,22 @@ struct tcp_keepalive tcp_keepalive_of(const struct world *world, const struct tc
     return options;
 }
 
+struct tcp_keepalive *tcp_options_need(struct world *world, struct tcp_end *end)
+{
+    if (end->options == 0)
+        end->options = arena_take(&world->region, sizeof(struct tcp_keepalive));
+    return end->options == 0 ? NULL : arena_at(&world->region, end->options);
+}
+
 /* What is not a flag: kept in a record of its own, from the first that is not the default. */
 static void set_number(struct world *world, struct tcp_end *end, enum tcp_option option,
                        uint64_t value)
 {
     if (end->options == 0 && value == 0)
         return;
-    if (end->options == 0)
-        end->options = arena_take(&world->region, sizeof(struct tcp_keepalive));
-    if (end->options == 0)
+    struct tcp_keepalive *options = tcp_options_need(world, end);
+    if (options == NULL)
         return;
-    struct tcp_keepalive *options = arena_at(&world->region, end->options);
     if (option == TCP_OPTION_KEEPIDLE)
         options->idle_s = (uint32_t)(value / SECOND_NS);
     else if (option == TCP_OPTION_KEEPINTVL)

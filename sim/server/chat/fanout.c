@@ -117,10 +117,12 @@ static bool frame_send(struct world *world, uint32_t id, uint32_t channel,
 {
     struct server *v = server_of(world, id);
     struct channel *s = channel_at(world, v, channel);
-    if (!channel_send_frame(world, id, s, frame)) {
+    if (!tcp_send_direct(world, s->socket, id, frame)) {
         s->flags |= CHANNEL_FULL;
         return false;
     }
+    if ((s->flags & CHANNEL_DEFLATE) != 0)
+        deflate_sent(world, id, s, frame->bytes);
     v->deliveries++;
     return true;
 }

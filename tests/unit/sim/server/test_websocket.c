@@ -261,7 +261,8 @@ static void drop_costs_the_slow_one_alone(void **unused)
 static void close_ends_the_slow_one(void **unused)
 {
     (void)unused;
-    struct world *world = stalled_world("slow_consumer=close");
+    /* At 1 MB/s and an RTT of 100 ms, slow start makes every reader lag by more than 64 KB. */
+    struct world *world = stalled_world("slow_consumer=close send_buffer=1MB");
     same(world, "chat.closed_slow", 1);
     same(world, "chat.connections", 9);
     accounted(world);
