@@ -5,6 +5,7 @@
  */
 #include "sim/ledger/anomalies.h"
 #include "sim/redis/key_use.h"
+#include "sim/redis/lazyfree.h"
 #include "sim/redis/commands/query.h"
 #include "sim/redis/versions.h"
 
@@ -148,11 +149,24 @@ static bool apps_follow_keys(const struct store *store)
     return (apps->watched.count | apps->tracked | apps->listeners | apps->awaited.rows.count) != 0;
 }
 
+/* An app's flush arrives as one deletion per key, so those keys are already gone. */
+static COLD void charge_replicated_flush(struct world *world, uint32_t id, uint32_t position)
+{
+    struct store *store = store_at(world, id);
+    const enum flush_mode mode = (enum flush_mode)journal_entry(world, position)->previous;
+    const uint64_t cost_ns = lazyfree_keyspace_ns(world, &store->keys) +
+                             lazyfree_keys_ns(position - entry_command_first(world, position));
+    store->stall_ns +=
+        lazyfree_schedule(world, id, cost_ns, lazyfree_is_lazy_flush(world, id, mode));
+}
+
 void change_take(struct world *world, uint32_t id, uint32_t position)
 {
     const struct journal_entry *entry = journal_entry(world, position);
     uint32_t write = entry->write;
     journal_take(world, id, position);
+    if (entry->op == OP_FLUSH)
+        charge_replicated_flush(world, id, position);
     if (entry->op == OP_OVERWRITES)
         overwrites_apply(world, id, entry->key);
     else
@@ -376,12 +390,12 @@ uint32_t change_time_said(struct world *world, uint32_t id, uint32_t key, uint64
 }
 
 /* An app wants each of its keys to go: as DEL of all of them, in the words of FLUSHALL. */
-void change_flush(struct world *world, uint32_t id, uint32_t database)
+void change_flush(struct world *world, uint32_t id, uint32_t database, enum flush_mode mode)
 {
     struct store *store = store_at(world, id);
     const struct key_row *row;
     const struct journal_entry entry = {
-        .key = database, .value_bytes = clock_ms(world), .op = OP_FLUSH};
+        .key = database, .value_bytes = clock_ms(world), .previous = mode, .op = OP_FLUSH};
     for (uint32_t key = UINT32_MAX;
          store->asked.guest != 0 && (row = key_next(world, &store->keys, &key)) != NULL;)
         if (row->holds != 0)

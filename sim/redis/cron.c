@@ -109,6 +109,8 @@ void cron_due(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     cron_start(world, id, CRON_NS + (needs_timer_drift(world, id) ? CRON_DRIFT_NS : 0));
+    if (store->busy == BUSY_LOAD)
+        repl_send_newline(world, id);
     store->wants |= WANT_CRON;
     loop_next(world, id);
 }

@@ -205,6 +205,10 @@ static void letter_run(struct world *world, uint32_t id, const struct letter *le
         repl_link_message(world, id, &letter->message);
         return;
     }
+    if (letter->message.type == RESP_NEWLINE) {
+        repl_receive_newline(world, id, letter->connection);
+        return;
+    }
     client_record_command(world, id, letter->connection, letter->message.type);
     struct message answer = command_run(world, id, letter->connection, &letter->message);
     slowlog_add_simulated(world, id, letter->connection, &letter->message);

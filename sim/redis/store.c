@@ -79,6 +79,11 @@ static void store_event(struct world *world, uint32_t id, const struct event *ev
     case EVENT_OVERWRITES:
         overwrites_due(world, id);
         break;
+    case EVENT_LAZY_FREED:
+        break;
+    case EVENT_SYNC_FLUSHED:
+        repl_sync_flushed(world, id);
+        break;
     case EVENT_SYNC_LOADED:
         repl_sync_loaded(world, id);
         break;

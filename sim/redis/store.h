@@ -58,6 +58,9 @@ enum store_parameter {
     STORE_PORT,
     STORE_STREAM_NODE_MAX_BYTES,
     STORE_STREAM_NODE_MAX_ENTRIES,
+    STORE_LAZY_USER_FLUSH,
+    STORE_LAZY_USER_DEL,
+    STORE_REPLICA_LAZY_FLUSH,
     /* The remaining ones describe the data and its load, so Redis itself does not have them. */
     STORE_DATASET,
     STORE_DATASET_VALUE,

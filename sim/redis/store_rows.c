@@ -210,6 +210,17 @@ const struct parameter store_parameters[] = {
     [STORE_PORT] = {"port", UNIT_COUNT, 0, UINT16_MAX, "6379", NULL, true,
                     "TCP port to listen on. 0 disables listening",
                     "리스닝 포트. 0이면 연결을 받지 않습니다"},
+    [STORE_LAZY_USER_FLUSH] =
+        {"lazyfree-lazy-user-flush", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+         "Makes FLUSHALL and FLUSHDB free the keys in the background, as with ASYNC",
+         "FLUSHALL과 FLUSHDB가 ASYNC처럼 백그라운드에서 키를 해제합니다"},
+    [STORE_LAZY_USER_DEL] = {"lazyfree-lazy-user-del", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+                             "Makes DEL free a large value in the background, as UNLINK does",
+                             "DEL이 UNLINK처럼 백그라운드에서 큰 값을 해제합니다"},
+    [STORE_REPLICA_LAZY_FLUSH] =
+        {"replica-lazy-flush", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+         "Makes a full resync free the replica's old keys in the background",
+         "전체 재동기화 때 레플리카의 기존 키를 백그라운드에서 해제합니다"},
     [STORE_DATASET] =
         {"dataset", UNIT_SIZE, 0, 1ull << 40, "0B", NULL, true,
          "Memory that the keys k:0, k:1, ... occupy when the store is added. They are counted "
@@ -235,9 +246,9 @@ const struct parameter store_parameters[] = {
     [STORE_COMPRESSION_RATIO] =
         {"compression_ratio", UNIT_PERCENT, PERCENT_ONE, 100 * PERCENT_ONE, "100%", NULL, true,
          "Size of a snapshot as a share of its uncompressed size (rdbcompression). Below 100%, "
-         "saving and loading take more CPU time. JSON values of 1 KB were measured at 60%",
-         "압축 전 크기에 대한 스냅샷 크기의 비율(rdbcompression). 100%보다 작으면 저장과 로드에 "
-         "CPU 시간이 더 듭니다. 1 KB JSON 값의 측정값은 60%입니다"},
+         "the compression takes CPU time. JSON values of 1 KB were measured at 60%",
+         "압축 전 크기에 대한 스냅샷 크기의 비율(rdbcompression). 100%보다 작으면 압축과 해제에 "
+         "CPU 시간이 듭니다. 1 KB JSON 값의 측정값은 60%입니다"},
     RESTART_PARAMETER_ROWS(STORE_PARAMETERS),
 };
 _Static_assert(sizeof store_parameters / sizeof store_parameters[0] ==
@@ -252,6 +263,7 @@ const struct old_name store_old_names[] = {
     {"min-slaves-max-lag", STORE_MIN_REPLICAS_MAX_LAG},
     {"min-slaves-to-write", STORE_MIN_REPLICAS_TO_WRITE},
     {"repl-ping-slave-period", STORE_REPL_PING_REPLICA_PERIOD},
+    {"slave-lazy-flush", STORE_REPLICA_LAZY_FLUSH},
     {"slave-priority", STORE_REPLICA_PRIORITY},
     {"slave-serve-stale-data", STORE_REPLICA_SERVE_STALE_DATA},
     {"slaveof", STORE_REPLICAOF},

@@ -43,7 +43,9 @@ enum store_event {
     EVENT_CHILD_FSYNC,  /* u64[3]: which child */
     EVENT_LOG_WRITE,    /* write(2) to the log may go on */
     EVENT_CHILD_KILLED, /* by the kernel: memory was out */
-    EVENT_OVERWRITES    /* A batch of counted overwrites is due. */
+    EVENT_OVERWRITES,   /* A batch of counted overwrites is due. */
+    EVENT_SYNC_FLUSHED, /* A replica has freed its old keys. */
+    EVENT_LAZY_FREED    /* The background thread is done, which nothing waits for. */
 };
 
 /* What the main thread does. */
@@ -81,8 +83,9 @@ enum shutdown { /* How it ends: without NOSAVE or SAVE by its save rules. */
                 SHUTDOWN_FORCE = 8 /* whatever cannot be saved */
 };
 
-/* Answers -LOADING while it reads; says nothing while its first files go to the disk. */
-enum store_loading { LOADING_NO, LOADING_FILES, LOADING_OPENS };
+/* Answers -LOADING while it reads; says nothing while its first files go to the disk, or while a
+ * full resync frees the old keys. */
+enum store_loading { LOADING_NO, LOADING_FILES, LOADING_OPENS, LOADING_FLUSHES };
 
 enum aof_state { AOF_OFF, AOF_ON, AOF_WAIT_REWRITE };
 enum child_type { CHILD_NONE, CHILD_RDB, CHILD_AOF, CHILD_SOCKET /* into replicas' sockets */ };
@@ -362,7 +365,7 @@ uint32_t change_time(struct world *world, uint32_t id, uint32_t key, enum journa
 uint32_t change_time_said(struct world *world, uint32_t id, uint32_t key, uint64_t expire_ms,
                           uint16_t flags, uint32_t said_bytes);
 /* FLUSHALL of a client in this database. */
-void change_flush(struct world *world, uint32_t id, uint32_t database);
+void change_flush(struct world *world, uint32_t id, uint32_t database, enum flush_mode mode);
 /* An entry that the master wrote came through its stream. */
 void change_take(struct world *world, uint32_t id, uint32_t position);
 /* The row when the key is there and its time is not over (deletes it otherwise). */

@@ -1,5 +1,6 @@
 /* Implements the commands that work on keys of any type (db.c of Redis 7.0). */
 #include "sim/redis/key_use.h"
+#include "sim/redis/lazyfree.h"
 #include "sim/redis/commands/query.h"
 
 void redis_exists(struct query *query)
@@ -22,6 +23,19 @@ void redis_dbsize(struct query *query)
     reply_integer(query->reply, database_count(query_keys(query), query->visitor->database).keys);
 }
 
+static bool delete_and_free(struct query *query, uint32_t key, uint16_t flags)
+{
+    const struct key_row *row = key_row(query->world, query_keys(query), key);
+    const uint64_t cost_ns =
+        row != NULL ? lazyfree_elements_ns(query->world, query_keys(query), row) : 0;
+    if (cost_ns != 0) {
+        const bool is_lazy = query_is(query, 0, "UNLINK") ||
+                             parameter_get(query->world, query->id, STORE_LAZY_USER_DEL) != 0;
+        query_charge(query, lazyfree_schedule(query->world, query->id, cost_ns, is_lazy));
+    }
+    return change_delete(query->world, query->id, key, 0, OP_DEL, flags) != 0;
+}
+
 /* Implements DEL and UNLINK. All deletions form one command in the AOF, so the last existing key
  * is found first and gets the final entry. */
 void redis_del(struct query *query)
@@ -33,9 +47,9 @@ void redis_del(struct query *query)
             last = key;
     for (uint32_t i = 1; i < query->count; i++)
         if (query_lookup_key(query, query->words[i], &key) != NULL && key != last)
-            count += change_delete(query->world, query->id, key, 0, OP_DEL, ENTRY_MORE) != 0;
+            count += delete_and_free(query, key, ENTRY_MORE);
     if (last != UINT32_MAX)
-        count += change_delete(query->world, query->id, last, 0, OP_DEL, 0) != 0;
+        count += delete_and_free(query, last, 0);
     reply_integer(query->reply, count);
 }
 

@@ -86,6 +86,17 @@ struct query {
     bool error_counted;     /* INFO errorstats has already counted its error. */
 };
 
+#define QUERY_STALL_THRESHOLD_NS (100 * US_NS)
+
+/* Charges CPU time to the main thread. Long work also delays the command's own reply. */
+static inline void query_charge(struct query *query, uint64_t cost_ns)
+{
+    if (cost_ns < QUERY_STALL_THRESHOLD_NS)
+        query->cost_ns += cost_ns;
+    else
+        query->stall_ns += cost_ns;
+}
+
 /* --- dispatch.c
  * -------------------------------------------------------------------------------------
  */

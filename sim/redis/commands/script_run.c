@@ -9,8 +9,6 @@
 
 #define START_NS       2000u
 #define INSTRUCTION_NS 7u
-/* A script that takes longer stalls the main thread, and its reply is sent after the stall. */
-#define SCRIPT_STALL_THRESHOLD_NS (100 * US_NS)
 /* A script is considered endless when it exceeds either limit: its Lua instructions, or the work
  * of its commands. Work is nanoseconds of CPU time, plus WORK_PER_BYTE for each byte of the
  * commands' arguments and replies. */
@@ -283,8 +281,7 @@ static void run_script_job(struct run *run, struct script_job *job)
     if (is_outermost)
         change_exec(query->world, query->id);
     query->error_counted = propagates_command_error(run, reply_start);
-    uint64_t ns = START_NS + run->ns + job->instructions * INSTRUCTION_NS;
-    *(ns < SCRIPT_STALL_THRESHOLD_NS ? &query->cost_ns : &query->stall_ns) += ns;
+    query_charge(query, START_NS + run->ns + job->instructions * INSTRUCTION_NS);
 }
 
 void script_run(struct query *query, const struct script *script, uint32_t key_count,

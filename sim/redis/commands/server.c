@@ -3,6 +3,7 @@
  * (rdb.c, aof.c, db.c, debug.c of Redis 7.0).
  */
 #include "sim/redis/commands/tracking.h"
+#include "sim/redis/lazyfree.h"
 
 static const char save_in_progress_error[] = "ERR Background save already in progress";
 static const char generic_error[] = "ERR";
@@ -149,6 +150,13 @@ static void flush_database(struct query *query, uint32_t remaining)
     }
 }
 
+static enum flush_mode parse_flush_mode(struct query *query)
+{
+    if (query->count == 1)
+        return FLUSH_DEFAULT;
+    return query_is(query, 1, "ASYNC") ? FLUSH_ASYNC : FLUSH_SYNC;
+}
+
 /* Implements FLUSHALL and FLUSHDB. */
 void redis_flushall(struct query *query)
 {
@@ -158,9 +166,11 @@ void redis_flushall(struct query *query)
         reply_error(query->reply, syntax_error);
         return;
     }
+    const enum flush_mode mode = parse_flush_mode(query);
+    const uint64_t all_keys_ns = lazyfree_keyspace_ns(query->world, query_keys(query));
     uint32_t database_keys = database_count(query_keys(query), query->visitor->database).keys;
     if (is_flushall || database_keys == query_keys(query)->keys)
-        change_flush(query->world, query->id, query->visitor->database);
+        change_flush(query->world, query->id, query->visitor->database, mode);
     else if (query->visitor->database != 0 ||
              key_range_create_rows(query->world, query_keys(query)))
         flush_database(query, database_keys);
@@ -170,6 +180,9 @@ void redis_flushall(struct query *query)
             "ERR FLUSHDB would delete over a million counted keys one by one; use FLUSHALL");
         return;
     }
+    const uint64_t cost_ns = all_keys_ns - lazyfree_keyspace_ns(query->world, query_keys(query));
+    const bool is_lazy = lazyfree_is_lazy_flush(query->world, query->id, mode);
+    query_charge(query, lazyfree_schedule(query->world, query->id, cost_ns, is_lazy));
     /* As in flushAllDataAndResetRDB. FLUSHDB lets the child continue. */
     if (is_flushall && child_saves(query->world, query->id))
         child_kill(query->world, query->id);

@@ -49,6 +49,9 @@ static inline bool op_is_counted(unsigned op)
     return op >= OP_RANGE;
 }
 
+/* The argument of FLUSHALL or FLUSHDB. Without one, each server follows its own setting. */
+enum flush_mode { FLUSH_DEFAULT, FLUSH_SYNC, FLUSH_ASYNC };
+
 enum journal_flag {
     ENTRY_MORE =
         /* The next entry belongs to the same command, so this one has no AOF bytes of its own. */
@@ -69,7 +72,8 @@ struct journal_entry {
     uint32_t key;   /* The key number (sim/redis/keyspace.h). */
     uint32_t write; /* The number of the client's write, or 0. */
     uint32_t value_bytes;
-    /* The key's previous entry, or 0. In OP_EXPIRE, the high bits of the time. */
+    /* The key's previous entry, or 0. In OP_EXPIRE, the high bits of the time, and in OP_FLUSH, an
+     * enum flush_mode. */
     uint32_t previous;
     uint32_t number; /* The number of entries that its writer made before it. */
     uint8_t op;      /* enum journal_op */

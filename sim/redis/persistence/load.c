@@ -12,7 +12,7 @@
 #define LOAD_KEY_NS        550u
 #define LOAD_COMMAND_NS    950u
 #define LOAD_BYTE_PS       1700u
-#define DECOMPRESS_BYTE_PS 1900u
+#define DECOMPRESS_BYTE_PS 1600u /* This is per compressed byte (TRUTH redis.compression.1). */
 /* In a keyspace beyond the CPU's caches, each key or command also waits for main memory. */
 #define CACHED_KEYS   100000u
 #define CACHE_MISS_NS 350u
@@ -103,7 +103,7 @@ uint64_t load_compute_cpu_ns(const struct world *world, uint32_t id, struct load
         work.keys > CACHED_KEYS ? CACHE_MISS_NS * (work.keys - CACHED_KEYS) / work.keys : 0;
     uint64_t bytes_ps = (uncompressed + work.command_bytes) * LOAD_BYTE_PS;
     if (uncompressed > work.snapshot_bytes)
-        bytes_ps += uncompressed * DECOMPRESS_BYTE_PS;
+        bytes_ps += work.snapshot_bytes * DECOMPRESS_BYTE_PS;
     return work.snapshot_keys * (LOAD_KEY_NS + miss_ns) +
            work.commands * (LOAD_COMMAND_NS + miss_ns) + bytes_ps / 1000;
 }

@@ -11,9 +11,11 @@
 /* CPU time of writing: TRUTH redis.latency-bgsave.1, 500,000 keys of 1000 B in 2 s. */
 #define SAVE_KEY_NS  800u
 #define SAVE_BYTE_PS 2500u
-/* LZF about doubles the CPU time of saving JSON values of 1 KB. */
-#define COMPRESS_BYTE_PS 3300u
-#define UNCOMPRESSED     (100 * PERCENT_ONE)
+/* LZF passes quickly over a repetition, so most of its time goes into the bytes that remain
+ * (TRUTH redis.compression.1). */
+#define COMPRESS_INPUT_BYTE_PS  600u
+#define COMPRESS_OUTPUT_BYTE_PS 3200u
+#define UNCOMPRESSED            (100 * PERCENT_ONE)
 
 /* --- rules ------------------------------------------------------------------------------------ */
 
@@ -109,8 +111,11 @@ uint64_t rdb_save_cost_ns(const struct world *world, uint32_t id, uint64_t keys,
                           bool is_rdb)
 {
     const uint64_t uncompressed = is_rdb ? rdb_uncompressed_bytes(world, id, bytes) : bytes;
-    const uint64_t byte_ps = SAVE_BYTE_PS + (uncompressed > bytes ? COMPRESS_BYTE_PS : 0);
-    return keys * SAVE_KEY_NS + uncompressed / 1000 * byte_ps;
+    uint64_t cost_ns = keys * SAVE_KEY_NS + bytes / 1000 * SAVE_BYTE_PS;
+    if (uncompressed > bytes)
+        cost_ns +=
+            uncompressed / 1000 * COMPRESS_INPUT_BYTE_PS + bytes / 1000 * COMPRESS_OUTPUT_BYTE_PS;
+    return cost_ns;
 }
 
 /* --- BGSAVE ----------------------------------------------------------------------------------- */

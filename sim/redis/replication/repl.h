@@ -74,6 +74,7 @@ struct transfer {
     uint64_t read, synced;
     uint32_t mark; /* 1: it ends with a mark (diskless) */
     uint32_t load_begun;
+    uint64_t newline_s; /* The last second in which the master was sent a sign of life. */
 };
 
 /* A client that waits: WAIT, or a write while the store shuts down.  Connection 0 is `tell`: its
@@ -183,6 +184,11 @@ void repl_transfer_piece(struct world *world, uint32_t id, const struct message 
 void repl_transfer_forget(struct world *world, uint32_t id);
 void repl_sync_run(struct world *world, uint32_t id); /* WANT_SYNC */
 void repl_sync_synced(struct world *world, uint32_t id, bool good);
+void repl_sync_flushed(struct world *world, uint32_t id);
+/* A replica sends no ACK while it flushes and loads, so a newline each second prevents the master's
+ * repl-timeout (replicationSendNewlineToMaster). */
+void repl_send_newline(struct world *world, uint32_t id);
+void repl_receive_newline(struct world *world, uint32_t id, uint32_t connection);
 void repl_sync_loaded(struct world *world, uint32_t id);
 
 /* --- repl_role.c ------------------------------------------------------------------------------ */

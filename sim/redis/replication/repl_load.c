@@ -5,6 +5,7 @@
  * readSyncBulkPayload of Redis 7.0 (replication.c); TRUTH redis.empty-master.1.
  */
 #include "sim/redis/key_use.h"
+#include "sim/redis/lazyfree.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/store_state.h"
 
@@ -82,6 +83,11 @@ void repl_transfer_piece(struct world *world, uint32_t id, const struct message 
 
 /* --- the snapshot takes the place of all ------------------------------------------------------ */
 
+static uint64_t transfer_file_bytes(const struct transfer *transfer)
+{
+    return transfer->bytes - (transfer->mark != 0 ? MARK_BYTES : 0);
+}
+
 void repl_sync_run(struct world *world, uint32_t id)
 {
     struct transfer *transfer = &repl_of(world, id)->transfer;
@@ -116,24 +122,50 @@ void repl_sync_synced(struct world *world, uint32_t id, bool good)
         child_kill(world, id);
     repl_drop_all(world, id);
     uint32_t file = transfer->file;
-    uint64_t bytes = transfer->bytes - (transfer->mark != 0 ? MARK_BYTES : 0);
-    snapshot_take(world, file, transfer->picture, transfer->keys, bytes);
+    snapshot_take(world, file, transfer->picture, transfer->keys, transfer_file_bytes(transfer));
     file_at(world, file)->mark[SNAPSHOT_REPLID] = transfer->replid;
     file_at(world, file)->mark[SNAPSHOT_OFFSET] = transfer->offset;
     file_rename(world, file, "dump.rdb");
     component_log(world, id, "MASTER <-> REPLICA sync: Flushing old data");
-    component_log(world, id, "MASTER <-> REPLICA sync: Loading DB in memory");
     transfer->load_begun = 1;
+    transfer->newline_s = clock_s(world);
+    const bool is_lazy = parameter_get(world, id, STORE_REPLICA_LAZY_FLUSH) != 0;
+    const uint64_t flush_ns =
+        lazyfree_schedule(world, id, lazyfree_keyspace_ns(world, &store->keys), is_lazy);
     watch_touched(world, id, &(struct journal_entry){.op = OP_FLUSH});
     keyspace_forget(world, &store->keys);
     ledger_service(world, id, false, LOST_RESYNC);
-    store->loading = LOADING_FILES;
+    store->loading = LOADING_FLUSHES;
     store->load.started_ns = world->now_ns;
     store->busy = BUSY_LOAD;
+    if (flush_ns != 0)
+        cpu_run(world, id, flush_ns, EVENT_SYNC_FLUSHED, NULL);
+    else
+        repl_sync_flushed(world, id);
+}
+
+void repl_sync_flushed(struct world *world, uint32_t id)
+{
+    struct store *store = store_at(world, id);
+    const struct transfer *transfer = &store->repl.transfer;
+    component_log(world, id, "MASTER <-> REPLICA sync: Loading DB in memory");
+    store->loading = LOADING_FILES;
     loop_answer_waiting(world, id);
-    const struct load_work work = {
-        .keys = transfer->keys, .snapshot_keys = transfer->keys, .snapshot_bytes = bytes};
+    const struct load_work work = {.keys = transfer->keys,
+                                   .snapshot_keys = transfer->keys,
+                                   .snapshot_bytes = transfer_file_bytes(transfer)};
     cpu_run(world, id, load_compute_cpu_ns(world, id, work) + 1, EVENT_SYNC_LOADED, NULL);
+}
+
+void repl_send_newline(struct world *world, uint32_t id)
+{
+    static const struct message newline = {.bytes = 1, .type = RESP_NEWLINE};
+    struct repl *repl = repl_of(world, id);
+    if (repl->transfer.load_begun == 0 || repl->link == 0 || component_at(world, id)->paused ||
+        repl->transfer.newline_s == clock_s(world))
+        return;
+    repl->transfer.newline_s = clock_s(world);
+    tcp_send(world, repl->link, id, &newline);
 }
 
 /* What the picture shows is what the replica has from now on, and nothing else. */

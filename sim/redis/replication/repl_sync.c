@@ -395,3 +395,10 @@ void repl_ack(struct world *world, uint32_t id, uint32_t connection, uint64_t of
     }
     repl_wait_check(world, id);
 }
+
+void repl_receive_newline(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct replica *replica = repl_replica_of(world, id, connection);
+    if (replica != NULL)
+        replica->ack_s = clock_s(world);
+}

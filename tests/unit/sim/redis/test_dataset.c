@@ -177,6 +177,33 @@ static void one_set_applies_all_its_settings_to_the_dataset(void **state)
     plain_close(world);
 }
 
+/* Returns a reader's longest wait while `command` deletes a set of 20,000 members. */
+static int64_t measure_deletion_ns(const char *settings, const char *command)
+{
+    struct world *world = open_store(settings);
+    for (unsigned i = 0; i < 20000; i++)
+        run_formatted(world, "tell cache SADD big m%u", i);
+    plain_say(world, "tell cache SET k:0 v");
+    plain_say(world, "add client reader on redis-1 to=cache op=get keys=1 rate=5000/s");
+    run_more_ms(world, 50);
+    plain_say(world, command);
+    run_more_ms(world, 50);
+    same(world, "cache.keys", 1);
+    const int64_t latency_ns = plain_metric(world, "reader.latency_max");
+    plain_close(world);
+    return latency_ns;
+}
+
+/* Redis 7.0.15 took 190 to 410 ns per element, on a core of half the default speed. */
+static void deleting_a_large_set_blocks_unless_it_is_lazy(void **state)
+{
+    (void)state;
+    assert_in_range(measure_deletion_ns("", "tell cache DEL big"), 1900 * US_NS, 4100 * US_NS);
+    assert_in_range(measure_deletion_ns("", "tell cache UNLINK big"), 1, MS_NS);
+    assert_in_range(measure_deletion_ns("lazyfree-lazy-user-del=yes", "tell cache DEL big"), 1,
+                    MS_NS);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -185,6 +212,7 @@ int main(void)
         cmocka_unit_test(a_replica_receives_the_whole_range),
         cmocka_unit_test(a_restart_without_persistence_reports_the_lost_keys),
         cmocka_unit_test(one_set_applies_all_its_settings_to_the_dataset),
+        cmocka_unit_test(deleting_a_large_set_blocks_unless_it_is_lazy),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
