@@ -157,21 +157,31 @@ void ledger_left(struct world *world, uint32_t id)
     }
 }
 
-/* Handles a member that is down and has lost its disk or the tail of its log. Until it returns
- * or its client switches, the running replica with the most of these writes is authoritative. */
-static uint32_t member_or_best_replica(const struct world *world,
-                                       const struct ledger_account *account)
+/* Returns whether writes that this member lacks may still return from another one. A replica never
+ * overwrites its peers with its own data, and neither does a member that is down and has lost its
+ * disk or the tail of its log. */
+static bool may_defer_to_peer(const struct world *world, const struct ledger_account *account,
+                              uint32_t number)
 {
-    uint32_t from = account->member, best = from;
-    if (from == 0 || member_at(world, from)->answers != 0)
+    const struct ledger_member *member = member_at(world, number);
+    if (member->answers != 0)
+        return !is_master(world, number);
+    const struct ledger_sums sums = account_sums(world, account, number);
+    if (member->down_cause == LOST_RESYNC || (sums.there == 0 && sums.lost[LOST_DISK] != 0))
+        return true;
+    return number == account->member && member_keeper(world, number)->loses_at_crash &&
+           sums.lost[LOST_POWER] + sums.lost[LOST_KILL] != 0;
+}
+
+/* Until such a member accepts writes or its client switches, the running member with the most of
+ * these writes is authoritative. */
+static uint32_t member_or_best_replica(const struct world *world,
+                                       const struct ledger_account *account, uint32_t from)
+{
+    if (from == 0 || !may_defer_to_peer(world, account, from))
         return from;
-    const struct ledger_sums sums = account_sums(world, account, from);
-    bool lost_disk = sums.there == 0 && sums.lost[LOST_DISK] != 0;
-    bool crashed = member_keeper(world, from)->loses_at_crash &&
-                   sums.lost[LOST_POWER] + sums.lost[LOST_KILL] != 0;
-    if (!lost_disk && !crashed)
-        return from;
-    uint64_t best_count = sums.there;
+    uint32_t best = from;
+    uint64_t best_count = account_sums(world, account, from).there;
     for (uint32_t i = member_at(world, from)->next; i != from; i = member_at(world, i)->next) {
         uint64_t stored_count = account_sums(world, account, i).there;
         if (member_at(world, i)->answers != 0 && stored_count > best_count) {
@@ -191,11 +201,11 @@ uint32_t ledger_authority(const struct world *world, const struct ledger_account
         return from; /* It never had a replica, so no search is needed. */
     uint32_t reached = ledger_member_reached(world, account);
     if (reached == 0 || reached == from)
-        return member_or_best_replica(world, account);
+        return member_or_best_replica(world, account, from);
     bool old_primary_wins =
         account->left != 0 && is_master(world, from) &&
         account_sums(world, account, from).there > account_sums(world, account, reached).there;
-    return old_primary_wins ? from : reached;
+    return old_primary_wins ? from : member_or_best_replica(world, account, reached);
 }
 
 bool ledger_is_out_of_reach(const struct world *world, const struct ledger_account *account,
