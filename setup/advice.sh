@@ -24,11 +24,12 @@ install_advice_programs() {
     local program alertmanager="$OUTAGE_SERVERS/debian/usr/bin/prometheus-alertmanager"
     # shellcheck disable=SC2086
     install_packages $ADVICE_TOOLS
+    command -v node >/dev/null || install_packages nodejs
     install_postgresql
-    unpack_with_libraries nginx haproxy sysstat
+    unpack_with_libraries nginx haproxy keepalived sysstat
     # Only Debian's redis.conf is used from redis-server.
     unpack_packages redis-server prometheus prometheus-alertmanager prometheus-blackbox-exporter
-    for program in sbin/{nginx,haproxy} lib/postgresql/current/bin/psql \
+    for program in sbin/{nginx,haproxy,keepalived} lib/postgresql/current/bin/psql \
         bin/{iostat,prometheus,promtool,amtool,prometheus-blackbox-exporter}; do
         provide "${program##*/}" 'exec "$servers/debian/usr/'"$program"'" "$@"'
     done
@@ -39,13 +40,9 @@ install_advice_programs() {
     provide prometheus-alertmanager 'cd "$servers/debian" && exec usr/bin/prometheus-alertmanager "$@"'
 }
 
-# The slow comparisons of tests/real_servers/tradeoffs also need a browser, disk images and a floating IP address.
+# The slow comparisons of tests/real_servers/tradeoffs also need a browser and disk images.
 install_tradeoff_programs() {
-    # shellcheck disable=SC2086
-    install_packages $JAVA_PACKAGES chromium e2fsprogs mount
-    install_mysql
-    install_redis
+    install_packages chromium e2fsprogs mount
+    install_spring_programs
     install_advice_programs
-    unpack_with_libraries keepalived
-    provide keepalived 'exec "$servers/debian/usr/sbin/keepalived" "$@"'
 }
