@@ -13,7 +13,7 @@ FILL_QUEUE = """
 """
 
 
-def start_rabbitmq(workspace: Workspace) -> None:
+def start_rabbitmq(workspace: Workspace, config: str = "listeners.tcp = none\n") -> None:
     """Also points rabbitmqctl at this node, through the workspace's environment."""
     epmd, tool = workspace.port(), workspace.port()
     erlang = "+S 1 +sbwt none +sbwtdcpu none +sbwtdio none -start_epmd false -kernel inet_dist_use_interface {127,0,0,1}"
@@ -25,7 +25,7 @@ def start_rabbitmq(workspace: Workspace) -> None:
         "SERVER_ADDITIONAL_ERL_ARGS": erlang,
         "CTL_ERL_ARGS": erlang,
         "CONF_ENV_FILE": workspace.write("rabbitmq-env.conf", ""),
-        "CONFIG_FILE": workspace.write("rabbitmq.conf", "listeners.tcp = none\n"),
+        "CONFIG_FILE": workspace.write("rabbitmq.conf", config),
         "ADVANCED_CONFIG_FILE": workspace.write("advanced.config", "[].\n"),
         "ENABLED_PLUGINS_FILE": workspace.write("plugins", "[amqp_client].\n"),
         "MNESIA_BASE": workspace.folder / "data",

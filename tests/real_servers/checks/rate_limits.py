@@ -8,12 +8,11 @@ from web_servers import Backend, request, start_nginx
 from workspace import Workspace, expect, expect_equal
 
 
-@check("25.3", "rate-limit.lab limiter=token", "rate-limit.lab limiter=leaky", "25 limit_req ... burst=100 nodelay;", "25 limit_req ... burst=100;")
-def nginx_rejects_or_queues_a_burst(workspace: Workspace, block: str, nodelay: str, queued: str, *options: str) -> None:
+@check("25.3", "25.4", "rate-limit.lab limiter=token", "rate-limit.lab limiter=leaky",
+       "25 limit_req ... burst=100 nodelay;", "25 limit_req ... burst=100;")
+def nginx_rejects_or_queues_a_burst(workspace: Workspace, zone: str, block: str, nodelay: str, queued: str, *options: str) -> None:
     app = Backend(workspace)
-    # This line is a placeholder, because it belongs in nginx's http block and its size looks like a port.
-    zone = "limit_req_zone $binary_remote_addr zone=api:10m rate=10r/s;"
-    location = workspace.fill(block, {zone: ""}) + f"\nlocation /search {{ proxy_pass http://{app.address}; }}"
+    location = workspace.fill(block) + f"\nlocation /search {{ proxy_pass http://{app.address}; }}"
     expect_equal([option.replace("...", "zone=api") for option in options], [nodelay, queued], "the options of the Fix step")
     expect(nodelay in location, "the block is not the token bucket of the Fix step")
 

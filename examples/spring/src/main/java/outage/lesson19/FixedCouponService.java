@@ -14,7 +14,7 @@ public class FixedCouponService {
         this.issued = issued;
     }
 
-    // snippet: 19.2
+    // snippet: 19.3
     @Transactional
     public void issue(long userId) {
         if (coupons.decrease(1L) == 0) throw new SoldOutException();

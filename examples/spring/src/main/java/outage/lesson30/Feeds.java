@@ -24,13 +24,14 @@ public class Feeds {
     }
 
     // snippet: 30.1
-    void push(long id, List<Long> fans) {
+    public void push(long id, List<Long> fans) {
         redis.executePipelined((RedisCallback<?>) raw -> {
             var c = raw.zSetCommands();
             for (long fan : fans) {
                 byte[] key = ("feed:" + fan).getBytes();
                 c.zAdd(key, id, ("" + id).getBytes());
-                c.zRemRange(key, 0, -501); // Keeps 500.
+                // This keeps the newest 500.
+                c.zRemRange(key, 0, -501);
             }
             return null;
         });
@@ -38,7 +39,7 @@ public class Feeds {
     // end snippet
 
     // snippet: 30.2
-    List<String> read(long user, List<Long> celebrities) {
+    public List<String> read(long user, List<Long> celebrities) {
         var keys = Stream.concat(newest("feed:" + user),
                 pull(celebrities))
             .distinct().sorted(Comparator.reverseOrder())
