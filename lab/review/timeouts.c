@@ -201,10 +201,19 @@ static void failover_fix_plan(const struct planner *planner, const struct fact *
                               struct fix_description description, struct caller_change change)
 {
     struct review *review = planner->review;
-    char combined[REVIEW_TEXT_BYTES];
+    bool is_cluster = key->number != 0;
+    char combined[REVIEW_TEXT_BYTES], risk[REVIEW_TEXT_BYTES];
     text_printf(&TEXT(combined), TR("%s, and %s", "%s, 그리고 %s"), description.change, key->text);
     description.change = combined;
-    change.settings = key->number ? "cluster.refresh.period=5s" : "lettuce.read-from=upstream";
+    change.settings = is_cluster ? "cluster.refresh.period=5s" : "lettuce.read-from=upstream";
+    if (!is_cluster) {
+        text_printf(&TEXT(risk), "%s %s", description.risk,
+                    TR("Rarely, writes keep failing with \"Master is currently unknown\" after the "
+                       "master restarts, and you must then restart the app.",
+                       "드물게 마스터 재시작 뒤 쓰기가 \"Master is currently unknown\"으로 계속 "
+                       "실패하며, 이때는 앱을 재시작해야 합니다."));
+        description.risk = risk;
+    }
     callers_try(planner, description, change);
 }
 

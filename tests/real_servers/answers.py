@@ -34,7 +34,7 @@ class Answer:
 
     def _read_old_format(self, markdown: str) -> None:
         """Version 0.11.0 has one text for each option. Reading it shows that the checks catch its harmful advice."""
-        label = re.search(r'^Settings for "(.*)":$', markdown, re.MULTILINE)
+        label = re.search(r'^Settings for "(.*)":$', markdown.replace("\\", ""), re.MULTILINE)
         self.json["recommended"] = next((name for name, option in self.options.items() if label and option["label"] == label[1]), None)
         for option in self.options.values():
             option["steps"] = [{"block": "", "place": "", "syntax": "text", "code": option["settings"], "checked": "no"}]

@@ -67,6 +67,11 @@ class Host(Namespace):
         for process in self._processes:
             process.kill()
 
+    def restore_power(self) -> None:
+        """As after a boot, the host has only its own address, and runs no program."""
+        self.ip("address flush dev eth0", f"address add {self.address}/24 dev eth0")
+        self.network.ip(f"link set {self._port} master switch")
+
 
 class Disk(Namespace):
     """An ext4 file system in an image file, which programs inside the namespace find at `folder`."""

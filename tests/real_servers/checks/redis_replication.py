@@ -132,14 +132,16 @@ def a_replaced_master_without_replicas_rejects_writes(workspace: Workspace, requ
 
 
 @check("05.3", slow=True)
-def min_replicas_stops_an_isolated_master(workspace: Workspace, config: str) -> None:
-    master = Redis(workspace, workspace.fill(config))
-    replica = master.add_replica(config)
+def min_replicas_stops_an_isolated_master(workspace: Workspace, block: str) -> None:
+    master = Redis(workspace)
+    replica = master.add_replica()
+    for server in (master, replica):
+        server.shell(block)
     workspace.wait(lambda: master.attempt("SET order 1") == "OK", "the master to accept a write")
     replica.process.popen.send_signal(signal.SIGSTOP)
     workspace.wait(lambda: master.attempt("SET order 2").startswith("NOREPLICAS"), "the master to reject writes")
     lag = int(expect_match(r"lag=(\d+)", master.info("slave0"))[1])
-    expect(lag > int(expect_match(r"max-lag (\d+)", config)[1]), f"the master stopped at a lag of {lag} s")
+    expect(lag > int(expect_match(r"max-lag (\d+)", block)[1]), f"the master stopped at a lag of {lag} s")
     replica.process.popen.send_signal(signal.SIGCONT)
     replica.call("REPLICAOF NO ONE")
     expect_match("^NOREPLICAS", replica.attempt("SET order 3"))

@@ -1,0 +1,229 @@
+"""Follows the answers about replicas, Sentinel and Cluster, on Redis with Debian's config and a Spring Boot app."""
+import re
+import shutil
+import signal
+from collections.abc import Callable
+
+from answers import Answer, Lab, Step, pasted
+from cell_script import Script
+from deployment import HTTP_PORT
+from pasted_java import code_of
+from redis_server import Redis
+from staging import Machine, Staging, Users, debian_redis
+from tables.replication import NOISE_S
+from workspace import LOOPBACK, Workspace, expect, expect_equal, expect_match
+
+SENTINEL_INFO = "redis-cli -p 26379 INFO sentinel"
+
+
+def recommended_cell(answer: Answer, column: str) -> dict:
+    return answer.options[answer.recommended]["cells"][[column["name"] for column in answer.json["columns"]].index(column)]
+
+
+def expect_downtime(users: Users, what: str, fault: Callable[[], None], cell: dict) -> None:
+    real_s, promised_s = users.measure_downtime_s(fault), cell["value"] / 1e9
+    print(f"       {what}: down for {real_s:.1f} s; the table says {promised_s:.1f} s", flush=True)
+    expect(real_s <= promised_s + NOISE_S, f"{what}: the downtime is longer than in the table")
+
+
+def count_lost(users: Users, master: Machine) -> int:
+    return len(set(users.results("ok")) - set(master.run("redis-cli", "KEYS", "*").split()))
+
+
+def add_replica(steps: list[Step], master: Machine, replica: Machine) -> None:
+    replica.install_redis()
+    replica.run("redis-cli", "SET", "own", "data")
+    replica.configure("redis-server", steps[0].code, master.files["redis-server"].read_text())
+    expect_match("^master_link_status:up", replica.paste(steps[1].code))
+    expect_match("erases all data", steps[0].code)
+    expect_equal(replica.run("redis-cli", "EXISTS", "own"), "0\n", "the replica's own key")
+
+
+def add_sentinels(steps: list[Step], hosts: list[Machine]) -> None:
+    for host in hosts:
+        host.install_sentinel()
+    for host in hosts:
+        expect_equal(host.paste(steps[0].code).split(), ["OK"] * 3, "the Sentinel's replies")
+    for host in hosts:
+        expect_match(f"^OK {len(hosts)} usable Sentinels", host.paste(steps[1].code))
+
+
+def wait_for_redundancy(replica: Machine, sentinels: list[Machine]) -> None:
+    replica.wait_for("redis-cli INFO replication", "master_link_status:up")
+    for host in sentinels:
+        host.wait_for("redis-cli -p 26379 SENTINEL CKQUORUM mymaster", "OK 3 usable")
+        host.wait_for("redis-cli -p 26379 SENTINEL REPLICAS mymaster", "master-link-status\nok")
+
+
+def warned_setting(answer: Answer) -> tuple[str, int]:
+    """Returns the warning's setting, and the replicas of a reader who follows it: the table's, unless it asks for two."""
+    in_table = len(Script(recommended_cell(answer, "host")["script"]).of_kind("store")) - 1
+    return expect_match(r"min-replicas-\S+ \d+", answer.warning)[0], 2 if "With two replicas" in answer.warning else in_table
+
+
+@pasted("replication", "sentinel-timeout")
+def each_sentinel_timeout_survives_a_restart(workspace: Workspace, lab: Lab) -> None:
+    answer = lab.answer("replication", "timeout")
+    master = Redis(workspace, debian_redis())
+    sentinel = Redis(workspace, f"sentinel monitor mymaster {LOOPBACK} {master.port} 2", sentinel=True)
+    for option in ("1s", "5s", "30s"):
+        step = answer.steps(option)[0]
+        code = step.code if step.syntax == "sh" else f"redis-cli {step.code}"
+        effect = f"^down-after-milliseconds\n{option.removesuffix('s')}000$"
+        expect_match(effect, master.shell(code.replace("26379", str(sentinel.port))))
+        sentinel.crash_and_restart()
+        expect_match(effect, sentinel.call("SENTINEL MASTER mymaster"))
+
+
+@pasted("replication")
+def the_sentinel_warning_leaves_a_promoted_replica_writable(workspace: Workspace, lab: Lab) -> None:
+    setting, count = warned_setting(lab.answer("replication", "timeout"))
+    config = (debian_redis(), "repl-diskless-sync-delay 0")
+    master = Redis(workspace, *config)
+    promoted, *others = [master.add_replica(*config, setting) for _ in range(count)]
+    master.process.kill()
+    promoted.call("REPLICAOF NO ONE")
+    for other in others:
+        other.call(f"REPLICAOF {LOOPBACK} {promoted.port}")
+    promoted.wait_for(min_slaves_good_slaves=len(others))
+    expect_equal(promoted.attempt("SET order 1"), "OK", "the new master's reply")
+    others[0].process.kill()
+    promoted.wait_for(connected_slaves=0)
+    expect_match("^NOREPLICAS", promoted.attempt("SET order 2"))
+
+
+class SentinelSystem:
+    """A working system with Sentinel's default timeout, to which the timeout answer is applied under load."""
+
+    def __init__(self, workspace: Workspace, answer: Answer, replicas: int) -> None:
+        staging = Staging(workspace)
+        self.master, *self.replicas = self.stores = [Machine(staging) for _ in range(1 + replicas)]
+        self.sentinels = [Machine(staging, name) for name in ("s1", "s2", "s3")]
+        self.master.install_redis()
+        for rank, replica in enumerate(self.replicas, 1):
+            replica.install_redis(f"replicaof {self.master.address} 6379\nreplica-priority {rank}")
+        for host in self.sentinels:
+            host.install_sentinel(f"sentinel monitor mymaster {self.master.address} 6379 2")
+        app = self.sentinels[0]
+        before = "spring.data.redis.sentinel.master=mymaster\nspring.data.redis.sentinel.nodes=s1:26379,s2:26379,s3:26379"
+        app.deploy("\n".join([before, *code_of(answer.steps(), "properties")]))
+        self.users = Users(staging, recommended_cell(answer, "host")["script"], app.address, HTTP_PORT)
+        step = answer.steps()[0]
+        for host in self.sentinels:
+            expect_match("^OK", host.paste(step.code if step.syntax == "sh" else f"redis-cli -p 26379 {step.code}"))
+            host.restart("redis-sentinel")
+            host.wait_for(SENTINEL_INFO, f"slaves={replicas},sentinels=3")
+        wait_for_redundancy(self.replicas[-1], self.sentinels)
+        self.users.expect_no_failure()
+
+    def pause(self, store: Machine, seconds: float) -> None:
+        process = store.services["redis-server"].popen
+        process.send_signal(signal.SIGSTOP)
+        store.workspace.sleep(seconds)
+        process.send_signal(signal.SIGCONT)
+        self.users.wait_for_recovery()
+
+
+@pasted("replication", "sentinel-timeout", "spring-sentinel-failover", quick=False)
+def the_timeout_answer_gives_the_tables_downtime(workspace: Workspace, lab: Lab) -> None:
+    answer = lab.answer("replication", "timeout")
+    system = SentinelSystem(workspace, answer, 1)
+    system.pause(system.master, 3)
+    expect_match(f"address={system.master.address}:", system.sentinels[0].paste(SENTINEL_INFO))
+    expect_equal(count_lost(system.users, system.master), 0, "orders lost in a short pause")
+    for store, name in zip(system.stores, ("the master", "its successor")):
+        expect_downtime(system.users, f"{name} loses power", store.cut_power, recommended_cell(answer, "host"))
+        store.boot()
+        wait_for_redundancy(store, system.sentinels)
+    expect(count_lost(system.users, system.master) <= len(system.stores), "a failover lost more than the order in flight")
+    expect_match(f" addr={system.sentinels[0].address}:", system.sentinels[1].paste(answer.steps()[-1].code))
+
+
+@pasted("replication", "redis-min-replicas", quick=False)
+def the_timeout_warning_limits_the_loss_and_keeps_the_failover(workspace: Workspace, lab: Lab) -> None:
+    answer = lab.answer("replication", "timeout")
+    setting, replicas = warned_setting(answer)
+    count, apply = lab.answer("replication", "app").steps("guarded", "redis-min-replicas")
+    expect_match(f"CONFIG SET {setting}$", apply.code)
+    system = SentinelSystem(workspace, answer, replicas)
+    expect_equal(system.master.paste(count.code), "2\n", "the number of replicas")
+    expect_match("^min_slaves_good_slaves:2", "".join(store.paste(apply.code) for store in system.stores))
+    system.users.expect_no_failure()
+    system.pause(system.master, 8)
+    wait_for_redundancy(system.master, system.sentinels)
+    successor = system.replicas[0]
+    lost, unguarded = count_lost(system.users, successor), recommended_cell(answer, "long")["value"]
+    print(f"       a pause of 8 s lost {lost} orders; without the setting, the table says {unguarded}", flush=True)
+    expect(lost < unguarded / 2, "the setting did not limit the loss")
+    expect_downtime(system.users, "the new master loses power", successor.cut_power, recommended_cell(answer, "host"))
+    successor.boot()
+    name, value = setting.split()
+    expect_equal(successor.run("redis-cli", "CONFIG", "GET", name).split(), [name, value], "the setting after a restart")
+
+
+@pasted("replication", "redis-backup")
+def the_backup_restores_what_flushall_deleted(workspace: Workspace, lab: Lab) -> None:
+    for option in ("backup", "both"):
+        redis = Redis(workspace)
+        redis.write("order", 100)
+        [step] = lab.answer("replication", "backup").steps(option, "redis-backup")
+        expect_match(r"(?s)RDB looks OK.* 100 keys read", redis.shell(re.sub(r"-h \S+", f"-p {redis.port}", step.code)))
+        redis.call("FLUSHALL")
+        [backup] = workspace.folder.glob("*.rdb")
+        shutil.move(backup, redis.data / "dump.rdb")
+        redis.crash_and_restart()
+        expect_equal(redis.keys(), 100, "keys from the backup")
+
+
+def connect_app(steps: list[Step], app: Machine, redis: Machine) -> None:
+    app.deploy("\n".join(code_of(steps, "properties")))
+    expect_match(f" addr={app.address}:", redis.paste(steps[1].code))
+
+
+@pasted("replication slots", "spring-redis-host", "spring-sentinel-defaults", "sentinel-monitor", quick=False)
+def the_rows_with_fewer_sentinels_reach_redis(workspace: Workspace, lab: Lab) -> None:
+    staging = Staging(workspace)
+    master, replica, app = Machine(staging, "10.0.0.11", "s1"), Machine(staging, "10.0.0.12", "s2"), Machine(staging, "s3")
+    master.install_redis()
+    connect_app(lab.answer("slots", "cluster").steps("single"), app, master)
+    add_replica(lab.answer("slots", "cluster").steps(block="redis-replica"), master, replica)
+    for count, option in enumerate(("one", "two", "three"), 1):
+        add_sentinels(lab.answer("replication", "sentinels").steps(option), [master, replica, app][:count])
+    connect_app(lab.answer("replication", "app").steps("defaults"), app, master)
+
+
+def create_cluster(staging: Staging, steps: list[Step], size: int) -> list[Machine]:
+    nodes = [Machine(staging, f"n{number + 1}") for number in range(size)]
+    for node in nodes:
+        node.install_redis(steps[0].code)
+    expect_match("^cluster_state:ok", nodes[0].paste(steps[1].code))
+    return nodes
+
+
+@pasted("slots", "redis-cluster", "redis-partial-coverage", quick=False)
+def a_new_cluster_has_its_replicas_and_keeps_its_coverage(workspace: Workspace, lab: Lab) -> None:
+    nodes = create_cluster(Staging(workspace), lab.answer("slots", "cluster").steps("cluster"), 6)
+    for master in nodes[:3]:
+        master.wait_for("redis-cli INFO replication", "state=online")
+    [step] = lab.answer("slots", "replicas").steps("partial")
+    nodes[0].paste(step.code)
+    nodes[0].restart("redis-server")
+    expect_match("^no$", nodes[0].paste(step.code[step.code.index("# Check:"):]))
+
+
+@pasted("slots", "redis-cluster-replica", "spring-cluster-nodes", "spring-cluster-refresh", quick=False)
+def the_app_follows_a_cluster_to_an_added_replica(workspace: Workspace, lab: Lab) -> None:
+    answer, staging = lab.answer("slots", "replicas"), Staging(workspace)
+    master = create_cluster(staging, answer.steps("none"), 3)[0]
+    replica, app = Machine(staging, "n4"), Machine(staging)
+    config, join, properties, check = answer.steps()
+    connect_app([*lab.answer("slots", "cluster").steps("cluster", "spring-cluster-nodes"), properties], app, master)
+    users = Users(staging, recommended_cell(answer, "writes")["script"], app.address, HTTP_PORT)
+    replica.install_redis(config.code)
+    expect_match("^master_link_status:up", replica.paste(join.code))
+    users.expect_no_failure()
+    calls = master.paste(check.code)
+    workspace.wait(lambda: master.paste(check.code) != calls, "the next refresh")
+    master.services["redis-server"].kill()
+    users.wait_for_recovery()
+    expect_match("^master", replica.run("redis-cli", "ROLE"))

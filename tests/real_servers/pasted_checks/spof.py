@@ -1,0 +1,135 @@
+"""Follows the SPOF answer with HAProxy, keepalived, Redis, Sentinel and a Spring Boot app that has no root page."""
+import re
+from concurrent.futures import ThreadPoolExecutor
+
+from answers import Answer, Lab, pasted
+from pasted_checks.replication import add_replica, add_sentinels, count_lost, expect_downtime, recommended_cell, wait_for_redundancy
+from pasted_java import SpringApp, code_of
+from redis_server import Redis
+from staging import Machine, Staging, Users, compile_shop, debian_haproxy, debian_redis, shop_jars
+from web_servers import Backend, HaProxy, request
+from workspace import LOOPBACK, Workspace, expect, expect_equal, expect_match
+
+
+def all_code(answer: Answer) -> str:
+    return "\n".join(step.code for step in answer.steps())
+
+
+def start_haproxy(workspace: Workspace, answer: Answer, server: str, timeout: str = "60s") -> tuple[HaProxy, int]:
+    """Returns the proxy and the port of the pasted frontend. Version 0.11.0 has only loose lines for a backend."""
+    code = "\n".join(code_of(answer.steps(), "haproxy") or ["backend chat", *re.findall(r"(?m)^(?:option|server) .*", all_code(answer))])
+    port = workspace.port()
+    code = code.replace("frontend users", "frontend pasted").replace("bind :80", f"bind {LOOPBACK}:{port}").replace(" 60s", f" {timeout}")
+    return HaProxy(workspace, workspace.fill(code, {"10.0.0.1:8080": server, "10.0.0.2:8080": server})), port
+
+
+@pasted("spof", "spring-readiness", "haproxy-health-checks", "haproxy-second-server")
+def haproxy_keeps_servers_without_a_root_page_or_redis(workspace: Workspace, lab: Lab) -> None:
+    answer, redis = lab.answer("spof"), Redis(workspace, debian_redis())
+    steps = answer.steps("servers")
+    properties = [f"spring.data.redis.url=redis://{redis.address}", *code_of(steps, "properties")]
+    app = SpringApp(workspace, workspace.shared(compile_shop), shop_jars("".join(code_of(steps, "groovy"))), "\n".join(properties))
+    expect_equal(app.request("/")[0], 404, "the status of the root page")
+
+    def start_healthy_proxy() -> int:
+        proxy, port = start_haproxy(workspace, answer, f"{LOOPBACK}:{app.port}")
+        for server in ("chat-1", "chat-2"):
+            expect_equal(workspace.wait(lambda: proxy.stat(server, "check_code"), "a health check"), "200", f"the health check of {server}")
+            proxy.wait_for(server, "status", "UP")
+        return port
+
+    port = start_healthy_proxy()
+    workspace.wait(lambda: request(workspace.connect(port), "/1").status == 200, "an order to succeed", app.process)
+    redis.process.kill()
+    expect_equal(app.request("/actuator/health")[0], 503, "the overall health without Redis")
+    start_healthy_proxy()
+
+
+@pasted("spof", "haproxy-health-checks")
+def haproxy_keeps_an_idle_websocket(workspace: Workspace, lab: Lab) -> None:
+    _, port = start_haproxy(workspace, lab.answer("spof"), Backend(workspace).address, timeout="2s")
+    # HAProxy tunnels every upgraded protocol in the same way, and this one needs no WebSocket keys.
+    upgrade = ("Connection: upgrade", "Upgrade: echo")
+    # On a busy machine, the shortened timeouts can also fail the handshake.
+    websocket = workspace.wait(lambda: user if request(user := workspace.connect(port), "/", *upgrade).status == 101 else None, "an upgrade")
+    workspace.sleep(5)
+    websocket.sendall(b"hello\n")
+    expect_equal(websocket.recv(100), b"hello\n", "the echo after the HTTP timeouts")
+
+
+@pasted("spof", "keepalived")
+def keepalived_accepts_its_config(workspace: Workspace, lab: Lab) -> None:
+    code = expect_match(r"(?s)^(global_defs|vrrp_script).*^}", all_code(lab.answer("spof")))[0]
+    # With dynamic_interfaces, keepalived accepts an interface that does not exist, so the check needs none of this machine's.
+    code = "global_defs {\ndynamic_interfaces\n}\n" + code.replace("eth0", "absent0").replace("10.0.0.100", "127.0.0.100")
+    workspace.run("keepalived", "-t", "-f", workspace.write("keepalived.conf", code))
+
+
+class Chat:
+    """Starts with one host in each tier, and follows the steps in order. The Sentinels share hosts as in the table."""
+
+    def __init__(self, workspace: Workspace, answer: Answer) -> None:
+        self.staging = staging = Staging(workspace)
+        self.apps = [Machine(staging, "10.0.0.1", "s1"), Machine(staging, "10.0.0.2")]
+        self.stores = [Machine(staging, "10.0.0.11"), Machine(staging, "10.0.0.12", "s2")]
+        self.edges = [Machine(staging, "s3"), Machine(staging)]
+        self.sentinels = [self.apps[0], self.stores[1], self.edges[0]]
+        self.address = staging.examples["10.0.0.100"] = staging.new_address()
+        self.stores[0].install_redis("appendonly yes")
+        dependency, readiness, check = answer.steps(block="spring-readiness")
+        properties = f"spring.data.redis.host=10.0.0.11\n{readiness.code}\n"
+        self._deploy(properties, dependency.code)
+        expect_match('"UP"', self.edges[0].paste(check.code))
+        for edge in self.edges:
+            # Without this option in the old config, any reload can fail a request, whatever the new config says.
+            edge.configure("haproxy", "listen old\nbind :80\noption idle-close-on-response\nserver chat-1 10.0.0.1:8080", debian_haproxy())
+            edge.restart("haproxy")
+        users = Users(staging, recommended_cell(answer, "server")["script"], self.edges[0].address, 80)
+        self._set_up_balancers(answer)
+        add_replica(answer.steps(block="redis-replica"), *self.stores)
+        add_sentinels(answer.steps(block="sentinel-monitor"), self.sentinels)
+        users.expect_no_failure()
+        users.process.kill()
+        failover, check = answer.steps(block="spring-sentinel-failover")
+        self._deploy(properties + failover.code, dependency.code)
+        for app in self.apps:
+            expect_match(f" addr={app.address}:", self.stores[1].paste(check.code))
+
+    def _deploy(self, properties: str, dependencies: str) -> None:
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(lambda app: app.deploy(properties, dependencies), self.apps))
+
+    def _set_up_balancers(self, answer: Answer) -> None:
+        for block, before in (("haproxy-health-checks", debian_haproxy()), ("haproxy-second-server", None)):
+            config, reload = answer.steps(block=block)
+            for edge in self.edges:
+                edge.configure("haproxy", config.code, before)
+                expect_match('(?s)systemctl reload.*"UP"', edge.paste(reload.code))
+        config, start = answer.steps(block="keepalived")
+        for edge in self.edges:
+            edge.configure("keepalived", config.code, "")
+            expect_equal(f"{self.address}/" in edge.paste(start.code), edge is self.edges[0], "whether this balancer has the address")
+
+    def active_edges(self) -> list[Machine]:
+        return [edge for edge in self.edges if f"{self.address}/" in edge.run("ip", "address")]
+
+
+@pasted("spof", "keepalived", "redis-replica", "sentinel-monitor", "spring-sentinel-failover", quick=False)
+def the_spof_answer_survives_a_power_cut_of_each_host(workspace: Workspace, lab: Lab) -> None:
+    answer = lab.answer("spof")
+    chat = Chat(workspace, answer)
+    # The next load uses the same keys, so the old ones would hide a loss.
+    chat.stores[0].run("redis-cli", "FLUSHALL")
+    users = Users(chat.staging, recommended_cell(answer, "server")["script"], chat.address, 80)
+    expect_match("Cut the power of each host", answer.warning)
+    # Each second fault hits the host that took over, so the service then depends on the one that has just restarted.
+    for column, hosts in (("server", chat.apps), ("balancer", chat.edges), ("redis", chat.stores)):
+        for number, host in enumerate(hosts, 1):
+            expect_downtime(users, f"{column} {number} loses power", host.cut_power, recommended_cell(answer, column))
+            host.boot()
+            wait_for_redundancy(host if host in chat.stores else chat.stores[1], chat.sentinels)
+            users.wait_for_recovery()
+            expect(host not in chat.active_edges(), "the repaired balancer took the address back")
+    expect_downtime(users, "only HAProxy dies", chat.edges[0].services["haproxy"].kill, recommended_cell(answer, "balancer"))
+    expect_equal(chat.active_edges(), chat.edges[1:], "the balancers that have the address")
+    expect(count_lost(users, chat.stores[0]) <= len(chat.stores), "a failover lost more than the order in flight")
