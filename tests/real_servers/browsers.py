@@ -12,7 +12,7 @@ import threading
 import zlib
 from pathlib import Path
 
-from workspace import LOOPBACK, TIMEOUT_S, Workspace, expect, expect_equal, expect_match
+from workspace import LOOPBACK, TIMEOUT_S, Process, Workspace, expect, expect_equal, expect_match
 
 RECORDED_HANDSHAKE = Path(__file__).with_name("chromium-handshake.txt")
 # So many users connect or send at once. It is below Tomcat's accept-count, so that no SYN is dropped.
@@ -20,30 +20,39 @@ BATCH = 50
 FINAL, COMPRESSED, TEXT, MASKED, LONG_LENGTH = 0x80, 0x40, 0x01, 0x80, 126
 
 
+def start_chromium(workspace: Workspace, port: int, path: str = "/") -> Process:
+    """Opens a page on loopback. The page's console goes to the output."""
+    expect(shutil.which("chromium"), "chromium is not on the PATH; ./check page installs it")
+    flags = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update",
+             "--disable-sync", f"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE {LOOPBACK}", f"--user-data-dir={workspace.folder}/profile"]
+    if os.geteuid() == 0:
+        flags.append("--no-sandbox")
+    return workspace.start("chromium", *flags, "--enable-logging=stderr", f"http://{LOOPBACK}:{port}{path}")
+
+
 def capture_handshake(workspace: Workspace) -> str:
-    """Returns the head of the request that Chromium sends for `new WebSocket()`, with one header on each line."""
+    return capture_request(workspace, "new WebSocket(`ws://${location.host}/chat`)", "/chat")
+
+
+def capture_request(workspace: Workspace, script: str, path: str) -> str:
+    """Returns the head of the request for `path` that Chromium sends when it runs the script, with one header on each line."""
     requests: list[str] = []
 
     class Page(http.server.BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            if self.headers["Upgrade"]:
+            if self.path == path:
                 requests.append(f"{self.requestline}\n" + "".join(f"{name}: {value}\n" for name, value in self.headers.items()))
             self.send_response_only(200)
             self.send_header("Content-Type", "text/html")
             self.end_headers()
             with contextlib.suppress(ConnectionError):
-                self.wfile.write(b"<script>new WebSocket(`ws://${location.host}/chat`)</script>")
+                self.wfile.write(f"<script>{script}</script>".encode())
 
-    expect(shutil.which("chromium"), "chromium is not on the PATH; ./check page installs it")
     with Workspace(workspace) as session, http.server.ThreadingHTTPServer((LOOPBACK, session.port()), Page) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
-        flags = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update",
-                 "--disable-sync", f"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE {LOOPBACK}", f"--user-data-dir={session.folder}/profile"]
-        if os.geteuid() == 0:
-            flags.append("--no-sandbox")
         try:
-            browser = session.start("chromium", *flags, f"http://{LOOPBACK}:{server.server_port}/")
-            return session.wait(lambda: requests, "Chromium to open a WebSocket", browser)[0]
+            browser = start_chromium(session, server.server_port)
+            return session.wait(lambda: requests, f"Chromium to request {path}", browser)[0]
         finally:
             server.shutdown()
 

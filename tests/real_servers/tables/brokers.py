@@ -26,5 +26,5 @@ def broker_crashes(workspace: Workspace, table: Table) -> list[Measured]:
         missed[option] = count
         delays.append(f"{delay_ns / 1e6:.1f} ms")
         downtimes.append(f"{down_ms / 1000:.1f} s")
-    note = f"down for {', '.join(downtimes)}; a delivery took {', '.join(delays)}"
+    note = f"down for {', '.join(downtimes)}; on loopback and cold JVMs, publish to listener took {', '.join(delays)}"
     return [Measured("broker", missed, noise=RECONNECT_S * rate * int(users["room"]), note=note)]

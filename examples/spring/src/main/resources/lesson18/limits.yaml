@@ -11,12 +11,14 @@ resilience4j.ratelimiter.instances.shop:
 # snippet: 18.3
 # Put @CircuitBreaker(name = "shop") on the calling method.
 resilience4j.circuitbreaker.instances.shop:
-  waitDurationInOpenState: 5s  # The default is 60s.
-  ignoreExceptions:            # Rate limiting is not a failure.
+  # The default is 60s. Rate limiting and 4xx are not failures.
+  waitDurationInOpenState: 5s
+  ignoreExceptions:
+  - org.springframework.web.client.HttpClientErrorException
   - io.github.resilience4j.ratelimiter.RequestNotPermitted
-# This applies if the method has @Retry(name = "shop").
+# With @Retry(name = "shop"), do not retry rejected calls.
 resilience4j.retry.instances.shop:
-  ignoreExceptions:            # Do not retry rejected calls.
+  ignoreExceptions:
   - io.github.resilience4j.circuitbreaker.CallNotPermittedException
   - io.github.resilience4j.ratelimiter.RequestNotPermitted
 # end snippet
