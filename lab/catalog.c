@@ -142,7 +142,7 @@ const struct lab_command lab_commands[] = {
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"control",
      "control NAME \"LABEL\" [ko=\"LABEL\"] [when=CONTROL:VALUE,...] [listed=CONTROL:VALUE,...] "
-     "[default=VALUE] [later]",
+     "[default=VALUE] [later] [relieves=RESOURCE...]",
      "defines a setting of an experiment", "실험의 설정을 정의합니다", act_experiment_line,
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"value", "value NAME \"LABEL\" [ko=\"LABEL\"] [real=\"...\"] [later] [COMMANDS]",

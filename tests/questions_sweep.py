@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""Tries seeded numbers in the fields of the built-in questions, and checks that each answer agrees with its own cells.
+"""Tries seeded numbers in the fields of the built-in questions, and checks the facts in each answer's JSON.
 
-With --full, the numbers include the ends of every range, and each load that keeps up is run for five more minutes.
+Each set of numbers is asked again with more of one resource, or with less load, and nothing may get worse.
+Without options, only a few cheap cases run.
 """
 import argparse
 import json
@@ -11,130 +12,209 @@ import re
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
-from typing import Any
+from pathlib import Path
+from typing import Any, NamedTuple
 
 Numbers = dict[str, int]
-Answer = dict[str, Any]
+Json = dict[str, Any]
 
 MS, SECOND, MIB, GIB = 10**6, 10**9, 2**20, 2**30
+FOLDER = Path(__file__).resolve().parent.parent / "lessons/experiments/questions"
+SCALES = {"": 1, "ms": MS, "s": SECOND, "B": 1, "KB": 10**3, "MB": 10**6, "GB": 10**9, "MiB": MIB, "GiB": GIB}
 UNITS = {"ram": "B", "every": "ns", "write": "ns", "data": "B", "value": "B", "disk": "B", "roundtrip": "ns"}
-RANGES = {
-    "chat": {"online": (2, 200_000), "cores": (1, 32), "ram": (GIB, 128 * GIB), "every": (SECOND, 600 * SECOND),
-             "write": (MS, 100 * MS), "room": (1, 1000)},
-    "size": {"data": (10**8, 64 * 10**9), "ram": (512 * MIB, 256 * GIB), "writes": (10, 50_000), "value": (100, 10_000),
-             "disk": (5 * 10**7, 5 * 10**9)},
-    "reuse": {"roundtrip": (200_000, 400 * MS), "requests": (1, 10_000)},
-}
-# These upper ends keep a run of the tests short.
-QUICK_MAX = {"online": 6000, "cores": 2, "ram": 2 * GIB, "data": 10**9, "writes": 5000, "requests": 100}
-EXPERIMENTS = {"chat": "websocket", "size": "persistence", "reuse": "keep-alive"}
+# The value size has no easier direction, because smaller values mean more keys.
+EASIER_IF_HIGHER = {"cores", "ram", "every", "disk"}
+EASIER_IF_LOWER = {"online", "write", "room", "data", "writes", "roundtrip", "requests"}
+CHAT_BLOCKS = {"handlers": "stomp-threads", "cache": "stomp-cache", "connections": "tomcat-connections", "heap": "jvm-heap",
+               "pool": "hikari-pool", "compression": "websocket-no-compression"}
+SATURATED_PERCENT = 80
 SOAK_MAX_DELIVERIES = 12_000_000
 
 
-def ask(program: str, question: str, numbers: Numbers) -> Answer:
-    words = [f"{name}={value}{UNITS.get(name, '')}" for name, value in numbers.items()]
-    command = [program, "--lang", "en", "explore", EXPERIMENTS[question], "--question", question, "--json", *words]
-    answer: Answer = json.loads(subprocess.check_output(command))
+def get_cells(answer: Json, option: str) -> dict[str, Json]:
+    return {cell["column"]: cell for each in answer["options"] if each["name"] == option for cell in each["cells"]}
+
+
+def list_options(answer: Json) -> list[str]:
+    return [option["name"] for option in answer["options"]]
+
+
+def get_precision(limit: int) -> int:
+    """The search tries only numbers with two significant digits."""
+    return int(10 ** max(0, len(str(limit)) - 2))
+
+
+def check_bottleneck(option: str, cell: Json) -> Iterator[str]:
+    cause, use = cell.get("cause"), cell["utilization_percent"]
+    if cause not in (None, "bursts") and use.get(cause, 0) < SATURATED_PERCENT:
+        yield f"{option} blames {cause}, but its utilization is {use}"
+    if cause is None and (cell["failure"] or (cell["column"] == "limit" and cell["value"] < 200_000)):
+        yield f"nothing explains the {cell['column']} of {option}"
+
+
+def check_chat(answer: Json, numbers: Numbers) -> Iterator[str]:
+    online = numbers["online"]
+    for option in list_options(answer):
+        load, limit = get_cells(answer, option).values()
+        yield from check_bottleneck(option, load)
+        yield from check_bottleneck(option, limit)
+        if load["failure"] != (limit["value"] < online) or load["good"] != (limit["servers"] == 1):
+            yield f"the verdict of {option} contradicts its limit of {limit['value']}"
+        if limit["servers"] and 3 * online > 2 * limit["servers"] * limit["value"]:
+            yield f"{limit['servers']} servers of {option} do not leave a third free"
+        if load["good"] and not get_cells(answer, answer["recommended"])["load"]["good"]:
+            yield f"{option} is enough, but the recommended row is not"
+    changed = set(re.findall(r"(\w+)=", get_cells(answer, "needed")["load"]["changes"]))
+    blocks = {step["block"] for option in answer["options"] if option["name"] == "needed" for step in option["steps"]}
+    if blocks != {block for setting, block in CHAT_BLOCKS.items() if setting in changed}:
+        yield f"the copied settings are {sorted(blocks)}, but others were simulated"
+    if (answer["recommended"] == "defaults") != get_cells(answer, "defaults")["load"]["good"]:
+        yield "the recommendation contradicts the verdict of the defaults"
+
+
+def compare_chat(answer: Json, easier: Json) -> Iterator[str]:
+    for option in list_options(answer):
+        before, after = (get_cells(each, option)["limit"] for each in (answer, easier))
+        # An easier load needs fewer changes, so this row's limit may fall, but its servers must not rise.
+        if option == "needed":
+            if before["servers"] and after["servers"] and after["servers"] > before["servers"]:
+                yield f"the servers rise from {before['servers']} to {after['servers']}"
+        elif after["value"] < before["value"] - get_precision(before["value"]):
+            yield f"the limit of {option} falls from {before['value']} to {after['value']}"
+
+
+def check_size(answer: Json, numbers: Numbers) -> Iterator[str]:
+    if numbers["data"] > numbers["ram"] and not get_cells(answer, "none")["ram"]["failure"]:
+        yield "the data fits into less RAM than it needs"
+    for option in list_options(answer):
+        ram = get_cells(answer, option)["ram"]
+        if not ram["failure"] and not ram["tight"] and ram["value"] > 0.9 * numbers["ram"]:
+            yield f"{option} leaves no RAM for the OS, but is not tight"
+    if answer["recommended"] and get_cells(answer, answer["recommended"])["ram"]["failure"]:
+        yield "the recommended row runs out of memory"
+
+
+def compare_size(answer: Json, easier: Json) -> Iterator[str]:
+    for option in list_options(answer):
+        if get_cells(easier, option)["ram"]["failure"] > get_cells(answer, option)["ram"]["failure"]:
+            yield f"{option} runs out of memory"
+
+
+def check_reuse(answer: Json, numbers: Numbers) -> Iterator[str]:
+    if not 450 < numbers["requests"] < 480 and get_cells(answer, "off")["ports"]["failure"] != (numbers["requests"] >= 480):
+        yield "28,232 ports last for about 470 connections a second"
+    if not get_cells(answer, "on")["failed"]["failure"]:
+        yield "the warning's failure does not happen"
+    if any(cell["failure"] for cell in get_cells(answer, "idle").values()):
+        yield "the warning's remedy does not work"
+
+
+def compare_reuse(answer: Json, easier: Json) -> Iterator[str]:
+    for option in list_options(answer):
+        before, after = get_cells(answer, option), get_cells(easier, option)
+        if after["ports"]["failure"] > before["ports"]["failure"]:
+            yield f"{option} runs out of ports"
+        if after["total"]["value"] > before["total"]["value"]:
+            yield f"{option} gets slower"
+
+
+class Question(NamedTuple):
+    experiment: str
+    check: Callable[[Json, Numbers], Iterator[str]]
+    compare: Callable[[Json, Json], Iterator[str]]
+    # Each case has its numbers, and the changes that make them easier.
+    quick_cases: list[tuple[Numbers, list[Numbers]]]
+
+
+QUESTIONS = {
+    "chat": Question("websocket", check_chat, compare_chat, [
+        ({"online": 3000, "cores": 6, "ram": GIB, "every": 60 * SECOND, "write": 5 * MS, "room": 2}, [{"cores": 16}]),
+        # A server with many cores must connect more users than an overrun acceptor would, which is about 21,000.
+        ({"online": 100, "cores": 16, "ram": 5 * GIB, "every": 60 * SECOND, "write": MS, "room": 5}, []),
+        ({"online": 500, "cores": 2, "ram": 4 * GIB, "every": 3 * SECOND, "write": 100 * MS, "room": 4}, [{"write": 80 * MS}])]),
+    "size": Question("persistence", check_size, compare_size, [({"data": 10**9, "ram": GIB, "writes": 20}, [{"ram": 2 * GIB}])]),
+    "reuse": Question("keep-alive", check_reuse, compare_reuse, [({"roundtrip": 30 * MS, "requests": 10}, [{"roundtrip": MS}])]),
+}
+
+
+def spell(numbers: Numbers) -> list[str]:
+    return [f"{name}={value}{UNITS.get(name, '')}" for name, value in numbers.items()]
+
+
+def ask(program: str, name: str, numbers: Numbers) -> Json:
+    command = [program, "--lang", "en", "explore", QUESTIONS[name].experiment, "--question", name, "--json", *spell(numbers)]
+    answer: Json = json.loads(subprocess.check_output(command))
     return answer
 
 
-def get_cell(answer: Answer, option: str, column: str) -> Answer:
-    cells: list[Answer] = next(each["cells"] for each in answer["options"] if each["name"] == option)
-    return cells[[each["name"] for each in answer["columns"]].index(column)]
-
-
-def check_chat(answer: Answer, roomier: Answer, numbers: Numbers) -> Iterator[str]:
-    advice = {"defaults": "keep Spring's defaults", "threads": "more handler threads", "limits": "raise the connection limit",
-              "uncompressed": "make all three changes"}
-    passing = [option for option in advice if not get_cell(answer, option, "load")["failure"]]
-    if (advice[passing[0]] if passing else "use more servers.") not in answer["answer"]:
-        yield f"the first row that keeps up is {passing[:1]}"
-    for option in advice:
-        limit = get_cell(answer, option, "limit")["value"]
-        if (limit >= numbers["online"]) != (option in passing):
-            yield f"the verdict of {option} contradicts its limit of {limit}"
-        if get_cell(roomier, option, "limit")["value"] < limit:
-            yield f"more RAM lowers the limit of {option} from {limit} to {get_cell(roomier, option, 'limit')['value']}"
-
-
-def check_size(answer: Answer, roomier: Answer, numbers: Numbers) -> Iterator[str]:
-    row = next(each["cells"] for each in answer["options"] if each["name"] == "aof")
-    if answer["answer"].startswith("Turn on") and any(cell["failure"] for cell in row):
-        yield "the recommended row has a failure"
-    if ("RAM" in answer["answer"].partition(".")[0]) != get_cell(answer, "aof", "ram")["failure"]:
-        yield "the advice about RAM contradicts the row"
-    if numbers["data"] > numbers["ram"] and not get_cell(answer, "none", "ram")["failure"]:
-        yield "the data fits into less RAM than it needs"
-    for option in answer["options"]:
-        if get_cell(roomier, option["name"], "ram")["failure"] > get_cell(answer, option["name"], "ram")["failure"]:
-            yield f"{option['name']} fails only with more RAM"
-
-
-def check_reuse(answer: Answer, _: Answer, numbers: Numbers) -> Iterator[str]:
-    runs_out = get_cell(answer, "off", "ports")["failure"]
-    if runs_out != ("run out of ports" in answer["answer"]):
-        yield "the sentence about ports contradicts the row"
-    if not 450 < numbers["requests"] < 480 and runs_out != (numbers["requests"] >= 480):
-        yield "28,232 ports last for about 470 connections a second"
-    if not get_cell(answer, "on", "failed")["failure"] or get_cell(answer, "idle", "failed")["failure"]:
-        yield "the warning's failure does not happen, or its remedy does not work"
-
-
-CHECKS: dict[str, Callable[[Answer, Answer, Numbers], Iterator[str]]] = {"chat": check_chat, "size": check_size, "reuse": check_reuse}
-
-
-def soak_limits(program: str, answer: Answer, numbers: Numbers) -> Iterator[str]:
+def soak_limits(program: str, answer: Json, numbers: Numbers) -> Iterator[str]:
     """Runs each row's script at its limit, which is the highest load that keeps up, without the search's shortcuts."""
-    for option in answer["options"]:
-        users = get_cell(answer, option["name"], "limit")["value"]
+    for option in list_options(answer):
+        limit = get_cells(answer, option)["limit"]
+        users = limit["value"]
         if not users or users * min(users, numbers["room"]) * 300 * SECOND / numbers["every"] > SOAK_MAX_DELIVERIES:
-            print(f"    {option['name']} at {users} users: not soaked")
+            print(f"    {option} at {users} users: not soaked")
             continue
-        script = get_cell(answer, option["name"], "load")["script"]
-        connected_s = 1 + math.ceil(users / min(2000, 200 * numbers["cores"]))
-        script = re.sub(r"people=\d+", f"people={users}", re.sub(r"(?m)^run .*\n", "", script))
+        connected_s = 1 + math.ceil(users / min(1000, 200 * numbers["cores"]))
+        script = re.sub(r"people=\d+", f"people={users}", re.sub(r"(?m)^run .*\n", "", limit["script"]))
         script = re.sub(r"(?m)^at \S+ (set crowd send=(?!0/s))", rf"at {connected_s}s \1", script)
-        script += f"run {connected_s + 300}s\nexpect crowd.connections == {users}\nexpect crowd.latency_p99 <= 200ms\nprint crowd.latency_p99\n"
+        script += f"run {connected_s + 300}s\nexpect crowd.connections == {users}\nexpect crowd.latency_p99 <= 200ms\n"
         run = subprocess.run([program, "run", "-"], input=script, capture_output=True, text=True, check=False)
-        print(f"    {option['name']} at {users} users: {re.findall(r'latency_p99 (.*)', run.stdout)[-1:]}")
         if run.returncode:
-            yield f"{option['name']} does not last at {users} users: {run.stderr[:200]}"
+            yield f"{option} does not last at {users} users: {run.stderr[:200]}"
 
 
-def draw_numbers(source: random.Random, question: str, is_full: bool) -> Numbers:
-    numbers = {}
-    for name, (low, high) in RANGES[question].items():
-        high = high if is_full else min(high, QUICK_MAX.get(name, high))
+def read_ranges(name: str) -> dict[str, list[int]]:
+    amount = r"(\d+(?:\.\d+)?)([A-Za-z]*)(?:/s)?"
+    return {field: [round(float(low) * SCALES[low_unit]), round(float(high) * SCALES[high_unit])]
+            for field, low, low_unit, high, high_unit
+            in re.findall(rf"(?m)^field (\w+) .* {amount}\.\.{amount}$", (FOLDER / f"{name}.lab").read_text())}
+
+
+def draw_case(source: random.Random, ranges: dict[str, list[int]], field_count: int) -> tuple[Numbers, list[Numbers]]:
+    numbers, changes = {}, []
+    for field, (low, high) in ranges.items():
         inside = round(math.exp(source.uniform(math.log(low), math.log(high))))
-        numbers[name] = source.choices([low, inside, high], [1, 4, 1])[0]
-    return numbers
+        value = numbers[field] = source.choices([low, inside, high], [1, 6, 1])[0]
+        factor = source.uniform(1.02, 3)
+        if field in EASIER_IF_HIGHER and value < high:
+            changes.append({field: min(high, math.ceil(value * factor))})
+        if field in EASIER_IF_LOWER and value > low:
+            changes.append({field: max(low, math.floor(value / factor))})
+    source.shuffle(changes)
+    return numbers, changes[:field_count]
+
+
+def check_case(arguments: argparse.Namespace, name: str, numbers: Numbers, changes: list[Numbers]) -> Iterator[str]:
+    question, answer = QUESTIONS[name], ask(arguments.program, name, numbers)
+    print(name, *spell(numbers), f"\n    {answer['answer']}", flush=True)
+    yield from question.check(answer, numbers)
+    for change in changes:
+        easier = ask(arguments.program, name, numbers | change)
+        for mistake in [*question.check(easier, numbers | change), *question.compare(answer, easier)]:
+            yield f"with {' '.join(spell(change))}, {mistake}"
+    if arguments.soak and name == "chat":
+        yield from soak_limits(arguments.program, answer, numbers)
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program")
-    parser.add_argument("questions", nargs="*", default=list(RANGES))
-    parser.add_argument("--full", action="store_true")
-    parser.add_argument("--cases", type=int, default=2)
+    parser.add_argument("questions", nargs="*", default=list(QUESTIONS))
+    parser.add_argument("--cases", type=int, default=0, help="draw this many cases from the whole range of every field")
+    parser.add_argument("--full", action="store_const", dest="cases", const=30, help="the same as --cases 30")
+    parser.add_argument("--fields", type=int, default=6, help="vary at most this many fields of a case")
+    parser.add_argument("--soak", action="store_true", help="run each chat limit for five more minutes")
     parser.add_argument("--seed", type=int, default=1)
     arguments = parser.parse_args()
     failures = 0
-    for question in arguments.questions:
-        source = random.Random(f"{question} {arguments.seed}")
-        ranges = RANGES[question]
-        ends = [{name: ends[end] for name, ends in ranges.items()} for end in ((0, 1) if arguments.full else (0,))]
-        for numbers in ends + [draw_numbers(source, question, arguments.full) for _ in range(arguments.cases)]:
-            answer = roomier = ask(arguments.program, question, numbers)
-            print(f"{question} {answer['conditions']}\n    {answer['answer']}", flush=True)
-            if "ram" in numbers and numbers["ram"] < ranges["ram"][1]:
-                more_ram = min(ranges["ram"][1], round(numbers["ram"] * source.uniform(1.02, 2)))
-                roomier = ask(arguments.program, question, numbers | {"ram": more_ram})
-            mistakes = list(CHECKS[question](answer, roomier, numbers))
-            if arguments.full and question == "chat":
-                mistakes += soak_limits(arguments.program, answer, numbers)
-            for mistake in mistakes:
+    for name in arguments.questions:
+        source = random.Random(f"{name} {arguments.seed}")
+        cases = [draw_case(source, read_ranges(name), arguments.fields) for _ in range(arguments.cases)]
+        for numbers, changes in cases or QUESTIONS[name].quick_cases:
+            for mistake in check_case(arguments, name, numbers, changes):
                 print(f"FAILED: {mistake}", flush=True)
-            failures += len(mistakes)
+                failures += 1
     print(f"{failures} mistakes")
     return int(failures > 0)
 

@@ -62,11 +62,10 @@ static bool open_row_session(const struct experiment *experiment, struct row_wor
      */
     if (row->plan.fault_count < 2)
         options.output.passed_over = NULL;
-    bool opened =
-        row->plan.searches_capacity
-            ? experiment_run_open_trial(&worker->run, &worker->capacity, experiment, &row->plan,
-                                        row->result.capacity.next_users, options)
-            : experiment_run_open(&worker->run, experiment, &row->plan, options);
+    bool opened = row->plan.searches_capacity
+                      ? experiment_run_open_trial(&worker->run, &worker->capacity, experiment,
+                                                  &row->plan, &row->result, options)
+                      : experiment_run_open(&worker->run, experiment, &row->plan, options);
     worker->trial.session = worker->run.session;
     return opened;
 }

@@ -115,6 +115,9 @@ struct experiment_control {
     struct experiment_value values[EXPERIMENT_VALUES];
     int value_count;
     bool changes_code; /* One of its values defines or edits a route. */
+    /* The resources (enum capacity_cause) that its second value relieves. Unless this set is empty,
+     * a capacity search chooses the value, and the setting has a tab only once it is changed. */
+    uint32_t relieves;
     uint32_t line;
 };
 

@@ -47,8 +47,9 @@ bool plan_lists_control(const struct experiment *experiment, const struct experi
 {
     return plan_has_control(experiment, plan, control) &&
            (control == tab || plan->values[control] != experiment->defaults.values[control] ||
-            plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
-                              &experiment->controls[control].listed_when));
+            (!experiment->controls[control].relieves &&
+             plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
+                               &experiment->controls[control].listed_when)));
 }
 
 static bool is_typed_value(const struct experiment *experiment, const struct experiment_plan *plan,

@@ -107,7 +107,7 @@ static int count_max_visible_items(const struct experiment *experiment, int cont
             int nested_count = count_max_visible_items(experiment, i, v, actions, depth + 1);
             max_count = nested_count > max_count ? nested_count : max_count;
         }
-        count += max_count + !actions;
+        count += max_count + (!actions && !experiment->controls[i].relieves);
     }
     return count;
 }

@@ -12,28 +12,39 @@
 /* --- Claims ----------------------------------------------------------------------------------- */
 
 static bool parse_cell_or_fail(struct experiment_loader *loader, const char *name,
-                               struct tradeoffs_cell *cell)
+                               struct tradeoffs_cell *cell, enum tradeoffs_fact *fact)
 {
-    if (!tradeoffs_parse_cell(loader->table, name, cell))
+    if (!tradeoffs_parse_cell(loader->table, name, cell, fact))
         return loader_fail_with_error(loader, ERROR_TRADEOFFS_CELL, name, NULL);
     loader->table->is_quoted[cell->option][cell->column] = true;
     return true;
 }
 
-static bool read_claim_cause(struct experiment_loader *loader, struct tradeoffs_claim *claim)
+int loader_parse_cause(struct experiment_loader *loader, const char *name, bool allows_bursts)
 {
     char names[sizeof loader->error.arguments[0]] = "";
     struct text list = TEXT(names);
+    enum capacity_cause end = allows_bursts ? CAPACITY_CAUSES : CAPACITY_RESOURCES;
+    for (enum capacity_cause cause = 0; cause < end; cause++) {
+        if (strcmp(capacity_get_cause_name(cause), name) == 0)
+            return (int)cause;
+        text_printf(&list, "%s%s", list.used ? "|" : "", capacity_get_cause_name(cause));
+    }
+    loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, name, names);
+    return EXPERIMENT_NONE;
+}
+
+static bool read_claim_cause(struct experiment_loader *loader, struct tradeoffs_claim *claim)
+{
     const char *word;
-    claim->kind = TRADEOFFS_BY_CAUSE;
     if (!loader_read_word(loader, &word))
         return false;
-    for (claim->cause = 0; claim->cause < CAPACITY_CAUSES; claim->cause++) {
-        if (strcmp(capacity_get_cause_name(claim->cause), word) == 0)
-            return true;
-        text_printf(&list, "%s%s", list.used ? "|" : "", capacity_get_cause_name(claim->cause));
-    }
-    return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, word, names);
+    int cause = loader_parse_cause(loader, word, true);
+    if (cause == EXPERIMENT_NONE)
+        return false;
+    claim->kind = TRADEOFFS_BY_CAUSE;
+    claim->cause = (enum capacity_cause)cause;
+    return true;
 }
 
 static bool read_claim_comparison(struct experiment_loader *loader, struct tradeoffs_claim *claim)
@@ -46,7 +57,7 @@ static bool read_claim_comparison(struct experiment_loader *loader, struct trade
         return false;
     if (strchr(word, ':')) {
         claim->kind = TRADEOFFS_WITH_CELL;
-        if (!parse_cell_or_fail(loader, word, &claim->right))
+        if (!parse_cell_or_fail(loader, word, &claim->right, &claim->right_fact))
             return false;
     } else {
         claim->kind = strcmp(word, "down") == 0 ? TRADEOFFS_WITH_DOWN : TRADEOFFS_WITH_NUMBER;
@@ -69,9 +80,11 @@ static bool read_claim(struct experiment_loader *loader, struct tradeoffs_claim 
     language_join(&TEXT(text), &tail);
     claim->text = loader_copy_string(loader, text, strlen(text));
     claim->line = loader->command.line;
-    if (!loader_read_word(loader, &word) || !parse_cell_or_fail(loader, word, &claim->left))
+    if (!loader_read_word(loader, &word) ||
+        !parse_cell_or_fail(loader, word, &claim->left, &claim->left_fact))
         return false;
     claim->right = claim->left;
+    claim->right_fact = claim->left_fact;
     if (loader_accept_flag(loader, "passes"))
         claim->kind = TRADEOFFS_PASSES;
     else if (loader_accept_flag(loader, "fails"))
@@ -120,8 +133,8 @@ static bool check_cell_placeholder(void *user, const char *placeholder, struct t
     struct placeholder_check *check = user;
     (void)to;
     if (check->is_valid)
-        check->is_valid =
-            parse_cell_or_fail(check->loader, placeholder, &(struct tradeoffs_cell){0});
+        check->is_valid = parse_cell_or_fail(
+            check->loader, placeholder, &(struct tradeoffs_cell){0}, &(enum tradeoffs_fact){0});
     return true;
 }
 

@@ -96,6 +96,10 @@ static bool read_also_line(struct experiment_loader *loader)
 
 /* --- Controls and values ---------------------------------------------------------------------- */
 
+static const struct error_code REMEDY_VALUES[1] = {
+    {.message = {{"`{0}` has relieves=, so give it two named values and no default=",
+                  "relieves=가 있는 `{0}` 설정에는 default= 없이 이름 있는 값 두 개를 쓰세요"}}}};
+
 bool loader_finish_control(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
@@ -107,6 +111,9 @@ bool loader_finish_control(struct experiment_loader *loader)
     const struct experiment_control *control = &experiment->controls[last];
     if (control->value_count == 0)
         error_set(&loader->error, ERROR_EXPLORE_NO_VALUES, 0, control->name);
+    else if (control->relieves &&
+             (name || control->value_count != 2 || control->values[1].is_typed))
+        error_set(&loader->error, REMEDY_VALUES, 0, control->name);
     else if (!name ||
              plan_choose_value(experiment, &experiment->defaults, last, name, &loader->error))
         return true;
@@ -136,6 +143,11 @@ static bool read_control_line(struct experiment_loader *loader)
         } else if ((option = loader_accept_option(loader, "listed"))) {
             if (!loader_parse_when_filter(loader, option, &control.listed_when))
                 return false;
+        } else if ((option = loader_accept_option(loader, "relieves"))) {
+            int resource = loader_parse_cause(loader, option, false);
+            if (resource == EXPERIMENT_NONE)
+                return false;
+            control.relieves |= bitset_of(resource);
         } else if ((option = loader_accept_option(loader, "default"))) {
             loader->default_name = loader_copy_string(loader, option, strlen(option));
         } else if (loader_accept_flag(loader, "later")) {

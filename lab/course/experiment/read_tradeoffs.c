@@ -194,6 +194,16 @@ static bool read_tradeoffs_block(struct experiment_loader *loader, struct tradeo
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs block",
                                       "tradeoffs option");
     struct advice *advice = &table->options[table->option_total - 1].advice;
+    const char *setting = loader_accept_option(loader, "for");
+    if (setting) {
+        int control = plan_parse_control_name(loader->experiment, setting, &loader->error);
+        if (control == EXPERIMENT_NONE)
+            return loader_fail_at_last_word(loader);
+        if (!loader->experiment->controls[control].relieves)
+            return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER,
+                                          "tradeoffs block for=", "control ... relieves=");
+        advice = &table->options[table->option_total - 1].change_advice[control];
+    }
     if (!loader_check_list_capacity(loader, advice->count, MAX_OPTION_STEPS, "tradeoffs block") ||
         !loader_read_word(loader, &name))
         return false;
@@ -321,7 +331,7 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
         {"option", "tradeoffs option NAME \"LABEL\" [SETTING=VALUE...]", read_tradeoffs_option},
         {"suits", "tradeoffs suits \"TEXT\"", read_tradeoffs_suits},
         {"settings", "tradeoffs settings \"LINE\"...", read_tradeoffs_settings},
-        {"block", "tradeoffs block NAME [PARAMETER=VALUE...]", read_tradeoffs_block},
+        {"block", "tradeoffs block [for=SETTING] NAME [PARAMETER=VALUE...]", read_tradeoffs_block},
         {"column", "tradeoffs column NAME METRIC \"LABEL\" [CHANGE...]", read_tradeoffs_column},
         {"note", "tradeoffs note [instead|exact] if=\"CONDITION\" \"TEXT\"", read_tradeoffs_note},
         {"recommend", "tradeoffs recommend [option=NAME] [if=\"CLAIM\"...] \"TEXT\"",

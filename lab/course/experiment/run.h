@@ -37,8 +37,10 @@ struct experiment_result {
     struct plan_operation operations[EXPERIMENT_FAULTS];
     /* Their difference is the damage that the latest fault caused. */
     struct experiment_damage damage, baseline;
-    struct experiment_stall stall;   /* It is measured only in a user's experiment. */
-    struct capacity_search capacity; /* For a capacity search, only this and `error` are set. */
+    struct experiment_stall stall; /* It is measured only in a user's experiment. */
+    /* For a capacity search, only the next three members are set. */
+    struct capacity_tuning tuning; /* Its changes are a set of controls. */
+    struct capacity_search capacity;
     struct error error; /* Why the run failed, with its line and column; `id` is NULL otherwise. */
 };
 
@@ -108,11 +110,19 @@ bool experiment_result_describe_stall(const struct experiment *experiment,
 
 /* --- Capacity (run_capacity.c) ---------------------------------------------------------------- */
 
-/* Opens the run for one trial of a plan's search. The caller advances the trial if this succeeds,
- * and in either case finishes it and closes the session. */
+/* Returns whether a search chooses some of the plan's values, because they have `relieves=`. */
+bool experiment_is_tuned(const struct experiment *experiment, const struct experiment_plan *plan);
+bool experiment_is_still_tuning(const struct experiment *experiment,
+                                const struct experiment_plan *plan,
+                                const struct experiment_result *result);
+/* Gives the plan the values that its search has chosen so far. */
+void experiment_apply_tuning(struct experiment_plan *plan, const struct experiment_result *result);
+/* Opens the run for the next trial of a plan's search. The caller advances the trial if this
+ * succeeds, and in either case finishes it and closes the session. */
 bool experiment_run_open_trial(struct experiment_run *run, struct capacity_trial *trial,
                                const struct experiment *experiment,
-                               const struct experiment_plan *plan, uint64_t users,
+                               const struct experiment_plan *plan,
+                               const struct experiment_result *result,
                                struct session_options options);
 /* Adds the verdict or the error to `result`, which starts zeroed and outlasts the trials. */
 void experiment_run_finish_trial(struct experiment_run *run, struct capacity_trial *trial,

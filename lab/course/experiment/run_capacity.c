@@ -3,14 +3,55 @@
 
 #include "lab/session/snapshot/metric_name.h"
 
+static struct capacity_remedies list_remedies(const struct experiment *experiment,
+                                              const struct experiment_plan *plan)
+{
+    struct capacity_remedies remedies = {{0}};
+    for (int i = 0; i < experiment->control_count; i++)
+        for (int resource = 0; resource < CAPACITY_RESOURCES; resource++)
+            if (bitset_contains(experiment->controls[i].relieves, resource) &&
+                plan_has_control(experiment, plan, i))
+                remedies.by_resource[resource] |= bitset_of(i);
+    return remedies;
+}
+
+bool experiment_is_tuned(const struct experiment *experiment, const struct experiment_plan *plan)
+{
+    for (int i = 0; i < experiment->control_count; i++)
+        if (experiment->controls[i].relieves && plan_has_control(experiment, plan, i))
+            return true;
+    return false;
+}
+
+void experiment_apply_tuning(struct experiment_plan *plan, const struct experiment_result *result)
+{
+    for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
+        if (bitset_contains(result->tuning.changes, i))
+            plan->values[i] = 1;
+}
+
+bool experiment_is_still_tuning(const struct experiment *experiment,
+                                const struct experiment_plan *plan,
+                                const struct experiment_result *result)
+{
+    return plan->searches_capacity && result->tuning.phase != CAPACITY_TUNED &&
+           experiment_is_tuned(experiment, plan);
+}
+
 bool experiment_run_open_trial(struct experiment_run *run, struct capacity_trial *trial,
                                const struct experiment *experiment,
-                               const struct experiment_plan *plan, uint64_t users,
+                               const struct experiment_plan *plan,
+                               const struct experiment_result *result,
                                struct session_options options)
 {
     const struct experiment_probe *probe = &experiment->probes[plan->capacity_probe];
+    uint64_t users = experiment_is_still_tuning(experiment, plan, result)
+                         ? result->tuning.next_users
+                         : result->capacity.next_users;
+    struct experiment_plan tuned = *plan;
+    experiment_apply_tuning(&tuned, result);
     *trial = (struct capacity_trial){0};
-    if (!experiment_run_open(run, experiment, plan, options))
+    if (!experiment_run_open(run, experiment, &tuned, options))
         return false;
     if (capacity_trial_begin(trial, run->session, metric_name_of(probe->metric).owner, users,
                              &run->result.error))
@@ -27,13 +68,26 @@ void experiment_run_finish_trial(struct experiment_run *run, struct capacity_tri
     struct error error = run->result.error;
     if (!error.id && session_state(run->session) == SESSION_FAILED)
         error = *session_error(run->session);
-    if (!error.id) {
+    if (experiment_is_still_tuning(run->experiment, &run->plan, result)) {
+        const struct capacity_remedies remedies = list_remedies(run->experiment, &run->plan);
+        if (error.id)
+            capacity_tuning_abandon(&result->tuning, &remedies);
+        else
+            capacity_tuning_record(&result->tuning, &remedies, &trial->verdict);
+        if (result->tuning.phase == CAPACITY_TUNED)
+            *search = capacity_tuning_make_search(&result->tuning, &remedies);
+    } else if (!error.id) {
+        const struct capacity_verdict *known = &result->tuning.passed;
         capacity_search_record(search, &trial->verdict);
+        /* The search goes on from the trial that these changes have already passed. */
+        if (known->users > search->passed.users &&
+            (!search->failed.users || known->users < search->failed.users))
+            capacity_search_record(search, known);
     } else {
         /* A browser may lack the memory for more users, but the trials that passed remain valid. */
         search->is_done = true;
         search->failed.users = 0;
-        if (!search->max_passed)
+        if (!search->passed.users)
             result->error = error;
     }
     capacity_trial_end(trial);
@@ -47,7 +101,7 @@ void experiment_search_capacity(const struct experiment *experiment,
     while (!result->capacity.is_done) {
         struct experiment_run run;
         struct capacity_trial trial;
-        if (experiment_run_open_trial(&run, &trial, experiment, plan, result->capacity.next_users,
+        if (experiment_run_open_trial(&run, &trial, experiment, plan, result,
                                       (struct session_options){0}))
             capacity_trial_advance(&trial, 0);
         experiment_run_finish_trial(&run, &trial, result);

@@ -14,8 +14,11 @@
 
 void tradeoffs_free(struct tradeoffs *table)
 {
-    for (int i = 0; table && i < table->option_total; i++)
+    for (int i = 0; table && i < table->option_total; i++) {
         advice_release(&table->options[i].advice);
+        for (int control = 0; control < EXPERIMENT_CONTROLS; control++)
+            advice_release(&table->options[i].change_advice[control]);
+    }
     free(table);
 }
 
@@ -36,7 +39,7 @@ int tradeoffs_find_column(const struct tradeoffs *table, const char *name)
 }
 
 bool tradeoffs_parse_cell(const struct tradeoffs *table, const char *name,
-                          struct tradeoffs_cell *cell)
+                          struct tradeoffs_cell *cell, enum tradeoffs_fact *fact)
 {
     const char *colon = strchr(name, ':');
     char option[2 * NAME_BYTES] = "";
@@ -45,6 +48,14 @@ bool tradeoffs_parse_cell(const struct tradeoffs *table, const char *name,
     text_add_bytes(&TEXT(option), name, (size_t)(colon - name));
     cell->option = tradeoffs_find_option(table, option);
     cell->column = tradeoffs_find_column(table, colon + 1);
+    *fact = TRADEOFFS_FIGURE;
+    if (cell->column == EXPERIMENT_NONE && strcmp(colon + 1, "servers") == 0)
+        *fact = TRADEOFFS_SERVERS;
+    if (cell->column == EXPERIMENT_NONE && strcmp(colon + 1, "changes") == 0)
+        *fact = TRADEOFFS_CHANGES;
+    for (int i = table->column_total; *fact != TRADEOFFS_FIGURE && i-- > 0;)
+        if (table->columns[i].kind == TRADEOFFS_CAPACITY)
+            cell->column = i;
     return cell->option != EXPERIMENT_NONE && cell->column != EXPERIMENT_NONE;
 }
 
@@ -107,17 +118,29 @@ bool tradeoffs_is_failure(const struct tradeoffs_column *column,
 bool tradeoffs_is_tight(const struct tradeoffs_column *column,
                         const struct experiment_result *result)
 {
+    if (column->kind == TRADEOFFS_VERDICT)
+        return capacity_search_is_tight(&result->capacity);
     return column->kind == TRADEOFFS_METRIC && !tradeoffs_is_failure(column, result) &&
            experiment_result_meets_condition(result, column->tight_condition);
+}
+
+const struct capacity_verdict *tradeoffs_get_trial(const struct tradeoffs_column *column,
+                                                   const struct experiment_result *result)
+{
+    const struct capacity_search *search = &result->capacity;
+    assert(column->kind != TRADEOFFS_METRIC);
+    if (column->kind == TRADEOFFS_VERDICT)
+        return &search->initial;
+    return capacity_search_has_limit(search) ? &search->failed : &search->passed;
 }
 
 enum capacity_cause tradeoffs_get_cause(const struct tradeoffs_column *column,
                                         const struct experiment_result *result)
 {
     if (column->kind == TRADEOFFS_VERDICT && tradeoffs_is_failure(column, result))
-        return result->capacity.initial.cause;
+        return capacity_verdict_get_cause(&result->capacity.initial);
     if (column->kind == TRADEOFFS_CAPACITY && capacity_search_has_limit(&result->capacity))
-        return result->capacity.failed.cause;
+        return capacity_verdict_get_cause(&result->capacity.failed);
     return CAPACITY_CAUSES;
 }
 
@@ -144,7 +167,7 @@ bool tradeoffs_describe_stall(const struct experiment *experiment,
 }
 
 /* Also appends the value for the error message. Returns false if the cell has no value. */
-static bool read_claimed_value(const struct tradeoffs_column *column,
+static bool read_claimed_value(const struct tradeoffs_column *column, enum tradeoffs_fact fact,
                                const struct experiment_result *result, struct value *value,
                                struct text *found)
 {
@@ -152,6 +175,10 @@ static bool read_claimed_value(const struct tradeoffs_column *column,
         text_add(found, "-");
         return false;
     }
+    if (fact == TRADEOFFS_SERVERS)
+        value->number = (int64_t)capacity_search_count_servers(&result->capacity);
+    if (fact == TRADEOFFS_CHANGES)
+        value->number = __builtin_popcount(result->tuning.changes);
     if (experiment_result_is_still_down(result, column->measure.probe)) {
         value->number = ENDLESS_DOWNTIME_NS;
         text_add(found, "down");
@@ -190,10 +217,12 @@ bool tradeoffs_verify_claim(const struct tradeoffs *table, const struct tradeoff
     char found_text[sizeof error->arguments[0]] = "";
     struct text found = TEXT(found_text);
     condition.operator= claim->comparison;
-    bool is_known = read_claimed_value(&columns[claim->left.column], left, &value, &found);
+    bool is_known =
+        read_claimed_value(&columns[claim->left.column], claim->left_fact, left, &value, &found);
     if (claim->kind == TRADEOFFS_WITH_CELL) {
         text_add(&found, ", ");
-        is_known &= read_claimed_value(&columns[claim->right.column], right, &other, &found);
+        is_known &= read_claimed_value(&columns[claim->right.column], claim->right_fact, right,
+                                       &other, &found);
         if (is_known && unit_family((enum unit)value.unit) != unit_family((enum unit)other.unit))
             return error_set(error, ERROR_UNLIKE_UNITS, 0, columns[claim->left.column].name,
                              columns[claim->right.column].name);

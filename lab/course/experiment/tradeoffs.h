@@ -25,10 +25,15 @@ struct tradeoffs_cell {
     int option, column;
 };
 
+/* A sentence can use a cell's figure, or what else the search of a capacity cell has found. */
+enum tradeoffs_fact { TRADEOFFS_FIGURE, TRADEOFFS_SERVERS, TRADEOFFS_CHANGES };
+
 struct tradeoffs_option {
     const char *name;
     struct words label, use_case;
     struct advice advice; /* Its `block` and `settings` lines. */
+    /* The `block for=` lines of each control, which apply if the search changes that control. */
+    struct advice change_advice[EXPERIMENT_CONTROLS];
     struct experiment_plan plan;
     uint32_t controls; /* The set of controls that its line sets. */
     int tab;           /* The last of those controls, or EXPERIMENT_NONE. */
@@ -64,6 +69,7 @@ struct tradeoffs_column {
 struct tradeoffs_claim {
     const char *text;
     struct tradeoffs_cell left, right;
+    enum tradeoffs_fact left_fact, right_fact;
     enum {
         TRADEOFFS_WITH_CELL,
         TRADEOFFS_WITH_NUMBER,
@@ -118,9 +124,10 @@ void tradeoffs_free(struct tradeoffs *table); /* The table may be NULL. */
 /* These return EXPERIMENT_NONE if nothing has the name. */
 int tradeoffs_find_option(const struct tradeoffs *table, const char *name);
 int tradeoffs_find_column(const struct tradeoffs *table, const char *name);
-/* Reads `OPTION:COLUMN`, and returns false if the table has no such cell. */
+/* Reads `OPTION:COLUMN`, `OPTION:servers` or `OPTION:changes`, and returns false if the table has
+ * no such cell. */
 bool tradeoffs_parse_cell(const struct tradeoffs *table, const char *name,
-                          struct tradeoffs_cell *cell);
+                          struct tradeoffs_cell *cell, enum tradeoffs_fact *fact);
 
 struct experiment_plan tradeoffs_make_plan(const struct tradeoffs *table,
                                            struct tradeoffs_cell cell);
@@ -139,6 +146,9 @@ bool tradeoffs_is_failure(const struct tradeoffs_column *column,
 /* Returns whether the cell passes, but without enough headroom. */
 bool tradeoffs_is_tight(const struct tradeoffs_column *column,
                         const struct experiment_result *result);
+/* Returns the trial that decided a verdict or a capacity. */
+const struct capacity_verdict *tradeoffs_get_trial(const struct tradeoffs_column *column,
+                                                   const struct experiment_result *result);
 /* Returns what limits a verdict or a capacity, or CAPACITY_CAUSES if the cell names nothing. */
 enum capacity_cause tradeoffs_get_cause(const struct tradeoffs_column *column,
                                         const struct experiment_result *result);

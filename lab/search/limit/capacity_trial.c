@@ -10,6 +10,10 @@
 #define STALL_NS   (5 * SECOND_NS)
 #define WARM_UP_NS (300 * MS_NS) /* A message that meets the latency goal is delivered by then. */
 
+/* One thread accepts all connections. The users take only this share of its time, because those
+ * who overflow its backlog would time out and look like a limit. */
+#define MAX_ACCEPTOR_PERCENT 80
+
 /* Each user repeats its messages at a fixed interval, so one interval shows every burst. Where that
  * takes too many deliveries, a sample measures the cost of a message, and bursts are estimated. */
 #define MIN_WINDOW_NS       (2 * SECOND_NS)
@@ -29,7 +33,7 @@
 #define CAUSE_TIE 0.95
 
 /* The share of each resource that a load may use. G1 needs free regions to copy into. */
-static const double max_use[CAPACITY_CAUSES] = {1, 0.95, 0.98, 0.98, 0.98, 0.98};
+static const double max_use[CAPACITY_RESOURCES] = {1, 0.95, 0.98, 0.98, 0.98, 0.98};
 
 static const struct goals default_goals = {.count = 0};
 
@@ -146,15 +150,17 @@ static bool judge_memory(struct capacity_trial *trial)
     struct world *world = world_of(trial->session);
     bool is_killed = !component_at(world, trial->server)->up;
     enum capacity_cause cause = is_killed ? CAPACITY_RAM : CAPACITY_HEAP;
-    return (is_killed || metric_by_name(world, trial->server, "heap_exhausted")) &&
-           conclude_trial(trial, CAPACITY_OUT_OF_MEMORY, cause,
+    if (!is_killed && !metric_by_name(world, trial->server, "heap_exhausted"))
+        return false;
+    trial->verdict.utilization[cause] = 1; /* An allocation has failed, so nothing was left. */
+    return conclude_trial(trial, CAPACITY_OUT_OF_MEMORY, cause,
                           (double)trial->max_connected * max_use[cause]);
 }
 
 static enum capacity_cause find_busiest_resource(const double *use)
 {
     enum capacity_cause busiest = CAPACITY_THREADS;
-    for (enum capacity_cause cause = CAPACITY_POOL; cause < CAPACITY_CAUSES; cause++)
+    for (enum capacity_cause cause = CAPACITY_POOL; cause < CAPACITY_RESOURCES; cause++)
         if (use[cause] >= use[busiest] * CAUSE_TIE)
             busiest = cause;
     return busiest;
@@ -164,7 +170,7 @@ static enum capacity_cause find_busiest_resource(const double *use)
 static double estimate_max_use_with_bursts(const struct capacity_trial *trial, double use)
 {
     struct world *world = world_of(trial->session);
-    if (trial->window_ns >= get_full_window_ns(trial))
+    if (!trial->verdict.is_sampled)
         return 1;
     double service_ns = use / get_messages_per_second(trial) * (double)SECOND_NS;
     double spare_ns = LATENCY_MARGIN * (double)GOALS_P99_NS -
@@ -177,7 +183,7 @@ static double estimate_max_use_with_bursts(const struct capacity_trial *trial, d
 static bool judge_window(struct capacity_trial *trial, bool is_overloaded)
 {
     const double users = (double)trial->verdict.users;
-    double use[CAPACITY_CAUSES];
+    double *use = trial->verdict.utilization;
     struct goals_judgment judgment;
     uint64_t max_connections = measure_held_resources(trial, use);
     measure_busy_resources(trial, use);
@@ -185,19 +191,22 @@ static bool judge_window(struct capacity_trial *trial, bool is_overloaded)
 
     enum capacity_cause cause = find_busiest_resource(use);
     double busy = 0, with_bursts;
-    for (enum capacity_cause other = CAPACITY_THREADS; other < CAPACITY_CAUSES; other++)
+    for (enum capacity_cause other = CAPACITY_THREADS; other < CAPACITY_RESOURCES; other++)
         busy = use[other] > busy ? use[other] : busy;
     with_bursts = estimate_max_use_with_bursts(trial, busy);
     double allowed = with_bursts < max_use[cause] ? with_bursts : max_use[cause];
     double estimate = busy > 0 ? users * allowed / busy : CAPACITY_MAX_USERS;
     if (is_overloaded || busy >= 1)
         return conclude_trial(trial, CAPACITY_OVERLOADED, cause, estimate);
-    bool has_headroom = busy <= allowed;
+    bool has_headroom = busy <= allowed && !judgment.count &&
+                        (double)judgment.p99_ns <= LATENCY_MARGIN * (double)GOALS_P99_NS;
     for (enum capacity_cause memory = CAPACITY_HEAP; memory <= CAPACITY_RAM; memory++) {
         double per_user = (use[memory] - trial->idle_use[memory]) / users;
         double max_users = (max_use[memory] - trial->idle_use[memory]) / per_user;
         has_headroom &= use[memory] <= max_use[memory];
-        if (per_user > 0 && max_users < estimate) {
+        /* Memory that has room left cannot be why this trial fails. */
+        bool may_be_cause = has_headroom || use[memory] > max_use[memory];
+        if (may_be_cause && per_user > 0 && max_users < estimate) {
             estimate = max_users > 0 ? max_users : 0;
             cause = memory;
         }
@@ -205,12 +214,19 @@ static bool judge_window(struct capacity_trial *trial, bool is_overloaded)
     if (judgment.count)
         return conclude_trial(trial, CAPACITY_TOO_SLOW, cause,
                               estimate < users ? estimate : users * LATENCY_MARGIN);
-    if (!has_headroom || (double)judgment.p99_ns > LATENCY_MARGIN * (double)GOALS_P99_NS)
+    if (!has_headroom)
         return conclude_trial(trial, CAPACITY_NO_HEADROOM, cause, estimate);
     if ((double)max_connections <= estimate)
         return conclude_trial(trial, CAPACITY_KEEPS_UP, CAPACITY_CONNECTIONS,
                               (double)max_connections);
     return conclude_trial(trial, CAPACITY_KEEPS_UP, cause, estimate);
+}
+
+enum capacity_cause capacity_verdict_get_cause(const struct capacity_verdict *verdict)
+{
+    if (verdict->utilization[verdict->cause] >= CAPACITY_SATURATED)
+        return verdict->cause;
+    return verdict->cause >= CAPACITY_THREADS ? CAPACITY_BURSTS : CAPACITY_CAUSES;
 }
 
 /* --- The phases ------------------------------------------------------------------------------- */
@@ -226,10 +242,22 @@ static void set_client_parameter(struct capacity_trial *trial, unsigned paramete
     session_line(trial->session, line, &(struct error){0});
 }
 
+static void limit_connect_rate(struct capacity_trial *trial)
+{
+    const struct world *world = world_of(trial->session);
+    uint64_t accept_ns = parameter_get(
+        world, trial->server, (unsigned)parameter_find(catalog[KIND_SERVER], "accept_cost"));
+    if (!accept_ns)
+        return;
+    uint64_t max_rate = RATE_PERIOD / accept_ns / 100 * MAX_ACCEPTOR_PERCENT;
+    if (parameter_get(world, trial->client, CLIENT_CONNECT_RATE) > max_rate)
+        set_client_parameter(trial, CLIENT_CONNECT_RATE, max_rate);
+}
+
 static bool check_connecting_users(struct capacity_trial *trial)
 {
     struct world *world = world_of(trial->session);
-    double use[CAPACITY_CAUSES];
+    double *use = trial->verdict.utilization;
     uint64_t connected = (uint64_t)metric_by_name(world, trial->client, "connections");
     if (connected > trial->max_connected) {
         trial->max_connected = connected;
@@ -252,8 +280,8 @@ static bool check_connecting_users(struct capacity_trial *trial)
     if (use[CAPACITY_HEAP] > max_use[CAPACITY_HEAP])
         return conclude_trial(trial, CAPACITY_OUT_OF_MEMORY, CAPACITY_HEAP,
                               (double)trial->max_connected * max_use[CAPACITY_HEAP]);
-    /* Neither a setting nor memory is the limit, so the handshakes themselves are too slow. */
-    return conclude_trial(trial, CAPACITY_CANNOT_CONNECT, CAPACITY_CPU,
+    /* Garbage collection can stall the handshakes. If the heap has room, no cause is named. */
+    return conclude_trial(trial, CAPACITY_CANNOT_CONNECT, CAPACITY_HEAP,
                           (double)trial->max_connected);
 }
 
@@ -267,6 +295,7 @@ static void begin_measuring(struct capacity_trial *trial)
     trial->deliveries = metric_by_name(world, trial->client, "deliveries");
     trial->measure_start_ns = world->now_ns;
     trial->window_ns = choose_window_ns(trial);
+    trial->verdict.is_sampled = trial->window_ns < get_full_window_ns(trial);
     trial->phase = CAPACITY_MEASURING;
 }
 
@@ -309,6 +338,8 @@ bool capacity_trial_begin(struct capacity_trial *trial, struct session *session,
     if (users)
         set_client_parameter(trial, CLIENT_CONNECTIONS, users);
     trial->verdict.users = parameter_get(world, id, CLIENT_CONNECTIONS);
+    trial->verdict.room_size = parameter_get(world, id, CLIENT_ROOM);
+    limit_connect_rate(trial);
     measure_held_resources(trial, trial->idle_use);
     return true;
 }

@@ -37,12 +37,14 @@ class Chat:
 
     def __init__(self, workspace: Workspace, script: Script, *options: str) -> None:
         chat, crowd = (script.components[name].settings for name in ("chat", "crowd"))
+        # This is the RAM that the OS leaves, so the default heap is not a quarter of it.
         self.ram = quantity(script.components["chat-1"].settings["ram"])
         self.compresses = chat.get("permessage-deflate") != "no"
         profiles = ["stomp-threads"] * ("inbound_threads" in chat) + ["no-compression"] * (not self.compresses)
-        flags = ["-XX:+UseG1GC", f"-XX:MaxRAM={self.ram:.0f}", f"-Dspring.profiles.active={','.join(profiles)}", *options]
+        flags = ["-XX:+UseG1GC", f"-XX:MaxRAM={self.ram:.0f}", f"-Xmx{quantity(chat['heap']):.0f}",
+                 f"-Dspring.profiles.active={','.join(profiles)}", *options]
         if "maxConnections" in chat:
-            flags += [f"-Dserver.tomcat.max-connections={chat['maxConnections']}", f"-Xmx{quantity(chat['heap']):.0f}"]
+            flags += [f"-Dserver.tomcat.max-connections={chat['maxConnections']}"]
         mysql = workspace.shared(start_mysql)
         self.database = f"chat{next(DATABASE_NUMBERS)}"
         self.sql = mysql.session()

@@ -6,16 +6,24 @@
 
 enum sentence_state { SENTENCE_TRUE, SENTENCE_PENDING, SENTENCE_FALSE };
 
+/* Returns NULL while the fact is unknown. */
+static const struct explore_row *find_row_with_fact(const struct tradeoffs_report *report,
+                                                    struct tradeoffs_cell cell,
+                                                    enum tradeoffs_fact fact)
+{
+    const struct tradeoffs_figure *figure = &report->figures[cell.option][cell.column];
+    return fact == TRADEOFFS_FIGURE ? figure->row : figure->sized_row;
+}
+
 static enum sentence_state evaluate_sentence(const struct tradeoffs_report *report,
                                              const struct tradeoffs_sentence *sentence)
 {
     enum sentence_state state = SENTENCE_TRUE;
     for (int i = 0; i < sentence->condition_count; i++) {
         const struct tradeoffs_claim *claim = &sentence->conditions[i];
-        const struct explore_row *left =
-            report->figures[claim->left.option][claim->left.column].row;
+        const struct explore_row *left = find_row_with_fact(report, claim->left, claim->left_fact);
         const struct explore_row *right =
-            report->figures[claim->right.option][claim->right.column].row;
+            find_row_with_fact(report, claim->right, claim->right_fact);
         if (!left || !right)
             state = SENTENCE_PENDING;
         else if (!tradeoffs_verify_claim(report->table, claim, &left->result, &right->result,
@@ -30,15 +38,42 @@ struct cell_context {
     bool has_pending_cell;
 };
 
+static void append_change_labels(struct text *to, const struct tradeoffs_report *report,
+                                 uint32_t changes)
+{
+    const char *separator = "";
+    for (int i = 0; i < report->experiment->control_count; i++) {
+        if (!bitset_contains(changes, i))
+            continue;
+        changes &= ~bitset_of(i);
+        if (!changes && separator[0])
+            separator = tr(report->language, " and ", ", ");
+        text_printf(to, "%s%s", separator,
+                    report->experiment->controls[i].values[1].label.in[report->language]);
+        separator = ", ";
+    }
+    if (!separator[0])
+        text_add(to, tr(report->language, "the default settings", "기본 설정"));
+}
+
 static bool fill_cell_placeholder(void *user, const char *placeholder, struct text *to)
 {
     struct cell_context *context = user;
     struct tradeoffs_cell cell;
-    if (!tradeoffs_parse_cell(context->report->table, placeholder, &cell))
+    enum tradeoffs_fact fact;
+    if (!tradeoffs_parse_cell(context->report->table, placeholder, &cell, &fact))
         return false;
     const struct tradeoffs_figure *figure = &context->report->figures[cell.option][cell.column];
-    context->has_pending_cell |= !figure->row;
-    text_add(to, figure->row ? figure->text : "...");
+    const struct explore_row *row = find_row_with_fact(context->report, cell, fact);
+    context->has_pending_cell |= !row;
+    if (!row)
+        text_add(to, "...");
+    else if (fact == TRADEOFFS_SERVERS)
+        text_add_grouped(to, capacity_search_count_servers(&row->result.capacity));
+    else if (fact == TRADEOFFS_CHANGES)
+        append_change_labels(to, context->report, row->result.tuning.changes);
+    else
+        text_add(to, figure->text);
     return true;
 }
 
@@ -88,6 +123,15 @@ static bool append_recommendation(struct text *to, struct tradeoffs_report *repo
     return true;
 }
 
+static bool has_estimated_limit(const struct tradeoffs_report *report)
+{
+    for (int option = 0; option < report->table->option_count; option++)
+        for (int column = 0; column < report->table->column_count; column++)
+            if (report->figures[option][column].is_estimated)
+                return true;
+    return false;
+}
+
 void tradeoffs_write_answer(struct tradeoffs_report *report)
 {
     const struct tradeoffs *table = report->table;
@@ -103,6 +147,10 @@ void tradeoffs_write_answer(struct tradeoffs_report *report)
         lesson_prose(&answer, table->answers[i].text.in[report->language], fill_cell_placeholder,
                      &(struct cell_context){report, false});
     }
+    if (is_complete && has_estimated_limit(report))
+        text_printf(&answer, "%s%s", answer.used ? " " : "",
+                    tr(report->language, "Limits with ≈ are estimated from a sample.",
+                       "≈ 표시는 표본으로 추정한 한계입니다."));
 }
 
 const char *tradeoffs_get_warning_label(enum language language)

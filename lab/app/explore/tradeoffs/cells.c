@@ -41,6 +41,16 @@ void tradeoffs_request_rows(struct explore *explore)
 
 /* --- One cell --------------------------------------------------------------------------------- */
 
+struct experiment_plan tradeoffs_make_tuned_plan(const struct tradeoffs *table,
+                                                 struct tradeoffs_cell cell,
+                                                 const struct explore_row *row)
+{
+    struct experiment_plan plan = tradeoffs_make_playback_plan(table, cell);
+    if (row && row->result.tuning.phase == CAPACITY_TUNED)
+        experiment_apply_tuning(&plan, &row->result);
+    return plan;
+}
+
 const char *tradeoffs_get_outcome_label(enum capacity_outcome outcome, enum language language)
 {
     static const struct words labels[CAPACITY_OUTCOMES] = {
@@ -62,6 +72,7 @@ const char *tradeoffs_get_cause_label(enum capacity_cause cause, enum language l
         [CAPACITY_THREADS] = {{"threads", "스레드"}},
         [CAPACITY_POOL] = {{"DB pool", "DB 풀"}},
         [CAPACITY_CPU] = {{"CPU", "CPU"}},
+        [CAPACITY_BURSTS] = {{"bursts", "순간 부하"}},
         [CAPACITY_CAUSES] = {{"measuring", "측정 중"}}};
     return labels[cause].in[language];
 }
@@ -73,12 +84,36 @@ static void describe_capacity(struct tradeoffs_figure *figure,
 {
     const struct capacity_search *search = &result->capacity;
     bool has_limit = capacity_search_has_limit(search);
-    if (!search->max_passed && !has_limit)
+    if (!search->passed.users && !has_limit)
         return;
     text_printf(&TEXT(figure->text), "%s%s", GROUPED(capacity_search_get_limit(search)),
                 has_limit ? "" : "+");
+    figure->is_estimated = capacity_search_is_estimated(search);
     if (has_limit || !search->is_done)
         figure->note = tradeoffs_get_cause_label(tradeoffs_get_cause(column, result), language);
+}
+
+/* A tuned row's verdict may name several servers, whose number is known only when the search ends.
+ */
+static bool has_early_verdict(const struct experiment_result *result)
+{
+    if (result->tuning.phase == CAPACITY_TUNED)
+        return capacity_search_has_headroom(&result->capacity);
+    return capacity_search_has_verdict(&result->capacity);
+}
+
+static void describe_verdict(struct tradeoffs_figure *figure, enum language language)
+{
+    const struct experiment_result *result = &figure->row->result;
+    const struct capacity_search *search = &result->capacity;
+    const uint64_t servers = capacity_search_count_servers(search);
+    struct text text = TEXT_CLEARED(figure->text);
+    if (result->tuning.phase == CAPACITY_TUNED && servers > 1 && capacity_search_holds_room(search))
+        text_printf(&text, tr(language, "needs %s servers", "서버 %s대 필요"), GROUPED(servers));
+    else if (capacity_search_is_tight(search))
+        text_add(&text, tr(language, "tight", "빠듯함"));
+    else
+        text_add(&text, tradeoffs_get_outcome_label(search->initial.outcome, language));
 }
 
 static void describe_metric(struct tradeoffs_figure *figure, const struct tradeoffs_column *column,
@@ -124,8 +159,10 @@ static void describe_tradeoffs_cell(struct tradeoffs_report *report,
         return;
     if (column->kind == TRADEOFFS_CAPACITY)
         describe_capacity(figure, column, &row->result, report->language);
+    if (row->state == EXPLORE_ROW_DONE || capacity_search_has_headroom(&row->result.capacity))
+        figure->sized_row = row;
     if (row->state != EXPLORE_ROW_DONE &&
-        (column->kind != TRADEOFFS_VERDICT || !row->result.capacity.trial_count))
+        (column->kind != TRADEOFFS_VERDICT || !has_early_verdict(&row->result)))
         return;
     figure->row = row;
     if (!tradeoffs_verify_run(report->table, cell, &row->result, &error)) {
@@ -142,8 +179,7 @@ static void describe_tradeoffs_cell(struct tradeoffs_report *report,
     if (tradeoffs_is_tight(column, &row->result))
         figure->rank = TRADEOFFS_TIGHT;
     if (column->kind == TRADEOFFS_VERDICT)
-        text_add(&TEXT(figure->text), tradeoffs_get_outcome_label(
-                                          row->result.capacity.initial.outcome, report->language));
+        describe_verdict(figure, report->language);
     else if (column->kind == TRADEOFFS_METRIC)
         describe_metric(figure, column, report);
 }
@@ -278,7 +314,7 @@ void tradeoffs_append_marked_figure(struct text *to, const struct tradeoffs_figu
                                         [TRADEOFFS_GOOD] = "✓ ",
                                         [TRADEOFFS_TIGHT] = "! ",
                                         [TRADEOFFS_FAILURE] = "× "};
-    text_printf(to, "%s%s", marks[figure->rank], figure->text);
+    text_printf(to, "%s%s%s", marks[figure->rank], figure->is_estimated ? "≈" : "", figure->text);
 }
 
 const char *tradeoffs_get_legend(const struct tradeoffs_report *report)

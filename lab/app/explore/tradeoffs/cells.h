@@ -16,10 +16,13 @@ enum tradeoffs_rank {
 
 struct tradeoffs_figure {
     const struct explore_row *row; /* NULL while it is pending. */
+    /* The same row, as soon as its search knows the changes and the number of servers. */
+    const struct explore_row *sized_row;
     char text[TRADEOFFS_FIGURE_BYTES];
     const char *note; /* May be NULL. */
     enum tradeoffs_rank rank;
-    bool is_best; /* It is the best in its column, which does not mean that it is good. */
+    bool is_estimated; /* It is a limit that was estimated from a sample. */
+    bool is_best;      /* It is the best in its column, which does not mean that it is good. */
 };
 
 /* It points into Explore's rows, so it is valid until other rows are requested. */
@@ -46,6 +49,10 @@ struct tradeoffs_report {
 void tradeoffs_request_rows(struct explore *explore);
 void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore *explore,
                            enum language language);
+/* Returns the plan that Explore plays for the cell, with the changes that its search has chosen. */
+struct experiment_plan tradeoffs_make_tuned_plan(const struct tradeoffs *table,
+                                                 struct tradeoffs_cell cell,
+                                                 const struct explore_row *row);
 /* Appends the figure after the sign that shows its rank without color. */
 void tradeoffs_append_marked_figure(struct text *to, const struct tradeoffs_figure *figure);
 const char *tradeoffs_get_legend(const struct tradeoffs_report *report);

@@ -126,11 +126,27 @@ static void add_option_advice(struct advice *to, const struct experiment *experi
     }
 }
 
+/* Returns the controls that the option's search has changed, or none while it is running. */
+static uint32_t find_chosen_changes(const struct tradeoffs_report *report, int option)
+{
+    for (int i = 0; i < report->table->column_total; i++)
+        if (report->table->columns[i].kind != TRADEOFFS_METRIC &&
+            report->figures[option][i].sized_row)
+            return report->figures[option][i].sized_row->result.tuning.changes;
+    return 0;
+}
+
 struct advice tradeoffs_make_advice(const struct tradeoffs_report *report, int option)
 {
     struct advice advice = {0};
-    for (int i = report->table->is_cumulative ? 0 : option; i <= option; i++)
+    const struct tradeoffs_option *entry = &report->table->options[option];
+    bool includes_above =
+        report->table->is_cumulative && !experiment_is_tuned(report->experiment, &entry->plan);
+    for (int i = includes_above ? 0 : option; i <= option; i++)
         add_option_advice(&advice, report->experiment, &report->table->options[i]);
+    for (int i = 0; i < report->experiment->control_count; i++)
+        if (bitset_contains(find_chosen_changes(report, option), i))
+            advice_add_all(&advice, &entry->change_advice[i]);
     return advice;
 }
 

@@ -17,9 +17,32 @@ static void write_prose_json(struct json *json, const char *name, const char *pr
 static void append_cell_arguments(struct text *to, const struct tradeoffs_report *report,
                                   struct tradeoffs_cell cell, char separator)
 {
-    const struct experiment_plan plan = tradeoffs_make_playback_plan(report->table, cell);
+    const struct experiment_plan plan = tradeoffs_make_tuned_plan(
+        report->table, cell, report->figures[cell.option][cell.column].row);
     questions_append_arguments(to, report->experiment, separator);
     plan_append_settings_and_faults(to, report->experiment, &plan, separator);
+}
+
+static void write_capacity_json(struct json *json, const struct tradeoffs_column *column,
+                                const struct tradeoffs_figure *figure)
+{
+    const struct capacity_search *search = &figure->row->result.capacity;
+    const struct capacity_verdict *trial = tradeoffs_get_trial(column, &figure->row->result);
+    json_bool(json, "estimated",
+              column->kind == TRADEOFFS_VERDICT ? trial->is_sampled : figure->is_estimated);
+    if (capacity_search_holds_room(search))
+        json_u64(json, "servers", capacity_search_count_servers(search));
+    else
+        json_null(json, "servers");
+    json_open(json, "utilization_percent", '{');
+    for (enum capacity_cause cause = 0; cause < CAPACITY_RESOURCES; cause++) {
+        double share = trial->utilization[cause];
+        /* A trial that ended early has not measured every resource. */
+        if (share > 0)
+            json_u64(json, capacity_get_cause_name(cause),
+                     share < 1 ? (uint64_t)(100 * share) : 100);
+    }
+    json_close(json, '}');
 }
 
 static void write_tradeoffs_cell_json(struct json *json, const struct tradeoffs_report *report,
@@ -46,6 +69,8 @@ static void write_tradeoffs_cell_json(struct json *json, const struct tradeoffs_
         json_null(json, "value");
     if (cause != CAPACITY_CAUSES)
         json_string(json, "cause", capacity_get_cause_name(cause));
+    if (column->kind != TRADEOFFS_METRIC)
+        write_capacity_json(json, column, figure);
     json_bool(json, "best", figure->is_best);
     json_bool(json, "good", figure->rank == TRADEOFFS_GOOD);
     json_bool(json, "tight", figure->rank == TRADEOFFS_TIGHT);
@@ -63,7 +88,8 @@ static void write_tradeoffs_cell_json(struct json *json, const struct tradeoffs_
         json_string(json, "address", address.at);
     }
     if (has_script) {
-        char *script = experiment_make_probe_script(experiment, &row->plan, &row->result, probe);
+        const struct experiment_plan plan = tradeoffs_make_tuned_plan(report->table, cell, row);
+        char *script = experiment_make_probe_script(experiment, &plan, &row->result, probe);
         json_string(json, "script", script);
         free(script);
     }

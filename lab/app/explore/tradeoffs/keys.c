@@ -78,14 +78,33 @@ static void edit_first_field(struct model *model)
     tradeoffs_edit_field(model, 0);
 }
 
+static const struct explore_row *find_selected_cell_row(const struct explore *explore)
+{
+    const struct experiment_plan plan =
+        tradeoffs_make_plan(explore->experiment->tradeoffs, explore->tradeoffs.cursor);
+    return explore_rows_find(&explore->rows, &plan);
+}
+
+static struct experiment_plan make_selected_plan(const struct explore *explore)
+{
+    return tradeoffs_make_tuned_plan(explore->experiment->tradeoffs, explore->tradeoffs.cursor,
+                                     find_selected_cell_row(explore));
+}
+
 static void watch_selected_cell(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
     const struct tradeoffs_cell cell = explore->tradeoffs.cursor;
-    const struct explore_position position = {
-        .plan = tradeoffs_make_playback_plan(explore->experiment->tradeoffs, cell),
-        .tab = tradeoffs_get_tab(explore->experiment, cell),
-        .stop = EXPERIMENT_NONE};
+    const struct explore_position position = {.plan = make_selected_plan(explore),
+                                              .tab = tradeoffs_get_tab(explore->experiment, cell),
+                                              .stop = EXPERIMENT_NONE};
+    const struct explore_row *row = find_selected_cell_row(explore);
+    if (row && experiment_is_still_tuning(explore->experiment, &row->plan, &row->result)) {
+        text_add(&TEXT_CLEARED(model->message),
+                 tr(model->language, "The changes of this row are still being chosen.",
+                    "이 행에 필요한 변경을 아직 찾고 있습니다."));
+        return;
+    }
     explore->tradeoffs.state = TRADEOFFS_WATCHED;
     model->scroll = 0;
     explore_move_to_position(model, &position);
@@ -97,8 +116,7 @@ bool tradeoffs_shows_watched_cell(const struct explore *explore)
     const struct tradeoffs_cell cell = explore->tradeoffs.cursor;
     if (explore->tradeoffs.state != TRADEOFFS_WATCHED)
         return false;
-    const struct experiment_plan plan =
-        tradeoffs_make_playback_plan(explore->experiment->tradeoffs, cell);
+    const struct experiment_plan plan = make_selected_plan(explore);
     return plan_equals(explore->experiment, &plan, &explore->position.plan) &&
            explore->position.tab == tradeoffs_get_tab(explore->experiment, cell);
 }

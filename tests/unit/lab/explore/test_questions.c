@@ -147,7 +147,7 @@ static void an_included_question_carries_its_numbers_and_returns_to_its_parent(v
     page_wait(lab, SECOND_NS);
     assert_shows(lab, "최대 RAM");
     assert_false(tradeoffs_is_shown(&lab->model));
-    assert_address(lab, "#explore=persistence,question=size,data=100MB");
+    assert_address(lab, "#explore=persistence,question=size,data=100MB,persistence=both");
     press(lab, KEY_CODE_ESCAPE);
     type(lab, "[");
     assert_address(lab, "#explore=persistence,persistence=aof");
@@ -167,7 +167,7 @@ static void chat_verdicts_come_before_the_limits(void **state)
     (void)state;
     assert_true(open_link(lab, "#explore=websocket,question=chat,online=200,every=1s,write=40ms,"
                                "room=2&step=tradeoffs"));
-    while (!shows(lab, "raise two STOMP settings") && update_work(&lab->model))
+    while (!shows(lab, "× messages pile up") && update_work(&lab->model))
         continue;
     assert_shows(lab, "× messages pile up");
     assert_true(explore_is_computing(explore_get_state(&lab->model)));
@@ -175,6 +175,54 @@ static void chat_verdicts_come_before_the_limits(void **state)
     assert_shows(lab, "(threads)");
     assert_shows(lab, "(DB pool)");
     assert_hides(lab, "(measuring)");
+    close_lab(lab);
+}
+
+static struct lab *open_chat_answer(const char *numbers)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    char link[LINE_BYTES] = "";
+    text_printf(&TEXT(link), "#explore=websocket,question=chat,%s&step=tradeoffs", numbers);
+    assert_true(open_link(lab, link));
+    finish_frame(lab);
+    assert_int_equal(lab->model.scroll_most, 0);
+    return lab;
+}
+
+/* The search first tries a larger broker cache against the busy CPU, and has to drop it again. */
+static void a_large_room_gets_only_the_change_that_helps(void **state)
+{
+    struct lab *lab = open_chat_answer("online=300,every=5s,write=5ms,room=300");
+    (void)state;
+    assert_shows(lab, "one server with compression off is enough");
+    assert_shows(lab, "≈260 (bursts)");
+    assert_shows(lab, "sample.");
+    type(lab, "i");
+    assert_hides(lab, "ChannelRegistration");
+    assert_shows(lab, "jakarta.servlet");
+    type(lab, "i");
+    press(lab, KEY_CODE_ENTER);
+    assert_address(lab, "#explore=websocket,question=chat,online=300,every=5s,write=5ms,room=300,"
+                        "setup=needed,compression=off");
+    close_lab(lab);
+}
+
+static void a_tight_server_is_not_enough(void **state)
+{
+    struct lab *lab = open_chat_answer("online=3000,cores=1,ram=1GiB,every=60s,write=5ms,room=2");
+    (void)state;
+    assert_shows(lab, "! tight");
+    assert_shows(lab, "2 servers with 448 MiB of heap and compression off");
+    assert_hides(lab, "≈");
+    close_lab(lab);
+}
+
+static void a_room_that_exceeds_a_server_gets_no_server_count(void **state)
+{
+    struct lab *lab = open_chat_answer("online=500,cores=1,every=1s,room=500");
+    (void)state;
+    assert_shows(lab, "Use smaller rooms");
+    assert_hides(lab, "× needs");
     close_lab(lab);
 }
 
@@ -204,6 +252,9 @@ int main(void)
         cmocka_unit_test(the_key_opens_the_current_tabs_question_and_then_the_next),
         cmocka_unit_test(an_included_question_carries_its_numbers_and_returns_to_its_parent),
         cmocka_unit_test(chat_verdicts_come_before_the_limits),
+        cmocka_unit_test(a_large_room_gets_only_the_change_that_helps),
+        cmocka_unit_test(a_tight_server_is_not_enough),
+        cmocka_unit_test(a_room_that_exceeds_a_server_gets_no_server_count),
         cmocka_unit_test(released_links_open_the_released_table),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
