@@ -104,6 +104,18 @@ class Verdicts(unittest.TestCase):
                       "ok = set redis x = 1 nx; if ok == 0 return busy; expire redis x 3s"):
             self.expect("broken", f"{claim}; {RACY}; delete redis x", invariant="t.lost_updates == 0")
 
+    def test_a_guard_that_is_never_deleted_can_expire(self):
+        for guard in ("ok = set redis x = 1 nx ttl=2s; if ok == 0 return again", "c = incr redis x by=2 ttl=10min; if c > 2 return again",
+                      "c = incr redis x; if c > 1 return again; expire redis x 5s"):
+            row = self.expect("broken", f"{guard}; n = select t 1; if n == 5 {ATOMIC}", invariant="t.sum == 4")
+            self.assertIn("W", row["shortest_broken"])
+            self.expect("safe", f"{guard}; {ATOMIC} where value == 5", invariant="t.sum == 4")
+
+    def test_a_safe_verdict_names_a_ttl_that_it_did_not_test(self):
+        for ttl, setup, is_named in (("", "", False), ("ttl=3s", "", False), ("ttl=48h", "", True), ("ttl=3s", "no-stalls", True)):
+            done = run("explore --compare", f"ok = set redis x = 1 nx {ttl}; if ok == 0 return again; {ATOMIC}", setup=setup)
+            self.assertEqual("until a key expires" in " ".join(done.stdout.split()), is_named, done.stdout)
+
     def test_a_caught_wait_for_a_row_lock_can_run_out(self):
         world = {"setup": "add table guard on db rows=1", "invariant": "t.sum == 3"}
         for handler in ("catch lock-timeout", "timeout=2s catch timeout"):

@@ -112,6 +112,7 @@ void coverage_record_event(struct race_coverage *coverage, const struct race_run
         route->started_lines |= 1u << line;
     if (event->kind == REQUEST_STEP_STARTED) {
         coverage->scope.has_untested_deadline |= !stall_can_reach_deadlines(run->race, step);
+        coverage->scope.has_untested_ttl |= !stall_can_reach_ttl(run->race, code, line, step);
         /* The request that starts first gets the lower id, so only one of the cases is listed. */
         if (step_is_sql(step) && (event->flags & REQUEST_EVENT_HAS_KEY) &&
             (run->order[0] == 'a' || !run->race->requests[0].client))

@@ -9,7 +9,8 @@
 #include "lab/search/interleavings/coverage.h"
 #include "lab/search/interleavings/stall.h"
 
-#define INITIAL_CAPACITY 64
+#define INITIAL_CAPACITY  64
+#define STALL_CHECKPOINTS 16
 
 struct order_search {
     const struct race *race;
@@ -24,6 +25,10 @@ struct order_search {
     struct order_counts counts;
     struct race_coverage coverage;
     struct race_run run;
+    /* Every second of a stall is simulated, and thousands of orders can start with the same stall,
+     * so they continue from a copy of the state after it. */
+    struct race_run checkpoints[STALL_CHECKPOINTS];
+    int checkpoint_count;
 };
 
 /* Returns false if the set has the signature already. */
@@ -79,9 +84,35 @@ void order_search_close(struct order_search *search)
     if (!search)
         return;
     race_run_close(&search->run);
+    for (int i = 0; i < search->checkpoint_count; i++)
+        race_run_close(&search->checkpoints[i]);
     free(search->prefixes);
     free(search->signatures);
     free(search);
+}
+
+static void play_order_prefix(struct order_search *search, const char *prefix)
+{
+    struct race_run *run = &search->run;
+    const struct race_run *latest = NULL;
+    for (int i = 0; i < search->checkpoint_count; i++) {
+        const struct race_run *checkpoint = &search->checkpoints[i];
+        if (checkpoint->session &&
+            strncmp(checkpoint->order, prefix, (size_t)checkpoint->move_count) == 0)
+            latest = checkpoint;
+    }
+    if (latest)
+        race_run_copy(run, latest);
+    else
+        race_run_open(run, search->race);
+    run->coverage = &search->coverage;
+    for (const char *move = prefix + run->move_count; *move && run->outcome == ORDER_UNFINISHED;
+         move++) {
+        race_play_move(run, *move);
+        if (run->steps[run->move_count - 1].stall.is_guard && run->outcome == ORDER_UNFINISHED &&
+            search->checkpoint_count < STALL_CHECKPOINTS)
+            race_run_copy(&search->checkpoints[search->checkpoint_count++], run);
+    }
 }
 
 static void play_default_moves(struct order_search *search)
@@ -163,11 +194,7 @@ const struct race_run *order_search_play_next(struct order_search *search)
         decide_search_verdict(search);
         return NULL;
     }
-    race_run_open(&search->run, search->race);
-    search->run.coverage = &search->coverage;
-    for (const char *move = search->prefixes[search->next++];
-         *move && search->run.outcome == ORDER_UNFINISHED; move++)
-        race_play_move(&search->run, *move);
+    play_order_prefix(search, search->prefixes[search->next++]);
     play_default_moves(search);
     count_outcome(search);
     return &search->run;

@@ -253,24 +253,41 @@ static void finish_move(struct race_run *run, int moving_side, uint64_t wait_ns)
 
 /* --- Playing ---------------------------------------------------------------------------------- */
 
+/* Gives the run its own copy of `from`, in the memory of `spare` if that is not NULL. */
+static bool copy_race_session(struct race_run *run, const struct session *from,
+                              struct session *spare)
+{
+    const struct session_options options = {.spare = spare,
+                                            .file = session_file(run->race->start),
+                                            .events_max = session_events(run->race->start) +
+                                                          ORDER_MAX_EVENTS};
+    run->session = session_copy(from, 0, &options, &run->error);
+    if (!run->session) {
+        run->outcome = ORDER_ERROR;
+        return false;
+    }
+    run->watch.user = run;
+    race_get_world(run)->outside->watch = &run->watch;
+    return true;
+}
+
 void race_run_open(struct race_run *run, const struct race *race)
 {
-    const struct session_options options = {.spare = run->session,
-                                            .file = session_file(race->start),
-                                            .events_max =
-                                                session_events(race->start) + ORDER_MAX_EVENTS};
-    *run = (struct race_run){.race = race, .watch = {.listener = race_record_event, .user = run}};
+    struct session *spare = run->session;
+    *run = (struct race_run){.race = race, .watch = {.listener = race_record_event}};
     for (int i = 0; i < RACE_SIDES; i++)
         run->sides[i] = (struct race_side){
             .state = race->requests[i].client ? SIDE_UNSENT : SIDE_ARRIVING, .step = -1};
-    run->session = session_copy(race->start, 0, &options, &run->error);
-    if (!run->session) {
-        run->outcome = ORDER_ERROR;
-        return;
-    }
-    race_get_world(run)->outside->watch = &run->watch;
-    if (!race->requests[0].client || !race->requests[1].client)
+    if (copy_race_session(run, race->start, spare) &&
+        (!race->requests[0].client || !race->requests[1].client))
         finish_move(run, RACE_NO_SIDE, 0);
+}
+
+void race_run_copy(struct race_run *run, const struct race_run *from)
+{
+    struct session *spare = run->session;
+    *run = *from;
+    copy_race_session(run, from->session, spare);
 }
 
 void race_run_close(struct race_run *run)

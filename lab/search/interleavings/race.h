@@ -73,6 +73,7 @@ struct lock_deadline {
     /* `move_count` is the number of moves in the order when the deadline was set. */
     int side, move_count;
     bool is_lease;
+    bool is_guard; /* The lease is the TTL of a key that the route never deletes. */
 };
 
 /* The effect of one move of an order. For a move that is not a line, only `status` and `stall`
@@ -103,7 +104,7 @@ struct race_side {
     int failed_step;          /* The index of its last move that had an error. */
     bool has_failed;          /* It has ended, and its outcome is an error. */
     bool has_timed_out_in_deadlock;
-    /* Indexed by the line of a lock or of its `del`. */
+    /* Indexed by the line of a lock, of its `del`, or of the claim of a key without one. */
     struct lock_deadline deadlines[ROUTE_LINES_MAX];
 };
 
@@ -142,6 +143,8 @@ struct race_run {
 
 /* Starts an empty order. `run` is zeroed or open, and an open one's memory is reused. */
 void race_run_open(struct race_run *run, const struct race *race);
+/* Continues from the moves that `from` has played. `run` is zeroed or open. */
+void race_run_copy(struct race_run *run, const struct race_run *from);
 void race_run_close(struct race_run *run);
 /* Writes the letters of the moves that are possible now. There is at least one, unless the order
  * has its outcome. */

@@ -32,6 +32,34 @@ static unsigned find_release_of_key(const struct route_definition *code, unsigne
     return 0;
 }
 
+/* Returns the index of the deadline at which this line's TTL ends, or -1 if no stall should reach
+ * it. A key that is never deleted still guards the code after it if the route keeps the result of
+ * its claim. A key that lives for a day is an idempotency key, which outlasts any stall. */
+static int find_deadline_of_ttl(const struct route_definition *code, unsigned line)
+{
+    const struct route_step *step = &code->lines[line].step;
+    if (step_option(step, OPTION_TTL, TIME_NEVER) >= STALL_MAX_NS ||
+        (!step_claims_key(step) && step->type != STEP_EXPIRE))
+        return -1;
+    const unsigned release = find_release_of_key(code, line);
+    if (release != 0)
+        return (int)release;
+    for (int i = (int)line; i >= 0; i--) {
+        const struct route_line *claim = &code->lines[i];
+        if (step_claims_key(&claim->step) && claim->step.name == step->name && claim->variable != 0)
+            return i;
+    }
+    return -1;
+}
+
+/* An `incr` has created its key if the result equals the increment. */
+static bool has_started_ttl(const struct route_step *step, const struct request_event *event)
+{
+    const bool has_increment = step->type == STEP_INCR && step->value.left.type == TERM_NUMBER;
+    return event->kind == REQUEST_STEP_DONE &&
+           event->value == (has_increment ? step->value.left.number : 1);
+}
+
 /* Returns how long the statement waits for a row lock if the route continues after that timeout,
  * and otherwise 0.  An uncaught timeout only rolls the request back. */
 static uint64_t get_caught_wait_ns(const struct world *world, const struct route_line *line)
@@ -61,6 +89,19 @@ bool stall_can_reach_deadlines(const struct race *race, const struct route_step 
     return longest_ns <= (race->has_no_stalls ? 0 : STALL_MAX_NS);
 }
 
+bool stall_can_reach_ttl(const struct race *race, const struct route_definition *code,
+                         unsigned line, const struct route_step *step)
+{
+    if (!step_has_option(step, OPTION_TTL))
+        return true;
+    const bool is_stepped =
+        code->route == race->requests[0].route || code->route == race->requests[1].route;
+    const enum term_type increment = step->type == STEP_INCR ? step->value.left.type : TERM_ABSENT;
+    return is_stepped && !race->has_no_stalls && step == &code->lines[line].step &&
+           (increment == TERM_ABSENT || increment == TERM_NUMBER) &&
+           find_deadline_of_ttl(code, line) >= 0;
+}
+
 void stall_record_event(struct race_run *run, int side, const struct request_event *event)
 {
     const struct world *world = race_get_world(run);
@@ -76,18 +117,15 @@ void stall_record_event(struct race_run *run, int side, const struct request_eve
     struct lock_deadline deadline = {.side = side, .move_count = run->move_count};
     if (step->type == STEP_DEL)
         deadlines[line].time_ns = 0;
-    /* A key that lives for a day is an idempotency key, which is deleted only after a failure. */
-    const bool sets_lease = event->kind == REQUEST_STEP_DONE &&
-                            step_option(step, OPTION_TTL, TIME_NEVER) < STALL_MAX_NS &&
-                            (step_claims_key(step) || step->type == STEP_EXPIRE) &&
-                            event->value == 1;
-    if (sets_lease && find_release_of_key(code, line)) {
+    const int ttl_index = has_started_ttl(step, event) ? find_deadline_of_ttl(code, line) : -1;
+    if (ttl_index >= 0) {
         /* Redis counts a TTL in whole milliseconds, and `jitter` can lengthen it. */
         const uint64_t ttl_ns = step->options[OPTION_TTL];
         deadline.time_ns =
             world->now_ns + ttl_ns + (step_has_option(step, OPTION_JITTER) ? ttl_ns : MS_NS);
         deadline.is_lease = true;
-        deadlines[find_release_of_key(code, line)] = deadline;
+        deadline.is_guard = find_release_of_key(code, line) == 0;
+        deadlines[ttl_index] = deadline;
     }
     if (step_is_sql(step)) {
         const uint64_t wait_ns = get_caught_wait_ns(world, &code->lines[line]);

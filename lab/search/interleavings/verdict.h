@@ -62,6 +62,7 @@ struct race_scope {
     bool has_violating_deadlock; /* An invariant is violated after a deadlock. */
     bool has_failed_victim;      /* A request has not recovered from a deadlock. */
     bool has_untested_deadline;  /* No stall can reach the end of a `wait=` or a `lease=`. */
+    bool has_untested_ttl;       /* No stall lets one of the keys expire. */
 };
 
 /* The English label is also the value in JSON. */

@@ -86,6 +86,10 @@ const char *stepper_get_stall_label(const struct lock_deadline *deadline, enum l
         {{{"A's wait times out", "A의 대기 시간 초과"}},
          {{"B's wait times out", "B의 대기 시간 초과"}}},
         {{{"A's lease expires", "A의 리스 만료"}}, {{"B's lease expires", "B의 리스 만료"}}}};
+    static const struct words guard_labels[RACE_SIDES] = {{{"A's key expires", "A의 키 만료"}},
+                                                          {{"B's key expires", "B의 키 만료"}}};
+    if (deadline->is_guard)
+        return guard_labels[deadline->side].in[language];
     return labels[deadline->is_lease][deadline->side].in[language];
 }
 

@@ -68,6 +68,10 @@ static void append_verdict_reasons(struct text *to, const struct order_counts *c
     if (counts->verdict == RACE_SAFE && counts->scope.has_untested_deadline)
         text_add(to, tr(language, " This assumes that time passes only through the file's actions.",
                         " 파일에 적힌 동작으로만 시간이 흐른다고 가정한 결과입니다."));
+    else if ((counts->verdict == RACE_SAFE || counts->needs_only_retry) &&
+             counts->scope.has_untested_ttl)
+        text_add(to, tr(language, " This assumes that no request stalls until a key expires.",
+                        " 키가 만료될 때까지 멈추는 요청은 없다고 가정한 결과입니다."));
     for (enum race_gap_kind kind = 0; kind < RACE_GAP_KINDS; kind++) {
         if (counts->verdict != RACE_INCONCLUSIVE || !counts->scope.gaps[kind].is_found)
             continue;
