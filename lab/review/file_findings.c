@@ -31,6 +31,8 @@ static void no_effect_finding_add(struct review *review, const struct fact *fact
                           : TR("The app ignores this setting.", "앱이 이 설정을 무시합니다."));
     finding->lesson =
         component_find(review->search->world, fact->target) ? "retry-storm" : "ten-connections";
+    if (word_listed(fact->target, "inbound_threads outbound_threads"))
+        finding->lesson = "connections";
     finding_cite(finding, fact);
     if (version && version->file && fact->related_file && version->line == fact->related_line &&
         strcmp(version->file, fact->related_file) == 0)

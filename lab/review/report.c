@@ -216,6 +216,11 @@ static void report_write(struct writer *writer)
             writer, HEADING, "", "%s",
             TR("No fault could be tried, so this report does not show that the project is safe.",
                "시험할 수 있는 장애가 없었으므로 프로젝트가 안전하다는 뜻은 아닙니다."));
+    else if (review->finding_count == 0 && review->facts.untested.count > 0)
+        report_printf(writer, HEADING, "", "%s",
+                      TR("Some services were not reviewed, so this report does not show that the "
+                         "project is safe.",
+                         "검토하지 않은 서비스가 있으므로 프로젝트가 안전하다는 뜻은 아닙니다."));
     else if (review->finding_count == 0)
         report_printf(
             writer, HEADING, "",

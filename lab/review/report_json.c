@@ -119,6 +119,7 @@ void review_write_json(const struct review *review, FILE *out)
     write_json_name_list(&json, "unmatched_apps", &review->unmatched);
     write_json_name_list(&json, "unmatched_modules", &review->facts.unmatched_modules);
     write_json_name_list(&json, "unreached_apps", &review->unreached);
+    write_json_name_list(&json, "untested_services", &review->facts.untested);
     write_json_name_list(&json, "files", &review->facts.files);
     json_u64(&json, "source_files", review->source_file_count);
     json_open(&json, "components", '[');

@@ -130,6 +130,10 @@ void report_model(struct writer *writer)
                  TR("No route was read, so no requests simulated",
                     "경로를 읽지 못해 요청을 시뮬레이션하지 않은 앱"),
                  &review->unreached);
+    report_names(writer,
+                 TR("Not simulated as configured, so not reviewed",
+                    "설정대로 시뮬레이션하지 못해 검토하지 않은 서비스"),
+                 &facts->untested);
     unread_write(writer);
     if (!writer->shows_all)
         return;

@@ -99,6 +99,18 @@ static void pool_size_append(const struct review *review, uint32_t id, const cha
                     label, value.digits);
 }
 
+static void stomp_threads_append(const struct review *review, uint32_t id, struct text *out)
+{
+    if (parameter_get(review->search->world, id, SERVER_INBOUND_THREADS) != 0 ||
+        review_unknown(review, review_name(review, id), "inbound_threads", NULL))
+        pool_size_append(review, id, "inbound_threads",
+                         TR("STOMP handler threads", "STOMP 핸들러 스레드"), out);
+    else
+        text_printf(
+            out, TR("%sSTOMP with 2 handler threads per core", "%sSTOMP, 코어당 핸들러 스레드 2개"),
+            out->used ? ", " : "");
+}
+
 static void summary_write(const struct review *review, uint32_t id,
                           struct review_component *component)
 {
@@ -123,12 +135,7 @@ static void summary_write(const struct review *review, uint32_t id,
     if (review_has_threads(review, id) && !review_fact(review, id, FACT_JOBS, NULL))
         pool_size_append(review, id, "maxThreads", TR("max threads", "최대 스레드"), out);
     if (is_server && parameter_get(world, id, SERVER_STACK) == STACK_STOMP)
-        text_printf(out,
-                    review_unknown(review, review_name(review, id), "inbound_threads", NULL)
-                        ? TR("%sSTOMP with its own thread pool", "%sSTOMP, 자체 스레드 풀")
-                        : TR("%sSTOMP with 2 handler threads per core",
-                             "%sSTOMP, 코어당 핸들러 스레드 2개"),
-                    out->used ? ", " : "");
+        stomp_threads_append(review, id, out);
     if (has_database && review_fact(review, id, FACT_SPRING, NULL) &&
         !review_fact(review, id, FACT_OTHER_POOL, NULL))
         pool_size_append(review, id, "maximumPoolSize", TR("pool", "커넥션 풀"), out);

@@ -2,6 +2,7 @@
 """Checks what is imported from Compose files and manifests.  Usage: check_deploy.py OUTAGE"""
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -47,6 +48,33 @@ def module(folder: str, threads: int) -> dict[str, str]:
             f"{folder}/src/main/java/Main.java": "@SpringBootApplication class Main {}\n",
             f"{folder}/src/main/resources/application.properties":
                 f"server.tomcat.threads.max={threads}\n"}
+
+
+def redis_scripts(**scripts: str) -> dict[str, str]:
+    """Returns a Compose file in which each service runs its script in the Redis image."""
+    return {"compose.yml": "services:\n" + "".join(
+        f"  {name}: {{image: redis, command: [sh, -c, {json.dumps(script)}]}}\n"
+        for name, script in scripts.items())}
+
+
+def sentinel_script(address: str) -> str:
+    return (f"printf 'sentinel %s\\n' 'resolve-hostnames yes' 'monitor m {address} 2' > s.conf; "
+            "redis-sentinel s.conf")
+
+
+def stomp_app(code: str, boot: str = "3.4.1", extension: str = "java") -> dict[str, str]:
+    return {**module(".", 9), "./build.gradle": BUILD.replace("3.4.1", boot),
+            f"src/main/java/Ws.{extension}":
+                f"@EnableWebSocketMessageBroker class Ws {{\n{code}\n}}"}
+
+
+def channel(direction: str, body: str) -> str:
+    return f"public void configureClient{direction}boundChannel(Registration r) {{ {body}; }}\n"
+
+
+def pool_method(head: str, size: str) -> str:
+    return (f"{head} {{ var p = new ThreadPoolTaskExecutor(); p.setCorePoolSize({size}); "
+            "return p; }\n")
 
 
 def workload(name: str, container: str, pod: str = "") -> str:
@@ -269,6 +297,125 @@ spec: {scaleTargetRef: {name: web}, maxReplicas: 4, targetCPUUtilizationPercenta
             self.assertIn(expected, text)
         self.assertNotIn("to=e op=set", text)
         self.assertNotIn("was not found", text)
+
+    def test_master_at_the_hosts_address(self) -> None:
+        for options, address, is_watched, is_assumed in (
+                ("--replica-announce-ip 10.1.1.7", "10.1.1.7 7001", True, False),
+                ("/r.conf", "box.example 7001", True, False),
+                ("--save ''", "10.1.1.7 7001", True, True),
+                ("--replica-announce-ip 10.1.1.7", "10.1.1.7 6379", False, False),
+                ("--replica-announce-ip 10.1.1.7", "10.1.1.8 7001", False, False),
+                ("--replicaof 10.1.1.8 7001", "10.1.1.8 7001", False, False)):
+            files = redis_scripts(s=sentinel_script(address),
+                                  b=f"redis-server --replicaof {address}")
+            files["r.conf"] = 'slave-announce-ip "box.example"\n'
+            files["compose.yml"] += (f"  a: {{image: redis, command: redis-server {options}, "
+                                     "ports: ['7001:6379'], volumes: ['./r.conf:/r.conf']}\n")
+            text = self.outage(files, "import", "compose.yml")
+            self.assertEqual(("watch=a" in text, "replicaof=a" in text, "Docker host" in text),
+                             (is_watched, is_watched, is_assumed), text)
+
+    def test_redis_beside_sentinel(self) -> None:
+        files = redis_scripts(
+            a=f"redis-server --appendonly yes & {sentinel_script('127.0.0.1 6379')}",
+            b=f"({sentinel_script('a 6379')}) &\nexec redis-server --replicaof a 6379",
+            c=f"redis-server --slaveof a 6379 --daemonize yes && {sentinel_script('a 6379')}",
+            d=f"redis-server --slaveof a 6379; {sentinel_script('a 6379')}")
+        text = self.outage(files, "import", "compose.yml")
+        for name in "abc":
+            self.assertIn(f"add sentinel {name}-sentinel on {name}-host watch=a quorum=2", text)
+        self.assertIn("add store a on a-host appendonly=yes", text)
+        self.assertIn("never starts d-sentinel", text)
+        story = "set c replica-priority=0\nset d replica-priority=0\nat 15s kill a\nrun 70s\n"
+        self.outage({"w.lab": text + story + "expect b.role == master\n"}, "run", "w.lab")
+
+    def test_whole_group_in_one_container(self) -> None:
+        world = self.world(redis_scripts(
+            a="redis-server --port 7001 & redis-server --port 7002 --replicaof localhost 7001 & "
+              + sentinel_script("a 7001")))
+        self.assertIn("replicaof=a ", world["a-redis"])
+        self.assertIn("watch=a ", world["a-sentinel"])
+
+    def test_written_redis_conf(self) -> None:
+        lines = "appendonly yes\nmaxmemory 64mb\n"
+        writers = (
+            "echo appendonly yes >>r.conf && echo 'maxmemory 64mb' >> ./r.conf",
+            "echo 'appendfsync no' > r.conf; echo -e 'appendonly yes\\nmaxmemory 64mb' > r.conf",
+            "printf '%s %s\\n' appendonly yes maxmemory 64mb | tee /data/r.conf > /dev/null",
+            f"# Don't start redis-server yet.\ncat <<'END' > r.conf\n{lines}END",
+            f"cd /etc\ncat > /etc/r.conf <<-END\n{lines}\tEND\necho 'appendonly no' > other.conf",
+            "{ echo appendonly yes; echo maxmemory 64mb; } > r.conf 2>&1",
+            "cp /base.conf r.conf; echo maxmemory 64mb >> r.conf")
+        for script in (*(f"{writer}\nredis-server r.conf" for writer in writers),
+                       f"redis-server - <<END\n{lines}END"):
+            text = redis_scripts(a=script)["compose.yml"].replace(
+                "command:", "volumes: ['./base.conf:/base.conf'], command:")
+            line = self.world({"compose.yml": text, "base.conf": "appendonly yes\n"})["a"]
+            self.assertEqual(sorted(re.findall(r"(?:append|max)\S+", line)),
+                             ["appendonly=yes", "maxmemory=64mb"], script)
+        for edit in ("sed -i s/yes/no/ r.conf", "envsubst < /t >> r.conf",
+                     "[ -f /x ] && echo appendonly no >> r.conf"):
+            files = redis_scripts(a=f"echo appendonly yes > r.conf; {edit}; redis-server r.conf")
+            self.assertIn("file is unknown", self.outage(files, "import", "compose.yml"))
+
+    def test_sentinels_outside_the_files(self) -> None:
+        for nodes, count in (("'x:26379, y:26379, z:26379'", 3), ("'${NODES}'", 3),
+                             (str([f"10.0.0.1:{26379 + i}" for i in range(5)]), 5)):
+            settings = f"spring.data.redis: {{host: old, sentinel: {{master: m, nodes: {nodes}}}}}"
+            world = self.world({**module("a", 9), **module("b", 9),
+                                "a/src/main/resources/application.yml": settings,
+                                "b/src/main/resources/application.yml": settings})
+            names = [f"sentinel-{i + 1}" for i in range(count)]
+            for app in "ab":
+                self.assertIn(f"via={','.join(names)} ", world[app])
+            self.assertIn(f"watch=redis quorum={count // 2 + 1} ", world[names[-1]])
+            self.assertIn("replicaof=redis ", world["redis-replica"])
+
+    def test_review_names_what_it_skipped(self) -> None:
+        files = {**module(".", 9), **redis_scripts(s=sentinel_script("elsewhere 6379"))}
+        self.assertEqual(self.review(files)["untested_services"], ["s"])
+        text = self.outage(files, "review", "--load", "5/s")
+        self.assertIn("so not reviewed: s\n", text)
+        self.assertNotIn("found nothing", text)
+
+    def stomp_threads(self, files: dict[str, str]) -> str:
+        """Returns both pool sizes, with `auto` for an unknown one and `-` for the default."""
+        text = self.outage(files, "import", ".")
+        return " ".join([*re.findall(rf"{side}bound_threads=(\w+)", text), "-"][0]
+                        for side in ("in", "out"))
+
+    def test_stomp_pools(self) -> None:
+        timer = "@Bean ThreadPoolTaskScheduler timer() { return new ThreadPoolTaskScheduler(); }\n"
+        sized = channel("In", "r.taskExecutor().corePoolSize(24)")
+        mail = "@Bean ThreadPoolTaskExecutor mail()"
+        named = '@Bean(name = "applicationTaskExecutor") AsyncTaskExecutor a()'
+        for code, threads in (
+                (sized, "24 -"), (sized + timer, "1 1"),
+                (sized + '@Profile("other") ' + timer, "24 -"),
+                (sized + '@ConditionalOnProperty("x") ' + timer, "auto auto"),
+                (sized + timer + pool_method(mail, "3"), "24 -"),
+                (sized + timer + pool_method(named, "6"), "6 6"),
+                (pool_method("@Bean Executor mail()", "3"), "- -"),
+                ("static final int N = 5;" + pool_method(mail, "N"), "5 5"),
+                ('@Value("${server.tomcat.threads.max:2}") int n;' + pool_method(mail, "n"), "9 9"),
+                (pool_method(mail, "2 * cores()"), "auto auto"),
+                (timer + pool_method("Executor pool(String name, int n)", "n")
+                 + channel("In", 'r.executor(pool("in", 20))')
+                 + channel("Out", 'r.executor(pool("out", 10))'), "20 10"),
+                (timer + channel("In", "r.executor(Executors.newFixedThreadPool(7))"), "7 1"),
+                (timer + pool_method(mail, "3") + '@Qualifier("mail") private Executor e;'
+                 + channel("Out", "r.executor(this.e)"), "- 3"),
+                (channel("In", "r.executor(Pools.chat())"), "auto -")):
+            self.assertEqual(self.stomp_threads(stomp_app(code)), threads, code)
+        self.assertEqual(self.stomp_threads(stomp_app(sized + timer, boot="3.2.12")), "24 -")
+        fix = channel("In", "r.executor(Executors.newFixedThreadPool(7))")
+        for boot, threads in ("3.3.13", "1 1"), ("3.4.0", "7 1"):
+            files = {**stomp_app(sized + timer, boot), "src/main/java/Z.java": f"class Z {{{fix}}}"}
+            self.assertEqual(self.stomp_threads(files), threads)
+        kotlin = "@Bean\nfun timer() = ThreadPoolTaskScheduler().apply {\npoolSize = 3\nstart()\n}"
+        self.assertEqual(self.stomp_threads(stomp_app(kotlin, extension="kt")), "3 3")
+        self.assertIn("has no effect",
+                      self.outage(stomp_app(sized + timer), "review", "--load", "5/s"))
 
 
 if __name__ == "__main__":

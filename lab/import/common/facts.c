@@ -68,6 +68,13 @@ static void add_once(struct variables *list, char *text, const char *value)
         variables_add(list, text, value);
 }
 
+void import_mark_untested(struct import *import, const char *service)
+{
+    char *name = xstrdup(service);
+    add_once(&import->facts.untested, name, "");
+    free(name);
+}
+
 void import_file_read(struct import *import, const char *path)
 {
     char *short_path = xstrdup(import_short_path(import, path));
@@ -173,6 +180,7 @@ void facts_free(struct facts *facts)
     variables_free(&facts->deployment);
     variables_free(&facts->other_deployments);
     variables_free(&facts->unmatched_modules);
+    variables_free(&facts->untested);
     variables_free(&facts->variants);
     variables_free(&facts->assumptions);
     variables_free(&facts->notes);

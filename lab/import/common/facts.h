@@ -153,6 +153,7 @@ struct facts {
     bool is_development; /* The chosen Compose file does not look like a production deployment. */
     struct variables variants; /* These manifests define a workload again, which is ignored. */
     struct variables unmatched_modules; /* The names are folders of apps that no service runs. */
+    struct variables untested; /* The names are services whose failure the model cannot show. */
 };
 
 struct import;
@@ -172,6 +173,7 @@ void import_unknown_fact(struct import *import, const char *key, const char *tar
 /* Adds a fact that has no target, text or location. */
 void import_flag(struct import *import, const char *key);
 void import_file_read(struct import *import, const char *path);
+void import_mark_untested(struct import *import, const char *service);
 /* Each adds one sentence. */
 void import_assume(struct import *import, const char *format, ...)
     __attribute__((format(printf, 2, 3)));

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "lab/import/project/compose/backends.h"
+#include "lab/import/project/compose/world.h"
 #include "sim/engine/ascii.h"
 
 #define TR(en, ko) tr(compose->import->language, en, ko)
@@ -68,6 +69,9 @@ unsigned long compose_wrong_redis_port(const struct compose *compose, const char
     const int found = compose_find(compose, address, bytes);
     const unsigned long port = strtoul(address + bytes, NULL, 10);
     const bool is_redis = found >= 0 && compose->services[found].type == PART_STORE;
+    if (is_redis && compose->services[found].container &&
+        compose_find_redis_in(compose, &compose->services[found], port) >= 0)
+        return 0;
     return is_redis && compose_is_wrong_port(compose, &compose->services[found], port) ? port : 0;
 }
 

@@ -62,6 +62,11 @@ bool host_is_local(const char *host)
            strcmp(host, "host.docker.internal") == 0 || strcmp(host, "172.17.0.1") == 0;
 }
 
+bool host_is_ipv4(const char *host)
+{
+    return strchr(host, '.') && host[strspn(host, "0123456789.")] == 0;
+}
+
 static bool is_of_kind(const struct compose_service *service, const struct backend *backend)
 {
     if (backend->type == PART_STAND_IN)
@@ -313,12 +318,15 @@ static void find_spring_backends(struct compose *compose, struct compose_service
                    {FEATURE_MONGO, MONGO}};
     const struct properties *properties = &service->spring->properties;
     /* The database comes first among the calls, and standard keys before the app's own. */
-    for (unsigned pass = 0; pass < 3; pass++)
+    for (unsigned pass = 0; pass < 3; pass++) {
+        if (pass == 1)
+            compose_sentinel_nodes_follow(compose, service);
         for (uint32_t i = 0; i < properties->active_count; i++) {
             const char *key = properties->active[i]->key;
             if (pass == (strncmp(key, "spring", 6) != 0 ? 2 : strstr(key, "datasource") ? 0U : 1U))
                 follow_property(compose, service, properties->active[i]);
         }
+    }
     if (spring_depends_on(service, "data-jpa|data.jpa|jdbc|mybatis|jooq|r2dbc") &&
         !has_embedded_database(service))
         connect_default_backend(compose, service, backend_of_driver(service), service->source);

@@ -14,12 +14,18 @@ struct address {
 /* Parses HOST[:PORT], which may follow a scheme and credentials. */
 struct address address_parse(const char *text);
 bool host_is_local(const char *host);
+bool host_is_ipv4(const char *host);
 /* Adds a service that runs outside the deployment. Returns its index, or -1 if there is no room. */
 int compose_add_external(struct compose *compose, const char *name, enum compose_service_type type,
                          struct source_line source);
 /* Records an assumption for each backend that the model connects although the app's address for it
  * cannot work. Call it after all components are generated. */
 void compose_addresses_check(const struct compose *compose, const struct compose_service *service);
+
+/* --- sentinel_nodes.c --- */
+
+/* Call it before following the app's other settings, because Sentinels override a Redis host. */
+void compose_sentinel_nodes_follow(struct compose *compose, struct compose_service *app);
 
 /* --- source_dependencies.c --- */
 

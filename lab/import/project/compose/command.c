@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
-#include "lab/import/project/compose/file.h"
+#include "lab/base/words/words.h"
+#include "lab/import/common/project.h"
+#include "lab/import/project/compose/start_script.h"
 
 static void append_command_word(struct flag **flags, uint32_t *count, char *word, uint32_t line,
                                 uint32_t column)
@@ -17,6 +19,22 @@ static void replace_newlines_with_spaces(char *text)
     for (char *c = text; *c; c++)
         if (*c == '\n')
             *c = ' ';
+}
+
+/* Compose treats a newline as a blank, but one in quotes reaches the container's shell. */
+static void replace_unquoted_newlines(char *text)
+{
+    char quote = 0;
+    for (char *c = text; *c; c++) {
+        if (*c == '\\' && quote != '\'' && c[1] && c[1] != '\n')
+            c++;
+        else if (*c == quote)
+            quote = 0;
+        else if (!quote && strchr("\"'", *c))
+            quote = *c;
+        else if (!quote && *c == '\n')
+            *c = ' ';
+    }
 }
 
 /* A string is split as a shell would split it, whereas each item of a list is one word. */
@@ -33,7 +51,7 @@ static void append_yaml_command_words(const struct compose *compose, yaml_value 
     if (!text)
         return;
     char *one_line = xstrdup(text);
-    replace_newlines_with_spaces(one_line);
+    replace_unquoted_newlines(one_line);
     struct flag *split = flags_split(one_line, line, column, &split_count);
     for (uint32_t i = 0; i < split_count; i++)
         append_command_word(flags, count, split[i].text, line, column);
@@ -52,33 +70,61 @@ static struct flag *read_entrypoint_and_command(const struct compose *compose,
     return flags;
 }
 
-/* Tests for a command such as `sh -c "redis-server --appendonly yes"`. */
-static bool is_shell_invocation(const struct flag *flags, uint32_t count)
+/* Returns the index of the script in a command such as `sh -e -c "redis-server"`, or 0. */
+static uint32_t find_script_word(const struct flag *flags, uint32_t count)
 {
-    const char *slash = count > 2 ? strrchr(flags[0].text, '/') : NULL;
-    const char *name = count > 2 ? (slash ? slash + 1 : flags[0].text) : "";
-    return (strcmp(name, "sh") == 0 || strcmp(name, "bash") == 0) && flags[1].text[0] == '-' &&
-           strchr(flags[1].text, 'c');
+    if (count == 0 || !word_listed(path_base(flags[0].text), "sh bash ash dash"))
+        return 0;
+    for (uint32_t i = 1; i + 1 < count && flags[i].text[0] == '-'; i++)
+        if (flags[i].text[1] != '-' && strchr(flags[i].text, 'c'))
+            return i + 1;
+    return 0;
+}
+
+static struct flag *read_container_words(const struct compose *compose,
+                                         const struct compose_service *service, uint32_t *count)
+{
+    return service->pod ? flags_split(service->command, service->line, 1, count)
+                        : read_entrypoint_and_command(compose, service, count);
+}
+
+char *compose_shell_script(const struct compose *compose, const struct compose_service *service)
+{
+    uint32_t count;
+    struct flag *flags = read_container_words(compose, service, &count);
+    const uint32_t index = find_script_word(flags, count);
+    char *script = NULL;
+    if (index > 0) {
+        struct variables container = service->environment;
+        container.keep_unknown = true;
+        /* A pod's words were joined, so its script is everything after the shell's option. */
+        const char *option = service->pod ? strstr(service->command, flags[index - 1].text) : NULL;
+        const char *source = option ? option + strlen(flags[index - 1].text) : flags[index].text;
+        char *expanded = variables_expand(&container, source);
+        script = expanded ? expanded : xstrdup(source);
+    }
+    flags_free(flags, count);
+    return script;
 }
 
 struct flag *compose_split_command(const struct compose *compose,
                                    const struct compose_service *service, uint32_t *count)
 {
-    struct flag *flags = read_entrypoint_and_command(compose, service, count);
-    if (service->pod)
-        flags = flags_split(service->command, service->line, 1, count);
-    if (!is_shell_invocation(flags, *count))
+    struct flag *flags = NULL;
+    if (service->process) {
+        for (*count = 0; *count < service->process->word_count;) {
+            const struct flag *word = &service->process->words[*count];
+            append_command_word(&flags, count, xstrdup(word->text), word->line, word->column);
+        }
+        return flags;
+    }
+    flags = read_container_words(compose, service, count);
+    char *script = *count > 2 ? compose_shell_script(compose, service) : NULL;
+    if (!script)
         return flags;
     uint32_t split_count;
-    struct variables container = service->environment;
-    container.keep_unknown = true;
-    /* A pod's words were joined, so its script is everything after the shell's option. */
-    const char *option = service->pod ? strstr(service->command, flags[1].text) : NULL;
-    const char *source = option ? option + strlen(flags[1].text) : flags[2].text;
-    char *expanded = variables_expand(&container, source);
-    char *script = expanded ? expanded : xstrdup(source);
     replace_newlines_with_spaces(script);
-    /* The server may follow other commands, such as `echo ... > x.conf &&`. */
+    /* The server may be the argument of an unknown program, such as wait-for-it.sh. */
     const char *server = strstr(script, "redis-server");
     struct flag *split =
         flags_split(server ? server : script, flags[2].line, flags[2].column, &split_count);

@@ -136,6 +136,8 @@ static void report_unused_service_keys(const struct compose *compose,
                                        const struct compose_service *service)
 {
     struct names names;
+    if (service->container && service->container != service)
+        return;
     const char *previous_file = service_enter(compose, service);
     begin_name_list(&names, service);
     for (uint32_t i = 0; i < service->level_count; i++)

@@ -11,6 +11,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
+#include "lab/import/project/compose/start_script.h"
 #include "lab/import/project/spring/applications.h"
 #include "lab/import/formats/nginx/nginx.h"
 #include "lab/import/common/project.h"
@@ -66,8 +67,8 @@ const char *service_enter(const struct compose *compose, const struct compose_se
     return previous_file;
 }
 
-bool compose_publishes(const struct compose *compose, const struct compose_service *service,
-                       unsigned long port)
+unsigned long compose_published_target(const struct compose *compose,
+                                       const struct compose_service *service, unsigned long port)
 {
     char mapping[24];
     snprintf(mapping, sizeof mapping, "%lu:", port);
@@ -75,11 +76,21 @@ bool compose_publishes(const struct compose *compose, const struct compose_servi
          i = yaml_next(compose->yaml, i)) {
         const char *text = yaml_text(compose->yaml, i), *at = text ? strstr(text, mapping) : NULL;
         const char *published = yaml_text(compose->yaml, yaml_at(compose->yaml, i, "published"));
-        if ((at && (at == text || at[-1] == ':')) ||
-            (published && strtoul(published, NULL, 10) == port))
-            return true;
+        const char *target = yaml_text(compose->yaml, yaml_at(compose->yaml, i, "target"));
+        if (at && (at == text || at[-1] == ':'))
+            target = at + strlen(mapping);
+        else if (!published || strtoul(published, NULL, 10) != port)
+            continue;
+        const unsigned long number = target ? strtoul(target, NULL, 10) : 0;
+        return number != 0 ? number : port;
     }
-    return false;
+    return 0;
+}
+
+bool compose_publishes(const struct compose *compose, const struct compose_service *service,
+                       unsigned long port)
+{
+    return compose_published_target(compose, service, port) != 0;
 }
 
 static const char *text_at_key(const struct compose *compose, const struct compose_service *service,
@@ -310,6 +321,22 @@ static void read_service(struct compose *compose, struct compose_service *servic
     document_leave(compose, previous_file);
 }
 
+struct compose_service *compose_service_copy(struct compose *compose,
+                                             const struct compose_service *service,
+                                             const char *name)
+{
+    struct compose_service *copy =
+        compose_service_add(compose, name, service->type, service->source);
+    if (!copy)
+        return NULL;
+    copy->is_external = false;
+    copy->value = service->value;
+    copy->level_count = service->level_count;
+    memcpy(copy->levels, service->levels, sizeof copy->levels);
+    read_service(compose, copy);
+    return copy;
+}
+
 /* A definition in a top file overrides the earlier ones, while one in an included file is a base.
  */
 static void definition_add(struct compose *compose, const struct compose_document *document,
@@ -384,6 +411,7 @@ bool compose_read(struct compose *compose, struct import *import, struct plan *p
             project_unignore(import->project, import, compose->services[i].context);
     if (import->error_count > 0)
         return false;
+    compose_redis_processes_find(compose);
     compose_spring_attach(compose);
     uses_read(compose);
     return true;
@@ -399,6 +427,7 @@ static void service_free(struct compose_service *service)
     free(service->volumes);
     free(service->command);
     free(service->pod);
+    start_script_free(service->script);
     spring_free(service->spring);
     mounts_free(service);
     nginx_site_close(service->nginx);

@@ -85,6 +85,12 @@ struct compose_service {
     bool is_unmatched; /* It may run one of the project's apps, but nothing says which. */
     struct pod *pod;
     struct spring *spring;
+    struct start_script *script;         /* The shell script of a Redis container, or NULL. */
+    const struct redis_process *process; /* What that script starts for this service, or NULL. */
+    /* If several services are processes of one container, the one that the file declares. */
+    struct compose_service *container;
+    /* For a Sentinel or its Redis that only an app's settings imply, the quorum. Otherwise 0. */
+    uint32_t assumed_quorum;
     bool is_external; /* No deployment file declares it, but another service's settings imply it. */
     bool forwards;    /* Its web server's configuration passes each request to another service. */
     bool has_failover; /* It is replicated in a way that the files do not describe. */
@@ -193,6 +199,10 @@ void compose_reserve(struct compose *compose, uint32_t count);
 struct compose_service *compose_service_add(struct compose *compose, const char *name,
                                             enum compose_service_type type,
                                             struct source_line source);
+/* Adds a service with the same definition under another name. Returns NULL if there is no room. */
+struct compose_service *compose_service_copy(struct compose *compose,
+                                             const struct compose_service *service,
+                                             const char *name);
 void compose_identify(
     struct compose_service *service);           /* Sets `type` and `program` from the image. */
 bool compose_is_stock_image(const char *image); /* A database, a proxy or a known tool. */
@@ -206,6 +216,9 @@ struct source_line compose_source(const struct compose *compose,
                                   const struct compose_service *service, const char *key);
 struct source_line compose_variable_source(const struct compose_service *service,
                                            const struct variable *variable);
+/* Returns the container's port that is published at this port of the host, or 0. */
+unsigned long compose_published_target(const struct compose *compose,
+                                       const struct compose_service *service, unsigned long port);
 bool compose_publishes(const struct compose *compose, const struct compose_service *service,
                        unsigned long port);
 void compose_free(struct compose *compose);
@@ -230,6 +243,19 @@ void compose_command_read(const struct compose *compose, struct compose_service 
  * a leading `sh -c`. Free the result with flags_free. */
 struct flag *compose_split_command(const struct compose *compose,
                                    const struct compose_service *service, uint32_t *count);
+/* Returns the script of `sh -c` with its variables expanded, which the caller frees, or NULL. */
+char *compose_shell_script(const struct compose *compose, const struct compose_service *service);
+
+/* --- compose/redis_processes.c --- */
+#define REDIS_SETTING_BYTES 128
+/* Reads the scripts of the Redis containers. If one starts a Sentinel beside other servers, each
+ * process becomes a service. */
+void compose_redis_processes_find(struct compose *compose);
+/* Returns the first argument of the last of the directives "a b" that the service sets, or "". It
+ * works before the service is generated. */
+const char *compose_redis_setting(const struct compose *compose,
+                                  const struct compose_service *service, const char *names,
+                                  char value[REDIS_SETTING_BYTES]);
 
 /* --- compose/container.c ---------------------------------------------------------------------- */
 /* Reads the service's environment from `environment` and `env_file`. */
@@ -257,6 +283,9 @@ char *compose_mounted(const struct compose_service *service, const char *path);
  * by name. In each row, `name` is the path in the container and `value` is the path on the host. */
 void compose_mounted_all(const struct compose_service *service, const char *pattern,
                          struct variables *files);
+/* Returns the text of the mounted file at this path, which the caller frees, or NULL. */
+char *compose_container_file_read(const struct compose *compose,
+                                  const struct compose_service *service, const char *path);
 /* Returns the concatenated text of all files that match the pattern. The caller frees it. */
 char *compose_mounted_text(const struct compose_service *service, const char *pattern);
 /* Returns the first of the service's `volumes` that is mounted over a file NAME.conf, or 0. */

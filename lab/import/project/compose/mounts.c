@@ -386,6 +386,19 @@ void compose_mounted_all(const struct compose_service *service, const char *patt
         qsort(files->rows + before, files->count - before, sizeof *files->rows, by_name);
 }
 
+char *compose_container_file_read(const struct compose *compose,
+                                  const struct compose_service *service, const char *path)
+{
+    const struct compose_mount *mount = compose_inline_next(service, path, NULL);
+    if (mount)
+        return xstrdup(mount->text);
+    char *host_path = compose_mounted(service, path);
+    char *text =
+        host_path ? document_text(compose, service->value, service->name, host_path, true) : NULL;
+    free(host_path);
+    return text;
+}
+
 char *compose_mounted_text(const struct compose_service *service, const char *pattern)
 {
     struct variables files = {0};

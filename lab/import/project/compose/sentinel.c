@@ -4,6 +4,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/import/project/compose/addresses.h"
+#include "lab/import/project/compose/start_script.h"
 #include "lab/import/project/compose/world.h"
 #include "sim/engine/ascii.h"
 
@@ -123,11 +124,26 @@ static void sentinel_config_read_variables(const struct compose *compose,
     }
 }
 
+/* Tests for a directive on the command line, such as `--sentinel resolve-hostnames yes`. */
+static bool has_sentinel_options(const struct redis_process *process)
+{
+    for (uint32_t i = 1; process && i < process->word_count; i++)
+        if (strcmp(process->words[i - 1].text, "--sentinel") == 0 &&
+            process->words[i].text[0] != '-')
+            return true;
+    return false;
+}
+
 /* Sentinel rewrites its file, so the command often generates it or copies a mounted template. */
 static void sentinel_config_read_command(const struct compose *compose,
                                          struct sentinel_config *sentinel_config)
 {
     static const char separators[] = " \t\r\n;&|<>\"'";
+    const struct redis_process *process = sentinel_config->sentinel->process;
+    if (process && process->config)
+        sentinel_config_parse(compose, process->config, sentinel_config);
+    if (sentinel_config->has_monitor_line && !has_sentinel_options(process))
+        return;
     for (const char *at = sentinel_config->sentinel->command; *at; at += strspn(at, separators)) {
         char *word = xstrndup(at, strcspn(at, separators));
         struct variables files = {0};
@@ -287,7 +303,9 @@ static void write_sentinel_parameter(FILE *out, const char *name, unsigned long 
 void compose_sentinel_make(struct compose *compose, struct compose_service *service,
                            const char *name)
 {
-    struct sentinel_config sentinel_config = {.sentinel = service, .master_index = -1};
+    struct sentinel_config sentinel_config = {.sentinel = service,
+                                              .master_index = (int)service->watched_redis - 1,
+                                              .quorum = service->assumed_quorum};
     char machine[PLAN_NAME_BYTES];
     uint32_t count;
     struct flag *flags = compose_split_command(compose, service, &count);

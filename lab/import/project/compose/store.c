@@ -8,6 +8,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
 #include "lab/import/project/compose/addresses.h"
+#include "lab/import/project/compose/start_script.h"
 #include "lab/import/project/compose/world.h"
 
 /* --- Replication ------------------------------------------------------------------------------ */
@@ -35,6 +36,7 @@ static void read_master_from_config(const char *text, struct text *master)
     const char *at = text, *line;
     size_t bytes;
     while (master->used == 0 && (line = import_line(&at, &bytes)) != NULL) {
+        line += strspn(line, " \t");
         size_t directive_bytes = strcspn(line, " \t\r\n");
         bool is_replicaof = directive_bytes == 9 && strncmp(line, "replicaof", 9) == 0;
         if (!is_replicaof && (directive_bytes != 7 || strncmp(line, "slaveof", 7) != 0))
@@ -207,6 +209,63 @@ static void empty_options_drop(const struct compose_service *service, struct fla
     *count = kept_count;
 }
 
+/* The file exists only in the container, so its settings are attributed to the command. */
+static void apply_written_config(const struct compose *compose,
+                                 const struct compose_service *service, struct settings *settings,
+                                 struct text *master)
+{
+    const struct source_line source = compose_source(compose, service, "command");
+    const char *text = service->process->config;
+    size_t bytes;
+    if (!text) {
+        compose_settings_unknown(
+            service, source, tr(compose->import->language, "its configuration file", "설정 파일"));
+        compose_report_skipped(
+            compose, service->line, service->name,
+            "its configuration file is unknown without running the command that writes it",
+            "명령을 실행해야 내용을 알 수 있는 설정 파일이어서 읽지 못했습니다");
+        return;
+    }
+    includes_check(service, text);
+    read_master_from_config(text, master);
+    for (const char *line; (line = import_line(&text, &bytes)) != NULL;)
+        settings_parse_line(settings, line, bytes, source.line);
+}
+
+/* Returns the number of arguments that it has used. A file on the host stays among the arguments,
+ * under its path there. */
+static uint32_t apply_mounted_config(const struct compose *compose,
+                                     const struct compose_service *service,
+                                     struct settings *settings, struct flag *arguments,
+                                     uint32_t count, struct text *master)
+{
+    const struct compose_mount *mount = compose_inline_next(service, arguments[0].text, NULL);
+    uint32_t used = 0;
+    if (mount) {
+        settings_parse_inline(settings, mount->text, mount->location);
+        includes_check(service, mount->text);
+        read_master_from_config(mount->text, master);
+        return 1;
+    }
+    if (arguments[0].text[0] == '-')
+        return 0;
+    char *path = compose_mounted(service, arguments[0].text);
+    char *text = compose_config_read(compose, service, path);
+    if (text) {
+        includes_check(service, text);
+        read_master_from_config(text, master);
+        free(arguments[0].text);
+        arguments[0].text = path;
+    } else {
+        free(path);
+        /* Redis takes one file, so a further word may be the value of a mistyped option. */
+        while (used < count && arguments[used].text[0] != '-')
+            used++;
+    }
+    free(text);
+    return used;
+}
+
 /* For a replica, adds the "HOST PORT" of its master to `master`. */
 static void settings_read(struct compose *compose, const struct compose_service *service,
                           struct settings *settings, struct text *master)
@@ -234,28 +293,13 @@ static void settings_read(struct compose *compose, const struct compose_service 
     if (strstr(service->program, "-cluster") && compose_redis_variable(service, "NODES")[0])
         apply_redis_setting(settings, service, "cluster-enabled", "yes");
     report_unread_redis_config(compose, service, flags, count, first);
-    const struct compose_mount *mount =
-        first < count ? compose_inline_next(service, flags[first].text, NULL) : NULL;
-    if (mount) {
-        settings_parse_inline(settings, mount->text, mount->location);
-        includes_check(service, mount->text);
-        read_master_from_config(mount->text, master);
+    if (first < count && service->process &&
+        (service->process->config || service->process->is_config_unknown)) {
+        apply_written_config(compose, service, settings, master);
         first++;
-    } else if (first < count && flags[first].text[0] != '-') {
-        char *path = compose_mounted(service, flags[first].text);
-        char *text = compose_config_read(compose, service, path);
-        if (text) {
-            includes_check(service, text);
-            read_master_from_config(text, master);
-            free(flags[first].text);
-            flags[first].text = path;
-        } else {
-            free(path);
-            /* Redis takes one file, so a further word may be the value of a mistyped option. */
-            while (first < count && flags[first].text[0] != '-')
-                first++;
-        }
-        free(text);
+    } else if (first < count) {
+        first +=
+            apply_mounted_config(compose, service, settings, flags + first, count - first, master);
     }
     if (first < count)
         settings_parse_flags(settings, flags + first, count - first);
@@ -320,6 +364,8 @@ void compose_redis_make(struct compose *compose, struct compose_service *service
     settings_read(compose, service, settings, &TEXT_CLEARED(address));
     const bool is_replica = address[0] && !import_has_word(address, "no one");
     int found = is_replica ? compose_find_redis(compose, service, address) : -1;
+    if (service->assumed_quorum != 0)
+        found = (int)service->primary - 1;
     const struct compose_service *master = found >= 0 ? &compose->services[found] : NULL;
     if (master && master != service && master->type == PART_STORE)
         compose_make(compose, (uint32_t)found);

@@ -72,6 +72,8 @@ void compose_assign_machine(struct compose *compose, struct compose_service *ser
     snprintf(host, sizeof host, "%.26s-host", component);
     if (shares_host(compose, service)) {
         memcpy(service->machine, compose->host, PLAN_NAME_BYTES);
+    } else if (service->container && service->container->machine[0]) {
+        memmove(service->machine, service->container->machine, PLAN_NAME_BYTES);
     } else {
         plan_name(compose->plan, service->machine, host, "host");
         fprintf(out, "machine %s", service->machine);
@@ -84,6 +86,8 @@ void compose_assign_machine(struct compose *compose, struct compose_service *ser
         fputc('\n', out);
     }
     memcpy(machine, service->machine, PLAN_NAME_BYTES);
+    if (service->container)
+        memcpy(service->container->machine, machine, PLAN_NAME_BYTES);
 }
 
 void compose_component_begin(struct compose *compose, struct compose_service *service,
@@ -337,6 +341,7 @@ static void facts_add(const struct compose *compose, struct compose_service *ser
     if (service->pod && service->pod->liveness.file)
         import_fact(import, "livenessProbe", NULL, service->pod->liveness, "livenessProbe");
     if (service->has_failover && !service->value) {
+        import_mark_untested(import, import->component);
         import_fact(import, FACT_PLUMBING, NULL, service->source, "%s", "");
         import_assume(import,
                       tr(language,
@@ -345,7 +350,7 @@ static void facts_add(const struct compose *compose, struct compose_service *ser
                          "%s 구성 요소는 노드 하나로 간주합니다. 페일오버 구성이 파일에 없어 "
                          "검토에서는 장애를 주입하지 않습니다."),
                       import->component);
-    } else if (service->is_external) {
+    } else if (service->is_external && service->assumed_quorum == 0) {
         import_assume(
             import,
             is_app ? tr(language,
@@ -374,6 +379,8 @@ static void generate_replica_lines(struct compose *compose, struct compose_servi
     generate_component(compose, service, name);
     if (!service->is_omitted)
         facts_add(compose, service);
+    else if (service->type != PART_MONITOR && service->type != PART_LOG)
+        import_mark_untested(compose->import, service->name);
     if (fclose(compose->import->world) != 0)
         abort();
     compose->import->world = saved_world;

@@ -108,6 +108,9 @@ bool compose_uses_discovery(const struct compose *compose, const struct compose_
 /* Records an assumption if Sentinels monitor this Redis, but the caller's settings name none. */
 void compose_discovery_assume(const struct compose *compose, const struct compose_service *caller,
                               uint32_t index);
+/* Returns the Redis that listens on this port in the service's container, or -1. */
+int compose_find_redis_in(const struct compose *compose, const struct compose_service *service,
+                          unsigned long port);
 /* Returns the service that `caller` reaches at the Redis address "HOST PORT", or -1. */
 int compose_find_redis(const struct compose *compose, const struct compose_service *caller,
                        const char *address);

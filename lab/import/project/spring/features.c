@@ -59,8 +59,6 @@ static const struct {
      MARKER_ANYWHERE},
     {"WebApplicationType.NONE", FEATURE_NO_WEB, MARKER_ANYWHERE},
     {"@EnableWebSocketMessageBroker", FEATURE_STOMP, MARKER_ANYWHERE},
-    {"configureClientInboundChannel", FEATURE_STOMP_INBOUND, MARKER_ANYWHERE},
-    {".taskExecutor( .executor(", FEATURE_CUSTOM_POOL, MARKER_ANYWHERE},
     {"@EnableAsync", FEATURE_ASYNC, MARKER_ANYWHERE},
     {"MongoRepository MongoTemplate", FEATURE_MONGO, MARKER_USED},
     {"@RestController @Controller RouterFunction RouteLocator WebSocketHandler @GrpcService @Path(",
@@ -194,6 +192,30 @@ static bool is_mapstruct(const struct source_file *file, const char *word)
     return is_imported;
 }
 
+static void pool_mention_add(struct mentions *mentions, const struct source_file *file,
+                             enum spring_feature feature, uint32_t token,
+                             const struct source_pool *pool)
+{
+    struct mention *mention =
+        mention_add(mentions, file, feature, token ? token_at(file, token)->start : NULL);
+    if (mention)
+        mention->pool = *pool;
+}
+
+static void thread_pools_read(struct mentions *mentions, const struct source_file *file)
+{
+    struct source_pool pool = {0};
+    if (!strstr(file->code, "xecutor") && !strstr(file->code, "TaskScheduler"))
+        return;
+    for (uint32_t i = 1; i < file->end; i++)
+        if (source_pool_read_bean(file, i, &pool))
+            pool_mention_add(mentions, file, FEATURE_EXECUTOR_BEAN, i, &pool);
+    uint32_t call = source_pool_read_channel(file, "configureClientInboundChannel", &pool);
+    pool_mention_add(mentions, file, FEATURE_STOMP_INBOUND, call, &pool);
+    call = source_pool_read_channel(file, "configureClientOutboundChannel", &pool);
+    pool_mention_add(mentions, file, FEATURE_STOMP_OUTBOUND, call, &pool);
+}
+
 void features_read(struct mentions *mentions, struct source_index *index, uint32_t module,
                    const char *path, FILE *http_lines)
 {
@@ -224,6 +246,7 @@ void features_read(struct mentions *mentions, struct source_index *index, uint32
         mention_add(mentions, &file, FEATURE_KEEPALIVE, strstr(file.code, ".keepAlive("));
     if (http_client)
         http_client_read(mentions, &file, http_lines);
+    thread_pools_read(mentions, &file);
     calls_read(mentions, index, module, &file, http_client);
     source_close(&file);
 }

@@ -6,6 +6,7 @@
 #define LAB_IMPORT_PROJECT_SPRING_FEATURES_H
 
 #include "lab/import/project/source/index.h"
+#include "lab/import/project/source/thread_pools.h"
 
 #define REDISSON_RETRIES_SETTER ".setRetryAttempts("
 
@@ -57,17 +58,19 @@ enum spring_feature {
     FEATURE_KAFKA_TRANSACTED, /* Sends wait for the database's commit. */
     FEATURE_RABBIT_TRANSACTED,
     FEATURE_STOMP,
-    FEATURE_STOMP_INBOUND, /* The code configures the channel of incoming messages. */
-    FEATURE_CUSTOM_POOL,   /* The code sizes a thread pool. */
+    FEATURE_STOMP_INBOUND, /* The code configures the thread pool of this channel. */
+    FEATURE_STOMP_OUTBOUND,
+    FEATURE_EXECUTOR_BEAN,
     FEATURE_COUNT
 };
 
 struct mention {
     enum spring_feature feature;
     struct source_line source;
-    char *profile;   /* The condition of the @Profile around it, or "". */
-    char target[64]; /* The service that a @FeignClient names, or "". */
-    bool is_managed; /* It is a builder that Spring Boot has configured. */
+    char *profile;           /* The condition of the @Profile around it, or "". */
+    char target[64];         /* The service that a @FeignClient names, or "". */
+    struct source_pool pool; /* Set for a STOMP channel and an executor bean. */
+    bool is_managed;         /* It is a builder that Spring Boot has configured. */
     bool has_timeout,
         has_factory; /* Its file mentions a timeout, or a factory that may have one. */
 };

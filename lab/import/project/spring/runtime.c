@@ -8,6 +8,7 @@
 #include "lab/import/project/source/evidence.h"
 #include "lab/import/project/spring/boot.h"
 #include "lab/import/project/spring/pool.h"
+#include "lab/import/project/spring/stomp.h"
 
 #define TR(en, ko) tr(compose->import->language, en, ko)
 
@@ -212,10 +213,7 @@ static void stack_import(struct compose *compose, const struct compose_service *
     component_settings_try(settings, "stack", "stomp");
     import_fact(compose->import, "stack", NULL, features[FEATURE_STOMP], "%s",
                 "@EnableWebSocketMessageBroker");
-    if (features[FEATURE_STOMP_INBOUND].file && features[FEATURE_CUSTOM_POOL].file)
-        import_unknown_fact(
-            compose->import, "inbound_threads", NULL, features[FEATURE_STOMP_INBOUND],
-            TR("the code may size this pool", "코드에서 풀 크기를 지정했을 수 있음"));
+    spring_stomp_pools_import(service, settings);
 }
 
 static void spring_settings_import(struct compose *compose, const struct compose_service *service,

@@ -84,7 +84,7 @@ static struct example examples[] = {
       "@EnableWebSocketMessageBroker class A {\nvoid configureClientInboundChannel(R r) {\n"
       "r.taskExecutor().corePoolSize(32); }}\n"},
      "$O review .",
-     "STOMP with its own thread pool",
+     "STOMP handler threads 32",
      0},
     {"a plain WebSocket handler stays on Tomcat",
      {CONFIG_YML, "server.port: 8080\n", "src/main/A.java", "@EnableWebSocket class A {}\n"},
