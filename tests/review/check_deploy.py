@@ -345,6 +345,7 @@ spec: {scaleTargetRef: {name: web}, maxReplicas: 4, targetCPUUtilizationPercenta
             f"# Don't start redis-server yet.\ncat <<'END' > r.conf\n{lines}END",
             f"cd /etc\ncat > /etc/r.conf <<-END\n{lines}\tEND\necho 'appendonly no' > other.conf",
             "{ echo appendonly yes; echo maxmemory 64mb; } > r.conf 2>&1",
+            f"cat > r.conf <<END\nrequirepass $UNSET\nslave-announce-ip `hostname -i`\n{lines}END",
             "cp /base.conf r.conf; echo maxmemory 64mb >> r.conf")
         for script in (*(f"{writer}\nredis-server r.conf" for writer in writers),
                        f"redis-server - <<END\n{lines}END"):

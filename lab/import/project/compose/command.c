@@ -146,4 +146,8 @@ void compose_command_read(const struct compose *compose, struct compose_service 
     flags_free(flags, count);
     if (fclose(to) != 0)
         abort();
+    /* A long string is often wrapped between an option and its value. */
+    const yaml_value command = compose_at(compose, service, "command");
+    if (yaml_text(compose->yaml, command ? command : compose_at(compose, service, "entrypoint")))
+        replace_newlines_with_spaces(service->command);
 }

@@ -65,6 +65,23 @@ static char *cursor_read_word(struct shell_cursor *cursor)
     return xrealloc(word, strlen(word) + 1);
 }
 
+static char *substitutions_mask(char *text)
+{
+    char *to = text;
+    for (const char *at = text; *at;) {
+        const size_t bytes = substitution_bytes(at);
+        if (bytes == 0) {
+            *to++ = *at++;
+            continue;
+        }
+        *to++ = '$';
+        *to++ = '_';
+        at += bytes;
+    }
+    *to = 0;
+    return text;
+}
+
 static char *cursor_read_here_document(struct shell_cursor *cursor)
 {
     const char *indentation = cursor_accept(cursor, "-") ? "\t" : "";
@@ -85,7 +102,7 @@ static char *cursor_read_here_document(struct shell_cursor *cursor)
         end = line + bytes;
     }
     free(delimiter);
-    return xstrndup(body, (size_t)(end - body));
+    return substitutions_mask(xstrndup(body, (size_t)(end - body)));
 }
 
 static void redirection_set(char **slot, char *text)

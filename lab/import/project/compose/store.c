@@ -228,8 +228,19 @@ static void apply_written_config(const struct compose *compose,
     }
     includes_check(service, text);
     read_master_from_config(text, master);
-    for (const char *line; (line = import_line(&text, &bytes)) != NULL;)
-        settings_parse_line(settings, line, bytes, source.line);
+    for (const char *line; (line = import_line(&text, &bytes)) != NULL;) {
+        uint32_t count;
+        struct flag *words = flags_split(line, source.line, 1, &count);
+        /* A variable that is set only in production leaves a directive without its value. */
+        if (count == 1)
+            import_note(compose->import,
+                        tr(compose->import->language, "The option %s of %s has no value.",
+                           "%s 옵션(%s)에 값이 없습니다."),
+                        words[0].text, service->name);
+        else if (count > 1 && !word_listed(words[0].text, "replicaof slaveof"))
+            settings_parse_line(settings, line, bytes, source.line);
+        flags_free(words, count);
+    }
 }
 
 /* Returns the number of arguments that it has used. A file on the host stays among the arguments,
