@@ -78,6 +78,10 @@ static bool stomp_select_bean(const struct compose_service *service, struct ment
 static void stomp_report_ignored(const struct compose_service *service, const char *parameter,
                                  const struct mention *setting, const struct mention *bean)
 {
+    /* One finding covers both channels. */
+    if (facts_find(&service->import->facts, service->import->component, FACT_NO_EFFECT,
+                   "inbound_threads"))
+        return;
     struct fact *fact =
         import_fact(service->import, FACT_NO_EFFECT, parameter, setting->source, "%s",
                     setting->pool.is_explicit ? "executor()" : "taskExecutor()");
