@@ -17,7 +17,7 @@ REDIS_JARS = r"spring-data-(redis|keyvalue)|spring-boot-data-redis|lettuce-core|
 JARS = "|".join([TOMCAT_JARS, STOMP_JARS, JDBC_JARS, JPA_JARS, REDIS_JARS])
 # These steps are whole files.
 FILES = ("cache-dies shared single-flight 1", "coupon-locks jvm coupon-synchronized 1", "coupon-locks retry coupon-retry 1",
-         "missed-messages push chat-room-relay 1", "missed-messages reconnect chat-catch-up 2", "rate-limit fixed limit-fixed-window 1",
+         "missed-messages push chat-redis 3", "missed-messages reconnect chat-catch-up 2", "rate-limit fixed limit-fixed-window 1",
          "rate-limit log limit-sliding-log 1", "unique-ids aof id-redis-counter 2", "unique-ids uuid7 id-uuid7 1", "unique-ids snowflake id-snowflake 2")
 
 
@@ -61,9 +61,7 @@ def check_coupons(shop: SpringApp, lab: Lab, sql: Session) -> None:
     expect_equal(sql.value("SELECT COUNT(*) FROM issued"), "8", "the coupons issued without any block")
 
 
-def check_chat(shop: SpringApp, lab: Lab, sql: Session, redis: StockRedis) -> None:
-    expect_equal(redis.shell(step_code(lab, "missed-messages push chat-room-relay 2")), "1\n", "the subscribed servers")
-    expect_equal(shop.get("/relayed"), "/topic/room.check {}", "the message for STOMP subscribers")
+def check_chat(shop: SpringApp, lab: Lab, sql: Session) -> None:
     sql.run(step_code(lab, "missed-messages id chat-unique-id 2"))
     expect_equal(len(sql.rows(step_code(lab, "missed-messages id chat-unique-id 2").splitlines()[-1])), 2, "the columns of the index")
     shop.workspace.run("node", shop.workspace.write("chat.mjs", paste_into(SHOP / "chat.mjs", lab)), f"http://{LOOPBACK}:{shop.port}")
@@ -109,7 +107,7 @@ def the_pasted_code_works_in_one_shop(workspace: Workspace, lab: Lab) -> None:
     expect_equal(shop.get("/connections"), "0", "the connections that a controller holds after its query")
     expect_equal(shop.get("/single-flight"), "1", "the loads for concurrent misses")
     check_coupons(shop, lab, sql)
-    check_chat(shop, lab, sql, redis)
+    check_chat(shop, lab, sql)
     check_limiters(shop, redis)
     check_feeds(shop, lab, redis)
     check_ids(shop, lab, redis)

@@ -1,7 +1,6 @@
 import java.util.List;
 import java.util.concurrent.*;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.messaging.SubscribableChannel;
 import org.springframework.web.bind.annotation.*;
 import org.springframework.web.socket.config.annotation.*;
@@ -10,12 +9,12 @@ import org.springframework.web.socket.config.annotation.*;
 class Chat {
     private final BlockingQueue<String> relayed = new LinkedBlockingQueue<>();
     private final RoomLog roomLog;
-    private final StringRedisTemplate redis;
+    private final RoomBus bus;
 
-    Chat(RoomLog roomLog, StringRedisTemplate redis, SubscribableChannel brokerChannel) {
+    Chat(RoomLog roomLog, RoomBus bus, SubscribableChannel brokerChannel) {
         this.roomLog = roomLog;
-        this.redis = redis;
-        brokerChannel.subscribe(message -> relayed.add(message.getHeaders().get("simpDestination") + " " + new String((byte[]) message.getPayload())));
+        this.bus = bus;
+        brokerChannel.subscribe(message -> relayed.add(new String((byte[]) message.getPayload())));
     }
 
     /** Returns the next message that the STOMP broker has received. */
@@ -35,7 +34,7 @@ class Chat {
     }
 
     private void publish(long room, RoomLog.Entry entry) {
-        redis.convertAndSend("/topic/room." + room, "{\"seq\":%d,\"text\":\"%s\"}".formatted(entry.seq(), entry.text()));
+        bus.publish(room, "{\"seq\":%d,\"text\":\"%s\"}".formatted(entry.seq(), entry.text()));
     }
 }
 

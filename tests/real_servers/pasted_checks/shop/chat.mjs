@@ -11,7 +11,7 @@ async function call(path, parameters) {
 // The test fires the timers, so that it never waits for them.
 const setInterval = callback => callback;
 const setTimeout = callback => callback();
-const nextPush = async () => JSON.parse((await call('relayed')).split(' ')[1]);
+const nextPush = async () => JSON.parse(await call('relayed'));
 const shown = [];
 let failsNextFetch = false;
 let onLastPage = () => {};
