@@ -15,7 +15,7 @@ from java_21 import use_java_21
 from lab_runs import run_script
 from spring_programs import JDBC_JARS, QUICK_START, R2DBC_JARS, EchoServer
 from tradeoff_table import Measured, Table, comparison
-from workspace import LOOPBACK, Workspace, expect, expect_equal, expect_match
+from workspace import LOOPBACK, TIMEOUT_S, Workspace, expect, expect_equal, expect_match
 
 # A process may be limited to 20,000 open files, so the idle users get this share of the server.
 IDLE_SCALE = 0.25
@@ -105,9 +105,11 @@ def connect_until_full(workspace: Workspace, script: Script) -> tuple[int, str]:
     server = start_server(workspace, script, "-XX:+UseG1GC")
     browsers = Browsers(workspace, server.port, workspace.shared(chromium_handshake))
     ram = quantity(script.components["chat-1"].settings["ram"])
+    max_connections = int(script.components["chat"].settings.get("maxConnections", 8192))
     try:
         while len(browsers.users) < int(script.components["crowd"].settings["connections"]):
-            browsers.connect(BATCH, timeout_s=15)
+            # Below the limit on connections, a long wait is only the collection of a nearly full heap.
+            browsers.connect(BATCH, timeout_s=15 if len(browsers.users) + BATCH > max_connections else TIMEOUT_S)
             if server.resident_bytes() > ram:
                 return len(browsers.users), "RAM"
     except TimeoutError:
