@@ -31,7 +31,7 @@ def reactor_netty_reads_the_options(workspace: Workspace, block: str) -> None:
     source = workspace.write("Pool.java", """import reactor.netty.resources.ConnectionProvider;
         class Pool {
             public static void main(String[] arguments) {
-                System.out.println(ConnectionProvider.builder("own").build().maxConnections() + " " + ConnectionProvider.DEFAULT_POOL_MAX_IDLE_TIME);
+                System.out.println(reactor.netty.http.HttpResources.get().maxConnections() + " " + ConnectionProvider.DEFAULT_POOL_MAX_IDLE_TIME);
             }
         }""")
     options = workspace.write("http.args", block)
