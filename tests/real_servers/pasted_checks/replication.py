@@ -217,8 +217,10 @@ def the_app_follows_a_cluster_to_an_added_replica(workspace: Workspace, lab: Lab
     master = create_cluster(staging, answer.steps("none"), 3)[0]
     replica, app = Machine(staging, "n4"), Machine(staging)
     config, join, properties, check = answer.steps()
-    connect_app([*lab.answer("slots", "cluster").steps("cluster", "spring-cluster-nodes"), properties], app, master)
+    nodes, clients = lab.answer("slots", "cluster").steps("cluster", "spring-cluster-nodes")
+    app.deploy(f"{nodes.code}\n{properties.code}")
     users = Users(staging, recommended_cell(answer, "writes")["script"], app.address, HTTP_PORT)
+    expect_match(f" addr={app.address}:", master.paste(clients.code))
     replica.install_redis(config.code)
     expect_match("^master_link_status:up", replica.paste(join.code))
     users.expect_no_failure()

@@ -1,4 +1,6 @@
 """Follows the SPOF answer with HAProxy, keepalived, Redis, Sentinel and a Spring Boot app that has no root page."""
+import os
+import pwd
 import re
 from concurrent.futures import ThreadPoolExecutor
 
@@ -62,6 +64,8 @@ def keepalived_accepts_its_config(workspace: Workspace, lab: Lab) -> None:
     code = expect_match(r"(?s)^(global_defs|vrrp_script).*^}", all_code(lab.answer("spof")))[0]
     # With dynamic_interfaces, keepalived accepts an interface that does not exist, so the check needs none of this machine's.
     code = "global_defs {\ndynamic_interfaces\n}\n" + code.replace("eth0", "absent0").replace("10.0.0.100", "127.0.0.100")
+    # Only root may name another user for the script.
+    code = code.replace("script_user root", f"script_user {pwd.getpwuid(os.geteuid()).pw_name}")
     workspace.run("keepalived", "-t", "-f", workspace.write("keepalived.conf", code))
 
 
