@@ -15,6 +15,7 @@ SUFFIXES = {"en": ".md", "ko": ".ko.md"}
 MARKER = "<!-- tests/docs/answers.py generates the rest of this page. -->\n"
 EXPERIMENTS = ROOT / "lessons/experiments"
 OTHERS = {"en": "More questions", "ko": "그 밖의 질문"}
+SETTINGS = {"en": "The tested settings, step by step", "ko": "테스트를 거친 단계별 설정"}
 QUESTION_LINE = r'(?m)^tradeoffs (?:question (?:([a-z-]+) )?"(.*?)" ko="(.*?)"|include ([a-z-]+) (\S+))'
 
 
@@ -31,9 +32,9 @@ def print_answer(outage: str, language: str, experiment: str, question: str) -> 
     return "\n" + subprocess.check_output(command, encoding="utf-8", env=environment)
 
 
-def drop_notes(answer: str) -> str:
-    """The notes are the list that ends an answer."""
-    return re.sub(r"\n(?:- .*\n)+\Z", "", answer)
+def drop_settings_and_notes(answer: str) -> str:
+    """Both follow the command that opens the answer. Steps are unsafe if they are shortened, so the short page links to them."""
+    return re.split(r"(?m)(?<=`\n)\n(?=Settings for |.* 설정:$)", answer)[0]
 
 
 def make_anchor(heading: str) -> str:
@@ -52,10 +53,11 @@ def print_pages(outage: str, language: str) -> dict[str, str]:
                 continue
             answer = print_answer(outage, language, name, question)
             full += answer
+            target = f"reference/all-answers{SUFFIXES[language]}#{make_anchor(wording[language])}"
             if index == 0:
-                short += drop_notes(answer)
+                short += f"{drop_settings_and_notes(answer)}\n[{SETTINGS[language]}]({target})\n"
             else:
-                links += f"- [{wording[language]}](reference/all-answers{SUFFIXES[language]}#{make_anchor(wording[language])})\n"
+                links += f"- [{wording[language]}]({target})\n"
     return {"docs/answers": f"{short}\n## {OTHERS[language]}\n\n{links}", "docs/reference/all-answers": full}
 
 
