@@ -1,6 +1,8 @@
 /* Keeps a list of steps. See advice.h. */
 #include "lab/advice/advice.h"
 
+#include <assert.h>
+
 #include "lab/base/files/alloc.h"
 
 static void advice_release_step(const struct advice_step *step)
@@ -60,4 +62,18 @@ void advice_add_inline(struct advice *advice, const char *lines)
         memcpy(code + used, lines, added);
         last->code[language] = code;
     }
+}
+
+void advice_fill_placeholder(struct advice *advice, const char *placeholder, const char *value)
+{
+    const size_t removed = strlen(placeholder), added = strlen(value);
+    assert(added <= removed);
+    for (int i = 0; i < advice->count; i++)
+        for (int language = 0; language < LANGUAGES; language++)
+            for (char *at = (char *)advice->steps[i].code[language]; (at = strstr(at, placeholder));
+                 at += added) {
+                memmove(at + added, at + removed, strlen(at + removed) + 1);
+                for (size_t k = 0; k < added; k++)
+                    at[k] = value[k];
+            }
 }

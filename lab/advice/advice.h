@@ -37,6 +37,9 @@ void advice_add_step(struct advice *advice, const struct advice_step *step);
 void advice_add_all(struct advice *advice, const struct advice *other);
 /* Adds an author's own lines, which end with a newline. Consecutive ones form one step. */
 void advice_add_inline(struct advice *advice, const char *lines);
+/* Fills in a value that is known only after the runs. It must not be longer than its placeholder.
+ */
+void advice_fill_placeholder(struct advice *advice, const char *placeholder, const char *value);
 /* Adds the steps of a block. The reference has its name, followed by any `PARAMETER=VALUE`. */
 bool advice_add_block(struct advice *advice, const struct command *reference, struct error *error);
 

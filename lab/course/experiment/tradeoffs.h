@@ -15,7 +15,7 @@
 #define TRADEOFFS_OPTIONS         7
 #define TRADEOFFS_COLUMNS         6
 #define TRADEOFFS_CELLS           (TRADEOFFS_OPTIONS * TRADEOFFS_COLUMNS)
-#define TRADEOFFS_SENTENCES       8
+#define TRADEOFFS_SENTENCES       12
 #define TRADEOFFS_RECOMMENDATIONS 12
 #define TRADEOFFS_NOTES           16 /* The maximum per column. */
 #define TRADEOFFS_CLAIMS          48

@@ -149,8 +149,8 @@ void tradeoffs_write_answer(struct tradeoffs_report *report)
     }
     if (is_complete && has_estimated_limit(report))
         text_printf(&answer, "%s%s", answer.used ? " " : "",
-                    tr(report->language, "Limits with ≈ are estimated from a sample.",
-                       "≈ 표시는 표본으로 추정한 한계입니다."));
+                    tr(report->language, "Limits with ~ are estimated from a sample.",
+                       "~ 표시는 표본으로 추정한 한계입니다."));
 }
 
 const char *tradeoffs_get_warning_label(enum language language)

@@ -314,7 +314,7 @@ void tradeoffs_append_marked_figure(struct text *to, const struct tradeoffs_figu
                                         [TRADEOFFS_GOOD] = "✓ ",
                                         [TRADEOFFS_TIGHT] = "! ",
                                         [TRADEOFFS_FAILURE] = "× "};
-    text_printf(to, "%s%s%s", marks[figure->rank], figure->is_estimated ? "≈" : "", figure->text);
+    text_printf(to, "%s%s%s", marks[figure->rank], figure->is_estimated ? "~" : "", figure->text);
 }
 
 const char *tradeoffs_get_legend(const struct tradeoffs_report *report)

@@ -126,27 +126,33 @@ static void add_option_advice(struct advice *to, const struct experiment *experi
     }
 }
 
-/* Returns the controls that the option's search has changed, or none while it is running. */
-static uint32_t find_chosen_changes(const struct tradeoffs_report *report, int option)
+/* Returns the result of the option's search, which is empty until it has chosen its changes. */
+static const struct experiment_result *find_search_result(const struct tradeoffs_report *report,
+                                                          int option)
 {
+    static const struct experiment_result pending;
     for (int i = 0; i < report->table->column_total; i++)
         if (report->table->columns[i].kind != TRADEOFFS_METRIC &&
             report->figures[option][i].sized_row)
-            return report->figures[option][i].sized_row->result.tuning.changes;
-    return 0;
+            return &report->figures[option][i].sized_row->result;
+    return &pending;
 }
 
 struct advice tradeoffs_make_advice(const struct tradeoffs_report *report, int option)
 {
     struct advice advice = {0};
     const struct tradeoffs_option *entry = &report->table->options[option];
+    const struct experiment_result *search = find_search_result(report, option);
+    char cap[16] = "";
     bool includes_above =
         report->table->is_cumulative && !experiment_is_tuned(report->experiment, &entry->plan);
     for (int i = includes_above ? 0 : option; i <= option; i++)
         add_option_advice(&advice, report->experiment, &report->table->options[i]);
     for (int i = 0; i < report->experiment->control_count; i++)
-        if (bitset_contains(find_chosen_changes(report, option), i))
+        if (bitset_contains(search->tuning.changes, i))
             advice_add_all(&advice, &entry->change_advice[i]);
+    text_printf(&TEXT(cap), "%u", (unsigned)capacity_search_get_connection_cap(&search->capacity));
+    advice_fill_placeholder(&advice, "{connection-cap}", cap);
     return advice;
 }
 

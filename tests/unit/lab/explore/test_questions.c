@@ -195,7 +195,7 @@ static void a_large_room_gets_only_the_change_that_helps(void **state)
     struct lab *lab = open_chat_answer("online=300,every=5s,write=5ms,room=300");
     (void)state;
     assert_shows(lab, "one server with compression off is enough");
-    assert_shows(lab, "≈260 (bursts)");
+    assert_shows(lab, "~260 (bursts)");
     assert_shows(lab, "sample.");
     type(lab, "i");
     assert_hides(lab, "ChannelRegistration");
@@ -213,7 +213,7 @@ static void a_tight_server_is_not_enough(void **state)
     (void)state;
     assert_shows(lab, "! tight");
     assert_shows(lab, "2 servers with 448 MiB of heap and compression off");
-    assert_hides(lab, "≈");
+    assert_hides(lab, "~");
     close_lab(lab);
 }
 
