@@ -44,6 +44,8 @@ def check_size():
         assert table["recommended"] is None and reason in table["answer"] and f"{needed} of RAM" in table["answer"], table["answer"]
         assert find_cell(table, "both", "ram")["tight"] == (reason == "is tight"), load
         assert ask("persistence", "size", *load.split(), f"ram={needed}")["recommended"] == "both", f"{needed} is not enough for {load}"
+    heavy = ask("persistence", "size", "data=200MB", "writes=800/s", "value=100KB")
+    assert heavy["recommended"] is None and "faster disk" in heavy["answer"], heavy["answer"]
     small = ask("persistence", "size", "data=20MB", "ram=1GiB", "writes=2/s")
     assert small["recommended"] == "both" and "replica" not in small["answer"], small["answer"]
     assert "replica" in ask("persistence", "size", "data=12GB", "ram=32GiB", "writes=200/s")["answer"]

@@ -97,7 +97,10 @@ class Review(unittest.TestCase):
                   "ko": "CONFIG SET appendonly yes 실행, AOF 재작성이 끝난 뒤에만"}
         for language, form in (("en", "--all"), ("en", "--json"), ("ko", "--markdown")):
             text = self.outage("review", "--lang", language, "--cpu", "20ms", "--load", "20/s", "--all", form)
-            *offers, _ = re.sub(r"[\s`]", "", text).split("--appendonlyyes")
+            # The steps of the tested block have their own checks on a real Redis.
+            prose, blocks = re.subn(r"(?s)redis-cli CONFIG SET appendonly yes.*?aof_rewrite_(?:.*?grep aof_enabled){2}", "", text)
+            self.assertTrue(blocks, text)
+            *offers, _ = re.sub(r"[\s`]", "", prose).split("--appendonlyyes")
             self.assertTrue(offers, text)
             for before in offers:
                 self.assertTrue(before.endswith(orders[language].replace(" ", "")), text)

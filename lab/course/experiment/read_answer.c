@@ -70,6 +70,28 @@ static bool read_claim_comparison(struct experiment_loader *loader, struct trade
             loader_fail_at_last_word(loader));
 }
 
+static bool peek_quantity(const struct experiment_loader *loader, unsigned offset,
+                          struct quantity *quantity)
+{
+    const char *word = command_word(&loader->command, loader->word + offset);
+    return script_expression_evaluate(&loader->experiment->fields, word, strlen(word), quantity,
+                                      NULL);
+}
+
+/* Consumes `A > B` if both are expressions with the same unit. */
+static bool accept_constant_claim(struct experiment_loader *loader, struct tradeoffs_claim *claim)
+{
+    struct quantity left, right;
+    if (strcmp(command_word(&loader->command, loader->word + 1), ">") != 0 ||
+        !peek_quantity(loader, 0, &left) || !peek_quantity(loader, 2, &right) ||
+        left.bytes != right.bytes || left.time != right.time)
+        return false;
+    claim->kind = TRADEOFFS_CONSTANT;
+    claim->is_true = left.number > right.number;
+    loader->word += 3;
+    return true;
+}
+
 /* Reads the rest of the loader's words. */
 static bool read_claim(struct experiment_loader *loader, struct tradeoffs_claim *claim)
 {
@@ -80,6 +102,8 @@ static bool read_claim(struct experiment_loader *loader, struct tradeoffs_claim 
     language_join(&TEXT(text), &tail);
     claim->text = loader_copy_string(loader, text, strlen(text));
     claim->line = loader->command.line;
+    if (accept_constant_claim(loader, claim))
+        return true;
     if (!loader_read_word(loader, &word) ||
         !parse_cell_or_fail(loader, word, &claim->left, &claim->left_fact))
         return false;

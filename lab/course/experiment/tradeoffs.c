@@ -210,6 +210,8 @@ bool tradeoffs_verify_claim(const struct tradeoffs *table, const struct tradeoff
                             const struct experiment_result *right, struct error *error)
 {
     const struct tradeoffs_column *columns = table->columns;
+    if (claim->kind == TRADEOFFS_CONSTANT)
+        return claim->is_true || error_set(error, ERROR_EXPLORE_EXPECT, 0, claim->text, "-");
     if (claim->kind >= TRADEOFFS_PASSES)
         return verify_outcome_claim(&columns[claim->left.column], claim, left, error);
     struct condition condition = {.within = claim->tolerance, .within_percent = true};

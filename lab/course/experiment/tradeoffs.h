@@ -74,12 +74,14 @@ struct tradeoffs_claim {
         TRADEOFFS_WITH_CELL,
         TRADEOFFS_WITH_NUMBER,
         TRADEOFFS_WITH_DOWN,
+        TRADEOFFS_CONSTANT, /* It compares two numbers, which usually come from fields. */
         TRADEOFFS_PASSES,
         TRADEOFFS_FAILS,
         TRADEOFFS_IS_TIGHT,
         TRADEOFFS_BY_CAUSE
     } kind;
     enum capacity_cause cause;
+    bool is_true;        /* The result of a constant claim. */
     uint16_t comparison; /* An enum condition_operator. */
     const char *number;  /* Kept as text, because the metric's unit is known only in a run. */
     int64_t tolerance;   /* The tolerance of `~=`, in UNIT_PERCENT. */

@@ -59,7 +59,7 @@ static void assert_summary_has_answers(const struct where *location)
     text_printf(&TEXT(path), "%s/summary.md", location->folder);
     char *page = read_whole(path);
     assert_contains(page, "## " REDIS_QUESTION "\n\n**결론** ");
-    assert_contains(page, "Spring 기본 설정으로는 약 3,500명부터");
+    assert_contains(page, "Spring 기본 설정으로는 약 3,500명이 한계");
     assert_contains(page, "HTTP/1.1, 2, 3은 기본으로 연결을 재사용합니다");
     assert_contains(page, "스레드는 차지하지 않습니다");
     assert_int_equal(count_occurrences(page, "\n| --- |"), MEETING_LESSONS);
