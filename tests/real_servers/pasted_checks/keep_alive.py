@@ -114,7 +114,7 @@ def port_changes(app: SpringApp, check: str) -> bool:
     """Follows the block's last step."""
     link = RacingLink(app.workspace, app.port)
     outputs = []
-    for pause_s in (0, int(expect_match(r"after (\d+) s", check)[1])):
+    for pause_s in (0, int(expect_match(r"(\d+)(?: s\b|초)", check)[1])):
         app.workspace.sleep(pause_s)
         app.get(f"/call?client=web-builder&port={link.port}")
         outputs.append(app.workspace.shell(app.workspace.fill(check, {"10.0.0.5:8080": f"{LOOPBACK}:{link.port}"})).split()[2:])
