@@ -181,9 +181,10 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
         buttons.row++;
         body.rows += 1 + (rows > body.rows + 1);
     }
-    if (rows > body.rows) {
+    while (rows > body.rows && !drawing.is_compact) {
         canvas_release(&content);
-        drawing.is_compact = true;
+        drawing.is_compact = drawing.is_dense || !canvas->large;
+        drawing.is_dense = true;
         rows = draw_into_part(&drawing, canvas, body.columns);
     }
     if (rows == body.rows + warning_gap) {

@@ -182,7 +182,7 @@ static void draw_grid_option(struct tradeoffs_drawing *drawing, const struct tra
     int rows = 1 + grid->is_expanded;
     if (is_selected) {
         ui_fill_panel(canvas, (struct rect){row, 0, rows, canvas->columns}, STYLE_SURFACE,
-                      grid->is_expanded && !drawing->is_compact);
+                      grid->is_expanded && !drawing->is_dense);
         drawing->cursor_end = row + rows;
     }
     ui_text(canvas, row, 1, 0, is_selected || grid->is_expanded ? STYLE_STRONG : STYLE_TEXT,
@@ -227,7 +227,7 @@ int tradeoffs_draw_grid(struct tradeoffs_drawing *drawing)
         !lay_out_grid(&grid, drawing, false, 2) &&
         !lay_out_grid(&grid, drawing, false, HEADING_ROWS))
         return 0;
-    const int gap = grid.is_expanded && !drawing->is_compact;
+    const int gap = grid.is_expanded && !drawing->is_dense;
     int row = drawing->top + grid.heading_rows + 1;
     draw_grid_headings(drawing, &grid);
     for (int i = 0; i < drawing->report.table->option_count; i++) {

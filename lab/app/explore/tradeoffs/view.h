@@ -76,6 +76,7 @@ struct tradeoffs_drawing {
     struct canvas *canvas;  /* It is as wide as the body, and taller than any table. */
     const char *typed_text; /* The text of the field that is being edited, or NULL. */
     int top;                /* The table's first row. */
+    bool is_dense;          /* There is no blank row between the options. */
     bool is_compact;        /* The screen has no rows to spare. */
     int cursor_end;         /* The row after the selected option. */
 };
