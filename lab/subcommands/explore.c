@@ -215,6 +215,8 @@ static int compute_and_print_tradeoffs(struct explore *explore,
         explore_print_markdown(explore, language);
         if (report.recommended_option != EXPERIMENT_NONE)
             tradeoffs_write_settings(stdout, &report, report.recommended_option);
+        else if (!report.table->recommends_by_name)
+            tradeoffs_write_settings(stdout, &report, report.table->selected_option);
         tradeoffs_append_caveats(&TEXT(table), &report);
     } else {
         tradeoffs_append_text(&TEXT(table), &report);

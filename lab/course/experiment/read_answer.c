@@ -190,6 +190,7 @@ bool loader_read_tradeoffs_recommendation(struct experiment_loader *loader, stru
     sentence->option = name ? tradeoffs_find_option(table, name) : EXPERIMENT_NONE;
     if (name && (sentence->option == EXPERIMENT_NONE || sentence->option >= table->option_count))
         return loader_fail_with_error(loader, ERROR_TRADEOFFS_OPTION, name, NULL);
+    table->recommends_by_name |= name != NULL;
     return read_sentence(loader, RECOMMENDATION_MAX_WIDTH, sentence);
 }
 

@@ -148,8 +148,10 @@ static bool read_tradeoffs_option(struct experiment_loader *loader, struct trade
     if (!loader_read_label(loader, &option.label))
         return false;
     const bool is_unlisted = loader_accept_flag(loader, "unlisted");
-    if (!is_unlisted && loader_accept_flag(loader, "selected"))
+    if (!is_unlisted && loader_accept_flag(loader, "selected")) {
         table->selected_option = table->option_total;
+        table->has_selected_option = true;
+    }
     if (!read_settings_without_faults(loader, &option.plan, &option.controls, &option.tab))
         return false;
     table->options[table->option_total] = option;

@@ -112,7 +112,9 @@ struct tradeoffs {
     int option_total, column_total;
     /* The cells that a sentence needs, which are computed even if they are unlisted. */
     bool is_quoted[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS];
-    int selected_option; /* The cursor starts here, until a recommendation names an option. */
+    int selected_option;      /* The cursor starts here, until a recommendation names an option. */
+    bool has_selected_option; /* Otherwise the cursor only starts on the first one. */
+    bool recommends_by_name;  /* A recommendation has `option=`. */
     uint32_t line;
 };
 

@@ -96,19 +96,11 @@ static bool append_known_sentences(struct text *to, const struct tradeoffs_repor
     return true;
 }
 
-/* In a table whose recommendations name no options, all of them mean the selected one. */
-static int get_default_recommendation(const struct tradeoffs *table)
-{
-    for (int i = 0; i < table->recommendation_count; i++)
-        if (table->recommendations[i].option != EXPERIMENT_NONE)
-            return EXPERIMENT_NONE;
-    return table->selected_option;
-}
-
 /* Returns false while the cells that it needs are pending. */
 static bool append_recommendation(struct text *to, struct tradeoffs_report *report)
 {
-    report->recommended_option = get_default_recommendation(report->table);
+    if (report->table->has_selected_option && !report->table->recommends_by_name)
+        report->recommended_option = report->table->selected_option;
     for (int i = 0; i < report->table->recommendation_count; i++) {
         const struct tradeoffs_sentence *sentence = &report->table->recommendations[i];
         enum sentence_state state = evaluate_sentence(report, sentence);

@@ -158,7 +158,9 @@ struct advice tradeoffs_make_advice(const struct tradeoffs_report *report, int o
 
 const char *tradeoffs_get_option_caution(const struct tradeoffs_report *report, int option)
 {
-    if (option == report->recommended_option || !report->table->recommendation_count)
+    const struct tradeoffs *table = report->table;
+    if (option == report->recommended_option || !table->recommendation_count ||
+        !(table->has_selected_option || table->recommends_by_name))
         return NULL;
     if (report->recommended_option == EXPERIMENT_NONE)
         return tr(report->language,

@@ -131,6 +131,7 @@ static void the_key_opens_the_current_tabs_question_and_then_the_next(void **sta
     assert_shows(lab, "50/s");
     type(lab, "]ji");
     assert_shows(lab, "threads.max=50");
+    assert_hides(lab, "recommends another row");
     assert_shows(lab, "This was not checked.");
     close_lab(lab);
 }
