@@ -2,6 +2,7 @@
  * Collects the findings that follow from the project's files alone, and so have no simulation or
  * replay.
  */
+#include "lab/base/words/words.h"
 #include "lab/review/search.h"
 #include "sim/redis/store.h"
 
