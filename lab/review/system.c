@@ -7,6 +7,7 @@
 #include "sim/client/client.h"
 #include "sim/engine/depend.h"
 #include "sim/kubernetes/fleet.h"
+#include "sim/server/chat/stomp.h"
 #include "sim/server/server.h"
 
 const char *review_name(const struct review *review, uint32_t id)
