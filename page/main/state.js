@@ -6,7 +6,7 @@
  */
 
 /**
- * @typedef {{text: string, note: string, good: boolean, tight: boolean, failure: boolean, address: string}} TradeoffCell
+ * @typedef {{text: string, note: string, good: boolean, tight: boolean, failure: boolean, estimated?: boolean, address: string}} TradeoffCell
  * @typedef {{name: string, questions: string[], question: string, answer: string, warning: string, conditions: string,
  *            caveats: string[], fields: {label: string, text: string}[], columns: {label: string}[],
  *            options: {label: string, suits: string, cells: TradeoffCell[]}[]}} Tradeoffs

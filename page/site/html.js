@@ -115,12 +115,13 @@ ${answers.map(answer => `<p class="answer">${words.answer}: ${escape(answer)}</p
 }
 
 /** @param {import('../main/state.js').TradeoffCell} cell @param {string} column @param {Language} language */
-function renderTradeoffCell({text, note, good, tight, failure, address}, column, language) {
-  let figure = escape(text);
+function renderTradeoffCell({text, note, good, tight, failure, estimated, address}, column, language) {
+  // Only a limit has a note. A verdict can also come from a sample, but it is not a number.
+  let figure = escape(estimated && note ? `~${text}` : text);
   if (good) figure = `<b class="good">✓ ${figure}</b>`;
   if (tight) figure = `<b>! ${figure}</b>`;
   if (failure) figure = `<b class="failure">× ${figure}</b>`;
-  return `<td data-column="${escape(column)}"><a href="${linkToLab(address, language)}">${figure}</a>${note && `<small>${escape(note)}</small>`}</td>`;
+  return `<td data-column="${escape(column)}"><a href="${linkToLab(address, language)}">${figure}</a>${note && `<small>${escape(note)}</small>`}`;
 }
 
 /** @param {Experiment['questions'][0]} tradeoffs @param {Language} language */
@@ -128,8 +129,9 @@ function renderTradeoffs({question, answer, warning, conditions, fields, address
   const words = WORDS[language];
   const fieldsLink = fields.length ? ` <a href="${linkToLab(address, language)}">${words.typeNumbers}</a>` : '';
   const headings = [words.option, ...columns.map(({label}) => label)].map(label => `<th scope="col">${escape(label)}</th>`);
-  const rows = options.map(({label, suits, cells}) => `<tr><th scope="row">${escape(label)}<small>${escape(suits)}</small></th>
-${cells.map((cell, index) => renderTradeoffCell(cell, columns[index].label, language)).join('\n')}</tr>\n`);
+  // HTML needs no end tags for rows, cells and list items, and a long table is smaller without them.
+  const rows = options.map(({label, suits, cells}) => `<tr><th scope="row">${escape(label)}<small>${escape(suits)}</small>` +
+    `${cells.map((cell, index) => renderTradeoffCell(cell, columns[index].label, language)).join('')}\n`);
   return `<p class="question">${escape(question)}</p>
 <p>${escape(answer)}</p>
 <p class="note">${escape(conditions)}${fieldsLink}</p>
@@ -139,7 +141,7 @@ ${cells.map((cell, index) => renderTradeoffCell(cell, columns[index].label, lang
 ${rows.join('')}</tbody>
 </table>
 ${warning && `<p class="warning">${escape(warning)}</p>\n`}<p class="note">${words.tradeoffsLegend}</p>
-<ul class="note">${caveats.map(caveat => `<li>${escape(caveat)}</li>`).join('\n')}</ul>`;
+<ul class="note">${caveats.map(caveat => `<li>${escape(caveat)}`).join('\n')}</ul>`;
 }
 
 /** @param {Experiment} experiment @param {Lesson[]} lessons @returns {Page} */
