@@ -8,6 +8,8 @@
 
 #include "lab/output/export/disk_files.h"
 #include "lab/output/report/report.h"
+#include "lab/session/departures.h"
+#include "lab/session/language/script_system.h"
 #include "lab/session/session_state.h"
 
 const struct lab_command lab_commands[] = {
@@ -220,6 +222,11 @@ const struct lab_command lab_commands[] = {
      "adds a comparison to the path of Enter in an experiment",
      "실험에서 Enter로 차례로 볼 비교를 추가합니다", act_experiment_line,
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
+    {"system", SCRIPT_SYSTEM_USAGE, "starts a file from a built-in system",
+     "내장 시스템으로 시나리오를 시작합니다", act_system, COMMAND_LESSON, 0, NAMES_PARTS},
+    {"changed", DEPARTURES_USAGE, "describes a departure from a built-in system",
+     "내장 시스템과 달라진 조건의 문구를 정의합니다", departures_check_line, COMMAND_LESSON, 0,
+     NAMES_PARTS},
     {"field", SCRIPT_FIELD_USAGE, "declares a number that learners can type, for use as ${NAME}",
      "학습자가 입력할 수 있는 수치를 선언합니다. ${NAME} 형식으로 사용합니다", act_experiment_line,
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
@@ -245,7 +252,7 @@ const struct lab_command lab_commands[] = {
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"tour",
      "tour start NAME [CHANGE...] | stop \"TEXT\" | button \"LABEL\" CHANGE... | expect CONDITION "
-     "| hint \"TEXT\" | later|hide NAME...",
+     "| hint|guess|choice ... | later|hide NAME...",
      "defines a guided tour of an experiment", "실험의 둘러보기를 정의합니다", act_experiment_line,
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"made-with", "made-with VERSION [end TIME]", "records the version that saved a shared run",

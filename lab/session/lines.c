@@ -12,6 +12,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/session/language/script_system.h"
+
 static bool is(const struct command *command, const char *name)
 {
     return strcmp(command_word(command, 0), name) == 0;
@@ -58,6 +60,26 @@ static bool file_command_read(struct session *session, const struct command *com
     return true;
 }
 
+bool act_system(struct session *session, struct call *call)
+{
+    static const struct error_code misplaced = {
+        .message = {{"`system NAME` must start a line of a file",
+                     "`system NAME`은 파일에서 줄의 맨 앞에만 쓸 수 있습니다"}}};
+    (void)session;
+    return error_set(call->error, &misplaced, 0, NULL);
+}
+
+struct system_reader {
+    struct session *session;
+    uint32_t *limit;
+};
+
+static bool system_command_read(void *user, const struct command *command, struct error *error)
+{
+    const struct system_reader *reader = user;
+    return file_command_read(reader->session, command, reader->limit, error);
+}
+
 /* One line of the script: `bytes` of it, without its end. */
 static bool line_read(struct session *session, const char *at, size_t bytes, uint32_t number,
                       uint32_t *limit, struct error *error)
@@ -78,6 +100,8 @@ static bool line_read(struct session *session, const char *at, size_t bytes, uin
     free(line);
     if (!split || !whole)
         return false;
+    if (script_system_is_line(at))
+        return true;
     for (struct command_chain chain = {.line = &command}; command_chain_next(&chain, &part);)
         if (!file_command_read(session, &part, limit, error))
             return false;
@@ -91,11 +115,16 @@ bool lines_read(struct session *session, const char *script, size_t bytes, struc
         script += 3; /* a byte order mark */
         bytes -= 3;
     }
+    const char *start = script, *system_line = script_system_find_line(script);
     while (bytes > 0) {
         size_t text = language_line_bytes(script); /* It stops at a NUL, which line_read reports. */
         const char *end = memchr(script + text, '\n', bytes - text);
         size_t line = end ? (size_t)(end - script) : bytes;
         if (!line_read(session, script, line, number, &limit, error))
+            return false;
+        if (script == system_line &&
+            !script_system_visit(start, system_command_read,
+                                 &(struct system_reader){session, &limit}, error))
             return false;
         number += language_line_count(script, line);
         bytes -= line + (end != NULL);

@@ -330,6 +330,8 @@ uint64_t session_total_events(const struct session *session);
 
 /* --- lines.c: the file ------------------------------------------------------------------------ */
 bool lines_read(struct session *session, const char *script, size_t bytes, struct error *error);
+/* Rejects a `system` command that lines_read() has not replaced. */
+bool act_system(struct session *session, struct call *call);
 /* The lines up to the next run; `before`: the run of the file that brought the clock here. */
 void lines_act(struct session *session, const struct running *before);
 

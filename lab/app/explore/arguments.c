@@ -18,6 +18,26 @@ static bool is_question_argument(const struct experiment *root, const char *arg)
            experiment_find_control(root, "question") == EXPERIMENT_NONE;
 }
 
+bool explore_names_question(const struct experiment *experiment, const char *const *args, int count)
+{
+    for (int i = 0; i < count; i++)
+        if (is_question_argument(experiment_get_root(experiment), args[i]))
+            return true;
+    return false;
+}
+
+struct experiment *explore_choose_system(struct experiment *root, const char *const *args,
+                                         int count, const char *compared)
+{
+    struct experiment *earlier = questions_find_earlier(root);
+    struct explore_position position;
+    struct error error;
+    if (earlier && !explore_parse_position(&position, root, args, count, compared, &error) &&
+        explore_parse_position(&position, earlier, args, count, compared, &error))
+        return earlier;
+    return root;
+}
+
 struct experiment *explore_apply_question_args(struct experiment *experiment,
                                                const char *const *args, int *count,
                                                const char **remaining, enum language language,

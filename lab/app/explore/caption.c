@@ -30,6 +30,8 @@ static bool expand_caption_placeholder(void *user, const char *placeholder, stru
                                    source->language);
         return true;
     }
+    const bool is_approximate = placeholder[0] == '~';
+    placeholder += is_approximate;
     if (colon) {
         char name[NAME_BYTES] = "";
         text_add_bytes(&TEXT(name), placeholder, (size_t)(colon - placeholder));
@@ -41,7 +43,12 @@ static bool expand_caption_placeholder(void *user, const char *placeholder, stru
     source->is_figure_missing |=
         source->row->is_live &&
         !(explore_row_has_figures(row) && bitset_contains(row->result.known_probes, probe));
-    explore_append_figure(to, experiment, row, probe, source->language);
+    const struct experiment_measure rounded = {
+        .probe = probe, .blank_condition = EXPERIMENT_NONE, .is_approximate = true};
+    if (is_approximate)
+        explore_append_measure(to, experiment, row, &rounded, source->language);
+    else
+        explore_append_figure(to, experiment, row, probe, source->language);
     return true;
 }
 

@@ -53,18 +53,28 @@ void explore_append_measure(struct text *to, const struct experiment *experiment
                             enum language language)
 {
     char figure[EXPLORE_LABEL_BYTES] = "";
+    if (explore_row_has_figures(row) && experiment_result_is_replaced(&row->result, measure)) {
+        text_add(to, measure->replacement.in[language]);
+        return;
+    }
     if (!explore_row_has_figures(row) || !experiment_result_has_value(&row->result, measure)) {
         text_add(to, "-");
         return;
     }
+    struct value value = row->result.values[measure->probe];
     explore_append_figure(&TEXT(figure), experiment, row, measure->probe, language);
-    if (row->is_live && experiment_result_is_still_down(&row->result, measure->probe))
+    const bool is_down = experiment_result_is_still_down(&row->result, measure->probe);
+    if (row->is_live && is_down) {
         text_printf(to, tr(language, "%s+", "%s째"), figure);
-    else if (measure->is_limit && !row->is_live && !row->result.ended_early_ns &&
-             plan_has_ending(experiment, &row->plan))
+    } else if (measure->is_limit && !row->is_live && !row->result.ended_early_ns &&
+               plan_has_ending(experiment, &row->plan)) {
         text_printf(to, tr(language, "over %s", "%s 이상"), figure);
-    else
+    } else if (measure->is_approximate && !is_down && experiment_approximate_value(&value)) {
+        text_add(to, tr(language, "about ", "약 "));
+        explore_append_metric_value(to, 0, value, language);
+    } else {
         text_add(to, figure);
+    }
 }
 
 void explore_append_value_label(struct text *to, const struct experiment *experiment,

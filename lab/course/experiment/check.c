@@ -7,6 +7,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/course/experiment/build_race.h"
 #include "lab/course/experiment/check_captions.h"
+#include "lab/course/experiment/tour.h"
 #include "lab/course/experiment/warnings.h"
 #include "lab/course/lesson/reading.h"
 #include "lab/search/interleavings/order_search.h"
@@ -467,9 +468,13 @@ static uint32_t check_experiment(struct experiment_check *check,
         captions_check_conditions(&check->captions);
         captions_sweep_states(&check->captions, check->state_count);
     }
-    for (int i = 0; can_run && i < experiment->tour_count; i++)
-        if (!tour || tour == &experiment->tours[i])
-            check_tour_stops(check, &experiment->tours[i]);
+    for (int i = 0; can_run && i < experiment->tour_count; i++) {
+        if (tour && tour != &experiment->tours[i])
+            continue;
+        check_tour_stops(check, &experiment->tours[i]);
+        if (!tour)
+            tour_check_figures(experiment, &experiment->tours[i], report_comparison_mistake, check);
+    }
     uint32_t count = check->count;
     for (int i = 0; !tour && i < experiment->question_count; i++) {
         *check = initial;

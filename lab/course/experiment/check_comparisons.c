@@ -28,15 +28,7 @@ static const struct experiment_result *run_plan_once(struct comparison_check *ch
     assert(check->run_count < MAX_COMPARED_RUNS);
     struct experiment_run *run = &check->runs[check->run_count++];
     run->plan = plan;
-    if (plan.searches_capacity) {
-        experiment_search_capacity(check->experiment, &plan, &run->result);
-    } else {
-        if (experiment_run_open(run, check->experiment, &plan, (struct session_options){0}))
-            experiment_run_advance_to_end(run, 0);
-        experiment_run_measure_results(run);
-        session_close(run->session);
-        run->session = NULL;
-    }
+    experiment_compute_result(check->experiment, &plan, &run->result);
     if (run->result.error.id)
         check->handler(check->user, &run->result.error, &plan);
     return &run->result;

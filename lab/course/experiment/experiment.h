@@ -30,7 +30,8 @@
 #define EXPERIMENT_SCENES        16
 #define EXPERIMENT_VIEWS         8
 #define EXPERIMENT_TOURS         6
-#define EXPERIMENT_STOPS         4
+#define EXPERIMENT_STOPS         7
+#define EXPERIMENT_CHOICES       4
 #define EXPERIMENT_STOP_EXPECTS  4
 #define EXPERIMENT_COMMAND_LINES 128
 #define EXPERIMENT_REQUESTS      8
@@ -159,6 +160,7 @@ struct experiment_commands {
     /* Either `control` and `value`, or `action`, are EXPERIMENT_NONE. */
     int control, value, action;
     bool is_repair;
+    bool is_system; /* It is a `system` command, which applies before the world is built. */
     struct experiment_filter when;
 };
 
@@ -223,6 +225,10 @@ struct experiment_measure {
     int blank_condition; /* The condition under which the value is meaningless, or EXPERIMENT_NONE.
                           */
     bool is_limit;       /* The value is only a lower bound if no `until` line has ended the run. */
+    bool is_approximate; /* The value is shown as "about 12 s". */
+    struct words
+        replacement; /* It is shown instead of the value while its guard holds, or is NULL. */
+    struct experiment_guard replacement_guard;
 };
 
 /* A `warm-up` or `settle` line that applies only to some plans. */
@@ -259,6 +265,26 @@ struct experiment_headline {
     uint32_t line;
 };
 
+/* The question that a meeting asks at a stop. See tour.h. */
+struct tour_guess {
+    const char *name; /* NULL if the stop has no guess. */
+    struct words question;
+    struct tour_choice {
+        struct words label;
+        struct experiment_guard guard;
+    } choices[EXPERIMENT_CHOICES];
+    int choice_count;
+    int answer_stop; /* The later stop whose run decides it. */
+    uint32_t line;
+};
+
+/* A `tour expect METRIC is OPTION:COLUMN` line, whose cell belongs to the first question. */
+struct tour_agreement {
+    int probe;
+    const char *cell;
+    uint32_t line;
+};
+
 struct experiment_stop {
     struct experiment_text text;
     struct words button; /* The button that leads to the next stop. The last stop has none. */
@@ -271,6 +297,9 @@ struct experiment_stop {
     uint64_t moment_ns; /* The time at which the picture pauses. TIME_NEVER selects the default. */
     struct experiment_condition expectations[EXPERIMENT_STOP_EXPECTS];
     int expect_count;
+    struct tour_agreement agreements[EXPERIMENT_STOP_EXPECTS];
+    int agreement_count;
+    struct tour_guess guess;
     /* Only a stepper's stops have these. */
     const char *order; /* The execution order that the stop plays automatically. May be NULL. */
     bool is_challenge; /* The learner has to violate the invariant. */
@@ -281,6 +310,7 @@ struct experiment_stop {
 
 struct experiment_tour {
     const char *name;
+    struct words title;              /* Its name in a list of steps, or NULL. */
     const char *view;                /* NULL selects the experiment's own view. */
     struct experiment_mask deferred; /* Hidden until the tour's lesson is finished. */
     struct experiment_mask hidden;   /* Never shown in the tour's lesson. */
@@ -296,6 +326,9 @@ struct experiment_question {
     struct experiment *included;
     struct experiment_filter when; /* The settings under which `]` opens this question first. */
     bool has_filter;
+    bool is_default; /* `--tradeoffs` alone prints this question. */
+    bool
+        is_earlier; /* Its file has the released system, for what the present one cannot express. */
 };
 
 struct experiment {
@@ -377,6 +410,10 @@ struct experiment *experiment_parse(const char *path, const char *source, size_t
  * strings and tables are replaced, so no run of it may be open. On an error, nothing changes. */
 bool experiment_set_fields(struct experiment *experiment, const struct script_fields *fields,
                            enum language language, struct text *error_text);
+/* Returns a copy with these field values and without its included files, or NULL. */
+struct experiment *experiment_copy_with_fields(const struct experiment *experiment,
+                                               const struct script_fields *fields,
+                                               enum language language, struct text *error_text);
 /* Also frees its parent, and all that the parent includes. Accepts NULL. */
 void experiment_free(struct experiment *experiment);
 

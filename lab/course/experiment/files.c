@@ -142,18 +142,29 @@ bool experiment_is_named_by_lesson(const struct experiment *experiment, const st
     return false;
 }
 
+/* A user's lesson may name a tour that only the earlier system has. That file then replaces the
+ * experiment, because an included one plays no tours. */
+static struct experiment *open_owner_of_tour(struct experiment *experiment, const char *name,
+                                             enum language language, struct text *error_text)
+{
+    const struct experiment *earlier = questions_find_earlier(experiment);
+    if (experiment_find_tour(experiment, name) || !earlier || !experiment_find_tour(earlier, name))
+        return experiment;
+    struct experiment *owner = open_experiment_file(earlier->path, language, error_text);
+    experiment_free(experiment);
+    return owner;
+}
+
 /* The front matter has `explore: EXPERIMENT [TOUR] [tradeoffs=EXPERIMENT] [question=NAME]`. Without
  * it, the lines are in world.lab, whose scheduled faults belong to the questions and are left out.
  */
-struct experiment *experiment_open_lesson(const struct lesson *lesson,
-                                          const struct experiment_tour **tour,
-                                          enum language language, struct text *error_text)
+static struct experiment *open_lesson_experiment(const struct lesson *lesson,
+                                                 enum language language, struct text *error_text)
 {
     const struct front_line *front = lesson->text[LANGUAGE_EN].front;
     const char *options = front[FRONT_EXPLORE].words ? front[FRONT_EXPLORE].words : "";
-    char name[128] = "", tour_name[128] = "";
+    char name[128] = "";
     struct experiment *experiment = NULL;
-    *tour = NULL;
     if (!lesson_has_experiment(lesson))
         return NULL;
     if (text_list_next(&options, name, sizeof name)) {
@@ -166,16 +177,6 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
         append_front_matter_error(error_text, lesson, ERROR_EXPLORE_UNKNOWN, name, language);
     if (!experiment)
         return NULL;
-    bool is_named = text_list_next(&options, tour_name, sizeof tour_name) &&
-                    !is_tradeoffs_option(tour_name) && !is_question_option(tour_name);
-    *tour = is_named                 ? experiment_find_tour(experiment, tour_name)
-            : experiment->tour_count ? &experiment->tours[0]
-                                     : NULL;
-    if (is_named && !*tour) {
-        append_front_matter_error(error_text, lesson, ERROR_EXPLORE_TOUR, tour_name, language);
-        experiment_free(experiment);
-        return NULL;
-    }
     /* Report a mistake in an option now, rather than at the end of the lesson. */
     size_t reported = error_text->used;
     struct experiment *tradeoffs_experiment = open_tradeoffs_option(lesson, language, error_text);
@@ -185,7 +186,28 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
     experiment_free(tradeoffs_experiment);
     if (error_text->used == reported)
         return experiment;
-    *tour = NULL;
+    experiment_free(experiment);
+    return NULL;
+}
+
+struct experiment *experiment_open_lesson(const struct lesson *lesson,
+                                          const struct experiment_tour **tour,
+                                          enum language language, struct text *error_text)
+{
+    const char *options = lesson->text[LANGUAGE_EN].front[FRONT_EXPLORE].words;
+    struct experiment *experiment = open_lesson_experiment(lesson, language, error_text);
+    char name[128] = "";
+    const bool is_named = options && text_list_next(&options, name, sizeof name) &&
+                          text_list_next(&options, name, sizeof name) &&
+                          !is_tradeoffs_option(name) && !is_question_option(name);
+    *tour = experiment && experiment->tour_count ? &experiment->tours[0] : NULL;
+    if (!experiment || !is_named)
+        return experiment;
+    experiment = open_owner_of_tour(experiment, name, language, error_text);
+    *tour = experiment ? experiment_find_tour(experiment, name) : NULL;
+    if (*tour)
+        return experiment;
+    append_front_matter_error(error_text, lesson, ERROR_EXPLORE_TOUR, name, language);
     experiment_free(experiment);
     return NULL;
 }
@@ -193,11 +215,10 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
 struct experiment *tradeoffs_open_lesson_experiment(const struct lesson *lesson,
                                                     enum language language)
 {
-    const struct experiment_tour *tour;
     char error_text[CONTENT_PATH_BYTES] = "";
     struct experiment *experiment = open_tradeoffs_option(lesson, language, &TEXT(error_text));
     if (!experiment)
-        experiment = experiment_open_lesson(lesson, &tour, language, &TEXT(error_text));
+        experiment = open_lesson_experiment(lesson, language, &TEXT(error_text));
     int index = experiment && experiment->question_count
                     ? find_lesson_question(lesson, experiment, language, &TEXT(error_text))
                     : EXPERIMENT_NONE;

@@ -197,7 +197,7 @@ static bool is_world_building_line(const struct script_line *line)
     const char *name = command_word(&line->command, 0);
     const struct lab_command *row = lab_command_find(name);
     return !line_is_of_experiment(line->text) &&
-           (!row || word_listed(name, "ramp stop-every unschedule watch"));
+           (!row || word_listed(name, "ramp stop-every unschedule watch system"));
 }
 
 /* Finds the last `&&` before which a line with too many words fits, and leaves the words before it
@@ -400,15 +400,21 @@ static void free_experiment_contents(struct experiment *experiment)
     free((void *)experiment->strings);
 }
 
-bool experiment_set_fields(struct experiment *experiment, const struct script_fields *fields,
-                           enum language language, struct text *error_text)
+struct experiment *experiment_copy_with_fields(const struct experiment *experiment,
+                                               const struct script_fields *fields,
+                                               enum language language, struct text *error_text)
 {
     struct experiment_loader loader = {.world_bytes = experiment->world_bytes,
                                        .language = language,
                                        .error_text = error_text,
                                        .keeps_included = true};
-    struct experiment *next =
-        parse_experiment(&loader, experiment->path, experiment->source, fields);
+    return parse_experiment(&loader, experiment->path, experiment->source, fields);
+}
+
+bool experiment_set_fields(struct experiment *experiment, const struct script_fields *fields,
+                           enum language language, struct text *error_text)
+{
+    struct experiment *next = experiment_copy_with_fields(experiment, fields, language, error_text);
     if (!next)
         return false;
     next->is_built_in = experiment->is_built_in;

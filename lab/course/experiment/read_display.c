@@ -31,6 +31,10 @@ bool loader_read_measure(struct experiment_loader *loader)
         /* No setting has this index, so no tab shows the column, and only JSON has the value. */
         if (loader_accept_flag(loader, "unlisted"))
             measure.when.tabs = bitset_of(EXPERIMENT_CONTROLS);
+        if (loader_accept_flag(loader, "instead") &&
+            (!loader_read_guard(loader, &measure.replacement_guard) ||
+             !loader_read_label(loader, &measure.replacement)))
+            return false;
         if (!loader_read_filter_options(loader, &measure.when) ||
             !loader_read_measure_options(loader, &measure))
             return false;

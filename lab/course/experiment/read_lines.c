@@ -71,9 +71,11 @@ static bool read_trailing_commands(struct experiment_loader *loader,
     const char *missing;
     if (loader->word >= loader->command.count)
         return !required || loader_read_word(loader, &missing);
+    const bool is_system = loader->owner.control != EXPERIMENT_NONE &&
+                           strcmp(command_word(&loader->command, loader->word), "system") == 0;
     if (!loader_check_list_capacity(loader, experiment->command_count, EXPERIMENT_COMMAND_LINES,
                                     "also") ||
-        !validate_commands_on_line(loader))
+        (!is_system && !validate_commands_on_line(loader)))
         return false;
     struct experiment_commands *commands = &experiment->commands[experiment->command_count++];
     *commands = loader->owner;
@@ -81,6 +83,7 @@ static bool read_trailing_commands(struct experiment_loader *loader,
     commands->line = loader->command.line;
     commands->first_word = loader->word;
     commands->when = *when;
+    commands->is_system = is_system;
     if (commands->is_repair)
         experiment->actions[commands->action].has_repair_commands = true;
     return true;

@@ -4,6 +4,13 @@
 
 #include "lab/course/experiment/loader.h"
 
+#define MIN_GUESS_CHOICES 2
+
+static const struct error_code GUESS_INCOMPLETE[1] = {
+    {.message = {
+         {"a guess needs at least two `tour choice` lines, and a later stop that answers it",
+          "예측에는 `tour choice` 줄 두 개 이상과 정답이 나오는 다음 단계가 필요합니다"}}}};
+
 static struct experiment_tour *get_last_tour(struct experiment_loader *loader)
 {
     assert(loader->experiment->tour_count > 0);
@@ -111,6 +118,14 @@ bool loader_finish_tour(struct experiment_loader *loader)
         error_set(&loader->error, ERROR_EXPLORE_TOUR_END, 0, tour->name);
         return loader_fail_at_line(loader, tour->line);
     }
+    for (int i = 0; i < tour->stop_count; i++) {
+        const struct tour_guess *guess = &tour->stops[i].guess;
+        if (guess->name &&
+            (guess->choice_count < MIN_GUESS_CHOICES || guess->answer_stop >= tour->stop_count)) {
+            error_set(&loader->error, GUESS_INCOMPLETE, 0, NULL);
+            return loader_fail_at_line(loader, guess->line);
+        }
+    }
     unmask_reached_items(&tour->deferred, &loader->next_stop.revealed);
     unmask_reached_items(&tour->hidden, &loader->next_stop.revealed);
     return true;
@@ -136,6 +151,11 @@ static bool read_tour_start_line(struct experiment_loader *loader)
                                                  .next_control = EXPERIMENT_NONE,
                                                  .next_value = EXPERIMENT_NONE,
                                                  .moment_ns = TIME_NEVER};
+    /* A change may be quoted too, so a title has neither of its signs. */
+    if (loader->command.words[loader->word].quoted &&
+        !strpbrk(command_word(&loader->command, loader->word), "=@") &&
+        !loader_read_label(loader, &tour->title))
+        return false;
     view = loader_accept_option(loader, "view");
     return (!view || loader_parse_view_name(loader, view, &tour->view)) &&
            read_next_stop_changes(loader);
@@ -184,6 +204,57 @@ static bool read_tour_button_line(struct experiment_loader *loader)
                : loader_read_word(loader, &missing);
 }
 
+static bool read_tour_agreement(struct experiment_loader *loader, struct experiment_stop *stop)
+{
+    const char *metric = command_word(&loader->command, loader->word++), *cell;
+    const int probe = loader_add_measured_metric(loader, metric);
+    if (probe == EXPERIMENT_NONE || !loader_accept_flag(loader, "is") ||
+        !loader_read_word(loader, &cell) ||
+        !loader_check_list_capacity(loader, stop->agreement_count, EXPERIMENT_STOP_EXPECTS,
+                                    "tour expect"))
+        return false;
+    stop->agreements[stop->agreement_count++] = (struct tour_agreement){
+        probe, loader_copy_string(loader, cell, strlen(cell)), loader->command.line};
+    return loader_expect_end_of_line(loader);
+}
+
+static bool read_tour_guess_line(struct experiment_loader *loader)
+{
+    struct experiment_stop *stop = get_last_tour_stop(loader);
+    uint64_t presses = 1;
+    if (experiment_is_stepper(loader->experiment))
+        return loader_fail_with_error(loader, ERROR_RACE_UNSUPPORTED, "tour guess", NULL);
+    if (!stop || loader->has_button || stop->guess.name)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour guess", "tour stop");
+    loader->usage = "tour guess NAME \"QUESTION\" [presses=N]";
+    if (!loader_read_name(loader, &stop->guess.name) ||
+        !loader_read_hint(loader, &stop->guess.question))
+        return false;
+    const char *count = loader_accept_option(loader, "presses");
+    if (count && (!value_parse(count, UNIT_COUNT, NULL, &presses, &loader->error) || !presses ||
+                  presses >= EXPERIMENT_STOPS))
+        return loader_fail_with_error(loader, GUESS_INCOMPLETE, NULL, NULL);
+    stop->guess.answer_stop = get_last_tour(loader)->stop_count - 1 + (int)presses;
+    stop->guess.line = loader->command.line;
+    return loader_expect_end_of_line(loader);
+}
+
+static bool read_tour_choice_line(struct experiment_loader *loader)
+{
+    struct experiment_stop *stop = get_last_tour_stop(loader);
+    const char *missing;
+    if (!stop || loader->has_button || !stop->guess.name)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour choice", "tour guess");
+    if (!loader_check_list_capacity(loader, stop->guess.choice_count, EXPERIMENT_CHOICES,
+                                    "tour choice"))
+        return false;
+    struct tour_choice *choice = &stop->guess.choices[stop->guess.choice_count++];
+    loader->usage = "tour choice \"LABEL\" if=\"CONDITION\"...";
+    return loader_read_label(loader, &choice->label) && loader_read_guard(loader, &choice->guard) &&
+           loader_expect_end_of_line(loader) &&
+           (choice->guard.count || loader_read_word(loader, &missing));
+}
+
 static bool read_tour_expect_line(struct experiment_loader *loader)
 {
     struct experiment_stop *stop = get_last_tour_stop(loader);
@@ -191,6 +262,9 @@ static bool read_tour_expect_line(struct experiment_loader *loader)
     char text[COMMAND_BYTES] = "";
     if (!stop || loader->has_button)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour expect", "tour stop");
+    if (strcmp(command_word(&loader->command, loader->word + 1), "is") == 0 &&
+        !experiment_is_stepper(loader->experiment))
+        return read_tour_agreement(loader, stop);
     if (!loader_check_list_capacity(loader, stop->expect_count, EXPERIMENT_STOP_EXPECTS,
                                     "tour expect"))
         return false;
@@ -253,6 +327,10 @@ bool loader_read_tour_line(struct experiment_loader *loader)
         return read_tour_button_line(loader);
     if (strcmp(verb, "expect") == 0)
         return read_tour_expect_line(loader);
+    if (strcmp(verb, "guess") == 0)
+        return read_tour_guess_line(loader);
+    if (strcmp(verb, "choice") == 0)
+        return read_tour_choice_line(loader);
     if (strcmp(verb, "hint") == 0)
         return read_tour_hint_line(loader);
     if (strcmp(verb, "later") == 0)
@@ -260,5 +338,5 @@ bool loader_read_tour_line(struct experiment_loader *loader)
     if (strcmp(verb, "hide") == 0)
         return read_hidden_items(loader, &get_last_tour(loader)->hidden);
     return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, verb,
-                                  "start|stop|button|expect|hint|later|hide");
+                                  "start|stop|button|expect|hint|later|hide|guess|choice");
 }

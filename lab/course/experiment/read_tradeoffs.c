@@ -50,6 +50,7 @@ static struct experiment_question *add_question(struct experiment_loader *loader
 static bool read_question_filter(struct experiment_loader *loader,
                                  struct experiment_question *question)
 {
+    question->is_default = loader_accept_flag(loader, "default");
     const unsigned first = loader->word;
     /* A released file may have a setting with the name of one of these options. */
     if (experiment_find_control(loader->experiment, "when") != EXPERIMENT_NONE ||
@@ -103,9 +104,25 @@ static bool read_tradeoffs_include(struct experiment_loader *loader, struct trad
     struct experiment_question *question = add_question(loader, true);
     const char *name;
     (void)table;
-    return question && loader_read_word(loader, &name) &&
-           (loader->keeps_included || open_included_file(loader, name, question)) &&
-           read_question_filter(loader, question);
+    if (!question || !loader_read_word(loader, &name) ||
+        (!loader->keeps_included && !open_included_file(loader, name, question)))
+        return false;
+    question->is_earlier = loader_accept_flag(loader, "earlier");
+    return read_question_filter(loader, question);
+}
+
+static bool read_tradeoffs_title(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    if (table->title.in[LANGUAGE_EN])
+        return loader_fail_with_error(loader, ERROR_LESSON_TWICE, "tradeoffs title", NULL);
+    return loader_read_label(loader, &table->title);
+}
+
+static bool read_tradeoffs_definition(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    if (table->definition.in[LANGUAGE_EN])
+        return loader_fail_with_error(loader, ERROR_LESSON_TWICE, "tradeoffs definition", NULL);
+    return loader_read_hint(loader, &table->definition);
 }
 
 static bool read_tradeoffs_cumulative(struct experiment_loader *loader, struct tradeoffs *table)
@@ -327,7 +344,7 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
     } parsers[] = {
         {"question", "tradeoffs question [NAME] \"TEXT\" [SETTING=VALUE...]",
          read_tradeoffs_question},
-        {"include", "tradeoffs include NAME FILE", read_tradeoffs_include},
+        {"include", "tradeoffs include NAME FILE [earlier] [default]", read_tradeoffs_include},
         {"conditions", "tradeoffs conditions \"TEXT\"", read_tradeoffs_conditions},
         {"cumulative", "tradeoffs cumulative", read_tradeoffs_cumulative},
         {"option", "tradeoffs option NAME \"LABEL\" [SETTING=VALUE...]", read_tradeoffs_option},
@@ -342,15 +359,22 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
         {"warning", "tradeoffs warning \"TEXT\"", loader_read_tradeoffs_warning},
         {"expect", "tradeoffs expect OPTION:COLUMN OP OPTION:COLUMN|VALUE",
          loader_read_tradeoffs_claim},
-        {"caveat", "tradeoffs caveat \"TEXT\"", loader_read_tradeoffs_caveat}};
+        {"caveat", "tradeoffs caveat \"TEXT\"", loader_read_tradeoffs_caveat},
+        {"title", "tradeoffs title \"LABEL\"", read_tradeoffs_title},
+        {"definition", "tradeoffs definition \"TEXT\"", read_tradeoffs_definition}};
     struct tradeoffs *table = loader->table;
-    char known[sizeof loader->error.arguments[0]] = "";
-    struct text list = TEXT(known);
+    /* The list is too long for one argument of an error. */
+    static const struct error_code unknown = {
+        .message = {{"invalid value `{0}`; use one of {1}{2}",
+                     "`{0}` 값은 쓸 수 없습니다. {1}{2} 중 하나를 지정하세요"}}};
+    char known[2][sizeof loader->error.arguments[0]] = {"", ""};
+    struct text halves[] = {TEXT(known[0]), TEXT(known[1])};
+    const size_t count = sizeof parsers / sizeof *parsers;
     const char *verb;
     if (!loader_read_word(loader, &verb))
         return false;
-    for (size_t i = 0; i < sizeof parsers / sizeof *parsers; i++) {
-        text_printf(&list, "%s%s", i ? "|" : "", parsers[i].verb);
+    for (size_t i = 0; i < count; i++) {
+        text_printf(&halves[2 * i / count], "%s%s", i ? "|" : "", parsers[i].verb);
         if (strcmp(parsers[i].verb, verb) != 0)
             continue;
         if (!table && !word_listed(verb, "question include"))
@@ -358,7 +382,8 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
         loader->usage = parsers[i].usage;
         return parsers[i].read(loader, table) && loader_expect_end_of_line(loader);
     }
-    return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, verb, known);
+    error_set(&loader->error, &unknown, 0, verb, known[0], known[1]);
+    return loader_fail_at_last_word(loader);
 }
 
 static const char *find_missing_tradeoffs_line(const struct tradeoffs *table, bool has_fields)

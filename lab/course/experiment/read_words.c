@@ -203,6 +203,7 @@ static bool check_placeholder(void *user, const char *placeholder, struct text *
 {
     struct placeholder_check *check = user;
     const struct experiment *experiment = check->loader->experiment;
+    const bool is_approximate = placeholder[0] == '~' && !experiment_is_stepper(experiment);
     const char *colon = strchr(placeholder, ':');
     char row[NAME_BYTES] = "";
     (void)to;
@@ -211,6 +212,7 @@ static bool check_placeholder(void *user, const char *placeholder, struct text *
     if (experiment_is_stepper(experiment) && word_listed(placeholder, "orders broken"))
         return true; /* These two are the counts of the search. */
     check->has_metric = true;
+    placeholder += is_approximate;
     if (colon)
         text_add_bytes(&TEXT(row), placeholder, (size_t)(colon - placeholder));
     if (colon && (check->tab == EXPERIMENT_NONE || experiment_is_stepper(experiment) ||
@@ -345,6 +347,7 @@ bool loader_read_when_options(struct experiment_loader *loader, struct experimen
 bool loader_read_measure_options(struct experiment_loader *loader,
                                  struct experiment_measure *measure)
 {
+    measure->is_approximate |= loader_accept_flag(loader, "about");
     measure->is_limit |= loader_accept_flag(loader, "limit");
     const char *red = loader_accept_option(loader, "red");
     if (red && !loader_add_condition(loader, red, &measure->red_condition))

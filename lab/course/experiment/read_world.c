@@ -58,7 +58,7 @@ static bool line_changes_system(const struct script_line *line)
 {
     const char *name = command_word(&line->command, 0);
     return !line_is_of_experiment(line->text) && !word_listed(name, "world seed") &&
-           (verb_find(name) || strcmp(name, "ramp") == 0);
+           (verb_find(name) || word_listed(name, "ramp system"));
 }
 
 /* --- Commands below a value or an action ------------------------------------------------------ */

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "lab/base/files/alloc.h"
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/snapshot/status.h"
 #include "sim/client/downtime.h"
@@ -26,9 +27,38 @@ static bool run_operation_commands(struct experiment_run *run, struct plan_opera
         .experiment = run->experiment, .plan = &run->plan, .operation = operation};
     struct error error;
     for (struct command command; operation_next_line(&cursor, &command);)
-        if (!session_command(run->session, &command, &error))
+        if (!run->experiment->commands[cursor.next_line - 1].is_system &&
+            !session_command(run->session, &command, &error))
             return record_run_failure(run, &command, &error);
     return true;
+}
+
+/* Returns the world with the `system` commands of the plan's values, which the caller frees. Each
+ * takes its own place in the file, which is blank in the world, so that errors point to it. */
+static char *make_plan_world(const struct experiment *experiment,
+                             const struct experiment_plan *plan)
+{
+    struct operation_cursor cursor = {
+        .experiment = experiment, .plan = plan, .operation.action = EXPERIMENT_NONE};
+    const char *rest = experiment->world;
+    struct text world = {xcalloc(strlen(rest) + 1, 1), strlen(rest) + 1, 0, false};
+    uint32_t line = 1;
+    for (struct command command; operation_next_line(&cursor, &command);) {
+        if (!experiment->commands[cursor.next_line - 1].is_system)
+            continue;
+        world.bytes += command.words[0].column + 2 * sizeof command;
+        world.at = xrealloc(world.at, world.bytes);
+        for (; *rest && line < command.line; line += *rest++ == '\n')
+            text_add_char(&world, *rest);
+        /* The padding follows the verb, because an indented line could continue a route. */
+        struct command arguments;
+        command_tail(&arguments, &command, 1);
+        text_add(&world, "system");
+        text_add_repeated(&world, ' ', command.words[0].column);
+        language_join(&world, &arguments);
+    }
+    text_add(&world, rest);
+    return world.at;
 }
 
 bool experiment_needs_warm_mark(const struct experiment *experiment,
@@ -125,7 +155,9 @@ bool experiment_run_open(struct experiment_run *run, const struct experiment *ex
     options.seed = experiment->seed;
     if (!options.events_max)
         options.events_max = EXPERIMENT_MAX_EVENTS;
-    run->session = session_open(experiment->world, strlen(experiment->world), &options, &error);
+    char *world = make_plan_world(experiment, plan);
+    run->session = session_open(world, strlen(world), &options, &error);
+    free(world);
     if (!run->session)
         return record_run_failure(run, NULL, &error);
     if (session_build(run->session) == SESSION_FAILED)
@@ -283,6 +315,31 @@ bool experiment_result_has_value(const struct experiment_result *result,
 {
     return bitset_contains(result->known_probes, measure->probe) &&
            !experiment_result_meets_condition(result, measure->blank_condition);
+}
+
+bool experiment_result_is_replaced(const struct experiment_result *result,
+                                   const struct experiment_measure *measure)
+{
+    return measure->replacement.in[LANGUAGE_EN] &&
+           experiment_result_meets_guard(result, &measure->replacement_guard);
+}
+
+int64_t experiment_round_to_digits(int64_t number, int digits)
+{
+    int64_t unit = 1;
+    for (int64_t rest = number; rest > 0; rest /= 10)
+        if (digits-- <= 0)
+            unit *= 10;
+    return (number + unit / 2) / unit * unit;
+}
+
+bool experiment_approximate_value(struct value *value)
+{
+    if (value->number <= 0 || unit_is_words((enum unit)value->unit))
+        return false;
+    const uint64_t seconds = value->unit == UNIT_DURATION ? (uint64_t)value->number / SECOND_NS : 0;
+    value->number = experiment_round_to_digits(value->number, seconds >= 1 && seconds < 10 ? 1 : 2);
+    return true;
 }
 
 bool experiment_results_differ(const struct experiment *experiment,

@@ -132,6 +132,11 @@ void experiment_search_capacity(const struct experiment *experiment,
                                 const struct experiment_plan *plan,
                                 struct experiment_result *result);
 
+/* Runs the plan to its end, or else its whole search. */
+void experiment_compute_result(const struct experiment *experiment,
+                               const struct experiment_plan *plan,
+                               struct experiment_result *result);
+
 /* --- Results and scripts ---------------------------------------------------------------------- */
 
 /* `condition` may be EXPERIMENT_NONE, which is never met. */
@@ -140,6 +145,12 @@ bool experiment_result_meets_guard(const struct experiment_result *result,
                                    const struct experiment_guard *guard);
 bool experiment_result_has_value(const struct experiment_result *result,
                                  const struct experiment_measure *measure);
+bool experiment_result_is_replaced(const struct experiment_result *result,
+                                   const struct experiment_measure *measure);
+int64_t experiment_round_to_digits(int64_t number, int digits);
+/* Rounds to two digits, and to whole seconds from 1 s on. Returns false for a value that stays
+ * exact, such as 0. */
+bool experiment_approximate_value(struct value *value);
 /* Returns whether a column that the plan shows on this tab differs between two results. */
 bool experiment_results_differ(const struct experiment *experiment,
                                const struct experiment_plan *plan, int tab,

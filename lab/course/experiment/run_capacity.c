@@ -108,3 +108,18 @@ void experiment_search_capacity(const struct experiment *experiment,
         session_close(run.session);
     }
 }
+
+void experiment_compute_result(const struct experiment *experiment,
+                               const struct experiment_plan *plan, struct experiment_result *result)
+{
+    struct experiment_run run;
+    if (plan->searches_capacity) {
+        experiment_search_capacity(experiment, plan, result);
+        return;
+    }
+    if (experiment_run_open(&run, experiment, plan, (struct session_options){0}))
+        experiment_run_advance_to_end(&run, 0);
+    experiment_run_measure_results(&run);
+    session_close(run.session);
+    *result = run.result;
+}

@@ -8,6 +8,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/session/language/script.h"
 #include "lab/base/words/words.h"
+#include "lab/session/language/script_system.h"
 
 static void append_print_commands(struct text *to, const struct experiment *experiment,
                                   const struct experiment_plan *plan,
@@ -31,13 +32,30 @@ static void append_run_command(struct text *to, uint64_t *now_ns, uint64_t until
     *now_ns = until_ns;
 }
 
-static void append_experiment_world(struct text *to, const struct experiment *experiment)
+/* Returns the commands that build the plan's system without any other file. The caller frees them.
+ */
+static char *make_expanded_world(const struct experiment *experiment,
+                                 const struct experiment_plan *plan)
+{
+    size_t bytes =
+        strlen(experiment->world) + 2 * (size_t)(experiment->command_count + 1) * COMMAND_BYTES;
+    struct text script = {xcalloc(bytes, 1), bytes, 0, false};
+    text_printf(&script, "%s\n", experiment->world);
+    operation_append_commands(&script, experiment, plan,
+                              (struct plan_operation){.action = EXPERIMENT_NONE});
+    char *expanded = script_system_expand(script.at);
+    free(script.at);
+    return expanded;
+}
+
+static void append_experiment_world(struct text *to, const struct experiment *experiment,
+                                    const char *world)
 {
     struct script_line line;
     text_printf(to, TITLE_KO "%s\n", experiment->title.in[LANGUAGE_KO]);
     if (experiment->seed)
         text_printf(to, "seed %" PRIu64 "\n", experiment->seed);
-    for (struct script_cursor cursor = {.rest = experiment->world}; script_next(&cursor, &line);)
+    for (struct script_cursor cursor = {.rest = world}; script_next(&cursor, &line);)
         if (!experiment->seed || !script_line_is_plain(&line, "seed"))
             text_printf(to, "%.*s\n", (int)line.bytes, line.text);
 }
@@ -48,15 +66,15 @@ char *experiment_make_probe_script(const struct experiment *experiment,
                                    const struct experiment_result *result, int probe)
 {
     size_t lines = (size_t)(experiment->command_count + 1) * (size_t)(plan->fault_count + 1);
-    size_t bytes = strlen(experiment->world) + 2 * lines * COMMAND_BYTES;
+    char *world = make_expanded_world(experiment, plan);
+    size_t bytes = strlen(world) + 2 * lines * COMMAND_BYTES;
     struct text script = {xcalloc(bytes, 1), bytes, 0, false};
     uint64_t now_ns = 0, warm_up_ns = plan_get_warm_up_ns(experiment, plan);
     uint64_t end_ns =
         result->ended_early_ns ? result->ended_early_ns : plan_get_end_ns(experiment, plan);
     bool is_warm = !experiment_needs_warm_mark(experiment, plan);
-    append_experiment_world(&script, experiment);
-    operation_append_commands(&script, experiment, plan,
-                              (struct plan_operation){.action = EXPERIMENT_NONE});
+    append_experiment_world(&script, experiment, world);
+    free(world);
     for (int i = 0; i <= plan->fault_count; i++) {
         bool is_end = i == plan->fault_count;
         uint64_t time_ns = is_end ? end_ns : plan->faults[i].time_ns;

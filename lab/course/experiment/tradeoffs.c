@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/session/departures.h"
+
 /* The value for an outage that never ends. It exceeds any real duration, but leaves room for
  * arithmetic. */
 #define ENDLESS_DOWNTIME_NS (INT64_C(86400) * (int64_t)SECOND_NS)
@@ -19,6 +21,8 @@ void tradeoffs_free(struct tradeoffs *table)
         for (int control = 0; control < EXPERIMENT_CONTROLS; control++)
             advice_release(&table->options[i].change_advice[control]);
     }
+    for (int language = 0; table && language < LANGUAGES; language++)
+        free(table->departures[language]);
     free(table);
 }
 
@@ -88,6 +92,73 @@ int tradeoffs_get_tab(const struct experiment *experiment, struct tradeoffs_cell
         if (tabs[i] != EXPERIMENT_NONE && plan_has_control(experiment, &plan, tabs[i]))
             return tabs[i];
     return 0;
+}
+
+static void add_departure_case(struct departures *departures, const struct experiment *experiment,
+                               const struct experiment_plan *plan)
+{
+    struct experiment_run run;
+    if (experiment_run_open(&run, experiment, plan, (struct session_options){0}))
+        departures_add_cases(departures, run.session, TIME_NEVER);
+    session_close(run.session);
+}
+
+/* The fields are on the screen already. A case with other numbers reveals the settings that follow
+ * them, and each moves by another share, so that a ratio of two changes too. */
+static void add_case_with_other_fields(struct departures *departures,
+                                       const struct experiment *experiment,
+                                       const struct experiment_plan *plan)
+{
+    struct script_fields fields = experiment->fields;
+    char ignored[1];
+    for (int i = 0; i < fields.count; i++) {
+        struct script_field *field = &fields.items[i];
+        const int64_t step = 1 + field->value / (SCRIPT_FIELDS_MAX + i);
+        field->value += field->value - step >= field->min ? -step : step;
+    }
+    struct experiment *other =
+        experiment_copy_with_fields(experiment, &fields, LANGUAGE_EN, &TEXT(ignored));
+    if (other)
+        add_departure_case(departures, other, plan);
+    experiment_free(other);
+}
+
+void tradeoffs_find_departures(struct experiment *experiment)
+{
+    struct tradeoffs *table = experiment->tradeoffs;
+    if (table->departures[LANGUAGE_EN])
+        return;
+    struct departures *departures = departures_open(experiment->world);
+    struct experiment_plan previous = experiment->defaults;
+    for (int i = 0; departures && i < table->option_count * table->column_count; i++) {
+        const struct tradeoffs_cell cell = {i / table->column_count, i % table->column_count};
+        const struct experiment_plan plan = tradeoffs_make_playback_plan(table, cell);
+        if (i == 0 || !plan_has_same_values(experiment, &plan, &previous))
+            add_departure_case(departures, experiment, &plan);
+        if (i == 0 && experiment->fields.count)
+            add_case_with_other_fields(departures, experiment, &plan);
+        previous = plan;
+    }
+    departures_finish(departures, table->departures);
+}
+
+const struct tradeoffs_note *tradeoffs_find_note(const struct tradeoffs_column *column,
+                                                 const struct experiment_result *result)
+{
+    for (int i = 0; i < column->note_count; i++)
+        if (experiment_result_meets_guard(result, &column->notes[i].guard))
+            return &column->notes[i];
+    return NULL;
+}
+
+bool tradeoffs_is_rounded_limit(const struct tradeoffs_column *column,
+                                const struct experiment_result *result)
+{
+    const struct value *value = &result->values[column->measure.probe];
+    const struct tradeoffs_note *note = tradeoffs_find_note(column, result);
+    return column->measure.is_limit && !column->measure.is_approximate && result->ended_early_ns &&
+           experiment_result_has_value(result, &column->measure) && value->unit == UNIT_COUNT &&
+           value->number > 0 && !(note && note->is_exact);
 }
 
 bool tradeoffs_get_value(const struct tradeoffs_column *column,

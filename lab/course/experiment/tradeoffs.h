@@ -97,6 +97,9 @@ struct tradeoffs_sentence {
 
 struct tradeoffs {
     struct words question;
+    struct words title;               /* Its name in a list of steps, or NULL. */
+    struct words definition;          /* It says what the question's subject is, or is NULL. */
+    char *departures[LANGUAGES];      /* NULL until tradeoffs_find_departures() has run. */
     struct words conditions, warning; /* Either may be NULL. */
     bool is_cumulative;               /* Each option includes those above it. */
     struct experiment_plan base;      /* The settings of all cells. */
@@ -142,6 +145,15 @@ struct experiment_plan tradeoffs_make_playback_plan(const struct tradeoffs *tabl
 /* Returns the setting whose rows Explore shows with the cell's run. */
 int tradeoffs_get_tab(const struct experiment *experiment, struct tradeoffs_cell cell);
 
+/* Writes the selected table's line "Changed: ...", unless it has it already. */
+void tradeoffs_find_departures(struct experiment *experiment);
+
+/* Returns the first note that applies to the cell, or NULL. */
+const struct tradeoffs_note *tradeoffs_find_note(const struct tradeoffs_column *column,
+                                                 const struct experiment_result *result);
+/* Returns whether the cell is a count that is shown after capacity_round_down(). */
+bool tradeoffs_is_rounded_limit(const struct tradeoffs_column *column,
+                                const struct experiment_result *result);
 /* Returns false if the cell has no value. A verdict's value is the number of users. */
 bool tradeoffs_get_value(const struct tradeoffs_column *column,
                          const struct experiment_result *result, struct value *value);

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/session/language/script_system.h"
+
 /* --- places ----------------------------------------------------------------------------------- */
 
 struct spot spot_text(const struct lesson_text *text, uint32_t line, const char *word)
@@ -163,8 +165,12 @@ static void said_add(struct text *said, const char *words)
 }
 
 /* The words of a script that set or assert something: no comment, no title, no reason. */
-static void script_said(struct text *said, const char *script)
+static void script_said(struct text *said, const char *source)
 {
+    char *expanded = script_system_expand(source);
+    const char *script = expanded;
+    said->bytes += strlen(expanded);
+    said->at = xrealloc(said->at, said->bytes);
     char line[COMMAND_BYTES + 1];
     struct command command;
     struct error error;
@@ -180,6 +186,7 @@ static void script_said(struct text *said, const char *script)
             if (!asserts || !command.words[i].quoted)
                 said_add(said, command_word(&command, i));
     }
+    free(expanded);
 }
 
 static char *said_take(const struct lesson *lesson)
@@ -187,8 +194,7 @@ static char *said_take(const struct lesson *lesson)
     size_t room = strlen(lesson->world) * 2 + 2;
     for (unsigned language = 0; language < 2; language++)
         room += 3 * strlen(lesson->text[language].source) + 2;
-    char *words = xmalloc(room);
-    struct text said = {words, room, 0, false};
+    struct text said = {xmalloc(room), room, 0, false};
     text_clear(&said);
     script_said(&said, lesson->world);
     for (unsigned language = 0; language < 2; language++) {
@@ -204,7 +210,7 @@ static char *said_take(const struct lesson *lesson)
         for (uint32_t i = 0; i < text->goal_count; i++)
             said_add(&said, text->goals[i].condition);
     }
-    return words;
+    return said.at;
 }
 
 /* --- all of it -------------------------------------------------------------------------------- */

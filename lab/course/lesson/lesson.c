@@ -393,6 +393,9 @@ void lesson_close(struct lesson *lesson)
         return;
     lesson_text_release(&lesson->text[LANGUAGE_EN]);
     lesson_text_release(&lesson->text[LANGUAGE_KO]);
+    for (unsigned part = 0; part <= LESSON_PARTS; part++)
+        for (unsigned language = 0; language < LANGUAGES; language++)
+            free(lesson->departures[part][language]);
     free(lesson->world_path);
     free(lesson->world);
     free(lesson);

@@ -179,6 +179,8 @@ struct lesson {
     bool world_has_experiment;
     char *world;                /* the script of world.lab; NULL while not whole */
     struct lesson_text text[2]; /* by enum language */
+    /* The cache of lesson_get_departures(), for each act and then for Fix. */
+    char *departures[LESSON_PARTS + 1][LANGUAGES];
 };
 
 /* A text of another form: the front matter (id, title), then its own headings of the second level.
@@ -213,10 +215,10 @@ bool lesson_view_known(const char *view);            /* a word of `view`: ladder
 /* The part of a step that has this name; 0 when none has. */
 uint32_t lesson_part_of(const struct lesson_text *text, enum lesson_step step, const char *name);
 
-/* The script of a step's part: its `lab world` fence, or world.lab.  A fence that has no `machine`
- * line of its own is the rest of a script: world.lab up to its first line that schedules or runs
- * something stands before it.  A value with `|` is one of several: `pick` chooses.  The caller
- * frees; NULL without memory. */
+/* The script of a step's part: its `lab world` fence, or world.lab.  A fence that names no system
+ * and has no `machine` line of its own, or that only changes the system, is the rest of a script:
+ * world.lab up to its first line that schedules or runs something stands before it.  A value with
+ * `|` is one of several: `pick` chooses.  The caller frees; NULL without memory. */
 char *lesson_script(const struct lesson *lesson, enum lesson_step step, uint32_t part,
                     uint32_t pick);
 /* The fence, NULL when the part has none; and how many lines of world.lab stand before it. */
@@ -225,6 +227,9 @@ const struct block *lesson_script_fence(const struct lesson_text *text, enum les
 uint32_t lesson_script_before(const struct lesson *lesson, enum lesson_step step, uint32_t part);
 /* How much of a script only builds: what is before its first line that schedules or runs. */
 size_t lesson_script_built(const char *script);
+/* Returns the line "Changed: ..." of an act of STEP_PREDICT or of STEP_VARY, or "". */
+const char *lesson_get_departures(struct lesson *lesson, enum lesson_step step, uint32_t part,
+                                  enum language language);
 /* How many picks differ. */
 uint32_t lesson_script_picks(const struct lesson *lesson, enum lesson_step step, uint32_t part);
 

@@ -3,7 +3,10 @@
 
 #include <string.h>
 
+#include "lab/base/files/alloc.h"
 #include "lab/course/lesson/annotations.h"
+#include "lab/session/departures.h"
+#include "sim/engine/minmax.h"
 
 bool lesson_apply(struct session *session, const char *line, struct error *error)
 {
@@ -37,6 +40,46 @@ struct session *lesson_run_built(const struct lesson_run *run, struct error *err
             return NULL;
         }
     return session;
+}
+
+/* Hides what the act's questions hide, and returns the time of their first fault. A setting that
+ * changes after it could give an answer away. */
+static uint64_t hide_asked_departures(struct departures *departures, struct session *session,
+                                      const struct lesson_text *text, uint32_t act)
+{
+    uint64_t fault_ns = TIME_NEVER;
+    for (uint32_t i = 0; i < text->question_count; i++) {
+        const struct question *question = &text->questions[i];
+        if (question->part != act)
+            continue;
+        fault_ns = min_u64(fault_ns, session_first(session, &question->fault));
+        for (char *const *name = question->hides; *name; name++)
+            departures_hide(departures, strchr(*name, ':') ? strchr(*name, ':') + 1 : *name);
+    }
+    return fault_ns;
+}
+
+const char *lesson_get_departures(struct lesson *lesson, enum lesson_step step, uint32_t part,
+                                  enum language language)
+{
+    char **lines = lesson->departures[step == STEP_VARY ? LESSON_PARTS : part];
+    if (lines[language])
+        return lines[language];
+    char *script = or_abort(lesson_script(lesson, step, part, 0));
+    struct departures *departures = departures_open(script);
+    struct session *session =
+        departures ? lesson_run_built(&(struct lesson_run){.script = script}, &(struct error){0})
+                   : NULL;
+    if (session && session_state(session) != SESSION_FAILED) {
+        uint64_t until_ns = TIME_NEVER;
+        if (step == STEP_PREDICT)
+            until_ns = hide_asked_departures(departures, session, &lesson->text[LANGUAGE_EN], part);
+        departures_add_cases(departures, session, until_ns);
+    }
+    session_close(session);
+    free(script);
+    departures_finish(departures, lines);
+    return lines[language];
 }
 
 /* --- what is read from it --------------------------------------------------------------------- */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/session/language/language.h"
+#include "lab/session/language/script_system.h"
 
 const struct block *lesson_script_fence(const struct lesson_text *text, enum lesson_step step,
                                         uint32_t part)
@@ -54,6 +55,8 @@ size_t lesson_script_built(const char *world)
 static bool is_whole(const char *fence)
 {
     static const char *const machine[] = {"machine", NULL};
+    if (script_system_find_line(fence))
+        return script_system_get_name(fence, (char[NAME_BYTES]){0});
     for (; *fence; fence = next_line(fence)) {
         size_t first = strspn(fence, " \t") + strcspn(fence + strspn(fence, " \t"), " \t\n");
         bool variant = first && fence[first - 1] == ':';

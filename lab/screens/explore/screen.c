@@ -56,7 +56,9 @@ static struct experiment *apply_request(struct experiment *root,
     }
     const char **rest = (const char **)xcalloc((size_t)count + 1, sizeof *rest);
     struct experiment *experiment = explore_apply_question_args(
-        request->question && root->question_count ? questions_select(root, question) : root,
+        request->question && root->question_count
+            ? questions_select(root, question)
+            : explore_choose_system(root, request->arguments, count, request->compared_setting),
         request->arguments, &count, rest, language, reason);
     if (experiment && !explore_parse_position(position, experiment, rest, count,
                                               request->compared_setting, &error)) {
@@ -141,9 +143,12 @@ bool explore_open_from_address(struct model *model, const struct address *addres
                                          .argument_count = count ? count - 1 : 0,
                                          .compared_setting =
                                              address->compare[0] ? address->compare : NULL});
-    if (opened && strcmp(address->step, TRADEOFFS_STEP) == 0)
-        tradeoffs_open_question(model,
-                                questions_find_selected(explore_get_state(model)->experiment));
+    if (opened && strcmp(address->step, TRADEOFFS_STEP) == 0) {
+        const struct experiment *experiment = explore_get_state(model)->experiment;
+        tradeoffs_open_question(model, explore_names_question(experiment, pointers, count)
+                                           ? questions_find_selected(experiment)
+                                           : questions_find_default(experiment));
+    }
     return opened;
 }
 

@@ -77,7 +77,8 @@ void limit_append_set_command(struct text *text, const char *component, const ch
 static bool line_builds(const struct command *command)
 {
     const char *name = command_word(command, 0);
-    return command->count > 0 && !lab_command_find(name) && !strchr(name, ':');
+    return strcmp(name, "system") == 0 ||
+           (command->count > 0 && !lab_command_find(name) && !strchr(name, ':'));
 }
 
 static void record_schedule_time(struct limit_schedule *schedule, const struct command *command)

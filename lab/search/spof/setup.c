@@ -71,7 +71,8 @@ static bool extract_spof_script(struct worst_search *search, char *rest,
         if (is_goal)
             goal_lines[result->goals.count - 1] = number;
         after_run |= strcmp(name, "run") == 0;
-        if (command.count == 0 || (!after_run && !lab_command_find(name) && !strchr(name, ':')))
+        if (command.count == 0 || strcmp(name, "system") == 0 ||
+            (!after_run && !lab_command_find(name) && !strchr(name, ':')))
             to = stpcpy(to, line);
         to = stpcpy(to, rest ? "\n" : "");
     }

@@ -8,6 +8,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
+#include "lab/session/language/script_system.h"
 #include "lab/session/share/external_input_write.h"
 #include "lab/session/snapshot.h"
 
@@ -37,6 +38,24 @@ static void sets_write(const struct session *session, line_writer *line, void *u
     }
 }
 
+struct system_writer {
+    const struct session *session;
+    line_writer *line;
+    void *user;
+};
+
+/* A shared run has the system's own commands, because a later release may change that system. */
+static bool system_command_write(void *user, const struct command *command, struct error *error)
+{
+    const struct system_writer *writer = user;
+    char words[COMMAND_BYTES * 2];
+    (void)error;
+    language_join(&TEXT(words), command);
+    if (!writer->session->seeded || strcmp(command_word(command, 0), "seed") != 0)
+        writer->line(writer->user, words);
+    return true;
+}
+
 /* The lines of the file, with what the command line had changed; those of an earlier sharing are
  * made anew. */
 static void script_write(const struct session *session, line_writer *line, void *user)
@@ -45,6 +64,7 @@ static void script_write(const struct session *session, line_writer *line, void 
     struct error error;
     uint32_t number = 1, count;
     char *script = xstrdup(session->script), *rest = script;
+    const char *system_line = script_system_find_line(script);
     for (char *at; (at = language_next_line(&rest, &count)); number += count) {
         if (strncmp(at, "heard ", strlen("heard ")) == 0)
             continue; /* there may be a million */
@@ -52,8 +72,12 @@ static void script_write(const struct session *session, line_writer *line, void 
         const char *name = command_word(&command, 0);
         if (number == session->set_line)
             sets_write(session, line, user);
-        bool own = word_listed(name, "act made-with expect-digest share files heard chart") ||
-                   (session->seeded && strcmp(name, "seed") == 0);
+        if (at == system_line)
+            script_system_visit(session->script, system_command_write,
+                                &(struct system_writer){session, line, user}, &error);
+        bool own =
+            word_listed(name, "act made-with expect-digest share files heard chart system") ||
+            (session->seeded && strcmp(name, "seed") == 0);
         /* The script is already expanded, and with its fields it would be expanded again. */
         if (!own && strcmp(name, "field") != 0 && (rest || *at))
             line(user, at);

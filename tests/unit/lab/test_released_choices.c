@@ -207,20 +207,40 @@ static bool read_list_word(const char **list, struct text word)
 }
 
 /* In a stepper, a fault is a move of the order and has no time. */
-static bool fault_resolves(const struct experiment *experiment, struct explore_position position,
+static bool fault_resolves(struct experiment *root, const char *value, const char *compared,
                            const char *fault)
 {
+    const char *const args[] = {value, fault};
+    const int count = fault[1] ? 2 : 1;
+    const struct experiment *experiment = explore_choose_system(root, args, count, compared);
+    struct explore_position position;
     int action = experiment_find_action(experiment, (char[]){fault[0], 0});
     return action != EXPERIMENT_NONE &&
+           explore_parse_position(&position, experiment, args, count, compared,
+                                  &(struct error){0}) &&
            plan_meets_filter(experiment, &position.plan, position.tab,
-                             &experiment->actions[action].when) &&
-           (!fault[1] ||
-            explore_apply_argument(&position, experiment, fault, &(int){0}, &(struct error){0}));
+                             &experiment->actions[action].when);
 }
 
-static void append_differences(struct text *differences, const struct experiment *experiment,
+/* Naming a setting that the present system lacks opens the earlier one, where it must apply. */
+static bool setting_resolves(const struct experiment *experiment, const char *value,
+                             const char *compared, const char *setting)
+{
+    struct explore_position position;
+    if (experiment_find_control(experiment, setting) == EXPERIMENT_NONE &&
+        questions_find_earlier(experiment))
+        experiment = questions_find_earlier(experiment);
+    const int control = experiment_find_control(experiment, setting);
+    return control != EXPERIMENT_NONE &&
+           explore_parse_position(&position, experiment, &value, 1, compared, &(struct error){0}) &&
+           plan_has_control(experiment, &position.plan, control);
+}
+
+static void append_differences(struct text *differences, struct experiment *root,
                                const char *const cells[CELLS], const char *compared)
 {
+    const struct experiment *experiment =
+        explore_choose_system(root, &cells[CELL_VALUE], 1, compared);
     struct explore_position position;
     struct error error;
     char word[ROW_BYTES] = "";
@@ -232,13 +252,12 @@ static void append_differences(struct text *differences, const struct experiment
     if (strcmp(word, cells[CELL_IMPLIED]) != 0)
         text_printf(differences, "It implies `%s` instead of `%s`. ", word, cells[CELL_IMPLIED]);
     for (const char *list = cells[CELL_SETTINGS]; read_list_word(&list, TEXT(word));) {
-        int control = experiment_find_control(experiment, word);
-        if (control == EXPERIMENT_NONE || !plan_has_control(experiment, &position.plan, control))
+        if (!setting_resolves(experiment, cells[CELL_VALUE], compared, word))
             text_printf(differences, "The setting `%s` is missing; hide it with listed= instead. ",
                         word);
     }
     for (const char *list = cells[CELL_FAULTS]; read_list_word(&list, TEXT(word));)
-        if (!fault_resolves(experiment, position, word))
+        if (!fault_resolves(root, cells[CELL_VALUE], compared, word))
             text_printf(differences, "The fault `%s` no longer applies. ", word);
 }
 
@@ -264,6 +283,10 @@ static int check_row(struct source *source, const char *release, char *row)
     for (const char *list = cells[CELL_COMPARED]; read_list_word(&list, TEXT(compared));) {
         char differences[ROW_BYTES] = "";
         append_differences(&TEXT(differences), source->experiment, cells, compared);
+        /* Any further argument may lead to the earlier system, so it must have every choice. */
+        if (questions_find_earlier(source->experiment))
+            append_differences(&TEXT(differences), questions_find_earlier(source->experiment),
+                               cells, compared);
         if (differences[0])
             print_error("%s: %s %s --compare %s: %s\n", release, source->name, cells[CELL_VALUE],
                         compared, differences);

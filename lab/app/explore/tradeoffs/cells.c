@@ -31,6 +31,7 @@ void tradeoffs_request_rows(struct explore *explore)
     const struct tradeoffs *table = explore->experiment->tradeoffs;
     struct experiment_plan plans[TRADEOFFS_CELLS];
     int count = 0;
+    tradeoffs_find_departures(explore->experiment);
     for (int column = 0; column < table->column_total; column++)
         for (int option = 0; option < table->option_total; option++)
             if (is_cell_computed(explore, option, column))
@@ -122,24 +123,14 @@ static void describe_metric(struct tradeoffs_figure *figure, const struct tradeo
     const struct experiment_result *result = &figure->row->result;
     const struct value *value = &result->values[column->measure.probe];
     struct text text = TEXT_CLEARED(figure->text);
-    bool is_rounded = column->measure.is_limit && result->ended_early_ns &&
-                      experiment_result_has_value(result, &column->measure) &&
-                      value->unit == UNIT_COUNT && value->number > 0;
-    for (int i = 0; i < column->note_count && !figure->note && !text.used; i++) {
-        const struct tradeoffs_note *note = &column->notes[i];
-        if (!experiment_result_meets_guard(result, &note->guard))
-            continue;
-        is_rounded &= !note->is_exact;
-        if (note->replaces_value)
-            text_add(&text, note->text.in[report->language]);
-        else
-            figure->note = note->text.in[report->language];
-    }
-    if (text.used)
-        return;
-    if (experiment_result_is_still_down(result, column->measure.probe))
+    const struct tradeoffs_note *note = tradeoffs_find_note(column, result);
+    if (note && !note->replaces_value)
+        figure->note = note->text.in[report->language];
+    if (note && note->replaces_value)
+        text_add(&text, note->text.in[report->language]);
+    else if (experiment_result_is_still_down(result, column->measure.probe))
         text_add(&text, tr(report->language, "down", "다운"));
-    else if (is_rounded)
+    else if (tradeoffs_is_rounded_limit(column, result))
         text_add_grouped(&text, capacity_round_down((uint64_t)value->number));
     else
         explore_append_measure(&text, report->experiment, figure->row, &column->measure,
@@ -192,6 +183,8 @@ static bool score_tradeoffs_figure(const struct tradeoffs_figure *figure,
 {
     struct value value;
     bool has_value = tradeoffs_get_value(column, &figure->row->result, &value);
+    if (column->measure.is_approximate)
+        experiment_approximate_value(&value);
     *score = column->is_higher_better ? -(double)value.number : (double)value.number;
     return has_value && figure->rank != TRADEOFFS_FAILURE && !unit_is_words((enum unit)value.unit);
 }
@@ -278,6 +271,10 @@ static void describe_conditions(struct tradeoffs_report *report)
     }
     if (conditions)
         text_printf(&text, "%s%s", text.used ? " · " : "", conditions);
+    const char *changed = report->table->departures[report->language];
+    report->departures = changed ? changed : "";
+    if (report->departures[0])
+        text_printf(&text, "%s%s", text.used ? " · " : "", report->departures);
 }
 
 void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore *explore,

@@ -37,7 +37,8 @@ struct tradeoffs_report {
     size_t advice_bytes;
     /* This is EXPERIMENT_NONE while the answer is pending, and if it recommends no option. */
     int recommended_option;
-    char conditions[EXPLORE_TEXT_BYTES]; /* The fields and the `conditions` line. */
+    char conditions[EXPLORE_TEXT_BYTES]; /* The fields, the `conditions` line and `departures`. */
+    const char *departures;              /* The line "Changed: ...", or "". */
     struct error error; /* The error of the first cell that failed. `id` is NULL if none did. */
     struct error
         stall; /* Likewise, the warning about the first cell that omits waiting requests. */

@@ -84,9 +84,12 @@ static int draw_tradeoffs_content(struct tradeoffs_drawing *drawing)
     bool has_fields = report->experiment->fields.count > 0;
     int row = draw_question_and_answer(drawing) + (!drawing->is_compact || !has_fields);
     if (has_fields)
-        row = tradeoffs_draw_fields(drawing, row) + (!drawing->is_compact || !conditions);
+        row = tradeoffs_draw_fields(drawing, row) +
+              (!drawing->is_compact || !(conditions || report->departures[0]));
     if (conditions)
         row = draw_tradeoffs_paragraph(canvas, row, STYLE_MUTED, conditions);
+    if (report->departures[0])
+        row = draw_tradeoffs_paragraph(canvas, row, STYLE_MUTED, report->departures);
     drawing->top = row + (canvas->large && !drawing->is_compact);
     int end = canvas->phone ? 0 : tradeoffs_draw_grid(drawing);
     return ui_min(end ? end : tradeoffs_draw_list(drawing), canvas->rows);

@@ -155,6 +155,9 @@ void explore_write_tradeoffs_json(struct json *json, const char *name,
     write_prose_json(json, "question", table->question.in[report->language]);
     write_prose_json(json, "answer", report->answer);
     write_prose_json(json, "conditions", report->conditions);
+    write_prose_json(json, "changed", report->departures);
+    if (table->definition.in[report->language])
+        write_prose_json(json, "definition", table->definition.in[report->language]);
     write_prose_json(json, "warning",
                      table->warning.in[report->language] ? table->warning.in[report->language]
                                                          : "");

@@ -17,6 +17,7 @@
 enum fix_section {
     FIX_TOP_GAP,
     FIX_GOAL,
+    FIX_CHANGED,
     FIX_GOAL_GAP,
     FIX_SCENARIO,
     FIX_PICTURE,
@@ -305,7 +306,8 @@ static void measure_sections(int rows[FIX_SECTION_COUNT], struct frame_context *
     bool has_room = canvas->large || canvas->phone;
     rows[FIX_TOP_GAP] = canvas->phone;
     rows[FIX_SCENARIO] = displayed_trial(frame->model)->variant_count > 1;
-    rows[FIX_GOAL_GAP] = canvas->large ? ui_max(0, 3 - rows[FIX_GOAL] - rows[FIX_SCENARIO]) : 1;
+    rows[FIX_GOAL_GAP] =
+        canvas->large ? ui_max(0, 3 - rows[FIX_GOAL] - rows[FIX_CHANGED] - rows[FIX_SCENARIO]) : 1;
     rows[FIX_PICTURE] = picture_rows_wanted(frame, canvas, columns);
     rows[FIX_PICTURE_GAP] = rows[FIX_VERDICT_GAP] = rows[FIX_TABLE_GAP] = 1;
     rows[FIX_HEADER] = !canvas->phone;
@@ -341,6 +343,7 @@ static void fit_sections(int rows[FIX_SECTION_COUNT], int available, bool is_cod
                 {FIX_ROWS, MIN_TABLE_ROWS + 1},
                 {FIX_PICTURE, is_code ? 5 : 3},
                 {FIX_ROWS, MIN_TABLE_ROWS - 1},
+                {FIX_CHANGED, 1},
                 {FIX_VERDICT, 2},
                 {FIX_GOAL, 2}};
     for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
@@ -418,12 +421,16 @@ void fix_draw(const struct model *model, struct canvas *canvas)
     struct table_layout layout = fix_table_layout(model, canvas, body.columns);
     fix_add_goal(&TEXT(goal), model);
     rows[FIX_GOAL] = ui_paragraph_rows(body.columns, goal);
+    const char *changed =
+        lesson_get_departures(flow_of(model)->lesson, STEP_VARY, 0, model->language);
+    rows[FIX_CHANGED] = changed[0] ? ui_paragraph_rows(body.columns, changed) : 0;
     rows[FIX_VERDICT] = verdict_rows(model, canvas, body.columns, &layout);
     measure_sections(rows, &frame, canvas, body.columns);
     fit_sections(rows, body.rows, frame.picture->rows != NULL, canvas->phone);
     for (int i = 0, row = body.row; i < FIX_SECTION_COUNT; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     ui_paragraph(canvas, areas[FIX_GOAL], 0, STYLE_STRONG, goal);
+    ui_paragraph(canvas, areas[FIX_CHANGED], 0, STYLE_MUTED, changed);
     if (fix->code_session) {
         areas[FIX_SCENARIO].rows = body.row + body.rows - areas[FIX_SCENARIO].row;
         fix_editor_draw(model, canvas, areas[FIX_SCENARIO], &layout);

@@ -55,6 +55,10 @@ void fix_copy_markdown(struct model *model)
     text_add(&text, "## ");
     markdown_escape(&text, flow_text(model)->title, MARKDOWN_HEADING | MARKDOWN_BACKTICKS);
     text_add(&text, "\n\n");
+    const char *changed =
+        lesson_get_departures(flow_of(model)->lesson, STEP_VARY, 0, model->language);
+    markdown_escape(&text, changed, MARKDOWN_BLOCK);
+    text_add(&text, changed[0] ? "\n\n" : "");
     append_fix_headings(&markdown, model);
     for (uint32_t i = 0; i < table->trial_count; i++)
         if (trial_has_result(&table->trials[i]))

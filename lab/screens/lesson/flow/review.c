@@ -7,6 +7,7 @@
 #include "lab/app/open/home.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/session/language/script.h"
+#include "lab/session/language/script_system.h"
 
 #define SEED_COUNT 100000u
 #define FIRST_SEED 1001u /* Lessons use the seeds below this value. */
@@ -65,7 +66,9 @@ char *review_script(const struct model *model)
     uint32_t choice_count = lesson_script_picks(flow->lesson, STEP_REVIEW, part);
     char *chosen_script = lesson_script(flow->lesson, STEP_REVIEW, part,
                                         (uint32_t)(flow->review.seed % choice_count));
-    char *script = chosen_script ? copy_with_seed(chosen_script, flow->review.seed) : NULL;
+    char *expanded = chosen_script ? script_system_expand(chosen_script) : NULL;
+    char *script = expanded ? copy_with_seed(expanded, flow->review.seed) : NULL;
+    free(expanded);
     free(chosen_script);
     return script;
 }

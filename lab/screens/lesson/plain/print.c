@@ -44,12 +44,23 @@ void plain_append_code(struct text *out, const struct model *model)
     code_append_routes(out, &frame);
 }
 
+static void print_departures(const struct model *model, enum lesson_step step)
+{
+    if (flow_of(model)->mode == FLOW_REVIEW)
+        return;
+    const char *changed = lesson_get_departures(flow_of(model)->lesson, step,
+                                                flow_part(model, step), model->language);
+    if (changed[0])
+        puts(changed);
+}
+
 void plain_print_facts(const struct model *model, bool has_shown_brief)
 {
     char code[CODE_TEXT_BYTES] = "";
     if (!has_shown_brief && !flow_block(model, STEP_PREDICT, BLOCK_PARAGRAPH, NULL))
         plain_blocks(model, STEP_BRIEF);
     plain_blocks(model, STEP_PREDICT);
+    print_departures(model, STEP_PREDICT);
     plain_append_code(&TEXT(code), model);
     fputs(code, stdout);
 }
@@ -57,6 +68,7 @@ void plain_print_facts(const struct model *model, bool has_shown_brief)
 void plain_print_goals(const struct model *model)
 {
     const struct lesson_text *text = flow_text(model);
+    print_departures(model, STEP_VARY);
     for (uint32_t i = 0; i < text->goal_count; i++)
         printf("%s: %s\n", tr(model->language, "Goal", "목표"), text->goals[i].words);
 }

@@ -291,12 +291,23 @@ static uint32_t hint_count(const struct model *model)
     return count;
 }
 
+static const char *format_facts_and_departures(struct frame_context *context)
+{
+    const struct flow *flow = flow_of(context->model);
+    const char *facts = frame_facts(context);
+    if (flow->mode == FLOW_REVIEW)
+        return facts;
+    const char *changed =
+        lesson_get_departures(flow->lesson, STEP_PREDICT, flow->act, context->model->language);
+    return changed[0] ? frame_context_print(context, "%s\n" UI_MUTED("%s"), facts, changed) : facts;
+}
+
 void question_card(struct frame_context *context, const struct canvas *canvas, struct card *card)
 {
     const struct model *model = context->model;
     const struct flow *flow = flow_of(model);
     enum language language = model->language;
-    *card = (struct card){.frame.caption = frame_facts(context),
+    *card = (struct card){.frame.caption = format_facts_and_departures(context),
                           .buttons = {{.key = "Enter", .label = button_label(model)}}};
     card_add_text(card, question_text(context, flow->question, frame_card_columns(canvas)));
     if (flow->hints_shown)

@@ -1,0 +1,20 @@
+/* Relates a tour's stops to their runs: their guesses, and their agreement with the main answer. */
+#ifndef LAB_COURSE_EXPERIMENT_TOUR_H
+#define LAB_COURSE_EXPERIMENT_TOUR_H
+
+#include "lab/course/experiment/check_comparisons.h"
+#include "lab/course/experiment/run.h"
+
+/* Returns the stop's plan, which ends at the moment whose figures the stop shows. */
+struct experiment_plan tour_make_shown_plan(const struct experiment_stop *stop);
+/* Returns the first stop that has a guess, or EXPERIMENT_NONE. */
+int tour_find_guess_stop(const struct experiment_tour *tour);
+/* `result` is that of the guess's `answer_stop`. Returns EXPERIMENT_NONE unless exactly one choice
+ * holds. */
+int tour_find_right_choice(const struct tour_guess *guess, const struct experiment_result *result);
+
+/* Reports each guess without one right choice, and each figure that differs from its cell. */
+void tour_check_figures(const struct experiment *experiment, const struct experiment_tour *tour,
+                        experiment_mistake_handler *handler, void *user);
+
+#endif
