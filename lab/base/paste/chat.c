@@ -11,12 +11,11 @@
 #include <unistr.h>
 
 #include "lab/base/paste/message_headers.h"
+#include "lab/base/paste/outline.h"
+#include "lab/base/paste/questions.h"
 #include "sim/engine/hash.h"
 
-#define RAW_BYTES 2048 /* Enough for a whole text in decomposed Hangul, plus its header. */
-
-/* Returns false if the text was truncated. It never splits a UTF-8 character. */
-static bool copy_utf8_bounded(char *to, size_t size, const char *from, size_t bytes)
+bool chat_copy_bounded(char *to, size_t size, const char *from, size_t bytes)
 {
     bool fits = bytes < size;
     if (!fits)
@@ -40,17 +39,16 @@ static bool is_invisible_character(ucs4_t code_point)
            uc_is_general_category(code_point, UC_CATEGORY_Cf);
 }
 
-static void compose_nfc(char line[RAW_BYTES])
+static void compose_nfc(char line[CHAT_RAW_BYTES])
 {
     size_t bytes = 0;
     uint8_t *composed = u8_normalize(UNINORM_NFC, (uint8_t *)line, strlen(line), NULL, &bytes);
     if (composed)
-        copy_utf8_bounded(line, RAW_BYTES, (char *)composed, bytes);
+        chat_copy_bounded(line, CHAT_RAW_BYTES, (char *)composed, bytes);
     free(composed);
 }
 
-/* Reads and normalizes one line, and returns the start of the next line. */
-static const char *read_normalized_line(const char *at, const char *end, char line[RAW_BYTES])
+const char *chat_read_normalized_line(const char *at, const char *end, char line[CHAT_RAW_BYTES])
 {
     size_t used = 0;
     bool blank = false;
@@ -60,7 +58,7 @@ static const char *read_normalized_line(const char *at, const char *end, char li
         if (bytes > 0 && is_blank(code_point)) {
             blank = used > 0;
         } else if (bytes > 0 && !is_invisible_character(code_point) &&
-                   used + 1 + (size_t)bytes < RAW_BYTES) {
+                   used + 1 + (size_t)bytes < CHAT_RAW_BYTES) {
             if (blank)
                 line[used++] = ' ';
             memcpy(line + used, at, (size_t)bytes);
@@ -71,6 +69,7 @@ static const char *read_normalized_line(const char *at, const char *end, char li
     }
     line[used] = 0;
     compose_nfc(line);
+    at += end - at > 1 && at[0] == '\r' && at[1] == '\n';
     return at + (at < end);
 }
 
@@ -87,6 +86,16 @@ struct author {
     bool quoted;     /* The message is a row of a CSV file. */
 };
 
+/* Makes room in a long chat log, of which only the questions matter. */
+static void drop_chat_statements(struct chat *chat)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < chat->count; i++)
+        if (chat->lines[i].is_question)
+            chat->lines[kept++] = chat->lines[i];
+    chat->count = kept;
+}
+
 static void add_chat_line(struct chat *chat, const struct author *author, const char *text,
                           bool shares_line)
 {
@@ -94,15 +103,18 @@ static void add_chat_line(struct chat *chat, const struct author *author, const 
     bytes -= author->quoted && bytes && text[bytes - 1] == '"';
     if (!bytes)
         return;
+    if (chat->count == CHAT_LINES && chat->splits_questions)
+        drop_chat_statements(chat);
     if (chat->count == CHAT_LINES) {
         chat->too_many = true;
         return;
     }
     struct chat_line *line = &chat->lines[chat->count];
     memcpy(line->name, author->name, sizeof line->name);
-    line->truncated = !copy_utf8_bounded(line->text, sizeof line->text, text, bytes);
+    line->truncated = !chat_copy_bounded(line->text, sizeof line->text, text, bytes);
     line->has_timestamp = author->clock[0];
     line->shares_line = shares_line;
+    line->is_question = chat->is_document || (chat->splits_questions && question_is_asked(text));
     line->hash = hash_string(hash_string(hash_string(HASH_START, line->name), author->clock), text);
     /* Distinguish a message repeated within the same minute. */
     for (uint32_t i = 0; line->has_timestamp && i < chat->count; i++)
@@ -116,12 +128,28 @@ static void add_chat_message(struct chat *chat, const struct author *author, con
 {
     const char *rest = text, *end;
     while (chat->splits_questions && (end = strstr(rest, "? ")) && strchr(end + 1, '?')) {
-        char question[RAW_BYTES];
-        copy_utf8_bounded(question, sizeof question, rest, (size_t)(end + 1 - rest));
+        char question[CHAT_RAW_BYTES];
+        chat_copy_bounded(question, sizeof question, rest, (size_t)(end + 1 - rest));
         add_chat_line(chat, author, question, rest != text);
         rest = end + 2;
     }
     add_chat_line(chat, author, rest, rest != text);
+}
+
+void chat_add_message(struct chat *chat, const char *name, const char *text)
+{
+    struct author author = {0};
+    chat_copy_bounded(author.name, sizeof author.name, name, strlen(name));
+    add_chat_message(chat, &author, text);
+}
+
+void chat_add_to_roster(struct chat *chat, const char *name)
+{
+    for (uint32_t i = 0; i < chat->roster_count; i++)
+        if (strcmp(chat->roster[i], name) == 0)
+            return;
+    if (*name && chat->roster_count < CHAT_ROSTER)
+        chat_copy_bounded(chat->roster[chat->roster_count++], CHAT_NAME_BYTES, name, strlen(name));
 }
 
 /* Meet, and Discord in a browser, put the name on one line and the time on the next. */
@@ -130,7 +158,7 @@ static void use_previous_line_as_name(struct chat *chat, struct author *author)
     const char *last = chat->count ? chat->lines[chat->count - 1].text : "";
     if (!author->after_text || !may_be_author_name(last, last + strlen(last)))
         return;
-    copy_utf8_bounded(author->name, sizeof author->name, last, strlen(last));
+    chat_copy_bounded(author->name, sizeof author->name, last, strlen(last));
     chat->count--;
 }
 
@@ -150,12 +178,14 @@ static void parse_chat_line(struct chat *chat, struct author *author, const char
         use_previous_line_as_name(chat, author);
     if (header.kind == HEADER_NAME || header.kind == HEADER_NAME_AND_TIME) {
         *author = (struct author){.quoted = header.name > line && header.name[-1] == '"'};
-        copy_utf8_bounded(author->name, sizeof author->name, header.name,
+        chat_copy_bounded(author->name, sizeof author->name, header.name,
                           (size_t)(header.name_end - header.name));
     }
     if (header.kind == HEADER_TIME || header.kind == HEADER_NAME_AND_TIME)
-        copy_utf8_bounded(author->clock, sizeof author->clock, header.clock,
+        chat_copy_bounded(author->clock, sizeof author->clock, header.clock,
                           (size_t)(header.clock_end - header.clock));
+    if (author->clock[0])
+        chat_add_to_roster(chat, author->name);
     add_chat_message(chat, author, header.text);
     if (header.kind == HEADER_NAME && header.text[0])
         *author = (struct author){0};
@@ -166,23 +196,34 @@ void chat_read(struct chat *chat, const char *bytes, size_t count, const char *c
                uint32_t name_count)
 {
     struct author author = {0};
-    char line[RAW_BYTES];
-    chat->count = chat->notices = 0;
+    char line[CHAT_RAW_BYTES];
+    chat->count = chat->notices = chat->roster_count = 0;
     chat->too_many = false;
+    chat->is_document = chat->splits_questions;
+    if (chat->is_document && outline_read(chat, bytes, count))
+        return;
+    chat->is_document = false;
     for (const char *end = bytes + count; bytes < end && !chat->too_many;) {
-        bytes = read_normalized_line(bytes, end, line);
+        bytes = chat_read_normalized_line(bytes, end, line);
         const char *from = line + (strncmp(line, "— ", strlen("— ")) == 0 ? strlen("— ") : 0);
         if (from[0] && strcmp(from, "—") != 0)
             parse_chat_line(chat, &author, from, message_header_parse(from, names, name_count));
+    }
+    for (uint32_t i = 0; chat->splits_questions && i < chat->count; i++) {
+        struct chat_line tidied = chat->lines[i];
+        chat_line_tidy_question(&tidied);
+        tidied.is_question = question_is_asked(tidied.text);
+        if (tidied.text[0])
+            chat->lines[i] = tidied;
     }
 }
 
 bool chat_is_pasted(const char *bytes, size_t count)
 {
-    char line[RAW_BYTES];
+    char line[CHAT_RAW_BYTES];
     unsigned name_lines = 0;
     for (const char *end = bytes + count; bytes < end;) {
-        bytes = read_normalized_line(bytes, end, line);
+        bytes = chat_read_normalized_line(bytes, end, line);
         struct message_header header = message_header_parse(line, NULL, 0);
         name_lines += header.kind == HEADER_NAME;
         if (header.kind == HEADER_NAME_AND_TIME || header.kind == HEADER_NOTICE || name_lines > 1)

@@ -9,6 +9,8 @@
 #define CHAT_LINES      200
 #define CHAT_NAME_BYTES 64
 #define CHAT_TEXT_BYTES 400
+#define CHAT_RAW_BYTES  2048 /* Enough for a whole text in decomposed Hangul, plus its header. */
+#define CHAT_ROSTER     16
 
 /* One line of a message. Both strings are valid UTF-8, with Hangul composed (NFC) and control
  * characters removed. */
@@ -19,6 +21,7 @@ struct chat_line {
     bool has_timestamp;         /* The chat program included a timestamp. */
     bool truncated;             /* The line was truncated to fit `text`. */
     bool shares_line;           /* It followed another question in the same line. */
+    bool is_question;           /* It is set only with `splits_questions`. */
 };
 
 struct chat {
@@ -27,12 +30,23 @@ struct chat {
     uint32_t notices; /* The number of date, "joined" and "left" lines, which are not in `lines`. */
     bool too_many;    /* The input had more than CHAT_LINES lines. */
     bool splits_questions; /* The caller sets this to put each question on a separate line. */
+    bool is_document;      /* The text was a page of notes, and `lines` has only its questions. */
+    /* The first people whom a document lists, or who wrote a message with a timestamp. */
+    char roster[CHAT_ROSTER][CHAT_NAME_BYTES];
+    uint32_t roster_count;
 };
 
 /* Parses arbitrary bytes. The form `name text`, and a name alone on a line, are recognized only
- * for the given `names`. */
+ * for the given `names`. With `splits_questions`, only questions count towards CHAT_LINES. The time
+ * is linear in `count`. */
 void chat_read(struct chat *chat, const char *bytes, size_t count, const char *const *names,
                uint32_t name_count);
+void chat_add_message(struct chat *chat, const char *name, const char *text);
+void chat_add_to_roster(struct chat *chat, const char *name); /* It skips "" and repeated names. */
+/* Reads and normalizes one line, and returns the start of the next line. */
+const char *chat_read_normalized_line(const char *at, const char *end, char line[CHAT_RAW_BYTES]);
+/* Returns false if the text was truncated. It never splits a UTF-8 character. */
+bool chat_copy_bounded(char *to, size_t size, const char *from, size_t bytes);
 /* Returns whether input that arrived in one burst, without paste markers, looks like a pasted
  * chat rather than typing. */
 bool chat_is_pasted(const char *bytes, size_t count);

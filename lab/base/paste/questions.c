@@ -2,39 +2,182 @@
 #include "lab/base/paste/questions.h"
 
 #include <string.h>
+#include <strings.h>
 
+#include "lab/base/paste/message_headers.h"
+#include "sim/engine/ascii.h"
 #include "sim/engine/text.h"
 
 #define ELLIPSIS "..."
 
-/* Returns the length of a marker such as "- ", "[x] " or "1. ", but not of the number of "4 GB". */
+size_t phrase_list_prefix(const char *list, const char *text)
+{
+    for (size_t length; *list; list += length + (list[length] == '|')) {
+        length = strcspn(list, "|");
+        if (strncasecmp(text, list, length) == 0 &&
+            !(ascii_is_letter(list[length - 1]) && ascii_is_letter(text[length])))
+            return length;
+    }
+    return 0;
+}
+
+bool question_is_asked(const char *text)
+{
+    static const char openings[] =
+        "how do|how does|how can|how many|how much|how long|how should|how is|how to|what is|what "
+        "are|what's|what does|what happens|what if|why do|why does|why is|why are|why not|when "
+        "should|when do|when is|should we|should I|can we|can I|do we|does|is it|is there|I "
+        "wonder|I was wondering|I'm curious|I'd like to know|explain";
+    static const char endings[] =
+        "나요|인가요|은가요|한가요|뭔가요|건가요|른가요|까요|을까|할까|될까|"
+        "일까|는가|인가|뭐예요|뭐죠|습니까|합니까|입니까";
+    for (const char *at = text; *at; at++) {
+        /* The question mark of a URL or of an SQL parameter asks nothing. */
+        if (*at == '?' && at > text && !ascii_is_alnum(at[1]) && !strchr("=(", at[-1]) &&
+            !(at > text + 1 && at[-1] == ' ' && strchr("=,<>", at[-2])))
+            return true;
+        if ((unsigned char)*at < 0xe0)
+            continue;
+        size_t ending = phrase_list_prefix(endings, at);
+        if ((ending && at > text && strchr(".~", at[ending]) &&
+             (at[-1] != ' ' || ending > strlen("인가"))) ||
+            phrase_list_prefix("？|궁금합|궁금해|궁금했|궁금하|궁금함|알고 싶", at))
+            return true;
+    }
+    return phrase_list_prefix(openings, text) > 0;
+}
+
+bool question_read_name(char name[CHAT_NAME_BYTES], const char *text, size_t length)
+{
+    static const char sections[] =
+        "Q|question|questions|answer|answers|notes|note|summary|agenda|topic|topics|discussion|"
+        "next|"
+        "chapter|week|date|action|keep|problem|try|todo|references|review|retrospective|study|"
+        "meeting|open|background|conclusion|takeaways|질문|답변|정리|요약|회고|주제|토론|논의|내용|"
+        "결론|참고|"
+        "다음|안건|목차|개요|배경|소감|기타|일시|장소|문제|이슈|궁금|이번|오늘|공통|추가|장점|단점|"
+        "이유";
+    const char *end = text + length, *at;
+    while (text < end && strchr(" @[(", *text))
+        text++;
+    for (at = text; at < end && !phrase_list_prefix("님|의 질문| 질문|'s|’s| asked| asks", at);)
+        at++;
+    while (at > text && strchr(" :])", at[-1]))
+        at--;
+    if (!may_be_author_name(text, at) || phrase_list_prefix(sections, text))
+        return false;
+    memcpy(name, text, (size_t)(at - text));
+    name[at - text] = 0;
+    return true;
+}
+
+/* A Korean name has two or three syllables, and an English one has capitalized words. */
+bool question_is_likely_name(const char *name)
+{
+    bool is_korean = (*name & 0x80) != 0;
+    for (const char *at = name; *at; at++) {
+        bool fits = at == name || at[-1] == ' ' ? ascii_is_upper(*at)
+                                                : ascii_is_lower(*at) || strchr(" -", *at);
+        if (is_korean ? !(*at & 0x80) : !fits)
+            return false;
+    }
+    return !is_korean || strlen(name) == strlen("민수") || strlen(name) == strlen("김민수");
+}
+
+/* Returns the length of a marker such as "- ", "[x] ", "1. " or an emoji, but not of the number of
+ * "4 GB". */
 static size_t marker_length(const char *text)
 {
-    static const char *const markers[] = {"[ ]", "[x]", "[X]", "[]", "•", "◦",
-                                          "▪",   "·",   "☐",   "☑",  "✅"};
-    size_t number = strspn(text, "Q0123456789");
-    for (size_t i = 0; i < sizeof markers / sizeof *markers; i++)
-        if (strncmp(text, markers[i], strlen(markers[i])) == 0)
-            return strlen(markers[i]);
-    if (number && (text[number] == '.' || text[number] == ')') && text[number + 1] == ' ')
-        return number + 2;
+    const unsigned char *bytes = (const unsigned char *)text;
+    size_t number = strspn(text, "(0123456789");
+    size_t box = phrase_list_prefix("[ ]|[x]|[]|•|·|\xef\xb8\x8f", text);
+    if (box)
+        return box;
+    if (bytes[0] == 0xf0 || (bytes[0] == 0xe2 && bytes[1] >= 0x91))
+        return strnlen(text, bytes[0] == 0xf0 ? 4 : 3);
+    if (number && (text[number] == '.' || text[number] == ')') && !ascii_is_digit(text[number + 1]))
+        return number + 1;
     return strspn(text, "-*+#>: ");
 }
 
-/* Returns the cell of a table's row that has a question mark, or else the longest one. */
-static char *pick_table_cell(char *row)
+static size_t question_label_length(const char *text)
 {
-    char *best = row + strlen(row), *rest = NULL;
-    for (char *cell = strtok_r(row, "|", &rest); cell; cell = strtok_r(NULL, "|", &rest))
+    size_t word = phrase_list_prefix("question|Q|질문|[Q|[질문", text);
+    size_t length = word + strspn(text + word, " 0123456789");
+    return word && text[length] && strchr(".:)]", text[length]) ? length + 1 : 0;
+}
+
+bool question_strip_markup(struct chat_line *line, const char *raw)
+{
+    char plain[CHAT_RAW_BYTES] = "";
+    const char *start = plain;
+    bool is_labelled = false;
+    const char *link_end = strstr(raw, "](http");
+    for (struct text to = TEXT(plain); *raw;) {
+        size_t skipped = strchr("*`<", *raw)
+                             ? phrase_list_prefix("**|`|<summary>|</summary>|<details>|</details>|"
+                                                  "<aside>|</aside>|<b>|</b>|<br>",
+                                                  raw)
+                             : 0;
+        if (raw == link_end) {
+            skipped = strcspn(raw, ")");
+            skipped += raw[skipped] == ')';
+            link_end = strstr(raw + skipped, "](http");
+        }
+        if (!skipped && !(*raw == '[' && raw + 1 + strcspn(raw + 1, "[]") == link_end))
+            text_add_char(&to, *raw);
+        raw += skipped ? skipped : 1;
+    }
+    for (size_t length = 1; length; start += length) {
+        length = question_label_length(start);
+        is_labelled |= length > 0;
+        length = length ? length : marker_length(start);
+    }
+    line->truncated |= !chat_copy_bounded(line->text, sizeof line->text, start, strlen(start));
+    return is_labelled;
+}
+
+static bool take_asker(struct chat_line *line, const char *text, size_t length)
+{
+    char name[CHAT_NAME_BYTES] = "";
+    if (line->name[0] || !question_read_name(name, text, length) ||
+        !question_is_likely_name(name) || question_is_asked(name))
+        return false;
+    memcpy(line->name, name, sizeof name);
+    return true;
+}
+
+/* Returns the cell of a table's row that has a question mark, or else the longest one. */
+static char *pick_table_cell(struct chat_line *line)
+{
+    char *best = line->text + strlen(line->text), *rest = NULL;
+    bool is_asked = strchr(line->text, '?') != NULL;
+    for (char *cell = strtok_r(line->text, "|", &rest); cell; cell = strtok_r(NULL, "|", &rest)) {
+        if (is_asked && !strchr(cell, '?'))
+            take_asker(line, cell, strlen(cell));
         if (!strchr(best, '?') && (strchr(cell, '?') || strlen(cell) > strlen(best)))
             best = cell;
+    }
     return best;
 }
 
-static void remove_bold_marks(char *text)
+/* Reads "Mina: Why?", "[Mina] Why?", "Mina - Why?", "Why? (Mina)" and "Why? - Mina", and returns
+ * the question. */
+static char *split_asker(struct chat_line *line)
 {
-    while ((text = strstr(text, "**")) != NULL)
-        memmove(text, text + 2, strlen(text + 2) + 1);
+    char *text = line->text, *tail = strrchr(text, '?');
+    for (char *at = text; *at && *at != '?' && at < text + CHAT_NAME_BYTES; at++) {
+        size_t separator = phrase_list_prefix(": |] |) | - | — | – ", at);
+        if (separator && question_is_asked(at + separator) &&
+            !phrase_list_prefix("Connection:", text) && take_asker(line, text, (size_t)(at - text)))
+            return at + separator;
+    }
+    size_t separator =
+        tail ? phrase_list_prefix("? (asked by |? (by |? (|?(|? [|? - |? — |? – |? @|? by ", tail)
+             : 0;
+    if (separator && take_asker(line, tail + separator, strlen(tail + separator)))
+        tail[1] = 0;
+    return text;
 }
 
 static void end_at_last_sentence(char text[CHAT_TEXT_BYTES])
@@ -54,14 +197,12 @@ static void end_at_last_sentence(char text[CHAT_TEXT_BYTES])
 
 void chat_line_tidy_question(struct chat_line *line)
 {
-    char *text = line->text[0] == '|' ? pick_table_cell(line->text) : line->text;
-    remove_bold_marks(text);
-    for (size_t marker; (marker = marker_length(text)) > 0;)
-        text += marker;
+    char *text = line->text;
+    question_strip_markup(line, *text == '|' ? pick_table_cell(line) : text);
+    question_strip_markup(line, split_asker(line));
     size_t length = strlen(text);
     while (length && (text[length - 1] == ' ' || text[length - 1] == '|'))
         length--;
-    memmove(line->text, text, length);
     line->text[length] = 0;
     if (line->truncated)
         end_at_last_sentence(line->text);
