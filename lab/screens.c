@@ -14,7 +14,7 @@ const struct screen *const screens[] = {
     /* Design briefs, which receive a build command before the world screen does. */
     &briefs_screen, &design_screen, &reading_screen,
     /* Any world. */
-    &world_screen, &event_log_screen, &menu_screen, &found_screen,
+    &world_screen, &event_log_screen, &menu_screen, &found_screen, &search_entry, &passage_screen,
     /* On call. */
     &incident_list_screen, &phone_screen, &call_screen, &retro_screen,
     /* Analyses. */

@@ -2,18 +2,21 @@
 #include "lab/subcommands/subcommands.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "lab/app/open/home.h"
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/open/open.h"
 #include "lab/cli/manual.h"
 #include "lab/screens.h"
+#include "lab/app/search/passage.h"
 #include "lab/app/search/search.h"
 #include "lab/course/experiment/questions.h"
 #include "lab/tui/ui/text.h"
 
 #define MAX_ROWS_PER_KIND  8
 #define BEST_ROWS_PER_KIND 2
+#define RELATED_GROUP      (FOUND_ERROR + 1U)
 
 /* The command has the settings and faults of the scene that matched. */
 static void append_experiment_row(struct text *text, const struct experiment *experiment,
@@ -34,6 +37,27 @@ static void append_experiment_row(struct text *text, const struct experiment *ex
     text_printf(text, "\n      %s (%s)\n", row->name, description);
 }
 
+static void append_passage(struct text *text, const struct model *model,
+                           const struct found_row *row)
+{
+    const struct passage *passage =
+        &passages_list(model, row, model->language)->items[row->passage_number - 1];
+    char styled[PASSAGE_BYTES] = "", plain[PASSAGE_BYTES], *rest = NULL;
+    struct text to = TEXT(styled);
+    text_printf(&to, "%s: %s%s", model_say(model, passage->section), passage->label,
+                passage->label[0] ? "\n" : "");
+    passage_append_text(&to, passage);
+    ui_unstyled(plain, sizeof plain, styled);
+    for (char *line = plain; (line = strtok_r(line, "\n", &rest)) != NULL; line = NULL)
+        text_printf(text, "      %s\n", line);
+}
+
+/* Related results share one heading, whatever their kind. */
+static unsigned get_result_group(const struct found_row *row)
+{
+    return row->is_related ? RELATED_GROUP : row->kind;
+}
+
 static void append_result_row(struct text *text, const struct model *model,
                               const struct found_row *row)
 {
@@ -52,6 +76,8 @@ static void append_result_row(struct text *text, const struct model *model,
                     row->tag->in[model->language], description);
     else
         text_printf(text, "  %s\n", description);
+    if (row->passage_number && row == found_of(model)->rows)
+        append_passage(text, model, row);
 }
 
 static void append_results(struct text *text, const struct model *model,
@@ -62,9 +88,10 @@ static void append_results(struct text *text, const struct model *model,
                                             [FOUND_EXPERIMENT] = {{"Experiments", "실험"}},
                                             [FOUND_SYSTEM] = {{"Systems", "시스템"}},
                                             [FOUND_HELP] = {{"Reference", "레퍼런스"}},
-                                            [FOUND_ERROR] = {{"Error messages", "오류 메시지"}}};
+                                            [FOUND_ERROR] = {{"Error messages", "오류 메시지"}},
+                                            [RELATED_GROUP] = {{"Related", "관련 내용"}}};
     const struct found_row *end = results->rows + results->count;
-    unsigned row_counts[FOUND_ERROR + 1] = {0};
+    unsigned row_counts[RELATED_GROUP + 1] = {0};
     bool lessons_only = extent == HELP_SEARCH_LESSONS;
     unsigned max_rows = extent == HELP_SEARCH_BEST ? BEST_ROWS_PER_KIND : MAX_ROWS_PER_KIND;
     if (results->note && !lessons_only)
@@ -72,18 +99,18 @@ static void append_results(struct text *text, const struct model *model,
     /* The kinds are ordered by their best rows, so the first result is the same as on the home
      * screen. */
     for (const struct found_row *best = results->rows; best < end; best++) {
-        if (row_counts[best->kind] ||
-            (lessons_only && (results->note || best->kind != FOUND_LESSON)))
+        const unsigned group = get_result_group(best);
+        if (row_counts[group] || (lessons_only && (results->note || best->kind != FOUND_LESSON)))
             continue;
         for (const struct found_row *row = best; row < end; row++) {
-            if (row->kind != best->kind || (lessons_only && !row->is_subject))
+            if (get_result_group(row) != group || (lessons_only && !row->is_subject))
                 continue;
-            if (row_counts[row->kind]++ == 0)
+            if (row_counts[group]++ == 0)
                 text_printf(text, "%s%s\n", text->used || lessons_only ? "\n" : "",
-                            headings[row->kind].in[model->language]);
-            if (row_counts[row->kind] <= max_rows)
+                            headings[group].in[model->language]);
+            if (row_counts[group] <= max_rows)
                 append_result_row(text, model, row);
-            else if (row_counts[row->kind] == max_rows + 1 && extent != HELP_SEARCH_BEST)
+            else if (row_counts[group] == max_rows + 1 && extent != HELP_SEARCH_BEST)
                 text_add(text, "  ...\n");
         }
     }

@@ -3,6 +3,26 @@
 
 #include "lab/app/clock/task.h"
 #include "lab/app/input/keys.h"
+#include "lab/app/search/results.h"
+
+static void return_to_results(struct model *model)
+{
+    keys_home(model);
+    if (model->screen == model->screens[0])
+        screen_enter(model, "results", 0);
+}
+
+/* Whichever screen a search result has opened, the Esc that leaves it returns to the results. */
+static void redirect_escape(struct action *action, const struct model *model)
+{
+    if (action->call == keys_home && action_key(action).code == KEY_CODE_ESCAPE &&
+        found_of(model)->is_result_open)
+        *action = (struct action){"Esc",
+                                  action->line,
+                                  {"results", "검색 결과"},
+                                  .call = return_to_results,
+                                  .group = action->group};
+}
 
 static void add_bindings(struct actions *actions, const struct model *model,
                          const struct action *rows, enum listing listing, enum key_group group)
@@ -21,6 +41,7 @@ static void add_bindings(struct actions *actions, const struct model *model,
             to->line = row->listed ? row->listed(model) : row->line;
             to->line = listing == UNLISTED || (listing && to->line < IN_HELP) ? listing : to->line;
             to->group = row->group ? row->group : group;
+            redirect_escape(to, model);
         }
     }
 }

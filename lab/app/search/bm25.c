@@ -77,8 +77,7 @@ void bm25_release(struct bm25_index *index)
     *index = (struct bm25_index){0};
 }
 
-/* Returns the number of documents that have the token, whose postings start at `first`. */
-static size_t find_postings(const struct bm25_index *index, uint32_t token, size_t *first)
+size_t bm25_find_postings(const struct bm25_index *index, uint32_t token, size_t *first)
 {
     size_t low = 0, high = index->count;
     while (low < high) {
@@ -97,7 +96,7 @@ static size_t find_postings(const struct bm25_index *index, uint32_t token, size
 double bm25_get_idf(const struct bm25_index *index, uint32_t token)
 {
     size_t first;
-    double count = (double)find_postings(index, token, &first);
+    double count = (double)bm25_find_postings(index, token, &first);
     return log(1 + (index->document_count - count + 0.5) / (count + 0.5));
 }
 
@@ -107,9 +106,9 @@ void bm25_score(const struct bm25_index *index, const struct bm25_index *vocabul
     double total_weight = 0;
     memset(matches, 0, BM25_DOCUMENTS * sizeof *matches);
     for (const struct token *token = query->items; token < query->items + query->count; token++) {
-        size_t first, count = find_postings(index, token->hash, &first);
+        size_t first, count = bm25_find_postings(index, token->hash, &first);
         double term_weight = token->weight * bm25_get_idf(index, token->hash);
-        if (count || find_postings(vocabulary, token->hash, &(size_t){0}))
+        if (count || bm25_find_postings(vocabulary, token->hash, &(size_t){0}))
             total_weight += term_weight;
         for (size_t i = first; i < first + count; i++) {
             const struct bm25_posting *posting = &index->postings[i];

@@ -29,6 +29,8 @@ void bm25_add_text(struct bm25_index *index, uint32_t document, const char *text
 void bm25_finish(struct bm25_index *index);
 void bm25_release(struct bm25_index *index);
 
+/* Returns the number of documents that have the token, whose postings start at `first`. */
+size_t bm25_find_postings(const struct bm25_index *index, uint32_t token, size_t *first);
 /* Returns the inverse document frequency. */
 double bm25_get_idf(const struct bm25_index *index, uint32_t token);
 /* Every question has words that the lab never uses, so only those that `vocabulary` has count for

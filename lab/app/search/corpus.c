@@ -105,9 +105,7 @@ void corpus_visit_lesson_prose(const struct corpus_visitor *visitor, const struc
         for (uint32_t i = 0; i < text->block_count[step]; i++) {
             const struct block *block = &text->blocks[step][i];
             bool is_prose = block->kind == BLOCK_PARAGRAPH || block->kind == BLOCK_ITEM;
-            if (is_prose && (step == STEP_EXPLAIN || step == STEP_WORK))
-                visit_sentences(visitor, block->words, WEIGHT_PROSE);
-            else if (is_prose || block->kind == BLOCK_CODE || block->kind == BLOCK_HINT)
+            if (is_prose || block->kind == BLOCK_CODE || block->kind == BLOCK_HINT)
                 visit_label(visitor, block->words, WEIGHT_PROSE);
         }
 }
@@ -125,8 +123,6 @@ void corpus_visit_answer(const struct corpus_visitor *visitor, const struct trad
         visitor->visit(visitor->user, table->answers[i].text.in[language], WEIGHT_KEYWORD,
                        !table->answers[i].condition_count);
     visit_sentences(visitor, table->warning.in[language], WEIGHT_PROSE);
-    for (int i = 0; i < table->caveat_count; i++)
-        visit_sentences(visitor, table->caveats[i].in[language], WEIGHT_PROSE);
     for (int i = 0; i < table->option_count; i++) {
         visit_label(visitor, table->options[i].label.in[language], WEIGHT_KEYWORD);
         visit_label(visitor, table->options[i].use_case.in[language], WEIGHT_PROSE);
@@ -136,6 +132,12 @@ void corpus_visit_answer(const struct corpus_visitor *visitor, const struct trad
     }
     for (int i = 0; i < table->column_count; i++)
         visit_label(visitor, table->columns[i].measure.label.in[language], WEIGHT_KEYWORD);
+}
+
+void corpus_visit_answer_notes(const struct corpus_visitor *visitor, const struct tradeoffs *table)
+{
+    for (int i = 0; i < table->caveat_count; i++)
+        visit_sentences(visitor, table->caveats[i].in[visitor->language], WEIGHT_PROSE);
 }
 
 void corpus_visit_answer_vocabulary(const struct corpus_visitor *visitor,

@@ -16,6 +16,7 @@ void corpus_visit_lesson_keywords(const struct corpus_visitor *visitor,
                                   const struct lesson *lesson);
 void corpus_visit_lesson_prose(const struct corpus_visitor *visitor, const struct lesson *lesson);
 void corpus_visit_answer(const struct corpus_visitor *visitor, const struct tradeoffs *table);
+void corpus_visit_answer_notes(const struct corpus_visitor *visitor, const struct tradeoffs *table);
 void corpus_visit_answer_vocabulary(const struct corpus_visitor *visitor,
                                     const struct experiment *experiment, int question);
 /* Visits the title, the settings and the faults. */

@@ -1,12 +1,20 @@
 /* Scores each sentence by the rarity of the query's words in it. See excerpt.h. */
 #include "lab/app/search/excerpt.h"
 
+#include <math.h>
 #include <string.h>
 
+#include "lab/app/open/home_experiments.h"
 #include "lab/app/search/corpus.h"
+#include "lab/app/search/passage.h"
 #include "lab/course/lesson/annotations.h"
 
 #define EXCERPT_BYTES 500
+/* A passage needs words of this total IDF that the start of its result lacks. An answer's table is
+ * usually what the reader wants, so a note needs more. */
+#define LESSON_PASSAGE_MIN   1.5
+#define ANSWER_PASSAGE_MIN   3.0
+#define ANSWER_PASSAGE_SHARE 0.33 /* Of the whole query. */
 
 struct excerpt {
     const struct ranking *ranking;
@@ -47,26 +55,81 @@ static void consider_text(void *user, const char *text, float weight, bool is_se
     }
 }
 
-void excerpt_append_lesson(struct text *to, const struct ranking *ranking,
-                           const struct lesson *lesson, enum language language)
+static void discount_token(void *user, struct token token)
 {
-    const struct lesson_text *text = &lesson->text[language];
-    const struct annotation *term;
-    struct excerpt excerpt = {.ranking = ranking};
-    text_add(&TEXT(excerpt.text), text->asks);
-    for (uint32_t i = 0; (term = lesson_annotation(text, ANNOTATION_TERM, STEP_WORK, 0, i)); i++) {
-        char definition[EXCERPT_BYTES];
-        text_printf(&TEXT(definition), "%s: %s", term->text, term->detail);
-        consider_sentence(&excerpt, definition, strlen(definition), 1);
-    }
-    corpus_visit_lesson_prose(&(struct corpus_visitor){consider_text, &excerpt, language}, lesson);
-    text_add(to, excerpt.text);
+    struct ranking *rest = user;
+    for (unsigned i = 0; i < rest->query.count; i++)
+        if (rest->query.items[i].hash == token.hash)
+            rest->idfs[i] = 0;
 }
 
-void excerpt_append_answer(struct text *to, const struct ranking *ranking,
-                           const struct tradeoffs *table, enum language language)
+static void discount_text(void *user, const char *text, float weight, bool is_sentence)
 {
+    (void)weight;
+    (void)is_sentence;
+    tokens_visit(text, strlen(text), discount_token, user);
+}
+
+/* The query may be in the other language, whose passages correspond if there are as many. */
+static void find_passage(struct found_row *row, const struct model *model,
+                         const struct ranking *rest, double best)
+{
+    const int count = passages_list(model, row, model->language)->count;
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        const struct passages *passages = passages_list(model, row, language);
+        for (int i = 0; i < count && passages->count == count; i++) {
+            char text[PASSAGE_BYTES];
+            text_printf(&TEXT(text), "%s\n%s", passages->items[i].label, passages->items[i].text);
+            /* The tokenizer would skip a block of code in braces as a placeholder. */
+            for (char *at = text; passages->items[i].syntax[0] && (at = strchr(at, '{'));)
+                *at = ' ';
+            double score = score_sentence(rest, text, strlen(text));
+            if (score > best) {
+                best = score;
+                row->passage_number = i + 1;
+            }
+        }
+    }
+}
+
+static void consider_answer(struct excerpt *excerpt, struct found_row *row,
+                            const struct model *model, struct ranking *rest)
+{
+    const struct tradeoffs *table =
+        questions_get_table(home_get_experiments(model)->items[row->experiment], row->question);
+    double total = 0;
+    for (unsigned i = 0; i < rest->query.count; i++)
+        total += rest->query.items[i].weight * rest->idfs[i];
+    for (enum language language = 0; language < LANGUAGES; language++)
+        corpus_visit_answer(&(struct corpus_visitor){discount_text, rest, language}, table);
+    find_passage(row, model, rest, fmax(ANSWER_PASSAGE_MIN, ANSWER_PASSAGE_SHARE * total));
+    corpus_visit_answer(&(struct corpus_visitor){consider_text, excerpt, model->language}, table);
+}
+
+void excerpt_fill_row(struct found_row *row, const struct model *model,
+                      const struct ranking *ranking)
+{
+    static struct ranking rest; /* It has only the words that the result's first screen lacks. */
     struct excerpt excerpt = {.ranking = ranking};
-    corpus_visit_answer(&(struct corpus_visitor){consider_text, &excerpt, language}, table);
-    text_add(to, excerpt.text);
+    rest = *ranking;
+    if (row->kind == FOUND_ANSWER) {
+        consider_answer(&excerpt, row, model, &rest);
+    } else {
+        const struct lesson_text *texts = home_of(model)->lessons[row->lesson]->text;
+        for (enum language language = 0; language < LANGUAGES; language++)
+            discount_text(&rest, texts[language].title, 1, false);
+        find_passage(row, model, &rest, LESSON_PASSAGE_MIN);
+        text_add(&TEXT(excerpt.text), texts[model->language].asks);
+    }
+    if (row->passage_number) {
+        const struct passage *passage =
+            &passages_list(model, row, model->language)->items[row->passage_number - 1];
+        char text[PASSAGE_BYTES];
+        bool is_prose = !passage->syntax[0];
+        text_printf(&TEXT_CLEARED(text), "%s%s%s", passage->label,
+                    is_prose && passage->label[0] ? ": " : "", is_prose ? passage->text : "");
+        excerpt.score = -1;
+        consider_text(&excerpt, text, 1, true);
+    }
+    text_add(&TEXT(row->words), excerpt.text);
 }

@@ -1,14 +1,13 @@
-/* Finds the sentence of a result that matches the query best, for its preview. */
+/* Finds the passage and the sentence of a result that match the query best. */
 #ifndef LAB_APP_SEARCH_EXCERPT_H
 #define LAB_APP_SEARCH_EXCERPT_H
 
 #include "lab/app/search/ranking.h"
-#include "lab/course/experiment/tradeoffs.h"
+#include "lab/app/search/results.h"
 
-/* If no sentence has a word of the query, these append the one that introduces the result. */
-void excerpt_append_lesson(struct text *to, const struct ranking *ranking,
-                           const struct lesson *lesson, enum language language);
-void excerpt_append_answer(struct text *to, const struct ranking *ranking,
-                           const struct tradeoffs *table, enum language language);
+/* Sets the preview and the passage of a lesson's or an answer's row. If no sentence has a word of
+ * the query, the preview is the one that introduces the result. */
+void excerpt_fill_row(struct found_row *row, const struct model *model,
+                      const struct ranking *ranking);
 
 #endif

@@ -104,6 +104,10 @@ static const char *match_at(const char *text, const char *phrase)
     for (char last = 0;;) {
         bool differs = ascii_lower(*text) != ascii_lower(*phrase) ||
                        (is_hangul(text) && strncmp(text, phrase, SYLLABLE_BYTES) != 0);
+        /* "Tries" is far more often a form of "try" than of "trie". */
+        if (differs && stem == strlen("trie") && strncmp(phrase - stem, "trie", stem) == 0 &&
+            is_latin(*text))
+            return NULL;
         if (differs && stem > 0 &&
             ((stem >= MIN_STEM && is_latin(last) && skip_plural(&text, &phrase, last)) ||
              skip_both_particles(&text, &phrase, stem)))

@@ -30,6 +30,7 @@
 struct search_indexes {
     struct bm25_index keywords, prose, answers, scenes;
     uint64_t lesson_masks[EXPERIMENTS_BUILT_IN_MAX]; /* One bit for each lesson that has it. */
+    uint64_t answer_masks[BM25_DOCUMENTS];           /* The same for each answer. */
     uint32_t lesson_count;
 };
 
@@ -92,8 +93,12 @@ static void index_experiments(struct search_indexes *indexes,
         if (__builtin_popcountll(lessons) <= 1)
             corpus_visit_experiment_prose(INTO(language, &indexes->prose, subject), experiment);
         for (int k = 0; k < questions_count(experiment); k++, answer++) {
+            if (answer < BM25_DOCUMENTS)
+                indexes->answer_masks[answer] = lessons;
             corpus_visit_answer(INTO(language, &indexes->answers, answer),
                                 questions_get_table(experiment, k));
+            corpus_visit_answer_notes(INTO(language, &indexes->answers, answer),
+                                      questions_get_table(experiment, k));
             corpus_visit_answer_vocabulary(INTO(language, &indexes->answers, answer), experiment,
                                            k);
         }
@@ -128,6 +133,32 @@ static const struct search_indexes *get_indexes(struct model *model)
     bm25_finish(&indexes->answers);
     bm25_finish(&indexes->scenes);
     return indexes;
+}
+
+/* Without `masks`, the documents are the lessons themselves. */
+static uint64_t find_lessons_with_token(const struct bm25_index *index, uint32_t token,
+                                        const uint64_t *masks)
+{
+    uint64_t lessons = 0;
+    size_t first, count = bm25_find_postings(index, token, &first);
+    for (size_t i = first; i < first + count; i++) {
+        uint32_t document = index->postings[i].document;
+        if (masks)
+            lessons |= masks[document];
+        else if (document < HOME_LESSONS)
+            lessons |= UINT64_C(1) << document;
+    }
+    return lessons;
+}
+
+struct token_usage ranking_look_up(struct model *model, uint32_t token)
+{
+    const struct search_indexes *indexes = get_indexes(model);
+    return (struct token_usage){
+        bm25_get_idf(&indexes->prose, token),
+        find_lessons_with_token(&indexes->keywords, token, NULL),
+        find_lessons_with_token(&indexes->prose, token, NULL) |
+            find_lessons_with_token(&indexes->answers, token, indexes->answer_masks)};
 }
 
 struct matches {

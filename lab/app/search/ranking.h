@@ -26,6 +26,13 @@ struct ranking {
     } experiments[EXPERIMENTS_BUILT_IN_MAX];
 };
 
+struct token_usage {
+    double idf;
+    uint64_t as_keyword; /* One bit for each lesson whose title, terms or vocabulary have it. */
+    uint64_t in_passing; /* Likewise for the lessons' prose and answers. */
+};
+
+struct token_usage ranking_look_up(struct model *model, uint32_t token);
 /* The first call reads and indexes every lesson. */
 void ranking_compute(struct ranking *ranking, struct model *model, const char *query);
 void ranking_release(struct model *model); /* Frees that index. */

@@ -4,6 +4,7 @@
 
 #include "lab/app/model/field.h"
 #include "lab/app/model/screens.h"
+#include "lab/app/search/relevance.h"
 
 #define FOUND_MAX          100
 #define SEARCH_ALL_ANSWERS 1 /* The screen opens with this list instead of the prompt. */
@@ -25,8 +26,10 @@ struct found_row {
     uint32_t experiment;     /* Its index among home's experiments. */
     int scene_number;        /* The experiment's scene that matches, from 1, or 0. */
     int question;            /* For an answer, the index of its question. */
+    int passage_number;      /* The passage at which it opens, from 1, or 0 for its start. */
     const struct words *tag; /* "setting", "metric" and so on. */
     bool is_subject;         /* The lesson is about the query, and does not only mention it. */
+    bool is_related; /* It is a lesson, answer or experiment that does not answer the query. */
     bool setting;
     bool subcommand;
     char name[256];  /* A title, an answer's question, or the topic of a help page. */
@@ -35,11 +38,13 @@ struct found_row {
 
 struct found {
     char query[FIELD_BYTES];
-    const char *note;      /* Says that the topic is not simulated; usually NULL. */
-    bool is_not_simulated; /* Without it, a note leads to a world that shows the topic. */
+    const char *note; /* Says that the lab has no answer, or where else to look. May be NULL. */
+    bool is_not_simulated;      /* Without it, a note leads to a world that shows the topic. */
+    struct relevance relevance; /* The result that it names comes first. */
     struct found_row rows[FOUND_MAX];
     uint32_t count, cursor;
-    bool more; /* Only the best FOUND_MAX results were kept. */
+    bool is_result_open; /* Esc then returns to the results instead of home. */
+    bool more;           /* Only the best FOUND_MAX results were kept. */
 };
 
 /* Returns the results that the screen shows. */

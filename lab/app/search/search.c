@@ -38,6 +38,7 @@ static const struct topic {
 };
 
 static const struct words lesson_tag = {{"lesson", "강의"}}, answer_tag = {{"answer", "답변"}},
+                          related_tag = {{"related", "관련"}},
                           experiment_tag = {{"experiment", "실험"}},
                           system_tag = {{"system", "시스템"}}, command_tag = {{"command", "명령"}},
                           subcommand_tag = {{"subcommand", "하위 명령"}},
@@ -52,11 +53,14 @@ struct phrases {
 };
 
 struct query {
+    const struct model *model;
     struct found *found;
     enum language language;
     const struct topic *topic; /* May be NULL. */
     struct ranking ranking;
+    struct relevance relevance;
     struct phrases phrases; /* The topic's names, or else the query's words. */
+    bool is_question;       /* A single term asks nothing, so any mention of it is a result. */
     bool needs_all;         /* The phrases are words, and a result must contain each of them. */
 };
 
@@ -171,6 +175,24 @@ static unsigned convert_score(const struct query *query, double score)
     return score < WEAK_SHARE * query->ranking.best ? 0 : (unsigned)(SCORE_UNIT * score);
 }
 
+/* Puts what the judgment names first, and tells the other results of a question apart from it. */
+static void apply_relevance(const struct query *query, struct found_row *row)
+{
+    const struct relevance *best = &query->relevance;
+    bool is_on_subject = row->kind == FOUND_LESSON ? row->lesson == best->lesson
+                                                   : row->experiment == best->experiment;
+    enum found_kind kind = best->experiment == RELEVANCE_ABSENT ? FOUND_LESSON : FOUND_EXPERIMENT;
+    if (best->question != RELEVANCE_ABSENT)
+        kind = FOUND_ANSWER;
+    is_on_subject &= row->kind != FOUND_ANSWER || (uint32_t)row->question == best->question;
+    if (is_on_subject && row->kind == kind && query->needs_all)
+        row->score += SCORE_LISTED;
+    row->is_related = query->found->note ||
+                      (query->is_question && (!is_on_subject || best->level != RELEVANCE_ANSWERED));
+    if (row->is_related)
+        row->tag = &related_tag;
+}
+
 static void search_lesson(const struct query *query, const struct lesson *lesson, uint32_t index)
 {
     const char *id = lesson->id + strspn(lesson->id, "0123456789");
@@ -182,9 +204,10 @@ static void search_lesson(const struct query *query, const struct lesson *lesson
                             .tag = &lesson_tag};
     row.score += listed >= SCORE_LISTED ? listed : 0;
     row.is_subject = listed >= SCORE_LISTED || ranking_is_subject(&query->ranking, index);
+    apply_relevance(query, &row);
     if (!row.score)
         return;
-    excerpt_append_lesson(&TEXT(row.words), &query->ranking, lesson, query->language);
+    excerpt_fill_row(&row, query->model, &query->ranking);
     add_row(query->found, row, lesson->text[query->language].title, NULL);
 }
 
@@ -199,7 +222,10 @@ static void add_answer(const struct query *query, const struct experiment *exper
     const struct tradeoffs *table = questions_get_table(experiment, row.question);
     row.kind = FOUND_ANSWER;
     row.tag = &answer_tag;
-    excerpt_append_answer(&TEXT(row.words), &query->ranking, table, query->language);
+    apply_relevance(query, &row);
+    if (!row.score && query->found->query[0])
+        return;
+    excerpt_fill_row(&row, query->model, &query->ranking);
     add_row(query->found, row, table->question.in[query->language], NULL);
 }
 
@@ -215,7 +241,7 @@ static void search_experiment(const struct query *query, const struct experiment
                             .tag = &experiment_tag};
     for (int i = 0; i < questions_count(experiment); i++) {
         unsigned score = convert_score(query, ranked->answers[i]);
-        if (score)
+        if (score || index == query->relevance.experiment)
             add_answer(query, experiment,
                        (struct found_row){.score = score, .experiment = index, .question = i});
     }
@@ -224,6 +250,7 @@ static void search_experiment(const struct query *query, const struct experiment
                  experiment->scenes[row.scene_number - 1].button.in[query->language]);
     else
         home_append_experiment_teaser(&TEXT(row.words), experiment, HOOK_COLUMNS, query->language);
+    apply_relevance(query, &row);
     if (row.score)
         add_row(query->found, row, experiment->title.in[query->language], NULL);
 }
@@ -309,37 +336,107 @@ static void search_errors(const struct query *query, const struct error_code *co
     }
 }
 
-static struct query *search_course(struct model *model, const char *typed, struct found *found)
+/* A bare term is answered by the lesson that topics.def lists for it. A topic with a note has no
+ * lesson of its own, so its lesson is only the closest one. */
+static void apply_topic(struct relevance *relevance, const struct model *model,
+                        const struct topic *topic, bool is_exact)
+{
+    const char *lessons = topic->lessons;
+    char id[sizeof home_of(model)->lessons[0]->id] = "";
+    bool has_note = topic->note.in[0] != NULL;
+    if (!has_note && !is_exact)
+        return;
+    text_list_next(&lessons, id, sizeof id);
+    uint32_t lesson = relevance_find_lesson(model, id);
+    relevance->is_technical = true;
+    if (lesson != RELEVANCE_ABSENT && lesson != relevance->lesson &&
+        (is_exact || relevance->level != RELEVANCE_ANSWERED)) {
+        relevance->lesson = lesson;
+        relevance->experiment = relevance->question = RELEVANCE_ABSENT;
+    }
+    if (lesson != RELEVANCE_ABSENT || (has_note && relevance->level == RELEVANCE_ANSWERED))
+        relevance->level = has_note ? RELEVANCE_RELATED : RELEVANCE_ANSWERED;
+}
+
+static struct query *judge_query(struct model *model, const char *typed)
 {
     static struct query query; /* It is too large for the page's stack. */
     char expanded[2 * FIELD_BYTES];
     bool exact;
-    query = (struct query){
-        .found = found, .language = model->language, .topic = find_topic(typed, &exact)};
-    memset(found, 0, sizeof *found);
-    text_add(&TEXT(found->query), typed + strspn(typed, " "));
-    found->note = query.topic ? query.topic->note.in[model->language] : NULL;
-    found->is_not_simulated = query.topic && query.topic->is_missing;
+    query = (struct query){.language = model->language, .topic = find_topic(typed, &exact)};
     query.needs_all = !exact;
     /* The names of a missing topic are different products, not synonyms. */
-    if (!found->note && exact)
+    bool has_synonyms = exact && !query.topic->note.in[0];
+    if (has_synonyms)
         split(&query.phrases, query.topic->names, "|");
     if (!exact)
         split_into_words(&query.phrases, typed);
+    query.is_question = !exact && strpbrk(typed + strspn(typed, " "), " ?");
     /* The first name of a topic is the one that the lessons use. */
-    text_printf(&TEXT(expanded), "%s, %s", typed, exact && !found->note ? query.phrases.at[0] : "");
+    text_printf(&TEXT(expanded), "%s, %s", typed, has_synonyms ? query.phrases.at[0] : "");
     ranking_compute(&query.ranking, model, expanded);
+    query.relevance = relevance_judge(model, &query.ranking, typed);
+    if (query.topic)
+        apply_topic(&query.relevance, model, query.topic, exact);
+    return &query;
+}
+
+struct relevance search_judge(struct model *model, const char *question)
+{
+    return judge_query(model, question)->relevance;
+}
+
+const char *search_get_own_question(const struct model *model, const struct relevance *relevance,
+                                    enum language language)
+{
+    if (relevance->level == RELEVANCE_NONE)
+        return "";
+    if (relevance->experiment == RELEVANCE_ABSENT) {
+        const struct lesson_text *text =
+            &home_of(model)->lessons[relevance->lesson]->text[language];
+        return text->asks ? text->asks : text->title;
+    }
+    const struct experiment *experiment = home_get_experiments(model)->items[relevance->experiment];
+    if (relevance->question == RELEVANCE_ABSENT)
+        return experiment->title.in[language];
+    return questions_get_table(experiment, (int)relevance->question)->question.in[language];
+}
+
+static struct query *search_course(struct model *model, const char *typed, struct found *found)
+{
+    struct query *query = judge_query(model, typed);
+    query->model = model;
+    query->found = found;
+    memset(found, 0, sizeof *found);
+    text_add(&TEXT(found->query), typed + strspn(typed, " "));
+    found->note = query->topic ? query->topic->note.in[model->language] : NULL;
+    found->is_not_simulated = query->topic && query->topic->is_missing;
+    found->relevance = query->relevance;
     for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
         if (home_of(model)->lessons[i]->whole)
-            search_lesson(&query, home_of(model)->lessons[i], i);
+            search_lesson(query, home_of(model)->lessons[i], i);
     for (uint32_t i = 0; i < home_get_experiments(model)->searchable_count; i++)
-        search_experiment(&query, home_get_experiments(model)->items[i], i);
-    return &query;
+        search_experiment(query, home_get_experiments(model)->items[i], i);
+    return query;
 }
 
 void search_lessons_and_answers(struct model *model, const char *query, struct found *found)
 {
     search_course(model, query, found);
+}
+
+static void note_missing_answer(const struct query *query, struct found *found)
+{
+    static const struct words notes[] = {
+        [RELEVANCE_NONE] =
+            {{"No lesson answers this. These results only share some of its words.",
+              "이 질문에 답하는 강의는 없습니다. 아래는 일부 단어만 일치하는 결과입니다."}},
+        [RELEVANCE_RELATED] =
+            {{"No lesson answers this directly, but these results are related.",
+              "이 질문에 바로 답하는 강의는 없습니다. 아래는 관련 있는 내용입니다."}},
+        [RELEVANCE_ANSWERED] = {{NULL, NULL}}};
+    if (!found->note && query->is_question)
+        found->note = notes[query->relevance.level].in[query->language];
 }
 
 bool search(struct model *model, const char *typed, struct found *found)
@@ -351,6 +448,7 @@ bool search(struct model *model, const char *typed, struct found *found)
         search_errors(query, sim_errors);
         search_errors(query, lab_errors);
     }
+    note_missing_answer(query, found);
     return found->count > 0;
 }
 
@@ -358,7 +456,7 @@ void search_list_answers(struct model *model, struct found *found)
 {
     static struct query query;
     const struct home_experiments *experiments = home_get_experiments(model);
-    query = (struct query){.found = found, .language = model->language};
+    query = (struct query){.model = model, .found = found, .language = model->language};
     memset(found, 0, sizeof *found);
     for (uint32_t i = 0; i < experiments->searchable_count; i++)
         for (int k = 0; k < questions_count(experiments->items[i]); k++)

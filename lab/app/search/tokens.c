@@ -6,7 +6,6 @@
 #include "sim/engine/ascii.h"
 #include "sim/engine/hash.h"
 
-#define WORD_BYTES        64
 #define SYLLABLE_BYTES    3
 #define MIN_STEM_BYTES    3
 #define EXACT_WORD_WEIGHT 0.3f
@@ -46,7 +45,7 @@ struct tokenizer {
 
 static bool is_listed(const char *list, const char *word, size_t length)
 {
-    char spaced[WORD_BYTES + 2] = " ";
+    char spaced[TOKEN_WORD_BYTES + 2] = " ";
     memcpy(spaced + 1, word, length);
     spaced[length + 1] = ' ';
     return memmem(list, strlen(list), spaced, length + 2) != NULL;
@@ -63,12 +62,13 @@ static void emit(const struct tokenizer *tokenizer, uint64_t hash, float weight)
     tokenizer->visit(tokenizer->user, (struct token){(uint32_t)(hash ^ hash >> 32), weight});
 }
 
-/* Returns the length of the stem, which replaces the word. A stem need not be a word itself: both
- * "save" and "saving" become "sav". */
-static size_t stem_english(char *word, size_t length)
+size_t tokens_stem(char *word, size_t length)
 {
-    static const char *const rules[][2] = {{"ies", "y"}, {"sses", "ss"}, {"ss", "ss"},
-                                           {"ing", ""},  {"ed", ""},     {"s", ""}};
+    static const char *const rules[][2] = {
+        {"ies", "y"}, {"sses", "ss"}, {"ss", "ss"}, {"alived", "alived"},
+        {"ing", ""},  {"ed", ""},     {"s", ""}};
+    if (length == strlen("ids") && ends_with(word, length, "ids"))
+        return strlen("id");
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++) {
         size_t suffix = strlen(rules[i][0]), replacement = strlen(rules[i][1]);
         if (length < suffix + MIN_STEM_BYTES || !ends_with(word, length, rules[i][0]))
@@ -87,13 +87,13 @@ static size_t stem_english(char *word, size_t length)
 static void emit_english_word(struct tokenizer *tokenizer, const char *text, size_t length,
                               float weight)
 {
-    char word[WORD_BYTES] = "";
+    char word[TOKEN_WORD_BYTES] = "";
     for (size_t i = 0; i < length; i++)
         word[i] = ascii_lower(text[i]);
     if (is_listed(english_stop_words, word, length))
         return;
     emit(tokenizer, hash_add_bytes(~HASH_START, word, length), weight * EXACT_WORD_WEIGHT);
-    length = stem_english(word, length);
+    length = tokens_stem(word, length);
     uint64_t stem = hash_add_bytes(HASH_START, word, length);
     emit(tokenizer, stem, weight);
     /* Without a separator in the hash, "keep alive" gives the same token as "keepalive". */
@@ -157,7 +157,7 @@ static void emit_korean_word(struct tokenizer *tokenizer, const char *word, size
 static size_t measure_english_word(const char *text, size_t length)
 {
     size_t end = 0;
-    while (end < length && end < WORD_BYTES &&
+    while (end < length && end < TOKEN_WORD_BYTES &&
            (ascii_is_letter(text[end]) || ascii_is_digit(text[end])))
         end++;
     return end;
@@ -167,10 +167,20 @@ static size_t measure_english_word(const char *text, size_t length)
 static size_t measure_korean_word(const char *text, size_t length)
 {
     size_t end = 0;
-    while (end + SYLLABLE_BYTES <= length && end + SYLLABLE_BYTES <= WORD_BYTES &&
+    while (end + SYLLABLE_BYTES <= length && end + SYLLABLE_BYTES <= TOKEN_WORD_BYTES &&
            (unsigned char)text[end] >= 0xea && (unsigned char)text[end] <= 0xed)
         end += SYLLABLE_BYTES;
     return end;
+}
+
+size_t tokens_measure_word(const char *text, size_t length)
+{
+    return measure_english_word(text, length) + measure_korean_word(text, length);
+}
+
+bool tokens_is_determiner(const char *word, size_t length)
+{
+    return length <= strlen("the") && is_listed(" a an the my our its ", word, length);
 }
 
 void tokens_visit(const char *text, size_t length, token_visitor *visit, void *user)

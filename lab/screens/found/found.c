@@ -34,7 +34,7 @@ static void draw_row(const struct model *model, struct canvas *canvas, struct re
                 spot_row((int)index - (int)found->cursor));
 }
 
-static const char *get_button_label(const struct found_row *row, enum language language)
+const char *found_get_open_label(const struct found_row *row, enum language language)
 {
     static const struct words labels[] = {
         [FOUND_LESSON] = {{"Open the lesson", "강의 열기"}},
@@ -54,8 +54,10 @@ static void draw_card(const struct model *model, struct canvas *canvas, struct r
         ui_frame(canvas, area, canvas->large ? 2 : 1, &(struct ui_frame){.border = STYLE_YOU});
     struct ui_button button = {.key = "Enter",
                                .primary = true,
-                               .label = get_button_label(row, model->language),
+                               .label = found_get_open_label(row, model->language),
                                .columns = canvas->phone ? inside.columns : 0};
+    if (row->passage_number)
+        button.label = tr(model->language, "Read the passage", "해당 부분 읽기");
     inside.rows--;
     ui_button(canvas, inside.row + inside.rows, inside.column, &button);
     inside.columns = ui_min(inside.columns, PAGE_TEXT_COLUMNS);

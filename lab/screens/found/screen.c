@@ -47,6 +47,8 @@ static bool show_results(struct model *model, const char *query)
     static struct found results;
     if (!search(model, query, &results))
         return false;
+    if (model->screen == &passage_screen)
+        model_back(model);
     *found_of(model) = results;
     model->message[0] = 0;
     model->asking = FIELD_NONE;
@@ -97,14 +99,36 @@ static void append_setting_help(struct text *out, const char *name, enum languag
         }
 }
 
+/* The order does not depend on the language, so the selection stays. */
 static void translate_results(struct model *model)
 {
+    struct found *found = found_of(model);
+    const uint32_t cursor = found->cursor;
+    const bool is_result_open = found->is_result_open;
     char query[FIELD_BYTES];
-    snprintf(query, sizeof query, "%s", found_of(model)->query);
-    if (model->screen == PLACE_FOUND && query[0])
-        search(model, query, found_of(model));
-    else if (model->screen == PLACE_FOUND)
+    if (!found->count)
+        return;
+    snprintf(query, sizeof query, "%s", found->query);
+    if (query[0])
+        search(model, query, found);
+    else
+        search_list_answers(model, found);
+    found->cursor = cursor < found->count ? cursor : 0;
+    found->is_result_open = is_result_open;
+}
+
+/* A page that was reloaded has no results, so it lists all questions. */
+static void reopen_results(struct model *model, uint64_t unused)
+{
+    (void)unused;
+    if (!found_of(model)->count)
         search_list_answers(model, found_of(model));
+    model_show(model, PLACE_FOUND);
+}
+
+static void forget_open_result(struct model *model)
+{
+    found_of(model)->is_result_open = false;
 }
 
 static void open_found_system(struct model *model, const char *name)
@@ -122,30 +146,38 @@ static void open_found_system(struct model *model, const char *name)
     free(path);
 }
 
+void found_open_selected(struct model *model)
+{
+    struct found *found = found_of(model);
+    const struct found_row *row = &found->rows[found->cursor];
+    if (row->kind == FOUND_LESSON) {
+        if (model->guide) /* The search was opened in another lesson. */
+            model_home(model);
+        screen_enter(model, "lesson-hit", row->lesson);
+    } else {
+        home_open_experiment(model, row->experiment);
+    }
+    if (row->kind == FOUND_ANSWER && explore_is_shown(model))
+        tradeoffs_open_question(model, row->question);
+    if (row->scene_number && explore_is_shown(model) &&
+        row->scene_number <= explore_get_state(model)->experiment->scene_count)
+        explore_enter_scene(model,
+                            (struct explore_step){EXPLORE_NEXT_SCENE, row->scene_number - 1});
+    found->is_result_open = model->screen != model->screens[0];
+}
+
 static void open_result(struct model *model)
 {
     const struct found *found = found_of(model);
     const struct found_row *row = &found->rows[found->cursor];
     if (!found->count)
         return;
-    if (row->kind == FOUND_LESSON) {
-        if (model->guide) /* The search was opened in another lesson. */
-            model_home(model);
-        screen_enter(model, "lesson-hit", row->lesson);
+    if (row->passage_number) {
+        passage_screen.open(model, 0);
         return;
     }
-    if (row->kind == FOUND_ANSWER) {
-        home_open_experiment(model, row->experiment);
-        if (explore_is_shown(model))
-            tradeoffs_open_question(model, row->question);
-        return;
-    }
-    if (row->kind == FOUND_EXPERIMENT) {
-        home_open_experiment(model, row->experiment);
-        if (row->scene_number && explore_is_shown(model) &&
-            row->scene_number <= explore_get_state(model)->experiment->scene_count)
-            explore_enter_scene(model,
-                                (struct explore_step){EXPLORE_NEXT_SCENE, row->scene_number - 1});
+    if (row->kind <= FOUND_EXPERIMENT) {
+        found_open_selected(model);
         return;
     }
     if (row->kind == FOUND_SYSTEM) {
@@ -184,17 +216,19 @@ static const struct action keys[] = {
     {.also = escape_keys}, {"/", ON_LINE, {"new search", "다시 검색"}, .call = open_search_prompt},
     {.also = page_keys},   {0}};
 
-static const struct listener listener = {.released = ranking_release,
+static const struct listener listener = {.left = forget_open_result,
+                                         .released = ranking_release,
                                          .language = translate_results,
                                          .intercept_command = handle_help_as_search};
 
-const struct screen found_screen = {.name = "found",
+const struct screen search_entry = {.name = "found", .open = open_search};
 
+const struct screen found_screen = {.name = "results",
                                     .shows = SHOWS_WORK | SHOWS_PHONE,
                                     .back = TO_HOME,
                                     .draw = view_found,
                                     .keys = keys,
                                     .step = step,
                                     .start_typing = start_query,
-                                    .open = open_search,
+                                    .open = reopen_results,
                                     .listener = &listener};

@@ -110,6 +110,7 @@ static void a_search_result_opens_the_lesson_where_the_term_is(void **state)
     type(lab, "/TIME_WAIT");
     press(lab, KEY_CODE_ENTER);
     press(lab, KEY_CODE_ENTER);
+    page_click_on(lab, "Open the lesson");
     assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
     assert_string_equal(flow_question(&lab->model)->name, "lasting");
     assert_shows(lab, "TIME_WAIT");
@@ -117,6 +118,7 @@ static void a_search_result_opens_the_lesson_where_the_term_is(void **state)
     type(lab, "/prefetch");
     press(lab, KEY_CODE_ENTER);
     page_click_on(lab, "RabbitMQ and Kafka queues");
+    page_click_on(lab, "Open the lesson");
     assert_int_equal(flow_of(&lab->model)->step, STEP_TRY);
     assert_non_null(
         strstr(explore_get_tour_stop(explore_get_state(&lab->model))->text.detail.in[LANGUAGE_EN],

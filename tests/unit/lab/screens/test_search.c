@@ -288,6 +288,58 @@ static void results_open_with_one_click(void **state)
     close_lab(lab);
 }
 
+static void a_weak_match_is_only_related(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    const struct found *shown = found_of(&lab->model);
+    submit_search(lab, "How do I secure a WebSocket connection?");
+    assert_shows(lab, "No lesson answers this");
+    for (uint32_t i = 0; i < shown->count; i++)
+        assert_int_equal(shown->rows[i].is_related, shown->rows[i].kind <= FOUND_EXPERIMENT);
+    submit_search(lab, "Is a replica a backup?");
+    assert_null(shown->note);
+    assert_false(shown->rows[0].is_related);
+    press(lab, KEY_CODE_ENTER);
+    press(lab, KEY_CODE_ESCAPE);
+    assert_shows(lab, "/ Is a replica a backup?");
+    close_lab(lab);
+}
+
+static void a_result_opens_at_its_passage_and_escape_returns(void **state)
+{
+    static const char *const cases[][2] = {
+        {"MISCONF 에러로 Redis 쓰기가 전부 실패해요", "MISCONF"},
+        {"My WebSocket behind nginx drops after exactly 60 seconds", "proxy_read_timeout"},
+        {"B-tree", "B-tree"},
+        {"eager loading", "Eager loading"}};
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    for (size_t i = 0; i < 2 * (sizeof cases / sizeof *cases); i++) {
+        page_resize(lab, i % 2 ? 40 : 80, i % 2 ? 33 : 24);
+        submit_search(lab, cases[i / 2][0]);
+        press(lab, KEY_CODE_ENTER);
+        assert_shows(lab, cases[i / 2][1]);
+        assert_shows(lab, "Open the lesson");
+        page_assert_nothing_cut(lab);
+        assert_null(flow_of(&lab->model)->lesson); /* Only an open lesson stores progress. */
+        press(lab, KEY_CODE_ESCAPE);
+        assert_string_equal(lab->model.screen->name, "results");
+    }
+    submit_search(lab, "fsync");
+    press(lab, KEY_CODE_DOWN);
+    press(lab, KEY_CODE_ENTER);
+    page_click_on(lab, "Open the lesson");
+    assert_non_null(flow_of(&lab->model)->lesson);
+    type(lab, "L");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_shows(lab, "해당 부분 읽기");
+    assert_int_equal(found_of(&lab->model)->cursor, 1);
+    press(lab, KEY_CODE_ESCAPE);
+    assert_ptr_equal(lab->model.screen, lab->model.screens[0]);
+    close_lab(lab);
+}
+
 static void nothing_is_cut(void **state)
 {
     (void)state;
@@ -321,6 +373,8 @@ int main(void)
         cmocka_unit_test(every_topic_points_at_lessons_and_pages_that_exist),
         cmocka_unit_test(help_searches_for_a_word_without_a_page),
         cmocka_unit_test(results_open_with_one_click),
+        cmocka_unit_test(a_weak_match_is_only_related),
+        cmocka_unit_test(a_result_opens_at_its_passage_and_escape_returns),
         cmocka_unit_test(nothing_is_cut),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,221 @@
+/* Picks a question's subject, and measures how much of the question it covers. See relevance.h. */
+#include "lab/app/search/relevance.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "lab/app/open/home_experiments.h"
+#include "lab/app/search/cues.h"
+#include "lab/app/search/ranking.h"
+#include "lab/course/experiment/questions.h"
+#include "sim/engine/ascii.h"
+
+/* These were tuned on tests/search/relevance.tsv. A word's weight is its IDF, from 0 to about 4. */
+#define CUE_WORD_WEIGHT       3.0
+#define PROPER_NOUN_FACTOR    2.0
+#define PREDICATE_FACTOR      0.3
+#define PASSING_MENTION_SHARE 0.6
+#define LESSON_RANK_WORDS     3.0 /* The best-ranked lesson counts like this many words of a cue. */
+#define ANSWER_RANK_WORDS     0.9
+#define COVERAGE_WITH_CUE     0.55
+#define COVERAGE_WITHOUT_CUE  0.85
+#define COVERAGE_RELATED      0.4
+#define KEYWORDS_WITHOUT_CUE  9.0
+
+static const struct relevance_subject {
+    const char *lesson, *experiment, *question, *cues;
+} relevance_subjects[] = {
+#define ANSWERS(lesson, experiment, question, cues) {lesson, experiment, question, cues},
+#define TEACHES(lesson, cues)                       {lesson, "", "", cues},
+#define DEMONSTRATES(experiment, cues)              {"", experiment, "", cues},
+#include "lab/app/search/subjects.def"
+#undef ANSWERS
+#undef TEACHES
+#undef DEMONSTRATES
+};
+
+static const char *const untaught_cues[] = {
+#include "lab/app/search/untaught.def"
+};
+
+static const struct relevance no_relevance = {
+    .lesson = RELEVANCE_ABSENT, .experiment = RELEVANCE_ABSENT, .question = RELEVANCE_ABSENT};
+
+struct word_coverage {
+    double share;          /* The covered part of the weight of all informative words. */
+    double keyword_weight; /* The weight of those that name the lesson's subject. */
+};
+
+uint32_t relevance_find_lesson(const struct model *model, const char *id)
+{
+    for (uint32_t i = 0; *id && i < home_of(model)->lesson_count; i++) {
+        const struct lesson *lesson = home_of(model)->lessons[i];
+        if (lesson->whole && strcmp(lesson->id + strspn(lesson->id, "0123456789-"), id) == 0)
+            return i;
+    }
+    return RELEVANCE_ABSENT;
+}
+
+static struct relevance relevance_locate(const struct model *model,
+                                         const struct relevance_subject *subject)
+{
+    const struct home_experiments *experiments = home_get_experiments(model);
+    struct relevance target = no_relevance;
+    target.lesson = relevance_find_lesson(model, subject->lesson);
+    for (uint32_t i = 0; i < experiments->searchable_count; i++) {
+        if (strcmp(experiments->items[i]->name, subject->experiment) != 0)
+            continue;
+        for (int k = 0; k < questions_count(experiments->items[i]); k++)
+            if (strcmp(questions_get_name(experiments->items[i], k), subject->question) == 0)
+                target.question = (uint32_t)k;
+        if (target.question != RELEVANCE_ABSENT || !subject->question[0])
+            target.experiment = i;
+    }
+    return target;
+}
+
+static double relevance_score_rank(const struct ranking *ranking, struct relevance target)
+{
+    if (target.lesson == RELEVANCE_ABSENT)
+        return LESSON_RANK_WORDS + ANSWER_RANK_WORDS;
+    double lesson = ranking->lessons[target.lesson], answer = lesson;
+    if (target.question != RELEVANCE_ABSENT)
+        answer = ranking->experiments[target.experiment].answers[target.question];
+    return (LESSON_RANK_WORDS * fmax(lesson, fmin(answer, ranking->best)) +
+            ANSWER_RANK_WORDS * answer) /
+           fmax(1, ranking->best);
+}
+
+/* Returns the words that the best subject's cues explain, or 0 if no cue matches. */
+static uint64_t relevance_pick_subject(struct relevance *best, const struct model *model,
+                                       const struct ranking *ranking, const struct cue_text *text)
+{
+    uint64_t best_words = 0;
+    double best_score = 0;
+    for (size_t i = 0; i < sizeof relevance_subjects / sizeof *relevance_subjects; i++) {
+        uint64_t words = cues_match(text, relevance_subjects[i].cues);
+        if (!words)
+            continue;
+        struct relevance target = relevance_locate(model, &relevance_subjects[i]);
+        if (target.lesson == RELEVANCE_ABSENT && target.experiment == RELEVANCE_ABSENT)
+            continue;
+        /* Many subjects share Redis, so naming it favors none of them. */
+        double score = __builtin_popcountll(words & ~cues_match(text, "$redis")) +
+                       relevance_score_rank(ranking, target);
+        if (score > best_score) {
+            *best = target;
+            best_score = score;
+            best_words = words;
+        }
+    }
+    return best_words;
+}
+
+/* Takes the best-ranked lesson, and one of its answers if that outranks it. */
+static struct relevance relevance_pick_by_rank(const struct model *model,
+                                               const struct ranking *ranking)
+{
+    const struct home_experiments *experiments = home_get_experiments(model);
+    struct relevance target = no_relevance;
+    double best = 0;
+    for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
+        if (ranking->lessons[i] > best) {
+            best = ranking->lessons[i];
+            target.lesson = i;
+        }
+    for (uint32_t i = 0; best > 0 && i < experiments->searchable_count; i++)
+        for (uint32_t k = 0; k < EXPERIMENT_QUESTIONS; k++)
+            if (ranking->experiments[i].answers[k] > best &&
+                experiment_is_named_by_lesson(experiments->items[i],
+                                              home_of(model)->lessons[target.lesson])) {
+                best = ranking->experiments[i].answers[k];
+                target.experiment = i;
+                target.question = k;
+            }
+    return target;
+}
+
+/* An uncovered product or API name probably is the subject, whereas a Korean verb rarely is. */
+static double relevance_weigh_uncovered(const struct cue_text *text, unsigned index)
+{
+    static const char endings[] = "요까죠데면고서지게는던다니야며려해된한할될을은어아라냐음됨함";
+    const struct cue_word *word = &text->words[index];
+    const size_t syllable = strlen("요");
+    if (!ascii_is_alnum(*word->start))
+        return memmem(endings, sizeof endings, word->start + word->length - syllable, syllable)
+                   ? PREDICATE_FACTOR
+                   : 1;
+    bool starts_sentence = index == 0 || strchr(".?!", word->start[-2]);
+    for (size_t i = starts_sentence; i < word->length; i++)
+        if (ascii_is_upper(word->start[i]))
+            return PROPER_NOUN_FACTOR;
+    return text->compounds ? PROPER_NOUN_FACTOR : 1;
+}
+
+static struct word_coverage relevance_measure(struct model *model, const struct cue_text *text,
+                                              uint32_t lesson, uint64_t cue_words)
+{
+    const uint64_t skipped = cue_words | cues_match(text, "$everyday");
+    const uint64_t lesson_bit = lesson == RELEVANCE_ABSENT ? UINT64_MAX : UINT64_C(1) << lesson;
+    double covered = CUE_WORD_WEIGHT * __builtin_popcountll(cue_words), total = covered;
+    struct word_coverage coverage = {0};
+    for (unsigned i = 0; i < text->word_count; i++) {
+        const struct cue_word *word = &text->words[i];
+        struct token_set tokens;
+        tokens_collect(&tokens, word->start, word->length);
+        if (!tokens.count || skipped >> i & 1 || ascii_is_digit(*word->start))
+            continue;
+        /* The stem is the second token of an English word, and the first of a Korean one. */
+        struct token stem = tokens.items[ascii_is_letter(*word->start) && tokens.count > 1];
+        struct token_usage usage = ranking_look_up(model, stem.hash);
+        double weight = stem.weight * usage.idf;
+        if (usage.as_keyword & lesson_bit)
+            coverage.keyword_weight += weight;
+        else if (usage.in_passing & lesson_bit)
+            covered += PASSING_MENTION_SHARE * weight;
+        else
+            weight *= relevance_weigh_uncovered(text, i);
+        total += weight;
+    }
+    coverage.share = (covered + coverage.keyword_weight) / fmax(1, total);
+    return coverage;
+}
+
+static bool relevance_asks_definition(const struct cue_text *text)
+{
+    uint64_t what_is = cues_match(text, "$what_is"), advice = cues_match(text, "$advice");
+    const uint16_t topic_marker = u'란';
+    for (unsigned i = 1; i < text->letter_count; i++)
+        if (text->letters[i] == topic_marker && text->letters[i + 1] == ' ')
+            return true;
+    /* "What is the best size?" and "차이가 뭔가요?" ask for advice in the same words. */
+    return cues_match(text, "$meaning") || (what_is && !(advice & (what_is << 1 | what_is >> 1)));
+}
+
+struct relevance relevance_judge(struct model *model, const struct ranking *ranking,
+                                 const char *question)
+{
+    struct relevance result = relevance_pick_by_rank(model, ranking);
+    struct cue_text text;
+    bool is_untaught = false;
+    cues_read_question(&text, question);
+    for (size_t i = 0; i < sizeof untaught_cues / sizeof *untaught_cues; i++)
+        is_untaught |= cues_match(&text, untaught_cues[i]) != 0;
+    bool is_ranked =
+        result.lesson != RELEVANCE_ABSENT && ranking_is_subject(ranking, result.lesson);
+    uint64_t cue_words = relevance_pick_subject(&result, model, ranking, &text);
+    struct word_coverage coverage = relevance_measure(model, &text, result.lesson, cue_words);
+    /* Users' own lessons have no cues, and nobody foresees every wording. */
+    bool is_covered = cue_words ? coverage.share >= COVERAGE_WITH_CUE
+                                : is_ranked && coverage.share >= COVERAGE_WITHOUT_CUE &&
+                                      coverage.keyword_weight >= KEYWORDS_WITHOUT_CUE;
+    if (is_covered && !is_untaught)
+        result.level = RELEVANCE_ANSWERED;
+    else if (cue_words || (is_ranked && coverage.share >= COVERAGE_RELATED))
+        result.level = RELEVANCE_RELATED;
+    else
+        result = no_relevance;
+    result.asks_definition = relevance_asks_definition(&text);
+    result.is_technical = is_untaught || is_ranked || cue_words;
+    return result;
+}

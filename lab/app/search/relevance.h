@@ -1,0 +1,37 @@
+/*
+ * Decides whether the lab answers a question, has only something related, or has nothing.
+ *
+ * Ranking always has a best result, so it cannot say no. A question counts as answered only if it
+ * states a problem that a subject solves (subjects.def), if that subject's texts cover most of its
+ * informative words, and if it names nothing that the lab leaves out (untaught.def).
+ */
+#ifndef LAB_APP_SEARCH_RELEVANCE_H
+#define LAB_APP_SEARCH_RELEVANCE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define RELEVANCE_ABSENT UINT32_MAX
+
+struct model;
+struct ranking;
+
+enum relevance_level { RELEVANCE_NONE, RELEVANCE_RELATED, RELEVANCE_ANSWERED };
+
+/* Each index may be RELEVANCE_ABSENT, and with RELEVANCE_NONE they all are. */
+struct relevance {
+    enum relevance_level level;
+    uint32_t lesson;     /* Among home's lessons. */
+    uint32_t experiment; /* Among home's experiments. It is absent if only the lesson fits. */
+    uint32_t question;   /* Among that experiment's questions. */
+    bool asks_definition;
+    bool is_technical; /* It names a backend subject, taught or not, unlike a name or small talk. */
+};
+
+/* Callers outside search use search_judge(), which also consults topics.def. */
+struct relevance relevance_judge(struct model *model, const struct ranking *ranking,
+                                 const char *question);
+/* Returns the index of the lesson with this id, which has no number, or RELEVANCE_ABSENT. */
+uint32_t relevance_find_lesson(const struct model *model, const char *id);
+
+#endif

@@ -1,0 +1,182 @@
+/* Tests that the lab tells the questions that it answers from those that it does not. */
+#include "tests/unit/fixtures/meeting_fixture.h"
+
+#include "lab/app/open/home_experiments.h"
+#include "lab/app/search/cues.h"
+#include "lab/app/search/search.h"
+#include "lab/course/experiment/questions.h"
+
+#define MIN_ANSWERED_PERCENT     93
+#define MIN_NOT_ANSWERED_PERCENT 97
+
+/* `ids` has the form of the first column of tests/search/relevance.tsv. */
+static bool is_judged_as(struct model *model, const char *ids, const char *question)
+{
+    struct relevance found = search_judge(model, question);
+    bool is_answered = found.level == RELEVANCE_ANSWERED;
+    char answer[128] = "", id[128];
+    if (found.question != RELEVANCE_ABSENT) {
+        const struct experiment *experiment = home_get_experiments(model)->items[found.experiment];
+        text_printf(&TEXT(answer), "%s/%s", experiment->name,
+                    questions_get_name(experiment, (int)found.question));
+    }
+    for (const char *rest = ids; text_list_next(&rest, id, sizeof id);) {
+        bool is_named =
+            strcmp(id, answer) == 0 ||
+            (found.lesson != RELEVANCE_ABSENT && found.lesson == relevance_find_lesson(model, id));
+        if (is_answered ? is_named : *id == '-')
+            return true;
+    }
+    print_message("%s: %s -> level %d, lesson %u %s\n", ids, question, (int)found.level,
+                  found.lesson == RELEVANCE_ABSENT ? 0
+                                                   : home_of(model)->lessons[found.lesson]->number,
+                  answer);
+    return false;
+}
+
+/* OUTAGE_TEST_QUESTIONS names another file, to measure questions on which nothing was tuned. */
+static void most_questions_are_judged_correctly(void **state)
+{
+    struct lab *lab = *state;
+    const char *path = getenv("OUTAGE_TEST_QUESTIONS");
+    char *table = read_whole(path ? path : OUTAGE_SOURCE_DIR "/tests/search/relevance.tsv");
+    char *rest = NULL;
+    unsigned counts[2] = {0}, correct[2] = {0};
+    for (char *line = strtok_r(table, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+        char *question = strchr(line, '\t');
+        if (!question)
+            continue;
+        *question++ = 0;
+        counts[*line != '-']++;
+        correct[*line != '-'] += is_judged_as(&lab->model, line, question);
+    }
+    free(table);
+    print_message("%u of %u covered questions got their answer, and %u of %u others got one.\n",
+                  correct[true], counts[true], counts[false] - correct[false], counts[false]);
+    assert_true(counts[true] && 100 * correct[true] >= MIN_ANSWERED_PERCENT * counts[true]);
+    assert_true(100 * correct[false] >= MIN_NOT_ANSWERED_PERCENT * counts[false]);
+}
+
+static void a_study_groups_questions_are_all_judged_correctly(void **state)
+{
+    static const char *const cases[][2] = {
+        {"persistence/loss", "Redis는 장애가 나면 데이터가 날아가지 않나요?"},
+        {"persistence/loss", "Redis가 죽으면 데이터는 어떻게 지키나요?"},
+        {"websocket/chat", "2코어 4GB 서버에서 웹소켓은 몇 개까지 연결할 수 있나요?"},
+        {"keep-alive/reuse", "Keep-Alive 헤더란 무엇인가요?"},
+        {"spof/main", "SPOF란 무엇이고 어떻게 해결하나요?"},
+        {"save-point",
+         "If I put `appendonly yes` in redis.conf and restart, is my dump.rdb data kept?"},
+        {"replication/sentinels", "I have only two servers. Can Sentinel still fail over?"},
+        {"slots/replicas", "레플리카 없는 클러스터에서 노드 하나가 죽으면 다른 키는 되나요?"},
+        {"websocket/stack", "Will virtual threads let my server hold more WebSockets?"},
+        {"save-point", "MISCONF 에러로 Redis 쓰기가 전부 실패해요"},
+        {"second-server/main", "Redis Pub/Sub을 써도 스티키 세션이 필요한가요?"},
+        {"taxi", "My WebSocket behind nginx drops after exactly 60 seconds"},
+        {"-", "Why not LIKE 'x%'?"},
+        {"-", "트라이를 메모리에 올려두면 서버가 죽었을 때 어떻게 복구하나요?"},
+        {"-", "실무에서는 자동완성을 트라이로 직접 구현하나요, 아니면 Elasticsearch를 쓰나요?"},
+        {"-", "글자 칠 때마다 요청을 보내면 서버 부하가 크지 않나요? 디바운싱은 어느 정도가 "
+              "적당할까요?"},
+        {"-", "첫 글자 기준으로 샤딩하면 특정 샤드에 몰리는 문제는 어떻게 해결하나요?"},
+        {"-", "MySQL에서 LIKE '검색어%'로 하면 왜 안 되나요?"},
+        {"-", "Cache-Control의 private, max-age는 무슨 뜻인가요?"},
+        {"-", "CDN이란 무엇이고 CDN이 죽으면 원본 서버는 버틸 수 있나요?"},
+        {"-", "pre-signed URL은 왜 쓰나요? Spring 서버로 직접 업로드 받으면 안 되나요?"},
+        {"-,queue", "트랜스코딩 작업 서버가 중간에 죽으면 그 작업은 어떻게 되나요?"},
+        {"-", "메시지 큐를 넣으면 왜 결합도가 낮아지나요?"},
+        {"-", "HLS 같은 스트리밍 프로토콜은 TCP인가요 UDP인가요?"},
+        {"-", "DAG 모델이 무엇인가요?"},
+        {"taxi/main", "알림 서비스에 웹소켓 대신 롱 폴링을 쓰는 이유가 뭔가요?"},
+        {"-", "두 명이 같은 파일을 동시에 수정하면 충돌은 어떻게 해결하나요?"},
+        {"stale-cache", "캐시와 DB 사이에 강한 일관성은 어떻게 보장하나요?"},
+        {"-", "대용량 파일 업로드 중에 연결이 끊기면 이어 올리기는 어떻게 구현하나요?"},
+        {"-", "S3 리전 하나가 장애 나면 파일이 유실되나요?"},
+        {"-", "델타 동기화란 무엇인가요?"},
+    };
+    struct lab *lab = *state;
+    unsigned mismatches = 0;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        mismatches += !is_judged_as(&lab->model, cases[i][0], cases[i][1]);
+    assert_int_equal(mismatches, 0);
+}
+
+/* This also fails if a new or renamed question has no row in subjects.def. */
+static void every_answer_is_found_by_its_own_question(void **state)
+{
+    struct lab *lab = *state;
+    const struct home_experiments *experiments = home_get_experiments(&lab->model);
+    unsigned mismatches = 0;
+    for (uint32_t i = 0; i < experiments->searchable_count; i++) {
+        const struct experiment *experiment = experiments->items[i];
+        for (int k = 0; k < questions_count(experiment); k++) {
+            char id[128];
+            text_printf(&TEXT(id), "%s/%s", experiment->name, questions_get_name(experiment, k));
+            for (int language = 0; language < LANGUAGES; language++)
+                mismatches += !is_judged_as(
+                    &lab->model, id, questions_get_table(experiment, k)->question.in[language]);
+        }
+    }
+    assert_int_equal(mismatches, 0);
+}
+
+static void a_request_for_a_definition_is_recognized(void **state)
+{
+    static const char *const pairs[][2] = {
+        {"What is a SPOF, and why is it bad?", "What is the best pool size?"},
+        {"What does keep-alive mean?", "What happens when the master dies?"},
+        {"Keep-Alive 헤더란?", "Tomcat과 WebFlux 중 무엇을 써야 하나요?"},
+        {"SPOF가 뭔가요?", "센티널을 3대 두는 이유가 뭔가요?"},
+        {"AOF는 무엇이고 왜 쓰나요?", "Redis는 장애가 나면 데이터가 날아가지 않나요?"}};
+    struct lab *lab = *state;
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+        assert_true(search_judge(&lab->model, pairs[i][0]).asks_definition);
+        assert_false(search_judge(&lab->model, pairs[i][1]).asks_definition);
+    }
+}
+
+static void cues_ignore_inflection_but_not_word_boundaries(void **state)
+{
+    static const struct {
+        const char *question, *cues;
+        uint64_t words;
+    } cases[] = {{"Reusing the connections", "reuse connection", 3},
+                 {"keepalive", "keep-alive", 1},
+                 {"keepalived", "keep-alive", 0},
+                 {"clock", "lock", 0},
+                 {"키가 사라졌어요", "사라지", 2},
+                 {"연결을 재사용하면", "연결 재사용", 3},
+                 {"레디스클러스터", "$redis+$cluster", 1},
+                 {"Redis is slow", "$redis+restart, slow|fast", 4},
+                 {"\xea\xb0", "$redis", 0}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct cue_text text;
+        cues_read_question(&text, cases[i].question);
+        assert_int_equal(cues_match(&text, cases[i].cues), cases[i].words);
+    }
+}
+
+static int open_shared_lab(void **state)
+{
+    *state = open_lab(LANGUAGE_EN);
+    return 0;
+}
+
+static int close_shared_lab(void **state)
+{
+    close_lab(*state);
+    return 0;
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(most_questions_are_judged_correctly),
+        cmocka_unit_test(a_study_groups_questions_are_all_judged_correctly),
+        cmocka_unit_test(every_answer_is_found_by_its_own_question),
+        cmocka_unit_test(a_request_for_a_definition_is_recognized),
+        cmocka_unit_test(cues_ignore_inflection_but_not_word_boundaries),
+    };
+    return cmocka_run_group_tests(tests, open_shared_lab, close_shared_lab);
+}
