@@ -110,6 +110,11 @@ static uint64_t cues_match_phrase(const struct cue_text *text, const char *sourc
 {
     struct cue_text phrase;
     uint64_t words = 0;
+    /* Most phrases fail on their first syllable or two letters, which stemming never changes. */
+    char start[4] = "";
+    memcpy(start, source, ascii_is_alnum(*source) ? 1U + ascii_is_alnum(source[1]) : 3);
+    if (!strcasestr(text->source, start))
+        return 0;
     cues_read_text(&phrase, source, length);
     assert(phrase.word_count > 0);
     for (unsigned i = 0; i < text->letter_count; i++)
@@ -156,6 +161,7 @@ void cues_read_question(struct cue_text *to, const char *question)
 {
     _Static_assert(sizeof cue_concepts / sizeof *cue_concepts <= CUE_CONCEPTS, "all concepts fit");
     memset(to, 0, sizeof *to);
+    to->source = question;
     cues_read_text(to, question, strlen(question));
     for (unsigned i = 0; i < to->word_count; i++)
         if (!ascii_is_alnum(*to->words[i].start) && to->words[i].length > strlen("레디스"))

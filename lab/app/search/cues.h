@@ -24,6 +24,7 @@ struct cue_text {
         size_t length;
     } words[CUE_WORDS];
     unsigned letter_count, word_count;
+    const char *source;
     uint64_t concepts[CUE_CONCEPTS]; /* The words that express each concept. */
     uint64_t compounds;              /* The Korean words that are long enough for two stems. */
 };

@@ -70,24 +70,32 @@ static void discount_text(void *user, const char *text, float weight, bool is_se
     tokens_visit(text, strlen(text), discount_token, user);
 }
 
+static double sum_query_idfs(const struct ranking *ranking)
+{
+    double total = 0;
+    for (unsigned i = 0; i < ranking->query.count; i++)
+        total += ranking->query.items[i].weight * ranking->idfs[i];
+    return total;
+}
+
 /* The query may be in the other language, whose passages correspond if there are as many. */
 static void find_passage(struct found_row *row, const struct model *model,
                          const struct ranking *rest, double best)
 {
     const int count = passages_list(model, row, model->language)->count;
-    for (enum language language = 0; language < LANGUAGES; language++) {
-        const struct passages *passages = passages_list(model, row, language);
-        for (int i = 0; i < count && passages->count == count; i++) {
-            char text[PASSAGE_BYTES];
-            text_printf(&TEXT(text), "%s\n%s", passages->items[i].label, passages->items[i].text);
-            /* The tokenizer would skip a block of code in braces as a placeholder. */
-            for (char *at = text; passages->items[i].syntax[0] && (at = strchr(at, '{'));)
-                *at = ' ';
-            double score = score_sentence(rest, text, strlen(text));
-            if (score > best) {
-                best = score;
-                row->passage_number = i + 1;
-            }
+    const struct passages *passages = passages_list(model, row, rest->language);
+    if (passages->count != count)
+        passages = passages_list(model, row, model->language);
+    for (int i = 0; i < count && sum_query_idfs(rest) > best; i++) {
+        char text[PASSAGE_BYTES];
+        text_printf(&TEXT(text), "%s\n%s", passages->items[i].label, passages->items[i].text);
+        /* The tokenizer would skip a block of code in braces as a placeholder. */
+        for (char *at = text; passages->items[i].syntax[0] && (at = strchr(at, '{'));)
+            *at = ' ';
+        double score = score_sentence(rest, text, strlen(text));
+        if (score > best) {
+            best = score;
+            row->passage_number = i + 1;
         }
     }
 }
@@ -97,11 +105,9 @@ static void consider_answer(struct excerpt *excerpt, struct found_row *row,
 {
     const struct tradeoffs *table =
         questions_get_table(home_get_experiments(model)->items[row->experiment], row->question);
-    double total = 0;
-    for (unsigned i = 0; i < rest->query.count; i++)
-        total += rest->query.items[i].weight * rest->idfs[i];
-    for (enum language language = 0; language < LANGUAGES; language++)
-        corpus_visit_answer(&(struct corpus_visitor){discount_text, rest, language}, table);
+    const double total = sum_query_idfs(rest);
+    if (total > ANSWER_PASSAGE_MIN)
+        corpus_visit_answer(&(struct corpus_visitor){discount_text, rest, rest->language}, table);
     find_passage(row, model, rest, fmax(ANSWER_PASSAGE_MIN, ANSWER_PASSAGE_SHARE * total));
     corpus_visit_answer(&(struct corpus_visitor){consider_text, excerpt, model->language}, table);
 }

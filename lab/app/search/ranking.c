@@ -221,6 +221,7 @@ void ranking_compute(struct ranking *ranking, struct model *model, const char *q
     const struct search_indexes *indexes = get_indexes(model);
     const struct home_experiments *experiments = home_get_experiments(model);
     memset(ranking, 0, sizeof *ranking);
+    ranking->language = strpbrk(query, "\xea\xeb\xec\xed") ? LANGUAGE_KO : LANGUAGE_EN;
     tokens_collect(&ranking->query, query, strlen(query));
     for (unsigned i = 0; i < ranking->query.count; i++)
         ranking->idfs[i] = bm25_get_idf(&indexes->prose, ranking->query.items[i].hash);

@@ -16,7 +16,8 @@ struct ranking {
     struct token_set query;
     /* The inverse document frequency of each of the query's tokens. */
     double idfs[TOKEN_SET_MAX];
-    double best; /* The highest score of a lesson or an experiment. */
+    enum language language; /* A query with any Hangul is Korean. */
+    double best;            /* The highest score of a lesson or an experiment. */
     double lessons[HOME_LESSONS];
     double keyword_scores[HOME_LESSONS]; /* The part that a lesson's subject contributes. */
     struct ranked_experiment {

@@ -53,7 +53,6 @@ struct phrases {
 };
 
 struct query {
-    const struct model *model;
     struct found *found;
     enum language language;
     const struct topic *topic; /* May be NULL. */
@@ -207,7 +206,6 @@ static void search_lesson(const struct query *query, const struct lesson *lesson
     apply_relevance(query, &row);
     if (!row.score)
         return;
-    excerpt_fill_row(&row, query->model, &query->ranking);
     add_row(query->found, row, lesson->text[query->language].title, NULL);
 }
 
@@ -225,7 +223,6 @@ static void add_answer(const struct query *query, const struct experiment *exper
     apply_relevance(query, &row);
     if (!row.score && query->found->query[0])
         return;
-    excerpt_fill_row(&row, query->model, &query->ranking);
     add_row(query->found, row, table->question.in[query->language], NULL);
 }
 
@@ -405,7 +402,6 @@ const char *search_get_own_question(const struct model *model, const struct rele
 static struct query *search_course(struct model *model, const char *typed, struct found *found)
 {
     struct query *query = judge_query(model, typed);
-    query->model = model;
     query->found = found;
     memset(found, 0, sizeof *found);
     text_add(&TEXT(found->query), typed + strspn(typed, " "));
@@ -439,9 +435,17 @@ static void note_missing_answer(const struct query *query, struct found *found)
         found->note = notes[query->relevance.level].in[query->language];
 }
 
+static void add_excerpts(const struct model *model, const struct query *query)
+{
+    for (uint32_t i = 0; i < query->found->count; i++)
+        if (query->found->rows[i].kind <= FOUND_ANSWER)
+            excerpt_fill_row(&query->found->rows[i], model, &query->ranking);
+}
+
 bool search(struct model *model, const char *typed, struct found *found)
 {
     struct query *query = search_course(model, typed, found);
+    add_excerpts(model, query);
     search_systems(query);
     search_reference(query);
     if (query->needs_all) {
@@ -456,10 +460,11 @@ void search_list_answers(struct model *model, struct found *found)
 {
     static struct query query;
     const struct home_experiments *experiments = home_get_experiments(model);
-    query = (struct query){.model = model, .found = found, .language = model->language};
+    query = (struct query){.found = found, .language = model->language};
     memset(found, 0, sizeof *found);
     for (uint32_t i = 0; i < experiments->searchable_count; i++)
         for (int k = 0; k < questions_count(experiments->items[i]); k++)
             add_answer(&query, experiments->items[i],
                        (struct found_row){.experiment = i, .question = k});
+    add_excerpts(model, &query);
 }

@@ -7,7 +7,7 @@
 
 /* Replaces the contents of `found`, and returns false if there is nothing to show. */
 bool search(struct model *model, const char *typed, struct found *found);
-/* Gives only the first part of those results, without the systems and the reference. */
+/* Gives only the first part of those results, without previews, the systems and the reference. */
 void search_lessons_and_answers(struct model *model, const char *query, struct found *found);
 /* Decides whether the lab answers a question. The first call reads every lesson. */
 struct relevance search_judge(struct model *model, const char *question);
