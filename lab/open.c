@@ -262,15 +262,14 @@ bool open_address(struct model *model, const struct address *address)
 static const struct {
     const char *name;
     struct words title;
-} steps[] = {[STEP_TRY] = {"explore", {{"Explore", "실험"}}},
-             [STEP_PREDICT] = {"guess", {{"Guess", "예측"}}},
-             [STEP_WATCH] = {"watch", {{"Watch", "관찰"}}},
-             [STEP_EXPLAIN] = {"why", {{"Why", "해설"}}},
-             [STEP_VARY] = {"fix", {{"Fix", "해결"}}},
-             [STEP_WORK] = {"work", {{"At work", "실무"}}}};
+} steps[] = {
+    [STEP_TRY] = {"explore", {{"Try it", "실험"}}}, [STEP_PREDICT] = {"guess", {{"Guess", "예측"}}},
+    [STEP_WATCH] = {"watch", {{"Watch", "관찰"}}},  [STEP_EXPLAIN] = {"why", {{"Why", "해설"}}},
+    [STEP_VARY] = {"fix", {{"Fix", "해결"}}},       [STEP_WORK] = {"work", {{"At work", "실무"}}}};
 
 /* A running meeting has an address of its own, so that the browser's Forward returns to it. */
 #define RESUME_STEP "resume"
+#define TOPIC_LIST  "topic" /* Its `part=` counts the topics of home. */
 
 static const struct list_screen {
     const char *name, *screen;
@@ -350,6 +349,8 @@ bool location_address_add(struct text *out, const struct model *model)
         text_add(out, "#");
         if (!explore_append_url_parameters(out, explore_get_state(model)))
             return false;
+        if (explore_get_state(model)->is_on_path && !tradeoffs_is_shown(model))
+            text_add(out, "&step=" PATH_TOUR_STEP);
         append_tour_stop(out, model);
     } else if (is_solo_lesson(flow)) {
         text_printf(out, "#%u&step=%s", flow->lesson->number, steps[displayed_step(flow)].name);
@@ -359,6 +360,10 @@ bool location_address_add(struct text *out, const struct model *model)
     } else if (model->screen != model->screens[0]) {
         return guest_address_add(out, model) ||
                (model->session && !flow->lesson && append_world_address(out, model));
+    } else if (home_shows_only_steps(model)) {
+        const struct path_topic *topic = path_find_topic(model, home_of(model)->cursor, NULL);
+        text_printf(out, "#list=" TOPIC_LIST "&part=%d",
+                    (int)(topic - path_list_topics(model)->topics) + 1);
     }
     return true;
 }
@@ -454,8 +459,22 @@ static void restore_tour_stop(struct model *model, const struct address *address
         explore_move_to_position(model, &position);
 }
 
+static void restore_topic(struct model *model, const struct address *address)
+{
+    const struct path *path = path_list_topics(model);
+    struct home *home = home_of(model);
+    home->is_in_topic = strcmp(address->list, TOPIC_LIST) == 0 && address->part &&
+                        address->part <= (uint32_t)path->topic_count;
+    if (!home->is_in_topic)
+        return;
+    home->by_chapter = false;
+    home->cursor = path_choose_step(model, &path->topics[address->part - 1]);
+}
+
 void location_restore(struct model *model, const struct address *address)
 {
+    if (model->screen == model->screens[0])
+        restore_topic(model, address);
     for (enum lesson_step step = STEP_TRY; step <= STEP_WORK; step++)
         if (is_solo_lesson(flow_of(model)) && strcmp(address->step, steps[step].name) == 0)
             restore_step(model, step, address->part ? address->part - 1 : 0);

@@ -85,7 +85,7 @@ void list_shelf(enum shelf shelf, enum list_style style, enum language language)
 {
     uint32_t count;
     struct content *entries = content_paths_list(shelf, &count);
-    if (shelf_has_files(shelf))
+    if (shelf_has_files(shelf) || shelf == SHELF_LESSONS)
         content_paths_order(shelf, entries, count, NULL);
     for (uint32_t i = 0; i < count; i++)
         print_content_row(shelf, &entries[i], style, language);

@@ -16,9 +16,10 @@ static void at_home_the_wheel_selects_and_one_click_opens(void **state)
 {
     (void)state;
     struct vt *vt = lab_open("en", NULL, NULL);
-    vt_wait_for(vt, "Durability");
+    vt_wait_for(vt, "In this topic");
     vt_wheel(vt, 2);
-    vt_wait_for(vt, "╭─ Redis AOF and fsync");
+    vt_wait_for_none(vt, "Redis RDB snapshots");
+    vt_click_on(vt, "Redis persistence");
     vt_click_on(vt, "Redis RDB snapshots");
     vt_wait_for(vt, "skip to the question");
     assert_true(vt_has(vt, "Redis RDB snapshots"));
@@ -62,8 +63,11 @@ static void the_buttons_lead_through_a_lesson(void **state)
 {
     (void)state;
     struct vt *vt = lab_open("en", NULL, NULL);
-    vt_click_on(vt, "Cut the power");
-    vt_click_on(vt, "skip to the question");
+    vt_click_on(vt, "Enter  Cut the power");
+    vt_click_on(vt, "Enter  Replay with RDB");
+    vt_click_on(vt, "Enter  Replay with the AOF");
+    vt_click_on(vt, "See the answer");
+    vt_click_on(vt, "Next lesson");
     vt_wait_for(vt, "Type a number");
     vt_click_on(vt, "Enter  Pull the plug");
     vt_send(vt, "\r");

@@ -49,7 +49,7 @@ static void a_late_report_presses_no_key(void **state)
     assert_background(vt, DARK_BASE);
     vt_send(vt, "\033]11;rgb:dddd/cccc/dddd\aL");
     vt_wait_for(vt, "? 도움말");
-    assert_true(vt_has(vt, "내구성"));
+    assert_true(vt_has(vt, "Redis 복제"));
     quit_by(vt, "q");
 }
 

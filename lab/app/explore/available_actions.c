@@ -144,8 +144,11 @@ struct explore_step explore_get_next_step(const struct explore *explore)
     if (explore_is_touring(explore))
         return (struct explore_step){
             explore_get_tour_stop(explore) ? EXPLORE_NEXT_STOP : EXPLORE_BACK_TO_TOUR, 0};
+    if (position->paused_stop_number)
+        return (struct explore_step){EXPLORE_BACK_TO_TOUR, 0};
     if (tradeoffs_is_offered(explore) &&
         (explore->host->is_after_questions || explore_get_tour_stop(explore) ||
+         (explore->is_on_path && (explore->tour || experiment->parent)) ||
          tradeoffs_shows_watched_cell(explore)))
         return (struct explore_step){EXPLORE_SHOW_TRADEOFFS, 0};
     if (explore->host->go_next && position->stop != EXPERIMENT_NONE)

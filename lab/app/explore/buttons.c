@@ -109,8 +109,11 @@ int explore_list_all_buttons(const struct model *model, uint32_t component,
     struct explore_step next = explore_get_next_step(explore);
     int actions[EXPLORE_BUTTONS], total = list_component_actions(explore, component, actions),
                                   count = 0;
-    if (explore_is_touring(explore) && !component) /* A tour stop has only the main button. */
-        return 0;
+    if (explore_can_leave_tour(model) && !component)
+        buttons[count++] =
+            (struct ui_button){.key = "T", .label = tr(model->language, "Free play", "자유 실험")};
+    if (explore_is_touring(explore) && !component) /* A tour stop has no buttons for faults. */
+        return count;
     for (int i = 0; i < total; i++)
         if (component || explore_get_step_action(explore, next) != actions[i])
             buttons[count++] = make_action_button(model, actions[i], component);
@@ -119,7 +122,8 @@ int explore_list_all_buttons(const struct model *model, uint32_t component,
     if (explore->position.plan.fault_count || explore_has_ended(explore))
         buttons[count++] =
             (struct ui_button){.key = "R", .label = tr(model->language, "Start over", "처음부터")};
-    else if (explore->tour && explore->position.stop == EXPERIMENT_NONE)
+    else if (explore->tour && explore->position.stop == EXPERIMENT_NONE &&
+             !explore->position.paused_stop_number)
         buttons[count++] = (struct ui_button){
             .key = "T", .label = tr(model->language, "Take the tour", "둘러보기")};
     return count;

@@ -8,6 +8,7 @@
 #include "lab/app/explore/live/player.h"
 #include "lab/app/explore/rows.h"
 #include "lab/app/model/screens.h"
+#include "lab/app/open/path.h"
 #include "lab/base/paths/address.h"
 #include "lab/course/experiment/build_race.h"
 #include "lab/tui/ui/controls.h"
@@ -36,7 +37,8 @@ struct explore_position {
     struct experiment_plan plan;
     int tab;  /* The selected control, or EXPERIMENT_NONE while a tour has not revealed any. */
     int stop; /* The tour's stop, or EXPERIMENT_NONE. */
-    int scene_number; /* The scene to which the main button has led, from 1, or 0. */
+    int scene_number;       /* The scene to which the main button has led, from 1, or 0. */
+    int paused_stop_number; /* The stop that was left for free play, from 1, or 0. */
     /* The time at which the position was left, which is restored on returning to it. */
     uint64_t clock_ns;
 
@@ -52,7 +54,7 @@ struct tradeoffs_view {
     enum { TRADEOFFS_CLOSED, TRADEOFFS_OPEN, TRADEOFFS_WATCHED /* Esc returns to it. */ } state;
     int question;
     struct tradeoffs_cell cursor;
-    /* In a lesson, Enter goes to the next step until the learner selects a figure. */
+    /* If there is a next step, Enter goes there until the learner selects a figure. */
     bool has_cursor;
     bool follows_cursor;    /* If the table has to scroll, it keeps the cursor in view. */
     bool is_option_chosen;  /* The learner has moved the cursor since the numbers changed. */
@@ -61,6 +63,7 @@ struct tradeoffs_view {
     bool computes_unlisted; /* JSON also has the `unlisted` options and columns. */
     int field;              /* The index of the field that is being edited. */
     struct script_fields fields_before; /* Esc restores them. */
+    struct path_link next; /* It has no labels unless the answer leads to the learning path. */
 };
 
 struct explore {
@@ -79,6 +82,8 @@ struct explore {
     bool is_live;    /* The table follows the clock. Otherwise it is read after `settle`. */
     bool is_preview; /* Only the picture is shown, so the other rows are not computed. */
     bool is_suspended;
+    bool leads_to_path; /* An answer's main button opens the next step of the path. */
+    bool is_on_path;    /* It was opened as a step of a topic. */
     struct tradeoffs_view tradeoffs;
     /* While `experiment` is an included one, this keeps the position in its parent. */
     struct {
@@ -108,6 +113,8 @@ struct explore_options {
     const struct explore_position *position; /* NULL: the defaults, or the tour's first stop. */
 };
 
+/* Adds these items to those that the options hide. */
+void explore_hide(struct explore_options *options, const struct experiment_mask *mask);
 /* Takes ownership of the experiment. The caller shows a screen with SHOWS_EXPERIMENT. */
 void explore_open(struct model *model, struct experiment *experiment,
                   const struct explore_options *options);
@@ -227,6 +234,9 @@ void explore_append_step_label(struct text *to, const struct explore *explore,
                                struct explore_step step, enum language language);
 void explore_append_main_button_label(struct text *to, const struct explore *explore,
                                       enum language language);
+/* Appends "step 2 of 4", or "2/4" if `is_short`. Outside a tour, it appends nothing. */
+void explore_append_tour_progress(struct text *to, const struct explore *explore, bool is_short,
+                                  enum language language);
 void explore_append_value_label(struct text *to, const struct experiment *experiment,
                                 const struct experiment_plan *plan, int control, int value,
                                 enum language language);
@@ -278,7 +288,9 @@ bool explore_is_phone_sized(const struct model *model);
 enum listing explore_optional_key_listing(const struct model *model);
 bool explore_can_undo(const struct model *model);
 bool explore_can_start_tour(const struct model *model);
-void explore_start_tour(struct model *model);
+void explore_start_tour(struct model *model); /* It resumes a tour that was left. */
+bool explore_can_leave_tour(const struct model *model);
+void explore_leave_tour(struct model *model);
 bool explore_has_next_step(const struct model *model);
 void explore_skip_to_next_step(struct model *model);
 void explore_open_menu(struct model *model);

@@ -196,8 +196,11 @@ void explore_press_main_button(struct model *model)
     struct explore_step step = explore_get_next_step(explore);
     switch (step.kind) {
     case EXPLORE_NEXT_STOP:
+        explore_go_to_tour_stop(model, explore->position.stop + 1);
+        break;
     case EXPLORE_BACK_TO_TOUR:
-        explore_go_to_tour_stop(model, explore->position.stop + (step.kind == EXPLORE_NEXT_STOP));
+        explore_go_to_tour_stop(
+            model, ui_max(explore->position.stop, explore->position.paused_stop_number - 1));
         break;
     case EXPLORE_NEXT_FAULT:
     case EXPLORE_SCENE_FAULT:
@@ -214,7 +217,7 @@ void explore_press_main_button(struct model *model)
         explore_enter_scene(model, step);
         break;
     case EXPLORE_SHOW_TRADEOFFS:
-        tradeoffs_open(model);
+        tradeoffs_open_as_next_step(model);
         break;
     case EXPLORE_SKIP_TO_RESULT:
         player_skip_to_result(&explore->player);
@@ -239,7 +242,23 @@ bool explore_can_start_tour(const struct model *model)
 
 void explore_start_tour(struct model *model)
 {
-    explore_go_to_tour_stop(model, 0);
+    explore_go_to_tour_stop(model,
+                            ui_max(0, explore_get_state(model)->position.paused_stop_number - 1));
+}
+
+/* A lesson and a meeting lead to a question, so their tours are skipped instead. */
+bool explore_can_leave_tour(const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    return explore->leads_to_path && !explore->stepper && explore_is_touring(explore);
+}
+
+void explore_leave_tour(struct model *model)
+{
+    struct explore_position position = explore_get_state(model)->position;
+    position.paused_stop_number = position.stop + 1;
+    position.stop = EXPERIMENT_NONE;
+    explore_choose_row(model, &position);
 }
 
 /* --- The table of keys ------------------------------------------------------------------------ */
@@ -332,7 +351,7 @@ unsigned explore_list_menu_items(const struct model *model, struct action rows[M
     if (explore->menu_component || (count && !explore_is_phone_sized(model)))
         return count;
     if (tradeoffs_is_offered(explore))
-        rows[count++] = (struct action){"]", .words = {"See the trade-offs", "트레이드오프 보기"}};
+        rows[count++] = (struct action){"]", .words = {"See the answer", "답변 보기"}};
     rows[count++] = explore->player.is_playing
                         ? (struct action){"Space", .words = {"Pause", "일시 정지"}}
                         : (struct action){"Space", .words = {"Play", "재생"}};
@@ -374,6 +393,11 @@ static const struct action live_picture_keys[] = {
     {.also = no_keys, .also_listed_by = explore_list_fault_keys},
     {"R", IN_HELP, {"start over", "처음부터"}, .call = explore_start_over},
     EXPLORE_KEY_TOUR,
+    {"T",
+     IN_HELP,
+     {"free play", "자유 실험"},
+     .call = explore_leave_tour,
+     .here = explore_can_leave_tour},
     {"Space",
      IF_ROOM,
      {"play on", "계속 실행"},

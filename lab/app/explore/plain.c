@@ -237,8 +237,7 @@ static void append_settings_and_faults(struct text *to, const struct model *mode
             text_printf(to, "  %s  %s\n", experiment->actions[i].key,
                         experiment->actions[i].label.in[model->language]);
     if (tradeoffs_is_offered(explore))
-        text_printf(to, "  ]  %s\n",
-                    tr(model->language, "See the trade-offs", "트레이드오프 보기"));
+        text_printf(to, "  ]  %s\n", tr(model->language, "See the answer", "답변 보기"));
 }
 
 /* Plays the selected run from its last fault, and leaves the player at the table's moment. */
@@ -306,6 +305,12 @@ static void print_explore_state(struct model *model, bool list_choices)
     if (list_choices)
         append_settings_and_faults(&text, model);
     append_repair_choice(&text, explore, model->language);
+    if (explore_can_leave_tour(model)) {
+        text_add(&text,
+                 tr(model->language, "T: Free play (the tour is at ", "T: 자유 실험 (둘러보기 "));
+        explore_append_tour_progress(&text, explore, false, model->language);
+        text_add(&text, ")\n");
+    }
     append_main_button(&text, model);
     fputs(buffer, stdout);
 }
@@ -398,8 +403,10 @@ bool explore_run_common_command(struct model *model, const char *line)
     const struct explore *explore = explore_get_state(model);
     if (strcmp(line, "u") == 0) {
         explore_undo(model);
+    } else if (strcmp(line, "T") == 0 && explore_can_leave_tour(model)) {
+        explore_leave_tour(model);
     } else if (strcmp(line, "T") == 0 && explore->tour) {
-        explore_go_to_tour_stop(model, 0);
+        explore_start_tour(model);
     } else if (strcmp(line, "]") == 0 && explore->host->go_next) {
         explore->host->go_next(model);
     } else if (strcmp(line, "]") == 0 && tradeoffs_is_offered(explore)) {
@@ -422,6 +429,10 @@ bool explore_run_common_command(struct model *model, const char *line)
 static bool run_explore_input_line(struct model *model, const char *line)
 {
     struct explore *explore = explore_get_state(model);
+    if (tradeoffs_is_open(explore) && !line[0] && explore->tradeoffs.next.short_label) {
+        path_open(model, explore->tradeoffs.next.step);
+        return false;
+    }
     if (tradeoffs_is_open(explore) && strcmp(line, "y") != 0 && strcmp(line, "Y") != 0) {
         enum tradeoffs_reply reply = tradeoffs_run_plain_line(model, line);
         if (reply != TRADEOFFS_UNRECOGNIZED)
@@ -474,7 +485,8 @@ enum plain_way explore_run_plain_mode(struct model *model)
                             (explore->tour ? PLAIN_HAS_TOUR : 0) |
                             (tradeoffs_is_offered(explore) ? PLAIN_HAS_TRADEOFFS : 0);
     bool listed_choices = false;
-    for (bool changed = true; explore_is_shown(model);
+    /* The next step may open another experiment, which starts out live or as a stepper. */
+    for (bool changed = true; explore_is_shown(model) && !explore->is_live && !explore->stepper;
          changed = run_explore_input_line(model, line)) {
         if (changed && tradeoffs_is_open(explore)) {
             explore_print_tradeoffs(model);

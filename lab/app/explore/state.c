@@ -128,7 +128,11 @@ static void apply_state_to_rows(struct model *model, const struct explore_positi
 static void apply_explore_state(struct model *model, const struct explore_position *position,
                                 bool keeps_clock)
 {
-    if (explore_get_state(model)->stepper)
+    const struct explore *explore = explore_get_state(model);
+    if (explore->tour && position->stop + 1 == explore->tour->stop_count)
+        path_mark_seen(model, PATH_TOUR, explore->experiment,
+                       (int)(explore->tour - explore->experiment->tours));
+    if (explore->stepper)
         apply_state_to_stepper(model, position);
     else
         apply_state_to_rows(model, position, keeps_clock);
@@ -293,6 +297,15 @@ static void start_live_run(struct explore *explore)
                !plan_equals(explore->experiment, plan, &explore->experiment->defaults)) {
         player_play(player, min_u64(player->pause_ns, PLAYER_PAUSE_WHEN_SETTLED));
     }
+}
+
+void explore_hide(struct explore_options *options, const struct experiment_mask *mask)
+{
+    options->hidden.controls |= mask->controls;
+    options->hidden.actions |= mask->actions;
+    options->hidden.measures |= mask->measures;
+    for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
+        options->hidden.values[i] |= mask->values[i];
 }
 
 void explore_open(struct model *model, struct experiment *experiment,

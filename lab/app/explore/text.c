@@ -132,6 +132,14 @@ static void append_replay_label(struct text *to, const struct explore *explore, 
         text_printf(to, tr(language, "Replay with %s", "다시 실행: %s"), label);
 }
 
+void explore_append_tour_progress(struct text *to, const struct explore *explore, bool is_short,
+                                  enum language language)
+{
+    if (explore->tour && explore->position.stop != EXPERIMENT_NONE && !tradeoffs_is_open(explore))
+        text_printf(to, is_short ? "%d/%d" : tr(language, "step %d of %d", "%d/%d단계"),
+                    explore->position.stop + 1, explore->tour->stop_count);
+}
+
 void explore_append_step_label(struct text *to, const struct explore *explore,
                                struct explore_step step, enum language language)
 {
@@ -169,8 +177,8 @@ void explore_append_step_label(struct text *to, const struct explore *explore,
         break;
     case EXPLORE_SHOW_TRADEOFFS:
         text_add(to, explore->tradeoffs.state == TRADEOFFS_WATCHED
-                         ? tr(language, "Back to the trade-offs", "트레이드오프로 돌아가기")
-                         : tr(language, "See the trade-offs", "트레이드오프 보기"));
+                         ? tr(language, "Back to the answer", "답변으로 돌아가기")
+                         : tr(language, "See the answer", "답변 보기"));
         break;
     case EXPLORE_REPLAY:
         text_add(to, tr(language, "Replay", "다시 실행"));

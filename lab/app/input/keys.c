@@ -274,13 +274,12 @@ static bool switch_tab(struct model *model, const struct key *key)
     return true;
 }
 
-const struct action home_tab_keys[] = {
-    {"s", UNLISTED, .act = switch_tab},
-    {"c", UNLISTED, .act = switch_tab},
-    {"d", UNLISTED, .act = switch_tab},
-    {"g", UNLISTED, .act = switch_tab},
-    {"Esc", ON_LINE, {"lessons", "강의 목록"}, .call = model_home},
-    {0}};
+const struct action home_tab_keys[] = {{"s", UNLISTED, .act = switch_tab},
+                                       {"c", UNLISTED, .act = switch_tab},
+                                       {"d", UNLISTED, .act = switch_tab},
+                                       {"g", UNLISTED, .act = switch_tab},
+                                       {"Esc", ON_LINE, {"topics", "주제"}, .call = model_home},
+                                       {0}};
 
 /* --- everywhere ------------------------------------------------------------------------------- */
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/app/open/home_experiments.h"
+#include "lab/app/open/path.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/base/files/file_system.h"
 
@@ -49,6 +49,7 @@ void home_read(struct model *model)
     content_paths_book(places, home->lesson_count, &home->book);
     content_paths_free(places, count);
     home_read_experiments(model);
+    home->cursor = home_next(model);
 }
 
 void home_release(struct model *model)
@@ -97,6 +98,8 @@ bool home_numbered(const struct model *model, uint32_t number, uint32_t *at)
 
 uint32_t home_next(const struct model *model)
 {
+    if (!home_of(model)->by_chapter && home_get_experiments(model)->count)
+        return path_find_next(model, PATH_END);
     for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
         if (!home_of(model)->done[i])
             return i;

@@ -8,7 +8,8 @@
 #define HOME_LESSONS 64
 
 struct home {
-    uint32_t cursor;
+    uint32_t cursor;         /* A step of the path (path.h), HOME_MEETING or HOME_ALL_QUESTIONS. */
+    bool is_in_topic;        /* The arrow keys select a step, and not a topic. */
     struct lesson **lessons; /* the program's own, then the user's */
     uint32_t lesson_count;
     bool done[HOME_LESSONS], begun[HOME_LESSONS]; /* by index in the list */
@@ -28,7 +29,8 @@ struct home {
 
 struct home *home_of(const struct model *model);
 
-#define HOME_MEETING 1002u /* home.cursor of an unfinished meeting */
+#define HOME_MEETING       1002u
+#define HOME_ALL_QUESTIONS 1003u
 
 #define HOME_NO_LESSON UINT8_MAX /* The only row of an empty chapter. */
 #define HOME_ROWS      (MAX_CHAPTERS * MAX_CHAPTER_LESSONS + HOME_LESSONS)
@@ -48,6 +50,12 @@ uint32_t home_move(struct home *home, uint32_t *cursor, int by);
 /* Returns the row after this lesson in the chosen view. Its lesson is HOME_NO_LESSON at the end. */
 struct home_row home_after(const struct home *home, uint32_t lesson);
 
+/* Sets the cursor. If the chosen view lacks that row, it selects a lesson instead. */
+void home_select(struct model *model, uint32_t cursor);
+bool home_is_in_topic(const struct model *model);
+/* On a phone, the steps of a topic replace the rest of home. */
+bool home_shows_only_steps(const struct model *model);
+
 bool home_has_book(const struct model *model);
 void home_switch_view(struct model *model); /* Also stores the choice. */
 void home_restore_view(struct model *model);
@@ -60,7 +68,8 @@ void home_release(struct model *model);
 bool home_folder(struct model *model, const char *folder, uint32_t *at);
 
 bool home_numbered(const struct model *model, uint32_t number, uint32_t *at); /* of the list */
-uint32_t home_next(const struct model *model); /* the first lesson that was not done; 0 all were */
+/* Returns the first unfinished step that the chosen view lists. */
+uint32_t home_next(const struct model *model);
 /* A lesson of the list with all of its text, which is read when it is first asked for; NULL: it has
  * an error, and the message line says where. */
 struct lesson *home_open(struct model *model, uint32_t at);

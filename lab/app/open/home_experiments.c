@@ -2,6 +2,7 @@
 #include "lab/app/open/home_experiments.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "lab/app/model/screens.h"
 #include "lab/app/open/home.h"
@@ -14,18 +15,6 @@ struct home_experiments *home_get_experiments(const struct model *model)
 {
     static const struct state_type type = {sizeof(struct home_experiments)};
     return model_state(model, &type);
-}
-
-/* Errors are dropped here, because the lesson reports them when it is opened. */
-static void load_first_lesson_tour(struct model *model)
-{
-    struct home_experiments *experiments = home_get_experiments(model);
-    struct lesson *lesson = home_of(model)->lesson_count ? home_of(model)->lessons[0] : NULL;
-    char error_text[LINE_BYTES] = "";
-    if (lesson && lesson_has_experiment(lesson) &&
-        lesson_read(lesson, model->language, &TEXT(error_text)))
-        experiments->first_lesson_experiment = experiment_open_lesson(
-            lesson, &experiments->first_tour, model->language, &TEXT(error_text));
 }
 
 void home_read_experiments(struct model *model)
@@ -45,7 +34,6 @@ void home_read_experiments(struct model *model)
         experiments->count += i < featured_count;
     }
     content_paths_free(files, count);
-    load_first_lesson_tour(model);
 }
 
 void home_release_experiments(struct model *model)
@@ -53,17 +41,16 @@ void home_release_experiments(struct model *model)
     struct home_experiments *experiments = home_get_experiments(model);
     for (uint32_t i = 0; i < experiments->searchable_count; i++)
         experiment_free(experiments->items[i]);
-    experiment_free(experiments->first_lesson_experiment);
     *experiments = (struct home_experiments){0};
 }
 
-const struct experiment *home_get_selected_experiment(const struct model *model)
+int home_find_experiment(const struct model *model, const char *name)
 {
-    uint32_t cursor = home_of(model)->cursor;
-    if (cursor < HOME_FIRST_EXPERIMENT)
-        return NULL;
-    assert(cursor - HOME_FIRST_EXPERIMENT < home_get_experiments(model)->count);
-    return home_get_experiments(model)->items[cursor - HOME_FIRST_EXPERIMENT];
+    const struct home_experiments *experiments = home_get_experiments(model);
+    for (uint32_t i = 0; i < experiments->searchable_count; i++)
+        if (strcmp(experiments->items[i]->name, name) == 0)
+            return (int)i;
+    return EXPERIMENT_NONE;
 }
 
 void home_open_experiment(struct model *model, uint32_t index)
@@ -88,16 +75,4 @@ void home_append_experiment_teaser(struct text *to, const struct experiment *exp
         }
         text_printf(to, "%s%s", separator, label);
     }
-}
-
-const struct experiment_stop *home_get_first_tour_stop(const struct model *model)
-{
-    const struct home *home = home_of(model);
-    const struct experiment_tour *tour = home_get_experiments(model)->first_tour;
-    if (home->cursor != 0 || !tour || tour->stop_count < 2) /* The last stop has no button. */
-        return NULL;
-    for (uint32_t i = 0; i < home->lesson_count; i++)
-        if (home->begun[i] || home->done[i])
-            return NULL;
-    return &tour->stops[0];
 }

@@ -3,7 +3,9 @@
 
 #include <stdlib.h>
 
+#include "lab/app/open/path.h"
 #include "lab/course/progress/progress.h"
+#include "lab/tui/canvas/canvas.h"
 
 uint32_t home_rows(const struct home *home, struct home_row rows[HOME_ROWS])
 {
@@ -63,6 +65,31 @@ uint32_t home_move(struct home *home, uint32_t *cursor, int by)
     return moved;
 }
 
+void home_select(struct model *model, uint32_t cursor)
+{
+    struct home *home = home_of(model);
+    const struct path_topic *topic = path_find_topic(model, cursor, NULL);
+    bool lists_only_lessons = home->by_chapter || !home_get_experiments(model)->count;
+    home->cursor = cursor;
+    if (!lists_only_lessons || cursor < home->lesson_count || cursor == HOME_MEETING)
+        return;
+    home->cursor = 0;
+    for (int i = topic ? topic->step_count : 0; i-- > 0;)
+        if (path_get_kind(topic->steps[i]) == PATH_LESSON)
+            home->cursor = topic->steps[i];
+}
+
+bool home_is_in_topic(const struct model *model)
+{
+    const struct home *home = home_of(model);
+    return home->is_in_topic && !home->by_chapter && path_find_topic(model, home->cursor, NULL);
+}
+
+bool home_shows_only_steps(const struct model *model)
+{
+    return model->columns < CANVAS_PHONE_COLUMNS && home_is_in_topic(model);
+}
+
 bool home_has_book(const struct model *model)
 {
     return home_of(model)->book.count && home_of(model)->lesson_count;
@@ -75,7 +102,10 @@ void home_switch_view(struct model *model)
 {
     struct home *home = home_of(model);
     struct saved_result view = view_key;
+    const struct path_topic *topic = path_find_topic(model, home->cursor, NULL);
     home->by_chapter = !home->by_chapter;
+    bool selects_topic = topic && !home->by_chapter && !home->is_in_topic;
+    home_select(model, selects_topic ? path_choose_step(model, topic) : home->cursor);
     view.number = home->by_chapter;
     progress_result(model->progress, &view, model->wall_ms ? model->wall_ms() : 0);
 }

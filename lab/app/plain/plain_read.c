@@ -21,10 +21,10 @@ static const struct {
     const char *keys;
     struct words words;
 } rows[] = {
+    {PLAIN_AT_HOME, "Enter", {{"take the next step", "다음 단계 실행"}}},
     {PLAIN_AT_HOME, "1", {{"open the lesson with this number", "해당 번호의 강의 열기"}}},
-    {PLAIN_LISTS_EXPERIMENTS,
-     "NAME",
-     {{"open the experiment with this name", "해당 이름의 실험 열기"}}},
+    {PLAIN_LISTS_EXPERIMENTS, "NAME", {{"try the topic with this name", "해당 주제의 실험 열기"}}},
+    {PLAIN_LISTS_EXPERIMENTS, "NAME answer", {{"print its answer", "해당 주제의 답변 출력"}}},
     {PLAIN_AT_HOME, "r", {{"start a review that is due", "복습 시작"}}},
     {PLAIN_AT_HOME, "s", {{"open the sandbox", "샌드박스 열기"}}},
     {PLAIN_AT_COMMANDS | PLAIN_MOVES_CLOCK, "Enter, space", {{"continue", "계속"}}},
@@ -65,8 +65,10 @@ static const struct {
     {PLAIN_AT_EXPLORE | PLAIN_AT_STEPPER,
      "Y",
      {{"print the table as Markdown", "표를 Markdown으로 출력"}}},
-    {PLAIN_HAS_TRADEOFFS, "]", {{"print the trade-off table", "트레이드오프 표 출력"}}},
-    {PLAIN_HAS_TOUR, "T", {{"take the tour", "둘러보기"}}},
+    {PLAIN_HAS_TRADEOFFS, "]", {{"print the answer", "답변 출력"}}},
+    {PLAIN_HAS_TOUR,
+     "T",
+     {{"take the tour, or leave it for free play", "둘러보기와 자유 실험 전환"}}},
     {PLAIN_BEFORE_GUESS,
      "COMMAND",
      {{"run a command on the lesson's system", "강의의 시스템에서 명령 실행"}}},
@@ -85,7 +87,7 @@ static const struct {
     {PLAIN_IN_LESSON, "back", {{"go to the previous step", "이전 단계로 이동"}}},
     {PLAIN_IN_LESSON | PLAIN_AT_COMMANDS | PLAIN_AT_EXPLORE | PLAIN_AT_STEPPER,
      "home",
-     {{"return to the lesson list", "강의 목록으로 이동"}}},
+     {{"return to the topics", "주제 목록으로 이동"}}},
     {EVERYWHERE, "L", {{"한국어로 바꾸기", "switch to English"}}},
     {EVERYWHERE, "q, quit", {{"quit", "종료"}}},
 };

@@ -5,13 +5,11 @@
 #include <string.h>
 
 #include "lab/app/open/home.h"
-#include "lab/app/open/home_experiments.h"
 #include "lab/app/view/page.h"
 #include "lab/base/paths/content_paths.h"
-#include "lab/course/experiment/tradeoffs.h"
 
-enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 12 };
-enum { MAX_ITEMS = HOME_ROWS + EXPERIMENTS_BUILT_IN_MAX + 2 };
+enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 13 };
+enum { MAX_ITEMS = HOME_ROWS + 1 };
 enum { NUMBER_COLUMNS = 3, CHAPTER_COLUMNS = 16 }; /* A chapter's columns include its number. */
 
 static const char *other_view_label(const struct model *model, uint32_t max_scroll)
@@ -19,10 +17,8 @@ static const char *other_view_label(const struct model *model, uint32_t max_scro
     (void)max_scroll;
     bool large = model->columns >= CANVAS_LARGE_COLUMNS;
     if (home_of(model)->by_chapter)
-        return tr(model->language, large ? "list by topic" : "topics",
-                  large ? "주제별 보기" : "주제별");
-    return tr(model->language, large ? "list by book chapter" : "chapters",
-              large ? "책 목차로 보기" : "책 목차");
+        return tr(model->language, large ? "by topic" : "topics", "주제별");
+    return tr(model->language, large ? "by chapter" : "chapters", "책 목차");
 }
 
 /* On a phone, Tab opens the menu. */
@@ -48,7 +44,7 @@ void home_header(const struct model *model, struct canvas *canvas, enum home_tab
 {
     enum language language = model->language;
     const struct page_tab tabs[HOME_TABS] = {
-        [TAB_LESSONS] = {tr(language, "Lessons", "강의"), current == TAB_LESSONS ? NULL : "Esc"},
+        [TAB_LESSONS] = {tr(language, "Topics", "주제"), current == TAB_LESSONS ? NULL : "Esc"},
         [TAB_SANDBOX] = {tr(language, "Sandbox", "샌드박스"), "s"},
         [TAB_ON_CALL] = {tr(language, "On call", "온콜"), "c"},
         [TAB_DESIGN] = {tr(language, "System design", "시스템 설계"), "d"},
@@ -94,7 +90,6 @@ struct item {
     const char *topic, *mark, *title, *teaser, *note;
     const struct chapter *chapter; /* May be NULL. */
     bool starts_topic, empty;      /* An empty chapter has one row, which cannot be selected. */
-    bool is_experiment;
     int teaser_rows;
     int lessons_before; /* The number of selectable rows above this item. */
 };
@@ -106,7 +101,7 @@ struct layout {
     bool has_rules;      /* There is room for a rule between the topics of a wide list. */
     int count, selected; /* `selected` is -1 if no row is selected. */
     int lesson_count, topic_columns;
-    bool by_chapter, has_experiments;
+    bool by_chapter;
 };
 
 static int text_column(const struct layout *layout)
@@ -135,8 +130,7 @@ static void add_item(struct layout *layout, struct item item, bool selected)
     item.lessons_before = layout->lesson_count;
     layout->lesson_count += !item.empty;
     /* On a phone the teaser also makes the row high enough for a finger. */
-    bool shows_teaser = layout->form == LIST_PHONE ||
-                        (layout->form == LIST_NARROW && selected && !item.is_experiment);
+    bool shows_teaser = layout->form == LIST_PHONE || (layout->form == LIST_NARROW && selected);
     if (!item.empty && shows_teaser)
         item.teaser_rows = ui_min(3, ui_paragraph_rows(teaser_columns(layout), item.teaser));
     if (selected)
@@ -152,33 +146,6 @@ static const char *topic_of(const struct home *home, uint32_t lesson, enum langu
                             : home->topics->names[home->topic[lesson] - 1][language];
 }
 
-static void add_experiments(struct layout *layout, const struct model *model, uint32_t selected)
-{
-    const struct home_experiments *experiments = home_get_experiments(model);
-    enum language language = model->language;
-    struct item item = {
-        .topic = tr(language, "Experiments", "실험"), .mark = UI_LINE("▶"), .is_experiment = true};
-    for (uint32_t i = 0; i < experiments->count; i++) {
-        const struct experiment *experiment = experiments->items[i];
-        item.title = experiment->title.in[language];
-        item.teaser = questions_count(experiment)
-                          ? questions_get_table(experiment, 0)->question.in[language]
-                          : "";
-        /* A narrow row fits either the title or the teaser. It shows the teaser, because the
-         * card already shows the title. */
-        if (layout->form == LIST_NARROW && item.teaser[0])
-            item.title = item.teaser;
-        add_item(layout, item, selected == HOME_FIRST_EXPERIMENT + i);
-    }
-    item.mark = UI_LINE("?");
-    item.title = tr(language, "All questions", "모든 질문");
-    item.teaser = tr(language, "Choose a question, and get its answer.",
-                     "질문을 고르면 바로 답을 보여 줍니다.");
-    if (experiments->count)
-        add_item(layout, item, selected == HOME_ALL_QUESTIONS);
-    layout->has_experiments = experiments->count > 0;
-}
-
 static void collect_list_items(struct layout *layout, const struct model *model,
                                const struct lesson_list *list)
 {
@@ -190,8 +157,6 @@ static void collect_list_items(struct layout *layout, const struct model *model,
                                tr(language, "Unfinished meeting", "끝나지 않은 모임"),
                                .teaser = list->meeting},
                  list->selected == HOME_MEETING);
-    if (list->has_experiments)
-        add_experiments(layout, model, list->selected);
     struct home_row rows[HOME_ROWS];
     uint32_t count = home_rows(home, rows),
              selected = home_row_of(home, rows, count, list->selected);
@@ -217,12 +182,12 @@ static void collect_list_items(struct layout *layout, const struct model *model,
     }
 }
 
-/* In a wide list, a chapter's name may take two rows beside its lessons. */
+/* In a wide list, the name of a topic or a chapter may take two rows beside its lessons. */
 static bool name_wraps(const struct layout *layout, int index, int first)
 {
     const struct item *item = &layout->items[index];
-    return item->chapter && (item->starts_topic || index == first) &&
-           ui_width(item->topic) > CHAPTER_COLUMNS - NUMBER_COLUMNS;
+    int columns = layout->topic_columns - (layout->by_chapter ? NUMBER_COLUMNS : 0);
+    return (item->starts_topic || index == first) && ui_width(item->topic) > columns;
 }
 
 /* Returns the number of rows above an item's title. The first visible item always shows its
@@ -255,19 +220,13 @@ static int visible_end(const struct layout *layout, int first)
     return index;
 }
 
-/* Scrolls until a third of the visible items follow the selected one, or the list's end shows. The
- * experiments stay in view for as long as the selected item fits below them, except on a phone,
- * whose page buttons would then skip a row. */
+/* Scrolls until a third of the visible items follow the selected one, or the list's end shows. */
 static int first_visible(const struct layout *layout)
 {
     int first = 0;
-    int max_following = layout->has_experiments && layout->form != LIST_PHONE
-                            ? ui_max(0, layout->selected + 1 - visible_end(layout, 0))
-                            : MAX_ITEMS;
     for (; first < layout->selected; first++) {
         int end = visible_end(layout, first);
-        if (end == layout->count ||
-            layout->selected + ui_min((end - first) / 3, max_following) < end)
+        if (end == layout->count || layout->selected + (end - first) / 3 < end)
             break;
     }
     return first;
@@ -293,8 +252,7 @@ static void draw_item(struct canvas *canvas, const struct layout *layout, int in
             canvas_spot(canvas, row - 1, area.column, 1, area.columns, above);
     }
     ui_text(canvas, row, column - 2, 0, STYLE_TEXT, item->mark);
-    int teaser_column = column + TITLE_COLUMNS + 3 - layout->by_chapter,
-        title_end = wide ? teaser_column - 2 : end;
+    int teaser_column = column + TITLE_COLUMNS + 2, title_end = wide ? teaser_column - 2 : end;
     int used = wide ? teaser_column + HOOK_COLUMNS : column + ui_width(item->title);
     if (item->note && used + 2 + ui_width(item->note) < end)
         end = ui_right(canvas, row, end - 1, STYLE_MUTED, item->note) - 1;
@@ -336,8 +294,9 @@ static void draw_topic(struct canvas *canvas, const struct layout *layout, const
             (struct rect){row, column + NUMBER_COLUMNS, 2, CHAPTER_COLUMNS - NUMBER_COLUMNS}, 0,
             style, item->topic);
     } else {
-        ui_text_ellipsis(canvas, row, column + (layout->by_chapter ? NUMBER_COLUMNS : 0),
-                         column + layout->topic_columns, style, item->topic);
+        int indent = layout->by_chapter ? NUMBER_COLUMNS : 0;
+        ui_paragraph(canvas, (struct rect){row, column + indent, 2, layout->topic_columns - indent},
+                     0, style, item->topic);
     }
 }
 
@@ -345,22 +304,16 @@ static int count_lessons(const struct layout *layout, int from, int end)
 {
     int count = 0;
     for (int i = from; i < end; i++)
-        count += !layout->items[i].empty && !layout->items[i].is_experiment;
+        count += !layout->items[i].empty;
     return count;
 }
 
-/* A phone has no room for the experiments above the first lesson, so the page-up button is
- * labeled with them. */
 static void draw_page_buttons(struct canvas *canvas, const struct layout *layout, int first,
                               int below, enum language language)
 {
     int row = layout->area.row + layout->area.rows + 1;
     struct ui_button up = {"PgUp", "↑", .disabled = !first, .padded = true, .columns = 9};
     char more[40];
-    if (first && layout->items[first - 1].is_experiment) {
-        up.label = tr(language, "↑ Experiments", "↑ 실험");
-        up.columns = layout->area.columns / 2;
-    }
     snprintf(more, sizeof more, tr(language, "↓ %d more", "↓ 강의 %d개 더"), below);
     ui_button(canvas, row, ui_button(canvas, row, layout->area.column, &up) + 1,
               &(struct ui_button){"PgDn", below ? more : "↓", .disabled = !below, .padded = true,

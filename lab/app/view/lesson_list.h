@@ -11,7 +11,7 @@
 
 enum home_tab { TAB_LESSONS, TAB_SANDBOX, TAB_ON_CALL, TAB_DESIGN, TAB_STUDY_GROUP, HOME_TABS };
 
-/* Draws rows 0 and 1. A click on a tab presses its key, which is Esc for "Lessons". */
+/* Draws rows 0 and 1. A click on a tab presses its key, which is Esc for "Topics". */
 void home_header(const struct model *model, struct canvas *canvas, enum home_tab current);
 
 /* Returns the page's body. On a wide screen, it is centered like the body of a lesson. */
@@ -32,8 +32,7 @@ struct lesson_list {
     const char *teasers[HOME_LESSONS];
     /* Explains the marks in the last row, on screens of 120 columns or more. May be NULL. */
     const char *legend;
-    const char *meeting;  /* The teaser for the HOME_MEETING row above the lessons. May be NULL. */
-    bool has_experiments; /* The built-in experiments are listed above the lessons. */
+    const char *meeting; /* The teaser for the HOME_MEETING row above the lessons. May be NULL. */
 };
 
 /* Draws the lessons within the columns of home_body, from row `top` up to row `end`. The last

@@ -37,6 +37,7 @@ struct content {
 #define MAX_TOPICS 32
 struct topics {
     char names[MAX_TOPICS][LANGUAGES][64];
+    char experiments[MAX_TOPICS][64]; /* The NAME of a topic's `NAME.explore`, or "". */
     uint32_t count;
 };
 

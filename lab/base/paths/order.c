@@ -59,18 +59,27 @@ static void add_topic(struct topics *topics, const char *heading)
     copy_name(topics->names[topics->count][LANGUAGE_EN], sizeof **topics->names, heading);
     copy_name(topics->names[topics->count][LANGUAGE_KO], sizeof **topics->names,
               korean_name(heading));
-    topics->count++;
+    topics->experiments[topics->count++][0] = 0;
 }
 
 static void place_next(struct ordering *ordering, const char *id)
 {
     struct content *items = ordering->items;
     uint32_t index = find_bundled_item(items, ordering->placed, ordering->count, id);
-    if (index == ordering->count)
+    const char *suffix = strrchr(id, '.');
+    bool is_experiment = index == ordering->count && suffix && strcmp(suffix, ".explore") == 0;
+    if (index == ordering->count && !is_experiment)
         return;
     if (ordering->heading)
         add_topic(ordering->topics, ordering->heading);
     ordering->heading = NULL;
+    if (is_experiment) {
+        struct topics *topics = ordering->topics;
+        if (topics->count)
+            text_printf(&TEXT(topics->experiments[topics->count - 1]), "%.*s", (int)(suffix - id),
+                        id);
+        return;
+    }
     struct content next = items[index];
     next.topic = (uint8_t)ordering->topics->count;
     memmove(&items[ordering->placed + 1], &items[ordering->placed],

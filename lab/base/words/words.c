@@ -4,8 +4,8 @@
 #include <string.h>
 
 const struct words WORDS_OF_STEP[] = {
-    {{"Scenario", "상황"}}, {{"Explore", "실험"}}, {{"Guess", "예측"}},   {{"Watch", "관찰"}},
-    {{"Why", "해설"}},      {{"Fix", "해결"}},     {{"At work", "실무"}},
+    {{"Scenario", "상황"}}, {{"Try it", "실험"}}, {{"Guess", "예측"}},   {{"Watch", "관찰"}},
+    {{"Why", "해설"}},      {{"Fix", "해결"}},    {{"At work", "실무"}},
 };
 
 const char *word_in(enum language language, const struct words *word)

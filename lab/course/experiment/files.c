@@ -5,10 +5,9 @@
 #include "lab/base/files/file_system.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/course/experiment/experiment.h"
+#include "lab/course/experiment/lesson_names.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/lesson/reading.h"
-
-#define TRADEOFFS_OPTION "tradeoffs="
 
 static bool is_built_in_path(const char *path)
 {
@@ -132,14 +131,9 @@ static struct experiment *open_tradeoffs_option(const struct lesson *lesson, enu
 
 bool experiment_is_named_by_lesson(const struct experiment *experiment, const struct lesson *lesson)
 {
-    const char *options = lesson->text[LANGUAGE_EN].front[FRONT_EXPLORE].words;
-    bool is_first = true;
-    for (char word[128]; options && text_list_next(&options, word, sizeof word); is_first = false) {
-        const char *name = is_tradeoffs_option(word) ? word + strlen(TRADEOFFS_OPTION) : word;
-        if ((is_first || name != word) && strcmp(name, experiment->name) == 0)
-            return true;
-    }
-    return false;
+    const struct experiment_lesson_names names = experiment_read_lesson_names(lesson);
+    return strcmp(names.experiment, experiment->name) == 0 ||
+           strcmp(names.answer_experiment, experiment->name) == 0;
 }
 
 /* A user's lesson may name a tour that only the earlier system has. That file then replaces the
@@ -194,14 +188,11 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
                                           const struct experiment_tour **tour,
                                           enum language language, struct text *error_text)
 {
-    const char *options = lesson->text[LANGUAGE_EN].front[FRONT_EXPLORE].words;
+    const struct experiment_lesson_names names = experiment_read_lesson_names(lesson);
     struct experiment *experiment = open_lesson_experiment(lesson, language, error_text);
-    char name[128] = "";
-    const bool is_named = options && text_list_next(&options, name, sizeof name) &&
-                          text_list_next(&options, name, sizeof name) &&
-                          !is_tradeoffs_option(name) && !is_question_option(name);
+    const char *name = names.tour;
     *tour = experiment && experiment->tour_count ? &experiment->tours[0] : NULL;
-    if (!experiment || !is_named)
+    if (!experiment || !name[0])
         return experiment;
     experiment = open_owner_of_tour(experiment, name, language, error_text);
     *tour = experiment ? experiment_find_tour(experiment, name) : NULL;

@@ -104,6 +104,21 @@ static void show_experiment_warnings(struct model *model, const struct experimen
     model->overlay = OVERLAY_ANSWER;
 }
 
+/* Until the topic is finished, free play hides what the tour hides in a lesson. */
+static void hide_later_lessons(struct explore_options *options, const struct model *model,
+                               const struct experiment *experiment)
+{
+    int index = home_find_experiment(model, experiment->name);
+    if (index == EXPERIMENT_NONE || !options->tour || experiment->parent)
+        return;
+    const struct path_topic *topic =
+        path_find_topic(model, path_make_step(PATH_TOUR, (uint32_t)index), NULL);
+    if (!topic || path_count_done(model, topic) == topic->step_count)
+        return;
+    explore_hide(options, &options->tour->hidden);
+    explore_hide(options, &options->tour->deferred);
+}
+
 bool explore_open_from_request(struct model *model, const struct explore_request *request)
 {
     static const struct explore_host host = {.open_sandbox = open_script_in_sandbox};
@@ -119,7 +134,16 @@ bool explore_open_from_request(struct model *model, const struct explore_request
     }
     model_home(model);
     model_show_first(model, &experiment_screen);
+    options.start_tour = request->is_on_path && !request->argument_count;
+    if (options.start_tour)
+        options.position = NULL;
+    if (request->is_on_path)
+        hide_later_lessons(&options, model, experiment);
     explore_open(model, experiment, &options);
+    explore_get_state(model)->leads_to_path = true;
+    explore_get_state(model)->is_on_path = request->is_on_path;
+    if (request->is_on_path && experiment_get_root(experiment)->tours[0].stop_count < 2)
+        path_mark_seen(model, PATH_TOUR, experiment, 0);
     show_experiment_warnings(model, &position.plan);
     /* A link may be older than the route's code, so its execution order is replayed only as far
      * as possible. */
@@ -140,6 +164,7 @@ bool explore_open_from_address(struct model *model, const struct address *addres
     bool opened = explore_open_from_request(
         model, &(struct explore_request){.name = arguments[0],
                                          .arguments = pointers + 1,
+                                         .is_on_path = strcmp(address->step, PATH_TOUR_STEP) == 0,
                                          .argument_count = count ? count - 1 : 0,
                                          .compared_setting =
                                              address->compare[0] ? address->compare : NULL});
@@ -152,8 +177,20 @@ bool explore_open_from_address(struct model *model, const struct address *addres
     return opened;
 }
 
+static void open_path_step(struct model *model, uint32_t step)
+{
+    const struct explore_request request = {.name = path_get_experiment(model, step)->name,
+                                            .is_on_path = true};
+    if (explore_open_from_request(model, &request) && path_get_kind(step) == PATH_ANSWER)
+        tradeoffs_open_question(model, 0);
+}
+
 static void open_built_in_experiment(struct model *model, uint64_t index)
 {
+    if (index >= PATH_ENTRY) {
+        open_path_step(model, (uint32_t)(index - PATH_ENTRY));
+        return;
+    }
     char name[CONTENT_PATH_BYTES] = "";
     uint32_t count;
     struct content *entries = content_paths_list(SHELF_EXPERIMENTS, &count);
@@ -170,17 +207,20 @@ static void draw_experiment(const struct model *model, struct canvas *canvas)
 {
     const struct experiment *experiment = explore_get_state(model)->experiment;
     bool is_table = tradeoffs_is_shown(model);
-    const struct page_tab tabs[] = {
-        {tr(model->language, "Explore", "실험"), is_table ? "[" : NULL},
-        {tr(model->language, "Trade-offs", "트레이드오프"), is_table ? NULL : "]"}};
+    const struct page_tab tabs[] = {{tr(model->language, "Try it", "실험"), is_table ? "[" : NULL},
+                                    {tr(model->language, "Answer", "답변"), is_table ? NULL : "]"}};
     struct page_header header = {.title = experiment ? experiment->title.in[model->language] : NULL,
-                                 .right = tr(model->language, UI_YOU("Explore"), UI_YOU("실험"))};
+                                 .right = tr(model->language, UI_YOU("Try it"), UI_YOU("실험"))};
     if (experiment && questions_count(experiment))
         header = (struct page_header){.title = header.title,
                                       .tabs = tabs,
                                       .tab_count = 2,
                                       .current = is_table,
                                       .has_steps = true};
+    char progress[32] = "";
+    explore_append_tour_progress(&TEXT(progress), explore_get_state(model), canvas->phone,
+                                 model->language);
+    header.note = progress;
     explore_draw(model, canvas, page_center_body(page_header(canvas, &header)));
 }
 

@@ -13,9 +13,10 @@ struct explore_request {
     const char *compared_setting; /* The setting to select, or NULL. */
     /* The question to select before the arguments are read, "" for the default one, or NULL. */
     const char *question;
+    bool is_on_path; /* Without arguments, the tour starts. Later lessons' settings are hidden. */
 };
 
-/* Its `open` takes the index of a built-in experiment. */
+/* Its `open` takes the index of a built-in experiment, or PATH_ENTRY plus a step. */
 extern const struct screen experiment_screen;
 
 /* Opens the experiment and reads the position. Returns NULL with an explanation in `reason`. */

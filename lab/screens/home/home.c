@@ -1,8 +1,8 @@
-/* Draws home: a card for the selected row above the list of lessons. */
+/* Draws home: a card for the selected row above the topics or the chapters. */
 #include <string.h>
 
 #include "lab/app/open/home.h"
-#include "lab/app/open/home_experiments.h"
+#include "lab/app/open/path.h"
 #include "lab/app/view/lesson_list.h"
 #include "lab/app/view/page.h"
 #include "lab/course/experiment/tradeoffs.h"
@@ -10,24 +10,25 @@
 #include "lab/screens/home/preview.h"
 #include "lab/screens/home/screen.h"
 #include "lab/screens/home/labels.h"
+#include "lab/screens/home/topics.h"
 
 enum {
     STEPS_FROM_GUESS = 5,
     TEASER_COLUMNS = 40,
-    EXPERIMENT_TEXT_COLUMNS = 29,
+    NARROW_TEASER_COLUMNS = 29,
+    TEASER_BYTES = 1024,
     MAX_TEASER_ROWS = 8,
-    MOTTO_ROWS = 24, /* A shorter screen needs that row for the list. */
+    SHORT_ROWS = 24, /* Up to this height, no blank row follows the card. */
     TALL_ROWS = 50,
     TALL_PICTURE_ROWS = 10
 };
 
 struct card {
     const char *title;
-    char tag[96], teaser[1024];
+    char tag[96], teaser[TEASER_BYTES];
     struct ui_button buttons[2]; /* The second has no label if there is only one. */
     bool has_picture;
     bool leads_with_picture; /* The text describes the picture, so even a short phone shows it. */
-    bool has_short_text;     /* The picture takes the room that a teaser would need. */
 };
 
 /* The last sentence is the question, so it is bold and starts a line. */
@@ -69,20 +70,33 @@ static bool note_placeholder(void *user, const char *placeholder, struct text *t
     return false;
 }
 
-/* Home computes no rows, so a stop that quotes their figures leaves the lesson's teaser in place.
- */
-static void take_stop_text(struct card *card, const struct experiment_stop *stop,
-                           enum language language)
+/* Home computes no rows, so the text ends before a part that quotes their figures. Returns
+ * true if the text is complete. */
+static bool format_first_stop(struct text *to, const struct model *model)
 {
-    char headline[sizeof card->teaser], detail[sizeof card->teaser];
+    uint32_t cursor = home_of(model)->cursor;
+    const struct experiment *experiment = path_get_experiment(model, cursor);
+    /* The last stop has no button. */
+    if (path_get_kind(cursor) != PATH_TOUR || experiment->tours[0].stop_count < 2)
+        return false;
+    const struct experiment_text *text = &experiment->tours[0].stops[0].text;
+    char headline[TEASER_BYTES] = "", detail[TEASER_BYTES] = "";
     bool quotes_figures = false;
-    lesson_prose(&TEXT_CLEARED(headline), stop->text.headline.in[language], note_placeholder,
-                 &quotes_figures);
-    lesson_prose(&TEXT_CLEARED(detail), stop->text.detail.in[language], note_placeholder,
+    lesson_prose(&TEXT(headline), text->headline.in[model->language], note_placeholder,
                  &quotes_figures);
     if (!quotes_figures)
-        text_printf(&TEXT(card->teaser), UI_STRONG("%s") "%s%s", headline, detail[0] ? " " : "",
-                    detail);
+        text_printf(to, UI_STRONG("%s"), headline);
+    lesson_prose(&TEXT(detail), text->detail.in[model->language], note_placeholder,
+                 &quotes_figures);
+    if (!quotes_figures)
+        text_printf(to, "%s%s", detail[0] ? " " : "", detail);
+    return !quotes_figures;
+}
+
+bool home_shows_tour_stop(const struct model *model)
+{
+    char teaser[TEASER_BYTES];
+    return !home_shows_only_steps(model) && format_first_stop(&TEXT(teaser), model);
 }
 
 static void take_lesson_card(struct card *card, const struct model *model, uint32_t index)
@@ -90,18 +104,13 @@ static void take_lesson_card(struct card *card, const struct model *model, uint3
     const struct home *home = home_of(model);
     const struct lesson *lesson = home->lessons[index];
     enum language language = model->language;
-    const struct experiment_stop *stop = home_get_first_tour_stop(model);
     const char *label = lesson_has_experiment(lesson)
                             ? tr(language, "Start the lesson", "강의 시작")
                             : tr(language, "Make your guess", "예측하기");
     card->title = lesson->text[language].title;
     add_teaser(&TEXT(card->teaser), lesson_teaser(&lesson->text[language]));
     text_printf(&TEXT(card->tag), tr(language, "%u min", "%u분"), lesson->minutes);
-    if (stop) {
-        label = stop->button.in[language];
-        card->leads_with_picture = true;
-        take_stop_text(card, stop, language);
-    } else if (home->due[index]) {
+    if (home->due[index]) {
         label = tr(language, "Review", "복습하기");
         text_printf(&TEXT(card->tag), UI_WARN("%s"),
                     tr(language, "review due: one question", "복습할 차례: 한 문제"));
@@ -117,26 +126,34 @@ static void take_lesson_card(struct card *card, const struct model *model, uint3
     card->buttons[0] = (struct ui_button){"Enter", label, .primary = true};
 }
 
-static void take_experiment_card(struct card *card, const struct experiment *experiment,
-                                 enum language language)
+static void take_experiment_card(struct card *card, const struct model *model,
+                                 const struct canvas *canvas)
 {
-    card->title = experiment->title.in[language];
-    card->leads_with_picture = card->has_short_text = true;
+    uint32_t cursor = home_of(model)->cursor;
+    const struct experiment *experiment = path_get_experiment(model, cursor);
+    const struct path_topic *topic = path_find_topic(model, cursor, NULL);
+    enum language language = model->language;
+    const char *question = topic->question.in[language],
+               *label = tr(language, "Try it", "실험 시작");
     struct text teaser = TEXT(card->teaser);
-    for (int i = 0; i < questions_count(experiment); i++)
-        text_printf(&teaser, "%s%s", i ? " " : "",
-                    questions_get_table(experiment, i)->question.in[language]);
-    if (!teaser.used)
+    card->title = topic->name.in[language];
+    card->leads_with_picture = true;
+    if (path_get_kind(cursor) == PATH_ANSWER) {
+        text_printf(&teaser, UI_STRONG("%s") "\n%s", question,
+                    tr(language, "The answer says what to do, and compares the options.",
+                       "답변은 무엇을 하면 되는지 알려 주고 선택지를 비교합니다."));
+        label = tr(language, "See the answer", "답변 보기");
+    } else if (format_first_stop(&teaser, model)) {
+        label = experiment->tours[0].stops[0].button.in[language];
+    } else if (!teaser.used) {
         text_add(&teaser,
                  tr(language, "Change a setting or cause a fault, and compare the results.",
                     "설정을 바꾸거나 장애를 일으키고, 결과를 비교해 보세요."));
-    card->buttons[0] = (struct ui_button){"Enter", tr(language, "Open the experiment", "실험 열기"),
-                                          .primary = true};
-    if (questions_find_with_fields(experiment) == EXPERIMENT_NONE)
-        return;
-    card->buttons[0].label = tr(language, "Open", "열기");
-    card->buttons[1] =
-        (struct ui_button){.key = "e", .label = tr(language, "My numbers", "수치 입력")};
+    }
+    /* At this size, the list has no room for the questions. */
+    if (question && !canvas->large && !canvas->phone && path_get_kind(cursor) == PATH_TOUR)
+        card->title = UI_FIT(canvas->columns - 8, question, card->title);
+    card->buttons[0] = (struct ui_button){"Enter", label, .primary = true};
 }
 
 static void take_questions_card(struct card *card, const struct model *model)
@@ -146,11 +163,16 @@ static void take_questions_card(struct card *card, const struct model *model)
     for (uint32_t i = 0; i < experiments->searchable_count; i++)
         count += questions_count(experiments->items[i]);
     card->title = tr(model->language, "All questions", "모든 질문");
+    struct text teaser = TEXT(card->teaser);
+    if (path_find_next(model, PATH_END) == PATH_END)
+        text_printf(
+            &teaser, UI_GOOD_BOLD("✓ %s") "\n",
+            tr(model->language, "You have finished every topic.", "모든 주제를 마쳤습니다."));
     text_printf(
-        &TEXT(card->teaser),
+        &teaser,
         tr(model->language,
            "%d questions from work. Each answer says what to do, and compares the options.",
-           "실무 질문 %d개입니다. 답마다 무엇을 하면 되는지 알려 주고 선택지를 비교합니다."),
+           "실무 질문 %d개입니다. 답변마다 무엇을 하면 되는지 알려 주고 선택지를 비교합니다."),
         count);
     card->buttons[0] = (struct ui_button){
         "Enter", tr(model->language, "List the questions", "질문 목록 보기"), .primary = true};
@@ -200,20 +222,21 @@ static int draw_wide_card(const struct model *model, struct canvas *canvas, stru
                           struct rect area)
 {
     int large = canvas->large, columns = large ? TEASER_COLUMNS : area.columns / 2;
-    if (card->has_short_text)
-        columns = EXPERIMENT_TEXT_COLUMNS + (card->buttons[1].label ? 4 : 2) * large;
+    /* Most teasers fit this height, so the topics stay in place while the selection moves. */
+    int min_rows = home_of(model)->by_chapter ? 5 : 6 + (canvas->rows >= SHORT_ROWS);
+    if (!large && card->leads_with_picture &&
+        ui_button_width(canvas, card->buttons) <= NARROW_TEASER_COLUMNS &&
+        ui_paragraph_rows(NARROW_TEASER_COLUMNS, card->teaser) < min_rows)
+        columns = NARROW_TEASER_COLUMNS;
     int teaser_rows = ui_min(ui_paragraph_rows(columns - large, card->teaser), MAX_TEASER_ROWS);
-    int min_rows = canvas->rows >= 30 ? 6 : 4 + card->leads_with_picture;
-    int rows = large ? ui_max(teaser_rows + 5, 8 + card->leads_with_picture)
-                     : ui_max(teaser_rows + 1, min_rows);
+    int rows = large ? ui_max(teaser_rows + 4, 10) : ui_max(teaser_rows + 1, min_rows);
     area.rows = rows + 2;
     struct rect inside = ui_frame(canvas, area, 2 + large,
                                   &(struct ui_frame){card->title, card->tag, .border = STYLE_YOU});
     ui_paragraph(canvas,
                  (struct rect){inside.row + large, inside.column, teaser_rows, columns - large}, 0,
                  STYLE_TEXT, card->teaser);
-    int text_rows = ui_max(teaser_rows, 3 + card->leads_with_picture);
-    draw_buttons(canvas, card, inside.row + text_rows + 2 * large, inside);
+    draw_buttons(canvas, card, inside.row + rows - 1 - large, inside);
     int width = inside.columns - columns - 1;
     draw_picture(model, canvas,
                  (struct rect){inside.row + large, inside.column + inside.columns - width,
@@ -273,7 +296,7 @@ static void draw_list(const struct model *model, struct canvas *canvas, int top,
     enum language language = model->language;
     char steps[HOME_LESSONS][40], legend[160] = "", meeting[120];
     unsigned done = 0, started = 0, due = 0;
-    struct lesson_list list = {.selected = home->cursor, .legend = legend, .has_experiments = true};
+    struct lesson_list list = {.selected = home->cursor, .legend = legend};
     for (uint32_t i = 0; i < home->lesson_count; i++) {
         if (home->due[i]) {
             list.marks[i] = UI_WARN_BOLD("!");
@@ -305,21 +328,23 @@ void view_home(const struct model *model, struct canvas *canvas)
     const struct home *home = home_of(model);
     struct rect body = home_body(canvas), area = body;
     struct card card = {0};
+    if (canvas->phone && home_is_in_topic(model)) {
+        topics_draw_phone_steps(model, canvas);
+        return;
+    }
     home_header(model, canvas, TAB_LESSONS);
     if (!home->lesson_count) {
         ui_paragraph(canvas, body, 0, STYLE_WARN,
                      home->trouble[0] ? home->trouble : model_say(model, WORD_NO_LESSONS));
         return;
     }
-    if (!canvas->large && canvas->rows >= (canvas->phone ? SHORT_PHONE_ROWS : MOTTO_ROWS))
-        area.row +=
-            canvas->phone +
-            ui_paragraph(canvas, body, 0, STYLE_MUTED,
-                         tr(model->language, "Simulate backend outages before they hit production.",
-                            "백엔드 시뮬레이터입니다. 장애는 여기서 먼저 겪어 보세요."));
-    const struct experiment *experiment = home_get_selected_experiment(model);
+    if (canvas->phone && canvas->rows >= SHORT_PHONE_ROWS)
+        area.row += ui_paragraph(canvas, body, 0, STYLE_MUTED,
+                                 tr(model->language, "Break it before it breaks at work.",
+                                    "장애는 여기서 먼저 겪어 보세요."));
+    const struct experiment *experiment = path_get_experiment(model, home->cursor);
     if (experiment)
-        take_experiment_card(&card, experiment, model->language);
+        take_experiment_card(&card, model, canvas);
     else if (home->cursor < home->lesson_count)
         take_lesson_card(&card, model, home->cursor);
     else if (home->cursor == HOME_ALL_QUESTIONS)
@@ -331,8 +356,13 @@ void view_home(const struct model *model, struct canvas *canvas)
     int top = canvas->phone ? draw_phone_card(model, canvas, &card, area)
               : tall        ? draw_tall_card(model, canvas, &card, area)
                             : draw_wide_card(model, canvas, &card, area);
-    draw_list(model, canvas, top + (!canvas->phone && canvas->rows > MOTTO_ROWS),
-              body.row + body.rows - !canvas->phone);
+    int end = body.row + body.rows;
+    top += !canvas->phone && canvas->rows > SHORT_ROWS;
+    if (home->by_chapter)
+        draw_list(model, canvas, top, end - !canvas->phone);
+    else
+        topics_draw(model, canvas,
+                    (struct rect){top, body.column, end - top - !canvas->phone, body.columns});
 }
 
 void view_language(const struct model *model, struct canvas *canvas)

@@ -1,19 +1,19 @@
-/* Implements the home screen's list of lessons in plain line mode. */
+/* Implements the home screen's topics and chapters in plain line mode. */
 #include "lab/screens/home/screen.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "lab/app/open/home.h"
-#include "lab/app/open/home_experiments.h"
+#include "lab/app/open/path.h"
 #include "lab/app/plain/plain_say.h"
 #include "lab/screens/home/labels.h"
 
-static void print_lesson_list(const struct home *home, enum language language)
+static void print_chapters(const struct home *home, enum language language)
 {
     struct home_row rows[HOME_ROWS];
     uint32_t count = home_rows(home, rows);
-    if (home->by_chapter && home->book.title[language][0])
+    if (home->book.title[language][0])
         puts(home->book.title[language]);
     for (uint32_t i = 0; i < count; i++) {
         bool starts_chapter = rows[i].chapter != (i ? rows[i - 1].chapter : 0);
@@ -29,44 +29,85 @@ static void print_lesson_list(const struct home *home, enum language language)
             continue;
         }
         const struct lesson *lesson = home->lessons[rows[i].lesson];
-        printf("%s%u  %s\n", home->by_chapter ? "  " : "", lesson->number,
-               lesson->text[language].title);
+        printf("  %u  %s\n", lesson->number, lesson->text[language].title);
     }
 }
 
-static void print_experiments(const struct model *model)
+/* Appends what the user types to open the step. */
+static void append_step_word(struct text *to, const struct model *model, uint32_t step)
 {
-    const struct home_experiments *experiments = home_get_experiments(model);
-    for (uint32_t i = 0; i < experiments->count; i++)
-        printf(tr(model->language, "%s  Experiment: %s\n", "%s  실험: %s\n"),
-               experiments->items[i]->name, experiments->items[i]->title.in[model->language]);
+    const struct experiment *experiment = path_get_experiment(model, step);
+    if (experiment)
+        text_printf(to, "%s%s", experiment->name,
+                    path_get_kind(step) == PATH_ANSWER ? " answer" : "");
+    else
+        text_printf(to, "%u", home_of(model)->lessons[step]->number);
 }
 
-static bool find_experiment(const struct model *model, const char *name, uint32_t *index)
+static void print_topic(const struct model *model, const struct path_topic *topic)
 {
-    const struct home_experiments *experiments = home_get_experiments(model);
-    for (*index = 0; *index < experiments->count; ++*index)
-        if (strcmp(experiments->items[*index]->name, name) == 0)
+    const char *question = topic->question.in[model->language];
+    printf("%s%s%s\n", topic->name.in[model->language], question ? ": " : "",
+           question ? question : "");
+    for (int i = 0; i < topic->step_count; i++) {
+        struct path_step_info step = path_describe_step(model, topic->steps[i], model->language);
+        char word[LINE_BYTES] = "";
+        append_step_word(&TEXT(word), model, topic->steps[i]);
+        printf("  %s  ", word);
+        if (path_get_kind(topic->steps[i]) != PATH_LESSON)
+            printf("%s: ", step.heading);
+        printf("%s%s\n", step.title, step.is_done ? tr(model->language, " (done)", " (완료)") : "");
+    }
+}
+
+static bool find_experiment_step(const struct model *model, const char *line, uint32_t *step)
+{
+    for (*step = path_make_step(PATH_TOUR, 0); path_get_kind(*step) != PATH_KINDS; ++*step) {
+        char word[LINE_BYTES] = "";
+        if (!path_find_topic(model, *step, NULL))
+            continue;
+        append_step_word(&TEXT(word), model, *step);
+        if (strcmp(word, line) == 0)
             return true;
+    }
     return false;
+}
+
+/* Returns the step that an empty line opens, or PATH_END. */
+static uint32_t find_suggested_step(const struct model *model)
+{
+    uint32_t cursor = home_of(model)->cursor;
+    if (path_find_topic(model, cursor, NULL) &&
+        !path_describe_step(model, cursor, model->language).is_done)
+        return cursor;
+    return path_find_next(model, PATH_END);
 }
 
 static void print_home_menu(const struct model *model)
 {
     const struct home *home = home_of(model);
+    const struct path *path = path_list_topics(model);
+    uint32_t next = find_suggested_step(model);
+    const struct path_link link = path_make_link(model, next, next);
     plain_say(model, WORD_PROGRAM);
     if (home->review)
         printf("r  %s %u %s\n", tr(model->language, "Review", "복습"),
                home->lessons[home->review - 1]->number,
                home->lessons[home->review - 1]->text[model->language].title);
-    print_experiments(model);
-    print_lesson_list(home, model->language);
+    if (home->by_chapter)
+        print_chapters(home, model->language);
+    for (int i = 0; !home->by_chapter && i < path->topic_count; i++)
+        print_topic(model, &path->topics[i]);
     if (home_has_book(model))
         printf("b  %s\n", home->by_chapter
                               ? tr(model->language, "List by topic", "주제별 보기")
                               : tr(model->language, "List by book chapter", "책 목차로 보기"));
     printf("d  %s\n", model_say(model, WORD_BRIEFS));
     printf("s  %s\n", tr(model->language, "Sandbox", "샌드박스"));
+    if (next != PATH_END)
+        printf("Enter: %s\n", link.label[model->language]);
+    else if (path->topic_count)
+        puts(tr(model->language, "You have finished every topic.", "모든 주제를 마쳤습니다."));
 }
 
 static void switch_list(struct model *model)
@@ -91,8 +132,10 @@ static void handle_input_line(struct model *model, const char *line)
         screen_enter(model, "review", home_of(model)->review - 1);
     else if (strcmp(line, "r") == 0)
         plain_say(model, WORD_PLAIN_NO_REVIEW);
-    else if (find_experiment(model, line, &at))
-        home_open_experiment(model, at);
+    else if (!line[0] && find_suggested_step(model) != PATH_END)
+        path_open(model, find_suggested_step(model));
+    else if (find_experiment_step(model, line, &at))
+        path_open(model, at);
     else if (is_number && number > 0 && number <= UINT32_MAX &&
              home_numbered(model, (uint32_t)number, &at))
         screen_enter(model, "lesson", at);

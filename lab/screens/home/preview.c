@@ -9,7 +9,7 @@
 #include "lab/app/explore/explore.h"
 #include "lab/app/model/guide.h"
 #include "lab/app/open/home.h"
-#include "lab/app/open/home_experiments.h"
+#include "lab/app/open/path.h"
 #include "lab/app/open/open.h"
 #include "lab/app/pictures/picture.h"
 #include "lab/app/input/update.h"
@@ -25,8 +25,8 @@ static bool is_visible(const struct model *model)
 {
     return model->screen == PLACE_HOME && model->overlay == OVERLAY_NONE &&
            (home_of(model)->cursor < home_of(model)->lesson_count ||
-            home_get_selected_experiment(model)) &&
-           !update_is_too_small(model);
+            path_get_experiment(model, home_of(model)->cursor)) &&
+           !home_shows_only_steps(model) && !update_is_too_small(model);
 }
 
 static bool is_current(const struct model *model)
@@ -64,6 +64,14 @@ static void open_lesson_in(struct model *preview_model, const struct lesson *les
         screen_enter(preview_model, "lesson", index);
 }
 
+/* A file may have changed before the second model read its list, so the index may differ. */
+static void open_tour_in(struct model *preview_model, const struct experiment *experiment)
+{
+    int index = home_find_experiment(preview_model, experiment->name);
+    if (index != EXPERIMENT_NONE)
+        path_open(preview_model, path_make_step(PATH_TOUR, (uint32_t)index));
+}
+
 static void open_selected(struct model *model)
 {
     struct preview *preview = preview_of(model);
@@ -78,9 +86,8 @@ static void open_selected(struct model *model)
         preview->model->slices = true;
     }
     model_home(preview->model);
-    if (home_get_selected_experiment(model))
-        screen_enter(preview->model, "experiment",
-                     home_get_experiments(model)->built_in_indexes[cursor - HOME_FIRST_EXPERIMENT]);
+    if (path_get_experiment(model, cursor))
+        open_tour_in(preview->model, path_get_experiment(model, cursor));
     else
         open_lesson_in(preview->model, home_of(model)->lessons[cursor]);
     if (explore_is_shown(preview->model))

@@ -6,7 +6,7 @@
 
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/open/home.h"
-#include "lab/app/open/home_experiments.h"
+#include "lab/app/open/path.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
 #include "lab/app/search/results.h"
@@ -14,6 +14,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/screens/home/preview.h"
+#include "lab/screens/home/topics.h"
 #include "lab/tui/term/host.h"
 
 static void press_choose(struct model *model)
@@ -38,42 +39,46 @@ static void press_file(struct model *model)
     field_clear(&model->field);
 }
 
-/* The rows above the first lesson are an unfinished meeting, the experiments and all questions. */
+/* An unfinished meeting is the row above the first lesson. */
+static void select_in_chapters(struct home *home, int delta)
+{
+    if (home->cursor >= home->lesson_count && delta > 0) {
+        home->cursor = 0;
+        home_move(home, &home->cursor, -HOME_ROWS);
+        delta--;
+    }
+    if ((int)home_move(home, &home->cursor, delta) < -delta && home->half_done)
+        home->cursor = HOME_MEETING;
+}
+
 static void select_step(struct model *model, int delta)
 {
     struct home *home = home_of(model);
-    int experiment_count = (int)home_get_experiments(model)->count;
-    int first_lesson = home->half_done + experiment_count + (experiment_count > 0), row;
     if (!home->lesson_count)
         return;
-    /* A page must not skip a row. A phone has room for two lessons, but only for one experiment. */
-    if (model->columns < CANVAS_PHONE_COLUMNS && (delta == 10 || delta == -10))
-        delta /= home->cursor < home->lesson_count ? 5 : 10;
-    if (home->cursor < home->lesson_count) {
-        int remaining = abs(delta) - (int)home_move(home, &home->cursor, delta);
-        if (delta > 0 || !remaining || !first_lesson)
-            return;
-        /* A phone may have shown only the first lesson, so its page stops at the next row. */
-        row = first_lesson - (model->columns < CANVAS_PHONE_COLUMNS ? 1 : remaining);
-    } else if (home_get_selected_experiment(model)) {
-        row = home->half_done + (int)(home->cursor - HOME_FIRST_EXPERIMENT) + delta;
-    } else if (home->cursor == HOME_ALL_QUESTIONS) {
-        row = first_lesson - 1 + delta;
-    } else {
-        row = delta;
+    /* A page must not skip a row, and a phone has room for two. */
+    if (model->columns < CANVAS_PHONE_COLUMNS && abs(delta) == 10)
+        delta /= 5;
+    if (home->by_chapter) {
+        select_in_chapters(home, delta);
+        return;
     }
-    row = ui_max(row, 0);
-    if (row >= first_lesson) {
-        home->cursor = 0;
-        home_move(home, &home->cursor, -HOME_ROWS);
-        home_move(home, &home->cursor, row - first_lesson);
-    } else if (row == home->half_done + experiment_count) {
-        home->cursor = HOME_ALL_QUESTIONS;
-    } else {
-        home->cursor = row < home->half_done
-                           ? HOME_MEETING
-                           : HOME_FIRST_EXPERIMENT + (uint32_t)(row - home->half_done);
-    }
+    home->is_in_topic = home_is_in_topic(model);
+    const struct topics_list list =
+        home->is_in_topic ? topics_list_steps(model) : topics_list_rows(model);
+    home->cursor =
+        list.cursors[step_within((uint32_t)list.selected, delta, (uint32_t)list.count - 1)];
+}
+
+static bool can_enter_topic(const struct model *model)
+{
+    const struct home *home = home_of(model);
+    return !home->by_chapter && !home->is_in_topic && path_find_topic(model, home->cursor, NULL);
+}
+
+static void toggle_topic_focus(struct model *model)
+{
+    home_of(model)->is_in_topic = !home_of(model)->is_in_topic;
 }
 
 static bool has_lessons(const struct model *model)
@@ -99,56 +104,106 @@ static void open_lesson(struct model *model)
     screen_enter(model, "lesson", home_of(model)->cursor);
 }
 
-/* The card has already shown the tour's first stop, so pressing the card's button also presses
- * that stop's button. */
-static void continue_opening_tour(struct model *model)
+/* Returns the answer of the selected topic, or PATH_END. */
+static uint32_t find_topic_answer(const struct model *model)
 {
-    open_lesson(model);
-    if (explore_is_shown(model) && explore_is_touring(explore_get_state(model)))
-        explore_press_main_button(model);
+    const struct topics_list steps = topics_list_steps(model);
+    for (int i = 0; !home_of(model)->by_chapter && i < steps.count; i++)
+        if (path_get_kind(steps.cursors[i]) == PATH_ANSWER)
+            return steps.cursors[i];
+    return PATH_END;
 }
 
 static bool has_selected_tradeoffs(const struct model *model)
 {
-    const struct experiment *experiment = home_get_selected_experiment(model);
-    return experiment && experiment->question_count;
+    return find_topic_answer(model) != PATH_END;
 }
 
 static void open_selected_tradeoffs(struct model *model)
 {
-    home_open_experiment(model, home_of(model)->cursor - HOME_FIRST_EXPERIMENT);
-    tradeoffs_open_question(model, 0);
+    path_open(model, find_topic_answer(model));
 }
 
 static bool has_selected_fields(const struct model *model)
 {
-    const struct experiment *experiment = home_get_selected_experiment(model);
+    const struct experiment *experiment = path_get_experiment(model, find_topic_answer(model));
     return experiment && questions_find_with_fields(experiment) != EXPERIMENT_NONE;
 }
 
 static void edit_selected_fields(struct model *model)
 {
-    int question = questions_find_with_fields(home_get_selected_experiment(model));
-    home_open_experiment(model, home_of(model)->cursor - HOME_FIRST_EXPERIMENT);
-    tradeoffs_open_question(model, question);
+    uint32_t answer = find_topic_answer(model);
+    home_open_experiment(model, answer % PATH_KIND_STEPS);
+    tradeoffs_open_question(model, questions_find_with_fields(path_get_experiment(model, answer)));
     if (explore_is_shown(model) && tradeoffs_has_fields(model))
         tradeoffs_edit_field(model, 0);
 }
 
-static void open_selected(struct model *model)
+static bool has_questions(const struct model *model)
 {
-    if (home_get_selected_experiment(model))
-        home_open_experiment(model, home_of(model)->cursor - HOME_FIRST_EXPERIMENT);
-    else if (home_of(model)->cursor == HOME_ALL_QUESTIONS)
-        screen_enter(model, "found", SEARCH_ALL_ANSWERS);
-    else if (home_of(model)->cursor >= home_of(model)->lesson_count)
+    return home_get_experiments(model)->count > 0;
+}
+
+static void open_all_questions(struct model *model)
+{
+    screen_enter(model, "found", SEARCH_ALL_ANSWERS);
+}
+
+static bool has_due_review(const struct model *model)
+{
+    return home_of(model)->review != 0;
+}
+
+static void open_due_review(struct model *model)
+{
+    screen_enter(model, "review", home_of(model)->review - 1);
+}
+
+static void open_selected_row(struct model *model)
+{
+    const struct home *home = home_of(model);
+    if (home->cursor == HOME_ALL_QUESTIONS)
+        open_all_questions(model);
+    else if (home->cursor == HOME_MEETING)
         screen_enter(model, "meeting", 0);
-    else if (home_get_first_tour_stop(model))
-        continue_opening_tour(model);
     else if (is_review_due(model))
-        screen_enter(model, "review", home_of(model)->cursor);
-    else
+        screen_enter(model, "review", home->cursor);
+    else if (home->by_chapter)
         open_lesson(model);
+    else
+        path_open(model, home->cursor);
+}
+
+/* If the card has shown the tour's first stop, its button is also that stop's button. */
+static void press_card_button(struct model *model)
+{
+    bool has_shown_stop = home_shows_tour_stop(model);
+    open_selected_row(model);
+    if (!has_shown_stop || !explore_is_shown(model) ||
+        !explore_is_touring(explore_get_state(model)))
+        return;
+    explore_go_to_tour_stop(model, 1);
+    explore_replay(model); /* The card has played the time before the fault. */
+}
+
+/* A click on a topic shows its steps. If they are shown already, it opens the selected one. */
+static void click_home_item(struct model *model, int32_t item)
+{
+    struct home *home = home_of(model);
+    uint32_t cursor = (uint32_t)item % TOPICS_TOPIC_ITEM;
+    bool is_topic = item >= TOPICS_TOPIC_ITEM && path_get_kind(cursor) != PATH_KINDS;
+    bool is_on_phone = model->columns < CANVAS_PHONE_COLUMNS, was_selected = cursor == home->cursor;
+    /* The click may have been made on the screen that a key has just closed. */
+    if (!path_find_topic(model, cursor, NULL) && cursor != HOME_MEETING &&
+        cursor != HOME_ALL_QUESTIONS)
+        return;
+    home_select(model, cursor);
+    if (item >= TOPICS_PAGE_ITEM)
+        return;
+    if (is_topic && (is_on_phone || !was_selected))
+        home->is_in_topic = is_on_phone;
+    else
+        open_selected_row(model);
 }
 
 static const char *open_key_label(const struct model *model, uint32_t max_scroll)
@@ -157,7 +212,7 @@ static const char *open_key_label(const struct model *model, uint32_t max_scroll
     (void)max_scroll;
     if (is_review_due(model))
         return tr(model->language, "review", "복습");
-    if (home_get_selected_experiment(model) || home->cursor == HOME_ALL_QUESTIONS)
+    if (path_get_experiment(model, home->cursor) || home->cursor == HOME_ALL_QUESTIONS)
         return NULL;
     bool resumes = home->cursor >= home->lesson_count || home->begun[home->cursor];
     return resumes ? tr(model->language, "continue", "이어서") : NULL;
@@ -250,18 +305,37 @@ static const struct action keys[] = {
     {"Enter",
      IN_HELP,
      {"start", "시작"},
-     .call = open_selected,
+     .call = press_card_button,
      .here = home_has_book,
      .says = open_key_label},
     {"Enter",
      ON_LINE,
      {"start", "시작"},
-     .call = open_selected,
+     .call = press_card_button,
      .here = has_room_for_enter,
      .says = open_key_label},
-    {"]",
+    {"->",
      ON_LINE,
-     {"answer", "답 보기"},
+     {"its steps", "학습 순서"},
+     .call = toggle_topic_focus,
+     .here = can_enter_topic,
+     .shown = "→"},
+    {"<-",
+     ON_LINE,
+     {"topics", "주제"},
+     .call = toggle_topic_focus,
+     .here = home_is_in_topic,
+     .shown = "←"},
+    {"Esc", UNLISTED, {"topics", "주제"}, .call = toggle_topic_focus, .here = home_is_in_topic},
+    {"r", IF_ROOM, {"review", "복습"}, .call = open_due_review, .here = has_due_review},
+    {"a",
+     IN_HELP,
+     {"all questions", "모든 질문"},
+     .call = open_all_questions,
+     .here = has_questions},
+    {"]",
+     IN_HELP,
+     {"see the answer", "답변 보기"},
      .call = open_selected_tradeoffs,
      .here = has_selected_tradeoffs},
     {"e",
@@ -276,7 +350,7 @@ static const struct action keys[] = {
      .here = is_review_due},
     {.also = lesson_list_keys},
     {"/", ON_LINE, {"search", "검색"}, .call = open_search, .group = KEYS_GENERAL},
-    {"o", ON_LINE, {"open a file", "파일 열기"}, .call = press_file, .says = file_key_label},
+    {"o", IF_ROOM, {"open a file", "파일 열기"}, .call = press_file, .says = file_key_label},
     {"Space",
      IN_HELP,
      {"pause the preview", "미리 보기 멈춤"},
@@ -293,6 +367,7 @@ const struct screen home_screen = {.name = "home",
                                    .draw = view_home,
                                    .keys = keys,
                                    .step = select_step,
+                                   .item_clicked = click_home_item,
                                    .listener = &listener,
                                    .lines = home_run_plain_mode};
 

@@ -1,5 +1,5 @@
 /*
- * Declares the first screens: the language selection and the home screen with its list of lessons.
+ * Declares the first screens: the language selection and the home screen with its list of topics.
  */
 #ifndef LAB_SCREENS_HOME_SCREEN_H
 #define LAB_SCREENS_HOME_SCREEN_H
@@ -12,6 +12,8 @@ extern const struct screen home_screen, language_screen, file_field;
 #define FIELD_FILE     (&file_field)
 
 void view_home(const struct model *model, struct canvas *canvas);
+/* Whether the card shows the first stop of the selected tour, with that stop's button. */
+bool home_shows_tour_stop(const struct model *model);
 void view_language(const struct model *model, struct canvas *canvas);
 void home_ask_language(struct model *model); /* Shown before home on the first start. */
 enum plain_way home_run_plain_mode(struct model *model);

@@ -373,7 +373,7 @@ static void a_lesson_with_try_and_own_values_plays_as_it_did(void **state)
          * steps, and did not list a verdict's changes. */
         snprintf(
             line, sizeof line,
-            "sed 's/606 KB/651 KB/;s/7 brief/7 Scenario/;s/7 try/7 Explore/;s/7 predict/7 Guess/;"
+            "sed 's/606 KB/651 KB/;s/7 brief/7 Scenario/;s/7 try/7 Try it/;s/7 predict/7 Guess/;"
             "s/7 watch/7 Watch/;s/7 explain/7 Why/;s/7 vary/7 Fix/;"
             "s/7 해보기/7 실험/;s/7 설명/7 해설/;s/7 바꾸기/7 해결/;"
             "s/^Passed/Changes: set cache appendonly=yes\\\n&/;"

@@ -117,6 +117,9 @@ static int list_tradeoffs_buttons(const struct model *model, struct ui_button bu
             (struct ui_button){"e", .label = tr(language, "Use my numbers", "내 수치 입력")};
     buttons[count++] =
         (struct ui_button){"i", .label = tr(language, "Settings and notes", "설정과 참고 사항")};
+    if (explore->tradeoffs.next.short_label && explore->tradeoffs.has_cursor)
+        buttons[count++] =
+            (struct ui_button){"n", .label = explore->tradeoffs.next.short_label->in[language]};
     return count;
 }
 
@@ -130,6 +133,13 @@ static void draw_tradeoffs_buttons(const struct model *model, struct canvas *can
         buttons[1] = (struct ui_button){"M", "···", .columns = TAP_COLUMNS};
         count = 2;
     }
+    /* The title of the next step gives way to the other buttons. */
+    const struct path_link *next = &explore_get_state(model)->tradeoffs.next;
+    int width = ui_button_width(canvas, &(struct ui_button){"Enter", .label = buttons[0].label});
+    for (int i = 1; i < count; i++)
+        width += 2 + ui_button_width(canvas, &buttons[i]);
+    if (width > line.columns && buttons[0].label == next->label[model->language])
+        buttons[0].label = next->short_label->in[model->language];
     for (int i = 0, column = line.column; i < count; i++) {
         buttons[i].padded = canvas->large || canvas->phone;
         if (column + ui_button_width(canvas, &buttons[i]) <= line.column + line.columns)

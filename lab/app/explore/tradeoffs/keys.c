@@ -16,6 +16,11 @@ void tradeoffs_select_recommended(struct explore *explore)
         explore->tradeoffs.cursor.option = report.recommended_option;
 }
 
+static bool has_step_after_answer(const struct explore *explore)
+{
+    return explore->host->go_next || explore->tradeoffs.next.short_label;
+}
+
 void tradeoffs_open_question(struct model *model, int index)
 {
     struct explore *explore = explore_get_state(model);
@@ -29,7 +34,11 @@ void tradeoffs_open_question(struct model *model, int index)
     }
     view->shows_notes = false;
     view->follows_cursor &= view->question == index;
-    view->has_cursor |= !explore->host->go_next;
+    path_mark_seen(model, PATH_ANSWER, owner, index);
+    if (explore->leads_to_path)
+        view->next = path_make_answer_link(model, owner);
+    view->has_cursor =
+        (view->has_cursor && view->question == index) || !has_step_after_answer(explore);
     view->question = index;
     view->state = TRADEOFFS_OPEN;
     explore_switch_experiment(explore, owner);
@@ -38,18 +47,32 @@ void tradeoffs_open_question(struct model *model, int index)
     model->redraw = true;
 }
 
-void tradeoffs_open(struct model *model)
+static void open_fitting_question(struct model *model, bool prefers_main)
 {
     const struct explore *explore = explore_get_state(model);
     const struct experiment *experiment = explore->experiment;
+    int question = 0;
     if (!experiment || !tradeoffs_is_offered(explore))
         return;
-    bool keeps_question = experiment->parent || explore->host->is_after_questions ||
-                          explore->tradeoffs.state != TRADEOFFS_CLOSED;
-    tradeoffs_open_question(model, keeps_question ? questions_find_selected(experiment)
-                                                  : questions_find_matching(experiment,
-                                                                            &explore->position.plan,
-                                                                            explore->position.tab));
+    if (experiment->parent || explore->host->is_after_questions ||
+        explore->tradeoffs.state != TRADEOFFS_CLOSED)
+        question = questions_find_selected(experiment);
+    else if (!prefers_main || !experiment->is_built_in)
+        question =
+            questions_find_matching(experiment, &explore->position.plan, explore->position.tab);
+    tradeoffs_open_question(model, question);
+}
+
+void tradeoffs_open(struct model *model)
+{
+    open_fitting_question(model, explore_get_state(model)->is_on_path);
+}
+
+void tradeoffs_open_as_next_step(struct model *model)
+{
+    struct explore *explore = explore_get_state(model);
+    open_fitting_question(model, true);
+    explore->tradeoffs.has_cursor = !has_step_after_answer(explore);
 }
 
 bool tradeoffs_has_next_question(const struct model *model)
@@ -106,6 +129,9 @@ static void watch_selected_cell(struct model *model)
         return;
     }
     explore->tradeoffs.state = TRADEOFFS_WATCHED;
+    /* The run may compare a setting that the tour has hidden. */
+    if (position.tab != EXPERIMENT_NONE)
+        explore->hidden.controls &= ~bitset_of(position.tab);
     model->scroll = 0;
     explore_move_to_position(model, &position);
     explore_replay(model);
@@ -123,14 +149,29 @@ bool tradeoffs_shows_watched_cell(const struct explore *explore)
 
 const char *tradeoffs_get_main_button_label(const struct explore *explore, enum language language)
 {
-    return explore->tradeoffs.has_cursor ? tr(language, "Watch this run", "이 실행 보기")
-                                         : explore->host->next_label->in[language];
+    const struct tradeoffs_view *view = &explore->tradeoffs;
+    if (view->has_cursor)
+        return tr(language, "Watch this run", "이 실행 보기");
+    return view->next.short_label ? view->next.label[language]
+                                  : explore->host->next_label->in[language];
+}
+
+static bool answer_leads_to_path(const struct model *model)
+{
+    return explore_get_state(model)->tradeoffs.next.short_label != NULL;
+}
+
+static void open_step_after_answer(struct model *model)
+{
+    path_open(model, explore_get_state(model)->tradeoffs.next.step);
 }
 
 static void press_tradeoffs_button(struct model *model)
 {
     if (explore_get_state(model)->tradeoffs.has_cursor)
         watch_selected_cell(model);
+    else if (answer_leads_to_path(model))
+        open_step_after_answer(model);
     else
         explore_skip_to_next_step(model);
 }
@@ -234,18 +275,21 @@ static enum listing tradeoffs_key_listing(const struct model *model)
 unsigned tradeoffs_list_menu_items(const struct model *model, struct action rows[MENU_ROWS_MAX])
 {
     const struct words *next = explore_get_state(model)->host->next_label;
+    const struct words *step = explore_get_state(model)->tradeoffs.next.short_label;
     unsigned count = 0;
+    if (step && explore_get_state(model)->tradeoffs.has_cursor)
+        rows[count++] = (struct action){"n", .words = {step->in[0], step->in[1]}};
     if (tradeoffs_has_fields(model))
         rows[count++] = (struct action){"e", .words = {"Use my numbers", "내 수치 입력"}};
     rows[count++] = (struct action){"i", .words = {"Settings and notes", "설정과 참고 사항"}};
     if (tradeoffs_has_next_question(model))
-        rows[count++] = (struct action){"]", .words = {"Next question", "다음 질문"}};
+        rows[count++] = (struct action){"]", .words = {"Another answer", "다른 답변"}};
     rows[count++] = (struct action){"Y", .words = {"Copy as Markdown", "Markdown으로 복사"}};
     rows[count++] = (struct action){"y", .words = {"Copy a link", "링크 복사"}};
     if (next)
         rows[count++] = (struct action){"]", .words = {next->in[0], next->in[1]}};
     else
-        rows[count++] = (struct action){"[", .words = {"Back to Explore", "실험으로 돌아가기"}};
+        rows[count++] = (struct action){"[", .words = {"Back to Try it", "실험으로 돌아가기"}};
     return count;
 }
 
@@ -270,17 +314,18 @@ const struct action tradeoffs_keys[] = {
      {"use my numbers", "내 수치 입력"},
      .call = edit_first_field,
      .here = tradeoffs_has_fields},
+    {"n",
+     IN_HELP,
+     {"next step", "다음 단계"},
+     .call = open_step_after_answer,
+     .here = answer_leads_to_path},
     {"i", IN_HELP, {"settings and notes", "설정과 참고 사항"}, .call = tradeoffs_toggle_notes},
     {"]",
      ON_LINE,
-     {"next question", "다음 질문"},
+     {"another answer", "다른 답변"},
      .call = tradeoffs_open_next_question,
      .here = tradeoffs_has_next_question},
-    {"[",
-     IF_ROOM,
-     {"back to Explore", "실험으로"},
-     .call = tradeoffs_close,
-     .here = can_return_to_explore},
+    {"[", IF_ROOM, {"Try it", "실험으로"}, .call = tradeoffs_close, .here = can_return_to_explore},
     {"]",
      IN_HELP,
      {"next page", "다음 페이지"},
@@ -293,13 +338,13 @@ const struct action tradeoffs_keys[] = {
 
 const struct action tradeoffs_entry_keys[] = {{"]",
                                                ON_LINE,
-                                               {"trade-offs", "트레이드오프"},
+                                               {"answer", "답변"},
                                                .call = tradeoffs_open,
                                                .here = can_open_tradeoffs,
                                                .listed = tradeoffs_key_listing},
                                               {"Esc",
                                                ON_LINE,
-                                               {"trade-offs", "트레이드오프"},
+                                               {"answer", "답변"},
                                                .call = tradeoffs_open,
                                                .here = came_from_tradeoffs,
                                                .group = KEYS_GENERAL},

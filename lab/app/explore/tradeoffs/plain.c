@@ -17,8 +17,12 @@ void tradeoffs_print_plain_choices(const struct model *model)
     }
     printf("  i  %s\n", tr(model->language, "Settings and notes", "설정과 참고 사항"));
     if (tradeoffs_has_next_question(model))
-        printf("  ]  %s\n", tr(model->language, "Next question", "다음 질문"));
-    puts(tr(model->language, "Enter: Back to Explore", "Enter: 실험으로 돌아가기"));
+        printf("  ]  %s\n", tr(model->language, "Another answer", "다른 답변"));
+    const struct path_link *next = &explore_get_state(model)->tradeoffs.next;
+    const char *back = tr(model->language, "Back to Try it", "실험으로 돌아가기");
+    if (next->short_label)
+        printf("  [  %s\n", back);
+    printf("Enter: %s\n", next->short_label ? next->label[model->language] : back);
 }
 
 /* No row can be selected here, so every option's settings are printed. The recommended ones come

@@ -27,6 +27,8 @@ bool tradeoffs_is_shown(const struct model *model);
  * else opens the one that fits the present setting. */
 void tradeoffs_open(struct model *model);
 void tradeoffs_open_question(struct model *model, int index);
+/* The main button ends on a topic's main answer, and then leads past it. */
+void tradeoffs_open_as_next_step(struct model *model);
 /* Returns false in a lesson, which has only its own question. */
 bool tradeoffs_has_next_question(const struct model *model);
 void tradeoffs_open_next_question(struct model *model);

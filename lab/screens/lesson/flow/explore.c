@@ -50,21 +50,11 @@ bool flow_open_try_for_command(struct model *model, const char *line)
     return true;
 }
 
-static void merge_experiment_mask(struct experiment_mask *target,
-                                  const struct experiment_mask *mask)
-{
-    target->controls |= mask->controls;
-    target->actions |= mask->actions;
-    target->measures |= mask->measures;
-    for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
-        target->values[i] |= mask->values[i];
-}
-
 bool flow_open_explore_step(struct model *model, struct text *why)
 {
     static const struct words next_label = {{"Next: Guess", "다음: 예측"}};
     static const struct explore_host host = {&next_label, go_to_guess_step, flow_open_sandbox,
-                                             false, flow_open_try_for_command};
+                                             .accept_command = flow_open_try_for_command};
     struct explore_options options = {.host = &host, .start_tour = true};
     if (explore_resume(model))
         return true;
@@ -73,11 +63,10 @@ bool flow_open_explore_step(struct model *model, struct text *why)
     if (!experiment)
         return false;
     if (options.tour)
-        merge_experiment_mask(&options.hidden, &options.tour->hidden);
+        explore_hide(&options, &options.tour->hidden);
     /* The host may have finished the lesson, but the group has not. */
     if (flow_of(model)->group || !home_of(model)->done[flow_lesson_index(model)])
-        merge_experiment_mask(&options.hidden,
-                              options.tour ? &options.tour->deferred : &experiment->deferred);
+        explore_hide(&options, options.tour ? &options.tour->deferred : &experiment->deferred);
     explore_open(model, experiment, &options);
     return true;
 }
@@ -91,9 +80,9 @@ static void go_past_tradeoffs(struct model *model)
 /* A mistake in the experiment was reported at the lesson's first step, so it is dropped here. */
 bool flow_open_tradeoffs(struct model *model)
 {
-    static const struct words next_label = {{"Next: the code", "다음: 실무 코드"}};
+    static const struct words next_label = {{"Next: At work", "다음: 실무"}};
     static const struct explore_host host = {&next_label, go_past_tradeoffs, flow_open_sandbox,
-                                             true, NULL};
+                                             .is_after_questions = true};
     struct experiment *experiment =
         tradeoffs_open_lesson_experiment(flow_of(model)->lesson, model->language);
     if (!experiment)

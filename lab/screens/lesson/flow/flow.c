@@ -25,10 +25,13 @@ uint32_t flow_lesson_index(const struct model *model)
     return index;
 }
 
-const struct lesson *flow_after(const struct model *model)
+struct path_link flow_make_next_link(const struct model *model)
 {
-    uint32_t next = home_after(home_of(model), flow_lesson_index(model)).lesson;
-    return next < home_of(model)->lesson_count ? home_of(model)->lessons[next] : NULL;
+    const struct home *home = home_of(model);
+    uint32_t index = flow_lesson_index(model), next = home_after(home, index).lesson;
+    if (!home->by_chapter)
+        return path_make_link(model, index, path_find_next(model, index));
+    return path_make_link(model, next, next < home->lesson_count ? next : PATH_END);
 }
 
 /* --- Opening ---------------------------------------------------------------------------------- */
@@ -62,7 +65,18 @@ static bool open_first_scene(struct model *model)
     return false;
 }
 
-void flow_open_group(struct model *model, uint32_t index, const struct flow_group *group)
+static void resume_attempt(struct model *model, bool is_on_path)
+{
+    struct flow *flow = flow_of(model);
+    enum lesson_step step = save_begin(model);
+    flow->is_on_path = is_on_path;
+    if (is_on_path && step == STEP_TRY && path_has_seen_in_lesson(model, PATH_TOUR, flow->lesson))
+        step = flow->resumed = STEP_PREDICT;
+    flow_resume(model, step);
+}
+
+static void open_attempt(struct model *model, uint32_t index, const struct flow_group *group,
+                         bool is_on_path)
 {
     struct flow *flow = flow_of(model);
     if (!flow_begin(model, index, FLOW_LESSON))
@@ -71,10 +85,20 @@ void flow_open_group(struct model *model, uint32_t index, const struct flow_grou
     if (group && group->joined)
         group->joined(model);
     if (open_first_scene(model))
-        flow_resume(model, save_begin(model));
+        resume_attempt(model, is_on_path);
     /* Opening the step has cleared a warning that the progress cannot be saved. */
     if (!model->message[0])
         save_trouble(model);
+}
+
+void flow_open_group(struct model *model, uint32_t index, const struct flow_group *group)
+{
+    open_attempt(model, index, group, false);
+}
+
+void flow_open_on_path(struct model *model, uint32_t index)
+{
+    open_attempt(model, index, NULL, !home_of(model)->done[index]);
 }
 
 void flow_open(struct model *model, uint32_t index)
@@ -155,6 +179,8 @@ static bool enter_step(struct model *model, enum lesson_step step)
              !flow_open_explore_step(model, &TEXT(why)))
         return skip_broken_explore(model, why);
     flow->is_past_tradeoffs &= step == STEP_WORK;
+    if (flow->is_on_path && step == STEP_WORK && flow->step != STEP_WORK)
+        flow->is_past_tradeoffs |= path_has_seen_in_lesson(model, PATH_ANSWER, flow->lesson);
     if (step == STEP_WORK && !flow->is_past_tradeoffs)
         flow_open_tradeoffs(model);
     flow->step = step;
@@ -207,15 +233,15 @@ void flow_step_after_run(struct model *model, enum lesson_step step)
     flow_finish(model);
 }
 
-static void open_next_lesson(struct model *model)
+/* --plain has no prompt at the end of a lesson, so its home offers the next step. */
+static void open_next_step(struct model *model)
 {
-    uint32_t index = flow_lesson_index(model);
-    bool has_next = flow_after(model) != NULL, opens_next = has_next && !flow_of(model)->plain;
-    model_home(model);
-    home_move(home_of(model), &index, 1);
-    home_of(model)->cursor = index;
-    if (opens_next)
-        flow_open(model, index);
+    uint32_t next = flow_make_next_link(model).step;
+    home_of(model)->chapter = home_after(home_of(model), flow_lesson_index(model)).chapter;
+    if (flow_of(model)->plain)
+        path_select(model, next);
+    else
+        path_open(model, next);
 }
 
 bool flow_skips_why(const struct model *model)
@@ -242,7 +268,7 @@ void flow_next(struct model *model)
         flow->ended = false;
         flow_step(model, STEP_PREDICT);
     } else if (flow->step == STEP_WORK) {
-        open_next_lesson(model);
+        open_next_step(model);
     } else {
         flow_step(model, flow->step + 1);
     }

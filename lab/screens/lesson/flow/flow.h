@@ -10,6 +10,7 @@
 #ifndef LAB_SCREENS_LESSON_FLOW_FLOW_H
 #define LAB_SCREENS_LESSON_FLOW_FLOW_H
 
+#include "lab/app/open/path.h"
 #include "lab/screens/lesson/flow/state.h"
 #include "lab/tui/canvas/canvas.h"
 
@@ -19,6 +20,8 @@
 
 /* Opens a lesson by its index in the home list, and resumes an unfinished attempt. */
 void flow_open(struct model *model, uint32_t index);
+/* Skips a tour and an answer that the learner has seen, unless the lesson is played again. */
+void flow_open_on_path(struct model *model, uint32_t index);
 /* Opens only the act that the group chooses. `group` must outlive the lesson. */
 void flow_open_group(struct model *model, uint32_t index, const struct flow_group *group);
 /* Plays the first act for the embedded picture. Nothing is asked or saved. */
@@ -38,8 +41,9 @@ bool flow_has_previous(const struct model *model);
 void flow_step_after_run(struct model *model, enum lesson_step step);
 /* Enters a step of an attempt whose run is not in memory. */
 void flow_resume(struct model *model, enum lesson_step step);
-uint32_t flow_lesson_index(const struct model *model);      /* In the home list. */
-const struct lesson *flow_after(const struct model *model); /* NULL after the last lesson. */
+uint32_t flow_lesson_index(const struct model *model); /* In the home list. */
+/* Leads along the path, or through the chapters if home lists those. */
+struct path_link flow_make_next_link(const struct model *model);
 
 /* --- The text and the system of the current act (scenario.c)
  * --------------------------------------- */

@@ -100,6 +100,7 @@ void save_open(struct model *model, struct progress *progress, uint64_t (*clock_
     model->progress = progress;
     model->wall_ms = clock_ms;
     NOTIFY_LISTENERS(model, restored, model);
+    path_restore_seen(model);
     save_home(model);
     home->cursor = home->half_done ? HOME_MEETING
                    : home->go_on   ? home->go_on - 1
@@ -367,6 +368,9 @@ void save_done(struct model *model)
         return;
     flow_of(model)->completed = true;
     home_of(model)->done[flow_lesson_index(model)] = true;
+    home_of(model)->begun[flow_lesson_index(model)] = false;
+    if (flow_of(model)->is_on_path && !home_of(model)->by_chapter)
+        home_select(model, flow_make_next_link(model).step);
     if (!model->progress)
         return;
     progress_standing(model->progress, attempt->lesson, &standing);

@@ -68,9 +68,10 @@ struct flow {
     const struct flow_group *group; /* NULL outside a meeting. */
     bool plain; /* In --plain mode there is no preview, and runs stay at their end. */
     enum lesson_step step, furthest;
-    enum lesson_step resumed;     /* The step of the stored attempt; STEP_BRIEF for a new one. */
-    bool completed;               /* The At work step was reached, so the attempt is closed. */
-    bool is_past_tradeoffs;       /* The At work step has moved past its trade-off table. */
+    enum lesson_step resumed; /* The step of the stored attempt; STEP_BRIEF for a new one. */
+    bool completed;           /* The At work step was reached, so the attempt is closed. */
+    bool is_past_tradeoffs;   /* The At work step has moved past its trade-off table. */
+    bool is_on_path;          /* The lesson skips a tour or an answer that the learner has seen. */
     char try_command[LINE_BYTES]; /* In --plain, the command that switched from Explore to Try. */
     bool explore_is_broken; /* The experiment cannot be read, so the lesson starts at Guess. */
     uint32_t act;

@@ -186,7 +186,9 @@ static enum plain_way fix(struct model *model)
 
 static enum plain_way work(struct model *model)
 {
-    const struct lesson *next = flow_after(model);
+    uint32_t step = flow_make_next_link(model).step;
+    const struct lesson *next =
+        path_get_kind(step) == PATH_LESSON ? home_of(model)->lessons[step] : NULL;
     plain_heading(model, STEP_WORK);
     if (tradeoffs_is_shown(model))
         explore_print_tradeoffs(model);

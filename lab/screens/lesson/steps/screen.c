@@ -2,6 +2,7 @@
 #include "lab/screens/lesson/steps/screen.h"
 
 #include "lab/app/clock/drive.h"
+#include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/model/variants.h"
@@ -54,6 +55,10 @@ struct rect lesson_header(const struct model *model, struct canvas *canvas)
                                                                                 : NULL};
     if (flow_question_count(model) > 1 && flow->step >= STEP_PREDICT && flow->step < STEP_VARY)
         add_question_note(&TEXT(note), model, canvas->large);
+    if (flow->step < STEP_PREDICT && !canvas->phone)
+        explore_append_tour_progress(&TEXT(note), explore_get_state(model), false, language);
+    if (flow->step == STEP_WORK && explore_is_shown(model))
+        tabs[current].label = tr(language, "Answer", "답변");
     struct page_header header = {.title = flow_text(model)->title,
                                  .note = note,
                                  .tabs = tabs,
@@ -65,8 +70,10 @@ struct rect lesson_header(const struct model *model, struct canvas *canvas)
         text_printf(&TEXT(position), UI_YOU("%s"), tabs[0].label);
         /* On a phone, a long title needs the whole row. */
         int free_columns = canvas->columns - ui_width(header.title) - PHONE_HEADER_MARGINS;
-        header = (struct page_header){
-            .title = header.title, .right = ui_width(position) <= free_columns ? position : NULL};
+        header =
+            (struct page_header){.title = header.title,
+                                 .note = note,
+                                 .right = ui_width(position) <= free_columns ? position : NULL};
     }
     if (flow->mode == FLOW_REVIEW)
         header =

@@ -150,7 +150,7 @@ static void open_work(struct model *model, uint64_t which)
 }
 
 static const struct action keys[] = {
-    {"Enter", IN_HELP, {"next lesson", "다음 강의"}, .call = flow_next},
+    {"Enter", IN_HELP, {"next lesson or topic", "다음 강의나 주제"}, .call = flow_next},
     {"1-9", ON_LINE, {"select a block", "블록 선택"}, .act = select_block, .here = has_four_blocks},
     {"1-9",
      ON_LINE,

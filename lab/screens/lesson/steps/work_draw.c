@@ -233,11 +233,7 @@ static void add_summary(struct text *to, const struct model *model, bool with_re
 static void draw_buttons(const struct model *model, struct canvas *canvas, int row,
                          struct rect body)
 {
-    const struct lesson *next = flow_after(model);
-    const char *short_label = tr(model->language, "Next lesson", "다음 강의");
-    char label[300];
-    snprintf(label, sizeof label, "%s: %s", short_label,
-             next ? next->text[model->language].title : "");
+    const struct path_link next = flow_make_next_link(model);
     struct ui_button next_button = {
         .key = "Enter", .primary = true, .padded = canvas->large || canvas->phone};
     struct ui_button sandbox = {
@@ -246,8 +242,8 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
                                : tr(model->language, "Sandbox", "샌드박스"),
         .padded = next_button.padded};
     int room = body.columns - (canvas->phone ? 2 : ui_button_width(canvas, &sandbox) + 13);
-    next_button.label = next ? UI_FIT(room, label, short_label)
-                             : tr(model->language, "Back to the lessons", "강의 목록으로");
+    next_button.label =
+        UI_FIT(room, next.label[model->language], next.short_label->in[model->language]);
     if (canvas->phone)
         lesson_phone_buttons(canvas, body, next_button, (struct ui_button){0});
     else

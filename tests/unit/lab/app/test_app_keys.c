@@ -91,7 +91,7 @@ static void home_and_end_work_in_every_list(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_END);
-    assert_int_equal(home_of(&lab->model)->cursor, home_of(&lab->model)->lesson_count - 1);
+    assert_int_equal(home_of(&lab->model)->cursor, HOME_ALL_QUESTIONS);
     press(lab, KEY_CODE_HOME);
     uint32_t first = home_of(&lab->model)->cursor;
     press(lab, KEY_CODE_PAGE_DOWN);

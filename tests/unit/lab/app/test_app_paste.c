@@ -39,7 +39,7 @@ static void a_paste_outside_a_field_is_ignored(void **state)
     assert_int_equal(lab->model.screen, PLACE_HOME);
     assert_false(lab->model.quit);
     assert_int_equal(lab->model.language, LANGUAGE_EN);
-    assert_int_equal(home_of(&lab->model)->cursor, 0);
+    assert_int_equal(home_of(&lab->model)->cursor, path_make_step(PATH_TOUR, 0));
     open_sandbox(lab);
     paste(lab, message);
     assert_int_equal(lab->model.screen, PLACE_WORLD);

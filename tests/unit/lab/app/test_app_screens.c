@@ -34,6 +34,7 @@ static void the_key_line_is_never_cut(void **state)
     for (int language = 0; language < 2; language++) {
         struct lab *lab = open_lab((enum language)language);
         assert_last_row_whole(lab);
+        select_lesson(lab, 0);
         press(lab, KEY_CODE_ENTER);
         for (int i = 0; i < 20 && flow_of(&lab->model)->step != STEP_WORK; i++) {
             assert_last_row_whole(lab);

@@ -128,10 +128,13 @@ static void home_lists_user_lessons_separately(void **state)
     set_folder_variable("OUTAGE_LESSONS", "a/lessons");
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct home *home = home_of(&lab->model);
-    assert_shows(lab, "Durability");
+    assert_shows(lab, "Redis persistence");
     assert_string_equal(home->lessons[0]->id, "01-plug");
     for (uint32_t i = 1; i < home->lesson_count; i++)
         assert_string_not_equal(home->lessons[i]->id, "01-plug");
+    press(lab, KEY_CODE_END);
+    press(lab, KEY_CODE_UP);
+    press(lab, KEY_CODE_RIGHT);
     press(lab, KEY_CODE_END);
     assert_shows(lab, "Your lessons");
     press(lab, KEY_CODE_ENTER);
@@ -145,12 +148,13 @@ static void the_order_file_names_topics_and_skips_what_is_missing(void **state)
     (void)state;
     struct topics topics;
     uint32_t count;
-    assert_shell(0,
-                 "mkdir -p data/lessons && cd data/lessons && "
-                 "for n in 01-a 02-b 03-c 04-d; do cp -r $s/lessons/skeleton $n; echo \"# $n\" >> "
-                 "$n/world.lab; done && "
-                 "printf 'Empty | 빈 주제: x\\nOne | 하나: c gone # d\\nb\\nTwo: a c\\n' > order",
-                 "");
+    assert_shell(
+        0,
+        "mkdir -p data/lessons && cd data/lessons && "
+        "for n in 01-a 02-b 03-c 04-d; do cp -r $s/lessons/skeleton $n; echo \"# $n\" >> "
+        "$n/world.lab; done && "
+        "printf 'Empty | 빈 주제: x\\nOne | 하나: c gone # d\\nb\\nTwo: e.explore a c\\n' > order",
+        "");
     set_folder_variable("XDG_DATA_HOME", "nothing");
     set_folder_variable("OUTAGE_DATA", "data");
     struct content *list = content_paths_list(SHELF_LESSONS, &count);
@@ -162,6 +166,8 @@ static void the_order_file_names_topics_and_skips_what_is_missing(void **state)
         assert_int_equal(list[i].topic, topic_of[i]);
     }
     assert_int_equal(topics.count, 2);
+    assert_string_equal(topics.experiments[0], "");
+    assert_string_equal(topics.experiments[1], "e");
     assert_string_equal(topics.names[0][LANGUAGE_EN], "One");
     assert_string_equal(topics.names[0][LANGUAGE_KO], "하나");
     assert_string_equal(topics.names[1][LANGUAGE_KO], "Two");

@@ -99,6 +99,7 @@ static void an_attempt_of_an_older_version_resumes_at_the_matching_step(void **s
         attempt.step = step;
         assert_true(progress_save(lab->model.progress, &attempt, NOW));
         assert_true(progress_guess(lab->model.progress, &renamed));
+        select_lesson(lab, 0);
         press(lab, KEY_CODE_ENTER);
         assert_int_equal(flow_of(&lab->model)->step, resumed[step]);
         assert_int_equal(flow_of(&lab->model)->attempt.started_ms, NOW);

@@ -98,7 +98,7 @@ static void a_phone_shows_one_column_for_all_options(void **state)
 {
     struct lab *lab = open_experiment(THREADS_FILE, LANGUAGE_EN, 44, 40);
     (void)state;
-    page_click_on(lab, "Trade-offs");
+    page_click_on(lab, "Answer");
     wait_for_result(lab);
     assert_hides(lab, "limit: threads");
     assert_shows(lab, "× 137");
@@ -133,8 +133,7 @@ static void the_longest_labels_are_never_cut(void **state)
 static void enter_walks_through_the_scenes_to_the_table(void **state)
 {
     static const char *const buttons[] = {"Enter  Slow down the API", "Enter  Replay with 50",
-                                          "Enter  Replay: Try a surge",
-                                          "Enter  See the trade-offs"};
+                                          "Enter  Replay: Try a surge", "Enter  See the answer"};
     struct lab *lab = open_experiment(THREADS_FILE, LANGUAGE_EN, 120, 40);
     (void)state;
     wait_for_result(lab);
@@ -165,7 +164,7 @@ static void a_link_and_home_open_the_table(void **state)
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     char address[LINE_BYTES] = "";
     (void)state;
-    type(lab, "kkkk]");
+    type(lab, "jj]");
     assert_true(location_address_add(&TEXT(address), &lab->model));
     assert_string_equal(address, "#explore=keep-alive,question=reuse&step=tradeoffs");
     press(lab, KEY_CODE_ESCAPE);
@@ -193,7 +192,7 @@ static void a_lesson_shows_the_table_only_in_the_at_work_step(void **state)
     type(lab, "[");
     press(lab, KEY_CODE_RIGHT);
     press_and_wait(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "Back to the trade-offs");
+    assert_shows(lab, "Back to the answer");
     press(lab, KEY_CODE_ESCAPE);
     assert_true(tradeoffs_is_shown(&lab->model));
     type(lab, "[");

@@ -270,7 +270,7 @@ static void nothing_is_told_before_the_guess(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     struct error error;
-    press(lab, KEY_CODE_ENTER); /* lesson 1 */
+    flow_open(&lab->model, 0);
     const struct screen *guess = lab->model.screen;
     type(lab, "i");
     assert_ptr_equal(lab->model.screen, guess);

@@ -42,10 +42,10 @@ static void tab_keeps_the_selection_and_the_choice_is_stored(void **state)
     (void)state;
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
-    assert_shows(lab, "Durability");
+    assert_shows(lab, "All questions");
     press(lab, KEY_CODE_TAB);
     assert_shows(lab, "6 Key-value store");
-    assert_hides(lab, "Durability");
+    assert_hides(lab, "All questions");
     assert_string_equal(selected_lesson_id(lab), "01-plug");
     kill_lab(lab);
     lab = start_with_progress(&location, LANGUAGE_KO);
@@ -53,15 +53,9 @@ static void tab_keeps_the_selection_and_the_choice_is_stored(void **state)
     page_click_on(lab, "주제별");
     kill_lab(lab);
     lab = start_with_progress(&location, LANGUAGE_EN);
-    assert_shows(lab, "Durability");
+    assert_shows(lab, "All questions");
     kill_lab(lab);
     place_remove(&location);
-}
-
-static bool is_on_experiments(struct lab *lab)
-{
-    return home_get_selected_experiment(&lab->model) ||
-           home_of(&lab->model)->cursor == HOME_ALL_QUESTIONS;
 }
 
 static void the_arrows_visit_every_row_and_skip_an_empty_chapter(void **state)
@@ -74,8 +68,6 @@ static void the_arrows_visit_every_row_and_skip_an_empty_chapter(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_TAB);
     press(lab, KEY_CODE_HOME);
-    while (is_on_experiments(lab))
-        press(lab, KEY_CODE_DOWN);
     for (int i = 0; i < COUNT; i++, press(lab, KEY_CODE_DOWN))
         assert_string_equal(selected_lesson_id(lab), ids[i]);
     for (int i = COUNT; i-- > 0;) {
@@ -83,13 +75,9 @@ static void the_arrows_visit_every_row_and_skip_an_empty_chapter(void **state)
         assert_string_equal(selected_lesson_id(lab), ids[i]);
     }
     home_of(&lab->model)->half_done = true;
-    do
-        press(lab, KEY_CODE_UP);
-    while (is_on_experiments(lab));
+    press(lab, KEY_CODE_UP);
     assert_int_equal(home_of(&lab->model)->cursor, HOME_MEETING);
-    do
-        press(lab, KEY_CODE_DOWN);
-    while (is_on_experiments(lab));
+    press(lab, KEY_CODE_DOWN);
     assert_string_equal(selected_lesson_id(lab), ids[0]);
     press(lab, KEY_CODE_END);
     assert_string_equal(selected_lesson_id(lab), "30-news-feed");
@@ -101,15 +89,15 @@ static void a_click_opens_a_lesson_and_the_next_lesson_follows_the_chapter(void 
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    page_click_on(lab, "list by book chapter");
+    page_click_on(lab, "by chapter");
     page_click_on(lab, "No lesson yet");
     assert_null(lab->model.guide);
     page_click_on(lab, title_of(lab, 9)); /* It is below the empty chapter. */
     assert_int_equal(flow_of(&lab->model)->lesson->number, 9);
-    assert_int_equal(flow_after(&lab->model)->number, 11);
+    assert_int_equal(flow_make_next_link(&lab->model).step, lesson_numbered(lab, 11));
     model_home(&lab->model);
     page_click_on(lab, title_of(lab, 4)); /* This is its row in chapter 6. */
-    assert_int_equal(flow_after(&lab->model)->number, 3);
+    assert_int_equal(flow_make_next_link(&lab->model).step, lesson_numbered(lab, 3));
     close_lab(lab);
 }
 
@@ -120,7 +108,7 @@ static void a_phone_switches_with_a_tap(void **state)
     page_click_on(lab, "Chapters");
     assert_shows(lab, "6 Key-value store");
     page_click_on(lab, "Topics");
-    assert_shows(lab, "Durability");
+    assert_hides(lab, "6 Key-value store");
     type(lab, "g");
     page_click_on(lab, "plan by chapter");
     page_click_on(lab, "Chat");
@@ -164,7 +152,7 @@ static void without_a_book_the_keys_do_nothing(void **state)
     assert_int_equal(book_write("# no chapters\n"), 0);
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_TAB);
-    assert_shows(lab, "Durability");
+    assert_shows(lab, "All questions");
     assert_hides(lab, "Tab");
     type(lab, "gp");
     assert_hides(lab, "chapter");

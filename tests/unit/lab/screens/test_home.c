@@ -38,6 +38,7 @@ static void the_card_runs_the_selected_lesson_with_its_guess_open(void **state)
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     assert_shows(lab, "Enter  Cut the power");
     assert_null(preview_model(lab)); /* The first frame does not wait for the preview. */
+    select_lesson(lab, 0);
     page_wait(lab, 3 * SECOND_NS);
     type(lab, " ");
     assert_false(update_wants_frames(&lab->model));
@@ -97,15 +98,16 @@ static void lessons_are_listed_under_their_topics(void **state)
     assert_int_equal(lesson_numbered(lab, 1), 0);
     assert_int_equal(lesson_numbered(lab, 17), lesson_numbered(lab, 12) + 1);
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count; i++) {
-        assert_shows(lab, home_of(&lab->model)->lessons[i]->text[LANGUAGE_EN].title);
-        assert_shows(lab, home_of(&lab->model)->lessons[i]->text[LANGUAGE_EN].asks);
-        press(lab, KEY_CODE_DOWN);
+        select_lesson(lab, i);
+        assert_true(page_find(lab, home_of(&lab->model)->lessons[i]->text[LANGUAGE_EN].title).row >
+                    page_find(lab, "In this topic").row);
     }
     assert_hides(lab, "Your lessons");
-    press(lab, KEY_CODE_HOME);
-    assert_int_equal(page_find(lab, "Overload").row, page_find(lab, title_of(lab, 16)).row);
+    page_click_on(lab, "Overload");
+    assert_shows(lab, title_of(lab, 18));
+    assert_hides(lab, "Try it");
     type(lab, "L");
-    assert_int_equal(page_find(lab, "과부하").row, page_find(lab, title_of(lab, 16)).row);
+    assert_shows(lab, "과부하");
     close_lab(lab);
 }
 
@@ -116,7 +118,9 @@ static void each_progress_state_has_its_own_mark_label_and_button(void **state)
     struct home *home = home_of(&lab->model);
     home->done[0] = home->done[1] = home->due[1] = home->begun[2] = true;
     home->step[2] = 4;
-    assert_shows(lab, "✓ 1 done   ● 1 started   ! 1 review due");
+    select_lesson(lab, 0);
+    assert_shows(lab, "! Redis persistence");
+    assert_shows(lab, "4/5");
     assert_shows(lab, "Enter  Play it again");
     page_resize(lab, 80, 24);
     home->cursor = 2;
@@ -172,13 +176,15 @@ static void the_selected_row_is_visible_in_the_longest_list(void **state)
     for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
         page_resize(lab, sizes[i][0], sizes[i][1]);
         press(lab, KEY_CODE_HOME);
-        for (int step = 0; step <= HOME_ROWS; step++) {
+        for (int step = 0; step < 2 * HOME_LESSONS; step++) {
             assert_int_equal(count_selection_bars(lab), 1);
+            if (home->cursor == original_count)
+                press(lab, KEY_CODE_RIGHT);
             update_key(&lab->model, &(struct key){.code = KEY_CODE_DOWN});
         }
         assert_int_equal(home->cursor, HOME_LESSONS - 1);
         assert_shows(lab, "내 강의");
-        assert_shows(lab, lab->canvas.phone ? "↑" : "↑ 강의");
+        press(lab, KEY_CODE_LEFT);
     }
     home->lesson_count = original_count;
     close_lab(lab);
@@ -191,6 +197,7 @@ static void no_card_is_cut_at_any_size(void **state)
     for (int i = 0; i < (int)home_of(&lab->model)->lesson_count; i++) {
         const int sizes[][2] = {
             {40, 33}, {80, 23}, {120, 40}, {41 + i * 2, 33 + i}, {81 + i * 7, 23 + i * 11 % 38}};
+        home_select(&lab->model, (uint32_t)i);
         page_wait(lab, 4 * FRAME_NS);
         assert_non_null(preview_model(lab)->guide);
         if (preview_model(lab)->drive.halt_ns < 3 * SECOND_NS)
@@ -203,7 +210,6 @@ static void no_card_is_cut_at_any_size(void **state)
             page_assert_nothing_cut(lab);
             type(lab, "L");
         }
-        press(lab, KEY_CODE_DOWN);
     }
     close_lab(lab);
 }
@@ -213,7 +219,8 @@ static void one_click_opens_a_row_or_a_tab(void **state)
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     type(lab, "3"); /* Digits no longer choose a lesson. */
-    assert_int_equal(home_of(&lab->model)->cursor, 0);
+    assert_int_equal(home_of(&lab->model)->cursor, path_make_step(PATH_TOUR, 0));
+    page_click_on(lab, "Single points of failure");
     page_click_on(lab, title_of(lab, 17));
     assert_int_equal(flow_of(&lab->model)->lesson->number, 17);
     model_home(&lab->model);
@@ -233,7 +240,8 @@ static void a_phone_has_a_menu_and_a_back_button_on_wide_screens(void **state)
     assert_ptr_equal(lab->model.screen, PLACE_SANDBOX);
     assert_shows(lab, "80x23");
     page_click_on(lab, "Back");
-    page_click_on(lab, "Cut the power");
+    page_click_on(lab, "○ Redis persistence");
+    page_click_on(lab, title_of(lab, 1));
     assert_int_equal(flow_of(&lab->model)->lesson->number, 1);
     type(lab, "]");
     flow_of(&lab->model)->is_past_tradeoffs = true;

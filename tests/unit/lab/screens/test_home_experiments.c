@@ -1,6 +1,5 @@
 /*
- * Tests the experiments on the home screen: the card shown on the first start, and their rows above
- * the lessons.
+ * Tests the core topics on the home screen: their cards and their rows.
  */
 #include "tests/unit/fixtures/phone_fixture.h"
 
@@ -43,31 +42,14 @@ static void one_enter_cuts_the_power_on_a_first_start(void **state)
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab(language);
         assert_shows(lab, tr(language, "Enter  Cut the power", "Enter  전원 차단"));
-        assert_shows(lab, tr(language, "Persistence is off here", "영속화가 꺼져 있어"));
         page_wait(lab, SECOND_NS);
         assert_string_equal(get_preview(lab)->experiment->name, "persistence");
         assert_shows(lab, tr(language, "Redis memory", "Redis 메모리"));
         press(lab, KEY_CODE_ENTER);
-        assert_int_equal(flow_of(&lab->model)->lesson->number, 1);
+        assert_only_experiment_open(lab, "persistence");
         assert_int_equal(explore_get_state(&lab->model)->position.stop, 1);
         page_wait(lab, 10 * SECOND_NS);
-        assert_shows(lab,
-                     tr(language, "all 8,520 acknowledged orders are lost", "8,520건이 모두 유실"));
-        close_lab(lab);
-    }
-}
-
-static void any_progress_removes_the_first_start_card(void **state)
-{
-    (void)state;
-    for (int is_done = 0; is_done < 2; is_done++) {
-        struct lab *lab = open_lab(LANGUAGE_EN);
-        struct home *home = home_of(&lab->model);
-        (is_done ? home->done : home->begun)[lesson_numbered(lab, 19)] = true;
-        assert_hides(lab, "Cut the power");
-        page_click_on(lab, "Start the lesson");
-        assert_int_equal(explore_get_state(&lab->model)->position.stop, 0);
-        assert_int_equal(explore_get_state(&lab->model)->position.plan.fault_count, 0);
+        assert_shows(lab, tr(language, "Enter  Replay with RDB", "Enter  RDB로 다시 실행"));
         close_lab(lab);
     }
 }
@@ -77,7 +59,7 @@ static void only_a_lesson_that_starts_at_guess_asks_for_one(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (uint32_t i = 1; i < home_of(&lab->model)->lesson_count; i++) {
-        press(lab, KEY_CODE_DOWN);
+        select_lesson(lab, i);
         assert_shows(lab, lesson_has_experiment(home_of(&lab->model)->lessons[i])
                               ? "Start the lesson"
                               : "Make your guess");
@@ -91,17 +73,13 @@ static void each_experiment_runs_in_the_card_at_every_size(void **state)
     static const int sizes[][2] = {{40, 28},  {40, 38},  {60, 33},  {80, 23}, {80, 24},
                                    {100, 30}, {120, 23}, {120, 40}, {200, 60}};
     struct lab *lab = open_lab(LANGUAGE_EN);
-    for (int i = EXPERIMENT_COUNT; i >= 0; i--) { /* The first round is the first start's card. */
-        page_wait(lab, 4 * FRAME_NS);
+    for (int i = 0; i < EXPERIMENT_COUNT; i++) {
+        page_wait(lab, 2 * FRAME_NS);
         uint64_t clock_ns = get_preview(lab)->player.shown_ns;
-        page_wait(lab, 4 * FRAME_NS);
-        /* The first card runs up to its power cut, which then loses the orders that it shows. */
-        if (i == EXPERIMENT_COUNT) {
-            page_wait(lab, 3 * SECOND_NS);
-            assert_shows(lab, "8,520 orders");
-        } else if (get_preview(lab)->player.shown_ns <= clock_ns)
-            fail_msg("The card of %s stands still.", names[i % EXPERIMENT_COUNT]);
-        assert_string_equal(get_preview(lab)->experiment->name, names[i % EXPERIMENT_COUNT]);
+        page_wait(lab, 6 * FRAME_NS);
+        if (get_preview(lab)->player.shown_ns <= clock_ns)
+            fail_msg("The card of %s stands still.", names[i]);
+        assert_string_equal(get_preview(lab)->experiment->name, names[i]);
         assert_null(explore_get_state(&lab->model)->experiment);
         for (size_t k = 0; k < LANGUAGES * sizeof sizes / sizeof *sizes; k++) {
             page_resize(lab, sizes[k / LANGUAGES][0], sizes[k / LANGUAGES][1]);
@@ -109,10 +87,9 @@ static void each_experiment_runs_in_the_card_at_every_size(void **state)
             assert_shows(lab, "▌");
             type(lab, "L");
         }
-        press(lab, KEY_CODE_UP);
-        if (i == EXPERIMENT_COUNT)
-            press(lab, KEY_CODE_UP); /* "All questions" has no picture. */
+        press(lab, KEY_CODE_DOWN);
     }
+    press(lab, KEY_CODE_UP);
     type(lab, " ");
     assert_false(update_wants_frames(&lab->model));
     close_lab(lab);
@@ -120,49 +97,41 @@ static void each_experiment_runs_in_the_card_at_every_size(void **state)
 
 /* --- The list --------------------------------------------------------------------------------- */
 
-static void the_experiments_and_the_first_lesson_need_no_scrolling(void **state)
+static void the_topics_need_no_scrolling(void **state)
 {
     (void)state;
     for (int i = 0; i < 2 * LANGUAGES; i++) {
         struct lab *lab = page_open((enum language)(i % LANGUAGES), 80, 23 + i / LANGUAGES);
-        const struct lesson *first = home_of(&lab->model)->lessons[0];
-        assert_int_equal(home_get_experiments(&lab->model)->count, EXPERIMENT_COUNT);
-        int end = page_find(lab, first->text[lab->model.language].title).row;
-        for (int k = 0; k < EXPERIMENT_COUNT; k++)
-            assert_int_equal(page_find(lab, get_question(lab, k)).row,
-                             end - 2 - EXPERIMENT_COUNT + k);
+        const struct path *path = path_list_topics(&lab->model);
+        for (int k = 0; k < path->topic_count; k++)
+            assert_shows(lab, path->topics[k].name.in[lab->model.language]);
+        for (int k = 0; k < EXPERIMENT_COUNT; k++, press(lab, KEY_CODE_DOWN))
+            assert_shows(lab, get_question(lab, k));
         close_lab(lab);
     }
 }
 
-static void keys_select_and_open_each_experiment_in_both_views(void **state)
+static void keys_select_and_open_each_topic(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    for (int view = 0; view < 2; view++) {
-        press(lab, KEY_CODE_HOME);
-        for (int i = 0; i < EXPERIMENT_COUNT; i++) {
-            page_wait(lab, FRAME_NS);
-            assert_shows(lab, "Enter  Open");
-            press(lab, KEY_CODE_ENTER);
-            assert_only_experiment_open(lab, names[i]);
-            press(lab, KEY_CODE_ESCAPE);
-            press(lab, KEY_CODE_DOWN);
-        }
+    for (int i = 0; i < EXPERIMENT_COUNT; i++) {
+        press(lab, KEY_CODE_ENTER);
+        assert_only_experiment_open(lab, names[i]);
+        press(lab, KEY_CODE_ESCAPE);
         press(lab, KEY_CODE_DOWN);
-        assert_int_equal(home_of(&lab->model)->cursor, lesson_numbered(lab, view ? 12 : 1));
-        type(lab, "b");
     }
+    assert_int_equal(home_of(&lab->model)->cursor, lesson_numbered(lab, 16));
     close_lab(lab);
 }
 
-static void the_card_opens_the_first_field_of_a_question(void **state)
+static void a_key_opens_the_first_field_of_a_question(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_HOME);
     page_wait(lab, FRAME_NS);
-    page_click_on(lab, "My numbers");
+    type(lab, "e");
     type(lab, "0.1");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "how long is a restart?");
@@ -170,7 +139,7 @@ static void the_card_opens_the_first_field_of_a_question(void **state)
     press(lab, KEY_CODE_ESCAPE);
     press(lab, KEY_CODE_DOWN);
     type(lab, "e");
-    assert_shows(lab, "Enter  Open the experiment");
+    assert_ptr_equal(lab->model.screen, PLACE_HOME);
     close_lab(lab);
 }
 
@@ -183,20 +152,19 @@ static void an_unfinished_meeting_is_above_the_experiments(void **state)
     press(lab, KEY_CODE_PAGE_UP);
     assert_int_equal(home->cursor, HOME_MEETING);
     press(lab, KEY_CODE_DOWN);
-    assert_int_equal(home->cursor, HOME_FIRST_EXPERIMENT);
-    press(lab, KEY_CODE_PAGE_DOWN);
-    assert_int_equal(home->cursor, 9 - EXPERIMENT_COUNT);
+    assert_int_equal(home->cursor, path_make_step(PATH_TOUR, 0));
     press(lab, KEY_CODE_END);
-    assert_int_equal(home->cursor, home->lesson_count - 1);
+    assert_int_equal(home->cursor, HOME_ALL_QUESTIONS);
     close_lab(lab);
 }
 
-static void one_click_opens_an_experiment_or_a_lesson(void **state)
+static void a_click_selects_a_topic_or_opens_a_step(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
-    for (int i = 0; i < EXPERIMENT_COUNT; i++) {
-        page_click_on(lab, get_question(lab, i));
+    for (int i = EXPERIMENT_COUNT; i-- > 0;) {
+        page_click(lab, page_find(lab, "○ Redis 영속화").row + i, 4);
+        page_click_on(lab, "▶");
         assert_only_experiment_open(lab, names[i]);
         press(lab, KEY_CODE_ESCAPE);
     }
@@ -205,45 +173,14 @@ static void one_click_opens_an_experiment_or_a_lesson(void **state)
     close_lab(lab);
 }
 
-static int get_selected_row(struct lab *lab)
-{
-    uint32_t cursor = home_of(&lab->model)->cursor;
-    if (cursor == HOME_ALL_QUESTIONS)
-        return EXPERIMENT_COUNT;
-    return (int)(cursor < HOME_FIRST_EXPERIMENT ? cursor + EXPERIMENT_COUNT + 1
-                                                : cursor - HOME_FIRST_EXPERIMENT);
-}
-
-static void a_phone_reaches_every_row_by_taps(void **state)
-{
-    (void)state;
-    for (int i = 0; i < LANGUAGES * 16; i++) {
-        struct lab *lab = page_open((enum language)(i % LANGUAGES), 40, 28 + i / LANGUAGES);
-        assert_shows(lab, tr(lab->model.language, "Experiments", "실험"));
-        for (int row = EXPERIMENT_COUNT - 1; row >= 0; row--)
-            while (find_target(lab, spot_row(row - get_selected_row(lab))) < 0)
-                tap(lab, spot_key("PgUp"));
-        tap(lab, spot_row(-get_selected_row(lab)));
-        assert_only_experiment_open(lab, names[0]);
-        tap(lab, spot_key("Esc"));
-        home_of(&lab->model)->cursor = i % 4 < 2 ? HOME_FIRST_EXPERIMENT : 0;
-        page_assert_nothing_cut(lab);
-        int end = EXPERIMENT_COUNT + 1 + (int)home_of(&lab->model)->lesson_count;
-        for (int row = get_selected_row(lab); row < end; row++)
-            while (find_target(lab, spot_row(row - get_selected_row(lab))) < 0)
-                tap(lab, spot_key("PgDn"));
-        close_lab(lab);
-    }
-}
-
 static void a_meeting_plans_only_lessons(void **state)
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     press(lab, KEY_CODE_UP);
     type(lab, "g");
-    assert_shows(lab, "Durability");
-    assert_hides(lab, "Experiments");
+    assert_shows(lab, "Redis RDB snapshots");
+    assert_hides(lab, "All questions");
     close_lab(lab);
 }
 
@@ -255,7 +192,7 @@ static bool has_name(const struct lesson *lesson, const char *name)
 static void lessons_with_a_tour_come_first_and_follow_their_prerequisites(void **state)
 {
     (void)state;
-    static const uint32_t first[] = {1, 2, 3, 4, 5, 7, 8, 9, 12};
+    static const uint32_t first[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12};
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct home *home = home_of(&lab->model);
     for (uint32_t i = 0; i < sizeof first / sizeof *first; i++)
@@ -280,7 +217,7 @@ static void without_experiments_home_has_no_experiment_rows(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_UP);
     assert_int_equal(home_of(&lab->model)->cursor, 0);
-    assert_hides(lab, "Experiments");
+    assert_hides(lab, "All questions");
     assert_shows(lab, "Make your guess");
     close_lab(lab);
 }
@@ -333,12 +270,9 @@ static void assert_command_prints(const char *line, const char *expected)
 static void plain_home_opens_an_experiment_by_name(void **state)
 {
     (void)state;
-    assert_command_prints("outage --plain --lang en </dev/null",
-                          "spof  Experiment: Single points of failure\n1  ");
-    assert_command_prints("outage --plain --lang ko </dev/null",
-                          "persistence  실험: Redis 영속화\n");
-    assert_command_prints("echo '?' | outage --plain --lang en",
-                          "open the experiment with this name");
+    assert_command_prints("outage --plain --lang en </dev/null", "\n  spof answer  Answer: ");
+    assert_command_prints("outage --plain --lang ko </dev/null", "persistence  실험: ");
+    assert_command_prints("echo '?' | outage --plain --lang en", "try the topic with this name");
     assert_command_prints("printf 'spof\\ny\\n' | outage --plain --lang en", "#explore=spof");
 }
 
@@ -374,15 +308,13 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(one_enter_cuts_the_power_on_a_first_start),
-        cmocka_unit_test(any_progress_removes_the_first_start_card),
         cmocka_unit_test(only_a_lesson_that_starts_at_guess_asks_for_one),
         cmocka_unit_test(each_experiment_runs_in_the_card_at_every_size),
-        cmocka_unit_test(the_experiments_and_the_first_lesson_need_no_scrolling),
-        cmocka_unit_test(keys_select_and_open_each_experiment_in_both_views),
-        cmocka_unit_test(the_card_opens_the_first_field_of_a_question),
+        cmocka_unit_test(the_topics_need_no_scrolling),
+        cmocka_unit_test(keys_select_and_open_each_topic),
+        cmocka_unit_test(a_key_opens_the_first_field_of_a_question),
         cmocka_unit_test(an_unfinished_meeting_is_above_the_experiments),
-        cmocka_unit_test(one_click_opens_an_experiment_or_a_lesson),
-        cmocka_unit_test(a_phone_reaches_every_row_by_taps),
+        cmocka_unit_test(a_click_selects_a_topic_or_opens_a_step),
         cmocka_unit_test(a_meeting_plans_only_lessons),
         cmocka_unit_test(lessons_with_a_tour_come_first_and_follow_their_prerequisites),
         released_lessons_test(without_experiments_home_has_no_experiment_rows),

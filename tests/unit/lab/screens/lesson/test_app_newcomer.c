@@ -10,7 +10,7 @@ static void enter_leads_through_a_lesson(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    for (int i = 0; i < 20 && flow_of(&lab->model)->step < STEP_VARY; i++) {
+    for (int i = 0; i < 30 && flow_of(&lab->model)->step < STEP_VARY; i++) {
         press(lab, KEY_CODE_ENTER);
         pass_all(lab);
     }
@@ -18,8 +18,6 @@ static void enter_leads_through_a_lesson(void **state)
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(flow_of(&lab->model)->step, STEP_VARY);
     type(lab, "]");
-    press(lab, KEY_CODE_ENTER); /* At work begins with the trade-off table. */
-
     press(lab, KEY_CODE_ENTER);
     assert_true(home_of(&lab->model)->done[0]);
     assert_ptr_equal(flow_of(&lab->model)->lesson, home_of(&lab->model)->lessons[1]);

@@ -11,11 +11,8 @@ static void finish_by_taps(uint32_t number)
 {
     struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, PHONE_ROWS);
     const struct flow *flow = flow_of(&lab->model);
-    int lesson = (int)lesson_numbered(lab, number);
-    page_assert_nothing_cut(lab);
-    while (find_target(lab, spot_row(lesson - (int)home_of(&lab->model)->cursor)) < 0)
-        tap(lab, spot_key("PgDn"));
-    tap(lab, spot_row(lesson - (int)home_of(&lab->model)->cursor));
+    uint32_t lesson = lesson_numbered(lab, number);
+    tap(lab, phone_show_step(lab, lesson));
     assert_int_equal(flow_lesson_index(&lab->model), lesson);
     for (int taps = 0; flow->step == STEP_TRY && taps < 3 * EXPERIMENT_STOPS; taps++) {
         bool has_challenge = explore_get_state(&lab->model)->stepper &&
@@ -64,9 +61,10 @@ static void paging_through_home_shows_every_lesson(void **state)
         page_assert_nothing_cut(lab);
         assert_target(lab, spot_key("L"));
         assert_target(lab, spot_key("Tab"));
-        for (int lesson = 0; lesson < (int)home->lesson_count; lesson++)
-            while (find_target(lab, spot_row(lesson - (int)home->cursor)) < 0)
-                tap(lab, spot_key("PgDn"));
+        for (uint32_t lesson = 0; lesson < home->lesson_count; lesson++) {
+            phone_show_step(lab, lesson);
+            tap(lab, spot_key("Esc"));
+        }
         close_lab(lab);
     }
 }

@@ -1,0 +1,98 @@
+/*
+ * The learning path: the topics of home, their steps in order, and what the learner has seen.
+ *
+ * A step is a value of home.cursor. It combines a kind with an index, so that a lesson's step is
+ * its index in home.lessons. Tours and answers have the index of a home experiment.
+ */
+#ifndef LAB_APP_OPEN_PATH_H
+#define LAB_APP_OPEN_PATH_H
+
+#include "lab/app/open/home.h"
+#include "lab/app/open/home_experiments.h"
+
+/* A new kind needs a row in `path_kinds`, and a place in path_list_topics(). */
+enum path_kind { PATH_LESSON, PATH_TOUR, PATH_ANSWER, PATH_KINDS };
+
+#define PATH_KIND_STEPS  HOME_LESSONS /* The number of indexes that each kind has. */
+#define PATH_END         HOME_ALL_QUESTIONS
+#define PATH_TOPICS      (MAX_TOPICS + EXPERIMENTS_BUILT_IN_MAX + 1)
+#define PATH_TOPIC_STEPS (HOME_LESSONS + 2)
+#define PATH_TOUR_STEP   "try" /* The `step=` of a tour's address. */
+
+/* The screen of a step receives this plus the step, which tells it that the path has led there. */
+#define PATH_ENTRY (UINT64_C(1) << 32)
+
+static inline uint32_t path_make_step(enum path_kind kind, uint32_t index)
+{
+    return (uint32_t)kind * PATH_KIND_STEPS + index;
+}
+
+/* Returns PATH_KINDS for a row of home that is not a step. */
+static inline enum path_kind path_get_kind(uint32_t step)
+{
+    return step < PATH_KINDS * PATH_KIND_STEPS ? (enum path_kind)(step / PATH_KIND_STEPS)
+                                               : PATH_KINDS;
+}
+
+struct path_topic {
+    struct words name;
+    struct words question; /* NULL in a group of lessons. */
+    uint16_t steps[PATH_TOPIC_STEPS];
+    int step_count;
+};
+
+struct path {
+    struct path_topic topics[PATH_TOPICS];
+    int topic_count;
+};
+
+struct path_step_info {
+    const char *heading, *title;
+    uint32_t minutes;
+    bool is_done, is_started, is_due;
+};
+
+/* The main button at the end of a step. */
+struct path_link {
+    uint32_t step;                   /* May be PATH_END. */
+    const struct words *short_label; /* "Next lesson" */
+    char label[LANGUAGES][200];      /* "Next lesson: RDB snapshots" */
+};
+
+/* --- Topics and steps (path.c) ---------------------------------------------------------------- */
+
+/* The result belongs to the model. Every topic has at least one step. */
+const struct path *path_list_topics(const struct model *model);
+/* Returns NULL if no topic has the step. `position` receives its index there, and may be NULL. */
+const struct path_topic *path_find_topic(const struct model *model, uint32_t step, int *position);
+struct path_step_info path_describe_step(const struct model *model, uint32_t step,
+                                         enum language language);
+/* Returns the experiment of a tour or an answer, and otherwise NULL. */
+const struct experiment *path_get_experiment(const struct model *model, uint32_t step);
+int path_count_done(const struct model *model, const struct path_topic *topic);
+/* Returns a started lesson, a due review, the first unfinished step, or else the first step. */
+uint32_t path_choose_step(const struct model *model, const struct path_topic *topic);
+/* Returns the first unfinished step after this one, or PATH_END. The path starts after PATH_END. */
+uint32_t path_find_next(const struct model *model, uint32_t step);
+
+struct path_link path_make_link(const struct model *model, uint32_t from, uint32_t to);
+/* The link has no `short_label` if neither a topic nor a lesson uses the experiment. */
+struct path_link path_make_answer_link(const struct model *model,
+                                       const struct experiment *experiment);
+/* Both leave the open screen. PATH_END leads home, where the first unfinished step is selected. */
+void path_select(struct model *model, uint32_t step);
+void path_open(struct model *model, uint32_t step);
+
+/* --- Tours and answers that were seen (path_seen.c) ------------------------------------------- */
+
+/* `item` is the index of a tour or a question. Only built-in experiments are remembered. */
+void path_mark_seen(struct model *model, enum path_kind kind, const struct experiment *experiment,
+                    int item);
+/* `experiment` is an index into the home experiments. A finished lesson counts too. */
+bool path_has_seen(const struct model *model, enum path_kind kind, int experiment, int item);
+/* Returns false if the lesson has no tour, or no answer, in a built-in experiment. */
+bool path_has_seen_in_lesson(const struct model *model, enum path_kind kind,
+                             const struct lesson *lesson);
+void path_restore_seen(struct model *model);
+
+#endif
