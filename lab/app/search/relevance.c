@@ -17,10 +17,20 @@
 #define PASSING_MENTION_SHARE 0.6
 #define LESSON_RANK_WORDS     3.0 /* The best-ranked lesson counts like this many words of a cue. */
 #define ANSWER_RANK_WORDS     0.9
-#define COVERAGE_WITH_CUE     0.55
-#define COVERAGE_WITHOUT_CUE  0.85
+#define COVERAGE_COMPLETE     0.95
 #define COVERAGE_RELATED      0.4
-#define KEYWORDS_WITHOUT_CUE  9.0
+
+/* The terms of the log-odds that a subject answers a question. They started from a logistic
+ * regression on the same file, and give cues less weight, because new questions match fewer. */
+#define ODDS_PRIOR         (-11.3)
+#define ODDS_CUE           2.6
+#define ODDS_CUE_WORD      0.6
+#define ODDS_CUE_WORDS_MAX 4
+#define ODDS_COVERAGE      3.0
+#define ODDS_LOG_RANK      2.4
+#define ODDS_TROUBLE       1.3
+#define ODDS_CHORE         (-3.5)
+#define ODDS_FOREIGN_NAME  (-0.45)
 
 static const struct relevance_subject {
     const char *lesson, *experiment, *question, *cues;
@@ -42,8 +52,8 @@ static const struct relevance no_relevance = {
     .lesson = RELEVANCE_ABSENT, .experiment = RELEVANCE_ABSENT, .question = RELEVANCE_ABSENT};
 
 struct word_coverage {
-    double share;          /* The covered part of the weight of all informative words. */
-    double keyword_weight; /* The weight of those that name the lesson's subject. */
+    double share;         /* The covered part of the weight of all informative words. */
+    double foreign_names; /* The weight of the products and APIs that the lesson never mentions. */
 };
 
 uint32_t relevance_find_lesson(const struct model *model, const char *id)
@@ -169,16 +179,37 @@ static struct word_coverage relevance_measure(struct model *model, const struct 
         struct token stem = tokens.items[ascii_is_letter(*word->start) && tokens.count > 1];
         struct token_usage usage = ranking_look_up(model, stem.hash);
         double weight = stem.weight * usage.idf;
+        double factor = 1;
         if (usage.as_keyword & lesson_bit)
-            coverage.keyword_weight += weight;
+            covered += weight;
         else if (usage.in_passing & lesson_bit)
             covered += PASSING_MENTION_SHARE * weight;
         else
-            weight *= relevance_weigh_uncovered(text, i);
-        total += weight;
+            factor = relevance_weigh_uncovered(text, i);
+        if (factor > 1)
+            coverage.foreign_names += weight;
+        total += factor * weight;
     }
-    coverage.share = (covered + coverage.keyword_weight) / fmax(1, total);
+    coverage.share = covered / fmax(1, total);
     return coverage;
+}
+
+static double relevance_weigh_wording(const struct cue_text *text, uint64_t cue_words,
+                                      struct word_coverage coverage)
+{
+    int count = __builtin_popcountll(cue_words & ~cues_match(text, "$redis"));
+    return ODDS_CUE_WORD * fmin(count, ODDS_CUE_WORDS_MAX) + ODDS_COVERAGE * coverage.share +
+           ODDS_FOREIGN_NAME * coverage.foreign_names +
+           ODDS_TROUBLE * (cues_match(text, "$trouble") != 0) +
+           ODDS_CHORE * ((cues_match(text, "$chore") & ~cue_words) != 0);
+}
+
+static bool relevance_has_subject(const struct model *model, uint32_t lesson)
+{
+    for (size_t i = 0; i < sizeof relevance_subjects / sizeof *relevance_subjects; i++)
+        if (relevance_find_lesson(model, relevance_subjects[i].lesson) == lesson)
+            return true;
+    return false;
 }
 
 static bool relevance_asks_definition(const struct cue_text *text)
@@ -205,10 +236,15 @@ struct relevance relevance_judge(struct model *model, const struct ranking *rank
         result.lesson != RELEVANCE_ABSENT && ranking_is_subject(ranking, result.lesson);
     uint64_t cue_words = relevance_pick_subject(&result, model, ranking, &text);
     struct word_coverage coverage = relevance_measure(model, &text, result.lesson, cue_words);
-    /* Users' own lessons have no cues, and nobody foresees every wording. */
-    bool is_covered = cue_words ? coverage.share >= COVERAGE_WITH_CUE
-                                : is_ranked && coverage.share >= COVERAGE_WITHOUT_CUE &&
-                                      coverage.keyword_weight >= KEYWORDS_WITHOUT_CUE;
+    /* A user's own lesson has no cues, so its title and terms stand in for them. */
+    bool has_cue = cue_words || (is_ranked && !relevance_has_subject(model, result.lesson));
+    double rank =
+        result.lesson == RELEVANCE_ABSENT ? ranking->best : ranking->lessons[result.lesson];
+    double odds = ODDS_PRIOR + ODDS_CUE * has_cue + ODDS_LOG_RANK * log(1 + rank) +
+                  relevance_weigh_wording(&text, cue_words, coverage);
+    /* A short question ranks low, but it may consist of nothing but its subject. */
+    bool is_covered = odds > 0 || (has_cue && coverage.share >= COVERAGE_COMPLETE);
+    is_covered &= cue_words || result.lesson != RELEVANCE_ABSENT;
     if (is_covered && !is_untaught)
         result.level = RELEVANCE_ANSWERED;
     else if (cue_words || (is_ranked && coverage.share >= COVERAGE_RELATED))

@@ -1,9 +1,10 @@
 /*
  * Decides whether the lab answers a question, has only something related, or has nothing.
  *
- * Ranking always has a best result, so it cannot say no. A question counts as answered only if it
- * states a problem that a subject solves (subjects.def), if that subject's texts cover most of its
- * informative words, and if it names nothing that the lab leaves out (untaught.def).
+ * Ranking always has a best result, so it cannot say no. The judgment also weighs whether the
+ * question states a problem that a subject solves (subjects.def), how many of its informative words
+ * that subject's texts cover, and whether it names products that they never mention. A question
+ * that names something in untaught.def is never answered.
  */
 #ifndef LAB_APP_SEARCH_RELEVANCE_H
 #define LAB_APP_SEARCH_RELEVANCE_H
