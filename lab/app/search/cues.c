@@ -106,14 +106,26 @@ static uint64_t cues_match_at(const struct cue_text *text, unsigned start,
     return *last >= HANGUL_FIRST || *at == ' ' ? words : 0;
 }
 
+/* Most phrases fail on their first syllable or two letters, which stemming never changes. An
+ * acronym or a gerund must occur in full, because CORS has the stem of "core", and "pricing" that
+ * of "price". */
+static bool cues_may_match(const struct cue_text *text, const char *phrase, size_t length)
+{
+    char start[TOKEN_WORD_BYTES + 1] = "";
+    const size_t word = tokens_measure_word(phrase, length), suffix = strlen("ing");
+    size_t bytes = ascii_is_alnum(*phrase) ? 2 : strlen("가");
+    if (word < bytes || (ascii_is_upper(phrase[1]) && ascii_is_upper(phrase[word - 1])) ||
+        (word > suffix && memcmp(phrase + word - suffix, "ing", suffix) == 0))
+        bytes = word;
+    memcpy(start, phrase, bytes);
+    return strcasestr(text->source, start) != NULL;
+}
+
 static uint64_t cues_match_phrase(const struct cue_text *text, const char *source, size_t length)
 {
     struct cue_text phrase;
     uint64_t words = 0;
-    /* Most phrases fail on their first syllable or two letters, which stemming never changes. */
-    char start[4] = "";
-    memcpy(start, source, ascii_is_alnum(*source) ? 1U + ascii_is_alnum(source[1]) : 3);
-    if (!strcasestr(text->source, start))
+    if (!cues_may_match(text, source, length))
         return 0;
     cues_read_text(&phrase, source, length);
     assert(phrase.word_count > 0);

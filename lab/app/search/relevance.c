@@ -22,7 +22,7 @@
 
 /* The terms of the log-odds that a subject answers a question. They started from a logistic
  * regression on the same file, and give cues less weight, because new questions match fewer. */
-#define ODDS_PRIOR         (-11.3)
+#define ODDS_PRIOR         (-10.6)
 #define ODDS_CUE           2.6
 #define ODDS_CUE_WORD      0.6
 #define ODDS_CUE_WORDS_MAX 4

@@ -144,6 +144,7 @@ static void cues_ignore_inflection_but_not_word_boundaries(void **state)
                  {"keepalive", "keep-alive", 1},
                  {"keepalived", "keep-alive", 0},
                  {"clock", "lock", 0},
+                 {"the price of 2 cores", "CORS|pricing", 0},
                  {"키가 사라졌어요", "사라지", 2},
                  {"연결을 재사용하면", "연결 재사용", 3},
                  {"레디스클러스터", "$redis+$cluster", 1},
