@@ -193,6 +193,9 @@ static struct ui_node disk_node(const struct disk_view *disk_view, int columns)
     } else {
         node.wire.state = aof ? node.wire.state : WIRE_UNUSED;
         lines[0] = UI_FIT(columns - 4, empty, tr(language, "empty", "0건"));
+        if (redis_has_dataset_on_disk(snapshot, disk_view->redis))
+            lines[0] = UI_FIT(columns - 4, tr(language, "older data", "기존 데이터"),
+                              tr(language, "0 new", "0건"));
     }
     if (!lines[1])
         lines[1] = format_disk_writes(disk_view, columns - 4);

@@ -50,6 +50,12 @@ bool redis_is_cluster_down(const struct look *snapshot, const struct part *serve
 }
 
 /* Client buffers count as used memory and come and go, so the last percent is treated as full. */
+bool redis_has_dataset_on_disk(const struct look *snapshot, const struct part *server)
+{
+    return look_setting(snapshot, server, "dataset") > 0 &&
+           look_number(snapshot, look_part_id(snapshot, server->machine), "disk_used") > 0;
+}
+
 bool redis_is_out_of_memory(const struct look *snapshot, const struct part *server)
 {
     int64_t max_bytes = (int64_t)look_setting(snapshot, server, "maxmemory");

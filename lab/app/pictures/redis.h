@@ -26,6 +26,8 @@ bool redis_has_role(const struct look *snapshot, const struct part *server, cons
 bool redis_is_cluster_down(const struct look *snapshot, const struct part *server);
 /* Whether it has reached `maxmemory` and evicts nothing, so that it rejects writes. */
 bool redis_is_out_of_memory(const struct look *snapshot, const struct part *server);
+/* Whether its disk holds the data of `dataset=`, which no client's writes include. */
+bool redis_has_dataset_on_disk(const struct look *snapshot, const struct part *server);
 
 /* The client may be NULL.  Its box is the first that a narrow picture leaves out. */
 struct ui_node redis_client_node(struct frame_context *frame, unsigned side,

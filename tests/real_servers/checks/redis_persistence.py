@@ -216,8 +216,14 @@ def the_aof_is_rewritten_from_its_minimum_size(workspace: Workspace, rows: dict[
 
     for value, setting in rows.items():
         redis = Redis(workspace, "appendonly yes", "appendfsync no", setting)
+        if value == "early":
+            # The growth counts from the size after the last rewrite, and a quarter of 62 MiB is 15.5 MiB.
+            for command in ("CONFIG SET rdbcompression no", f"DEBUG POPULATE 62 old {2**20}", "BGREWRITEAOF"):
+                redis.call(command)
+            redis.wait_for_rewrite()
+            redis.call("CONFIG RESETSTAT")
         # By default, Redis would rewrite the file at 64 MiB.
-        append(redis, 65 if value == "never" else int(value.removesuffix("mb")) - 1)
+        append(redis, {"never": 65, "64mb": 63, "16mb": 15, "early": 15}[value])
         # Redis looks at the size ten times a second.
         workspace.sleep(0.5)
         expect_equal(redis.info("aof_rewrites"), "0", f"early rewrites with `{setting}`")

@@ -62,7 +62,7 @@ def folder_size_mb(folder: Path) -> float:
 
 
 def size_without_waiting_mb(workspace: Workspace, script: Script) -> float:
-    """Sends all writes at once, which is too soon for the default rules to take another snapshot."""
+    """Sends all writes at once, without the next snapshot, which would add only the new keys."""
     seconds, _ = script.first("power-cut")
     commands = [(due_s, command) for client in script.of_kind("client") for due_s, _, command in generate_writes(client, seconds)]
     redis = Redis(workspace, *redis_config(script), 'save ""')
@@ -126,6 +126,10 @@ class Crash:
         redis = self.redis
         # Redis times its fsyncs by the clock's whole seconds, and the lab's clock starts on one.
         start = math.ceil(time.time())
+        if self.script.of_kind("store")[0].settings.get("save") != "":
+            # The `save` rules count from the last snapshot, which the lab takes at 0 s.
+            redis.call("SAVE")
+            start = int(redis.info("rdb_last_save_time"))
 
         async def write() -> dict[str, float]:
             async with asyncio.TaskGroup() as group:

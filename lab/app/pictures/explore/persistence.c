@@ -204,6 +204,10 @@ static struct ui_box make_disk_box(struct frame_context *frame, const struct per
         box.lines[0] = redis_amount(frame, STYLE_GOOD, writes);
         box.short_lines[0] = redis_number(frame, STYLE_GOOD, writes);
         box.legend = get_persistence_file_name(frame, view, columns);
+    } else if (redis_has_dataset_on_disk(view->snapshot, view->redis)) {
+        box.lines[0] = SAY("older data", "기존 데이터");
+        box.short_lines[0] = SAY("0 new", "신규 0건");
+        box.legend = get_persistence_file_name(frame, view, columns);
     } else if (view->has_aof && view->writes.acked == 0 &&
                look_number(view->snapshot, view->client, "unacked_kept") > 0) {
         /* The AOF is not empty, but each of its writes timed out before the reply. */

@@ -133,6 +133,10 @@ static void memory_fills_until_the_power_cut(void **state)
 static void a_snapshot_saves_only_the_older_orders(void **state)
 {
     (void)state;
+    open_guess(2, 0);
+    run_to(15000);
+    expect(2, "older data");
+    close_lab(lab);
     open_guess(2, 1);
     expect(1, "?");
     close_lab(lab);
