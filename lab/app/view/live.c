@@ -98,8 +98,12 @@ static const char *cost_label(struct frame_context *frame, int columns)
                                               ? tr(language, "over %s/month", "월 %s 이상")
                                               : tr(language, "%s/month", "월 %s"),
                                           money);
-    return UI_FIT(
-        columns, frame_context_print(frame, tr(language, "hosts: %s", "호스트 비용 %s"), sum), sum);
+    if (language != LANGUAGE_KO)
+        return UI_FIT(columns, frame_context_print(frame, "hosts: %s", sum), sum);
+    /* Lessons and answers use dollars in both languages. */
+    money_add_dollars(&TEXT_CLEARED(money), cost.monthly.cents);
+    return UI_FIT(columns, frame_context_print(frame, "호스트 비용 %s (%s)", sum, money),
+                  frame_context_print(frame, "%s (%s)", sum, money), sum);
 }
 
 static const char *file_note(struct frame_context *frame)

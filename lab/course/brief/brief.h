@@ -134,7 +134,8 @@ struct brief_hosts {
 
 struct brief_result {
     bool done, passed;
-    uint64_t cost; /* Per month, in the brief's currency. */
+    uint64_t cost;       /* Per month, in the brief's currency. */
+    uint64_t cost_cents; /* The same in US cents, because lessons and answers use dollars. */
     uint32_t host_count;
     char unpriced_host[NAME_BYTES];  /* A host that is too large to have a price, or "". */
     struct brief_hosts unused_hosts; /* They run no process. */
@@ -190,8 +191,8 @@ uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
 
 /* --- Formatting results ----------------------------------------------------------------------- */
 
-/* Appends a summary, such as "6 of 7 requirements pass. The design costs 40,000 won a month for
- * 4 hosts." */
+/* Appends a summary, such as "6 of 7 requirements pass. The design costs 40,000 won ($28) a
+ * month for 4 hosts." */
 void brief_summary_add(struct text *to, const struct brief *brief,
                        const struct brief_result *result, enum language language);
 /* Appends the budget, such as "At most 45,000 won a month". */

@@ -52,6 +52,7 @@ bool design_cost(const struct brief *brief, const struct world *world, struct br
         const struct price *price = cost_of_machine(prices, world, id).price;
         result->host_count++;
         design_inspect_host(world, id, result);
+        result->cost_cents += price ? price->monthly.cents : 0;
         if (price)
             result->cost += brief_is_in_won(brief) ? price->monthly.won : price->monthly.cents;
         else if (!result->unpriced_host[0])

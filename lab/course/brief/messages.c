@@ -65,7 +65,13 @@ void brief_summary_add(struct text *to, const struct brief *brief,
                        const struct brief_result *result, enum language language)
 {
     char money[48] = "";
-    brief_money_add(&TEXT(money), brief, result->cost, language);
+    struct text amount = TEXT(money);
+    brief_money_add(&amount, brief, result->cost, language);
+    if (brief_is_in_won(brief)) {
+        text_add(&amount, " (");
+        money_add_dollars(&amount, result->cost_cents);
+        text_add_char(&amount, ')');
+    }
     if (language == LANGUAGE_KO)
         text_printf(to, "요구 사항 %u개 중 %u개를 통과했습니다. ", result->total_count,
                     result->passed_count);
