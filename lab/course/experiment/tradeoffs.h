@@ -51,6 +51,7 @@ struct tradeoffs_column {
     int tight_condition; /* Likewise, for a cell that passes without enough headroom. */
     bool is_higher_better;
     bool is_unranked; /* Every value is a cost, so even the best one is not marked as good. */
+    bool is_appended; /* JSON lists it last, so that released columns keep their positions. */
     struct experiment_plan plan; /* Only its faults and the values of `controls` are used. */
     uint32_t controls;
     /* The setting on which Explore opens a cell, or EXPERIMENT_NONE to use the option's. */

@@ -96,6 +96,19 @@ static void write_tradeoffs_cell_json(struct json *json, const struct tradeoffs_
     json_close(json, '}');
 }
 
+/* Returns the index of the column that JSON lists at this position. The web page, which gets no
+ * scripts, keeps the order of the screen. */
+static int find_json_column(const struct tradeoffs_report *report, int position, bool has_scripts)
+{
+    if (!has_scripts)
+        return position;
+    for (int appended = 0; appended <= 1; appended++)
+        for (int i = 0; i < report->computed_columns; i++)
+            if (report->table->columns[i].is_appended == appended && position-- == 0)
+                return i;
+    return 0;
+}
+
 static void write_tradeoffs_option_json(struct json *json, const struct tradeoffs_report *report,
                                         int index, bool has_scripts)
 {
@@ -113,8 +126,10 @@ static void write_tradeoffs_option_json(struct json *json, const struct tradeoff
     }
     json_open(json, "cells", '[');
     for (int column = 0; column < report->computed_columns; column++)
-        write_tradeoffs_cell_json(json, report, (struct tradeoffs_cell){index, column},
-                                  has_scripts);
+        write_tradeoffs_cell_json(
+            json, report,
+            (struct tradeoffs_cell){index, find_json_column(report, column, has_scripts)},
+            has_scripts);
     json_close(json, ']');
     json_close(json, '}');
 }
@@ -168,7 +183,8 @@ void explore_write_tradeoffs_json(struct json *json, const char *name,
     write_question_names_json(json, report->experiment);
     write_fields_json(json, report);
     json_open(json, "columns", '[');
-    for (int i = 0; i < report->computed_columns; i++) {
+    for (int position = 0; position < report->computed_columns; position++) {
+        int i = find_json_column(report, position, has_scripts);
         const struct tradeoffs_column *column = &table->columns[i];
         json_open(json, NULL, '{');
         json_string(json, "name", column->name);
