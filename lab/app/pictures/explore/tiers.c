@@ -8,11 +8,12 @@
 #include "lab/app/pictures/explore/shapes.h"
 
 enum {
-    MAX_TIERS = 4,
+    MAX_TIERS = 5,
     TIER_MEMBERS = 2,
     TIER_MIN_COLUMNS = 12,
     TIER_MAX_COLUMNS = 21,
-    TIER_MIN_WIRE_COLUMNS = 5,
+    TIER_MIN_WIRE_COLUMNS = 4,
+    TIERS_MIN_ROWS = 4,
     TIERS_MIN_COLUMNS = 34
 };
 
@@ -28,6 +29,8 @@ struct tier_member {
 struct tier {
     struct tier_member members[TIER_MEMBERS];
     int count;
+    /* This is the previous tier, unless the same servers call both that tier and this one. */
+    const struct tier *callers;
 };
 
 struct tiers {
@@ -72,7 +75,26 @@ static bool tier_calls_replica_group(const struct look *snapshot, const struct t
 static bool is_process_without_tier(const struct tiers *tiers, const struct part *component)
 {
     return catalog[component->kind]->process && component->kind != KIND_SENTINEL &&
-           !tiers_contain_component(tiers, component);
+           component->kind != KIND_ENDPOINT && !tiers_contain_component(tiers, component);
+}
+
+/* Adds the next tier that `callers` use. Returns false if there is none. */
+static bool add_called_tier(const struct frame_context *frame, struct tiers *tiers,
+                            const struct tier *callers)
+{
+    const struct look *snapshot = tiers->snapshot;
+    struct tier next = {.callers = callers};
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count && next.count < TIER_MEMBERS;
+         component++)
+        if (is_process_without_tier(tiers, component) &&
+            (!next.count || component->kind == next.members[0].component->kind) &&
+            tier_calls_replica_group(snapshot, callers, component->family))
+            next.members[next.count++] = (struct tier_member){
+                .component = component, .state = shape_get_component_state(frame, component)};
+    if (next.count > 0)
+        tiers->list[tiers->count++] = next;
+    return next.count > 0;
 }
 
 /* Returns false unless every process belongs to a tier. */
@@ -80,22 +102,19 @@ static bool group_processes_into_tiers(const struct frame_context *frame, struct
 {
     const struct look *snapshot = frame->looks[0];
     const struct part *end = snapshot->parts + snapshot->part_count, *client = look_user(snapshot);
-    *tiers =
-        (struct tiers){.snapshot = snapshot, .list = {{{{.component = client}}, 1}}, .count = 1};
+    *tiers = (struct tiers){.snapshot = snapshot,
+                            .list = {{.members = {{.component = client}}, .count = 1}},
+                            .count = 1};
     if (!client || client->stays || snapshot->omitted_processes)
         return false;
     while (tiers->count < MAX_TIERS) {
-        struct tier next = {0};
-        for (const struct part *component = snapshot->parts;
-             component < end && next.count < TIER_MEMBERS; component++)
-            if (is_process_without_tier(tiers, component) &&
-                tier_calls_replica_group(snapshot, &tiers->list[tiers->count - 1],
-                                         component->family))
-                next.members[next.count++] = (struct tier_member){
-                    .component = component, .state = shape_get_component_state(frame, component)};
-        if (next.count == 0)
+        const struct tier *last = &tiers->list[tiers->count - 1];
+        if (add_called_tier(frame, tiers, last))
+            continue;
+        /* A server needs all its dependencies, but a balancer needs only one backend. */
+        if (!last->callers || last->callers->members[0].component->kind != KIND_SERVER ||
+            !add_called_tier(frame, tiers, last->callers))
             break;
-        tiers->list[tiers->count++] = next;
     }
     for (const struct part *part = snapshot->parts; part < end; part++) {
         tiers->sentinels += part->kind == KIND_SENTINEL;
@@ -114,8 +133,13 @@ static bool are_tiers_redundant(const struct tiers *tiers)
     for (int i = 1; i < tiers->count; i++) {
         const struct tier *tier = &tiers->list[i];
         const struct part *first = tier->members[0].component,
-                          *caller = tier[-1].members[0].component;
+                          *caller = tier->callers->members[0].component;
         const struct look_call *call = find_request_call(tiers->snapshot, caller, first);
+        /* Behind a DNS endpoint, the call to the endpoint says whether the tier is needed. */
+        for (const struct part *part = tiers->snapshot->parts;
+             part < tiers->snapshot->parts + tiers->snapshot->part_count; part++)
+            if (part->kind == KIND_ENDPOINT && part->to == first->id)
+                call = find_request_call(tiers->snapshot, caller, part);
         if (call && (call->optional || call->taken))
             return false;
         if (tier->count > 1 && tier->members[1].component->family != first->family &&
@@ -138,9 +162,9 @@ static void trace_requests_through_tiers(const struct frame_context *frame, stru
     struct tier_member *client = &tiers->list[0].members[0];
     client->called = frame_context_client_is_active(frame, 0, client->component);
     for (int i = 1; i < tiers->count; i++)
-        for (int from = 0; from < tiers->list[i - 1].count; from++)
+        for (int from = 0; from < tiers->list[i].callers->count; from++)
             for (int to = 0; to < tiers->list[i].count; to++) {
-                const struct tier_member *caller = &tiers->list[i - 1].members[from];
+                const struct tier_member *caller = &tiers->list[i].callers->members[from];
                 struct tier_member *callee = &tiers->list[i].members[to];
                 const struct look_call *call =
                     find_request_call(tiers->snapshot, caller->component, callee->component);
@@ -153,8 +177,9 @@ static void trace_requests_through_tiers(const struct frame_context *frame, stru
     for (int i = tiers->count - 1; i >= 0; i--) {
         struct tier *tier = &tiers->list[i];
         bool any_succeeds = false;
-        bool has_no_backend = i > 0 && tier[-1].members[0].component->kind == KIND_BALANCER &&
-                              is_tier_sending_requests(tier - 1) && !is_tier_sending_requests(tier);
+        bool has_no_backend = i > 0 && tier->callers->members[0].component->kind == KIND_BALANCER &&
+                              is_tier_sending_requests(tier->callers) &&
+                              !is_tier_sending_requests(tier);
         for (int k = 0; k < tier->count; k++) {
             struct tier_member *member = &tier->members[k];
             bool rejects_writes = redis_has_role(tiers->snapshot, member->component, "replica") &&
@@ -203,6 +228,8 @@ static const char *format_member_status(struct frame_context *frame, const struc
                       SAY(UI_WARN("errors"), UI_WARN("에러")));
     if (member->called && redis_has_role(tiers->snapshot, component, "master"))
         return SAY("master", "마스터");
+    if (redis_has_role(tiers->snapshot, component, "primary"))
+        return UI_FIT(columns, SAY("primary", "프라이머리"), SAY("up", "정상"));
     if (member->called && tiers->snapshot->status.response == STATUS_ONLY_ERRORS)
         return SAY(UI_WARN("errors"), UI_WARN("에러"));
     if (member->called)
@@ -210,7 +237,8 @@ static const char *format_member_status(struct frame_context *frame, const struc
     if (member->ejected)
         return UI_FIT(columns, SAY(UI_WARN("unhealthy"), UI_WARN("헬스 체크 실패")),
                       SAY(UI_WARN("failing"), UI_WARN("비정상")));
-    if (redis_has_role(tiers->snapshot, component, "replica"))
+    if (redis_has_role(tiers->snapshot, component, "replica") ||
+        redis_has_role(tiers->snapshot, component, "standby"))
         return SAY("replica", "레플리카");
     bool is_master = tier->count > 1 && redis_has_role(tiers->snapshot, component, "master");
     if (is_master && index > 0 &&
@@ -229,7 +257,7 @@ static const char *format_member_status(struct frame_context *frame, const struc
 static enum ui_wire_state get_inbound_wire_state(const struct tier *tier, int index)
 {
     const struct tier_member *member = &tier->members[index];
-    bool path_ends = is_tier_sending_requests(tier - 1) && is_tier_down(tier);
+    bool path_ends = is_tier_sending_requests(tier->callers) && is_tier_down(tier);
     if (member->state)
         return member->called || path_ends ? WIRE_FAILING : WIRE_UNUSED;
     if (member->ejected)
@@ -298,6 +326,8 @@ static void draw_tier_boxes(struct frame_context *frame, const struct tiers *tie
                              .component = member->component->name,
                              .border = member->state ? STYLE_BAD : STYLE_TEXT,
                              .lines = {status}};
+        if (member->component->kind == KIND_MYSQL)
+            box.tag = "MySQL";
         if (member->component->kind == KIND_STORE) {
             box.tag = "Redis";
             if (tiers->sentinels && i == tier->count - 1)
@@ -372,8 +402,11 @@ static void draw_tiers_left_to_right(struct frame_context *frame, struct tiers *
 {
     assert(tiers->count > 1);
     int gaps = tiers->count - 1, middle = (canvas->rows - 1) / 2;
-    int wire = canvas->columns >= 100 ? 10 : TIER_MIN_WIRE_COLUMNS;
+    int wire = canvas->columns >= 100 ? 10 : 5;
+    if (tiers->count == MAX_TIERS)
+        wire = ui_max(wire / 2, TIER_MIN_WIRE_COLUMNS);
     int width = ui_min((canvas->columns - gaps * wire) / tiers->count, TIER_MAX_COLUMNS);
+    width = ui_max(width, TIER_MIN_COLUMNS);
     int step = ui_min((canvas->columns - width) / gaps, 2 * TIER_MAX_COLUMNS);
     int left = (canvas->columns - width - gaps * step) / 2;
     int spread = canvas->rows >= 7 ? 2 : 1, rows = canvas->rows >= 5 ? 3 : 1;
@@ -385,7 +418,10 @@ static void draw_tiers_left_to_right(struct frame_context *frame, struct tiers *
             tier->members[k].area = (struct rect){middle + (k ? spread : -spread) - rows / 2,
                                                   left + i * step, rows, width};
         draw_tier_boxes(frame, tiers, tier, canvas);
-        if (i > 0)
+        /* A wire would suggest that one dependency calls the other. */
+        if (i > 0 && tier->callers != tier - 1)
+            ui_text(canvas, middle, left + i * step - (step - width + 1) / 2, 0, STYLE_MUTED, "+");
+        else if (i > 0)
             draw_tier_wires(frame, tier, canvas);
     }
 }
@@ -398,12 +434,14 @@ static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *
 {
     bool spaced = canvas->rows >= 2 * tiers->count - 1;
     int step = 1 + spaced, top = (canvas->rows - 1 - step * (tiers->count - 1)) / 2;
+    /* If one row is missing, the users are left out. */
+    int first = canvas->rows < tiers->count;
     int half = ui_min(canvas->columns / 2, 26), left = (canvas->columns - 2 * half) / 2;
-    for (int i = 0; i < tiers->count; i++) {
+    for (int i = first; i < tiers->count; i++) {
         struct tier *tier = &tiers->list[i];
         for (int k = 0; k < tier->count; k++) {
             struct tier_member *member = &tier->members[k];
-            int width = tier->count > 1 ? half - 1 : 2 * half - 1, row = top + i * step;
+            int width = tier->count > 1 ? half - 1 : 2 * half - 1, row = top + (i - first) * step;
             member->area = (struct rect){row, left + k * half + 1, 1, width};
             const char *title = format_member_title(frame, tiers, member->component, width - 4);
             draw_member_label(
@@ -413,6 +451,8 @@ static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *
             int column = spaced ? member->area.column + width / 2 : member->area.column - 1;
             if (state == WIRE_FAILING)
                 ui_text(canvas, row - spaced, column, 0, STYLE_BAD | STYLE_BOLD, "×");
+            else if (state == WIRE_FLOWING && tier->callers != tier - 1)
+                ui_text(canvas, row - spaced, column, 0, STYLE_FLOW, "+");
             else if (state == WIRE_FLOWING)
                 ui_text(canvas, row - spaced, column, 0, STYLE_FLOW, spaced ? "▼" : "▶");
             else if (spaced && i > 0)
@@ -424,7 +464,7 @@ static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *
 bool tiers_draw_system(struct frame_context *frame, struct canvas *canvas)
 {
     struct tiers tiers;
-    if (canvas->rows < MAX_TIERS || canvas->columns < TIERS_MIN_COLUMNS ||
+    if (canvas->rows < TIERS_MIN_ROWS || canvas->columns < TIERS_MIN_COLUMNS ||
         !group_processes_into_tiers(frame, &tiers) || !are_tiers_redundant(&tiers))
         return false;
     trace_requests_through_tiers(frame, &tiers);
