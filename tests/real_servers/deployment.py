@@ -126,7 +126,8 @@ class Deployment:
             redis["sentinel.master"] = "shop"
             redis["sentinel.nodes"] = ",".join(f"{self.addresses[name]}:{SENTINEL_PORT}" for name in settings["via"].split(","))
         else:
-            redis["host"] = self.addresses[settings["calls"]]
+            # Redis is the first call. The real server leaves out a database that follows it.
+            redis["host"] = self.addresses[settings["calls"].split(",")[0]]
         *launcher, classpath, main = java(self.workspace, "outage.tradeoffs.OrderServer")
         properties = [f"server.address={self.addresses[server.name]}", f"server.port={HTTP_PORT}"]
         properties.append(f"order.bytes={quantity(settings.get('calls_value', '100B')):.0f}")

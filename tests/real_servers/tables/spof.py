@@ -4,6 +4,7 @@ from tradeoff_table import Measured, Table, comparison, unmeasured
 from workspace import Workspace
 
 unmeasured("spof", "cost", "a sum of list prices")
+unmeasured("spof", "mysql", "the real system has no MySQL, whose failover time depends on the tool that promotes the replica")
 
 
 def measure_downtime(workspace: Workspace, table: Table, column: str) -> list[Measured]:
