@@ -60,9 +60,10 @@ def connection_close_moves_time_wait_to_the_server(workspace: Workspace, header:
     expect_equal(workspace.run("ss", "-Htan", "src", f"{LOOPBACK}:{client_port}", "dst", f"{LOOPBACK}:{port}"), "", "the client's socket")
 
 
-@check("08 keepalive_timeout 2s;", "08 Connection: keep-alive", "08 keepalive_timeout 75s;", "keep-alive.lab traffic")
-def only_the_server_decides_its_idle_timeout(workspace: Workspace, short: str, header: str, long: str, rows: dict[str, str]) -> None:
-    expect_equal(set(rows.values()), {short}, "the timeouts in the experiment")
+@check("08 Connection: keep-alive", "08 keepalive_timeout 75s;", "keep-alive.lab keepalive=header")
+def only_the_server_decides_its_idle_timeout(workspace: Workspace, header: str, long: str, row: str) -> None:
+    expect_equal(row, header, "the header in the experiment")
+    short = "keepalive_timeout 2s;"
     short_port, long_port = start_nginx(workspace, short + RESPOND), start_nginx(workspace, long + RESPOND)
     kept = workspace.connect(long_port)
     request(kept)

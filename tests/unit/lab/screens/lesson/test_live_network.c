@@ -37,19 +37,19 @@ static void the_tcp_handshake_pictures_match_the_run(void **state)
 static void check_request_crosses_fin(struct lab *lab)
 {
     watch_until(lab, 2200);
-    assert_draws(lab, "1.00 of 1.95 s");
-    assert_draws(lab, "1.05 of 2.00 s");
-    watch_until(lab, 3170);
+    assert_draws(lab, "1.00 of 59.95 s");
+    assert_draws(lab, "1.05 of 60.00 s");
+    watch_until(lab, 61170);
     assert_int_equal(times_drawn(lab, "●"), 2);
     assert_omits(lab, "too late");
     assert_int_equal(large_number(lab), 0);
     skip_to_result(lab);
-    assert_draws(lab, "arrives at 3.20 s │◀");
+    assert_draws(lab, "arrives at 61.20 s │◀");
     assert_draws(lab, "▶  both sent   ◀");
     assert_draws(lab, "─ both arrive  ─");
-    assert_draws(lab, "sent at 3.15 s │─");
-    assert_draws(lab, "idle timeout at 3.15 s");
-    assert_draws(lab, "too late at 3.20 s");
+    assert_draws(lab, "sent at 61.15 s │─");
+    assert_draws(lab, "idle timeout at 61.15 s");
+    assert_draws(lab, "too late at 61.20 s");
     assert_int_equal(large_number(lab), 1);
 }
 

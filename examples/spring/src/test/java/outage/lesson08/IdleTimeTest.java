@@ -1,5 +1,6 @@
 package outage.lesson08;
 
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,9 +22,7 @@ class IdleTimeTest {
     private final DisposableServer server = HttpServer.create().host("127.0.0.1").port(0)
         .doOnChannelInit((observer, channel, address) -> accepted.add(channel))
         .handle((request, response) -> response.sendString(Mono.just("ok"))).bindNow();
-    // real: maxIdleTime(Duration.ofSeconds(1))
-    private final ConnectionProvider.Builder builder =
-        ConnectionProvider.builder("api").maxIdleTime(Duration.ofSeconds(1));
+    private final ConnectionProvider.Builder builder = ConnectionProvider.builder("api");
     private ConnectionProvider pool;
 
     @AfterEach
@@ -34,9 +33,10 @@ class IdleTimeTest {
 
     @Test
     void expiredConnectionStaysOpenUntilTheNextRequestReplacesIt() throws InterruptedException {
-        pool = builder.build();
+        // real: maxIdleTime(ofSeconds(15))
+        pool = builder.maxIdleTime(ofSeconds(15)).build();
         sendRequest();
-        Thread.sleep(1500);
+        Thread.sleep(15_500);
         assertThat(accepted.get(0).isActive()).isTrue();
 
         sendRequest();
@@ -46,7 +46,7 @@ class IdleTimeTest {
 
     @Test
     void backgroundEvictionNeedsNoRequest() {
-        pool = builder.evictInBackground(Duration.ofMillis(100)).build();
+        pool = builder.maxIdleTime(ofSeconds(1)).evictInBackground(Duration.ofMillis(100)).build();
         sendRequest();
         await().atMost(Duration.ofMinutes(1)).until(() -> !accepted.get(0).isActive());
     }

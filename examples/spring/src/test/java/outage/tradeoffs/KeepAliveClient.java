@@ -16,6 +16,7 @@ import reactor.netty.resources.ConnectionProvider;
  * Sends HTTPS requests in turn with WebClient on Reactor Netty. Its argument is the server's certificate.
  * Each input line, "PORT KEEP_ALIVE MAX_IDLE_MILLIS REQUESTS PAUSE_MILLIS", starts with an empty pool. Its numbered
  * reply lists each request's latency in seconds, or "failed". An idle time of 0 keeps the default, which is unlimited.
+ * The lines run concurrently, because their pauses can take minutes.
  */
 public final class KeepAliveClient {
     private KeepAliveClient() {
@@ -28,8 +29,18 @@ public final class KeepAliveClient {
             int port = input.nextInt();
             ConnectionProvider pool = createPool(input.nextBoolean(), input.nextLong());
             HttpClient http = HttpClient.create(pool).secure(spec -> spec.sslContext(tls));
-            System.out.println("reply " + number + ": " + sendRequests(http, port, input.nextInt(), input.nextLong()));
-            pool.dispose();
+            int requests = input.nextInt();
+            long pauseMillis = input.nextLong();
+            String prefix = "reply " + number + ": ";
+            new Thread(() -> {
+                try {
+                    System.out.println(prefix + sendRequests(http, port, requests, pauseMillis));
+                } catch (InterruptedException interrupted) {
+                    Thread.currentThread().interrupt();
+                } finally {
+                    pool.dispose();
+                }
+            }).start();
         }
     }
 
@@ -40,7 +51,8 @@ public final class KeepAliveClient {
         return pool.build();
     }
 
-    private static String sendRequests(HttpClient http, int port, int requests, long pauseMillis) throws Exception {
+    private static String sendRequests(HttpClient http, int port, int requests, long pauseMillis)
+            throws InterruptedException {
         Semaphore released = new Semaphore(0);
         var connector = new ReactorClientHttpConnector(http.doOnDisconnected(connection -> released.release()));
         WebClient client = WebClient.builder().baseUrl("https://127.0.0.1:" + port).clientConnector(connector).build();
