@@ -8,18 +8,21 @@ from pathlib import Path
 from lessons import Line
 
 REAL = re.compile(r'\sreal=(?:"((?:[^"\\]|\\.)*)"|(\S+))')
+EARLIER = re.compile(r"^tradeoffs include \S+ (\S+) earlier\b", re.M)
 
 
 def read_real_strings(root: Path) -> dict[str, Line]:
     strings = {}
-    for path in sorted(root.glob("lessons/experiments/*.lab")):
+    folder = root / "lessons/experiments"
+    paths = sorted(folder.glob("*.lab"))
+    for path in paths + [folder / name for path in paths for name in EARLIER.findall(path.read_text(encoding="utf-8"))]:
         setting = ""
         for number, line in enumerate(path.read_text(encoding="utf-8").split("\n"), 1):
             words = line.split()
             if words[:1] == ["control"]:
                 setting = words[1]
             elif words[:1] == ["value"] and (real := REAL.search(line)):
-                strings[f"{path.name} {setting}={words[1]}"] = Line(path, number, real[2] or re.sub(r"\\(.)", r"\1", real[1]))
+                strings[f"{path.relative_to(folder)} {setting}={words[1]}"] = Line(path, number, real[2] or re.sub(r"\\(.)", r"\1", real[1]))
     return strings
 
 

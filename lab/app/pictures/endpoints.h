@@ -2,6 +2,8 @@
 #ifndef LAB_APP_PICTURES_ENDPOINTS_H
 #define LAB_APP_PICTURES_ENDPOINTS_H
 
+#include <string.h>
+
 #include "lab/app/history/ladders.h"
 #include "lab/app/pictures/map.h"
 #include "lab/app/pictures/picture.h"
@@ -59,6 +61,13 @@ const char *styled_count(struct frame_context *frame, int64_t count, enum style 
 
 /* Converts nanoseconds to the unit of the question. */
 int64_t question_time(const struct frame_context *frame, int64_t time_ns);
+
+/* Whether the server's thread limit is that of STOMP's handlers, and not that of Tomcat. */
+static inline bool has_handler_thread_limit(const struct look *snapshot)
+{
+    const char *setting = snapshot->walls.threads_setting;
+    return setting && strcmp(setting, "inbound_threads") == 0;
+}
 
 #define MAX_CHAT_SERVERS 4
 /* Finds the servers that accept WebSockets.  Returns 0 if there are more than MAX_CHAT_SERVERS. */

@@ -82,6 +82,16 @@ static const char *usage_text(struct frame_context *frame, const struct wall_use
                       : frame_context_print(frame, "%s%s", used, unit);
 }
 
+static const char *get_resource_label(struct frame_context *frame, const struct look *snapshot,
+                                      const struct server_resource *resource)
+{
+    if (resource->limit_kind == WALL_THREADS && snapshot->walls.loops && !frame->unanswered)
+        return SAY("loops", "루프");
+    if (resource->limit_kind == WALL_THREADS && has_handler_thread_limit(snapshot))
+        return SAY("handlers", "핸들러");
+    return frame_context_translate(frame, &resource->label);
+}
+
 /* Hidden resources have the highest priority, and nearly exhausted ones come next. */
 static int collect_meters(struct frame_context *frame, const struct system *system, int columns,
                           struct ui_meter *meters, int *priorities)
@@ -134,8 +144,7 @@ static int collect_meters(struct frame_context *frame, const struct system *syst
         priorities[count] =
             hidden ? 20 : resource->priority[system->has_requests] + (exhausted ? 10 : 0);
         meters[count++] = (struct ui_meter){
-            .label = loops && !frame->unanswered ? SAY("loops", "루프")
-                                                 : frame_context_translate(frame, &resource->label),
+            .label = get_resource_label(frame, snapshot, resource),
             .value = hidden ? UI_HIDDEN : UI_FIT(value_columns, long_value, short_value),
             .used = hidden ? 0 : (int64_t)use.used,
             .total = (int64_t)use.limit,
@@ -269,7 +278,9 @@ static struct ui_node backlog_node(struct frame_context *frame, const struct sys
     const struct look *snapshot = system->snapshot;
     int64_t queued =
         look_number(snapshot, look_part_id(snapshot, system->server->machine), "tcp_established") -
-        look_number(snapshot, system->server, "connections");
+        look_number(snapshot, system->server, "connections") -
+        look_number(snapshot, system->server, "pool_active") -
+        look_number(snapshot, system->server, "pool_idle");
     struct ui_node node = {
         .box = {.title = SAY("accept backlog", "accept 백로그"), .name = "queue"},
         .columns = 21,
@@ -349,7 +360,7 @@ static int build_requests_chain(struct frame_context *frame, unsigned side,
     bool hidden = metric_is_hidden(snapshot, system->server, "queued");
     nodes[1].box.short_lines[0] = PRINT("%s", "%s건", count);
     /* The queue holds one message per WebSocket, so it stops growing before the backlog does. */
-    if (system->users->stays && !hidden && queued &&
+    if (system->users->stays && !hidden && queued && !has_handler_thread_limit(snapshot) &&
         queued + look_number(snapshot, system->server, "threads_busy") >= users)
         nodes[1].box.lines[1] = SAY("more in sockets", "+ 소켓 버퍼");
     /* The grid holds a second's requests, and half of the screen has no room for its legend. */

@@ -53,7 +53,7 @@ def jcmd_shows_the_threads_of_tomcat(workspace: Workspace, block: str) -> None:
     tomcat.stop()
 
 
-@check("websocket.lab memory", lesson="09")
+@check("questions/echo.lab memory", lesson="09")
 def xmx_sets_the_heap_of_each_host(workspace: Workspace, rows: dict[str, str]) -> None:
     heap_mib = {"512m": 256, "2g": 1536, "4g": 3072, "8g": 6144}
     for value, option in rows.items():

@@ -20,6 +20,8 @@ CPU_SATURATED = 0.9
 MEMORY_BATCH = 100
 # The kernel's memory for a socket is not part of the process's resident memory.
 SOCKET_BYTES = 3750
+# The rest of the server's base memory stands for the OS.
+JVM_BASE_BYTES = 200 * 2**20
 # The optimizing compiler needs a minute of warm-up, which is worth it only where the CPU decides.
 QUICK_COMPILER = "-XX:TieredStopAtLevel=1"
 DATABASE_NUMBERS = itertools.count()
@@ -38,7 +40,7 @@ class Chat:
     def __init__(self, workspace: Workspace, script: Script, *options: str) -> None:
         chat, crowd = (script.components[name].settings for name in ("chat", "crowd"))
         # This is the RAM that the OS leaves, so the default heap is not a quarter of it.
-        self.ram = quantity(script.components["chat-1"].settings["ram"])
+        self.ram = quantity(script.components["chat-1"].settings["ram"]) - (quantity(chat["base_memory"]) - JVM_BASE_BYTES)
         self.compresses = chat.get("permessage-deflate") != "no"
         profiles = ["stomp-threads"] * ("inbound_threads" in chat) + ["no-compression"] * (not self.compresses)
         flags = ["-XX:+UseG1GC", f"-XX:MaxRAM={self.ram:.0f}", f"-Xmx{quantity(chat['heap']):.0f}",

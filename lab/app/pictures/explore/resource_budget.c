@@ -20,7 +20,7 @@ struct budget {
     const struct server_memory *memory;
     const struct part *users, *server, *host;
     int64_t connected, not_connected;
-    bool down, out_of_memory, oom_killed, has_traffic;
+    bool down, out_of_memory, oom_killed, has_traffic, is_stomp;
 };
 
 static bool read_memory_budget(const struct frame_context *frame, unsigned side,
@@ -41,6 +41,7 @@ static bool read_memory_budget(const struct frame_context *frame, unsigned side,
     budget->down = frame_context_is_dead(frame, side, budget->server);
     budget->out_of_memory = !budget->down && budget->limits[WALL_HEAP].full &&
                             look_number(snapshot, budget->server, "oom") > 0;
+    budget->is_stomp = look_setting(snapshot, budget->server, "stack") == STACK_STOMP;
     budget->has_traffic =
         !budget->users->stays || look_setting(snapshot, budget->users, "send") > 0;
     budget->connected = look_number(snapshot, budget->users, "connections");
@@ -223,10 +224,12 @@ static int collect_limit_meters(struct frame_context *frame, const struct budget
 {
     static const enum server_wall kinds[BUDGET_LIMITS] = {WALL_CONNECTIONS, WALL_FILES,
                                                           WALL_THREADS, WALL_CPU};
-    const char *labels[BUDGET_LIMITS] = {"maxConnections", SAY("open files", "열린 파일"),
-                                         budget->snapshot->walls.loops
-                                             ? SAY("event loops", "이벤트 루프")
-                                             : SAY("threads", "스레드"),
+    const char *threads = SAY("threads", "스레드");
+    if (budget->snapshot->walls.loops)
+        threads = SAY("event loops", "이벤트 루프");
+    else if (has_handler_thread_limit(budget->snapshot))
+        threads = SAY("handlers", "핸들러");
+    const char *labels[BUDGET_LIMITS] = {"maxConnections", SAY("open files", "열린 파일"), threads,
                                          "CPU"};
     if (budget->down || budget->out_of_memory)
         return 0;
@@ -313,6 +316,11 @@ static void draw_server_memory_box(struct frame_context *frame, unsigned side,
         box.state = SAY("RAM full: OOM kill", "RAM 부족: OOM kill");
         if (frame->exploring) /* The chart below shows that the memory is free by now. */
             box.title = SAY("memory at the kill", "종료 직전 메모리");
+    }
+    if (budget->is_stomp && budget->has_traffic && !budget->down) {
+        int64_t queued = look_number(budget->snapshot, budget->server, "inbound_queued");
+        box.legend = PRINT("STOMP queue: %s waiting", "STOMP 큐: %s건 대기",
+                           styled_count(frame, queued, STYLE_WARN));
     }
     struct rect inside = ui_box(canvas, area, &box);
     struct ui_meter meters[BUDGET_MAX_METERS];

@@ -46,6 +46,19 @@ static void a_saturated_pool_has_a_meter(void **unused)
     expect_text("10 of 10");
 }
 
+static void a_stomp_server_shows_its_handlers_and_their_queue(void **unused)
+{
+    (void)unused;
+    open_run("budget", browsers,
+             "set chat stack=stomp external=50ms\nset crowd connections=200 send=1/s");
+    run_until(3000);
+    draw_picture_at_all_sizes();
+    expect_text("handlers");
+    expect_text("4 of 4");
+    expect_text("STOMP queue: ");
+    assert_text_count(0, "STOMP queue: 0");
+}
+
 static void unfinished_handshakes_count_as_sockets_and_not_as_users(void **unused)
 {
     (void)unused;
@@ -65,6 +78,7 @@ int main(void)
         cmocka_unit_test(compression_takes_ram_from_the_heap),
         cmocka_unit_test(an_oom_kill_shows_what_filled_the_ram_until_the_restart),
         cmocka_unit_test(a_saturated_pool_has_a_meter),
+        cmocka_unit_test(a_stomp_server_shows_its_handlers_and_their_queue),
         cmocka_unit_test(unfinished_handshakes_count_as_sockets_and_not_as_users),
     };
     return cmocka_run_group_tests(tests, NULL, close_run);

@@ -25,41 +25,37 @@ static void check_tomcat_stops_accepting(struct lab *lab)
     assert_omits(lab, "NOT ACCEPTING");
     assert_omits(lab, "accept backlog");
     assert_draws(lab, "CPU: new connections");
-    watch_until(lab, 60000);
+    watch_until(lab, 58000);
     assert_int_equal(large_number(lab), metric(lab, "crowd.gave_up"));
     assert_draws(lab, "NOT ACCEPTING");
-    assert_draws(lab, "0.7 of 3 GiB");
+    assert_draws(lab, "0.9 of 1 GiB");
     assert_draws_metric(lab, "crowd.connecting", "waiting");
     assert_draws_metric(lab, "crowd.gave_up", "timed out");
     assert_int_equal(metric(lab, "crowd.connections") + metric(lab, "crowd.connecting") +
                          metric(lab, "crowd.gave_up"),
                      lab->model.look.crowd.started_count);
-    assert_in_range(metric(lab, "crowd.waits"), 9990 * MS_NS, 10 * SECOND_NS);
+    assert_in_range(metric(lab, "crowd.waits"), 29990 * MS_NS, 30 * SECOND_NS);
     assert_int_equal(metric(lab, "crowd.last_connects"), 0);
     skip_to_result(lab);
     assert_draws(lab, "8,192 connected");
     assert_draws(lab, "accept backlog");
     assert_draws(lab, "101 queued");
     assert_omits(lab, "CPU: new connections");
-    assert_draws(lab, "51,808 timed out");
+    assert_draws(lab, "1,808 timed out");
 }
 
 static void check_queue_grows(struct lab *lab)
 {
     assert_draws(lab, "?");
     assert_omits(lab, "queue");
-    watch_until(lab, 1000);
-    assert_draws(lab, "more connecting");
-    watch_until(lab, 5520);
-    assert_in_range(metric(lab, "chat.threads_busy"), 50, 150);
-    assert_draws_metric(lab, "chat.threads_busy", "of 200");
-    assert_omits(lab, "SATURATED");
+    assert_omits(lab, "DB pool");
+    watch_until(lab, 13000);
+    assert_draws(lab, "STOMP queue: 0 waiting");
+    assert_draws_metric(lab, "chat.inbound_busy", "of 32");
     watch_until(lab, 19000);
-    assert_draws(lab, "200 of 200");
-    assert_draws(lab, "SATURATED");
-    assert_omits(lab, "users connecting");
-    assert_draws(lab, "4,400/s");
-    assert_draws_metric(lab, "chat.queued", "waiting");
+    assert_draws(lab, "32 of 32");
+    assert_draws(lab, "10 of 10");
+    assert_draws_metric(lab, "chat.inbound_queued", "waiting");
     assert_int_equal(large_number(lab), metric(lab, "crowd.last_latency_p50") / (int64_t)MS_NS);
     skip_to_result(lab);
     assert_in_range(large_number(lab), 850, 1100);
@@ -305,21 +301,28 @@ static void a_picture_without_its_components_falls_back_to_the_map(void **state)
     close_lab(lab);
 }
 
+#define ECHO_SERVER                                                                                \
+    "network latency=0.5ms\nmachine chat-1 cores=2 ram=4GiB\n"                                     \
+    "machine users-1 ip_local_port_range=\"1024 65535\"\n"                                         \
+    "add server chat on chat-1 stack=tomcat websocket=yes heap=3GiB base_memory=124MiB\n"          \
+    "add client crowd on users-1 to=chat op=ws connections=1 connect_rate=1000/s send=0/s "        \
+    "room=1 timeout=10s\n"
+
 static void only_tomcat_runs_out_of_memory(void **state)
 {
     (void)state;
-    static const struct scenario scenario = {
-        .lesson = "09-connections",
-        .view = "walls",
-        .script = "set crowd permessage-deflate=no\n"
-                  "variant tomcat set chat maxConnections=unlimited\n"
-                  "variant netty set chat stack=netty\n"
-                  "at 1s set crowd connections=50000\n"
-                  "run 62s\n",
-        .fault = "set crowd connections=50000",
-        .answer = "tomcat:crowd.connections",
-        .unit = "connections",
-        .watch = "worst-moment 61.2s\n"};
+    static const struct scenario scenario = {.lesson = "09-connections",
+                                             .view = "walls",
+                                             .script = ECHO_SERVER
+                                             "set crowd permessage-deflate=no\n"
+                                             "variant tomcat set chat maxConnections=unlimited\n"
+                                             "variant netty set chat stack=netty\n"
+                                             "at 1s set crowd connections=50000\n"
+                                             "run 62s\n",
+                                             .fault = "set crowd connections=50000",
+                                             .answer = "tomcat:crowd.connections",
+                                             .unit = "connections",
+                                             .watch = "worst-moment 61.2s\n"};
     struct lab *lab = scenario_open(&scenario);
     watch_until(lab, 30000);
     assert_omits(lab, "OutOfMemoryError");
@@ -339,12 +342,12 @@ static void event_loops_keep_up_where_threads_run_out(void **state)
     static const struct scenario scenario = {
         .lesson = "09-connections",
         .view = "walls",
-        .script = "set crowd connections=4000 permessage-deflate=no\n"
-                  "set chat external=50ms\n"
-                  "variant mvc\n"
-                  "variant flux set chat stack=netty loops=2 external_blocks=no\n"
-                  "at 10s set crowd send=2/s\n"
-                  "run 13s\n",
+        .script = ECHO_SERVER "set crowd connections=4000 permessage-deflate=no\n"
+                              "set chat external=50ms\n"
+                              "variant mvc\n"
+                              "variant flux set chat stack=netty loops=2 external_blocks=no\n"
+                              "at 10s set crowd send=2/s\n"
+                              "run 13s\n",
         .fault = "set crowd send=2/s",
         .answer = "flux:crowd.throughput",
         .unit = "messages",

@@ -61,7 +61,7 @@ class ChatTest {
     @Test
     void eachLimitOfTheExperimentReachesTomcat() {
         Map<String, Integer> limits = Map.of("500", 500, "default", 8192, "none", 100_000);
-        RealStrings.readAll("websocket.lab limit").forEach((value, property) -> {
+        RealStrings.readAll("questions/echo.lab limit").forEach((value, property) -> {
             try (var app = tomcat().set("server.tomcat.max-connections", 1).set(property).start();
                     Users users = new Users(app, 2)) {
                 assertThat(users.connected()).isEqualTo(2);
