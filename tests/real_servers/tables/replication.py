@@ -1,11 +1,15 @@
 """The tables of Sentinel, on real Redis servers, Sentinels and Lettuce."""
 from deployment import Outcome, run_column
-from tradeoff_table import Measured, Table, comparison
+from tradeoff_table import Measured, Table, comparison, unmeasured
 from workspace import Workspace, expect
 
 # The fault can come anywhere between two pings, and the election can come a second earlier or later.
 NOISE_S = 1.5
 ORDERS_PER_S = 50
+
+unmeasured("replication", "cost", "it comes from a price list")
+for setup in ("single", "replica"):
+    unmeasured("replication", "lost", "lost orders are counted on the final master, and this run ends without one", setup)
 
 
 def compare_downtime(column: str, outcomes: dict[str, Outcome], noise_s: float = NOISE_S) -> Measured:
@@ -15,6 +19,12 @@ def compare_downtime(column: str, outcomes: dict[str, Outcome], noise_s: float =
 def compare_loss(column: str, outcomes: dict[str, Outcome]) -> Measured:
     expect(all(outcome.lost is not None for outcome in outcomes.values()), "a run ended without a master")
     return Measured(column, {option: outcome.lost or 0 for option, outcome in outcomes.items()}, close=True, noise=NOISE_S * ORDERS_PER_S)
+
+
+@comparison("replication", question="failover")
+def setups_with_a_dead_master(workspace: Workspace, table: Table) -> list[Measured]:
+    outcomes = run_column(workspace, table, "host")
+    return [compare_downtime("host", outcomes), compare_loss("lost", {"sentinel": outcomes["sentinel"]})]
 
 
 @comparison("replication")

@@ -33,7 +33,7 @@ class SlotMapTest {
                 assertThat(refresh(defaults).isPeriodicRefreshEnabled()).isFalse();
                 assertThat(refresh(fixed).getAdaptiveRefreshTriggers()).isNotEmpty();
                 assertThat(refresh(fixed).isPeriodicRefreshEnabled()).isTrue();
-                assertThat(refresh(fixed).getRefreshPeriod()).hasSeconds(30);
+                assertThat(refresh(fixed).getRefreshPeriod()).hasSeconds(5);
                 awaitSuccess(defaults);
                 awaitSuccess(fixed);
 
