@@ -265,14 +265,14 @@ static void the_timeline_is_red_until_sentinel_replaces_a_dead_master(void **sta
     (void)state;
     static const struct scenario scenario = {.lesson = "05-referees",
                                              .view = "sentinels",
-                                             .fault = "kill red",
-                                             .answer = "orders.refused",
+                                             .fault = "power-cut redis-1",
+                                             .answer = "orders.failed",
                                              .unit = "orders"};
     struct lab *lab = scenario_open(&scenario);
     reach(lab, 1, 0, AT_RESULT);
-    run_to(lab, 39900);
+    run_to(lab, 45900);
     assert_int_equal(track_style(lab, 33000), STYLE_BAD);
-    assert_int_equal(track_style(lab, 38500), STYLE_FLOW);
+    assert_int_equal(track_style(lab, 44500), STYLE_FLOW);
     close_lab(lab);
 }
 
