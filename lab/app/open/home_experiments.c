@@ -11,19 +11,22 @@
 
 #define MORE_VALUES " ..."
 
-struct home_experiments *home_get_experiments(const struct model *model)
+struct home_experiments *home_get_loaded_experiments(const struct model *model)
 {
     static const struct state_type type = {sizeof(struct home_experiments)};
     return model_state(model, &type);
 }
 
-void home_read_experiments(struct model *model)
+static void load_experiments(const struct model *model, bool is_featured)
 {
-    struct home_experiments *experiments = home_get_experiments(model);
+    struct home_experiments *experiments = home_get_loaded_experiments(model);
     uint32_t count;
     struct content *files = content_paths_list(SHELF_EXPERIMENTS, &count);
     uint32_t featured_count = content_paths_order(SHELF_EXPERIMENTS, files, count, NULL);
     for (uint32_t i = 0; i < count && i < EXPERIMENTS_BUILT_IN_MAX && !files[i].own; i++) {
+        if ((i < featured_count) != is_featured ||
+            experiments->searchable_count == EXPERIMENTS_BUILT_IN_MAX)
+            continue;
         char error_text[LINE_BYTES] = "";
         struct experiment *experiment =
             experiment_open_listed(files[i].path, model->language, &TEXT(error_text));
@@ -31,14 +34,29 @@ void home_read_experiments(struct model *model)
             continue;
         experiments->built_in_indexes[experiments->searchable_count] = (uint8_t)i;
         experiments->items[experiments->searchable_count++] = experiment;
-        experiments->count += i < featured_count;
+        experiments->count += is_featured;
     }
     content_paths_free(files, count);
 }
 
+void home_read_experiments(struct model *model)
+{
+    load_experiments(model, true);
+    home_get_loaded_experiments(model)->has_unloaded = true;
+}
+
+struct home_experiments *home_get_experiments(const struct model *model)
+{
+    struct home_experiments *experiments = home_get_loaded_experiments(model);
+    if (experiments->has_unloaded)
+        load_experiments(model, false);
+    experiments->has_unloaded = false;
+    return experiments;
+}
+
 void home_release_experiments(struct model *model)
 {
-    struct home_experiments *experiments = home_get_experiments(model);
+    struct home_experiments *experiments = home_get_loaded_experiments(model);
     for (uint32_t i = 0; i < experiments->searchable_count; i++)
         experiment_free(experiments->items[i]);
     *experiments = (struct home_experiments){0};
@@ -46,8 +64,10 @@ void home_release_experiments(struct model *model)
 
 int home_find_experiment(const struct model *model, const char *name)
 {
-    const struct home_experiments *experiments = home_get_experiments(model);
-    for (uint32_t i = 0; i < experiments->searchable_count; i++)
+    const struct home_experiments *experiments = home_get_loaded_experiments(model);
+    /* The others are loaded only if none of those on home has the name. */
+    for (uint32_t i = 0;
+         i < experiments->count || i < home_get_experiments(model)->searchable_count; i++)
         if (strcmp(experiments->items[i]->name, name) == 0)
             return (int)i;
     return EXPERIMENT_NONE;
@@ -55,8 +75,8 @@ int home_find_experiment(const struct model *model, const char *name)
 
 void home_open_experiment(struct model *model, uint32_t index)
 {
-    assert(index < home_get_experiments(model)->searchable_count);
-    screen_enter(model, "experiment", home_get_experiments(model)->built_in_indexes[index]);
+    assert(index < home_get_loaded_experiments(model)->searchable_count);
+    screen_enter(model, "experiment", home_get_loaded_experiments(model)->built_in_indexes[index]);
 }
 
 void home_append_experiment_teaser(struct text *to, const struct experiment *experiment,

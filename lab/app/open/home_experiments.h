@@ -11,10 +11,13 @@ struct home_experiments {
      * ones. */
     uint8_t built_in_indexes[EXPERIMENTS_BUILT_IN_MAX];
     uint32_t count;            /* The number that the home screen shows. They come first. */
-    uint32_t searchable_count; /* The number of all items. */
+    uint32_t searchable_count; /* The number of items that are loaded. */
+    bool has_unloaded;
 };
 
+/* Home starts with only its own experiments. The first function also loads all others. */
 struct home_experiments *home_get_experiments(const struct model *model);
+struct home_experiments *home_get_loaded_experiments(const struct model *model);
 
 /* An experiment with an error is left out. */
 void home_read_experiments(struct model *model);

@@ -69,7 +69,7 @@ void home_select(struct model *model, uint32_t cursor)
 {
     struct home *home = home_of(model);
     const struct path_topic *topic = path_find_topic(model, cursor, NULL);
-    bool lists_only_lessons = home->by_chapter || !home_get_experiments(model)->count;
+    bool lists_only_lessons = home->by_chapter || !home_get_loaded_experiments(model)->count;
     home->cursor = cursor;
     if (!lists_only_lessons || cursor < home->lesson_count || cursor == HOME_MEETING)
         return;

@@ -27,7 +27,8 @@ static struct path_step_info describe_lesson_step(const struct model *model, uin
 static struct path_step_info describe_tour_step(const struct model *model, uint32_t index,
                                                 enum language language)
 {
-    const char *title = home_get_experiments(model)->items[index]->tours[0].title.in[language];
+    const char *title =
+        home_get_loaded_experiments(model)->items[index]->tours[0].title.in[language];
     return (struct path_step_info){
         .title = title ? title : tr(language, "Watch the system run", "시스템 실행해 보기"),
         .minutes = SHORT_STEP_MINUTES,
@@ -37,8 +38,8 @@ static struct path_step_info describe_tour_step(const struct model *model, uint3
 static struct path_step_info describe_answer_step(const struct model *model, uint32_t index,
                                                   enum language language)
 {
-    const char *title =
-        questions_get_table(home_get_experiments(model)->items[index], 0)->title.in[language];
+    const char *title = questions_get_table(home_get_loaded_experiments(model)->items[index], 0)
+                            ->title.in[language];
     return (struct path_step_info){
         .title = title ? title : tr(language, "Which option to choose", "무엇을 선택할까"),
         .minutes = SHORT_STEP_MINUTES,
@@ -73,7 +74,7 @@ const struct experiment *path_get_experiment(const struct model *model, uint32_t
 {
     if (path_get_kind(step) != PATH_TOUR && path_get_kind(step) != PATH_ANSWER)
         return NULL;
-    return home_get_experiments(model)->items[step % PATH_KIND_STEPS];
+    return home_get_loaded_experiments(model)->items[step % PATH_KIND_STEPS];
 }
 
 static bool is_step_done(const struct model *model, uint32_t step)
@@ -86,7 +87,7 @@ static bool is_step_done(const struct model *model, uint32_t step)
 static void add_experiment_steps(struct path_topic *topic, const struct model *model,
                                  uint32_t index)
 {
-    const struct experiment *experiment = home_get_experiments(model)->items[index];
+    const struct experiment *experiment = home_get_loaded_experiments(model)->items[index];
     topic->steps[topic->step_count++] = (uint16_t)path_make_step(PATH_TOUR, index);
     if (!questions_count(experiment))
         return;
@@ -108,7 +109,7 @@ static void add_numbered_topic(struct path *path, const struct model *model, uin
                                struct words name)
 {
     const struct home *home = home_of(model);
-    const struct home_experiments *experiments = home_get_experiments(model);
+    const struct home_experiments *experiments = home_get_loaded_experiments(model);
     struct path_topic topic = {.name = name};
     for (uint32_t i = 0; number && !topic.step_count && i < experiments->count; i++)
         if (find_topic_number(home->topics, experiments->items[i]) == number)
@@ -126,7 +127,7 @@ const struct path *path_list_topics(const struct model *model)
     static const struct state_type type = {sizeof(struct path)};
     struct path *path = model_state(model, &type);
     const struct topics *topics = home_of(model)->topics;
-    const struct home_experiments *experiments = home_get_experiments(model);
+    const struct home_experiments *experiments = home_get_loaded_experiments(model);
     path->topic_count = 0;
     /* An `order` file need not name the experiments, and each is then a topic of its own. */
     for (uint32_t i = 0; i < experiments->count; i++) {
@@ -220,8 +221,9 @@ struct path_link path_make_answer_link(const struct model *model,
                                        const struct experiment *experiment)
 {
     const struct home *home = home_of(model);
-    int index = home_find_experiment(model, experiment->name);
-    if (!experiment->is_built_in || index == EXPERIMENT_NONE)
+    int index =
+        experiment->is_built_in ? home_find_experiment(model, experiment->name) : EXPERIMENT_NONE;
+    if (index == EXPERIMENT_NONE)
         return (struct path_link){0};
     /* Any other answer of a topic leads to its main one, unless that has been seen. */
     uint32_t tour = path_make_step(PATH_TOUR, (uint32_t)index);

@@ -1,9 +1,7 @@
 /* Remembers the tours and answers that the learner has seen. See path.h. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/open/path.h"
-#include "lab/base/files/alloc.h"
 #include "lab/course/experiment/lesson_names.h"
 #include "lab/course/experiment/questions.h"
 
@@ -11,11 +9,13 @@
 static const char *const seen_topics[PATH_KINDS] = {
     [PATH_TOUR] = "seen-tour", [PATH_ANSWER] = "seen-answer"};
 
-static uint32_t *get_seen_set(const struct model *model, enum path_kind kind, int experiment)
-{
-    static const struct state_type type = {sizeof(uint32_t[PATH_KINDS * PATH_KIND_STEPS])};
-    return (uint32_t *)model_state(model, &type) + path_make_step(kind, (uint32_t)experiment);
-}
+struct seen_set {
+    uint32_t items;
+    bool is_loaded;
+};
+
+static const struct state_type seen_sets_type = {
+    sizeof(struct seen_set[PATH_KINDS * PATH_KIND_STEPS])};
 
 /* Returns NULL after the last item. Without a tour, Try it is free play, which has no name. */
 static const char *get_item_name(const struct experiment *experiment, enum path_kind kind, int item)
@@ -25,6 +25,30 @@ static const char *get_item_name(const struct experiment *experiment, enum path_
     if (item < experiment->tour_count)
         return experiment->tours[item].name;
     return item == 0 ? "" : NULL;
+}
+
+static struct saved_result make_seen_result(const struct experiment *experiment,
+                                            enum path_kind kind, int item)
+{
+    struct saved_result result = {.number = 1};
+    text_add(&TEXT(result.topic), seen_topics[kind]);
+    text_add(&TEXT(result.subject), experiment->name);
+    text_add(&TEXT(result.name), get_item_name(experiment, kind, item));
+    return result;
+}
+
+static uint32_t *get_seen_set(const struct model *model, enum path_kind kind, int index)
+{
+    const struct experiment *experiment = home_get_loaded_experiments(model)->items[index];
+    struct seen_set *sets = model_state(model, &seen_sets_type);
+    struct seen_set *set = &sets[path_make_step(kind, (uint32_t)index)];
+    for (int i = 0; !set->is_loaded && get_item_name(experiment, kind, i); i++) {
+        struct saved_result result = make_seen_result(experiment, kind, i);
+        if (progress_result_find(model->progress, &result, result.words, sizeof result.words))
+            set->items |= bitset_of(i);
+    }
+    set->is_loaded = true;
+    return &set->items;
 }
 
 /* Returns the set that holds the named item, if it exists. An empty name means the first. */
@@ -55,7 +79,7 @@ static uint32_t list_seen_items(const struct model *model, enum path_kind kind, 
     uint32_t seen = *get_seen_set(model, kind, experiment);
     for (uint32_t i = 0; i < home->lesson_count; i++)
         if (home->done[i])
-            seen |= find_lesson_items(home_get_experiments(model)->items[experiment], kind,
+            seen |= find_lesson_items(home_get_loaded_experiments(model)->items[experiment], kind,
                                       home->lessons[i]);
     return seen;
 }
@@ -80,33 +104,20 @@ bool path_has_seen_in_lesson(const struct model *model, enum path_kind kind,
 void path_mark_seen(struct model *model, enum path_kind kind, const struct experiment *experiment,
                     int item)
 {
-    int index = home_find_experiment(model, experiment->name);
-    const char *name = get_item_name(experiment, kind, item);
-    if (!experiment->is_built_in || index == EXPERIMENT_NONE || !name ||
-        bitset_contains(*get_seen_set(model, kind, index), item))
+    if (!experiment->is_built_in || !get_item_name(experiment, kind, item))
         return;
-    struct saved_result result = {.number = 1};
-    text_add(&TEXT(result.topic), seen_topics[kind]);
-    text_add(&TEXT(result.subject), experiment->name);
-    text_add(&TEXT(result.name), name);
+    int index = home_find_experiment(model, experiment->name);
+    if (index == EXPERIMENT_NONE || bitset_contains(*get_seen_set(model, kind, index), item))
+        return;
+    const struct saved_result result = make_seen_result(experiment, kind, item);
     progress_result(model->progress, &result, model->wall_ms ? model->wall_ms() : 0);
     *get_seen_set(model, kind, index) |= bitset_of(item);
     if (item == 0 && home_of(model)->cursor == path_make_step(kind, (uint32_t)index))
         home_select(model, path_find_next(model, home_of(model)->cursor));
 }
 
+/* Each set is read from the progress when it is next needed. */
 void path_restore_seen(struct model *model)
 {
-    for (enum path_kind kind = PATH_TOUR; kind <= PATH_ANSWER; kind++) {
-        uint32_t count = progress_results(model->progress, seen_topics[kind], NULL, NULL, 0);
-        struct saved_result *results = xcalloc((size_t)count + 1, sizeof *results);
-        progress_results(model->progress, seen_topics[kind], NULL, results, count);
-        for (uint32_t i = 0; i < count; i++) {
-            int index = home_find_experiment(model, results[i].subject);
-            if (index != EXPERIMENT_NONE)
-                *get_seen_set(model, kind, index) |= find_named_item(
-                    home_get_experiments(model)->items[index], kind, results[i].name);
-        }
-        free(results);
-    }
+    memset(model_state(model, &seen_sets_type), 0, seen_sets_type.bytes);
 }

@@ -152,7 +152,7 @@ enum plain_way home_run_plain_mode(struct model *model)
 {
     char line[LINE_BYTES];
     unsigned prompt_flags =
-        PLAIN_AT_HOME | (home_get_experiments(model)->count ? PLAIN_LISTS_EXPERIMENTS : 0);
+        PLAIN_AT_HOME | (home_get_loaded_experiments(model)->count ? PLAIN_LISTS_EXPERIMENTS : 0);
     print_home_menu(model);
     while (model->screen == PLACE_HOME) {
         enum plain_way outcome = plain_read(model, line, sizeof line, prompt_flags);

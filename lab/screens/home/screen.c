@@ -141,7 +141,7 @@ static void edit_selected_fields(struct model *model)
 
 static bool has_questions(const struct model *model)
 {
-    return home_get_experiments(model)->count > 0;
+    return home_get_loaded_experiments(model)->count > 0;
 }
 
 static void open_all_questions(struct model *model)

@@ -37,7 +37,7 @@ struct topics_list topics_list_rows(const struct model *model)
     for (int i = 0; i < path->topic_count; i++)
         list.cursors[list.count++] =
             &path->topics[i] == selected ? home->cursor : path_choose_step(model, &path->topics[i]);
-    if (home_get_experiments(model)->count)
+    if (home_get_loaded_experiments(model)->count)
         list.cursors[list.count++] = HOME_ALL_QUESTIONS;
     for (int i = 0; i < list.count; i++)
         if (list.cursors[i] == home->cursor)

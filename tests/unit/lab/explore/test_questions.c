@@ -144,6 +144,7 @@ static void an_included_question_carries_its_numbers_and_returns_to_its_parent(v
     type(lab, "]]");
     enter_number(lab, "100MB");
     assert_address(lab, "#explore=persistence,question=size,data=100MB&step=tradeoffs");
+    press(lab, KEY_CODE_LEFT);
     press(lab, KEY_CODE_ENTER);
     page_wait(lab, SECOND_NS);
     assert_shows(lab, "최대 RAM");
@@ -202,6 +203,7 @@ static void a_large_room_gets_only_the_change_that_helps(void **state)
     assert_hides(lab, "ChannelRegistration");
     assert_shows(lab, "jakarta.servlet");
     type(lab, "i");
+    press(lab, KEY_CODE_LEFT);
     press(lab, KEY_CODE_ENTER);
     assert_address(lab, "#explore=websocket,question=chat,online=300,every=5s,write=5ms,room=300,"
                         "setup=needed,compression=off");

@@ -63,7 +63,7 @@ static void each_arrow_of_a_label_presses_its_own_key(void **state)
 
 static void one_click_opens_a_row(void **state)
 {
-    static const char *const tabs[] = {"", "s", "c", "d"};
+    static const char *const tabs[] = {"b", "s", "c", "d"};
     (void)state;
     for (size_t i = 0; i <= sizeof tabs / sizeof *tabs; i++) {
         struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
