@@ -311,6 +311,28 @@ static void a_promoted_replica_that_no_client_finds_is_marked(void **unused)
     assert_int_equal(read_metric("users.throughput"), 0);
 }
 
+static void a_second_dependency_fails_over_in_its_own_tier(void **unused)
+{
+    (void)unused;
+    open_run("map", spof,
+             "machine db-1\nmachine db-2\nadd mysql db on db-1\n"
+             "add mysql copy on db-2 replicaof=db\n"
+             "add endpoint writer on db-2 to=db failover_after=3s ttl=1s\n"
+             "set chat-1 calls=cache,writer calls_op=set,insert\nat 3.5s kill db");
+    run_until(3000);
+    draw_picture_at_all_sizes();
+    assert_text_count(4, "serving");
+    assert_text_count(1, "+");
+    expect_text("replica");
+    run_until(6000);
+    draw_picture_at_all_sizes();
+    assert_text_count(0, "serving");
+    run_until(15000);
+    draw_picture_at_all_sizes();
+    assert_text_count(1, "DOWN");
+    assert_text_count(4, "serving");
+}
+
 /* A user's file can name any view for any system. */
 static void every_view_draws_any_system_without_a_question(void **unused)
 {
@@ -355,6 +377,7 @@ int main(void)
         cmocka_unit_test(a_dead_tier_ends_the_path),
         cmocka_unit_test(every_tier_fails_over_to_its_second_member),
         cmocka_unit_test(a_promoted_replica_that_no_client_finds_is_marked),
+        cmocka_unit_test(a_second_dependency_fails_over_in_its_own_tier),
         cmocka_unit_test(every_view_draws_any_system_without_a_question),
     };
     return cmocka_run_group_tests(tests, NULL, close_run);
