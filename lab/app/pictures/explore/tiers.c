@@ -205,10 +205,11 @@ static const char *format_member_status(struct frame_context *frame, const struc
     assert(index >= 0 && index < tier->count);
     const struct tier_member *member = &tier->members[index];
     const struct part *component = member->component;
-    if (tier == tiers->list && frame->unanswered)
-        return PRINT("%s/s", "초당 %s건",
-                     redis_number(frame, STYLE_STRONG,
-                                  frame_context_offered_load(tiers->snapshot, component)));
+    if (tier == tiers->list && frame->unanswered) {
+        const char *rate = redis_number(frame, STYLE_STRONG,
+                                        frame_context_offered_load(tiers->snapshot, component));
+        return UI_FIT(columns, PRINT("%s/s", "초당 %s건", rate), PRINT("%s/s", "%s건/초", rate));
+    }
     if (tier == tiers->list) {
         const char *failures =
             shape_format_failures(frame, component, member->called && !member->succeeds);
