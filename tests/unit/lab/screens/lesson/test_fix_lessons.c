@@ -310,7 +310,7 @@ static void a_dead_redis_does_not_extend_a_failed_downtime(void **state)
     struct lab *lab = open_fix(12, 80, 24);
     (void)state;
     assert_row(lab, "No change", "over 30 s");
-    assert_shows(lab, "900 failed");
+    assert_shows(lab, "× 870");
     close_lab(lab);
 }
 
