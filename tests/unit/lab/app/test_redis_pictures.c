@@ -244,19 +244,19 @@ static void sentinels_wait_before_they_fail_over(void **state)
     (void)state;
     static const struct scenario scenario = {.lesson = "05-referees",
                                              .view = "sentinels",
-                                             .fault = "kill red",
-                                             .answer = "orders.refused",
+                                             .fault = "power-cut redis-1",
+                                             .answer = "orders.failed",
                                              .unit = "orders"};
     open_scenario(&scenario);
     run_to(29000);
     expect(1, "master responds");
     run_to(33500);
     expect(1, "waiting for a reply");
-    expect(1, "600 failed");
-    run_to(36200);
+    expect(1, "100 failed");
+    run_to(36800);
     expect(1, "failing over");
     expect(0, "5.0/5.0"); /* A full meter would look like a finished failover. */
-    run_to(36700);
+    run_to(38500);
     expect(1, "failover done");
     expect(1, "new master");
 }
