@@ -146,6 +146,7 @@ class Crash:
 
     def count_lost_orders(self) -> int:
         redis = self.restart()
+        expect_match("Ready to accept connections", redis.process.output())
         keys = redis.call("KEYS k:*").split()
         redis.process.kill()
         return len(self.order_latencies_ms.keys() - keys)
