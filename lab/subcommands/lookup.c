@@ -89,7 +89,7 @@ static void append_results(struct text *text, const struct model *model,
                                             [FOUND_SYSTEM] = {{"Systems", "시스템"}},
                                             [FOUND_HELP] = {{"Reference", "레퍼런스"}},
                                             [FOUND_ERROR] = {{"Error messages", "오류 메시지"}},
-                                            [RELATED_GROUP] = {{"Related", "관련 내용"}}};
+                                            [RELATED_GROUP] = {{"See also", "참고"}}};
     const struct found_row *end = results->rows + results->count;
     unsigned row_counts[RELATED_GROUP + 1] = {0};
     bool lessons_only = extent == HELP_SEARCH_LESSONS;

@@ -25,14 +25,16 @@ static void passages_add(struct passages *passages, struct passage passage, cons
 static void passages_add_step(struct passages *passages, const struct lesson_text *text,
                               enum lesson_step step, const struct words *section)
 {
-    for (uint32_t i = 0; i < text->block_count[step]; i++) {
+    for (uint32_t i = 0, number = 1; i < text->block_count[step]; i++) {
         const struct block *block = &text->blocks[step][i];
         struct passage passage = {section, block->part, .text = block->words};
         if (block->kind == BLOCK_CODE) {
             struct code_heading heading = lesson_code_heading(block);
             char label[sizeof passage.label] = "";
-            text_printf(&TEXT(label), "%s%s%s", heading.tag, heading.tag[0] ? ": " : "",
-                        heading.title);
+            struct text to = TEXT(label);
+            if (step == STEP_WORK) /* Its prose refers to the blocks by number. */
+                text_printf(&to, "%u. ", number++);
+            text_printf(&to, "%s%s%s", heading.tag, heading.tag[0] ? ": " : "", heading.title);
             passages_add(passages, passage, label, heading.language);
         } else if (block->kind == BLOCK_PARAGRAPH || block->kind == BLOCK_ITEM) {
             passages_add(passages, passage, NULL, NULL);

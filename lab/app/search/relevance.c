@@ -20,15 +20,15 @@
 #define COVERAGE_COMPLETE     0.95
 #define COVERAGE_RELATED      0.4
 
-/* The terms of the log-odds that a subject answers a question. They started from a logistic
- * regression on the same file, and give cues less weight, because new questions match fewer. */
-#define ODDS_PRIOR         (-10.6)
-#define ODDS_CUE           2.6
+/* The terms of the log-odds that a subject answers a question. They were adjusted from a logistic
+ * regression on the same file. */
+#define ODDS_PRIOR         (-11.8)
+#define ODDS_CUE           4.2
 #define ODDS_CUE_WORD      0.6
 #define ODDS_CUE_WORDS_MAX 4
 #define ODDS_COVERAGE      3.0
 #define ODDS_LOG_RANK      2.4
-#define ODDS_TROUBLE       1.3
+#define ODDS_TROUBLE       1.5
 #define ODDS_CHORE         (-3.5)
 #define ODDS_FOREIGN_NAME  (-0.45)
 
@@ -100,13 +100,19 @@ static double relevance_score_rank(const struct ranking *ranking, struct relevan
 static uint64_t relevance_pick_subject(struct relevance *best, const struct model *model,
                                        const struct ranking *ranking, const struct cue_text *text)
 {
-    uint64_t best_words = 0;
+    uint64_t best_words = 0, context = 0;
     double best_score = 0;
     for (size_t i = 0; i < sizeof relevance_subjects / sizeof *relevance_subjects; i++) {
-        uint64_t words = cues_match(text, relevance_subjects[i].cues);
+        const struct relevance_subject *subject = &relevance_subjects[i];
+        uint64_t words = cues_match(text, subject->cues);
+        /* A lesson's later answers refine its first, so they also explain that one's words. */
+        if (i == 0 || strcmp(subject->lesson, subject[-1].lesson) != 0)
+            context = words;
+        else if (subject->question[0] && words & ~context)
+            words |= context;
         if (!words)
             continue;
-        struct relevance target = relevance_locate(model, &relevance_subjects[i]);
+        struct relevance target = relevance_locate(model, subject);
         if (target.lesson == RELEVANCE_ABSENT && target.experiment == RELEVANCE_ABSENT)
             continue;
         /* Many subjects share Redis, so naming it favors none of them. */

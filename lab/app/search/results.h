@@ -43,8 +43,9 @@ struct found {
     struct relevance relevance; /* The result that it names comes first. */
     struct found_row rows[FOUND_MAX];
     uint32_t count, cursor;
-    bool is_result_open; /* Esc then returns to the results instead of home. */
-    bool more;           /* Only the best FOUND_MAX results were kept. */
+    bool is_result_open;    /* Esc then returns to the results instead of home. */
+    bool has_literal_match; /* A page or an error has every word, so it may be the answer. */
+    bool more;              /* Only the best FOUND_MAX results were kept. */
 };
 
 /* Returns the results that the screen shows. */

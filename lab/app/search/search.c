@@ -38,7 +38,7 @@ static const struct topic {
 };
 
 static const struct words lesson_tag = {{"lesson", "강의"}}, answer_tag = {{"answer", "답변"}},
-                          related_tag = {{"related", "관련"}},
+                          mention_tag = {{"mention", "언급"}}, related_tag = {{"related", "관련"}},
                           experiment_tag = {{"experiment", "실험"}},
                           system_tag = {{"system", "시스템"}}, command_tag = {{"command", "명령"}},
                           subcommand_tag = {{"subcommand", "하위 명령"}},
@@ -189,7 +189,7 @@ static void apply_relevance(const struct query *query, struct found_row *row)
     row->is_related = query->found->note ||
                       (query->is_question && (!is_on_subject || best->level != RELEVANCE_ANSWERED));
     if (row->is_related)
-        row->tag = &related_tag;
+        row->tag = best->level == RELEVANCE_NONE ? &mention_tag : &related_tag;
 }
 
 static void search_lesson(const struct query *query, const struct lesson *lesson, uint32_t index)
@@ -277,7 +277,9 @@ static void search_page(const struct query *query, const struct words *tag, cons
 {
     char both[2048];
     snprintf(both, sizeof both, "%s\n%s\n%s", name, en, ko);
-    unsigned score = text_score(query, both) + (text_score(query, name) ? SCORE_NAME : 0) +
+    unsigned literal = text_score(query, both);
+    query->found->has_literal_match |= literal > 0;
+    unsigned score = literal + (text_score(query, name) ? SCORE_NAME : 0) +
                      (match_whole(name, query->found->query) ? SCORE_LISTED * 2 * MAX_PHRASES : 0) +
                      (query->topic ? listed_score(query, query->topic->pages, name) : 0);
     if (score)
@@ -327,9 +329,11 @@ static void search_errors(const struct query *query, const struct error_code *co
         struct error error;
         error_set(&error, *codes, 0, "...", "...", "...", "...");
         error_add(&TEXT(words), &error, query->language);
-        if (match_count(words, query->found->query))
-            add_row(query->found, (struct found_row){.kind = FOUND_ERROR, .tag = &error_tag}, "",
-                    words);
+        if (!match_count(words, query->found->query))
+            continue;
+        query->found->has_literal_match = true;
+        add_row(query->found, (struct found_row){.kind = FOUND_ERROR, .tag = &error_tag}, "",
+                words);
     }
 }
 
@@ -431,7 +435,7 @@ static void note_missing_answer(const struct query *query, struct found *found)
             {{"No lesson answers this directly, but these results are related.",
               "이 질문에 바로 답하는 강의는 없습니다. 아래는 관련 있는 내용입니다."}},
         [RELEVANCE_ANSWERED] = {{NULL, NULL}}};
-    if (!found->note && query->is_question)
+    if (!found->note && query->is_question && !found->has_literal_match)
         found->note = notes[query->relevance.level].in[query->language];
 }
 

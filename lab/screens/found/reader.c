@@ -48,7 +48,7 @@ static struct reader_section reader_get_section(const struct model *model)
 static int reader_draw_section(struct reader_section *section, struct canvas *canvas, int row,
                                enum language language)
 {
-    struct rect area = {row, READER_INDENT, INT16_MAX, canvas->columns - READER_INDENT};
+    struct rect area = {row, READER_INDENT, INT16_MAX, canvas->columns - READER_INDENT - 1};
     bool hides_figures = false;
     for (const struct passage *at = section->first; at < section->end; at++, area.row++) {
         char text[PASSAGE_BYTES] = "";

@@ -340,6 +340,20 @@ static void a_result_opens_at_its_passage_and_escape_returns(void **state)
     close_lab(lab);
 }
 
+static void an_answer_opens_at_the_note_that_matched(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    submit_search(lab, "spring.task.execution.pool subscriptions");
+    page_click_on(lab, "How many chat users");
+    assert_shows(lab, "Notes");
+    assert_shows(lab, "spring.task.execution");
+    page_click_on(lab, "Show the answer");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_string_equal(lab->model.screen->name, "results");
+    close_lab(lab);
+}
+
 static void nothing_is_cut(void **state)
 {
     (void)state;
@@ -375,6 +389,7 @@ int main(void)
         cmocka_unit_test(results_open_with_one_click),
         cmocka_unit_test(a_weak_match_is_only_related),
         cmocka_unit_test(a_result_opens_at_its_passage_and_escape_returns),
+        cmocka_unit_test(an_answer_opens_at_the_note_that_matched),
         cmocka_unit_test(nothing_is_cut),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
