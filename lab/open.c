@@ -278,6 +278,7 @@ static const struct list_screen {
                     {"on-call", "calls", {{"On call", "온콜"}}},
                     {"briefs", "briefs", {{"Design briefs", "설계 과제"}}},
                     {"meeting", "meeting", {{"Study group", "스터디 모임"}}},
+                    {"search", "results", {{"Search", "검색"}}},
                     {"summary", "summary", {{"Meeting summary", "모임 요약"}}},
                     {0}};
 

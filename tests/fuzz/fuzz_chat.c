@@ -25,6 +25,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static struct chat chat;
+    chat.splits_questions = size % 2;
     chat_read(&chat, (const char *)data, size, (const char *const[]){"민수", "ann"}, 2);
     chat_is_pasted((const char *)data, size);
     for (uint32_t i = 0; i < chat.count; i++) {
@@ -54,9 +55,10 @@ static uint32_t draw(uint32_t bound)
 }
 
 static const char *const pieces[] = {
-    "[",   "] [", "]",   "오후 ", "3:25",  " PM",          "\n",          "\r",      " ",
-    ":",   ",",   "\"",  "\",\"", "From ", " to Everyone", " — ",         "2026년 ", "민수",
-    "ann", "한",  "2번", "요",    "a ",    "\033[201~",    "\u1106\u1175"};
+    "[",   "] [", "]",     "오후 ",     "3:25",         " PM",   "\n",      "\r",      " ",   ":",
+    ",",   "\"",  "\",\"", "From ",     " to Everyone", " — ",   "2026년 ", "민수",    "ann", "한",
+    "2번", "요",  "a ",    "\033[201~", "\u1106\u1175", "\n## ", "\n> ",    "참여자:", "?",   "Q1.",
+    "**",  "|",   "(",     "](http"};
 
 int main(int argc, char **argv)
 {

@@ -142,7 +142,7 @@ static void home_opens_all_questions(void **state)
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    press(lab, KEY_CODE_UP);
+    press(lab, KEY_CODE_END);
     press(lab, KEY_CODE_ENTER);
     page_assert_nothing_cut(lab);
     page_click_on(lab, "Is a replica a backup?");

@@ -6,6 +6,7 @@
 #include "lab/cli/manual.h"
 #include "lab/app/search/match.h"
 #include "lab/app/search/search.h"
+#include "lab/page_bridge.h"
 #include "lab/session/language/help.h"
 
 static struct found found;
@@ -354,6 +355,21 @@ static void an_answer_opens_at_the_note_that_matched(void **state)
     close_lab(lab);
 }
 
+static void the_browsers_back_returns_to_the_results(void **state)
+{
+    char address[LINE_BYTES] = "";
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    submit_search(lab, "Is a replica a backup?");
+    press(lab, KEY_CODE_DOWN);
+    assert_true(location_address_add(&TEXT(address), &lab->model));
+    press(lab, KEY_CODE_ENTER);
+    location_go(&lab->model, address);
+    assert_shows(lab, "/ Is a replica a backup?");
+    assert_int_equal(found_of(&lab->model)->cursor, 1);
+    close_lab(lab);
+}
+
 static void nothing_is_cut(void **state)
 {
     (void)state;
@@ -390,6 +406,7 @@ int main(void)
         cmocka_unit_test(a_weak_match_is_only_related),
         cmocka_unit_test(a_result_opens_at_its_passage_and_escape_returns),
         cmocka_unit_test(an_answer_opens_at_the_note_that_matched),
+        cmocka_unit_test(the_browsers_back_returns_to_the_results),
         cmocka_unit_test(nothing_is_cut),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
