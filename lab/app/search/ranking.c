@@ -16,6 +16,7 @@
 #define ANSWER_BASE          0.55
 #define ANSWER_MAX           1.1
 #define SCENE_BASE           0.2
+#define SCENE_MIN            0.41 /* The best lesson's experiment is always just good enough to show. */
 #define SCENE_MAX            1.05
 #define UNTAUGHT_SHARE       0.8 /* For an experiment that no lesson has. */
 
@@ -212,7 +213,7 @@ static void rank_scenes(struct ranked_experiment *ranked, double inherited,
     /* An experiment as a whole says less than its lesson, but a scene may be just what was asked.
      */
     double limit = ranked->scene_number ? SCENE_MAX : UNTAUGHT_SHARE;
-    ranked->score = coverage > 0 ? inherited * fmin(limit, SCENE_BASE + coverage) : 0;
+    ranked->score = inherited * fmax(SCENE_MIN, fmin(limit, SCENE_BASE + coverage));
 }
 
 void ranking_compute(struct ranking *ranking, struct model *model, const char *query)

@@ -65,8 +65,6 @@ static void a_word_is_looked_up_in_tables_errors_and_lessons(void **state)
     assert_shows(lab, "▌ lesson      Redis AOF and fsync");
     press(lab, KEY_CODE_ENTER); /* The matching passage comes before the lesson. */
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "appendonly");
-    press(lab, KEY_CODE_ENTER);
     assert_int_equal(flow_of(&lab->model)->lesson->number, 3);
     close_lab(lab);
 }

@@ -110,7 +110,7 @@ static void common_terms_find_their_lesson_or_page(void **state)
         {0, "bulkhead", "벌크헤드"},
         {0, "deploy", "rolling update|무중단 배포"},
         {0, "dead-letter", "DLQ"},
-        {0, "limit", "how to run a load test|부하 테스트"},
+        {0, "limit", "load tests|부하 테스트"},
         {0, "power-cut", "powercut"}};
     struct lab *lab = open_lab(LANGUAGE_EN);
     unsigned count = 0;
@@ -125,6 +125,7 @@ static void common_terms_find_their_lesson_or_page(void **state)
                 fail_msg("`%s` finds `%s` first", term, found.rows[0].name);
     }
     assert_true(count >= 100);
+    assert_true(search(&lab->model, "how to run a load test", &found) && has_page("limit"));
     close_lab(lab);
 }
 
@@ -364,6 +365,7 @@ static void the_browsers_back_returns_to_the_results(void **state)
     press(lab, KEY_CODE_DOWN);
     assert_true(location_address_add(&TEXT(address), &lab->model));
     press(lab, KEY_CODE_ENTER);
+    lab->model.slices = true; /* Only an interactive screen restores a list. */
     location_go(&lab->model, address);
     assert_shows(lab, "/ Is a replica a backup?");
     assert_int_equal(found_of(&lab->model)->cursor, 1);
