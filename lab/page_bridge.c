@@ -7,12 +7,14 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/dispatch.h"
+#include "lab/app/input/paste.h"
 #include "lab/app/input/timeline_drag.h"
 #include "lab/app/open/home.h"
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/input/update.h"
 #include "lab/app/pictures/code.h"
 #include "lab/app/explore/tradeoffs/json.h"
+#include "lab/course/experiment/topic_lesson.h"
 #include "lab/output/export/json.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/plain/lines.h"
@@ -142,6 +144,8 @@ static void write_targets(struct json *json, const struct model *model, const st
             json_u64(json, "columns", (uint64_t)columns);
             if (spot.kind == SPOT_TIME)
                 json_bool(json, "isTimeline", true);
+            if (spot_is(spot, spot_key(PASTE_KEY)))
+                json_bool(json, "isPaste", true);
             if (block_text(model, spot, columns))
                 json_string(json, "command", block_text(model, spot, columns));
             json_close(json, '}');
@@ -235,7 +239,7 @@ static void write_experiment(struct json *json, const struct model *model)
 static void write_code(struct json *json, const struct model *model)
 {
     char code[CODE_TEXT_BYTES] = "";
-    if (flow_of(model)->lesson && flow_open_question(model))
+    if (model->session && flow_open_question(model))
         plain_append_code(&TEXT(code), model);
     json_string(json, "code", code);
 }
@@ -256,7 +260,9 @@ static void write_article(struct json *json, const struct model *model)
     const struct home_experiments *experiments = home_get_experiments(model);
     const struct experiment *current = explore_get_state(model)->experiment;
     char name[LINE_BYTES] = "";
-    if (flow_active(model) && home_of(model)->topic[flow_lesson_index(model)])
+    if (lesson_is_topic(flow_of(model)->lesson))
+        text_printf(&TEXT(name), "explore-%s", flow_of(model)->lesson->id);
+    else if (flow_active(model) && home_of(model)->topic[flow_lesson_index(model)])
         text_add(&TEXT(name), flow_of(model)->lesson->id);
     for (uint32_t i = 0; !flow_active(model) && current && i < experiments->count; i++)
         if (strcmp(experiments->items[i]->name, current->name) == 0)

@@ -116,12 +116,15 @@ class Writers(RoundTrip):
                                f"number={person % 2} seed=1")
                 records.append(f"sentence {key} question=\"{question}\" {who} words={quote_string(text())}")
             records.append(f"note meeting={TIME} lesson={quote_string(lesson)} kind=1 words={quote_string(text())} taken={TIME}")
-            results = {("recap", f"{part}/en"): text("`") for part in ("scenario", "cause", "term", "prompt")}
+            results = {("recap", f"{part}/en"): text("`") for part in ("scenario", "cause", "term", "prompt", "observed", "next")}
             results |= {("comparison", "1/heading/en"): text(), ("comparison", "1/table/en"): text() + "\n",
                         ("comparison", "1/link/en"): text() + "."}
             if lesson == "answered":
-                conclusion = {part: text("`") for part in ("question", "conditions", "answer")}
+                conclusion = {part: text("`") for part in ("question", "conditions", "answer", "definition")}
                 conclusion["cells"] = "".join(text("`\n") + "\n" for _ in range(6))
+                conclusion["settings"] = "#{}\n#{}\n|{}\n=yaml\n".format(text("`\n"), text("`\n"), text("\n"))
+                records.append(f"result topic=\"meeting-asked\" subject=\"answered\" started={TIME} name=\"askers\" number=0 "
+                               f"words={quote_string(text(max_bytes=40))}")
                 records += [f"result topic=\"meeting-conclusion\" {subject} name=\"{part}/en\" number=3 words={quote_string(words)}"
                             for part, words in conclusion.items()]
             records += [f"result topic=\"meeting-{topic}\" {subject} name=\"{name}\" number=0 words={quote_string(words)}"

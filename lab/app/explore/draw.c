@@ -217,29 +217,18 @@ void explore_draw_preview(const struct model *model, struct canvas *canvas)
         picture_draw_frame(&frame, canvas);
 }
 
-void explore_draw(const struct model *model, struct canvas *canvas, struct rect body)
+void explore_draw_run(const struct model *model, struct canvas *canvas, struct rect body,
+                      bool has_buttons)
 {
     static struct frame_context frame; /* It is too large for the stack. */
     const struct explore *explore = explore_get_state(model);
     char caption[2 * EXPLORE_TEXT_BYTES + 8] = "";
     struct rect areas[EXPLORE_SECTIONS];
     int rows[EXPLORE_SECTIONS];
-    if (!explore->experiment)
-        return;
-    if (tradeoffs_shows_notes(model)) {
-        tradeoffs_draw_notes(model, canvas, body);
-        return;
-    }
-    if (tradeoffs_is_open(explore)) {
-        tradeoffs_draw(model, canvas, body);
-        return;
-    }
-    if (explore->stepper) {
-        stepper_draw(model, canvas, body);
-        return;
-    }
     explore_format_caption(&TEXT(caption), model, canvas, body.columns);
     set_preferred_heights(rows, explore, canvas, ui_paragraph_rows(body.columns, caption));
+    if (!has_buttons)
+        rows[EXPLORE_BUTTON] = rows[EXPLORE_BUTTON_GAP] = 0;
     fit_section_heights(rows, explore, canvas, body.rows);
     for (int i = 0, row = body.row; i < EXPLORE_SECTIONS; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
@@ -256,6 +245,19 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
         explore_draw_table(model, canvas, areas[EXPLORE_TABLE], &columns);
         explore_draw_tabs(model, canvas, areas[EXPLORE_TABS]);
     }
-    if (!model->asking)
+    if (has_buttons && !model->asking)
         draw_button_row(model, canvas, areas[EXPLORE_BUTTON]);
+}
+
+void explore_draw(const struct model *model, struct canvas *canvas, struct rect body)
+{
+    const struct explore *explore = explore_get_state(model);
+    if (tradeoffs_shows_notes(model))
+        tradeoffs_draw_notes(model, canvas, body);
+    else if (tradeoffs_is_open(explore))
+        tradeoffs_draw(model, canvas, body);
+    else if (explore->stepper)
+        stepper_draw(model, canvas, body);
+    else if (explore->experiment)
+        explore_draw_run(model, canvas, body, true);
 }

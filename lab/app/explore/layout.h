@@ -14,6 +14,9 @@ struct explore_columns {
     struct live_axis axis; /* Its count is 0 without a timeline, and the rows then have bars. */
 };
 
+/* Draws the live run. Without buttons, the other sections get their rows. */
+void explore_draw_run(const struct model *model, struct canvas *canvas, struct rect body,
+                      bool has_buttons);
 void explore_format_caption(struct text *to, const struct model *model, const struct canvas *canvas,
                             int columns);
 struct explore_columns explore_lay_out_columns(const struct model *model,

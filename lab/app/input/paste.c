@@ -104,11 +104,49 @@ static void insert_text(struct model *model, const struct key *key)
         drop_too_long(model);
 }
 
+static void close_paste_prompt(struct model *model)
+{
+    model->asking = paste_of(model)->interrupted;
+    model->field = paste_of(model)->interrupted_field;
+    model->message[0] = 0;
+}
+
+static void submit_paste_prompt(struct model *model)
+{
+    const struct field typed = model->field;
+    paste_receive(model,
+                  &(struct key){.code = KEY_CODE_PASTE, .text = typed.text, .length = typed.used});
+}
+
+static const struct action paste_prompt_keys[] = {
+    {"Enter", ON_LINE, {"read this line", "입력한 줄 읽기"}, .call = submit_paste_prompt},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = close_paste_prompt},
+    {0}};
+
+static const struct screen paste_prompt = {.keys = paste_prompt_keys,
+                                           .stands = FIELD_IN_PROMPT,
+                                           .label = {"paste or type", "붙여 넣거나 입력"}};
+
+void paste_open_prompt(struct model *model)
+{
+    paste_of(model)->interrupted = model->asking;
+    paste_of(model)->interrupted_field = model->field;
+    field_clear(&model->field);
+    model->asking = &paste_prompt;
+}
+
+bool paste_prompt_is_open(const struct model *model)
+{
+    return model->asking == &paste_prompt;
+}
+
 void paste_receive(struct model *model, const struct key *key)
 {
     const struct paste *paste = paste_of(model);
     if (update_is_too_small(model))
         return;
+    if (paste_prompt_is_open(model))
+        close_paste_prompt(model);
     if (key->too_long) {
         model_tell(model,
                    tr(model->language,

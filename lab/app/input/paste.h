@@ -8,11 +8,16 @@
 
 #include "lab/app/model/model.h"
 
+#define PASTE_KEY "Ctrl-V" /* The key of every control that asks for a paste. */
+
 /* Text that was pasted. */
 struct paste {
     char lines[PASTE_BYTES]; /* These commands have not run yet. */
     uint32_t used;
     bool at_prompt; /* The last paste went to the prompt, and no key was pressed since. */
+    /* The paste prompt restores these when it closes. */
+    const struct screen *interrupted;
+    struct field interrupted_field;
 };
 
 struct paste *paste_of(const struct model *model);
@@ -22,5 +27,10 @@ void paste_receive(struct model *model, const struct key *key);
 /* Runs the next queued line. Returns false if there is none, or if it must wait for a run. */
 bool paste_run_line(struct model *model);
 void paste_drop(struct model *model);
+
+/* The program cannot read the clipboard, so a control that asks for a paste opens this prompt. What
+ * is pasted or typed there goes to the screen or field below it, as a paste. */
+void paste_open_prompt(struct model *model);
+bool paste_prompt_is_open(const struct model *model);
 
 #endif

@@ -153,6 +153,8 @@ bool paste_edit_key(struct paste_preview *preview, const struct key *key)
         pick_selected(preview);
     } else if (letter == 'j' && paste_edit_can_join(preview)) {
         preview->edits[preview->selected].join = entry->is_continuation ? CHAT_OFF : CHAT_ON;
+    } else if (letter == 'r' && entry->has_related) {
+        preview->edits[preview->selected].adds_related = !entry->adds_related;
     } else if (letter == 'c') {
         preview->correcting = true;
         field_set(&preview->field, preview->chat.lines[preview->selected].text);

@@ -252,18 +252,22 @@ static void assign_chat_lines(const struct model *model)
 {
     struct chats *chats = chats_of(model);
     struct paste_preview *preview = &chats->preview;
+    const bool keeps_authors =
+        preview->reader->ignores_participants && preview->reader->ignores_participants(model);
     preview->unknown_name[0] = 0;
     load_participants(model, preview);
     for (uint32_t i = 0; i < preview->chat.count; i++) {
         struct chat_entry *entry = &preview->entries[i];
-        *entry = (struct chat_entry){.person = NOBODY, .picked = preview->edits[i].use == CHAT_ON};
+        *entry = (struct chat_entry){.person = NOBODY,
+                                     .picked = preview->edits[i].use == CHAT_ON,
+                                     .adds_related = preview->edits[i].adds_related};
         memcpy(entry->name, preview->chat.lines[i].name, sizeof entry->name);
         memcpy(entry->text, preview->chat.lines[i].text, sizeof entry->text);
         if (preview->edits[i].use == CHAT_OFF)
             skip_chat_line(entry, tr(model->language, "skipped by you", "직접 제외함"));
         else if (chats->skip_reasons[i][0] && !entry->picked)
             skip_chat_line(entry, chats->skip_reasons[i]);
-        else if (entry->name[0])
+        else if (entry->name[0] && !keeps_authors)
             assign_named_line(model, entry);
         else
             interpret_preview_line(model, entry, NOBODY);

@@ -27,6 +27,8 @@ struct chat_entry {
     bool picked;          /* The user wants this line, even if it looks like small talk. */
     bool joined;          /* A later line holds this line's text as well. */
     bool is_continuation; /* Its text begins with that of an earlier line. */
+    bool is_unanswered; /* It is a question that the lab cannot answer, so it gets no check mark. */
+    bool has_related, adds_related; /* The reader offers a related item, and the user wants it. */
 };
 
 enum chat_override { CHAT_AUTO, CHAT_ON, CHAT_OFF };
@@ -34,6 +36,7 @@ enum chat_override { CHAT_AUTO, CHAT_ON, CHAT_OFF };
 /* What the user has decided about a line in the preview. */
 struct chat_edit {
     enum chat_override use, join;
+    bool adds_related;
 };
 
 struct chat_reader {
@@ -43,6 +46,8 @@ struct chat_reader {
     /* Returns true if a new name joins without a prompt while there is room. If NULL, that
      * happens only when no participants are known. */
     bool (*accepts_new_names)(const struct model *model);
+    /* May be NULL. Returns true if the authors keep their names, and need not be participants. */
+    bool (*ignores_participants)(const struct model *model);
     /* May be NULL.  With it, each question gets a line of its own, which this may then edit. */
     void (*prepare_questions)(const struct model *model, struct chat *chat);
     /* May be NULL. It is called before names are matched, and may change the name and text of a

@@ -39,7 +39,6 @@ struct found_row {
 struct found {
     char query[FIELD_BYTES];
     const char *note; /* Says that the lab has no answer, or where else to look. May be NULL. */
-    bool is_not_simulated;      /* Without it, a note leads to a world that shows the topic. */
     struct relevance relevance; /* The result that it names comes first. */
     struct found_row rows[FOUND_MAX];
     uint32_t count, cursor;

@@ -410,7 +410,6 @@ static struct query *search_course(struct model *model, const char *typed, struc
     memset(found, 0, sizeof *found);
     text_add(&TEXT(found->query), typed + strspn(typed, " "));
     found->note = query->topic ? query->topic->note.in[model->language] : NULL;
-    found->is_not_simulated = query->topic && query->topic->is_missing;
     found->relevance = query->relevance;
     for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
         if (home_of(model)->lessons[i]->whole)

@@ -57,7 +57,7 @@ static struct table measure_table(const struct model *model, int columns)
 static int draw_parsed_value(struct canvas *canvas, int row, int columns, enum style style,
                              const char *text)
 {
-    if (ui_width(text) > columns)
+    if (ui_paragraph_rows(columns, text) > 1)
         return ui_paragraph(canvas, (struct rect){row, canvas->columns - columns, 99, columns}, 0,
                             style, text);
     ui_right(canvas, row, canvas->columns, style, text);
@@ -78,7 +78,7 @@ static int draw_line(const struct model *model, struct canvas *canvas, const str
     snprintf(line, sizeof line, "%s%s%s", source->name, source->name[0] ? ": " : "", source->text);
     int rows = ui_paragraph(canvas, (struct rect){row, 3, 99, table->line}, 0,
                             index == preview->selected ? STYLE_STRONG : style, line);
-    if (entry->is_accepted) {
+    if (entry->is_accepted && !entry->is_unanswered) {
         ui_text(canvas, row, 1, 0, STYLE_GOOD, "✓");
         ui_text_ellipsis(canvas, row, speaker_column, speaker_column + table->speaker - 1,
                          STYLE_STRONG, chat_speaker_name(preview, entry));
@@ -143,13 +143,19 @@ static void draw_line_tools(const struct model *model, struct canvas *canvas, st
     }
     const char *join =
         entry->is_continuation ? tr(language, "split", "나누기") : tr(language, "join", "합치기");
+    const char *related = entry->adds_related ? tr(language, "drop related", "관련 질문 빼기")
+                                              : tr(language, "add related", "관련 질문 넣기");
     const char *const tools[][2] = {{"Space", entry->is_accepted || entry->joined
                                                   ? tr(language, "skip", "제외")
                                                   : tr(language, "use", "사용")},
+                                    {"r", entry->has_related ? related : NULL},
                                     {"c", tr(language, "correct", "고치기")},
                                     {"j", paste_edit_can_join(preview) ? join : NULL}};
     int column = area.column;
-    for (size_t i = 0; i < sizeof tools / sizeof *tools && tools[i][1]; i++) {
+    for (size_t i = 0; i < sizeof tools / sizeof *tools; i++) {
+        if (!tools[i][1] ||
+            column + ui_width(tools[i][0]) + ui_width(tools[i][1]) >= area.column + area.columns)
+            continue;
         int end = ui_printf(canvas, area.row, column, area.column + area.columns, STYLE_TEXT,
                             UI_YOU("%s") " %s", tools[i][0], tools[i][1]);
         canvas_spot(canvas, area.row, column, 1, end - column, spot_key(tools[i][0]));

@@ -12,6 +12,7 @@
 #include "lab/base/paths/content_paths.h"
 #include "lab/course/progress/progress.h"
 #include "lab/course/progress/retro.h"
+#include "lab/course/experiment/topic_lesson.h"
 
 #define WORDS_BYTES 10000
 
@@ -142,12 +143,28 @@ int progress_command(int argc, char **argv, enum language language)
 
 /* --- retro ------------------------------------------------------------------------------------ */
 
+static void append_core_topics(struct lesson **lessons, uint32_t *count)
+{
+    uint32_t file_count = 0;
+    char ignored[1];
+    struct content *files = content_paths_list(SHELF_EXPERIMENTS, &file_count);
+    uint32_t core_count = content_paths_order(SHELF_EXPERIMENTS, files, file_count, NULL);
+    for (uint32_t i = 0; i < core_count && i < EXPERIMENTS_BUILT_IN_MAX; i++) {
+        struct experiment *experiment =
+            experiment_open_listed(files[i].path, LANGUAGE_EN, &TEXT(ignored));
+        lessons[*count] = experiment ? topic_lesson_make(experiment, experiment->title) : NULL;
+        *count += lessons[*count] != NULL;
+        experiment_free(experiment);
+    }
+    content_paths_free(files, file_count);
+}
+
 static struct lesson **lessons_read(uint32_t *count)
 {
     uint32_t listed = 0;
     char why[1024];
     struct content *list = content_paths_list(SHELF_LESSONS, &listed);
-    struct lesson **lessons = calloc(listed ? listed : 1, sizeof *lessons);
+    struct lesson **lessons = calloc(listed + EXPERIMENTS_BUILT_IN_MAX, sizeof *lessons);
     *count = 0;
     for (uint32_t i = 0; lessons && i < listed; i++) {
         struct text text = TEXT(why);
@@ -155,6 +172,8 @@ static struct lesson **lessons_read(uint32_t *count)
         *count += lessons[*count] != NULL;
     }
     content_paths_free(list, listed);
+    if (lessons)
+        append_core_topics(lessons, count);
     return lessons;
 }
 

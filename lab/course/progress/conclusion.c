@@ -7,6 +7,10 @@
 #include "sim/engine/minmax.h"
 
 #define CONCLUSION_MAX_COLUMNS 16
+#define DEFINITION_KIND        "definition"
+
+static const char *const conclusion_part_names[CONCLUSION_PARTS] = {"question", "conditions",
+                                                                    "cells", "answer"};
 
 /* The first answer has no suffix, because older versions store and read only that one. */
 static struct saved_result add_answer_suffix(struct saved_result key, uint32_t answer)
@@ -18,13 +22,11 @@ static struct saved_result add_answer_suffix(struct saved_result key, uint32_t a
 }
 
 static struct saved_result make_conclusion_key(const struct saved_attempt *attempt, uint32_t answer,
-                                               enum language language, enum conclusion_part part)
+                                               enum language language, const char *part)
 {
-    static const char *const names[CONCLUSION_PARTS] = {"question", "conditions", "cells",
-                                                        "answer"};
     struct saved_result key = {.topic = "meeting-conclusion", .started_ms = attempt->started_ms};
     memcpy(key.subject, attempt->lesson, sizeof key.subject);
-    text_printf(&TEXT(key.name), "%s/%s", names[part], tr(language, "en", "ko"));
+    text_printf(&TEXT(key.name), "%s/%s", part, tr(language, "en", "ko"));
     return add_answer_suffix(key, answer);
 }
 
@@ -33,19 +35,24 @@ bool conclusion_store(struct progress *progress, const struct saved_attempt *att
                       uint64_t now_ms)
 {
     for (enum conclusion_part part = 0; part < CONCLUSION_PARTS; part++) {
-        struct saved_result key = make_conclusion_key(attempt, answer, language, part);
+        struct saved_result key =
+            make_conclusion_key(attempt, answer, language, conclusion_part_names[part]);
         key.number = conclusion->column_count;
         if (!progress_result_text(progress, &key, conclusion->parts[part], now_ms))
             return false;
     }
-    return true;
+    struct saved_result definition = make_conclusion_key(attempt, answer, language, "definition");
+    struct saved_result settings = make_conclusion_key(attempt, answer, language, "settings");
+    return progress_result_text(progress, &definition, conclusion->definition, now_ms) &&
+           progress_result_text(progress, &settings, conclusion->settings, now_ms);
 }
 
 bool conclusion_load(struct progress *progress, const struct saved_attempt *attempt,
                      uint32_t answer, enum language language, struct conclusion *conclusion)
 {
     for (enum conclusion_part part = 0; part < CONCLUSION_PARTS; part++) {
-        struct saved_result key = make_conclusion_key(attempt, answer, language, part);
+        struct saved_result key =
+            make_conclusion_key(attempt, answer, language, conclusion_part_names[part]);
         if (!progress_result_find(progress, &key, conclusion->parts[part], CONCLUSION_BYTES) ||
             key.number < 1 || key.number > CONCLUSION_MAX_COLUMNS) {
             memset(conclusion, 0, sizeof *conclusion);
@@ -53,6 +60,11 @@ bool conclusion_load(struct progress *progress, const struct saved_attempt *atte
         }
         conclusion->column_count = (int)key.number;
     }
+    struct saved_result definition = make_conclusion_key(attempt, answer, language, "definition");
+    struct saved_result settings = make_conclusion_key(attempt, answer, language, "settings");
+    progress_result_find(progress, &definition, conclusion->definition,
+                         sizeof conclusion->definition);
+    progress_result_find(progress, &settings, conclusion->settings, sizeof conclusion->settings);
     return true;
 }
 
@@ -105,21 +117,49 @@ uint32_t conclusion_load_due_count(struct progress *progress, const struct saved
     return min_u32((uint32_t)key.number, TOPIC_ANSWERS_MAX);
 }
 
-struct saved_result conclusion_make_question_key(uint64_t meeting_ms, const char *lesson,
-                                                 uint32_t answer)
+enum planned_key { PLANNED_QUESTION, PLANNED_NAME, PLANNED_ASKERS, PLANNED_KIND, PLANNED_KEYS };
+
+static void make_planned_keys(struct saved_result keys[PLANNED_KEYS], uint64_t meeting_ms,
+                              const char *lesson, uint32_t answer)
 {
-    struct saved_result key = {
-        .topic = "meeting-asked", .started_ms = meeting_ms, .name = "question"};
-    text_add(&TEXT(key.subject), lesson);
-    return add_answer_suffix(key, answer);
+    static const char *const names[PLANNED_KEYS] = {"question", "name", "askers", "kind"};
+    for (int i = 0; i < PLANNED_KEYS; i++) {
+        struct saved_result key = {.started_ms = meeting_ms};
+        text_add(&TEXT(key.topic), i == PLANNED_NAME ? "meeting-answer" : "meeting-asked");
+        text_add(&TEXT(key.subject), lesson);
+        text_add(&TEXT(key.name), names[i]);
+        keys[i] = add_answer_suffix(key, answer);
+    }
 }
 
-struct saved_result conclusion_make_answer_key(uint64_t meeting_ms, const char *lesson,
-                                               uint32_t answer)
+void planned_answer_store(struct progress *progress, uint64_t meeting_ms, const char *lesson,
+                          uint32_t answer, const struct planned_answer *planned, uint64_t now_ms)
 {
-    struct saved_result key = {.topic = "meeting-answer", .started_ms = meeting_ms, .name = "name"};
-    text_add(&TEXT(key.subject), lesson);
-    return add_answer_suffix(key, answer);
+    const char *const texts[PLANNED_KEYS] = {planned->question, planned->name, planned->askers,
+                                             planned->asks_definition ? DEFINITION_KIND : ""};
+    struct saved_result keys[PLANNED_KEYS];
+    make_planned_keys(keys, meeting_ms, lesson, answer);
+    for (int i = 0; i < PLANNED_KEYS; i++)
+        progress_result_update(progress, keys[i], texts[i], now_ms);
+}
+
+void planned_answer_load(struct progress *progress, uint64_t meeting_ms, const char *lesson,
+                         uint32_t answer, struct planned_answer *planned)
+{
+    struct saved_result keys[PLANNED_KEYS];
+    char kind[SAVED_NAME_BYTES] = "";
+    make_planned_keys(keys, meeting_ms, lesson, answer);
+    progress_result_find(progress, &keys[PLANNED_QUESTION], planned->question,
+                         sizeof planned->question);
+    progress_result_find(progress, &keys[PLANNED_NAME], planned->name, sizeof planned->name);
+    progress_result_find(progress, &keys[PLANNED_ASKERS], planned->askers, sizeof planned->askers);
+    progress_result_find(progress, &keys[PLANNED_KIND], kind, sizeof kind);
+    planned->asks_definition = strcmp(kind, DEFINITION_KIND) == 0;
+}
+
+bool planned_answer_has_table(const struct planned_answer *planned)
+{
+    return strcmp(planned->name, NO_TABLE_NAME) != 0;
 }
 
 void progress_result_update(struct progress *progress, struct saved_result key, const char *text,

@@ -3,11 +3,26 @@
 #ifndef LAB_COURSE_PROGRESS_CONCLUSION_H
 #define LAB_COURSE_PROGRESS_CONCLUSION_H
 
+#include "lab/advice/advice.h"
 #include "lab/course/progress/progress.h"
 
 #define ASKED_BYTES       512
 #define CONCLUSION_BYTES  4096
 #define TOPIC_ANSWERS_MAX 8 /* Each question of a lesson's experiment can have its own. */
+
+#define ASKERS_BYTES              128
+#define CONCLUSION_SETTINGS_BYTES 16384
+#define NO_TABLE_NAME                                                                              \
+    "-" /* The lesson explains the question, but none of its tables answers it.                    \
+         */
+
+/* A question of the group, and the table that answers it. */
+struct planned_answer {
+    char question[ASKED_BYTES]; /* As the group pasted it. Only a topic's first one can be "". */
+    char name[SAVED_QUESTION_BYTES]; /* The experiment's question, or "" for the lesson's own. */
+    char askers[ASKERS_BYTES];
+    bool asks_definition;
+};
 
 enum conclusion_part {
     CONCLUSION_QUESTION, /* The table's own question. */
@@ -21,6 +36,9 @@ enum conclusion_part {
 struct conclusion {
     char parts[CONCLUSION_PARTS][CONCLUSION_BYTES];
     int column_count; /* 0 if the topic has no conclusion. */
+    /* These two may be empty, and are missing in the meetings of 0.11.0 and earlier. */
+    char definition[CONCLUSION_BYTES / 4];
+    char settings[CONCLUSION_SETTINGS_BYTES]; /* Only conclusion_settings.c reads its format. */
 };
 
 /* The numbers that the group typed into an answer's fields. */
@@ -48,16 +66,28 @@ void conclusion_store_due_count(struct progress *progress, const struct saved_at
                                 uint32_t count, uint64_t now_ms);
 /* Returns 0 if the group has not reached the topic's answers, or if an older version stored it. */
 uint32_t conclusion_load_due_count(struct progress *progress, const struct saved_attempt *attempt);
-/* Returns the key of a question that the group has on a lesson. A `meeting_ms` of 0 means the next
- * meeting. */
-struct saved_result conclusion_make_question_key(uint64_t meeting_ms, const char *lesson,
-                                                 uint32_t answer);
-/* Returns the key of the name of the experiment's question that answers it. */
-struct saved_result conclusion_make_answer_key(uint64_t meeting_ms, const char *lesson,
-                                               uint32_t answer);
+/* A `meeting_ms` of 0 means the next meeting. */
+void planned_answer_store(struct progress *progress, uint64_t meeting_ms, const char *lesson,
+                          uint32_t answer, const struct planned_answer *planned, uint64_t now_ms);
+void planned_answer_load(struct progress *progress, uint64_t meeting_ms, const char *lesson,
+                         uint32_t answer, struct planned_answer *planned);
+bool planned_answer_has_table(const struct planned_answer *planned);
 /* Stores a text of up to ASKED_BYTES, unless it is already stored. An empty text is stored only
  * to replace an earlier one. */
 void progress_result_update(struct progress *progress, struct saved_result key, const char *text,
                             uint64_t now_ms);
+
+/* --- The recommended option's settings (conclusion_settings.c) -------------------------------- */
+
+/* Keeps nothing if the steps do not fit, because a part of them could be harmful to apply. */
+void conclusion_set_settings(struct conclusion *conclusion, const char *option,
+                             const struct advice *advice, enum language language);
+void conclusion_append_option(struct text *to, const struct conclusion *conclusion);
+/* Appends the option's label and its steps, without a final line break. Steps of more than
+ * `max_lines` lines are replaced by a reference to the Markdown file. */
+void conclusion_append_settings(struct text *to, const struct conclusion *conclusion, int max_lines,
+                                enum language language);
+/* Writes each step's place and code as Markdown. */
+void conclusion_write_settings(FILE *file, const struct conclusion *conclusion);
 
 #endif

@@ -1,6 +1,8 @@
 /* Stores a meeting's discussions as results. See discussions.h. */
 #include "lab/course/progress/discussions.h"
 
+static const char *const related_part_names[LANGUAGES] = {"related/en", "related/ko"};
+
 static struct saved_result make_discussion_key(uint64_t meeting_ms, uint32_t index,
                                                const char *part)
 {
@@ -20,6 +22,12 @@ void discussions_store(struct progress *progress, uint64_t meeting_ms,
                                exists ? item->question : "", now_ms);
         progress_result_update(progress, make_discussion_key(meeting_ms, i, "outcome"),
                                exists ? item->outcome : "", now_ms);
+        progress_result_update(progress, make_discussion_key(meeting_ms, i, "askers"),
+                               exists ? item->askers : "", now_ms);
+        for (int k = 0; k < LANGUAGES; k++)
+            progress_result_update(progress,
+                                   make_discussion_key(meeting_ms, i, related_part_names[k]),
+                                   exists ? item->related[k] : "", now_ms);
     }
 }
 
@@ -33,6 +41,12 @@ void discussions_load(struct progress *progress, uint64_t meeting_ms,
         struct saved_result outcome = make_discussion_key(meeting_ms, i, "outcome");
         progress_result_find(progress, &question, item->question, sizeof item->question);
         progress_result_find(progress, &outcome, item->outcome, sizeof item->outcome);
+        struct saved_result key = make_discussion_key(meeting_ms, i, "askers");
+        progress_result_find(progress, &key, item->askers, sizeof item->askers);
+        for (int k = 0; k < LANGUAGES; k++) {
+            key = make_discussion_key(meeting_ms, i, related_part_names[k]);
+            progress_result_find(progress, &key, item->related[k], sizeof item->related[k]);
+        }
         discussions->count += item->question[0] != 0;
     }
 }

@@ -4,12 +4,14 @@
 
 #include "lab/course/progress/conclusion.h"
 
-#define DISCUSSIONS_MAX 4
+#define DISCUSSIONS_MAX 8
 
 struct discussions {
     struct discussion {
         char question[ASKED_BYTES];
         char outcome[ASKED_BYTES]; /* Empty until the group writes one. */
+        char askers[ASKERS_BYTES];
+        char related[LANGUAGES][ASKED_BYTES]; /* The lab's nearest question, or "". */
     } items[DISCUSSIONS_MAX];
     uint32_t count;
 };

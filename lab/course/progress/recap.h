@@ -10,9 +10,11 @@
 
 enum recap_part {
     RECAP_SCENARIO,
-    RECAP_CAUSE,  /* The first sentence of the explanation. */
-    RECAP_TERM,   /* The term with its definition. */
-    RECAP_PROMPT, /* The question for which older versions collected takeaways. */
+    RECAP_CAUSE,    /* The first sentence of the explanation. */
+    RECAP_TERM,     /* The term with its definition. */
+    RECAP_PROMPT,   /* The question for which older versions collected takeaways. */
+    RECAP_OBSERVED, /* What a core topic's run showed. It has this instead of a cause. */
+    RECAP_NEXT,     /* The lessons to take after the meeting. */
     RECAP_PARTS
 };
 

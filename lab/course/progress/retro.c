@@ -121,9 +121,12 @@ static void write_discussions(const struct retro *retro, const struct discussion
     for (uint32_t i = 0; i < discussions->count; i++) {
         const struct discussion *item = &discussions->items[i];
         retro_write_block(retro->file, "## ", item->question, MARKDOWN_HEADING);
+        retro_write_labeled(retro, RETRO_ASKED_BY, item->askers, 0);
         retro_write_block(
             retro->file, "",
             item->outcome[0] ? item->outcome : retro_say(retro->language, RETRO_NO_OUTCOME), 0);
+        retro_write_labeled(retro, RETRO_RELATED, item->related[retro->language],
+                            MARKDOWN_BACKTICKS);
     }
 }
 
@@ -150,6 +153,8 @@ void retro_write(const struct retro *retro, const struct saved_meeting *meeting)
     write_discussions(retro, &discussions);
     write_closing_takeaways(retro, pages, count);
     put_other_notes(retro, meeting);
+    for (uint32_t i = 0; i < count; i++)
+        retro_settings_write(retro, &pages[i]);
     free(attempts);
     free(pages);
 }

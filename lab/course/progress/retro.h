@@ -72,6 +72,8 @@ void retro_lesson_write(const struct retro *retro, const struct retro_lesson *pa
 /* Returns 0 for a lesson that was only opened, which the page leaves out. */
 uint32_t retro_lesson_count_answers(const struct retro_lesson *page);
 void retro_opening_write(const struct retro *retro, const struct retro_lesson *page);
+/* The code can be longer than all the notes, so it comes after them. */
+void retro_settings_write(const struct retro *retro, const struct retro_lesson *page);
 /* Returns whether a takeaway is about the whole meeting. Older versions took one for each lesson.
  */
 bool retro_is_closing_takeaway(const struct saved_sentence *sentence);
@@ -100,6 +102,9 @@ bool retro_marks_add(const struct lesson *lesson, const struct question *questio
 
 /* Writes `marker`, the words in a context of markdown.h, and a blank line. */
 void retro_write_block(FILE *file, const char *marker, const char *words, unsigned context);
+/* Writes a paragraph that starts with a bold label, or nothing if there are no words. */
+void retro_write_labeled(const struct retro *retro, enum retro_word label, const char *words,
+                         unsigned flags);
 /* A picture beside the page. */
 void retro_picture(FILE *file, const char *words, const char *name);
 /* Appends the name, or a letter for a person who has none.  It is not escaped. */

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "lab/base/words/markdown.h"
+#include "lab/course/experiment/topic_lesson.h"
 #include "lab/course/progress/comparisons.h"
 #include "lab/course/progress/retro.h"
 
@@ -90,6 +91,19 @@ static void write_run_chart(const struct retro *retro, const struct retro_lesson
             page->lesson ? page->lesson->text[retro->language].title : page->attempt.lesson, name);
 }
 
+static void write_tour_link(const struct retro *retro, const char *topic)
+{
+    char link[4096];
+    const char *site = retro->site ? retro->site : "";
+    if (site[0] == '#')
+        site = "outage.html";
+    text_printf(&TEXT(link), "%.*s#explore=%s&step=try", (int)strcspn(site, "#"), site, topic);
+    if (retro->site)
+        retro_write_block(retro->file, "", link, MARKDOWN_URL);
+    else
+        retro_write_command(retro->file, link, "");
+}
+
 static void write_replay_hint(const struct retro *retro, const struct retro_lesson *page)
 {
     char buffer[4096];
@@ -97,7 +111,9 @@ static void write_replay_hint(const struct retro *retro, const struct retro_less
     if (!has_file && !count_notes_of_kind(page, NOTE_FILE) && !page->lesson)
         return;
     fprintf(retro->file, "%s: ", retro_say(retro->language, RETRO_REPLAY));
-    if (has_file) {
+    if (lesson_is_topic(page->lesson)) {
+        write_tour_link(retro, page->lesson->id);
+    } else if (has_file) {
         retro_run_name(retro, page->attempt.lesson, false, buffer, sizeof buffer);
         retro_write_command(retro->file, buffer, "");
     } else if (retro->site && retro->site[0] == '#' && page->lesson) {

@@ -357,8 +357,10 @@ void retro_lesson_write(const struct retro *retro, const struct retro_lesson *pa
         put_question(retro, page, names[i], i ? "" : recap.parts[RECAP_SCENARIO]);
     }
     if (page->counted_count) { /* The cause would give an unwatched result away. */
+        put_labeled(retro, RETRO_OBSERVED, recap.parts[RECAP_OBSERVED]);
         put_labeled(retro, RETRO_CAUSE, recap.parts[RECAP_CAUSE]);
         put_labeled(retro, RETRO_TERM, recap.parts[RECAP_TERM]);
+        put_labeled(retro, RETRO_NEXT, recap.parts[RECAP_NEXT]);
     }
     putc('\n', retro->file);
     put_sentences(retro, page, recap.parts[RECAP_PROMPT]);

@@ -25,6 +25,15 @@ void retro_write_block(FILE *file, const char *marker, const char *words, unsign
     fputs("\n\n", file);
 }
 
+void retro_write_labeled(const struct retro *retro, enum retro_word label, const char *words,
+                         unsigned flags)
+{
+    if (!words[0])
+        return;
+    fprintf(retro->file, "**%s** ", retro_say(retro->language, label));
+    retro_write_block(retro->file, "", words, MARKDOWN_LINE_END | flags);
+}
+
 void retro_picture(FILE *file, const char *words, const char *name)
 {
     fputs("![", file);

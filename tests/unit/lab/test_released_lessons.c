@@ -172,7 +172,7 @@ static void the_questions_and_links_of_0_8_0_keep_their_meaning(void **state)
     lab->model.slices = true;
     for (; read_released_question(file, &released); compared++) {
         const struct lesson *current =
-            home_open(&lab->model, meeting_find_lesson(&lab->model, released.lesson));
+            home_open(&lab->model, meeting_find_subject(&lab->model, released.lesson));
         assert_kept_or_retired(current, &released.question, released.language, true);
         if (released.language == LANGUAGE_EN)
             assert_link_opens(lab, current, &released);

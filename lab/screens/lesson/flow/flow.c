@@ -9,6 +9,7 @@
 #include "lab/app/clock/slow.h"
 #include "lab/app/open/open.h"
 #include "lab/app/snapshot/snapshot.h"
+#include "lab/course/experiment/topic_lesson.h"
 #include "lab/screens/lesson/flow/save.h"
 
 bool flow_active(const struct model *model)
@@ -211,7 +212,9 @@ static bool enter_step(struct model *model, enum lesson_step step)
 
 void flow_step(struct model *model, enum lesson_step step)
 {
-    if (enter_step(model, step) && step == STEP_WATCH && !flow_of(model)->ended)
+    if (lesson_is_topic(flow_of(model)->lesson))
+        flow_of(model)->group->enter_topic_step(model, step);
+    else if (enter_step(model, step) && step == STEP_WATCH && !flow_of(model)->ended)
         flow_play(model);
 }
 
@@ -226,6 +229,10 @@ void flow_resume(struct model *model, enum lesson_step step)
 void flow_step_after_run(struct model *model, enum lesson_step step)
 {
     struct flow *flow = flow_of(model);
+    if (lesson_is_topic(flow->lesson)) {
+        flow_step(model, STEP_EXPLAIN);
+        return;
+    }
     flow->ended = false;
     if (!enter_step(model, STEP_WATCH))
         return;

@@ -116,6 +116,8 @@ void flow_hide(struct model *model)
     struct flow *flow = flow_of(model);
     uint64_t halt_ns = TIME_NEVER;
     uint32_t count = 0;
+    if (!model->session) /* A core topic runs in Explore, where its tour hides the result. */
+        return;
     for (uint32_t i = 0; flow->step < STEP_VARY && i < flow_question_count(model); i++) {
         const struct question *question = flow_question_at(model, i);
         if (flow->locked[i] || (!flow_asks(model, i) && !shares_this_run(model, question)))

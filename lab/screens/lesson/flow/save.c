@@ -9,6 +9,7 @@
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/app/open/home.h"
 #include "lab/session/language/script.h"
+#include "lab/course/experiment/topic_lesson.h"
 
 #define GUESSES_MAX (QUESTIONS_MAX * PEOPLE_MAX * 2)
 
@@ -149,7 +150,8 @@ void save_step(struct model *model)
     char lines[SAVED_LINES_BYTES];
     if (!is_attempt(model) || !has_begun(model))
         return;
-    home_of(model)->begun[flow_lesson_index(model)] = true;
+    if (!lesson_is_topic(flow->lesson))
+        home_of(model)->begun[flow_lesson_index(model)] = true;
     add_lines(model, &TEXT(lines));
     if (!model->progress ||
         (attempt->step == (uint32_t)flow->furthest && strcmp(attempt->lines, lines) == 0))

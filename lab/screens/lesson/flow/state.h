@@ -37,6 +37,8 @@ struct flow_group {
     bool (*find_attempt)(struct model *model);
     bool (*starts_with_tour)(const struct model *model); /* Only the host's screen has Explore. */
     bool (*skips_why)(const struct model *model);        /* Watch then leads to `after_why`. */
+    /* Replaces every step if the lesson stands for a core topic (topic_lesson.h). */
+    void (*enter_topic_step)(struct model *model, enum lesson_step step);
     const struct screen *guess_screen; /* Replaces Guess. Its `open` is called for each question. */
     void (*run_ended)(struct model *model); /* The clock is still at the end of the run. */
     void (*after_why)(struct model *model); /* Replaces the step after Why. */
@@ -63,7 +65,7 @@ struct script_run {
 };
 
 struct flow {
-    struct lesson *lesson; /* Owned by the home list. NULL if no lesson is open. */
+    struct lesson *lesson; /* Home or the meeting owns it. NULL if no lesson is open. */
     enum flow_mode mode;
     const struct flow_group *group; /* NULL outside a meeting. */
     bool plain; /* In --plain mode there is no preview, and runs stay at their end. */

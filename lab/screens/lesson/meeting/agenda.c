@@ -27,6 +27,12 @@ uint32_t agenda_act(const struct agenda *agenda, const struct lesson *lesson)
                                            : act_default(lesson);
 }
 
+bool agenda_has_room_for_lesson(const struct agenda *plan)
+{
+    return plan->lesson_count < MEETING_LESSONS &&
+           plan->lesson_count + plan->discussions.count < AGENDA_ROWS;
+}
+
 void agenda_append(struct agenda *plan, const struct lesson *lesson)
 {
     text_add(&TEXT_CLEARED(plan->acts[plan->lesson_count]), act_name(lesson, act_default(lesson)));
@@ -37,11 +43,13 @@ void agenda_append(struct agenda *plan, const struct lesson *lesson)
 uint32_t agenda_proposal(const struct model *model, const struct chapter *chapter,
                          uint32_t lessons[DEFAULT_LESSON_COUNT])
 {
-    uint32_t count = 0, candidate_count = chapter ? chapter->count : home_of(model)->lesson_count;
+    uint32_t count = 0, candidate_count = chapter ? chapter->count : MEETING_NO_SUBJECT;
     for (int played = 0; played < 2; played++)
         for (uint32_t i = 0; i < candidate_count && count < DEFAULT_LESSON_COUNT; i++) {
-            uint32_t lesson = chapter ? chapter->lessons[i] : i;
-            if (meeting_of(model)->played[lesson] == (played == 1))
+            uint32_t lesson =
+                chapter ? chapter->lessons[i] : (MEETING_FIRST_TOPIC + i) % MEETING_NO_SUBJECT;
+            if (meeting_get_subject(model, lesson) &&
+                meeting_of(model)->played[lesson] == (played == 1))
                 lessons[count++] = lesson;
         }
     return count;
@@ -52,15 +60,16 @@ static void propose_lessons(struct model *model, const struct chapter *chapter)
     struct meeting *meeting = meeting_of(model);
     uint32_t lessons[DEFAULT_LESSON_COUNT], count = agenda_proposal(model, chapter, lessons);
     meeting->plan.lesson_count = 0;
-    for (uint32_t i = 0; i < count; i++)
-        agenda_append(&meeting->plan, home_of(model)->lessons[lessons[i]]);
+    for (uint32_t i = 0; i < count && agenda_has_room_for_lesson(&meeting->plan); i++)
+        agenda_append(&meeting->plan, meeting_get_subject(model, lessons[i]));
 }
 
 void agenda_plan_chapter(struct model *model, uint32_t chapter)
 {
     struct home *home = home_of(model);
     propose_lessons(model, &home->book.chapters[chapter]);
-    meeting_of(model)->cursor = meeting_find_lesson(model, meeting_of(model)->plan.lessons[0]);
+    if (meeting_of(model)->plan.lesson_count)
+        meeting_of(model)->cursor = meeting_find_subject(model, meeting_of(model)->plan.lessons[0]);
     meeting_of(model)->is_proposal = false;
     home->chapter = (uint8_t)(chapter + 1);
     if (!home->by_chapter) /* The chapter's other lessons are then next to the planned ones. */
@@ -87,14 +96,14 @@ static void open_agenda(struct model *model)
         load_history(model);
         load_plan(model);
     }
-    for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
+    for (uint32_t i = 0; i < MEETING_NO_SUBJECT; i++)
         meeting_read_outline(model, i);
     meeting_recall_last(model);
     if (agenda_is_empty(&meeting->plan)) {
         propose_lessons(model, NULL);
         meeting->is_proposal = true;
     }
-    uint32_t first = meeting_find_lesson(model, meeting->plan.lessons[0]);
+    uint32_t first = meeting_find_subject(model, meeting->plan.lessons[0]);
     meeting->cursor = first < home_of(model)->lesson_count ? first : 0;
     model->message[0] = 0;
     model_show(model, &meeting_screen);
@@ -122,15 +131,15 @@ static bool is_selected_planned(const struct model *model)
     return selected_position(model) < meeting_of(model)->plan.lesson_count;
 }
 
-void agenda_plan_selected(struct model *model, uint32_t act)
+static void plan_subject(struct model *model, const struct lesson *lesson, uint32_t act)
 {
     struct agenda *plan = &meeting_of(model)->plan;
-    const struct lesson *lesson = home_of(model)->lessons[meeting_of(model)->cursor];
-    uint32_t position = selected_position(model);
-    if (position == MEETING_LESSONS) {
+    uint32_t position = agenda_position(plan, lesson->id);
+    if (position == plan->lesson_count && !agenda_has_room_for_lesson(plan)) {
         model_tell(model, "%s",
-                   tr(model->language, "A meeting has at most 4 questions. Remove one with Del.",
-                      "모임의 질문은 4개까지입니다. Del로 하나를 빼세요."));
+                   tr(model->language,
+                      "The agenda is full. Remove a lesson with Del, or a core topic with c.",
+                      "모임이 가득 찼습니다. 강의는 Del로, 핵심 주제는 c로 빼세요."));
         return;
     }
     if (position == plan->lesson_count)
@@ -138,6 +147,21 @@ void agenda_plan_selected(struct model *model, uint32_t act)
     text_add(&TEXT_CLEARED(plan->acts[position]), act_name(lesson, act));
     meeting_of(model)->is_proposal = false;
     store_plan(model);
+}
+
+void agenda_plan_selected(struct model *model, uint32_t act)
+{
+    plan_subject(model, home_of(model)->lessons[meeting_of(model)->cursor], act);
+}
+
+bool agenda_has_core_topics(const struct model *model)
+{
+    return meeting_list_topics(model)->count > 0;
+}
+
+static void choose_core_topics(struct model *model)
+{
+    model->asking = &topic_picker;
 }
 
 static void add_selected(struct model *model)
@@ -167,8 +191,14 @@ static bool choose_planned_question(struct model *model, const struct key *key)
     if (position >= meeting->plan.lesson_count ||
         !meeting_lesson(model, meeting->plan.lessons[position]))
         return false;
-    meeting->cursor = meeting_find_lesson(model, meeting->plan.lessons[position]);
-    choose_question(model);
+    uint32_t index = meeting_find_subject(model, meeting->plan.lessons[position]);
+    if (index >= MEETING_FIRST_TOPIC) {
+        meeting->picked_topic = index - MEETING_FIRST_TOPIC;
+        choose_core_topics(model);
+    } else {
+        meeting->cursor = index;
+        choose_question(model);
+    }
     return true;
 }
 
@@ -182,10 +212,9 @@ static void show_last_summary(struct model *model)
     summary_screen.open(model, 0);
 }
 
-static void remove_selected(struct model *model)
+static void remove_planned(struct model *model, uint32_t position)
 {
     struct agenda *plan = &meeting_of(model)->plan;
-    uint32_t position = selected_position(model);
     if (position == plan->lesson_count) {
         model_tell(model, "%s",
                    tr(model->language, "This lesson is not on the agenda. Select a numbered one.",
@@ -202,10 +231,24 @@ static void remove_selected(struct model *model)
     store_plan(model);
 }
 
+static void remove_selected(struct model *model)
+{
+    remove_planned(model, selected_position(model));
+}
+
+void agenda_toggle(struct model *model, const struct lesson *subject)
+{
+    uint32_t position = agenda_position(&meeting_of(model)->plan, subject->id);
+    if (position < meeting_of(model)->plan.lesson_count)
+        remove_planned(model, position);
+    else
+        plan_subject(model, subject, act_default(subject));
+}
+
 static void toggle_selected(struct model *model)
 {
     if (is_planning(model))
-        (is_selected_planned(model) ? remove_selected : add_selected)(model);
+        agenda_toggle(model, home_of(model)->lessons[meeting_of(model)->cursor]);
 }
 
 static void start(struct model *model)
@@ -346,6 +389,12 @@ static const struct action planning_keys[] = {
      {"plan by chapter", "책 목차에서 고르기"},
      .call = choose_chapter,
      .here = home_has_book},
+    {"c",
+     IN_HELP,
+     {"core topics", "핵심 주제"},
+     .call = choose_core_topics,
+     .here = agenda_has_core_topics},
+    {.also = paste_keys, .line = IN_HELP},
     {.also = lesson_list_keys},
     {0}};
 static const struct action unfinished_keys[] = {
@@ -355,7 +404,7 @@ static const struct action unfinished_keys[] = {
     {0}};
 static const struct action keys[] = {{.also = planning_keys, .here = is_planning},
                                      {.also = unfinished_keys, .here = meeting_is_unfinished},
-                                     {"Esc", ON_LINE, {"lessons", "강의 목록"}, .call = model_home},
+                                     {"Esc", ON_LINE, {"home", "홈"}, .call = model_home},
                                      {0}};
 
 static const struct action offers[] = {

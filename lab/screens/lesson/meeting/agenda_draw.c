@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "lab/app/input/paste.h"
 #include "lab/app/view/lesson_list.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
@@ -51,14 +52,15 @@ static void draw_question_field(const struct model *model, struct canvas *canvas
         text_field_draw(canvas, area, &model->field);
         return;
     }
+    struct ui_button paste = {PASTE_KEY, .label = tr(model->language, "Paste", "붙여 넣기")};
+    area.columns -= ui_button_width(canvas, &paste);
     ui_text(canvas, area.row, area.column + 1, area.column + area.columns, STYLE_TEXT,
             UI_FIT(area.columns - 2,
-                   tr(model->language,
-                      "Press " UI_YOU("/") " to type a question, or paste several with Ctrl-V",
-                      UI_YOU("/") "를 누르고 질문을 입력하거나 Ctrl-V로 여러 개를 붙여 넣으세요"),
-                   tr(model->language, "Press " UI_YOU("/") " to type a question",
-                      UI_YOU("/") "를 누르고 질문을 입력하세요")));
+                   tr(model->language, "Press " UI_YOU("/") " to type a question, or paste several",
+                      UI_YOU("/") "를 누르고 질문을 입력하거나 여러 개를 붙여 넣으세요"),
+                   tr(model->language, UI_YOU("/") " type a question", UI_YOU("/") " 질문 입력")));
     canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("/"));
+    ui_button(canvas, area.row, area.column + area.columns, &paste);
 }
 
 #define HEADLINE_BYTES 400
@@ -152,9 +154,9 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
     ui_button(canvas, row, ui_button(canvas, row, column, &primary) + 2, &secondary);
 }
 
-/* A phone shows this key in a row above the buttons, and other screens in the card's lower
+/* A phone shows these keys in a row above the buttons, and other screens in the card's lower
  * border. */
-static void draw_chapter_key(const struct model *model, struct canvas *canvas, struct rect inside)
+static void draw_picker_keys(const struct model *model, struct canvas *canvas, struct rect inside)
 {
     int row = inside.row + inside.rows - (canvas->phone ? 3 : 0);
     int column = inside.column - 1 + !canvas->large * !canvas->phone;
@@ -163,6 +165,13 @@ static void draw_chapter_key(const struct model *model, struct canvas *canvas, s
                          " " UI_YOU("p") " 책 목차에서 고르기 "));
     canvas_spot(canvas, row - canvas->phone, column, canvas->phone ? TAP_ROWS : 1, end - column,
                 spot_key("p"));
+    const char *label =
+        tr(model->language, " " UI_YOU("c") " core topics ", " " UI_YOU("c") " 핵심 주제 ");
+    if (!agenda_has_core_topics(model))
+        return;
+    ui_text(canvas, row, end, 0, STYLE_TEXT, label);
+    canvas_spot(canvas, row - canvas->phone, end, canvas->phone ? TAP_ROWS : 1, ui_width(label),
+                spot_key("c"));
 }
 
 static void describe_progress(struct text *out, const struct model *model)
@@ -210,7 +219,7 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
                     area.column + area.columns - 3 - ui_width(legend), 1, ui_width(legend),
                     spot_key("r"));
     if (offers_chapters)
-        draw_chapter_key(model, canvas, inner);
+        draw_picker_keys(model, canvas, inner);
     int top = inner.row + canvas->large,
         left = canvas->large ? inner.columns / 2 - 2 : inner.columns / 2;
     if (field_rows)
@@ -258,6 +267,10 @@ void agenda_draw(const struct model *model, struct canvas *canvas)
     home_header(model, canvas, TAB_STUDY_GROUP);
     if (model->asking == &act_picker) {
         scenario_picker_draw(model, canvas);
+        return;
+    }
+    if (model->asking == &topic_picker) {
+        topic_picker_draw(model, canvas);
         return;
     }
     if (model->asking == &chapter_picker) {

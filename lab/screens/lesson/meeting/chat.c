@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/app/input/paste.h"
 #include "lab/base/words/amount.h"
 #include "lab/base/paste/answers.h"
 #include "lab/base/paste/choices.h"
@@ -14,17 +15,15 @@
 
 _Static_assert(PEOPLE_MAX == CHAT_MAX_PARTICIPANTS, "everybody in a chat has a field");
 
-static void explain_paste(struct model *model)
-{
-    model_tell(model, "%s",
-               tr(model->language,
-                  "Copy the chat's latest messages, and press Ctrl-V (Cmd-V) here.",
-                  "채팅창의 마지막 몇 줄을 복사한 뒤 여기서 Ctrl-V(Cmd-V)를 누르세요."));
-}
-
-/* A paste is not a key event. This entry lists it on the key line and handles a click there. */
 const struct action paste_keys[] = {
-    {"Ctrl-V", ON_LINE, {"paste the chat", "채팅 붙여 넣기"}, .call = explain_paste}, {0}};
+    {PASTE_KEY, ON_LINE, {"paste the chat", "채팅 붙여 넣기"}, .call = paste_open_prompt}, {0}};
+
+struct ui_button chat_make_paste_button(const struct model *model, const struct canvas *canvas)
+{
+    const char *label = canvas->phone ? tr(model->language, "Paste", "붙여 넣기")
+                                      : tr(model->language, "Paste the chat", "채팅 붙여 넣기");
+    return (struct ui_button){.key = PASTE_KEY, .label = label, .padded = canvas->large};
+}
 
 static uint32_t list_participants(const struct model *model,
                                   const char *names[CHAT_MAX_PARTICIPANTS])
@@ -268,6 +267,15 @@ static void use_names(struct model *model, const struct chat_entry *message, uin
     plan->people = count > 1 ? count : plan->people;
     model->asking = FIELD_NONE;
     store_plan(model);
+}
+
+void chat_use_roster(struct model *model, const struct chat *chat)
+{
+    struct agenda *plan = &meeting_of(model)->plan;
+    memset(plan->names, 0, sizeof plan->names);
+    plan->people = chat->roster_count < PEOPLE_MAX ? chat->roster_count : PEOPLE_MAX;
+    for (uint32_t i = 0; i < plan->people; i++)
+        set_name(model, chat->roster[i], plan->names[i]);
 }
 
 const struct chat_reader names_reader = {.parse = read_name,

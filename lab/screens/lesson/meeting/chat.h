@@ -4,11 +4,15 @@
 
 #include "lab/app/model/actions.h"
 #include "lab/app/messenger/paste_preview.h"
+#include "lab/tui/ui/controls.h"
 
 extern const struct chat_reader guesses_reader, takeaways_reader, names_reader;
 /* Reads the group's questions, or else names (planner_chat.c). */
 extern const struct chat_reader planner_reader;
 extern const struct action paste_keys[];
+struct ui_button chat_make_paste_button(const struct model *model, const struct canvas *canvas);
+/* Makes the first PEOPLE_MAX names of the chat's roster the plan's participants. */
+void chat_use_roster(struct model *model, const struct chat *chat);
 
 /* Replaces a guest's line with the guest's name and guess. Returns false, with the reason, if the
  * line is damaged or answers something else (link.c). */

@@ -6,6 +6,7 @@
 
 #include "lab/app/view/page.h"
 #include "lab/course/experiment/questions.h"
+#include "lab/course/experiment/tour.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
 
@@ -56,11 +57,31 @@ uint64_t meeting_elapsed_ms(const struct model *model)
     return meeting->now_ms > excluded_ms ? meeting->now_ms - excluded_ms : 0;
 }
 
+/* With the tours, a core topic also plays the stops that follow its result. */
+static struct topic_outline make_core_outline(const struct model *model, const struct lesson *topic)
+{
+    const struct experiment_tour *tour =
+        home_get_experiments(model)->items[home_find_experiment(model, topic->id)]->tours;
+    int answer_stop = tour->stops[tour_find_guess_stop(tour)].guess.answer_stop;
+    return (struct topic_outline){.is_read = true,
+                                  .has_table = true,
+                                  .tour_stops = (uint32_t)(tour->stop_count - 1 - answer_stop)};
+}
+
+const struct topic_outline *meeting_get_open_outline(const struct model *model)
+{
+    return &meeting_of(model)->outlines[meeting_find_subject(model, flow_of(model)->lesson->id)];
+}
+
 void meeting_read_outline(struct model *model, uint32_t index)
 {
-    if (index >= home_of(model)->lesson_count || meeting_of(model)->outlines[index].is_read)
+    if (!meeting_get_subject(model, index) || meeting_of(model)->outlines[index].is_read)
         return;
     struct topic_outline *outline = &meeting_of(model)->outlines[index];
+    if (index >= MEETING_FIRST_TOPIC) {
+        *outline = make_core_outline(model, meeting_get_subject(model, index));
+        return;
+    }
     const struct lesson *lesson = home_open(model, index);
     const struct experiment_tour *tour = NULL;
     char reason[LINE_BYTES] = "";
@@ -83,22 +104,23 @@ void meeting_read_outline(struct model *model, uint32_t index)
 static uint32_t get_step_minutes(const struct model *model, const struct agenda *agenda,
                                  uint32_t position, int step)
 {
-    uint32_t index = meeting_find_lesson(model, agenda->lessons[position]), question_count = 0;
-    if (index == home_of(model)->lesson_count)
+    uint32_t index = meeting_find_subject(model, agenda->lessons[position]), question_count = 0;
+    const struct lesson *lesson = meeting_get_subject(model, index);
+    if (!lesson)
         return 0;
-    const struct lesson *lesson = home_of(model)->lessons[index];
     const struct topic_outline *outline = &meeting_of(model)->outlines[index];
     uint32_t act = act_find(lesson, agenda->acts[position]);
     for (uint32_t i = 0; i < lesson->text[LANGUAGE_EN].question_count; i++)
         question_count += lesson->text[LANGUAGE_EN].questions[i].part == act;
     uint32_t tour_stops = agenda->has_tours ? outline->tour_stops : 0;
+    uint32_t table_count = outline->has_table ? agenda_count_tables(agenda, position) : 0;
+    bool has_why = agenda->has_tours || table_count < agenda_count_answers(agenda, position);
     const uint32_t minutes[MEETING_STEPS] = {
         [EXPLORE] = (tour_stops + TOUR_STOPS_PER_MINUTE - 1) / TOUR_STOPS_PER_MINUTE,
         [GUESS] = question_count * GUESS_MINUTES,
         [WATCH] = WATCH_MINUTES,
-        [WHY] = agenda->has_tours || !outline->has_table ? WHY_MINUTES : 0,
-        [CONCLUSION] =
-            outline->has_table ? agenda_count_answers(agenda, position) * CONCLUSION_MINUTES : 0};
+        [WHY] = has_why && !lesson_is_topic(lesson) ? WHY_MINUTES : 0,
+        [CONCLUSION] = table_count * CONCLUSION_MINUTES};
     return minutes[step];
 }
 
@@ -174,7 +196,7 @@ void meeting_append_progress(struct text *to, const struct model *model)
 }
 
 static const struct page_tab step_tabs[LANGUAGES][MEETING_STEPS] = {
-    [LANGUAGE_EN] = {{"Explore", NULL},
+    [LANGUAGE_EN] = {{"Try it", NULL},
                      {"Guess", NULL},
                      {"Watch", NULL},
                      {"Why", NULL},
@@ -184,7 +206,7 @@ static const struct page_tab step_tabs[LANGUAGES][MEETING_STEPS] = {
                      {"예측", NULL},
                      {"관찰", NULL},
                      {"해설", NULL},
-                     {"결론", NULL},
+                     {"답변", NULL},
                      {"한 줄 정리", NULL}}};
 
 void meeting_header(const struct model *model, struct page_header *header)
@@ -225,7 +247,8 @@ void meeting_header(const struct model *model, struct page_header *header)
     for (int i = first; i < end; i++) {
         if (i == step)
             header->current = header->tab_count;
-        if (i != WHY || i == step || !flow_skips_why(model))
+        if (i != WHY || i == step ||
+            !(flow_skips_why(model) || lesson_is_topic(flow_of(model)->lesson)))
             tabs[header->tab_count++] = step_tabs[model->language][i];
     }
     header->right = NULL;

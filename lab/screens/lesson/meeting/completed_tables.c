@@ -51,8 +51,7 @@ void meeting_record_comparison(struct model *model)
         return;
     /* The trade-off table already summarizes the tour, so only the group's own comparisons are
      * added to it. */
-    if (meeting_of(model)->outlines[flow_lesson_index(model)].has_table &&
-        model->screen != &what_if_screen)
+    if (meeting_get_open_outline(model)->has_table && model->screen != &what_if_screen)
         return;
     struct lesson_record *record = &meeting_of(model)->records[meeting_of(model)->at];
     if (tradeoffs_is_shown(model))

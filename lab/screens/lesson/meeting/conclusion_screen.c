@@ -32,13 +32,24 @@ static void leave_conclusion(struct model *model, void (*step)(struct model *))
 bool meeting_skips_why(const struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
-    return !meeting->agenda.has_tours && meeting->outlines[flow_lesson_index(model)].has_table;
+    const struct agenda *agenda = &meeting->agenda;
+    return !agenda->has_tours && meeting_get_open_outline(model)->has_table &&
+           agenda_count_tables(agenda, meeting->at) == agenda_count_answers(agenda, meeting->at);
+}
+
+/* Returns the first answer from `answer` on that has a table, or TOPIC_ANSWERS_MAX. */
+static uint32_t find_answer_with_table(const struct meeting *meeting, uint32_t answer)
+{
+    for (; answer < agenda_count_answers(&meeting->agenda, meeting->at); answer++)
+        if (planned_answer_has_table(&meeting->agenda.answers[meeting->at][answer]))
+            return answer;
+    return TOPIC_ANSWERS_MAX;
 }
 
 static bool has_next_answer(const struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
-    return meeting->stage_index + 1 < agenda_count_answers(&meeting->agenda, meeting->at);
+    return find_answer_with_table(meeting, meeting->stage_index + 1) < TOPIC_ANSWERS_MAX;
 }
 
 static void open_next_answer(struct model *model)
@@ -56,19 +67,23 @@ void meeting_open_answer(struct model *model, uint32_t answer)
     static const struct words next_topic = {{"Next question", "다음 질문"}};
     static const struct words takeaways = {{"Write takeaways", "한 줄 정리 쓰기"}};
     static const struct explore_host hosts[] = {
-        {&takeaways, go_past_conclusion, flow_open_sandbox, true, NULL},
-        {&next_topic, go_past_conclusion, flow_open_sandbox, true, NULL}};
+        {&takeaways, go_past_conclusion, meeting_open_sandbox, true, NULL},
+        {&next_topic, go_past_conclusion, meeting_open_sandbox, true, NULL}};
     drive_play(model, false);
-    if (!flow_open_tradeoffs(model)) {
+    const struct meeting *meeting = meeting_of(model);
+    answer = find_answer_with_table(meeting, answer);
+    struct experiment *experiment =
+        answer < TOPIC_ANSWERS_MAX ? meeting_open_answers(flow_of(model)->lesson, model->language)
+                                   : NULL;
+    if (!experiment) {
         meeting_end_topic(model);
         return;
     }
-    const struct meeting *meeting = meeting_of(model);
     meeting_set_stage(model, MEETING_AT_ANSWER, answer);
     meeting_save_due_count(model);
     bool has_next = has_next_answer(model) || meeting_has_next_topic(model) ||
                     meeting->agenda.discussions.count;
-    explore_get_state(model)->host = &hosts[has_next];
+    explore_open(model, experiment, &(struct explore_options){.host = &hosts[has_next]});
     tradeoffs_open_question(
         model, planned_answer_find_question(&meeting->agenda.answers[meeting->at][answer],
                                             explore_get_state(model)->experiment));
@@ -118,14 +133,37 @@ static void leave_conclusion_for_home(struct model *model)
     model_home(model);
 }
 
+/* A small screen needs its rows for the table, and leaves the definition to the summary. */
 static void draw_conclusion(const struct model *model, struct canvas *canvas)
 {
-    explore_draw(model, canvas, lesson_header(model, canvas));
+    const struct meeting *meeting = meeting_of(model);
+    struct rect body = lesson_header(model, canvas);
+    const char *definition = NULL;
+    if (canvas->large && tradeoffs_is_shown(model) &&
+        meeting->agenda.answers[meeting->at][meeting->stage_index].asks_definition)
+        definition =
+            explore_get_state(model)->experiment->tradeoffs->definition.in[model->language];
+    int rows = definition ? 1 + ui_paragraph(canvas, body, 0, STYLE_TEXT, definition) : 0;
+    body.row += rows;
+    body.rows -= rows;
+    explore_draw(model, canvas, body);
+}
+
+static const char *get_back_key_label(const struct model *model, uint32_t max_scroll)
+{
+    (void)max_scroll;
+    return lesson_is_topic(flow_of(model)->lesson)
+               ? tr(model->language, "back to the run", "관찰로")
+               : NULL;
 }
 
 static const struct action conclusion_keys[] = {
     {.also = explore_screen_keys, .here = explore_is_shown},
-    {"[", IF_ROOM, {"explain the run", "해설 보기"}, .call = meeting_return_to_why},
+    {"[",
+     IF_ROOM,
+     {"explain the run", "해설 보기"},
+     .call = meeting_return_to_why,
+     .says = get_back_key_label},
     {"Esc", IN_HELP, {"leave", "나가기"}, .call = leave_conclusion_for_home, .group = KEYS_GENERAL},
     {0}};
 

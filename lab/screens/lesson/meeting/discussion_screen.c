@@ -8,9 +8,11 @@
 #include "lab/app/open/open.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
+#include "lab/course/progress/retro.h"
 #include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/meeting/storage.h"
+#include "lab/screens/lesson/meeting/records.h"
 
 static const struct screen outcome_field;
 
@@ -71,12 +73,20 @@ static void draw_discussion(const struct model *model, struct canvas *canvas)
     area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
     area.row +=
         1 + ui_paragraph(canvas, area, 0, STYLE_STRONG, get_shown_discussion(model)->question);
-    area.row += 1 + ui_paragraph(
-                        canvas, area, 0, STYLE_TEXT,
-                        tr(language,
-                           "No lesson covers this question. Discuss it for three minutes, "
-                           "and write down what you conclude.",
-                           "맞는 강의가 없는 질문입니다. 3분 동안 이야기하고 결론을 적어 보세요."));
+    area.row +=
+        1 +
+        ui_paragraph(canvas, area, 0, STYLE_TEXT,
+                     tr(language,
+                        "The lab does not answer this question. Discuss it for three minutes, "
+                        "and write down what you conclude.",
+                        "준비된 답변이 없는 질문입니다. 3분 동안 이야기하고 결론을 적어 보세요."));
+    if (get_shown_discussion(model)->related[language][0]) {
+        char related[2 * ASKED_BYTES];
+        struct text text = TEXT(related);
+        text_printf(&text, "%s: ", retro_say(language, RETRO_RELATED));
+        question_add_styled(&text, get_shown_discussion(model)->related[language]);
+        area.row += 1 + ui_paragraph(canvas, area, 0, STYLE_MUTED, related);
+    }
     area.rows = 1;
     ui_fill_panel(canvas, area, STYLE_SURFACE, true);
     text_field_draw(canvas, area, &model->field);

@@ -173,12 +173,13 @@ static void focus_clicked(struct model *model)
 }
 
 const struct screen group_guess_screen = {.name = "group-guess",
-                                          .shows = SHOWS_WORK | SHOWS_PHONE,
+                                          .shows = SHOWS_WORK | SHOWS_PHONE | SHOWS_EXPERIMENT,
                                           .back = TO_HOME,
                                           .draw = draw,
                                           .keys = keys,
                                           .chat = &guesses_reader,
                                           .step = rounds_focus,
+                                          .item_clicked = rounds_click_scale,
                                           .row_clicked = focus_clicked,
                                           .open = open_guess,
                                           .compares_variants = group_guess_compares,

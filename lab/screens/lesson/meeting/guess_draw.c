@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "lab/app/explore/layout.h"
 #include "lab/app/pictures/map.h"
+#include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/lesson/steps/card.h"
 
 #define BUTTON_COLUMNS     27 /* The fields keep their width when the button's label changes. */
@@ -118,6 +120,19 @@ static const char *join_if_fits(struct frame_context *frame, const char *text, i
                    : text;
 }
 
+/* The tour's stop supplies the facts and the picture. */
+static void prepare_topic_card(struct frame_context *frame, const struct model *model,
+                               const struct canvas *canvas, struct card *card)
+{
+    char caption[2 * EXPLORE_TEXT_BYTES] = "";
+    frame_context_init(frame, model);
+    frame->unanswered = true;
+    question_card(frame, canvas, card);
+    explore_format_caption(&TEXT(caption), model, canvas, frame_card_columns(canvas));
+    card->frame.caption = frame_context_print(frame, "%s", caption);
+    card->frame.draw_picture = explore_draw_preview;
+}
+
 void group_guess_draw(const struct model *model, struct canvas *canvas, const char *instruction,
                       const char *button)
 {
@@ -128,8 +143,14 @@ void group_guess_draw(const struct model *model, struct canvas *canvas, const ch
     struct fields fields;
     struct card card;
     int64_t marked = 0;
-    flow_stage(&frame, model);
-    question_card(&frame, canvas, &card);
+    if (lesson_is_topic(flow->lesson)) {
+        prepare_topic_card(&frame, model, canvas, &card);
+    } else {
+        flow_stage(&frame, model);
+        question_card(&frame, canvas, &card);
+    }
+    if (meeting_is_on(model) && !rounds_are_over(model))
+        card.buttons[1] = chat_make_paste_button(model, canvas);
     if (flow->people > 1)
         card.lines[0].text = join_if_fits(&frame, card.lines[0].text, frame_card_columns(canvas));
     card_add_line(&card, (struct card_line){.text = instruction});

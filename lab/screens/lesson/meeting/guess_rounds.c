@@ -5,6 +5,7 @@
 
 #include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/meeting/storage.h"
+#include "lab/screens/lesson/steps/card.h"
 
 bool rounds_in_second(const struct model *model)
 {
@@ -166,6 +167,13 @@ void rounds_type(struct model *model, struct field *field, const struct key *key
     } else {
         type_option(model, field, key);
     }
+}
+
+void rounds_click_scale(struct model *model, int32_t item)
+{
+    if (!rounds_guess(model, flow_of(model)->person)->locked &&
+        question_read_scale(model, item, rounds_field(model)))
+        meeting_of(model)->overtype = true;
 }
 
 /* Returns false, with a message, if the focused field cannot be read. */

@@ -21,6 +21,7 @@ uint32_t rounds_next_missing(const struct model *model);
 
 void rounds_open(struct model *model); /* Begins or resumes the current question. */
 void rounds_type(struct model *model, struct field *field, const struct key *key);
+void rounds_click_scale(struct model *model, int32_t item);
 void rounds_focus(struct model *model, int delta);
 void rounds_enter(struct model *model);
 /* Sets a pasted guess, which must be valid. Call rounds_finish_paste() after the last guess. */

@@ -19,7 +19,7 @@
 #include "lab/tui/term/host.h"
 
 struct guest {
-    uint32_t lessons[MEETING_LESSONS], count, current; /* Indexes into the home list. */
+    uint32_t lessons[MEETING_LESSONS], count, current; /* The indexes of the subjects. */
     struct agenda agenda;
     char name[LINE_NAME_BYTES];
     char draft[FIELD_BYTES]; /* The field as it was last stored. */
@@ -50,8 +50,10 @@ static void guest_joined(struct model *model)
     flow_of(model)->act = act_find(flow_of(model)->lesson, guest->agenda.acts[guest->current]);
 }
 
-static const struct flow_group group = {
-    .joined = guest_joined, .guess_screen = &guest_guess_screen, .header = fill_header};
+static const struct flow_group group = {.joined = guest_joined,
+                                        .enter_topic_step = live_topic_enter_step,
+                                        .guess_screen = &guest_guess_screen,
+                                        .header = fill_header};
 
 /* --- Guessing --------------------------------------------------------------------------------- */
 
@@ -70,7 +72,7 @@ static void open_lesson(struct model *model, uint32_t position)
     if (!meeting_can_play(model, guest_of(model)->lessons[position]))
         return;
     guest_of(model)->current = position;
-    flow_open_group(model, guest_of(model)->lessons[position], &group);
+    meeting_open_subject(model, guest_of(model)->lessons[position], &group);
     if (flow_active(model) &&
         act_is_retired(flow_of(model)->lesson, guest_of(model)->agenda.acts[position]))
         model_tell(model, "%s",
@@ -172,7 +174,7 @@ static const struct action guess_keys[] = {
 static const struct screen guest_field = {
     .keys = guess_keys, .field = rounds_field, .type = rounds_type};
 static const struct screen guest_guess_screen = {.name = "guest-guess",
-                                                 .shows = SHOWS_PHONE,
+                                                 .shows = SHOWS_PHONE | SHOWS_EXPERIMENT,
                                                  .back = TO_HOME,
                                                  .draw = draw_guess,
                                                  .keys = guess_keys,
@@ -305,7 +307,7 @@ static void draw_name(const struct model *model, struct canvas *canvas, struct r
     for (uint32_t i = 0; i < guest->count; i++) {
         char line[300];
         snprintf(line, sizeof line, UI_YOU("%u") " %s", i + 1,
-                 home_of(model)->lessons[guest->lessons[i]]->text[model->language].title);
+                 meeting_get_subject(model, guest->lessons[i])->text[model->language].title);
         row = add_text(canvas, area, row, STYLE_TEXT, line);
     }
 }
@@ -417,11 +419,8 @@ bool guest_open(struct model *model, const char *lessons)
     agenda_list_read(&guest.agenda, lessons);
     while (guest.count < guest.agenda.lesson_count) {
         const char *id = guest.agenda.lessons[guest.count];
-        uint32_t index = 0;
-        while (index < home_of(model)->lesson_count &&
-               !text_same_key(home_of(model)->lessons[index]->id, id))
-            index++;
-        if (index == home_of(model)->lesson_count) {
+        uint32_t index = meeting_find_subject(model, id);
+        if (index == MEETING_NO_SUBJECT) {
             struct text message = TEXT(model->message);
             text_printf(&message,
                         tr(model->language, "Lesson %s was not found. Is the link truncated?",

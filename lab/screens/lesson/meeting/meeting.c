@@ -17,32 +17,6 @@
 #include "lab/tui/ui/text.h"
 #include "sim/engine/minmax.h"
 
-uint32_t meeting_find_lesson(const struct model *model, const char *id)
-{
-    uint32_t index = 0;
-    while (index < home_of(model)->lesson_count &&
-           strcmp(home_of(model)->lessons[index]->id, id) != 0)
-        index++;
-    return index;
-}
-
-const struct lesson *meeting_lesson(const struct model *model, const char *id)
-{
-    uint32_t index = meeting_find_lesson(model, id);
-    return index < home_of(model)->lesson_count ? home_of(model)->lessons[index] : NULL;
-}
-
-bool meeting_can_play(struct model *model, uint32_t index)
-{
-    const struct lesson *lesson = home_open(model, index);
-    if (lesson && !lesson->text[model->language].question_count)
-        model_tell(
-            model,
-            tr(model->language, "The lesson %s has no question.", "%s 강의에는 질문이 없습니다."),
-            lesson->id);
-    return lesson && lesson->text[model->language].question_count;
-}
-
 bool agenda_is_empty(const struct agenda *agenda)
 {
     return !agenda->lesson_count && !agenda->discussions.count;
@@ -53,6 +27,14 @@ uint32_t agenda_count_answers(const struct agenda *agenda, uint32_t position)
     uint32_t count = 1;
     while (count < TOPIC_ANSWERS_MAX && agenda->answers[position][count].question[0])
         count++;
+    return count;
+}
+
+uint32_t agenda_count_tables(const struct agenda *agenda, uint32_t position)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < agenda_count_answers(agenda, position); i++)
+        count += planned_answer_has_table(&agenda->answers[position][i]);
     return count;
 }
 
@@ -137,6 +119,7 @@ static const struct flow_group group = {.joined = meeting_join,
                                         .find_attempt = resume_attempt,
                                         .starts_with_tour = has_tours,
                                         .skips_why = meeting_skips_why,
+                                        .enter_topic_step = live_topic_enter_step,
                                         .guess_screen = &group_guess_screen,
                                         .run_ended = run_ended,
                                         .after_why = meeting_open_conclusion,
@@ -208,16 +191,16 @@ static void open_current(struct model *model)
     struct meeting *meeting = meeting_of(model);
     char error[LINE_BYTES] = "";
     for (uint32_t i = 0; i < meeting->agenda.lesson_count; i++)
-        meeting_read_outline(model, meeting_find_lesson(model, meeting->agenda.lessons[i]));
+        meeting_read_outline(model, meeting_find_subject(model, meeting->agenda.lessons[i]));
     for (; meeting->at < meeting->agenda.lesson_count; meeting->at++) {
-        uint32_t index = meeting_find_lesson(model, meeting->agenda.lessons[meeting->at]);
-        if (index == home_of(model)->lesson_count)
+        uint32_t index = meeting_find_subject(model, meeting->agenda.lessons[meeting->at]);
+        if (index == MEETING_NO_SUBJECT)
             continue;
         if (meeting_can_play(model, index)) {
             home_of(model)->cursor = HOME_MEETING;
             store_agenda(model);
             publish(model);
-            flow_open_group(model, index, &group);
+            meeting_open_subject(model, index, &group);
             break;
         }
         memcpy(error, model->message, sizeof error);
@@ -293,10 +276,10 @@ void meeting_resume(struct model *model)
 void meeting_next(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);
-    uint32_t index = meeting_find_lesson(model, meeting->agenda.lessons[meeting->at++]);
+    uint32_t index = meeting_find_subject(model, meeting->agenda.lessons[meeting->at++]);
     meeting->stage = MEETING_AT_LESSON;
     meeting->stage_index = 0;
-    if (index < HOME_LESSONS)
+    if (index != MEETING_NO_SUBJECT)
         meeting->played[index] = true;
     open_current(model);
 }
@@ -366,6 +349,7 @@ static void on_tick(struct model *model)
     discussion_keep_draft(model);
     rounds_keep_draft(model);
     invited_keep_draft(model);
+    live_topic_record_result(model);
     meeting_record_comparison(model);
     meeting_record_conclusion(model);
 }
@@ -381,11 +365,22 @@ static void restored(struct model *model)
     publish(model);
 }
 
+static void release_meeting(struct model *model)
+{
+    pending_tables_drop(model);
+    meeting_release_topics(model);
+}
+
+static bool needs_meeting_frames(const struct model *model)
+{
+    return pending_tables_exist(model) || live_topic_has_new_result(model);
+}
+
 /* Esc in a replay returns to the summary. */
 const struct listener meeting_listener = {.restored = restored,
                                           .holds = summary_leave_replay,
-                                          .released = pending_tables_drop,
-                                          .moves = pending_tables_exist,
+                                          .released = release_meeting,
+                                          .moves = needs_meeting_frames,
                                           .work = pending_tables_work,
                                           .ticks = shows_clock,
                                           .tick = on_tick};

@@ -1,5 +1,5 @@
 /*
- * A study group's meeting: up to four lessons, of which one act each is played.
+ * A study group's meeting: up to four core topics or lessons. It plays one act of a lesson.
  *
  * The lesson flow does Watch and Why, and calls the meeting through a struct flow_group. Time comes
  * from model->wall_ms and is sampled once per tick, so that a frame shows a single instant.
@@ -8,6 +8,7 @@
 #define LAB_SCREENS_LESSON_MEETING_MEETING_H
 
 #include "lab/app/open/home.h"
+#include "lab/course/experiment/topic_lesson.h"
 #include "lab/course/progress/comparisons.h"
 #include "lab/course/progress/conclusion.h"
 #include "lab/course/progress/discussions.h"
@@ -22,10 +23,17 @@
 #define MINUTE_MS          UINT64_C(60000)
 #define NAME_COLUMNS       8 /* Four names must fit above a guess bar. */
 
-/* A question of the group, and the table that answers it. */
-struct planned_answer {
-    char question[ASKED_BYTES]; /* As the group pasted it. Only a topic's first one can be "". */
-    char name[ACT_NAME_BYTES];  /* The experiment's question, or "" for the lesson's own. */
+#define AGENDA_ROWS 8 /* The agenda's card has room for this many lessons and discussions. */
+
+/* A subject is a lesson, with its index in the home list, or a core topic (topic_lesson.h). */
+#define MEETING_TOPICS      8
+#define MEETING_FIRST_TOPIC HOME_LESSONS
+#define MEETING_NO_SUBJECT  (MEETING_FIRST_TOPIC + MEETING_TOPICS)
+
+struct meeting_topics {
+    struct lesson *items[MEETING_TOPICS];
+    uint32_t count;
+    bool is_read;
 };
 
 /* The step at which an interrupted meeting resumes. Progress files contain these numbers. */
@@ -83,11 +91,12 @@ struct lesson_record {
 struct meeting {
     struct agenda plan; /* The next meeting, as it is being put together. */
     bool is_proposal; /* Nobody has changed the plan, so the group's first question replaces it. */
-    bool played[HOME_LESSONS];
-    struct topic_outline outlines[HOME_LESSONS];
+    struct meeting_topics topics;
+    bool played[MEETING_NO_SUBJECT];
+    struct topic_outline outlines[MEETING_NO_SUBJECT];
     uint32_t cursor;     /* The selected row of the lesson list. */
     uint32_t picked_act; /* The selected row of the list of that lesson's questions. */
-    uint32_t picked_chapter;
+    uint32_t picked_chapter, picked_topic;
 
     struct agenda agenda; /* The unfinished meeting, or else the last one. */
     uint64_t started_ms;  /* 0 if no meeting is unfinished. */
@@ -111,10 +120,11 @@ struct meeting {
 
     const struct screen *noting_from;  /* The field that a note has interrupted. */
     const struct screen *what_if_from; /* The step to which Explore returns. */
+    const struct screen *sandbox_from; /* The screen of a core topic that opened the sandbox. */
 };
 
 extern const struct screen meeting_screen, group_guess_screen, takeaway_screen, summary_screen,
-    guest_screen, what_if_screen, conclusion_screen, discussion_screen;
+    guest_screen, what_if_screen, conclusion_screen, discussion_screen, live_watch_screen;
 
 static inline struct meeting *meeting_of(const struct model *model)
 {
@@ -144,14 +154,10 @@ void meeting_finish(struct model *model); /* Leaves the remaining lessons out. *
 bool meeting_recall_last(struct model *model);
 void meeting_join(struct model *model); /* Gives the flow the people and the current act. */
 
-/* Returns the index of a lesson in the home list, or home.lesson_count if it is not there. */
-uint32_t meeting_find_lesson(const struct model *model, const char *id);
-const struct lesson *meeting_lesson(const struct model *model, const char *id); /* Or NULL. */
-/* Returns false, with a message, if the lesson cannot be read or has no question. */
-bool meeting_can_play(struct model *model, uint32_t index);
 bool agenda_is_empty(const struct agenda *agenda);
 /* A topic has at least one, although its lesson may have no table. */
 uint32_t agenda_count_answers(const struct agenda *agenda, uint32_t position);
+uint32_t agenda_count_tables(const struct agenda *agenda, uint32_t position);
 uint32_t agenda_count_questions(const struct agenda *agenda); /* With the discussions. */
 const char *agenda_name(const struct agenda *agenda, uint32_t person);
 /* Appends the people of a bit set: "A, B and C". */
@@ -160,14 +166,43 @@ void agenda_add_names(struct text *to, const struct model *model, const struct a
 /* Shortens a name to NAME_COLUMNS, if possible by dropping all but its first word. */
 void meeting_fit_name(const char *name, char to[SAVED_NAME_BYTES]);
 
+/* --- Lessons and core topics (subjects.c) ----------------------------------------------------- */
+
+const struct meeting_topics *meeting_list_topics(const struct model *model);
+void meeting_release_topics(struct model *model);
+uint32_t meeting_find_subject(const struct model *model,
+                              const char *id); /* Or MEETING_NO_SUBJECT. */
+/* Both return NULL if there is no such subject. */
+struct lesson *meeting_get_subject(const struct model *model, uint32_t index);
+const struct lesson *meeting_lesson(const struct model *model, const char *id);
+uint32_t meeting_list_subjects(const struct model *model,
+                               struct lesson *subjects[MEETING_NO_SUBJECT]);
+/* Returns false, with a message, if the lesson cannot be read or has no question. */
+bool meeting_can_play(struct model *model, uint32_t index);
+void meeting_open_subject(struct model *model, uint32_t index, const struct flow_group *group);
+/* Returns the experiment with the subject's default table selected, or NULL. The caller owns it. */
+struct experiment *meeting_open_answers(const struct lesson *subject, enum language language);
+/* Lists the remaining lessons of the subject's topic in an empty text. */
+void meeting_append_next_steps(struct text *to, const struct model *model,
+                               const struct lesson *subject, enum language language);
+
+/* --- A core topic's Guess and Watch (live_topic.c) -------------------------------------------- */
+
+void live_topic_open(struct model *model, struct lesson *topic, const struct flow_group *group);
+/* A topic has no Why, so any step after Watch shows Watch at its result. */
+void live_topic_enter_step(struct model *model, enum lesson_step step);
+bool live_topic_has_new_result(const struct model *model);
+void live_topic_record_result(struct model *model); /* Does nothing without a new result. */
+
 /* --- The clock (clock.c) ---------------------------------------------------------------------- */
 
 void meeting_tick(struct model *model);
 uint64_t meeting_elapsed_ms(const struct model *model); /* Without the pauses. */
 /* Returns when the meeting ends if the rest of it takes as long as planned. */
 uint64_t meeting_expected_end_ms(const struct model *model);
-/* Reads the outline of a lesson in the home list, from which its minutes follow. */
+/* Reads the outline of a subject, from which its minutes follow. */
 void meeting_read_outline(struct model *model, uint32_t index);
+const struct topic_outline *meeting_get_open_outline(const struct model *model);
 uint32_t agenda_topic_minutes(const struct model *model, const struct agenda *agenda,
                               uint32_t position);
 uint32_t agenda_minutes(const struct model *model,
@@ -183,6 +218,7 @@ void meeting_header(const struct model *model, struct page_header *header);
 
 bool meeting_offers_what_if(const struct model *model);
 void meeting_open_what_if(struct model *model);
+void meeting_open_sandbox(struct model *model, const char *path, const char *script);
 void meeting_record_comparison(
     struct model *model); /* Does nothing if it has been noted already. */
 

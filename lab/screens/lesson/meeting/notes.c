@@ -83,7 +83,8 @@ static void save_note(struct model *model)
         text_add(&text, *remark ? " (" : "");
         append_selected_option(&text, model);
         text_add(&text, *remark ? ")" : "");
-    } else if (model->session && !(explore_is_shown(model) && explore_get_state(model)->stepper)) {
+    } else if (explore_is_shown(model) ? explore_get_state(model)->player.snapshot != NULL
+                                       : model->session != NULL) {
         text_add(&text, *remark ? " (" : "");
         clock_add(&text,
                   explore_is_shown(model) ? explore_get_state(model)->player.shown_ns

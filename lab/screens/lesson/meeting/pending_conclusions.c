@@ -66,6 +66,19 @@ static void append_conclusion_cells(struct text *out, const struct tradeoffs_rep
     }
 }
 
+static void describe_settings(struct conclusion *out, const struct tradeoffs_report *report)
+{
+    char label[EXPLORE_LABEL_BYTES] = "";
+    if (report->recommended_option == EXPERIMENT_NONE)
+        return;
+    struct advice advice = tradeoffs_make_advice(report, report->recommended_option);
+    recap_append_prose(
+        &TEXT(label),
+        report->table->options[report->recommended_option].label.in[report->language]);
+    conclusion_set_settings(out, label, &advice, report->language);
+    advice_release(&advice);
+}
+
 /* A table in which a run has failed gives no conclusion. */
 static void describe_conclusion(struct conclusion *out, const struct explore *explore,
                                 enum language language)
@@ -86,12 +99,17 @@ static void describe_conclusion(struct conclusion *out, const struct explore *ex
     recap_append_prose(&conditions, report.conditions);
     text_printf(&conditions, " (%s)", tradeoffs_get_legend(&report));
     append_conclusion_cells(&TEXT(out->parts[CONCLUSION_CELLS]), &report);
+    if (report.table->definition.in[language])
+        recap_append_prose(&TEXT(out->definition), report.table->definition.in[language]);
+    describe_settings(out, &report);
     out->column_count = report.table->column_count + 2;
 }
 
 static bool needs_conclusion(const struct model *model, uint32_t position, uint32_t answer)
 {
     const struct lesson_record *record = &meeting_of(model)->records[position];
+    if (!planned_answer_has_table(&meeting_of(model)->agenda.answers[position][answer]))
+        return false;
     return record->numbers[answer].is_pending ||
            !record->conclusions[answer][model->language].column_count;
 }
@@ -260,8 +278,7 @@ static bool start_worker(struct model *model, struct pending_tables *pending)
     static const struct explore_host host = {0};
     const struct pending_table *table = pending->active = find_queued_table(model);
     const struct lesson *lesson = meeting_lesson(model, pending->attempts[table->position].lesson);
-    struct experiment *experiment =
-        lesson ? tradeoffs_open_lesson_experiment(lesson, model->language) : NULL;
+    struct experiment *experiment = meeting_open_answers(lesson, model->language);
     if (!experiment)
         return false;
     int question = planned_answer_find_question(

@@ -21,25 +21,24 @@ struct match_cache {
         uint64_t hash;
         struct planner_match match;
     } slots[CACHED_MATCHES];
-    struct found found;
 };
 
-/* The match names an answer only if that answer outranks the lesson. Otherwise the topic ends
- * with the lesson's default question. */
-static struct planner_match pick_match(const struct model *model, const struct found *found)
+/* A core topic plays its main answer. Its other answers need their lessons' runs. */
+static struct planner_match pick_match(const struct model *model, struct relevance relevance)
 {
-    struct planner_match match = {PLANNER_NO_LESSON, .is_not_simulated = found->is_not_simulated};
-    const struct found_row *row = found->rows, *end = row + found->count;
-    while (row < end && row->kind != FOUND_LESSON)
-        row++;
-    if (row == end || !row->is_subject || found->is_not_simulated)
+    struct planner_match match = {relevance, MEETING_NO_SUBJECT, NO_TABLE_NAME, false};
+    if (relevance.lesson == RELEVANCE_ABSENT)
         return match;
-    match.lesson = row->lesson;
-    const struct found_row *first = &found->rows[0];
-    const struct experiment *experiment = home_get_experiments(model)->items[first->experiment];
-    if (first->kind == FOUND_ANSWER &&
-        experiment_is_named_by_lesson(experiment, home_of(model)->lessons[row->lesson]))
-        text_add(&TEXT(match.answer), questions_get_name(experiment, first->question));
+    match.subject = relevance.lesson;
+    match.is_answered = relevance.level == RELEVANCE_ANSWERED;
+    if (relevance.question == RELEVANCE_ABSENT)
+        return match;
+    const struct experiment *experiment = home_get_experiments(model)->items[relevance.experiment];
+    if (relevance.question == 0 && lesson_is_topic(meeting_lesson(model, experiment->name)))
+        match.subject = meeting_find_subject(model, experiment->name);
+    else if (!experiment_is_named_by_lesson(experiment, home_of(model)->lessons[relevance.lesson]))
+        return match;
+    text_add(&TEXT_CLEARED(match.answer), questions_get_name(experiment, (int)relevance.question));
     return match;
 }
 
@@ -51,22 +50,44 @@ struct planner_match planner_match_question(const struct model *model, const cha
     struct cached_match *slot = &cache->slots[hash % CACHED_MATCHES];
     if (slot->hash != hash) {
         /* The planner has read every lesson already, so the search changes nothing in the model. */
-        search_lessons_and_answers((struct model *)model, question, &cache->found);
-        *slot = (struct cached_match){hash, pick_match(model, &cache->found)};
+        const struct relevance relevance = search_judge((struct model *)model, question);
+        *slot = (struct cached_match){hash, pick_match(model, relevance)};
     }
     return slot->match;
 }
 
-static bool add_discussion(struct discussions *discussions, const char *question)
+static void add_asker(char askers[ASKERS_BYTES], const char *name)
 {
-    for (uint32_t i = 0; i < discussions->count; i++)
-        if (strcmp(discussions->items[i].question, question) == 0)
+    char list[ASKERS_BYTES + 4];
+    char item[ASKERS_BYTES + 4];
+    struct text text = {askers, ASKERS_BYTES, strlen(askers), false};
+    text_printf(&TEXT(list), ", %s,", askers);
+    text_printf(&TEXT(item), ", %s,", name);
+    if (name[0] && !strstr(list, item) && text.used + strlen(item) <= ASKERS_BYTES)
+        text_printf(&text, "%s%s", text.used ? ", " : "", name);
+}
+
+static bool add_discussion(struct model *model, const struct planner_match *match,
+                           const char *question, const char *asker)
+{
+    struct agenda *plan = &meeting_of(model)->plan;
+    struct discussions *discussions = &plan->discussions;
+    for (uint32_t i = 0; i < discussions->count; i++) {
+        if (strcmp(discussions->items[i].question, question) == 0) {
+            add_asker(discussions->items[i].askers, asker);
             return true;
-    if (discussions->count == DISCUSSIONS_MAX)
+        }
+    }
+    _Static_assert(AGENDA_ROWS <= DISCUSSIONS_MAX, "every row can be a discussion");
+    if (plan->lesson_count + discussions->count >= AGENDA_ROWS)
         return false;
     struct discussion *added = &discussions->items[discussions->count++];
     *added = (struct discussion){0};
     text_add(&TEXT(added->question), question);
+    add_asker(added->askers, asker);
+    for (enum language language = 0; language < LANGUAGES; language++)
+        recap_append_prose(&TEXT(added->related[language]),
+                           search_get_own_question(model, &match->relevance, language));
     return true;
 }
 
@@ -87,28 +108,44 @@ static struct planned_answer *find_planned_answer(struct planned_answer answers[
     return &answers[index];
 }
 
-bool planner_add_question(struct model *model, const char *question)
+static bool add_answered_question(struct model *model, struct planner_match match,
+                                  const char *question, const char *asker)
 {
     struct agenda *plan = &meeting_of(model)->plan;
-    struct planner_match match = planner_match_question(model, question);
-    if (match.lesson == PLANNER_NO_LESSON)
-        return add_discussion(&plan->discussions, question);
-    const struct lesson *lesson = home_of(model)->lessons[match.lesson];
+    const struct lesson *lesson = meeting_get_subject(model, match.subject);
     uint32_t position = agenda_position(plan, lesson->id);
-    meeting_of(model)->cursor = match.lesson;
-    if (position == MEETING_LESSONS)
+    meeting_of(model)->cursor = match.relevance.lesson;
+    if (position == plan->lesson_count && !agenda_has_room_for_lesson(plan))
         return false;
     if (position == plan->lesson_count)
         agenda_append(plan, lesson);
     struct planned_answer *answer = find_planned_answer(
-        plan->answers[position], &meeting_of(model)->outlines[match.lesson], match.answer);
+        plan->answers[position], &meeting_of(model)->outlines[match.subject], match.answer);
     char *questions = answer->question;
     struct text text = {questions, ASKED_BYTES, strlen(questions), false};
     if (!text.used)
         memcpy(answer->name, match.answer, sizeof match.answer);
     if (!strstr(questions, question) && text.used + 1 + strlen(question) < ASKED_BYTES)
         text_printf(&text, "%s%s", text.used ? " " : "", question);
+    add_asker(answer->askers, asker);
+    answer->asks_definition |= match.relevance.asks_definition;
     return true;
+}
+
+bool planner_add_question(struct model *model, const char *question, const char *asker)
+{
+    const struct planner_match match = planner_match_question(model, question);
+    return match.is_answered ? add_answered_question(model, match, question, asker)
+                             : add_discussion(model, &match, question, asker);
+}
+
+bool planner_add_related(struct model *model, const char *question)
+{
+    const struct planner_match match = planner_match_question(model, question);
+    char own[ASKED_BYTES] = "";
+    recap_append_prose(&TEXT(own),
+                       search_get_own_question(model, &match.relevance, model->language));
+    return match.subject != MEETING_NO_SUBJECT && add_answered_question(model, match, own, "");
 }
 
 void planner_clear(struct model *model)
@@ -122,19 +159,24 @@ static void add_typed_question(struct model *model)
 {
     char question[FIELD_BYTES] = "";
     text_add(&TEXT(question), model->field.text + strspn(model->field.text, " "));
+    const struct planner_match match = planner_match_question(model, question);
+    /* The preview shows the related question, and lets the host add it. */
+    if (!match.is_answered && match.subject != MEETING_NO_SUBJECT &&
+        paste_preview_begin(model, question, strlen(question)))
+        return;
     keys_leave_field(model);
     if (!question[0])
         return;
     if (meeting_of(model)->is_proposal)
         planner_clear(model);
-    if (!planner_add_question(model, question))
+    if (!planner_add_question(model, question, ""))
         model_tell(model, "%s",
                    tr(model->language, "The agenda is full. Remove a question first.",
                       "모임이 가득 찼습니다. 질문을 먼저 빼세요."));
-    else if (planner_match_question(model, question).lesson == PLANNER_NO_LESSON)
+    else if (!match.is_answered)
         model_tell(model, "%s",
-                   tr(model->language, "No lesson covers this, so it is a topic to discuss.",
-                      "맞는 강의가 없어 토론 주제로 넣었습니다."));
+                   tr(model->language, "The lab does not answer this, so it is a topic to discuss.",
+                      "준비된 답변이 없어 토론 주제로 넣었습니다."));
     store_plan(model);
 }
 

@@ -53,19 +53,30 @@ static void record_lesson_recaps(struct model *model, struct lesson_record *less
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct recap *recap = &lesson->recaps[language];
         model->language = language;
-        recap_from_lesson(recap, flow_text(model), flow_of(model)->act, fill_measured, model);
+        if (!lesson_is_topic(flow_of(model)->lesson))
+            recap_from_lesson(recap, flow_text(model), flow_of(model)->act, fill_measured, model);
+        meeting_append_next_steps(&TEXT_CLEARED(recap->parts[RECAP_NEXT]), model,
+                                  flow_of(model)->lesson, language);
     }
     model->language = saved_language;
 }
 
-void records_from_flow(struct model *model)
+static enum style get_result_style(const struct model *model, uint32_t question)
 {
     static struct frame_context frame; /* It is too large for the stack. */
+    if (lesson_is_topic(flow_of(model)->lesson))
+        return STYLE_TEXT;
+    flow_stage(&frame, model);
+    const struct running_count tally = flow_tally(&frame, question);
+    return tally.known && !tally.provisional ? tally.style : STYLE_TEXT;
+}
+
+void records_from_flow(struct model *model)
+{
     const struct flow *flow = flow_of(model);
     struct lesson_record *lesson = &meeting_of(model)->records[meeting_of(model)->at];
     model_look(model);
     record_lesson_recaps(model, lesson);
-    flow_stage(&frame, model);
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         struct question_record *record =
             flow_asks(model, i)
@@ -74,8 +85,7 @@ void records_from_flow(struct model *model)
         if (!record)
             continue;
         record->answered = flow->counted_known[i];
-        const struct running_count tally = flow_tally(&frame, i);
-        record->style = tally.known && !tally.provisional ? tally.style : STYLE_TEXT;
+        record->style = get_result_style(model, i);
         record->answer.number = flow->counted[i].number;
         memset(record->guesses, 0, sizeof record->guesses);
         for (uint32_t person = 0; person < flow->people; person++) {
@@ -140,13 +150,14 @@ void records_from_progress(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);
     struct retro_lesson *page = meeting->started_ms ? malloc(sizeof *page) : NULL;
+    struct lesson *subjects[MEETING_NO_SUBJECT];
     const struct retro retro = {.language = model->language,
                                 .progress = model->progress,
-                                .lessons = home_of(model)->lessons,
-                                .lesson_count = home_of(model)->lesson_count};
+                                .lessons = subjects,
+                                .lesson_count = meeting_list_subjects(model, subjects)};
     struct saved_attempt attempt;
     for (uint32_t i = 0; page && i < meeting->agenda.lesson_count; i++) {
-        uint32_t index = meeting_find_lesson(model, meeting->agenda.lessons[i]);
+        uint32_t index = meeting_find_subject(model, meeting->agenda.lessons[i]);
         if (!find_attempt(model, meeting->agenda.lessons[i], &attempt))
             continue;
         if (index < home_of(model)->lesson_count)

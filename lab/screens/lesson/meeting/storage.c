@@ -49,16 +49,10 @@ static struct saved_result make_format_key(uint64_t meeting_ms)
 static void save_details(struct model *model, const struct agenda *agenda, uint64_t meeting_ms)
 {
     uint64_t now_ms = wall_ms(model);
-    for (uint32_t i = 0; i < agenda->lesson_count; i++) {
-        for (uint32_t k = 0; k < TOPIC_ANSWERS_MAX; k++) {
-            progress_result_update(model->progress,
-                                   conclusion_make_question_key(meeting_ms, agenda->lessons[i], k),
-                                   agenda->answers[i][k].question, now_ms);
-            progress_result_update(model->progress,
-                                   conclusion_make_answer_key(meeting_ms, agenda->lessons[i], k),
-                                   agenda->answers[i][k].name, now_ms);
-        }
-    }
+    for (uint32_t i = 0; i < agenda->lesson_count; i++)
+        for (uint32_t k = 0; k < TOPIC_ANSWERS_MAX; k++)
+            planned_answer_store(model->progress, meeting_ms, agenda->lessons[i], k,
+                                 &agenda->answers[i][k], now_ms);
     progress_result_update(model->progress, make_format_key(meeting_ms),
                            agenda->has_tours ? "" : SHORT_FORMAT, now_ms);
     discussions_store(model->progress, meeting_ms, &agenda->discussions, now_ms);
@@ -70,15 +64,10 @@ static void load_details(struct model *model, struct agenda *agenda, uint64_t me
     struct saved_result key = make_format_key(meeting_ms);
     char format[16] = "";
     progress_result_find(model->progress, &key, format, sizeof format);
-    for (uint32_t i = 0; i < agenda->lesson_count; i++) {
-        for (uint32_t k = 0; k < TOPIC_ANSWERS_MAX; k++) {
-            struct planned_answer *answer = &agenda->answers[i][k];
-            key = conclusion_make_question_key(meeting_ms, agenda->lessons[i], k);
-            progress_result_find(model->progress, &key, answer->question, sizeof answer->question);
-            key = conclusion_make_answer_key(meeting_ms, agenda->lessons[i], k);
-            progress_result_find(model->progress, &key, answer->name, sizeof answer->name);
-        }
-    }
+    for (uint32_t i = 0; i < agenda->lesson_count; i++)
+        for (uint32_t k = 0; k < TOPIC_ANSWERS_MAX; k++)
+            planned_answer_load(model->progress, meeting_ms, agenda->lessons[i], k,
+                                &agenda->answers[i][k]);
     discussions_load(model->progress, meeting_ms, &agenda->discussions);
     agenda->has_tours = agenda->lesson_count && strcmp(format, SHORT_FORMAT) != 0;
 }
@@ -395,8 +384,8 @@ void load_history(struct model *model)
         if (saved.people > 1)
             read_participants(&meeting->plan, &saved);
         for (uint32_t i = 0; i < min_u32(saved.at, saved.lesson_count); i++) {
-            uint32_t index = meeting_find_lesson(model, saved.lessons[i]);
-            if (index < home_of(model)->lesson_count)
+            uint32_t index = meeting_find_subject(model, saved.lessons[i]);
+            if (index != MEETING_NO_SUBJECT)
                 meeting->played[index] = true;
         }
     }

@@ -16,7 +16,8 @@
 #include "lab/session/link.h"
 #include "lab/tui/term/host.h"
 
-#define PATH_BYTES 4096
+#define PATH_BYTES            4096
+#define COPIED_SETTINGS_LINES 60 /* A whole runbook would bury the notes in a chat. */
 
 static void open_summary(struct model *model, uint64_t unused)
 {
@@ -51,11 +52,12 @@ static bool write_retro(struct model *model, const struct saved_meeting *saved,
     struct output_file *output = markdown_open(stem, name, error);
     if (!output)
         return false;
+    struct lesson *subjects[MEETING_NO_SUBJECT];
     const struct retro retro = {.file = output->stream,
                                 .language = meeting->language,
                                 .progress = model->progress,
-                                .lessons = home_of(model)->lessons,
-                                .lesson_count = home_of(model)->lesson_count,
+                                .lessons = subjects,
+                                .lesson_count = meeting_list_subjects(model, subjects),
                                 .path = host_is_page() ? NULL : name,
                                 .site = host_is_page() ? link_page() : NULL};
     if (retro.path && !retro_runs_write(&retro, saved, run, sizeof run)) {
@@ -166,6 +168,22 @@ static void append_takeaways(struct text *out, const struct model *model, const 
     }
 }
 
+static void append_copied_answer(struct text *out, const struct model *model, uint32_t position,
+                                 uint32_t answer)
+{
+    const struct meeting *meeting = meeting_of(model);
+    const struct planned_answer *asked = &meeting->agenda.answers[position][answer];
+    const struct conclusion *conclusion =
+        &meeting->records[position].conclusions[answer][model->language];
+    add_labeled(out, model, RETRO_ASKED_BY, asked->askers);
+    add_labeled(out, model, RETRO_DEFINITION, asked->asks_definition ? conclusion->definition : "");
+    add_labeled(out, model, RETRO_ANSWER, conclusion->parts[CONCLUSION_ANSWER]);
+    add_labeled(out, model, RETRO_TERM, asked->asks_definition ? "" : conclusion->definition);
+    char settings[CONCLUSION_SETTINGS_BYTES] = "";
+    conclusion_append_settings(&TEXT(settings), conclusion, COPIED_SETTINGS_LINES, model->language);
+    add_labeled(out, model, RETRO_SETTINGS, settings);
+}
+
 static void copy(struct model *model)
 {
     static char styled[8 * ANSWER_BYTES], plain[8 * ANSWER_BYTES];
@@ -182,26 +200,32 @@ static void copy(struct model *model)
         for (uint32_t k = 0; k < agenda_count_answers(agenda, i); k++) {
             text_printf(&text, "%s[%u] %s\n", text.used ? "\n" : "", ++number,
                         record_topic_question(model, i, k));
-            add_labeled(&text, model, RETRO_ANSWER,
-                        record->conclusions[k][model->language].parts[CONCLUSION_ANSWER]);
+            append_copied_answer(&text, model, i, k);
         }
         add_labeled(&text, model, RETRO_SCENARIO, recap->parts[RECAP_SCENARIO]);
         for (uint32_t k = 0; k < record->question_count; k++) {
             add_question(&text, model, &record->questions[k]);
             answered = answered || record->questions[k].answered;
         }
+        add_labeled(&text, model, RETRO_OBSERVED, recap->parts[RECAP_OBSERVED]);
         add_labeled(&text, model, RETRO_CAUSE, answered ? recap->parts[RECAP_CAUSE] : "");
         add_labeled(&text, model, RETRO_TERM, answered ? recap->parts[RECAP_TERM] : "");
         for (uint32_t k = 0; k < record->comparison_count; k++)
             text_printf(&text, "%s: %s\n%s\n", retro_say(model->language, RETRO_COMPARISON),
                         record->comparisons[k].heading[model->language],
                         record->comparisons[k].link);
+        add_labeled(&text, model, RETRO_NEXT, recap->parts[RECAP_NEXT]);
         append_takeaways(&text, model, recap->parts[RECAP_PROMPT], record->takeaways);
     }
     for (uint32_t i = 0; i < agenda->discussions.count; i++) {
         text_printf(&text, "%s[%u] %s\n", text.used ? "\n" : "", ++number,
                     agenda->discussions.items[i].question);
-        add_labeled(&text, model, RETRO_ANSWER, agenda->discussions.items[i].outcome);
+        const struct discussion *discussion = &agenda->discussions.items[i];
+        add_labeled(&text, model, RETRO_ASKED_BY, discussion->askers);
+        add_labeled(&text, model, RETRO_DISCUSSION,
+                    discussion->outcome[0] ? discussion->outcome
+                                           : retro_say(model->language, RETRO_NO_OUTCOME));
+        add_labeled(&text, model, RETRO_RELATED, discussion->related[model->language]);
     }
     append_takeaways(&text, model, recap_closing_prompt(model->language), meeting->takeaways);
     ui_unstyled(plain, sizeof plain, styled);
@@ -253,6 +277,7 @@ static void replay_header(const struct model *model, struct page_header *header)
 }
 
 static const struct flow_group replay_group = {.joined = on_replay_join,
+                                               .enter_topic_step = live_topic_enter_step,
                                                .guess_screen = &group_guess_screen,
                                                .after_why = replay_ended,
                                                .header = replay_header,
@@ -263,12 +288,12 @@ static bool replay(struct model *model, const struct key *key)
     struct meeting *meeting = meeting_of(model);
     uint32_t position = key->letter - '1';
     uint32_t index = position < meeting->agenda.lesson_count
-                         ? meeting_find_lesson(model, meeting->agenda.lessons[position])
-                         : home_of(model)->lesson_count;
-    if (index == home_of(model)->lesson_count || !meeting_can_play(model, index))
-        return index < home_of(model)->lesson_count;
+                         ? meeting_find_subject(model, meeting->agenda.lessons[position])
+                         : MEETING_NO_SUBJECT;
+    if (!meeting_can_play(model, index))
+        return index != MEETING_NO_SUBJECT;
     meeting->at = position;
-    flow_open_group(model, index, &replay_group);
+    meeting_open_subject(model, index, &replay_group);
     while (flow_open_question(model))
         replay_guesses(model);
     return true;

@@ -4,12 +4,15 @@
 #include <stdio.h>
 
 #include "lab/app/view/page.h"
+#include "lab/course/progress/retro.h"
 #include "lab/screens/lesson/meeting/pending_conclusions.h"
 #include "lab/screens/lesson/steps/close_guesses.h"
 #include "lab/app/view/scroll_marks.h"
 #include "lab/tui/ui/chart.h"
 
-#define NUMBER_COLUMNS 34 /* The large number and its label, to the left of the bar. */
+#define NUMBER_COLUMNS    34 /* The large number and its label, to the left of the bar. */
+#define SETTINGS_ROWS     6
+#define SHOWN_COMPARISONS 3
 
 static int add_text(struct canvas *canvas, struct rect area, int row, int indent, enum style style,
                     const char *text)
@@ -168,16 +171,74 @@ static int draw_takeaways(const struct model *model, struct canvas *canvas, int 
     return row - top;
 }
 
-static int draw_topic_answer(const struct model *model, struct canvas *canvas, struct rect area,
-                             uint32_t position, uint32_t answer)
+/* Returns the number of rows, which is 0 for an empty text. */
+static int draw_labeled_note(const struct model *model, struct canvas *canvas, int row,
+                             enum retro_word label, const char *markdown)
 {
     char buffer[CONCLUSION_BYTES];
-    struct text text = TEXT_CLEARED(buffer);
-    text_add_char(&text, '\x01');
-    question_add_styled(&text, record_topic_question(model, position, answer));
-    text_add(&text, "\x02\n");
-    question_add_styled(&text, record_topic_answer(model, position, answer));
-    return add_text(canvas, area, area.row, 0, STYLE_TEXT, buffer);
+    struct text text = TEXT(buffer);
+    text_printf(&text, UI_MUTED("%s:") " ", retro_say(model->language, label));
+    question_add_styled(&text, markdown);
+    return markdown[0] ? add_text(canvas, ui_whole(canvas), row, 2, STYLE_TEXT, buffer) : 0;
+}
+
+static int draw_asked_question(struct canvas *canvas, int row, const char *question,
+                               const char *askers)
+{
+    char buffer[CONCLUSION_BYTES];
+    text_printf(&TEXT(buffer), UI_STRONG("%s") "%s" UI_MUTED("%s"), question,
+                askers[0] ? " · " : "", askers);
+    return add_text(canvas, ui_whole(canvas), row, 2, STYLE_TEXT, buffer);
+}
+
+static int draw_recommended_settings(const struct model *model, struct canvas *canvas, int row,
+                                     const struct conclusion *conclusion)
+{
+    char buffer[CONCLUSION_SETTINGS_BYTES] = "";
+    conclusion_append_settings(&TEXT(buffer), conclusion, SETTINGS_ROWS, model->language);
+    return draw_labeled_note(model, canvas, row, RETRO_SETTINGS, buffer);
+}
+
+static int draw_topic_answer(const struct model *model, struct canvas *canvas, int top,
+                             uint32_t position, uint32_t answer)
+{
+    const struct meeting *meeting = meeting_of(model);
+    const struct planned_answer *asked = &meeting->agenda.answers[position][answer];
+    const struct conclusion *conclusion =
+        &meeting->records[position].conclusions[answer][model->language];
+    const bool has_table =
+        conclusion->column_count || pending_table_is_queued(model, position, answer);
+    char question[ASKED_BYTES] = "";
+    if (!has_table && !asked->question[0])
+        return 0;
+    question_add_styled(&TEXT(question), record_topic_question(model, position, answer));
+    int row =
+        top + draw_asked_question(canvas, top, asked->question[0] ? asked->question : question,
+                                  asked->askers);
+    if (!has_table)
+        return row - top;
+    if (asked->asks_definition)
+        row += draw_labeled_note(model, canvas, row, RETRO_DEFINITION, conclusion->definition);
+    row += draw_labeled_note(model, canvas, row, RETRO_ANSWER,
+                             record_topic_answer(model, position, answer));
+    return row - top + draw_recommended_settings(model, canvas, row, conclusion) + 1;
+}
+
+static int draw_closing_notes(const struct model *model, struct canvas *canvas, int top,
+                              uint32_t position)
+{
+    const struct lesson_record *record = &meeting_of(model)->records[position];
+    const struct recap *recap = &record->recaps[model->language];
+    int row = top;
+    if (record->questions[0].answered && !record->conclusions[0][model->language].column_count) {
+        row += draw_labeled_note(model, canvas, row, RETRO_CAUSE, recap->parts[RECAP_CAUSE]);
+        row += draw_labeled_note(model, canvas, row, RETRO_TERM, recap->parts[RECAP_TERM]);
+    }
+    const int count = (int)record->comparison_count;
+    for (int i = ui_max(0, count - SHOWN_COMPARISONS); i < count; i++)
+        row += draw_labeled_note(model, canvas, row, RETRO_COMPARISON,
+                                 record->comparisons[i].heading[model->language]);
+    return row - top + draw_labeled_note(model, canvas, row, RETRO_NEXT, recap->parts[RECAP_NEXT]);
 }
 
 static int draw_lesson(const struct model *model, struct canvas *canvas, int top, uint32_t index)
@@ -196,16 +257,13 @@ static int draw_lesson(const struct model *model, struct canvas *canvas, int top
     ui_heading(canvas, top, 0, canvas->columns, title, verdict);
     canvas_spot(canvas, top, 0, 1, ui_width(title), spot_key(number));
     for (uint32_t i = 0; i < agenda_count_answers(agenda, index); i++)
-        if (record->conclusions[i][model->language].column_count ||
-            pending_table_is_queued(model, index, i))
-            row +=
-                draw_topic_answer(model, canvas, (struct rect){row, 2, 0, area.columns}, index, i) +
-                1;
+        row += draw_topic_answer(model, canvas, row, index, i);
     for (uint32_t i = 0; i < record->question_count; i++) {
         row += i > 0;
         row += summary_draw_question(model, canvas, (struct rect){row, 2, 0, area.columns},
                                      &record->questions[i]);
     }
+    row += draw_closing_notes(model, canvas, row, index);
     return row - top + draw_takeaways(model, canvas, row, record->takeaways);
 }
 
@@ -214,9 +272,12 @@ static int draw_discussion(const struct model *model, struct canvas *canvas, int
 {
     const struct rect area = {top, 2, 0, canvas->columns - 2};
     ui_heading(canvas, top, 0, canvas->columns, tr(model->language, "Discussion", "토론"), NULL);
-    int row = top + 1 + add_text(canvas, area, top + 1, 0, STYLE_STRONG, discussion->question);
+    int row =
+        top + 1 + draw_asked_question(canvas, top + 1, discussion->question, discussion->askers);
     if (discussion->outcome[0])
         row += add_text(canvas, area, row, 0, STYLE_TEXT, discussion->outcome);
+    row +=
+        draw_labeled_note(model, canvas, row, RETRO_RELATED, discussion->related[model->language]);
     return row - top;
 }
 
@@ -241,9 +302,6 @@ static void add_score(struct text *out, const struct model *model)
     else if (guess_count)
         text_printf(out, UI_STRONG("%u of your %u guesses %s right.") " ", correct_count,
                     guess_count, correct_count == 1 ? "was" : "were");
-    if (meeting->agenda.lesson_count)
-        text_add(out, tr(model->language, "For homework, finish each lesson on your own.",
-                         "각 강의의 나머지는 숙제로 각자 마무리하세요."));
 }
 
 /* Draws from the row `top` on, which may be above the canvas. Returns the number of rows. */

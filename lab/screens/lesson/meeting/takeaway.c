@@ -130,7 +130,11 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, struc
                            : tr(model->language, "Done", "입력 완료");
     else
         button.label = tr(model->language, "See the summary", "요약 보기");
-    ui_button(canvas, area.row, area.column, &button);
+    int column = ui_button(canvas, area.row, area.column, &button) + 2;
+    button = chat_make_paste_button(model, canvas);
+    if (model->asking == &takeaway_field &&
+        column + ui_button_width(canvas, &button) <= area.column + area.columns)
+        ui_button(canvas, area.row, column, &button);
 }
 
 /* The card is at the bottom of the area. Returns its first row. */

@@ -3,20 +3,63 @@
  * lesson's run is not affected, because Explore has its own runs.
  */
 #include "lab/app/clock/drive.h"
-#include "lab/app/explore/explore.h"
+#include "lab/app/explore/tradeoffs/view.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/steps/screen.h"
 
 bool meeting_offers_what_if(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
+    if (meeting_is_on(model) && lesson_is_topic(flow->lesson))
+        return (model->screen == &live_watch_screen && flow->ended) ||
+               (model->screen == &conclusion_screen && tradeoffs_is_shown(model));
     return meeting_is_on(model) && flow->ended && flow->step >= STEP_WATCH &&
            !flow->explore_is_broken && lesson_has_experiment(flow->lesson) &&
            !explore_is_shown(model);
 }
 
+void meeting_open_sandbox(struct model *model, const char *path, const char *script)
+{
+    meeting_of(model)->sandbox_from = model->screen;
+    flow_open_sandbox(model, path, script);
+}
+
+static void close_what_if_screen(struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    explore_close(model);
+    if (meeting->what_if_from == &conclusion_screen)
+        meeting_open_answer(model, meeting->stage_index);
+    else if (meeting->what_if_from == &live_watch_screen)
+        live_topic_enter_step(model, STEP_EXPLAIN);
+    else
+        model_show_first(model, meeting->what_if_from);
+}
+
+/* The run that the group has watched continues, with every setting and fault. */
+static void open_topic_what_if(struct model *model)
+{
+    static const struct words back = {{"Back to the meeting", "모임으로 돌아가기"}};
+    static const struct explore_host host = {&back, close_what_if_screen,
+                                             .open_sandbox = meeting_open_sandbox};
+    struct explore *explore = explore_get_state(model);
+    meeting_of(model)->what_if_from = model->screen;
+    if (model->screen == &conclusion_screen)
+        live_topic_enter_step(model, STEP_EXPLAIN);
+    if (!explore->experiment)
+        return;
+    struct explore_position position = explore->position;
+    position.stop = explore->position.stop = EXPERIMENT_NONE;
+    explore->host = &host;
+    explore->hidden = (struct experiment_mask){0};
+    explore_choose_row(model, &position);
+    explore->tour = NULL;
+    explore->undo_count = 0; /* The earlier positions are stops of the tour. */
+    model_show_first(model, &what_if_screen);
+}
+
 /* Explore opens where the tour ends, because that table shows the lesson's comparison. */
-void meeting_open_what_if(struct model *model)
+static void open_lesson_what_if(struct model *model)
 {
     static const struct explore_host host = {.open_sandbox = flow_open_sandbox};
     struct explore_options options = {.host = &host};
@@ -41,10 +84,12 @@ void meeting_open_what_if(struct model *model)
     explore_open(model, experiment, &options);
 }
 
-static void close_what_if_screen(struct model *model)
+void meeting_open_what_if(struct model *model)
 {
-    explore_close(model);
-    model_show_first(model, meeting_of(model)->what_if_from);
+    if (lesson_is_topic(flow_of(model)->lesson))
+        open_topic_what_if(model);
+    else
+        open_lesson_what_if(model);
 }
 
 static void draw_what_if_screen(const struct model *model, struct canvas *canvas)
@@ -56,7 +101,7 @@ static const struct action what_if_keys[] = {
     {.also = explore_screen_keys, .here = explore_is_shown},
     {"Esc",
      ON_LINE,
-     {"back to the question", "질문으로 돌아가기"},
+     {"back to the meeting", "모임으로 돌아가기"},
      .call = close_what_if_screen,
      .group = KEYS_GENERAL},
     {0}};

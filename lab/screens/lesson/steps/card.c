@@ -198,6 +198,9 @@ static void draw_page(struct frame_context *context, struct canvas *canvas, stru
         int row = area.row + layout.bar_row, column = area.column + layout.bar_column;
         int columns = area.columns - layout.bar_column;
         ui_guess_bar(canvas, row, column, columns, &card->bar);
+        if (flow_open_question(context->model))
+            question_mark_scale(context->model, canvas,
+                                (struct rect){row, column, BAR_ROWS, columns});
     }
     if (!canvas->phone)
         draw_desktop_buttons(context, canvas, area, card, &layout);

@@ -67,6 +67,10 @@ const char *question_final_note(const struct model *model, uint32_t index,
 void question_card(struct frame_context *context, const struct canvas *canvas, struct card *card);
 /* Gives the card the question's bar, if it has one, with a marker for every guess. */
 void question_bar(struct frame_context *context, uint32_t index, struct card *card);
+/* Makes each column of the open question's bar a click target for the nearest round number. */
+void question_mark_scale(const struct model *model, struct canvas *canvas, struct rect bar);
+/* Puts the number of such a target into the field. Returns false for any other item. */
+bool question_read_scale(const struct model *model, int32_t item, struct field *field);
 /* Makes the card's control the choices or components of a question, with everybody's guesses and,
  * once it is known, the answer. */
 void question_list(struct frame_context *context, const struct canvas *canvas, uint32_t index,

@@ -14,12 +14,13 @@
 #include "lab/screens/lesson/flow/prose_words.h"
 #include "lab/screens/lesson/steps/screen.h"
 
-#define CAPTION_ROWS     2
-#define MIN_PICTURE_ROWS 3
-#define MAX_PICTURE_ROWS 10
-#define LARGE_CARD_ROWS  10 /* With its border and margins, such a card is 14 rows high. */
-#define CARD_PADDING     3
-#define PHONE_CUTS       12 /* A phone scrolls instead of making the later cuts of fit_rows(). */
+#define CAPTION_ROWS           2
+#define MIN_PICTURE_ROWS       3
+#define MAX_PICTURE_ROWS       10
+#define LARGE_CARD_ROWS        10 /* With its border and margins, such a card is 14 rows high. */
+#define CARD_PADDING           3
+#define OWN_PICTURE_PHONE_ROWS 7
+#define PHONE_CUTS             12 /* A phone scrolls instead of making the later cuts of fit_rows(). */
 
 /* The sections of the screen, from top to bottom. */
 enum section_index {
@@ -113,7 +114,9 @@ static void compute_wanted_rows(int rows[SECTION_TOTAL], struct frame_context *c
         rows[PICTURE_GAP] = large && rows[PICTURE] < MAX_PICTURE_ROWS;
         rows[TIMELINE] = canvas->rows < 30 ? 0 : rows[TIMELINE];
     }
-    if (is_guessing && !large && !context->picture->rows && !frame->marks)
+    if (frame->draw_picture)
+        rows[PICTURE] = canvas->phone ? OWN_PICTURE_PHONE_ROWS : PICTURE_MAX_ROWS;
+    else if (is_guessing && !large && !context->picture->rows && !frame->marks)
         rows[PICTURE] = picture_guess_rows(
             context, canvas, (struct rect){.rows = PICTURE_MAX_ROWS, .columns = columns});
     rows[TIMELINE_GAP] = 1;
@@ -242,12 +245,15 @@ static void draw_caption(struct frame_context *context, struct canvas *canvas, s
 }
 
 static void draw_picture(struct frame_context *context, struct canvas *canvas, struct rect area,
-                         const struct map_marks *marks)
+                         const struct frame *frame)
 {
+    const struct map_marks *marks = frame->marks;
     struct canvas subcanvas;
     if (!ui_part_begin(&subcanvas, canvas, area))
         return;
-    if (marks && context->picture == &picture_map && context->sides == 1)
+    if (frame->draw_picture)
+        frame->draw_picture(context->model, &subcanvas);
+    else if (marks && context->picture == &picture_map && context->sides == 1)
         map_show(context, &subcanvas, ui_whole(&subcanvas), &(struct map_options){.marks = marks});
     else if (flow_of(context->model)->step == STEP_PREDICT)
         picture_draw_guess(context, &subcanvas, ui_whole(&subcanvas));
@@ -278,9 +284,9 @@ static bool is_measuring(const struct model *model)
 
 static void draw_status_bar(struct frame_context *context, struct canvas *canvas, struct rect area)
 {
-    struct status_bar bar = status_bar_of(context);
     if (area.rows == 0)
         return;
+    struct status_bar bar = status_bar_of(context);
     bar.case_count = case_count(context);
     bar.main_case = flow_side(context, context->current.question);
     for (unsigned i = 0; bar.case_count > FRAME_CONTEXT_SIDES && i < bar.case_count; i++) {
@@ -304,8 +310,9 @@ struct rect frame_draw(struct frame_context *context, struct canvas *canvas, str
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     draw_caption(context, canvas, areas[CAPTION],
                  balance_caption_lines(context, frame->caption, body.columns));
-    draw_picture(context, canvas, areas[PICTURE], frame->marks);
-    timeline_draw(context, canvas, areas[TIMELINE]);
+    draw_picture(context, canvas, areas[PICTURE], frame);
+    if (rows[TIMELINE])
+        timeline_draw(context, canvas, areas[TIMELINE]);
     frame->has_timeline = rows[TIMELINE] > 0;
     draw_status_bar(context, canvas, areas[STATUS]);
     if (!canvas->large)

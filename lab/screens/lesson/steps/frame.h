@@ -19,7 +19,9 @@ struct frame {
     bool is_passive;         /* No input is expected, so the border and the buttons are grey. */
     int card_rows, min_card_rows;  /* The preferred and minimum height of the card's content. */
     const struct map_marks *marks; /* Checkboxes in the default picture. May be NULL. */
-    bool has_timeline;             /* This is set by frame_draw. */
+    /* If it is not NULL, it replaces the picture of the frame context. */
+    void (*draw_picture)(const struct model *model, struct canvas *canvas);
+    bool has_timeline; /* This is set by frame_draw. */
 };
 
 /* Draws everything but the card's content, and returns the area for that. It has at least

@@ -179,6 +179,11 @@ static void click_component(struct model *model, const struct part *component)
             toggle_mark(model, i);
 }
 
+static void click_guess_scale(struct model *model, int32_t item)
+{
+    question_read_scale(model, item, open_field(model));
+}
+
 static void move_selection(struct model *model, int delta)
 {
     struct flow *flow = flow_of(model);
@@ -354,6 +359,7 @@ const struct screen guess_screen = {.name = "predict",
                                     .draw = draw,
                                     .keys = guess_keys,
                                     .step = scroll_step,
+                                    .item_clicked = click_guess_scale,
                                     .open = open_guess,
                                     .records = lesson_records,
                                     .compares_variants = always,

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/view/picture.h"
+#include "lab/course/experiment/topic_lesson.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/flow/flow.h"
@@ -13,6 +14,8 @@
 
 #define LIST_INDENT      5
 #define MARKS_PER_COLUMN 6
+#define SCALE_STEPS      40
+#define FIRST_SCALE_ITEM 10000 /* The picture's items have lower numbers. */
 
 const char *question_text(struct frame_context *context, uint32_t index, int columns)
 {
@@ -151,6 +154,33 @@ void question_bar(struct frame_context *context, uint32_t index, struct card *ca
     }
     if (flow->people > 1)
         merge_close_guesses(&card->bar, card->markers);
+}
+
+static int64_t get_scale_step(const struct model *model)
+{
+    return ui_round_up((flow_scale(model, flow_of(model)->question) + SCALE_STEPS - 1) /
+                       SCALE_STEPS);
+}
+
+void question_mark_scale(const struct model *model, struct canvas *canvas, struct rect bar)
+{
+    const int64_t steps = flow_scale(model, flow_of(model)->question) / get_scale_step(model);
+    const int last = ui_max(1, bar.columns - 1);
+    for (int i = 0; i < bar.columns; i++)
+        canvas_spot(
+            canvas, bar.row, bar.column + i, bar.rows, 1,
+            (struct spot){SPOT_ITEM, FIRST_SCALE_ITEM + (int32_t)((i * steps + last / 2) / last)});
+}
+
+bool question_read_scale(const struct model *model, int32_t item, struct field *field)
+{
+    char number[24];
+    if (item < FIRST_SCALE_ITEM || !flow_open_question(model) ||
+        flow_question(model)->form != QUESTION_NUMBER)
+        return false;
+    text_add_i64(&TEXT(number), (item - FIRST_SCALE_ITEM) * get_scale_step(model));
+    field_set(field, number);
+    return true;
 }
 
 /* --- The list --------------------------------------------------------------------------------- */
@@ -295,7 +325,7 @@ static const char *format_facts_and_departures(struct frame_context *context)
 {
     const struct flow *flow = flow_of(context->model);
     const char *facts = frame_facts(context);
-    if (flow->mode == FLOW_REVIEW)
+    if (flow->mode == FLOW_REVIEW || lesson_is_topic(flow->lesson))
         return facts;
     const char *changed =
         lesson_get_departures(flow->lesson, STEP_PREDICT, flow->act, context->model->language);

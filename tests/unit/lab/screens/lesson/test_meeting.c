@@ -24,9 +24,17 @@ static void the_agenda_is_edited_on_the_list_and_names_are_remembered(void **sta
     assert_string_equal(plan->names[1], "Jiyeon");
     assert_fits_everywhere(lab);
     type(lab, "jjjja");
-    assert_shows(lab, "Remove one");
-    for (int i = 0; i < 4; i++) {
-        press(lab, KEY_CODE_UP);
+    assert_shows(lab, "The agenda is full");
+    type(lab, "c");
+    assert_fits_everywhere(lab);
+    for (int i = 0; i < MEETING_LESSONS; i++) {
+        type(lab, " ");
+        press(lab, KEY_CODE_DOWN);
+    }
+    press(lab, KEY_CODE_ENTER);
+    for (int i = 0; i < 2; i++) {
+        type(lab, "a");
+        assert_int_equal(plan->lesson_count, 1);
         press(lab, i ? KEY_CODE_DELETE : KEY_CODE_BACKSPACE);
     }
     press(lab, KEY_CODE_ENTER);
@@ -35,7 +43,7 @@ static void the_agenda_is_edited_on_the_list_and_names_are_remembered(void **sta
     submit_words(lab, "zzz");
     assert_shows(lab, "a topic to discuss");
     type(lab, "x/");
-    submit_words(lab, "aof");
+    submit_words(lab, "What is fsync?");
     type(lab, "y");
     assert_shows(lab, "Link to paste in chat");
     assert_shows(lab, "#meeting=03-log:slow-disk&");
@@ -111,8 +119,9 @@ static void the_clock_warns_but_never_interrupts(void **state)
     assert_shows(lab, "1 question in 28:01");
     kill_lab(lab);
     lab = start_with_progress(&place, LANGUAGE_EN);
-    type(lab, "g"); /* What was played is not proposed again. */
-    assert_string_equal(meeting_of(&lab->model)->plan.lessons[0], "02-save-point");
+    type(lab, "g"); /* Only the first lesson counts as played. */
+    assert_true(meeting_of(&lab->model)->played[0]);
+    assert_false(meeting_of(&lab->model)->played[1]);
     kill_lab(lab);
     place_remove(&place);
 }

@@ -2,13 +2,14 @@
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
+#include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/search/search.h"
 #include "lab/screens.h"
 #include "lab/screens/lesson/meeting/planner.h"
 
 #define REDIS_QUESTION    "Redis는 장애가 나면 데이터가 날아가지 않나요?"
-#define MAX_SUMMARY_LINES 130
+#define MAX_SUMMARY_LINES 150
 #define MAX_CLICKS        28
 
 static const char group_questions[] = "1. " REDIS_QUESTION "\n"
@@ -32,6 +33,14 @@ static void run_until_idle(struct lab *lab)
     assert_false(pending_tables_exist(&lab->model));
 }
 
+/* Returns the number of clicks. */
+static unsigned paste_by_click(struct lab *lab, const char *text)
+{
+    page_click_on(lab, "붙여 넣기");
+    paste(lab, text);
+    return 1;
+}
+
 /* Returns the number of clicks. The group leaves each table before it is complete. */
 static unsigned play_with_pasted_guesses(struct lab *lab)
 {
@@ -39,10 +48,11 @@ static unsigned play_with_pasted_guesses(struct lab *lab)
     for (; clicks < 60 && lab->model.screen != &summary_screen; clicks++) {
         finish_run(lab);
         if (lab->model.screen == &group_guess_screen && !rounds_in_second(&lab->model))
-            paste(lab, "A: 1\nB: 2\nC: 4");
+            clicks += paste_by_click(lab, "A: 1번\nB: 2번\nC: 3번");
         if (lab->model.screen == &takeaway_screen && lab->model.asking)
-            paste(lab, "A: AOF가 켜져 있는지 보겠습니다\nB: max-connections를 확인하겠습니다\n"
-                       "C: Sentinel 설정을 점검하겠습니다");
+            clicks += paste_by_click(
+                lab, "A: AOF가 켜져 있는지 보겠습니다\nB: max-connections를 확인하겠습니다\n"
+                     "C: Sentinel 설정을 점검하겠습니다");
         assert_fits_everywhere(lab);
         press(lab, KEY_CODE_ENTER);
     }
@@ -59,12 +69,19 @@ static void assert_summary_has_answers(const struct where *location)
     text_printf(&TEXT(path), "%s/summary.md", location->folder);
     char *page = read_whole(path);
     assert_contains(page, "## " REDIS_QUESTION "\n\n**결론** ");
+    assert_contains(page, "## Keep-Alive 헤더란 무엇인가요?\n\n**정의** ");
+    assert_contains(page, "\nredis-cli CONFIG SET appendonly yes\n");
+    assert_int_equal(count_occurrences(page, "**설정** "), MEETING_LESSONS);
+    assert_int_equal(count_occurrences(page, "- 결과: **"), MEETING_LESSONS);
+    assert_int_equal(count_occurrences(page, "- 다음에 공부할 것: "), MEETING_LESSONS);
     assert_contains(page, "Spring 기본 설정으로는 약 3,500명이 한계");
     assert_contains(page, "HTTP/1.1, 2, 3은 기본으로 연결을 재사용합니다");
-    assert_contains(page, "스레드는 차지하지 않습니다");
+    assert_contains(page, "Tomcat과 별도의 풀");
     assert_int_equal(count_occurrences(page, "\n| --- |"), MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- 예측("), 3 * MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- C: Sentinel 설정을"), 1);
+    assert_int_equal(count_occurrences(page, "\n## 설정: "), MEETING_LESSONS);
+    *strstr(page, "\n## 설정: ") = 0; /* The code is an appendix to the notes. */
     assert_in_range(count_occurrences(page, "\n"), 1, MAX_SUMMARY_LINES);
     free(page);
 }
@@ -76,7 +93,7 @@ static void four_pasted_questions_are_answered(void **state)
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_KO);
     type(lab, "g");
-    paste(lab, group_questions);
+    paste_by_click(lab, group_questions);
     assert_fits_everywhere(lab);
     press(lab, KEY_CODE_ENTER);
     kill_lab(lab);
@@ -85,11 +102,10 @@ static void four_pasted_questions_are_answered(void **state)
     set_size(lab, 80, 24);
     type(lab, "g");
     agenda_list_add(&TEXT_CLEARED(buffer), &meeting_of(&lab->model)->plan, 0);
-    assert_string_equal(
-        buffer, "01-plug:restart,09-connections:fewer,08-keep-alive:idle-header,12-spof:master");
+    assert_string_equal(buffer, "persistence,websocket,keep-alive,spof");
     assert_shows(lab, "질문 4개, 27분");
-    /* Three more clicks open the planner, accept the questions and save the summary. */
-    unsigned clicks = play_with_pasted_guesses(lab) + 3;
+    /* Four more clicks open the planner, paste and accept the questions, and save the summary. */
+    unsigned clicks = play_with_pasted_guesses(lab) + 4;
     print_message("The meeting took %u clicks.\n", clicks);
     assert_in_range(clicks, 1, MAX_CLICKS);
     kill_lab(lab);
@@ -107,17 +123,17 @@ static void four_pasted_questions_are_answered(void **state)
 static void reworded_questions_match_their_lessons(void **state)
 {
     static const char *const rows[][2] = {
-        {"레디스 죽으면 데이터 다 날라가는 거 아니에요?", "01-plug"},
-        {"인메모리 DB인 Redis의 데이터 손실은 어떻게 방지할까", "01-plug"},
-        {"RDB랑 AOF 차이가 뭔가요", "01-plug"},
-        {"Does Redis lose data when it crashes?", "01-plug"},
-        {"램 4기가면 동접 몇 명까지 버티나요", "09-connections"},
-        {"How many WebSockets can a 4 GB server hold?", "09-connections"},
+        {"레디스 죽으면 데이터 다 날라가는 거 아니에요?", "persistence"},
+        {"인메모리 DB인 Redis의 데이터 손실은 어떻게 방지할까", "persistence"},
+        {"RDB랑 AOF 차이가 뭔가요", "persistence"},
+        {"Does Redis lose data when it crashes?", "persistence"},
+        {"램 4기가면 동접 몇 명까지 버티나요", "websocket"},
+        {"How many WebSockets can a 4 GB server hold?", "websocket"},
         {"웹소켓이랑 폴링 중에 뭐가 나아요?", "10-taxi"},
-        {"HTTP 연결을 재사용하려면 헤더가 필요한가요?", "08-keep-alive"},
-        {"킵얼라이브가 뭐예요", "08-keep-alive"},
-        {"서버 하나만 죽어도 전체가 멈추는 걸 어떻게 막죠?", "12-spof"},
-        {"단일장애지점이 뭔가요", "12-spof"},
+        {"HTTP 연결을 재사용하려면 헤더가 필요한가요?", "keep-alive"},
+        {"킵얼라이브가 뭐예요", "keep-alive"},
+        {"서버 하나만 죽어도 전체가 멈추는 걸 어떻게 막죠?", "spof"},
+        {"단일장애지점이 뭔가요", "spof"},
         {"카프카에서 메시지가 유실될 수 있나요?", "13-queue"},
         {"커넥션 풀 크기는 얼마가 적당한가요?", "16-ten-connections"},
         {"MySQL도 커밋한 데이터를 잃을 수 있나요?", "17-commit"},
@@ -141,8 +157,9 @@ static void reworded_questions_match_their_lessons(void **state)
     unsigned mismatches = 0;
     type(lab, "g");
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        uint32_t index = planner_match_question(&lab->model, rows[i][0]).lesson;
-        const char *id = index < home->lesson_count ? home->lessons[index]->id : "";
+        const struct planner_match match = planner_match_question(&lab->model, rows[i][0]);
+        const char *id =
+            match.is_answered ? meeting_get_subject(&lab->model, match.subject)->id : "";
         if (strcmp(id, rows[i][1]) != 0) {
             print_message("%s: %s\n", rows[i][0], id);
             mismatches++;
@@ -196,7 +213,7 @@ static void questions_are_read_in_any_layout(void **state)
     for (size_t i = 0; i < sizeof pastes / sizeof *pastes; i++) {
         paste_and_accept(lab, pastes[i]);
         agenda_list_add(&TEXT_CLEARED(buffer), plan, 0);
-        assert_string_equal(buffer, "01-plug:restart,08-keep-alive:idle-header,12-spof:master");
+        assert_string_equal(buffer, "persistence,keep-alive,spof");
         assert_int_equal(plan->discussions.count, 0);
         assert_string_equal(plan->names[0], "");
     }
@@ -220,6 +237,8 @@ static void a_question_without_a_lesson_is_discussed(void **state)
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g/");
     submit_words(lab, "Do we need a CDN?");
+    assert_shows(lab, "Related:");
+    press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "1 question in 3 min");
     assert_fits_everywhere(lab);
     press(lab, KEY_CODE_ENTER);
@@ -260,6 +279,69 @@ static char *write_summary(const struct where *location, const char *name)
     assert_int_equal(place_outage(location, command, output, sizeof output), 0);
     text_printf(&TEXT(path), "%s/%s", location->folder, name);
     return read_whole(path);
+}
+
+static void a_document_gives_questions_askers_and_participants(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_KO);
+    const struct agenda *plan = &meeting_of(&lab->model)->plan;
+    type(lab, "g");
+    paste_and_accept(lab, "**참여자:** 가나다, 라마바, 사아자\n\n### 가나다\n"
+                          "> Redis가 죽으면 데이터는 어떻게 지키나요?\n\n"
+                          "* Redis Cluster로 샤딩\n* Sentinel로 페일오버\n\n"
+                          "### 라마바\n> SPOF가 뭔가요?\n");
+    assert_int_equal(agenda_count_questions(plan), 2);
+    assert_string_equal(plan->lessons[0], "persistence");
+    assert_string_equal(plan->answers[1][0].askers, "라마바");
+    assert_true(plan->answers[1][0].asks_definition);
+    assert_string_equal(plan->names[2], "사아자");
+    close_lab(lab);
+}
+
+static void a_weak_match_is_discussed_beside_its_related_question(void **state)
+{
+    static const char pasted[] = "Mina: Does MongoDB lose <data> when it crashes?";
+    (void)state;
+    struct where location = place_make();
+    struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
+    const struct agenda *plan = &meeting_of(&lab->model)->plan;
+    type(lab, "g");
+    paste(lab, pasted);
+    assert_shows(lab, "Related:");
+    assert_hides(lab, "✓");
+    press(lab, KEY_CODE_ENTER);
+    assert_int_equal(plan->lesson_count, 0);
+    hurry_to(lab, &summary_screen);
+    assert_shows(lab, "Related question:");
+    char *page = write_summary(&location, "summary.md");
+    assert_contains(page, "**Asked by** Mina\n");
+    assert_contains(page, "**Related question** ");
+    assert_null(strstr(page, "**Answer**"));
+    free(page);
+    press(lab, KEY_CODE_ESCAPE);
+    type(lab, "g");
+    paste(lab, pasted);
+    page_click_on(lab, "add related");
+    assert_fits_everywhere(lab);
+    press(lab, KEY_CODE_ENTER);
+    assert_int_equal(agenda_count_questions(plan), 2);
+    assert_string_equal(plan->answers[0][0].question, plan->discussions.items[0].related[0]);
+    kill_lab(lab);
+    place_remove(&location);
+}
+
+static void a_table_on_another_question_is_not_the_answer(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    type(lab, "g/");
+    submit_words(lab, "What is TIME_WAIT?");
+    assert_string_equal(meeting_of(&lab->model)->plan.lessons[0], "07-handshake");
+    go_on_to(lab, &summary_screen);
+    assert_shows(lab, "Cause:");
+    assert_hides(lab, "Answer:");
+    close_lab(lab);
 }
 
 static void a_table_is_finished_after_a_restart(void **state)
@@ -419,6 +501,9 @@ int main(void)
         cmocka_unit_test(a_paste_is_read_as_questions_or_names),
         cmocka_unit_test(questions_are_read_in_any_layout),
         cmocka_unit_test(a_question_without_a_lesson_is_discussed),
+        cmocka_unit_test(a_document_gives_questions_askers_and_participants),
+        cmocka_unit_test(a_weak_match_is_discussed_beside_its_related_question),
+        cmocka_unit_test(a_table_on_another_question_is_not_the_answer),
         cmocka_unit_test(a_table_is_finished_after_a_restart),
         cmocka_unit_test(each_question_is_answered_and_resumed),
         cmocka_unit_test(a_guess_of_one_is_singular),

@@ -11,9 +11,9 @@
 static const char *const topics[MEETING_LESSONS] = {"01-plug", "09-connections", "08-keep-alive",
                                                     "12-spof"};
 
-static void select_lesson(struct lab *lab, const char *id)
+static void select_on_agenda(struct lab *lab, const char *id)
 {
-    meeting_of(&lab->model)->cursor = meeting_find_lesson(&lab->model, id);
+    meeting_of(&lab->model)->cursor = meeting_find_subject(&lab->model, id);
 }
 
 static struct lab *plan_topics(const struct where *location)
@@ -23,7 +23,7 @@ static struct lab *plan_topics(const struct where *location)
     set_size(lab, 120, 40);
     plan_lessons(lab, "");
     for (int i = 0; i < MEETING_LESSONS; i++) {
-        select_lesson(lab, topics[i]);
+        select_on_agenda(lab, topics[i]);
         type(lab, "a");
     }
     type(lab, "e");
@@ -102,7 +102,7 @@ static void every_shipped_question_can_be_picked_and_named(void **state)
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count; i++) {
         const struct lesson *lesson = home_of(&lab->model)->lessons[i];
         plan_lessons(lab, "");
-        select_lesson(lab, lesson->id);
+        select_on_agenda(lab, lesson->id);
         for (uint32_t act = 0; act < lesson->text[0].part_count[STEP_PREDICT]; act++) {
             press(lab, KEY_CODE_RIGHT);
             assert_fits_everywhere(lab);

@@ -1,0 +1,23 @@
+/*
+ * Presents a core topic as a lesson with one question, which is the guess of its first tour.
+ *
+ * Meetings can therefore collect, store and summarize its guesses like any others. The lesson has
+ * the experiment's name as its id, and it has neither a world nor any prose.
+ */
+#ifndef LAB_COURSE_EXPERIMENT_TOPIC_LESSON_H
+#define LAB_COURSE_EXPERIMENT_TOPIC_LESSON_H
+
+#include "lab/course/experiment/experiment.h"
+#include "lab/course/lesson/lesson.h"
+
+static inline bool lesson_is_topic(const struct lesson *lesson)
+{
+    return lesson && !lesson->world_path;
+}
+
+/* Returns NULL unless the experiment has a guess and an answer. Free it with lesson_close(). */
+struct lesson *topic_lesson_make(const struct experiment *experiment, struct words title);
+/* Reads the topic's experiment again. Returns NULL if it is unreadable or has lost its guess. */
+struct experiment *topic_lesson_open_experiment(const struct lesson *topic, enum language language);
+
+#endif
