@@ -12,7 +12,7 @@
 
 static inline bool lesson_is_topic(const struct lesson *lesson)
 {
-    return lesson && !lesson->world_path;
+    return lesson && lesson->whole && !lesson->world_path;
 }
 
 /* Returns NULL unless the experiment has a guess and an answer. Free it with lesson_close(). */
