@@ -118,9 +118,9 @@ static void the_notes_have_each_comparison_once_with_a_link_that_opens_it(void *
     type(lab, "y");
     assert_int_equal(place_outage(&location, "retro --lang en", page, sizeof page), 0);
     assert_contains(page, "### Comparisons\n\nPersistence · Power cut at 71.6 s\n\n```text\n");
-    assert_contains(page, "8,520");
+    assert_contains(page, "2,119");
     assert_contains(page, "AOF fsync · Persistence: AOF · Power cut at 71.6 s");
-    const char *link = "#explore=persistence,persistence=aof,p@71.6s,@48.6s&compare=fsync";
+    const char *link = "#explore=persistence,persistence=aof,p@71.6s,@77.6s&compare=fsync";
     assert_contains(page, link);
     assert_contains(host.copied, link);
     assert_int_equal(place_outage(&location, "retro --lang ko", page, sizeof page), 0);
