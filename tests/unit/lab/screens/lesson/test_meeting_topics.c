@@ -28,7 +28,7 @@ static struct lab *plan_topics(const struct where *location)
     }
     type(lab, "e");
     submit_words(lab, "민수, 지연, 현우");
-    assert_shows(lab, "질문 4개, 39분");
+    assert_shows(lab, "질문 4개, 40분");
     assert_fits_everywhere(lab);
     return lab;
 }
@@ -62,7 +62,7 @@ static void four_topics_are_answered_in_plain_korean(void **state)
     struct lab *lab = plan_topics(&location);
     press(lab, KEY_CODE_ENTER);
     skip_tour(lab);
-    assert_shows(lab, "/ 39:00");
+    assert_shows(lab, "/ 40:00");
     paste_chat(lab, "[민수] [오후 9:01] 4만이요\n[지연] [오후 9:01] 0");
     finish_question(lab);
     paste_chat(lab, "[민수] [오후 9:11] 전처럼 빠름이요\n[지연] [오후 9:11] 20명만은 아닐 듯");
