@@ -29,8 +29,15 @@
 #define ODDS_COVERAGE      3.0
 #define ODDS_LOG_RANK      2.4
 #define ODDS_TROUBLE       1.5
+#define ODDS_TELLTALE      3.0
 #define ODDS_CHORE         (-3.5)
 #define ODDS_FOREIGN_NAME  (-0.45)
+
+#define ODDS_STORY           0.8
+#define ODDS_STORY_WORD      0.2
+#define ODDS_STORY_WORDS_MAX 14
+#define ODDS_STORY_COVERAGE  (-1.5)
+#define ODDS_HOW_TO          (-1.5)
 
 static const struct relevance_subject {
     const char *lesson, *experiment, *question, *cues;
@@ -204,10 +211,22 @@ static double relevance_weigh_wording(const struct cue_text *text, uint64_t cue_
                                       struct word_coverage coverage)
 {
     int count = __builtin_popcountll(cue_words & ~cues_match(text, "$redis"));
+    uint64_t chores = cues_match(text, "$chore") & ~cue_words & ~cues_match(text, "$scene");
     return ODDS_CUE_WORD * fmin(count, ODDS_CUE_WORDS_MAX) + ODDS_COVERAGE * coverage.share +
            ODDS_FOREIGN_NAME * coverage.foreign_names +
            ODDS_TROUBLE * (cues_match(text, "$trouble") != 0) +
-           ODDS_CHORE * ((cues_match(text, "$chore") & ~cue_words) != 0);
+           ODDS_TELLTALE * ((cues_match(text, "$telltale") & cue_words) != 0) +
+           ODDS_CHORE * (chores != 0);
+}
+
+/* Someone who tells what happened uses many words that no lesson has, and seldom a whole cue, so a
+ * story needs less of both than a request for instructions does. */
+static double relevance_weigh_story(const struct cue_text *text, bool has_cue, double coverage)
+{
+    double odds = ODDS_STORY * (cues_match(text, "$story") != 0) +
+                  ODDS_STORY_WORD * fmin(text->word_count, ODDS_STORY_WORDS_MAX) +
+                  ODDS_STORY_COVERAGE * coverage + ODDS_HOW_TO * (cues_match(text, "$how_to") != 0);
+    return fmax(0, has_cue ? odds / 2 : odds);
 }
 
 static bool relevance_has_subject(const struct model *model, uint32_t lesson)
@@ -247,7 +266,8 @@ struct relevance relevance_judge(struct model *model, const struct ranking *rank
     double rank =
         result.lesson == RELEVANCE_ABSENT ? ranking->best : ranking->lessons[result.lesson];
     double odds = ODDS_PRIOR + ODDS_CUE * has_cue + ODDS_LOG_RANK * log(1 + rank) +
-                  relevance_weigh_wording(&text, cue_words, coverage);
+                  relevance_weigh_wording(&text, cue_words, coverage) +
+                  relevance_weigh_story(&text, has_cue, coverage.share);
     /* A short question ranks low, but it may consist of nothing but its subject. */
     bool is_covered = odds > 0 || (has_cue && coverage.share >= COVERAGE_COMPLETE);
     is_covered &= cue_words || result.lesson != RELEVANCE_ABSENT;
