@@ -85,7 +85,7 @@ static void append_results(struct text *text, const struct model *model,
 {
     static const struct words headings[] = {[FOUND_LESSON] = {{"Lessons", "강의"}},
                                             [FOUND_ANSWER] = {{"Answers", "답변"}},
-                                            [FOUND_EXPERIMENT] = {{"Experiments", "실험"}},
+                                            [FOUND_EXPERIMENT] = {{"Try it", "실험"}},
                                             [FOUND_SYSTEM] = {{"Systems", "시스템"}},
                                             [FOUND_HELP] = {{"Reference", "레퍼런스"}},
                                             [FOUND_ERROR] = {{"Error messages", "오류 메시지"}},

@@ -166,8 +166,9 @@ bool explore_stop_is_immediate(const struct explore *explore, const struct exper
 bool explore_awaits_result(const struct explore *explore)
 {
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
-    /* A second Enter takes the next step, even if the skip to the result has not finished. */
-    if (explore->player.is_skipping)
+    /* A second Enter takes the next step before a skip has finished, except in a tour, whose next
+     * stop builds on this result. */
+    if (explore->player.is_skipping && !stop)
         return false;
     if (stop && stop->moment_ns == explore->player.shown_ns &&
         explore->player.pause_ns == TIME_NEVER)

@@ -50,7 +50,7 @@ static void append_column_heading(struct text *to, const struct experiment *expe
 {
     text_add(to, experiment->measures[measure].label.in[language]);
     if (has_fault && experiment->probes[experiment->measures[measure].probe].before_fault)
-        text_add(to, is_large ? tr(language, " (before)", "(장애 전)") : "*");
+        text_add(to, is_large ? tr(language, " (pre-fault)", "(장애 전)") : "*");
 }
 
 static int measure_heading_column(const struct experiment *experiment, int measure, bool is_large,

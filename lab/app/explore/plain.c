@@ -40,7 +40,7 @@ static void append_table_cell(struct text *to, const struct explore *explore, in
     if (value == EXPERIMENT_NONE && measure != EXPERIMENT_NONE && explore->is_live &&
         explore->player.rows[0]->shown.plan.fault_count &&
         experiment->probes[experiment->measures[measure].probe].before_fault)
-        text_add(&cell, tr(language, " (before)", "(장애 전)"));
+        text_add(&cell, tr(language, " (pre-fault)", "(장애 전)"));
     lesson_plain(to, styled, styled + cell.used);
 }
 

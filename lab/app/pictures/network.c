@@ -18,9 +18,14 @@ static struct ui_box ports_box(struct frame_context *frame, const struct endpoin
         .name = "ports",
         .lines = {metric_amount(frame, snapshot, endpoints->client_host, "tcp_time_wait",
                                 STYLE_WARN, "%s in TIME_WAIT", "TIME_WAIT %s개")}};
-    box.tag = PRINT("%s free", "%s개 남음", frame_context_count(frame, free_ports));
+    /* `free_ports` also subtracts the server's TIME_WAIT sockets, which this box does not show. */
+    if (look_number(snapshot, endpoints->server_host, "tcp_time_wait") <=
+        look_number(snapshot, endpoints->client_host, "tcp_time_wait"))
+        box.tag = PRINT("%s free", "%s개 남음", frame_context_count(frame, free_ports));
 
-    bool is_exhausted = free_ports == 0;
+    /* With tcp_tw_reuse, connections succeed although no port is free. */
+    bool is_exhausted =
+        free_ports == 0 && look_number(snapshot, endpoints->client, "connect_failures") > 0;
     if (frame->exploring) {
         box.component = endpoints->client->name; /* A narrow screen has only this box to click. */
         /* A port that leaves TIME_WAIT is reused at once, so requests can succeed with none free.
@@ -41,8 +46,6 @@ static void describe_app_load(struct frame_context *frame, const struct endpoint
 {
     box->lines[0] = metric_amount(frame, endpoints->snapshot, endpoints->client, "due",
                                   STYLE_STRONG, "%s requests/s", "초당 요청 %s건");
-    box->lines[1] = metric_amount(frame, endpoints->snapshot, endpoints->client, "failed",
-                                  STYLE_BAD, "%s failed", "실패 %s건");
 }
 
 static void draw_ports(struct frame_context *frame, unsigned side, struct canvas *canvas)
@@ -68,8 +71,8 @@ static void draw_ports(struct frame_context *frame, unsigned side, struct canvas
     enum ui_wire_state healthy_state = sending ? WIRE_FLOWING : WIRE_IDLE;
     nodes[0].box.lines[0] = metric_amount(frame, snapshot, endpoints.client, "connects",
                                           STYLE_STRONG, "%s connected", "연결 %s개");
-    nodes[0].box.lines[1] = metric_amount(frame, snapshot, endpoints.client, "connect_failures",
-                                          STYLE_BAD, "%s failed", "실패 %s개");
+    nodes[0].box.lines[1] = metric_amount(frame, snapshot, endpoints.client, "failed", STYLE_BAD,
+                                          "%s failed", "실패 %s건");
     if (frame->exploring) {
         describe_app_load(frame, &endpoints, &nodes[0].box);
         exhausted = exhausted && look_number(snapshot, endpoints.client, "throughput") == 0;

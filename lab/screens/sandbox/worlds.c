@@ -65,7 +65,7 @@ const char *sandbox_topic(const struct sandbox *sandbox, uint32_t index, enum la
     if (world->topic)
         return sandbox->topics.names[world->topic - 1][language];
     if (world->experiment)
-        return tr(language, "Experiments", "실험");
+        return tr(language, "Try it", "실험");
     return world->own ? tr(language, "Your systems", "내 시스템")
                       : tr(language, "Systems", "시스템");
 }

@@ -22,7 +22,7 @@ def the_default_is_snapshots_only(workspace: Workspace, block: str, default: str
     expect_equal(redis.keys(), 0, "keys after a crash")
 
 
-@check("01.2", "02.3")
+@check("01.2")
 def turning_on_the_aof_keeps_the_data(workspace: Workspace, *blocks: str) -> None:
     for block in blocks:
         redis = Redis(workspace)

@@ -258,7 +258,9 @@ static struct label button_label(const struct model *model, bool phone)
     struct next_action move = fix_next_action(model);
     struct label label = {""};
     struct text text = TEXT(label.text);
-    if (move.kind == NEXT_RUN && phone) /* The table has no row numbers on a phone. */
+    if (move.kind == NEXT_RUN && fix_selected(model)->state == TRIAL_PASSED)
+        text_add(&text, tr(language, "Solved. Compare the rest", "해결 완료, 나머지도 비교"));
+    else if (move.kind == NEXT_RUN && phone) /* The table has no row numbers on a phone. */
         text_add(&text, move.row == fix->selected
                             ? tr(language, "Try this option", "이 대응책 실행")
                             : tr(language, "Try the next option", "다음 대응책 실행"));
@@ -272,7 +274,7 @@ static struct label button_label(const struct model *model, bool phone)
     else if (move.kind == NEXT_RUN_COMBINATION)
         text_add(&text, tr(language, "Run them together", "함께 실행"));
     else
-        text_add(&text, tr(language, "Next: At work", "다음: 실무"));
+        text_add(&text, tr(language, "Next step", "다음 단계"));
     return label;
 }
 

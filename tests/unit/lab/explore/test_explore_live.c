@@ -121,14 +121,14 @@ static void an_outage_is_drawn_as_crosses_that_stop_at_the_playhead(void **state
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
     (void)state;
-    assert_hides(lab, "(before)");
+    assert_hides(lab, "(pre-fault)");
     type_and_skip(lab, "p");
     assert_shows(lab, "Failover");
     move_clock_to(lab, 20000);
     assert_shows(lab, "×××× ");
     assert_shows(lab, "no response");
     assert_shows(lab, "0 of 50 a second");
-    assert_shows(lab, "Latency (before)");
+    assert_shows(lab, "Latency (pre-fault)");
     assert_hides(lab, "Failover");
     int playhead = page_find(lab, "━●─").column + 1, last = page_find(lab, "● Sentinel").row;
     for (int row = page_find(lab, "Data lost").row; row <= last; row++) {

@@ -244,7 +244,7 @@ static void search_finds_and_opens_each_experiment(void **state)
             assert_in_range(found->cursor + 1, 0, ui_min(12, (int)found->count - 1));
             press(lab, KEY_CODE_DOWN);
         }
-        page_click_on(lab, "Open the experiment");
+        page_click_on(lab, "Try it");
         assert_only_experiment_open(lab, names[i % EXPERIMENT_COUNT]);
         press(lab, KEY_CODE_ESCAPE);
     }

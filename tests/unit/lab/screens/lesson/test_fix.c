@@ -192,7 +192,7 @@ static void enter_tries_the_next_option_until_one_passes(void **state)
     press(lab, KEY_CODE_ENTER);
     assert_row(lab, MEMORY, "× ");
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "Next: At work");
+    assert_shows(lab, "Next step");
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(flow_of(&lab->model)->step, STEP_WORK);
     type(lab, "[");

@@ -151,7 +151,7 @@ static void rows_saved_by_a_released_version_map_to_the_same_options(void **stat
     free(file);
     flow_open(&lab->model, lesson_numbered(lab, 1));
     assert_row(lab, "More memory", "× ");
-    assert_row(lab, "Snapshot every 4 s", "○ ");
+    assert_row(lab, "Snapshot after 3 s", "○ ");
     assert_row(lab, "AOF, to disk every second", "○ ");
     assert_row(lab, "AOF, to disk before each OK", "○ ");
     close_with_progress(lab);
