@@ -226,14 +226,15 @@ int main(void)
         {"replication", {"p@20.5s"}, "setup", 2, 0.5},
         {"keep-alive", {NULL}, "protocol", 3, 0.5},
         {"spof", {"2@10.5s"}, "servers", 1, 0.5},
-        {"websocket", {NULL}, "activity", 1, 0.5},
+        {"websocket", {"question=stack"}, "activity", 1, 0.5},
         {"websocket", {"users=60k", "memory=8g"}, "limit", 2, 3},
         {"websocket", {"limit=none"}, "users", 5, 3}};
     static const struct timed_question questions[] = {
         {"persistence", .table_goal_s = 1},
         {"replication", .table_goal_s = 1},
+        {"replication", {"question=timeout"}, .table_goal_s = 1},
         {"keep-alive", {"question=reuse"}, .table_goal_s = 1},
-        {"websocket", .table_goal_s = 3},
+        {"websocket", {"question=stack"}, .table_goal_s = 3},
         {"spof", .table_goal_s = 1},
         {"websocket", {"question=chat", "online=30000", "ram=8GiB"}, 2, 15},
         {"websocket", {"question=chat", "online=30000", "cores=4", "ram=8GiB", "every=60s"}, 2, 15},

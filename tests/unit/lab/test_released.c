@@ -439,6 +439,19 @@ static void a_users_field_and_inline_settings_print_the_same_markdown(void **sta
     place_remove(&place);
 }
 
+/* The echo server is no longer its topic's main system, so a new link to it names its question. */
+static void assert_says_link(const char *link)
+{
+    static const char echo[] = "#explore=websocket,stack=";
+    char copied[300] = "";
+    if (strncmp(link, echo, strlen(echo)) == 0)
+        text_printf(&TEXT(copied), "#explore=websocket,question=stack,stack=%s",
+                    link + strlen(echo));
+    else
+        text_add(&TEXT(copied), link);
+    assert_says(copied);
+}
+
 /* Copying the link again shows that no setting, fault or tab has changed. */
 static void a_link_opens_the_same_run(void **state)
 {
@@ -451,7 +464,7 @@ static void a_link_opens_the_same_run(void **state)
         text_printf(&TEXT(line), "'%s' --plain --lang en <copy.txt", link);
         outage(&place, line, 0);
         strrchr(link, '=')[1] = 0; /* The version comes last. */
-        assert_says(link);
+        assert_says_link(link);
     }
     place_remove(&place);
 }

@@ -188,9 +188,9 @@ static void a_request_that_races_the_close_shows_both_packets(void **state)
     reach(lab, 8, 2, AT_RESULT);
     assert_shows(lab, "─ FIN ─");
     assert_shows(lab, "─ GET ─");
-    assert_shows(lab, "sent at 3.15 s");
+    assert_shows(lab, "sent at 61.15 s");
     assert_shows(lab, "─ RST ─");
-    assert_shows(lab, "too late at 3.20 s");
+    assert_shows(lab, "too late at 61.20 s");
     assert_shows(lab, "request failed");
     close_lab(lab);
 }

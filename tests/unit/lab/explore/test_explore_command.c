@@ -50,11 +50,11 @@ static void a_json_row_has_a_script_that_reproduces_its_metrics(void **state)
     json_t *table = document(), *row = json_array_get(json_object_get(table, "rows"), 0);
     assert_string_equal(json_string_value(json_object_get(table, "schema")), "outage.explore/1");
     assert_string_equal(json_string_value(json_object_get(row, "value")), "1s");
-    assert_int_equal(get_metric(table, 0, "orders.acked_lost"), 79);
+    assert_int_equal(get_metric(table, 0, "orders.acked_lost"), 479);
     assert_int_equal(get_metric(table, 3, "orders.acked_lost"), 5479);
     assert_int_equal(
         sh("printf %%s '%s' | $O run -", json_string_value(json_object_get(row, "script"))), 0);
-    assert_output_contains("orders.acked_lost 79");
+    assert_output_contains("orders.acked_lost 479");
     json_decref(table);
 }
 
@@ -62,8 +62,9 @@ static void a_lesson_names_its_experiment_and_the_first_setting_is_compared(void
 {
     (void)state;
     assert_int_equal(sh("$O explore 7 --compare | tr -s ' '"), 0);
-    assert_string_equal(output, " Keep-alive Total time Handshakes\n* Off 1 s 5\n On 600 ms 1\n "
-                                "On, 1 s idle limit 600 ms 1\n");
+    assert_string_equal(
+        output, " Keep-alive Total time Handshakes\n* Off 1.5 s 5\n Default client 701 ms 1\n "
+                "On, 15 s idle limit 701 ms 1\n On, with the header 701 ms 1\n");
 }
 
 static void execution_orders_include_the_data_for_a_replay(void **state)
@@ -95,7 +96,7 @@ static void plain_mode_offers_the_tour_and_the_table(void **state)
     (void)state;
     assert_int_equal(sh("printf '\\n\\ndisk=slow\\n' | $O 1 --plain | tr -s ' '"), 0);
     assert_output_contains("Enter: Cut the power\n");
-    assert_output_contains(" None 8,520 - 0 B\n* RDB 2,119 13.8 ms 5.7 MB\n AOF ? ? ?\n");
+    assert_output_contains(" None all data - 0 B\n* RDB 2,119 462 ms 189 MB\n AOF ? ? ?\n");
     assert_output_contains("this lesson does not offer `disk=slow` yet");
     assert_int_equal(
         sh("printf 'protocol=tls13\\nu\\n' | $O --lang ko explore keep-alive --plain | tr -s ' '"),

@@ -119,8 +119,8 @@ static void downtime_that_has_not_ended_is_a_lower_bound(void **state)
     assert_true(open_link(lab, "#explore=spof,1@10.5s&compare=balancers"));
     wait_for_result(lab);
     assert_shows(lab, "30 s+");
-    assert_shows(lab, " 3.14 s");
-    assert_hides(lab, "3.14 s+");
+    assert_shows(lab, " about 3 s");
+    assert_hides(lab, "about 3 s+");
     close_lab(lab);
 }
 
@@ -134,11 +134,12 @@ static void the_first_tour_compares_three_kinds_of_persistence_in_three_keys(voi
     wait_for_result(lab);
     assert_hides(lab, "RDB");
     press_and_wait(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "all 8,520 acknowledged orders are lost");
+    assert_shows(lab, "all the data is lost");
+    assert_shows(lab, "14,320 orders lost");
     assert_hides(lab, "2,119");
     press_and_wait(lab, KEY_CODE_ENTER);
     press_and_wait(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "8,520");
+    assert_shows(lab, "all data");
     assert_shows(lab, "2,119");
     assert_shows(lab, "Only 119 orders");
     /* These would give away the lesson's question. */
@@ -158,10 +159,10 @@ static void leaving_the_tour_updates_the_headline_and_offers_a_return_button(voi
     press_and_wait(lab, KEY_CODE_ENTER);
     press_and_wait(lab, KEY_CODE_ENTER);
     press_and_wait(lab, KEY_CODE_UP);
-    assert_shows(lab, "The power cut lost all 8,520 orders");
+    assert_shows(lab, "The power cut lost all the data");
     assert_shows(lab, "Back to the tour");
     press_and_wait(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "only the 2,119 orders");
+    assert_shows(lab, "those 2,119 orders");
     type(lab, "]");
     assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
     close_lab(lab);
@@ -243,7 +244,7 @@ static void a_link_opens_the_same_settings_and_faults(void **state)
     (void)state;
     assert_true(open_link(lab, link));
     wait_for_result(lab);
-    assert_shows(lab, "The power cut lost the 879 orders");
+    assert_shows(lab, "The power cut lost the 1,079 orders");
     type(lab, "y");
     assert_non_null(strstr(lab->model.answer, "every=5s,p@88.4s,@94.4s&compare=every"));
     close_lab(lab);
