@@ -17,6 +17,7 @@
 #include "lab/course/experiment/topic_lesson.h"
 #include "lab/output/export/json.h"
 #include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/plain/lines.h"
 #include "lab/screens/lesson/steps/card.h"
 #include "lab/screens/lesson/steps/work.h"
@@ -124,6 +125,56 @@ static const char *block_text(const struct model *model, struct spot spot, int c
     return NULL;
 }
 
+static void write_without_styles(struct json *json, const char *key, const char *styled)
+{
+    char buffer[2 * EXPLORE_TEXT_BYTES] = "";
+    lesson_plain(&TEXT(buffer), styled, styled + strlen(styled));
+    json_string(json, key, buffer);
+}
+
+/* Returns the keyboard that a phone needs for the field that this target opens, or NULL. */
+static const char *get_target_input_mode(const struct model *model, struct spot spot)
+{
+    if (spot_is(spot, spot_key("/")))
+        return "text";
+    if (tradeoffs_is_shown(model) && spot.kind == SPOT_ITEM && spot.value >= EXPLORE_FIRST_FIELD &&
+        spot.value < EXPLORE_FIRST_FIELD + explore_get_state(model)->experiment->fields.count)
+        return "decimal";
+    if (model->screen == &group_guess_screen && model->asking->field && spot.kind == SPOT_ROW &&
+        flow_open_question(model) && flow_question(model)->form == QUESTION_NUMBER)
+        return "decimal";
+    return NULL;
+}
+
+/* A screen reader cannot see the row and the column that a figure belongs to. */
+static void write_figure_label(struct json *json, const struct model *model, int cell)
+{
+    const struct tradeoffs *table = explore_get_state(model)->experiment->tradeoffs;
+    const int option = cell / TRADEOFFS_COLUMNS, column = cell % TRADEOFFS_COLUMNS;
+    char label[EXPLORE_TEXT_BYTES] = "";
+    if (cell < 0 || option >= table->option_count || column >= table->column_count)
+        return;
+    text_printf(&TEXT(label), "%s, %s", table->options[option].label.in[model->language],
+                table->columns[column].measure.label.in[model->language]);
+    write_without_styles(json, "label", label);
+}
+
+static void write_target_role(struct json *json, const struct model *model, struct spot spot)
+{
+    const char *input_mode = get_target_input_mode(model, spot);
+    struct field guess = {0};
+    if (model->overlay != OVERLAY_NONE)
+        return;
+    if (input_mode)
+        json_string(json, "inputMode", input_mode);
+    if (spot.kind != SPOT_ITEM)
+        return;
+    if (tradeoffs_is_shown(model))
+        write_figure_label(json, model, spot.value - EXPLORE_FIRST_CELL);
+    else if (flow_of(model)->lesson && question_read_scale(model, spot.value, &guess))
+        json_bool(json, "isScale", true);
+}
+
 static void write_targets(struct json *json, const struct model *model, const struct canvas *canvas)
 {
     bool can_seek = timeline_can_seek(model);
@@ -142,6 +193,7 @@ static void write_targets(struct json *json, const struct model *model, const st
             json_u64(json, "column", (uint64_t)column);
             json_u64(json, "rows", (uint64_t)rows);
             json_u64(json, "columns", (uint64_t)columns);
+            write_target_role(json, model, spot);
             if (spot.kind == SPOT_TIME)
                 json_bool(json, "isTimeline", true);
             if (spot_is(spot, spot_key(PASTE_KEY)))
@@ -194,13 +246,6 @@ static bool uses_tab(const struct model *model)
     return false;
 }
 
-static void write_without_styles(struct json *json, const char *key, const char *styled)
-{
-    char buffer[2 * EXPLORE_TEXT_BYTES] = "";
-    lesson_plain(&TEXT(buffer), styled, styled + strlen(styled));
-    json_string(json, key, buffer);
-}
-
 static void write_shown_tradeoffs(struct json *json, const struct explore *explore,
                                   enum language language)
 {
@@ -230,6 +275,7 @@ static void write_experiment(struct json *json, const struct model *model)
     write_without_styles(json, "detail", caption.detail);
     write_without_styles(json, "button", button);
     json_bool(json, "isTouring", explore_is_touring(explore));
+    json_bool(json, "awaitsResult", explore_awaits_result(explore));
     json_bool(json, "hasPicture", explore->player.snapshot || explore->stepper);
     json_bool(json, "isComputing", explore_is_computing(explore));
     write_shown_tradeoffs(json, explore, model->language);
@@ -242,6 +288,15 @@ static void write_code(struct json *json, const struct model *model)
     if (model->session && flow_open_question(model))
         plain_append_code(&TEXT(code), model);
     json_string(json, "code", code);
+}
+
+static void write_guess_departures(struct json *json, const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    const char *changed = "";
+    if (flow->lesson && flow->mode == FLOW_LESSON && flow->step == STEP_PREDICT)
+        changed = lesson_get_departures(flow->lesson, STEP_PREDICT, flow->act, model->language);
+    write_without_styles(json, "changed", changed);
 }
 
 static void write_location(struct json *json, const char *key, const struct model *model,
@@ -257,7 +312,7 @@ static void write_location(struct json *json, const char *key, const struct mode
 /* Only the built-in lessons and the experiments on home have a static page. */
 static void write_article(struct json *json, const struct model *model)
 {
-    const struct home_experiments *experiments = home_get_experiments(model);
+    const struct home_experiments *experiments = home_get_loaded_experiments(model);
     const struct experiment *current = explore_get_state(model)->experiment;
     char name[LINE_BYTES] = "";
     if (lesson_is_topic(flow_of(model)->lesson))
@@ -297,6 +352,7 @@ void page_bridge_report(struct screen_loop *screen)
     json_bool(&json, "usesTab", uses_tab(model));
     write_experiment(&json, model);
     write_code(&json, model);
+    write_guess_departures(&json, model);
     write_field(&json, model, &screen->canvas);
     write_targets(&json, model, &screen->canvas);
     json_close(&json, '}');

@@ -1,8 +1,9 @@
 // node page/bundle.js FOLDER: writes FOLDER/outage.html, one file that contains the built page and opens without a server.
 import {createHash} from 'node:crypto';
-import {readFileSync, writeFileSync} from 'node:fs';
+import {readdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {argv} from 'node:process';
+import {gzipSync} from 'node:zlib';
 import {build} from 'esbuild';
 
 const folder = argv[2];
@@ -23,8 +24,22 @@ async function bundle(entry, constants) {
   return outputFiles[0].text;
 }
 
+/** Packs the static pages without their images and previews, for page/main/articles.js. */
+function packArticles() {
+  /** @type {Record<string, string>} */
+  const pages = {};
+  for (const language of readdirSync(join(folder, 'lessons'))) {
+    const base = join('lessons', language);
+    for (const name of readdirSync(join(folder, base)).filter(name => name.endsWith('.html'))) {
+      const html = String(read(join(base, name))).replace(/<(?:img|link|meta name|meta property)\b[^>]*>\n?/g, '');
+      pages[join(base, name)] = html.replace(/(?<=href=")[^"#]+/g, path => (path.endsWith('.html') ? join(base, path) : ''));
+    }
+  }
+  return toDataUrl('application/gzip', gzipSync(JSON.stringify(pages), {level: 9}));
+}
+
 const worker = await bundle('worker.js', {'EMBEDDED_PROGRAM': read('outage.xz').toString('base64'), 'import.meta.url': 'file:///'});
-const script = await bundle('main/page.js', {EMBEDDED: {worker, fontUrl: toDataUrl('font/woff2', read('hangul.woff2'))}});
+const script = await bundle('main/page.js', {EMBEDDED: {worker, fontUrl: toDataUrl('font/woff2', read('hangul.woff2')), articlesUrl: packArticles()}});
 const licenses = Buffer.concat([read('licenses.txt'), Buffer.from('\n\n==== Outage Hangul ====\n\n'), read('hangul-license.txt')]);
 // The policy names no host, so the browser itself keeps the file off the network.
 const policy = [
@@ -35,7 +50,8 @@ const policy = [
 /** @type {[RegExp, (match: string, name: string) => string][]} */
 const edits = [
   [/(?<="Content-Security-Policy" content=")[^"]*/, () => policy],
-  [/<meta (?:property="og|name="twitter):.*\n|<script defer.*\n|<a (?:id="one-file"|id="articles"|href="lessons).*?<\/a>/g, () => ''],
+  [/<meta (?:property="og|name="twitter):.*\n|<script defer.*\n|<a (?:id="one-file"|href="lessons).*?<\/a>/g, () => ''],
+  [/(?<=id="articles" href=")[^"]*/, () => '#'],
   [/icon\.svg/, () => toDataUrl('image/svg+xml', read('icon.svg'))],
   [/href="licenses.txt" target="_blank"/, () => `download="licenses.txt" href="${toDataUrl('text/plain', licenses)}"`],
   [/<link rel="stylesheet" href="(.*)">/g, (_, name) => `<style>${read(name)}</style>`],

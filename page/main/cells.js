@@ -26,6 +26,11 @@ export function cellAt({clientX, clientY}) {
   };
 }
 
+/** @param {Cell} cell */
+export function findTarget({row, column}) {
+  return state.targets.find(target => row === clamp(row, target.row, target.rows) && column === clamp(column, target.column, target.columns));
+}
+
 /**
  * The closest cell that can be clicked, if there is one within `reach` pixels.
  * @param {Point} point @param {number} reach @returns {Cell & {isTimeline?: boolean} | undefined}

@@ -1,6 +1,7 @@
 // On a touch device, an HTML input lies over the lab's open field and passes its text on to the lab.
 //
-// The input never takes the focus by itself, because a keyboard would hide the question.
+// The input takes the focus only when a field is tapped, because a keyboard would hide the question.
+import {findTarget} from './cells.js';
 import {sayInput} from './input-words.js';
 import {element} from './notice.js';
 import {onState, state} from './state.js';
@@ -29,6 +30,8 @@ let awaitedEchoes = [];
 /** @type {typeof state.field} */
 let shownField = null;
 let isComposing = false;
+/** A field was tapped, but the lab has not drawn it as open yet. */
+let isOpening = false;
 
 function sendText() {
   const text = input.value;
@@ -51,6 +54,18 @@ export function commitField() {
   sendText();
 }
 
+/** A phone opens its keyboard only within the tap, so this cannot wait for the lab. @param {import('./state.js').Target} target */
+export function focusField({inputMode = 'text'}) {
+  if (!shownField) {
+    isOpening = true;
+    input.value = sentText = '';
+    form.classList.add('small');
+    form.hidden = false;
+  }
+  input.inputMode = inputMode;
+  input.focus({preventScroll: true});
+}
+
 /** Takes over a text that the lab itself has changed, for example by completion. @param {string} text */
 function receiveText(text) {
   const echo = awaitedEchoes.indexOf(text);
@@ -68,8 +83,11 @@ function placeForm() {
   form.classList.toggle('small', isSmall);
   const width = Math.min(element('room').clientWidth, screenWidth, Math.max(isSmall ? 0 : MIN_WIDTH_PIXELS, shownField.columns * cell.width));
   const left = Math.min(shownField.column * cell.width, screenWidth - width);
-  const height = isSmall ? cell.height : Math.max(MIN_HEIGHT_PIXELS, shownField.numeric ? NUMBER_ROWS * cell.height : 0);
-  const top = Math.min((shownField.row + 0.5) * cell.height - height / 2, terminal.rows * cell.height - height);
+  // A small field's target includes the label above it, if it has one.
+  const {row, rows} = (isSmall && findTarget(shownField)) || {row: shownField.row, rows: 1};
+  let height = Math.max(MIN_HEIGHT_PIXELS, shownField.numeric ? NUMBER_ROWS * cell.height : 0);
+  if (isSmall) height = rows > 1 ? MIN_HEIGHT_PIXELS : cell.height;
+  const top = Math.min((row + rows / 2) * cell.height - height / 2, terminal.rows * cell.height - height);
   Object.assign(form.style, {left: `${left}px`, top: `${Math.max(0, top)}px`, width: `${width}px`, height: `${height}px`});
   if (document.activeElement === input) form.scrollIntoView({block: 'nearest', inline: 'nearest'});
 }
@@ -85,6 +103,8 @@ function labelForm() {
 }
 
 function followState() {
+  isOpening &&= !state.field && document.activeElement === input;
+  if (isOpening) return;
   const previous = shownField;
   shownField = isTouchDevice() ? state.field : null;
   if (!shownField && form.contains(document.activeElement)) terminal.focus();

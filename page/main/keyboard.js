@@ -1,4 +1,4 @@
-// Keys, input methods and paste.
+// Keys and input methods.
 //
 // The lab shows its cursor only in a field. Elsewhere a letter is an action, so the terminal's
 // text area is read-only there: no input method holds a key back, and no phone opens its keyboard.
@@ -65,14 +65,15 @@ function describeTerminal() {
   document.body.append(description);
   terminal.textarea?.setAttribute('aria-describedby', description.id);
   onState(() => {
-    if (description.textContent === sayInput('leaving')) return;
+    const label = state.field?.label || sayInput('terminal');
+    if (description.textContent === sayInput('leaving') && terminal.textarea?.getAttribute('aria-label') === label) return;
     description.textContent = sayInput('leaving');
-    terminal.textarea?.setAttribute('aria-label', sayInput('terminal'));
+    terminal.textarea?.setAttribute('aria-label', label);
   });
 }
 
-/** @param {(text: string) => void} send @param {(text: string) => boolean} takePaste returns true if the text is not for the lab */
-export function listenToKeys(send, takePaste) {
+/** @param {(text: string) => void} send */
+export function listenToKeys(send) {
   commitSyllableBeforeClicks(send);
   describeTerminal();
   terminal.onData(send);
@@ -82,17 +83,5 @@ export function listenToKeys(send, takePaste) {
       if (modes.includes(CURSOR_MODE)) inField = final === 'h';
       return false;
     });
-  // WebKit offers no paste in a read-only text area unless this event is canceled.
-  addEventListener('beforepaste', event => event.preventDefault());
-  // An escape in pasted text could end the brackets, and the rest would be pressed as keys.
-  addEventListener('paste', event => {
-    if (dialog.open) return;
-    event.preventDefault();
-    event.stopPropagation();
-    const pasted = event.clipboardData?.getData('text/plain') ?? '';
-    if (takePaste(pasted)) return;
-    const text = pasted.replaceAll('\x1b', '').replace(/\r?\n/g, '\r');
-    if (text) send(`\x1b[200~${text}\x1b[201~`);
-  }, {capture: true});
   followField();
 }

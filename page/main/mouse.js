@@ -1,5 +1,6 @@
 // A drag selects text, as on any page. Only clicks, the wheel and drags on a timeline reach the lab.
-import {cellAt, clickReport, isOnCells, roomScrolls, startDrag, targetNear, wheelReport} from './cells.js';
+import {cellAt, isOnCells, roomScrolls, startDrag, targetNear, wheelReport} from './cells.js';
+import {clickCell} from './controls.js';
 import {element} from './notice.js';
 import {onState} from './state.js';
 import {grid, terminal} from './terminal.js';
@@ -49,7 +50,7 @@ function listenToClicks(send) {
     // A double click selects a word, except on a target, where it is two clicks.
     if (start.detail > 1 && terminal.hasSelection() && !targetNear(start, 0)) return;
     terminal.clearSelection();
-    send(clickReport(cellAt(start)));
+    clickCell(send, cellAt(start));
   });
 }
 

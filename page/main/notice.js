@@ -17,12 +17,13 @@ export const CLOSE = {word: 'close'};
 
 /**
  * Enter takes the first choice; Esc closes the notice.
- * @param {{title: string, words?: string, text?: string, choices?: Choice[]}} notice
+ * @param {{title: string, words?: string, text?: string, input?: HTMLElement, choices?: Choice[]}} notice
  */
-export function showNotice({title, words = '', text = '', choices = [CLOSE]}) {
+export function showNotice({title, words = '', text = '', input, choices = [CLOSE]}) {
   element('notice-title').textContent = title;
   element('notice-words').textContent = words;
   element('notice-text').textContent = text.trimEnd();
+  element('notice-input').replaceChildren(input ?? '');
   const buttons = choices.map(({word, act}) => {
     const button = document.createElement('button');
     button.textContent = say(word);
@@ -34,7 +35,7 @@ export function showNotice({title, words = '', text = '', choices = [CLOSE]}) {
   });
   element('notice-choices').replaceChildren(...buttons);
   if (!dialog.open) dialog.showModal();
-  buttons[0]?.focus();
+  (input ?? buttons[0])?.focus();
 }
 
 /** A line that stays above the terminal. @param {Word | undefined} word none takes it away */

@@ -1,8 +1,9 @@
 // Where the page begins: connects the bar, the window and the terminal to the lab.
 import {followArticles} from './articles.js';
+import {showControls} from './controls.js';
 import {showCopyButtons} from './copy.js';
 import {listenToField} from './field.js';
-import {downloadProgress, takeFiles, takePastedProgress} from './files.js';
+import {downloadProgress, takeFiles} from './files.js';
 import {takeChosenFolder, takeDroppedFolder} from './folder.js';
 import {listenToHangul} from './hangul.js';
 import {followHistory} from './history.js';
@@ -10,6 +11,7 @@ import {listenToKeys, takeKeys, toggleKeyboard} from './keyboard.js';
 import {followAddress, followPreferences, followSize, followVisibility, hasUnsaved, isEmbedded, leaveAddress, shareScreen, start, type} from './lab.js';
 import {listenToMouse} from './mouse.js';
 import {dialog, element, hideLoading, showNotice} from './notice.js';
+import {listenToPaste} from './paste.js';
 import {followForReaders} from './reader.js';
 import {openTerminal, terminal} from './terminal.js';
 import {listenToTouch} from './touch.js';
@@ -78,7 +80,8 @@ function begin() {
   element('bar').hidden = isEmbedded();
   openTerminal(language => isEmbedded() || chooseLanguage(language));
   terminal.onResize(followSize);
-  listenToKeys(type, takePastedProgress);
+  listenToKeys(type);
+  listenToPaste();
   listenToHangul(type);
   // Over an embedded picture, a swipe and the wheel scroll the page around it.
   listenToTouch(type, () => !isEmbedded());
@@ -93,6 +96,7 @@ function begin() {
   followPreferences();
   followVisibility();
   followForReaders();
+  showControls(type);
   showCopyButtons();
   dialog.addEventListener('close', () => isEmbedded() || takeKeys());
   addEventListener('beforeunload', event => hasUnsaved() && event.preventDefault());

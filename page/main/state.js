@@ -1,14 +1,27 @@
 // What the lab reports about each frame (lab/page_bridge.c). Rows and columns count from 0.
 
 /**
- * @typedef {{row: number, column: number, rows: number, columns: number, command?: string, isTimeline?: boolean}} Target
+ * @typedef {object} Target
+ * @property {number} row
+ * @property {number} column
+ * @property {number} rows
+ * @property {number} columns
+ * @property {string} [command] The text that it copies.
+ * @property {string} [label] The row and column of a figure in a table.
+ * @property {'decimal' | 'text'} [inputMode] It opens a field of this kind.
+ * @property {boolean} [isTimeline]
+ * @property {boolean} [isScale] It is one value on the scale of a guess.
+ * @property {boolean} [isPaste] It asks for the clipboard's text.
+ */
+
+/**
  * @typedef {{numeric: boolean, label: string, unit: string, row: number, column: number, columns: number, text: string}} Field
  */
 
 /**
  * @typedef {{text: string, note: string, good: boolean, tight: boolean, failure: boolean, estimated?: boolean, address: string}} TradeoffCell
  * @typedef {{name: string, questions: string[], question: string, answer: string, warning: string, conditions: string,
- *            caveats: string[], fields: {label: string, text: string}[], columns: {label: string}[],
+ *            changed: string, definition?: string, caveats: string[], fields: {label: string, text: string}[], columns: {label: string}[],
  *            options: {label: string, suits: string, cells: TradeoffCell[]}[]}} Tradeoffs
  */
 
@@ -19,6 +32,7 @@
  * @property {string} detail The sentence below the headline, or ''.
  * @property {string} button The label of the main button.
  * @property {boolean} isTouring The tour has another stop.
+ * @property {boolean} awaitsResult The main button skips to the result of the run.
  * @property {boolean} hasPicture The picture shows the present settings, and no longer the previous run.
  * @property {boolean} isComputing A row of the table has no result yet.
  * @property {Tradeoffs | null} tradeoffs It is null unless the trade-off table is open and complete.
@@ -38,6 +52,7 @@
  * @property {boolean} usesTab A key of this screen is Tab.
  * @property {Experiment | null} experiment It is null unless the screen is Explore.
  * @property {string} code The routes that Guess lists, or '' on any other screen.
+ * @property {string} changed How the case of Guess departs from its topic's system, or ''.
  * @property {Field | null} field
  * @property {string} text What --plain prints for this screen, or '' if it has no such text.
  * @property {Target[]} targets What can be clicked.
@@ -47,7 +62,7 @@
 /** @type {State} */
 export const state = {
   address: null, place: null, article: '', title: '', language: 'en', screen: '', isPhoneLayout: false, isRunning: false, hasRun: false,
-  usesTab: false, experiment: null, code: '', field: null, text: '', targets: [], commands: [],
+  usesTab: false, experiment: null, code: '', changed: '', field: null, text: '', targets: [], commands: [],
 };
 
 /** @type {((state: State) => void)[]} */

@@ -1,6 +1,7 @@
 // A finger as a mouse: a tap is a click on the nearest target, and a swipe turns the wheel.
 // A sideways swipe that starts on a timeline is a drag.
-import {cellAt, clickReport, isOnCells, roomScrolls, startDrag, targetNear, wheelReport} from './cells.js';
+import {cellAt, isOnCells, roomScrolls, startDrag, targetNear, wheelReport} from './cells.js';
+import {clickCell} from './controls.js';
 import {commitField} from './field.js';
 import {takeKeys} from './keyboard.js';
 import {element} from './notice.js';
@@ -51,8 +52,8 @@ export function listenToTouch(send, swipes) {
       event.preventDefault(); // or the browser adds a click of its own
       const cell = targetNear(finger.first, SNAP_PIXELS) ?? cellAt(finger.first);
       commitField();
-      send(clickReport(cell));
       takeKeys();
+      clickCell(send, cell);
     }
     endTouch();
   });

@@ -52,6 +52,9 @@ const WORDS = {
   exportedHelp: [
     'This app cannot download files. Copy the text, and paste it into the lab to import it.',
     '이 앱에서는 파일을 내려받을 수 없습니다. 내용을 복사해 두었다가 outage에 붙여 넣으면 진도를 가져옵니다.'],
+  pasteHere: ['Paste the text here', '여기에 붙여 넣으세요'],
+  pasteHelp: ['The clipboard is empty, or this browser does not let the page read it.', '클립보드가 비어 있거나 브라우저가 읽기를 허용하지 않습니다.'],
+  usePasted: ['Use this text', '입력 완료'],
   toCopy: ['Copy this text', '복사할 내용'],
   copied: ['Copied', '복사했습니다'],
   copyText: ['Copy', '복사'],

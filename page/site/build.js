@@ -52,11 +52,13 @@ async function buildLanguage({folder, module, language, site}) {
     const {styled} = await captureScreen(guess);
     captures[join(target, `${lesson.id}.png`)] = styled;
     lesson.code = guess.state.code;
+    lesson.changed = guess.state.changed;
   }
   execFileSync(IMAGES, [`${SIZE.columns}`, `${SIZE.rows}`], {input: JSON.stringify(captures), env: {...process.env, PYTHONDONTWRITEBYTECODE: '1'}});
+  const topics = readTopics(LESSONS);
   const pages = [
-    indexPage(lessons, readTopics(LESSONS), experiments),
-    ...experiments.map(experiment => renderExperimentPage(experiment, lessons)),
+    indexPage(lessons, topics, experiments),
+    ...experiments.map(experiment => renderExperimentPage(experiment, lessons, topics)),
     ...lessons.map(lesson => lessonPage(lesson, experiments)),
   ];
   for (const page of pages) writeFileSync(join(target, page.name), documentOf(page, site));

@@ -18,17 +18,22 @@ export function readExperimentNames(folder) {
   return readFileSync(join(folder, 'experiments', 'order'), 'utf8').replace(/#.*/g, '').split(/\s+/).filter(Boolean);
 }
 
+/** @param {import('./program.js').Screen} screen */
+function playToResult(screen) {
+  do screen.playFor(STOP_MS);
+  while (screen.state.experiment?.isComputing || (screen.state.isRunning && screen.state.experiment?.awaitsResult));
+}
+
 /** @param {import('./program.js').Screen} screen @param {string} name */
 function computeNextTradeoffs(screen, name) {
   screen.type(']');
-  do screen.playFor(STOP_MS);
-  while (screen.state.experiment?.isComputing);
+  playToResult(screen);
   const {address, experiment} = screen.state;
   if (!address || !experiment?.tradeoffs) throw new Error(`#explore=${name} has no trade-off table`);
   return {...experiment.tradeoffs, address};
 }
 
-/** The first `]` opens the question that fits the run, and each further one the next. @param {import('./program.js').Screen} screen @param {string} name */
+/** The first `]` opens the main answer, and each further one the next. @param {import('./program.js').Screen} screen @param {string} name */
 function computeQuestions(screen, name) {
   const tables = [computeNextTradeoffs(screen, name)], [{questions}] = tables;
   while (tables.length < questions.length) tables.push(computeNextTradeoffs(screen, name));
@@ -37,12 +42,11 @@ function computeQuestions(screen, name) {
 
 /** @param {import('./program.js').Program} program @param {Language} language @param {string} name @returns {Promise<Experiment>} */
 export async function playTour(program, language, name) {
-  const screen = await openAddress(program, language, `#explore=${name}`);
+  const screen = await openAddress(program, language, `#explore=${name}&step=try`);
   /** @type {Stop[]} */
   const stops = [];
-  for (let key = 'T', button = ''; ; key = '\r') {
-    screen.type(key);
-    screen.playFor(STOP_MS);
+  for (let button = ''; ; screen.type('\r')) {
+    playToResult(screen);
     const {address, title, experiment} = screen.state;
     if (!address || !experiment) throw new Error(`#explore=${name} does not open`);
     const {headline, detail} = experiment;

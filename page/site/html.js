@@ -6,6 +6,7 @@ import {LANGUAGES, WORDS} from './words.js';
 /**
  * @typedef {import('./experiment.js').Experiment} Experiment
  * @typedef {import('./lesson.js').Lesson} Lesson
+ * @typedef {import('./lesson.js').Topic} Topic
  * @typedef {import('./words.js').Language} Language
  * @typedef {{name: string, language: Language, title: string, description: string, image: string, body: string}} Page
  */
@@ -21,6 +22,9 @@ markdown.renderer.rules.fence = markdown.renderer.rules.code_block = (tokens, in
 
 /** @param {import('./lesson.js').Token[]} tokens */
 const render = tokens => markdown.renderer.render(tokens, markdown.options, {});
+
+/** @param {string | undefined} text */
+const renderNote = text => (text ? `<p class="note">${escape(text)}</p>\n` : '');
 
 /** @param {Page} page @param {string} site the app's absolute URL, or '' if it is unknown */
 function head({name, language, title, description, image}, site) {
@@ -60,7 +64,7 @@ ${head(page, site)}
 <body>
 <nav>
 <a href="${APP}#&amp;lang=${language}">outage</a>
-<a href="index.html">${WORDS[language].lessons}</a>
+<a href="index.html">${WORDS[language].topics}</a>
 <a href="../${other}/${escape(name)}" lang="${other}" hreflang="${other}">${WORDS[other].name}</a>
 </nav>
 <main>
@@ -97,13 +101,13 @@ function renderTourNote({id, language, experiment}, experiments) {
 
 /** @param {Lesson} lesson @param {Experiment[]} experiments @returns {Page} */
 export function lessonPage(lesson, experiments) {
-  const {id, language, title, asks, minutes, facts, code, questions, answers, explanation} = lesson;
+  const {id, language, title, asks, minutes, facts, changed, code, questions, answers, explanation} = lesson;
   const words = WORDS[language], image = `${id}.png`;
   const body = `<h1>${escape(title)}</h1>
 <p class="note">${words.summary(minutes)}</p>
 <p>${escape(asks)}</p>
 <h2>${words.facts}</h2>
-${render(facts)}${code && `<h2>${words.code}</h2>\n${codeBlock(code)}`}<h2>${words.question}</h2>
+${render(facts)}${renderNote(changed)}${code && `<h2>${words.code}</h2>\n${codeBlock(code)}`}<h2>${words.question}</h2>
 ${questions.map(renderQuestion).join('\n')}
 <a class="start" href="${linkToLab(`#${id}`, language)}">${words.start}</a>
 ${renderTourNote(lesson, experiments)}<p class="note">${words.startNote}</p>
@@ -125,7 +129,7 @@ function renderTradeoffCell({text, note, good, tight, failure, estimated, addres
 }
 
 /** @param {Experiment['questions'][0]} tradeoffs @param {Language} language */
-function renderTradeoffs({question, answer, warning, conditions, fields, address, columns, options, caveats}, language) {
+function renderTradeoffs({question, definition, answer, warning, conditions, changed, fields, address, columns, options, caveats}, language) {
   const words = WORDS[language];
   const fieldsLink = fields.length ? ` <a href="${linkToLab(address, language)}">${words.typeNumbers}</a>` : '';
   const headings = [words.option, ...columns.map(({label}) => label)].map(label => `<th scope="col">${escape(label)}</th>`);
@@ -133,48 +137,55 @@ function renderTradeoffs({question, answer, warning, conditions, fields, address
   const rows = options.map(({label, suits, cells}) => `<tr><th scope="row">${escape(label)}<small>${escape(suits)}</small>` +
     `${cells.map((cell, index) => renderTradeoffCell(cell, columns[index].label, language)).join('')}\n`);
   return `<p class="question">${escape(question)}</p>
-<p>${escape(answer)}</p>
+${renderNote(definition)}<p>${escape(answer)}</p>
 <p class="note">${escape(conditions)}${fieldsLink}</p>
-<table class="tradeoffs">
+${renderNote(changed)}<table class="tradeoffs">
 <thead><tr>${headings.join('')}</tr></thead>
 <tbody>
 ${rows.join('')}</tbody>
 </table>
-${warning && `<p class="warning">${escape(warning)}</p>\n`}<p class="note">${words.tradeoffsLegend}</p>
-<ul class="note">${caveats.map(caveat => `<li>${escape(caveat)}`).join('\n')}</ul>`;
+${warning && `<p class="warning">${escape(warning)}</p>\n`}<ul class="note">${caveats.map(caveat => `<li>${escape(caveat)}`).join('\n')}</ul>`;
 }
 
-/** @param {Experiment} experiment @param {Lesson[]} lessons @returns {Page} */
-export function renderExperimentPage({id, name, language, title, stops, questions}, lessons) {
-  const words = WORDS[language], image = `${id}.png`, [{question, answer}] = questions;
+/** @param {Lesson[]} lessons @param {Topic} topic */
+const getTopicLessons = (lessons, topic) => topic.ids.flatMap(id => lessons.filter(lesson => lesson.id === id));
+
+/** The page follows the topic's path. @param {Experiment} experiment @param {Lesson[]} lessons @param {Topic[]} topics @returns {Page} */
+export function renderExperimentPage({id, name, language, title, stops, questions}, lessons, topics) {
+  const words = WORDS[language], image = `${id}.png`, [main, ...others] = questions;
   const items = stops.map(({button, address, text}) =>
     `<li><a href="${linkToLab(address, language)}">${escape(button || words.startTour)}</a><br>${escape(text)}</li>\n`);
-  const related = lessons.filter(lesson => lesson.experiment === name);
+  const related = topics.filter(({ids}) => ids.includes(`${name}.explore`)).flatMap(topic => getTopicLessons(lessons, topic));
+  const sections = [
+    [words.tryIt, `<ol class="tour">\n${items.join('')}</ol>\n<img src="${escape(image)}" width="1200" height="630" alt="${words.screen}">`],
+    [words.mainAnswer, renderTradeoffs(main, language) + renderNote(words.tradeoffsLegend)],
+    [words.topicLessons, related.length && renderList(related)],
+    [words.otherAnswers, others.map(tradeoffs => renderTradeoffs(tradeoffs, language)).join('\n')],
+  ];
   const body = `<h1>${escape(title)}</h1>
-${questions.map(tradeoffs => renderTradeoffs(tradeoffs, language)).join('\n')}
-<img src="${escape(image)}" width="1200" height="630" alt="${words.screen}">
-<a class="start" href="${linkToLab(`#explore=${name}`, language)}">${words.openExperiment}</a>
+<p>${escape(main.question)}</p>
+<a class="start" href="${linkToLab(`#explore=${name}&step=try`, language)}">${words.openExperiment}</a>
 <p class="note">${words.startNote}</p>
-<h2>${words.tour}</h2>
-<ol class="tour">
-${items.join('')}</ol>
-${related.length ? `<h2>${words.relatedLessons}</h2>\n${renderList(related)}` : ''}`;
-  return {name: `${id}.html`, language, title, description: `${question} ${answer}`, image, body};
+${sections.filter(([, html]) => html).map(([heading, html]) => `<h2>${heading}</h2>\n${html}`).join('\n')}`;
+  return {name: `${id}.html`, language, title, description: `${main.question} ${main.answer}`, image, body};
 }
 
-/** @param {Lesson[]} lessons @param {import('./lesson.js').Topic[]} topics @param {Experiment[]} experiments @returns {Page} */
+/** @param {Lesson[]} lessons @param {Topic[]} topics @param {Experiment[]} experiments @returns {Page} */
 export function indexPage(lessons, topics, experiments) {
   const [{language}] = lessons, words = WORDS[language];
-  const groups = topics.map(topic => ({name: topic[language], members: topic.ids.flatMap(id => lessons.filter(lesson => lesson.id === id))}));
+  const groups = topics.map(topic => {
+    const openings = experiments.filter(({name}) => topic.ids.includes(`${name}.explore`))
+      .map(({id, questions}) => ({id, title: `${words.tryIt} · ${words.mainAnswer}`, asks: questions[0].question}));
+    return {name: topic[language], members: [...openings, ...getTopicLessons(lessons, topic)]};
+  });
   groups.push({name: words.otherLessons, members: lessons.filter(({id}) => !topics.some(topic => topic.ids.includes(id)))});
-  const tours = experiments.map(({id, title, questions}) => ({id, title, asks: questions[0].question}));
-  const lists = [{name: words.experiments, members: tours}, ...groups].filter(({members}) => members.length)
+  const lists = groups.filter(({members}) => members.length)
     .map(({name, members}) => `<h2>${escape(name)}</h2>\n${renderList(members)}`);
-  const body = `<h1>${words.lessons}</h1>
+  const body = `<h1>${words.topics}</h1>
 <p>${words.about}</p>
 <a class="start" href="${APP}#&amp;lang=${language}">${words.openLab}</a>
 ${lists.join('\n')}`;
-  return {name: 'index.html', language, title: words.lessons, description: words.about, image: 'index.png', body};
+  return {name: 'index.html', language, title: words.topics, description: words.about, image: 'index.png', body};
 }
 
 /** @param {Page[]} pages @param {string} site */

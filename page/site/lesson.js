@@ -8,7 +8,7 @@ import MarkdownIt from 'markdown-it';
  * @typedef {import('./words.js').Language} Language
  * @typedef {{text: Token[], choices: Token[][]}} Question
  * @typedef {{id: string, number: number, language: Language, title: string, asks: string, minutes: number, experiment: string,
- *            facts: Token[], code: string, questions: Question[], answers: string[], explanation: Token[]}} Lesson
+ *            facts: Token[], changed: string, code: string, questions: Question[], answers: string[], explanation: Token[]}} Lesson
  * @typedef {{en: string, ko: string, ids: string[]}} Topic
  */
 
@@ -70,6 +70,7 @@ function readLesson(folder, language) {
     minutes: Number(keys.minutes),
     experiment: keys.explore?.split(' ')[0] ?? '',
     facts: ownFacts.length ? ownFacts : proseOf(partsOf(tokens, 'brief').get('')),
+    changed: '',
     code: '',
     questions: lines.filter(line => line.startsWith('predict ')).map(parseQuestion),
     answers: [],

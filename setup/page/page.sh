@@ -20,8 +20,8 @@ page_steps() {
     page_modules &&
         make -s -j "${OUTAGE_JOBS:-$(nproc)}" -f setup/page/Makefile ${OUTAGE_PAGE_CACHE:+CACHE="$OUTAGE_PAGE_CACHE"} &&
         rm -rf $next && page/gather $next && page/font $next &&
-        cp $work/outage.xz $work/outage.js page/worker.js $next/ && node page/shorten.js $next && node page/bundle.js $next &&
-        node page/site/build.js $next && node page/version.js $next &&
+        cp $work/outage.xz $work/outage.js page/worker.js $next/ && node page/shorten.js $next &&
+        node page/site/build.js $next && node page/bundle.js $next && node page/version.js $next &&
         rm -rf build/page build/page.zip && mv $next build/page &&
         (cd build/page && zip -q -9 -r -X ../page.zip .)
 }

@@ -18,9 +18,9 @@ BUILD = """
 import {readFileSync} from 'node:fs';
 import {documentOf, indexPage, lessonPage, renderExperimentPage, sitemap} from './html.js';
 import {readLessons} from './lesson.js';
-const {folder, site, code, answers, experiment, topic} = JSON.parse(readFileSync(0, 'utf8'));
-const lessons = readLessons(folder, 'en').map(lesson => ({...lesson, code, answers}));
-const pages = [lessonPage(lessons[0], [experiment]), renderExperimentPage(experiment, lessons), indexPage(lessons, [topic], [experiment])];
+const {folder, site, code, changed, answers, experiment, topic} = JSON.parse(readFileSync(0, 'utf8'));
+const lessons = readLessons(folder, 'en').map(lesson => ({...lesson, code, changed, answers}));
+const pages = [lessonPage(lessons[0], [experiment]), renderExperimentPage(experiment, lessons, [topic]), indexPage(lessons, [topic], [experiment])];
 console.log(JSON.stringify({pages: pages.map(page => documentOf(page, site)), sitemap: sitemap(pages, site)}));
 """
 
@@ -58,9 +58,10 @@ class Pages(RoundTrip):
         stop = {"button": text(), "address": f"#{text()}", "text": text()}
         cell = {"text": text(), "note": text(), "good": True, "failure": False, "address": f"#{text()}"}
         tradeoffs = {"question": text(), "answer": text(), "conditions": text(), "columns": [{"label": text()}], "caveats": [text()],
-                     "warning": text(), "fields": [{}], "address": f"#{text()}",
+                     "warning": text(), "definition": text(), "changed": text(), "fields": [{}], "address": f"#{text()}",
                      "options": [{"label": text(), "suits": text(), "cells": [cell]}]}
-        given = {"site": f"https://example.com/{text()}/", "code": text(trimmed=True), "answers": [text()], "topic": {"en": text(), "ids": ["own"]},
+        given = {"site": f"https://example.com/{text()}/", "code": text(trimmed=True), "answers": [text()], "changed": text(),
+                 "topic": {"en": text(), "ids": ["tour.explore", "own"]},
                  "experiment": {"id": text(), "name": "tour", "language": "en", "title": text(), "stops": [stop], "questions": [tradeoffs]}}
         with tempfile.TemporaryDirectory() as folder:
             Path(folder, "1-own").mkdir()
