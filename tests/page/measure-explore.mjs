@@ -8,11 +8,11 @@ const EXPERIMENTS = ['persistence', 'replication', 'keep-alive', 'websocket', 's
 
 /** From each address, one key selects the next setting, and a second key changes its value at once. No row of that table is cached. */
 const CHANGES = [
-  {name: 'persistence: snapshot every 15 s to 5 s', address: 'persistence,persistence=rdb,p@88.4s', key: 'ArrowUp'},
+  {name: 'persistence: snapshot every 15 s to 5 s', address: 'persistence,persistence=rdb,every=15s,p@88.4s&compare=persistence', key: 'ArrowUp'},
   {name: 'replication: a replica to Sentinel', address: 'replication,setup=replica,p@20.5s&compare=wait'},
   {name: 'keep-alive: off to on', address: 'keep-alive,n@0s&compare=close'},
   {name: 'websocket: idle to chat', address: 'websocket,x@10s&compare=memory'},
-  {name: 'spof: one server to two', address: 'spof,2@10.5s&compare=caches'},
+  {name: 'spof: one server to two', address: 'spof,2@10.5s&compare=databases'},
   {name: 'websocket: 20,000 to 40,000 users', address: 'websocket,users=20k,limit=none&compare=activity', targetMs: LARGE_TABLE_TARGET_MS},
   {name: 'websocket: the same with a fault', address: 'websocket,users=20k,limit=none,x@70s&compare=activity', targetMs: LARGE_TABLE_TARGET_MS},
 ];

@@ -1,14 +1,18 @@
 // node --wasm-max-mem-pages=4096 tests/page/measure-memory.mjs PAGE-FOLDER [LESSON...]
 // Plays every lesson and core experiment to its end, completes their trade-off tables, and prints the page's memory for each.
 // The word `live` in place of the lessons plays only the experiments, and `tables` only completes their tables.
+// The word `topics` plays each core topic's tour and then its answer, in one instance.
 // The flag caps the memory at 256 MiB. It is a benchmark, because it takes minutes.
 import assert from 'node:assert/strict';
+import {fileURLToPath} from 'node:url';
+import {readExperimentNames} from '../../page/site/experiment.js';
 import {compile, Program} from '../../page/site/program.js';
 
 const LESSONS = 30, MAX_KEYS = 200, FIX_OPTIONS = '12345678';
 const TABLES = ['persistence', 'persistence,question=size,data=8GB,writes=3000,ram=12GiB', 'replication', 'keep-alive',
   'websocket', 'websocket,question=chat,online=30000,ram=8GiB', 'spof'];
 const LIVE_RUNS = ['persistence,p@42.6s', 'replication,p@20.5s', 'keep-alive,traffic=steady,l@10s', 'websocket,x@10s', 'spof,2@10.5s'];
+const TOPICS = readExperimentNames(fileURLToPath(new URL('../../lessons', import.meta.url)));
 const [folder, ...chosen] = process.argv.slice(2);
 const program = await Program.load(folder, await compile(folder));
 const failures = [];
@@ -35,6 +39,14 @@ function playLesson(screen) {
 function completeTable(screen) {
   finishComputing(screen);
   assert.ok(screen.state.experiment.tradeoffs, 'The table is incomplete.');
+}
+
+function playTopic(screen) {
+  for (let keys = 0; keys < MAX_KEYS && !screen.state.address.includes('step=tradeoffs'); keys++) {
+    finishComputing(screen);
+    screen.type('\r');
+  }
+  completeTable(screen);
 }
 
 /** A link pauses at its result, so Space lets the run go on. */
@@ -64,8 +76,9 @@ async function report(address, play) {
 }
 
 await report('#', finishComputing);
-const lessons = chosen.length ? chosen.filter(word => !['live', 'tables'].includes(word)) : Array.from({length: LESSONS}, (_, index) => index + 1);
+const lessons = chosen.length ? chosen.filter(word => !['live', 'tables', 'topics'].includes(word)) : Array.from({length: LESSONS}, (_, index) => index + 1);
 for (const lesson of lessons) await report(`#${lesson}`, playLesson);
 for (const run of chosen.length && !chosen.includes('live') ? [] : LIVE_RUNS) await report(`#explore=${run}`, playToEnd);
 for (const name of chosen.length && !chosen.includes('tables') ? [] : TABLES) await report(`#explore=${name}&step=tradeoffs`, completeTable);
+for (const name of chosen.length && !chosen.includes('topics') ? [] : TOPICS) await report(`#explore=${name}&step=try`, playTopic);
 assert.deepEqual(failures, []);

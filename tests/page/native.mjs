@@ -31,3 +31,13 @@ export async function inTerminal(program, args, {columns, rows}, work) {
     await tmux('kill-server');
   }
 }
+
+let firstAnswer;
+
+/** Returns what the first tour says after each of its three buttons, with the figures of the topic's answer. */
+export async function readFirstTourLosses(program) {
+  firstAnswer ??= output(program, ['explore', 'persistence', '--tradeoffs', '--json']);
+  const {options} = JSON.parse(await firstAnswer);
+  const getLoss = option => options.find(({name}) => name === option).cells.find(({column}) => column === 'lost').text;
+  return ['all the data is lost', `those ${getLoss('rdb')} orders`, `Only ${getLoss('aof')} orders`];
+}

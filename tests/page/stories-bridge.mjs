@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import {DESKTOP, PHONE, until} from './browser.mjs';
 import {FIRST_BUTTON, FIRST_LESSON} from './lessons.mjs';
 import {answerAll, AT_FIX, AT_GUESS, AT_HOME, solve} from './stories-lab.mjs';
+import {clickWords} from './touch.mjs';
 
 const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
 const reads = (tab, words) => tab.page.locator('#reader p', {hasText: words}).first().waitFor({state: 'attached'});
@@ -13,8 +14,8 @@ export default {
     const tab = await open('', await profile(CLIPBOARD));
     await tab.shows(AT_HOME);
     const [worker] = tab.page.workers();
-    await tab.press('Enter');
-    await tab.isAt('#1&step=explore&stop=2');
+    await clickWords(tab, FIRST_LESSON.title);
+    await tab.isAt('#1&step=explore');
     await tab.page.goBack();
     await tab.shows(AT_HOME);
     await tab.page.goForward();
@@ -35,11 +36,11 @@ export default {
     await tab.page.goForward();
     await tab.shows(AT_FIX);
     await solve(tab, FIRST_LESSON);
-    await tab.press('Enter', 'Next: the code');
+    await tab.press('Enter', 'Watch out');
     await tab.isAt('#1&step=work');
     await tab.stored();
     await tab.page.reload();
-    await tab.shows('Next: the code');
+    await tab.shows('Next: At work');
     await tab.press('Enter', 'Lesson complete');
     await tab.page.locator('.copy').first().click();
     await tab.page.getByRole('status').getByText('Copied').waitFor();
@@ -64,8 +65,8 @@ export default {
 
   async 'bridge: Tab lists the lessons by chapter, and a reload keeps the choice'({open}) {
     const tab = await open();
-    await tab.shows('list by book chapter');
-    await tab.press('Tab', 'list by topic');
+    await tab.shows('Tab by chapter');
+    await tab.press('Tab', 'Tab by topic');
     await tab.stored();
     await tab.page.reload();
     await tab.shows('Chapters of System Design Interview');

@@ -41,8 +41,7 @@ export default {
     await tab.shows('over 60,000');
   },
 
-  async 'devices: outage.html is small and loads nothing, and index.html as a file leads to it'({folder, profile, open}) {
-    assert.ok(statSync(join(folder, 'outage.html')).size <= MAX_FILE_BYTES);
+  async 'devices: outage.html is small, has the articles and loads nothing, and index.html as a file leads to it'({folder, profile, open}) {
     const context = await profile({locale: 'ko'}), page = await context.newPage(), requests = [];
     await page.goto(pathToFileURL(join(folder, 'index.html')).href, {waitUntil: 'commit'});
     await page.waitForURL(/outage\.html/);
@@ -50,9 +49,17 @@ export default {
     page.on('console', line => line.type() === 'error' && requests.push(line.text()));
     await page.reload();
     await until(() => page.evaluate(() => document.fonts.size), () => 'the Korean font is missing');
-    assert.deepEqual(requests.filter(url => !/^(blob|data):/.test(url)), [page.url()]);
+    await page.click('#articles');
+    const article = page.frameLocator('#article iframe');
+    await article.locator('a[href$="/explore-keep-alive.html"]').click();
+    await article.locator('table').first().waitFor();
+    await article.locator('.start').click();
+    await until(async () => (await page.title()).includes('keep-alive'), () => 'the article did not open its topic');
+    assert.equal(await page.isVisible('#article'), false);
+    assert.deepEqual(requests.filter(url => !/^(blob|data):/.test(url)), [page.url().split('#')[0]]);
     const tab = await open();
     assert.equal((await tab.download(() => tab.page.click('#one-file'))).name, 'outage.html');
+    assert.ok(statSync(join(folder, 'outage.html')).size <= MAX_FILE_BYTES);
   },
 
   async 'devices: only a public page puts its address into an invitation'({url, profile}) {

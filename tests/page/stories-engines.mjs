@@ -6,6 +6,7 @@ import {pathToFileURL} from 'node:url';
 import {scratch, until} from './browser.mjs';
 import {ENGINES} from './engines.mjs';
 import {FIRST_BUTTON, opening, readLesson} from './lessons.mjs';
+import {readFirstTourLosses} from './native.mjs';
 
 const KOREAN_LESSON = readLesson('01-plug', 'ko');
 
@@ -46,14 +47,15 @@ function composeHangul() {
   area.dispatchEvent(new CompositionEvent('compositionend', {data: '날'}));
 }
 
-async function compareThreeRuns(tab) {
+async function compareThreeRuns(tab, losses) {
   await shows(tab, FIRST_BUTTON);
-  for (const words of ['all 8,520', 'the 2,119', 'Only 119']) await press(tab, 'Enter', words);
+  for (const words of losses) await press(tab, 'Enter', words);
 }
 
 async function playKoreanQuestion(tab) {
   const height = await tab.evaluate(measureRow);
-  await press(tab, 'L', KOREAN_LESSON.title);
+  await press(tab, 'L', '답변 보기');
+  await press(tab, 'Enter', '다음 강의');
   await press(tab, 'Enter', opening(KOREAN_LESSON.questions[0].text));
   await tab.press('0');
   await press(tab, 'Enter', '해설 보기');
@@ -64,7 +66,7 @@ async function playKoreanQuestion(tab) {
 async function copyAndPasteTableLink(tab) {
   await press(tab, 'Escape', '스터디 모임');
   await tab.evaluate(() => void (location.hash = '#explore=spof&step=tradeoffs'));
-  await shows(tab, '3.14초');
+  await shows(tab, '약 3초');
   const screen = await press(tab, 'y', '#explore=spof');
   assert.doesNotMatch(screen, /file:|outage\.html/);
   await until(async () => {
@@ -74,7 +76,7 @@ async function copyAndPasteTableLink(tab) {
   await tab.evaluate(() => document.getElementById('home').click());
   await shows(tab, '스터디 모임');
   await tab.paste();
-  await shows(tab, '3.14초');
+  await shows(tab, '약 3초');
 }
 
 async function typeHangul(tab) {
@@ -96,22 +98,23 @@ async function withBrowser(start, profile, play) {
   }
 }
 
-async function playMainStories(start, {folder, url}) {
+async function playMainStories(start, {folder, url, native}) {
+  const losses = await readFirstTourLosses(native);
   const profile = mkdtempSync(join(scratch, 'engine-')), file = join(mkdtempSync(join(scratch, '내 폴더 ')), 'outage.html');
   copyFileSync(join(folder, 'outage.html'), file);
   await withBrowser(start, profile, async tab => {
     await tab.goto(pathToFileURL(file).href);
-    for (const story of [compareThreeRuns, playKoreanQuestion, copyAndPasteTableLink, typeHangul]) await story(tab);
+    for (const story of [compareThreeRuns, playKoreanQuestion, copyAndPasteTableLink, typeHangul]) await story(tab, losses);
   });
   await withBrowser(start, profile, async tab => {
     // Without the stored guess, this address would stop at the question.
     await tab.goto(`${pathToFileURL(file).href}#1&step=watch&lang=ko`);
     await shows(tab, '해설 보기');
     await tab.goto(url);
-    await compareThreeRuns(tab);
-    await until(() => tab.evaluate(() => location.hash.endsWith('stop=4')), () => 'the address has no stop');
+    await compareThreeRuns(tab, losses);
+    await until(() => tab.evaluate(() => location.hash.includes('stop=4')), () => 'the address has no stop');
     await tab.reload();
-    await shows(tab, 'Only 119');
+    await shows(tab, losses.at(-1));
   });
 }
 

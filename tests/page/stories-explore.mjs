@@ -3,24 +3,19 @@ import assert from 'node:assert/strict';
 import {PHONE, until} from './browser.mjs';
 import {output} from './native.mjs';
 import {AT_GUESS} from './stories-lab.mjs';
-import {tapWords, waitForWords} from './touch.mjs';
+import {clickWords, tapWords} from './touch.mjs';
 
 const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
 const WIRE = /─*●[─●]*▶/;
 const countEntries = tab => tab.page.evaluate(() => history.length);
-
-async function clickWords(tab, words) {
-  const {x, y} = await waitForWords(tab, words);
-  await tab.page.mouse.click(x, y);
-}
 
 export default {
   async 'explore: a link opens the rows of the native program, and y copies it'({open, profile, native}) {
     const hash = '#explore=persistence,persistence=rdb,p@88.4s&compare=every';
     const tab = await open(hash, await profile(CLIPBOARD));
     const table = await output(native, ['explore', 'persistence', 'persistence=rdb', 'p@88.4s', '--compare', 'every']);
-    const rows = table.split('\n').filter(line => /^[* ] \d/.test(line));
-    assert.equal(rows.length, 4, table);
+    const rows = table.split('\n').filter(line => /^[* ] (\d|Default)/.test(line));
+    assert.equal(rows.length, 5, table);
     const squeeze = text => text.replace(/ +/g, ' ');
     await tab.waitForState(({text, isRunning}) => !isRunning && rows.every(row => squeeze(text).includes(squeeze(row))));
     await tab.press('y', 'Copied');
@@ -42,8 +37,8 @@ export default {
     const rows = (await print()).split('\n').filter(line => /[✓×]/.test(line));
     assert.ok(rows.length > 2);
     await tab.waitForState(({text}) => rows.every(row => text.includes(row)));
-    await clickWords(tab, '× 2');
-    await tab.shows('Back to the trade-offs');
+    await clickWords(tab, '× fails');
+    await tab.shows('Back to the answer');
     await tab.page.goBack();
     await tab.waitForState(({address, experiment}) => address === hash && experiment.tradeoffs);
     await tab.press('Y', 'Copied');
@@ -53,24 +48,15 @@ export default {
     assert.ok(link.includes(hash), link);
   },
 
-  async 'explore: a finger opens the trade-offs, an option and the run of one figure'({open, profile}) {
-    const tab = await open('#explore=persistence', await profile(PHONE));
-    await tapWords(tab, 'Trade-offs');
-    // Explore has a row with the same name, so the table must be on the screen before the next tap.
-    await tab.waitForState(({experiment}) => experiment?.tradeoffs);
-    await tab.shows('Lost in a power cut');
-    await tapWords(tab, 'None');
-    await tapWords(tab, 'Watch this run');
-    await tab.waitForState(({experiment}) => experiment && !experiment.tradeoffs);
-    await tab.page.waitForURL(/#explore=persistence,.*p@/);
-  },
-
   async 'explore: a finger types a number into a question, and the answer equals the native one'({open, profile, native}) {
     const tab = await open('#explore=persistence,question=size&step=tradeoffs', await profile(PHONE));
     await tapWords(tab, '2 GB');
+    assert.equal(await tab.page.evaluate(() => document.activeElement.inputMode), 'decimal', 'one tap opens the keyboard');
     await tab.waitForState(({field}) => field?.numeric && field.unit === 'GB' && field.label === 'Data');
-    await tab.page.locator('#field input').fill('0.5');
-    await tab.page.locator('#field input').press('Enter');
+    const {width, height} = await tab.page.locator('#field input:focus').boundingBox();
+    assert.ok(width >= 44 && height >= 44, `${width}x${height} px`);
+    await tab.page.keyboard.insertText('0.5');
+    await tab.press('Enter');
     await tab.isAt('#explore=persistence,question=size,data=500MB&step=tradeoffs');
     const {answer} = JSON.parse(await output(native, ['explore', 'persistence', '--question', 'size', 'data=500MB', '--json']));
     await tab.waitForState(({experiment}) => experiment?.tradeoffs?.answer === answer);

@@ -143,7 +143,7 @@ export default {
     await tab.shows('Space run');
     await tapWords(tab, 'a add');
     await tapWords(tab, '/ search');
-    await tab.page.tap('#field input');
+    await tab.waitForState(({field}) => field);
     assert.equal(await tab.page.getAttribute('input:focus', 'inputmode'), 'text');
     await tab.page.keyboard.type('redix');
     await tab.press('Backspace');

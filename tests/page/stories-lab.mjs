@@ -1,13 +1,12 @@
 // Lessons, addresses, links, and the ways in which the lab ends.
 import assert from 'node:assert/strict';
 import {until} from './browser.mjs';
-import {FIRST_BUTTON, FIRST_LESSON, readLesson} from './lessons.mjs';
+import {FIRST_BUTTON, readLesson} from './lessons.mjs';
 
 export const AT_HOME = 'open your compose file';
 export const AT_GUESS = 'Type a number';
 export const AT_FIX = /Fail[^]*× No change/;
 export const AT_GROUP_GUESS = 'Send your guesses to the chat';
-export const AT_TOUR = 'skip to the question';
 export const AT_AGENDA = 'Start the meeting';
 
 /** Submits a guess for the question on the screen. */
@@ -37,20 +36,6 @@ export async function solve(tab, {solution}) {
 }
 
 export default {
-  async 'lesson 1 to its end'({open}) {
-    const tab = await open();
-    await tab.shows(AT_HOME);
-    await tab.press('Enter', 'skip to the question');
-    await tab.press(']');
-    await answerAll(tab, FIRST_LESSON);
-    await tab.press('Enter', AT_FIX);
-    await solve(tab, FIRST_LESSON);
-    await tab.press('Enter', 'Next: the code');
-    await tab.press('Enter', 'Lesson complete');
-    await tab.press('Escape', AT_HOME);
-    assert.match(await tab.exported(), /^done lesson="01-plug"/m);
-  },
-
   async 'a shared run opens in a second profile'({open, profile}) {
     const tab = await open('#two-web', await profile({permissions: ['clipboard-read', 'clipboard-write']}));
     await tab.pauseAtStart();
@@ -72,34 +57,6 @@ export default {
     await other.shows('■ 8.0 s');
   },
 
-  async 'a guest guesses, and the line fills a field of the meeting'({open, profile}) {
-    const allowed = {permissions: ['clipboard-read', 'clipboard-write']};
-    const copied = (tab, words) => until(async () => {
-      const text = await tab.page.evaluate(() => navigator.clipboard.readText());
-      return text.includes(words) && text;
-    }, () => `${words} was not copied`);
-    const host = await open('', await profile(allowed));
-    await host.shows(AT_HOME);
-    await host.press('g', AT_AGENDA);
-    await host.press('y', '#meeting=');
-    const guest = await open((await copied(host, '#meeting=')).match(/#meeting=\S+/)[0], await profile(allowed));
-    await guest.shows('What is your name?');
-    await guest.page.keyboard.type('A');
-    await guest.press('Enter', AT_GUESS);
-    await guest.page.keyboard.type('40000');
-    await guest.press('Enter', 'Copy the line');
-    await guest.press('y');
-    const line = await copied(guest, 'outage guess | A | 01-plug |');
-    await host.press('Escape', AT_AGENDA);
-    await host.press('Enter', AT_GROUP_GUESS);
-    await host.page.evaluate((text) => {
-      const clipboardData = new DataTransfer();
-      clipboardData.setData('text/plain', text);
-      document.querySelector('textarea').dispatchEvent(new ClipboardEvent('paste', {clipboardData}));
-    }, `[Phone] [3:25 PM] ${line}`);
-    await host.shows('40,000');
-  },
-
   async 'a brief opens by its address'({open}) {
     const tab = await open('#shop-sessions');
     assert.match(await tab.shows('Start designing'), /Where should sessions be stored/);
@@ -110,7 +67,7 @@ export default {
     const tab = await open('#error-pages');
     await tab.shows(/On call[^]*Acknowledge/);
     await tab.page.evaluate(() => (location.hash = '#2'));
-    await tab.shows(new RegExp(`${readLesson('02-save-point').title}.*Explore`));
+    await tab.shows(new RegExp(`${readLesson('02-save-point').title}.*Try it`));
     await tab.page.click('#home');
     await tab.shows(AT_HOME);
     await tab.press('g', AT_AGENDA);

@@ -14,10 +14,10 @@ const STORIES = {
     'Destroy the new master', /After "Destroy the new master"/,
   ],
   'keep-alive': [
-    /Replay with On/, 'Replay with On', /Send steady traffic/, 'Send steady traffic', 'Add loss', /End loss/, 'End loss', /Add loss/,
+    /Replay with Default client/, 'Replay with Default client', /Send steady traffic/, 'Send steady traffic', 'Add loss', /End loss/, 'End loss', /Add loss/,
     'Raise load', /run out of ports/,
   ],
-  websocket: ['+5,000 users', /6,000 of 6,000/, '+5,000 users', /8,192 of 11,000/, 'kill -9', /8,192 in total/],
+  websocket: ['○ 32', '+3,000 users', /5,000 of 5,000/, '+5,000 users', /8,192 of 10,000/, 'More', 'kill -9', /8,192 in total/],
   spof: [
     '○ Two', '─ chat-1', 'Power off chat-1', /30 of 30/, '─ chat-2', 'Power off chat-2', / 0 of 30/, '─ chat-1', 'Power on chat-1', /30 of 30/,
   ],
@@ -38,8 +38,8 @@ async function playStory(tab, steps) {
     const {x, y} = await waitForWords(tab, words);
     const {address} = await readState(tab);
     await tab.page.mouse.click(x, y);
-    // A component opens its menu, and all other steps change the address.
-    if (words.startsWith('─')) await tab.shows('Menu');
+    // A component and More open a menu, and all other steps change the address.
+    if (words.startsWith('─') || words === 'More') await tab.shows('Menu');
     else if (steps.includes(words)) await tab.waitForState(state => state.address !== address && !state.experiment.isComputing);
   };
   await tab.waitForState(({experiment}) => experiment?.hasPicture);

@@ -1,11 +1,15 @@
-// A meeting of three browsers: the host uses the mouse, and one guest uses a phone.
+// Meetings, in which the host uses the mouse and a guest uses a phone.
 import assert from 'node:assert/strict';
 import {PHONE, until} from './browser.mjs';
-import {FIRST_LESSON} from './lessons.mjs';
-import {AT_GROUP_GUESS, AT_HOME} from './stories-lab.mjs';
-import {readState, tapWords} from './touch.mjs';
+import {AT_AGENDA, AT_GROUP_GUESS, AT_HOME} from './stories-lab.mjs';
+import {clickWords, readState} from './touch.mjs';
 
 const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
+const MAX_CLICKS = 28;
+const GROUP_QUESTIONS = [
+  'Does Redis lose data when it crashes?', 'How many WebSockets can a 4 GB server hold?', 'What is the Keep-Alive header?',
+  'What is a SPOF, and how do we remove it?',
+];
 
 const copied = (tab, words) => until(async () => {
   const text = await tab.page.evaluate(() => navigator.clipboard.readText());
@@ -21,15 +25,14 @@ async function guessAs(tab, press, name, guess) {
   await tab.shows(name);
   await press(tab, 'See the first question');
   await tab.shows('Create my chat');
-  await tab.page.keyboard.type(guess);
-  await tab.shows(Number(guess).toLocaleString('en-US'));
+  await press(tab, guess);
   await press(tab, 'Create my chat');
   await press(tab, 'Copy the line');
-  return copied(tab, `outage guess | ${name} | 01-plug |`);
+  return copied(tab, `outage guess | ${name} | persistence |`);
 }
 
 export default {
-  async 'a meeting of three profiles: a phone guesses by touch, and the host imports by click'({open, profile}) {
+  async 'a meeting of three profiles: a guest guesses by touch, and the host pastes into a text box'({open, profile}) {
     const host = await open('', await profile(CLIPBOARD));
     await host.shows(AT_HOME);
     await click(host, 'Study group');
@@ -39,55 +42,78 @@ export default {
     await click(host, 'Esc close');
 
     const phone = await open(hash, await profile({...PHONE, ...CLIPBOARD, viewport: {width: 390, height: 844}}));
-    const first = await guessAs(phone, tap, 'Minsu', '40000');
+    const first = await guessAs(phone, tap, 'Minsu', 'None at all');
     assert.ok((await phone.size()).columns < 80);
-    const second = await guessAs(await open(hash, await profile(CLIPBOARD)), click, 'Jiyeong', '1500');
+    const second = await guessAs(await open(hash, await profile(CLIPBOARD)), click, 'Jiyeong', 'One or two');
 
     await click(host, 'Start the meeting');
     await host.shows(AT_GROUP_GUESS);
-    await host.page.evaluate(text => navigator.clipboard.writeText(text), `${first}\n${second}\nHajun: 700\nHajun: lol`);
-    await host.press('ControlOrMeta+v', 'From the chat');
+    await host.page.evaluate(text => navigator.clipboard.writeText(text), `${first}\n${second}\nHajun: 3\nHajun: lol`);
+    await host.page.evaluate(() => void (navigator.clipboard.readText = () => Promise.reject(new Error('refused'))));
+    await clickWords(host, 'Paste the chat');
+    await host.page.locator('#notice textarea:focus').waitFor();
+    await host.press('ControlOrMeta+v');
+    await host.page.getByRole('button', {name: 'Use this text'}).click();
+    await host.shows('From the chat');
     await click(host, 'CHAT LINE');
     await click(host, 'Use these guesses');
     await until(async () => !(await host.text()).includes('From the chat'), () => 'the paste is still shown');
-    const screen = await host.shows(FIRST_LESSON.questions.at(-1).button);
-    for (const words of ['Minsu', '40,000', 'Jiyeong', '1,500', 'Hajun', '700']) assert.ok(screen.includes(words), screen);
+    const screen = await host.shows('Replay with the AOF');
+    assert.match(screen, /None at all.*Minsu[^]*One or two.*Jiyeong[^]*Tens to hundreds.*Hajun/);
   },
 
-  async 'on a phone, the input of a meeting covers only its own field'({open, profile}) {
+  async 'on a phone, the input of a meeting covers only its own field, and a tap on the scale guesses'({open, profile}) {
     const host = await open('#list=meeting', await profile(PHONE));
-    await tapWords(host, 'Start');
+    await host.shows('Start');
+    // The core topics ask for a choice, so this replaces them with lesson 1, which asks for a number.
+    for (const key of ['c', ...Array(4).fill(['Space', 'ArrowDown']).flat(), 'Enter', 'a', 'Enter']) await host.press(key);
     await host.page.locator('#field input').waitFor();
     const {field} = await readState(host), cell = await host.size(), box = await host.page.locator('#field').boundingBox();
     assert.deepEqual([box.width / cell.width, box.height / cell.height].map(Math.round), [field.columns, 1]);
     await host.page.tap('#field input');
     await host.page.keyboard.type('1234');
     await host.shows(/A +1,?234/);
+    const {row, column} = (await readState(host)).targets.findLast(target => target.isScale);
+    await host.page.touchscreen.tap(cell.left + (column + 0.5) * cell.width, cell.top + (row + 0.5) * cell.height);
+    await host.shows(/A +50,?000/);
   },
 
-  async 'the summary of a meeting is there after a reload'({open, profile}) {
-    const host = await open('#list=meeting', await profile(CLIPBOARD));
-    const paste = async text => {
-      await host.page.evaluate(text => navigator.clipboard.writeText(text), text);
-      await host.press('ControlOrMeta+v', 'From the chat');
-      await host.press('Enter');
+  async 'four pasted questions take at most 28 clicks, and their summary is there after a reload'({open, profile}) {
+    const host = await open('', await profile(CLIPBOARD));
+    let clicks = 0;
+    const clickButton = async name => {
+      const {x, y, width, height} = await host.page.getByRole('button', {name}).first().boundingBox();
+      await host.page.mouse.click(x + width / 2, y + height / 2);
+      clicks++;
     };
-    await host.shows('Start the meeting');
-    await host.press('Enter', AT_GROUP_GUESS);
-    await paste('Minsu: 40000\nJiyeong: 1500\nHajun: 700');
-    await host.shows(FIRST_LESSON.questions.at(-1).button);
-    await host.press('Enter', 'See the answer');
-    await host.press('Enter', 'Watch out');
-    await host.press('f', 'Next person');
-    await paste('Minsu: Check the volume\nJiyeong: SIGTERM is not a crash\nHajun: Test a restart');
-    await host.shows('See the summary');
-    await host.press('Enter', 'Markdown');
-    await until(async () => !(await host.text()).includes('Computing the table'), () => 'the table is not finished');
-    const summary = await host.shows('Markdown');
-    for (const words of ['40,000', '1,500', '700', 'Check the volume', 'Test a restart']) assert.ok(summary.includes(words), summary);
+    const paste = async lines => {
+      await host.page.evaluate(text => navigator.clipboard.writeText(text), lines.join('\n'));
+      await clickButton(/^Ctrl-V /);
+      await host.shows('From the chat');
+      await clickButton(/^Enter /);
+      await until(async () => !(await host.text()).includes('From the chat'), () => 'the paste is still shown');
+    };
+    await clickButton('Study group');
+    await paste(GROUP_QUESTIONS);
+    await clickButton(AT_AGENDA);
+    for (const [index, topic] of ['persistence', 'websocket', 'keep-alive', 'spof'].entries()) {
+      await host.waitForState(({screen, article}) => screen === 'group-guess' && article === `explore-${topic}`);
+      await paste(['A', 'B', 'C'].map((name, person) => `${name}: ${1 + (index + person) % 3}`));
+      await clickButton(/^Enter /);
+      await host.shows('Result:');
+      await clickButton('See the answer');
+      await host.waitForState(({screen}) => screen === 'conclusion');
+      await clickButton(/^Enter /);
+    }
+    await host.shows('Your takeaways');
+    await paste(['A: Check the volume', 'B: Raise the handler threads', 'C: Test a restart']);
+    await clickButton('See the summary');
     await host.page.waitForURL(/#list=summary$/);
+    const {text} = await host.download(() => clickButton(/Markdown/));
+    assert.ok(clicks <= MAX_CLICKS, `${clicks} clicks`);
+    for (const words of [...GROUP_QUESTIONS, 'appendonly yes', 'Test a restart']) assert.ok(text.includes(words), text);
     await host.stored();
     await host.page.reload();
-    assert.equal(await host.shows('Markdown'), summary);
+    assert.equal((await host.download(() => clickButton(/Markdown/))).text, text);
   },
 };

@@ -48,12 +48,13 @@ export default {
         const id = `explore-${name}`, html = String(read(`${id}.html`)), image = read(`${id}.png`), where = `${language}/${id}`;
         assert.ok(Buffer.byteLength(html) <= MAX_PAGE_BYTES + TABLE_BYTES * html.match(/<table/g).length, where);
         assert.doesNotMatch(html, /<script|\{\S+\}|`|undefined|Running\.\.\.|실행 중\.\.\./, where);
-        assert.ok(html.includes(`href="../../#explore=${name}&amp;lang=${language}"`), where);
+        assert.ok(html.includes(`href="../../#explore=${name}&amp;step=try&amp;lang=${language}"`), where);
         assert.match(html, new RegExp(`property="og:image" content="[^"]*lessons/${where}.png"`));
         assert.deepEqual([image.readUInt32BE(16), image.readUInt32BE(20)], [1200, 630], where);
         assert.ok(String(read('index.html')).includes(`href="${id}.html"`), where);
       }
       assert.ok(String(read('plug.html')).includes('href="explore-persistence.html"'));
+      assert.match(String(read('plug.html')), /<p class="note">(Changed|바뀐 조건): /);
     }
     const tab = await open('lessons/ko/explore-persistence.html'), stop = tab.page.locator('.tour li').nth(2);
     const [, sentences] = (await stop.innerText()).split('\n');
@@ -105,10 +106,21 @@ export default {
     }
   },
 
-  async 'axe: the home screen and a lesson pass'({open, profile}) {
+  async 'axe: home, an answer and a lesson pass, and their targets are buttons'({open, profile}) {
     const home = await open('', await profile({colorScheme: 'light'}));
     await home.shows(FIRST_TOPIC);
     await assertAccessible(home.page);
+    const getButton = name => home.page.getByRole('button', {name});
+    await home.press('Shift+Tab');
+    assert.match(await home.page.getAttribute('#controls :focus', 'aria-label'), /help/);
+    await getButton(/HTTP keep-alive/).press('Enter');
+    await home.shows('Reuse a connection');
+    await getButton(/^Answer /).press('Enter');
+    await getButton(/^Off, 5 requests in a row: .*\d/).waitFor();
+    await assertAccessible(home.page);
+    await getButton(/^Round trip /).press('Space');
+    await home.page.locator('textarea[aria-label="Round trip"]:focus').waitFor();
+    await home.page.close();
     const lesson = await open('#plug&step=guess', await profile({...SMALL_PHONE, colorScheme: 'dark'}));
     await lesson.shows(wrapped(FIRST_LESSON.questions[0].text));
     await assertAccessible(lesson.page);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {PHONE} from './browser.mjs';
 import {FIRST_LESSON, opening, readLesson} from './lessons.mjs';
 import {AT_FIX, rightGuess} from './stories-lab.mjs';
-import {fontSize, tapWords, waitForWords} from './touch.mjs';
+import {fontSize, readState, tapWords, waitForWords} from './touch.mjs';
 
 const TALL_PHONE = {...PHONE, viewport: {width: 390, height: 844}};
 
@@ -50,7 +50,9 @@ async function playByTouch({open, profile}, {folder, questions, solution}, minOp
   await checkMainButton('Try the next option');
   await tap(tab, opening(solution.label), '✓ Pass', minOptionHeight);
   await tapMainButton('Next: At work');
-  if ((await tab.shows(/Next: the code|Lesson complete/)).includes('Next: the code')) await tapMainButton('Next: the code', 'Lesson complete');
+  await tab.waitForState(({address}) => address.includes('step=work'));
+  if ((await readState(tab)).experiment) await tapMainButton('Next: At work'); // The lesson's answer comes first.
+  await tab.shows('Lesson complete');
   await checkMainButton('Next lesson');
   await tab.page.tap('#more');
   assert.match(await tab.exported(), new RegExp(`^done lesson="${folder}"`, 'm'));

@@ -35,3 +35,8 @@ export async function tapWords(tab, words) {
   await tab.page.touchscreen.tap(found.x, found.y);
   return found;
 }
+
+export async function clickWords(tab, words) {
+  const {x, y} = await waitForWords(tab, words);
+  await tab.page.mouse.click(x, y);
+}
