@@ -12,7 +12,7 @@ import {LANGUAGES, WORDS} from './words.js';
  */
 
 const APP = '../../';
-const STYLE = readFileSync(new URL('site.css', import.meta.url), 'utf8');
+const STYLE = readFileSync(new URL('site.css', import.meta.url), 'utf8').replace(/\s*([{};,])\s*|(:) /g, '$1$2');
 const PREFETCHED = ['outage.xz', 'outage.js', 'main/xterm.js'];
 const escape = markdown.utils.escapeHtml;
 
@@ -36,7 +36,7 @@ function head({name, language, title, description, image}, site) {
   };
   const names = {
     'viewport': 'width=device-width, initial-scale=1', description,
-    'twitter:card': 'summary_large_image', 'twitter:title': title, 'twitter:description': description, 'twitter:image': url(image),
+    'twitter:card': 'summary_large_image', // The card takes its text and image from Open Graph.
   };
   return [
     '<meta charset="utf-8">',
