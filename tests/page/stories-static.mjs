@@ -13,6 +13,9 @@ const SMALL_PHONE = {...PHONE, viewport: {width: 360, height: 640}};
 // At 1.6 Mbit/s this takes 0.07 s, and it fits into TCP's initial congestion window.
 const MAX_PAGE_BYTES = 14_000, TABLE_BYTES = 4_000;
 
+/** A CSS rule looks like a placeholder. */
+const withoutStyle = html => html.replace(/<style>[^<]*/, '');
+
 async function assertAccessible(page) {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(AXE);
   const {violations, passes} = await page.evaluate(() => globalThis.axe.run({preload: false}));
@@ -28,7 +31,7 @@ export default {
       for (const id of LESSONS) {
         const bytes = read(`${id}.html`), html = String(bytes), image = read(`${id}.png`), where = `${language}/${id}`;
         assert.ok(bytes.length <= MAX_PAGE_BYTES, where);
-        assert.doesNotMatch(html, /<script|rel="stylesheet"|\{\S+\.\S+\}|\*\*|undefined/, where);
+        assert.doesNotMatch(withoutStyle(html), /<script|rel="stylesheet"|\{\S+\.\S+\}|\*\*|undefined/, where);
         assert.match(html, /<\/h2>\n<p>.+[^]*<p class="question">.+[^]*<\/summary>\n<p class="answer">.+[^]*\n<p>.+/, where);
         assert.match(html, new RegExp(`property="og:image" content="[^"]*lessons/${where}.png"`));
         assert.deepEqual([image.readUInt32BE(16), image.readUInt32BE(20)], [1200, 630], where);
@@ -47,7 +50,7 @@ export default {
       for (const name of EXPERIMENTS) {
         const id = `explore-${name}`, html = String(read(`${id}.html`)), image = read(`${id}.png`), where = `${language}/${id}`;
         assert.ok(Buffer.byteLength(html) <= MAX_PAGE_BYTES + TABLE_BYTES * html.match(/<table/g).length, where);
-        assert.doesNotMatch(html, /<script|\{\S+\}|`|undefined|Running\.\.\.|실행 중\.\.\./, where);
+        assert.doesNotMatch(withoutStyle(html), /<script|\{\S+\}|`|undefined|Running\.\.\.|실행 중\.\.\./, where);
         assert.ok(html.includes(`href="../../#explore=${name}&amp;step=try&amp;lang=${language}"`), where);
         assert.match(html, new RegExp(`property="og:image" content="[^"]*lessons/${where}.png"`));
         assert.deepEqual([image.readUInt32BE(16), image.readUInt32BE(20)], [1200, 630], where);
