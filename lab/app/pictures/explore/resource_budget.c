@@ -309,6 +309,12 @@ static void draw_server_memory_box(struct frame_context *frame, unsigned side,
     struct ui_box box = endpoint_box(frame, side, budget->server, "server",
                                      PRINT("server memory: %s", "서버 메모리: %s", ram));
     box.tag = format_server_stack_and_cores(frame, budget);
+    /* The bars would give away the answer to a question about the server's limits. */
+    if (frame->unanswered) {
+        box.lines[0] = "?";
+        ui_box(canvas, area, &box);
+        return;
+    }
     if (budget->out_of_memory) {
         box.state = "OutOfMemoryError";
         box.border = STYLE_BAD;
@@ -337,8 +343,7 @@ static void draw_server_memory_box(struct frame_context *frame, unsigned side,
 static void draw_memory_budget(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct budget budget;
-    /* The bar would give away the answer to a question about the server's limits. */
-    if (frame->unanswered || canvas->rows < 4 || canvas->columns < BUDGET_MIN_COLUMNS ||
+    if (canvas->rows < 4 || canvas->columns < BUDGET_MIN_COLUMNS ||
         !read_memory_budget(frame, side, &budget)) {
         picture_walls.draw(frame, side, canvas);
         return;
@@ -349,7 +354,10 @@ static void draw_memory_budget(struct frame_context *frame, unsigned side, struc
                            .component = budget.users->name,
                            .lines = {PRINT("%s connected", "%s명 연결됨",
                                            redis_number(frame, STYLE_STRONG, budget.connected))}};
-    if (budget.not_connected > 0) {
+    if (frame->unanswered) {
+        users.lines[0] = metric_amount(frame, budget.snapshot, budget.users, "connections",
+                                       STYLE_STRONG, "%s connected", "%s명 연결됨");
+    } else if (budget.not_connected > 0) {
         users.lines[1] = PRINT(UI_BAD("%s not connected"), UI_BAD("%s명 연결 안 됨"), missing);
         users.short_lines[1] = PRINT(UI_BAD("%s offline"), UI_BAD("미연결 %s명"), missing);
     }
