@@ -74,7 +74,7 @@ static bool is_same_when_renamed(struct lab *lab, const char *original)
     assert_int_equal(home_of(&copy->model)->lesson_count, 1);
     describe_lesson(&TEXT(renamed), copy, 0);
     close_lab(copy);
-    folder_close(&folder);
+    close_renamed(&folder);
     assert_int_equal(use_shipped_lessons(NULL), 0);
     bool same = strcmp(original, renamed) == 0;
     if (!same)

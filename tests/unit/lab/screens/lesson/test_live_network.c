@@ -53,14 +53,15 @@ static void check_request_crosses_fin(struct lab *lab)
     assert_int_equal(large_number(lab), 1);
 }
 
-static void check_header_saves_no_handshake(struct lab *lab)
+static void check_concurrent_requests_each_connect(struct lab *lab)
 {
     assert_omits(lab, "TCP");
     skip_to_result(lab);
-    assert_int_equal(large_number(lab), 1);
-    assert_int_equal(times_drawn(lab, "TCP"), 2);
+    assert_int_equal(large_number(lab), 4);
+    assert_int_equal(times_drawn(lab, "TCP"), 1 + 4);
     assert_int_equal(times_drawn(lab, "GET /"), 2 * 4);
-    assert_int_equal(times_drawn(lab, "↑ 500 ms"), 2);
+    assert_int_equal(times_drawn(lab, "↑ 500 ms"), 1);
+    assert_int_equal(times_drawn(lab, "↑ 201 ms"), 1);
 }
 
 static void the_keep_alive_pictures_match_the_run(void **state)
@@ -68,7 +69,7 @@ static void the_keep_alive_pictures_match_the_run(void **state)
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 8);
     skip_to_question(lab, 1);
-    check_header_saves_no_handshake(lab);
+    check_concurrent_requests_each_connect(lab);
     next_question(lab);
     check_request_crosses_fin(lab);
     close_lab(lab);

@@ -210,8 +210,8 @@ static void the_timeline_is_red_only_for_an_outage_that_has_happened(void **stat
     reach(lab, 18, 2, AT_RESULT); /* The spike ends at 30 s, but the outage goes on. */
     assert_int_equal(track_style(lab, 45000), STYLE_BAD);
     reach(lab, 9, 1, AT_RESULT); /* The users give up, but the server does not recover. */
-    run_to(lab, 93500);
-    assert_int_equal(track_style(lab, 90000), STYLE_BAD);
+    run_to(lab, 61900);
+    assert_int_equal(track_style(lab, 61000), STYLE_BAD);
     close_lab(lab);
 }
 

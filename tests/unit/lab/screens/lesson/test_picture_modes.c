@@ -2,7 +2,7 @@
 #include "tests/unit/fixtures/picture_checks.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 
-enum { PLUG = 1, AOF_LESSON = 3, CONNECTIONS_LESSON = 9, CACHE = 15 };
+enum { PLUG = 1, AOF_LESSON = 3, CACHE = 15 };
 enum { SLOW_DISK_QUESTION = 1 }; /* The index of a question in AOF_LESSON. */
 
 static const struct cell *require_cell(const char *text)
@@ -148,12 +148,37 @@ static void red_amounts_are_compared(void **state)
     close_lab(lab);
 }
 
+/* The handlers run on Tomcat's own threads, which finish 4,000 of 4,400 messages a second. */
+static struct lab *open_busy_tomcat(enum lesson_moment moment)
+{
+    static const struct scenario scenario = {
+        .lesson = "09-connections",
+        .view = "walls",
+        .script =
+            "seed 9\nnetwork latency=0.5ms\n"
+            "machine chat-1 cores=2 ram=4GiB\n"
+            "machine users-1\n"
+            "add server chat on chat-1 stack=tomcat websocket=yes heap=3GiB base_memory=124MiB "
+            "external=50ms\n"
+            "add client crowd on users-1 to=chat op=ws connections=5000 connect_rate=1000/s "
+            "send=0/s room=1 permessage-deflate=yes timeout=10s\n"
+            "at 5.5s set crowd send=0.72/s\n"
+            "at 14s set crowd send=0.88/s\n"
+            "run 24s\n",
+        .fault = "set crowd send=0.88/s",
+        .answer = "crowd.last_latency_p50",
+        .unit = "ms",
+        .watch = "worst-moment 24s\n"};
+    struct lab *lab = scenario_open(&scenario);
+    reach(lab, 1, 0, moment);
+    return lab;
+}
+
 static void a_worse_amount_is_red_and_dots_keep_their_scale(void **state)
 {
     (void)state;
     static struct frame_context baseline;
-    struct lab *early = open_at_moment(CONNECTIONS_LESSON, 2, AT_MID_RUN),
-               *late = open_at_moment(CONNECTIONS_LESSON, 2, AT_RESULT);
+    struct lab *early = open_busy_tomcat(AT_MID_RUN), *late = open_busy_tomcat(AT_RESULT);
     char change[64];
     flow_stage(&baseline, &early->model);
     int64_t before = metric(early, "chat.queued"), after = metric(late, "chat.queued");
