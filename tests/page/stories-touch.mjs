@@ -49,7 +49,7 @@ async function playByTouch({open, profile}, {folder, questions, solution}, minOp
   await tab.shows(AT_FIX);
   await checkMainButton('Try the next option');
   await tap(tab, opening(solution.label), '✓ Pass', minOptionHeight);
-  await tapMainButton('Next: At work');
+  await tapMainButton((await tab.shows(/Next: A/)).match(/Next: (Answer|At work)/)[0]);
   await tab.waitForState(({address}) => address.includes('step=work'));
   if ((await readState(tab)).experiment) await tapMainButton('Next: At work'); // The lesson's answer comes first.
   await tab.shows('Lesson complete');

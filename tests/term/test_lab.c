@@ -55,7 +55,7 @@ static void the_lesson_in_korean(void **state)
     vt_wait_for(vt, "× 실패");
     vt_golden(vt, "lab-fix.ko");
     vt_send(vt, "]");
-    vt_wait_for(vt, "다음 단계");
+    vt_wait_for(vt, "다음: 실무");
     vt_send(vt, "\r");
     vt_wait_for(vt, "redis-cli");
     vt_golden(vt, "lab-work.ko");

@@ -158,8 +158,7 @@ void explore_toggle_pause(struct model *model)
 
 bool explore_stop_is_immediate(const struct explore *explore, const struct experiment_stop *stop)
 {
-    bool is_introduction =
-        !stop->text.quotes_metrics && (stop == explore->tour->stops || explore->player.is_clip);
+    bool is_introduction = !stop->text.quotes_metrics && stop == explore->tour->stops;
     return !stop->plan.fault_count && (!explore->player.has_outcome || is_introduction);
 }
 

@@ -37,27 +37,12 @@ static void build_tab_strip(struct tab_strip *tabs, const struct model *model)
     }
 }
 
-/* Another setting's `also when=` line may change what this setting's value does. */
-static bool is_value_amended(const struct experiment *experiment,
-                             const struct experiment_plan *plan, int control)
-{
-    for (int i = 0; i < experiment->command_count; i++) {
-        const struct experiment_commands *commands = &experiment->commands[i];
-        if (commands->control > control && commands->when.values[control] &&
-            plan->values[commands->control] == commands->value &&
-            plan_has_control(experiment, plan, commands->control) &&
-            plan_meets_filter(experiment, plan, EXPERIMENT_NONE, &commands->when))
-            return true;
-    }
-    return false;
-}
-
 /* A value's real configuration syntax would distract from a tour, so it appears only afterwards. */
 static const char *selected_config_syntax(const struct explore *explore)
 {
     int tab = explore->position.tab;
     const struct experiment_control *control = &explore->experiment->controls[tab];
-    if (is_value_amended(explore->experiment, &explore->position.plan, tab))
+    if (explore_is_value_amended(explore->experiment, &explore->position.plan, tab))
         return NULL;
     return explore_is_touring(explore) || (explore->position.uses_edits && control->changes_code)
                ? NULL

@@ -240,6 +240,8 @@ void explore_append_tour_progress(struct text *to, const struct explore *explore
 void explore_append_value_label(struct text *to, const struct experiment *experiment,
                                 const struct experiment_plan *plan, int control, int value,
                                 enum language language);
+bool explore_is_value_amended(const struct experiment *experiment,
+                              const struct experiment_plan *plan, int control);
 /* Appends a dash if the run has no such figure. */
 void explore_append_figure(struct text *to, const struct experiment *experiment,
                            const struct explore_row *row, int probe, enum language language);

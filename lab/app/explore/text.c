@@ -1,4 +1,6 @@
 /* Formats the labels and figures of Explore, all of which come from the rows. */
+#include <string.h>
+
 #include "lab/app/explore/explore.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
@@ -77,13 +79,32 @@ void explore_append_measure(struct text *to, const struct experiment *experiment
     }
 }
 
+/* Another setting's `also when=` line may change what this setting's value does. */
+bool explore_is_value_amended(const struct experiment *experiment,
+                              const struct experiment_plan *plan, int control)
+{
+    for (int i = 0; i < experiment->command_count; i++) {
+        const struct experiment_commands *commands = &experiment->commands[i];
+        if (commands->control > control && commands->when.values[control] &&
+            plan->values[commands->control] == commands->value &&
+            plan_has_control(experiment, plan, commands->control) &&
+            plan_meets_filter(experiment, plan, EXPERIMENT_NONE, &commands->when))
+            return true;
+    }
+    return false;
+}
+
 void explore_append_value_label(struct text *to, const struct experiment *experiment,
                                 const struct experiment_plan *plan, int control, int value,
                                 enum language language)
 {
     const struct experiment_value *entry = &experiment->controls[control].values[value];
     int64_t number = plan->numbers[control];
-    if (entry->is_typed && number == EXPERIMENT_NO_NUMBER)
+    struct experiment_plan row = *plan;
+    row.values[control] = (uint8_t)value;
+    if (strcmp(entry->name, "default") == 0 && explore_is_value_amended(experiment, &row, control))
+        text_add(to, tr(language, "Overridden", "대체됨"));
+    else if (entry->is_typed && number == EXPERIMENT_NO_NUMBER)
         text_add(to, tr(language, "Other...", "직접 입력..."));
     else
         text_printf(to, "%s%s", entry->is_typed ? GROUPED((uint64_t)number) : "",

@@ -258,8 +258,9 @@ static struct label button_label(const struct model *model, bool phone)
     struct next_action move = fix_next_action(model);
     struct label label = {""};
     struct text text = TEXT(label.text);
-    if (move.kind == NEXT_RUN && fix_selected(model)->state == TRIAL_PASSED)
-        text_add(&text, tr(language, "Solved. Compare the rest", "해결 완료, 나머지도 비교"));
+    if (phone && fix_can_leave_early(model)) /* Two buttons share the row. */
+        text_add(&text, move.kind == NEXT_RUN ? tr(language, "Compare", "더 비교")
+                                              : tr(language, "Skip", "결과 보기"));
     else if (move.kind == NEXT_RUN && phone) /* The table has no row numbers on a phone. */
         text_add(&text, move.row == fix->selected
                             ? tr(language, "Try this option", "이 대응책 실행")
@@ -274,7 +275,7 @@ static struct label button_label(const struct model *model, bool phone)
     else if (move.kind == NEXT_RUN_COMBINATION)
         text_add(&text, tr(language, "Run them together", "함께 실행"));
     else
-        text_add(&text, tr(language, "Next step", "다음 단계"));
+        text_add(&text, fix_get_next_label(model));
     return label;
 }
 
@@ -283,10 +284,12 @@ static void fix_button_draw(const struct model *model, struct canvas *canvas, st
 {
     struct label label = button_label(model, canvas->phone);
     struct ui_button button = {"Enter", label.text, .primary = true, .padded = area.rows > 0};
+    struct ui_button leave = {"]", .label = fix_can_leave_early(model) ? fix_get_next_label(model)
+                                                                       : NULL};
     if (model->asking)
         return;
     if (canvas->phone)
-        lesson_phone_buttons(canvas, lesson_phone_row(canvas), button, (struct ui_button){0});
+        lesson_phone_buttons(canvas, lesson_phone_row(canvas), button, leave);
     else
         ui_button(canvas, area.rows ? area.row + 1 : canvas->rows - 1, area.column, &button);
 }

@@ -20,6 +20,7 @@ struct fix {
     uint64_t lesson_hash; /* The hash of the lesson files from which the table was built. */
     uint32_t selected;
     bool is_combining;
+    bool leads_to_answer; /* The lesson's answer comes before At work. */
     /* The selected row was chosen by pressing Enter, not picked by the learner. */
     bool was_offered;
     struct change combination;
@@ -34,6 +35,11 @@ struct fix {
 };
 
 extern const struct screen fix_screen, replay_screen;
+
+/* Returns "Next: Answer" or "Next: At work". */
+const char *fix_get_next_label(const struct model *model);
+/* Returns whether a row has passed, but Enter does not lead to the next step yet. */
+bool fix_can_leave_early(const struct model *model);
 
 static inline struct fix *fix_of(const struct model *model)
 {

@@ -80,6 +80,21 @@ struct next_action fix_next_action(const struct model *model)
                                                                               : NEXT_COMBINE};
 }
 
+const char *fix_get_next_label(const struct model *model)
+{
+    return fix_of(model)->leads_to_answer ? tr(model->language, "Next: Answer", "다음: 답변")
+                                          : tr(model->language, "Next: At work", "다음: 실무");
+}
+
+bool fix_can_leave_early(const struct model *model)
+{
+    const struct fix *fix = fix_of(model);
+    for (uint32_t i = 0; fix->table && !fix->is_combining && i < fix->table->trial_count; i++)
+        if (fix->table->trials[i].state == TRIAL_PASSED)
+            return fix_next_action(model).kind != NEXT_CONTINUE;
+    return false;
+}
+
 /* --- Combining -------------------------------------------------------------------------------- */
 
 static void begin_combining(struct model *model)
@@ -251,6 +266,17 @@ static const char *digit_key_label(const struct model *model, uint32_t max_scrol
     return is_combining(model) ? tr(model->language, "add or remove", "넣기/빼기") : NULL;
 }
 
+static const char *fix_leave_key_label(const struct model *model, uint32_t max_scroll)
+{
+    (void)max_scroll;
+    return fix_get_next_label(model);
+}
+
+static enum listing fix_leave_key_listing(const struct model *model)
+{
+    return fix_can_leave_early(model) ? ON_LINE : IN_HELP;
+}
+
 /* The key line shows exactly the digits that have an option, so each option count needs its own
  * table entry. */
 #define HAS_OPTIONS(count)                                                                         \
@@ -273,6 +299,12 @@ static const struct action digit_keys[] = {
 
 static const struct action table_keys[] = {
     {"Enter", IN_HELP, {"press the violet button", "보라색 버튼 누르기"}, .call = press_enter},
+    {"]",
+     IN_HELP,
+     {"next step", "다음 단계"},
+     .call = flow_next,
+     .says = fix_leave_key_label,
+     .listed = fix_leave_key_listing},
     {.also = digit_keys},
     {.also = select_keys, .line = IN_HELP},
     {"Space", ON_LINE, {"toggle", "선택 전환"}, .call = toggle_selected, .here = is_combining},
@@ -291,7 +323,6 @@ static const struct action table_keys[] = {
     {"Esc", ON_LINE, {"close the hint", "힌트 닫기"}, .call = close_hint, .here = is_hint_open},
     {"Esc", ON_LINE, {"cancel", "취소"}, .call = stop_combining, .here = is_combining},
     {"Y", IN_HELP, {"copy the table", "표 복사"}, .call = fix_copy_markdown},
-    {"]", IN_HELP, {"At work", "실무로"}, .call = flow_next},
     {"s",
      IN_HELP,
      {"open the sandbox", "샌드박스 열기"},
@@ -351,9 +382,11 @@ static void open_step(struct model *model, uint64_t unused)
     (void)unused;
     fix_close_code(model);
     flow_rewind(model);
-    if (fix->table && fix->lesson_hash == hash)
+    if (!fix->table || fix->lesson_hash != hash)
+        close_table(model);
+    fix->leads_to_answer = flow_has_answer_ahead(model);
+    if (fix->table)
         return;
-    close_table(model);
     fix->table = fix_table_open(model);
     fix->lesson_hash = hash;
     fix_restore_rows(model);

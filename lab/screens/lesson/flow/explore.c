@@ -91,3 +91,14 @@ bool flow_open_tradeoffs(struct model *model)
     tradeoffs_open(model);
     return true;
 }
+
+bool flow_has_answer_ahead(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    if (flow->is_on_path && path_has_seen_in_lesson(model, PATH_ANSWER, flow->lesson))
+        return false;
+    struct experiment *experiment = tradeoffs_open_lesson_experiment(flow->lesson, model->language);
+    bool has_answer = experiment != NULL;
+    experiment_free(experiment);
+    return has_answer;
+}

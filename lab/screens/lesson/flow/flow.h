@@ -138,6 +138,8 @@ bool flow_has_explore_step(
 bool flow_open_explore_step(struct model *model, struct text *why);
 /* Opens the table with which At work begins, and returns false if the lesson has none. */
 bool flow_open_tradeoffs(struct model *model);
+/* Returns whether that table follows Fix. It reads the experiment, so keep the result. */
+bool flow_has_answer_ahead(const struct model *model);
 
 /* --- Watch (watch.c) -------------------------------------------------------------------------- */
 

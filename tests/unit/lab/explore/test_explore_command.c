@@ -42,6 +42,14 @@ static void without_a_name_it_lists_the_experiments(void **state)
     assert_string_equal(output, "persistence replication keep-alive websocket spof\n");
 }
 
+static void a_replaced_default_is_not_called_the_default(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        sh("$O explore persistence persistence=rdb changes=10000 p@1s --compare every"), 0);
+    assert_non_null(strstr(output, "* Overridden"));
+}
+
 static void a_json_row_has_a_script_that_reproduces_its_metrics(void **state)
 {
     (void)state;
@@ -212,6 +220,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(without_a_name_it_lists_the_experiments),
+        cmocka_unit_test(a_replaced_default_is_not_called_the_default),
         cmocka_unit_test(a_json_row_has_a_script_that_reproduces_its_metrics),
         cmocka_unit_test(a_lesson_names_its_experiment_and_the_first_setting_is_compared),
         cmocka_unit_test(execution_orders_include_the_data_for_a_replay),

@@ -16,6 +16,9 @@ static int finish_tour(struct lab *lab)
     const struct explore *explore = explore_get_state(&lab->model);
     for (int i = 0; explore_is_touring(explore) || explore_awaits_result(explore); i++) {
         assert_true(i <= 2 * EXPERIMENT_STOPS);
+        /* Only an introduction may be read before its requests have finished. */
+        if (explore->is_live && explore->player.is_clip && explore->position.stop > 0)
+            assert_false(explore_stop_is_immediate(explore, explore_get_tour_stop(explore)));
         press(lab, KEY_CODE_ENTER);
     }
     return explore->position.stop;

@@ -1,5 +1,6 @@
 /* Tests the Fix step with key presses on the skeleton lesson. */
 #include "tests/unit/fixtures/fix_skeleton.h"
+#include "tests/unit/fixtures/phone_fixture.h"
 
 #include "lab/app/commands/command.h"
 #include "lab/course/lesson/run.h"
@@ -192,11 +193,26 @@ static void enter_tries_the_next_option_until_one_passes(void **state)
     press(lab, KEY_CODE_ENTER);
     assert_row(lab, MEMORY, "× ");
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "Next step");
+    assert_shows(lab, "Next: At work");
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(flow_of(&lab->model)->step, STEP_WORK);
     type(lab, "[");
     assert_row(lab, AOF, "✓ ");
+    close_lab(lab);
+}
+
+static void a_pass_shows_the_way_on_while_options_remain(void **state)
+{
+    (void)state;
+    struct lab *lab = open_fix(1, 80, 24);
+    type(lab, "3");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "Try option 2");
+    assert_shows(lab, "] Next: At work");
+    page_resize(lab, PHONE_COLUMNS, PHONE_ROWS);
+    assert_shows(lab, "Next: At work");
+    tap(lab, spot_key("]"));
+    assert_int_equal(flow_of(&lab->model)->step, STEP_WORK);
     close_lab(lab);
 }
 
@@ -446,6 +462,7 @@ int main(void)
         ON_SKELETON(the_bars_keep_the_scale_of_no_change),
         cmocka_unit_test(a_time_is_rounded_but_never_onto_its_limit),
         ON_SKELETON(enter_tries_the_next_option_until_one_passes),
+        ON_SKELETON(a_pass_shows_the_way_on_while_options_remain),
         ON_SKELETON(a_row_plays_its_fault_and_then_needs_no_frames),
         ON_SKELETON(enter_skips_to_a_result_that_counts_from_the_mark),
         ON_SKELETON(a_refused_option_works_in_a_combination),
