@@ -9,8 +9,8 @@ static void the_first_tour_looks_the_same_at_each_size(void **state)
     vt_send(vt, "\r");
     vt_wait_for(vt, "Replay with RDB");
     vt_send(vt, "\r\r"); /* The second one skips to the result. */
-    vt_wait_for(vt, "only the 2,119 orders");
-    vt_wait_for(vt, "■ 48.6 s");
+    vt_wait_for(vt, "those 2,119 orders");
+    vt_wait_for(vt, "■ 77.6 s");
     vt_golden(vt, "explore-tour-120x40.en");
     vt_resize(vt, 24, 80);
     vt_wait_for(vt, "Orders lost  Load time");
@@ -27,8 +27,8 @@ static void a_click_replays_the_waterfall_with_keep_alive(void **state)
     struct vt *vt =
         lab_open("ko", "#explore=keep-alive", &(struct vt_options){.rows = 40, .columns = 120});
     (void)state;
-    vt_wait_for(vt, "200 ms 걸립니다"); /* The replay is compared with this finished run. */
-    vt_click_on(vt, "○ 재사용");
+    vt_wait_for(vt, "300 ms 걸립니다"); /* The replay is compared with this finished run. */
+    vt_click_on(vt, "○ 기본값");
     vt_wait_for(vt, "첫 요청만 핸드셰이크를");
     vt_wait_for(vt, "Space 재생");
     vt_golden(vt, "explore-keep-alive-120x40.ko");
