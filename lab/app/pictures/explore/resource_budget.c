@@ -311,7 +311,7 @@ static void draw_server_memory_box(struct frame_context *frame, unsigned side,
     box.tag = format_server_stack_and_cores(frame, budget);
     /* The bars would give away the answer to a question about the server's limits. */
     if (frame->unanswered) {
-        box.lines[0] = "?";
+        box.lines[0] = PRINT("%s (shown after the guess)", "%s (예측한 뒤에 표시)", "?");
         ui_box(canvas, area, &box);
         return;
     }
