@@ -38,7 +38,7 @@ def reactor_netty_reads_the_options(workspace: Workspace, block: str) -> None:
     expect_match("^500 15000$", workspace.run("java", *QUICK_START, f"@{options}", "-cp", ":".join(libraries(WEBFLUX_JARS)), source))
 
 
-@check("09.3")
+@check("09.5")
 def jcmd_shows_the_threads_of_tomcat(workspace: Workspace, block: str) -> None:
     port = workspace.port()
     connector = f'<Connector address="{LOOPBACK}" port="{port}"/><Engine name="Tomcat" defaultHost="shop"><Host name="shop"/></Engine>'

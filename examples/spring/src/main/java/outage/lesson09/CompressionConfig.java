@@ -1,7 +1,7 @@
 package outage.lesson09;
 
 import org.springframework.context.annotation.Profile;
-// snippet: 09.4
+// snippet: 09.2
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Configuration;
  * the servlet request, so a filter can hide it, whereas a HandshakeInterceptor cannot.
  */
 @Profile("no-compression")
-// snippet: 09.4
+// snippet: 09.2
 @Configuration
 public class CompressionConfig {
     @Bean

@@ -1,7 +1,7 @@
 package outage.lesson09;
 
 import org.springframework.context.annotation.Profile;
-// snippet: 09.5
+// snippet: 09.1
 import org.springframework.context.annotation.Configuration;
 import org.springframework.messaging.simp.config.ChannelRegistration;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
@@ -10,7 +10,7 @@ import org.springframework.web.socket.config.annotation.*;
 
 /** The pools are not beans of their own, because an executor bean could take over the app's @Async methods. */
 @Profile("stomp-threads")
-// snippet: 09.5
+// snippet: 09.1
 // Spring Boot ignores taskExecutor().corePoolSize() if the app has one
 // executor bean, such as a heartbeat scheduler, and uses that bean.
 @Configuration
