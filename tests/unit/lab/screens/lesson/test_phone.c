@@ -20,6 +20,7 @@ static void finish_by_taps(uint32_t number)
         tap(lab, spot_key(has_challenge ? "h" : "Enter"));
         if (has_challenge)
             wait_for_result(lab);
+        finish_skip(lab);
         page_assert_nothing_cut(lab);
     }
     assert_int_equal(flow->step, STEP_PREDICT);
