@@ -120,10 +120,10 @@ static int picture_rows_wanted(struct frame_context *frame, const struct canvas 
 static void fix_picture_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
     int rows = picture_draw_compared(frame, baseline_of(frame), 0, canvas, area);
+    rows = frame->picture->rows ? rows - 1 : ui_max(rows, TAP_ROWS);
     if ((frame->picture->rows || canvas->phone) && fix_has_code(frame->model) &&
         !fix_of(frame->model)->is_combining)
-        canvas_spot(canvas, area.row, area.column, rows - (frame->picture->rows != NULL),
-                    area.columns, spot_key("e"));
+        canvas_spot(canvas, area.row, area.column, rows, area.columns, spot_key("e"));
 }
 
 static void scenario_name_draw(const struct frame_context *frame, struct canvas *canvas,

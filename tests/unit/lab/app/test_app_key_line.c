@@ -7,6 +7,8 @@
  */
 #include "tests/unit/fixtures/every_screen.h"
 
+#include "lab/app/input/paste.h"
+
 static uint32_t max_lessons = 1;
 static bool every_size; /* Off by default, because it is too slow under the sanitizers. */
 
@@ -64,7 +66,12 @@ static void check_paste_is_ignored(struct tour *tour, struct lab *lab)
     bool locked = flow_of(model)->locked[flow_of(model)->question], playing = model->drive.playing;
     if (input_target == FIELD_COMMAND)
         return;
+    const bool asks_for_paste = paste_prompt_is_open(model);
     paste_message(lab);
+    if (asks_for_paste) {
+        assert_false(paste_prompt_is_open(model));
+        return;
+    }
     if (model->overlay == OVERLAY_CHAT) { /* This overlay only previews the paste. */
         press(lab, KEY_CODE_ESCAPE);
         overlay = OVERLAY_NONE;

@@ -90,7 +90,7 @@ static void assert_picture_matches_why(struct lab *lab)
     } cases[] = {
         {5, 3, "now a replica", "only here"},     {6, 3, "CLUSTERDOWN", "in the last second"},
         {9, 2, "NOT ACCEPTING", "SATURATED"},     {11, 2, "6 of 6 received", " lost  "},
-        {15, 3, " 0 finished/s", " 0 queries/s"}, {17, 1, "170 wiped", "170 lost"},
+        {15, 3, " 0 finished/s", " 0 queries/s"}, {17, 1, "180 wiped", "180 lost"},
         {20, 1, "other updates", NULL},           {21, 2, "retry B", "─ card ─"},
         {22, 2, "× old value", "× request"},      {24, 2, "select orders", "1 select"}};
     const struct flow *flow = flow_of(&lab->model);

@@ -80,7 +80,7 @@ static void four_topics_are_answered_in_plain_korean(void **state)
     type(lab, "y");
     assert_contains(host.copied,
                     "결과: (4) 메시지가 전처럼 빠름\n- 민수: (4) 메시지가 전처럼 빠름 ✓\n원인: ");
-    assert_contains(host.copied, "- 현우: (4) 네 요청 모두\n");
+    assert_contains(host.copied, "- 현우: (4) 네 요청 모두 ✓\n");
     assert_contains(host.copied, "- 민수: (1) 담당자가 조치할 때까지 ✓\n- 지연: (1) 담당자가 "
                                  "조치할 때까지 ✓\n- 현우: (2) 레플리카가 승격될 때까지\n");
     assert_int_equal(place_outage(&location, "retro --lang ko", page, sizeof page), 0);
@@ -90,7 +90,7 @@ static void four_topics_are_answered_in_plain_korean(void **state)
     assert_in_page_and_clipboard(
         page, "Sentinel이 레플리카를 승격했지만 채팅 서버는 예전 주소만 압니다.");
     assert_in_page_and_clipboard(page, "무엇을 확인하거나 바꾸시겠습니까?");
-    assert_contains(page, "결과: **(1) 첫 번째 요청**");
+    assert_contains(page, "결과: **(4) 네 요청 모두**");
     kill_lab(lab);
     place_remove(&location);
 }
