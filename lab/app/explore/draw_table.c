@@ -63,13 +63,16 @@ static int measure_heading_column(const struct experiment *experiment, int measu
 
 static int measure_label_column(const struct explore *explore, int tab, enum language language)
 {
-    int width = 0;
+    int width = 0, shown[EXPERIMENT_VALUES];
+    uint32_t unlisted = explore->experiment->unlisted.values[tab];
+    /* A tour can show a row that free play does not list. */
+    for (int i = tab == explore->position.tab ? explore_list_values(explore, shown) : 0; i-- > 0;)
+        unlisted &= ~bitset_of(shown[i]);
     for (int value = 0; value < explore->experiment->controls[tab].value_count; value++) {
         char label[EXPLORE_LABEL_BYTES] = "";
         explore_append_value_label(&TEXT(label), explore->experiment, &explore->position.plan, tab,
                                    value, language);
-        if (value == explore->position.plan.values[tab] ||
-            !bitset_contains(explore->experiment->unlisted.values[tab], value))
+        if (value == explore->position.plan.values[tab] || !bitset_contains(unlisted, value))
             width = ui_max(width, ui_width(label));
     }
     return width;

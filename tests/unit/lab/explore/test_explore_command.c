@@ -72,7 +72,7 @@ static void a_lesson_names_its_experiment_and_the_first_setting_is_compared(void
     assert_int_equal(sh("$O explore 7 --compare | tr -s ' '"), 0);
     assert_string_equal(
         output, " Keep-alive Total time Handshakes\n* Off 1.5 s 5\n Default client 701 ms 1\n "
-                "On, 15 s idle limit 701 ms 1\n On, with the header 701 ms 1\n");
+                "15 s idle limit 701 ms 1\n On, with the header 701 ms 1\n");
 }
 
 static void execution_orders_include_the_data_for_a_replay(void **state)

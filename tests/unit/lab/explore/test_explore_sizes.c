@@ -162,11 +162,25 @@ static void every_screen_reached_by_the_main_button_fits(void **state)
     print_message("at most %d words\n", max_words_seen);
 }
 
+/* No lesson has this topic's first tour, so the tests above reach neither it nor its scenes. */
+static void the_replication_topic_fits(void **state)
+{
+    struct lab *lab = open_experiment("replication", LANGUAGE_EN, 120, 40);
+    (void)state;
+    check_main_button_screens(lab);
+    for (int stop = 0; stop < explore_get_state(&lab->model)->tour->stop_count; stop++) {
+        explore_go_to_tour_stop(&lab->model, stop);
+        assert_fits_during_and_after_run(lab);
+    }
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_stop_of_every_tour_fits),
         cmocka_unit_test(every_screen_reached_by_the_main_button_fits),
+        cmocka_unit_test(the_replication_topic_fits),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
