@@ -172,7 +172,8 @@ static void outline_read_line(struct outline *outline, const char *raw, bool is_
     size_t level = raw[strspn(raw, "#")] == ' ' ? strspn(raw, "#") : 0;
     bool is_quote = raw[strspn(raw, "-* ")] == '>';
     bool is_labelled = question_strip_markup(&line, raw);
-    if (!is_quote || !line.text[0] || is_labelled)
+    bool is_answer = phrase_list_prefix("A: |A. |A) |answer:|답:|답변:|→", line.text) > 0;
+    if (!is_quote || !line.text[0] || is_labelled || is_answer)
         outline_end_quote(outline);
     pass->has_sections |= level > 0;
     pass->has_markup |= is_quote || is_labelled || (is_indented && line.text[0]);
@@ -188,7 +189,7 @@ static void outline_read_line(struct outline *outline, const char *raw, bool is_
     }
     enum prominence rank = outline_rank(raw, line.text, is_indented);
     chat_line_tidy_question(&line);
-    if (is_quote && !is_labelled)
+    if (is_quote && !is_labelled && !is_answer)
         outline_add_quote(outline, &line);
     else if (line.text[0] && (rank || is_labelled || !level))
         outline_offer(outline, &line, is_labelled ? PROMINENCE_MARKED : rank);
@@ -209,14 +210,15 @@ static void outline_run_pass(struct outline *outline, const char *bytes, const c
         outline->pass.timestamps += *raw && message_header_parse(raw, NULL, 0).clock;
         if (phrase_list_prefix("```|~~~", raw) && !strstr(raw + 3, "```"))
             outline->pass.is_in_fence ^= true;
-        else if (!outline->pass.is_in_fence)
+        else if (!outline->pass.is_in_fence && !phrase_list_prefix("<!--", raw))
             outline_read_line(outline, raw, *raw && indent > margin + 1);
     }
     outline_end_quote(outline);
 }
 
-static enum prominence outline_choose_threshold(const struct outline_pass *pass)
+static enum prominence outline_choose_threshold(const struct outline *outline)
 {
+    const struct outline_pass *pass = &outline->pass;
     enum prominence best = PROMINENCE_MARKED;
     while (best > PROMINENCE_ITEM && !pass->counts[best])
         best--;
@@ -224,6 +226,10 @@ static enum prominence outline_choose_threshold(const struct outline_pass *pass)
     if (best > PROMINENCE_PLAIN &&
         (!pass->statements || (best == PROMINENCE_TITLE && pass->counts[best] == 1)))
         return PROMINENCE_PLAIN;
+    /* One quotation in an answer must not displace the questions in the headings. */
+    if (!outline->chat->roster_count && pass->counts[PROMINENCE_MARKED] == 1 &&
+        pass->counts[PROMINENCE_TITLE] > 1)
+        return PROMINENCE_TITLE;
     return best;
 }
 
@@ -236,7 +242,7 @@ bool outline_read(struct chat *chat, const char *bytes, size_t count)
         return false;
     /* The roster is known now, even if it stands at the end. */
     outline_run_pass(&outline, bytes, bytes + count);
-    outline.threshold = outline_choose_threshold(pass);
+    outline.threshold = outline_choose_threshold(&outline);
     outline.is_collecting = true;
     outline_run_pass(&outline, bytes, bytes + count);
     return chat->count > 0;

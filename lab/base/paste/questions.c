@@ -58,11 +58,11 @@ bool question_read_name(char name[CHAT_NAME_BYTES], const char *text, size_t len
         "다음|안건|목차|개요|배경|소감|기타|일시|장소|문제|이슈|궁금|이번|오늘|공통|추가|장점|단점|"
         "이유";
     const char *end = text + length, *at;
-    while (text < end && strchr(" @[(", *text))
+    while (text < end && strchr(" @[(*_", *text))
         text++;
     for (at = text; at < end && !phrase_list_prefix("님|의 질문| 질문|'s|’s| asked| asks", at);)
         at++;
-    while (at > text && strchr(" :])", at[-1]))
+    while (at > text && strchr(" :])*_", at[-1]))
         at--;
     if (!may_be_author_name(text, at) || phrase_list_prefix(sections, text))
         return false;
@@ -116,7 +116,8 @@ bool question_strip_markup(struct chat_line *line, const char *raw)
     for (struct text to = TEXT(plain); *raw;) {
         size_t skipped = strchr("*`<", *raw)
                              ? phrase_list_prefix("**|`|<summary>|</summary>|<details>|</details>|"
-                                                  "<aside>|</aside>|<b>|</b>|<br>",
+                                                  "<aside>|</aside>|<b>|</b>|<br>|<i>|</i>|"
+                                                  "<em>|</em>|<strong>|</strong>|<u>|</u>",
                                                   raw)
                              : 0;
         if (raw == link_end) {

@@ -52,6 +52,13 @@ static void each_layout_yields_its_questions(void **state)
         {"# Agenda\n- Redis persistence\n- SPOF", "[]Redis persistence[]SPOF"},
         {"[민수] [오후 9:01] AOF는 로그예요\n[지연] [오후 9:02] RDB는 뭔가요",
          "민수,지연,[지연]RDB는 뭔가요"},
+        {"## Why shard?\n> Answer: size. What else?\n## Why wait?\n> A. 느리지 않을까요?",
+         "[]Why shard?[]Why wait?"},
+        {"## Why shard?\nThe book asks:\n> Is it big?\n## Why wait?",
+         "[]Why shard?[]Is it big?[]Why wait?"},
+        {"Attendees: <i>Bob</i>, _Ann_\n## *Bob*\n<!-- What is new? -->\nWhy shard?\n## _Ann_\nWhy "
+         "wait?",
+         "Bob,Ann,[Bob]Why shard?[Ann]Why wait?"},
         {"Ha\nMina", ""}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
