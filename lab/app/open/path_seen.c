@@ -111,6 +111,11 @@ void path_mark_seen(struct model *model, enum path_kind kind, const struct exper
         return;
     const struct saved_result result = make_seen_result(experiment, kind, item);
     progress_result(model->progress, &result, model->wall_ms ? model->wall_ms() : 0);
+    char trouble[sizeof model->trouble] = "";
+    if (progress_words(model->progress, model->language, &TEXT(trouble))) {
+        memcpy(model->trouble, trouble, sizeof trouble);
+        model_tell(model, "%s", trouble);
+    }
     *get_seen_set(model, kind, index) |= bitset_of(item);
     if (item == 0 && home_of(model)->cursor == path_make_step(kind, (uint32_t)index))
         home_select(model, path_find_next(model, home_of(model)->cursor));

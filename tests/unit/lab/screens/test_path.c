@@ -3,6 +3,9 @@
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
+#include <signal.h>
+#include <sys/resource.h>
+
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/page_bridge.h"
 #include "lab/screens/lesson/flow/save.h"
@@ -155,6 +158,29 @@ static void a_released_link_ends_on_the_main_answer_and_leads_on(void **state)
     close_lab(lab);
 }
 
+static void a_tick_that_cannot_be_stored_is_reported(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct progress *progress = open_good(&place);
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    struct rlimit original;
+    save_open(&lab->model, progress, NULL);
+    const struct experiment *experiment =
+        path_get_experiment(&lab->model, path_make_step(PATH_TOUR, 0));
+    path_mark_seen(&lab->model, PATH_TOUR, experiment, 0);
+    assert_int_equal(getrlimit(RLIMIT_FSIZE, &original), 0);
+    signal(SIGXFSZ, SIG_IGN);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){1, original.rlim_max}), 0);
+    path_mark_seen(&lab->model, PATH_ANSWER, experiment, 0);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &original), 0);
+    assert_shows(lab, "cannot write");
+    assert_true(is_done(lab, PATH_ANSWER, 0));
+    close_lab(lab);
+    progress_close(progress);
+    place_remove(&place);
+}
+
 static void ticks_are_stored_and_exported(void **state)
 {
     (void)state;
@@ -240,6 +266,7 @@ int main(void)
         cmocka_unit_test(free_play_hides_later_lessons_and_returns_to_its_stop),
         cmocka_unit_test(a_lesson_skips_what_was_seen_only_on_the_path),
         cmocka_unit_test(a_released_link_ends_on_the_main_answer_and_leads_on),
+        cmocka_unit_test(a_tick_that_cannot_be_stored_is_reported),
         cmocka_unit_test(ticks_are_stored_and_exported),
         cmocka_unit_test(each_step_has_an_address),
         cmocka_unit_test(empty_lines_follow_the_path_in_plain_mode),
