@@ -1,14 +1,18 @@
 /* Matches questions to lessons, and adds a typed question to the plan. See planner.h. */
 #include "lab/screens/lesson/meeting/planner.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/input/keys.h"
 #include "lab/app/open/home_experiments.h"
+#include "lab/app/search/passage.h"
 #include "lab/app/search/search.h"
+#include "lab/base/files/alloc.h"
 #include "lab/course/experiment/questions.h"
 #include "lab/screens/lesson/meeting/agenda.h"
 #include "lab/screens/lesson/meeting/chat.h"
+#include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/storage.h"
 #include "sim/engine/hash.h"
 
@@ -108,6 +112,30 @@ static struct planned_answer *find_planned_answer(struct planned_answer answers[
     return &answers[index];
 }
 
+/* Returns the act whose Why has the passage that a search would open, or else the default one. */
+static uint32_t find_explaining_act(struct model *model, uint32_t index, const char *question)
+{
+    const struct lesson *lesson = home_of(model)->lessons[index];
+    const struct lesson_text *text = &lesson->text[model->language];
+    struct found *found = xmalloc(sizeof *found);
+    const char *passage = NULL;
+    search(model, question, found);
+    for (uint32_t i = 0; i < found->count; i++) {
+        const struct found_row *row = &found->rows[i];
+        if (row->kind == FOUND_LESSON && row->lesson == index && row->passage_number)
+            passage =
+                passages_list(model, row, model->language)->items[row->passage_number - 1].text;
+    }
+    free(found);
+    for (uint32_t i = 0; passage && i < text->block_count[STEP_EXPLAIN]; i++) {
+        const struct block *block = &text->blocks[STEP_EXPLAIN][i];
+        const char *name = text->parts[STEP_EXPLAIN][block->part].name;
+        if (block->words == passage && name[0])
+            return act_find(lesson, name);
+    }
+    return act_default(lesson);
+}
+
 static bool add_answered_question(struct model *model, struct planner_match match,
                                   const char *question, const char *asker)
 {
@@ -117,8 +145,12 @@ static bool add_answered_question(struct model *model, struct planner_match matc
     meeting_of(model)->cursor = match.relevance.lesson;
     if (position == plan->lesson_count && !agenda_has_room_for_lesson(plan))
         return false;
-    if (position == plan->lesson_count)
+    if (position == plan->lesson_count) {
         agenda_append(plan, lesson);
+        if (strcmp(match.answer, NO_TABLE_NAME) == 0)
+            text_add(&TEXT_CLEARED(plan->acts[position]),
+                     act_name(lesson, find_explaining_act(model, match.subject, question)));
+    }
     struct planned_answer *answer = find_planned_answer(
         plan->answers[position], &meeting_of(model)->outlines[match.subject], match.answer);
     char *questions = answer->question;

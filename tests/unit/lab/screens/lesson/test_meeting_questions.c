@@ -493,6 +493,26 @@ static void circled_numbers_and_words_meaning_all_count_as_guesses(void **state)
     close_lab(lab);
 }
 
+static void a_lesson_plays_the_act_that_explains_the_question(void **state)
+{
+    static const char *const rows[][2] = {
+        {"Does more bandwidth make a TCP handshake faster?", "bandwidth"},
+        {"대역폭을 늘리면 TCP 핸드셰이크가 빨라지나요?", "bandwidth"},
+        {"Which side gets TIME_WAIT after the FIN?", "fin"},
+        {"What is a hash tag in Redis Cluster?", "hash-tag"},
+    };
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct agenda *plan = &meeting_of(&lab->model)->plan;
+    type(lab, "g");
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        planner_clear(&lab->model);
+        assert_true(planner_add_question(&lab->model, rows[i][0], ""));
+        assert_string_equal(plan->acts[0], rows[i][1]);
+    }
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -506,6 +526,7 @@ int main(void)
         cmocka_unit_test(a_table_on_another_question_is_not_the_answer),
         cmocka_unit_test(a_table_is_finished_after_a_restart),
         cmocka_unit_test(each_question_is_answered_and_resumed),
+        cmocka_unit_test(a_lesson_plays_the_act_that_explains_the_question),
         cmocka_unit_test(a_guess_of_one_is_singular),
         cmocka_unit_test(a_letter_that_is_no_key_starts_a_question),
         cmocka_unit_test(a_note_on_the_table_has_the_selected_row),
