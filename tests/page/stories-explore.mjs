@@ -72,7 +72,7 @@ export default {
     await tab.isAt('#explore=keep-alive&compare=rtt');
     await clickWords(tab, '300 ms');
     await tab.isAt(hash);
-    await clickWords(tab, 'handshake');
+    await clickWords(tab, 'TCP');
     await tab.shows('SYN-ACK');
     assert.equal(await countEntries(tab), entries);
     await tab.page.reload();

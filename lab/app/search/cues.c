@@ -140,7 +140,7 @@ static uint64_t cues_match_concept(const struct cue_text *text, const char *name
     for (size_t i = 0; i < sizeof cue_concepts / sizeof *cue_concepts; i++)
         if (strncmp(cue_concepts[i].name, name, length) == 0 && !cue_concepts[i].name[length])
             return text->concepts[i];
-    assert(!"concepts.def has every concept that a cue names");
+    assert(false); /* concepts.def has every concept that a cue names. */
     return 0;
 }
 
