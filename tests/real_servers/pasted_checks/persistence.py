@@ -144,7 +144,7 @@ def check_under_load(workspace: Workspace, steps: list[Step], setup: str, keys: 
 @pasted("persistence", "redis-aof")
 def the_aof_block_keeps_every_order_through_a_kill(workspace: Workspace, lab: Lab) -> None:
     answer = lab.answer("persistence", "loss")
-    load = expect_match(r"(\d+) MB of data and (\d+) orders a second", answer.json["conditions"])
+    load = expect_match(r"(\d+) MB, (\d+) orders a second", answer.json["conditions"])
     for setup in SETUPS:
         check_under_load(workspace, answer.steps(), setup, int(load[1]) * 1000, int(load[2]), 100)
 
