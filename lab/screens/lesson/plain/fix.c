@@ -319,6 +319,5 @@ enum plain_way plain_fix(struct model *model)
         const struct trial *row = fix_run_stored_commands(model);
         replay_row(model, row);
         print_result(model, row);
-        printf("Enter  %s\n", fix_get_next_label(model));
     }
 }
