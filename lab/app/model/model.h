@@ -115,8 +115,9 @@ struct model {
     uint32_t depth;
     const struct screen *asking; /* a field that is open, or FIELD_NONE */
     enum overlay overlay;
-    uint32_t scroll;          /* of help, answers, parts */
-    uint32_t scroll_most;     /* how far it goes: the last rendering says it */
+    uint32_t scroll;      /* of help, answers, parts */
+    uint32_t scroll_most; /* how far it goes: the last rendering says it */
+    int chart_shift;      /* The live panel shows the chart that is this far after its default. */
     bool quit, redraw, clear; /* clear: send everything again */
 
     struct session *session; /* NULL: no world */

@@ -185,3 +185,15 @@ int metric_words_short(const char *words)
         bytes--;
     return (int)bytes;
 }
+
+void figures_add_metric(struct text *to, unsigned metric_flags, struct value value,
+                        enum language language)
+{
+    value = figures_round_time(metric_flags, value);
+    if (value.unit != UNIT_SIZE)
+        figures_add_result(to, &value, language);
+    else if (metric_flags & METRIC_HEAP)
+        figures_add_binary_size(to, value.number);
+    else
+        figures_add_rounded_size(to, value.number);
+}

@@ -17,6 +17,9 @@ void figures_add_beside(struct text *to, const struct model *model, const struct
 struct value figures_round_time(unsigned metric_flags, struct value value);
 /* Appends a result for a table. A time is cut to three digits, and has no trailing zeros. */
 void figures_add_result(struct text *to, const struct value *value, enum language language);
+/* Appends a result with the precision and the units that suit its metric. */
+void figures_add_metric(struct text *to, unsigned metric_flags, struct value value,
+                        enum language language);
 void figures_add_rounded_size(struct text *to, int64_t bytes); /* "55.4 MB" */
 /* Appends a size in the units in which a JVM's heap is configured: "363 MiB", "1.37 GiB". */
 void figures_add_binary_size(struct text *to, int64_t bytes);

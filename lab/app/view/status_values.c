@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "lab/app/panel/panel.h"
 #include "lab/app/view/picture.h"
 #include "lab/tui/ui/diagram.h"
 
@@ -16,34 +17,6 @@ bool status_bar_counts_updates(const struct status_bar *bar)
 }
 
 /* --- Styles ----------------------------------------------------------------------------------- */
-
-/* Requests that are in flight at either end of the second make a small difference normal. With
- * random arrivals, it stays within about two standard deviations. */
-static bool is_below_load(const struct system_status *status)
-{
-    int64_t missing = status->offered - status->values[STATUS_THROUGHPUT];
-    bool in_flight = status->response == STATUS_RESPONDING && !status->failing &&
-                     missing * missing <= 4 * status->offered &&
-                     status->values[STATUS_LATENCY] < (int64_t)SECOND_NS;
-    return missing > 2 && 10 * missing > status->offered && !in_flight;
-}
-
-/* Returns whether throughput is below the offered load. A short stall delays some responses into
- * the next second, so unless requests fail or are slow, the shortfall must also have existed a
- * second earlier. */
-static bool has_throughput_shortfall(const struct system_status *status,
-                                     const struct status_history *history)
-{
-    if (status->response != STATUS_RESPONDING)
-        return status->response > STATUS_RESPONDING && status->offered > 0;
-    if (!is_below_load(status))
-        return false;
-    if (status->failing || status->values[STATUS_LATENCY] >= (int64_t)SECOND_NS || !history)
-        return true;
-    uint32_t count =
-        status->now_ns > SECOND_NS ? status_history_until(history, status->now_ns - SECOND_NS) : 0;
-    return count > 0 && is_below_load(&history->samples[count - 1]);
-}
 
 /* Clients that only keep their connections open send no requests that could succeed. */
 static bool has_load(const struct system_status *status)
@@ -64,7 +37,7 @@ enum style status_sample_style(const struct status_bar *bar, const struct system
     if (field == STATUS_LATENCY)
         return (uint64_t)value >= STATUS_SLOW_NS(goal_ns) ? STYLE_WARN : STYLE_STRONG;
     if (field == STATUS_THROUGHPUT)
-        return has_throughput_shortfall(status, history) && !status_bar_counts_updates(bar)
+        return panel_is_underserving(status, history) && !status_bar_counts_updates(bar)
                    ? STYLE_WARN
                    : STYLE_STRONG;
     if (field != STATUS_CAPACITY)

@@ -1,0 +1,271 @@
+/* Defines the charts, and turns a sample into a value, a style and a figure. */
+#include "lab/app/numbers/figures.h"
+#include "lab/app/panel/series.h"
+#include "lab/tui/ui/diagram.h"
+
+#define SLOW_FACTOR 2 /* Above this multiple of its baseline, a latency is amber. */
+
+/* --- Charts ----------------------------------------------------------------------------------- */
+
+static bool has_data_to_lose(const struct look *snapshot)
+{
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if ((part_is_user(component) && component->writes) || component->kept.acked > 0)
+            return true;
+    return snapshot->status.values[STATUS_LOST] > 0 ||
+           snapshot->status.lost_unit == STATUS_DELIVERIES;
+}
+
+struct panel_chart panel_make_status_chart(const struct look *snapshot, enum status_field field)
+{
+    enum { WRONG = STATUS_FIELDS, DELIVERED };
+    static const struct panel_chart charts[] = {
+        [STATUS_LOST] = {PANEL_SPIKES, STATUS_LOST, UNIT_COUNT, .counts_loss = true,
+                         .label = {{"Data lost", "데이터 유실"}},
+                         .short_label = {{"Lost", "유실"}}},
+        [STATUS_FAILURES] = {PANEL_SPIKES, STATUS_FAILURES, UNIT_COUNT,
+                             .label = {{"Failed requests", "실패한 요청"}},
+                             .short_label = {{"Failed", "실패"}}},
+        [STATUS_LATENCY] = {PANEL_LATENCY, STATUS_LATENCY, UNIT_DURATION,
+                            .label = {{"Latency p99", "지연 시간 p99"}},
+                            .short_label = {{"p99", "지연 p99"}}},
+        [STATUS_THROUGHPUT] = {PANEL_LEVEL, STATUS_THROUGHPUT, UNIT_PER_SECOND, SENSE_BENEFIT,
+                               METRIC_THROUGHPUT, .label = {{"Requests served", "처리한 요청"}},
+                               .short_label = {{"Served", "처리량"}}},
+        [STATUS_CAPACITY] = {PANEL_LEVEL, STATUS_CAPACITY, UNIT_PERCENT,
+                             .label = {{"Utilization", "사용률"}},
+                             .short_label = {{"Used", "사용률"}}},
+        [WRONG] = {PANEL_SPIKES, STATUS_LOST, UNIT_COUNT, .label = {{"Wrong data", "정합성 오류"}},
+                   .short_label = {{"Wrong", "오류"}}},
+        [DELIVERED] = {PANEL_LEVEL, STATUS_THROUGHPUT, UNIT_PER_SECOND, SENSE_BENEFIT,
+                       METRIC_THROUGHPUT, .label = {{"Deliveries", "메시지 전달"}},
+                       .short_label = {{"Deliveries", "전달"}}}};
+    if (snapshot && field == STATUS_LOST && status_is_wrong(&snapshot->status))
+        return charts[WRONG];
+    if (snapshot && field == STATUS_LOST && !has_data_to_lose(snapshot))
+        return charts[STATUS_FAILURES];
+    if (snapshot && field == STATUS_THROUGHPUT && look_user(snapshot) && look_user(snapshot)->stays)
+        return charts[DELIVERED];
+    return charts[field];
+}
+
+struct panel_chart panel_make_metric_chart(const char *metric, enum unit unit)
+{
+    const struct metric_name name = metric_name_of(metric);
+    return (struct panel_chart){.shape = name.flags & METRIC_LATENCY ? PANEL_LATENCY : PANEL_LEVEL,
+                                .field = STATUS_FIELDS,
+                                .unit = unit,
+                                .sense = name.sense,
+                                .metric_flags = name.flags,
+                                .counts_loss = (name.flags & METRIC_DATA_LOSS) ||
+                                               word_listed(name.name, "lost missed")};
+}
+
+/* --- A run from a status history -------------------------------------------------------------- */
+
+/* Requests that are in flight at either end of the second make a small difference normal. With
+ * random arrivals, it stays within about two standard deviations. */
+static bool is_below_load(const struct system_status *status)
+{
+    int64_t missing = status->offered - status->values[STATUS_THROUGHPUT];
+    bool in_flight = status->response == STATUS_RESPONDING && !status->failing &&
+                     missing * missing <= 4 * status->offered &&
+                     status->values[STATUS_LATENCY] < (int64_t)SECOND_NS;
+    return missing > 2 && 10 * missing > status->offered && !in_flight;
+}
+
+/* A short stall delays some responses into
+ * the next second, so unless requests fail or are slow, the shortfall must also have existed a
+ * second earlier. */
+bool panel_is_underserving(const struct system_status *status, const struct status_history *history)
+{
+    if (status->response != STATUS_RESPONDING)
+        return status->response > STATUS_RESPONDING && status->offered > 0;
+    if (!is_below_load(status))
+        return false;
+    if (status->failing || status->values[STATUS_LATENCY] >= (int64_t)SECOND_NS || !history)
+        return true;
+    uint32_t count =
+        status->now_ns > SECOND_NS ? status_history_until(history, status->now_ns - SECOND_NS) : 0;
+    return count > 0 && is_below_load(&history->samples[count - 1]);
+}
+
+static struct panel_sample read_status_sample(const struct panel_run *run,
+                                              const struct panel_chart *chart, uint32_t index)
+{
+    const struct status_history *history = run->samples;
+    const struct system_status *present = run->present;
+    const struct system_status *status =
+        index + 1 < run->count ? &history->samples[index] : present;
+    struct panel_sample sample = {.time_ns = status->now_ns,
+                                  .value = UI_NO_VALUE,
+                                  .offered = status->offered,
+                                  .lost = status->values[STATUS_LOST],
+                                  .response = status->response,
+                                  .is_down =
+                                      status->response > STATUS_RESPONDING && status->offered > 0};
+    if (chart->field == STATUS_FIELDS)
+        return sample;
+    sample.value = status->values[chart->field];
+    sample.is_hidden = present->hidden[chart->field];
+    if (chart->field == STATUS_THROUGHPUT) {
+        sample.limit = status->offered;
+        sample.is_underserving = panel_is_underserving(status, history);
+    } else if (chart->field == STATUS_CAPACITY) {
+        sample.value *= (int64_t)PERCENT_ONE;
+        sample.limit = 100 * (int64_t)PERCENT_ONE;
+    } else if (chart->field == STATUS_LATENCY) {
+        sample.limit = run->latency_goal_ns;
+    }
+    return sample;
+}
+
+struct panel_run panel_make_status_run(const struct system_status *status,
+                                       const struct status_history *history)
+{
+    uint32_t past =
+        history && status->now_ns ? status_history_until(history, status->now_ns - 1) : 0;
+    return (struct panel_run){read_status_sample, history, status, .count = past + 1};
+}
+
+/* --- Values ----------------------------------------------------------------------------------- */
+
+/* Rates cover the last second, so early in an outage they would still describe the time before
+ * it. Likewise, a Redis server that is down still reports the writes that it had at risk. */
+static int64_t get_point_value(const struct panel_chart *chart, const struct panel_sample *sample)
+{
+    if (sample->is_hidden)
+        return UI_NO_VALUE;
+    if (chart->shape == PANEL_LATENCY) {
+        bool is_unknown = sample->value == UI_NO_VALUE ||
+                          (chart->field == STATUS_LATENCY && sample->response != STATUS_RESPONDING);
+        bool is_silent = sample->response > STATUS_RESPONDING && sample->offered > 0;
+        if (sample->is_down || (is_unknown && is_silent))
+            return UI_NO_RESPONSE;
+        return is_unknown ? UI_NO_VALUE : sample->value;
+    }
+    if (chart->shape == PANEL_LEVEL && sample->is_down &&
+        (chart->metric_flags & (METRIC_AT_RISK | METRIC_THROUGHPUT)))
+        return 0;
+    return sample->value;
+}
+
+static enum style choose_point_style(const struct panel_chart *chart,
+                                     const struct panel_sample *sample, struct panel_point point,
+                                     int64_t baseline)
+{
+    int64_t value = point.value, limit = point.limit;
+    if (value == UI_NO_VALUE || (chart->metric_flags & METRIC_AT_RISK))
+        return STYLE_FLOW;
+    if (chart->shape == PANEL_SPIKES || value == UI_NO_RESPONSE)
+        return value > 0 ? STYLE_BAD : STYLE_FLOW;
+    if (chart->shape == PANEL_LATENCY) {
+        bool is_slow =
+            limit ? value > limit
+                  : value >= (int64_t)SECOND_NS || (baseline && value / SLOW_FACTOR > baseline);
+        return is_slow ? STYLE_WARN : STYLE_FLOW;
+    }
+    if (value == 0 && sample->is_down && chart->sense != SENSE_HARM)
+        return STYLE_BAD;
+    if (chart->field == STATUS_THROUGHPUT)
+        return sample->is_underserving ? STYLE_WARN : STYLE_FLOW;
+    if (chart->sense == SENSE_BENEFIT)
+        return value < (limit ? limit - limit / 10 : baseline / 2) ? STYLE_WARN : STYLE_FLOW;
+    return limit ? ui_utilization_style(value, limit) : STYLE_FLOW;
+}
+
+struct panel_point panel_make_point(const struct panel_chart *chart,
+                                    const struct panel_sample *sample, int64_t baseline)
+{
+    struct panel_point point = {.value = get_point_value(chart, sample),
+                                .limit = sample->limit > 0 ? sample->limit : 0};
+    point.style = choose_point_style(chart, sample, point, baseline);
+    return point;
+}
+
+int64_t panel_find_baseline(const struct panel_chart *chart, const struct panel_run *run)
+{
+    int64_t value = 0;
+    for (uint32_t low = 0, high = run->count - 1; run->baseline_ns && low < high;) {
+        uint32_t middle = (low + high) / 2;
+        const struct panel_sample sample = run->read(run, chart, middle);
+        if (sample.time_ns > run->baseline_ns) {
+            high = middle;
+        } else {
+            value = get_point_value(chart, &sample);
+            low = middle + 1;
+        }
+    }
+    return value == UI_NO_VALUE || value == UI_NO_RESPONSE ? 0 : value;
+}
+
+/* --- Figures ---------------------------------------------------------------------------------- */
+
+void panel_append_amount(struct text *to, const struct panel_chart *chart, int64_t number,
+                         enum language language)
+{
+    struct value value = {.unit = chart->unit == UNIT_PER_SECOND ? UNIT_COUNT : chart->unit,
+                          .number = number};
+    figures_add_metric(to, chart->metric_flags, value, language);
+}
+
+static const char *describe_absent_value(const struct panel_sample *sample, int64_t value,
+                                         enum language language)
+{
+    if (sample->is_hidden)
+        return UI_HIDDEN;
+    if (value == UI_NO_VALUE)
+        return UI_MUTED("-");
+    if (sample->response == STATUS_ONLY_ERRORS)
+        return tr(language, UI_BAD_BOLD("only errors"), UI_BAD_BOLD("모두 에러"));
+    return tr(language, UI_BAD_BOLD("no response"), UI_BAD_BOLD("응답 없음"));
+}
+
+void panel_append_figure(struct text *to, const struct panel_chart *chart,
+                         const struct panel_run *run, int columns, enum language language)
+{
+    /* Each has a long and a short form, in which {0} is the figure and {1} what it is compared
+     * with. */
+    enum { PLAIN, TOTAL, CURRENT, CHANGED, RATE, RATE_SHARE, SHARE };
+    static const struct words forms[][2] = {
+        [PLAIN] = {{{"{0}", "{0}"}}, {{"{0}", "{0}"}}},
+        [TOTAL] = {{{"{0} in total", "누적 {0}건"}}, {{"{0}", "{0}건"}}},
+        [CURRENT] = {{{"{0} now", "현재 {0}"}}, {{"{0}", "{0}"}}},
+        [CHANGED] = {{{"{0}, was {1}", "{0} (이전 {1})"}}, {{"{0}", "{0}"}}},
+        [RATE] = {{{"{0} a second", "초당 {0}건"}}, {{"{0}/s", "{0}/s"}}},
+        [RATE_SHARE] = {{{"{0} of {1} a second", "초당 {1}건 중 {0}건"}},
+                        {{"{0} of {1}/s", "초당 {0}건"}}},
+        [SHARE] = {{{"{0} of {1}", "{0} / {1}"}}, {{"{0}", "{0}"}}}};
+    const struct panel_sample present = run->read(run, chart, run->count - 1);
+    int64_t baseline = panel_find_baseline(chart, run);
+    const struct panel_point point = panel_make_point(chart, &present, baseline);
+    int64_t value = point.value, total = point.limit;
+    enum style style = point.style;
+    char amount[64] = "", styled[80] = "", other[64] = "",
+         candidates[2][PANEL_LABEL_BYTES] = {"", ""};
+    int form = total ? SHARE : PLAIN;
+    if (value == UI_NO_VALUE || value == UI_NO_RESPONSE) {
+        text_add(to, describe_absent_value(&present, value, language));
+        return;
+    }
+    if (chart->shape == PANEL_SPIKES)
+        form = TOTAL;
+    else if (chart->shape == PANEL_LATENCY)
+        form = baseline && value / SLOW_FACTOR > baseline ? CHANGED : CURRENT;
+    else if (chart->unit == UNIT_PER_SECOND)
+        form =
+            total && value <= total ? RATE_SHARE : RATE; /* A draining backlog exceeds the load. */
+    else if (chart->unit == UNIT_PERCENT)
+        form = PLAIN;
+    panel_append_amount(&TEXT(amount), chart, value, language);
+    panel_append_amount(&TEXT(other), chart, form == CHANGED ? baseline : total, language);
+    text_printf(&TEXT(styled), UI_STYLED("%s"),
+                UI_LETTER(style == STYLE_FLOW ? STYLE_STRONG : style | STYLE_BOLD), amount);
+    for (int i = 0; i < 2; i++)
+        TEXT_TEMPLATE(&TEXT(candidates[i]), forms[form][i].in[language], styled, other);
+    const char *fitting = UI_FIT(columns, candidates[0], candidates[1]);
+    text_add(to, fitting[0] ? fitting : styled);
+    if (!fitting[0] && form == RATE_SHARE)
+        text_add(to, "/s");
+}

@@ -1,0 +1,154 @@
+/*
+ * The live panel: a run's events, charts, time axis and clock, as every screen shows them.
+ *
+ * It keeps no state. For each frame, a screen describes its runs in a `struct panel`.
+ */
+#ifndef LAB_APP_PANEL_PANEL_H
+#define LAB_APP_PANEL_PANEL_H
+
+#include "lab/app/input/keys.h"
+#include "lab/session/snapshot/status.h"
+#include "lab/tui/ui/chart.h"
+
+#define PANEL_CHARTS       4
+#define PANEL_RUNS         16
+#define PANEL_MAX_COLUMNS  256
+#define PANEL_LABEL_BYTES  160
+#define PANEL_AXIS_ROWS    2 /* The events above the charts, and the times below them. */
+#define PANEL_CHART_ROWS   4 /* Several charts are drawn only if each gets this many rows. */
+#define PANEL_COMPACT_ROWS (PANEL_AXIS_ROWS + PANEL_CHART_ROWS + 1) /* One chart, and figures. */
+
+/* --- Charts and runs (charts.c) --------------------------------------------------------------- */
+
+enum panel_shape {
+    PANEL_SPIKES, /* The samples are a running total, and the bars are its increases. */
+    PANEL_LATENCY,
+    PANEL_LEVEL
+};
+
+struct panel_chart {
+    enum panel_shape shape;
+    enum status_field field; /* STATUS_FIELDS if the chart draws another metric. */
+    enum unit unit;
+    enum metric_sense sense;
+    unsigned metric_flags;
+    int id; /* The run's `read` function may identify its metric by this. */
+    bool counts_loss;
+    struct words label, short_label;
+    const char *limit_label; /* If it is set, the limit is drawn however far away it is. */
+};
+
+/* A sample describes the time since the previous one. */
+struct panel_sample {
+    uint64_t time_ns;
+    int64_t value; /* May be UI_NO_VALUE. */
+    int64_t limit; /* A level's capacity or demand, or a latency's goal; 0 if there is none. */
+    int64_t offered, lost;
+    enum status_response response;
+    bool is_down, is_underserving;
+    bool is_hidden; /* The present value would give away an answer, so nothing is drawn. */
+};
+
+struct panel_run {
+    struct panel_sample (*read)(const struct panel_run *run, const struct panel_chart *chart,
+                                uint32_t index);
+    const void *samples, *present; /* For `read`. */
+    uint32_t count;                /* The last sample is the present. */
+    uint64_t baseline_ns;          /* The first fault, before which values are normal, or 0. */
+    int64_t latency_goal_ns;       /* For panel_make_status_run; 0 if there is none. */
+};
+
+/* STATUS_LOST gives the failed requests if the system cannot lose data. `snapshot` may be NULL. */
+struct panel_chart panel_make_status_chart(const struct look *snapshot, enum status_field field);
+/* The label is left to the caller. */
+struct panel_chart panel_make_metric_chart(const char *metric, enum unit unit);
+/* Returns a run for status charts, in which hidden fields have no values. `history` may be NULL. */
+struct panel_run panel_make_status_run(const struct system_status *status,
+                                       const struct status_history *history);
+/* Returns whether throughput is below the offered load. `history` may be NULL. */
+bool panel_is_underserving(const struct system_status *status,
+                           const struct status_history *history);
+/* Appends the chart's present figure with its styles, in the longest form that fits. */
+void panel_append_figure(struct text *to, const struct panel_chart *chart,
+                         const struct panel_run *run, int columns, enum language language);
+
+/* --- The panel (draw.c) ----------------------------------------------------------------------- */
+
+/* Where labels compete for room, the kinds have this order of priority. */
+enum panel_event_kind { PANEL_FIX, PANEL_FAULT, PANEL_CHANGE, PANEL_REPAIR, PANEL_NOTE };
+
+struct panel_window {
+    uint64_t start_ns, end_ns;
+};
+
+struct panel {
+    enum language language;
+    struct panel_window window;
+    uint64_t now_ns;
+    bool is_playing;
+    bool is_still;     /* A finished run is drawn without its clock, playhead and figures. */
+    uint64_t speed;    /* In thousandths of real time; 0 hides it. */
+    const char *state; /* If it is set, it replaces the speed and "paused". */
+
+    struct panel_chart charts[PANEL_CHARTS];
+    int chart_count;
+    int story_chart; /* The chart to show if only one fits. */
+    int chart_shift; /* model->chart_shift, by which the learner has changed that choice. */
+    struct panel_run runs[PANEL_RUNS]; /* The first is drawn, and all share its scales. */
+    int run_count;
+    struct panel_event {
+        uint64_t time_ns; /* It may be in the future. */
+        enum panel_event_kind kind;
+        char label[PANEL_LABEL_BYTES]; /* The panel adds the time. */
+    } events[UI_MAX_MARKERS];
+    int event_count;
+    /* The columns of the bars. If `plot_columns` is 0, the panel chooses them. */
+    int plot_column, plot_columns;
+};
+
+/* Set the window first, because events outside it are ignored. If the list is full, the event with
+ * the lowest priority is dropped. */
+void panel_add_event(struct panel *panel, uint64_t time_ns, enum panel_event_kind kind,
+                     const char *label);
+/* Sets the columns of the bars, with at least `left` and `right` columns beside them. */
+void panel_place_plot(struct panel *panel, struct rect area, int left, int right);
+/* One row gets the figures, and two get the axis. A taller area gets both, then one chart, and
+ * then all charts. A click on the bars or the axis is a SPOT_TIME. */
+void panel_draw(struct canvas *canvas, struct rect area, const struct panel *panel);
+/* Returns the chart in which the first run was unhealthy for longest, or one with a loss. The plot
+ * must have been placed. */
+int panel_find_worst_chart(const struct panel *panel);
+/* Returns the index of the chart that is shown if only one fits. */
+int panel_get_main_chart(const struct panel *panel);
+/* Draws run i as a one-row chart in `rows[i]`, unless that is negative. The strips have the
+ * columns and the scale of the panel, whose plot must have been placed. */
+void panel_draw_strips(struct canvas *canvas, const struct panel *panel,
+                       const struct panel_chart *chart, const int rows[]);
+
+/* --- Time (time.c) ---------------------------------------------------------------------------- */
+
+/* Returns a window for a run without a known end. It is `span_ns` long, and moves or doubles only
+ * when `now_ns` reaches its end. Unless `keep_ns` is TIME_NEVER, that time stays in view. */
+struct panel_window panel_choose_window(uint64_t now_ns, uint64_t keep_ns, uint64_t span_ns);
+/* Returns the column of the bars, counted from 0, that is nearest to a time. */
+int panel_find_column(const struct panel *panel, uint64_t time_ns);
+/* Returns when to pause, because a fault at `keep_ns` would leave a window of `span_ns`. */
+uint64_t panel_find_pause_ns(uint64_t keep_ns, uint64_t span_ns);
+/* Returns the time to which `<` (-1) or `>` (1) moves the playhead. */
+uint64_t panel_step_time(uint64_t now_ns, int by);
+/* Calls the screen's `seek` with that time, for a screen that plays the model's session. */
+void panel_step_session(struct model *model, int by);
+void panel_show_next_chart(struct model *model);
+
+/* Rows for a key table. The last arguments are further members of the row, such as `.here`. */
+/* clang-format off */
+#define PANEL_KEYS_TIME(listing, move, ...) \
+    {"<", listing, {"rewind, forward", "되감기, 빨리 감기"}, .step = (move), .by = -1, \
+     .shown = "< >", __VA_ARGS__}, \
+    {">", UNLISTED, .step = (move), .by = 1, __VA_ARGS__}
+
+#define PANEL_KEY_CHART(...) \
+    {"C", IN_HELP, {"next chart", "다음 차트"}, .call = panel_show_next_chart, __VA_ARGS__}
+/* clang-format on */
+
+#endif

@@ -1,0 +1,147 @@
+/* Divides a run's samples among the columns, and chooses the scale that all runs share. */
+#include "lab/app/panel/series.h"
+
+#include <assert.h>
+
+#define NEAR_LIMIT_FACTOR 4 /* A limit is on the scale once a quarter of it is used. */
+#define LATENCY_HEADROOM  3 /* A normal latency takes at most a third of the height. */
+
+static int64_t pick_larger(int64_t a, int64_t b)
+{
+    return a > b ? a : b;
+}
+
+static bool outranks_point(const struct panel_chart *chart, struct panel_point point,
+                           struct panel_point other)
+{
+    if (point.value == UI_NO_VALUE || other.value == UI_NO_VALUE)
+        return point.value != UI_NO_VALUE;
+    if (point.style != other.style)
+        return point.style > other.style;
+    return chart->sense == SENSE_BENEFIT ? point.value < other.value : point.value > other.value;
+}
+
+/* Returns the growth of a total in the second up to a sample, so that a bar's height does not
+ * depend on the width of the screen. */
+static int64_t measure_spike(struct panel_series *series, const struct panel_chart *chart,
+                             const struct panel_run *run, uint32_t index,
+                             const struct panel_sample *sample)
+{
+    int64_t base = sample->value;
+    for (uint32_t i = index; i-- > 0;) {
+        const struct panel_sample earlier = run->read(run, chart, i);
+        int64_t total = pick_larger(earlier.value, 0);
+        uint64_t age_ns = sample->time_ns - earlier.time_ns;
+        if (age_ns > SECOND_NS && i + 1 < index) {
+            series->is_rate |= total < base;
+            return sample->value - base;
+        }
+        if (age_ns > SECOND_NS) /* The samples of a very long run are too sparse for a rate. */
+            return sample->value - total;
+        base = total < base ? total : base;
+    }
+    return sample->value;
+}
+
+/* Iterates backwards, because a loss colors the writes at risk that had piled up before it, and
+ * because data that was missing for a while but came back was never lost. */
+void panel_build_series(struct panel_series *to, const struct panel *panel,
+                        const struct panel_chart *chart, const struct panel_run *run)
+{
+    assert(run->count > 0 && panel->plot_columns > 0 && panel->plot_columns <= PANEL_MAX_COLUMNS);
+    const struct panel_sample present = run->read(run, chart, run->count - 1);
+    struct panel_sample sample = present, next = present;
+    int64_t baseline = panel_find_baseline(chart, run);
+    bool was_lost = false;
+    to->count = present.is_hidden ? 0 : panel_find_column(panel, present.time_ns) + 1;
+    to->is_rate = false;
+    for (int i = 0; i < to->count; i++)
+        to->points[i] = (struct panel_point){UI_NO_VALUE, 0, STYLE_FLOW};
+    for (uint32_t i = run->count; i-- > 0 && sample.time_ns > panel->window.start_ns;) {
+        struct panel_sample earlier = i ? run->read(run, chart, i - 1) : (struct panel_sample){0};
+        struct panel_point point = panel_make_point(chart, &sample, baseline);
+        int last =
+            ui_min(to->count - 1, panel_find_column(panel, sample.time_ns - (i + 1 < run->count)));
+        if (chart->shape == PANEL_SPIKES) {
+            point = (struct panel_point){0, 0, STYLE_FLOW};
+            if (sample.value > pick_larger(earlier.value, 0))
+                point =
+                    (struct panel_point){measure_spike(to, chart, run, i, &sample), 0, STYLE_BAD};
+            else
+                earlier.value = sample.value;
+        } else if (chart->unit == UNIT_PER_SECOND && sample.time_ns < SECOND_NS &&
+                   present.time_ns >= SECOND_NS) {
+            break; /* A rate needs a whole second. */
+        } else if (sample.is_down && !present.is_down) {
+            /* The playhead must not show an outage beside the figure of a recovered system. */
+            last = ui_min(last, to->count - 2);
+        }
+        was_lost = (chart->metric_flags & METRIC_AT_RISK) && point.value > 0 &&
+                   (next.lost > sample.lost || (was_lost && point.value <= next.value));
+        if (was_lost)
+            point.style = STYLE_BAD;
+        for (int column = panel_find_column(panel, earlier.time_ns);
+             column <= last && earlier.time_ns <= panel->window.end_ns; column++)
+            if (outranks_point(chart, point, to->points[column]))
+                to->points[column] = point;
+        next = sample;
+        sample = earlier;
+    }
+}
+
+/* The steps are coarse, because every change of the scale redraws the whole chart. */
+static int64_t round_top_up(int64_t value)
+{
+    static const int tenths[] = {10, 15, 20, 30, 40, 50, 60, 80};
+    for (int64_t power = 1; power < INT64_MAX / 100; power *= 10)
+        for (size_t i = 0; i < sizeof tenths / sizeof *tenths; i++)
+            if (power * tenths[i] / 10 >= value)
+                return power * tenths[i] / 10;
+    return value;
+}
+
+int64_t panel_choose_top(const struct panel *panel, const struct panel_chart *chart)
+{
+    struct panel_series series;
+    int64_t max = 0, min = INT64_MAX, limit = 0;
+    for (int i = 0; i < panel->run_count; i++) {
+        panel_build_series(&series, panel, chart, &panel->runs[i]);
+        for (const struct panel_point *point = series.points; point < series.points + series.count;
+             point++) {
+            limit = pick_larger(limit, point->limit);
+            if (point->value <= 0 || point->value == UI_NO_RESPONSE)
+                continue;
+            max = pick_larger(max, point->value);
+            min = point->value < min ? point->value : min;
+        }
+    }
+    bool is_demand = limit && chart->sense == SENSE_BENEFIT && !chart->limit_label;
+    if (is_demand && chart->unit == UNIT_PER_SECOND) /* A draining backlog would dwarf the load. */
+        return round_top_up(limit - limit / 50);
+    if (limit >= max && (is_demand || chart->limit_label || max >= limit / NEAR_LIMIT_FACTOR))
+        return limit;
+    if (chart->shape == PANEL_LATENCY && min < (int64_t)SECOND_NS)
+        max = pick_larger(max, LATENCY_HEADROOM * min);
+    return max ? round_top_up(max) : 0;
+}
+
+int panel_find_worst_chart(const struct panel *panel)
+{
+    struct panel_series series;
+    int worst = ui_max(0, panel->chart_count - 1), max_score = 0;
+    for (int i = panel->run_count ? panel->chart_count : 0; i-- > 0;) {
+        int score = 0;
+        panel_build_series(&series, panel, &panel->charts[i], panel->runs);
+        for (int k = 0; k < series.count; k++)
+            score +=
+                series.points[k].style != STYLE_FLOW && series.points[k].value != UI_NO_RESPONSE;
+        if (score && panel->charts[i].counts_loss)
+            return i;
+        /* A clear lead is required, so that two similar charts do not alternate. */
+        if (score > 2 * max_score + 2) {
+            max_score = score;
+            worst = i;
+        }
+    }
+    return worst;
+}
