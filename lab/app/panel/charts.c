@@ -156,9 +156,14 @@ static enum style choose_point_style(const struct panel_chart *chart,
                                      int64_t baseline)
 {
     int64_t value = point.value, limit = point.limit;
+    if (chart->limit_label && value != UI_NO_VALUE && value != UI_NO_RESPONSE) {
+        bool is_beyond = chart->sense == SENSE_BENEFIT ? value < limit : value > limit;
+        return is_beyond ? STYLE_WARN : STYLE_FLOW;
+    }
     if (value == UI_NO_VALUE || (chart->metric_flags & METRIC_AT_RISK))
         return STYLE_FLOW;
-    if (chart->shape == PANEL_SPIKES || value == UI_NO_RESPONSE)
+    if (chart->shape == PANEL_SPIKES || value == UI_NO_RESPONSE ||
+        (chart->shape == PANEL_LEVEL && chart->sense == SENSE_HARM && !limit))
         return value > 0 ? STYLE_BAD : STYLE_FLOW;
     if (chart->shape == PANEL_LATENCY) {
         bool is_slow =

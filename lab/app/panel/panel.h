@@ -115,6 +115,8 @@ void panel_place_plot(struct panel *panel, struct rect area, int left, int right
 /* One row gets the figures, and two get the axis. A taller area gets both, then one chart, and
  * then all charts. A click on the bars or the axis is a SPOT_TIME. */
 void panel_draw(struct canvas *canvas, struct rect area, const struct panel *panel);
+/* Draws only the clock and the speed, to the left and right of the placed plot. */
+void panel_draw_clock(struct canvas *canvas, struct rect line, const struct panel *panel);
 /* Returns the chart in which the first run was unhealthy for longest, or one with a loss. The plot
  * must have been placed. */
 int panel_find_worst_chart(const struct panel *panel);

@@ -203,6 +203,12 @@ static void label_limit_line(const struct plot_view *view, int start)
         text_add(&text, " ");
         append_plot_value(&text, view, limit);
     }
+    if (chart->limit_label && find_value_row(view, limit) > view->area.row) {
+        char amount[48] = "";
+        append_plot_value(&TEXT(amount), view, limit);
+        ui_right(view->canvas, find_value_row(view, limit), view->area.column - 1, STYLE_TEXT,
+                 amount);
+    }
     if (limit && (is_demand || limit <= view->top))
         place_plot_label(view, start + ui_width(label) / 2 + 2, limit,
                          is_demand ? 0 : view->area.columns, STYLE_MUTED, label);

@@ -155,7 +155,7 @@ static void draw_axis_outages(struct canvas *canvas, int row, const struct panel
     }
 }
 
-static void draw_axis_clock(struct canvas *canvas, struct rect line, const struct panel *panel)
+void panel_draw_clock(struct canvas *canvas, struct rect line, const struct panel *panel)
 {
     bool is_precise = panel->window.end_ns < 2 * SECOND_NS ||
                       (panel->is_playing && panel->speed && panel->speed < 200);
@@ -195,5 +195,5 @@ void panel_draw_axis(struct canvas *canvas, struct rect line, const struct panel
     if (panel->is_still)
         return;
     canvas_write(canvas, line.row, panel->plot_column + playhead, 0, STYLE_STRONG, "●");
-    draw_axis_clock(canvas, line, panel);
+    panel_draw_clock(canvas, line, panel);
 }
