@@ -224,8 +224,8 @@ bool act_add(struct world *world, const struct command *command, struct text *an
             error->id = ERROR_NEW_MACHINE; /* app-3 beside app-1 is seldom a slip */
         if (!machine)
             return false;
-        if (component_at(world, machine)->up == 0)
-            return error_set(error, ERROR_MACHINE_OFF, 4, component_at(world, machine)->name);
+        if (!machine_require_up(world, machine, 4, error))
+            return false;
         return build(world, (enum kind_id)i, machine, command, 2, 5, error) != 0;
     }
     return best ? error_set(error, ERROR_UNKNOWN_KIND, 1, kind, best) : no_kind(kind, error);

@@ -160,6 +160,8 @@ static void world_event(struct world *world, uint32_t id, const struct event *ev
 {
     if (event_what(event) == FAULT_EVENT_LEAK)
         fault_leak_due(world, event);
+    else if (event_what(event) == FAULT_EVENT_BOOTED)
+        fault_finish_boot(world, event);
     else if (event_what(event) == RESTART_EVENT_CRASH)
         restart_crash_due(world, event);
     else if (event_what(event) == TRAFFIC_SHAPE_EVENT_STEP ||

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "sim/machine/machine.h"
 #include "sim/sql/backup.h"
 #include "sim/sql/sql.h"
 
@@ -161,9 +162,8 @@ bool fault_restore(struct world *world, const struct command *command, struct te
         return false;
     if (from == FROM_PRIMARY)
         return rebuild_standby_from_primary(world, command, id, error);
-    const struct component *machine = component_at(world, component_at(world, id)->machine);
-    if (!machine->up)
-        return error_set(error, ERROR_MACHINE_OFF, 1, machine->name);
+    if (!machine_require_up(world, component_at(world, id)->machine, 1, error))
+        return false;
     if (component_at(world, id)->paused)
         return reject_backup_command(command, ERROR_IS_PAUSED, error);
     if (*sql_text(world, id, SQL_REPLICAOF) != 0)

@@ -32,8 +32,8 @@ bool fault_burn(struct world *world, const struct command *command, struct text 
         const char *name = component_at(world, machine)->name;
         if (!fault_duration(command, 3, "for", &for_ns, error))
             return false;
-        if (!component_at(world, machine)->up)
-            return error_set(error, ERROR_MACHINE_OFF, 1, name);
+        if (!machine_require_up(world, machine, 1, error))
+            return false;
         command_of(&end, "burn", name, "0%", "if-needed", (const char *)NULL);
         if (!fault_end_after(world, for_ns, &end, error))
             return false;

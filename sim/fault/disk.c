@@ -81,8 +81,8 @@ static bool end_later(struct world *world, const struct command *command, uint32
         return true;
     if (!fault_duration(command, 3, "for", &for_ns, error))
         return false;
-    if (!component_at(world, machine)->up)
-        return error_set(error, ERROR_MACHINE_OFF, 1, name);
+    if (!machine_require_up(world, machine, 1, error))
+        return false;
     command_of(&end, command_word(command, 0), name, "0", "if-needed", (const char *)NULL);
     return fault_end_after(world, for_ns, &end, error);
 }

@@ -21,6 +21,10 @@
 #define FAULT_EVENT_LEAK 2
 void fault_leak_due(struct world *world, const struct event *event);
 
+/* Another event of the world's own component: the host in u64[0] has finished booting. */
+#define FAULT_EVENT_BOOTED 6
+void fault_finish_boot(struct world *world, const struct event *event);
+
 /* The usage of the verb, for errors. */
 const char *fault_usage(const struct command *command);
 

@@ -24,25 +24,57 @@ static void each_process(struct world *world, uint32_t machine,
             visit(world, id);
 }
 
+static bool host_has_power(const struct world *world, uint32_t machine)
+{
+    return component_at(world, machine)->up || machine_is_booting(world, machine);
+}
+
 static void power_cut(struct world *world, uint32_t machine)
 {
+    struct machine_state *state = component_state(world, machine);
     trace(world, machine, TRACE_POWER_CUT, 0, 0);
+    if (machine_is_booting(world, machine)) {
+        world_cancel_timer(world, &state->boot);
+        return;
+    }
     each_process(world, machine, restart_power_off);
     tcp_machine_lost(world, machine);
     machine_power_off(world, machine);
 }
 
-static void power_on(struct world *world, uint32_t machine)
+static void start_host(struct world *world, uint32_t machine)
 {
     machine_power_on(world, machine);
-    trace(world, machine, TRACE_POWER_ON, 0, 0);
     each_process(world, machine, restart_power_on);
+}
+
+static void power_on(struct world *world, uint32_t machine)
+{
+    struct machine_state *state = component_state(world, machine);
+    uint64_t boot_ns = parameter_get(world, machine, MACHINE_BOOT);
+    trace(world, machine, TRACE_POWER_ON, 0, 0);
+    if (boot_ns == 0) {
+        start_host(world, machine);
+        return;
+    }
+    state->boot_ends_ns = world->now_ns + boot_ns;
+    state->boot = world_at(world, state->boot_ends_ns, world->self, FAULT_EVENT_BOOTED,
+                           &(struct payload){.u64 = {machine}});
+}
+
+void fault_finish_boot(struct world *world, const struct event *event)
+{
+    uint32_t machine = (uint32_t)event->payload.u64[0];
+    struct machine_state *state = component_state(world, machine);
+    state->boot = 0;
+    trace(world, machine, TRACE_BOOTED, 0, 0);
+    start_host(world, machine);
 }
 
 /* Power and disk; also of a machine that is off: then only its disk is left to lose. */
 static void destroy(struct world *world, uint32_t machine)
 {
-    if (component_at(world, machine)->up)
+    if (host_has_power(world, machine))
         power_cut(world, machine);
     sql_disk_gone(world, machine);
     machine_destroy_disk(world, machine);
@@ -59,7 +91,7 @@ struct power_change {
 
 static bool fits(const struct world *world, uint32_t machine, const struct power_change *change)
 {
-    return change->has < 0 || component_at(world, machine)->up == change->has;
+    return change->has < 0 || host_has_power(world, machine) == change->has;
 }
 
 /* Does it for each machine of a zone that it fits; an error when there is none. */

@@ -3,6 +3,7 @@
  */
 #include "sim/fault/fault.h"
 
+#include "sim/machine/machine.h"
 #include "sim/sql/sql.h"
 #include "sim/engine/restart_job.h"
 
@@ -28,8 +29,7 @@ static void end_of(struct command *end, const char *verb, const struct world *wo
 
 static bool machine_has_power(const struct world *world, uint32_t id, struct error *error)
 {
-    const struct component *machine = component_at(world, component_at(world, id)->machine);
-    return machine->up || error_set(error, ERROR_MACHINE_OFF, 1, machine->name);
+    return machine_require_up(world, component_at(world, id)->machine, 1, error);
 }
 
 bool fault_kill(struct world *world, const struct command *command, struct text *answer,

@@ -113,6 +113,20 @@ void machine_power_on(struct world *world, uint32_t machine)
     component_at(world, machine)->up = 1;
 }
 
+bool machine_is_booting(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->kind == KIND_MACHINE && machine_at(world, id)->boot != 0;
+}
+
+bool machine_require_up(const struct world *world, uint32_t machine, uint16_t word,
+                        struct error *error)
+{
+    const struct component *host = component_at(world, machine);
+    if (machine_is_booting(world, machine))
+        return error_set(error, ERROR_MACHINE_BOOTING, word, host->name);
+    return host->up || error_set(error, ERROR_MACHINE_OFF, word, host->name);
+}
+
 void machine_destroy_disk(struct world *world, uint32_t machine)
 {
     struct machine_state *state = machine_at(world, machine);
@@ -127,6 +141,7 @@ static void machine_removed(struct world *world, uint32_t id)
 {
     if (machine_at(world, id)->cpu.cores == 0)
         return; /* it was never begun: its parameters were wrong */
+    world_cancel_timer(world, &machine_at(world, id)->boot);
     machine_power_off(world, id);
     machine_destroy_disk(world, id);
     network_card_removed(world, id);
@@ -182,6 +197,14 @@ static bool read_disk_busy(struct world *world, uint32_t id, struct value *value
 {
     return metric_result(value,
                          meter_last_second(&machine_at(world, id)->disk.meter, world->now_ns));
+}
+
+/* A host that boots instantly does not have this metric. */
+static bool read_boot_left(struct world *world, uint32_t id, struct value *value)
+{
+    if (machine_is_booting(world, id))
+        return metric_result(value, machine_at(world, id)->boot_ends_ns - world->now_ns);
+    return metric_result(value, 0) && parameter_get(world, id, MACHINE_BOOT) != 0;
 }
 
 /* Only a card with a limit has these. */
@@ -315,6 +338,9 @@ static const struct metric metrics[] = {
     {"bw_in_allowance_exceeded", UNIT_COUNT, METRIC_COUNTER, 0, read_exceeded_in,
      "Packets queued or dropped for exceeding the inbound bandwidth",
      "수신 대역폭 초과로 지연되거나 드롭된 패킷 수", .sense = SENSE_BACKLOG},
+    {"boot_left", UNIT_DURATION, METRIC_GAUGE, 0, read_boot_left,
+     "Time until the current boot ends", "진행 중인 부팅이 끝날 때까지 남은 시간",
+     .sense = SENSE_NEUTRAL},
 };
 
 /* --- parameters ----------------------------------------------------------------------------- */
@@ -457,6 +483,11 @@ static const struct parameter parameters[] = {
                               "slow clock, set the other hosts ahead",
                               "시계가 앞서 있는 시간. 라우트의 `now`에만 반영됩니다. 느린 시계는 "
                               "다른 호스트의 시계를 앞당겨 표현합니다"},
+    [MACHINE_BOOT] = {"boot", UNIT_DURATION, 0, 24 * HOUR_NS, "0s", NULL, true,
+                      "Time from power-on until the processes start. Until then, the host is "
+                      "unreachable and `up` is 0",
+                      "power-on부터 프로세스 시작까지의 부팅 시간. 그동안 호스트는 응답하지 않고 "
+                      "`up`은 0입니다"},
 };
 
 _Static_assert(sizeof parameters / sizeof *parameters == MACHINE_PARAMETERS,

@@ -45,7 +45,7 @@ static bool always_wrong(const struct error *error)
     const struct error_code *id = error->id;
     return id != ERROR_NOT_UP && id != ERROR_IS_UP && id != ERROR_NOT_PAUSED &&
            id != ERROR_IS_PAUSED && id != ERROR_NO_POWER && id != ERROR_HAS_POWER &&
-           id != ERROR_MACHINE_OFF;
+           id != ERROR_MACHINE_OFF && id != ERROR_MACHINE_BOOTING;
 }
 
 /* A line of the lesson at the beginning of its world; what is wrong with it stands at `line`. */

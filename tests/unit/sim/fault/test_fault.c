@@ -179,6 +179,44 @@ static void a_power_cut_takes_the_machine_and_says_nothing(void **unused)
     plain_close(world);
 }
 
+static void a_booting_host_is_unreachable(void **unused)
+{
+    (void)unused;
+    struct world *world = small_world();
+    plain_say(world, "set redis-1 boot=2s");
+    plain_say(world, "power-cut redis-1");
+    plain_say(world, "power-on redis-1");
+    plain_run_ms(world, world->now_ns / MS_NS + 1999);
+    same(world, "redis-1.boot_left", MS_NS);
+    same(world, "cache.up", 0);
+    same(world, "one.refused", 0);
+    assert_int_equal(plain_try(world, "power-on redis-1").id, ERROR_HAS_POWER);
+    assert_int_equal(plain_try(world, "start cache").id, ERROR_MACHINE_BOOTING);
+    plain_run_ms(world, world->now_ns / MS_NS + 2);
+    same(world, "redis-1.boot_left", 0);
+    same(world, "cache.up", 1);
+    plain_check(world);
+    plain_close(world);
+}
+
+static void a_power_loss_aborts_a_boot(void **unused)
+{
+    (void)unused;
+    static const char *const faults[] = {"power-cut redis-1", "destroy redis-1"};
+    struct world *world = small_world();
+    plain_say(world, "set redis-1 boot=2s");
+    plain_say(world, "power-cut redis-1");
+    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+        plain_say(world, "power-on redis-1");
+        plain_run_ms(world, world->now_ns / MS_NS + 1000);
+        plain_say(world, faults[i]);
+        plain_run_ms(world, world->now_ns / MS_NS + 2000);
+        same(world, "redis-1.up", 0);
+        same(world, "redis-1.boot_left", 0);
+    }
+    plain_close(world);
+}
+
 static void a_zone_is_all_its_machines(void **unused)
 {
     (void)unused;
@@ -389,6 +427,8 @@ int main(void)
         cmocka_unit_test(a_restart_waits_in_vain_without_power),
         cmocka_unit_test(a_paused_process_is_there_and_silent),
         cmocka_unit_test(a_power_cut_takes_the_machine_and_says_nothing),
+        cmocka_unit_test(a_booting_host_is_unreachable),
+        cmocka_unit_test(a_power_loss_aborts_a_boot),
         cmocka_unit_test(a_zone_is_all_its_machines),
         cmocka_unit_test(destroying_takes_the_disk_too),
         cmocka_unit_test(a_cut_hurts_only_those_who_cross_it),
