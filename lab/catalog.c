@@ -171,6 +171,15 @@ const struct lab_command lab_commands[] = {
      "names a role, such as the master, that faults can target",
      "마스터처럼 장애의 대상이 되는 역할을 정의합니다", act_experiment_line,
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
+    {"action-load",
+     "action-load NAME \"LABEL\" [ko=\"LABEL\"] [when=CONTROL:VALUE,...] [default] [like=KEY] "
+     "COMMANDS",
+     "defines a load level for the keys + and -", "+, - 키로 고르는 부하 단계를 정의합니다",
+     act_experiment_line, COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
+    {"trouble", "trouble start|story|goal|measure|chart|fix|result ...",
+     "defines a problem of a running system and its fixes",
+     "실행 중인 시스템의 문제와 대응책을 정의합니다", act_experiment_line,
+     COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"plot",
      "plot lost|latency|capacity none|METRIC \"LABEL\" [ko=\"LABEL\"] [of=METRIC|COUNT] "
      "[when=CONTROL:VALUE,...]",

@@ -2,6 +2,7 @@
 #include <unistd.h>
 
 #include "lab/app/explore/arguments.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/base/words/markdown.h"
 #include "lab/base/files/alloc.h"
@@ -59,6 +60,21 @@ static void write_value_name(struct json *json, const char *name,
     json_string(json, name, value);
 }
 
+static void write_fix_json(struct json *json, const struct experiment *experiment,
+                           const struct fix_judgment *fix)
+{
+    static const char *const verdicts[] = {
+        [FIX_ABSENT] = "pending",   [FIX_PENDING] = "pending", [FIX_SKIPPED] = "skipped",
+        [FIX_WORKED] = "recovered", [FIX_FAILED] = "failed",   [FIX_RELAPSED] = "relapsed",
+        [FIX_UNPROVEN] = "late"};
+    json_string(json, "value", experiment->actions[fix->action].name);
+    json_string(json, "result", verdicts[fix->verdict]);
+    if (fix->verdict == FIX_WORKED)
+        json_u64(json, "recovery", fix->recovery_ns);
+    else
+        json_null(json, "recovery");
+}
+
 static void write_row_json(struct json *json, const struct explore *explore,
                            const struct explore_row *row)
 {
@@ -66,11 +82,15 @@ static void write_row_json(struct json *json, const struct explore *explore,
     char *script = experiment_make_script(experiment, &row->plan, &row->result);
     uint64_t written = 0;
     json_open(json, NULL, '{');
-    write_value_name(json, "value", experiment, &row->plan, explore->position.tab);
+    if (fixes_are_listed(explore))
+        write_fix_json(json, experiment, &row->result.fix);
+    else
+        write_value_name(json, "value", experiment, &row->plan, explore->position.tab);
     json_open(json, "metrics", '{');
     for (int i = 0; i < experiment->measure_count; i++) {
         int probe = experiment->measures[i].probe;
-        if (bitset_contains(written, probe))
+        if (bitset_contains(written, probe) ||
+            (experiment->measures[i].is_of_trouble && !fixes_are_listed(explore)))
             continue;
         if (bitset_contains(row->result.known_probes, probe))
             json_value(json, experiment->probes[probe].metric, &row->result.values[probe]);
@@ -93,7 +113,13 @@ static void write_table_json(const struct explore *explore, const int *values, i
     json_open(&json, NULL, '{');
     json_string(&json, "schema", "outage.explore/1");
     json_string(&json, "experiment", experiment->name);
-    json_string(&json, "compare", experiment->controls[explore->position.tab].name);
+    if (fixes_are_listed(explore)) {
+        json_string(&json, "trouble", fixes_get_trouble(explore)->name);
+        json_u64(&json, "window", fixes_get_trouble(explore)->window_ns);
+    }
+    json_string(&json, "compare",
+                fixes_are_listed(explore) ? TROUBLE_FIXES_WORD
+                                          : experiment->controls[explore->position.tab].name);
     json_open(&json, "settings", '{');
     for (int i = 0; i < experiment->control_count; i++)
         if (plan_has_control(experiment, plan, i))
@@ -143,6 +169,10 @@ static bool compute_and_print_rows(struct explore *explore, const struct explore
                                    enum language language, struct text *why)
 {
     char table[EXPLORE_TABLE_BYTES] = "";
+    /* Nobody chooses here, so all responses run to their results. */
+    if (fixes_is_choosing(explore))
+        explore->position.plan.moment_ns = 0;
+    explore->position.fix_stage = fixes_are_listed(explore) ? FIXES_COMPARING : FIXES_CLOSED;
     /* A printed table has room for every value, and scripts look their rows up by name. */
     memset(explore->experiment->unlisted.values, 0, sizeof explore->experiment->unlisted.values);
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
@@ -155,6 +185,14 @@ static bool compute_and_print_rows(struct explore *explore, const struct explore
             experiment_append_error(why, explore->experiment, &row->result.error, language);
             return false;
         }
+    }
+    if (fixes_are_listed(explore) &&
+        explore_find_value_row(explore, 0)->result.fix.verdict == FIX_SKIPPED) {
+        error_add(why, &(struct error){.id = TROUBLE_ABSENT}, language);
+        text_add(why, tr(language, "; try", ". 예:"));
+        plan_append_settings_and_faults(why, explore->experiment,
+                                        &fixes_get_trouble(explore)->story, ' ');
+        return false;
     }
     warn_about_stalled_rows(explore, values, count, language);
     if (command->prints_json)
@@ -243,7 +281,7 @@ static void print_implied_settings(const struct explore *explore,
     const struct experiment_plan *plan = &explore->position.plan;
     uint32_t implied = explore_find_implied_settings(
         explore->experiment, plan, command->request.arguments, command->request.argument_count);
-    if (!implied || command->prints_json || command->prints_markdown)
+    if (!implied || fixes_are_listed(explore) || command->prints_json || command->prints_markdown)
         return;
     plan_append_settings(&TEXT(settings), explore->experiment, plan, implied);
     printf(tr(command->screen.language,

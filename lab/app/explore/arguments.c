@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/app/explore/explore.h"
+#include "lab/app/explore/fixes/fixes.h"
 
 int explore_find_argument_field(const struct script_fields *fields, const char *arg)
 {
@@ -88,6 +89,11 @@ bool explore_apply_argument(struct explore_position *position, const struct expe
     return plan_apply_setting_or_fault(experiment, &position->plan, arg, control, error);
 }
 
+static bool is_fixes_word(const struct experiment *experiment, const char *word)
+{
+    return word && experiment->trouble_count && strcmp(word, TROUBLE_FIXES_WORD) == 0;
+}
+
 bool explore_parse_position(struct explore_position *position, const struct experiment *experiment,
                             const char *const *args, int count, const char *compared,
                             struct error *error)
@@ -97,13 +103,18 @@ bool explore_parse_position(struct explore_position *position, const struct expe
                                           .tab = experiment->control_count ? 0 : EXPERIMENT_NONE,
                                           .stop = EXPERIMENT_NONE};
     for (int i = 0, control; i < count; i++) {
+        if (is_fixes_word(experiment, args[i])) {
+            compared = args[i];
+            continue;
+        }
         if (!explore_apply_argument(position, experiment, args[i], &control, error))
             return false;
         chosen |= control == EXPERIMENT_NONE ? 0 : bitset_of(control);
     }
     if (position->plan.moment_ns)
         plan_drop_faults_after(&position->plan, position->plan.moment_ns);
-    if (compared && (position->tab = plan_parse_control_name(experiment, compared, error)) < 0)
+    if (compared && !is_fixes_word(experiment, compared) &&
+        (position->tab = plan_parse_control_name(experiment, compared, error)) < 0)
         return false;
     /* If a named setting would have no effect, the setting that it depends on is changed as
      * well. */
@@ -114,6 +125,10 @@ bool explore_parse_position(struct explore_position *position, const struct expe
     for (int i = 0; i < experiment->control_count; i++)
         if (bitset_contains(chosen, i))
             position->plan.values[i] = named.values[i];
+    if (is_fixes_word(experiment, compared))
+        return fixes_parse_position(position, experiment, error);
+    if (!compared && trouble_find_latest_fix(experiment, &position->plan) != EXPERIMENT_NONE)
+        position->fix_stage = FIXES_KEPT;
     return position->tab == EXPERIMENT_NONE ||
            plan_require_control(experiment, &position->plan, position->tab, error);
 }

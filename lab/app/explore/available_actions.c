@@ -1,5 +1,6 @@
 /* Decides which settings, rows and faults are visible, and what the main button does. */
 #include "lab/app/explore/tradeoffs/view.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/pictures/picture.h"
 
 bool explore_is_touring(const struct explore *explore)
@@ -28,6 +29,8 @@ int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROL
 {
     const struct experiment_mask *revealed = tour_visibility_mask(explore);
     int count = 0;
+    if (explore->position.fix_stage != FIXES_CLOSED)
+        return 0;
     for (int i = 0; i < explore->experiment->control_count; i++)
         if (plan_lists_control(explore->experiment, &explore->position.plan, explore->position.tab,
                                i) &&
@@ -37,17 +40,41 @@ int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROL
     return count;
 }
 
+uint32_t explore_get_listed_values(const struct explore *explore, int tab)
+{
+    return explore->visited_values[tab] |
+           ~(uint32_t)(explore->hidden.values[tab] | explore->experiment->unlisted.values[tab]);
+}
+
+int explore_get_selected_value(const struct explore *explore)
+{
+    if (fixes_get_trouble(explore))
+        return fixes_get_selected_response(explore);
+    return explore->position.plan.values[explore->position.tab];
+}
+
+struct experiment_plan explore_make_row_plan(const struct explore *explore, int value)
+{
+    struct experiment_plan row = explore->position.plan;
+    if (fixes_get_trouble(explore))
+        return fixes_make_plan(explore, value);
+    row.values[explore->position.tab] = (uint8_t)value;
+    return row;
+}
+
 int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VALUES])
 {
     const struct experiment_mask *revealed = tour_visibility_mask(explore);
     int tab = explore->position.tab, count = 0;
+    if (explore->position.fix_stage != FIXES_CLOSED)
+        return fixes_list_values(explore, values);
     for (int i = 0; tab != EXPERIMENT_NONE && i < explore->experiment->controls[tab].value_count;
          i++)
         if (i == explore->position.plan.values[tab] ||
-            (!bitset_contains(explore->hidden.values[tab], i) &&
-             bitset_contains(revealed ? revealed->values[tab]
-                                      : (uint8_t)~explore->experiment->unlisted.values[tab],
-                             i)))
+            bitset_contains(revealed
+                                ? revealed->values[tab] & ~(uint32_t)explore->hidden.values[tab]
+                                : explore_get_listed_values(explore, tab),
+                            i))
             values[count++] = i;
     return count;
 }
@@ -57,6 +84,11 @@ int explore_list_visible_metrics(const struct explore *explore, int tab,
 {
     const struct experiment *experiment = explore->experiment;
     int count = 0;
+    if (fixes_are_listed(explore)) {
+        const struct experiment_trouble *trouble = fixes_get_trouble(explore);
+        memcpy(measures, trouble->measures, sizeof trouble->measures);
+        return trouble->measure_count;
+    }
     for (int i = 0; i < experiment->measure_count; i++)
         if (!bitset_contains(explore->hidden.measures, i) &&
             plan_meets_filter(experiment, &explore->position.plan, tab,
@@ -65,9 +97,11 @@ int explore_list_visible_metrics(const struct explore *explore, int tab,
     return count;
 }
 
-bool explore_tour_hides_result(const struct explore *explore, int value)
+bool explore_hides_result(const struct explore *explore, int value)
 {
     int tab = explore->position.tab;
+    if (fixes_get_trouble(explore))
+        return fixes_is_choosing(explore);
     if (!explore_is_touring(explore) || value == explore->position.plan.values[tab])
         return false;
     const struct experiment_stop *stop = &explore->tour->stops[explore->position.stop];
@@ -77,7 +111,7 @@ bool explore_tour_hides_result(const struct explore *explore, int value)
 bool explore_is_action_visible(const struct explore *explore, int action)
 {
     const struct experiment_mask *revealed = tour_visibility_mask(explore);
-    return !bitset_contains(explore->hidden.actions, action) &&
+    return !bitset_contains(explore->hidden.actions, action) && !fixes_are_listed(explore) &&
            (!revealed || bitset_contains(revealed->actions, action)) &&
            plan_meets_filter(explore->experiment, &explore->position.plan, EXPERIMENT_NONE,
                              &explore->experiment->actions[action].when);
@@ -98,8 +132,7 @@ const struct explore_row *explore_find_row(const struct explore *explore,
 
 const struct explore_row *explore_find_value_row(const struct explore *explore, int value)
 {
-    struct experiment_plan plan = explore->position.plan;
-    plan.values[explore->position.tab] = (uint8_t)value;
+    const struct experiment_plan plan = explore_make_row_plan(explore, value);
     return explore_find_row(explore, &plan);
 }
 
@@ -132,6 +165,14 @@ int explore_next_in_list(const int *list, int count, int current)
     return EXPERIMENT_NONE;
 }
 
+static struct explore_step choose_step_after_fix(const struct explore *explore)
+{
+    if (explore->host->go_next)
+        return (struct explore_step){EXPLORE_LEAVE, 0};
+    return (struct explore_step){
+        tradeoffs_is_offered(explore) ? EXPLORE_SHOW_TRADEOFFS : EXPLORE_START_OVER, 0};
+}
+
 /* The button steps through the first fault, the values and then the settings. A fault marked
  * `deferred` is meant as a surprise, so it is never the suggested next step. */
 struct explore_step explore_get_next_step(const struct explore *explore)
@@ -139,6 +180,9 @@ struct explore_step explore_get_next_step(const struct explore *explore)
     const struct experiment *experiment = explore->experiment;
     const struct explore_position *position = &explore->position;
     int values[EXPERIMENT_VALUES], tabs[EXPERIMENT_CONTROLS];
+    struct explore_step step;
+    if (fixes_find_step(explore, &step))
+        return step;
     if (explore_awaits_result(explore))
         return (struct explore_step){EXPLORE_SKIP_TO_RESULT, 0};
     if (explore_is_touring(explore))
@@ -155,7 +199,8 @@ struct explore_step explore_get_next_step(const struct explore *explore)
         return (struct explore_step){EXPLORE_LEAVE, 0};
     if (explore_has_ended(explore))
         return (struct explore_step){EXPLORE_START_OVER, 0};
-    struct explore_step step;
+    if (position->fix_stage != FIXES_CLOSED)
+        return choose_step_after_fix(explore);
     if (!explore->host->go_next && explore_find_scene_step(explore, &step))
         return step;
     for (int i = 0; !position->plan.fault_count && i < experiment->action_count; i++)

@@ -1,5 +1,6 @@
 /* Offers the faults and their repairs: as buttons, as keys, and in the menu of a component. */
 #include "lab/app/explore/explore.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/view/page.h"
 
 #define BUTTON_GAP 2
@@ -39,18 +40,54 @@ static bool acts_on_component(const struct explore *explore, struct plan_operati
             experiment_run_targets_component(&player->rows[0]->run, operation, component));
 }
 
+/* EXPERIMENT_REPAIR stands for the latest fault. */
+static bool is_repair_offered(const struct explore *explore, int action)
+{
+    const struct available_actions *offers = &explore->player.available;
+    return bitset_contains(offers->repairs, action) && !fixes_are_listed(explore) &&
+           !bitset_contains(explore->hidden.actions, offers->repair_operations[action].action) &&
+           !explore->player.is_clip && can_add_to_plan(explore, EXPERIMENT_REPAIR);
+}
+
 /* Returns the latest repair, or that of one component. It may be NULL. */
 static const struct plan_operation *find_offered_repair(const struct explore *explore,
                                                         uint32_t component)
 {
-    const struct available_actions *offers = &explore->player.available;
+    const struct plan_operation *repairs = explore->player.available.repair_operations;
     for (int i = EXPERIMENT_REPAIR; i >= 0; i--)
-        if (bitset_contains(offers->repairs, i) &&
-            !bitset_contains(explore->hidden.actions, offers->repair_operations[i].action) &&
-            !explore->player.is_clip && can_add_to_plan(explore, EXPERIMENT_REPAIR) &&
-            acts_on_component(explore, offers->repair_operations[i], component))
-            return &offers->repair_operations[i];
+        if (is_repair_offered(explore, i) && acts_on_component(explore, repairs[i], component))
+            return &repairs[i];
     return NULL;
+}
+
+/* A fault's own key repairs it. If that key would repeat the fault, a free digit does. */
+const char *explore_find_repair_key(const struct explore *explore, int action)
+{
+    static const char digits[][2] = {"9", "8", "7", "6", "5", "4", "3", "2", "1", "0"};
+    const struct available_actions *offers = &explore->player.available;
+    int taken = 0;
+    if (!is_repair_offered(explore, action) || explore_is_touring(explore))
+        return NULL;
+    if (!bitset_contains(offers->actions, action))
+        return explore->experiment->actions[action].key;
+    for (int i = 0; i < action; i++)
+        taken += bitset_contains(offers->actions & offers->repairs, i);
+    for (size_t i = 0; i < sizeof digits / sizeof *digits; i++)
+        if (experiment_find_action(explore->experiment, digits[i]) == EXPERIMENT_NONE && !taken--)
+            return digits[i];
+    return NULL;
+}
+
+static bool has_own_repair_button(const struct explore *explore, int action)
+{
+    const struct plan_operation *latest = find_offered_repair(explore, 0);
+    return latest && latest->action != action && explore_find_repair_key(explore, action);
+}
+
+static bool can_change_load(const struct explore *explore, int by)
+{
+    return explore->player.row_count && fixes_find_load_offer(explore, by) != EXPERIMENT_NONE &&
+           can_add_to_plan(explore, EXPERIMENT_NONE);
 }
 
 /* --- Buttons ---------------------------------------------------------------------------------- */
@@ -63,15 +100,24 @@ void explore_append_action_label(struct text *to, const struct explore *explore,
     operation_append_label(to, explore->experiment, &explore->position.plan, operation, language);
 }
 
-/* The label lasts until the next call for the same action, which may be EXPERIMENT_REPAIR. */
+/* The label lasts until the next call for the same action, which may also be EXPERIMENT_REPAIR, or
+ * EXPERIMENT_REPAIR_OF plus an action. */
 static struct ui_button make_action_button(const struct model *model, int action,
                                            uint32_t component)
 {
     static const struct state_type type = {
-        sizeof(char[EXPERIMENT_REPAIR + 1][EXPLORE_LABEL_BYTES])};
+        sizeof(char[EXPERIMENT_REPAIR_OF + EXPERIMENT_ACTIONS][EXPLORE_LABEL_BYTES])};
     const struct explore *explore = explore_get_state(model);
     char(*labels)[EXPLORE_LABEL_BYTES] = model_state(model, &type);
     struct text label = TEXT_CLEARED(labels[action]);
+    if (action >= EXPERIMENT_REPAIR_OF) {
+        const int repaired = action - EXPERIMENT_REPAIR_OF;
+        operation_append_label(&label, explore->experiment, &explore->position.plan,
+                               explore->player.available.repair_operations[repaired],
+                               model->language);
+        return (struct ui_button){.key = explore_find_repair_key(explore, repaired),
+                                  .label = labels[action]};
+    }
     if (action == EXPERIMENT_REPAIR)
         operation_append_label(&label, explore->experiment, &explore->position.plan,
                                *find_offered_repair(explore, component), model->language);
@@ -88,6 +134,9 @@ static int list_component_actions(const struct explore *explore, uint32_t compon
     int count = 0;
     if (find_offered_repair(explore, component))
         actions[count++] = EXPERIMENT_REPAIR;
+    for (int i = 0; !component && i < explore->experiment->action_count; i++)
+        if (has_own_repair_button(explore, i))
+            actions[count++] = EXPERIMENT_REPAIR_OF + i;
     for (int i = 0; i < explore->experiment->action_count; i++)
         if (experiment_lists_action(explore->experiment, i,
                                     component ? EXPERIMENT_NONE : explore->position.tab) &&
@@ -109,6 +158,19 @@ int explore_list_all_buttons(const struct model *model, uint32_t component,
     struct explore_step next = explore_get_next_step(explore);
     int actions[EXPLORE_BUTTONS], total = list_component_actions(explore, component, actions),
                                   count = 0;
+    const struct ui_button fix = {.key = "F",
+                                  .label = fixes_get_button_label(explore, model->language)};
+    const bool has_fix = fix.label && !component && next.kind != EXPLORE_FIX_STEP;
+    const bool is_fix_first = explore->position.plan.fault_count || explore_get_tour_stop(explore);
+    if (fixes_are_listed(explore)) {
+        buttons[0] = (struct ui_button){
+            .key = "u",
+            .label = fixes_is_choosing(explore) ? tr(model->language, "Cancel", "취소")
+                                                : tr(model->language, "Choose again", "다시 선택")};
+        return 1;
+    }
+    if (has_fix && is_fix_first)
+        buttons[count++] = fix;
     if (explore_can_leave_tour(model) && !component)
         buttons[count++] =
             (struct ui_button){.key = "T", .label = tr(model->language, "Free play", "자유 실험")};
@@ -117,6 +179,14 @@ int explore_list_all_buttons(const struct model *model, uint32_t component,
     for (int i = 0; i < total; i++)
         if (component || explore_get_step_action(explore, next) != actions[i])
             buttons[count++] = make_action_button(model, actions[i], component);
+    if (has_fix && !is_fix_first)
+        buttons[count++] = fix;
+    if (!component && can_change_load(explore, 1))
+        buttons[count++] = (struct ui_button){
+            .key = "+", .label = tr(model->language, "More load", "부하 올리기")};
+    if (!component && can_change_load(explore, -1))
+        buttons[count++] = (struct ui_button){
+            .key = "-", .label = tr(model->language, "Less load", "부하 내리기")};
     if (component || next.kind == EXPLORE_START_OVER)
         return count;
     if (explore->position.plan.fault_count || explore_has_ended(explore))
@@ -188,6 +258,52 @@ static bool add_fault_for_key(struct model *model, const struct key *key)
     return true;
 }
 
+static void repair_action(struct model *model, int action)
+{
+    explore_add_fault(model, EXPERIMENT_REPAIR, action);
+}
+
+static void change_load_level(struct model *model, int by)
+{
+    const struct explore *explore = explore_get_state(model);
+    if (can_change_load(explore, by))
+        explore_add_fault(model, fixes_find_load_offer(explore, by), EXPERIMENT_NONE);
+    else
+        model_tell(model, "%s",
+                   tr(model->language, "The load has no further level in that direction.",
+                      "부하를 이 방향으로는 더 바꿀 수 없습니다."));
+}
+
+/* Returns the row after the last one that it has written. */
+static struct action *list_fix_and_load_keys(const struct model *model, struct action *row)
+{
+    const struct explore *explore = explore_get_state(model);
+    if (can_change_load(explore, 0)) {
+        *row++ =
+            (struct action){"+",     IF_ROOM,       {"load", "부하"}, .step = change_load_level,
+                            .by = 1, .second = '=', .shown = "+ -",   .group = KEYS_BREAK};
+        *row++ = (struct action){"-", UNLISTED, .step = change_load_level, .by = -1};
+    }
+    if (fixes_get_button_label(explore, model->language))
+        *row++ = (struct action){"F",
+                                 explore->position.plan.fault_count ? IN_HELP : IF_ROOM,
+                                 {"fix an outage", "장애 대응"},
+                                 .call = fixes_press_button,
+                                 .group = KEYS_BREAK};
+    for (int i = 0; i < explore->experiment->action_count; i++) {
+        if (!explore_find_repair_key(explore, i))
+            continue;
+        const struct ui_button button = make_action_button(model, EXPERIMENT_REPAIR_OF + i, 0);
+        *row++ = (struct action){button.key,
+                                 has_own_repair_button(explore, i) ? IN_HELP : UNLISTED,
+                                 {button.label, button.label},
+                                 .step = repair_action,
+                                 .by = i,
+                                 .group = KEYS_BREAK};
+    }
+    return row;
+}
+
 const struct action *explore_list_fault_keys(const struct model *model)
 {
     static const struct state_type type = {(EXPLORE_BUTTONS + 1) * sizeof(struct action)};
@@ -212,6 +328,6 @@ const struct action *explore_list_fault_keys(const struct model *model)
                                  .act = add_fault_for_key,
                                  .group = KEYS_BREAK};
     }
-    *row = (struct action){0};
+    *list_fix_and_load_keys(model, row) = (struct action){0};
     return rows;
 }

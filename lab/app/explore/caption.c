@@ -1,6 +1,7 @@
 /* Chooses the caption: a tour's text, what is happening now, or the latest fault's result. */
 #include "lab/app/view/caption.h"
 
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/live/charts.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/pictures/picture.h"
@@ -61,6 +62,19 @@ static bool fill_caption(struct explore_caption *caption, struct caption_source 
     lesson_prose(&TEXT_CLEARED(caption->detail), text->detail.in[source.language],
                  expand_caption_placeholder, &source);
     return !source.is_figure_missing;
+}
+
+bool explore_fill_caption(struct explore_caption *caption, const struct model *model,
+                          const struct experiment_text *text)
+{
+    const struct explore *explore = explore_get_state(model);
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
+    return fill_caption(caption,
+                        (struct caption_source){.explore = explore,
+                                                .row = explore_get_selected_row(explore),
+                                                .tab = stop ? stop->tab : EXPERIMENT_NONE,
+                                                .language = model->language},
+                        text);
 }
 
 /* --- Generated text --------------------------------------------------------------------------- */
@@ -342,6 +356,8 @@ void explore_make_caption(struct explore_caption *caption, const struct model *m
         experiment_append_error(&TEXT(caption->detail), explore->experiment, &row->result.error,
                                 language);
     } else if (explore_row_has_figures(row)) {
+        if (fixes_make_caption(caption, model))
+            return;
         stop = find_described_stop(explore, row);
         source.tab = stop ? stop->tab : EXPERIMENT_NONE;
         if (!(stop && fill_caption(caption, source, &stop->text)) &&

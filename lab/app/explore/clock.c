@@ -1,6 +1,7 @@
 /* Decides where the clock starts and pauses when the position changes, and moves it for the keys.
  */
 #include "lab/app/explore/explore.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/picture.h"
 #include "sim/engine/minmax.h"
@@ -22,6 +23,8 @@ static uint64_t choose_pause_ns(const struct explore *explore)
 {
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
     const struct player *player = &explore->player;
+    if (fixes_get_pause_ns(explore) != TIME_NEVER)
+        return fixes_get_pause_ns(explore);
     if (stop && stop->moment_ns != TIME_NEVER && !player->is_clip)
         return stop->moment_ns;
     /* Without any fault to trigger, the result would only scroll out of view. */
@@ -120,7 +123,7 @@ void explore_move_clock(struct explore *explore, uint64_t time_ns)
 {
     struct player *player = &explore->player;
     uint64_t pause_ns = choose_pause_ns(explore);
-    player_seek(player, time_ns);
+    player_seek(player, min_u64(time_ns, fixes_get_end_ns(explore)));
     player->is_auto_paused = false;
     player->pause_ns = is_clock_past(explore, pause_ns) ? TIME_NEVER : pause_ns;
 }
@@ -150,7 +153,8 @@ void explore_toggle_pause(struct model *model)
     struct player *player = &explore->player;
     if (player->is_playing)
         player->is_playing = false;
-    else if (player_has_ended(player) || player->rows[0]->run.result.error.id)
+    else if (player_has_ended(player) || player->clock_ns >= fixes_get_end_ns(explore) ||
+             player->rows[0]->run.result.error.id)
         explore_restart_clock(explore);
     else
         player_play(player, player->pause_ns);

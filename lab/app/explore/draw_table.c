@@ -1,5 +1,6 @@
 /* Draws the values of the selected setting as rows. */
 #include "lab/app/explore/layout.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/view/page.h"
 #include "lab/tui/ui/chart.h"
 #include "lab/tui/ui/diagram.h"
@@ -58,13 +59,22 @@ static int measure_heading_column(const struct experiment *experiment, int measu
 {
     char heading[EXPLORE_LABEL_BYTES] = "";
     append_column_heading(&TEXT(heading), experiment, measure, true, is_large, language);
-    return ui_max(FIGURE_COLUMNS, ui_width(heading));
+    return ui_max(experiment->measures[measure].is_verdict ? FIXES_VERDICT_COLUMNS : FIGURE_COLUMNS,
+                  ui_width(heading));
 }
 
 static int measure_label_column(const struct explore *explore, int tab, enum language language)
 {
     int width = 0, shown[EXPERIMENT_VALUES];
     uint32_t unlisted = explore->experiment->unlisted.values[tab];
+    if (explore->position.fix_stage != FIXES_CLOSED) {
+        for (int i = explore_list_values(explore, shown); i-- > 0;) {
+            char label[EXPLORE_LABEL_BYTES] = "";
+            explore_append_row_label(&TEXT(label), explore, shown[i], language);
+            width = ui_max(width, ui_width(label));
+        }
+        return width;
+    }
     /* A tour can show a row that free play does not list. */
     for (int i = tab == explore->position.tab ? explore_list_values(explore, shown) : 0; i-- > 0;)
         unlisted &= ~bitset_of(shown[i]);
@@ -174,10 +184,9 @@ static int64_t get_row_bar_value(const struct table_view *view, const struct exp
 /* Builds the line's strip chart, and returns the maximum of its scale. */
 static int64_t build_line_strip(const struct table_view *view, struct table_line *line)
 {
-    struct experiment_plan plan = view->explore->position.plan;
+    struct experiment_plan plan = explore_make_row_plan(view->explore, line->value);
     if (!explore_row_has_figures(line->row))
         return 0;
-    plan.values[view->explore->position.tab] = (uint8_t)line->value;
     live_chart_build_series(&line->strip, &view->strip,
                             player_find_row(&view->explore->player, &plan), &view->columns->axis);
     return line->strip.series.max;
@@ -199,12 +208,11 @@ static void build_table_view(struct table_view *view, const struct model *model,
     view->measure_count = explore_list_visible_metrics(explore, position->tab, view->measures);
     for (int i = 0; i < view->line_count; i++) {
         struct table_line *line = &view->lines[i];
-        bool is_selected = values[i] == position->plan.values[position->tab];
+        bool is_selected = values[i] == explore_get_selected_value(explore);
         line->value = values[i];
-        if (!explore_tour_hides_result(explore, values[i]))
+        if (!explore_hides_result(explore, values[i]))
             line->row = explore_find_value_row(explore, values[i]);
-        explore_append_value_label(&TEXT(line->label), explore->experiment, &position->plan,
-                                   position->tab, values[i], model->language);
+        explore_append_row_label(&TEXT(line->label), explore, values[i], model->language);
         view->selected = is_selected ? i : view->selected;
         view->result_count += explore_row_has_figures(line->row);
         int64_t top =
@@ -276,7 +284,7 @@ static void draw_row_state(const struct table_view *view, struct canvas *canvas,
                            const struct table_line *line)
 {
     const struct explore_row *row = line->row;
-    if (explore_tour_hides_result(view->explore, line->value))
+    if (explore_hides_result(view->explore, line->value))
         ui_right(canvas, screen_row, view->ends[0], STYLE_TEXT, UI_HIDDEN);
     else if (row && row->state == EXPLORE_ROW_DONE)
         ui_right(canvas, screen_row, view->ends[0], STYLE_BAD, tr(view->language, "error", "오류"));
@@ -321,11 +329,12 @@ static void draw_value_row(const struct table_view *view, struct canvas *canvas,
         char figure[EXPLORE_LABEL_BYTES] = "";
         explore_append_measure(&TEXT(figure), experiment, line->row,
                                &experiment->measures[view->measures[i]], view->language);
-        ui_right(canvas, screen_row, view->ends[i],
-                 is_figure_red(view, line->row, i) ? STYLE_BAD | STYLE_BOLD
-                 : is_selected                     ? STYLE_STRONG
-                                                   : STYLE_TEXT,
-                 figure);
+        unsigned style = is_selected ? STYLE_STRONG : STYLE_TEXT;
+        if (experiment->measures[view->measures[i]].is_verdict)
+            style = fixes_get_verdict_style(view->explore, &line->row->result);
+        else if (is_figure_red(view, line->row, i))
+            style = STYLE_BAD | STYLE_BOLD;
+        ui_right(canvas, screen_row, view->ends[i], style, figure);
     }
 }
 

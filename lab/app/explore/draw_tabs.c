@@ -1,5 +1,6 @@
 /* Draws the settings as tabs. Each tab but the selected one also shows its value. */
 #include "lab/app/explore/layout.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/view/page.h"
 
 struct tab_strip {
@@ -80,7 +81,7 @@ static void draw_phone_tab(const struct model *model, struct canvas *canvas, str
                 tab_arrow_target(model, 1));
 }
 
-void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct rect area)
+static void draw_setting_tabs(const struct model *model, struct canvas *canvas, struct rect area)
 {
     struct tab_strip tabs = {.gap = canvas->large ? 6 : 3};
     build_tab_strip(&tabs, model);
@@ -129,4 +130,35 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
         ui_printf(canvas, area.row + 1, right - ui_width(config_syntax) - 2, 0, STYLE_CODE, " %s ",
                   config_syntax);
     }
+}
+
+/* A phone's row of buttons is full, so "Fix it now" takes the end of this row. Returns its width.
+ */
+static int draw_phone_fix_button(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct explore *explore = explore_get_state(model);
+    if (!canvas->phone || explore->stepper || !fixes_find_offer(explore) ||
+        explore_get_next_step(explore).kind == EXPLORE_FIX_STEP)
+        return 0;
+    const struct ui_button button = {"F", tr(model->language, "Fix it", "대응"), .primary = true,
+                                     .columns = TAP_COLUMNS + 2};
+    const int column = area.column + area.columns - button.columns;
+    ui_button(canvas, area.row, column, &button);
+    canvas_spot(canvas, area.row - 1, column, TAP_ROWS, button.columns, spot_key("F"));
+    return button.columns;
+}
+
+void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    char title[EXPLORE_LABEL_BYTES] = "";
+    area.columns -= draw_phone_fix_button(model, canvas, area);
+    if (explore_get_state(model)->position.fix_stage == FIXES_CLOSED) {
+        draw_setting_tabs(model, canvas, area);
+        return;
+    }
+    explore_append_table_title(&TEXT(title), explore_get_state(model), model->language);
+    ui_text_ellipsis(canvas, area.row, area.column, area.column + area.columns,
+                     STYLE_YOU | STYLE_BOLD, title);
+    if (area.rows > 1)
+        ui_rule(canvas, area.row + 1, area.column, area.columns);
 }

@@ -32,6 +32,9 @@ struct explore_host {
     bool (*accept_command)(struct model *model, const char *line);
 };
 
+/* The stages of "Fix it now", in order. See fixes/fixes.h. */
+enum fix_stage { FIXES_CLOSED, FIXES_STORY, FIXES_CHOOSING, FIXES_COMPARING, FIXES_KEPT };
+
 /* Everything that a key can change. */
 struct explore_position {
     struct experiment_plan plan;
@@ -41,6 +44,8 @@ struct explore_position {
     int paused_stop_number; /* The stop that was left for free play, from 1, or 0. */
     /* The time at which the position was left, which is restored on returning to it. */
     uint64_t clock_ns;
+    enum fix_stage fix_stage;
+    int chosen_response; /* The selected row while the learner chooses a fix. */
 
     /* Only the stepper uses these. The edits are kept when another row is selected. */
     char order[ORDER_BYTES];
@@ -74,9 +79,10 @@ struct explore {
     struct explore_position position;
     struct explore_position undo[EXPLORE_UNDO_DEPTH];
     int undo_count;
-    unsigned selected;         /* The picture's selected item, from 1, or 0. */
-    uint64_t previous_span_ns; /* Copied to frame_context.previous_span_ns. */
-    uint64_t link_moment_ns;   /* The moment with which Explore was opened, or 0. */
+    uint8_t visited_values[EXPERIMENT_CONTROLS]; /* These stay listed, even if `unlisted`. */
+    unsigned selected;                           /* The picture's selected item, from 1, or 0. */
+    uint64_t previous_span_ns;                   /* Copied to frame_context.previous_span_ns. */
+    uint64_t link_moment_ns; /* The moment with which Explore was opened, or 0. */
     /* If nonzero, the open menu offers only the faults of this component. */
     uint32_t menu_component;
     bool is_live;    /* The table follows the clock. Otherwise it is read after `settle`. */
@@ -103,7 +109,7 @@ static inline bool explore_is_shown(const struct model *model)
     return (model->screen->shows & SHOWS_EXPERIMENT) && explore_get_state(model)->experiment;
 }
 
-/* --- Opening and changing (state.c) ----------------------------------------------------------- */
+/* --- Opening and changing (state.c, request_rows.c) ------------------------------------------- */
 
 struct explore_options {
     const struct explore_host *host;
@@ -129,6 +135,7 @@ bool explore_set_fields(struct explore *explore, const struct script_fields *fie
                         enum language language, struct text *error_text);
 /* Makes the rows of the present position the ones that are computed. */
 void explore_request_rows(struct explore *explore);
+void explore_update_clip_length(struct explore *explore);
 bool explore_is_computing(const struct explore *explore); /* The table is not complete yet. */
 /* Omits the table's runs, for the card on the home screen. */
 void explore_enter_preview_mode(struct model *model);
@@ -141,6 +148,8 @@ void explore_select_tab(struct model *model, int tab);
 void explore_move_to_position(struct model *model, const struct explore_position *position);
 /* Does the same for another row of the table, and keeps the clock. */
 void explore_choose_row(struct model *model, const struct explore_position *position);
+/* Also keeps the clock, but adds no step to undo. */
+void explore_replace_position(struct model *model, const struct explore_position *position);
 /* Adds a fault or a repair at the present moment, in place of any later ones. */
 void explore_add_fault(struct model *model, int action, int repaired);
 void explore_start_over(struct model *model);
@@ -161,10 +170,15 @@ int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROL
 int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VALUES]);
 int explore_list_visible_metrics(const struct explore *explore, int tab,
                                  int measures[EXPERIMENT_MEASURES]);
+/* Returns the set of the setting's values that free play lists. */
+uint32_t explore_get_listed_values(const struct explore *explore, int tab);
+/* A row's value belongs to the selected setting, or else it is a response to a trouble. */
+int explore_get_selected_value(const struct explore *explore);
+struct experiment_plan explore_make_row_plan(const struct explore *explore, int value);
 /* Returns whether the action's key works. The action also has a button only if the tab lists it. */
 bool explore_is_action_visible(const struct explore *explore, int action);
-/* Whether the tour's next button reveals this value of the selected setting. */
-bool explore_tour_hides_result(const struct explore *explore, int value);
+/* Whether the row's result waits for the tour's next button, or for the choice of a fix. */
+bool explore_hides_result(const struct explore *explore, int value);
 /* The row of a value of the selected setting, or of the present plan. Either may be NULL. */
 const struct explore_row *explore_find_value_row(const struct explore *explore, int value);
 const struct explore_row *explore_get_selected_row(const struct explore *explore);
@@ -184,6 +198,7 @@ struct explore_step {
         EXPLORE_JOIN_SCENE, /* The scene keeps the learner's other settings. */
         /* Joining the scene needs only its one fault, which is injected now. */
         EXPLORE_SCENE_FAULT,
+        EXPLORE_FIX_STEP,
         EXPLORE_SHOW_TRADEOFFS,
         EXPLORE_SKIP_TO_RESULT,
         EXPLORE_START_OVER,
@@ -227,6 +242,13 @@ struct explore_caption {
 void explore_make_caption(struct explore_caption *caption, const struct model *model);
 /* Describes what is happening in the player's frame, even if its result is known. */
 void explore_make_running_caption(struct explore_caption *caption, const struct model *model);
+/* Fills in the selected row's figures, and returns false if one of them is missing. */
+bool explore_fill_caption(struct explore_caption *caption, const struct model *model,
+                          const struct experiment_text *text);
+void explore_append_row_label(struct text *to, const struct explore *explore, int value,
+                              enum language language);
+void explore_append_table_title(struct text *to, const struct explore *explore,
+                                enum language language);
 void explore_append_clock(struct text *to, uint64_t time_ns, enum language language); /* "14.0 s" */
 void explore_append_metric_value(struct text *to, unsigned metric_flags, struct value value,
                                  enum language language);
@@ -255,12 +277,14 @@ void explore_append_skipped_faults(struct text *to, const struct experiment *exp
 
 /* --- Faults and repairs (buttons.c) ----------------------------------------------------------- */
 
-#define EXPLORE_BUTTONS (EXPERIMENT_ACTIONS + 2)
+#define EXPLORE_BUTTONS (2 * EXPERIMENT_ACTIONS + 5)
 
 /* Whether the action is available now. */
 bool explore_is_action_available(const struct explore *explore, int action);
 void explore_append_action_label(struct text *to, const struct explore *explore, int action,
                                  enum language language);
+/* Returns the key that repairs this action even if it is not the latest fault, or NULL. */
+const char *explore_find_repair_key(const struct explore *explore, int action);
 /* Lists the buttons besides the main one, or else those of one component. */
 int explore_list_all_buttons(const struct model *model, uint32_t component,
                              struct ui_button buttons[EXPLORE_BUTTONS]);

@@ -1,6 +1,7 @@
 /* Handles the keys, buttons and clicks of Explore. */
 #include "lab/app/code/editor.h"
 #include "lab/app/explore/explore.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/dispatch.h"
@@ -20,8 +21,9 @@ static const struct experiment_value *get_typed_value(const struct explore *expl
 {
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
     const struct experiment_value *last =
-        count ? &explore->experiment->controls[explore->position.tab].values[values[count - 1]]
-              : NULL;
+        count && !fixes_get_trouble(explore)
+            ? &explore->experiment->controls[explore->position.tab].values[values[count - 1]]
+            : NULL;
     return last && last->is_typed ? last : NULL;
 }
 
@@ -83,8 +85,10 @@ static void select_value(struct model *model, int value)
     const struct explore *explore = explore_get_state(model);
     const struct explore_position *position = &explore->position;
     bool is_chosen = value == position->plan.values[position->tab];
-    if (explore->experiment->controls[position->tab].values[value].is_typed &&
-        (is_chosen || position->plan.numbers[position->tab] == EXPERIMENT_NO_NUMBER))
+    if (fixes_get_trouble(explore))
+        fixes_select_response(model, value);
+    else if (explore->experiment->controls[position->tab].values[value].is_typed &&
+             (is_chosen || position->plan.numbers[position->tab] == EXPERIMENT_NO_NUMBER))
         ask_for_number(model);
     else if (!is_chosen)
         explore_choose_value(model, value);
@@ -92,7 +96,6 @@ static void select_value(struct model *model, int value)
 
 void explore_select_adjacent_value(struct model *model, int by)
 {
-    const struct explore_position *position = &explore_get_state(model)->position;
     if (stepper_is_open(model)) {
         stepper_select_adjacent_row(model, by);
         return;
@@ -104,7 +107,8 @@ void explore_select_adjacent_value(struct model *model, int by)
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore_get_state(model), values);
     if (count)
         select_value(model,
-                     adjacent_in_list(values, count, position->plan.values[position->tab], by));
+                     adjacent_in_list(values, count,
+                                      explore_get_selected_value(explore_get_state(model)), by));
 }
 
 void explore_cycle_tab(struct model *model, int by)
@@ -197,6 +201,11 @@ void explore_press_main_button(struct model *model)
     switch (step.kind) {
     case EXPLORE_NEXT_STOP:
         explore_go_to_tour_stop(model, explore->position.stop + 1);
+        if (fixes_are_listed(explore))
+            fixes_return_to_choice(model);
+        break;
+    case EXPLORE_FIX_STEP:
+        fixes_take_step(model, step.index);
         break;
     case EXPLORE_BACK_TO_TOUR:
         explore_go_to_tour_stop(
@@ -269,6 +278,8 @@ static const char *get_pause_key_label(const struct model *model, uint32_t max_s
     (void)max_scroll;
     if (player->is_playing)
         return tr(model->language, "pause", "일시 정지");
+    if (player->clock_ns >= fixes_get_end_ns(explore_get_state(model)))
+        return tr(model->language, "replay", "다시 실행");
     return player_has_ended(player) ? tr(model->language, "play", "재생") : NULL;
 }
 
@@ -279,7 +290,8 @@ static enum listing pause_key_listing(const struct model *model)
 
 static bool has_timeline(const struct model *model)
 {
-    return !explore_get_state(model)->player.is_clip;
+    return !explore_get_state(model)->player.is_clip &&
+           !fixes_is_choosing(explore_get_state(model));
 }
 
 /* A tour keeps the key line short. Everything is still in the help. */
@@ -290,7 +302,23 @@ enum listing explore_optional_key_listing(const struct model *model)
 
 bool explore_can_undo(const struct model *model)
 {
-    return explore_get_state(model)->undo_count > 0;
+    const struct explore *explore = explore_get_state(model);
+    return explore->undo_count > 0 ||
+           (fixes_get_trouble(explore) &&
+            plan_ends_with_fix(explore->experiment, &explore->position.plan));
+}
+
+static bool can_run_clock(const struct model *model)
+{
+    return !fixes_is_choosing(explore_get_state(model));
+}
+
+static const char *get_row_key_label(const struct model *model, uint32_t max_scroll)
+{
+    (void)max_scroll;
+    return fixes_are_listed(explore_get_state(model))
+               ? tr(model->language, "choose a fix", "대응책 선택")
+               : NULL;
 }
 
 static bool is_wide_enough_for_sandbox(const struct model *model)
@@ -335,15 +363,11 @@ void explore_open_menu(struct model *model)
     model->scroll = 0;
 }
 
-unsigned explore_list_menu_items(const struct model *model, struct action rows[MENU_ROWS_MAX])
+static unsigned list_live_menu_items(const struct model *model, struct action *rows)
 {
     const struct explore *explore = explore_get_state(model);
     struct ui_button buttons[EXPLORE_BUTTONS];
     unsigned count = 0;
-    if (explore->stepper)
-        return stepper_list_menu_items(model, rows);
-    if (tradeoffs_is_open(explore))
-        return tradeoffs_list_menu_items(model, rows);
     for (int i = 0, total = explore_list_all_buttons(model, explore->menu_component, buttons);
          i < total; i++)
         rows[count++] =
@@ -352,10 +376,11 @@ unsigned explore_list_menu_items(const struct model *model, struct action rows[M
         return count;
     if (tradeoffs_is_offered(explore))
         rows[count++] = (struct action){"]", .words = {"See the answer", "답변 보기"}};
-    rows[count++] = explore->player.is_playing
-                        ? (struct action){"Space", .words = {"Pause", "일시 정지"}}
-                        : (struct action){"Space", .words = {"Play", "재생"}};
-    if (explore_can_undo(model))
+    if (can_run_clock(model))
+        rows[count++] = explore->player.is_playing
+                            ? (struct action){"Space", .words = {"Pause", "일시 정지"}}
+                            : (struct action){"Space", .words = {"Play", "재생"}};
+    if (explore_can_undo(model) && !fixes_are_listed(explore))
         rows[count++] = (struct action){"u", .words = {"Undo", "되돌리기"}};
     rows[count++] = (struct action){"y", .words = {"Copy a link", "링크 복사"}};
     if (explore_shows_table(model))
@@ -366,11 +391,24 @@ unsigned explore_list_menu_items(const struct model *model, struct action rows[M
     return count;
 }
 
+unsigned explore_list_menu_items(const struct model *model, struct action rows[MENU_ROWS_MAX])
+{
+    struct action all[EXPLORE_BUTTONS + MENU_ROWS_MAX];
+    if (explore_get_state(model)->stepper)
+        return stepper_list_menu_items(model, rows);
+    if (tradeoffs_is_open(explore_get_state(model)))
+        return tradeoffs_list_menu_items(model, rows);
+    unsigned count = (unsigned)ui_min((int)list_live_menu_items(model, all), MENU_ROWS_MAX);
+    memcpy(rows, all, count * sizeof *rows);
+    return count;
+}
+
 static const struct action no_keys[] = {{0}};
 
 static const struct action live_picture_keys[] = {
     EXPLORE_KEY_MAIN_BUTTON(explore_press_main_button),
-    EXPLORE_KEYS_SELECT_ROW("value", "값", .shown = "↑↓", .useful = has_multiple_setting_values),
+    EXPLORE_KEYS_SELECT_ROW("value", "값", .shown = "↑↓", .useful = has_multiple_setting_values,
+                            .says = get_row_key_label),
     {"->",
      ON_LINE,
      {"setting", "설정"},
@@ -402,6 +440,7 @@ static const struct action live_picture_keys[] = {
      IF_ROOM,
      {"play on", "계속 실행"},
      .call = explore_toggle_pause,
+     .here = can_run_clock,
      .says = get_pause_key_label,
      .listed = pause_key_listing,
      .group = KEYS_TIME},

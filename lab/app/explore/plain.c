@@ -1,151 +1,20 @@
 /*
- * Prints Explore as text: the table for --compare and screen readers, and the interactive mode of
+ * Prints Explore as text: the screen for screen readers, and the interactive mode of
  * --plain.
  */
 #include <stdio.h>
 
 #include "lab/app/explore/layout.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/picture.h"
 #include "lab/app/plain/plain_say.h"
-#include "lab/base/words/markdown_table.h"
 #include "lab/base/words/printable.h"
 
 #define TABLE_BYTES 8192
-#define CELL_GAP    3
 
-/* --- The table -------------------------------------------------------------------------------- */
-
-/* Line 0 has the headings, and column 0 the labels. */
-static void append_table_cell(struct text *to, const struct explore *explore, int value,
-                              int measure, enum language language)
-{
-    const struct experiment *experiment = explore->experiment;
-    int tab = explore->position.tab;
-    char styled[EXPLORE_LABEL_BYTES] = "";
-    struct text cell = TEXT(styled);
-    if (value == EXPERIMENT_NONE)
-        text_add(&cell, measure == EXPERIMENT_NONE
-                            ? experiment->controls[tab].label.in[language]
-                            : experiment->measures[measure].label.in[language]);
-    else if (measure == EXPERIMENT_NONE)
-        explore_append_value_label(&cell, experiment, &explore->position.plan, tab, value,
-                                   language);
-    else if (explore_tour_hides_result(explore, value))
-        text_add(&cell, "?");
-    else
-        explore_append_measure(&cell, experiment, explore_find_value_row(explore, value),
-                               &experiment->measures[measure], language);
-    if (value == EXPERIMENT_NONE && measure != EXPERIMENT_NONE && explore->is_live &&
-        explore->player.rows[0]->shown.plan.fault_count &&
-        experiment->probes[experiment->measures[measure].probe].before_fault)
-        text_add(&cell, tr(language, " (pre-fault)", "(장애 전)"));
-    lesson_plain(to, styled, styled + cell.used);
-}
-
-static void append_row_note(struct text *to, const struct explore *explore, int value,
-                            enum language language)
-{
-    const struct explore_row *row = explore_find_value_row(explore, value);
-    char note[EXPLORE_TEXT_BYTES] = "";
-    if (row && row->result.error.id)
-        experiment_append_error(&TEXT(note), explore->experiment, &row->result.error, language);
-    else if (!explore_tour_hides_result(explore, value))
-        explore_append_skipped_faults(&TEXT(note), explore->experiment, row, language);
-    if (note[0])
-        text_printf(to, "   (%s)", note);
-}
-
-void explore_append_table(struct text *to, const struct explore *explore, enum language language)
-{
-    const struct explore_position *position = &explore->position;
-    int values[1 + EXPERIMENT_VALUES] = {EXPERIMENT_NONE};
-    int measures[1 + EXPERIMENT_MEASURES] = {EXPERIMENT_NONE},
-                     widths[1 + EXPERIMENT_MEASURES] = {0};
-    if (explore->stepper)
-        stepper_append_table(to, explore, language);
-    if (explore->stepper || position->tab == EXPERIMENT_NONE)
-        return;
-    int lines = 1 + explore_list_values(explore, values + 1);
-    int columns = 1 + explore_list_visible_metrics(explore, position->tab, measures + 1);
-    if (values[lines - 1] != EXPERIMENT_NONE && !explore_find_value_row(explore, values[lines - 1]))
-        lines--; /* It is a typed value without a number. */
-    char cells[1 + EXPERIMENT_VALUES][1 + EXPERIMENT_VISIBLE_MEASURES][EXPLORE_LABEL_BYTES];
-    for (int line = 0; line < lines; line++)
-        for (int i = 0; i < columns; i++) {
-            append_table_cell(&TEXT_CLEARED(cells[line][i]), explore, values[line], measures[i],
-                              language);
-            widths[i] = ui_max(widths[i], canvas_width(cells[line][i]));
-        }
-    for (int line = 0; line < lines; line++) {
-        bool is_chosen = values[line] == position->plan.values[position->tab];
-        text_printf(to, "%s %-*s", is_chosen ? "*" : " ", widths[0], cells[line][0]);
-        for (int i = 1; i < columns; i++)
-            text_printf(to, "%*s", widths[i] + CELL_GAP, cells[line][i]);
-        if (line > 0)
-            append_row_note(to, explore, values[line], language);
-        text_add(to, "\n");
-    }
-}
-
-void explore_append_markdown_table(struct text *to, const struct explore *explore,
-                                   enum language language)
-{
-    int values[1 + EXPERIMENT_VALUES] = {EXPERIMENT_NONE};
-    int measures[1 + EXPERIMENT_MEASURES] = {EXPERIMENT_NONE};
-    if (explore->stepper) {
-        stepper_append_markdown_table(to, explore, language);
-        return;
-    }
-    int lines = 1 + explore_list_values(explore, values + 1);
-    struct markdown_table table = {.text = to,
-                                   .numeric_columns = explore_list_visible_metrics(
-                                       explore, explore->position.tab, measures + 1)};
-    for (int line = 0; line < lines; line++) {
-        if (line > 0 && !explore_find_value_row(explore, values[line]))
-            continue;
-        for (int i = 0; i <= table.numeric_columns; i++) {
-            char buffer[EXPLORE_TEXT_BYTES] = "";
-            struct text cell = TEXT(buffer);
-            append_table_cell(&cell, explore, values[line], measures[i], language);
-            if (line > 0 && i == 0)
-                append_row_note(&cell, explore, values[line], language);
-            markdown_table_add_cell(&table, buffer);
-        }
-        markdown_table_end_row(&table);
-    }
-}
-
-void explore_append_heading(struct text *to, const struct explore *explore, enum language language)
-{
-    const struct experiment *experiment = explore->experiment;
-    const struct experiment_plan shown = explore_make_shown_plan(explore), *plan = &shown;
-    char styled[EXPLORE_TEXT_BYTES] = "";
-    struct text heading = TEXT(styled);
-    text_add(&heading, explore->position.tab == EXPERIMENT_NONE
-                           ? experiment->title.in[language]
-                           : experiment->controls[explore->position.tab].label.in[language]);
-    for (int i = 0; i < experiment->control_count; i++) {
-        if (i == explore->position.tab || plan->values[i] == experiment->defaults.values[i])
-            continue;
-        text_printf(&heading, " · %s: ", experiment->controls[i].label.in[language]);
-        explore_append_value_label(&heading, experiment, plan, i, plan->values[i], language);
-    }
-    for (int i = 0; i < plan->fault_count; i++) {
-        const struct explore_row *row = explore_get_selected_row(explore);
-        char clock[32] = "";
-        text_add(&heading, " · ");
-        if (explore_row_has_figures(row) && i < row->plan.fault_count &&
-            !bitset_contains(row->result.skipped_faults, i))
-            operation_append_label(&heading, experiment, plan, row->result.operations[i], language);
-        else
-            text_add(&heading, experiment->actions[plan->faults[i].action].label.in[language]);
-        explore_append_clock(&TEXT(clock), plan->faults[i].time_ns, language);
-        text_printf(&heading, tr(language, " at %s", "(%s)"), clock);
-    }
-    lesson_plain(to, styled, styled + heading.used);
-}
+/* --- The screen ------------------------------------------------------------------------------- */
 
 static void append_plain_caption(struct text *to, const struct explore_caption *caption)
 {
@@ -275,16 +144,27 @@ static void print_run_phases(struct model *model)
     }
 }
 
-static void append_repair_choice(struct text *to, const struct explore *explore,
-                                 enum language language)
+/* EXPERIMENT_REPAIR stands for the latest fault. Returns NULL if no repair is listed. */
+static const char *find_plain_repair_key(const struct explore *explore, int action)
 {
     const struct available_actions *available = &explore->player.available;
+    if (!available->repairs || fixes_are_listed(explore) ||
+        action == available->repair_operations[EXPERIMENT_REPAIR].action)
+        return NULL;
+    return action == EXPERIMENT_REPAIR ? explore->experiment->actions[action].key
+                                       : explore_find_repair_key(explore, action);
+}
+
+static void append_repair_choice(struct text *to, const struct explore *explore, int action,
+                                 enum language language)
+{
+    const char *key = find_plain_repair_key(explore, action);
     char label[EXPLORE_LABEL_BYTES] = "";
-    if (!available->repairs || explore_is_touring(explore))
+    if (!key || explore_is_touring(explore))
         return;
     operation_append_label(&TEXT(label), explore->experiment, &explore->position.plan,
-                           available->repair_operations[EXPERIMENT_REPAIR], language);
-    text_printf(to, "  %s  ", explore->experiment->actions[EXPERIMENT_REPAIR].key);
+                           explore->player.available.repair_operations[action], language);
+    text_printf(to, "  %s  ", key);
     lesson_plain(to, label, label + strlen(label));
     text_add(to, "\n");
 }
@@ -304,7 +184,9 @@ static void print_explore_state(struct model *model, bool list_choices)
     append_caption_and_table(&text, model);
     if (list_choices)
         append_settings_and_faults(&text, model);
-    append_repair_choice(&text, explore, model->language);
+    for (int i = EXPERIMENT_REPAIR; i >= 0; i--)
+        append_repair_choice(&text, explore, i, model->language);
+    fixes_append_plain_choices(&text, explore, model->language);
     if (explore_can_leave_tour(model)) {
         text_add(&text,
                  tr(model->language, "T: Free play (the tour is at ", "T: 자유 실험 (둘러보기 "));
@@ -325,16 +207,13 @@ void explore_print_tradeoffs(struct model *model)
 }
 
 /* No clock runs here, so a fault without a time comes where the previous run ended. */
-static void add_fault_at_run_end(struct model *model, int action)
+static void add_fault_at_run_end(struct model *model, int action, int repaired)
 {
     const struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
     uint64_t time_ns = plan_get_end_ns(explore->experiment, &next.plan);
     if (explore_get_current_picture(explore)->has_time_axis)
         time_ns = 0;
-    int repaired = action == EXPERIMENT_REPAIR
-                       ? explore->player.available.repair_operations[action].action
-                       : EXPERIMENT_NONE;
     next.plan.moment_ns = 0;
     if (time_ns <= experiment_get_run_length_ns(explore->experiment) &&
         plan_insert_fault(&next.plan, (struct experiment_fault){action, repaired, time_ns}))
@@ -370,6 +249,7 @@ static bool apply_typed_arguments(struct model *model, const char *line)
     bool valid = language_split(&command, line, 0, &error);
     next.tab = next.tab == EXPERIMENT_NONE && experiment->control_count ? 0 : next.tab;
     next.order[0] = 0;
+    next.fix_stage = FIXES_CLOSED;
     next.plan.moment_ns = 0;
     for (unsigned i = 0; valid && i < command.count; i++) {
         int control = experiment_find_control(experiment, command_word(&command, i));
@@ -425,6 +305,25 @@ bool explore_run_common_command(struct model *model, const char *line)
     return true;
 }
 
+static bool run_repair_or_load_line(struct model *model, const char *line)
+{
+    const struct explore *explore = explore_get_state(model);
+    const int by = (strcmp(line, "+") == 0) - (strcmp(line, "-") == 0);
+    if (by && fixes_find_load_offer(explore, by) != EXPERIMENT_NONE) {
+        add_fault_at_run_end(model, fixes_find_load_offer(explore, by), EXPERIMENT_NONE);
+        return true;
+    }
+    for (int i = 0; i <= EXPERIMENT_REPAIR; i++) {
+        const char *key = find_plain_repair_key(explore, i);
+        if (key && strcmp(line, key) == 0) {
+            add_fault_at_run_end(model, EXPERIMENT_REPAIR,
+                                 explore->player.available.repair_operations[i].action);
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Returns true if the state has to be printed again. */
 static bool run_explore_input_line(struct model *model, const char *line)
 {
@@ -441,20 +340,19 @@ static bool run_explore_input_line(struct model *model, const char *line)
         if (!line[0] || strcmp(line, "[") == 0)
             return true;
     }
+    if (fixes_run_plain_line(model, line) || run_repair_or_load_line(model, line))
+        return true;
     struct explore_step step = explore_get_next_step(explore);
     int action = experiment_find_action(explore->experiment, line);
     /* No clock runs here, so a scene's fault comes at the scene's own time. */
     if (!line[0] && step.kind == EXPLORE_SCENE_FAULT)
         explore_enter_scene(model, step);
     else if (!line[0] && step.kind == EXPLORE_NEXT_FAULT)
-        add_fault_at_run_end(model, step.index);
+        add_fault_at_run_end(model, step.index, EXPERIMENT_NONE);
     else if (!line[0])
         explore_press_main_button(model);
     else if (action != EXPERIMENT_NONE && explore_is_action_visible(explore, action))
-        add_fault_at_run_end(model, action);
-    else if (explore->player.available.repairs &&
-             strcmp(line, explore->experiment->actions[EXPERIMENT_REPAIR].key) == 0)
-        add_fault_at_run_end(model, EXPERIMENT_REPAIR);
+        add_fault_at_run_end(model, action, EXPERIMENT_NONE);
     else if (strcmp(line, "R") == 0)
         explore_start_over(model);
     else

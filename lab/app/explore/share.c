@@ -7,6 +7,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/arguments.h"
 #include "lab/app/explore/explore.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/sandbox_view.h"
@@ -20,6 +21,8 @@ struct experiment_plan explore_make_shown_plan(const struct explore *explore)
         return plan;
     plan.moment_ns =
         player->is_seeking && !player->is_skipping ? player->clock_ns : player->shown_ns;
+    if (fixes_are_listed(explore) && plan.moment_ns < fixes_get_time_ns(explore))
+        plan.moment_ns = fixes_get_time_ns(explore);
     plan_drop_faults_after(&plan, plan.moment_ns);
     return plan;
 }
@@ -49,8 +52,12 @@ static bool append_plan_address(struct text *to, const struct explore *explore,
         text_add(to, "&step=" TRADEOFFS_STEP);
         return true;
     }
+    if (fixes_is_choosing(explore))
+        plan.moment_ns = fixes_get_time_ns(explore);
     append_position_arguments(to, explore, plan, ',');
-    if (explore->position.tab > 0)
+    if (fixes_are_listed(explore))
+        text_add(to, "&compare=" TROUBLE_FIXES_WORD);
+    else if (explore->position.tab > 0 && !fixes_get_trouble(explore))
         text_printf(to, "&compare=%s", experiment->controls[explore->position.tab].name);
     return true;
 }
@@ -82,6 +89,8 @@ static void append_explore_file_command(struct text *to, const struct explore *e
         text_add(to, " --tradeoffs");
     else
         append_position_arguments(to, explore, explore_make_shown_plan(explore), ' ');
+    if (fixes_are_listed(explore) && !tradeoffs_is_open(explore))
+        text_add(to, " " TROUBLE_FIXES_WORD);
 }
 
 bool explore_append_link(struct text *to, const struct explore *explore)

@@ -2,6 +2,7 @@
 #include <assert.h>
 
 #include "lab/app/explore/explore.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/picture.h"
@@ -13,76 +14,15 @@ struct explore *explore_get_state(const struct model *model)
     return model_state(model, &type);
 }
 
-/* --- The rows --------------------------------------------------------------------------------- */
-
-static int make_plan_per_value(struct experiment_plan *plans, const struct explore *explore,
-                               int control, uint32_t values)
-{
-    int count = 0;
-    for (int i = 0; i < explore->experiment->controls[control].value_count; i++) {
-        if (!bitset_contains(values, i))
-            continue;
-        plans[count] = explore->position.plan;
-        plans[count++].values[control] = (uint8_t)i;
-    }
-    return count;
-}
-
-/* A tab may change the picture without a replay, so all the pictures' needs are recorded. */
-static unsigned get_picture_record_flags(const struct explore *explore)
-{
-    unsigned record_flags =
-        explore->tour ? picture_named(explore->tour->view)->required_records : 0;
-    for (int i = 0; i < explore->experiment->view_count; i++)
-        record_flags |= picture_named(explore->experiment->views[i].name)->required_records;
-    return record_flags;
-}
-
-/* A picture with a time axis needs the length of that axis in advance, from a finished run. */
-static void update_clip_length(struct explore *explore)
-{
-    const struct explore_row *row = explore_rows_find(&explore->rows, &explore->position.plan);
-    explore->player.clip_ns = 0;
-    if (explore->player.is_clip && row && row->state == EXPLORE_ROW_DONE)
-        explore->player.clip_ns = row->last_request_ns ? row->last_request_ns : row->end_ns;
-}
-
-void explore_request_rows(struct explore *explore)
-{
-    if (tradeoffs_is_open(explore)) {
-        /* The table's runs need the memory of the other rows. */
-        if (explore->is_live)
-            player_set_plans(&explore->player, explore->experiment, &explore->position.plan, 1,
-                             get_picture_record_flags(explore));
-        tradeoffs_request_rows(explore);
-        return;
-    }
-    const struct experiment_stop *stop = explore_get_tour_stop(explore);
-    struct experiment_plan plans[EXPLORE_REQUESTED_ROWS] = {explore->position.plan};
-    int tab = explore->is_preview ? EXPERIMENT_NONE : explore->position.tab, count = 1;
-    /* A stop's sentence may quote the rows of its setting, whichever tab is selected. */
-    if (tab != EXPERIMENT_NONE && stop && stop->tab != EXPERIMENT_NONE)
-        count += make_plan_per_value(plans + count, explore, stop->tab,
-                                     stop->revealed.values[stop->tab]);
-    /* The rows that a tour has not reached yet run too, so that they appear at once. */
-    if (tab != EXPERIMENT_NONE)
-        count += make_plan_per_value(
-            plans + count, explore, tab,
-            ~(uint32_t)(explore->hidden.values[tab] | explore->experiment->unlisted.values[tab]));
-    if (explore->is_live) {
-        explore->player.is_clip = explore_get_current_picture(explore)->has_time_axis;
-        player_set_plans(&explore->player, explore->experiment, plans, count,
-                         get_picture_record_flags(explore));
-        count = explore->player.is_clip;
-    }
-    explore_rows_request(&explore->rows, explore->experiment, plans, count);
-    update_clip_length(explore);
-}
-
 /* --- Moving ----------------------------------------------------------------------------------- */
 
 static void ensure_visible_tab_selected(struct explore *explore)
 {
+    fixes_update_stage(&explore->position, explore->experiment);
+    if (explore->position.fix_stage != FIXES_CLOSED) {
+        explore->position.tab = ui_max(explore->position.tab, 0);
+        return;
+    }
     int tabs[EXPERIMENT_CONTROLS], count = explore_list_tabs(explore, tabs);
     for (int i = 0; i < count; i++)
         if (tabs[i] == explore->position.tab)
@@ -138,12 +78,14 @@ static void apply_explore_state(struct model *model, const struct explore_positi
         apply_state_to_rows(model, position, keeps_clock);
 }
 
+/* fixes_update_stage() corrects the stage of a stop whose plan does not end with a fix. */
 static struct explore_position get_tour_stop_position(const struct explore *explore, int stop)
 {
     assert(explore->tour && stop >= 0 && stop < explore->tour->stop_count);
     return (struct explore_position){.plan = explore->tour->stops[stop].plan,
                                      .tab = explore->tour->stops[stop].tab,
-                                     .stop = stop};
+                                     .stop = stop,
+                                     .fix_stage = FIXES_COMPARING};
 }
 
 static void push_undo_position(struct explore *explore)
@@ -178,6 +120,11 @@ void explore_move_to_position(struct model *model, const struct explore_position
 void explore_choose_row(struct model *model, const struct explore_position *position)
 {
     move_with_undo(model, position, true);
+}
+
+void explore_replace_position(struct model *model, const struct explore_position *position)
+{
+    apply_explore_state(model, position, true);
 }
 
 static void move_to_value(struct model *model, int value, bool keeps_clock)
@@ -248,7 +195,7 @@ void explore_start_over(struct model *model)
 void explore_undo(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
-    if (!explore->undo_count)
+    if (fixes_undo(model) || !explore->undo_count)
         return;
     const struct explore_position previous = explore->undo[--explore->undo_count];
     bool keeps_clock = plan_has_same_faults(&previous.plan, &explore->position.plan) &&
@@ -396,6 +343,7 @@ void explore_switch_experiment(struct explore *explore, struct experiment *exper
         explore->hidden = explore->parent_view.hidden;
     }
     explore->undo_count = 0;
+    memset(explore->visited_values, 0, sizeof explore->visited_values);
     explore->selected = 0;
     ensure_visible_tab_selected(explore);
     restore_runs(explore);
@@ -469,6 +417,8 @@ static void advance_explore_clock(struct model *model, uint64_t elapsed_ns)
         model->redraw |= stepper_advance_autoplay(explore, elapsed_ns);
         return;
     }
+    if (explore->player.is_playing)
+        explore->player.pause_ns = min_u64(explore->player.pause_ns, fixes_get_end_ns(explore));
     /* An outage would otherwise pass unseen behind the help. */
     if (model->overlay == OVERLAY_NONE)
         model->redraw |= player_advance_clock(&explore->player, elapsed_ns);
@@ -489,7 +439,7 @@ static bool run_simulation_slice(struct model *model)
         return explore_is_computing(explore);
     }
     if (explore_rows_run_slice(&explore->rows))
-        update_clip_length(explore);
+        explore_update_clip_length(explore);
     else
         model->redraw |= player_simulate_slice(&explore->player);
     return player_has_work(&explore->player) || explore_rows_are_pending(&explore->rows);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "lab/app/explore/explore.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/numbers/figures.h"
@@ -55,6 +56,10 @@ void explore_append_measure(struct text *to, const struct experiment *experiment
                             enum language language)
 {
     char figure[EXPLORE_LABEL_BYTES] = "";
+    if (explore_row_has_figures(row) && measure->is_verdict) {
+        fixes_append_verdict(to, &row->result.fix, language);
+        return;
+    }
     if (explore_row_has_figures(row) && experiment_result_is_replaced(&row->result, measure)) {
         text_add(to, measure->replacement.in[language]);
         return;
@@ -109,6 +114,35 @@ void explore_append_value_label(struct text *to, const struct experiment *experi
     else
         text_printf(to, "%s%s", entry->is_typed ? GROUPED((uint64_t)number) : "",
                     entry->label.in[language]);
+}
+
+void explore_append_row_label(struct text *to, const struct explore *explore, int value,
+                              enum language language)
+{
+    const struct experiment *experiment = explore->experiment;
+    const struct experiment_plan *plan = &explore->position.plan;
+    const struct experiment_trouble *trouble = fixes_get_trouble(explore);
+    if (!trouble) {
+        explore_append_value_label(to, experiment, plan, explore->position.tab, value, language);
+        return;
+    }
+    /* The responses share their past, so they also share their roles. */
+    const struct explore_row *row = explore_get_selected_row(explore);
+    struct plan_operation fix = {.action = trouble->responses[value]};
+    if (row)
+        fix.roles = row->result.operations[trouble_find_latest_fix(experiment, plan)].roles;
+    operation_append_label(to, experiment, plan, fix, language);
+}
+
+void explore_append_table_title(struct text *to, const struct explore *explore,
+                                enum language language)
+{
+    if (fixes_get_trouble(explore))
+        fixes_append_heading(to, explore, language);
+    else if (explore->position.tab == EXPERIMENT_NONE)
+        text_add(to, explore->experiment->title.in[language]);
+    else
+        text_add(to, explore->experiment->controls[explore->position.tab].label.in[language]);
 }
 
 void explore_append_skipped_faults(struct text *to, const struct experiment *experiment,
@@ -189,6 +223,9 @@ void explore_append_step_label(struct text *to, const struct explore *explore,
         if (explore->position.plan.fault_count || experiment->scenes[step.index].plan.fault_count)
             text_add(to, tr(language, "Replay: ", "다시 실행: "));
         text_add(to, experiment->scenes[step.index].button.in[language]);
+        break;
+    case EXPLORE_FIX_STEP:
+        text_add(to, fixes_get_step_label(step.index, language));
         break;
     case EXPLORE_SKIP_TO_RESULT:
         text_add(to, tr(language, "Skip to the result", "결과로 건너뛰기"));

@@ -8,6 +8,7 @@
 #include "lab/course/experiment/build_race.h"
 #include "lab/course/experiment/check_captions.h"
 #include "lab/course/experiment/tour.h"
+#include "lab/course/experiment/trouble.h"
 #include "lab/course/experiment/warnings.h"
 #include "lab/course/lesson/reading.h"
 #include "lab/search/interleavings/order_search.h"
@@ -465,6 +466,7 @@ static uint32_t check_experiment(struct experiment_check *check,
         experiment_check_comparisons(experiment, report_comparison_mistake,
                                      report_mistake_or_warning, check);
     if (can_run && !tour && !experiment_is_stepper(experiment)) {
+        trouble_check_all(experiment, report_comparison_mistake, check);
         captions_check_conditions(&check->captions);
         captions_sweep_states(&check->captions, check->state_count);
     }

@@ -12,7 +12,8 @@
 /* The limits for one screen. */
 #define EXPERIMENT_VISIBLE_CONTROLS 5
 #define EXPERIMENT_LISTED_VALUES    6
-#define EXPERIMENT_VISIBLE_ACTIONS  6
+#define EXPERIMENT_VISIBLE_ACTIONS  6 /* A stepper has no more moves. */
+#define EXPERIMENT_MENU_ACTIONS     10
 #define EXPERIMENT_VISIBLE_MEASURES 3
 
 /* The limits for one file. A set of values fits into a byte, and a set of probes into a
@@ -41,6 +42,9 @@
 #define EXPERIMENT_PLOTS         12
 #define EXPERIMENT_ROLES         32
 #define EXPERIMENT_QUESTIONS     8
+#define EXPERIMENT_TROUBLES      3
+#define EXPERIMENT_RESPONSES     5 /* The maximum per trouble, including "Do nothing". */
+#define EXPERIMENT_FIX_CAPTIONS  16
 #define EXPERIMENT_FAULTS        24 /* The maximum per run, including repairs. */
 
 /* The action index that marks a repair in a plan. */
@@ -48,6 +52,10 @@
 
 /* In a set of last actions, this plus an action's index denotes the repair of that action. */
 #define EXPERIMENT_REPAIR_OF (EXPERIMENT_REPAIR + 1)
+
+/* Fixes and load levels are actions with names instead of keys. Their indexes start here. */
+#define EXPERIMENT_FIRST_NAMED (EXPERIMENT_REPAIR + 1)
+#define EXPERIMENT_ALL_ACTIONS 32
 
 #define EXPERIMENT_NONE      (-1)
 #define EXPERIMENT_NO_NUMBER INT64_MIN
@@ -134,6 +142,7 @@ struct experiment_guard {
 };
 
 struct experiment_action {
+    enum { ACTION_FAULT, ACTION_FIX, ACTION_LOAD } kind;
     char key[2];
     struct words label;        /* The label with each role replaced by its default name. */
     struct words role_label;   /* The label with its {ROLE} placeholders. */
@@ -144,6 +153,13 @@ struct experiment_action {
     bool once;     /* The action cannot be repeated until it is repaired. */
     /* At least one of its commands is a fault, which is not true of a promotion, for example. */
     bool is_harmful;
+    /* Only fixes and load levels have the next six members. */
+    const char *name;
+    int trouble;
+    struct experiment_guard guard;
+    uint32_t replaced_actions; /* Its `repairs=` or `like=`. */
+    bool is_inaction;          /* It is a trouble's "Do nothing". */
+    bool is_default;           /* The world starts at this load level. */
     /* In a stepper, an action is a move. These members are as in struct race_move. */
     int during;
     struct experiment_condition condition;
@@ -229,6 +245,8 @@ struct experiment_measure {
     struct words
         replacement; /* It is shown instead of the value while its guard holds, or is NULL. */
     struct experiment_guard replacement_guard;
+    bool is_of_trouble; /* Only a table of fixes has this column. */
+    bool is_verdict;    /* The column shows whether the fix worked, instead of its probe. */
 };
 
 /* A `warm-up` or `settle` line that applies only to some plans. */
@@ -262,6 +280,28 @@ struct experiment_headline {
     bool after_any;        /* The run may have other faults too, and in any order. */
     uint32_t last_actions; /* Its `last=`, which may include EXPERIMENT_REPAIR. */
     struct experiment_guard guard;
+    uint32_t line;
+};
+
+/* A state of the system in which "Fix it now" offers responses. See trouble.h. */
+struct experiment_trouble {
+    const char *name;
+    struct words label;
+    struct experiment_filter when;
+    struct experiment_guard guard, goal;
+    uint64_t window_ns, hold_ns;  /* The goal must hold for the last `hold_ns` of the window. */
+    struct experiment_plan story; /* A run that is in this trouble at its moment. */
+    int story_tab;
+    enum plot_slot chart;                /* PLOT_CHARTS if the file names none. */
+    int responses[EXPERIMENT_RESPONSES]; /* Actions, of which the first does nothing. */
+    struct fix_caption {
+        int action;
+        bool works;
+        struct experiment_guard guard;
+        struct experiment_text text;
+    } captions[EXPERIMENT_FIX_CAPTIONS];
+    int measures[EXPERIMENT_VISIBLE_MEASURES]; /* The first is the verdict. */
+    int response_count, caption_count, measure_count;
     uint32_t line;
 };
 
@@ -337,7 +377,9 @@ struct experiment {
     struct words title;
     const char *world; /* The lines that build the system. All others are blank. */
     struct experiment_control controls[EXPERIMENT_CONTROLS];
-    struct experiment_action actions[EXPERIMENT_REPAIR + 1];
+    struct experiment_action actions[EXPERIMENT_ALL_ACTIONS];
+    struct experiment_trouble troubles[EXPERIMENT_TROUBLES];
+    int named_action_count, trouble_count;
     struct experiment_commands commands[EXPERIMENT_COMMAND_LINES];
     struct experiment_probe probes[EXPERIMENT_PROBES];
     struct experiment_condition conditions[EXPERIMENT_CONDITIONS];
@@ -400,6 +442,11 @@ static inline bool experiment_is_stepper(const struct experiment *experiment)
     return experiment->request_count > 0;
 }
 
+static inline bool experiment_is_fix(const struct experiment *experiment, int action)
+{
+    return experiment->actions[action].kind == ACTION_FIX;
+}
+
 /* --- Reading (read.c) ------------------------------------------------------------------------- */
 
 /* Parses a file's text. Its world ends at the first `run`, or after `world_bytes` if that is
@@ -421,6 +468,7 @@ void experiment_free(struct experiment *experiment);
 int experiment_find_control(const struct experiment *experiment, const char *name);
 int experiment_find_value(const struct experiment_control *control, const char *name);
 int experiment_find_action(const struct experiment *experiment, const char *key);
+int experiment_find_named_action(const struct experiment *experiment, const char *name);
 int experiment_find_measured_metric(const struct experiment *experiment, const char *metric);
 const struct experiment_tour *experiment_find_tour(const struct experiment *experiment,
                                                    const char *name);

@@ -47,11 +47,22 @@ bool loader_read_line(struct experiment_loader *loader);
 /* Checks that the last control has values, and applies its `default=`. */
 bool loader_finish_control(struct experiment_loader *loader);
 
+/* Makes the rest of the line the commands of this action, which `also` may continue. */
+bool loader_read_action_commands(struct experiment_loader *loader, int action);
+
+/* --- Troubles, fixes and load levels (read_trouble.c) ----------------------------------------- */
+
+bool loader_read_trouble_line(struct experiment_loader *loader);
+bool loader_read_load_level(struct experiment_loader *loader);
+/* Checks that the troubles and the load levels are complete. */
+bool loader_finish_named_actions(struct experiment_loader *loader);
+
 /* --- Display lines (read_display.c) ----------------------------------------------------------- */
 
 bool loader_read_measure(struct experiment_loader *loader);
 bool loader_read_strip(struct experiment_loader *loader);
 bool loader_read_plot(struct experiment_loader *loader);
+bool loader_read_chart_name(struct experiment_loader *loader, enum plot_slot *slot);
 bool loader_read_view(struct experiment_loader *loader);
 bool loader_read_headline(struct experiment_loader *loader);
 bool loader_read_phase(struct experiment_loader *loader);
@@ -125,6 +136,8 @@ bool loader_read_changes(struct experiment_loader *loader, struct experiment_pla
 
 /* --- Time (read_time.c) ----------------------------------------------------------------------- */
 
+bool loader_parse_duration(struct experiment_loader *loader, const char *word, uint64_t min_ns,
+                           uint64_t *time_ns);
 bool loader_read_warm_up(struct experiment_loader *loader);
 bool loader_read_settle(struct experiment_loader *loader);
 bool loader_read_length(struct experiment_loader *loader);

@@ -137,10 +137,18 @@ uint64_t plan_get_last_fault_ns(const struct experiment_plan *plan)
     return plan->fault_count ? plan->faults[plan->fault_count - 1].time_ns : 0;
 }
 
+bool plan_ends_with_fix(const struct experiment *experiment, const struct experiment_plan *plan)
+{
+    return plan->fault_count &&
+           experiment_is_fix(experiment, plan->faults[plan->fault_count - 1].action);
+}
+
 bool plan_matches_last_action(uint32_t last_actions, const struct experiment_fault *last)
 {
     if (!last)
         return bitset_contains(last_actions, EXPERIMENT_ACTIONS);
+    if (last->action >= EXPERIMENT_FIRST_NAMED)
+        return false;
     return bitset_contains(last_actions, last->action) ||
            (last->repaired != EXPERIMENT_NONE &&
             bitset_contains(last_actions, EXPERIMENT_REPAIR_OF + last->repaired));
@@ -151,6 +159,8 @@ static uint64_t find_timing_ns(const struct experiment *experiment,
 {
     const struct experiment_fault *last =
         plan->fault_count ? &plan->faults[plan->fault_count - 1] : NULL;
+    if (!is_warm_up && last && experiment_is_fix(experiment, last->action))
+        return experiment->troubles[experiment->actions[last->action].trouble].window_ns;
     for (int i = experiment->timing_count; i-- > 0;) {
         const struct experiment_timing *timing = &experiment->timings[i];
         if (timing->is_warm_up == is_warm_up &&
@@ -181,7 +191,8 @@ uint64_t plan_get_end_ns(const struct experiment *experiment, const struct exper
     uint64_t settle_ns = plan_get_settle_ns(experiment, plan);
     /* An early command, such as one that starts the load, already has enough time to show its
      * effect. */
-    if (experiment->last_scheduled_ns > from_ns + settle_ns / 2)
+    if (experiment->last_scheduled_ns > from_ns + settle_ns / 2 &&
+        !plan_ends_with_fix(experiment, plan))
         from_ns = experiment->last_scheduled_ns;
     return from_ns + settle_ns;
 }
@@ -307,6 +318,9 @@ bool plan_parse_moment(const struct experiment *experiment, struct experiment_pl
 static bool parse_fault_key(const struct experiment *experiment, const char *key,
                             struct experiment_fault *fault, struct error *error)
 {
+    fault->action = experiment_find_named_action(experiment, key);
+    if (fault->action != EXPERIMENT_NONE)
+        return true;
     if ((key[0] == 'r' || key[0] == experiment->actions[EXPERIMENT_REPAIR].key[0]) &&
         experiment_find_action(experiment, key) == EXPERIMENT_NONE) {
         fault->action = EXPERIMENT_REPAIR;
@@ -315,7 +329,13 @@ static bool parse_fault_key(const struct experiment *experiment, const char *key
             return true;
     }
     fault->action = plan_parse_action_key(experiment, key, error);
-    return fault->action != EXPERIMENT_NONE;
+    if (fault->action != EXPERIMENT_NONE)
+        return true;
+    struct text choices = {error->arguments[1], sizeof error->arguments[1],
+                           strlen(error->arguments[1]), false};
+    for (int i = 0; i < experiment->named_action_count; i++)
+        text_printf(&choices, ", %s", experiment->actions[EXPERIMENT_FIRST_NAMED + i].name);
+    return false;
 }
 
 static bool parse_and_add_fault(const struct experiment *experiment, struct experiment_plan *plan,
@@ -378,7 +398,11 @@ void plan_append_settings(struct text *to, const struct experiment *experiment,
 void plan_append_fault_key(struct text *to, const struct experiment *experiment,
                            const struct experiment_fault *fault)
 {
-    text_add(to, fault->action == EXPERIMENT_REPAIR ? "r" : experiment->actions[fault->action].key);
+    const struct experiment_action *action = &experiment->actions[fault->action];
+    if (action->name)
+        text_add(to, action->name);
+    else
+        text_add(to, fault->action == EXPERIMENT_REPAIR ? "r" : action->key);
     if (fault->repaired != EXPERIMENT_NONE)
         text_add(to, experiment->actions[fault->repaired].key);
 }

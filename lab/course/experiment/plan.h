@@ -36,6 +36,7 @@ bool plan_insert_fault(struct experiment_plan *plan, struct experiment_fault fau
 bool plan_add_fault(struct experiment_plan *plan, int action, uint64_t time_ns);
 void plan_drop_faults_after(struct experiment_plan *plan, uint64_t time_ns);
 uint64_t plan_get_last_fault_ns(const struct experiment_plan *plan); /* 0 if there is no fault. */
+bool plan_ends_with_fix(const struct experiment *experiment, const struct experiment_plan *plan);
 /* `last` is NULL for a run without faults. */
 bool plan_matches_last_action(uint32_t last_actions, const struct experiment_fault *last);
 uint64_t plan_get_warm_up_ns(const struct experiment *experiment,

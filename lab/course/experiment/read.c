@@ -43,6 +43,14 @@ int experiment_find_action(const struct experiment *experiment, const char *key)
     return EXPERIMENT_NONE;
 }
 
+int experiment_find_named_action(const struct experiment *experiment, const char *name)
+{
+    for (int i = 0; i < experiment->named_action_count; i++)
+        if (strcmp(experiment->actions[EXPERIMENT_FIRST_NAMED + i].name, name) == 0)
+            return EXPERIMENT_FIRST_NAMED + i;
+    return EXPERIMENT_NONE;
+}
+
 int experiment_find_measured_metric(const struct experiment *experiment, const char *metric)
 {
     for (int i = 0; i < experiment->probe_count; i++)
@@ -112,15 +120,14 @@ static int count_max_visible_items(const struct experiment *experiment, int cont
     return count;
 }
 
-static bool has_too_many_visible_actions(const struct experiment *experiment)
+static bool has_too_many_visible_actions(const struct experiment *experiment, int max)
 {
     for (int tab = 0; tab < EXPERIMENT_CONTROLS; tab++) {
         uint32_t actions = 0;
         for (int i = 0; i < experiment->action_count; i++)
             if (experiment_lists_action(experiment, i, tab))
                 actions |= bitset_of(i);
-        if (actions && count_max_visible_items(experiment, EXPERIMENT_NONE, 0, actions, 0) >
-                           EXPERIMENT_VISIBLE_ACTIONS)
+        if (actions && count_max_visible_items(experiment, EXPERIMENT_NONE, 0, actions, 0) > max)
             return true;
     }
     return false;
@@ -143,7 +150,8 @@ uint64_t experiment_get_run_length_ns(const struct experiment *experiment)
 static bool validate_parsed_experiment(struct experiment_loader *loader)
 {
     const struct experiment *experiment = loader->experiment;
-    if (!loader_finish_control(loader) || !loader_finish_tour(loader))
+    if (!loader_finish_control(loader) || !loader_finish_named_actions(loader) ||
+        !loader_finish_tour(loader))
         return false;
     if (loader->stepper_line && loader->plans_line) {
         error_set(&loader->error, ERROR_EXPLORE_NOT_IN_RACE, 0, NULL);
@@ -165,9 +173,10 @@ static bool validate_parsed_experiment(struct experiment_loader *loader)
         return loader_fail_at_line(loader,
                                    experiment->controls[experiment->control_count - 1].line);
     }
-    if (has_too_many_visible_actions(experiment)) {
+    int max_actions = loader->stepper_line ? EXPERIMENT_VISIBLE_ACTIONS : EXPERIMENT_MENU_ACTIONS;
+    if (has_too_many_visible_actions(experiment, max_actions)) {
         error_set(&loader->error, ERROR_EXPLORE_VISIBLE, 0, "action",
-                  GROUPED(EXPERIMENT_VISIBLE_ACTIONS));
+                  GROUPED((uint64_t)max_actions));
         return loader_fail_at_line(loader, experiment->actions[experiment->action_count - 1].line);
     }
     if (experiment->length_ns <= find_max_warm_up_ns(experiment)) {
@@ -217,7 +226,9 @@ static char *find_long_line_split_point(struct experiment_loader *loader, char *
         for (unsigned i = 0; fits && i < command.count; i++)
             fits = command.words[i].quoted ||
                    !word_listed(command_word(&command, i), "at after every");
-        if (!fits || !word_listed(command_word(&command, 0), "value action action-repair also") ||
+        if (!fits ||
+            !word_listed(command_word(&command, 0),
+                         "value action action-repair action-load trouble also") ||
             (word_listed(command_word(&command, 0), "also") && command_value_of(&command, "when")))
             break;
         loader->command = command;

@@ -100,16 +100,22 @@ bool loader_read_strip(struct experiment_loader *loader)
     return read_plot_for_slot(loader, PLOT_STRIP);
 }
 
-bool loader_read_plot(struct experiment_loader *loader)
+bool loader_read_chart_name(struct experiment_loader *loader, enum plot_slot *slot)
 {
     static const char *const names[PLOT_CHARTS] = {"lost", "latency", "capacity"};
     const char *name;
     if (!loader_read_word(loader, &name))
         return false;
-    for (enum plot_slot slot = 0; slot < PLOT_CHARTS; slot++)
-        if (strcmp(name, names[slot]) == 0)
-            return read_plot_for_slot(loader, slot);
+    for (*slot = 0; *slot < PLOT_CHARTS; ++*slot)
+        if (strcmp(name, names[*slot]) == 0)
+            return true;
     return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, name, "lost, latency, capacity");
+}
+
+bool loader_read_plot(struct experiment_loader *loader)
+{
+    enum plot_slot slot = PLOT_LOST;
+    return loader_read_chart_name(loader, &slot) && read_plot_for_slot(loader, slot);
 }
 
 bool loader_read_view(struct experiment_loader *loader)

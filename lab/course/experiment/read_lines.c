@@ -266,6 +266,15 @@ static void name_default_roles(struct experiment_loader *loader, struct experime
     }
 }
 
+bool loader_read_action_commands(struct experiment_loader *loader, int action)
+{
+    struct experiment_action *owner = &loader->experiment->actions[action];
+    name_default_roles(loader, owner);
+    loader->owner = (struct experiment_commands){
+        .control = EXPERIMENT_NONE, .value = EXPERIMENT_NONE, .action = action};
+    return read_trailing_commands(loader, &(struct experiment_filter){0}, !owner->wait_ns);
+}
+
 static bool read_action_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
@@ -287,7 +296,6 @@ static bool read_action_line(struct experiment_loader *loader)
         experiment->actions[EXPERIMENT_REPAIR].key[0] = 'F';
     if (!loader_read_label(loader, &action.role_label))
         return false;
-    name_default_roles(loader, &action);
     for (;;) {
         if (!loader_read_move_options(loader, &action))
             return false;
@@ -310,15 +318,14 @@ static bool read_action_line(struct experiment_loader *loader)
             break;
         }
     }
-    loader->owner = (struct experiment_commands){
-        .control = EXPERIMENT_NONE, .value = EXPERIMENT_NONE, .action = experiment->action_count};
-    experiment->actions[experiment->action_count++] = action;
-    return read_trailing_commands(loader, &(struct experiment_filter){0}, !action.wait_ns);
+    experiment->actions[experiment->action_count] = action;
+    return loader_read_action_commands(loader, experiment->action_count++);
 }
 
 static bool read_repair_line(struct experiment_loader *loader)
 {
-    if (loader->owner.action == EXPERIMENT_NONE || loader->owner.is_repair)
+    if (loader->owner.action == EXPERIMENT_NONE || loader->owner.is_repair ||
+        loader->owner.action >= EXPERIMENT_FIRST_NAMED)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "action-repair", "action");
     loader->owner.is_repair = true;
     return loader_read_label(loader,
@@ -366,20 +373,35 @@ bool loader_read_line(struct experiment_loader *loader)
     static const struct {
         const char *name;
         bool (*read)(struct experiment_loader *loader);
-    } parsers[] = {{"view", loader_read_view},           {"field", check_field_line},
-                   {"control", read_control_line},       {"value", read_named_value_line},
-                   {"typed", read_typed_value_line},     {"also", read_also_line},
-                   {"action", read_action_line},         {"action-repair", read_repair_line},
-                   {"action-role", read_role_line},      {"plot", loader_read_plot},
-                   {"phase", loader_read_phase},         {"measure", loader_read_measure},
-                   {"strip", loader_read_strip},         {"headline", loader_read_headline},
-                   {"warm-up", loader_read_warm_up},     {"settle", loader_read_settle},
-                   {"length", loader_read_length},       {"speed", loader_read_speed},
-                   {"moment", loader_read_moment},       {"until", loader_read_until},
-                   {"scene", loader_read_scene},         {"tradeoffs", loader_read_tradeoffs_line},
-                   {"tour", loader_read_tour_line},      {"request", loader_read_request},
-                   {"invariant", loader_read_invariant}, {"value-column", loader_read_value_column},
-                   {"no-stalls", loader_read_no_stalls}};
+    } parsers[] = {{"view", loader_read_view},
+                   {"field", check_field_line},
+                   {"control", read_control_line},
+                   {"value", read_named_value_line},
+                   {"typed", read_typed_value_line},
+                   {"also", read_also_line},
+                   {"action", read_action_line},
+                   {"action-repair", read_repair_line},
+                   {"action-role", read_role_line},
+                   {"plot", loader_read_plot},
+                   {"phase", loader_read_phase},
+                   {"measure", loader_read_measure},
+                   {"strip", loader_read_strip},
+                   {"headline", loader_read_headline},
+                   {"warm-up", loader_read_warm_up},
+                   {"settle", loader_read_settle},
+                   {"length", loader_read_length},
+                   {"speed", loader_read_speed},
+                   {"moment", loader_read_moment},
+                   {"until", loader_read_until},
+                   {"scene", loader_read_scene},
+                   {"tradeoffs", loader_read_tradeoffs_line},
+                   {"tour", loader_read_tour_line},
+                   {"request", loader_read_request},
+                   {"invariant", loader_read_invariant},
+                   {"value-column", loader_read_value_column},
+                   {"no-stalls", loader_read_no_stalls},
+                   {"trouble", loader_read_trouble_line},
+                   {"action-load", loader_read_load_level}};
     const char *name = command_word(&loader->command, 0);
     size_t index = 0;
     while (strcmp(parsers[index].name, name) != 0) {
@@ -394,7 +416,7 @@ bool loader_read_line(struct experiment_loader *loader)
     if (loader->plans_line && word_listed(name, "control measure"))
         return loader_fail_with_error(loader, ERROR_EXPLORE_TOO_LATE, name,
                                       GROUPED(loader->plans_line));
-    if (!loader->plans_line && word_listed(name, "scene tradeoffs"))
+    if (!loader->plans_line && word_listed(name, "scene tradeoffs trouble"))
         loader->plans_line = loader->command.line;
     if (word_listed(name, "request invariant value-column no-stalls"))
         loader->stepper_line = loader->command.line;

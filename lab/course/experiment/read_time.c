@@ -6,8 +6,8 @@
 
 #define MAX_TIME_NS (3600 * SECOND_NS)
 
-static bool parse_duration_argument(struct experiment_loader *loader, const char *word,
-                                    uint64_t min_ns, uint64_t *time_ns)
+bool loader_parse_duration(struct experiment_loader *loader, const char *word, uint64_t min_ns,
+                           uint64_t *time_ns)
 {
     if (!value_parse(word, UNIT_DURATION, NULL, time_ns, &loader->error))
         return loader_fail_at_last_word(loader);
@@ -21,8 +21,7 @@ static bool read_duration_argument(struct experiment_loader *loader, uint64_t mi
                                    uint64_t *time_ns)
 {
     const char *word;
-    return loader_read_word(loader, &word) &&
-           parse_duration_argument(loader, word, min_ns, time_ns);
+    return loader_read_word(loader, &word) && loader_parse_duration(loader, word, min_ns, time_ns);
 }
 
 static int parse_last_action(struct experiment_loader *loader, const char *key)
@@ -112,7 +111,7 @@ bool loader_parse_moment(struct experiment_loader *loader, const char *word, uin
     bool is_recovery = strcmp(word, "recovery") == 0;
     *moment_ns = is_recovery ? EXPERIMENT_MOMENT_RECOVERY : EXPERIMENT_MOMENT_END;
     return is_recovery || strcmp(word, "end") == 0 ||
-           parse_duration_argument(loader, word, 0, moment_ns);
+           loader_parse_duration(loader, word, 0, moment_ns);
 }
 
 bool loader_read_moment(struct experiment_loader *loader)

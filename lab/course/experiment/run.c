@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/course/experiment/trouble.h"
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/snapshot/status.h"
 #include "sim/client/downtime.h"
@@ -72,7 +73,7 @@ bool experiment_needs_warm_mark(const struct experiment *experiment,
 
 bool experiment_run_apply_action_unchecked(struct experiment_run *run, int action)
 {
-    assert(action >= 0 && action < run->experiment->action_count);
+    assert(action >= 0 && action < EXPERIMENT_ALL_ACTIONS);
     return run_operation_commands(run, experiment_run_resolve_action(run, action));
 }
 
@@ -130,6 +131,12 @@ static void apply_next_fault(struct experiment_run *run)
     } else {
         operation = experiment_run_resolve_action(run, fault->action);
         is_possible = experiment_run_allows_action(run, fault->action);
+    }
+    if (experiment_is_fix(run->experiment, fault->action)) {
+        run->result.fix = (struct fix_judgment){.verdict = is_possible ? FIX_PENDING : FIX_SKIPPED,
+                                                .action = fault->action,
+                                                .time_ns = fault->time_ns};
+        run->next_judgment_ns = fault->time_ns + TROUBLE_POLL_NS;
     }
     if (is_possible) {
         reset_damage_baseline(run);
@@ -194,10 +201,19 @@ bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint6
         uint64_t fault_ns = fault ? fault->time_ns : TIME_NEVER;
         uint64_t warm_ns =
             run->is_warm ? TIME_NEVER : plan_get_warm_up_ns(run->experiment, &run->plan);
-        uint64_t stop_ns = min_u64(until_ns, min_u64(fault_ns, warm_ns));
+        uint64_t judgment_ns =
+            run->result.fix.verdict == FIX_PENDING ? run->next_judgment_ns : TIME_NEVER;
+        uint64_t stop_ns = min_u64(min_u64(until_ns, judgment_ns), min_u64(fault_ns, warm_ns));
         assert(fault_ns >= session_now(run->session));
         if (!advance_session_to_time(run, stop_ns, max_events))
             return false;
+        if (!run->result.error.id && stop_ns == judgment_ns) {
+            trouble_judge_fix(run);
+            /* Each second would otherwise get a new budget of events. */
+            if (max_events && stop_ns < until_ns)
+                return false;
+            continue;
+        }
         if (run->result.error.id || (stop_ns != warm_ns && stop_ns != fault_ns))
             break;
         if (stop_ns == warm_ns) {
@@ -228,7 +244,7 @@ bool experiment_run_meets_guard(const struct experiment_run *run,
 bool experiment_run_has_reached_ending(const struct experiment_run *run)
 {
     const struct experiment *experiment = run->experiment;
-    for (int i = 0; i < experiment->ending_count; i++)
+    for (int i = 0; run->result.fix.verdict != FIX_PENDING && i < experiment->ending_count; i++)
         if (plan_meets_filter(experiment, &run->plan, EXPERIMENT_NONE,
                               &experiment->endings[i].when) &&
             experiment_run_meets_condition(run, experiment->endings[i].condition))

@@ -25,6 +25,23 @@ struct experiment_stall {
     uint64_t requests, oldest_ns; /* Both are 0 if no client has such requests. */
 };
 
+/* How the latest fix has fared. See trouble.h. */
+struct fix_judgment {
+    enum fix_verdict {
+        FIX_ABSENT,
+        FIX_PENDING,
+        FIX_SKIPPED,
+        FIX_WORKED,
+        FIX_FAILED,
+        FIX_RELAPSED,
+        FIX_UNPROVEN /* The goal holds at the end, but has not held for long enough. */
+    } verdict;
+    int action;
+    uint64_t time_ns;
+    uint64_t recovery_ns; /* The goal has held since this long after the fix, or 0. */
+    bool has_relapsed;
+};
+
 struct experiment_result {
     struct value values[EXPERIMENT_PROBES];
     uint64_t known_probes;                  /* The probes that have a value. */
@@ -37,6 +54,7 @@ struct experiment_result {
     struct plan_operation operations[EXPERIMENT_FAULTS];
     /* Their difference is the damage that the latest fault caused. */
     struct experiment_damage damage, baseline;
+    struct fix_judgment fix;
     struct experiment_stall stall; /* It is measured only in a user's experiment. */
     /* For a capacity search, only the next three members are set. */
     struct capacity_tuning tuning; /* Its changes are a set of controls. */
@@ -51,7 +69,8 @@ struct experiment_run {
     int next_fault;
     uint32_t unrepaired; /* The faults that have happened, and that no repair has undone. */
     bool is_warm;
-    uint64_t polled_ns; /* When the `until` lines were last evaluated. */
+    uint64_t next_judgment_ns; /* When the goal of a pending fix is read next. */
+    uint64_t polled_ns;        /* When the `until` lines were last evaluated. */
     struct experiment_result result;
     /* The maximum latency of each client before the first fault, or 0 if it is unknown. */
     uint64_t usual_latency_ns[EXPERIMENT_TIMED_CLIENTS];

@@ -4,6 +4,7 @@
 
 #include "lab/base/words/words.h"
 #include "lab/course/experiment/run.h"
+#include "lab/course/experiment/trouble.h"
 #include "lab/session/language/script.h"
 #include "sim/machine/machine.h"
 
@@ -82,6 +83,10 @@ static bool are_operation_targets_valid(const struct experiment_run *run,
         return false;
     for (struct command command; operation_next_command(&cursor, &command);) {
         const char *verb = command_word(&command, 0);
+        if (experiment_is_fix(run->experiment, operation.action) &&
+            word_listed(verb, "add machine") &&
+            component_find(world, command_word(&command, strcmp(verb, "add") == 0 ? 2 : 1)))
+            return false;
         if (word_listed(verb, "add machine route"))
             return true; /* The later commands may name what this one creates. */
         if (!find_command_target(world, &command, 0, &id))
@@ -118,8 +123,18 @@ bool experiment_run_has_action_targets(const struct experiment_run *run, int act
     return are_operation_targets_valid(run, experiment_run_resolve_action(run, action), false);
 }
 
+static bool meets_fix_conditions(const struct experiment_run *run, int action)
+{
+    const struct experiment_trouble *trouble = trouble_of_fix(run->experiment, action);
+    return plan_meets_filter(run->experiment, &run->plan, EXPERIMENT_NONE, &trouble->when) &&
+           experiment_run_meets_guard(run, &trouble->guard) &&
+           experiment_run_meets_guard(run, &run->experiment->actions[action].guard);
+}
+
 bool experiment_run_allows_action(const struct experiment_run *run, int action)
 {
+    if (experiment_is_fix(run->experiment, action) && !meets_fix_conditions(run, action))
+        return false;
     for (int i = 0; run->experiment->actions[action].once && i < run->next_fault; i++)
         if (run->plan.faults[i].action == action && bitset_contains(run->unrepaired, i))
             return false;
@@ -152,7 +167,7 @@ bool experiment_run_targets_component(const struct experiment_run *run,
             continue;
         bool is_target = id == component || id == host;
         if (verb_find(command_word(&command, 0))->target == ACTS_ON_LINK)
-            is_on_link |= is_target;
+            is_on_link |= is_target || component_find(world, command_word(&command, 2)) == host;
         else if (is_target)
             return true;
         else
@@ -270,11 +285,28 @@ static void record_busy_hosts(struct experiment_run *run, struct plan_operation 
     }
 }
 
+/* A fix or a load level has no repair, but it may take the place of other repairs. */
+static void forget_replaced_faults(struct experiment_run *run, int action)
+{
+    const struct experiment_action *actions = run->experiment->actions;
+    uint32_t replaced = actions[action].replaced_actions;
+    for (int i = 0; actions[action].kind == ACTION_LOAD && i < EXPERIMENT_ALL_ACTIONS; i++)
+        if (actions[i].kind == ACTION_LOAD)
+            replaced |= actions[i].replaced_actions;
+    for (int i = 0; i < run->next_fault; i++)
+        if (bitset_contains(replaced, run->plan.faults[i].action))
+            run->unrepaired &= ~bitset_of(i);
+}
+
 void experiment_run_record_operation(struct experiment_run *run, struct plan_operation operation)
 {
     assert(run->next_fault < run->plan.fault_count);
     run->result.operations[run->next_fault] = operation;
     record_busy_hosts(run, operation);
+    if (operation.action >= EXPERIMENT_FIRST_NAMED) {
+        forget_replaced_faults(run, operation.action);
+        return;
+    }
     if (!operation.is_repair) {
         run->unrepaired |= bitset_of(run->next_fault);
         return;

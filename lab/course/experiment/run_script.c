@@ -16,6 +16,8 @@ static void append_print_commands(struct text *to, const struct experiment *expe
 {
     for (int i = 0; i < experiment->measure_count; i++) {
         const struct experiment_probe *probe = &experiment->probes[experiment->measures[i].probe];
+        if (experiment->measures[i].is_of_trouble && result->fix.verdict == FIX_ABSENT)
+            continue;
         if (before_fault == (probe->before_fault && plan->fault_count) &&
             bitset_contains(result->known_probes, experiment->measures[i].probe))
             text_printf(to, "print %s\n", probe->metric);

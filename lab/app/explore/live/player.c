@@ -65,17 +65,20 @@ const struct live_row *player_find_row(const struct player *player,
     return NULL;
 }
 
+/* The responses to a trouble have the same values, so a row that the plan continues comes first. */
 static struct live_row *take_row_with_values(struct live_row **rows, int count,
                                              const struct experiment_plan *plan)
 {
-    for (int i = 0; i < count; i++) {
-        struct live_row *row = rows[i];
-        if (row && plan_has_same_values(row->run.experiment, &row->run.plan, plan)) {
-            rows[i] = NULL;
-            return row;
-        }
-    }
-    return NULL;
+    struct live_row **best = NULL;
+    for (int i = 0; i < count; i++)
+        if (rows[i] && plan_has_same_values(rows[i]->run.experiment, &rows[i]->run.plan, plan) &&
+            (!best || plan_starts_with_faults(plan, &rows[i]->run.plan)))
+            best = &rows[i];
+    if (!best)
+        return NULL;
+    struct live_row *row = *best;
+    *best = NULL;
+    return row;
 }
 
 /* The file itself may schedule a fault, whose result the caption must not anticipate either. */

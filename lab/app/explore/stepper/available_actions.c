@@ -54,7 +54,7 @@ const struct order_row *stepper_find_row(const struct explore *explore, int row)
     const struct explore_position position = stepper_get_row_position(explore, row);
     const struct race_version version = stepper_get_race_version(explore, &position);
     if (explore->position.tab != EXPERIMENT_NONE && row != STEPPER_EDITED_ROW &&
-        explore_tour_hides_result(explore, row))
+        explore_hides_result(explore, row))
         return NULL;
     return order_rows_find(&explore->stepper->rows, &version);
 }

@@ -17,7 +17,7 @@ static int count_complete_rows(const struct explore *explore)
         (explore->stepper && !stepper_shows_table(explore)))
         return 0;
     for (int i = 0; i < value_count; i++) {
-        if (explore_tour_hides_result(explore, values[i]))
+        if (explore_hides_result(explore, values[i]))
             return 0;
         count +=
             explore->stepper || explore_row_has_figures(explore_find_value_row(explore, values[i]));
