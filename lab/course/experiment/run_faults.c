@@ -94,6 +94,9 @@ static bool are_operation_targets_valid(const struct experiment_run *run,
         if (!id)
             return false;
         const struct component *target = component_at(world, id);
+        if (check_state && verb_has_flags(verb, VERB_STARTS) && !has_changed_state &&
+            machine_is_booting(world, target->machine))
+            return false;
         if (check_state && (conflicts_with_scheduled_command(run, verb, target) ||
                             (!has_changed_state && !command_applies_to(verb, target))))
             return false;
@@ -194,6 +197,8 @@ static bool is_recovery_needed(const struct experiment_run *run, const struct co
         return false;
     if (!verb_has_flags(name, VERB_STARTS))
         return true;
+    if (machine_is_booting(world, id))
+        return false;
     if (strcmp(name, "resume") == 0)
         return target->paused;
     return !target->up &&
@@ -319,6 +324,10 @@ void experiment_run_record_operation(struct experiment_run *run, struct plan_ope
 
 bool experiment_run_has_pending_commands(const struct experiment_run *run)
 {
+    const struct world *world = get_run_world(run);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE));)
+        if (machine_is_booting(world, id))
+            return true;
     for (int i = 0; i < run->busy_host_count; i++)
         if (run->busy_hosts[i].until_ns > session_now(run->session))
             return true;
