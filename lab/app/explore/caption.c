@@ -1,13 +1,9 @@
 /* Chooses the caption: a tour's text, what is happening now, or the latest fault's result. */
-#include "lab/app/view/caption.h"
-
 #include "lab/app/explore/fixes/fixes.h"
-#include "lab/app/explore/live/charts.h"
+#include "lab/app/explore/state_report.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/pictures/picture.h"
 #include "lab/course/experiment/headline.h"
-
-#define RUNNING_CAPTION_COLUMNS 78
 
 /* --- Authored text ---------------------------------------------------------------------------- */
 
@@ -79,104 +75,6 @@ bool explore_fill_caption(struct explore_caption *caption, const struct model *m
 
 /* --- Generated text --------------------------------------------------------------------------- */
 
-static void append_downtime_amount(struct text *to, uint64_t downtime_ns, enum language language)
-{
-    const struct value value = {.unit = UNIT_DURATION, .number = (int64_t)downtime_ns};
-    explore_append_metric_value(to, METRIC_DOWNTIME, value, language);
-}
-
-static void append_fault_downtime(struct text *to, const struct experiment_result *result,
-                                  enum language language)
-{
-    append_downtime_amount(to, result->damage.downtime_ns - result->baseline.downtime_ns, language);
-}
-
-/* The table shows the total, which would seem to contradict the length of the latest outage. */
-static void append_total_downtime(struct text *to, const struct experiment_result *result,
-                                  enum language language)
-{
-    if (!result->baseline.downtime_ns || result->damage.downtime_ns == result->baseline.downtime_ns)
-        return;
-    text_add(to, tr(language, " (total: ", "(누적 "));
-    append_downtime_amount(to, result->damage.downtime_ns, language);
-    text_add(to, ")");
-}
-
-static void append_service_clause(struct text *to, const struct experiment_result *result,
-                                  enum language language)
-{
-    int64_t failed = result->damage.failed - result->baseline.failed;
-    char downtime[EXPLORE_LABEL_BYTES] = "";
-    append_fault_downtime(&TEXT(downtime), result, language);
-    if (result->damage.is_down && result->baseline.is_down)
-        text_printf(
-            to,
-            tr(language, "the service is still down after %s", "서비스는 %s째 중단된 그대로입니다"),
-            downtime);
-    else if (result->damage.is_down)
-        text_printf(to, tr(language, "the outage has lasted %s", "서비스가 %s째 중단 상태입니다"),
-                    downtime);
-    else if (result->baseline.is_down)
-        text_printf(to,
-                    tr(language, "the service is back from an outage of %s",
-                       "서비스가 복구됐고, 중단 시간은 %s입니다"),
-                    downtime);
-    else if (result->damage.downtime_ns > result->baseline.downtime_ns)
-        text_printf(to,
-                    tr(language, "the service was down for %s", "서비스가 %s 동안 중단됐습니다"),
-                    downtime);
-    else if (failed > 0)
-        TEXT_TEMPLATE(to, tr(language, "{0} request{1} failed", "요청 {0}건이 실패했습니다"),
-                      GROUPED((uint64_t)failed), failed == 1 ? "" : "s");
-    else
-        text_add(to, tr(language, "no request failed", "실패한 요청은 없습니다"));
-    append_total_downtime(to, result, language);
-    text_add(to, ".");
-}
-
-static const char *lost_item_noun(const struct trial_snapshot *snapshot, enum language language)
-{
-    if (snapshot && explore_counts_orders(&snapshot->current))
-        return tr(language, "order", "주문");
-    if (snapshot && snapshot->current.status.lost_unit != STATUS_WRITES)
-        return tr(language, "message", "메시지");
-    return tr(language, "write", "쓰기");
-}
-
-static void append_loss_clause(struct text *to, const struct caption_source *source,
-                               bool is_harmful)
-{
-    const struct experiment_result *result = &source->row->result;
-    int64_t lost = result->damage.lost - result->baseline.lost;
-    enum language language = source->language;
-    struct live_chart chart;
-    if (!live_chart_choose(&chart, source->explore, PLOT_LOST) || !chart.counts_loss)
-        return;
-    if (lost > 0)
-        TEXT_TEMPLATE(to, tr(language, "{0} {3}{1}{2} lost and ", "{1} {0}건이 {3}유실됐고, "),
-                      GROUPED((uint64_t)lost),
-                      lost_item_noun(source->explore->player.snapshot, language),
-                      lost == 1 ? " was" : "s were",
-                      result->baseline.lost ? tr(language, "more ", "더 ") : "");
-    else if (is_harmful)
-        text_add(to, result->baseline.lost
-                         ? tr(language, "nothing more was lost and ", "추가 유실은 없고, ")
-                         : tr(language, "nothing was lost and ", "유실은 없고, "));
-}
-
-/* Each clause counts from the latest fault, so the sentence is true after any others. */
-static void append_fault_impact(struct text *to, const struct caption_source *source, int fault)
-{
-    const struct experiment *experiment = source->explore->experiment;
-    const struct explore_row *row = source->row;
-    char label[EXPLORE_LABEL_BYTES] = "";
-    operation_append_label(&TEXT(label), experiment, &row->plan, row->result.operations[fault],
-                           source->language);
-    text_printf(to, tr(source->language, "After \"%s\", ", "\"%s\" 이후 "), label);
-    append_loss_clause(to, source, experiment->actions[row->plan.faults[fault].action].is_harmful);
-    append_service_clause(to, &row->result, source->language);
-}
-
 static void append_first_figure(struct text *to, const struct caption_source *source)
 {
     const struct experiment *experiment = source->explore->experiment;
@@ -200,30 +98,13 @@ static void append_first_figure(struct text *to, const struct caption_source *so
 
 void explore_make_running_caption(struct explore_caption *caption, const struct model *model)
 {
-    static struct frame_context frame; /* It is too large for the stack. */
     const struct explore *explore = explore_get_state(model);
     const struct live_row *row = explore->player.rows[0];
     const struct caption_source source = {explore, &row->shown, EXPERIMENT_NONE, model->language,
                                           false};
-    if (row->shown_outcome.phase && fill_caption(caption, source, &row->shown_outcome.phase->text))
-        return;
-    *caption = (struct explore_caption){0};
-    if (row->shown_outcome.has_recovered && !row->latest.is_down) {
-        char downtime[EXPLORE_LABEL_BYTES] = "";
-        struct text headline = TEXT(caption->headline);
-        append_fault_downtime(&TEXT(downtime), &row->shown.result, model->language);
-        text_printf(&headline,
-                    tr(model->language, "The service responds again after %s of downtime",
-                       "%s 동안 중단됐던 서비스가 다시 응답합니다"),
-                    downtime);
-        append_total_downtime(&headline, &row->shown.result, model->language);
-        text_add(&headline, ".");
-    } else if (explore_prepare_stage_from_snapshot(&frame, model)) {
-        const struct system_caption system =
-            caption_of_system(&frame, 0, RUNNING_CAPTION_COLUMNS, false);
-        ui_unstyled(caption->headline, sizeof caption->headline, system.headline);
-        ui_unstyled(caption->detail, sizeof caption->detail, system.detail);
-    }
+    if (!row->shown_outcome.phase ||
+        !fill_caption(caption, source, &row->shown_outcome.phase->text))
+        explore_report_state(caption, model);
 }
 
 /* --- The result ------------------------------------------------------------------------------- */
@@ -252,7 +133,8 @@ static const struct experiment_headline *find_result_headline(const struct capti
     return outcome->is_down == row->result.damage.is_down ? headline : NULL;
 }
 
-static bool make_result_caption(struct explore_caption *caption, struct caption_source source)
+static bool make_result_caption(struct explore_caption *caption, const struct model *model,
+                                struct caption_source source)
 {
     const struct explore_row *row = source.row;
     int latest = headline_find_latest_fault(&row->plan, &row->result);
@@ -260,26 +142,21 @@ static bool make_result_caption(struct explore_caption *caption, struct caption_
         find_result_headline(&source, latest != EXPERIMENT_NONE);
     char keys[EXPERIMENT_FAULTS + 1];
     headline_list_fault_keys(keys, source.explore->experiment, &row->plan, &row->result);
-    bool has_text = headline && fill_caption(caption, source, &headline->text);
-    if (has_text && strlen(keys) < 2)
+    if (headline && fill_caption(caption, source, &headline->text)) {
+        /* A line for any sequence of faults cannot know what the latest one cost. */
+        if (strlen(keys) > 1 && !caption->detail[0])
+            explore_append_fault_cost(&TEXT(caption->detail), source.explore, row, source.language);
         return true;
-    if (!has_text)
-        *caption = (struct explore_caption){0};
+    }
     if (latest == EXPERIMENT_NONE) {
+        *caption = (struct explore_caption){0};
         append_first_figure(&TEXT(caption->headline), &source);
         return !row->is_live;
     }
-    /* After several faults, the authored line gives the explanation and the generated sentence
-     * gives the numbers. */
-    if (has_text && headline->last_actions) {
-        if (!caption->detail[0])
-            append_fault_impact(&TEXT(caption->detail), &source, latest);
-        return true;
-    }
-    const struct explore_caption authored = *caption;
-    text_printf(&TEXT_CLEARED(caption->detail), "%s%s%s", authored.headline,
-                authored.detail[0] ? " " : "", authored.detail);
-    append_fault_impact(&TEXT_CLEARED(caption->headline), &source, latest);
+    explore_report_state(caption, model);
+    /* A clip has ended by now, so its result says more than its present state. */
+    if (source.explore->player.is_clip)
+        append_first_figure(&TEXT_CLEARED(caption->headline), &source);
     return true;
 }
 
@@ -361,7 +238,7 @@ void explore_make_caption(struct explore_caption *caption, const struct model *m
         stop = find_described_stop(explore, row);
         source.tab = stop ? stop->tab : EXPERIMENT_NONE;
         if (!(stop && fill_caption(caption, source, &stop->text)) &&
-            !(has_result_caption(explore, row) && make_result_caption(caption, source)))
+            !(has_result_caption(explore, row) && make_result_caption(caption, model, source)))
             explore_make_running_caption(caption, model);
         if (describe_end_of_run(explore, language))
             text_add(&TEXT_CLEARED(caption->detail), describe_end_of_run(explore, language));

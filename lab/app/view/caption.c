@@ -5,16 +5,29 @@
 
 #include "lab/app/diagram/health.h"
 #include "lab/app/view/findings.h"
+#include "lab/app/view/problems.h"
 #include "lab/app/view/status_bar.h"
 #include "sim/net/sql.h"
 
 #define TR(en, ko)       tr(frame->model->language, en, ko)
 #define SAY(en, ko, ...) frame_context_print(frame, TR(en, ko), __VA_ARGS__)
 
-/* Describes the latest component that stopped, or else a partition. Returns NULL if there is
- * neither. */
-static const char *describe_fault(struct frame_context *frame, const struct look *snapshot)
+const char *caption_name_unit(enum caption_unit unit, int64_t count, enum language language)
 {
+    static const char *const names[][3] = {
+        [CAPTION_REQUESTS] = {"requests", "request", "요청"},
+        [CAPTION_ORDERS] = {"orders", "order", "주문"},
+        [CAPTION_MESSAGES] = {"messages", "message", "메시지"},
+        [CAPTION_WRITES] = {"writes", "write", "쓰기"},
+        [CAPTION_DELIVERIES] = {"deliveries", "delivery", "메시지 전달"}};
+    return tr(language, names[unit][count == 1], names[unit][2]);
+}
+
+/* Describes the latest component that stopped, or else the most serious other problem. Returns NULL
+ * if there is neither. */
+static const char *describe_fault(struct frame_context *frame, unsigned side)
+{
+    const struct look *snapshot = frame->looks[side];
     const struct part *latest = NULL;
     int stopped = 0;
     bool one_host = true;
@@ -27,15 +40,8 @@ static const char *describe_fault(struct frame_context *frame, const struct look
         one_host = one_host && (!latest || latest->machine == component->machine);
         latest = !latest || component->stopped_ns > latest->stopped_ns ? component : latest;
     }
-    for (uint32_t i = 0; !latest && i < snapshot->call_count; i++) {
-        const struct part *from = look_part_id(snapshot, snapshot->calls[i].from),
-                          *to = look_part_id(snapshot, snapshot->calls[i].to);
-        if (snapshot->calls[i].cut && from && to)
-            return SAY("The network between %s and %s is partitioned.",
-                       "%s, %s 사이의 네트워크가 단절되었습니다.", from->name, to->name);
-    }
-    if (!latest)
-        return NULL;
+    if (!latest || look_number(snapshot, look_part_id(snapshot, latest->machine), "boot_left") > 0)
+        return problems_list(frame, side).sentences[0];
     const char *age = frame_context_age(frame, snapshot->now_ns - latest->stopped_ns);
     enum health health = health_of(snapshot, latest);
     const char *name = latest->name;
@@ -70,16 +76,19 @@ static const struct system_status *status_second_ago(const struct look *snapshot
     return count ? &snapshot->tracks.status.samples[count - 1] : &start;
 }
 
-/* Describes what is going wrong for the clients now. Returns NULL if nothing is, or if that is
- * hidden. */
-static const char *describe_client_impact(struct frame_context *frame, const struct look *snapshot)
+const char *caption_describe_impact(struct frame_context *frame, const struct look *snapshot,
+                                    enum caption_unit unit)
 {
+    /* A chat's failures include its handshakes, so they are not all messages. */
+    enum caption_unit failing = unit == CAPTION_ORDERS ? unit : CAPTION_REQUESTS;
+    const char *one = caption_name_unit(failing, 1, frame->model->language),
+               *many = caption_name_unit(failing, 2, frame->model->language);
     const struct system_status *status = &snapshot->status;
     if (status->hidden[STATUS_FAILURES] || status->hidden[STATUS_LATENCY] ||
         status->hidden[STATUS_THROUGHPUT])
         return NULL;
     if (status->response == STATUS_ONLY_ERRORS)
-        return TR("Every request is failing.", "모든 요청이 실패하고 있습니다.");
+        return SAY("Every %s is failing.", "모든 %s이 실패하고 있습니다.", one);
     if (status->response == STATUS_NO_RESPONSE)
         return TR("Clients are getting no response.", "클라이언트가 응답을 받지 못하고 있습니다.");
     for (const struct part *component = snapshot->parts;
@@ -92,13 +101,13 @@ static const char *describe_client_impact(struct frame_context *frame, const str
     int64_t failed =
         status->values[STATUS_FAILURES] - status_second_ago(snapshot)->values[STATUS_FAILURES];
     if (failed == 1)
-        return TR("One request just failed.", "방금 요청 1건이 실패했습니다.");
+        return SAY("One %s just failed.", "방금 %s 1건이 실패했습니다.", one);
     /* `failed` may cover up to two seconds, so the last second's rates must agree. */
     if (failed > status->values[STATUS_THROUGHPUT] &&
         2 * status->values[STATUS_THROUGHPUT] < status->offered)
-        return TR("Most requests are failing.", "대부분의 요청이 실패하고 있습니다.");
+        return SAY("Most %s are failing.", "대부분의 %s이 실패하고 있습니다.", many);
     if (failed > 0)
-        return TR("Some requests are failing.", "일부 요청이 실패하고 있습니다.");
+        return SAY("Some %s are failing.", "일부 %s이 실패하고 있습니다.", many);
     if (status->response != STATUS_RESPONDING)
         return NULL;
     const struct status_bar bar = status_bar_of(frame);
@@ -114,36 +123,45 @@ static const char *describe_client_impact(struct frame_context *frame, const str
 }
 
 /* A host with a single process goes by the name of that process. */
-static const char *busiest_name(const struct look *snapshot)
+static const char *busiest_name(struct frame_context *frame, unsigned side)
 {
+    const struct look *snapshot = frame->looks[side];
     const struct part *busiest = look_part_id(snapshot, snapshot->status.busiest), *hosted = NULL;
     int count = 0;
     for (const struct part *component = snapshot->parts;
          busiest && component < snapshot->parts + snapshot->part_count; component++)
         if (component != busiest && component->machine == busiest->id)
             hosted = component, count++;
-    return count == 1 ? hosted->name : busiest ? busiest->name : NULL;
+    if (!busiest || snapshot->status.hidden[STATUS_CAPACITY])
+        return NULL;
+    return problems_name_component(frame, side, count == 1 ? hosted : busiest);
 }
 
-/* Sets `saturated` if the busiest resource has been saturated for a second, which excludes short
- * bursts. */
-static const char *capacity_words(struct frame_context *frame, const struct look *snapshot,
-                                  bool *saturated)
+const char *caption_describe_saturation(struct frame_context *frame, unsigned side)
 {
-    const struct system_status *status = &snapshot->status;
-    const char *name = status->hidden[STATUS_CAPACITY] ? NULL : busiest_name(snapshot);
-    const char *resource =
-        resource_label(status->resource, status->peer_kind, frame->model->language);
-    int percent = (int)status->values[STATUS_CAPACITY];
-    *saturated =
-        name && percent >= 98 && status_second_ago(snapshot)->values[STATUS_CAPACITY] >= 90;
-    if (!name || percent == 0)
+    const struct system_status *status = &frame->looks[side]->status;
+    const char *name = busiest_name(frame, side);
+    if (!name || status->values[STATUS_CAPACITY] < 98 ||
+        status_second_ago(frame->looks[side])->values[STATUS_CAPACITY] < 90)
         return NULL;
-    if (*saturated)
-        return SAY("%s has saturated its %s.", "%s의 %s 사용률이 한계에 도달했습니다.", name,
-                   resource);
+    name = problems_capitalize(frame, name);
+    if (status->resource == RESOURCE_PORTS && status->failing)
+        return SAY("%s has run out of ports.", "%s의 포트가 고갈됐습니다.", name);
+    return SAY("%s has saturated its %s.", "%s의 %s 사용률이 한계에 도달했습니다.", name,
+               resource_label(status->resource, status->peer_kind, frame->model->language));
+}
+
+/* A resource with spare capacity is not worth mentioning, and the status bar already names it. */
+static const char *describe_utilization(struct frame_context *frame, unsigned side)
+{
+    const struct system_status *status = &frame->looks[side]->status;
+    const char *name = busiest_name(frame, side);
+    if (!name || status->values[STATUS_CAPACITY] < 80)
+        return NULL;
     return SAY("Utilization is highest on %s: %s at %d%%.",
-               "사용률이 가장 높은 자원은 %s의 %s(%d%%)입니다.", name, resource, percent);
+               "사용률이 가장 높은 자원은 %s의 %s(%d%%)입니다.", name,
+               resource_label(status->resource, status->peer_kind, frame->model->language),
+               (int)status->values[STATUS_CAPACITY]);
 }
 
 /* Returns the database of a server whose cache is down; NULL if there is none. */
@@ -199,7 +217,8 @@ static const char *describe_loss(struct frame_context *frame, const struct syste
                : SAY("Deliveries lost so far: %s.", "메시지 전달 %s건이 유실되었습니다.", count);
 }
 
-static const char *describe_healthy_state(struct frame_context *frame, const struct look *snapshot)
+const char *caption_describe_health(struct frame_context *frame, const struct look *snapshot,
+                                    enum caption_unit unit)
 {
     const struct system_status *status = &snapshot->status;
     bool has_client = false;
@@ -216,6 +235,12 @@ static const char *describe_healthy_state(struct frame_context *frame, const str
     if (status->response == STATUS_RESPONDING && status_is_wrong(status))
         return TR("Requests are succeeding, but some data is wrong.",
                   "요청은 성공하지만 데이터 정합성이 깨졌습니다.");
+    if (status->response == STATUS_RESPONDING && unit == CAPTION_ORDERS)
+        return TR("Orders are succeeding.", "주문이 처리되고 있습니다.");
+    if (status->response == STATUS_RESPONDING && unit == CAPTION_MESSAGES)
+        return TR("Messages are being delivered.", "메시지가 전달되고 있습니다.");
+    if (status->response == STATUS_IDLE && unit == CAPTION_MESSAGES)
+        return TR("The users are connected.", "사용자는 접속해 있습니다.");
     if (status->response == STATUS_RESPONDING)
         return TR("Requests are succeeding.", "요청이 정상적으로 처리되고 있습니다.");
     if (snapshot->now_ns == 0)
@@ -231,35 +256,31 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
 {
     const struct look *snapshot = frame->looks[side];
     struct finding finding = finding_most_urgent(frame, side);
-    bool saturated;
-    const char *fault = describe_fault(frame, snapshot),
-               *impact = describe_client_impact(frame, snapshot);
-    const char *capacity = capacity_words(frame, snapshot, &saturated);
+    const char *fault = describe_fault(frame, side),
+               *impact = caption_describe_impact(frame, snapshot, CAPTION_REQUESTS);
+    const char *saturation = caption_describe_saturation(frame, side);
     /* The last second's successes say nothing about a fault that is younger than that. */
     bool settled = true;
     for (const struct part *component = snapshot->parts;
          component < snapshot->parts + snapshot->part_count; component++)
         settled = settled && ((component->up && !component->paused) ||
                               snapshot->now_ns - component->stopped_ns >= SECOND_NS);
-    /* A resource with spare capacity is not worth mentioning, and the status bar already names
-     * it. */
-    if (snapshot->status.values[STATUS_CAPACITY] < 80)
-        capacity = NULL;
     const char *lead = fault;
     if (fault && finding.advice && ui_width(fault) + ui_width(finding.fact) >= columns &&
         ui_width(finding.fact) + ui_width(finding.advice) >= columns)
         lead = NULL; /* The diagram shows the fault, but only the caption has the advice. */
-    const char *sentences[] = {lead,
-                               finding.fact,
-                               finding.advice,
-                               saturated && !finding.fact ? capacity : NULL,
-                               impact,
-                               impact || finding.advice || finding.suggestion.action || !settled
-                                   ? NULL
-                                   : describe_healthy_state(frame, snapshot),
-                               impact || !settled ? NULL : describe_cache_bypass(frame, snapshot),
-                               with_loss ? describe_loss(frame, &snapshot->status) : NULL,
-                               saturated || fault || finding.fact ? NULL : capacity};
+    const char *sentences[] = {
+        lead,
+        finding.fact,
+        finding.advice,
+        finding.fact ? NULL : saturation,
+        impact,
+        impact || finding.advice || finding.suggestion.action || !settled
+            ? NULL
+            : caption_describe_health(frame, snapshot, CAPTION_REQUESTS),
+        impact || !settled ? NULL : describe_cache_bypass(frame, snapshot),
+        with_loss ? describe_loss(frame, &snapshot->status) : NULL,
+        saturation || fault || finding.fact ? NULL : describe_utilization(frame, side)};
     const char *lines[2] = {"", ""};
     for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++) {
         bool joins_fault =

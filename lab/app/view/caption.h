@@ -15,4 +15,23 @@ struct system_caption {
 struct system_caption caption_of_system(struct frame_context *frame, unsigned side, int columns,
                                         bool with_loss);
 
+/* What a system serves, or what a fault loses. */
+enum caption_unit {
+    CAPTION_REQUESTS,
+    CAPTION_ORDERS,
+    CAPTION_MESSAGES,
+    CAPTION_WRITES,
+    CAPTION_DELIVERIES
+};
+const char *caption_name_unit(enum caption_unit unit, int64_t count, enum language language);
+/* Describes what is going wrong for the clients now. Returns NULL if nothing is, or if that is
+ * hidden. */
+const char *caption_describe_impact(struct frame_context *frame, const struct look *snapshot,
+                                    enum caption_unit unit);
+/* Describes a system for which caption_describe_impact has found nothing. */
+const char *caption_describe_health(struct frame_context *frame, const struct look *snapshot,
+                                    enum caption_unit unit);
+/* Returns NULL unless a resource has been saturated for a second, which excludes short bursts. */
+const char *caption_describe_saturation(struct frame_context *frame, unsigned side);
+
 #endif

@@ -1,7 +1,10 @@
 /* Formats the sentences that describe the result of the latest fault. */
 #include "lab/app/view/fault_report.h"
 
+#include <string.h>
+
 #include "lab/app/numbers/fault_results.h"
+#include "lab/app/view/caption.h"
 #include "lab/app/view/page.h"
 #include "sim/engine/trace.h"
 
@@ -67,10 +70,9 @@ static const char *format_loss_sentence(struct frame_context *frame,
                                         const struct fault_result *result,
                                         const struct fault_result *previous)
 {
-    static const char *const units[][3] = {
-        [STATUS_WRITES] = {"writes", "write", "쓰기"},
-        [STATUS_MESSAGES] = {"messages", "message", "메시지"},
-        [STATUS_DELIVERIES] = {"deliveries", "delivery", "메시지 전달"}};
+    static const enum caption_unit units[] = {[STATUS_WRITES] = CAPTION_WRITES,
+                                              [STATUS_MESSAGES] = CAPTION_MESSAGES,
+                                              [STATUS_DELIVERIES] = CAPTION_DELIVERIES};
     const struct look *snapshot = frame->looks[0];
     enum language language = frame->model->language;
     if (snapshot->status.hidden[STATUS_LOST] || result->lost == FAULT_UNKNOWN ||
@@ -79,7 +81,9 @@ static const char *format_loss_sentence(struct frame_context *frame,
          !has_acknowledged_writes(snapshot)))
         return NULL;
     const char *subject = format_fault_sentence_subject(frame, result);
-    const char *unit = units[result->lost_unit][language == LANGUAGE_KO ? 2 : result->lost == 1];
+    bool counts_orders = !frame->model->guide && strcmp(frame->unit, "orders") == 0;
+    const char *unit = caption_name_unit(counts_orders ? CAPTION_ORDERS : units[result->lost_unit],
+                                         result->lost, language);
     const char *count =
         frame_context_print(frame, UI_BAD_BOLD("%s"), frame_context_count(frame, result->lost));
     const char *sentence;

@@ -14,10 +14,6 @@
 static const struct error_code missing_condition = {
     .message = {{"this headline follows a fault, so it needs an `if=` that measures what it claims",
                  "장애 뒤에 나오는 headline에는 그 내용을 측정하는 `if=`가 필요합니다"}}};
-static const struct error_code missing_headline = {
-    .message = {
-        {"no headline describes this fault on the tab `{0}`; add one whose conditions hold",
-         "`{0}` 탭에서 이 장애를 설명하는 headline이 없습니다. 조건에 맞는 줄을 추가하세요"}}};
 static const struct error_code unreachable_headline = {
     .message = {{"no state with up to two faults shows this headline; check its conditions and the "
                  "lines before it",
@@ -46,23 +42,13 @@ void captions_check_conditions(const struct caption_check *check)
 void captions_check_run(struct caption_check *check, const struct experiment_run *run)
 {
     const struct experiment *experiment = check->experiment;
-    char keys[EXPERIMENT_FAULTS + 1];
-    headline_list_fault_keys(keys, experiment, &run->plan, &run->result);
-    /* A file without any headline relies on the generated captions. */
-    for (int tab = 0; experiment->headline_count && tab < experiment->control_count; tab++) {
+    for (int tab = 0; tab < experiment->control_count; tab++) {
         if (!plan_has_control(experiment, &run->plan, tab))
             continue;
         const struct experiment_headline *headline =
             headline_find(experiment, &run->plan, &run->result, tab);
-        if (headline) {
+        if (headline)
             check->reached_headlines[headline - experiment->headlines] = true;
-        } else if (experiment_find_action(experiment, keys) != EXPERIMENT_NONE) {
-            struct error error;
-            error_set(&error, &missing_headline, 0, experiment->controls[tab].name);
-            error.line = experiment->actions[experiment_find_action(experiment, keys)].line;
-            error.column = 1;
-            check->handler(check->user, &error, &run->plan);
-        }
     }
 }
 

@@ -1,5 +1,4 @@
-/* Checks that the captions cover the runs that a learner can make, and state only what they
- * measured. */
+/* Checks that a learner can reach each caption, and that it states only what it measured. */
 #ifndef LAB_COURSE_EXPERIMENT_CHECK_CAPTIONS_H
 #define LAB_COURSE_EXPERIMENT_CHECK_CAPTIONS_H
 
@@ -18,7 +17,7 @@ struct caption_check {
 
 /* Reports each headline that applies after a fault but has no `if=` condition. */
 void captions_check_conditions(const struct caption_check *check);
-/* Reports a finished run with one fault that no headline describes. */
+/* Records the headlines that a finished run shows. */
 void captions_check_run(struct caption_check *check, const struct experiment_run *run);
 /* Runs a seeded sample of the combinations of values with up to two faults. Unused headlines and
  * ineffective faults are reported only if `count` is CAPTIONS_ALL_STATES. */

@@ -23,6 +23,11 @@ int headline_find_latest_fault(const struct experiment_plan *plan,
     return EXPERIMENT_NONE;
 }
 
+bool headline_is_remedy(const struct experiment *experiment, int action)
+{
+    return action == EXPERIMENT_REPAIR || experiment_is_fix(experiment, action);
+}
+
 bool headline_matches_faults(const struct experiment_headline *headline, const char *keys)
 {
     if (headline->after_any)
@@ -43,12 +48,15 @@ static bool matches_latest_action(const struct experiment_headline *line,
     return plan_matches_last_action(line->last_actions, &fault);
 }
 
-/* A line without `after=` and `last=` matches any faults here. */
+/* A line without `after=` and `last=` also covers the first fault, if conditions guard it. */
 static bool matches_fault_options(const struct experiment_headline *line, const char *keys,
                                   const struct experiment_plan *plan,
                                   const struct experiment_result *result)
 {
     bool has_after = line->after_any || line->fault_keys[0];
+    if (!has_after && !line->last_actions && keys[0])
+        return line->guard.count && !keys[1] &&
+               plan->faults[headline_find_latest_fault(plan, result)].action < EXPERIMENT_REPAIR;
     return (!has_after || headline_matches_faults(line, keys)) &&
            (!line->last_actions || matches_latest_action(line, plan, result));
 }
@@ -59,13 +67,16 @@ const struct experiment_headline *headline_find(const struct experiment *experim
 {
     char keys[EXPERIMENT_FAULTS + 1];
     headline_list_fault_keys(keys, experiment, plan, result);
-    /* A line with only `after=` assumes that its faults are still in effect. */
-    bool has_repair = strchr(keys, experiment->actions[EXPERIMENT_REPAIR].key[0]) != NULL;
+    /* A line for any sequence assumes that its faults are still in effect. */
+    bool has_repair = false;
+    for (int i = 0; i < plan->fault_count; i++)
+        has_repair |= !bitset_contains(result->skipped_faults, i) &&
+                      headline_is_remedy(experiment, plan->faults[i].action);
     for (int i = 0; i < experiment->headline_count; i++) {
         const struct experiment_headline *headline = &experiment->headlines[i];
-        bool matches = headline->last_actions
-                           ? matches_fault_options(headline, keys, plan, result)
-                           : !has_repair && headline_matches_faults(headline, keys);
+        bool matches = headline->last_actions ? matches_fault_options(headline, keys, plan, result)
+                                              : !(has_repair && headline->after_any) &&
+                                                    headline_matches_faults(headline, keys);
         if (matches && plan_meets_filter(experiment, plan, tab, &headline->when) &&
             experiment_result_meets_guard(result, &headline->guard))
             return headline;

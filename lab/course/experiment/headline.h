@@ -11,6 +11,8 @@ void headline_list_fault_keys(char keys[EXPERIMENT_FAULTS + 1], const struct exp
 /* Returns the plan index of the last fault that really happened, or EXPERIMENT_NONE. */
 int headline_find_latest_fault(const struct experiment_plan *plan,
                                const struct experiment_result *result);
+/* Returns whether the action is a repair or a fix. */
+bool headline_is_remedy(const struct experiment *experiment, int action);
 bool headline_matches_faults(const struct experiment_headline *headline, const char *keys);
 /* Returns the first line that applies on this tab, or NULL. */
 const struct experiment_headline *headline_find(const struct experiment *experiment,

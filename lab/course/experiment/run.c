@@ -106,17 +106,6 @@ static struct experiment_damage measure_damage(const struct experiment_run *run)
                                       .is_down = downtime_is_ongoing(world)};
 }
 
-/* An outage is reported whole, even if a repair or another fault comes in the middle of it. */
-static void reset_damage_baseline(struct experiment_run *run)
-{
-    struct experiment_damage *baseline = &run->result.baseline, now = measure_damage(run);
-    if (now.is_down) {
-        now.downtime_ns = baseline->downtime_ns;
-        now.failed = baseline->failed;
-    }
-    *baseline = now;
-}
-
 static void apply_next_fault(struct experiment_run *run)
 {
     const struct experiment_fault *fault = &run->plan.faults[run->next_fault];
@@ -139,7 +128,7 @@ static void apply_next_fault(struct experiment_run *run)
         run->next_judgment_ns = fault->time_ns + TROUBLE_POLL_NS;
     }
     if (is_possible) {
-        reset_damage_baseline(run);
+        run->result.damage_before[run->next_fault] = measure_damage(run);
         experiment_run_record_operation(run, operation);
         run_operation_commands(run, operation);
     } else {

@@ -52,8 +52,8 @@ struct experiment_result {
         growing_probes; /* The probes that measure a downtime which was still growing at the end. */
     /* The operation that each fault ran, unless it was skipped. */
     struct plan_operation operations[EXPERIMENT_FAULTS];
-    /* Their difference is the damage that the latest fault caused. */
-    struct experiment_damage damage, baseline;
+    /* The totals now, and just before each fault that was not skipped. */
+    struct experiment_damage damage, damage_before[EXPERIMENT_FAULTS];
     struct fix_judgment fix;
     struct experiment_stall stall; /* It is measured only in a user's experiment. */
     /* For a capacity search, only the next three members are set. */

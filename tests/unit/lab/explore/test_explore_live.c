@@ -248,7 +248,7 @@ static void an_action_bound_to_r_moves_repair_to_another_key(void **state)
     type_and_skip(lab, "r");
     assert_shows(lab, "F  Start cache");
     type_and_skip(lab, "F");
-    assert_shows(lab, "the service is back");
+    assert_shows(lab, "Orders are succeeding");
     type(lab, "y");
     assert_non_null(strstr(lab->model.answer, " r@2s rr@6s @10s"));
     close_lab(lab);

@@ -1,0 +1,409 @@
+/* Reads a snapshot for stopped processes, broken replication, and bad disks and networks. */
+#include "lab/app/view/problems.h"
+
+#include <string.h>
+
+#include "lab/app/numbers/figures.h"
+#include "lab/app/view/picture.h"
+#include "lab/base/words/words.h"
+#include "sim/net/sql.h"
+
+#define PROBLEM_SLOW_FSYNC_NS (50 * MS_NS)
+#define PROBLEM_MAX_NAMES     3
+#define PROBLEM_MIN_BACKLOG   20
+
+#define PROBLEM_WORD(en, ko) tr(survey->frame->model->language, en, ko)
+#define PROBLEM_TEXT(en, ko, ...)                                                                  \
+    frame_context_print(survey->frame, PROBLEM_WORD(en, ko), __VA_ARGS__)
+
+struct problem_survey {
+    struct frame_context *frame;
+    unsigned side;
+    const struct look *snapshot;
+    struct problems problems;
+};
+
+enum process_problem {
+    PROBLEM_DESTROYED,
+    PROBLEM_NO_POWER,
+    PROBLEM_OOM_KILLED,
+    PROBLEM_DOWN,
+    PROBLEM_FROZEN,
+    PROBLEM_HEAP_FULL,
+    PROBLEM_BOOTING,
+    PROBLEM_LOADING,
+    PROBLEM_STARTING,
+    PROBLEM_NONE
+};
+
+static void add_problem_sentence(struct problem_survey *survey, const char *sentence)
+{
+    struct problems *problems = &survey->problems;
+    sentence = problems_capitalize(survey->frame, sentence);
+    for (int i = 0; i < problems->count; i++)
+        if (strcmp(problems->sentences[i], sentence) == 0)
+            return;
+    if (problems->count < PROBLEMS_MAX)
+        problems->sentences[problems->count++] = sentence;
+}
+
+/* Returns 0 if the component has had no such event. */
+static uint64_t find_latest_event_ns(const struct problem_survey *survey,
+                                     const struct part *component, enum trace_id trace)
+{
+    for (uint32_t i = survey->frame->event_count; i-- > 0;) {
+        const struct news *event = &survey->frame->events[i];
+        if (event->what == trace && strcmp(event->who, component->name) == 0 &&
+            frame_context_has_event(survey->frame, survey->side, event))
+            return event->time_ns;
+    }
+    return 0;
+}
+
+static bool has_metric_word(const struct look *snapshot, const struct part *component,
+                            const char *metric, const char *words)
+{
+    const struct figure *figure = look_figure_of(snapshot, component, metric);
+    return figure && figure->known && !figure->hidden && word_listed(figure->value.words, words);
+}
+
+/* A process that is down has no role, so its configuration decides. */
+static bool acts_as_replica(const struct look *snapshot, const struct part *component)
+{
+    for (uint32_t i = 0; !component->up && i < snapshot->call_count; i++)
+        if (snapshot->calls[i].copies && snapshot->calls[i].to == component->id)
+            return true;
+    return has_metric_word(snapshot, component, "role", "replica standby");
+}
+
+/* Counts the other components of the same kind, and sets `peer` to the last of them. */
+static int count_kind_peers(const struct look *snapshot, const struct part *component,
+                            const struct part **peer)
+{
+    int count = 0;
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (snapshot->parts[i].kind == component->kind && &snapshot->parts[i] != component) {
+            *peer = &snapshot->parts[i];
+            count++;
+        }
+    return count;
+}
+
+/* --- Names ------------------------------------------------------------------------------------ */
+
+static bool explores_picture(const struct frame_context *frame, const char *names)
+{
+    return frame->exploring && word_listed(frame->picture->name, names);
+}
+
+bool problems_use_role_names(const struct frame_context *frame)
+{
+    return explores_picture(frame, "line sentinels commits budget ports latencies waterfall taxi");
+}
+
+const char *problems_capitalize(struct frame_context *frame, const char *sentence)
+{
+    return strncmp(sentence, "the ", 4) == 0 ? frame_context_print(frame, "T%s", sentence + 1)
+                                             : sentence;
+}
+
+static const char *name_replication_role(const struct problem_survey *survey,
+                                         const struct part *store, const struct part *peer)
+{
+    if (acts_as_replica(survey->snapshot, store))
+        return PROBLEM_WORD("the replica", "레플리카");
+    bool has_rival = !acts_as_replica(survey->snapshot, peer);
+    if (store->kind != KIND_STORE)
+        return has_rival && peer->up && !store->up
+                   ? PROBLEM_WORD("the old primary", "이전 프라이머리")
+                   : PROBLEM_WORD("the primary", "프라이머리");
+    uint64_t promoted_ns = find_latest_event_ns(survey, store, TRACE_PROMOTED);
+    uint64_t peer_promoted_ns = find_latest_event_ns(survey, peer, TRACE_PROMOTED);
+    if (promoted_ns > peer_promoted_ns)
+        return PROBLEM_WORD("the new master", "새 마스터");
+    if (has_rival && peer_promoted_ns)
+        return PROBLEM_WORD("the old master", "이전 마스터");
+    return PROBLEM_WORD("the master", "마스터");
+}
+
+static const char *name_in_picture(const struct problem_survey *survey,
+                                   const struct part *component)
+{
+    const struct part *peer = NULL;
+    int peers = count_kind_peers(survey->snapshot, component, &peer);
+    if (!survey->frame->exploring || explores_picture(survey->frame, "map slots"))
+        return component->name;
+    if (!peers && (component->kind == KIND_STORE || component->kind == KIND_MYSQL))
+        return component->kind == KIND_STORE ? "Redis" : "MySQL";
+    if (component->kind == KIND_SERVER && !component->name[1])
+        return PROBLEM_TEXT("Server %s", "서버 %s", component->name);
+    if (!problems_use_role_names(survey->frame))
+        return component->name;
+    if (peers == 1 && part_keeps(component))
+        return name_replication_role(survey, component, peer);
+    if (part_is_user(component))
+        return component->stays ? PROBLEM_WORD("the load generator", "부하 생성기")
+                                : PROBLEM_WORD("the app", "앱");
+    if (peers || component->kind != KIND_SERVER)
+        return component->name;
+    return explores_picture(survey->frame, "line sentinels") ? PROBLEM_WORD("the app", "앱")
+                                                             : PROBLEM_WORD("the server", "서버");
+}
+
+const char *problems_name_component(struct frame_context *frame, unsigned side,
+                                    const struct part *component)
+{
+    return name_in_picture(&(struct problem_survey){frame, side, .snapshot = frame->looks[side]},
+                           component);
+}
+
+/* --- Processes -------------------------------------------------------------------------------- */
+
+static enum process_problem classify_process(const struct problem_survey *survey,
+                                             const struct part *component)
+{
+    const struct look *snapshot = survey->snapshot;
+    const struct part *host = look_part_id(snapshot, component->machine);
+    if (!catalog[component->kind]->process || component->awaited || !host)
+        return PROBLEM_NONE;
+    if (!host->up && look_number(snapshot, host, "boot_left") > 0)
+        return PROBLEM_BOOTING;
+    if (!host->up)
+        return component->destroyed ? PROBLEM_DESTROYED : PROBLEM_NO_POWER;
+    if (!component->up) {
+        uint64_t killed_ns = find_latest_event_ns(survey, component, TRACE_OOM_KILL);
+        return killed_ns && killed_ns >= component->stopped_ns ? PROBLEM_OOM_KILLED : PROBLEM_DOWN;
+    }
+    if (component->paused)
+        return PROBLEM_FROZEN;
+    if (component->hides)
+        return PROBLEM_NONE;
+    if (look_number(snapshot, component, "heap_exhausted"))
+        return PROBLEM_HEAP_FULL;
+    if (look_number(snapshot, component, "loading"))
+        return PROBLEM_LOADING;
+    uint64_t started_ns = find_latest_event_ns(survey, component, TRACE_STARTED);
+    if (look_number(snapshot, component, "recovering") ||
+        (component->stopped_ns && started_ns &&
+         snapshot->now_ns - started_ns < look_setting(snapshot, component, "startup")))
+        return PROBLEM_STARTING;
+    return PROBLEM_NONE;
+}
+
+static const char *join_problem_names(const struct problem_survey *survey,
+                                      const struct part *const *components, int count)
+{
+    if (count > PROBLEM_MAX_NAMES)
+        return PROBLEM_TEXT("%d components", "구성 요소 %d개", count);
+    if (count == 2 && components[0]->kind == KIND_STORE && components[1]->kind == KIND_STORE &&
+        problems_use_role_names(survey->frame))
+        return PROBLEM_WORD("the two Redis servers", "두 Redis");
+    const char *names = name_in_picture(survey, components[0]);
+    for (int i = 1; i < count; i++)
+        names = frame_context_print(survey->frame, "%s%s%s", names,
+                                    i + 1 < count ? ", " : PROBLEM_WORD(" and ", ", "),
+                                    name_in_picture(survey, components[i]));
+    return names;
+}
+
+static void survey_processes(struct problem_survey *survey)
+{
+    /* Each has a singular, a plural, and a Korean form whose particle suits any name. */
+    static const char *const predicates[PROBLEM_NONE][3] = {
+        [PROBLEM_DESTROYED] = {"'s host is destroyed", " are destroyed",
+                               "의 호스트가 파괴됐습니다"},
+        [PROBLEM_NO_POWER] = {" has no power", " have no power", "의 전원이 꺼져 있습니다"},
+        [PROBLEM_OOM_KILLED] = {" ran out of RAM and was killed", " ran out of RAM and were killed",
+                                " 프로세스가 RAM 부족으로 강제 종료됐습니다"},
+        [PROBLEM_DOWN] = {" is down", " are down", " 프로세스가 다운됐습니다"},
+        [PROBLEM_FROZEN] = {" is frozen", " are frozen", " 프로세스가 멈춰 있습니다"},
+        [PROBLEM_HEAP_FULL] = {"'s heap is full", " have full heaps", "의 힙이 가득 찼습니다"},
+        [PROBLEM_BOOTING] = {"'s host is booting", " are booting", "의 호스트가 부팅 중입니다"},
+        [PROBLEM_LOADING] = {" is loading its data", " are loading their data",
+                             "에서 데이터를 로딩 중입니다"},
+        [PROBLEM_STARTING] = {" is starting", " are starting", " 프로세스가 기동 중입니다"}};
+    const struct look *snapshot = survey->snapshot;
+    const struct part *affected[PROBLEM_NONE + 1][PROBLEM_MAX_NAMES] = {0};
+    int counts[PROBLEM_NONE + 1] = {0};
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        enum process_problem problem = classify_process(survey, &snapshot->parts[i]);
+        if (snapshot->parts[i].kind != KIND_SENTINEL)
+            affected[problem][counts[problem]++ % PROBLEM_MAX_NAMES] = &snapshot->parts[i];
+    }
+    for (int i = 0; i < PROBLEM_NONE; i++) {
+        if (!counts[i])
+            continue;
+        const char *remaining = "";
+        if (i == PROBLEM_BOOTING && counts[i] == 1) {
+            int64_t left_ns =
+                look_number(snapshot, look_part_id(snapshot, affected[i][0]->machine), "boot_left");
+            remaining = PROBLEM_TEXT(" (%d s left)", "(%d초 남음)",
+                                     (int)((left_ns - 1) / (int64_t)SECOND_NS) + 1);
+        }
+        add_problem_sentence(
+            survey,
+            frame_context_print(
+                survey->frame, "%s%s%s.", join_problem_names(survey, affected[i], counts[i]),
+                PROBLEM_WORD(predicates[i][counts[i] > 1], predicates[i][2]), remaining));
+        survey->problems.has_stopped_process = true;
+    }
+}
+
+/* One Sentinel that went down with its host is not worth a sentence, unless the majority is lost.
+ */
+static void survey_sentinels(struct problem_survey *survey)
+{
+    int total = 0, stopped = 0;
+    bool stopped_alone = false;
+    for (uint32_t i = 0; i < survey->snapshot->part_count; i++) {
+        if (survey->snapshot->parts[i].kind != KIND_SENTINEL)
+            continue;
+        enum process_problem problem = classify_process(survey, &survey->snapshot->parts[i]);
+        total++;
+        stopped += problem != PROBLEM_NONE;
+        stopped_alone |= problem == PROBLEM_DOWN || problem == PROBLEM_FROZEN;
+    }
+    if (stopped && 2 * stopped >= total)
+        add_problem_sentence(survey, PROBLEM_WORD("No majority of Sentinels is running.",
+                                                  "남은 Sentinel이 과반에 못 미칩니다."));
+    else if (stopped_alone || (stopped && !survey->problems.has_stopped_process))
+        add_problem_sentence(survey, PROBLEM_TEXT("%d of %d Sentinels are running.",
+                                                  "Sentinel은 %d/%d대가 실행 중입니다.",
+                                                  total - stopped, total));
+}
+
+/* --- Replication ------------------------------------------------------------------------------ */
+
+/* Returns NULL if the running store is a sole master, or a replica that receives its writes. */
+static const char *describe_replication(const struct problem_survey *survey,
+                                        const struct part *store)
+{
+    const struct look *snapshot = survey->snapshot;
+    const struct part *peer = NULL;
+    if (look_setting(snapshot, store, "cluster-enabled"))
+        return look_number(snapshot, store, "cluster_state") || !survey->problems.count
+                   ? NULL
+                   : PROBLEM_WORD("The cluster replies CLUSTERDOWN.",
+                                  "클러스터가 CLUSTERDOWN 상태입니다.");
+    if (count_kind_peers(snapshot, store, &peer) != 1 || peer->hides)
+        return NULL;
+    bool is_peer_replica = acts_as_replica(snapshot, peer);
+    if (!acts_as_replica(snapshot, store)) {
+        bool is_split = store->kind == KIND_STORE && !is_peer_replica && peer->up &&
+                        !peer->paused && find_latest_event_ns(survey, store, TRACE_PROMOTED);
+        return is_split ? PROBLEM_WORD("There are two masters (split brain).",
+                                       "마스터가 둘입니다(스플릿 브레인).")
+                        : NULL;
+    }
+    if (!peer->up)
+        return PROBLEM_WORD("The replica is not promoted.", "레플리카는 승격되지 않았습니다.");
+    if (store->kind == KIND_STORE && is_peer_replica)
+        return PROBLEM_WORD("Both Redis servers are replicas.", "두 Redis 모두 레플리카입니다.");
+    if (survey->frame->pre_fault[survey->side] &&
+        has_metric_word(snapshot, store, "master_link_status", "down") &&
+        !frame_context_is_cut(survey->frame, survey->side, store, peer))
+        return PROBLEM_WORD("The replica has not resynced yet.",
+                            "레플리카가 아직 동기화되지 않았습니다.");
+    return NULL;
+}
+
+const char *problems_explain_redis_outage(struct frame_context *frame, unsigned side)
+{
+    const struct look *snapshot = frame->looks[side];
+    const struct problem_survey *survey =
+        &(struct problem_survey){frame, side, .snapshot = snapshot};
+    const struct part *master = NULL, *user = look_user(snapshot);
+    for (uint32_t i = 0; explores_picture(frame, "line sentinels") && i < snapshot->part_count;
+         i++) {
+        const struct part *component = &snapshot->parts[i];
+        bool is_ready = classify_process(survey, component) == PROBLEM_NONE;
+        bool is_master =
+            component->kind == KIND_STORE && is_ready && !acts_as_replica(snapshot, component);
+        if ((is_master && master) || (component->kind == KIND_SERVER && !is_ready))
+            return NULL;
+        master = is_master ? component : master;
+    }
+    if (!master || !user || frame_context_is_cut(frame, side, user, master))
+        return NULL;
+    if (!look_setting(snapshot, user, "wait") &&
+        !look_setting(snapshot, master, "min-replicas-to-write"))
+        return PROBLEM_TEXT("The app has not reconnected to %s.",
+                            "앱이 %s에 재접속하지 못했습니다.", name_in_picture(survey, master));
+    return !look_number(snapshot, master, "connected_replicas")
+               ? PROBLEM_WORD("Writes need a replica.", "쓰기에 필요한 레플리카가 없습니다.")
+               : NULL;
+}
+
+/* --- Networks and disks ----------------------------------------------------------------------- */
+
+static void survey_partitions(struct problem_survey *survey)
+{
+    const struct look *snapshot = survey->snapshot;
+    const char *sentence = NULL;
+    for (uint32_t i = 0; i < snapshot->call_count; i++) {
+        const struct part *from = look_part_id(snapshot, snapshot->calls[i].from),
+                          *to = look_part_id(snapshot, snapshot->calls[i].to);
+        if (!snapshot->calls[i].cut || !from || !to || !from->up || !to->up)
+            continue;
+        if (from->kind != KIND_SENTINEL && to->kind != KIND_SENTINEL)
+            sentence = PROBLEM_TEXT("%s cannot reach %s.", "%s, %s 사이의 네트워크가 끊겼습니다.",
+                                    name_in_picture(survey, from), name_in_picture(survey, to));
+        else if (!sentence)
+            sentence = PROBLEM_WORD("The network is partitioned.", "네트워크가 단절됐습니다.");
+    }
+    if (sentence)
+        add_problem_sentence(survey, sentence);
+}
+
+/* Returns NULL if the component works at its usual speed. */
+static const char *describe_degradation(const struct problem_survey *survey,
+                                        const struct part *component)
+{
+    struct frame_context *frame = survey->frame;
+    const struct look *snapshot = survey->snapshot;
+    const struct part *host = look_part_id(snapshot, component->machine);
+    const struct value loss = {.unit = UNIT_PERCENT,
+                               .number = look_number(snapshot, component, "configured_loss")};
+    if (loss.number) {
+        char percent[NAME_BYTES] = "";
+        figures_add_result(&TEXT(percent), &loss, frame->model->language);
+        return PROBLEM_TEXT("The network drops %s of the packets.",
+                            "네트워크의 패킷 손실률이 %s입니다.", percent);
+    }
+    if (!component->up || !host)
+        return NULL;
+    uint64_t fsync_ns = part_keeps(component) ? look_setting(snapshot, host, "fsync") : 0;
+    if (fsync_ns >= PROBLEM_SLOW_FSYNC_NS)
+        return PROBLEM_TEXT("The disk is slow (fsync: %s).", "디스크가 느립니다(fsync %s).",
+                            frame_context_value(frame, UNIT_DURATION, (int64_t)fsync_ns));
+    /* A backlog of less than a second's work is normal. */
+    int64_t backlog = look_number(snapshot, component,
+                                  part_is_user(component) ? "unprocessed" : "inbound_queued");
+    if (frame->exploring && backlog > PROBLEM_MIN_BACKLOG &&
+        backlog > look_number(snapshot, component, "due"))
+        return PROBLEM_TEXT("%s messages are waiting.", "메시지 %s건이 밀려 있습니다.",
+                            frame_context_count(frame, backlog));
+    return NULL;
+}
+
+struct problems problems_list(struct frame_context *frame, unsigned side)
+{
+    const struct look *snapshot = frame->looks[side];
+    struct problem_survey survey = {frame, side, .snapshot = snapshot};
+    survey_processes(&survey);
+    survey_partitions(&survey);
+    survey_sentinels(&survey);
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        const struct part *component = &snapshot->parts[i];
+        if (component->hides)
+            continue;
+        bool replicates = (component->kind == KIND_STORE || sql_is_database(component->kind)) &&
+                          classify_process(&survey, component) == PROBLEM_NONE;
+        const char *sentence = replicates ? describe_replication(&survey, component) : NULL;
+        if (!sentence)
+            sentence = describe_degradation(&survey, component);
+        if (sentence)
+            add_problem_sentence(&survey, sentence);
+    }
+    return survey.problems;
+}

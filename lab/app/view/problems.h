@@ -1,0 +1,27 @@
+/* Lists what is broken in a system now, as sentences that use the names in its picture. */
+#ifndef LAB_APP_VIEW_PROBLEMS_H
+#define LAB_APP_VIEW_PROBLEMS_H
+
+#include "lab/app/view/frame_context.h"
+
+#define PROBLEMS_MAX 8
+
+/* The most serious problem comes first. The strings are valid as long as the frame is. */
+struct problems {
+    const char *sentences[PROBLEMS_MAX];
+    int count;
+    bool has_stopped_process; /* A process is down, frozen or not ready yet. */
+};
+
+struct problems problems_list(struct frame_context *frame, unsigned side);
+/* During an outage, says why the app cannot use a Redis master that works, or returns NULL. */
+const char *problems_explain_redis_outage(struct frame_context *frame, unsigned side);
+/* Returns a name such as "chat-1", "Redis" or "the old master". */
+const char *problems_name_component(struct frame_context *frame, unsigned side,
+                                    const struct part *component);
+/* Returns whether the picture labels its servers by role, so their own names mean nothing. */
+bool problems_use_role_names(const struct frame_context *frame);
+/* Capitalizes a sentence that begins with a role. A component's own name keeps its case. */
+const char *problems_capitalize(struct frame_context *frame, const char *sentence);
+
+#endif
