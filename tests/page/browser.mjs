@@ -13,7 +13,17 @@ const TYPES = {
   '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml', '.png': 'image/png',
   '.xml': 'application/xml', '.woff2': 'font/woff2', '.txt': 'text/plain',
 };
-const FLAGS = ['--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'];
+const DISABLED_FEATURES = [
+  // Even without a window, Chromium loads the popups of its address bar, which costs a CPU second for each profile.
+  'WebUIOmniboxPopup', 'WebUIOmniboxAimPopup',
+  // Only the last --disable-features counts, so these repeat Playwright's own list.
+  'AcceptCHFrame', 'AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose', 'DialMediaRouteProvider', 'GlobalMediaControls',
+  'HttpsUpgrades', 'LensOverlay', 'MediaRouter', 'PaintHolding', 'ThirdPartyStoragePartitioning', 'Translate', 'AutoDeElevate', 'RenderDocument',
+];
+const FLAGS = [
+  '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync',
+  `--disable-features=${DISABLED_FEATURES}`,
+];
 /** How long a state may take to come. Only a failing test waits that long. */
 export const PATIENCE_MS = Number(process.env.PAGE_PATIENCE_MS ?? 300_000);
 
