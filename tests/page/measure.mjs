@@ -1,8 +1,10 @@
 // node tests/page/measure.mjs PAGE-FOLDER: the page's size, the time to its first picture, and its CPU.
 // With --network after the folder: the time until a lesson is readable and playable on a slow connection.
 // With --live: the CPU of each core experiment while it runs, and of one that is paused or hidden.
+// With --compare OLD-FOLDER [en|ko]: the CPU of each core experiment in both pages, which take turns.
 // With --explore [MINUTES]: how soon Explore answers a changed setting, and its memory after that many minutes.
 import {readdirSync, readFileSync} from 'node:fs';
+import {loadavg} from 'node:os';
 import {join, resolve} from 'node:path';
 import {setTimeout as pass} from 'node:timers/promises';
 import {gzipSync} from 'node:zlib';
@@ -11,6 +13,8 @@ import {measureExplore} from './measure-explore.mjs';
 import {measureNetwork} from './measure-network.mjs';
 
 const VISITS = 5, CPU_SECONDS = 10;
+const TURNS = 4, TURN_MS = 2500, WARM_UP_MS = 2000, SETTLE_MS = 500;
+const CORE_TOPICS = ['persistence', 'replication', 'keep-alive,traffic=steady', 'websocket', 'spof'];
 const folder = resolve(process.argv[2] ?? 'build/page');
 if (process.argv[3] === '--network') {
   await measureNetwork(folder);
@@ -69,7 +73,7 @@ async function lesson(browser, renderer) {
 }
 
 async function measureLiveCpu(browser) {
-  for (const name of ['persistence', 'replication', 'keep-alive,traffic=steady', 'websocket', 'spof']) {
+  for (const name of CORE_TOPICS) {
     const tab = await Tab.open(await browser.newContext(DESKTOP), `${url}#explore=${name}`);
     await tab.waitForState(({isRunning, experiment}) => isRunning && experiment?.hasPicture);
     console.log(`${name} runs: ${await cpu(browser)}`);
@@ -85,6 +89,57 @@ async function measureLiveCpu(browser) {
   await browser.close();
 }
 
+/** A hidden page stops its clock, so both pages play the same part of the run. */
+async function openHidden(browser, address) {
+  const tab = await Tab.open(await browser.newContext({...DESKTOP, serviceWorkers: 'block'}), address);
+  await tab.waitForState(({isRunning, experiment}) => isRunning && experiment?.hasPicture);
+  const counts = await tab.page.evaluateHandle(async () => {
+    const counts = {frames: 0, pauses: 0};
+    (await import('./main/terminal.js')).terminal.onRender(() => counts.frames++);
+    (await import('./main/state.js')).onState(({isRunning}) => (counts.pauses += Number(!isRunning)));
+    return counts;
+  });
+  await pass(WARM_UP_MS);
+  await tab.setVisibility('hidden');
+  return {browser, tab, counts, cpu: 0, seconds: 0, frames: 0};
+}
+
+async function measureTurn(run) {
+  await run.tab.setVisibility('visible');
+  await pass(SETTLE_MS);
+  const read = () => Promise.all([run.counts.jsonValue(), cpuSeconds(run.browser)]);
+  const [first, before] = await read(), startMs = performance.now();
+  await pass(TURN_MS);
+  const [{frames, pauses}, after] = await read();
+  run.cpu += since(before, after).all;
+  run.seconds += (performance.now() - startMs) / 1000;
+  if (pauses || frames === first.frames) throw new Error(`${run.tab.page.url()} stopped animating:\n${await run.tab.text()}`);
+  run.frames += frames - first.frames;
+  await run.tab.setVisibility('hidden');
+}
+
+/** Each page has its own browser. The order of the turns alternates, so that a drifting host favors neither. */
+async function compareLiveCpu(oldUrl, language) {
+  const browsers = await Promise.all([launch(), launch()]), totals = [0, 0];
+  for (const name of CORE_TOPICS) {
+    const runs = await Promise.all([oldUrl, url].map((base, index) => openHidden(browsers[index], `${base}#explore=${name}&lang=${language}`)));
+    for (let turn = 0; turn < TURNS; turn++)
+      for (const index of turn % 2 ? [1, 0] : [0, 1]) await measureTurn(runs[index]);
+    const percents = runs.map(({cpu, seconds}) => 100 * cpu / seconds);
+    const [old, now] = runs.map(({frames, seconds}, index) => `${percents[index].toFixed(1)}% at ${(frames / seconds).toFixed(1)} frames/s`);
+    console.log(`${name}: old ${old}, new ${now}, ratio ${(percents[1] / percents[0]).toFixed(2)}`);
+    percents.forEach((percent, index) => (totals[index] += percent));
+    await Promise.all(runs.map(({tab}) => tab.page.context().close()));
+  }
+  console.log(`all topics: ratio ${(totals[1] / totals[0]).toFixed(2)}`);
+  console.log(`load average: ${loadavg()[0].toFixed(1)} (on a saturated host, both pages get the same CPU and drop frames)`);
+  await Promise.all(browsers.map(browser => browser.close()));
+}
+
+if (process.argv[3] === '--compare') {
+  await compareLiveCpu(await serve(resolve(process.argv[4])), process.argv[5] ?? 'ko');
+  process.exit();
+}
 if (process.argv[3] === '--live') {
   await measureLiveCpu(await launch());
   process.exit();
