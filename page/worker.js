@@ -3,6 +3,7 @@
 // To it:    start {args, env, rows, columns, files, folder}   once; the files are written before main runs
 //           keys {text}   size {rows, columns}   write {path, bytes}
 //           request {text}                                    see `request` in page/main/lab.js
+//           throttle {isThrottled}                            draws fewer frames while there is no input
 //           hangUp                                            the lab keeps an unsaved world, and ends
 //           read {id, path}   list {id, path}                 also after the exit
 // From it:  loading {done, of}   screen {text}   out {text}   err {text}   link {url}   download {name, bytes}
@@ -18,7 +19,7 @@
  * @typedef {{type: 'start', args?: string[], env?: Record<string, string>, rows?: number, columns?: number,
  *            files?: Record<string, Uint8Array>, folder?: string}} Start
  * @typedef {Start | {type: 'keys' | 'request', text: string} | {type: 'size', rows: number, columns: number}
- *           | {type: 'write', path: string, bytes: Uint8Array} | {type: 'hangUp'}
+ *           | {type: 'write', path: string, bytes: Uint8Array} | {type: 'hangUp'} | {type: 'throttle', isThrottled: boolean}
  *           | {type: 'read' | 'list', id: number, path: string}} Message
  */
 
@@ -26,6 +27,10 @@ const HOME = '/home/lab';
 const PROGRAM = 'outage.xz';
 const DEFECT_STATUS = 3;
 const OUT_OF_MEMORY_STATUS = -2;
+// Every fifth frame of 33 ms is drawn. With a longer gap, the dots on the wires would seem to lose their direction.
+const THROTTLED_GAP_MS = 150;
+// The effect of a key may need a few frames of simulation, so these are all drawn.
+const AFTER_INPUT_MS = 400;
 
 /** What Emscripten made of the C sources; null while it loads. @type {any} */
 let lab = null;
@@ -41,6 +46,8 @@ let dropping;
 /** What the lab prints while it describes a frame. @type {string | null} */
 let frameText = null;
 let requests = 0;
+let isThrottled = false;
+let timerAtMs = 0, drawnAtMs = 0, inputAtMs = 0;
 
 // --- files ---
 
@@ -106,7 +113,7 @@ const worker = {
   /** @param {number} timer @param {number} everyMs */
   timer(timer, everyMs) {
     clearInterval(timers[timer]);
-    if (everyMs) timers[timer] = setInterval(() => enter(() => lab._page_timer(timer)), everyMs);
+    if (everyMs) timers[timer] = setInterval(() => onTimer(timer), everyMs);
   },
   // Messages that wait now come before a timer that is set now.
   dropKeys() {
@@ -128,6 +135,7 @@ const worker = {
   unsaved: (unsaved) => postMessage({ type: 'unsaved', unsaved }),
   beginState() {
     frameText = '';
+    drawnAtMs = timerAtMs;
   },
   /** @param {string} json */
   state(json) {
@@ -144,6 +152,13 @@ const worker = {
     postMessage({ type: 'exit', status });
   },
 };
+
+/** @param {number} timer */
+function onTimer(timer) {
+  timerAtMs = performance.now();
+  const defersDraw = isThrottled && timerAtMs - drawnAtMs < THROTTLED_GAP_MS && timerAtMs - inputAtMs > AFTER_INPUT_MS;
+  enter(() => lab._page_timer(timer, defersDraw));
+}
 
 function tellChange() {
   if (changed) postMessage({ type: 'changed' });
@@ -181,6 +196,7 @@ function withText(text, call) {
 /** @param {string} text */
 function type(text) {
   withText(text, (at, count) => lab._page_typed(at, count, dropping !== undefined));
+  inputAtMs = performance.now();
 }
 
 /** @param {string} text */
@@ -280,6 +296,7 @@ function receive(message) {
   else if (message.type === 'keys') enter(() => type(message.text));
   else if (message.type === 'request') enter(() => request(message.text));
   else if (message.type === 'size') enter(() => lab._page_size(message.rows, message.columns));
+  else if (message.type === 'throttle') isThrottled = message.isThrottled;
   else if (message.type === 'hangUp') enter(() => lab._page_hang_up());
   else if (message.type === 'write') write(message.path, message.bytes);
   else if (message.type === 'read') postMessage({ type: 'reply', id: message.id, bytes: read(message.path) });

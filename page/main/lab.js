@@ -7,7 +7,7 @@ import {getLinkBase} from './links.js';
 import {dialog, download, element, hideLoading, showLoading, showNotice, showWarning} from './notice.js';
 import {HOME, Program} from './program.js';
 import {setState, state} from './state.js';
-import {terminal, theme, useKoreanFont, useWebgl} from './terminal.js';
+import {hasWebgl, terminal, theme, useKoreanFont, useWebgl} from './terminal.js';
 import {language, say} from './words.js';
 
 /** @typedef {{name: string, bytes: Uint8Array}} World */
@@ -184,6 +184,7 @@ function onPicture() {
   if (isLeaving || !lab?.drawn) return; // The terminal was still writing a frame of the previous lab.
   hideLoading();
   followField();
+  lab.program.throttle(!hasWebgl);
   if (language === 'ko') useKoreanFont();
   if (!firstPicture) return;
   firstPicture = false;

@@ -36,6 +36,7 @@ export class Program {
   #nextId = 1;
   #gone = false;
   #requests = 0;
+  #isThrottled = false;
 
   /** @param {Start} start @param {(news: News) => void} [onNews] */
   constructor(start, onNews) {
@@ -65,6 +66,12 @@ export class Program {
   request(text) {
     this.#requests++;
     this.#worker.postMessage({type: 'request', text});
+  }
+
+  /** A throttled lab draws fewer frames while there is no input. @param {boolean} isThrottled */
+  throttle(isThrottled) {
+    if (isThrottled !== this.#isThrottled) this.#worker.postMessage({type: 'throttle', isThrottled});
+    this.#isThrottled = isThrottled;
   }
 
   /** Returns whether a frame was drawn after all requests so far. @param {{requests: number}} frame */

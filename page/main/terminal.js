@@ -1,11 +1,13 @@
 // The terminal: xterm.js, its font, and a size that fills the room.
 import {Unicode11Addon} from './addon-unicode11.js';
 import {FONT_URL} from './assets.js';
+import {BLOCK_FONT_BYTES, BLOCK_WIDTH_EM} from './block-font.js';
 import {element} from './notice.js';
 import {onState} from './state.js';
 import {Terminal} from './xterm.js';
 
 const FONTS = 'Menlo, Consolas, "DejaVu Sans Mono", "Liberation Mono", "Roboto Mono"';
+const BLOCK_FONT = 'Outage Blocks';
 const KOREAN_FONT = 'Outage Hangul';
 const SET_BACKGROUND = 11; // the number of the OSC sequence
 const SCREEN_REPORT = 7770; // the lab's own sequence: COLUMNS;LANGUAGE
@@ -18,7 +20,7 @@ const ROOMY = {columns: 120, rows: 40}; // from here on the lab draws large numb
 
 export const terminal = new Terminal({
   allowProposedApi: true, // for the table of widths
-  fontFamily: `${FONTS}, monospace`,
+  fontFamily: `"${BLOCK_FONT}", ${FONTS}, monospace`,
   scrollback: 0,
   altClickMovesCursor: false,
 });
@@ -39,8 +41,20 @@ let allowsPhone = !location.hash.includes('embed');
 /** The room's width when the cells were chosen, or 0 if they must be chosen again. */
 let fittedWidth = 0;
 
+/** The blocks of a system font leave stripes between cells, so page/block-font makes blocks that overlap. */
+function addBlockFont() {
+  const context = document.createElement('canvas').getContext('2d');
+  if (!context) return;
+  context.font = `1000px ${FONTS}, monospace`;
+  const cellWidthEm = context.measureText('W').width / 1000;
+  // The range of weights keeps the browser from thickening a bold block.
+  const descriptors = {unicodeRange: 'U+2580-258F', weight: '400 700', sizeAdjust: `${Math.round(100 * cellWidthEm / BLOCK_WIDTH_EM)}%`};
+  document.fonts.add(new FontFace(BLOCK_FONT, BLOCK_FONT_BYTES, descriptors));
+}
+
 /** @param {(language: 'en' | 'ko') => void} onLanguage */
 export function openTerminal(onLanguage) {
+  addBlockFont();
   terminal.loadAddon(new Unicode11Addon());
   terminal.unicode.activeVersion = '11';
   applyTheme();
@@ -179,7 +193,7 @@ export function useKoreanFont() {
     .then(font => {
       document.fonts.add(font);
       // WebKit takes the height of a row from the first font, and this one has no room between lines.
-      terminal.options.fontFamily = `${FONTS}, "${KOREAN_FONT}", monospace`;
+      terminal.options.fontFamily = `"${BLOCK_FONT}", ${FONTS}, "${KOREAN_FONT}", monospace`;
     }, () => undefined);
   return koreanFont;
 }
@@ -193,6 +207,8 @@ function hasGraphicsCard() {
   return Boolean(context) && !/swiftshader|llvmpipe|software|basic render/i.test(renderer);
 }
 
+export let hasWebgl = false;
+
 /** Draws with WebGL, whose lines and blocks join without gaps in every font. @param {boolean} [always] */
 export async function useWebgl(always = false) {
   // Not on phones: where a browser emulates one, the canvas gets the wrong size.
@@ -201,9 +217,11 @@ export async function useWebgl(always = false) {
     const addon = new (await import('./addon-webgl.js')).WebglAddon();
     addon.onContextLoss(() => {
       addon.dispose();
+      hasWebgl = false;
       fit();
     });
     terminal.loadAddon(addon);
+    hasWebgl = true;
   } catch {
     // The terminal goes on drawing with elements.
   }

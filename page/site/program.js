@@ -47,7 +47,7 @@ export class Screen {
   playFor(milliseconds) {
     for (let played = 0; played < milliseconds; played += FRAME_MS) {
       clockMs += FRAME_MS;
-      this.lab._page_timer(FRAME_TIMER);
+      this.lab._page_timer(FRAME_TIMER, false);
     }
   }
 }

@@ -14,7 +14,8 @@ function wrapPage(page, close) {
   return {
     goto: url => page.goto(url),
     reload: () => page.reload(),
-    evaluate: script => page.evaluate(script),
+    evaluate: (script, argument) => page.evaluate(script, argument),
+    screenshot: async () => Buffer.from(await page.screenshot()),
     press: key => page.keyboard.press(key),
     async paste() {
       await page.keyboard.down('Control');

@@ -46,7 +46,34 @@ async function installFramePlayer() {
   };
 }
 
+/** Runs in the worker of a hidden lab. It plays frames on a clock of its own, and counts those that are drawn. */
+function countDrawnFrames(frames) {
+  const FRAME_MS = 33, send = data => dispatchEvent(new MessageEvent('message', {data}));
+  let nowMs = performance.now(), drawn, playFrame;
+  performance.now = () => nowMs;
+  globalThis.postMessage = ({type}) => type === 'state' && drawn++;
+  globalThis.setInterval = (callback, ms) => void (ms === FRAME_MS && (playFrame = callback));
+  const count = (times, act) => {
+    drawn = 0;
+    for (let time = 0; time < times; time++, nowMs += FRAME_MS) act();
+    return drawn;
+  };
+  send({type: 'request', text: 'visibility visible'});
+  const idle = count(frames, playFrame), keys = count(2, () => send({type: 'keys', text: ' '}));
+  send({type: 'throttle', isThrottled: false});
+  return {idle, keys, unthrottled: count(frames, playFrame)};
+}
+
 export default {
+  async 'clock: without a GPU, at most every fifth frame is drawn, but every key is'({open}) {
+    const tab = await open('#explore=spof');
+    await tab.waitForState(({isRunning, experiment}) => isRunning && experiment?.hasPicture);
+    await tab.setVisibility('hidden');
+    const {idle, keys, unthrottled} = await tab.page.workers()[0].evaluate(countDrawnFrames, 60);
+    assert.ok(idle >= 7 && idle <= 12 && unthrottled > idle, `${idle} frames, and ${unthrottled} without the throttle`);
+    assert.equal(keys, 2);
+  },
+
   async 'clock: the mouse and a finger drag the timeline'({open, profile}) {
     const tab = await open('#one-redis'), {mouse} = tab.page;
     let pointAt = await openTimeline(tab);

@@ -48,7 +48,7 @@ export default {
     context.on('request', request => requests.push(request.url()));
     page.on('console', line => line.type() === 'error' && requests.push(line.text()));
     await page.reload();
-    await until(() => page.evaluate(() => document.fonts.size), () => 'the Korean font is missing');
+    await until(() => page.evaluate(() => [...document.fonts].some(font => font.family.includes('Outage Hangul'))), () => 'the Korean font is missing');
     await page.click('#articles');
     const article = page.frameLocator('#article iframe');
     await article.locator('a[href$="/explore-keep-alive.html"]').click();

@@ -7,6 +7,7 @@ import {scratch, until} from './browser.mjs';
 import {ENGINES} from './engines.mjs';
 import {FIRST_BUTTON, opening, readLesson} from './lessons.mjs';
 import {readFirstTourLosses} from './native.mjs';
+import {countStripePixels} from './stripes.mjs';
 
 const KOREAN_LESSON = readLesson('01-plug', 'ko');
 
@@ -59,7 +60,7 @@ async function playKoreanQuestion(tab) {
   await press(tab, 'Enter', opening(KOREAN_LESSON.questions[0].text));
   await tab.press('0');
   await press(tab, 'Enter', '해설 보기');
-  assert.ok(await tab.evaluate(() => [...document.fonts].some(font => font.status === 'loaded')));
+  assert.ok(await tab.evaluate(() => [...document.fonts].some(font => font.family.includes('Hangul') && font.status === 'loaded')));
   assert.equal(await tab.evaluate(measureRow), height);
 }
 
@@ -89,6 +90,11 @@ async function typeHangul(tab) {
   await shows(tab, ' 한글날 ');
 }
 
+/** Only Playwright and Puppeteer take screenshots. This overwrites the lab's screen, so it comes last. */
+async function checkSolidBlocks(tab) {
+  if (tab.screenshot) assert.equal(await countStripePixels(tab), 0);
+}
+
 async function withBrowser(start, profile, play) {
   const tab = await start(profile);
   try {
@@ -115,6 +121,7 @@ async function playMainStories(start, {folder, url, native}) {
     await until(() => tab.evaluate(() => location.hash.includes('stop=4')), () => 'the address has no stop');
     await tab.reload();
     await shows(tab, losses.at(-1));
+    await checkSolidBlocks(tab);
   });
 }
 

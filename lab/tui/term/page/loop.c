@@ -135,7 +135,7 @@ static void on_frame(struct loop *loop)
                               elapsed_ns < FRAME_MAX_NS ? elapsed_ns : FRAME_MAX_NS);
 }
 
-EMSCRIPTEN_KEEPALIVE void page_timer(enum page_timer timer)
+EMSCRIPTEN_KEEPALIVE void page_timer(enum page_timer timer, bool defers_draw)
 {
     struct loop *loop = running;
     if (!loop)
@@ -148,6 +148,8 @@ EMSCRIPTEN_KEEPALIVE void page_timer(enum page_timer timer)
     } else if (loop->callbacks.tick) {
         loop->callbacks.tick(loop->callbacks.user);
     }
+    if (defers_draw && timer != PAGE_ESCAPE && loop->frames_wanted && !loop->stopped)
+        return;
     end_iteration(loop);
 }
 

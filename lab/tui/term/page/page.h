@@ -30,7 +30,8 @@ void page_typed(const char *bytes, size_t count, bool dropped);
 void page_request(const char *request);
 /* Acts like a terminal hangup: the lab preserves unsaved work and exits. */
 void page_hang_up(void);
-void page_timer(enum page_timer timer);
+/* With `defers_draw`, the model advances, but drawing is left to a later frame if one will come. */
+void page_timer(enum page_timer timer, bool defers_draw);
 void page_size(int rows, int columns); /* May also be called before main. */
 
 /* Called by the event loop. */

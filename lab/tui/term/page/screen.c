@@ -171,12 +171,31 @@ static bool has_reliable_width(const struct cell *cell)
 /* As a foreground color, this means that nothing has been drawn yet. */
 #define NO_PEN (DEFAULT_COLOR - 1)
 
+static bool is_blank_cell(const struct cell *cell)
+{
+    return cell->bytes[0] == ' ' && !cell->bytes[1];
+}
+
+/* xterm.js creates an element for each run of one style, so a blank continues the run before it. */
+static void continue_style_run(struct cell *cell, const struct cell *previous)
+{
+    if (!is_blank_cell(cell) || cell->background != previous->background || screen_is_flat())
+        return;
+    cell->style = previous->style;
+    cell->bold = previous->bold;
+}
+
 static void show_row(const struct canvas *canvas, int row, struct pen *last)
 {
     struct cell *displayed = screen.displayed.cells + (size_t)row * (size_t)screen.columns;
-    int cursor = -1;
+    int cursor = -1, text_end = screen.columns;
+    while (text_end > 0 && is_blank_cell(cell_for(canvas, row, text_end - 1)))
+        text_end--;
     for (int column = 0; column < screen.columns; column++) {
-        const struct cell *cell = cell_for(canvas, row, column);
+        struct cell wanted = *cell_for(canvas, row, column);
+        if (column > 0 && column < text_end)
+            continue_style_run(&wanted, &displayed[column - 1]);
+        const struct cell *cell = &wanted;
         if (memcmp(&displayed[column], cell, sizeof *cell) == 0)
             continue;
         displayed[column] = *cell;
@@ -219,6 +238,7 @@ void screen_show(const struct canvas *canvas)
     bool visible = canvas->cursor_row >= 0 && canvas->cursor_column >= 0;
     if (visible)
         write_cursor_position(canvas->cursor_row, canvas->cursor_column);
-    write_page_output(visible ? "\033[?25h" : "\033[?25l");
+    /* Even a hidden cursor gets its own element, which would leave a seam in a chart. */
+    write_page_output(visible ? "\033[?25h" : "\r\033[?25l");
     flush_page_output();
 }
