@@ -10,7 +10,6 @@
 #define STEADY_SECONDS                                                                             \
     4 /* A steady system plays for this long before it pauses at its figures.                      \
        */
-#define SKIP_NS (5 * SECOND_NS)
 
 /* Returns the simulated time that is this many seconds of playback before `time_ns`. */
 static uint64_t subtract_played_seconds(const struct explore *explore, uint64_t time_ns,
@@ -27,7 +26,7 @@ static uint64_t choose_pause_ns(const struct explore *explore)
         return fixes_get_pause_ns(explore);
     if (stop && stop->moment_ns != TIME_NEVER && !player->is_clip)
         return stop->moment_ns;
-    /* Without any fault to trigger, the result would only scroll out of view. */
+    /* Without any fault to trigger, nothing follows the result. */
     bool is_complete =
         player->is_clip || (player->has_outcome && !explore->experiment->action_count);
     return stop || is_complete || tradeoffs_shows_watched_cell(explore) ? PLAYER_PAUSE_WHEN_SETTLED
@@ -141,10 +140,7 @@ void explore_seek(struct model *model, uint64_t time_ns)
 void explore_step_clock(struct model *model, int by)
 {
     struct explore *explore = explore_get_state(model);
-    uint64_t clock_ns = explore->player.clock_ns;
-    explore_move_clock(explore,
-                       by < 0 ? clock_ns - min_u64(clock_ns, SKIP_NS) : clock_ns + SKIP_NS);
-    explore->player.axis_ns = 0;
+    explore_move_clock(explore, panel_step_time(explore->player.clock_ns, by));
 }
 
 void explore_toggle_pause(struct model *model)

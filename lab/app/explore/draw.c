@@ -10,7 +10,7 @@
 #define PHONE_PICTURE_ROWS 7
 #define SMALL_PICTURE_ROWS 5
 #define MIN_TABLE_VALUES   3 /* This many table rows take priority over the charts. */
-#define MAX_CHART_ROWS     3
+#define TALL_CHART_ROWS    7 /* The table gets padding only if the charts are this tall. */
 
 /* The sections of the screen, from top to bottom. */
 enum explore_section {
@@ -18,9 +18,8 @@ enum explore_section {
     EXPLORE_CAPTION_GAP,
     EXPLORE_PICTURE,
     EXPLORE_PICTURE_GAP,
-    EXPLORE_TIMELINE,
-    EXPLORE_CHARTS,
-    EXPLORE_TIMELINE_GAP,
+    EXPLORE_PANEL,
+    EXPLORE_PANEL_GAP,
     EXPLORE_TABS,
     EXPLORE_TABLE,
     EXPLORE_TABLE_GAP,
@@ -61,7 +60,7 @@ static bool hides_charts(const struct explore *explore)
 
 static int count_charts(const struct explore *explore)
 {
-    struct live_chart charts[PLOT_CHARTS];
+    struct panel_chart charts[PLOT_CHARTS];
     return explore_list_charts(explore, charts);
 }
 
@@ -83,9 +82,8 @@ static void set_preferred_heights(int rows[EXPLORE_SECTIONS], const struct explo
     rows[EXPLORE_PICTURE] =
         (canvas->phone ? PHONE_PICTURE_ROWS : PICTURE_MAX_ROWS) + count_time_axis_rows(explore);
     rows[EXPLORE_PICTURE_GAP] = canvas->large;
-    rows[EXPLORE_TIMELINE] = 2 * has_timeline;
-    rows[EXPLORE_CHARTS] = count_charts(explore) * (canvas->large ? MAX_CHART_ROWS : 1);
-    rows[EXPLORE_TIMELINE_GAP] = rows[EXPLORE_TABLE_GAP] = 1;
+    rows[EXPLORE_PANEL] = PANEL_AXIS_ROWS * has_timeline + count_charts(explore) * TALL_CHART_ROWS;
+    rows[EXPLORE_PANEL_GAP] = rows[EXPLORE_TABLE_GAP] = 1;
     rows[EXPLORE_TABS] = canvas->phone ? 1 : 2;
     rows[EXPLORE_TABLE] = 1 + values;
     if (canvas->phone)
@@ -96,34 +94,38 @@ static void set_preferred_heights(int rows[EXPLORE_SECTIONS], const struct explo
     rows[EXPLORE_BUTTON_GAP] = !canvas->phone;
 }
 
-/* Shrinks the sections in this order until all of them fit. Any spare rows go to the table. */
+/* Shrinks the sections in this order until all of them fit. Any spare rows go to the charts. */
 static void fit_section_heights(int rows[EXPLORE_SECTIONS], const struct explore *explore,
                                 const struct canvas *canvas, int available)
 {
     int values = count_table_values(explore), charts = count_charts(explore);
     int small_picture = SMALL_PICTURE_ROWS + count_time_axis_rows(explore);
-    bool is_padded = canvas->large || canvas->phone;
+    int one_chart = PANEL_COMPACT_ROWS + canvas->phone;
+    int all_charts = ui_max(one_chart, PANEL_AXIS_ROWS + charts * PANEL_CHART_ROWS);
     const struct {
         enum explore_section part;
         int min;
         bool is_all_or_nothing; /* The section cannot use a height in between. */
-    } cuts[] = {{EXPLORE_CHARTS, 2 * charts, true},
-                {EXPLORE_TABLE_GAP, !is_padded, false},
+    } cuts[] = {{EXPLORE_TABLE, canvas->large && charts ? 1 + values : rows[EXPLORE_TABLE], true},
                 {EXPLORE_PICTURE_GAP, 0, false},
-                {EXPLORE_TABLE, 1 + canvas->large + 2 * values, true},
-                {EXPLORE_PICTURE, is_padded ? rows[EXPLORE_PICTURE] : small_picture + 2, false},
                 {EXPLORE_BUTTON_GAP, 0, false},
+                {EXPLORE_TABLE_GAP, !canvas->large && !canvas->phone, false},
+                {EXPLORE_PANEL, canvas->large ? all_charts : one_chart + 1, false},
+                {EXPLORE_PICTURE, canvas->large ? rows[EXPLORE_PICTURE] : small_picture + 2, false},
                 {EXPLORE_CAPTION_GAP, 0, false},
                 {EXPLORE_TABLE_GAP, 0, false},
-                {EXPLORE_PICTURE, canvas->large ? rows[EXPLORE_PICTURE] : small_picture + 1, false},
+                {EXPLORE_TABS, charts ? 1 : 2, false},
+                {EXPLORE_PICTURE, small_picture + (canvas->large ? 3 : 1), false},
+                {EXPLORE_PANEL_GAP, canvas->phone, false},
+                {EXPLORE_PANEL, PANEL_COMPACT_ROWS, false},
+                {EXPLORE_TABLE, 1 + canvas->large + 2 * values, true},
                 {EXPLORE_TABLE, 1 + values, true},
-                {EXPLORE_TIMELINE_GAP, canvas->phone, false},
-                {EXPLORE_CHARTS, charts, true},
                 {EXPLORE_TABS, 1, false},
                 {EXPLORE_PICTURE, small_picture, false},
+                {EXPLORE_PANEL, one_chart - 2, false},
                 {EXPLORE_TABLE, 1 + MIN_TABLE_VALUES, false},
-                {EXPLORE_CHARTS, 1, true},
-                {EXPLORE_TIMELINE_GAP, 0, false},
+                {EXPLORE_PANEL, PANEL_AXIS_ROWS + 1, true},
+                {EXPLORE_PANEL_GAP, 0, false},
                 {EXPLORE_PICTURE, SMALL_PICTURE_ROWS - 1, false},
                 {EXPLORE_TABLE, 3, false},
                 {EXPLORE_CAPTION, 2, false}};
@@ -133,7 +135,8 @@ static void fit_section_heights(int rows[EXPLORE_SECTIONS], const struct explore
             *section =
                 cuts[i].is_all_or_nothing ? cuts[i].min : ui_max(cuts[i].min, *section - excess);
     }
-    rows[EXPLORE_TABLE] += ui_max(0, available - sum_section_heights(rows));
+    rows[charts ? EXPLORE_PANEL : EXPLORE_TABLE] +=
+        ui_max(0, available - sum_section_heights(rows));
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
@@ -225,6 +228,12 @@ void explore_draw_run(const struct model *model, struct canvas *canvas, struct r
     char caption[2 * EXPLORE_TEXT_BYTES + 8] = "";
     struct rect areas[EXPLORE_SECTIONS];
     int rows[EXPLORE_SECTIONS];
+    const struct rect centered = page_center_body(body);
+    /* Charts gain from a wide screen, but the picture does not. */
+    if (has_buttons && count_charts(explore)) {
+        body.column = page_body(canvas).column;
+        body.columns = page_body(canvas).columns;
+    }
     explore_format_caption(&TEXT(caption), model, canvas, body.columns);
     set_preferred_heights(rows, explore, canvas, ui_paragraph_rows(body.columns, caption));
     if (!has_buttons)
@@ -232,15 +241,16 @@ void explore_draw_run(const struct model *model, struct canvas *canvas, struct r
     fit_section_heights(rows, explore, canvas, body.rows);
     for (int i = 0, row = body.row; i < EXPLORE_SECTIONS; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
+    areas[EXPLORE_PICTURE].column = centered.column;
+    areas[EXPLORE_PICTURE].columns = centered.columns;
     struct explore_columns columns = explore_lay_out_columns(model, canvas, body);
 
     ui_paragraph(canvas, areas[EXPLORE_CAPTION], 0, STYLE_TEXT, caption);
     if (explore_prepare_stage_from_snapshot(&frame, model))
         draw_picture_in_area(&frame, canvas, areas[EXPLORE_PICTURE]);
-    if (rows[EXPLORE_TIMELINE])
-        explore_draw_timeline(model, canvas, areas[EXPLORE_TIMELINE], &columns);
-    if (!hides_charts(explore))
-        explore_draw_charts(model, canvas, areas[EXPLORE_CHARTS], &columns);
+    if (hides_charts(explore))
+        columns.panel.chart_count = 0;
+    panel_draw(canvas, areas[EXPLORE_PANEL], &columns.panel);
     if (explore->position.tab != EXPERIMENT_NONE) {
         explore_draw_table(model, canvas, areas[EXPLORE_TABLE], &columns);
         explore_draw_tabs(model, canvas, areas[EXPLORE_TABS]);

@@ -12,16 +12,11 @@
 #define MIN_SCALE_COLUMNS 12
 #define MIN_AXIS_COLUMNS  18
 #define MAX_LABEL_COLUMNS 28 /* Beside a timeline, a longer label is shortened. */
-/* The charts have their labels to the left of the axis, and their figures to its right. */
-#define CHART_LABEL_COLUMNS  16
-#define CHART_FIGURE_COLUMNS 22
-#define PHONE_SIDE_COLUMNS   12
 
 struct table_line {
     int value;
     const struct explore_row *row; /* NULL if there is no run, or its result is withheld. */
     char label[EXPLORE_LABEL_BYTES];
-    struct status_series strip;
 };
 
 struct table_view {
@@ -32,10 +27,10 @@ struct table_view {
     int line_count, selected, result_count;
     int measures[EXPERIMENT_MEASURES], ends[EXPERIMENT_MEASURES], measure_count;
     int label_end;
-    bool has_strips, is_large;
+    bool has_strips;
     bool has_fault; /* The `before_fault` columns have stopped changing. */
-    struct live_chart strip;
-    int64_t max; /* The top of the scale that all rows share. */
+    struct panel_chart strip;
+    int64_t max; /* The top of the scale that all bars share. */
 };
 
 /* --- Columns ---------------------------------------------------------------------------------- */
@@ -45,20 +40,20 @@ static int get_column_gap(const struct canvas *canvas)
     return canvas->large ? 3 : 2;
 }
 
-/* A small screen has room only for a star, which the corner of the table explains. */
+/* The corner of the table explains the star. */
 static void append_column_heading(struct text *to, const struct experiment *experiment, int measure,
-                                  bool has_fault, bool is_large, enum language language)
+                                  bool has_fault, enum language language)
 {
     text_add(to, experiment->measures[measure].label.in[language]);
     if (has_fault && experiment->probes[experiment->measures[measure].probe].before_fault)
-        text_add(to, is_large ? tr(language, " (pre-fault)", "(장애 전)") : "*");
+        text_add(to, "*");
 }
 
-static int measure_heading_column(const struct experiment *experiment, int measure, bool is_large,
+static int measure_heading_column(const struct experiment *experiment, int measure,
                                   enum language language)
 {
     char heading[EXPLORE_LABEL_BYTES] = "";
-    append_column_heading(&TEXT(heading), experiment, measure, true, is_large, language);
+    append_column_heading(&TEXT(heading), experiment, measure, true, language);
     return ui_max(experiment->measures[measure].is_verdict ? FIXES_VERDICT_COLUMNS : FIGURE_COLUMNS,
                   ui_width(heading));
 }
@@ -88,25 +83,23 @@ static int measure_label_column(const struct explore *explore, int tab, enum lan
     return width;
 }
 
-static void widen_columns_for_charts(struct explore_columns *columns, const struct model *model,
-                                     const struct canvas *canvas, struct rect body)
+/* The charts line up with the strips, unless the table would take a third of their width. */
+static void align_strips_with_charts(struct explore_columns *columns, const struct canvas *canvas,
+                                     struct rect body)
 {
-    struct live_chart charts[PLOT_CHARTS];
-    int labels = ui_max(columns->scale - body.column, CHART_LABEL_COLUMNS);
-    int short_labels = PHONE_SIDE_COLUMNS - 1;
-    for (int i = explore_list_charts(explore_get_state(model), charts); i-- > 0;) {
-        labels = ui_max(labels, ui_width(charts[i].label.in[model->language]) + 1 + canvas->large);
-        short_labels =
-            ui_max(short_labels, ui_width(charts[i].short_label.in[model->language]) + 1);
-    }
-    columns->scale = body.column + (canvas->large ? labels : ui_min(labels, MAX_LABEL_COLUMNS));
-    columns->end = ui_min(columns->end, body.column + body.columns - CHART_FIGURE_COLUMNS);
+    struct panel *panel = &columns->panel;
+    if (!canvas->large)
+        columns->scale = ui_min(columns->scale, body.column + MAX_LABEL_COLUMNS);
     columns->end = ui_max(columns->end, columns->scale + MIN_AXIS_COLUMNS);
-    if (canvas->phone) {
-        columns->scale = body.column + ui_min(short_labels, CHART_LABEL_COLUMNS);
-        columns->end = body.column + body.columns - PHONE_SIDE_COLUMNS - 1;
+    panel_place_plot(panel, body, 0, 0);
+    if (!canvas->phone) {
+        if (3 * (columns->end - columns->scale) < 2 * panel->plot_columns)
+            return;
+        panel_place_plot(panel, body, columns->scale - body.column,
+                         body.column + body.columns - columns->end);
     }
-    columns->end = ui_min(columns->end, columns->scale + STATUS_POINTS_MAX);
+    columns->scale = panel->plot_column;
+    columns->end = panel->plot_column + panel->plot_columns;
 }
 
 /* The columns depend only on the headings, so that the axis stays still while the figures change.
@@ -122,12 +115,12 @@ struct explore_columns explore_lay_out_columns(const struct model *model,
                     1 + canvas->large;
     columns.end = columns.figures_end;
     for (int i = explore_list_visible_metrics(explore, tab, measures); i-- > 0;)
-        columns.end -=
-            get_column_gap(canvas) + measure_heading_column(explore->experiment, measures[i],
-                                                            canvas->large, model->language);
+        columns.end -= get_column_gap(canvas) +
+                       measure_heading_column(explore->experiment, measures[i], model->language);
     if (!explore->player.is_clip) {
-        widen_columns_for_charts(&columns, model, canvas, body);
-        columns.axis = live_axis_make(&explore->player, columns.end - columns.scale);
+        explore_make_panel(&columns.panel, model);
+        align_strips_with_charts(&columns, canvas, body);
+        columns.panel.story_chart = explore_choose_story_chart(explore, &columns.panel);
     } else if (canvas->phone || columns.end - columns.scale < MIN_SCALE_COLUMNS) {
         columns.end = columns.scale;
     }
@@ -137,7 +130,7 @@ struct explore_columns explore_lay_out_columns(const struct model *model,
 static int measure_figure_column(const struct table_view *view, int measure)
 {
     const struct experiment *experiment = view->explore->experiment;
-    int width = measure_heading_column(experiment, measure, view->is_large, view->language);
+    int width = measure_heading_column(experiment, measure, view->language);
     for (int i = 0; i < view->line_count; i++) {
         char figure[EXPLORE_LABEL_BYTES] = "";
         explore_append_measure(&TEXT(figure), experiment, view->lines[i].row,
@@ -181,17 +174,6 @@ static int64_t get_row_bar_value(const struct table_view *view, const struct exp
                : 0;
 }
 
-/* Builds the line's strip chart, and returns the maximum of its scale. */
-static int64_t build_line_strip(const struct table_view *view, struct table_line *line)
-{
-    struct experiment_plan plan = explore_make_row_plan(view->explore, line->value);
-    if (!explore_row_has_figures(line->row))
-        return 0;
-    live_chart_build_series(&line->strip, &view->strip,
-                            player_find_row(&view->explore->player, &plan), &view->columns->axis);
-    return line->strip.series.max;
-}
-
 static void build_table_view(struct table_view *view, const struct model *model,
                              const struct canvas *canvas, const struct explore_columns *columns)
 {
@@ -202,9 +184,11 @@ static void build_table_view(struct table_view *view, const struct model *model,
                                 .language = model->language,
                                 .columns = columns,
                                 .line_count = explore_list_values(explore, values),
-                                .is_large = canvas->large,
                                 .has_fault = explore->player.rows[0]->shown.plan.fault_count > 0};
-    view->has_strips = columns->axis.count && live_chart_choose(&view->strip, explore, PLOT_STRIP);
+    view->has_strips =
+        columns->panel.plot_columns && live_chart_choose(&view->strip, explore, PLOT_STRIP);
+    if (view->has_strips && fixes_get_trouble(explore) && columns->panel.chart_count)
+        view->strip = columns->panel.charts[panel_get_main_chart(&columns->panel)];
     view->measure_count = explore_list_visible_metrics(explore, position->tab, view->measures);
     for (int i = 0; i < view->line_count; i++) {
         struct table_line *line = &view->lines[i];
@@ -215,8 +199,7 @@ static void build_table_view(struct table_view *view, const struct model *model,
         explore_append_row_label(&TEXT(line->label), explore, values[i], model->language);
         view->selected = is_selected ? i : view->selected;
         view->result_count += explore_row_has_figures(line->row);
-        int64_t top =
-            view->has_strips ? build_line_strip(view, line) : get_row_bar_value(view, line->row);
+        int64_t top = get_row_bar_value(view, line->row);
         view->max = top > view->max ? top : view->max;
     }
     lay_out_figure_columns(view, canvas);
@@ -232,29 +215,38 @@ static int find_latest_skipped_fault(const struct explore_row *row)
     return EXPERIMENT_NONE;
 }
 
-static void draw_row_strip(const struct table_view *view, struct canvas *canvas, int screen_row,
-                           const struct table_line *line)
+/* Draws the strip of line i in `screen_rows[i]`, unless that is 0. */
+static void draw_row_strips(const struct table_view *view, struct canvas *canvas,
+                            const int screen_rows[EXPERIMENT_VALUES])
 {
     const struct explore_columns *columns = view->columns;
     const char *skipped = tr(view->language, "skipped", "미적용");
-    int count =
-        (canvas->phone ? columns->end
-                       : ui_min(columns->end, view->label_end + get_column_gap(canvas) - 1)) -
-        columns->scale;
-    /* The timeline already says which faults the selected row has skipped. */
-    int fault = line == &view->lines[view->selected] ? EXPERIMENT_NONE
-                                                     : find_latest_skipped_fault(line->row);
-    struct ui_series series = line->strip.series;
-    series.max = view->max;
-    series.count = ui_min(series.count, count);
-    ui_area_chart(canvas, (struct rect){screen_row, columns->scale, 1, columns->axis.count},
-                  &series);
-    int column = fault == EXPERIMENT_NONE
-                     ? -1
-                     : live_axis_find_column(&columns->axis, line->row->plan.faults[fault].time_ns);
-    if (column >= 0 && count >= ui_width(skipped))
-        ui_text(canvas, screen_row, columns->scale + ui_min(column, count - ui_width(skipped)), 0,
-                STYLE_WARN, skipped);
+    struct panel panel = columns->panel;
+    int rows[PANEL_RUNS], end = columns->end;
+    if (!canvas->phone)
+        end = ui_min(end, view->label_end + get_column_gap(canvas) - 1);
+    if (end - columns->scale < ui_width(skipped))
+        return;
+    panel.plot_column = columns->scale;
+    panel.plot_columns = end - columns->scale;
+    for (int i = 0; i < PANEL_RUNS; i++)
+        rows[i] = -1;
+    for (int i = 0; i < view->line_count; i++) {
+        int run = explore_add_panel_run(&panel, &view->explore->player, view->lines[i].row);
+        if (run >= 0 && screen_rows[i])
+            rows[run] = screen_rows[i];
+    }
+    panel_draw_strips(canvas, &panel, &view->strip, rows);
+    for (int i = 0; i < view->line_count; i++) {
+        int fault = find_latest_skipped_fault(view->lines[i].row);
+        /* The timeline already says which faults the selected row has skipped. */
+        if (fault == EXPERIMENT_NONE || i == view->selected || !screen_rows[i])
+            continue;
+        int column = columns->scale +
+                     panel_find_column(&panel, view->lines[i].row->plan.faults[fault].time_ns);
+        ui_text(canvas, screen_rows[i], ui_min(column, end - ui_width(skipped)), 0, STYLE_WARN,
+                skipped);
+    }
 }
 
 static bool is_figure_red(const struct table_view *view, const struct explore_row *row, int index)
@@ -293,7 +285,7 @@ static void draw_row_state(const struct table_view *view, struct canvas *canvas,
 }
 
 static void draw_value_row(const struct table_view *view, struct canvas *canvas, int screen_row,
-                           int index, int pitch)
+                           int index, int pitch, int *strip_row)
 {
     const struct experiment *experiment = view->explore->experiment;
     const struct explore_columns *columns = view->columns;
@@ -316,7 +308,7 @@ static void draw_value_row(const struct table_view *view, struct canvas *canvas,
     }
     /* A phone has no room for the strip beside the label, so it goes below. */
     if (view->has_strips && (has_scale || pitch > 1))
-        draw_row_strip(view, canvas, screen_row + canvas->phone, line);
+        *strip_row = screen_row + canvas->phone;
     else if (skipped[0] && has_scale)
         ui_text_ellipsis(canvas, screen_row, columns->scale, view->label_end, STYLE_WARN, skipped);
     else if (find_latest_skipped_fault(line->row) != EXPERIMENT_NONE)
@@ -348,9 +340,9 @@ static void draw_column_headings(const struct table_view *view, struct canvas *c
     for (int i = 0; i < view->measure_count; i++) {
         char heading[EXPLORE_LABEL_BYTES] = "";
         append_column_heading(&TEXT(heading), experiment, view->measures[i], view->has_fault,
-                              view->is_large, view->language);
+                              view->language);
         ui_right(canvas, area.row, view->ends[i], STYLE_MUTED, heading);
-        has_star |= view->has_fault && !view->is_large &&
+        has_star |= view->has_fault &&
                     experiment->probes[experiment->measures[view->measures[i]].probe].before_fault;
     }
     if (above || below)
@@ -370,6 +362,7 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
                         const struct explore_columns *columns)
 {
     struct table_view view;
+    int strip_rows[EXPERIMENT_VALUES] = {0};
     build_table_view(&view, model, canvas, columns);
     int available = area.rows - 1, pitch = canvas->phone ? TAP_ROWS : canvas->large ? 2 : 1;
     while (pitch > 1 && pitch * view.line_count > available)
@@ -387,8 +380,10 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
                           pitch > 1 && !is_stacked && background.row + 1 < end);
         else if (pitch == TAP_ROWS)
             ui_fill_panel(canvas, background, STYLE_BAND, !is_stacked);
-        draw_value_row(&view, canvas, background.row, first + i, pitch);
+        draw_value_row(&view, canvas, background.row, first + i, pitch, &strip_rows[first + i]);
     }
+    if (view.has_strips)
+        draw_row_strips(&view, canvas, strip_rows);
     /* The padding of the selected row would erase the targets of its neighbors. */
     for (int i = 0; i < visible; i++)
         canvas_spot(canvas, area.row + 1 + i * pitch, area.column, pitch, area.columns,

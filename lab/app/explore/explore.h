@@ -250,8 +250,6 @@ void explore_append_row_label(struct text *to, const struct explore *explore, in
 void explore_append_table_title(struct text *to, const struct explore *explore,
                                 enum language language);
 void explore_append_clock(struct text *to, uint64_t time_ns, enum language language); /* "14.0 s" */
-void explore_append_metric_value(struct text *to, unsigned metric_flags, struct value value,
-                                 enum language language);
 void explore_append_step_label(struct text *to, const struct explore *explore,
                                struct explore_step step, enum language language);
 void explore_append_main_button_label(struct text *to, const struct explore *explore,

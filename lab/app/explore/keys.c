@@ -455,6 +455,7 @@ static const struct action live_picture_keys[] = {
      .listed = explore_optional_key_listing,
      .group = KEYS_TIME},
     {".", UNLISTED, .step = explore_step_clock, .by = 1, .second = '>', .here = has_timeline},
+    PANEL_KEY_CHART(.here = has_timeline),
     EXPLORE_KEY_COPY_TABLE(IF_ROOM, "copy table", .here = explore_shows_table,
                            .listed = explore_optional_key_listing),
     EXPLORE_KEY_COPY_LINK(IN_HELP, .here = NULL),

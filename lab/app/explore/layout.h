@@ -4,14 +4,14 @@
 
 #include "lab/app/explore/live/charts.h"
 
-/* The timeline and the rows' strips share one scale, so they share these columns. */
+/* The columns of the table, and the panel with which its strips line up. */
 struct explore_columns {
     int label; /* Where a value's label starts. */
     /* The scale's first column and the column after its last. They are equal if there is no room
      * for it. */
     int scale, end;
-    int figures_end;       /* The column after the last figure. */
-    struct live_axis axis; /* Its count is 0 without a timeline, and the rows then have bars. */
+    int figures_end;    /* The column after the last figure. */
+    struct panel panel; /* It is empty without a timeline, and the rows then have bars. */
 };
 
 /* Draws the live run. Without buttons, the other sections get their rows. */
@@ -26,12 +26,5 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
 /* The first row of the area has the headings. */
 void explore_draw_table(const struct model *model, struct canvas *canvas, struct rect area,
                         const struct explore_columns *columns);
-/* The area has two rows: the markers and the track. */
-void explore_draw_timeline(const struct model *model, struct canvas *canvas, struct rect area,
-                           const struct explore_columns *columns);
-int explore_list_charts(const struct explore *explore, struct live_chart charts[PLOT_CHARTS]);
-/* With fewer rows than charts, it draws only their figures. */
-void explore_draw_charts(const struct model *model, struct canvas *canvas, struct rect area,
-                         const struct explore_columns *columns);
 
 #endif

@@ -28,13 +28,14 @@ static void append_chart_figures(struct text *to, const struct explore *explore,
                                  enum language language)
 {
     const struct live_row *row = explore->player.rows[0];
-    struct live_chart charts[PLOT_CHARTS];
+    struct panel_chart charts[PLOT_CHARTS];
     int count = player_shows_row(&explore->player, row) ? explore_list_charts(explore, charts) : 0;
     for (int i = 0; i < count; i++) {
         char styled[2 * EXPLORE_LABEL_BYTES] = "", line[sizeof styled];
         struct text text = TEXT(styled);
         text_printf(&text, "%s: ", charts[i].label.in[language]);
-        live_chart_append_figure(&text, &charts[i], row, EXPLORE_LABEL_BYTES, language);
+        const struct panel_run run = live_row_make_run(row);
+        panel_append_figure(&text, &charts[i], &run, EXPLORE_LABEL_BYTES, language);
         ui_unstyled(line, sizeof line, styled);
         text_printf(to, "%s\n", line);
     }

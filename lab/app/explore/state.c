@@ -260,6 +260,7 @@ void explore_open(struct model *model, struct experiment *experiment,
 {
     struct explore *explore = explore_get_state(model);
     explore_close(model);
+    model->chart_shift = 0;
     explore->experiment = experiment;
     explore->host = options->host;
     explore->tour = options->tour;

@@ -2,6 +2,7 @@
 #include "lab/app/explore/state_report.h"
 
 #include "lab/app/explore/live/charts.h"
+#include "lab/app/numbers/figures.h"
 #include "lab/app/view/caption.h"
 #include "lab/app/view/findings.h"
 #include "lab/app/view/problems.h"
@@ -93,7 +94,7 @@ static void append_downtime_clause(struct text *to, const struct experiment_dama
     const struct value value = {.unit = UNIT_DURATION,
                                 .number = (int64_t)(now->downtime_ns - before->downtime_ns)};
     char amount[EXPLORE_LABEL_BYTES] = "";
-    explore_append_metric_value(&TEXT(amount), METRIC_DOWNTIME, value, language);
+    figures_add_metric(&TEXT(amount), METRIC_DOWNTIME, value, language);
     /* The table shows the total, which would seem to contradict a smaller figure. */
     if (before->downtime_ns)
         text_printf(to, tr(language, "downtime grew by %s", "중단 시간이 %s 늘었습니다"), amount);
@@ -160,7 +161,7 @@ void explore_append_fault_cost(struct text *to, const struct explore *explore,
         return;
     const struct experiment_damage *before = &row->result.damage_before[episode.first],
                                    *now = &row->result.damage;
-    struct live_chart chart;
+    struct panel_chart chart;
     bool has_chart = live_chart_choose(&chart, explore, PLOT_LOST),
          counts_loss = has_chart && chart.counts_loss;
     bool was_down = now->downtime_ns > before->downtime_ns;
@@ -175,9 +176,8 @@ void explore_append_fault_cost(struct text *to, const struct explore *explore,
     } else if (now->failed > before->failed && unit != CAPTION_MESSAGES && !now->is_down) {
         append_failure_clause(&TEXT(clause), unit, before->failed, now->failed, language);
     } else if (!was_down) {
-        if (has_chart && chart.plot != EXPERIMENT_NONE &&
-            append_charted_cost(to, explore, row, &explore->experiment->plots[chart.plot],
-                                language))
+        if (has_chart && chart.field == STATUS_FIELDS &&
+            append_charted_cost(to, explore, row, &explore->experiment->plots[chart.id], language))
             return;
         /* It is too early to say that a new fault is harmless. */
         if (unit == CAPTION_MESSAGES || now->is_down ||

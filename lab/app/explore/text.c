@@ -22,18 +22,6 @@ void explore_append_clock(struct text *to, uint64_t time_ns, enum language langu
                 (unsigned)(tenths % 10));
 }
 
-void explore_append_metric_value(struct text *to, unsigned metric_flags, struct value value,
-                                 enum language language)
-{
-    value = figures_round_time(metric_flags, value);
-    if (value.unit != UNIT_SIZE)
-        figures_add_result(to, &value, language);
-    else if (metric_flags & METRIC_HEAP)
-        figures_add_binary_size(to, value.number);
-    else
-        figures_add_rounded_size(to, value.number);
-}
-
 void explore_append_figure(struct text *to, const struct experiment *experiment,
                            const struct explore_row *row, int probe, enum language language)
 {
@@ -42,9 +30,8 @@ void explore_append_figure(struct text *to, const struct experiment *experiment,
         return;
     }
     char amount[EXPLORE_LABEL_BYTES] = "";
-    explore_append_metric_value(&TEXT(amount),
-                                metric_name_of(experiment->probes[probe].metric).flags,
-                                row->result.values[probe], language);
+    figures_add_metric(&TEXT(amount), metric_name_of(experiment->probes[probe].metric).flags,
+                       row->result.values[probe], language);
     if (experiment_result_is_still_down(&row->result, probe) && !row->is_live)
         text_printf(to, tr(language, "over %s", "%s 이상"), amount);
     else
@@ -78,7 +65,7 @@ void explore_append_measure(struct text *to, const struct experiment *experiment
         text_printf(to, tr(language, "over %s", "%s 이상"), figure);
     } else if (measure->is_approximate && !is_down && experiment_approximate_value(&value)) {
         text_add(to, tr(language, "about ", "약 "));
-        explore_append_metric_value(to, 0, value, language);
+        figures_add_metric(to, 0, value, language);
     } else {
         text_add(to, figure);
     }

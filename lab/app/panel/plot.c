@@ -142,7 +142,7 @@ static void label_extreme_point(const struct plot_view *view, bool is_lowest)
         place_plot_label(view, index, point->value, 3, style, amount))
         return;
     /* The bars leave no room, so the label covers their tips. */
-    if (width <= view->area.columns && point->value != view->top &&
+    if (width <= view->area.columns && (point->value != view->top || point->style != STYLE_FLOW) &&
         is_lowest == (view->chart->sense == SENSE_BENEFIT))
         write_plot_label(view, view->area.row, column, style, label);
 }

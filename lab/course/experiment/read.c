@@ -14,7 +14,7 @@
 
 #define DEFAULT_SETTLE_NS (10 * SECOND_NS)
 #define DEFAULT_LENGTH_NS (120 * SECOND_NS)
-#define MIN_LIVE_NS       (300 * SECOND_NS)
+#define MIN_LIVE_NS       (900 * SECOND_NS)
 #define REAL_TIME_SPEED   1000
 
 /* --- Names ------------------------------------------------------------------------------------ */

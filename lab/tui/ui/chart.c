@@ -271,30 +271,6 @@ void ui_sparkline(struct canvas *canvas, int row, int column, int columns,
     }
 }
 
-void ui_area_chart(struct canvas *canvas, struct rect area, const struct ui_series *series)
-{
-    static const char *const eighths[] = {"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
-    /* The free space at the top separates the chart from the one above it. */
-    int bottom = area.row + area.rows - 1, steps = 8 * area.rows - (area.rows > 1 ? 4 : 2);
-    for (int i = 0; i < area.columns; i++) {
-        int sample = ui_column_sample(series, i, area.columns);
-        if (sample < 0)
-            continue;
-        int64_t value = series->values[sample];
-        enum style style = sample_style(series, sample);
-        if (value == UI_NO_RESPONSE) {
-            canvas_write(canvas, bottom, area.column + i, 0, STYLE_BAD, "×");
-            continue;
-        }
-        if (style == STYLE_FLOW)
-            style = value > 0 ? STYLE_FLOW_SOFT : STYLE_LINE;
-        for (int row = bottom, remaining = ui_max(1, scale_to_steps(value, series->max, steps));
-             remaining > 0; remaining -= 8)
-            canvas_write(canvas, row--, area.column + i, 0, style,
-                         eighths[ui_min(remaining, 8) - 1]);
-    }
-}
-
 /* Returns the row of the tallest bar's top. */
 static int draw_bars(struct canvas *canvas, struct rect plot, const struct ui_chart *chart,
                      int64_t max)
@@ -454,29 +430,6 @@ void ui_chart_time_labels(struct canvas *canvas, struct rect bars, const struct 
 
 /* --- The timeline and the guess bar ----------------------------------------------------------- */
 
-static int count_required_labels(const struct ui_timeline *timeline, const struct axis *axis,
-                                 struct rect area, int count)
-{
-    struct placed_marker placed[UI_MAX_MARKERS];
-    int labels = 0;
-    for (int i = place_markers(placed, axis, area.column, area.column + area.columns,
-                               timeline->events, count);
-         i-- > 0;)
-        labels += placed[i].placement != UNLABELLED &&
-                  placed[i].marker < timeline->events + timeline->required_event_count;
-    return labels;
-}
-
-static int count_drawn_events(const struct ui_timeline *timeline, const struct axis *axis,
-                              struct rect area)
-{
-    int count = timeline->event_count,
-        labels = count_required_labels(timeline, axis, area, timeline->required_event_count);
-    while (labels && count_required_labels(timeline, axis, area, count) < labels)
-        count--;
-    return count;
-}
-
 void ui_timeline(struct canvas *canvas, struct rect area, const struct ui_timeline *timeline)
 {
     int indent =
@@ -488,10 +441,6 @@ void ui_timeline(struct canvas *canvas, struct rect area, const struct ui_timeli
     ui_format_time(length, sizeof length, timeline->end_ns, timeline->language);
     bool shows_length = area.rows == 2 && timeline->clock;
     axis.columns -= shows_length ? ui_width(length) + 1 : 0;
-    if (timeline->track_columns) {
-        axis.column = timeline->track_column;
-        axis.columns = timeline->track_columns;
-    }
     if (area.rows < 2 || axis.columns < 2)
         return;
     int now = axis_column(&axis, (int64_t)timeline->now_ns);
@@ -517,7 +466,7 @@ void ui_timeline(struct canvas *canvas, struct rect area, const struct ui_timeli
             canvas, track, axis.column + i, 1, 1,
             (struct spot){SPOT_TIME, (int32_t)(axis.max / NS_PER_MS * i / (axis.columns - 1))});
     draw_markers(canvas, area.row, &axis, area.column, area.column + area.columns, timeline->events,
-                 count_drawn_events(timeline, &axis, area));
+                 timeline->event_count);
     if (area.rows > 2) {
         ui_text(canvas, track + 1, area.column + 2, 0, STYLE_MUTED,
                 UI_FIT(indent - 3, timeline->speed));

@@ -6,7 +6,7 @@
 #include "sim/engine/language.h"
 
 #define UI_NO_VALUE    INT64_MIN /* A sample that was not measured gets no bar. */
-#define UI_NO_RESPONSE INT64_MAX /* An area chart draws a cross for this latency. */
+#define UI_NO_RESPONSE INT64_MAX /* The live panel draws a cross for this latency. */
 
 /* The smallest of 1, 2 and 5 times a power of ten that is at least `value`. */
 int64_t ui_round_up(int64_t value);
@@ -27,8 +27,6 @@ struct ui_series {
 int ui_column_sample(const struct ui_series *series, int column, int columns);
 void ui_sparkline(struct canvas *canvas, int row, int column, int columns,
                   const struct ui_series *series);
-/* A sparkline of any height, in which amber and red keep their full color. */
-void ui_area_chart(struct canvas *canvas, struct rect area, const struct ui_series *series);
 
 /* A labelled triangle above a scale.  Its label goes to whichever side has room; where neither has,
  * the short label is tried, and then none. */
@@ -88,11 +86,6 @@ struct ui_timeline {
     int event_count;
     const struct ui_span *spans; /* They color the track behind the playhead; later ones win. */
     int span_count;
-    int track_column,
-        track_columns; /* If they are set, only the labels use the rest of the area. */
-    /* If it is set, later events are omitted when they would displace the labels of this many
-     * first events. */
-    int required_event_count;
     enum language language;
 };
 /* The rows are the events, the track and, if there is a third, the ticks.  A click on the track is

@@ -1,8 +1,9 @@
 /*
- * Chooses the playback speed. It uses only the past and `settle`, so no run has to be simulated in
- * advance.
+ * Chooses the time axis and the playback speed. It uses only the past and `settle`, so no run has
+ * to be simulated in advance.
  */
 #include "lab/app/explore/live/player.h"
+#include "lab/course/experiment/trouble.h"
 #include "sim/engine/minmax.h"
 
 /* These durations are wall-clock time. */
@@ -22,6 +23,45 @@
                       */
 #define MIN_FAST_SPEED  3
 #define CATCH_UP_FACTOR 3 /* A row that lags runs at least this much faster. */
+
+#define SPAN_STEP_NS     (6 * SECOND_NS)
+#define FAULT_SPAN_NS    (30 * SECOND_NS) /* The shortest axis after a fault. */
+#define IDLE_SPAN_NS     (60 * SECOND_NS)
+#define RELATED_FAULT_NS (45 * SECOND_NS) /* Such recent faults stay in view too. */
+
+static uint64_t find_story_start_ns(const struct experiment *experiment,
+                                    const struct experiment_plan *plan)
+{
+    if (!plan->fault_count)
+        return plan_get_warm_up_ns(experiment, plan);
+    const struct experiment_fault *first = plan->faults, *latest = first + plan->fault_count - 1;
+    while (latest > first &&
+           (latest->action == EXPERIMENT_REPAIR || experiment_is_fix(experiment, latest->action)))
+        latest--;
+    while (first->time_ns + RELATED_FAULT_NS < latest->time_ns)
+        first++;
+    return first->time_ns;
+}
+
+/* The axis depends on the plan, so it stays still while the result arrives. */
+struct panel_window player_get_window(const struct player *player, uint64_t time_ns)
+{
+    const struct experiment_plan *plan = &player->rows[0]->run.plan;
+    uint64_t keep_ns = find_story_start_ns(player->experiment, plan);
+    uint64_t end_ns = plan_get_end_ns(player->experiment, plan);
+    uint64_t span_ns = plan->fault_count || player->has_outcome ? FAULT_SPAN_NS : IDLE_SPAN_NS;
+    while (panel_find_pause_ns(keep_ns, span_ns) < end_ns)
+        span_ns += SPAN_STEP_NS;
+    return panel_choose_window(time_ns, keep_ns, span_ns);
+}
+
+uint64_t player_find_full_axis_ns(const struct player *player)
+{
+    if (player->is_clip || player->pause_ns != TIME_NEVER ||
+        player->shown_ns < plan_get_last_fault_ns(&player->rows[0]->run.plan))
+        return TIME_NEVER;
+    return player_get_window(player, player->shown_ns + 1).end_ns;
+}
 
 static double get_usual_speed(const struct player *player)
 {
@@ -131,6 +171,7 @@ static uint64_t choose_next_clock_ns(struct player *player)
     pace->carry_ns = due_ns - next_ns;
     if (player->clock_ns < pace->sweep_to_ns)
         next_ns = min_u64(next_ns, pace->sweep_to_ns);
+    next_ns = min_u64(next_ns, player_find_full_axis_ns(player));
     return max_u64(player->clock_ns,
                    min_u64(next_ns, min_u64(player->pause_ns, player_get_end_ns(player))));
 }

@@ -284,8 +284,6 @@ static void show_selected_row(struct player *player)
     if (row->run.result.error.id)
         return;
     player->shown_ns = row->reached_ns;
-    if (player->is_playing || player->shown_ns > player->axis_ns)
-        player->axis_ns = player->shown_ns;
     show_selected_picture(player);
 }
 
@@ -296,6 +294,8 @@ static bool is_row_at(const struct live_row *row, uint64_t time_ns)
 
 static void show_player_frame(struct player *player)
 {
+    if (!player->is_seeking && player->clock_ns == player_find_full_axis_ns(player))
+        player->is_playing = false;
     show_selected_row(player);
     for (int i = 1; i < player->row_count; i++)
         if (is_row_at(player->rows[i], player->clock_ns))

@@ -9,6 +9,7 @@
 #define LAB_APP_EXPLORE_LIVE_PLAYER_H
 
 #include "lab/app/explore/live/row.h"
+#include "lab/app/panel/panel.h"
 
 #define PLAYER_ROWS               (2 * EXPERIMENT_VALUES) /* A tour may quote the rows of a second setting. */
 #define PLAYER_PAUSE_WHEN_SETTLED (TIME_NEVER - 1)
@@ -49,7 +50,6 @@ struct player {
     struct player_pace pace;
 
     uint64_t shown_ns;
-    uint64_t axis_ns;                      /* The timeline scrolls to keep this time in view. */
     const struct trial_snapshot *snapshot; /* NULL before the first frame. */
     struct trial_snapshot *stale_snapshot; /* It keeps `snapshot` alive if its row has restarted. */
     struct available_actions available;
@@ -87,6 +87,11 @@ bool player_advance_clock(struct player *player, uint64_t elapsed_ns);
 void player_sweep_to(struct player *player, uint64_t time_ns);
 /* Returns whether the next frame has to wait, so that the learner can read the present phase. */
 bool player_holds_phase(const struct player *player);
+/* Returns the part of the run that the panel shows at this time. */
+struct panel_window player_get_window(const struct player *player, uint64_t time_ns);
+/* Returns when a free run pauses because the axis is full, or TIME_NEVER. The pause keeps the
+ * latest fault in view, and saves the rest of the run for the next one. */
+uint64_t player_find_full_axis_ns(const struct player *player);
 /* Rounds a time up to one at which a key can trigger a fault. */
 uint64_t player_round_time(const struct player *player, uint64_t time_ns);
 

@@ -3,7 +3,7 @@
 
 #include <assert.h>
 
-#include "lab/app/view/status_bar.h"
+#include "lab/app/panel/panel.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/experiment/headline.h"
 #include "sim/client/downtime.h"
@@ -44,7 +44,6 @@ static int64_t read_plotted_probe(const struct live_row *row, int probe, enum un
 
 static struct live_sample make_live_sample(struct live_row *row, const struct system_status *status)
 {
-    static const struct status_bar bar;
     const struct experiment *experiment = row->run.experiment;
     const struct world *world = get_row_world(row);
     const struct experiment_plan past = get_past_plan(row);
@@ -59,8 +58,7 @@ static struct live_sample make_live_sample(struct live_row *row, const struct sy
         .response = status->response,
         .is_down = downtime_is_ongoing(world) || (follows_fault && downtime_is_imminent(world)),
         .is_failing = status->failing,
-        .is_underserving = status_sample_style(&bar, status, get_row_history(row),
-                                               STATUS_THROUGHPUT) != STYLE_STRONG};
+        .is_underserving = panel_is_underserving(status, get_row_history(row))};
     memcpy(sample.status, status->values, sizeof sample.status);
     for (int i = 0; i < experiment->plot_count; i++) {
         const struct experiment_plot *plot = &experiment->plots[i];

@@ -289,6 +289,16 @@ static void seek_watched_run(struct model *model, uint64_t time_ns)
         press_watch_button(model);
 }
 
+static void step_watched_run(struct model *model, int by)
+{
+    seek_watched_run(model, panel_step_time(explore_get_state(model)->player.clock_ns, by));
+}
+
+static bool watches_timeline(const struct model *model)
+{
+    return !explore_get_state(model)->player.is_clip;
+}
+
 static bool can_pause_watch(const struct model *model)
 {
     return has_live_result(model) || !explore_get_state(model)->player.is_auto_paused;
@@ -307,6 +317,8 @@ static const struct action live_watch_keys[] = {
      .call = explore_toggle_pause,
      .here = can_pause_watch,
      .group = KEYS_TIME},
+    PANEL_KEYS_TIME(IN_HELP, step_watched_run, .here = watches_timeline, .group = KEYS_TIME),
+    PANEL_KEY_CHART(.here = watches_timeline),
     {"r", IF_ROOM, {"replay", "다시 실행"}, .call = explore_replay, .group = KEYS_TIME},
     {"Esc", ON_LINE, {"leave", "나가기"}, .call = keys_home, .group = KEYS_GENERAL},
     {0}};

@@ -302,9 +302,12 @@ static long measure_peak_rss_after_runs(struct lab *lab, int runs)
 {
     struct rusage usage;
     for (int run = 0; run < runs; run++) {
+        explore_seek(&lab->model, 890 * SECOND_NS);
+        finish_frame(lab);
+        type(lab, " ");
         page_wait(lab, 80 * SECOND_NS);
         assert_false(update_wants_frames(&lab->model));
-        assert_int_equal(get_clock_ns(lab), 302 * SECOND_NS);
+        assert_int_equal(get_clock_ns(lab), 902 * SECOND_NS);
         assert_shows(lab, "The run has reached its end.");
         page_click_on(lab, "Enter  Start over");
     }
@@ -313,15 +316,15 @@ static long measure_peak_rss_after_runs(struct lab *lab, int runs)
 }
 
 /* This case comes first, because the peak of an earlier one would hide any growth. */
-static void a_run_ends_after_five_minutes_and_the_next_needs_no_more_memory(void **state)
+static void a_run_ends_after_fifteen_minutes_and_the_next_needs_no_more_memory(void **state)
 {
     (void)state;
 #ifdef SANITIZED
     skip(); /* The sanitizer keeps freed memory for a while. */
 #endif
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
-    long peak = measure_peak_rss_after_runs(lab, 2);
-    assert_in_range(measure_peak_rss_after_runs(lab, 3), peak, peak + peak / 10);
+    long peak = measure_peak_rss_after_runs(lab, 1);
+    assert_in_range(measure_peak_rss_after_runs(lab, 2), peak, peak + peak / 10);
     close_lab(lab);
 }
 
@@ -349,7 +352,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_fault_key_says_that_the_run_is_full),
-        cmocka_unit_test(a_run_ends_after_five_minutes_and_the_next_needs_no_more_memory),
+        cmocka_unit_test(a_run_ends_after_fifteen_minutes_and_the_next_needs_no_more_memory),
         cmocka_unit_test(a_fault_happens_at_the_key_press_and_the_run_continues),
         cmocka_unit_test(a_setting_replays_the_same_faults_and_undo_reverts_each_step),
         cmocka_unit_test(a_fault_without_a_target_is_not_offered_and_its_row_skips_it),

@@ -106,7 +106,11 @@ static void a_run_over_its_memory_limit_ends_early_with_a_message(void **state)
                 region_used(&session_variant(player->rows[i]->run.session, 0)->world->region);
         if (seeks_to_end)
             explore_seek(&lab->model, 300 * SECOND_NS);
-        page_wait(lab, 80 * SECOND_NS);
+        finish_frame(lab);
+        while (!player_has_ended(player)) {
+            player_play(player, TIME_NEVER);
+            page_wait(lab, 10 * SECOND_NS);
+        }
         assert_in_range(player->shown_ns, 3 * SECOND_NS, 250 * SECOND_NS);
         assert_true(player_shows_all_rows(player));
         assert_shows(lab, "The run ends early");
@@ -121,16 +125,16 @@ static void an_outage_is_drawn_as_crosses_that_stop_at_the_playhead(void **state
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
     (void)state;
-    assert_hides(lab, "(pre-fault)");
+    assert_hides(lab, "*before fault");
     type_and_skip(lab, "p");
     assert_shows(lab, "Failover");
     move_clock_to(lab, 20000);
     assert_shows(lab, "×××× ");
     assert_shows(lab, "no response");
     assert_shows(lab, "0 of 50 a second");
-    assert_shows(lab, "Latency (pre-fault)");
+    assert_shows(lab, "Latency*");
     assert_hides(lab, "Failover");
-    int playhead = page_find(lab, "━●─").column + 1, last = page_find(lab, "● Sentinel").row;
+    int playhead = page_find(lab, "×××× ").column + 3, last = page_find(lab, "● Sentinel").row;
     for (int row = page_find(lab, "Data lost").row; row <= last; row++) {
         const char *cell = lab->canvas.cells[row * lab->canvas.columns + playhead + 1].bytes;
         assert_null(strstr("▁▂▃▅▆▇█×", cell));
@@ -138,6 +142,35 @@ static void an_outage_is_drawn_as_crosses_that_stop_at_the_playhead(void **state
     press(lab, KEY_CODE_UP);
     finish_frame(lab);
     assert_int_equal(get_player(lab)->shown_ns, 20 * SECOND_NS);
+    close_lab(lab);
+}
+
+static void ten_idle_minutes_keep_the_fault_in_view_and_allow_the_next(void **state)
+{
+    struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 80, 24);
+    const struct player *player = get_player(lab);
+    (void)state;
+    for (int faults = 0; faults < 12; faults++) {
+        page_wait(lab, 600 * SECOND_NS);
+        assert_false(update_wants_frames(&lab->model));
+        assert_int_equal(player->rows[0]->shown.plan.fault_count, faults);
+        assert_int_equal(shows(lab, "▼ Power cut") || shows(lab, " s ▼"), faults > 0);
+        type(lab, "p");
+    }
+    close_lab(lab);
+}
+
+static void a_key_or_a_click_changes_the_only_chart(void **state)
+{
+    struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 80, 24);
+    (void)state;
+    type_and_skip(lab, "p");
+    int chart_row = page_find(lab, "Data lost").row;
+    assert_true(chart_row < page_find(lab, "next chart").row);
+    type(lab, "C");
+    assert_int_equal(page_find(lab, "Latency p99").row, chart_row);
+    page_click_on(lab, "Data lost");
+    assert_int_equal(page_find(lab, "Data lost").row, chart_row);
     close_lab(lab);
 }
 
@@ -315,6 +348,8 @@ int main(void)
         cmocka_unit_test(a_starved_run_plays_slowly_with_all_its_rows),
         cmocka_unit_test(a_run_over_its_memory_limit_ends_early_with_a_message),
         cmocka_unit_test(an_outage_is_drawn_as_crosses_that_stop_at_the_playhead),
+        cmocka_unit_test(ten_idle_minutes_keep_the_fault_in_view_and_allow_the_next),
+        cmocka_unit_test(a_key_or_a_click_changes_the_only_chart),
         cmocka_unit_test(a_second_fault_reports_only_its_own_loss),
         cmocka_unit_test(a_replay_in_a_tour_does_not_begin_with_its_result),
         cmocka_unit_test(a_file_names_or_omits_its_charts),
