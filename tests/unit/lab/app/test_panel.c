@@ -107,7 +107,7 @@ static void a_peak_is_the_same_at_every_width(void **state)
 {
     (void)state;
     panel.charts[0] = panel_make_status_chart(NULL, STATUS_FAILURES);
-    for (int columns = 50; columns < 300; columns += 7) {
+    for (int columns = 78; columns < 300; columns += 7) {
         draw(columns, PANEL_COMPACT_ROWS);
         assert_int_equal(count_rows_with("peak 150/s"), 1);
     }

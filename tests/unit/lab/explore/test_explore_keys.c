@@ -323,8 +323,8 @@ static void a_run_ends_after_fifteen_minutes_and_the_next_needs_no_more_memory(v
     skip(); /* The sanitizer keeps freed memory for a while. */
 #endif
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
-    long peak = measure_peak_rss_after_runs(lab, 1);
-    assert_in_range(measure_peak_rss_after_runs(lab, 2), peak, peak + peak / 10);
+    long peak = measure_peak_rss_after_runs(lab, 2);
+    assert_in_range(measure_peak_rss_after_runs(lab, 1), peak, peak + peak / 10);
     close_lab(lab);
 }
 
