@@ -83,9 +83,10 @@ static int measure_label_column(const struct explore *explore, int tab, enum lan
     return width;
 }
 
-/* The charts line up with the strips, unless the table would take a third of their width. */
+/* The charts line up with the strips, unless the table would take a third of their width.
+ * Fixes always line up, because their strips are read against the time of the fix. */
 static void align_strips_with_charts(struct explore_columns *columns, const struct canvas *canvas,
-                                     struct rect body)
+                                     struct rect body, bool lists_fixes)
 {
     struct panel *panel = &columns->panel;
     if (!canvas->large)
@@ -93,7 +94,7 @@ static void align_strips_with_charts(struct explore_columns *columns, const stru
     columns->end = ui_max(columns->end, columns->scale + MIN_AXIS_COLUMNS);
     panel_place_plot(panel, body, 0, 0);
     if (!canvas->phone) {
-        if (3 * (columns->end - columns->scale) < 2 * panel->plot_columns)
+        if (!lists_fixes && 3 * (columns->end - columns->scale) < 2 * panel->plot_columns)
             return;
         panel_place_plot(panel, body, columns->scale - body.column,
                          body.column + body.columns - columns->end);
@@ -119,7 +120,7 @@ struct explore_columns explore_lay_out_columns(const struct model *model,
                        measure_heading_column(explore->experiment, measures[i], model->language);
     if (!explore->player.is_clip) {
         explore_make_panel(&columns.panel, model);
-        align_strips_with_charts(&columns, canvas, body);
+        align_strips_with_charts(&columns, canvas, body, fixes_are_listed(explore));
         columns.panel.story_chart = explore_choose_story_chart(explore, &columns.panel);
     } else if (canvas->phone || columns.end - columns.scale < MIN_SCALE_COLUMNS) {
         columns.end = columns.scale;

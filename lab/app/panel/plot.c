@@ -155,8 +155,8 @@ static void label_crosses(const struct plot_view *view)
     int first = end;
     while (first > 0 && view->series.points[first - 1].value == UI_NO_RESPONSE)
         first--;
-    if (first < end)
-        place_plot_label(view, first + 1, 0, 0, STYLE_BAD, tr(view->language, "down", "중단"));
+    if (end - first > 4) /* A shorter outage leaves the room to the peak beside it. */
+        place_plot_label(view, first + 3, 0, 0, STYLE_BAD, tr(view->language, "down", "중단"));
 }
 
 /* --- The limit -------------------------------------------------------------------------------- */
@@ -240,8 +240,8 @@ void panel_draw_plot(struct canvas *canvas, struct rect area, const struct panel
     draw_plot_bars(&view);
     if (chart->sense == SENSE_BENEFIT)
         label_extreme_point(&view, true);
-    label_extreme_point(&view, false);
     label_crosses(&view);
+    label_extreme_point(&view, false);
     if (limit_start >= 0)
         label_limit_line(&view, limit_start);
 }

@@ -3,9 +3,8 @@
 
 #include "lab/app/panel/series.h"
 
-#define TICK_COLUMNS      9 /* The minimum distance between ticks. */
-#define MAX_TICKS         10
-#define MIN_LABEL_COLUMNS 10 /* An event's label is not shortened to less. */
+#define TICK_COLUMNS 9 /* The minimum distance between ticks. */
+#define MAX_TICKS    10
 
 /* --- Events ----------------------------------------------------------------------------------- */
 
@@ -70,12 +69,14 @@ static struct event_extent draw_panel_event(struct canvas *canvas, int row, int 
         return (struct event_extent){0};
     if (event->kind != PANEL_NOTE && label[0] && ui_width(timed) <= width)
         label = timed;
+    else if (label[0] && ui_width(label) > width)
+        label = time;
     canvas_write(canvas, row, column, 0, styles[event->kind].marker, styles[event->kind].glyph);
-    if (!label[0] || width < ui_min(ui_width(label), MIN_LABEL_COLUMNS))
+    if (!label[0] || width < ui_width(label))
         return (struct event_extent){column, column + 1};
-    width = ui_min(width, ui_width(label));
+    width = ui_width(label);
     int first = width <= right ? column + 2 : column - 1 - width;
-    ui_text_ellipsis(canvas, row, first, first + width, styles[event->kind].label, label);
+    ui_text(canvas, row, first, 0, styles[event->kind].label, label);
     return (struct event_extent){ui_min(first, column), ui_max(first + width, column + 1)};
 }
 
