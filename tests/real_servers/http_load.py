@@ -32,7 +32,7 @@ class Client:
                 head = (await reader.readuntil(b"\r\n\r\n")).lower()
                 if head.startswith(b"http/1.1 200"):
                     print(f"ok /{number} {time.monotonic()}", flush=True)
-                    if b"connection: close" not in head:
+                    if self.options.reuse and b"connection: close" not in head:
                         self.idle.append((reader, writer))
                         return
                 else:
@@ -57,4 +57,5 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     for name, kind in {"address": str, "port": int, "rate": float, "connections": int, "timeout": float, "seconds": float}.items():
         parser.add_argument(name, type=kind)
+    parser.add_argument("--no-reuse", dest="reuse", action="store_false", help="close the connection after each response")
     asyncio.run(Client(parser.parse_args()).run())
