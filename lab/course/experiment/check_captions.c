@@ -199,6 +199,8 @@ void captions_sweep_states(struct caption_check *check, uint32_t count)
         run_state(check, &experiment->scenes[i].plan, &(struct experiment_run){0});
     for (int i = 0; i < experiment->headline_count; i++)
         if (!check->reached_headlines[i] && !experiment->headlines[i].last_actions &&
+            !strstr(experiment->headlines[i].fault_keys,
+                    experiment->actions[EXPERIMENT_REPAIR].key) &&
             strlen(experiment->headlines[i].fault_keys) <= 2)
             report_caption_rule(check, &unreachable_headline, experiment->headlines[i].line);
     for (int i = 0; i < experiment->action_count; i++)
