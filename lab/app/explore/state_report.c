@@ -53,10 +53,13 @@ static struct fault_episode find_latest_episode(const struct explore *explore,
         bool overlaps = before->is_down || (harmed_ns && fault->time_ns < harmed_ns + SECOND_NS);
         bool is_cause = action->is_harmful || (!find_status_at(explore, fault->time_ns)->failing &&
                                                has_damage_grown(before, &row->result.damage));
-        bool has_no_cost =
+        /* Without any cost, the latest fault is named, and a load level only if there is none. */
+        bool replaces_episode =
             episode.first == EXPERIMENT_NONE ||
-            !has_damage_grown(&row->result.damage_before[episode.first], &row->result.damage);
-        if (has_no_cost || (is_cause && !overlaps))
+            (!has_damage_grown(&row->result.damage_before[episode.first], &row->result.damage) &&
+             (fault->action < EXPERIMENT_FIRST_NAMED ||
+              row->plan.faults[episode.first].action >= EXPERIMENT_FIRST_NAMED));
+        if (replaces_episode || (is_cause && !overlaps))
             episode = (struct fault_episode){i, 1};
         else
             episode.fault_count += action->is_harmful;
@@ -183,7 +186,8 @@ void explore_append_fault_cost(struct text *to, const struct explore *explore,
         if (unit == CAPTION_MESSAGES || now->is_down ||
             (row->is_live && row->now_ns < row->plan.faults[episode.first].time_ns + SECOND_NS))
             return;
-        text_printf(&TEXT(clause), tr(language, "no %s has failed", "실패한 %s은 없"),
+        text_printf(&TEXT(clause), tr(language, "no %s%s has failed", "%s실패한 %s은 없"),
+                    now->failed ? tr(language, "further ", "추가로 ") : "",
                     caption_name_unit(unit, 1, language));
     }
     append_episode_name(to, explore, row, episode, language);
@@ -290,9 +294,13 @@ static void append_present_state(struct text *to, struct frame_context *frame,
         text_printf(to, "%s%s", i ? " " : "", problems.sentences[i]);
         columns -= ui_width(problems.sentences[i]) + 1;
     }
-    const char *health = caption_describe_health(frame, frame->looks[0], choose_work_unit(explore));
-    if (!impact && (!problems.count || (!is_recent && ui_width(health) <= columns)))
-        impact = health;
+    if (!impact && !problems.count) {
+        impact = caption_describe_health(frame, frame->looks[0], choose_work_unit(explore));
+    } else if (!impact && !is_recent && frame->looks[0]->status.response == STATUS_RESPONDING) {
+        const char *unharmed =
+            tr(frame->model->language, "The service still responds.", "서비스는 계속 응답합니다.");
+        impact = ui_width(unharmed) <= columns ? unharmed : NULL;
+    }
     if (impact)
         text_printf(to, "%s%s", problems.count ? " " : "", impact);
 }

@@ -106,6 +106,9 @@ const char *caption_describe_impact(struct frame_context *frame, const struct lo
     if (failed > status->values[STATUS_THROUGHPUT] &&
         2 * status->values[STATUS_THROUGHPUT] < status->offered)
         return SAY("Most %s are failing.", "대부분의 %s이 실패하고 있습니다.", many);
+    /* Older requests may time out while every new one succeeds. */
+    if (failed > 0 && frame->exploring && status->values[STATUS_THROUGHPUT] >= status->offered)
+        return SAY("Some %s just failed.", "방금 일부 %s이 실패했습니다.", many);
     if (failed > 0)
         return SAY("Some %s are failing.", "일부 %s이 실패하고 있습니다.", many);
     if (status->response != STATUS_RESPONDING)
@@ -117,6 +120,11 @@ const char *caption_describe_impact(struct frame_context *frame, const struct lo
                         "일부 메시지가 늦거나 전달되지 않고 있습니다.")
                    : TR("Requests are arriving faster than they complete.",
                         "요청이 처리되는 속도보다 빠르게 들어오고 있습니다.");
+    /* An experiment has no latency goal, and its round trip alone may take 300 ms. */
+    if (frame->exploring)
+        return (uint64_t)status->values[STATUS_LATENCY] > SECOND_NS
+                   ? TR("The p99 latency is above 1 s.", "p99 지연 시간이 1초를 넘습니다.")
+                   : NULL;
     if ((uint64_t)status->values[STATUS_LATENCY] >= STATUS_DEFAULT_GOAL_NS)
         return TR("The p99 latency is above 200 ms.", "p99 지연 시간이 200 ms를 넘습니다.");
     return NULL;

@@ -135,6 +135,8 @@ static const char *name_in_picture(const struct problem_survey *survey,
         return component->name;
     if (!peers && (component->kind == KIND_STORE || component->kind == KIND_MYSQL))
         return component->kind == KIND_STORE ? "Redis" : "MySQL";
+    if (!peers && component->kind == KIND_RABBITMQ)
+        return "RabbitMQ";
     if (component->kind == KIND_SERVER && !component->name[1])
         return PROBLEM_TEXT("Server %s", "서버 %s", component->name);
     if (!problems_use_role_names(survey->frame))

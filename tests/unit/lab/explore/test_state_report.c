@@ -63,8 +63,10 @@ static void assert_caption_matches_world(struct world *world)
                  redis->up && parameter_get(world, redis->machine, MACHINE_FSYNC) == 100 * MS_NS);
     assert_claim("No order succeeds", downtime_is_ongoing(world));
     assert_claim("Repair", false);
-    if (downtime_is_ongoing(world))
+    if (downtime_is_ongoing(world)) {
         assert_claim("succeeding", false);
+        assert_claim("responds", false);
+    }
     if (downtime_is_ongoing(world) || !downtime_ns(world))
         assert_claim("downtime", downtime_ns(world) != 0);
     if (!ledger_compute_total_loss(world).lost)
