@@ -19,6 +19,10 @@ static const struct error_code TROUBLE_WINDOW[1] = {
 static const struct error_code TROUBLE_NAME_TAKEN[1] = {
     {.message = {{"a file with `trouble` lines cannot have an action `r` or a setting `fixes`",
                   "`trouble` 줄이 있는 파일에는 `r` 장애나 `fixes` 설정을 둘 수 없습니다"}}}};
+static const struct error_code TROUBLE_METRIC_FROZEN[1] = {
+    {.message = {
+         {"`{0}` stops at the first fault, because a measure has `before`; use another metric",
+          "`{0}` 지표는 `before` 때문에 첫 장애에서 멈춥니다. 다른 지표를 쓰세요"}}}};
 static const struct error_code LOAD_NEEDS_DEFAULT[1] = {
     {.message = {{"mark the load level at which the world starts with `default`",
                   "시나리오가 시작하는 부하 단계에 `default`를 붙이세요"}}}};
@@ -204,6 +208,8 @@ static bool read_trouble_measure(struct experiment_loader *loader,
     if (!loader_read_word(loader, &metric))
         return false;
     struct experiment_measure *measure = add_trouble_measure(loader, trouble, metric);
+    if (measure && loader->experiment->probes[measure->probe].before_fault)
+        return loader_fail_with_error(loader, TROUBLE_METRIC_FROZEN, metric, NULL);
     return measure && loader_read_label(loader, &measure->label) &&
            loader_read_measure_options(loader, measure) && loader_expect_end_of_line(loader);
 }
