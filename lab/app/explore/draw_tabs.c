@@ -141,7 +141,7 @@ static int draw_phone_fix_button(const struct model *model, struct canvas *canva
         explore_get_next_step(explore).kind == EXPLORE_FIX_STEP)
         return 0;
     const struct ui_button button = {"F", tr(model->language, "Fix it", "대응"), .primary = true,
-                                     .columns = TAP_COLUMNS + 2};
+                                     .columns = TAP_COLUMNS + 3};
     const int column = area.column + area.columns - button.columns;
     ui_button(canvas, area.row, column, &button);
     canvas_spot(canvas, area.row - 1, column, TAP_ROWS, button.columns, spot_key("F"));
