@@ -161,7 +161,6 @@ int explore_list_all_buttons(const struct model *model, uint32_t component,
     const struct ui_button fix = {.key = "F",
                                   .label = fixes_get_button_label(explore, model->language)};
     const bool has_fix = fix.label && !component && next.kind != EXPLORE_FIX_STEP;
-    const bool is_fix_first = explore->position.plan.fault_count || explore_get_tour_stop(explore);
     if (fixes_are_listed(explore)) {
         buttons[0] = (struct ui_button){
             .key = "u",
@@ -169,7 +168,7 @@ int explore_list_all_buttons(const struct model *model, uint32_t component,
                                                 : tr(model->language, "Choose again", "다시 선택")};
         return 1;
     }
-    if (has_fix && is_fix_first)
+    if (has_fix)
         buttons[count++] = fix;
     if (explore_can_leave_tour(model) && !component)
         buttons[count++] =
@@ -179,8 +178,6 @@ int explore_list_all_buttons(const struct model *model, uint32_t component,
     for (int i = 0; i < total; i++)
         if (component || explore_get_step_action(explore, next) != actions[i])
             buttons[count++] = make_action_button(model, actions[i], component);
-    if (has_fix && !is_fix_first)
-        buttons[count++] = fix;
     if (!component && can_change_load(explore, 1))
         buttons[count++] = (struct ui_button){
             .key = "+", .label = tr(model->language, "More load", "부하 올리기")};
@@ -286,7 +283,7 @@ static struct action *list_fix_and_load_keys(const struct model *model, struct a
     }
     if (fixes_get_button_label(explore, model->language))
         *row++ = (struct action){"F",
-                                 explore->position.plan.fault_count ? IN_HELP : IF_ROOM,
+                                 IN_HELP,
                                  {"fix an outage", "장애 대응"},
                                  .call = fixes_press_button,
                                  .group = KEYS_BREAK};

@@ -28,7 +28,9 @@ struct table_view {
     int measures[EXPERIMENT_MEASURES], ends[EXPERIMENT_MEASURES], measure_count;
     int label_end;
     bool has_strips;
-    bool has_fault; /* The `before_fault` columns have stopped changing. */
+    bool
+        has_short_verdict; /* On a phone, the first column is only a mark, so that the cost fits. */
+    bool has_fault;        /* The `before_fault` columns have stopped changing. */
     struct panel_chart strip;
     int64_t max; /* The top of the scale that all bars share. */
 };
@@ -152,7 +154,8 @@ static void lay_out_figure_columns(struct table_view *view, const struct canvas 
         !canvas->phone) /* A wide figure may cover the last columns of the axis. */
         available = view->columns->figures_end - view->columns->end + gap + 1;
     for (int i = 0; i < view->measure_count; i++) {
-        widths[i] = measure_figure_column(view, view->measures[i]);
+        widths[i] =
+            i == 0 && view->has_short_verdict ? 1 : measure_figure_column(view, view->measures[i]);
         total += gap + widths[i];
         if (i > 0 && total > available)
             view->measure_count = i;
@@ -191,6 +194,7 @@ static void build_table_view(struct table_view *view, const struct model *model,
     if (view->has_strips && fixes_get_trouble(explore) && columns->panel.chart_count)
         view->strip = columns->panel.charts[panel_get_main_chart(&columns->panel)];
     view->measure_count = explore_list_visible_metrics(explore, position->tab, view->measures);
+    view->has_short_verdict = canvas->phone && fixes_are_listed(explore) && view->measure_count > 1;
     for (int i = 0; i < view->line_count; i++) {
         struct table_line *line = &view->lines[i];
         bool is_selected = values[i] == explore_get_selected_value(explore);
@@ -277,12 +281,13 @@ static void draw_row_state(const struct table_view *view, struct canvas *canvas,
                            const struct table_line *line)
 {
     const struct explore_row *row = line->row;
+    const int end = view->has_short_verdict ? view->columns->figures_end : view->ends[0];
     if (explore_hides_result(view->explore, line->value))
-        ui_right(canvas, screen_row, view->ends[0], STYLE_TEXT, UI_HIDDEN);
+        ui_right(canvas, screen_row, end, STYLE_TEXT, UI_HIDDEN);
     else if (row && row->state == EXPLORE_ROW_DONE)
-        ui_right(canvas, screen_row, view->ends[0], STYLE_BAD, tr(view->language, "error", "오류"));
+        ui_right(canvas, screen_row, end, STYLE_BAD, tr(view->language, "error", "오류"));
     else if (row)
-        ui_right(canvas, screen_row, view->ends[0], STYLE_MUTED, "...");
+        ui_right(canvas, screen_row, end, STYLE_MUTED, "...");
 }
 
 static void draw_value_row(const struct table_view *view, struct canvas *canvas, int screen_row,
@@ -327,6 +332,8 @@ static void draw_value_row(const struct table_view *view, struct canvas *canvas,
             style = fixes_get_verdict_style(view->explore, &line->row->result);
         else if (is_figure_red(view, line->row, i))
             style = STYLE_BAD | STYLE_BOLD;
+        if (i == 0 && view->has_short_verdict)
+            text_add(&TEXT_CLEARED(figure), fixes_get_verdict_mark(&line->row->result.fix));
         ui_right(canvas, screen_row, view->ends[i], style, figure);
     }
 }
@@ -338,7 +345,7 @@ static void draw_column_headings(const struct table_view *view, struct canvas *c
     const struct explore_columns *columns = view->columns;
     bool has_star = false;
     int column = area.column, end = canvas->phone ? view->label_end : columns->scale - 1;
-    for (int i = 0; i < view->measure_count; i++) {
+    for (int i = view->has_short_verdict; i < view->measure_count; i++) {
         char heading[EXPLORE_LABEL_BYTES] = "";
         append_column_heading(&TEXT(heading), experiment, view->measures[i], view->has_fault,
                               view->language);

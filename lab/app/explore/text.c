@@ -59,7 +59,7 @@ void explore_append_measure(struct text *to, const struct experiment *experiment
     explore_append_figure(&TEXT(figure), experiment, row, measure->probe, language);
     const bool is_down = experiment_result_is_still_down(&row->result, measure->probe);
     if (row->is_live && is_down) {
-        text_printf(to, tr(language, "%s+", "%s째"), figure);
+        text_printf(to, "%s+", figure);
     } else if (measure->is_limit && !row->is_live && !row->result.ended_early_ns &&
                plan_has_ending(experiment, &row->plan)) {
         text_printf(to, tr(language, "over %s", "%s 이상"), figure);

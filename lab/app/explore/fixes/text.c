@@ -31,6 +31,13 @@ void fixes_append_verdict(struct text *to, const struct fix_judgment *fix, enum 
                   GROUPED(fix->recovery_ns / SECOND_NS));
 }
 
+const char *fixes_get_verdict_mark(const struct fix_judgment *fix)
+{
+    if (fix->verdict < FIX_WORKED)
+        return "";
+    return fix->verdict == FIX_WORKED ? "✓" : "×";
+}
+
 unsigned fixes_get_verdict_style(const struct explore *explore,
                                  const struct experiment_result *result)
 {

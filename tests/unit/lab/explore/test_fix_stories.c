@@ -11,11 +11,30 @@ static void press_main_button(struct lab *lab, const char *label)
     finish_frame(lab);
 }
 
+/* Ends in English at 80x24. */
+static void assert_results_fit(struct lab *lab)
+{
+    static const int sizes[][2] = {{40, 30}, {120, 40}, {80, 24}};
+    const struct explore *explore = explore_get_state(&lab->model);
+    const struct experiment_trouble *trouble = fixes_get_trouble(explore);
+    for (int language = LANGUAGES - 1; language >= 0; language--) {
+        model_set_language(&lab->model, (enum language)language);
+        for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+            page_resize(lab, sizes[i][0], sizes[i][1]);
+            page_assert_nothing_cut(lab);
+            assert_shows(lab,
+                         explore->experiment->measures[trouble->measures[1]].label.in[language]);
+            assert_shows(lab,
+                         explore->experiment->actions[trouble->responses[0]].label.in[language]);
+        }
+    }
+}
+
 static void play_story(void **name)
 {
     struct lab *lab = open_experiment(*name, LANGUAGE_EN, 80, 24);
     const struct explore *explore = explore_get_state(&lab->model);
-    assert_shows(lab, "ix an outage");
+    assert_shows(lab, "Fix an outage");
     type(lab, "F");
     press_main_button(lab, "Skip to the result");
     press_main_button(lab, "Fix it now");
@@ -32,18 +51,7 @@ static void play_story(void **name)
         finish_frame(lab);
     }
     assert_shows(lab, "✓ in");
-    assert_shows(lab, "○ Do nothing");
-    assert_shows(lab, explore->experiment->measures[fixes_get_trouble(explore)->measures[1]]
-                          .label.in[LANGUAGE_EN]);
-    if (getenv("SHOW")) {
-        print_screen(lab);
-        model_set_language(&lab->model, LANGUAGE_KO);
-        page_resize(lab, 40, 30);
-        shows(lab, "x");
-        print_screen(lab);
-        model_set_language(&lab->model, LANGUAGE_EN);
-        page_resize(lab, 80, 24);
-    }
+    assert_results_fit(lab);
     press_main_button(lab, "Keep this fix");
     assert_shows(lab, "+ - load");
     close_lab(lab);
