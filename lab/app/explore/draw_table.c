@@ -146,7 +146,8 @@ static int measure_figure_column(const struct table_view *view, int measure)
 /* A narrow table leaves out its last columns before it shortens a label. */
 static void lay_out_figure_columns(struct table_view *view, const struct canvas *canvas)
 {
-    int widths[EXPERIMENT_MEASURES], labels = 0, gap = get_column_gap(canvas), total = 0;
+    int widths[EXPERIMENT_MEASURES], labels = 0, total = 0;
+    const int gap = view->has_short_verdict ? 1 : get_column_gap(canvas);
     for (int i = 0; i < view->line_count; i++)
         labels = ui_max(labels, ui_width(view->lines[i].label));
     int available = view->columns->figures_end - view->columns->label - labels;
