@@ -103,6 +103,8 @@ static void draw_named_chart(struct canvas *canvas, struct rect area, const stru
     if (!panel->is_still)
         panel_append_figure(&TEXT(figure), chart, panel->runs, end - column, panel->language);
     if (has_heading) {
+        if (!chart->short_label.in[panel->language] && column + ui_width(figure) > end)
+            figure[0] = 0; /* An author's heading has no shorter form. */
         column = ui_max(area.column + area.columns / 3, end - ui_width(figure));
         name_end = column - (figure[0] != 0);
     }

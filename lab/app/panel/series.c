@@ -59,7 +59,8 @@ void panel_build_series(struct panel_series *to, const struct panel *panel,
         to->points[i] = (struct panel_point){UI_NO_VALUE, 0, STYLE_FLOW};
     for (uint32_t i = run->count; i-- > 0 && sample.time_ns > panel->window.start_ns;) {
         struct panel_sample earlier = i ? run->read(run, chart, i - 1) : (struct panel_sample){0};
-        struct panel_point point = panel_make_point(chart, &sample, baseline);
+        struct panel_point point =
+            panel_make_point(chart, &sample, sample.time_ns > run->baseline_ns ? baseline : 0);
         int last =
             ui_min(to->count - 1, panel_find_column(panel, sample.time_ns - (i + 1 < run->count)));
         if (chart->shape == PANEL_SPIKES) {

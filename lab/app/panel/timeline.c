@@ -3,8 +3,9 @@
 
 #include "lab/app/panel/series.h"
 
-#define TICK_COLUMNS 9 /* The minimum distance between ticks. */
-#define MAX_TICKS    10
+#define TICK_COLUMNS    9 /* The minimum distance between ticks. */
+#define MAX_TICKS       10
+#define MAX_STILL_TICKS 4 /* A still chart shares its page with an explanation. */
 
 /* --- Events ----------------------------------------------------------------------------------- */
 
@@ -49,7 +50,8 @@ static struct event_extent find_free_extent(const struct event_extent taken[UI_M
 
 static struct event_extent draw_panel_event(struct canvas *canvas, int row, int column,
                                             struct event_extent room,
-                                            const struct panel_event *event, enum language language)
+                                            const struct panel_event *event,
+                                            const struct panel *panel)
 {
     static const struct {
         const char *glyph;
@@ -62,12 +64,13 @@ static struct event_extent draw_panel_event(struct canvas *canvas, int row, int 
     int right = room.end - column - 2, left = column - 1 - room.first, width = ui_max(left, right);
     char time[32], timed[PANEL_LABEL_BYTES + 48] = "";
     const char *label = event->label;
-    ui_format_time(time, sizeof time, event->time_ns, language);
-    TEXT_TEMPLATE(&TEXT(timed), tr(language, "{0}" UI_MUTED(" at {1}"), UI_MUTED("{1}에 ") "{0}"),
-                  label, time);
+    ui_format_time(time, sizeof time, event->time_ns, panel->language);
+    TEXT_TEMPLATE(&TEXT(timed),
+                  tr(panel->language, "{0}" UI_MUTED(" at {1}"), UI_MUTED("{1}에 ") "{0}"), label,
+                  time);
     if (event->kind == PANEL_NOTE && ui_width(label) > width)
         return (struct event_extent){0};
-    if (event->kind != PANEL_NOTE && label[0] && ui_width(timed) <= width)
+    if (event->kind != PANEL_NOTE && !panel->is_still && label[0] && ui_width(timed) <= width)
         label = timed;
     else if (label[0] && ui_width(label) > width)
         label = time;
@@ -101,8 +104,8 @@ void panel_draw_events(struct canvas *canvas, struct rect line, const struct pan
         taken[i] = (struct event_extent){0};
         struct event_extent room = find_free_extent(taken, line, columns[i]);
         if (room.end)
-            taken[i] = draw_panel_event(canvas, line.row, columns[i], room, &panel->events[i],
-                                        panel->language);
+            taken[i] =
+                draw_panel_event(canvas, line.row, columns[i], room, &panel->events[i], panel);
     }
 }
 
@@ -112,7 +115,9 @@ static uint64_t choose_tick_ns(const struct panel *panel)
 {
     uint64_t span_ns = panel->window.end_ns - panel->window.start_ns, minute_ns = 60 * SECOND_NS;
     uint64_t min_ns =
-        span_ns * TICK_COLUMNS / (uint64_t)ui_min(panel->plot_columns, MAX_TICKS * TICK_COLUMNS);
+        span_ns * TICK_COLUMNS /
+        (uint64_t)ui_min(panel->plot_columns,
+                         (panel->is_still ? MAX_STILL_TICKS : MAX_TICKS) * TICK_COLUMNS);
     uint64_t unit_ns = min_ns > minute_ns / 2 ? minute_ns : MS_NS;
     if (min_ns > minute_ns / 3 && min_ns <= minute_ns / 2)
         return minute_ns / 2;
@@ -141,18 +146,22 @@ static void draw_axis_ticks(struct canvas *canvas, int row, const struct panel *
     }
 }
 
+/* An outage ends with a successful response, not when the users have given up. */
 static void draw_axis_outages(struct canvas *canvas, int row, const struct panel *panel)
 {
     const struct panel_chart chart =
         panel->chart_count ? panel->charts[0] : panel_make_status_chart(NULL, STATUS_FAILURES);
-    struct panel_sample later = {.time_ns = TIME_NEVER};
-    for (uint32_t i = panel->runs->count; i-- > 0 && later.time_ns > panel->window.start_ns;) {
-        const struct panel_sample sample = panel->runs->read(panel->runs, &chart, i);
-        int first = panel_find_column(panel, sample.time_ns);
-        if (later.is_down && !later.is_hidden && sample.time_ns < later.time_ns)
+    struct panel_sample earlier = {0};
+    for (uint32_t i = 0; i < panel->runs->count && earlier.time_ns < panel->window.end_ns; i++) {
+        struct panel_sample sample = panel->runs->read(panel->runs, &chart, i);
+        int first = panel_find_column(panel, earlier.time_ns);
+        sample.is_down |=
+            earlier.is_down && sample.response != STATUS_RESPONDING && !sample.offered;
+        if (sample.is_down && !sample.is_hidden && earlier.time_ns < sample.time_ns &&
+            sample.time_ns > panel->window.start_ns)
             ui_repeat(canvas, row, panel->plot_column + first,
-                      panel_find_column(panel, later.time_ns - 1) + 1 - first, STYLE_BAD, "━");
-        later = sample;
+                      panel_find_column(panel, sample.time_ns - 1) + 1 - first, STYLE_BAD, "━");
+        earlier = sample;
     }
 }
 

@@ -271,19 +271,13 @@ void ui_sparkline(struct canvas *canvas, int row, int column, int columns,
     }
 }
 
-/* Returns the row of the tallest bar's top. */
-static int draw_bars(struct canvas *canvas, struct rect plot, const struct ui_chart *chart,
-                     int64_t max)
+static void draw_bars(struct canvas *canvas, struct rect plot, const struct ui_chart *chart,
+                      int64_t max)
 {
-    struct axis axis = {0, plot.columns, (int64_t)chart->start_ns, (int64_t)chart->end_ns};
-    int top = plot.row + plot.rows;
-    int exact = chart->exact.time_ns ? axis_column(&axis, (int64_t)chart->exact.time_ns) : -1;
     for (int i = 0; i < plot.columns; i++) {
         int sample = ui_column_sample(&chart->series, i, plot.columns),
             axis_row = plot.row + plot.rows;
-        int64_t value = sample < 0   ? 0
-                        : i == exact ? chart->exact.value
-                                     : chart->series.values[sample];
+        int64_t value = sample < 0 ? 0 : chart->series.values[sample];
         if (value <= 0)
             continue;
         int halves = scale_to_steps(value, max, 2 * plot.rows);
@@ -294,30 +288,7 @@ static int draw_bars(struct canvas *canvas, struct rect plot, const struct ui_ch
                          halves > 2 * row ? "┃" : "╻");
         if (value > max)
             canvas_write(canvas, plot.row, plot.column + i, 0, style, "↑");
-        top = ui_min(top, axis_row - halves / 2);
     }
-    return top;
-}
-
-/* The label goes inside the bracket if it fits there, else above it, else to the side with room. */
-static void draw_bracket(struct canvas *canvas, int row, bool has_room_above,
-                         const struct axis *axis, const struct ui_chart *chart)
-{
-    int first = axis_column(axis, (int64_t)chart->bracket.start_ns);
-    int last = axis_column(axis, (int64_t)chart->bracket.end_ns);
-    int width = ui_width(chart->bracket_label) + 2;
-    bool inside = last - first > width + 2;
-    bool above = !inside && has_room_above && last - width >= axis->column;
-    int column = inside                          ? (first + last + 1 - width) / 2
-                 : above                         ? last - width
-                 : first - width >= axis->column ? first - width
-                                                 : last + 1;
-    if (first == last || column + width > axis->column + axis->columns)
-        return;
-    ui_repeat(canvas, row, first, last - first, chart->bracket.style, "─");
-    canvas_write(canvas, row, first, 0, chart->bracket.style, "├");
-    canvas_write(canvas, row, last, 0, chart->bracket.style, "┤");
-    ui_printf(canvas, row - above, column, 0, chart->bracket.style, " %s ", chart->bracket_label);
 }
 
 static int64_t series_max(const struct ui_series *series)
@@ -400,32 +371,15 @@ struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_ch
     for (int i = 0; i < marker_count; i++)
         for (int row = area.row + 1; row < plot.row + height; row++)
             canvas_write(canvas, row, axis_column(&axis, markers[i].at), 0, STYLE_LINE, "┊");
-    int top = draw_bars(canvas, plot, chart, intervals * step);
+    draw_bars(canvas, plot, chart, intervals * step);
     if (is_all_zero(&chart->series)) /* An empty plot would look like a failure to draw. */
         ui_text(canvas, plot.row + height - 1, plot.column, 0, STYLE_TEXT,
                 UI_FIT(plot.columns, chart->series.count < chart->series.span
                                          ? tr(chart->language, " 0 so far ", " 지금까지 0 ")
                                          : tr(chart->language, " always 0 ", " 항상 0 ")));
-    if (chart->bracket_label && top - 1 > area.row)
-        draw_bracket(canvas, top - 1, top - 2 > area.row, &axis, chart);
     draw_markers(canvas, area.row, &axis, left, plot.column + plot.columns, markers, marker_count);
     draw_time_ticks(canvas, area.row + area.rows - 1, &axis, 9, chart->language);
     return plot;
-}
-
-void ui_chart_time_labels(struct canvas *canvas, struct rect bars, const struct ui_chart *chart)
-{
-    struct axis axis = {bars.column, bars.columns, (int64_t)chart->start_ns,
-                        (int64_t)chart->end_ns};
-    struct ui_marker markers[UI_MAX_MARKERS];
-    int count =
-        copy_labelled_markers(markers, &axis, bars.column, chart->markers, chart->marker_count);
-    for (int i = 0; i < count; i++)
-        for (int row = bars.row; row < bars.row + bars.rows; row++)
-            canvas_write(canvas, row, axis_column(&axis, markers[i].at), 0, STYLE_LINE, "┊");
-    draw_markers(canvas, bars.row - 1, &axis, bars.column, bars.column + bars.columns, markers,
-                 count);
-    draw_time_ticks(canvas, bars.row + bars.rows + 1, &axis, 4, chart->language);
 }
 
 /* --- The timeline and the guess bar ----------------------------------------------------------- */

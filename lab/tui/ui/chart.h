@@ -49,13 +49,6 @@ struct ui_chart {
     uint64_t start_ns, end_ns;
     const struct ui_marker *markers;
     int marker_count;
-    struct ui_span bracket;    /* It goes above the tallest bar, if a row is free there. */
-    const char *bracket_label; /* NULL if there is no bracket. */
-    /* Optional: the column at this time shows this value instead of its worst sample. */
-    struct {
-        uint64_t time_ns;
-        int64_t value;
-    } exact;
     /* Formats a gridline's value with its unit.  NULL prints the number. */
     void (*format)(char *to, size_t bytes, int64_t value, const void *user);
     const void *user;
@@ -64,20 +57,6 @@ struct ui_chart {
 /* Needs at least 4 rows.  The first has the top gridline and the markers, and the last two have the
  * x axis and its labels.  Returns the area of the bars. */
 struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_chart *chart);
-
-/* Draws a chart's markers in the row above its bars, and its times in the row below its axis. */
-void ui_chart_time_labels(struct canvas *canvas, struct rect bars, const struct ui_chart *chart);
-
-/* A chart that shows where a metric passed its limit.  The bars are grey on the good side of the
- * limit, and amber on the other.  It has no gridlines and no bracket (limit_chart.c). */
-#define UI_LIMIT_CHART_MIN_ROWS 7
-struct ui_limit_chart {
-    struct ui_chart chart;
-    int64_t limit;                     /* It must be positive. */
-    const char *heading, *limit_label; /* Either may be NULL. */
-};
-void ui_limit_chart(struct canvas *canvas, struct rect area,
-                    const struct ui_limit_chart *limit_chart);
 
 struct ui_timeline {
     uint64_t now_ns, end_ns;

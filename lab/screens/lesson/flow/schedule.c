@@ -146,21 +146,3 @@ void schedule_read(struct schedule *schedule, struct session *session,
             i < question_count ? session_first(session, &questions[i].fault) : TIME_NEVER;
     schedule->planned_ns = planned_length(schedule, session_script(session));
 }
-
-bool schedule_outage(const struct schedule *schedule, uint64_t fault_ns, uint64_t *start_ns,
-                     uint64_t *end_ns)
-{
-    const struct scheduled_event *fault = NULL, *end = schedule->events + schedule->count;
-    for (const struct scheduled_event *event = schedule->events; event < end; event++)
-        if (event->time_ns <= fault_ns && event_kind(event) == EVENT_FAULT &&
-            !verb_has_flags(event->verb, VERB_LATENT))
-            fault = event;
-    if (!fault)
-        return false;
-    *start_ns = fault->time_ns;
-    *end_ns = fault->duration_ns ? fault->time_ns + fault->duration_ns : TIME_NEVER;
-    for (const struct scheduled_event *event = fault; event < end; event++)
-        if (event_kind(event) == EVENT_RECOVERY && event->time_ns < *end_ns)
-            *end_ns = event->time_ns;
-    return true;
-}

@@ -39,9 +39,4 @@ void event_label_add(struct text *out, const struct scheduled_event *event, enum
 void event_past_add(struct text *out, const struct scheduled_event *event, enum language language);
 const char *event_button(const struct scheduled_event *event, enum language language);
 
-/* Finds the period of the fault that is in effect at `fault_ns`. Returns false if no fault has
- * happened by then. The end is TIME_NEVER if the script has no recovery from the fault. */
-bool schedule_outage(const struct schedule *schedule, uint64_t fault_ns, uint64_t *start_ns,
-                     uint64_t *end_ns);
-
 #endif

@@ -20,6 +20,8 @@
 #define LARGE_CARD_ROWS        10 /* With its border and margins, such a card is 14 rows high. */
 #define CARD_PADDING           3
 #define OWN_PICTURE_PHONE_ROWS 7
+#define PHONE_CAPTION_ROWS     4
+#define MIN_WATCH_CHART_ROWS   3
 #define PHONE_CUTS             12 /* A phone scrolls instead of making the later cuts of fit_rows(). */
 
 /* The sections of the screen, from top to bottom. */
@@ -108,7 +110,7 @@ static void compute_wanted_rows(int rows[SECTION_TOTAL], struct frame_context *c
     rows[CAPTION_GAP] = rows[CAPTION] > 0 && !(large && caption > CAPTION_ROWS);
     rows[PICTURE] = picture_rows(canvas) + (context->sides > 1 && !large);
     rows[PICTURE_GAP] = large;
-    rows[TIMELINE] = is_guessing ? 0 : 2 + large; /* Its length would hint at the answer. */
+    rows[TIMELINE] = is_guessing ? 0 : PANEL_AXIS_ROWS; /* Its length would hint at the answer. */
     if (context->picture->rows) {
         rows[PICTURE] = context->picture->rows(context, columns);
         rows[PICTURE_GAP] = large && rows[PICTURE] < MAX_PICTURE_ROWS;
@@ -178,6 +180,33 @@ static void fit_rows(int rows[SECTION_TOTAL], int available, const struct frame_
             rows[part] = ui_min(wanted[part], rows[part] + available - total_rows(rows));
     }
     rows[CARD_GAP] += available - total_rows(rows);
+}
+
+/* The chart takes only blank rows, so it never shrinks the picture or the guess. */
+static void add_chart_rows(int rows[SECTION_TOTAL], const struct canvas *canvas,
+                           const struct frame *frame)
+{
+    /* A phone's caption varies in height, which must not make the chart come and go. */
+    int reserved = canvas->phone && frame->is_passive ? PHONE_CAPTION_ROWS - rows[CAPTION] : 0;
+    int wanted = ui_min(canvas->rows / 6, MAX_PICTURE_ROWS), taken = 0, left[SECTION_TOTAL];
+    const struct {
+        enum section_index section;
+        int min, until; /* The section shrinks to `min`, until the chart has this many rows. */
+    } donors[] = {{CARD_GAP, ui_max(0, reserved), wanted},
+                  {CARD, frame->card_rows, wanted},
+                  {CARD_MARGIN, 0, wanted},
+                  {TIMELINE_GAP, 0, canvas->large ? wanted : MIN_WATCH_CHART_ROWS},
+                  {PICTURE_GAP, 0, MIN_WATCH_CHART_ROWS}};
+    memcpy(left, rows, sizeof left);
+    for (size_t i = 0; i < sizeof donors / sizeof *donors; i++) {
+        int *part = &left[donors[i].section];
+        int count = ui_max(0, ui_min(*part - donors[i].min, donors[i].until - taken));
+        *part -= count;
+        taken += count;
+    }
+    left[TIMELINE] += taken;
+    if (taken >= MIN_WATCH_CHART_ROWS)
+        memcpy(rows, left, sizeof left);
 }
 
 int frame_hidden_rows(struct frame_context *context, const struct canvas *canvas,
@@ -300,19 +329,32 @@ static void draw_status_bar(struct frame_context *context, struct canvas *canvas
     status_bar_draw(canvas, area, &bar);
 }
 
+static void draw_lesson_panel(struct frame_context *context, struct canvas *canvas,
+                              struct rect area, const struct lesson_chart *chart)
+{
+    struct panel panel = {.window.end_ns = flow_timeline_end(context->model)};
+    timeline_fill_panel(context, &panel);
+    if (area.rows > PANEL_AXIS_ROWS)
+        lesson_chart_draw(context, canvas, area, &panel, chart, LESSON_ALL_SIDES);
+    else
+        panel_draw(canvas, area, &panel);
+}
+
 struct rect frame_draw(struct frame_context *context, struct canvas *canvas, struct frame *frame)
 {
     struct rect body = lesson_header(context->model, canvas), areas[SECTION_TOTAL];
     int rows[SECTION_TOTAL];
     compute_wanted_rows(rows, context, canvas, frame, body.columns);
     fit_rows(rows, body.rows - TAP_ROWS * canvas->phone, context, canvas, frame);
+    if (frame->chart && rows[TIMELINE] && (context->sides == 1 || canvas->large))
+        add_chart_rows(rows, canvas, frame);
     for (int i = 0, row = body.row; i < SECTION_TOTAL; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     draw_caption(context, canvas, areas[CAPTION],
                  balance_caption_lines(context, frame->caption, body.columns));
     draw_picture(context, canvas, areas[PICTURE], frame);
     if (rows[TIMELINE])
-        timeline_draw(context, canvas, areas[TIMELINE]);
+        draw_lesson_panel(context, canvas, areas[TIMELINE], frame->chart);
     frame->has_timeline = rows[TIMELINE] > 0;
     draw_status_bar(context, canvas, areas[STATUS]);
     if (!canvas->large)

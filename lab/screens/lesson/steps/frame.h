@@ -5,11 +5,9 @@
 #ifndef LAB_SCREENS_LESSON_STEPS_FRAME_H
 #define LAB_SCREENS_LESSON_STEPS_FRAME_H
 
-#include "lab/app/view/frame_context.h"
-#include "lab/tui/ui/chart.h"
+#include "lab/screens/lesson/steps/charts.h"
 
 struct map_marks;
-struct schedule;
 
 struct frame {
     const char *caption;   /* Styled text. It scrolls by model->scroll if it must. */
@@ -21,7 +19,8 @@ struct frame {
     const struct map_marks *marks; /* Checkboxes in the default picture. May be NULL. */
     /* If it is not NULL, it replaces the picture of the frame context. */
     void (*draw_picture)(const struct model *model, struct canvas *canvas);
-    bool has_timeline; /* This is set by frame_draw. */
+    const struct lesson_chart *chart; /* It is drawn if rows are left over. May be NULL. */
+    bool has_timeline;                /* This is set by frame_draw. */
 };
 
 /* Draws everything but the card's content, and returns the area for that. It has at least
@@ -41,20 +40,11 @@ const char *frame_facts(struct frame_context *context); /* The caption of Guess.
 
 /* --- timeline.c ------------------------------------------------------------------------------- */
 
-/* Fills `markers` with the labelled events of the open script, and returns their number. */
-int timeline_markers(struct frame_context *frame, struct ui_marker markers[UI_MAX_MARKERS]);
-void timeline_draw(struct frame_context *frame, struct canvas *canvas, struct rect area);
+/* Gives a panel whose window is set the clock, the outages and the events of the open script. */
+void timeline_fill_panel(struct frame_context *frame, struct panel *panel);
 /* Draws only the clock and the speed, at the end of a row that has room for them. */
 void timeline_clock_draw(struct frame_context *frame, struct canvas *canvas, int row, int end);
 /* Returns the caption of Watch at the current time, or that of the result. */
 const char *timeline_caption(struct frame_context *frame);
-
-/* --- outages.c -------------------------------------------------------------------------------- */
-
-#define TIMELINE_SPANS 64
-/* Finds the periods up to now in which a fault or an overload lasted (STYLE_WARN), and after them
- * those in which users were not served (STYLE_BAD). Returns their number. */
-int timeline_spans(const struct schedule *schedule, const struct look *snapshot,
-                   struct ui_span spans[TIMELINE_SPANS]);
 
 #endif

@@ -22,7 +22,7 @@ const char *lesson_next_label(const struct model *model);
 
 extern const struct action lesson_keys[];   /* [ ] P Esc */
 extern const struct action explore_keys[];  /* s i l m, once the answer is shown. */
-extern const struct action playback_keys[]; /* ← → + -, for a screen with `seek`. */
+extern const struct action playback_keys[]; /* < > ← → + -, for a screen with `seek`. */
 extern const struct action hint_keys[];     /* h, for the current question. */
 
 /* The --plain version of every step is implemented in a higher layer, so it is reached through

@@ -1,5 +1,5 @@
 /*
- * Draws the timeline of a lesson's run, and builds the caption that describes the current moment.
+ * Labels the events of a lesson's run, and builds the caption that describes the current moment.
  */
 #include "lab/screens/lesson/steps/frame.h"
 
@@ -9,6 +9,8 @@
 #include "lab/course/lesson/annotations.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
+
+#define CLOCK_LINE_COLUMNS 24
 
 struct labelled_event {
     struct scheduled_event event;
@@ -73,98 +75,35 @@ static int list_events(struct frame_context *frame,
     return add_annotated_events(model, events, count);
 }
 
-static const char *format_time(struct frame_context *frame, uint64_t time_ns)
+void timeline_fill_panel(struct frame_context *frame, struct panel *panel)
 {
-    char time[32];
-    ui_format_time(time, sizeof time, time_ns, frame->model->language);
-    return frame_context_print(frame, "%s", time);
-}
-
-int timeline_markers(struct frame_context *frame, struct ui_marker markers[UI_MAX_MARKERS])
-{
-    struct labelled_event events[SCHEDULE_MAX_EVENTS];
-    int count = ui_min(list_events(frame, events), UI_MAX_MARKERS);
-    for (int i = 0; i < count; i++) {
-        enum event_kind kind = event_kind(&events[i].event);
-        enum style style = kind == EVENT_FAULT      ? STYLE_BAD | STYLE_BOLD
-                           : kind == EVENT_RECOVERY ? STYLE_GOOD
-                                                    : STYLE_WARN;
-        const char *time = format_time(frame, events[i].event.time_ns), *name = events[i].label;
-        markers[i] = (struct ui_marker){
-            .at = (int64_t)events[i].event.time_ns,
-            .label = frame->model->language == LANGUAGE_KO
-                         ? frame_context_print(frame, UI_TEXT("%s ") "%s", time, name)
-                         : frame_context_print(frame, "%s" UI_TEXT(" at %s"), name, time),
-            .short_label = name,
-            .style = style};
-    }
-    return count;
-}
-
-static const char *clock_label(struct frame_context *frame)
-{
+    static const enum panel_event_kind kinds[] = {[EVENT_CHANGE] = PANEL_CHANGE,
+                                                  [EVENT_FAULT] = PANEL_FAULT,
+                                                  [EVENT_RECOVERY] = PANEL_REPAIR};
     const struct model *model = frame->model;
-    uint64_t now_ns = model->look.now_ns;
-    bool moving = drive_moving(&model->drive);
-    bool precise = moving && drive_speed(&model->drive) < 200 && now_ns < 100 * SECOND_NS;
-    char seconds[24];
-    uint64_t step_ns = precise ? 10 * MS_NS : 100 * MS_NS;
-    text_add_fixed(&TEXT(seconds), (int64_t)(now_ns / step_ns), precise ? 2 : 1);
-    return frame_context_print(frame, UI_MUTED("%s") " %s%s", moving ? "▶" : "■", seconds,
-                               tr(model->language, " s", "초"));
-}
-
-static const char *speed_label(struct frame_context *frame)
-{
-    const struct model *model = frame->model;
-    char speed[24];
-    if (flow_of(model)->step == STEP_PREDICT)
-        return tr(model->language, "preview", "미리 보기");
-    if (!drive_moving(&model->drive))
-        return tr(model->language, "paused", "일시 정지");
-    if (!model->drive.playing)
-        return tr(model->language, "skipping", "건너뛰기");
-    uint64_t thousandths = drive_speed(&model->drive);
-    text_add_decimal(
-        &TEXT(speed),
-        (int64_t)(thousandths < 2000 ? thousandths : (thousandths + 500) / 1000 * 1000), 3);
-    return UI_FIT(9, frame_context_print(frame, tr(model->language, "%s× speed", "%s배속"), speed),
-                  frame_context_print(frame, "%s×", speed));
-}
-
-void timeline_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
-{
-    const struct model *model = frame->model;
-    struct ui_marker markers[UI_MAX_MARKERS];
-    struct ui_span spans[TIMELINE_SPANS];
     const struct look *snapshot = frame->looks[flow_side(frame, frame->current.question)];
-    struct ui_timeline timeline = {
-        .now_ns = model->look.now_ns,
-        .end_ns = flow_timeline_end(model),
-        .clock = canvas->phone ? NULL : clock_label(frame),
-        .speed = speed_label(frame),
-        .events = markers,
-        .event_count = timeline_markers(frame, markers),
-        .spans = spans,
-        .span_count =
-            frame->unanswered ? 0 : timeline_spans(&flow_of(model)->schedule, snapshot, spans),
-        .language = model->language};
-    ui_timeline(canvas, area, &timeline);
-    /* Without a row for the ticks, the speed goes above the clock if no label is there. */
-    bool is_free = area.rows == 2 && !canvas->phone;
-    for (int i = 0; is_free && i <= ui_width(timeline.speed) + 2; i++)
-        is_free =
-            strcmp(canvas->cells[area.row * canvas->columns + area.column + i].bytes, " ") == 0;
-    if (is_free)
-        ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED, timeline.speed);
+    struct labelled_event events[SCHEDULE_MAX_EVENTS];
+    panel->language = model->language;
+    panel->now_ns = model->look.now_ns;
+    panel->is_playing = drive_moving(&model->drive);
+    panel->speed = drive_speed(&model->drive);
+    if (panel->is_playing && !model->drive.playing)
+        panel->state = tr(model->language, "skipping", "건너뛰기");
+    panel->runs[0] = panel_make_status_run(&snapshot->status, &snapshot->tracks.status);
+    panel->run_count = !frame->unanswered;
+    for (int i = list_events(frame, events); i-- > 0;)
+        panel_add_event(panel, events[i].event.time_ns, kinds[event_kind(&events[i].event)],
+                        events[i].label);
 }
 
 void timeline_clock_draw(struct frame_context *frame, struct canvas *canvas, int row, int end)
 {
-    const char *clock =
-        frame_context_print(frame, "%s  " UI_MUTED("%s"), clock_label(frame), speed_label(frame));
-    if (canvas_is_blank(canvas, row, ui_max(0, end - ui_width(clock) - 3)))
-        ui_right(canvas, row, end, STYLE_STRONG, clock);
+    const struct rect line = {row, end - CLOCK_LINE_COLUMNS, 1, CLOCK_LINE_COLUMNS};
+    struct panel panel = {.window.end_ns = flow_timeline_end(frame->model),
+                          .plot_column = line.column + CLOCK_LINE_COLUMNS / 2 - 2};
+    timeline_fill_panel(frame, &panel);
+    if (line.column > 2 && canvas_is_blank(canvas, row, line.column - 2))
+        panel_draw_clock(canvas, line, &panel);
 }
 
 /* --- Captions --------------------------------------------------------------------------------- */

@@ -10,7 +10,6 @@
 #include "lab/screens/lesson/steps/screen.h"
 #include "lab/screens/lesson/steps/verdict.h"
 
-#define SEEK_NS           (5 * SECOND_NS)
 #define LABEL_COLUMNS     14 /* A longer label may wrap. */
 #define MIN_LABEL_COLUMNS 10
 
@@ -286,9 +285,12 @@ static void draw(const struct model *model, struct canvas *canvas)
     const struct flow *flow = flow_of(model);
     struct card card = {.frame.optional_caption = flow->ended};
     struct counter counter;
+    struct lesson_chart chart;
     uint32_t index = counter_question(model);
     flow_stage(&context, model);
     card.frame.caption = timeline_caption(&context);
+    if (lesson_chart_choose_for_watch(&chart, &context))
+        card.frame.chart = &chart;
     bool shows_question = flow_question_count(model) > 0 && !verdicts_fill_card(model, canvas);
     if (shows_question && fill_watch_counter(&context, index, &counter, &card))
         add_counter(model, canvas, &counter, &card);
@@ -334,14 +336,6 @@ static void play_or_pause(struct model *model)
         keys_play(model);
 }
 
-static void seek_by(struct model *model, int direction)
-{
-    uint64_t now_ns = session_now(model->session);
-    model->screen->seek(model, direction > 0      ? now_ns + SEEK_NS
-                               : now_ns > SEEK_NS ? now_ns - SEEK_NS
-                                                  : 0);
-}
-
 static void seek_next_event(struct model *model)
 {
     const struct schedule *schedule = &flow_of(model)->schedule;
@@ -382,14 +376,9 @@ static enum listing speed_listing(const struct model *model)
 }
 
 const struct action playback_keys[] = {
-    {"<-",
-     ON_LINE,
-     {"5 s back, forward", "5초 뒤로, 앞으로"},
-     .step = seek_by,
-     .by = -1,
-     .useful = keys_can_go_back,
-     .shown = "←→"},
-    {"->", UNLISTED, {"5 s forward", "5초 앞으로"}, .step = seek_by, .by = 1},
+    PANEL_KEYS_TIME(ON_LINE, panel_step_session, .useful = keys_can_go_back),
+    {"<-", UNLISTED, .step = panel_step_session, .by = -1},
+    {"->", UNLISTED, .step = panel_step_session, .by = 1},
     {"+",
      ON_LINE,
      {"speed", "속도"},

@@ -3,10 +3,8 @@
 #define LAB_SCREENS_LESSON_STEPS_WHY_H
 
 #include "lab/app/view/picture_modes.h"
-#include "lab/course/lesson/annotations.h"
+#include "lab/screens/lesson/steps/charts.h"
 #include "lab/screens/lesson/steps/pager.h"
-
-#define WHY_ALL_SIDES 3U /* One bit for each side of the frame context. */
 
 /* The contents of the first page. A section with 0 rows is omitted. */
 struct why_page {
@@ -15,11 +13,12 @@ struct why_page {
     struct lesson_callout lines[LESSON_CALLOUTS];
     struct picture_callout callouts[LESSON_CALLOUTS];
     int callout_count;
-    unsigned side_mask;                  /* The sides that the callouts name, or WHY_ALL_SIDES. */
+    unsigned side_mask; /* The sides that the callouts name, or LESSON_ALL_SIDES. */
     const struct race_replay *collision; /* It replaces the picture, or is NULL. */
     const char *cause, *sentence, *concept;
     const struct annotation *chart;
-    struct rect picture; /* The area that the picture may use. */
+    struct lesson_chart plot; /* What `chart` draws. */
+    struct rect picture;      /* The area that the picture may use. */
     struct callout_layout callout_layout;
     int sentence_rows, chart_rows, concept_rows;
     int spare_rows;
@@ -41,16 +40,5 @@ int why_page_draw(const struct why_page *page, struct canvas *canvas, struct rec
 
 /* Lays out everything else, and returns the number of its pages. */
 int why_detail_lay_out(struct pager pager, const struct why_page *page);
-
-/* --- why_chart.c ------------------------------------------------------------------------------ */
-
-/* `annotation` is a `chart` line of the act.  NULL chooses a chart for a lesson that has no such
- * lines.
- */
-bool why_has_chart(const struct frame_context *frame, const struct annotation *annotation);
-/* Draws the chart for each side in `side_mask`, on one scale. `shows_headings` adds their
- * headings. */
-void why_chart_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                    const struct annotation *annotation, unsigned side_mask, bool shows_headings);
 
 #endif

@@ -63,9 +63,15 @@ static void add_explanation(struct pager *pager)
 static void add_chart(struct pager *pager, const struct annotation *annotation)
 {
     struct rect area;
-    if (why_has_chart(pager->context, annotation) &&
-        pager_place(pager, 1, ui_min(DETAIL_CHART_ROWS, pager->area.rows), &area))
-        why_chart_draw(pager->context, pager->canvas, area, annotation, WHY_ALL_SIDES, true);
+    struct lesson_chart chart;
+    /* Half of a phone's width has no room for a chart, so its cases are stacked. */
+    const unsigned count = pager->canvas->phone ? pager->context->sides : 1;
+    if (!lesson_chart_choose_for_why(&chart, pager->context, annotation))
+        return;
+    for (unsigned i = 0; i < count; i++)
+        if (pager_place(pager, 1, ui_min(DETAIL_CHART_ROWS, pager->area.rows), &area))
+            lesson_chart_draw_still(pager->context, pager->canvas, area, &chart,
+                                    count > 1 ? 1U << i : LESSON_ALL_SIDES, true);
 }
 
 int why_detail_lay_out(struct pager pager, const struct why_page *page)

@@ -63,7 +63,7 @@ static void load_why_callouts(struct why_page *page)
         if (callout->variant[0] && frame->sides > 1)
             page->side_mask |= show_case(frame, callout->variant, page->side_mask);
     }
-    page->side_mask = page->side_mask ? page->side_mask : WHY_ALL_SIDES;
+    page->side_mask = page->side_mask ? page->side_mask : LESSON_ALL_SIDES;
 }
 
 static void load_why_text(struct why_page *page)
@@ -84,13 +84,13 @@ static void load_why_text(struct why_page *page)
                          : format_sentence(frame, concept);
 }
 
-static const struct annotation *find_chart_with_limit(const struct why_page *page)
+static const struct annotation *find_chart_with_limit(struct why_page *page)
 {
     const struct annotation *chart;
     for (uint32_t i = 0; (chart = lesson_annotation(flow_text(page->context->model),
                                                     ANNOTATION_CHART, STEP_EXPLAIN, page->part, i));
          i++)
-        if (chart->limit && why_has_chart(page->context, chart))
+        if (chart->limit && lesson_chart_choose_for_why(&page->plot, page->context, chart))
             return chart;
     return NULL;
 }
@@ -212,9 +212,9 @@ int why_page_draw(const struct why_page *page, struct canvas *canvas, struct rec
     if (page->chart_rows || page->concept_rows)
         row += ui_max(0, ui_min(page->spare_rows, canvas->large && !page->chart_rows ? 2 : 1));
     if (page->chart_rows)
-        why_chart_draw(page->context, canvas,
-                       (struct rect){row + 1, area.column, page->chart_rows, area.columns},
-                       page->chart, page->side_mask, false);
+        lesson_chart_draw_still(page->context, canvas,
+                                (struct rect){row + 1, area.column, page->chart_rows, area.columns},
+                                &page->plot, page->side_mask, false);
     row += rows_with_gap(page->chart_rows) - page->omits_concept_gap;
     for (int i = 1; i <= page->concept_rows; i++)
         ui_text(canvas, row + i, area.column, 0, STYLE_FLOW, "┃");

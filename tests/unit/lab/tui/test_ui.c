@@ -166,13 +166,10 @@ static void a_low_chart_ends_its_tallest_bar_at_the_top_gridline(void **state)
     (void)state;
     const int64_t values[] = {250, 250};
     reset_canvas(4, 24);
-    struct rect plot =
-        ui_chart(&canvas, ui_whole(&canvas),
-                 &(struct ui_chart){
-                     {values, .count = 2}, .end_ns = 20 * SECOND, .exact = {20 * SECOND, 60}});
+    struct rect plot = ui_chart(&canvas, ui_whole(&canvas),
+                                &(struct ui_chart){{values, .count = 2}, .end_ns = 20 * SECOND});
     assert_non_null(strstr(row_text(0), "260"));
     assert_string_equal(cell(0, plot.column)->bytes, "╻");
-    assert_string_equal(cell(1, 23)->bytes, "╌"); /* The exact value replaces the peak. */
     assert_string_equal(cell(2, 23)->bytes, "┸");
     /* With a marker, no bar reaches the row of its label. */
     const int64_t round[] = {600, 600};

@@ -187,14 +187,16 @@ static void a_goal_reports_the_worst_variant(void **state)
     close_lab(lab);
 }
 
-/* Returns the style of the timeline's first cell from this time on. */
+/* Returns the style of the axis line where it is last drawn up to this time. */
 static enum style track_style(struct lab *lab, int32_t ms)
 {
     view_render(&lab->model, &lab->canvas);
-    for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++)
-        if (lab->canvas.cells[i].spot_kind == SPOT_TIME && lab->canvas.cells[i].spot_value >= ms)
-            return (enum style)lab->canvas.cells[i].style;
-    fail_msg("the timeline ends before %d ms", ms);
+    for (int i = lab->canvas.rows * lab->canvas.columns; i-- > 0;) {
+        const struct cell *cell = &lab->canvas.cells[i];
+        if (cell->spot_kind == SPOT_TIME && cell->spot_value <= ms && strstr("─━", cell->bytes))
+            return (enum style)cell->style;
+    }
+    fail_msg("the timeline starts after %d ms", ms);
     return STYLE_LINE;
 }
 
@@ -205,7 +207,7 @@ static void the_timeline_is_red_only_for_an_outage_that_has_happened(void **stat
     reach(lab, 16, 2, AT_MID_RUN);
     assert_int_equal(track_style(lab, 50000), STYLE_LINE);
     reach(lab, 16, 2, AT_RESULT);
-    assert_int_equal(track_style(lab, 22000), STYLE_FLOW);
+    assert_int_equal(track_style(lab, 22000), STYLE_LINE);
     assert_int_equal(track_style(lab, 50000), STYLE_BAD);
     reach(lab, 18, 2, AT_RESULT); /* The spike ends at 30 s, but the outage goes on. */
     assert_int_equal(track_style(lab, 45000), STYLE_BAD);
@@ -272,11 +274,11 @@ static void the_timeline_is_red_until_sentinel_replaces_a_dead_master(void **sta
     reach(lab, 1, 0, AT_RESULT);
     run_to(lab, 45900);
     assert_int_equal(track_style(lab, 33000), STYLE_BAD);
-    assert_int_equal(track_style(lab, 44500), STYLE_FLOW);
+    assert_int_equal(track_style(lab, 44500), STYLE_LINE);
     close_lab(lab);
 }
 
-static void the_timeline_is_amber_for_a_fault_that_users_do_not_notice(void **state)
+static void the_timeline_is_not_red_for_a_fault_that_users_do_not_notice(void **state)
 {
     (void)state;
     static const struct scenario scenario = {.lesson = "12-spof",
@@ -291,7 +293,7 @@ static void the_timeline_is_amber_for_a_fault_that_users_do_not_notice(void **st
                                              .watch = "worst-moment 70s\n"};
     struct lab *lab = scenario_open(&scenario);
     reach(lab, 1, 0, AT_RESULT);
-    assert_int_equal(track_style(lab, 25000), STYLE_WARN);
+    assert_int_equal(track_style(lab, 25000), STYLE_LINE);
     assert_int_equal(track_style(lab, 63000), STYLE_BAD);
     close_lab(lab);
 }
@@ -309,7 +311,7 @@ int main(void)
         cmocka_unit_test(no_loss_is_reported_if_no_acknowledged_write_was_lost),
         cmocka_unit_test(a_goal_reports_the_worst_variant),
         cmocka_unit_test(the_timeline_is_red_until_sentinel_replaces_a_dead_master),
-        cmocka_unit_test(the_timeline_is_amber_for_a_fault_that_users_do_not_notice),
+        cmocka_unit_test(the_timeline_is_not_red_for_a_fault_that_users_do_not_notice),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -43,15 +43,38 @@ static void a_chart_with_a_limit_is_on_a_large_first_page(void **state)
     assert_int_equal(first_page_failures, 0);
     lab->model.scroll = 0;
     assert_shows(lab, "one second of orders");
-    assert_shows(lab, "5,100  orders only in memory");
-    assert_shows(lab, "  500 ╌");
-    assert_true(cells_with(lab, "┃", STYLE_WARN) > 0);
-    assert_int_equal(cells_with(lab, "┸", STYLE_WARN), 0); /* Below the limit, the bars are grey. */
+    assert_shows(lab, "orders only in memory");
+    assert_shows(lab, "peak 5,0");
+    assert_shows(lab, "  500 ");
+    assert_true(cells_with(lab, "█", STYLE_WARN) > 0);
+    assert_int_equal(cells_with(lab, "█", STYLE_BAD), 0);
     assert_int_equal(cells_with(lab, "▲", STYLE_STRONG), 2);
     assert_null(strstr(screen_of(lab), "{"));
     set_size(lab, 119, 39);
     assert_hides(lab, "one second of orders");
     assert_non_null(strstr(letters_of_all_pages(lab), "onesecondoforders"));
+    close_lab(lab);
+    folder_close(&folder);
+}
+
+static void watch_scales_its_chart_only_by_what_has_happened(void **state)
+{
+    (void)state;
+    struct folder folder = folder_open_skeleton();
+    struct lab *lab = lab_in_lesson(1);
+    set_size(lab, 120, 40);
+    assert_hides(lab, "orders only in memory");
+    next_why(lab, "7");
+    type(lab, "[");
+    pass_all(lab);
+    assert_shows(lab, "6,000 ╌");
+    const uint64_t result_ns = now_ns(lab);
+    type(lab, "<");
+    pass_all(lab);
+    assert_int_equal(now_ns(lab), result_ns - 5 * SECOND_NS);
+    assert_shows(lab, "orders only in memory");
+    assert_hides(lab, "6,000 ╌");
+    assert_hides(lab, "one second of orders");
     close_lab(lab);
     folder_close(&folder);
 }
@@ -170,6 +193,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(without_callouts_all_cases_are_shown_and_charts_are_on_detail_pages),
         cmocka_unit_test(a_chart_with_a_limit_is_on_a_large_first_page),
+        cmocka_unit_test(watch_scales_its_chart_only_by_what_has_happened),
         cmocka_unit_test(a_collision_has_its_minor_steps_and_times_in_the_detail),
         cmocka_unit_test(a_rate_that_only_stops_the_load_is_not_offered),
         cmocka_unit_test(custom_values_appear_beside_the_lesson),
