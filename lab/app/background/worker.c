@@ -6,7 +6,7 @@
 #include "lab/app/clock/task.h"
 #include "lab/base/files/program.h"
 
-static struct status_history *variant_history(struct trial_worker *worker, uint32_t variant)
+struct status_history *trial_worker_get_history(struct trial_worker *worker, uint32_t variant)
 {
     assert(variant < VARIANTS_MAX);
     struct recorder *recorder = worker->recorders[variant];
@@ -36,7 +36,7 @@ void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant)
 {
     if (!worker->recorders[variant])
         return;
-    status_history_copy(&worker->histories[variant], variant_history(worker, variant));
+    status_history_copy(&worker->histories[variant], trial_worker_get_history(worker, variant));
     recorder_close(worker->recorders[variant]);
     worker->recorders[variant] = NULL;
     worker->recordings[variant].frozen = true;
@@ -44,7 +44,7 @@ void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant)
 
 bool trial_worker_is_at_worst(struct trial_worker *worker, uint32_t variant, uint64_t from_ns)
 {
-    return status_worst_moment(variant_history(worker, variant), from_ns) ==
+    return status_worst_moment(trial_worker_get_history(worker, variant), from_ns) ==
            session_variant(worker->session, variant)->world->now_ns;
 }
 
@@ -53,7 +53,7 @@ void trial_worker_take_sample(struct trial_worker *worker)
     trial_worker_start_recording(worker);
     for (uint32_t i = 0; worker->recordings && i < session_variants(worker->session); i++) {
         struct world *world = session_variant(worker->session, i)->world;
-        struct status_history *history = variant_history(worker, i);
+        struct status_history *history = trial_worker_get_history(worker, i);
         if (worker->recorders[i])
             recorder_sample(worker->recorders[i], world);
         else

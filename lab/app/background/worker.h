@@ -50,6 +50,8 @@ void trial_worker_take_sample(struct trial_worker *worker);
 void trial_worker_take_snapshot(struct trial_worker *worker, uint32_t variant);
 /* Keeps the variant's snapshot as it is from now on. */
 void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant);
+/* The result is valid until the worker next advances. */
+struct status_history *trial_worker_get_history(struct trial_worker *worker, uint32_t variant);
 /* Whether the latest sample is the worst one since `from_ns`. The worst moment of a whole run was
  * also the worst one so far when it happened, so a single pass is enough to keep its snapshot. */
 bool trial_worker_is_at_worst(struct trial_worker *worker, uint32_t variant, uint64_t from_ns);

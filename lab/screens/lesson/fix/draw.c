@@ -431,6 +431,7 @@ void fix_draw(const struct model *model, struct canvas *canvas)
     rows[FIX_CHANGED] = changed[0] ? ui_paragraph_rows(body.columns, changed) : 0;
     rows[FIX_VERDICT] = verdict_rows(model, canvas, body.columns, &layout);
     measure_sections(rows, &frame, canvas, body.columns);
+    rows[FIX_TABLE_GAP] += layout.strip_columns && canvas->large; /* It ends with the axis. */
     fit_sections(rows, body.rows, frame.picture->rows != NULL, canvas->phone);
     for (int i = 0, row = body.row; i < FIX_SECTION_COUNT; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
@@ -453,6 +454,11 @@ void fix_draw(const struct model *model, struct canvas *canvas)
             ui_rule(canvas, areas[FIX_RULE].row, body.column, body.columns);
         fix_rows_draw(model, canvas, span_of(areas, FIX_ROWS, FIX_ROW_GAPS), &layout,
                       1 + rows[FIX_ROW_GAPS] / ui_max(1, rows[FIX_ROWS] - 1));
+        const struct rect axis = areas[FIX_TABLE_GAP];
+        if (layout.strip_columns && axis.rows)
+            fix_axis_draw(model, canvas,
+                          (struct rect){axis.row + axis.rows - 1, body.column + layout.bar, 1,
+                                        layout.strip_columns});
     }
     fix_button_draw(model, canvas, areas[FIX_BUTTON]);
 }

@@ -11,6 +11,8 @@
 #define MIN_OPTION_COLUMNS 20
 #define COST_COLUMNS       20
 #define FIGURE_COLUMNS     5
+#define MIN_STRIP_COLUMNS  12
+#define MAX_STRIP_COLUMNS  60
 #define BAR_COLUMNS        10
 /* The larger of the "No change" value and the goal fills this much of the bar. */
 #define BAR_FILL_PERCENT 80
@@ -104,8 +106,9 @@ static struct table_widths measure_column_widths(const struct model *model)
                                               1 + FIGURE_COLUMNS);
     for (uint32_t i = 0; i < table->trial_count; i++) {
         const struct trial *trial = &table->trials[i];
-        if (i <= table->option_count)
-            widths.option = ui_max(widths.option, ui_width(fix_label(model, &trial->change).text));
+        int label = ui_width(fix_label(model, &trial->change).text);
+        widths.option =
+            ui_max(widths.option, i <= table->option_count ? label : ui_min(label, OPTION_COLUMNS));
         widths.config = ui_max(widths.config, ui_width(fix_config_text(model, &trial->change)));
         widths.value =
             ui_max(widths.value, ui_width(format_cell_value(model, trial, 0, false).text));
@@ -126,6 +129,24 @@ static int spare_columns(const struct table_widths *widths, int columns)
            goal_columns(widths) - (widths->cost ? widths->cost + 3 : 0);
 }
 
+/* The strips take the spare columns, and those of the config column if they would be too short. */
+static bool lay_out_strips(struct table_layout *layout, struct table_widths widths, int columns)
+{
+    widths.bar = 0;
+    if (spare_columns(&widths, columns) < 2 * MIN_STRIP_COLUMNS)
+        widths.config = 0;
+    int spare = spare_columns(&widths, columns) - 1 - !widths.cost;
+    if (spare < MIN_STRIP_COLUMNS)
+        return false;
+    layout->config = widths.config ? layout->option + widths.option + 2 : 0;
+    layout->bar = ui_max(layout->config + widths.config, layout->option + widths.option) + 2;
+    layout->option_end = layout->bar - 1;
+    layout->strip_columns = ui_min(spare, MAX_STRIP_COLUMNS);
+    layout->value_end = layout->bar + layout->strip_columns + 1 + goal_columns(&widths);
+    layout->cost = widths.cost ? layout->value_end + 3 : 0;
+    return true;
+}
+
 /* If the table is too wide, the layout drops the config column, then the bar, and then truncates
  * the labels. */
 struct table_layout fix_table_layout(const struct model *model, const struct canvas *canvas,
@@ -138,6 +159,10 @@ struct table_layout fix_table_layout(const struct model *model, const struct can
     int available = columns - layout.option;
     if (canvas->columns < CANVAS_LARGE_COLUMNS || spare_columns(&widths, available) < 0)
         widths.config = 0;
+    if (fix_of(model)->table->trial_count <= PANEL_RUNS &&
+        fix_choose_chart(&(struct panel_chart){0}, model) &&
+        lay_out_strips(&layout, widths, available))
+        return layout;
     if (spare_columns(&widths, available) < 0)
         widths.bar = 0;
     if (spare_columns(&widths, available) < 0)
@@ -170,6 +195,12 @@ void fix_header_draw(const struct model *model, struct canvas *canvas, struct re
     if (layout->config)
         ui_text(canvas, line.row, line.column + layout->config, 0, STYLE_MUTED,
                 tr(language, "CONFIG OR CODE", "설정 또는 코드"));
+    struct panel_chart chart;
+    if (layout->strip_columns && fix_choose_chart(&chart, model))
+        ui_text(canvas, line.row, line.column + layout->bar, 0, STYLE_MUTED,
+                fix_uppercase(UI_FIT(layout->strip_columns - 1, chart.label.in[language],
+                                     chart.short_label.in[language]))
+                    .text);
     if (table->column_count)
         ui_right(canvas, line.row, line.column + layout->value_end, STYLE_MUTED,
                  fix_uppercase(fix_heading(model, &table->columns[0]).text).text);
@@ -258,7 +289,7 @@ static void table_row_draw(const struct model *model, struct canvas *canvas, str
     ui_text(canvas, line.row, left + layout->config, 0, STYLE_CODE, config);
     if (!trial_has_result(trial) || !fix->table->column_count)
         return;
-    if (layout->bar)
+    if (layout->bar && !layout->strip_columns)
         goal_bar_draw(fix->table, canvas, line.row, left + layout->bar, trial);
     ui_right(canvas, line.row, left + layout->value_end, STYLE_TEXT,
              format_cell_value(model, trial, 0, false).text);
@@ -299,6 +330,11 @@ void fix_rows_draw(const struct model *model, struct canvas *canvas, struct rect
         else
             table_row_draw(model, canvas, line, layout, (uint32_t)i);
     }
+    int rows[PANEL_RUNS];
+    for (int i = 0; i < PANEL_RUNS; i++)
+        rows[i] = i >= first && i < first + visible ? area.row + (i - first) * pitch : -1;
+    if (layout->strip_columns)
+        fix_strips_draw(model, canvas, area.column + layout->bar, layout->strip_columns, rows);
     /* Register the click targets last, because the selected row's padding would erase those of
      * its neighbors. */
     for (int i = 0; !fix->code_session && i < visible; i++)

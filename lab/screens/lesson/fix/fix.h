@@ -8,6 +8,7 @@
 #include "lab/app/numbers/figures.h"
 #include "lab/screens/lesson/fix/table.h"
 #include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/steps/charts.h"
 #include "lab/tui/ui/controls.h"
 #include "sim/engine/hash.h"
 
@@ -185,6 +186,7 @@ struct label fix_cost(const struct model *model, const struct trial *trial);
 /* Where the columns start or end, counted from the table's left edge. An omitted column has 0. */
 struct table_layout {
     int option, option_end, config, bar, value_end, cost;
+    int strip_columns; /* If it is set, strips of this width replace the bars. */
 };
 struct table_layout fix_table_layout(const struct model *model, const struct canvas *canvas,
                                      int columns);
@@ -194,9 +196,21 @@ void fix_header_draw(const struct model *model, struct canvas *canvas, struct re
 void fix_rows_draw(const struct model *model, struct canvas *canvas, struct rect area,
                    const struct table_layout *layout, int pitch);
 
+/* --- Charts (strips.c) ------------------------------------------------------------------------ */
+
+/* Chooses what shows the first goal over time. Returns false if its final value says it all. */
+bool fix_choose_chart(struct panel_chart *to, const struct model *model);
+/* Draws the strip of trial i in `rows[i]`, unless that is negative. */
+void fix_strips_draw(const struct model *model, struct canvas *canvas, int column, int columns,
+                     const int rows[PANEL_RUNS]);
+/* Draws the time axis of the strips. */
+void fix_axis_draw(const struct model *model, struct canvas *canvas, struct rect line);
+
 /* --- Replay (replay.c) ------------------------------------------------------------------------ */
 
 void fix_replay(struct model *model);
+/* Opens the replay one step before or after the moment that the table's picture shows. */
+void fix_step_time(struct model *model, int by);
 /* Skips to the end of the selected row's replay, and presses the key there. */
 bool fix_press_after_replay(struct model *model, const struct key *key);
 

@@ -4,16 +4,11 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/keys.h"
-#include "lab/app/clock/slow.h"
 #include "lab/app/open/open.h"
+#include "lab/app/view/picture.h"
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/steps/frame.h"
 #include "lab/screens/lesson/steps/screen.h"
-
-#define BEFORE_FAULT_NS SECOND_NS
-#define AFTER_FAULT_NS  (4 * SECOND_NS)
-#define FAST_SPEED      10000 /* Speeds are in thousandths. */
-#define REAL_TIME       1000
 
 /* --- The clock -------------------------------------------------------------------------------- */
 
@@ -38,26 +33,7 @@ static void follow_script(struct model *model)
     flow_run_start(model, &hooks);
     flow_of(model)->script.end_ns = fix_selected(model)->now_ns;
     flow_of(model)->script.fault_pending = false;
-}
-
-/* Without a `pace` line, only the first fault plays in real time. */
-static void set_pace(struct model *model)
-{
-    const struct schedule *schedule = &flow_of(model)->schedule;
-    struct pace pace = {.count = 0};
-    if (flow_pace(model, STEP_VARY))
-        return;
-    for (uint32_t i = 0; i < schedule->count && pace.count == 0; i++) {
-        uint64_t fault_ns = schedule->events[i].time_ns;
-        if (event_kind(&schedule->events[i]) != EVENT_FAULT)
-            continue;
-        if (fault_ns > BEFORE_FAULT_NS)
-            pace.segments[pace.count++] =
-                (struct pace_segment){fault_ns - BEFORE_FAULT_NS, FAST_SPEED};
-        pace.segments[pace.count++] = (struct pace_segment){fault_ns + AFTER_FAULT_NS, REAL_TIME};
-    }
-    pace.segments[pace.count++] = (struct pace_segment){TIME_NEVER, FAST_SPEED};
-    slow_pace(&model->drive, &pace, session_now(model->session));
+    flow_set_pace(model, STEP_VARY, fix_of(model)->table->fault_ns);
 }
 
 /* The picture has room for two scenarios. If there are more, it focuses on the one that the
@@ -85,7 +61,6 @@ static void restart(struct model *model)
     free(commands);
     focus_on_shown_scenario(model);
     follow_script(model);
-    set_pace(model);
     drive_play(model, true);
 }
 
@@ -118,10 +93,19 @@ static void seek(struct model *model, uint64_t time_ns)
     } else if (time_ns < session_now(model->session)) {
         drive_rewind(model, time_ns);
         follow_script(model);
-        set_pace(model);
     } else if (!is_at_end(model)) {
         drive_rush(model, time_ns < end_ns ? time_ns : end_ns);
     }
+}
+
+void fix_step_time(struct model *model, int by)
+{
+    const struct trial *trial = fix_selected(model);
+    const struct trial_snapshot *shown =
+        trial->recordings[table_shown_variant(fix_of(model)->table, trial)].snapshot;
+    fix_replay(model);
+    drive_play(model, false);
+    seek(model, panel_step_time(shown ? shown->current.now_ns : 0, by));
 }
 
 static void play_or_pause(struct model *model)
@@ -190,6 +174,17 @@ static void draw(const struct model *model, struct canvas *canvas)
                                                        "실행이 끝날 때 판정합니다"),
                           .card_rows = canvas->phone ? rows : rows + 2,
                           .min_card_rows = rows + !canvas->phone};
+    struct lesson_chart chart;
+    if (fix_choose_chart(&chart.chart, model) && !context.picture->has_time_axis) {
+        chart.sides[0] = (struct lesson_series){
+            .status = panel_make_status_run(&model->look.status, &model->look.tracks.status)};
+        if (chart.chart.field == STATUS_FIELDS) {
+            chart.sides[0].metric = &fix_selected(model)->strip;
+            chart.sides[0].present =
+                look_figure(&model->look, fix_of(model)->table->strip_metric.path);
+        }
+        frame.chart = &chart;
+    }
     struct rect card = frame_draw(&context, canvas, &frame);
     int button_row = card.row + card.rows - 1 - (canvas->large && card.rows > rows + 2);
     bool padded = canvas->large && card.rows > rows + 2;

@@ -310,6 +310,7 @@ static const struct action table_keys[] = {
     {"Space", ON_LINE, {"toggle", "선택 전환"}, .call = toggle_selected, .here = is_combining},
     {"Space", UNLISTED, .call = choose_selected},
     {"v", IN_HELP, {"replay", "다시 보기"}, .call = fix_replay, .second = ',', .here = can_replay},
+    PANEL_KEYS_TIME(IN_HELP, fix_step_time, .here = can_replay),
     {"e", ON_LINE, {"edit the code", "코드 수정"}, .call = fix_open_code, .here = can_edit_code},
     {"e", ON_LINE, {"lab commands", "실험 명령"}, .call = fix_edit_selected, .here = is_browsing},
     {"h", ON_LINE, {"hint", "힌트"}, .call = press_hint},

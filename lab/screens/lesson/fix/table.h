@@ -70,6 +70,10 @@ struct trial {
     uint64_t played_ns; /* The wall-clock time for which the run has played. */
     struct measurement measurements[FIX_MAX_COLUMNS];
     struct recording recordings[VARIANTS_MAX];
+    /* The row's strip shows its first variant. The worker has the history until the run ends. */
+    struct trial_worker *worker;
+    struct status_history history;
+    struct chart strip;
     uint32_t variant_count;
     uint32_t shown_variant; /* The first variant that misses a goal, or else the worst one. */
     /* Why the change was rejected or its scenario failed. Otherwise, `id` is NULL. */
@@ -90,7 +94,8 @@ struct fix_table {
     uint32_t option_count;
     struct fix_column columns[FIX_MAX_COLUMNS];
     uint32_t column_count;
-    bool needs_spof_search; /* A column needs the search for single points of failure. */
+    struct metric_name strip_metric; /* That of the `chart` line, or else of the first goal. */
+    bool needs_spof_search;          /* A column needs the search for single points of failure. */
     /* Every picture freezes at this time.  With TIME_NEVER, "No change" finds the worst moment of
      * each variant, and the other rows wait for it. */
     uint64_t freeze_ns;

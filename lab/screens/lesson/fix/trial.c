@@ -85,6 +85,11 @@ static void sample(void *user)
         }
     }
     trial_sync(worker->trial, table, worker->run.session);
+    struct value value = {0};
+    if (table->strip_metric.scope != OWNER_SEARCH &&
+        session_figure(worker->run.session, table->strip_metric.path, &value))
+        worker->trial->strip.unit = value.unit;
+    chart_sample(&worker->trial->strip, worker->trial->now_ns, value.number);
 }
 
 /* A run that ends before the worst moment, or before any fault, freezes at its end. */
@@ -171,6 +176,8 @@ static bool open_session(struct worker *worker)
                                         .record_flags = worker->table->recording_mask,
                                         .owner = worker,
                                         .on_sample = sample};
+    trial->worker = &worker->run;
+    trial->strip = (struct chart){.metric = worker->table->strip_metric, .step_ns = LOOK_SAMPLE_NS};
     struct session_options options = trial_worker_make_options(&worker->run);
     struct error error = {0};
     worker->run.session =
@@ -282,6 +289,8 @@ static void release(void *state)
     struct worker *worker = state;
     if (worker->search)
         session_search_close(worker->search);
+    if (worker->trial)
+        worker->trial->worker = NULL;
     trial_worker_close(&worker->run);
     *worker = (struct worker){0};
 }
@@ -310,6 +319,7 @@ static bool finish(void *user, void *state)
         worker->trial->state = TRIAL_REFUSED;
     worker->trial->is_playing = false;
     drop_unshown_snapshots(user, worker->trial);
+    status_history_copy(&worker->trial->history, trial_worker_get_history(&worker->run, 0));
     release(worker);
     return true;
 }
@@ -379,5 +389,6 @@ void trial_clear(struct trial *trial)
 {
     for (unsigned i = 0; i < VARIANTS_MAX; i++)
         trial_snapshot_free(trial->recordings[i].snapshot);
+    status_history_free(&trial->history);
     *trial = (struct trial){0};
 }

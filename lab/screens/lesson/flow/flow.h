@@ -147,6 +147,8 @@ void flow_find_fault(struct model *model);  /* Sets flow.fault_ns and flow.fault
 void flow_watch(struct model *model);       /* Prepares the act's run at 0 s. */
 void flow_play(struct model *model);        /* Starts that run. */
 void flow_show_result(struct model *model); /* Pauses a run that has ended at its worst moment. */
+/* Sets the speeds of the step's `pace` line, or else the default ones around a fault. */
+void flow_set_pace(struct model *model, enum lesson_step step, uint64_t fault_ns);
 /* Returns the length of the timeline. It grows if an open-ended run goes beyond its plan. */
 uint64_t flow_timeline_end(const struct model *model);
 /* Moves the clock within Watch. It stops at the end of the run. */

@@ -166,20 +166,23 @@ static void run_ended(struct model *model)
         flow_step(model, STEP_EXPLAIN);
 }
 
-/* The default pace is fast until one second before the fault, and slow through it. */
-static void set_pace(struct model *model)
+/* The default pace is fast until one second before the fault, and slow through it. A replay of Fix
+ * is faster throughout, because its result is known. */
+void flow_set_pace(struct model *model, enum lesson_step step, uint64_t fault_ns)
 {
-    uint64_t fault_ns = flow_of(model)->fault_ns;
     uint64_t near_ns = fault_ns > SECOND_NS ? fault_ns - SECOND_NS : 0;
     uint64_t fast_speed = near_ns / (LEAD_IN_MS * MS_NS / 1000);
+    uint64_t speed = step == STEP_VARY ? 10000 : 1000;
     struct pace pace = {.count = 0};
-    if (flow_pace(model, flow_run_step(model)))
+    if (flow_pace(model, step))
         return;
     if (near_ns)
         pace.segments[pace.count++] =
-            (struct pace_segment){near_ns, fast_speed > 1000 ? fast_speed : 1000};
-    pace.segments[pace.count++] = (struct pace_segment){fault_ns + SECOND_NS, 300};
-    pace.segments[pace.count++] = (struct pace_segment){TIME_NEVER, 1000};
+            (struct pace_segment){near_ns, fast_speed > speed ? fast_speed : speed};
+    pace.segments[pace.count++] = step == STEP_VARY
+                                      ? (struct pace_segment){fault_ns + 4 * SECOND_NS, 1000}
+                                      : (struct pace_segment){fault_ns + SECOND_NS, 300};
+    pace.segments[pace.count++] = (struct pace_segment){TIME_NEVER, speed};
     slow_pace(&model->drive, &pace, session_now(model->session));
 }
 
@@ -192,7 +195,7 @@ void flow_watch(struct model *model)
     flow_rewind(model);
     flow_find_fault(model);
     flow_run_start(model, &hooks);
-    set_pace(model);
+    flow_set_pace(model, flow_run_step(model), flow->fault_ns);
 }
 
 void flow_show_result(struct model *model)
@@ -209,7 +212,7 @@ void flow_show_result(struct model *model)
                                        .running = true,
                                        .reached_fault = true,
                                        .is_done = true};
-    set_pace(model);
+    flow_set_pace(model, flow_run_step(model), flow->fault_ns);
 }
 
 bool flow_at_result(const struct model *model)
@@ -230,7 +233,7 @@ void flow_seek(struct model *model, uint64_t time_ns)
     } else if (time_ns < now_ns) {
         drive_rewind(model, time_ns);
         drive_play(model, playing);
-        set_pace(model);
+        flow_set_pace(model, flow_run_step(model), flow->fault_ns);
     }
 }
 

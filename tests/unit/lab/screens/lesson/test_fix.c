@@ -161,6 +161,25 @@ static void the_bars_keep_the_scale_of_no_change(void **state)
     close_lab(lab);
 }
 
+static void strips_share_one_scale_and_time_keys_open_the_replay(void **state)
+{
+    (void)state;
+    folder_change_both(&skeleton, "price disk",
+                       "chart cache.at_risk_power \"At risk\"\nprice disk");
+    struct lab *lab = open_fix(1, 120, 40);
+    assert_row(lab, "OPTION", "AT RISK");
+    assert_row(lab, "No change", "▅");
+    submit(lab, ":set orders rate=2000/s");
+    assert_row(lab, "set orders rate=2000/s", "▅");
+    assert_null(strstr(page_row(lab, page_find(lab, "No change").row), "▅"));
+    const uint64_t shown_ns = selected_row_snapshot(lab)->now_ns;
+    type(lab, "<");
+    pass_all(lab);
+    assert_shows(lab, "At risk");
+    assert_int_equal(session_now(lab->model.session), shown_ns - 5 * SECOND_NS);
+    close_lab(lab);
+}
+
 static void a_time_is_rounded_but_never_onto_its_limit(void **state)
 {
     static const struct {
@@ -460,6 +479,7 @@ int main(void)
         ON_SKELETON(the_packet_picture_shows_the_selected_rows_packets),
         ON_SKELETON(config_lines_appear_in_a_column_or_next_to_the_verdict),
         ON_SKELETON(the_bars_keep_the_scale_of_no_change),
+        ON_SKELETON(strips_share_one_scale_and_time_keys_open_the_replay),
         cmocka_unit_test(a_time_is_rounded_but_never_onto_its_limit),
         ON_SKELETON(enter_tries_the_next_option_until_one_passes),
         ON_SKELETON(a_pass_shows_the_way_on_while_options_remain),
