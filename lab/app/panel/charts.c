@@ -105,6 +105,10 @@ static struct panel_sample read_status_sample(const struct panel_run *run,
                                   .response = status->response,
                                   .is_down =
                                       status->response > STATUS_RESPONDING && status->offered > 0};
+    /* Users who cannot even connect offer no requests. */
+    sample.is_down |=
+        index > 0 && status->response != STATUS_RESPONDING &&
+        status->values[STATUS_FAILURES] > history->samples[index - 1].values[STATUS_FAILURES];
     if (chart->field == STATUS_FIELDS)
         return sample;
     sample.value = status->values[chart->field];
