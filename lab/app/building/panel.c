@@ -43,7 +43,8 @@ static unsigned panel_faults(const struct model *model, struct panel_row rows[PA
     const struct part *machine = look_part_id(&model->look, part->machine);
     if (!machine) /* a link */
         return count;
-    add(model, rows, &count, machine->up ? "power-cut" : "power-on", machine->name);
+    bool has_power = machine->up || look_is_booting(&model->look, machine);
+    add(model, rows, &count, has_power ? "power-cut" : "power-on", machine->name);
     if (machine->up) {
         add(model, rows, &count, "isolate", machine->name);
         add(model, rows, &count, "fill-disk", machine->name);

@@ -90,7 +90,8 @@ static struct fault fault_for_key(const struct model *model, enum fault_key key)
                               component->name, NULL};
     switch (key) {
     case FAULT_KEY_POWER:
-        return (struct fault){host->up ? "power-cut" : NULL, host->name, NULL};
+        return (struct fault){host->up || look_is_booting(&model->look, host) ? "power-cut" : NULL,
+                              host->name, NULL};
     case FAULT_KEY_KILL:
         return (struct fault){running ? "kill" : NULL, component->name, NULL};
     case FAULT_KEY_TERMINATE:
@@ -102,7 +103,8 @@ static struct fault fault_for_key(const struct model *model, enum fault_key key)
         cut = count_partitioned_peers(world, host->id, &peers) >= peers;
         return (struct fault){cut ? NULL : "isolate", host->name, NULL};
     default:
-        return choose_recovery(world, component, host);
+        return look_is_booting(&model->look, host) ? (struct fault){0}
+                                                   : choose_recovery(world, component, host);
     }
 }
 

@@ -416,7 +416,8 @@ void map_box_fill(const struct map_box *box, const struct map_options *options,
     const struct part *component = box->component,
                       *host = look_part_id(box->snapshot, component->machine);
     struct ui_box *to = &box->node->box;
-    if (component->awaited && (!host || host->up))
+    if ((component->awaited || (component->is_starting && !component->paused)) &&
+        (!host || host->up))
         map_add_line(box, STYLE_WARN, NULL, tr(box->language, "starting", "시작 중"), NULL);
     else if ((to->state = frame_context_state(box->frame, options->side, component)) != NULL)
         add_stopped_facts(box);

@@ -63,66 +63,6 @@ bool redis_is_out_of_memory(const struct look *snapshot, const struct part *serv
            look_number(snapshot, server, "used_memory") >= max_bytes / 100 * 99;
 }
 
-static const char *client_number(struct frame_context *frame, const struct look *snapshot,
-                                 const struct part *client, const char *metric, enum style style)
-{
-    const struct figure *figure = look_figure_of(snapshot, client, metric);
-    if (figure && figure->hidden)
-        return UI_HIDDEN;
-    return frame_context_print(frame, UI_STYLED("%s"), UI_LETTER(style),
-                               frame_context_count(frame, look_number(snapshot, client, metric)));
-}
-
-/* Returns the rate, or the failures while no request succeeds. */
-static const char *client_note(struct frame_context *frame, unsigned side,
-                               const struct part *client)
-{
-    const struct look *snapshot = frame->looks[side];
-    int64_t failed = look_number(snapshot, client, "failed");
-    bool idle = failed == 0 && !frame_context_client_is_active(frame, side, client);
-    if (idle || frame_context_client_is_served(frame, side, client))
-        return LOCALIZED(frame, "%s OK/s", "초당 성공 %s건",
-                         client_number(frame, snapshot, client, "throughput", STYLE_MUTED));
-    if (failed == 0) /* The last second's rate still counts the replies from before the fault. */
-        return tr(frame->model->language, UI_WARN("no response"), UI_WARN("응답 없음"));
-    const char *number = client_number(frame, snapshot, client, "failed", STYLE_BAD);
-    return failed == look_number(snapshot, client, "timed_out")
-               ? LOCALIZED(frame, "%s timed out", "타임아웃 %s건", number)
-               : LOCALIZED(frame, "%s failed", "실패 %s건", number);
-}
-
-struct ui_node redis_client_node(struct frame_context *frame, unsigned side,
-                                 const struct part *client, const struct canvas *canvas)
-{
-    struct ui_node node = {.columns = canvas->columns >= 100 ? 26 : 23, .drop_order = UI_MAX_NODES};
-    if (!client)
-        return node;
-    const char *acked = client_number(frame, frame->looks[side], client, "acked", STYLE_STRONG);
-    node.box =
-        (struct ui_box){.title = strcmp(client->name, "orders") == 0
-                                     ? tr(frame->model->language, "order app", "주문 앱")
-                                     : client->name,
-                        .name = "client",
-                        .component = client->name,
-                        .tag = canvas->columns >= 100 && !frame->undecorated
-                                   ? frame_context_machine(frame, side, client)
-                                   : NULL,
-                        .lines = {LOCALIZED(frame, "%s acknowledged", "성공 응답 %s건", acked)}};
-    int64_t failed = look_number(frame->looks[side], client, "failed");
-    if (frame->unanswered) /* The answer could often be copied from a total. */
-        node.box.lines[0] =
-            LOCALIZED(frame, "%s OK/s", "초당 성공 %s건",
-                      client_number(frame, frame->looks[side], client, "throughput", STYLE_STRONG));
-    else if (frame->undecorated) /* Fix compares the failures, whether or not they have ended. */
-        node.box.lines[1] =
-            failed ? frame_context_amount(frame, STYLE_BAD, failed, "%s failed", "실패 %s건")
-                   : NULL;
-    else
-        *(canvas->rows > 4 ? &node.box.legend : &node.box.lines[1]) =
-            client_note(frame, side, client);
-    return node;
-}
-
 struct ui_wire redis_request_wire(struct frame_context *frame, unsigned side,
                                   const struct part *client, const struct part *server)
 {

@@ -1,5 +1,5 @@
 /*
- * Helpers shared by the pictures of Redis: the client's box, the servers' roles, and styled
+ * Helpers shared by the pictures of Redis: the client's wire, the servers' roles, and styled
  * numbers.
  */
 #ifndef LAB_APP_PICTURES_REDIS_H
@@ -29,9 +29,7 @@ bool redis_is_out_of_memory(const struct look *snapshot, const struct part *serv
 /* Whether its disk holds the data of `dataset=`, which no client's writes include. */
 bool redis_has_dataset_on_disk(const struct look *snapshot, const struct part *server);
 
-/* The client may be NULL.  Its box is the first that a narrow picture leaves out. */
-struct ui_node redis_client_node(struct frame_context *frame, unsigned side,
-                                 const struct part *client, const struct canvas *canvas);
+/* The client may be NULL. */
 struct ui_wire redis_request_wire(struct frame_context *frame, unsigned side,
                                   const struct part *client, const struct part *server);
 

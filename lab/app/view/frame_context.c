@@ -186,11 +186,17 @@ const char *frame_context_state(const struct frame_context *frame, unsigned side
 {
     const struct part *host =
         component ? look_part_id(frame->looks[side], component->machine) : NULL;
-    if (!component || (component->up && !component->paused && (!host || host->up)))
+    enum language language = frame->model->language;
+    if (!component)
         return NULL;
-    return host && !host->up ? tr(frame->model->language, "NO POWER", "전원 없음")
-           : !component->up  ? tr(frame->model->language, "DOWN", "다운")
-                             : tr(frame->model->language, "FROZEN", "멈춤");
+    if (host && !host->up)
+        return look_is_booting(frame->looks[side], host) ? tr(language, "BOOTING", "부팅 중")
+                                                         : tr(language, "NO POWER", "전원 없음");
+    if (!component->up)
+        return tr(language, "DOWN", "다운");
+    if (component->paused)
+        return tr(language, "FROZEN", "멈춤");
+    return component->is_starting ? tr(language, "STARTING", "시작 중") : NULL;
 }
 
 bool frame_context_has_event(const struct frame_context *frame, unsigned side,

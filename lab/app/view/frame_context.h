@@ -134,10 +134,10 @@ const struct part *frame_context_data_store(const struct frame_context *frame, u
 /* Returns the outcome of the writes to all data stores. `gone` counts a loss from the moment of
  * the fault. */
 struct writes frame_context_writes(const struct frame_context *frame, unsigned side);
-/* Returns whether the component is down, frozen or without power. */
+/* Returns whether the component is down, frozen, without power or still starting. */
 bool frame_context_is_dead(const struct frame_context *frame, unsigned side,
                            const struct part *component);
-/* Returns "NO POWER", "DOWN" or "FROZEN", or NULL if the component is running. */
+/* Returns "NO POWER", "BOOTING", "DOWN", "FROZEN" or "STARTING", or NULL if it can serve. */
 const char *frame_context_state(const struct frame_context *frame, unsigned side,
                                 const struct part *component);
 /* Returns whether the event has already happened in this case. */

@@ -222,7 +222,8 @@ unsigned serving_panel(const struct model *model, struct panel_row rows[PANEL_MA
     if (!machine)
         return 0;
     if (!machine->up) {
-        row_add(model, rows, &count, "power-on", machine->name);
+        row_add(model, rows, &count,
+                look_is_booting(&model->look, machine) ? "power-cut" : "power-on", machine->name);
     } else if (!redis->up) {
         row_add(model, rows, &count, "start", redis->name);
     } else if (redis->paused) {

@@ -13,6 +13,7 @@
 #include "sim/net/slot.h"
 #include "sim/net/way.h"
 #include "sim/redis/cluster_view.h"
+#include "sim/server/server_state.h"
 
 void look_release(struct look *look)
 {
@@ -149,6 +150,19 @@ static void take_slot_ranges(struct look *look, const struct world *world)
     }
 }
 
+/* Two masters do not call each other, so the calls would not show a partition between them. */
+static void mark_partitioned_stores(struct look *look, const struct world *world)
+{
+    uint32_t first_host = 0;
+    for (struct part *part = look->parts; part < look->parts + look->part_count; part++) {
+        if (part->kind != KIND_STORE)
+            continue;
+        first_host = first_host ? first_host : part->machine;
+        uint32_t link = way_find(world, first_host, part->machine);
+        part->is_partitioned = link && way_at(world, link)->cut;
+    }
+}
+
 void look_take(struct look *look, struct world *world, look_hidden *hidden, void *user)
 {
     look->now_ns = world->now_ns;
@@ -185,6 +199,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
         part->paused = component->paused;
         part->destroyed = kind->process && !part->up && is_host_destroyed(world, id);
         part->awaited = !part->up && fleet_awaits(world, id);
+        part->is_starting = part->kind == KIND_SERVER && part->up && !server_of(world, id)->ready;
         part->id = id;
         part->machine = component->machine;
         part->kept = ledger_kept_by(world, id);
@@ -195,6 +210,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
         take_settings(look, world, part);
     }
     take_slot_ranges(look, world);
+    mark_partitioned_stores(look, world);
     look_take_calls(look, world);
     user_view_snapshot(world, &look->crowd);
     history_view_take(world, look->crowd.client, &look->history);
@@ -370,4 +386,10 @@ int64_t look_number(const struct look *look, const struct part *part, const char
 {
     const struct figure *figure = look_figure_of(look, part, metric);
     return figure && figure->known && !figure->hidden ? figure->value.number : 0;
+}
+
+bool look_is_booting(const struct look *look, const struct part *part)
+{
+    const struct part *host = look_part_id(look, part->machine);
+    return host && !host->up && look_number(look, host, "boot_left") > 0;
 }

@@ -40,6 +40,8 @@ struct part {
     bool up, paused;
     bool destroyed;        /* Its host is down, and the disk was wiped. */
     bool awaited;          /* a copy of a server that is yet to start */
+    bool is_starting;      /* A server that runs, but does not listen yet. */
+    bool is_partitioned;   /* A Redis that the network separates from the first Redis. */
     uint32_t id;           /* the component */
     uint32_t machine;      /* the component it stands on */
     uint32_t to;           /* the component it talks to, 0 none */
@@ -181,5 +183,8 @@ bool metric_is_hidden(const struct look *look, const struct part *part, const ch
 /* A parameter of a part; 0 when it has none of this name. */
 uint64_t look_setting(const struct look *look, const struct part *part, const char *parameter);
 int64_t look_number(const struct look *look, const struct part *part, const char *metric);
+
+/* Returns whether the component's host, or the host itself, has power but is not up yet. */
+bool look_is_booting(const struct look *look, const struct part *part);
 
 #endif

@@ -1,7 +1,7 @@
 /*
- * Declares the drawings that existing views use while the frame's `exploring` flag is set. Explore
- * shows one case and no question, and a drawing keeps its layout and its scale for every value of a
- * setting.
+ * Declares the drawings that a view prefers for certain systems. They show one case, and most are
+ * used only in Explore, because the lessons' questions depend on what the view's main drawing
+ * shows.
  *
  * Each function returns false, and draws nothing, if it cannot show this system at this size.
  */
@@ -10,16 +10,10 @@
 
 #include "lab/app/view/picture.h"
 
-/* Draws Redis's memory and its disk. */
-bool persistence_draw_memory(struct frame_context *frame, struct canvas *canvas);
-/* Draws a master with at most one replica and any number of Sentinels. */
-bool failover_draw_master_and_replica(struct frame_context *frame, struct canvas *canvas);
 /* Draws the packets of the client's first request. */
 bool packet_ladder_draw_first_request(struct frame_context *frame, struct canvas *canvas);
 /* Draws a chain of up to four tiers that have one or two components each. */
 bool tiers_draw_system(struct frame_context *frame, struct canvas *canvas);
-/* Draws a Redis Cluster whose masters have one range of slots and at most one replica each. */
-bool slot_bar_draw_cluster(struct frame_context *frame, struct canvas *canvas);
 /* Draws a client's load on a server that has a thread pool and calls nothing. */
 bool retry_load_draw_against_capacity(struct frame_context *frame, struct canvas *canvas);
 /* Draws the pools of the servers that run the only route. */

@@ -2,14 +2,43 @@
 #include "lab/app/pictures/explore/shapes.h"
 
 #include "lab/tui/ui/chart.h"
+#include "sim/engine/minmax.h"
 
 enum { DEFAULT_SPAN_S = 60, MIN_DOT_CAPACITY = 10, ONE_LINE_WRITER_COLUMNS = 24 };
+
+static void swap_with_first_case(struct frame_context *frame, unsigned side)
+{
+    const struct look *snapshot = frame->looks[0], *pre_fault = frame->pre_fault[0];
+    uint32_t variant = frame->variants[0];
+    frame->looks[0] = frame->looks[side];
+    frame->pre_fault[0] = frame->pre_fault[side];
+    frame->variants[0] = frame->variants[side];
+    frame->looks[side] = snapshot;
+    frame->pre_fault[side] = pre_fault;
+    frame->variants[side] = variant;
+}
+
+void shape_draw_case(struct frame_context *frame, unsigned side, struct canvas *canvas,
+                     bool (*draw)(struct frame_context *frame, struct canvas *canvas))
+{
+    const char *unit = frame->unit;
+    /* A question may count failovers or seconds, but these pictures count what is written. */
+    if (frame->current.question && !(unit && word_listed(unit, "orders messages keys")))
+        frame->unit = look_part(frame->looks[side], "orders") ? "orders" : "writes";
+    swap_with_first_case(frame, side);
+    bool is_drawn = draw(frame, canvas);
+    frame->unit = unit;
+    swap_with_first_case(frame, side);
+    if (!is_drawn)
+        picture_map.draw(frame, side, canvas);
+}
 
 const char *shape_get_component_state(const struct frame_context *frame,
                                       const struct part *component)
 {
-    return component->destroyed ? SAY("DESTROYED", "파괴됨")
-                                : frame_context_state(frame, 0, component);
+    return component->destroyed && !look_is_booting(frame->looks[0], component)
+               ? SAY("DESTROYED", "파괴됨")
+               : frame_context_state(frame, 0, component);
 }
 
 struct ui_box shape_make_component_box(const struct frame_context *frame,
@@ -53,7 +82,12 @@ struct ui_box shape_make_writer_box(struct frame_context *frame, const struct pa
         .title = UI_FIT(columns - 5, shape_get_client_title(frame, client), SAY("app", "앱")),
         .name = "client",
         .component = client->name};
-    if (columns >= ONE_LINE_WRITER_COLUMNS) {
+    if (frame->unanswered) { /* The answer could often be copied from a total. */
+        const char *rate =
+            redis_number(frame, STYLE_STRONG, frame_context_offered_load(frame->looks[0], client));
+        box.lines[0] = PRINT("%s writes/s", "초당 쓰기 %s건", rate);
+        box.short_lines[0] = frame_context_print(frame, "%s/s", rate);
+    } else if (columns >= ONE_LINE_WRITER_COLUMNS) {
         box.lines[0] = PRINT("%s acknowledged", "성공 응답 %s건", acked);
         box.short_lines[0] = acked;
     } else {
@@ -67,6 +101,8 @@ const char *shape_format_failures(struct frame_context *frame, const struct part
                                   bool in_outage)
 {
     int64_t failed = look_number(frame->looks[0], client, "failed");
+    if (frame->unanswered)
+        return NULL;
     if (failed > 0)
         return PRINT(UI_BAD("%s failed"), UI_BAD("실패 %s건"),
                      redis_number(frame, STYLE_BAD, failed));
@@ -83,13 +119,14 @@ struct ui_wire shape_make_request_wire(struct frame_context *frame, const struct
 
 int64_t shape_dot_capacity(const struct frame_context *frame, uint64_t max_ns, int64_t amount)
 {
-    const struct look *snapshot = frame->looks[0];
-    const struct part *client = look_user(snapshot);
-    uint64_t span_ns = frame->span_ns ? frame->span_ns : DEFAULT_SPAN_S * SECOND_NS;
-    uint64_t seconds = (span_ns < max_ns ? span_ns : max_ns) / SECOND_NS;
-    uint64_t count = look_setting(snapshot, client, "count");
-    uint64_t expected = look_setting(snapshot, client, "rate") / RATE_ONE * seconds;
-    expected = count && count < expected ? count : expected;
+    uint64_t span_ns = frame->span_ns ? frame->span_ns : frame->fault_ns, expected = 0;
+    uint64_t seconds = min_u64(span_ns ? span_ns : DEFAULT_SPAN_S * SECOND_NS, max_ns) / SECOND_NS;
+    for (unsigned side = 0; side < frame->sides; side++) {
+        const struct look *snapshot = frame->looks[side];
+        uint64_t count = look_setting(snapshot, look_user(snapshot), "count");
+        uint64_t writes = look_setting(snapshot, look_user(snapshot), "rate") / RATE_ONE * seconds;
+        expected = max_u64(expected, count ? min_u64(count, writes) : writes);
+    }
     expected = frame->max_at_risk > 0 ? (uint64_t)frame->max_at_risk : expected;
     int64_t capacity =
         expected > MIN_DOT_CAPACITY && expected < INT32_MAX ? (int64_t)expected : MIN_DOT_CAPACITY;

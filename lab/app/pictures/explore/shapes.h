@@ -7,6 +7,11 @@
 #include "lab/app/pictures/endpoints.h"
 #include "lab/app/pictures/redis.h"
 
+/* The helpers below read the frame's first case. This calls `draw` with `side` in that position,
+ * and draws the system diagram instead if `draw` returns false. */
+void shape_draw_case(struct frame_context *frame, unsigned side, struct canvas *canvas,
+                     bool (*draw)(struct frame_context *frame, struct canvas *canvas));
+
 /* Like frame_context_state(), but it distinguishes a destroyed host from one without power. */
 const char *shape_get_component_state(const struct frame_context *frame,
                                       const struct part *component);
@@ -28,7 +33,7 @@ struct ui_wire shape_make_request_wire(struct frame_context *frame, const struct
                                        const struct part *server);
 
 /* Returns the capacity of a grid of dots: the writes of the whole run, or of at most `max_ns`,
- * so that every value of a setting has the same scale. It is doubled until it holds `amount`. */
+ * so that all cases and settings have the same scale. It is doubled until it holds `amount`. */
 int64_t shape_dot_capacity(const struct frame_context *frame, uint64_t max_ns, int64_t amount);
 
 /* Returns an area of at most `rows` rows that is centered on the canvas's middle row. */

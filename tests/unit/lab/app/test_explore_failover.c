@@ -74,9 +74,23 @@ static void the_roles_swap_back_in_a_second_failover(void **unused)
     assert_text_count(0, WIRE_TO_NEW_MASTER);
 }
 
+static void a_split_network_shows_two_masters(void **unused)
+{
+    (void)unused;
+    open_run("line", lettuce, "at 2s cut redis-1 redis-2\nat 3s tell replica REPLICAOF NO ONE");
+    run_until(2900);
+    draw_picture(78, 5);
+    expect_text("split");
+    assert_text_count(0, "2 masters");
+    run_until(4000);
+    draw_picture_at_all_sizes();
+    expect_text("2 masters");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_split_network_shows_two_masters),
         cmocka_unit_test(the_app_stays_on_a_stalled_master_until_it_is_demoted),
         cmocka_unit_test(the_app_leaves_a_dead_host_only_with_read_from),
         cmocka_unit_test(the_loss_of_a_split_brain_is_not_drawn_as_in_flight),

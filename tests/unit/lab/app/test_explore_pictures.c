@@ -111,7 +111,7 @@ static void the_page_cache_survives_a_kill_but_not_a_power_cut(void **unused)
     run_until(6000);
     draw_picture_at_all_sizes();
     assert_text_count(0, "lost");
-    expect_number("%s orders at risk", read_metric("cache.at_risk_power"));
+    expect_number("%s kept", read_metric("cache.at_risk_power"));
 
     open_run("page-cache", persistence,
              "set cache appendonly=yes\nset redis-1 fsync=1600ms\nat 6.4s kill cache\n"

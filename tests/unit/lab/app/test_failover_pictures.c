@@ -31,7 +31,7 @@ static void a_replica_copies_a_master_that_restarted_empty(void **unused)
     run_until(15000);
     draw_picture_at_all_sizes();
     assert_int_equal(read_metric("orders.acked_lost"), 2100);
-    assert_text_count(1, "2,100 orders lost");
+    assert_text_count(2, "2,100 orders lost");
     assert_text_count(2, " 800 orders");
 }
 

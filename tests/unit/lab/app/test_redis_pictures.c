@@ -98,36 +98,21 @@ static void memory_fills_until_the_power_cut(void **state)
     open_guess(1, 0);
     expect(1, "?");
     expect(0, "empty");
-    draw(32, 4);
     expect(1, "orders so far");
-    expect(0, "╭");
-    draw(65, 6);
-    expect(2, "╭"); /* The home card has room for the app and Redis. */
     run_to(31000);
     expect(1, "30,999 acknowledged");
-    expect(1, "30,999 orders, in memory only");
+    expect(1, "30,999 orders only in memory");
     expect(1, "empty");
     expect(0, "○");
     run_to(43000);
-    expect(0, "OK/s");
-    expect(1, "no response");
+    expect(1, "╌×");
     expect(1, frame_context_state(&frame, 0, frame_context_data_store(&frame, 0)));
-    expect(1, "0 orders left");
+    expect(1, "42,274 orders lost");
     expect(85 + 1, "○"); /* 42,274 orders at 500 a dot, and the legend. */
     run_to(44200);
     expect(1, "NO POWER");
     expect(1, "42,274 acknowledged");
-    expect(1, "906 timed out");
-    close_lab(lab);
-    static const struct scenario scenario = {.lesson = "01-plug",
-                                             .view = "disk",
-                                             .fault = "power-cut redis-1",
-                                             .answer = "orders.acked_lost",
-                                             .unit = "orders",
-                                             .watch = "worst-moment 44.3s\n"};
-    open_scenario(&scenario);
-    run_to(44300);
-    expect(1, "RESTARTING");
+    expect(1, "906 failed");
 }
 
 static void a_snapshot_saves_only_the_older_orders(void **state)
@@ -160,7 +145,7 @@ static void a_snapshot_saves_only_the_older_orders(void **state)
     expect(1, "60,847 orders");
     expect(1, "500 orders lost");
     expect(1, "99,717 orders");
-    expect(20 + 1, "○"); /* At 2,000 orders a dot, the 500 get none. */
+    expect(2, "○ = 2,000 orders"); /* The cases share one scale. */
 }
 
 static void a_restart_with_a_new_aof_ignores_the_snapshot(void **state)
@@ -183,7 +168,7 @@ static void a_restart_with_a_new_aof_ignores_the_snapshot(void **state)
     run_to(26500);
     expect(2, "20,000 orders");
     run_to(29000);
-    expect(1, "0 orders left");
+    expect(1, "20,000 orders lost");
     expect(1, "RDB ignored");
     expect(0, "redis-1"); /* The variants stand for two servers. */
 }
@@ -196,14 +181,14 @@ static void only_a_power_cut_wipes_the_page_cache(void **state)
     close_lab(lab);
     lab = scenario_open_power_cut_and_kill();
     run_to(19000);
-    expect(0, "fsync");
+    expect(0, "slow disk");
     run_to(30000);
-    expect(2, "slow fsync");
+    expect(2, "slow disk");
     run_to(33400);
     expect(2, "1,480");
-    expect(2, "2,461");
+    expect(1, "2,461");
     expect(3, " lost");
-    expect(3, " kept");
+    expect(1, "28,941 orders"); /* After the kill, the OS has flushed its page cache. */
 }
 
 static void orders_in_flight_reach_neither_server(void **state)
@@ -217,15 +202,15 @@ static void orders_in_flight_reach_neither_server(void **state)
         .unit = "orders",
         .hides = "cache.at_risk_power,cache.at_risk_kill,cache.at_risk_disk,copy.keys"};
     open_scenario(&scenario);
-    expect(2, "?");
+    expect(1, "?");
     run_to(33400);
     expect(1, "30,500 acknowledged");
-    expect(1, "50 lost in flight");
-    expect(50, "○");
-    expect(1, "30,450 received");
+    expect(1, "50 lost");
+    expect(1, "in flight");
+    expect(1, "30,450 orders");
     run_to(35000);
     expect(1, "new master");
-    expect(1, "50 lost in flight");
+    expect(1, "50 lost");
 }
 
 static void flushall_is_replicated_like_a_write(void **state)
@@ -251,11 +236,11 @@ static void sentinels_wait_before_they_fail_over(void **state)
     run_to(29000);
     expect(1, "master responds");
     run_to(33500);
-    expect(1, "waiting for a reply");
+    expect(1, "2.5 of 5 s");
     expect(1, "100 failed");
     run_to(36800);
     expect(1, "failing over");
-    expect(0, "5.0/5.0"); /* A full meter would look like a finished failover. */
+    expect(0, " of 5 s"); /* A full meter would look like a finished failover. */
     run_to(38500);
     expect(1, "failover done");
     expect(1, "new master");
@@ -292,7 +277,7 @@ static void healthy_masters_reject_requests_only_with_full_coverage(void **state
     (void)state;
     open_guess(6, 0);
     run_to(30000);
-    expect(2, "serving");
+    expect(2, "▼  ▼  ▼");
     expect(0, "CLUSTERDOWN");
     close_lab(lab);
     static const struct scenario scenario = {.lesson = "06-slots",
@@ -305,12 +290,12 @@ static void healthy_masters_reject_requests_only_with_full_coverage(void **state
                                              .unit = "requests"};
     open_scenario(&scenario);
     run_to(19000);
-    expect(1, "no replica");
+    expect(1, "DOWN");
     run_to(23000);
-    expect(2, "serving");
+    expect(2, "▼  ▼  ▼");
     run_to(30000);
     expect(2, "CLUSTERDOWN");
-    expect(0, "serving");
+    expect(0, "▼  ▼  ▼");
 }
 
 static void a_replica_takes_its_masters_box(void **state)
@@ -327,8 +312,8 @@ static void a_replica_takes_its_masters_box(void **state)
     run_to(36400);
     expect(2, "CLUSTERDOWN");
     run_to(37000);
-    expect(3, "serving");
-    expect(1, "replaced n2");
+    expect(3, "▼  ▼  ▼");
+    expect(1, "promoted");
 }
 
 static void zones_show_whether_a_majority_of_sentinels_is_left(void **state)

@@ -1,7 +1,7 @@
 /*
- * Draws `view: slots` in Explore: the hash slots as one bar, with the nodes of each range below it.
+ * `view: slots` shows the hash slots of a Redis Cluster as one bar, with the nodes of each range
+ * below it. Without Cluster, one range has all keys.
  */
-#include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/explore/shapes.h"
 
 enum {
@@ -39,14 +39,30 @@ static int read_slot_ranges(const struct look *snapshot, struct slot_range range
                 return 0;
             range.nodes[range.node_count++] = node;
         }
-        if (!range.node_count)
-            return 0;
+        if (!range.node_count) /* The members have not been sampled yet. */
+            range.nodes[range.node_count++] = component;
         int index = count++;
         for (; index > 0 && ranges[index - 1].master->first_slot > component->first_slot; index--)
             ranges[index] = ranges[index - 1];
         ranges[index] = range;
     }
     return count;
+}
+
+static bool read_unsharded_range(const struct look *snapshot, struct slot_range *range)
+{
+    *range = (struct slot_range){0};
+    for (const struct part *node = snapshot->parts; node < snapshot->parts + snapshot->part_count;
+         node++) {
+        if (node->kind != KIND_STORE)
+            continue;
+        if (range->node_count == RANGE_MAX_NODES || look_setting(snapshot, node, "cluster-enabled"))
+            return false;
+        if (!range->master || redis_has_role(snapshot, node, "master"))
+            range->master = node;
+        range->nodes[range->node_count++] = node;
+    }
+    return range->master != NULL;
 }
 
 /* Draws the range's part of the bar, below a row that says what becomes of its requests. */
@@ -77,10 +93,11 @@ static void draw_slot_range_bar(struct frame_context *frame, struct canvas *canv
         ui_center(canvas, area.row, area.column, area.columns, STYLE_FLOW, "▼  ▼  ▼");
     const char *slots = frame_context_print(frame, "%d-%d", master->first_slot,
                                             master->first_slot + master->slot_count - 1);
-    shape_fill_bar(canvas, area.row + 1, area.column, area.columns, style,
-                   area.columns >= ui_width("slots 00000-00000")
-                       ? PRINT("slots %s", "슬롯 %s", slots)
-                       : slots);
+    if (!master->slot_count)
+        slots = SAY("all keys", "모든 키");
+    else if (area.columns >= ui_width("slots 00000-00000"))
+        slots = PRINT("slots %s", "슬롯 %s", slots);
+    shape_fill_bar(canvas, area.row + 1, area.column, area.columns, style, slots);
 }
 
 static void draw_slot_range_node(struct frame_context *frame, struct canvas *canvas,
@@ -97,7 +114,10 @@ static void draw_slot_range_node(struct frame_context *frame, struct canvas *can
         box.tag = SAY(UI_TEXT("master"), UI_TEXT("마스터"));
     else if (redis_has_role(snapshot, node, "master")) /* It has not learned of the failover yet. */
         box.tag = SAY(UI_WARN("replaced"), UI_WARN("대체됨"));
-    const char *keys = box.state
+    if (index == range->node_count - 1) /* A callout points at the range from below. */
+        box.name =
+            frame_context_is_dead(frame, 0, range->master) ? "failed-master" : "surviving-master";
+    const char *keys = box.state || frame->unanswered
                            ? ""
                            : PRINT("%s keys", "키 %s개",
                                    frame_context_count(frame, look_number(snapshot, node, "keys")));
@@ -107,6 +127,10 @@ static void draw_slot_range_node(struct frame_context *frame, struct canvas *can
             .used = look_number(snapshot, node, "used_memory"),
             .total =
                 box.state || !is_master ? 0 : (int64_t)look_setting(snapshot, node, "maxmemory")};
+        if (box.meter.total && !node->slot_count) /* Only a lone Redis has room for the figure. */
+            box.meter.value = frame_context_print(
+                frame, "%d%%",
+                ui_min(100, (int)((200 * box.meter.used / box.meter.total + 1) / 2)));
         box.lines[0] = box.meter.total ? NULL : keys;
         ui_box(canvas, area, &box);
         return;
@@ -120,18 +144,21 @@ static void draw_slot_range_node(struct frame_context *frame, struct canvas *can
             UI_FIT(area.columns, full_label, name, node->name));
     if (area.rows > 1)
         ui_text(canvas, area.row + 1, area.column, 0, STYLE_MUTED, UI_FIT(area.columns, keys));
-    ui_regions_add(canvas, area, NULL, node->name);
+    ui_regions_add(canvas, area, box.name, node->name);
 }
 
-bool slot_bar_draw_cluster(struct frame_context *frame, struct canvas *canvas)
+static bool draw_slots_case(struct frame_context *frame, struct canvas *canvas)
 {
     struct slot_range ranges[MAX_SLOT_RANGES];
-    const int count = read_slot_ranges(frame->looks[0], ranges);
+    const int count = read_unsharded_range(frame->looks[0], ranges)
+                          ? 1
+                          : read_slot_ranges(frame->looks[0], ranges);
     const int pitch = count ? (canvas->columns + 1) / count : 0;
     if (pitch <= RANGE_MIN_COLUMNS || canvas->rows < SLOT_BAR_MIN_ROWS)
         return false;
-    const int node_rows = ui_min((canvas->rows - 2) / RANGE_MAX_NODES,
-                                 pitch > RANGE_BOX_COLUMNS ? RANGE_BOX_ROWS : 2);
+    const int node_rows =
+        ui_min((canvas->rows - 2) / (count == 1 ? ranges->node_count : RANGE_MAX_NODES),
+               pitch > RANGE_BOX_COLUMNS && !frame->unanswered ? RANGE_BOX_ROWS : 2);
     for (int i = 0; i < count; i++) {
         struct rect area = {0, i * pitch, node_rows, pitch - 1};
         draw_slot_range_bar(frame, canvas, area, ranges[i].master);
@@ -141,3 +168,10 @@ bool slot_bar_draw_cluster(struct frame_context *frame, struct canvas *canvas)
     }
     return true;
 }
+
+static void draw_slots(struct frame_context *frame, unsigned side, struct canvas *canvas)
+{
+    shape_draw_case(frame, side, canvas, draw_slots_case);
+}
+
+const struct picture picture_slots = {.name = "slots", .draw = draw_slots};

@@ -1,17 +1,11 @@
-/*
- * `view: sentinels` shows a failover, and `view: masters` shows an old master that resumes after
- * one.
- */
+/* `view: masters` shows a client that keeps writing to an old master after a failover. */
 #include "lab/app/pictures/endpoints.h"
-#include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/map.h"
 #include "lab/app/pictures/redis.h"
 
 struct group {
     const struct part *first_master;
     const struct part *new_master; /* NULL until the Sentinels have announced one. */
-    int sentinels, running, suspecting;
-    int64_t silence_ns, timeout_ns; /* The longest that a Sentinel has waited, and its limit. */
 };
 
 static struct group read_sentinel_group(const struct frame_context *frame, unsigned side)
@@ -20,69 +14,15 @@ static struct group read_sentinel_group(const struct frame_context *frame, unsig
     struct group group = {.first_master = redis_first_master(snapshot)};
     for (const struct part *component = snapshot->parts;
          component < snapshot->parts + snapshot->part_count; component++) {
-        group.sentinels += component->kind == KIND_SENTINEL;
         if (component->kind != KIND_SENTINEL || frame_context_is_dead(frame, side, component))
             continue;
         const struct figure *name = look_figure_of(snapshot, component, "master");
         const struct part *master =
             name->known && !name->hidden ? look_part(snapshot, name->value.words) : NULL;
-        int64_t silence_ns = look_number(snapshot, component, "silence");
-        group.running++;
-        group.suspecting += look_number(snapshot, component, "sdown") != 0;
-        group.silence_ns = silence_ns > group.silence_ns ? silence_ns : group.silence_ns;
-        group.timeout_ns = frame_context_setting(frame, side, component, "down-after-milliseconds");
         if (master && master != group.first_master)
             group.new_master = master;
     }
     return group;
-}
-
-static struct ui_node sentinels_node(struct frame_context *frame, unsigned side,
-                                     const struct group *group)
-{
-    enum language language = frame->model->language;
-    struct ui_node node = {
-        .wire = {.state = WIRE_NONE},
-        .box = {.title = LOCALIZED(frame, "%d Sentinels", "Sentinel %d대", group->sentinels),
-                .name = "sentinels"}};
-    struct ui_box *box = &node.box;
-    if (group->sentinels > 0 && group->running == 0) {
-        box->border = STYLE_BAD;
-        box->state = tr(language, "DOWN", "다운");
-        box->lines[0] = tr(language, "no monitoring", "감시 중단");
-        return node;
-    }
-    if (group->running < group->sentinels)
-        box->legend = LOCALIZED(frame, UI_BAD("%d down"), UI_BAD("%d대 다운"),
-                                group->sentinels - group->running);
-    if (group->new_master) {
-        box->lines[0] = tr(language, UI_GOOD("✓ failover done"), UI_GOOD("✓ 페일오버 완료"));
-        box->lines[1] = LOCALIZED(frame, "promoted %s", "%s 승격",
-                                  frame_context_machine(frame, side, group->new_master));
-        return node;
-    }
-    if (!frame_context_is_dead(frame, side, group->first_master) && !group->suspecting) {
-        box->lines[0] = tr(language, "master responds", "마스터 응답 정상");
-        return node;
-    }
-    const char *timeout = frame_context_seconds(frame, group->timeout_ns);
-    box->border = STYLE_WARN;
-    if (group->suspecting) {
-        box->lines[0] = 2 * group->running > group->sentinels
-                            ? tr(language, UI_WARN("failing over"), UI_WARN("페일오버 진행 중"))
-                            : tr(language, UI_BAD("no majority"), UI_BAD("과반 미달"));
-        box->lines[1] = LOCALIZED(frame, "after %s s timeout", "타임아웃 %s초 경과", timeout);
-        return node;
-    }
-    box->lines[0] = tr(language, "waiting for a reply", "응답을 기다리는 중");
-    box->short_lines[0] = tr(language, "waiting", "대기 중");
-    box->meter = (struct ui_meter){
-        .value = LOCALIZED(frame, "%s/%s s", "%s/%s초",
-                           frame_context_seconds(frame, group->silence_ns), timeout),
-        .used = group->silence_ns,
-        .total = group->timeout_ns,
-        .style = STYLE_WARN};
-    return node;
 }
 
 /* Lists every server except the current master. */
@@ -91,10 +31,7 @@ static struct ui_box replicas_box(struct frame_context *frame, unsigned side,
 {
     const struct look *snapshot = frame->looks[side];
     enum language language = frame->model->language;
-    struct ui_box box = {.title = master == redis_first_master(snapshot)
-                                      ? tr(language, "replicas", "레플리카")
-                                      : tr(language, "other nodes", "다른 Redis 노드"),
-                         .name = "replicas"};
+    struct ui_box box = {.title = tr(language, "replicas", "레플리카"), .name = "replicas"};
     int count = 0;
     for (const struct part *component = snapshot->parts;
          component < snapshot->parts + snapshot->part_count; component++) {
@@ -102,52 +39,15 @@ static struct ui_box replicas_box(struct frame_context *frame, unsigned side,
             continue;
         const char *state = frame_context_state(frame, side, component);
         const char *note = state ? frame_context_print(frame, UI_BAD("%s"), state)
-                           : !redis_has_role(snapshot, component, "master") ? ""
-                           : component == redis_first_master(snapshot)
-                               ? tr(language, UI_WARN("master"), UI_WARN("마스터"))
+                           : !redis_has_role(snapshot, component, "master")
+                               ? ""
+
                                : tr(language, UI_WARN("promoted"), UI_WARN("승격됨"));
         box.lines[count++] = frame_context_print(
             frame, UI_TEXT("%s") " %s", frame_context_machine(frame, side, component), note);
     }
     return box;
 }
-
-static void draw_failover(struct frame_context *frame, unsigned side, struct canvas *canvas)
-{
-    if (frame->exploring && failover_draw_master_and_replica(frame, canvas))
-        return;
-    enum language language = frame->model->language;
-    struct group group = read_sentinel_group(frame, side);
-    const struct part *master = group.new_master ? group.new_master : group.first_master;
-    const struct part *client = frame_context_client(frame, side);
-    if (!master) {
-        picture_map.draw(frame, side, canvas);
-        return;
-    }
-    bool down = frame_context_is_dead(frame, side, master), wide = canvas->columns >= 100;
-    struct ui_node nodes[] = {
-        redis_client_node(frame, side, client, canvas),
-        {.wire = redis_request_wire(frame, side, client, master),
-         .box = endpoint_box(frame, side, master, "master",
-                             group.new_master ? tr(language, "new master", "새 마스터")
-                                              : tr(language, "master", "마스터")),
-         .columns = wide ? 20 : 18,
-         .drop_order = 1},
-        {.wire = {.state = down ? WIRE_UNUSED : WIRE_FLOWING,
-                  .animation_step = frame->animation_tick},
-         .box = replicas_box(frame, side, master),
-         .columns = 20},
-        sentinels_node(frame, side, &group)};
-    nodes[1].box.tag = NULL;
-    nodes[1].box.lines[0] =
-        frame_context_print(frame, UI_TEXT("%s"), frame_context_machine(frame, side, master));
-    nodes[3].columns = 26;
-    if (!wide)
-        nodes[2] = nodes[3];
-    redis_draw_row(canvas, nodes, 3 + wide - !group.sentinels);
-}
-
-/* --- view: masters ---------------------------------------------------------------------------- */
 
 /* Returns the writes that only the old master has, or that it discarded when it was demoted. */
 static int64_t diverged_writes(const struct look *snapshot, const struct group *group,
@@ -270,7 +170,5 @@ static bool count_diverged(struct frame_context *frame, unsigned side, struct ru
     return true;
 }
 
-const struct picture picture_sentinels = {
-    .name = "sentinels", .draw = draw_failover, .uses_host_names = true};
 const struct picture picture_masters = {
     .name = "masters", .draw = draw_masters, .count = count_diverged, .uses_host_names = true};

@@ -1,14 +1,11 @@
-/*
- * Draws `view: disk` in Explore, and `view: page-cache`. Both show the writes that are not on disk
- * yet.
- */
+/* `view: disk` and `view: page-cache` show which acknowledged writes are not on disk yet. */
 #include "lab/app/numbers/figures.h"
-#include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/explore/shapes.h"
+#include "lab/course/lesson/lesson.h"
 #include "sim/redis/store.h"
 
 enum {
-    PERSISTENCE_MIN_COLUMNS = 34,
+    PERSISTENCE_MIN_COLUMNS = 32, /* A narrower picture has no room for two boxes. */
     PERSISTENCE_WIDE_COLUMNS = 100,
     MEMORY_CLIENT_COLUMNS = 70, /* From this width on, the client has a box. */
     MEMORY_MAX_COLUMNS = 45,
@@ -17,8 +14,9 @@ enum {
     PERSISTENCE_MAX_ROWS = 9
 };
 
-#define AFTERMATH_NS  (15 * SECOND_NS) /* After this time, the writes at risk replace the loss. */
-#define SLOW_FSYNC_NS (50 * MS_NS)
+#define AFTERMATH_NS    (15 * SECOND_NS) /* After this time, the writes at risk replace the loss. */
+#define SYNCED_SCALE_NS (3 * SECOND_NS)  /* With an fsync, the dots hold this many writes. */
+#define SLOW_FSYNC_NS   (50 * MS_NS)
 
 struct persistence {
     const struct look *snapshot;
@@ -32,7 +30,8 @@ struct persistence {
 
 static void read_latest_loss(const struct frame_context *frame, struct persistence *view)
 {
-    const struct look *before = frame->pre_fault[0];
+    /* A question is about the whole run, so a lesson keeps showing the total. */
+    const struct look *before = frame->exploring ? frame->pre_fault[0] : NULL;
     const struct part *earlier = before ? look_part(before, view->redis->name) : NULL;
     int64_t lost = view->writes.gone - (earlier ? (int64_t)earlier->loss.lost : 0);
     view->in_aftermath = !before || !view->redis->up || view->is_loading || frame->ended ||
@@ -55,8 +54,7 @@ static bool read_persistence_state(const struct frame_context *frame, const stru
     }
     if (view->redis)
         read_latest_loss(frame, view);
-    return view->redis && view->redis->kind == KIND_STORE && canvas->rows >= 4 &&
-           canvas->columns >= PERSISTENCE_MIN_COLUMNS;
+    return view->redis && view->redis->kind == KIND_STORE && canvas->rows >= 3;
 }
 
 /* A process that is down has no metrics, so those from before the fault are used instead. */
@@ -67,11 +65,28 @@ static int64_t read_metric_before_fault(const struct frame_context *frame,
     return before ? look_number(before, look_part(before, component->name), metric) : 0;
 }
 
+static bool had_aof_at_fault(const struct frame_context *frame, unsigned side, const char *name)
+{
+    const struct look *before =
+        frame->pre_fault[side] ? frame->pre_fault[side] : frame->looks[side];
+    return look_setting(before, look_part(before, name), "appendonly") != 0;
+}
+
+static void hide_box_content(struct ui_box *box)
+{
+    box->lines[0] = box->short_lines[0] = UI_HIDDEN;
+    box->lines[1] = NULL;
+    memset(box->dots.groups, 0, sizeof box->dots.groups);
+}
+
 /* Adds the count and the dots of the writes that volatile storage has lost or still holds. */
 static void add_unsaved_writes_to_box(struct frame_context *frame, struct ui_box *box, int64_t lost,
                                       int64_t at_risk)
 {
-    if (lost > 0) {
+    if (frame->undecorated && (lost > 0 || (frame->baseline && at_risk == 0))) {
+        box->lines[0] = frame_context_amount(frame, STYLE_BAD, lost, "%s lost", "%s건 유실");
+        box->short_lines[0] = NULL;
+    } else if (lost > 0) {
         box->lines[0] =
             PRINT(UI_BAD("%s lost"), UI_BAD("%s 유실"), redis_amount(frame, STYLE_BAD, lost));
         box->short_lines[0] =
@@ -117,7 +132,9 @@ static void add_saved_writes_to_dots(const struct frame_context *frame,
                                             {saved - restored, STYLE_GOOD},
                                             {writes->risk, STYLE_WARN}},
                                  .unit = dots->unit};
-    dots->capacity = shape_dot_capacity(frame, UINT64_MAX, writes->acked);
+    int64_t other = frame->sides > 1 ? frame_context_writes(frame, 1).acked : 0;
+    dots->capacity =
+        shape_dot_capacity(frame, UINT64_MAX, other > writes->acked ? other : writes->acked);
     /* All writes of the run fit, so that the scale does not change while it plays. */
     if (expected >= writes->acked && expected > 0 && expected < INT32_MAX && frame->max_at_risk > 0)
         dots->capacity = expected;
@@ -127,8 +144,8 @@ static struct ui_box make_memory_box(struct frame_context *frame, const struct p
                                      int columns)
 {
     const struct writes *writes = &view->writes;
-    struct ui_box box =
-        shape_make_component_box(frame, view->redis, SAY("Redis memory", "Redis 메모리"));
+    struct ui_box box = shape_make_component_box(
+        frame, view->redis, UI_FIT(columns - 5, SAY("Redis memory", "Redis 메모리"), "Redis"));
     enum style style = writes->risk > 0 ? STYLE_WARN : STYLE_STRONG;
     box.name = "memory";
     if (!box.state && view->is_loading) {
@@ -151,6 +168,16 @@ static struct ui_box make_memory_box(struct frame_context *frame, const struct p
                              redis_number(frame, STYLE_BAD, view->lost));
     add_saved_writes_to_dots(frame, view, &box.dots);
     add_recovery_to_box(frame, view, &box);
+    if (frame->unanswered) {
+        hide_box_content(&box);
+        if (!frame->undecorated && view->redis->up &&
+            writes->gone == 0) { /* No question is in view. */
+            box.short_lines[0] = redis_number(frame, STYLE_STRONG, writes->acked);
+            box.lines[0] =
+                PRINT("%s so far", "지금까지 %s", redis_amount(frame, STYLE_STRONG, writes->acked));
+        }
+        box.dots.groups[0] = (struct ui_dot_group){view->redis->up ? writes->acked : 0, STYLE_FLOW};
+    }
     if (columns < 30) /* The legend would take the whole border. */
         box.dots.unit = SAY("", "건");
     return box;
@@ -181,8 +208,17 @@ static void add_file_size_to_box(struct frame_context *frame, const struct persi
     int64_t bytes = look_number(view->snapshot, host, "disk_used");
     char size[40] = "";
     figures_add_rounded_size(&TEXT(size), bytes);
-    if (bytes > 0)
+    const struct question *question = frame->current.question;
+    if (question && question->counter[0] &&
+        strcmp(metric_name_of(question->counter).name, "disk_written") == 0) {
+        /* Whole megabytes agree with the question's large number. */
+        bytes = look_number(view->snapshot, host, "disk_written");
+        box->short_lines[1] = frame_context_print(frame, UI_STRONG("%s MB"),
+                                                  frame_context_count(frame, bytes / 1000000));
+        box->lines[1] = PRINT("%s written", "%s 쓰기", box->short_lines[1]);
+    } else if (bytes > 0) {
         box->lines[1] = frame_context_print(frame, "%s", size);
+    }
 }
 
 static struct ui_box make_disk_box(struct frame_context *frame, const struct persistence *view,
@@ -197,13 +233,19 @@ static struct ui_box make_disk_box(struct frame_context *frame, const struct per
         box.title = UI_FIT(columns - 4, SAY("slow disk", "느린 디스크"), box.title);
         box.border = STYLE_WARN;
     }
-    if (view->redis->destroyed) {
+    if (frame->unanswered) {
+        hide_box_content(&box);
+    } else if (view->redis->destroyed) {
         box.border = STYLE_BAD;
         box.lines[0] = SAY(UI_BAD("destroyed"), UI_BAD("파괴됨"));
     } else if (writes > 0) {
         box.lines[0] = redis_amount(frame, STYLE_GOOD, writes);
         box.short_lines[0] = redis_number(frame, STYLE_GOOD, writes);
         box.legend = get_persistence_file_name(frame, view, columns);
+    } else if (view->has_aof && view->lost > 0 && !had_aof_at_fault(frame, 0, view->redis->name)) {
+        /* The AOF was turned on while Redis was down, so it does not load its snapshot. */
+        box.lines[0] = SAY(UI_WARN("RDB ignored"), UI_WARN("RDB 무시됨"));
+        box.lines[1] = SAY("no AOF", "AOF 없음");
     } else if (redis_has_dataset_on_disk(view->snapshot, view->redis)) {
         box.lines[0] = SAY("older data", "기존 데이터");
         box.short_lines[0] = SAY("0 new", "신규 0건");
@@ -231,6 +273,7 @@ static void draw_writing_client(struct frame_context *frame, const struct persis
     struct rect area = shape_center_area(canvas, 0, columns, 5);
     struct ui_box box = shape_make_writer_box(frame, view->client, columns);
     struct ui_wire wire = shape_make_request_wire(frame, view->client, view->redis);
+    box.lines[2] = frame->exploring ? NULL : shape_format_failures(frame, view->client, false);
     /* Other writers are not counted here, but they explain the size of the file. */
     for (uint32_t i = 0; i < view->snapshot->part_count; i++) {
         const struct part *other = &view->snapshot->parts[i];
@@ -247,42 +290,44 @@ static void draw_writing_client(struct frame_context *frame, const struct persis
     shape_connect_boxes(canvas, (canvas->rows - 1) / 2, area, next, &wire);
 }
 
-bool persistence_draw_memory(struct frame_context *frame, struct canvas *canvas)
+static void draw_memory_and_disk(struct frame_context *frame, const struct persistence *view,
+                                 struct canvas *canvas)
 {
-    struct persistence view;
-    if (!read_persistence_state(frame, canvas, &view))
-        return false;
     int columns = canvas->columns, rows = ui_min(canvas->rows, PERSISTENCE_MAX_ROWS);
     bool wide = columns >= PERSISTENCE_WIDE_COLUMNS;
-    int client = !view.client || columns < MEMORY_CLIENT_COLUMNS ? 0 : wide ? 26 : 16;
+    int client = !view->client || columns < MEMORY_CLIENT_COLUMNS ? 0 : wide ? 26 : 16;
     int disk = wide ? 21 : columns >= 50 ? 19 : 13, wires = client ? 2 : 1;
     int memory = ui_min(columns - client - disk - wires * (columns >= 50 ? 4 : 2) - (client > 0),
                         MEMORY_MAX_COLUMNS);
     int left = client ? client + (columns - client - memory - disk + 1) / 2 : 0;
     struct rect memory_area = shape_center_area(canvas, left, memory, rows);
     struct rect disk_area = shape_center_area(canvas, columns - disk, disk, 5);
-    if (columns < 50 && rows >= MEMORY_STACKED_ROWS) {
+    if (columns < 50 && rows >= MEMORY_STACKED_ROWS && !frame->undecorated) {
         memory_area = (struct rect){0, 0, rows - 3, columns};
         disk_area = (struct rect){rows - 3, 0, 3, columns};
+    } else if (columns < PERSISTENCE_MIN_COLUMNS) {
+        memory_area.columns = columns;
+        disk_area.rows = 0;
     } else {
-        bool saving = view.has_aof
-                          ? view.client && frame_context_client_is_active(frame, 0, view.client)
-                          : look_number(view.snapshot, view.redis, "rdb_bgsave_in_progress");
-        bool flowing = (saving || view.is_loading) && !frame_context_is_dead(frame, 0, view.redis);
+        bool saving = view->has_aof
+                          ? view->client && frame_context_client_is_active(frame, 0, view->client)
+                          : look_number(view->snapshot, view->redis, "rdb_bgsave_in_progress");
+        bool flowing = (saving || view->is_loading) && !frame->unanswered &&
+                       !frame_context_is_dead(frame, 0, view->redis);
         shape_connect_boxes(canvas, (canvas->rows - 1) / 2, memory_area, disk_area,
                             &(struct ui_wire){.state = flowing ? WIRE_FLOWING : WIRE_IDLE,
-                                              .leftward = view.is_loading,
+                                              .leftward = view->is_loading,
                                               .animation_step = frame->animation_tick});
     }
-    struct ui_box memory_box = make_memory_box(frame, &view, memory_area.columns);
-    struct ui_box disk_box = make_disk_box(frame, &view, view.writes.safe, disk_area.columns);
-    if (view.writes.safe > 0 && !view.redis->destroyed)
-        add_file_size_to_box(frame, &view, &disk_box);
-    ui_box(canvas, memory_area, &memory_box);
-    ui_box(canvas, disk_area, &disk_box);
+    struct ui_box memory_box = make_memory_box(frame, view, memory_area.columns);
+    struct ui_box disk_box = make_disk_box(frame, view, view->writes.safe, disk_area.columns);
+    if (view->writes.safe > 0 && !view->redis->destroyed && !frame->unanswered)
+        add_file_size_to_box(frame, view, &disk_box);
     if (client)
-        draw_writing_client(frame, &view, canvas, client, memory_area);
-    return true;
+        draw_writing_client(frame, view, canvas, client, memory_area);
+    ui_box(canvas, memory_area, &memory_box);
+    if (disk_area.rows)
+        ui_box(canvas, disk_area, &disk_box);
 }
 
 /* --- The path of a write through the AOF ------------------------------------------------------ */
@@ -303,6 +348,8 @@ static struct ui_box make_aof_layer_box(struct frame_context *frame, const char 
             PRINT("%s at risk", "%s건 위험", redis_number(frame, STYLE_WARN, at_risk));
     }
     add_unsaved_writes_to_box(frame, &box, lost, at_risk);
+    if (frame->unanswered)
+        hide_box_content(&box);
     return box;
 }
 
@@ -339,9 +386,18 @@ static struct aof_layers make_aof_layers(struct frame_context *frame,
     if (host) { /* The OS writes dirty pages back after this time, even without an fsync. */
         int64_t max_age_ns = frame_context_setting(frame, 0, host, "dirty_expire") +
                              frame_context_setting(frame, 0, host, "dirty_writeback");
+        if (!frame->exploring && look_setting(view->snapshot, redis, "appendfsync") != FSYNC_NO)
+            max_age_ns = SYNCED_SCALE_NS;
         layers.page_cache.dots.capacity =
             shape_dot_capacity(frame, (uint64_t)max_age_ns, lost - buffer_lost + cached);
     }
+    if (!redis->up && cached > 0 && !frame->unanswered) {
+        layers.page_cache.lines[0] = layers.page_cache.short_lines[0] =
+            frame_context_amount(frame, STYLE_GOOD, cached, "%s kept", "%s건 보존");
+        layers.page_cache.dots.groups[1].style = STYLE_GOOD;
+    }
+    if (frame->unanswered)
+        layers.page_cache.dots.capacity = 0;
     layers.page_cache.tag = SAY("in the OS", "OS 내부");
     layers.page_cache.state = has_power ? NULL : layers.buffer.state;
     layers.page_cache.border = has_power ? STYLE_TEXT : STYLE_BAD;
@@ -352,19 +408,23 @@ static struct aof_layers make_aof_layers(struct frame_context *frame,
 static void draw_narrow_aof_layers(struct frame_context *frame, const struct persistence *view,
                                    struct aof_layers *layers, struct canvas *canvas)
 {
-    int disk = canvas->columns >= 50 ? 19 : 13, top = canvas->rows > 4;
+    int disk = canvas->columns >= 50 ? 19 : 13, top = 1;
     int rows = ui_min(canvas->rows, PERSISTENCE_MAX_ROWS) - top;
     struct rect cache_area = {top, 0, rows, canvas->columns - disk - 2};
     struct rect disk_area = {top, canvas->columns - disk, ui_min(rows, 5), disk};
     struct ui_box disk_box = make_disk_box(frame, view, layers->on_disk, disk);
-    if (top) {
-        const struct ui_box *buffer = &layers->buffer;
-        int column =
-            ui_text(canvas, 0, 3, 0, buffer->state ? STYLE_BAD : STYLE_TEXT, buffer->title);
-        ui_text(canvas, 0, 1, 0, STYLE_LINE, "↓");
-        ui_text(canvas, 0, column + 2, 0, STYLE_MUTED,
-                UI_FIT(canvas->columns - column - 2, buffer->lines[0], buffer->short_lines[0]));
+    const struct ui_box *boxes[] = {&layers->buffer, &layers->page_cache, &disk_box};
+    bool has_boxes = rows >= 3 && canvas->columns >= PERSISTENCE_MIN_COLUMNS;
+    for (int row = 0; row < (has_boxes ? 1 : 3); row++) {
+        const struct ui_box *box = boxes[row];
+        const char *label =
+            frame_context_print(frame, box->state ? UI_BAD("%s") : UI_TEXT("%s"), box->title);
+        draw_labeled_row(canvas, row, label,
+                         box->short_lines[0] ? box->short_lines[0] : box->lines[0]);
+        ui_regions_add(canvas, (struct rect){row, 0, 1, canvas->columns}, box->name, NULL);
     }
+    if (!has_boxes)
+        return;
     layers->page_cache.dots.unit = SAY("", "건");
     ui_box(canvas, cache_area, &layers->page_cache);
     ui_box(canvas, disk_area, &disk_box);
@@ -382,39 +442,57 @@ static void draw_aof_layers(struct frame_context *frame, const struct persistenc
     }
     int columns = canvas->columns, middle = (canvas->rows - 1) / 2;
     int client = view->client && columns >= PERSISTENCE_WIDE_COLUMNS ? 16 : 0;
-    int left = client ? client + 5 : 0, buffer = 17, disk = columns >= 108 ? 19 : 16;
+    int left = client ? client + 5 : 0, buffer = 18, disk = columns >= 108 ? 19 : 16;
     int wire = columns >= 74 ? 7 : 3;
     int cache = ui_min(columns - left - buffer - disk - 2 * wire, MEMORY_MAX_COLUMNS);
     wire = (columns - left - buffer - disk - cache) / 2;
     struct rect buffer_area = shape_center_area(canvas, left, buffer, 5);
-    struct rect cache_area =
-        shape_center_area(canvas, left + buffer + wire, cache, PERSISTENCE_MAX_ROWS);
+    struct rect cache_area = shape_center_area(canvas, left + buffer + wire, cache,
+                                               frame->unanswered ? 5 : PERSISTENCE_MAX_ROWS);
     struct rect disk_area = shape_center_area(canvas, columns - disk, disk, 5);
     struct ui_box disk_box = make_disk_box(frame, view, layers.on_disk, disk);
     struct ui_wire write = shape_make_request_wire(frame, view->client, view->redis);
     write.state = write.state == WIRE_FLOWING ? WIRE_FLOWING : WIRE_IDLE;
     write.above = "write";
     /* Without an fsync, only the OS's own writeback reaches the disk. */
-    bool uses_fsync = look_setting(view->snapshot, view->redis, "appendfsync") != FSYNC_NO;
+    bool uses_fsync =
+        frame->unanswered || look_setting(view->snapshot, view->redis, "appendfsync") != FSYNC_NO;
     struct ui_wire sync = {.state = uses_fsync ? write.state : WIRE_UNUSED,
                            .animation_step = frame->animation_tick,
                            .above = "fsync"};
+    if (client)
+        draw_writing_client(frame, view, canvas, client, buffer_area);
     ui_box(canvas, buffer_area, &layers.buffer);
     ui_box(canvas, cache_area, &layers.page_cache);
     ui_box(canvas, disk_area, &disk_box);
     shape_connect_boxes(canvas, middle, buffer_area, cache_area, &write);
     shape_connect_boxes(canvas, middle, cache_area, disk_area, &sync);
-    if (client)
-        draw_writing_client(frame, view, canvas, client, buffer_area);
 }
 
-static void draw_page_cache(struct frame_context *frame, unsigned side, struct canvas *canvas)
+/* Compared cases get the same drawing, and neither a restart with other settings nor a fix that
+ * turns the AOF on changes it. An experiment chooses the drawing by its view. */
+static bool shows_aof_layers(const struct frame_context *frame, const struct persistence *view)
+{
+    if (frame->exploring)
+        return view->has_aof && frame->picture == &picture_page_cache;
+    const char *name = view->redis->name;
+    return had_aof_at_fault(frame, 0, name) && had_aof_at_fault(frame, frame->sides - 1, name) &&
+           (!frame->baseline || had_aof_at_fault(frame->baseline, 0, name));
+}
+
+static bool draw_persistence_case(struct frame_context *frame, struct canvas *canvas)
 {
     struct persistence view;
-    if (frame->exploring && read_persistence_state(frame, canvas, &view) && view.has_aof)
-        draw_aof_layers(frame, &view, canvas);
-    else
-        picture_disk.draw(frame, side, canvas);
+    if (!read_persistence_state(frame, canvas, &view))
+        return false;
+    (shows_aof_layers(frame, &view) ? draw_aof_layers : draw_memory_and_disk)(frame, &view, canvas);
+    return true;
 }
 
-const struct picture picture_page_cache = {.name = "page-cache", .draw = draw_page_cache};
+static void draw_persistence(struct frame_context *frame, unsigned side, struct canvas *canvas)
+{
+    shape_draw_case(frame, side, canvas, draw_persistence_case);
+}
+
+const struct picture picture_disk = {.name = "disk", .draw = draw_persistence};
+const struct picture picture_page_cache = {.name = "page-cache", .draw = draw_persistence};
