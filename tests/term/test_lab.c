@@ -109,14 +109,14 @@ static void larger_and_too_small(void **state)
 {
     (void)state;
     struct vt *vt = start_world("ko", NULL, (struct vt_options){.rows = 60, .columns = 200});
-    vt_wait_for(vt, "시간에 따른 상태");
+    vt_wait_for(vt, "최근 평균");
     vt_resize(vt, 20, 72);
     vt_wait_for(vt, "72x20");
     vt_golden(vt, "lab-small.ko");
     vt_resize(vt, 4, 30);
     vt_wait_for(vt, "30x4");
     vt_resize(vt, 24, 80);
-    vt_wait_for(vt, "처리량");
+    vt_wait_for(vt, "사용률");
     vt_send(vt, "q");
     vt_wait_for(vt, "s 샌드박스");
     quit_by(vt, "q");

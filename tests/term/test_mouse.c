@@ -106,7 +106,7 @@ static void click_row(const char *keys, const char *row, const char *expected)
 static void list_rows_can_be_clicked(void **state)
 {
     (void)state;
-    click_row("s", "One web server", "latency p99");
+    click_row("s", "One web server", "capacity used");
     click_row("c", "log in", "Acknowledge");
 }
 

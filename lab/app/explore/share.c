@@ -10,7 +10,9 @@
 #include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
+#include "lab/app/explore/live/charts.h"
 #include "lab/app/pictures/sandbox_view.h"
+#include "lab/app/view/live_panel.h"
 #include "lab/base/words/markdown.h"
 
 struct experiment_plan explore_make_shown_plan(const struct explore *explore)
@@ -197,6 +199,31 @@ static struct inherited_picture capture_picture_for_sandbox(const struct model *
                                       frame.max_at_risk};
 }
 
+static void capture_panel_for_sandbox(struct inherited_panel *to, struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    const struct experiment *experiment = explore->experiment;
+    const enum language shown = model->language;
+    memset(to, 0, sizeof *to);
+    for (model->language = 0; model->language < LANGUAGES; model->language++)
+        explore_make_panel(&to->in[model->language], model);
+    model->language = shown;
+    for (int i = 0, limit = LIVE_PANEL_CHARTS; i < to->in->chart_count; i++, limit++) {
+        const struct panel_chart *chart = &to->in->charts[i];
+        if (chart->field != STATUS_FIELDS)
+            continue;
+        const struct experiment_plot *plot = &experiment->plots[chart->id];
+        for (int language = 0; language < LANGUAGES; language++)
+            text_add(&TEXT(to->labels[language][i]), chart->label.in[language]);
+        text_add(&TEXT(to->probes.names[i]), experiment->probes[plot->probe].metric);
+        to->probes.defaults[i] = UI_NO_VALUE;
+        if (plot->total != EXPERIMENT_NONE)
+            text_add(&TEXT(to->probes.names[limit]), experiment->probes[plot->total].metric);
+        else
+            to->probes.defaults[limit] = explore->player.rows[0]->latest.totals[chart->id];
+    }
+}
+
 void explore_open_sandbox(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
@@ -210,11 +237,15 @@ void explore_open_sandbox(struct model *model)
     uint64_t clock_ns =
         run->plan.fault_count ? explore->player.rows[0]->reached_ns : explore->player.clock_ns;
     const struct inherited_picture saved_picture = capture_picture_for_sandbox(model);
+    static struct inherited_panel saved_panel; /* It is too large for the web page's stack. */
+    capture_panel_for_sandbox(&saved_panel, model);
+    saved_panel.unit = saved_picture.unit;
     explore_suspend(model);
     explore->host->open_sandbox(model, explore->experiment->path, script);
     free(script);
     if (explore_is_shown(model) || !model->session)
         return;
+    live_panel_inherit(model, &saved_panel);
     sandbox_inherit_picture(model, &saved_picture);
     drive_play(model, model->slices);
     drive_skip(model, clock_ns);

@@ -16,7 +16,7 @@
 #include "lab/app/open/open.h"
 #include "lab/tui/term/host.h"
 
-#define SKIP_NS (5 * SECOND_NS) /* The arrow keys move the clock by this much. */
+#define SKIP_NS (5 * SECOND_NS) /* `<`, `>` and the arrows move the clock by this much. */
 #define FAR     100000          /* further than any list is long */
 
 /* --- the clock -------------------------------------------------------------------------------- */
@@ -66,6 +66,12 @@ bool keys_can_go_back(const struct model *model)
     return model->session && session_now(model->session) > 0;
 }
 
+void keys_seek(struct model *model, uint64_t time_ns)
+{
+    uint64_t end_ns = session_tip(model->session);
+    drive_rewind(model, time_ns < end_ns ? time_ns : end_ns);
+}
+
 static void mark_step(struct model *model, int by)
 {
     const struct history *history = session_variant(model->session, 0)->history;
@@ -100,12 +106,14 @@ static void skip(struct model *model, int by)
 
 static const struct action ungrouped_clock_keys[] = {
     {"Space", ON_LINE, {"run", "실행"}, .call = keys_play, .says = keys_play_words},
-    {"<-",
+    {"<",
      IF_ROOM,
      {"5 s back, forward", "5초 뒤로, 앞으로"},
      .step = skip,
      .by = -1,
-     .shown = "←→"},
+     .shown = "< >"},
+    {">", UNLISTED, .step = skip, .by = 1},
+    {"<-", UNLISTED, .step = skip, .by = -1},
     {"->", UNLISTED, .step = skip, .by = 1},
     {"+",
      IN_HELP,
@@ -114,7 +122,7 @@ static const struct action ungrouped_clock_keys[] = {
      .second = '=',
      .shown = "+ -"},
     {"-", UNLISTED, .step = drive_faster, .by = -1, .second = '_'},
-    {".", IN_HELP, {"next event", "다음 이벤트"}, .call = drive_seek, .second = '>'},
+    {".", IN_HELP, {"next event", "다음 이벤트"}, .call = drive_seek},
     {"v", IN_HELP, {"replay slowly", "느리게 다시 보기"}, .call = keys_slow, .second = ','},
     {"R", IN_HELP, {"restart the run", "처음부터 다시 실행"}, .call = keys_restart},
     {"Shift <-", UNLISTED, .step = mark_step, .by = -1},

@@ -7,7 +7,7 @@
 
 #include "lab/app/model/screens.h"
 
-/* Space, ← →, + -, `.`, `v` and `R`.  A screen that needs the arrows lists its own rows first. */
+/* Space, < >, ← →, + -, `.`, `v` and `R`.  A screen that needs the arrows lists its rows first. */
 extern const struct action clock_keys[];
 extern const struct action tab_keys[]; /* Tab and Shift-Tab select a component, as a click does. */
 extern const struct action twins_keys[];         /* `A`, `B` and `'` show one variant. */
@@ -25,6 +25,7 @@ extern const struct action global_keys[];
 extern const struct action keys_of_any_field[];
 
 void keys_play(struct model *model);
+void keys_seek(struct model *model, uint64_t time_ns); /* It stops at the end of the run so far. */
 void keys_restart(struct model *model);
 void keys_slow(struct model *model);
 void keys_open_selected(struct model *model); /* Opens the screen of the selected component. */

@@ -91,8 +91,8 @@ bool panel_is_underserving(const struct system_status *status, const struct stat
     return count > 0 && is_below_load(&history->samples[count - 1]);
 }
 
-static struct panel_sample read_status_sample(const struct panel_run *run,
-                                              const struct panel_chart *chart, uint32_t index)
+struct panel_sample panel_read_status_sample(const struct panel_run *run,
+                                             const struct panel_chart *chart, uint32_t index)
 {
     const struct status_history *history = run->samples;
     const struct system_status *present = run->present;
@@ -130,7 +130,7 @@ struct panel_run panel_make_status_run(const struct system_status *status,
 {
     uint32_t past =
         history && status->now_ns ? status_history_until(history, status->now_ns - 1) : 0;
-    return (struct panel_run){read_status_sample, history, status, .count = past + 1};
+    return (struct panel_run){panel_read_status_sample, history, status, .count = past + 1};
 }
 
 /* --- Values ----------------------------------------------------------------------------------- */

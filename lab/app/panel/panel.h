@@ -65,6 +65,9 @@ struct panel_chart panel_make_metric_chart(const char *metric, enum unit unit);
 /* Returns a run for status charts, in which hidden fields have no values. `history` may be NULL. */
 struct panel_run panel_make_status_run(const struct system_status *status,
                                        const struct status_history *history);
+/* The `read` function of such a run. */
+struct panel_sample panel_read_status_sample(const struct panel_run *run,
+                                             const struct panel_chart *chart, uint32_t index);
 /* Returns whether throughput is below the offered load. `history` may be NULL. */
 bool panel_is_underserving(const struct system_status *status,
                            const struct status_history *history);
@@ -110,6 +113,8 @@ struct panel {
  * the lowest priority is dropped. */
 void panel_add_event(struct panel *panel, uint64_t time_ns, enum panel_event_kind kind,
                      const char *label);
+/* Adds a failover or an out-of-memory error. Returns false for any other event. */
+bool panel_add_system_event(struct panel *panel, const struct news *event);
 /* Sets the columns of the bars, with at least `left` and `right` columns beside them. */
 void panel_place_plot(struct panel *panel, struct rect area, int left, int right);
 /* One row gets the figures, and two get the axis. A taller area gets both, then one chart, and

@@ -27,6 +27,20 @@ void panel_add_event(struct panel *panel, uint64_t time_ns, enum panel_event_kin
     text_add(&TEXT(event->label), label ? label : "");
 }
 
+bool panel_add_system_event(struct panel *panel, const struct news *event)
+{
+    enum language language = panel->language;
+    if (event->what == TRACE_FAILOVER_END ||
+        (event->what == TRACE_ADDRESS_TAKEN && event->time_ns > SECOND_NS))
+        panel_add_event(panel, event->time_ns, PANEL_REPAIR, tr(language, "Failover", "페일오버"));
+    else if (event->what == TRACE_OOM_KILL || event->what == TRACE_HEAP_FULL)
+        panel_add_event(panel, event->time_ns, PANEL_FAULT,
+                        tr(language, "Out of memory", "메모리 부족"));
+    else
+        return false;
+    return true;
+}
+
 /* The columns that an event's marker and label take. An event that is not drawn has none. */
 struct event_extent {
     int first, end;

@@ -5,13 +5,14 @@
 #include <string.h>
 
 #include "lab/app/model/variants.h"
+#include "lab/app/panel/panel.h"
 #include "lab/app/pictures/picture.h"
 #include "lab/app/pictures/sandbox_spofs.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/tui/ui/picture_regions.h"
 #include "sim/engine/minmax.h"
 
-enum { INHERITED_PICTURE_ROWS = 13 };
+enum { INHERITED_PICTURE_ROWS = 13, INHERITED_BOXES_ROWS = 9, INHERITED_MIN_ROWS = 6 };
 
 struct sandbox_view {
     struct inherited_picture inherited; /* Its picture is NULL if there is only the diagram. */
@@ -88,9 +89,14 @@ int sandbox_measure_system_height(struct frame_context *frame, int columns, int 
 {
     const struct map_options diagram = make_diagram_options(options);
     int note_rows = spof_marks_are_enabled(frame->model);
-    if (is_inherited_picture_shown(frame->model))
+    const struct picture *picture = get_sandbox_view(frame->model)->inherited.picture;
+    if (!is_inherited_picture_shown(frame->model))
+        return map_height(frame, columns, max_rows - note_rows, &diagram) + note_rows;
+    if (picture->rows || picture->has_time_axis)
         return ui_min(max_rows, INHERITED_PICTURE_ROWS);
-    return map_height(frame, columns, max_rows - note_rows, &diagram) + note_rows;
+    /* Boxes shrink to leave room for a chart. */
+    return ui_min(ui_min(max_rows, INHERITED_BOXES_ROWS),
+                  ui_max(INHERITED_MIN_ROWS, max_rows - PANEL_COMPACT_ROWS - 1));
 }
 
 static bool highlight_box_if_selected(void *user, struct ui_box *box)

@@ -11,7 +11,6 @@
 #include "lab/tui/ui/diagram.h"
 
 #define CAPTION_ROWS 2
-#define WINDOW_NS    (60 * SECOND_NS)
 
 struct rect live_take_rows(struct rect *area, int rows)
 {
@@ -223,17 +222,10 @@ void live_fault_bar(struct frame_context *frame, struct canvas *canvas, struct r
 
 /* --- Status ----------------------------------------------------------------------------------- */
 
-struct status_bar live_status(struct frame_context *frame, struct ui_marker markers[UI_MAX_MARKERS])
+struct status_bar live_status(const struct frame_context *frame)
 {
     struct status_bar bar = status_bar_of(frame);
-    /* At a high speed, one minute would scroll by too quickly to be read. */
-    uint64_t now_ns = frame->looks[0]->now_ns, speed = drive_speed(&frame->model->drive) / 1000;
-    uint64_t window_ns = WINDOW_NS * (speed < 5 ? 1 : speed / 2), step_ns = window_ns / 6;
-    bar.end_ns = now_ns <= window_ns ? window_ns : (now_ns + step_ns - 1) / step_ns * step_ns;
-    bar.start_ns = bar.end_ns - window_ns;
     bar.shows_component_names = true;
-    bar.events = markers;
-    bar.event_count = live_markers(frame, bar.start_ns, markers);
     return bar;
 }
 
@@ -246,8 +238,7 @@ int live_foot_rows(const struct model *model, const struct canvas *canvas)
 
 void live_status_bar(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
-    struct ui_marker markers[UI_MAX_MARKERS];
-    struct status_bar bar = live_status(frame, markers);
+    struct status_bar bar = live_status(frame);
     live_take_last_rows(body, live_foot_rows(frame->model, canvas));
     status_bar_draw(canvas, live_take_last_rows(body, status_bar_case_rows(canvas, frame->sides)),
                     &bar);

@@ -46,15 +46,13 @@ int live_fault_bar_rows(const struct canvas *canvas); /* 3 at 120x40 or larger, 
 void live_fault_bar(struct frame_context *frame, struct canvas *canvas, struct rect area,
                     bool primary);
 
-/* Returns the status of the open system, with its recent history and its faults as markers. Pass
- * it to status_bar_draw to draw it in a custom area. An area of 4 rows omits the sparklines. */
-struct status_bar live_status(struct frame_context *frame,
-                              struct ui_marker markers[UI_MAX_MARKERS]);
+/* Returns the status of the open system, for status_bar_draw. */
+struct status_bar live_status(const struct frame_context *frame);
 /* Returns the number of rows that the prompt and a message of up to three rows cover at the
  * bottom of the body. */
 int live_foot_rows(const struct model *model, const struct canvas *canvas);
 /* Draws the status bar above those rows, and removes both from the bottom of `body`. The bar has
- * 5 rows at 120x40 or larger, and otherwise 2. */
+ * 4 rows at 120x40 or larger, and otherwise 2. */
 void live_status_bar(struct frame_context *frame, struct canvas *canvas, struct rect *body);
 
 /* Draws a heading and one meter for each resource, the busiest first. Returns the number of rows
@@ -78,9 +76,7 @@ int live_events_collect(struct frame_context *frame, struct live_event *events, 
  * full log. Returns the number of rows used. */
 int live_events_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                      bool heading, bool log_key);
-/* Collects the latest faults and commands since `start_ns` as markers for a chart or a timeline.
- * Returns their number. */
-int live_markers(struct frame_context *frame, uint64_t start_ns,
-                 struct ui_marker markers[UI_MAX_MARKERS]);
+/* Returns whether an event has happened and may appear on the timeline. */
+bool live_is_marked(const struct frame_context *frame, const struct news *record);
 
 #endif

@@ -264,35 +264,8 @@ int live_events_draw(struct frame_context *frame, struct canvas *canvas, struct 
     return row - area.row;
 }
 
-int live_markers(struct frame_context *frame, uint64_t start_ns,
-                 struct ui_marker markers[UI_MAX_MARKERS])
+bool live_is_marked(const struct frame_context *frame, const struct news *record)
 {
-    const struct model *model = frame->model;
-    int count = 0;
-    for (uint32_t i = 0; i < model->news_count; i++) {
-        const struct news *record = &model->news[i];
-        bool is_fault = trace_roles(record->what) & TRACE_IS_FAULT;
-        bool is_edit = strcmp(record->verb, "add") == 0 || record->what == TRACE_REMOVED;
-        if (is_edit || !is_visible(frame, record) || record->time_ns < start_ns ||
-            record->time_ns == 0 || !(is_fault || record->did[0]) ||
-            (count && markers[count - 1].at == (int64_t)record->time_ns))
-            continue;
-        if (count == UI_MAX_MARKERS)
-            memmove(markers, markers + 1, (size_t)--count * sizeof *markers);
-        struct live_event event = event_of(frame, i);
-        const char *description =
-            frame_context_print(frame, "%s: %s", event.source, event.description);
-        const char *label = record->did[0] ? record->did : description;
-        /* A command names the host, which the diagram does not show if it has one process. */
-        const struct part *component = look_part(frame->looks[0], record->who);
-        bool renamed = component && strcmp(status_component_name(frame->looks[0], component->id),
-                                           record->who) != 0;
-        markers[count++] = (struct ui_marker){
-            (int64_t)record->time_ns,
-            frame_context_print(frame, UI_MUTED("%s"), renamed ? description : label),
-            frame_context_print(frame, UI_MUTED("%s"),
-                                record->did[0] ? record->verb : event.source),
-            is_fault ? STYLE_BAD | STYLE_BOLD : STYLE_TEXT};
-    }
-    return count;
+    bool is_edit = strcmp(record->verb, "add") == 0 || record->what == TRACE_REMOVED;
+    return !is_edit && record->time_ns > 0 && is_visible(frame, record);
 }

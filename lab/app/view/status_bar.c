@@ -13,7 +13,7 @@
 #define PHONE_FIELDS     2
 #define ALL_FIELDS       ((1U << STATUS_FIELDS) - 1)
 #define MIN_WIDE_COLUMNS 76  /* A narrower bar uses the phone layout. */
-#define MIN_BAND_COLUMNS 100 /* A narrower bar has no padding and no charts. */
+#define MIN_BAND_COLUMNS 100 /* A narrower bar has no padding. */
 
 /* --- The table -------------------------------------------------------------------------------- */
 
@@ -221,7 +221,6 @@ static struct ui_status_layout lay_out_phone(const struct status_bar *bar, int n
 static void draw_field(struct canvas *canvas, struct rect area, const struct status_bar *bar,
                        enum status_field field, const char *label)
 {
-    const struct system_status *first = bar->cases[0].status;
     int end = area.column + area.columns;
     for (unsigned i = 0; i < bar->case_count; i++) {
         int row = area.row + (int)i, column = area.column;
@@ -233,12 +232,6 @@ static void draw_field(struct canvas *canvas, struct rect area, const struct sta
         status_value_draw(canvas, row + !bar->one_row, column, end - column, bar,
                           bar->cases[i].status, field);
     }
-    if (!bar->one_row && bar->case_count == 1 && area.rows >= 3 && !first->hidden[field]) {
-        struct status_series series;
-        int columns = ui_min(area.columns, STATUS_POINTS_MAX);
-        status_series_build(&series, bar, 0, field, first->now_ns, columns);
-        ui_sparkline(canvas, area.row + 2, area.column, columns, &series.series);
-    }
 }
 
 static void draw_fields(struct canvas *canvas, struct rect area, const struct status_bar *bar,
@@ -247,9 +240,10 @@ static void draw_fields(struct canvas *canvas, struct rect area, const struct st
     int name_columns = 0;
     for (unsigned i = 0; show_names && i < bar->case_count; i++)
         name_columns = ui_max(name_columns, ui_min(ui_width(bar->cases[i].name), MAX_NAME_COLUMNS));
-    struct ui_status_layout layout = area.columns < MIN_WIDE_COLUMNS
-                                         ? lay_out_phone(bar, name_columns, area.columns)
-                                         : lay_out(bar, ALL_FIELDS, name_columns, area.columns);
+    struct ui_status_layout layout =
+        area.columns < MIN_WIDE_COLUMNS && !bar->omitted_fields
+            ? lay_out_phone(bar, name_columns, area.columns)
+            : lay_out(bar, ALL_FIELDS & ~bar->omitted_fields, name_columns, area.columns);
     for (unsigned i = 0; name_columns && i < bar->case_count; i++)
         ui_text_ellipsis(canvas, area.row + !bar->one_row + (int)i, area.column,
                          area.column + layout.fields[NAME_FIELD].columns, STYLE_TEXT,
@@ -262,6 +256,11 @@ static void draw_fields(struct canvas *canvas, struct rect area, const struct st
                 (struct rect){area.row, area.column + slot->column, area.rows, slot->columns}, bar,
                 field, field == STATUS_LOST ? status_bar_lost_label(bar) : slot->label);
     }
+}
+
+int status_bar_case_rows(const struct canvas *screen, unsigned case_count)
+{
+    return 1 + status_bar_line_rows(screen, case_count);
 }
 
 int status_bar_line_rows(const struct canvas *screen, unsigned case_count)
@@ -279,10 +278,7 @@ void status_bar_draw(struct canvas *screen, struct rect area, const struct statu
         visible_bar.case_count = 1;
         rows = !bar->one_row + 1;
     }
-    if (!bar->one_row && wide && area.rows >= STATUS_CHART_ROWS && bar->case_count <= 2) {
-        status_charts_draw(screen, area, bar);
-    } else if (wide && area.rows >= rows + 2) {
-        rows = bar->one_row ? rows : ui_max(rows, ui_min(area.rows, STATUS_BAND_ROWS) - 2);
+    if (wide && area.rows >= rows + 2) {
         struct rect band = {end - rows - 1, area.column, rows, area.columns};
         ui_fill_panel(screen, band, STYLE_BAND, true);
         draw_fields(screen, (struct rect){band.row, band.column + 3, rows, band.columns - 6},

@@ -26,7 +26,7 @@ struct status_bar {
     unsigned case_count;
     /* The case that is shown alone, with its name, if there are not enough rows for all. */
     unsigned main_case;
-    /* The lesson layout, in which each value follows its label and there is no history. */
+    /* The lesson layout, in which each value follows its label. */
     bool one_row;
     bool paused; /* The picture shows a single instant, so the utilization is instantaneous too. */
     bool measuring; /* The last second began before an event, so its throughput is withheld. */
@@ -35,34 +35,20 @@ struct status_bar {
     enum status_unit wrong_unit; /* If it is set, a zero appears as "wrong" in this unit. */
     uint64_t latency_goal_ns;    /* 0 means 200 ms. */
     bool shows_component_names;  /* Requires `frame`. Shows "web-1 CPU" rather than "server CPU". */
-    uint64_t start_ns;           /* Sparklines and charts begin here. */
-    /* Only the charts of a tall screen use these.  An `end_ns` of 0 means the present. */
-    uint64_t end_ns;
-    const struct ui_marker *events;
-    int event_count;
+    unsigned omitted_fields;     /* A bit for each field that the screen shows elsewhere. */
 };
 
 /* Returns a bar for the frame's cases. The caller may then set the optional members. */
 struct status_bar status_bar_of(const struct frame_context *frame);
 
 /* Returns the number of rows that the bar uses at the bottom of page_body, including padding.
- * This is 2 on a phone and at 80x24, and 5 at 120x40 or larger. On screens of 56 rows or more,
- * it is all but 35 rows, which the bar fills with charts. */
-int status_bar_rows(const struct canvas *screen);
-/* Returns the number of rows needed to give each case its own row. */
+ * One case needs 2, or 4 at 120x40 or larger. */
 int status_bar_case_rows(const struct canvas *screen, unsigned case_count);
 /* For `one_row` bars. */
 int status_bar_line_rows(const struct canvas *screen, unsigned case_count);
-/* `area` has the body's columns and usually status_bar_rows rows.  Fewer rows give a smaller form,
+/* `area` has the body's columns and usually those rows.  Fewer rows give a smaller form,
  * down to 2, or to 1 with `one_row`. */
 void status_bar_draw(struct canvas *screen, struct rect area, const struct status_bar *bar);
-
-/* Draws all fields as charts, which needs STATUS_CHART_ROWS rows. */
-void status_charts_draw(struct canvas *canvas, struct rect area, const struct status_bar *bar);
-/* Draws one field of one case, on a scale that all cases share. `labelled` adds labels to the
- * event markers. */
-void status_chart_draw(struct canvas *canvas, struct rect area, const struct status_bar *bar,
-                       unsigned side, enum status_field field, bool labelled);
 
 /* Appends a latency as the bar shows it, with three significant digits: "1.04 s". */
 void status_duration_add(struct text *to, int64_t time_ns, enum language language);
@@ -74,11 +60,6 @@ const char *status_wrong_suffix(enum status_unit unit, int64_t count, bool brief
 const char *status_component_name(const struct look *snapshot, uint32_t id);
 
 /* --- Internal to the status bar's source files ------------------------------------------------ */
-
-/* Labels, values and sparklines, with half a row of padding above and below. */
-#define STATUS_BAND_ROWS  5
-#define STATUS_CHART_ROWS 21
-#define STATUS_POINTS_MAX 256
 
 const char *status_label(enum status_field field, enum language language);
 const char *status_bar_lost_label(const struct status_bar *bar); /* "lost" or "wrong". */
@@ -94,23 +75,9 @@ const char *resource_abbreviation(enum resource_type type, enum language languag
 /* Returns STYLE_STRONG if the field is healthy, and otherwise STYLE_WARN or STYLE_BAD. */
 enum style status_style(const struct status_bar *bar, const struct system_status *status,
                         enum status_field field);
-/* Like status_style, but for a sample of `history`, which may be NULL. */
-enum style status_sample_style(const struct status_bar *bar, const struct system_status *status,
-                               const struct status_history *history, enum status_field field);
 /* Draws the value in the longest form that fits, and returns the column after it. */
 int status_value_draw(struct canvas *canvas, int row, int column, int columns,
                       const struct status_bar *bar, const struct system_status *status,
                       enum status_field field);
-
-/* A field's history. Failures are given per second, and "no response" ranks above every latency. */
-struct status_series {
-    struct ui_series series;
-    int64_t values[STATUS_POINTS_MAX];
-    uint8_t styles[STATUS_POINTS_MAX];
-};
-/* Divides the time from the bar's start to `end_ns` into `count` points. Each point takes its
- * worst sample, so that sparklines and charts of any width show the same peaks. */
-void status_series_build(struct status_series *to, const struct status_bar *bar, unsigned side,
-                         enum status_field field, uint64_t end_ns, int count);
 
 #endif

@@ -24,8 +24,9 @@ static bool has_load(const struct system_status *status)
     return status->offered > 0 || status->sent > 0;
 }
 
-enum style status_sample_style(const struct status_bar *bar, const struct system_status *status,
-                               const struct status_history *history, enum status_field field)
+static enum style status_sample_style(const struct status_bar *bar,
+                                      const struct system_status *status,
+                                      const struct status_history *history, enum status_field field)
 {
     int64_t value = status->values[field];
     uint64_t goal_ns = bar->latency_goal_ns ? bar->latency_goal_ns : STATUS_DEFAULT_GOAL_NS;

@@ -1,9 +1,9 @@
 /* Lays out the design screen and the overlay that shows the brief's text. */
 #include <string.h>
 
+#include "lab/app/view/live_panel.h"
 #include "lab/app/pictures/map.h"
 #include "lab/app/view/caption.h"
-#include "lab/app/view/live.h"
 #include "lab/screens/brief/state.h"
 #include "lab/session/language/script.h"
 
@@ -170,7 +170,7 @@ static const char *recovery_text(struct frame_context *frame, const struct trial
 static void draw_status(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
     const struct model *model = frame->model;
-    struct rect area = live_take_last_rows(body, status_bar_rows(canvas));
+    struct rect area = live_take_last_rows(body, live_summary_rows(canvas));
     const char *note = status_note(model);
     struct trial_event event;
     if (trials_are_running(model))
@@ -196,9 +196,7 @@ static void draw_status(struct frame_context *frame, struct canvas *canvas, stru
     }
     if (note)
         ui_text(canvas, live_take_last_rows(body, 1).row, area.column, 0, STYLE_MUTED, note);
-    struct ui_marker markers[UI_MAX_MARKERS];
-    const struct status_bar status = live_status(frame, markers);
-    status_bar_draw(canvas, area, &status);
+    live_summary_draw(frame, canvas, area);
 }
 
 static void draw_caption(struct frame_context *frame, struct canvas *canvas, struct rect *body)

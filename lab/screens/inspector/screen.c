@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "lab/app/view/live_panel.h"
 #include "lab/app/clock/drive.h"
 #include "lab/app/history/ladders.h"
 #include "lab/app/input/dispatch.h"
@@ -131,12 +132,7 @@ static void draw(const struct model *model, struct canvas *canvas)
     const struct part *component = inspected(model);
     frame_context_init(frame, model);
     struct rect area = draw_header(frame, canvas);
-    struct ui_marker markers[UI_MAX_MARKERS];
-    struct status_bar bar = live_status(frame, markers);
-    int bar_rows = status_bar_rows(canvas);
-    if (tab->pauses_clock && bar_rows < STATUS_CHART_ROWS)
-        bar_rows = ui_min(bar_rows, BAR_ROWS_WITHOUT_SPARKLINES);
-    status_bar_draw(canvas, live_take_last_rows(&area, bar_rows), &bar);
+    live_summary_draw(frame, canvas, live_take_last_rows(&area, live_summary_rows(canvas)));
     if (has_fault_bar(model))
         live_fault_bar(frame, canvas, live_take_last_rows(&area, live_fault_bar_rows(canvas)),
                        false);

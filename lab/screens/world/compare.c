@@ -6,7 +6,7 @@
 #include "lab/app/compare/variant_text.h"
 #include "lab/screens/world/panels.h"
 
-enum { MAX_OTHER_VARIANTS = 3 };
+enum { MAX_OTHER_VARIANTS = 3, VARIANT_CHART_ROWS = 6 };
 
 /* Describes how the first watched metric differs, because that metric is what a file's variants
  * are about. Client metrics are skipped, because the costs already cover them. */
@@ -138,16 +138,32 @@ static void other_variants_draw(struct frame_context *frame, struct canvas *canv
     }
 }
 
+/* Both variants show the same charts. The status bar has the figures of those that do not fit. */
+static void draw_variant_panel(struct frame_context *frame, unsigned side, struct canvas *canvas,
+                               struct rect area)
+{
+    struct panel panel;
+    live_panel_make(&panel, frame, 0, NULL);
+    panel_place_plot(&panel, area, 0, 0);
+    int story_chart = panel_find_worst_chart(&panel);
+    live_panel_make(&panel, frame, side, NULL);
+    panel.story_chart = story_chart;
+    const char *hint = NULL;
+    if (area.rows <= LIVE_PANEL_FULL_ROWS + panel.chart_count) {
+        hint = tr(panel.language, UI_YOU("C") " next chart", UI_YOU("C") " 다음 차트");
+        canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("C"));
+        panel.charts[0] = panel.charts[panel_get_main_chart(&panel)];
+        panel.chart_count = 1;
+    }
+    ui_heading(canvas, live_take_rows(&area, 1).row, area.column, area.columns,
+               frame->case_names[side], hint);
+    panel_draw(canvas, area, &panel);
+}
+
 static void charts_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    struct ui_marker markers[UI_MAX_MARKERS];
-    const struct status_bar bar = live_status(frame, markers);
     int columns = (area.columns - 4) / 2, watched = panels_count_watched(frame) + 1;
-    if (area.rows >= STATUS_CHART_ROWS && area.columns >= 150) {
-        status_charts_draw(canvas, area, &bar);
-        return;
-    }
-    if (area.rows < PANEL_CHART_ROWS && (watched == 1 || area.rows < 2)) {
+    if (area.rows < VARIANT_CHART_ROWS && (watched == 1 || area.rows < 2)) {
         live_events_draw(frame, canvas, area, false, false);
         return;
     }
@@ -155,16 +171,10 @@ static void charts_draw(struct frame_context *frame, struct canvas *canvas, stru
         struct rect half = {area.row, area.column + (int)side * (area.columns - columns), area.rows,
                             columns};
         if (watched > 1 &&
-            (half.rows < PANEL_CHART_ROWS || half.rows >= PANEL_CHART_ROWS + watched))
+            (half.rows < VARIANT_CHART_ROWS || half.rows >= VARIANT_CHART_ROWS + watched))
             panels_draw_watched(frame, side, canvas, live_take_last_rows(&half, watched));
-        if (half.rows < PANEL_CHART_ROWS)
-            continue;
-        ui_heading(canvas, live_take_rows(&half, 1).row, half.column, half.columns,
-                   frame_context_print(
-                       frame, tr(frame->model->language, "%c  Latency p99", "%c  지연 시간 p99"),
-                       'A' + side),
-                   NULL);
-        status_chart_draw(canvas, live_take_rows(&half, 11), &bar, side, STATUS_LATENCY, true);
+        if (half.rows >= VARIANT_CHART_ROWS)
+            draw_variant_panel(frame, side, canvas, half);
     }
 }
 
@@ -178,7 +188,7 @@ void compare_draw(struct frame_context *frame, struct canvas *canvas, struct rec
         body.row--, body.rows++;
     other_variants_draw(frame, canvas, &body);
     int bar_rows = live_fault_bar_rows(canvas), rows = 0;
-    int max_rows = ui_max(9, (body.rows - bar_rows - 2 * PANEL_CHART_ROWS) / 2);
+    int max_rows = ui_max(9, (body.rows - bar_rows - 2 * VARIANT_CHART_ROWS) / 2);
     struct map_options options = {.selected = frame->model->selected};
     for (options.side = 0; options.side < FRAME_CONTEXT_SIDES; options.side++)
         rows = ui_max(rows, map_height(frame, body.columns,
@@ -195,7 +205,7 @@ void compare_draw(struct frame_context *frame, struct canvas *canvas, struct rec
                        'A' + options.side, 'A' + options.side));
         map_show(frame, canvas, live_take_rows(&body, rows), &options);
     }
-    live_take_rows(&body, body.rows > bar_rows + (canvas->large ? PANEL_CHART_ROWS : 2));
+    live_take_rows(&body, body.rows > bar_rows + (canvas->large ? VARIANT_CHART_ROWS : 2));
     live_fault_bar(frame, canvas, live_take_rows(&body, bar_rows), true);
     live_take_rows(&body, !canvas->large);
     charts_draw(frame, canvas, body);

@@ -6,13 +6,12 @@
 #include "lab/app/history/past.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
-#include "lab/app/view/live.h"
+#include "lab/app/view/live_panel.h"
 #include "lab/screens/world/screen.h"
 #include "lab/tui/ui/table.h"
 #include "lab/session/language/script.h"
 
 #define MAX_BRANCHES 64
-#define MAX_SPANS    64
 #define TIME_COLUMNS 9
 
 /* The rows of the log. Branches come first, and are listed only if there is more than one. */
@@ -70,23 +69,6 @@ static const char *host_note(struct frame_context *frame, const char *command)
                                host->name);
 }
 
-/* Finds the periods in which requests failed, and returns their number. */
-static int failure_spans(const struct look *snapshot, struct ui_span spans[MAX_SPANS])
-{
-    const struct system_status *samples = snapshot->tracks.status.samples;
-    uint32_t end = status_history_until(&snapshot->tracks.status, snapshot->now_ns);
-    int count = 0;
-    for (uint32_t i = 1; i < end && !snapshot->status.hidden[STATUS_FAILURES]; i++) {
-        if (samples[i].values[STATUS_FAILURES] == samples[i - 1].values[STATUS_FAILURES])
-            continue;
-        if (count == 0 || (count < MAX_SPANS && spans[count - 1].end_ns < samples[i - 1].now_ns))
-            spans[count++] =
-                (struct ui_span){.start_ns = samples[i - 1].now_ns, .style = STYLE_BAD};
-        spans[count - 1].end_ns = samples[i].now_ns;
-    }
-    return count;
-}
-
 static void row_draw(struct log *log, int index, struct canvas *canvas, struct rect area)
 {
     struct frame_context *frame = &log->frame;
@@ -116,19 +98,16 @@ static void draw_event_log(const struct model *model, struct canvas *canvas)
     enum language language = model->language;
     struct log *log = build_event_log(model);
     struct frame_context *frame = &log->frame;
-    struct ui_marker markers[UI_MAX_MARKERS];
-    struct ui_span spans[MAX_SPANS];
+    struct panel panel;
     frame->case_names[0] = "A";
     frame->case_names[1] = "B";
     struct rect body = live_header(
         frame, canvas, &(struct live_header){.title = tr(language, "Event log", "이벤트 로그")});
     uint64_t end_ns = past_of(model)->end_ns > SECOND_NS ? past_of(model)->end_ns : SECOND_NS;
     live_status_bar(frame, canvas, &body);
-    ui_timeline(canvas, live_take_rows(&body, 3),
-                &(struct ui_timeline){
-                    model->look.now_ns, end_ns, .events = markers,
-                    .event_count = live_markers(frame, 0, markers), .spans = spans,
-                    .span_count = failure_spans(frame->looks[0], spans), .language = language});
+    live_panel_make(&panel, frame, frame->sides - 1, &(struct panel_window){0, end_ns});
+    panel.chart_count = 0;
+    panel_draw(canvas, live_take_rows(&body, PANEL_AXIS_ROWS), &panel);
     live_take_rows(&body, 1);
     ui_heading(canvas, live_take_rows(&body, 1).row, body.column, body.columns,
                tr(language, "Events", "이벤트"), tr(language, "newest first", "최신순"));
@@ -177,12 +156,6 @@ static const char *event_log_enter_label(const struct model *model, uint32_t max
                                              : NULL;
 }
 
-static void seek(struct model *model, uint64_t time_ns)
-{
-    uint64_t end_ns = session_tip(model->session);
-    drive_rewind(model, time_ns < end_ns ? time_ns : end_ns);
-}
-
 static void open_log(struct model *model, uint64_t unused)
 {
     (void)unused;
@@ -209,5 +182,5 @@ const struct screen event_log_screen = {.name = "events",
                                         .draw = draw_event_log,
                                         .keys = keys,
                                         .step = step,
-                                        .seek = seek,
+                                        .seek = keys_seek,
                                         .open = open_log};

@@ -1,4 +1,4 @@
-/* Draws the panels below the sandbox's fault bar: the latency, watched metrics and events. */
+/* Draws the panels below the sandbox's fault bar: the charts, watched metrics and events. */
 #include "lab/screens/world/panels.h"
 
 #include <string.h>
@@ -11,10 +11,11 @@
 #include "lab/session/snapshot/metric_name.h"
 #include "sim/engine/trace.h"
 
-#define GAP_COLUMNS      5
-#define MAX_SIDE_COLUMNS 56
-#define MAX_CHART_ROWS   12
-#define VALUE_COLUMNS    11
+#define GAP_COLUMNS       5
+#define MAX_SIDE_COLUMNS  56
+#define FIGURES_ONLY_ROWS 2
+#define EVENT_LIST_ROWS   6
+#define VALUE_COLUMNS     11
 
 /* --- A lesson's suggestions ------------------------------------------------------------------- */
 
@@ -117,7 +118,7 @@ static void draw_watched_sparkline(const struct frame_context *frame, unsigned s
     ui_sparkline(canvas, area.row, area.column + last, 1, &series);
 }
 
-/* The status bar adds up all clients, so it has a client's figures only if there is no other. */
+/* The charts add up all clients, so they have a client's figures only if there is no other. */
 static bool is_shown_elsewhere(const struct look *snapshot, const struct metric_name *metric)
 {
     static const char *const status_bar_metrics[] = {"throughput",   "last_latency_p99", "failed",
@@ -151,7 +152,7 @@ static bool is_watched_by_default(const struct model *model, const char *name)
     return model->guide != NULL;
 }
 
-/* Until something happens, a chart is a flat line and a count of problems is zero. */
+/* Until something happens, a count of problems is zero. */
 static bool has_notable_event(const struct frame_context *frame)
 {
     const struct look *snapshot = frame->looks[0];
@@ -262,66 +263,60 @@ static void skip_panel(struct rect *area, int rows)
     live_take_rows(area, rows + (rows > 0));
 }
 
-static void draw_latency(struct frame_context *frame, struct canvas *canvas, struct rect area)
+static int count_list_rows(const struct frame_context *frame)
 {
-    enum language language = frame->model->language;
-    struct ui_marker markers[UI_MAX_MARKERS];
-    const struct status_bar bar = live_status(frame, markers);
-    struct status_series series;
-    const char *note = tr(language, "successful requests only", "성공한 요청만 집계");
-    status_series_build(&series, &bar, 0, STATUS_LATENCY, bar.end_ns, STATUS_POINTS_MAX);
-    for (int i = 0; i < series.series.count; i++)
-        if (series.values[i] == INT64_MAX)
-            note = tr(language, "× nothing succeeded", "× 성공한 요청 없음");
-    ui_heading(canvas, live_take_rows(&area, 1).row, area.column, area.columns,
-               tr(language, "Latency p99", "지연 시간 p99"), note);
-    status_chart_draw(canvas, area, &bar, 0, STATUS_LATENCY, true);
+    struct panel_row rows[PANEL_MAX];
+    return 1 +
+           ui_max(ui_max((int)panel_suggestions(frame->model, rows), panels_count_watched(frame)),
+                  2);
 }
 
-static void draw_sidebar(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                         bool watched)
+static void draw_sidebar(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    struct rect rows = area;
-    rows.rows = ui_max(area.rows - 4, area.rows / 2);
-    skip_panel(&area, suggestions_draw(frame, canvas, rows, true));
-    if (watched)
-        skip_panel(&area, panels_draw_watched(frame, 0, canvas, area));
+    struct rect meters = {area.row, area.column, area.rows / 4, area.columns};
+    skip_panel(&area, live_utilization(frame, canvas, meters));
+    skip_panel(&area, suggestions_draw(frame, canvas, area, true));
+    skip_panel(&area, panels_draw_watched(frame, 0, canvas, area));
     live_events_draw(frame, canvas, area, true, true);
+}
+
+static void draw_sandbox_lists(struct frame_context *frame, struct canvas *canvas, struct rect area)
+{
+    int columns = (area.columns - GAP_COLUMNS) / 2;
+    struct rect left = {area.row, area.column, area.rows, columns}, right = left;
+    right.column += area.columns - columns;
+    if (panels_draw_watched(frame, 0, canvas, left))
+        live_take_rows(&right, suggestions_draw(frame, canvas, right, true));
+    else if (!suggestions_draw(frame, canvas, left, true))
+        right = area;
+    live_events_draw(frame, canvas, right, true, true);
 }
 
 void panels_draw(struct frame_context *frame, struct canvas *canvas, struct rect area, bool tall)
 {
-    int columns = ui_min(ui_max(area.columns * 2 / 5 - 1, 34), MAX_SIDE_COLUMNS);
-    struct rect sidebar = {area.row, area.column + area.columns - columns, area.rows, columns};
-    area.columns -= columns + (canvas->large ? GAP_COLUMNS : 3);
     if (tall) {
-        struct ui_marker markers[UI_MAX_MARKERS];
-        const struct status_bar bar = live_status(frame, markers);
-        status_charts_draw(canvas, area, &bar);
-        live_take_rows(&sidebar, area.rows > STATUS_CHART_ROWS);
-        skip_panel(&sidebar, live_utilization(frame, canvas,
-                                              (struct rect){sidebar.row, sidebar.column,
-                                                            sidebar.rows / 4, columns}));
+        area.columns -= MAX_SIDE_COLUMNS + GAP_COLUMNS;
+        draw_sidebar(frame, canvas,
+                     (struct rect){area.row, area.column + area.columns + GAP_COLUMNS, area.rows,
+                                   MAX_SIDE_COLUMNS});
     } else {
-        /* The row that a message may cover counts as spare, so that a message never displaces
-         * the chart. */
-        int footer_rows = live_foot_rows(frame->model, canvas);
-        skip_panel(&area, panels_draw_watched(frame, 0, canvas, area));
-        if (area.rows + footer_rows > PANEL_CHART_ROWS && area.rows >= PANEL_CHART_ROWS &&
-            has_notable_event(frame))
-            draw_latency(frame, canvas, live_take_rows(&area, MAX_CHART_ROWS));
+        /* Further events get the rows that neither three charts nor a single one need. */
+        int rows = count_list_rows(frame), spare = area.rows - 1 - LIVE_PANEL_FULL_ROWS;
+        if (spare < rows)
+            spare = area.rows - 1 - PANEL_COMPACT_ROWS;
+        rows = ui_max(rows, ui_min(spare, EVENT_LIST_ROWS));
+        /* Below a large diagram, a flat chart would only crowd the first screen. */
+        if (area.rows < LIVE_PANEL_FULL_ROWS && !has_notable_event(frame) &&
+            !live_panel_get_inherited(frame->model))
+            rows = area.rows - FIGURES_ONLY_ROWS;
+        draw_sandbox_lists(frame, canvas, live_take_rows(&area, rows));
     }
-    draw_sidebar(frame, canvas, sidebar, tall);
+    live_panel_draw(frame, canvas, area);
 }
 
-int panels_full_rows(const struct frame_context *frame)
+int panels_min_rows(const struct frame_context *frame)
 {
-    int watched = panels_count_watched(frame);
-    if (has_notable_event(frame))
-        return (watched ? watched + 2 : 0) + PANEL_CHART_ROWS + 3;
-    struct panel_row rows[PANEL_MAX];
-    int suggestions = (int)panel_suggestions(frame->model, rows);
-    return ui_max(watched + 2, (suggestions ? suggestions + 1 : 0) + 5);
+    return count_list_rows(frame) + PANEL_COMPACT_ROWS + 1;
 }
 
 int panels_compact_rows(const struct frame_context *frame)

@@ -2,17 +2,12 @@
 #ifndef LAB_SCREENS_WORLD_PANELS_H
 #define LAB_SCREENS_WORLD_PANELS_H
 
-#include "lab/app/view/live.h"
+#include "lab/app/view/live_panel.h"
 
-#define PANEL_CHART_ROWS                                                                           \
-    6 /* A heading, three gridlines with a row between them, and the labels.                       \
-       */
-
-/* Draws the metrics, the latency and the events. With `tall`, which needs STATUS_CHART_ROWS
- * rows, the charts replace the status bar. */
+/* Draws the live panel, with the metrics and the events above it, or beside it with `tall`. */
 void panels_draw(struct frame_context *frame, struct canvas *canvas, struct rect area, bool tall);
-/* Returns the number of rows that panels_draw() can use well. The diagram gets any others. */
-int panels_full_rows(const struct frame_context *frame);
+/* Returns the number of rows in which panels_draw() shows the metrics and one chart. */
+int panels_min_rows(const struct frame_context *frame);
 /* Draws the panels in an area that has no room for headings. */
 void panels_draw_compact(struct frame_context *frame, struct canvas *canvas, struct rect area);
 /* Returns the rows that the compact form should get before the diagram takes the rest. */

@@ -8,6 +8,7 @@
 #include "lab/app/open/linked_run.h"
 #include "lab/app/menus/menu.h"
 #include "lab/screens/world/suggestion.h"
+#include "lab/app/panel/panel.h"
 #include "lab/app/pictures/sandbox_view.h"
 #include "lab/app/plain/plain_say.h"
 #include "lab/app/diagram/system.h"
@@ -107,6 +108,7 @@ static const struct action analysis_keys[] = {
      .second = '&',
      .says = compare_key_label},
     {.also = twins_keys},
+    PANEL_KEY_CHART(.here = has_components),
     {"l", IN_HELP, {"event log, rewind", "이벤트 로그, 되감기"}, .call = open_event_log},
     {"y", ON_LINE, {"share a link", "링크 공유"}, .call = linked_run_copy, .says = share_key_label},
     {0}};
@@ -142,6 +144,7 @@ const struct screen world_screen = {.name = "world",
                                     .draw = view_world,
                                     .keys = keys,
                                     .step = diagram_move_selection,
+                                    .seek = keys_seek,
                                     .listener = &building_listener,
                                     .records = sandbox_get_recording_flags,
                                     .compares_variants = can_compare,

@@ -12,6 +12,8 @@
 #define TALL_ROWS         56
 #define TALL_COLUMNS      160
 #define MIN_EVENT_COLUMNS 48
+#define TALL_PANEL_ROWS   23
+#define MIN_PANEL_ROWS    3 /* A blank row, the figures and the status row. */
 
 static void empty_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
@@ -91,17 +93,15 @@ static bool has_shared_host(const struct look *look)
     return false;
 }
 
-/* A large screen gives the diagram every row that the panels cannot use. */
 static int diagram_rows(struct frame_context *stage, const struct canvas *canvas, struct rect area,
                         bool tall, const struct map_options *options)
 {
-    int reserved = tall            ? STATUS_CHART_ROWS + 1
-                   : canvas->large ? PANEL_CHART_ROWS + 1
-                                   : panels_compact_rows(stage);
+    int reserved = panels_compact_rows(stage) + MIN_PANEL_ROWS;
+    if (canvas->large)
+        reserved = tall ? TALL_PANEL_ROWS : panels_min_rows(stage);
     /* A message takes its rows from the panels, so that the diagram stays where it is. */
-    area.rows += canvas->large && !tall ? live_foot_rows(stage->model, canvas) : 0;
-    int rows = sandbox_measure_system_height(stage, area.columns, area.rows - reserved, options);
-    return canvas->large && !tall ? ui_max(rows, area.rows - panels_full_rows(stage)) : rows;
+    area.rows += canvas->large ? live_foot_rows(stage->model, canvas) : 0;
+    return sandbox_measure_system_height(stage, area.columns, area.rows - reserved, options);
 }
 
 /* A narrow key line has no room for Tab, so the key stands beside the name that it changes. */
@@ -123,29 +123,24 @@ static void system_draw(struct frame_context *stage, struct canvas *canvas, stru
     bool tall = canvas->rows >= TALL_ROWS && canvas->columns >= TALL_COLUMNS;
     const struct map_options options = {.selected = model->selected,
                                         .hosts = tall || has_shared_host(&model->look)};
-    if (tall)
-        live_take_last_rows(&body, live_foot_rows(model, canvas));
-    else
-        live_status_bar(stage, canvas, &body);
+    live_take_last_rows(&body, live_foot_rows(model, canvas));
     caption_draw(stage, canvas, &body);
     suggestion_draw(model, canvas, &body);
     int bar_rows = live_fault_bar_rows(canvas);
-    struct rect room = {0, 0, body.rows - bar_rows - 1, body.columns};
+    struct rect room = {0, 0, body.rows - bar_rows, body.columns};
     struct rect diagram = live_take_rows(&body, diagram_rows(stage, canvas, room, tall, &options));
     sandbox_draw_system(stage, canvas, diagram, &options);
-    if (canvas->large || body.rows >= bar_rows + PANEL_CHART_ROWS + 4) {
-        live_take_rows(&body, 1);
+    if (canvas->large || (!canvas->phone && body.rows > bar_rows + panels_min_rows(stage) + 1)) {
         draw_fault_bar(stage, canvas, live_take_rows(&body, bar_rows));
-        live_take_rows(&body, !canvas->large || (tall && body.rows > 2 * PANEL_CHART_ROWS + 2));
-        live_take_last_rows(&body, !canvas->large);
+        live_take_rows(&body, !canvas->large || tall);
         panels_draw(stage, canvas, body, tall);
         return;
     }
-    live_take_last_rows(&body, 1);
+    /* The latest events get the rows that a chart does not need. */
+    int rows = body.rows - bar_rows - panels_compact_rows(stage);
+    rows -= ui_max(0, ui_min(rows - PANEL_COMPACT_ROWS, 2));
+    live_panel_draw(stage, canvas, live_take_last_rows(&body, rows));
     draw_fault_bar(stage, canvas, live_take_last_rows(&body, bar_rows));
-    int reserved = panels_compact_rows(stage);
-    live_take_last_rows(&body, body.rows > reserved + 1);
-    live_take_rows(&body, body.rows > reserved + 3);
     panels_draw_compact(stage, canvas, with_free_corner(canvas, body, diagram.row, 3));
 }
 
@@ -157,6 +152,8 @@ void view_world(const struct model *model, struct canvas *canvas)
     char variant[LINE_BYTES];
     frame_context_init(&stage, model);
     frame_context_init_comparison(&stage);
+    if (live_panel_get_inherited(model) && live_panel_get_inherited(model)->unit)
+        stage.unit = live_panel_get_inherited(model)->unit;
     if (twins_exist(model) && model->twins.large) {
         twins_label_add(&TEXT(variant), model, model->twins.large - 1);
         header.note = frame_context_print(

@@ -7,7 +7,9 @@
 
 #include "lab/session/snapshot/anomaly_metrics.h"
 #include "sim/client/client.h"
+#include "sim/client/downtime.h"
 #include "sim/ledger/ledger.h"
+#include "sim/sim.h"
 
 /* --- LOST ------------------------------------------------------------------------------------- */
 
@@ -238,12 +240,26 @@ void status_take(struct system_status *status, struct world *world,
     status_take_visiting(status, world, history, NULL);
 }
 
+static int64_t read_status_probe(struct world *world, const char *name, int64_t fallback)
+{
+    struct metric_ref metric;
+    struct error error;
+    struct value value = {0};
+    bool is_known =
+        name[0] && world_metric(world, name, &metric, &error) && world_read(world, metric, &value);
+    return is_known ? value.number : fallback;
+}
+
 void status_take_visiting(struct system_status *status, struct world *world,
                           const struct status_history *history,
                           const struct status_visitor *visitor)
 {
     *status = (struct system_status){.now_ns = world->now_ns,
                                      .down_ns = (int64_t)outage_seconds_live_ns(world)};
+    status->is_down = downtime_is_ongoing(world);
+    for (int i = 0; history && history->probes && i < STATUS_PROBES; i++)
+        status->probes[i] =
+            read_status_probe(world, history->probes->names[i], history->probes->defaults[i]);
     take_lost(status, world);
     struct load load = take_clients(status, world);
     struct window window;

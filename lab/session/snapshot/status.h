@@ -46,6 +46,7 @@ enum status_unit {
 
 #define STATUS_BUSY_TIMES 64
 #define STATUS_RESOURCES  8
+#define STATUS_PROBES     6
 
 /* The display name of a resource's owner: "shop", "Redis", "server a". */
 struct status_owner {
@@ -69,8 +70,10 @@ struct system_status {
      * clients' successful requests reached their total of one second ago. Counters that follow
      * those requests use the same time. */
     uint64_t window_start_ns;
-    bool retrying, failing; /* Clients retried, or requests failed, in the last second. */
-    int64_t down_ns;        /* Downtime (world.dark) without its lag, for a live counter. */
+    bool retrying, failing;        /* Clients retried, or requests failed, in the last second. */
+    int64_t down_ns;               /* Downtime (world.dark) without its lag, for a live counter. */
+    bool is_down;                  /* The downtime is growing. */
+    int64_t probes[STATUS_PROBES]; /* The values of the history's `probes`. */
     enum status_response response;
     enum status_unit lost_unit;
     uint32_t busiest; /* the component of CAPACITY; 0 if nothing runs */
@@ -99,10 +102,17 @@ static inline bool status_is_wrong(const struct system_status *status)
     return status->lost_unit >= STATUS_LOST_UPDATES;
 }
 
+struct status_probes {
+    char names[STATUS_PROBES][3 * NAME_BYTES];
+    int64_t defaults[STATUS_PROBES]; /* For an empty name, or a metric without a value. */
+};
+
 /* Samples in the order of time.  A zeroed history is empty. */
 struct status_history {
     struct system_status *samples;
     uint32_t count, capacity;
+    /* Further metrics that each sample reads, or NULL. They must outlive the history. */
+    const struct status_probes *probes;
 };
 
 /* Reads the world.  `history` may be NULL or empty, which makes `offered` the configured rate. */

@@ -64,6 +64,7 @@ void status_history_rewind(struct status_history *history, uint64_t time_ns)
 void status_history_copy(struct status_history *to, const struct status_history *from)
 {
     to->count = 0;
+    to->probes = from->probes;
     if (from->count == 0 || !reserve_samples(to, from->count))
         return;
     memcpy(to->samples, from->samples, from->count * sizeof *from->samples);

@@ -179,14 +179,8 @@ static void add_system_events(struct panel *panel, const struct explore *explore
         live_chart_choose(&strip, explore, PLOT_STRIP) && (strip.metric_flags & METRIC_AT_RISK);
     for (uint32_t i = snapshot->event_count; i-- > 0;) {
         const struct news *event = &snapshot->events[i];
-        if (event->what == TRACE_FAILOVER_END ||
-            (event->what == TRACE_ADDRESS_TAKEN && event->time_ns > SECOND_NS))
-            panel_add_event(panel, event->time_ns, PANEL_REPAIR,
-                            tr(language, "Failover", "페일오버"));
-        else if (event->what == TRACE_OOM_KILL || event->what == TRACE_HEAP_FULL)
-            panel_add_event(panel, event->time_ns, PANEL_FAULT,
-                            tr(language, "Out of memory", "메모리 부족"));
-        else if (event->what == TRACE_SNAPSHOTTED && marks_snapshots)
+        panel_add_system_event(panel, event);
+        if (event->what == TRACE_SNAPSHOTTED && marks_snapshots)
             panel_add_event(panel, event->time_ns, PANEL_NOTE, tr(language, "Snapshot", "스냅샷"));
     }
 }

@@ -80,7 +80,7 @@ static void writes_are_lost_only_when_the_master_returns_empty(void **state)
     pass(lab, 7500 * MS_NS);
     pass(lab, 2 * SECOND_NS);
     type(lab, " ");
-    assert_shows(lab, "0 writes");
+    assert_shows(lab, " 0 in total");
     type(lab, " ");
     pass(lab, 6 * SECOND_NS); /* It came back empty, and its replicas followed it. */
     type(lab, " ");
@@ -252,7 +252,7 @@ static void faults_and_quiet_seconds_are_labelled_as_the_diagram_shows_them(void
     assert_shows(lab, "timeouts/s");
     run_to(lab, 12000);
     assert_hides(lab, "power-cut app-1");
-    assert_shows(lab, "× nothing succeeded");
+    assert_shows(lab, "Power cut at 5 s");
     assert_shows(lab, "××××");
     assert_shows(lab, "308");
     assert_hides(lab, "failed so far"); /* The status bar has the total. */

@@ -45,8 +45,8 @@ static void draw(const struct status_bar *bar, int columns, int rows)
     struct canvas canvas;
     assert_true(canvas_init(&canvas, rows, columns));
     struct rect area = page_body(&canvas);
-    area.row += area.rows - status_bar_rows(&canvas);
-    area.rows = status_bar_rows(&canvas);
+    area.row += area.rows - (canvas.large ? 5 : 2);
+    area.rows = (canvas.large ? 5 : 2);
     status_bar_draw(&canvas, area, bar);
     screen[0] = 0;
     for (int row = 0; row < rows; row++) {
@@ -89,8 +89,6 @@ static void every_size_shows_the_same_values(void **state)
         assert_shows(" 0% CPU", true);
         assert_shows("0% Redis", false);
         assert_shows("capacity used", true);
-        assert_shows("▁▇", sizes[i][0] >= 120 && sizes[i][1] < 56);
-        assert_shows("Status over time", sizes[i][1] >= 56);
         bar = bar_of(&healthy, NULL);
         draw(&bar, sizes[i][0], sizes[i][1]);
         assert_shows("1,000/s", true);
@@ -106,8 +104,7 @@ static void a_lesson_has_one_row_for_each_case(void **state)
     draw(&bar, 120, 40);
     assert_shows("lost 0       failed 0       latency p99 ", true);
     assert_shows("throughput 1,000/s           capacity used ", true);
-    draw(&bar, 200, 60);
-    assert_shows("▁", false);
+
     bar = bar_of(&broken, &healthy);
     bar.one_row = true;
     draw(&bar, 80, 24);
@@ -215,7 +212,7 @@ static void one_slow_second_is_not_a_shortfall(void **state)
 {
     (void)state;
     struct system_status status = healthy.status, earlier = healthy.status;
-    const struct status_history history = {&earlier, 1, 1};
+    const struct status_history history = {&earlier, .count = 1};
     const struct status_bar bar = {.cases = {{&status, &history, ""}}, .case_count = 1};
     earlier.now_ns -= SECOND_NS;
     status.values[STATUS_THROUGHPUT] = 800;
@@ -238,12 +235,10 @@ static void no_throughput_is_not_red_if_nothing_is_sent(void **state)
     assert_int_equal(status_style(&bar, &status, STATUS_THROUGHPUT), STYLE_BAD);
 }
 
-static void capacity_keeps_its_resource_and_plots_the_mean(void **state)
+static void capacity_keeps_its_resource(void **state)
 {
     (void)state;
     struct sampled_world run = healthy;
-    struct system_status samples[10];
-    struct status_series series;
     struct status_bar bar = bar_of(&run, &healthy);
     run.status.values[STATUS_CAPACITY] = 100;
     run.status.resource = RESOURCE_CONNECTIONS;
@@ -261,18 +256,6 @@ static void capacity_keeps_its_resource_and_plots_the_mean(void **state)
     draw(&bar, 120, 40);
     assert_shows("Redis 커넥션 풀 100%", true);
     assert_shows("사용률", true);
-
-    for (unsigned i = 0; i < 10; i++)
-        samples[i] = (struct system_status){.now_ns = i * MS_NS,
-                                            .values[STATUS_CAPACITY] = i == 3 ? 100 : 50};
-    run.history = (struct status_history){samples, 10, 10};
-    status_series_build(&series, &bar, 0, STATUS_CAPACITY, run.status.now_ns, 2);
-    assert_int_equal(series.values[0], 75);
-    assert_int_equal(series.styles[0], STYLE_FLOW);
-    /* A series with a point for each sample has the same peak. */
-    status_series_build(&series, &bar, 0, STATUS_CAPACITY, 10 * MS_NS, 10);
-    assert_int_equal(series.values[3], 75);
-    assert_int_equal(series.styles[3], STYLE_FLOW);
 }
 
 /* Returns where the bar's labels begin, as one number. */
@@ -368,7 +351,7 @@ int main(void)
         cmocka_unit_test(a_backlog_that_drains_is_not_shown_as_a_share),
         cmocka_unit_test(retries_and_failures_are_not_hidden_in_the_rates),
         cmocka_unit_test(throughput_says_what_it_counts),
-        cmocka_unit_test(capacity_keeps_its_resource_and_plots_the_mean),
+        cmocka_unit_test(capacity_keeps_its_resource),
         cmocka_unit_test(every_case_is_named_and_nothing_is_cut)};
     return cmocka_run_group_tests(tests, open_worlds, close_worlds);
 }

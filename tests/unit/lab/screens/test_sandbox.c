@@ -95,7 +95,7 @@ static void each_fault_key_has_its_command_and_its_recovery(void **state)
     }
     type(lab, "xx");
     assert_shows(lab, "does not apply to cache");
-    assert_shows(lab, "latency p99"); /* A message does not cover the status bar. */
+    assert_shows(lab, "capacity used"); /* A message does not cover the status bar. */
     type(lab, "1");
     assert_string_equal(lab->model.last_command, "kill cache");
     close_lab(lab);
@@ -118,7 +118,7 @@ static void events_report_when_requests_fail_and_recover(void **state)
     struct lab *lab = open_script(SHOP "at 2s kill web\nat 4s start web\n");
     command(lab, "run 3s");
     assert_shows(lab, "2.5 s  users: requests began to fail");
-    assert_shows(lab, "▼ kill web");
+    assert_shows(lab, "▼ kill -9 at 2 s");
     command(lab, "run 9s");
     assert_shows(lab, "users: no failures for 5 s");
     command(lab, "watch users.failed");
@@ -175,7 +175,7 @@ static void the_event_log_rewinds_and_switches_branches(void **state)
     page_click_on(lab, "b1: the original run");
     assert_int_equal(session_digest(lab->model.session), digest);
     type(lab, "l");
-    page_click(lab, 4, 3); /* The left end of the timeline. */
+    page_click(lab, 4, 13); /* The left end of the timeline. */
     assert_int_equal(now_ns(lab), 0);
     close_lab(lab);
 }

@@ -108,6 +108,59 @@ static void an_experiment_keeps_its_picture_until_a_component_is_added(void **st
     close_lab(lab);
 }
 
+/* The system also writes sessions, which the experiment's charts leave out. */
+static void an_experiment_keeps_its_charts_through_a_rewind_and_a_comparison(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    lab->model.slices = true;
+    assert_true(
+        explore_open_from_request(&lab->model, &(struct explore_request){.name = "persistence"}));
+    finish_background_work(lab);
+    type(lab, "s");
+    finish_background_work(lab);
+    run_command(lab, "run 8s");
+    assert_shows(lab, "Orders served");
+    assert_shows(lab, "200 of 200 a second");
+    assert_hides(lab, "400/s");
+    uint64_t now_ns = session_now(lab->model.session);
+    type(lab, "<");
+    finish_background_work(lab);
+    assert_int_equal(session_now(lab->model.session), now_ns - 5 * SECOND_NS);
+    assert_shows(lab, "200 of 200 a second");
+    type(lab, ">");
+    finish_background_work(lab);
+    assert_int_equal(session_now(lab->model.session), now_ns);
+    type(lab, "b");
+    run_command(lab, "run 1s");
+    type(lab, "B");
+    assert_shows(lab, "200 of 200");
+    assert_true(open_word(&lab->model, "one-redis"));
+    assert_shows(lab, "Requests served");
+    close_lab(lab);
+}
+
+static void a_host_boots_and_its_server_starts_while_the_fault_stays_in_view(void **state)
+{
+    (void)state;
+    struct lab *lab = open_system_by_name("two-web");
+    run_command(lab, "set users rate=5/s");
+    run_command(lab, "machine spare-1 boot=5s");
+    run_command(lab, "add server spare on spare-1 startup=5s");
+    run_command(lab, "run 10s");
+    run_command(lab, "power-cut spare-1");
+    run_command(lab, "run 1s");
+    run_command(lab, "power-on spare-1");
+    assert_shows(lab, "BOOTING");
+    run_command(lab, "run 6s");
+    assert_hides(lab, "BOOTING");
+    assert_shows(lab, "starting");
+    run_command(lab, "run 120s");
+    assert_hides(lab, "starting");
+    assert_shows(lab, "Power cut");
+    close_lab(lab);
+}
+
 /* In the sandbox, a picture must be drawn without its lesson's question. */
 static void every_lesson_draws_its_picture_in_the_sandbox(void **state)
 {
@@ -159,6 +212,8 @@ int main(void)
         cmocka_unit_test(a_failover_moves_the_role_and_names_the_dead_target),
         cmocka_unit_test(spof_marks_follow_an_edit_but_not_a_fault),
         cmocka_unit_test(an_experiment_keeps_its_picture_until_a_component_is_added),
+        cmocka_unit_test(an_experiment_keeps_its_charts_through_a_rewind_and_a_comparison),
+        cmocka_unit_test(a_host_boots_and_its_server_starts_while_the_fault_stays_in_view),
         cmocka_unit_test(every_lesson_draws_its_picture_in_the_sandbox),
         cmocka_unit_test(escape_returns_to_the_row_of_the_list),
     };

@@ -53,7 +53,7 @@ static void callouts_appear_under_their_regions(void **state)
     struct callout_layout layout = picture_draw_callouts(frame, &canvas, area, callouts, 2);
     assert_true(layout.all_found);
     assert_int_equal(layout.rows, picture_callout_rows(frame, &canvas, area, callouts, 2).rows);
-    assert_int_equal(layout.rows, row_of("Even a kill") + 1);
+    assert_int_equal(layout.rows, row_of("them.") + 1);
     assert_int_equal(row_of("page cache"), 0); /* One case is drawn, without a heading. */
     assert_int_equal(column_of("▲"), column_of("AOF buffer"));
     assert_int_equal(column_of("1  Held"), column_of("AOF buffer"));
