@@ -1,5 +1,6 @@
 /* Lays out Explore: the caption, the picture, the charts, the table and the buttons. */
 #include "lab/app/explore/layout.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/view/page.h"
@@ -85,6 +86,8 @@ static void set_preferred_heights(int rows[EXPLORE_SECTIONS], const struct explo
     rows[EXPLORE_PANEL] = PANEL_AXIS_ROWS * has_timeline + count_charts(explore) * TALL_CHART_ROWS;
     rows[EXPLORE_PANEL_GAP] = rows[EXPLORE_TABLE_GAP] = 1;
     rows[EXPLORE_TABS] = canvas->phone ? 1 : 2;
+    if (fixes_are_listed(explore)) /* Their title is in the table's heading. */
+        rows[EXPLORE_TABS] = 0;
     rows[EXPLORE_TABLE] = 1 + values;
     if (canvas->phone)
         rows[EXPLORE_TABLE] = 1 + TAP_ROWS * values;
@@ -108,6 +111,8 @@ static void fit_section_heights(int rows[EXPLORE_SECTIONS], const struct explore
         bool is_all_or_nothing; /* The section cannot use a height in between. */
     } cuts[] = {{EXPLORE_TABLE, canvas->large && charts ? 1 + values : rows[EXPLORE_TABLE], true},
                 {EXPLORE_PICTURE_GAP, 0, false},
+                {EXPLORE_PICTURE,
+                 fixes_are_listed(explore) ? small_picture + 2 : rows[EXPLORE_PICTURE], false},
                 {EXPLORE_BUTTON_GAP, 0, false},
                 {EXPLORE_TABLE_GAP, !canvas->large && !canvas->phone, false},
                 {EXPLORE_PANEL, canvas->large ? all_charts : one_chart + 1, false},
@@ -116,7 +121,7 @@ static void fit_section_heights(int rows[EXPLORE_SECTIONS], const struct explore
                 {EXPLORE_TABLE_GAP, 0, false},
                 {EXPLORE_TABS, charts ? 1 : 2, false},
                 {EXPLORE_PICTURE, small_picture + (canvas->large ? 3 : 1), false},
-                {EXPLORE_PANEL_GAP, canvas->phone, false},
+                {EXPLORE_PANEL_GAP, canvas->phone || fixes_are_listed(explore), false},
                 {EXPLORE_PANEL, PANEL_COMPACT_ROWS, false},
                 {EXPLORE_TABLE, 1 + canvas->large + 2 * values, true},
                 {EXPLORE_TABLE, 1 + values, true},
@@ -253,7 +258,8 @@ void explore_draw_run(const struct model *model, struct canvas *canvas, struct r
     panel_draw(canvas, areas[EXPLORE_PANEL], &columns.panel);
     if (explore->position.tab != EXPERIMENT_NONE) {
         explore_draw_table(model, canvas, areas[EXPLORE_TABLE], &columns);
-        explore_draw_tabs(model, canvas, areas[EXPLORE_TABS]);
+        if (rows[EXPLORE_TABS])
+            explore_draw_tabs(model, canvas, areas[EXPLORE_TABS]);
     }
     if (has_buttons && !model->asking)
         draw_button_row(model, canvas, areas[EXPLORE_BUTTON]);

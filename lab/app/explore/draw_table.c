@@ -330,11 +330,11 @@ static void draw_value_row(const struct table_view *view, struct canvas *canvas,
                                &experiment->measures[view->measures[i]], view->language);
         unsigned style = is_selected ? STYLE_STRONG : STYLE_TEXT;
         if (experiment->measures[view->measures[i]].is_verdict)
-            style = fixes_get_verdict_style(view->explore, &line->row->result);
+            style = fixes_get_verdict_style(experiment, &line->row->result);
         else if (is_figure_red(view, line->row, i))
             style = STYLE_BAD | STYLE_BOLD;
         if (i == 0 && view->has_short_verdict)
-            text_add(&TEXT_CLEARED(figure), fixes_get_verdict_mark(&line->row->result.fix));
+            text_add(&TEXT_CLEARED(figure), fixes_get_verdict_mark(experiment, &line->row->result));
         ui_right(canvas, screen_row, view->ends[i], style, figure);
     }
 }
@@ -358,6 +358,12 @@ static void draw_column_headings(const struct table_view *view, struct canvas *c
         column =
             1 + ui_printf(canvas, area.row, columns->label - 2, 0, STYLE_MUTED, "%s%s %d/%d",
                           above ? "↑" : "", below ? "↓" : "", view->selected + 1, view->line_count);
+    if (fixes_are_listed(view->explore)) {
+        char title[EXPLORE_LABEL_BYTES] = "";
+        fixes_append_heading(&TEXT(title), view->explore, view->language);
+        ui_text(canvas, area.row, column, 0, STYLE_YOU | STYLE_BOLD,
+                UI_FIT(end - column, title, tr(view->language, "Fixes", "대응책")));
+    }
     if (has_star)
         ui_text(canvas, area.row, column, 0, STYLE_MUTED,
                 UI_FIT(end - column, tr(view->language, "*before fault", "*장애 전 값"),

@@ -301,7 +301,8 @@ static bool has_timeline(const struct model *model)
 /* A tour keeps the key line short. Everything is still in the help. */
 enum listing explore_optional_key_listing(const struct model *model)
 {
-    return explore_is_touring(explore_get_state(model)) ? IN_HELP : IF_ROOM;
+    const struct explore *explore = explore_get_state(model);
+    return explore_is_touring(explore) || fixes_are_listed(explore) ? IN_HELP : IF_ROOM;
 }
 
 bool explore_can_undo(const struct model *model)

@@ -44,7 +44,7 @@ void explore_append_measure(struct text *to, const struct experiment *experiment
 {
     char figure[EXPLORE_LABEL_BYTES] = "";
     if (explore_row_has_figures(row) && measure->is_verdict) {
-        fixes_append_verdict(to, &row->result.fix, language);
+        fixes_append_verdict(to, experiment, &row->result, language);
         return;
     }
     if (explore_row_has_figures(row) && experiment_result_is_replaced(&row->result, measure)) {

@@ -120,7 +120,9 @@ static void draw_named_chart(struct canvas *canvas, struct rect area, const stru
 /* The rows that cannot be divided evenly go to the first charts. */
 static void draw_all_charts(struct canvas *canvas, struct rect area, const struct panel *panel)
 {
-    int gap = area.rows / panel->chart_count > PANEL_CHART_ROWS + 1, end = area.row + area.rows;
+    int end = area.row + area.rows;
+    int gap =
+        (area.rows + 1) / panel->chart_count > PANEL_CHART_ROWS + needs_chart_headings(panel, area);
     for (int i = 0; i < panel->chart_count; i++) {
         int remaining = panel->chart_count - i;
         area.rows = (end - area.row + gap + remaining - 1) / remaining - gap;

@@ -68,9 +68,11 @@ bool fixes_run_plain_line(struct model *model, const char *line);
 /* The selected row must have figures. Returns false if the usual caption applies. */
 bool fixes_make_caption(struct explore_caption *caption, const struct model *model);
 void fixes_append_heading(struct text *to, const struct explore *explore, enum language language);
-void fixes_append_verdict(struct text *to, const struct fix_judgment *fix, enum language language);
-const char *fixes_get_verdict_mark(const struct fix_judgment *fix);
-unsigned fixes_get_verdict_style(const struct explore *explore,
+void fixes_append_verdict(struct text *to, const struct experiment *experiment,
+                          const struct experiment_result *result, enum language language);
+const char *fixes_get_verdict_mark(const struct experiment *experiment,
+                                   const struct experiment_result *result);
+unsigned fixes_get_verdict_style(const struct experiment *experiment,
                                  const struct experiment_result *result);
 void fixes_append_plain_choices(struct text *to, const struct explore *explore,
                                 enum language language);

@@ -12,43 +12,52 @@ static const struct {
     [FIX_SKIPPED] = {{{"skipped", "미적용"}},
                      {{"\"{0}\" does not apply to the system in this state.",
                        "시스템이 이 상태일 때는 \"{0}\" 대응을 적용할 수 없습니다."}}},
-    [FIX_WORKED] = {{{"✓ in {0} s", "✓ {0}초 만에"}},
+    [FIX_WORKED] = {{{" in {0} s", " {0}초 만에"}},
                     {{"After \"{0}\", the service recovered in {2} s.",
                       "\"{0}\" 이후 {2}초 만에 서비스가 복구됐습니다."}}},
-    [FIX_FAILED] = {{{"× no", "× 실패"}},
+    [FIX_FAILED] = {{{" no", " 실패"}},
                     {{"After \"{0}\", the service has not recovered in {1} s.",
                       "\"{0}\" 이후 {1}초가 지나도 서비스가 복구되지 않았습니다."}}},
-    [FIX_RELAPSED] = {{{"× briefly", "× 재발"}},
+    [FIX_RELAPSED] = {{{" briefly", " 재발"}},
                       {{"After \"{0}\", the service recovered, but the problem returned.",
                         "\"{0}\" 이후 서비스가 복구됐지만 문제가 재발했습니다."}}},
-    [FIX_UNPROVEN] = {{{"× too late", "× 너무 늦음"}},
+    [FIX_UNPROVEN] = {{{" too late", " 너무 늦음"}},
                       {{"After \"{0}\", recovery took {2} s, too long to show that it lasts.",
                         "\"{0}\" 이후 복구에 {2}초가 걸려, 유지되는지 확인하지 못했습니다."}}}};
 
-void fixes_append_verdict(struct text *to, const struct fix_judgment *fix, enum language language)
+static bool has_red_cost(const struct experiment *experiment,
+                         const struct experiment_result *result)
 {
-    TEXT_TEMPLATE(to, fix_verdict_texts[fix->verdict].cell.in[language],
-                  GROUPED(fix->recovery_ns / SECOND_NS));
-}
-
-const char *fixes_get_verdict_mark(const struct fix_judgment *fix)
-{
-    if (fix->verdict < FIX_WORKED)
-        return "";
-    return fix->verdict == FIX_WORKED ? "✓" : "×";
-}
-
-unsigned fixes_get_verdict_style(const struct explore *explore,
-                                 const struct experiment_result *result)
-{
-    const struct experiment_trouble *trouble = fixes_get_trouble(explore);
-    if (result->fix.verdict != FIX_WORKED)
-        return result->fix.verdict < FIX_WORKED ? STYLE_MUTED : STYLE_BAD;
+    const struct experiment_trouble *trouble = trouble_of_fix(experiment, result->fix.action);
     for (int i = 0; i < trouble->measure_count; i++)
         if (experiment_result_meets_condition(
-                result, explore->experiment->measures[trouble->measures[i]].red_condition))
-            return STYLE_WARN | STYLE_BOLD;
-    return STYLE_GOOD | STYLE_BOLD;
+                result, experiment->measures[trouble->measures[i]].red_condition))
+            return true;
+    return false;
+}
+
+const char *fixes_get_verdict_mark(const struct experiment *experiment,
+                                   const struct experiment_result *result)
+{
+    if (result->fix.verdict != FIX_WORKED)
+        return result->fix.verdict < FIX_WORKED ? "" : "×";
+    return has_red_cost(experiment, result) ? "!" : "✓";
+}
+
+unsigned fixes_get_verdict_style(const struct experiment *experiment,
+                                 const struct experiment_result *result)
+{
+    if (result->fix.verdict != FIX_WORKED)
+        return result->fix.verdict < FIX_WORKED ? STYLE_MUTED : STYLE_BAD;
+    return has_red_cost(experiment, result) ? STYLE_WARN | STYLE_BOLD : STYLE_GOOD | STYLE_BOLD;
+}
+
+void fixes_append_verdict(struct text *to, const struct experiment *experiment,
+                          const struct experiment_result *result, enum language language)
+{
+    text_add(to, fixes_get_verdict_mark(experiment, result));
+    TEXT_TEMPLATE(to, fix_verdict_texts[result->fix.verdict].cell.in[language],
+                  GROUPED(result->fix.recovery_ns / SECOND_NS));
 }
 
 void fixes_append_heading(struct text *to, const struct explore *explore, enum language language)
@@ -56,7 +65,7 @@ void fixes_append_heading(struct text *to, const struct explore *explore, enum l
     char time[32] = "";
     text_add_decimal(&TEXT(time), (int64_t)(fixes_get_time_ns(explore) / MS_NS), 3);
     if (fixes_are_listed(explore))
-        text_printf(to, tr(language, "Fixes at %s s", "%s초 시점의 대응책"), time);
+        text_printf(to, tr(language, "Fixes at %s s", "%s초의 대응책"), time);
     else
         text_printf(to, tr(language, "Your choice at %s s", "%s초에 선택한 대응"), time);
 }

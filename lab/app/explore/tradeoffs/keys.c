@@ -1,5 +1,6 @@
 /* Opens the trade-off table, moves its cursor, and opens a cell's run. */
 #include "lab/app/explore/shared_keys.h"
+#include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/tradeoffs/view.h"
 
 #define SCROLL_ROWS 8
@@ -269,6 +270,8 @@ static bool came_from_tradeoffs(const struct model *model)
 
 static enum listing tradeoffs_key_listing(const struct model *model)
 {
+    if (fixes_are_listed(explore_get_state(model)))
+        return IN_HELP;
     return came_from_tradeoffs(model) ? IN_HELP : ON_LINE;
 }
 
