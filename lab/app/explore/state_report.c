@@ -10,6 +10,7 @@
 #include "lab/tui/ui/text.h"
 
 #define REPORT_COLUMNS     146 /* This much text wraps into two lines of an 80-column screen. */
+#define REPORT_ONSET_NS    (1500 * MS_NS)
 #define REPORT_SLOW_FACTOR 2
 
 /* --- The cost --------------------------------------------------------------------------------- */
@@ -127,10 +128,39 @@ static void append_failure_clause(struct text *to, enum caption_unit unit, int64
                   before ? tr(language, "more ", "더 ") : "");
 }
 
+/* Damage that was already under way, or that began only later, may be due to another action. */
+static bool is_cause_uncertain(const struct explore *explore, const struct explore_row *row,
+                               int fault)
+{
+    const struct experiment_damage *before = &row->result.damage_before[fault];
+    uint64_t time_ns = row->plan.faults[fault].time_ns;
+    uint64_t onset = (time_ns + REPORT_ONSET_NS) / LOOK_SAMPLE_NS - 1;
+    if (row->plan.fault_count == 1 || !explore->player.snapshot ||
+        onset >= explore->player.rows[0]->shown_sample_count ||
+        !has_damage_grown(before, &row->result.damage))
+        return false;
+    const struct system_status *status = find_status_at(explore, time_ns + REPORT_ONSET_NS);
+    return explore->player.rows[0]->samples[onset].downtime_ns <= before->downtime_ns &&
+           status->values[STATUS_LOST] <= before->lost &&
+           (status->values[STATUS_FAILURES] <= before->failed ||
+            find_status_at(explore, time_ns)->failing);
+}
+
 static void append_episode_name(struct text *to, const struct explore *explore,
                                 const struct explore_row *row, struct fault_episode episode,
                                 enum language language)
 {
+    if (is_cause_uncertain(explore, row, episode.first)) {
+        if (!has_damage_grown(&(struct experiment_damage){0},
+                              &row->result.damage_before[episode.first])) {
+            text_add(to, tr(language, "In this run, ", "이번 실행에서 "));
+            return;
+        }
+        text_add(to, tr(language, "From ", ""));
+        explore_append_clock(to, row->plan.faults[episode.first].time_ns, language);
+        text_add(to, tr(language, " on, ", " 시점 이후 "));
+        return;
+    }
     if (episode.fault_count > 1) {
         text_printf(to, tr(language, "After %d overlapping faults, ", "겹친 장애 %d건 이후 "),
                     episode.fault_count);
