@@ -143,8 +143,10 @@ static bool read_after_option(struct experiment_loader *loader,
         keys++;
     }
     for (int count = 0; keys && text_list_next(&keys, key, sizeof key); count++) {
+        bool is_repair = strcmp(key, loader->experiment->actions[EXPERIMENT_REPAIR].key) == 0;
         if (!loader_check_list_capacity(loader, count, EXPERIMENT_FAULTS, "after") ||
-            plan_parse_action_key(loader->experiment, key, &loader->error) == EXPERIMENT_NONE)
+            (!is_repair &&
+             plan_parse_action_key(loader->experiment, key, &loader->error) == EXPERIMENT_NONE))
             return loader_fail_at_last_word(loader);
         headline->fault_keys[count] = key[0];
     }
