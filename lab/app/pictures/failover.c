@@ -221,7 +221,7 @@ static void add_sentinel_status_to_box(struct frame_context *frame, const struct
     } else if (is_suspected) {
         status = SAY(UI_WARN("failing over"), UI_WARN("페일오버 진행 중"));
     } else if (frame_context_is_dead(frame, 0, view->master) || silence_ns > MISSED_PING_NS ||
-               frame_context_is_cut(frame, 0, view->sentinel, view->master)) {
+               (view->master->is_unreachable && view->right && view->right->is_partitioned)) {
         int64_t timeout_ns =
             frame_context_setting(frame, 0, view->sentinel, "down-after-milliseconds");
         int64_t waited_ns = silence_ns < timeout_ns ? silence_ns : timeout_ns;

@@ -100,7 +100,7 @@ static const struct part *find_write_target(const struct failover *view)
 {
     const struct part *addressed = find_addressed_redis(view),
                       *other = get_other_redis(view, addressed);
-    if (other && view->sentinel && (!addressed->up || find_writing_app(view)->cut_to) &&
+    if (other && view->sentinel && (!addressed->up || addressed->is_unreachable) &&
         redis_has_role(view->snapshot, other, "master") &&
         look_number(view->snapshot, view->client, "throughput") > 0 &&
         look_number(view->snapshot, view->client, "waits") < (int64_t)(SECOND_NS / 10))
@@ -109,7 +109,7 @@ static const struct part *find_write_target(const struct failover *view)
         !addressed->up || addressed->paused || redis_has_role(view->snapshot, other, "replica"))
         return addressed;
     /* The connections of a dead host's Sentinel stay open, so counting them would mislead. */
-    if (!other->up && find_writing_app(view) != view->client)
+    if (other->is_unreachable || (!other->up && find_writing_app(view) != view->client))
         return is_client_stalled(view) ? other : addressed;
     int64_t clients = look_number(view->snapshot, addressed, "connected_clients") -
                       look_number(view->snapshot, addressed, "connected_replicas");
@@ -134,7 +134,8 @@ bool failover_read_state(struct frame_context *frame, struct failover *view)
     if (!failover_read_roles(snapshot, view))
         return false;
     view->target = find_write_target(view);
-    view->in_outage = frame_context_is_dead(frame, 0, view->target) ||
+    view->in_outage = view->target->is_unreachable ||
+                      frame_context_is_dead(frame, 0, view->target) ||
                       redis_has_role(snapshot, view->target, "replica") || is_client_stalled(view);
     view->acked = look_number(snapshot, view->client, "acked");
     view->latest_lost = view->lost = snapshot->status.values[STATUS_LOST];

@@ -153,6 +153,9 @@ static void take_slot_ranges(struct look *look, const struct world *world)
 /* Two masters do not call each other, so the calls would not show a partition between them. */
 static void mark_partitioned_stores(struct look *look, const struct world *world)
 {
+    const struct part *client = look_user(look);
+    const struct part *server = client ? look_part_id(look, client->to) : NULL;
+    const struct part *app = server && server->kind == KIND_SERVER ? server : client;
     uint32_t first_host = 0;
     for (struct part *part = look->parts; part < look->parts + look->part_count; part++) {
         if (part->kind != KIND_STORE)
@@ -160,6 +163,8 @@ static void mark_partitioned_stores(struct look *look, const struct world *world
         first_host = first_host ? first_host : part->machine;
         uint32_t link = way_find(world, first_host, part->machine);
         part->is_partitioned = link && way_at(world, link)->cut;
+        link = app ? way_find(world, app->machine, part->machine) : 0;
+        part->is_unreachable = link && way_at(world, link)->cut;
     }
 }
 

@@ -87,9 +87,27 @@ static void a_split_network_shows_two_masters(void **unused)
     expect_text("2 masters");
 }
 
+static void the_app_leaves_a_master_that_it_cannot_reach(void **unused)
+{
+    (void)unused;
+    open_run("sentinels", lettuce,
+             "set shop lettuce.read-from=upstream\n"
+             "add sentinel s2 on redis-2 watch=master down-after-milliseconds=1000\n"
+             "add sentinel s3 on redis-1 watch=master down-after-milliseconds=1000\n"
+             "at 12s isolate redis-1");
+    run_until(12600);
+    draw_picture(114, 9);
+    assert_text_count(0, "master responds");
+    run_until(30000);
+    draw_picture(114, 9);
+    expect_text("failover done");
+    expect_text(WIRE_TO_NEW_MASTER);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_app_leaves_a_master_that_it_cannot_reach),
         cmocka_unit_test(a_split_network_shows_two_masters),
         cmocka_unit_test(the_app_stays_on_a_stalled_master_until_it_is_demoted),
         cmocka_unit_test(the_app_leaves_a_dead_host_only_with_read_from),
