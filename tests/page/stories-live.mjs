@@ -15,9 +15,9 @@ const STORIES = {
   ],
   'keep-alive': [
     /Replay with Default client/, 'Replay with Default client', /Send steady traffic/, 'Send steady traffic', 'Add loss', /End loss/, 'End loss', /Add loss/,
-    'Raise load', /run out of ports/,
+    'More load', /200 requests/, 'More load', /run out of ports/,
   ],
-  websocket: ['○ 32', '+3,000 users', /5,000 of 5,000/, '+5,000 users', /8,192 of 10,000/, 'More', 'kill -9', /8,192 in total/],
+  websocket: ['○ 32', 'More load', /5,000 of 5,000/, 'More load', /8,192 of 10,000/, 'kill -9', /8,192 in total/],
   spof: [
     '○ Two', '─ chat-1', 'Power off chat-1', /chat-2 kept the service up/, '─ chat-2', 'Power off chat-2', / 0 of 30/,
     '─ chat-1', 'Power on chat-1', /30 of 30/,
