@@ -186,7 +186,8 @@ const struct lab_command lab_commands[] = {
      "chooses one of the three charts of an experiment", "실험의 세 차트에 그릴 지표를 지정합니다",
      act_experiment_line, COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"phase",
-     "phase [when=CONTROL:VALUE,...] [last=KEY,...] [if=\"CONDITION\"] \"TEXT\" [ko=\"TEXT\"]",
+     "phase [initial] [when=CONTROL:VALUE,...] [last=KEY,...] [if=\"CONDITION\"] \"TEXT\" "
+     "[ko=\"TEXT\"]",
      "describes what is happening before the result of an experiment",
      "실험의 결과가 나오기 전의 상황을 설명하는 문장을 정의합니다", act_experiment_line,
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},

@@ -278,6 +278,7 @@ struct experiment_headline {
     struct experiment_filter when;
     char fault_keys[EXPERIMENT_FAULTS + 1]; /* The keys of the run's faults, in order. */
     bool after_any;        /* The run may have other faults too, and in any order. */
+    bool is_initial;       /* A phase that covers only the start of a story. */
     uint32_t last_actions; /* Its `last=`, which may include EXPERIMENT_REPAIR. */
     struct experiment_guard guard;
     uint32_t line;

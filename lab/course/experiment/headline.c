@@ -48,13 +48,14 @@ static bool matches_latest_action(const struct experiment_headline *line,
     return plan_matches_last_action(line->last_actions, &fault);
 }
 
-/* A line without `after=` and `last=` also covers the first fault, if conditions guard it. */
+/* An initial phase also covers the first fault, if conditions guard it. Any other line without
+ * `after=` and `last=` matches any faults here. */
 static bool matches_fault_options(const struct experiment_headline *line, const char *keys,
                                   const struct experiment_plan *plan,
                                   const struct experiment_result *result)
 {
     bool has_after = line->after_any || line->fault_keys[0];
-    if (!has_after && !line->last_actions && keys[0])
+    if (line->is_initial && !has_after && !line->last_actions && keys[0])
         return line->guard.count && !keys[1] &&
                plan->faults[headline_find_latest_fault(plan, result)].action < EXPERIMENT_REPAIR;
     return (!has_after || headline_matches_faults(line, keys)) &&

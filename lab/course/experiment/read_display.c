@@ -159,6 +159,7 @@ static bool read_caption_line(struct experiment_loader *loader, struct experimen
     line->line = loader->command.line;
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
+        line->is_initial |= !has_tabs && loader_accept_flag(loader, "initial");
         if (!(has_tabs ? loader_read_filter_options(loader, &line->when)
                        : loader_read_when_options(loader, &line->when)) ||
             !read_after_option(loader, line) ||
