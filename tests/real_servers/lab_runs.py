@@ -14,8 +14,13 @@ def run_script(table: Table, script: str) -> dict[str, float]:
     return metrics
 
 
+def explore_scripts(table: Table, *arguments: str) -> dict[str, str]:
+    """Returns the script of each row that `outage explore` compares with these arguments."""
+    run = subprocess.run([table.program, "explore", table.name, *arguments, "--json"], capture_output=True, text=True)
+    expect(run.returncode == 0, f"the lab did not compare the rows of {table.name}: {run.stderr}")
+    return {row["value"]: row["script"] for row in json.loads(run.stdout)["rows"]}
+
+
 def fix_scripts(table: Table, *arguments: str) -> dict[str, str]:
     """Returns the script of each response of Fix it now. `arguments` are the settings, the faults and the time of the choice."""
-    run = subprocess.run([table.program, "explore", table.name, *arguments, "--compare", "fixes", "--json"], capture_output=True, text=True)
-    expect(run.returncode == 0, f"the lab did not compare the fixes of {table.name}: {run.stderr}")
-    return {row["value"]: row["script"] for row in json.loads(run.stdout)["rows"]}
+    return explore_scripts(table, *arguments, "--compare", "fixes")
