@@ -61,6 +61,10 @@ class OperatedDeployment(Deployment):
                 super()._inject(fault)
 
     def run(self) -> Outcome:
+        # A `save` rule counts from the last snapshot, and in the lab from the start of the load.
+        for store in self.script.of_kind("store"):
+            if store.settings.get("save"):
+                self._redis_cli(store, "SAVE")
         self._boots: list[Future[None]] = []
         with ThreadPoolExecutor() as self._pool:
             outcome = super().run()
@@ -84,6 +88,11 @@ def compare_runs(workspace: Workspace, table: Table, scripts: dict[str, str], cl
 @comparison("replication")
 def fixes_for_a_dead_master(workspace: Workspace, table: Table) -> list[Measured]:
     return compare_runs(workspace, table, fix_scripts(table), "orders")
+
+
+@comparison("replication")
+def fixes_for_a_destroyed_master(workspace: Workspace, table: Table) -> list[Measured]:
+    return compare_runs(workspace, table, fix_scripts(table, "setup=replica", "p@12s", "@17s"), "orders")
 
 
 @comparison("replication")
