@@ -104,8 +104,8 @@ static void check_annotation(struct check *check, const struct annotation *annot
     if (annotation->kind != ANNOTATION_CHART)
         return;
     check_metric(check, run, annotation->line, annotation->text);
-    /* The Fix step samples its own metrics, but the Why step plots what the run has recorded. */
-    if (check->failed != failed || annotation->step != STEP_EXPLAIN)
+    /* The Fix step samples its own metrics, but Watch and Why plot what the run has recorded. */
+    if (check->failed != failed || annotation->step == STEP_VARY)
         return;
     check_chart_limit(check, run, annotation);
     struct spot location = spot_text(text, annotation->line, annotation->text);

@@ -11,6 +11,8 @@
 
 /* A chart with a limit starts this long before the first event. */
 #define LEAD_NS (5 * SECOND_NS)
+/* A metric's description labels Watch's chart only if it also fits a phone. */
+#define MAX_DESCRIPTION_COLUMNS 32
 
 static bool is_at_risk(const struct chart *chart)
 {
@@ -168,22 +170,36 @@ bool lesson_chart_choose_for_why(struct lesson_chart *to, struct frame_context *
     return true;
 }
 
-/* The chart has no limit, because a limit would show where the run is heading. */
+static const struct annotation *find_chart_line(const struct model *model, enum lesson_step step)
+{
+    if (flow_of(model)->mode == FLOW_REVIEW)
+        return NULL;
+    return lesson_annotation(flow_text(model), ANNOTATION_CHART, step, flow_part(model, step), 0);
+}
+
+/* Without a `chart` line of its own, Watch takes only the metric of Why's line, because that line's
+ * heading and limit may give the answer away. */
 bool lesson_chart_choose_for_watch(struct lesson_chart *to, struct frame_context *frame)
 {
     const struct model *model = frame->model;
-    const struct annotation *line = lesson_annotation(
-        flow_text(model), ANNOTATION_CHART, STEP_EXPLAIN, flow_part(model, STEP_EXPLAIN), 0);
+    const struct annotation *line = find_chart_line(model, STEP_WATCH);
     if (!frame->current.question || frame->unanswered || frame->picture->has_time_axis ||
         (frame->sides > 1 && frame->picture->draws_all_cases) ||
         flow_timeline_end(model) < LESSON_CHART_MIN_NS)
         return false;
+    if (line)
+        return choose_watched_chart(to, frame, line);
     const unsigned flags = flow_tally_metric(frame->current.question).flags;
     /* Why may chart the cause of an outage, but the question is about the requests served. */
     const bool asks_about_outage = flags & METRIC_DOWNTIME;
-    if (choose_watched_chart(to, frame, flow_of(model)->mode == FLOW_REVIEW ? NULL : line) &&
-        (!asks_about_outage || (to->chart.metric_flags & METRIC_THROUGHPUT)))
+    if (choose_watched_chart(to, frame, find_chart_line(model, STEP_EXPLAIN)) &&
+        (!asks_about_outage || (to->chart.metric_flags & METRIC_THROUGHPUT))) {
+        const struct chart *metric = to->sides[0].metric;
+        const char *label = heading_of(frame, NULL, metric);
+        to->chart.label.in[model->language] =
+            ui_width(label) <= MAX_DESCRIPTION_COLUMNS ? label : metric->name;
         return true;
+    }
     to->chart = panel_make_status_chart(frame->looks[0], STATUS_THROUGHPUT);
     to->sides[0].metric = to->sides[1].metric = NULL;
     return flags & (METRIC_DOWNTIME | METRIC_OUTAGE);

@@ -63,7 +63,7 @@ static void watch_scales_its_chart_only_by_what_has_happened(void **state)
     struct folder folder = folder_open_skeleton();
     struct lab *lab = lab_in_lesson(1);
     set_size(lab, 120, 40);
-    assert_hides(lab, "orders only in memory");
+    assert_hides(lab, "Acknowledged writes at risk");
     next_why(lab, "7");
     type(lab, "[");
     pass_all(lab);
@@ -72,11 +72,25 @@ static void watch_scales_its_chart_only_by_what_has_happened(void **state)
     type(lab, "<");
     pass_all(lab);
     assert_int_equal(now_ns(lab), result_ns - 5 * SECOND_NS);
-    assert_shows(lab, "orders only in memory");
+    assert_shows(lab, "Acknowledged writes at risk");
+    assert_hides(lab, "  orders only in memory"); /* Why's heading may give the answer away. */
     assert_hides(lab, "6,000 ╌");
     assert_hides(lab, "one second of orders");
     close_lab(lab);
     folder_close(&folder);
+}
+
+static void watch_and_why_each_use_their_own_chart_line(void **state)
+{
+    (void)state;
+    struct lab *lab = lab_in_lesson(1);
+    set_size(lab, 120, 40);
+    next_why(lab, "7");
+    assert_non_null(strstr(letters_of_all_pages(lab), "Ordersthatapowercutwouldlose"));
+    type(lab, "[");
+    pass_all(lab);
+    assert_shows(lab, "Orders at risk");
+    close_lab(lab);
 }
 
 static void a_collision_has_its_minor_steps_and_times_in_the_detail(void **state)
@@ -193,6 +207,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(without_callouts_all_cases_are_shown_and_charts_are_on_detail_pages),
         cmocka_unit_test(a_chart_with_a_limit_is_on_a_large_first_page),
+        cmocka_unit_test(watch_and_why_each_use_their_own_chart_line),
         cmocka_unit_test(watch_scales_its_chart_only_by_what_has_happened),
         cmocka_unit_test(a_collision_has_its_minor_steps_and_times_in_the_detail),
         cmocka_unit_test(a_rate_that_only_stops_the_load_is_not_offered),
