@@ -91,6 +91,14 @@ bool panel_is_underserving(const struct system_status *status, const struct stat
     return count > 0 && is_below_load(&history->samples[count - 1]);
 }
 
+static bool has_responded_before(const struct status_history *history, uint32_t index)
+{
+    for (uint32_t i = 0; i < index; i++)
+        if (history->samples[i].response == STATUS_RESPONDING)
+            return true;
+    return false;
+}
+
 struct panel_sample panel_read_status_sample(const struct panel_run *run,
                                              const struct panel_chart *chart, uint32_t index)
 {
@@ -105,6 +113,9 @@ struct panel_sample panel_read_status_sample(const struct panel_run *run,
                                   .response = status->response,
                                   .is_down =
                                       status->response > STATUS_RESPONDING && status->offered > 0};
+    /* The wait for the very first response, such as a slow poll's, is not an outage. */
+    if (sample.is_down && !status->is_down && !status->values[STATUS_FAILURES])
+        sample.is_down = has_responded_before(history, index);
     /* Users who cannot even connect offer no requests. */
     sample.is_down |=
         index > 0 && status->response != STATUS_RESPONDING &&
