@@ -11,6 +11,7 @@
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/explore/live/charts.h"
+#include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/sandbox_view.h"
 #include "lab/app/view/live_panel.h"
 #include "lab/base/words/markdown.h"
@@ -195,8 +196,12 @@ static struct inherited_picture capture_picture_for_sandbox(const struct model *
     static struct frame_context frame; /* It is too large for the stack. */
     explore_prepare_stage_from_snapshot(&frame, model);
     return (struct inherited_picture){explore_get_current_picture(explore_get_state(model)),
-                                      frame.unit, .exploring = true, frame.span_ns,
-                                      frame.max_at_risk};
+                                      frame.unit,
+                                      .exploring = true,
+                                      frame.span_ns,
+                                      frame.max_at_risk,
+                                      tiers_can_show_system(&frame),
+                                      frame.looks[0]->part_count};
 }
 
 static void capture_panel_for_sandbox(struct inherited_panel *to, struct model *model)
@@ -224,6 +229,25 @@ static void capture_panel_for_sandbox(struct inherited_panel *to, struct model *
     }
 }
 
+static void capture_fix_times(struct fix_times *to, const struct experiment_run *run)
+{
+    for (int i = 0; i < run->next_fault; i++) {
+        const struct experiment_fault *entry = &run->plan.faults[i];
+        if (!experiment_is_fix(run->experiment, entry->action) ||
+            bitset_contains(run->result.skipped_faults, i))
+            continue;
+        struct operation_cursor cursor = {run->experiment, &run->plan,
+                                          .operation = run->result.operations[i]};
+        for (struct command command; operation_next_command(&cursor, &command);) {
+            uint64_t delay_ns = 0;
+            if (strcmp(command_word(&command, 0), "after") != 0 ||
+                value_parse(command_word(&command, 1), UNIT_DURATION, NULL, &delay_ns,
+                            &(struct error){0}))
+                fix_times_add(to, entry->time_ns + delay_ns);
+        }
+    }
+}
+
 void explore_open_sandbox(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
@@ -239,6 +263,7 @@ void explore_open_sandbox(struct model *model)
     const struct inherited_picture saved_picture = capture_picture_for_sandbox(model);
     static struct inherited_panel saved_panel; /* It is too large for the web page's stack. */
     capture_panel_for_sandbox(&saved_panel, model);
+    capture_fix_times(&saved_panel.fixes, run);
     saved_panel.unit = saved_picture.unit;
     explore_suspend(model);
     explore->host->open_sandbox(model, explore->experiment->path, script);

@@ -57,7 +57,6 @@ static struct fault_result begin_fault_result(const struct run_samples *samples,
     uint32_t base = find_sample_index_before(samples, fault->time_ns);
     return (struct fault_result){.start_ns = fault->time_ns,
                                  .trace = (enum trace_id)fault->what,
-                                 .fault_count = 1,
                                  .lost = has_missed_deliveries(samples, base) ? FAULT_UNKNOWN : 0,
                                  .failed =
                                      get_status_sample(samples, base)->failing ? FAULT_UNKNOWN : 0};
@@ -123,8 +122,23 @@ static bool is_same_fault(const struct news *a, const struct news *b)
     return a->time_ns == b->time_ns && strcmp(a->did, b->did) == 0;
 }
 
+static bool is_fix_time(const struct fix_times *fixes, uint64_t time_ns)
+{
+    for (int i = 0; fixes && i < fixes->count; i++)
+        if (fixes->times_ns[i] == time_ns)
+            return true;
+    return false;
+}
+
+void fix_times_add(struct fix_times *fixes, uint64_t time_ns)
+{
+    if (fixes->count < MAX_FIX_TIMES && !is_fix_time(fixes, time_ns))
+        fixes->times_ns[fixes->count++] = time_ns;
+}
+
 int compute_latest_fault_results(struct fault_result results[2], const struct look *snapshot,
-                                 uint32_t variant, const struct news *events, uint32_t event_count)
+                                 uint32_t variant, const struct news *events, uint32_t event_count,
+                                 const struct fix_times *fixes)
 {
     const struct run_samples samples = {
         snapshot, status_history_until(&snapshot->tracks.status, snapshot->now_ns) + 1};
@@ -140,10 +154,10 @@ int compute_latest_fault_results(struct fault_result results[2], const struct lo
         if (latest && is_same_fault(latest, fault)) {
             if (fault->what == TRACE_DESTROYED) /* Its power cut comes first. */
                 results[0].trace = TRACE_DESTROYED;
-        } else if (latest &&
-                   next_fault_overlaps_result(&samples, results, latest->time_ns, fault->time_ns)) {
-            results[0].fault_count++;
-        } else {
+            continue;
+        }
+        if (!latest ||
+            !next_fault_overlaps_result(&samples, results, latest->time_ns, fault->time_ns)) {
             if (latest) {
                 finish_fault_result(results, &samples, latest->time_ns,
                                     find_sample_index_before(&samples, fault->time_ns));
@@ -152,6 +166,10 @@ int compute_latest_fault_results(struct fault_result results[2], const struct lo
             results[0] = begin_fault_result(&samples, fault);
             count = latest ? 2 : 1;
         }
+        if (!fault->typed && is_fix_time(fixes, fault->time_ns))
+            results[0].includes_fix = true;
+        else
+            results[0].fault_count++;
         latest = fault;
     }
     if (latest)

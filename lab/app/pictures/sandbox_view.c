@@ -38,7 +38,8 @@ void sandbox_inherit_picture(struct model *model, const struct inherited_picture
     bool needs_question = inherited->picture == &picture_keys ||
                           inherited->picture == &picture_protocols ||
                           inherited->picture == &picture_traffic;
-    if (inherited->picture == &picture_map || needs_question || model->say)
+    if ((inherited->picture == &picture_map && !inherited->has_tiers) || needs_question ||
+        model->say)
         return;
     *get_sandbox_view(model) =
         (struct sandbox_view){*inherited, .component_count = model->look.part_count};
@@ -58,7 +59,8 @@ void sandbox_update_view_after_edit(struct model *model)
     for (uint32_t i = 0; i < model->look.part_count; i++)
         count += catalog[model->look.parts[i].kind]->role != ROLE_GROUND;
     /* A picture has no room for a new component. */
-    view->shows_diagram |= count > view->component_count;
+    view->shows_diagram |=
+        count > view->component_count && model->look.part_count > view->inherited.part_count;
     view->component_count = count;
     spof_marks_refresh(model);
 }

@@ -15,6 +15,8 @@ struct inherited_picture {
     bool exploring;
     uint64_t span_ns;
     int64_t max_at_risk;
+    bool has_tiers;      /* Otherwise `view: map` is the same as the sandbox's diagram. */
+    uint32_t part_count; /* The picture has shown this many, including those that a fix added. */
 };
 
 /* Call it once the sandbox is shown. The picture is kept until the system is closed. */

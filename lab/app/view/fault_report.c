@@ -5,6 +5,7 @@
 
 #include "lab/app/numbers/fault_results.h"
 #include "lab/app/view/caption.h"
+#include "lab/app/view/live_panel.h"
 #include "lab/app/view/page.h"
 #include "sim/engine/trace.h"
 
@@ -23,6 +24,9 @@ static const char *format_fault_sentence_subject(struct frame_context *frame,
                     {TRACE_OOM_KILL, {{"This OOM kill", "이번 OOM 강제 종료로"}}},
                     {TRACE_DESTROYED, {{"This host failure", "이번 호스트 파괴로"}}}};
     enum language language = frame->model->language;
+    if (result->includes_fix)
+        return result->fault_count ? tr(language, "The outage and your fix", "장애와 대응책으로")
+                                   : tr(language, "Your fix", "이번 대응책으로");
     if (result->fault_count > 1)
         return frame_context_print(
             frame, tr(language, "These %u overlapping faults", "겹친 장애 %u건으로"),
@@ -149,9 +153,11 @@ static const char *format_failed_requests_sentence(struct frame_context *frame,
 
 struct fault_report format_fault_report(struct frame_context *frame, int columns)
 {
+    const struct inherited_panel *inherited = live_panel_get_inherited(frame->model);
     struct fault_result results[2];
-    int count = compute_latest_fault_results(results, frame->looks[0], frame->variants[0],
-                                             frame->events, frame->event_count);
+    int count =
+        compute_latest_fault_results(results, frame->looks[0], frame->variants[0], frame->events,
+                                     frame->event_count, inherited ? &inherited->fixes : NULL);
     if (count == 0 || results[0].is_outdated || !look_user(frame->looks[0]))
         return (struct fault_report){.lines = {"", ""}};
     const struct fault_result *previous = count > 1 ? &results[1] : NULL;

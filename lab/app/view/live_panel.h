@@ -2,6 +2,7 @@
 #ifndef LAB_APP_VIEW_LIVE_PANEL_H
 #define LAB_APP_VIEW_LIVE_PANEL_H
 
+#include "lab/app/numbers/fault_results.h"
 #include "lab/app/panel/panel.h"
 #include "lab/app/view/live.h"
 
@@ -14,6 +15,7 @@ struct inherited_panel {
     char labels[LANGUAGES][LIVE_PANEL_CHARTS][PANEL_LABEL_BYTES];
     struct status_probes probes; /* The charts' metrics, followed by their limits. */
     const char *unit;            /* As in struct frame_context. */
+    struct fix_times fixes;
 };
 /* Copies the panel, and keeps it until the system is closed. Call it before the clock moves. */
 void live_panel_inherit(struct model *model, const struct inherited_panel *source);

@@ -462,6 +462,12 @@ static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *
     }
 }
 
+bool tiers_can_show_system(const struct frame_context *frame)
+{
+    struct tiers tiers;
+    return group_processes_into_tiers(frame, &tiers) && are_tiers_redundant(&tiers);
+}
+
 bool tiers_draw_system(struct frame_context *frame, struct canvas *canvas)
 {
     struct tiers tiers;

@@ -42,7 +42,8 @@ static struct lab *open_script(const char *script)
 static int collect_fault_results(struct lab *lab, struct fault_result results[2])
 {
     const struct model *model = &lab->model;
-    return compute_latest_fault_results(results, &model->look, 0, model->news, model->news_count);
+    return compute_latest_fault_results(results, &model->look, 0, model->news, model->news_count,
+                                        NULL);
 }
 
 static void each_fault_has_its_own_result(void **state)

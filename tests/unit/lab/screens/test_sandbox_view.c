@@ -1,5 +1,5 @@
 /* Tests how the sandbox opens and draws a system: its picture, its boxes and its SPOF marks. */
-#include "tests/unit/fixtures/page_fixture.h"
+#include "tests/unit/fixtures/explore_fixture.h"
 
 #include "lab/app/commands/command.h"
 #include "lab/app/pictures/sandbox_spofs.h"
@@ -61,6 +61,32 @@ static void a_failover_moves_the_role_and_names_the_dead_target(void **state)
     run_command(lab, "run 12s");
     assert_int_equal(page_find(lab, "master, AOF").row, page_find(lab, " blue ─").row + 2);
     assert_true(page_find(lab, "× red").row > page_find(lab, " batch ─").row);
+    close_lab(lab);
+}
+
+static struct lab *open_sandbox_from_experiment(struct explore_request request)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    request.is_trusted = true;
+    assert_true(explore_open_from_request(&lab->model, &request));
+    wait_for_result(lab);
+    type(lab, "s");
+    finish_background_work(lab);
+    return lab;
+}
+
+static void the_sandbox_keeps_the_tiers_and_does_not_count_a_fix_as_a_fault(void **state)
+{
+    (void)state;
+    const char *changes[] = {"2@5s", "second@15s"};
+    struct lab *lab = open_sandbox_from_experiment(
+        (struct explore_request){"spof", .arguments = changes, .argument_count = 2});
+    assert_shows(lab, "The outage and your fix");
+    assert_hides(lab, "overlapping");
+    assert_shows(lab, "d diagram");
+    page_assert_nothing_cut(lab);
+    type(lab, "d");
+    assert_shows(lab, "d picture");
     close_lab(lab);
 }
 
@@ -210,6 +236,7 @@ int main(void)
         cmocka_unit_test(a_system_runs_when_it_opens_except_in_plain_mode),
         cmocka_unit_test(the_redis_box_shows_its_persistence),
         cmocka_unit_test(a_failover_moves_the_role_and_names_the_dead_target),
+        cmocka_unit_test(the_sandbox_keeps_the_tiers_and_does_not_count_a_fix_as_a_fault),
         cmocka_unit_test(spof_marks_follow_an_edit_but_not_a_fault),
         cmocka_unit_test(an_experiment_keeps_its_picture_until_a_component_is_added),
         cmocka_unit_test(an_experiment_keeps_its_charts_through_a_rewind_and_a_comparison),
