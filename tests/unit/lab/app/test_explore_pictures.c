@@ -118,7 +118,7 @@ static void the_page_cache_survives_a_kill_but_not_a_power_cut(void **unused)
              "at 7s start cache");
     run_until(12000);
     draw_picture_at_all_sizes();
-    expect_number("▶│ %s lost", read_metric("orders.acked_lost"));
+    expect_number("▶│ %s orders lost", read_metric("orders.acked_lost"));
 
     open_run("page-cache", persistence, "");
     run_until(1000);
