@@ -3,7 +3,7 @@
 
 #include "lab/app/panel/series.h"
 
-#define TICK_COLUMNS    9 /* The minimum distance between ticks. */
+#define TICK_COLUMNS    8 /* The minimum distance between ticks. */
 #define MAX_TICKS       10
 #define MAX_STILL_TICKS 4 /* A still chart shares its page with an explanation. */
 

@@ -149,6 +149,9 @@ static void add_plan_events(struct panel *panel, const struct explore *explore)
         enum panel_event_kind kind = action->is_harmful && !is_skipped ? PANEL_FAULT : PANEL_CHANGE;
         char label[EXPLORE_LABEL_BYTES] = "";
         struct text text = TEXT(label);
+        /* The load at which a run starts is no event. */
+        if (fault->time_ns == 0 && fault->action >= EXPERIMENT_FIRST_NAMED)
+            continue;
         if (fault->action == EXPERIMENT_REPAIR) {
             kind = PANEL_REPAIR;
             text_add(&text, action->label.in[panel->language]);
