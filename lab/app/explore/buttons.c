@@ -44,8 +44,10 @@ static bool acts_on_component(const struct explore *explore, struct plan_operati
 static bool is_repair_offered(const struct explore *explore, int action)
 {
     const struct available_actions *offers = &explore->player.available;
+    /* On a topic's path, "Fix an outage" may cause a fault that the tour hides. */
     return bitset_contains(offers->repairs, action) && !fixes_are_listed(explore) &&
-           !bitset_contains(explore->hidden.actions, offers->repair_operations[action].action) &&
+           (explore->leads_to_path ||
+            !bitset_contains(explore->hidden.actions, offers->repair_operations[action].action)) &&
            !explore->player.is_clip && can_add_to_plan(explore, EXPERIMENT_REPAIR);
 }
 
