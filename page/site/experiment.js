@@ -10,7 +10,7 @@ import {captureScreen, openAddress} from './screen.js';
  *            questions: (import('../main/state.js').Tradeoffs & {address: string})[]}} Experiment
  */
 
-/** A replay reaches its fault in 1 s, and shows the result 3 s later. A run without a fault never ends. */
+/** A replay reaches its fault in 1 s, and shows the result 3 s later. A run without a fault has no result. */
 const STOP_MS = 5000;
 
 /** Reads `lessons/experiments/order`. @param {string} folder */
@@ -49,6 +49,8 @@ export async function playTour(program, language, name) {
     playToResult(screen);
     const {address, title, experiment} = screen.state;
     if (!address || !experiment) throw new Error(`#explore=${name} does not open`);
+    // The choice of a fix is not a stop. From there, Enter leads to the fix that the tour recommends.
+    if (experiment.isTouring && !address.includes('&stop=')) continue;
     const {headline, detail} = experiment;
     stops.push({button, address, text: `${headline} ${detail}`.trim()});
     if (!experiment.isTouring) {

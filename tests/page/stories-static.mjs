@@ -56,6 +56,8 @@ export default {
         assert.deepEqual([image.readUInt32BE(16), image.readUInt32BE(20)], [1200, 630], where);
         assert.ok(String(read('index.html')).includes(`href="${id}.html"`), where);
       }
+      const stops = /<ol class="tour">[^]*?<\/ol>/.exec(read('explore-websocket.html'))[0].split('<li>').slice(1);
+      stops.forEach((stop, index) => assert.ok(stop.includes(`stop=${index + 1}`), stop));
       assert.ok(String(read('plug.html')).includes('href="explore-persistence.html"'));
       assert.match(String(read('plug.html')), /<p class="note">(Changed|바뀐 조건): /);
     }
