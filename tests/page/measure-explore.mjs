@@ -1,4 +1,4 @@
-// The --explore part of measure.mjs: how soon Explore answers a changed setting, and how much memory it takes when it is left running.
+// The --explore part of measure.mjs: how soon Explore answers a changed setting, and how much memory it takes when it is kept running.
 import {loadavg} from 'node:os';
 import {DESKTOP, launch, serve, Tab} from './browser.mjs';
 
@@ -21,7 +21,7 @@ const CHANGES = [
 function instrumentWorker() {
   const {instantiate} = WebAssembly, {setInterval} = globalThis;
   const FRAME_TIMER_MS = 33, LONGEST_FRAME_MS = 100;
-  let memory, playFrame, clockMs;
+  let memory, playFrame, clockMs, isPaused;
   WebAssembly.instantiate = async (...args) => {
     const instance = await instantiate(...args);
     // The xz decoder is instantiated from its bytes, which returns no instance directly.
@@ -36,9 +36,14 @@ function instrumentWorker() {
     if (minutes) {
       clockMs ??= performance.now();
       performance.now = () => clockMs;
-      globalThis.postMessage = () => undefined; // The page could not draw this many frames.
+      // The page could not draw this many frames.
+      globalThis.postMessage = ({state}) => state && (isPaused = !state.isRunning && !state.experiment.isComputing);
     }
-    for (const endMs = clockMs + minutes * 60_000; clockMs < endMs; playFrame()) clockMs += LONGEST_FRAME_MS;
+    for (const endMs = clockMs + minutes * 60_000; clockMs < endMs; playFrame()) {
+      clockMs += LONGEST_FRAME_MS;
+      // A run pauses whenever its time axis is full.
+      if (isPaused) dispatchEvent(new MessageEvent('message', {data: {type: 'keys', text: ' '}}));
+    }
     return memory.buffer.byteLength / 2 ** 20;
   };
 }
@@ -118,7 +123,7 @@ export async function measureExplore(folder, minutes) {
   for (const name of EXPERIMENTS) await reportTradeoffs(browser, url, name);
   console.log(`After a changed setting, as the median (range) of ${ROUNDS} visits:`);
   for (const change of CHANGES) await reportChange(browser, url, change);
-  console.log('WebAssembly memory, which never shrinks, when an experiment is left running:');
+  console.log('WebAssembly memory, which never shrinks, when an experiment is kept running:');
   for (const name of EXPERIMENTS) await reportMemory(browser, url, name, minutes);
   await browser.close();
 }

@@ -8,7 +8,7 @@ import {fileURLToPath} from 'node:url';
 import {readExperimentNames} from '../../page/site/experiment.js';
 import {compile, Program} from '../../page/site/program.js';
 
-const LESSONS = 30, MAX_KEYS = 200, FIX_OPTIONS = '12345678';
+const LESSONS = 30, MAX_KEYS = 200, MAX_PAUSES = 10, FIX_OPTIONS = '12345678';
 const TABLES = ['persistence', 'persistence,question=size,data=8GB,writes=3000,ram=12GiB', 'replication', 'keep-alive',
   'websocket', 'websocket,question=chat,online=30000,ram=8GiB', 'spof'];
 const LIVE_RUNS = ['persistence,p@42.6s', 'replication,p@20.5s', 'keep-alive,traffic=steady,l@10s', 'websocket,x@10s', 'spof,2@10.5s'];
@@ -49,15 +49,14 @@ function playTopic(screen) {
   completeTable(screen);
 }
 
-/** A link pauses at its result, so Space lets the run go on. */
+/** A link pauses at its result and whenever its time axis is full, so Space lets the run go on. */
 function playToEnd(screen) {
-  const playUntilPaused = () => {
+  for (let pauses = 0; pauses < MAX_PAUSES; pauses++) {
     do screen.playFor(5000);
     while (screen.state.isRunning || screen.state.experiment.isComputing);
-  };
-  playUntilPaused();
-  screen.type(' ');
-  playUntilPaused();
+    if (screen.state.experiment.button === 'Start over') break;
+    screen.type(' ');
+  }
   assert.equal(screen.state.experiment.button, 'Start over');
   assert.ok(!screen.output.includes('ends early'), 'The run was shortened.');
 }

@@ -15,6 +15,8 @@ import {measureNetwork} from './measure-network.mjs';
 const VISITS = 5, CPU_SECONDS = 10;
 const TURNS = 4, TURN_MS = 2500, WARM_UP_MS = 2000, SETTLE_MS = 500;
 const CORE_TOPICS = ['persistence', 'replication', 'keep-alive,traffic=steady', 'websocket', 'spof'];
+// A run pauses when its time axis is full, and this one takes long enough for several measurements.
+const REAL_TIME_TOPIC = 'replication';
 const folder = resolve(process.argv[2] ?? 'build/page');
 if (process.argv[3] === '--network') {
   await measureNetwork(folder);
@@ -60,15 +62,15 @@ async function cpu(browser) {
   return ['all', 'renderer', 'GPU'].map(sum => `${sum} ${((used[sum] / CPU_SECONDS) * 100).toFixed(1)} %`).join(', ');
 }
 
-async function lesson(browser, renderer) {
-  const tab = await Tab.open(await browser.newContext(DESKTOP), `${url}#plug`);
+async function measureRenderer(browser, renderer) {
+  const tab = await Tab.open(await browser.newContext(DESKTOP), `${url}#explore=${REAL_TIME_TOPIC}`);
   await tab.waitForState(({isRunning}) => isRunning);
   if (renderer === 'WebGL') await tab.page.evaluate(async () => (await import('./main/terminal.js')).useWebgl(true));
   const {columns, rows} = await tab.size();
-  console.log(`lesson 1 runs at ${columns}x${rows}, ${renderer}: ${await cpu(browser)}`);
+  console.log(`${REAL_TIME_TOPIC} runs at ${columns}x${rows}, ${renderer}: ${await cpu(browser)}`);
   await tab.press('Space');
   await tab.waitForState(({isRunning}) => !isRunning);
-  console.log(`lesson 1 is paused, ${renderer}: ${await cpu(browser)}`);
+  console.log(`${REAL_TIME_TOPIC} is paused, ${renderer}: ${await cpu(browser)}`);
   await browser.close();
 }
 
@@ -77,7 +79,7 @@ async function measureLiveCpu(browser) {
     const tab = await Tab.open(await browser.newContext(DESKTOP), `${url}#explore=${name}`);
     await tab.waitForState(({isRunning, experiment}) => isRunning && experiment?.hasPicture);
     console.log(`${name} runs: ${await cpu(browser)}`);
-    if (name === 'persistence') {
+    if (name === REAL_TIME_TOPIC) {
       await tab.press('Space');
       console.log(`${name} is paused: ${await cpu(browser)}`);
       await tab.press('Space');
@@ -149,5 +151,5 @@ const all = ['', 'main'].flatMap(below => readdirSync(join(folder, below)).map(n
 console.log(`before the first picture: ${kilobytes(all.filter(name => !/webgl|woff2/.test(name)))}; in all: ${kilobytes(all)}`);
 const browser = await launch();
 for (let visit = 0; visit < VISITS; visit++) console.log(`first picture: ${await firstPicture(browser)}`);
-await lesson(browser, 'elements');
-await lesson(await launch(['--enable-unsafe-swiftshader']), 'WebGL');
+await measureRenderer(browser, 'elements');
+await measureRenderer(await launch(['--enable-unsafe-swiftshader']), 'WebGL');
