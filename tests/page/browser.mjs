@@ -55,6 +55,7 @@ function launchOptions(flags) {
 
 export const DESKTOP = {locale: 'en-US', viewport: {width: 1280, height: 800}};
 export const PHONE = {locale: 'en-US', viewport: {width: 390, height: 700}, hasTouch: true, isMobile: true};
+export const TALL_PHONE = {...PHONE, viewport: {width: 390, height: 844}};
 export const launch = (flags = ['--disable-gpu']) => chromium.launch(launchOptions(flags));
 /** A browser whose profile stays in a folder. */
 export const launchWith = profile => chromium.launchPersistentContext(profile, {...launchOptions(['--disable-gpu']), ...DESKTOP});

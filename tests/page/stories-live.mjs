@@ -1,60 +1,122 @@
-// Each core experiment's story, played with the mouse alone.
-import {findWords, readState, waitForWords} from './touch.mjs';
+// Each core topic's outage, from its first screen to a fix that is kept, with the mouse alone or by touch alone.
+import assert from 'node:assert/strict';
+import {TALL_PHONE, until} from './browser.mjs';
+import {clickWords, findWords, readState, tapWords, waitForWords} from './touch.mjs';
 
 const SKIP = 'Skip to the result';
+const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
 
-/** A step is the words to click, or a pattern that the screen must then show. */
-const STORIES = {
-  persistence: [
-    '○ AOF', 'Power cut', /power cut lost/, 'kill -9', /nothing more was lost/, 'AOF fsync', '○ always', 'Slow disk', /ms, was /,
-    'Repair the disk', /ms now/,
-  ],
-  replication: [
-    '○ Sentinel', 'Distance', '○ Overseas', '─ master', 'Destroy the master', /100 ms, was 1/, '─ old master', 'Rebuild the host', /replica/,
-    'Destroy the new master', /After "Destroy the new master"/,
-  ],
-  'keep-alive': [
-    /Replay with Default client/, 'Replay with Default client', /Send steady traffic/, 'Send steady traffic', 'Add loss', /End loss/, 'End loss', /Add loss/,
-    'More load', /200 requests/, 'More load', /run out of ports/,
-  ],
-  websocket: ['○ 32', 'More load', /5,000 of 5,000/, 'More load', /8,192 of 10,000/, 'kill -9', /8,192 in total/],
-  spof: [
-    '○ Two', '─ chat-1', 'Power off chat-1', /chat-2 kept the service up/, '─ chat-2', 'Power off chat-2', / 0 of 30/,
-    '─ chat-1', 'Power on chat-1', /30 of 30/,
-  ],
-};
+class Learner {
+  constructor(tab, hasTouch) {
+    this.tab = tab;
+    this.hasTouch = hasTouch;
+  }
 
-/** The clock is paused first, so that the button cannot change under the pointer. */
-async function skipToResult(tab, click) {
-  await tab.waitForState(({experiment}) => !experiment.isComputing);
-  if (!(await tab.text()).includes(SKIP)) return;
-  if (await findWords(tab, '▶ ')) await click('▶ ');
-  await tab.waitForState(({isRunning}) => !isRunning);
-  if (await findWords(tab, SKIP)) await click(SKIP);
-  await tab.waitForState(({experiment}) => experiment.button !== SKIP && !experiment.isComputing);
-}
+  press(words) {
+    return (this.hasTouch ? tapWords : clickWords)(this.tab, words);
+  }
 
-async function playStory(tab, steps) {
-  const click = async words => {
-    const {x, y} = await waitForWords(tab, words);
-    const {address} = await readState(tab);
-    await tab.page.mouse.click(x, y);
-    // A component and More open a menu, and all other steps change the address.
-    if (words.startsWith('─') || words === 'More') await tab.shows('Menu');
-    else if (steps.includes(words)) await tab.waitForState(state => state.address !== address && !state.experiment.isComputing);
-  };
-  await tab.waitForState(({experiment}) => experiment?.hasPicture);
-  for (const step of steps) {
-    if (typeof step === 'string') {
-      await click(step);
-    } else {
-      await skipToResult(tab, click);
-      await tab.shows(step);
+  /** A phone has every button but the main one in its menu. */
+  async pressSecondary(words) {
+    if (this.hasTouch) {
+      await this.press('···');
+      await this.tab.shows('─ Menu');
     }
+    await this.press(words);
+    await until(async () => !(await this.tab.text()).includes('─ Menu'), () => `${words} did not close the menu`);
+  }
+
+  waitForAddress(pattern) {
+    return this.tab.waitForState(({address, experiment}) => pattern.test(address) && !experiment.isComputing);
+  }
+
+  /** Skips to the result, where the main button has this label. */
+  async skipTo(button) {
+    await this.tab.waitForState(({experiment}) => [SKIP, button].includes(experiment.button));
+    // A hidden tab stops its clock, so the button cannot change under the pointer.
+    await this.tab.setVisibility('hidden');
+    if (await findWords(this.tab, SKIP)) await this.press(SKIP);
+    await this.tab.setVisibility('visible');
+    await this.tab.waitForState(({isRunning, experiment}) => experiment.button === button && !isRunning && !experiment.isComputing);
+  }
+
+  /** Runs all responses, and checks the table of their results. */
+  async tryFix(label, results) {
+    await this.tab.shows('The clock waits');
+    await this.press(`○ ${label}`);
+    await this.press('Try this fix');
+    await this.skipTo('Keep this fix');
+    assert.match(await this.tab.shows(results), /○ Do nothing.* × /);
+  }
+
+  async keepFix() {
+    await this.press('Keep this fix');
+    await this.tab.shows('Your choice at');
   }
 }
 
-export default Object.fromEntries(Object.entries(STORIES).map(([name, steps]) => [
-  `live: the mouse alone plays the story of ${name}`,
-  async ({open}) => playStory(await open(`#explore=${name}`), steps),
-]));
+/** Leaves the topic's tour at its first screen, and plays its outage up to the choice of a fix. */
+async function openChoice({open, profile}, topic, device = {}) {
+  const learner = new Learner(await open(`#explore=${topic}&step=try`, await profile({...device, ...CLIPBOARD})), device.hasTouch);
+  await learner.pressSecondary('Free play');
+  // The main button of a short run changes its width at the result, which moves the other buttons.
+  await learner.tab.waitForState(({experiment}) => !experiment.isTouring && !experiment.isComputing && experiment.button !== SKIP);
+  await learner.pressSecondary('Fix an outage');
+  await learner.skipTo('Fix it now');
+  await learner.press('Fix it now');
+  return learner;
+}
+
+export default {
+  async 'live: a finger fixes persistence at the second try, repairs the disk and changes the load'(stage) {
+    const learner = await openChoice(stage, 'persistence', TALL_PHONE);
+    await learner.tryFix('Restart Redis', /● Restart Redis.* × /);
+    await learner.pressSecondary('Choose again');
+    await learner.tryFix('Switch to everysec', /● Switch to everysec.*!/);
+    await learner.keepFix();
+    await learner.pressSecondary('More load');
+    await learner.waitForAddress(/everysec@35s,high@/);
+    await learner.pressSecondary('Less load');
+    await learner.waitForAddress(/high@.*usual@/);
+    await learner.pressSecondary('Repair the disk');
+    await learner.waitForAddress(/usual@.*,r/);
+  },
+
+  async 'live: the mouse fixes replication, and boots the old master in its menu'(stage) {
+    const learner = await openChoice(stage, 'replication');
+    await learner.tryFix('Promote the replica', /○ Boot the old master.*![^]*● Promote the replica.*✓/);
+    await learner.keepFix();
+    await learner.press('─ old master');
+    await learner.tab.shows('─ Menu');
+    await learner.pressSecondary('Boot the host');
+    await learner.waitForAddress(/promote@.*,r/);
+  },
+
+  async 'live: a finger fixes keep-alive'(stage) {
+    const learner = await openChoice(stage, 'keep-alive', TALL_PHONE);
+    await learner.tryFix('Reuse connections', /○ Restart the app.* × [^]*● Reuse connections.*[✓!]/);
+    await learner.keepFix();
+  },
+
+  async 'live: the mouse fixes websocket'(stage) {
+    const learner = await openChoice(stage, 'websocket');
+    await learner.tryFix('32 STOMP threads', /○ 400 Tomcat threads.* × [^]*● 32 STOMP threads.*[✓!]/);
+    await learner.keepFix();
+  },
+
+  async 'live: a finger fixes spof and changes the chart, and a copied link reopens the comparison'(stage) {
+    const learner = await openChoice(stage, 'spof', TALL_PHONE), {tab} = learner;
+    await learner.tryFix('Start a second server', /○ Restart the balancer.* × [^]*● Start a second server.*✓/);
+    const {text} = await readState(tab);
+    await learner.press('p99');
+    await tab.shows(/^ Latency p99 {2}/m);
+    await learner.pressSecondary('Copy a link');
+    const link = await until(() => tab.page.evaluate(() => navigator.clipboard.readText()), () => 'nothing was copied');
+    await tab.page.touchscreen.tap(...(await tab.pointOf('Esc close')));
+    await learner.keepFix();
+    await tab.page.close();
+    const reopened = await stage.open(link, tab.page.context());
+    await reopened.waitForState(state => state.text === text);
+    await waitForWords(reopened, 'Keep this fix');
+  },
+};

@@ -1,6 +1,6 @@
 // Meetings, in which the host uses the mouse and a guest uses a phone.
 import assert from 'node:assert/strict';
-import {PHONE, until} from './browser.mjs';
+import {PHONE, TALL_PHONE, until} from './browser.mjs';
 import {AT_AGENDA, AT_GROUP_GUESS, AT_HOME} from './stories-lab.mjs';
 import {clickWords, readState} from './touch.mjs';
 
@@ -41,7 +41,7 @@ export default {
     const [hash] = (await copied(host, '#meeting=')).match(/#meeting=\S+/);
     await click(host, 'Esc close');
 
-    const phone = await open(hash, await profile({...PHONE, ...CLIPBOARD, viewport: {width: 390, height: 844}}));
+    const phone = await open(hash, await profile({...TALL_PHONE, ...CLIPBOARD}));
     const first = await guessAs(phone, tap, 'Minsu', 'None at all');
     assert.ok((await phone.size()).columns < 80);
     const second = await guessAs(await open(hash, await profile(CLIPBOARD)), click, 'Jiyeong', 'One or two');

@@ -1,11 +1,9 @@
 // Whole lessons on a phone, by touch alone.
 import assert from 'node:assert/strict';
-import {PHONE} from './browser.mjs';
+import {TALL_PHONE} from './browser.mjs';
 import {FIRST_LESSON, opening, readLesson} from './lessons.mjs';
 import {AT_FIX, rightGuess} from './stories-lab.mjs';
 import {fontSize, readState, tapWords, waitForWords} from './touch.mjs';
-
-const TALL_PHONE = {...PHONE, viewport: {width: 390, height: 844}};
 
 /** Taps the target with these words, checks that a finger can hit it, and waits for what it brings. */
 async function tap(tab, words, wanted, minHeight = 44) {
