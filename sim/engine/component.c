@@ -241,8 +241,12 @@ bool kind_is_called(const struct kind *kind, const char *name)
 static int parameter_find_by(const struct kind *kind, const char *name,
                              bool (*is_same)(const char *, const char *))
 {
+    /* Screens look up parameters in every frame, and the first letter rules out most of them. */
+    const int initial = name[0] | ' ';
+    const bool has_initial = initial >= 'a' && initial <= 'z';
     for (int i = 0; i < kind->parameter_count; i++)
-        if (is_same(kind->parameters[i].name, name))
+        if ((!has_initial || (kind->parameters[i].name[0] | ' ') == initial) &&
+            is_same(kind->parameters[i].name, name))
             return i;
     for (const struct old_name *old = kind->old_names; old && old->name; old++)
         if (is_same(old->name, name))
