@@ -287,9 +287,21 @@ static const char *get_pause_key_label(const struct model *model, uint32_t max_s
     return player_has_ended(player) ? tr(model->language, "play", "재생") : NULL;
 }
 
+/* The load keys take the place of less important keys, so that the key line stays short. */
+static bool has_load_keys(const struct explore *explore)
+{
+    return fixes_find_load_offer(explore, 0) != EXPERIMENT_NONE;
+}
+
+static bool lists_time_keys(const struct explore *explore)
+{
+    return !explore_is_touring(explore) &&
+           !(explore_get_tour_stop(explore) && has_load_keys(explore));
+}
+
 static enum listing pause_key_listing(const struct model *model)
 {
-    return explore_is_touring(explore_get_state(model)) ? IN_HELP : ON_LINE;
+    return lists_time_keys(explore_get_state(model)) ? ON_LINE : IN_HELP;
 }
 
 static bool has_timeline(const struct model *model)
@@ -303,6 +315,23 @@ enum listing explore_optional_key_listing(const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
     return explore_is_touring(explore) || fixes_are_listed(explore) ? IN_HELP : IF_ROOM;
+}
+
+static enum listing rewind_key_listing(const struct model *model)
+{
+    return lists_time_keys(explore_get_state(model)) ? explore_optional_key_listing(model)
+                                                     : IN_HELP;
+}
+
+static enum listing minor_key_listing(const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    return has_load_keys(explore) ? IN_HELP : explore_optional_key_listing(model);
+}
+
+static enum listing copy_table_key_listing(const struct model *model)
+{
+    return explore_get_tour_stop(explore_get_state(model)) ? IN_HELP : minor_key_listing(model);
 }
 
 bool explore_can_undo(const struct model *model)
@@ -457,19 +486,19 @@ static const struct action live_picture_keys[] = {
      .second = '<',
      .shown = "< >",
      .here = has_timeline,
-     .listed = explore_optional_key_listing,
+     .listed = rewind_key_listing,
      .group = KEYS_TIME},
     {".", UNLISTED, .step = explore_step_clock, .by = 1, .second = '>', .here = has_timeline},
     PANEL_KEY_CHART(.here = has_timeline),
     EXPLORE_KEY_COPY_TABLE(IF_ROOM, "copy table", .here = explore_shows_table,
-                           .listed = explore_optional_key_listing),
+                           .listed = copy_table_key_listing),
     EXPLORE_KEY_COPY_LINK(IN_HELP, .here = NULL),
     {"s",
      IF_ROOM,
      {"sandbox", "샌드박스"},
      .call = explore_open_sandbox,
      .here = is_wide_enough_for_sandbox,
-     .listed = explore_optional_key_listing},
+     .listed = minor_key_listing},
     EXPLORE_KEY_UNDO(IN_HELP, .here = explore_can_undo),
     {":", UNLISTED, .act = forward_key_to_sandbox, .second = ';'},
     EXPLORE_KEY_MENU(NULL),

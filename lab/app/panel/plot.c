@@ -118,6 +118,20 @@ static int find_extreme_point(const struct panel_series *series, bool is_lowest)
     return best;
 }
 
+/* The scale and the present figure describe such bars, so their peak needs no label. */
+static bool is_healthy_and_flat(const struct panel_series *series)
+{
+    int peak = find_extreme_point(series, false);
+    for (int i = 0; peak >= 0 && i < series->count; i++) {
+        const struct panel_point *point = &series->points[i];
+        if (point->value == UI_NO_VALUE || point->value == UI_NO_RESPONSE)
+            continue;
+        if (point->style != STYLE_FLOW || point->value < series->points[peak].value / 2)
+            return false;
+    }
+    return true;
+}
+
 static void label_extreme_point(const struct plot_view *view, bool is_lowest)
 {
     int index = find_extreme_point(&view->series, is_lowest);
@@ -133,8 +147,9 @@ static void label_extreme_point(const struct plot_view *view, bool is_lowest)
     append_plot_value(&TEXT(amount), view, point->value);
     const char *prefix =
         is_lowest ? tr(view->language, "low ", "최저 ") : tr(view->language, "peak ", "최대 ");
-    text_printf(&TEXT(label), "%s%s",
-                view->chart->shape == PANEL_SPIKES && !view->series.is_rate ? "" : prefix, amount);
+    if (!point->value || (view->chart->shape == PANEL_SPIKES && !view->series.is_rate))
+        prefix = "";
+    text_printf(&TEXT(label), "%s%s", prefix, amount);
     int width = ui_width(label),
         column =
             view->area.column + ui_max(0, ui_min(index - width / 2, view->area.columns - width));
@@ -241,7 +256,8 @@ void panel_draw_plot(struct canvas *canvas, struct rect area, const struct panel
     if (chart->sense == SENSE_BENEFIT)
         label_extreme_point(&view, true);
     label_crosses(&view);
-    label_extreme_point(&view, false);
+    if (panel->is_still || !is_healthy_and_flat(&view.series))
+        label_extreme_point(&view, false);
     if (limit_start >= 0)
         label_limit_line(&view, limit_start);
 }

@@ -113,6 +113,15 @@ static void a_peak_is_the_same_at_every_width(void **state)
     }
 }
 
+static void a_healthy_flat_chart_has_no_peak(void **state)
+{
+    (void)state;
+    panel.runs[0].count = 30;
+    draw(114, 14);
+    assert_int_equal(count_rows_with("8 ms"), 1);
+    assert_int_equal(count_rows_with("peak"), 0);
+}
+
 static void a_limit_appears_when_it_is_near(void **state)
 {
     (void)state;
@@ -166,6 +175,7 @@ int main(void)
         cmocka_unit_test_setup(a_still_screen_says_when_and_how_bad, set_up),
         cmocka_unit_test_setup(all_runs_share_one_scale, set_up),
         cmocka_unit_test_setup(a_peak_is_the_same_at_every_width, set_up),
+        cmocka_unit_test_setup(a_healthy_flat_chart_has_no_peak, set_up),
         cmocka_unit_test_setup(a_limit_appears_when_it_is_near, set_up),
         cmocka_unit_test(the_window_keeps_the_fault_and_stays_still_until_the_pause),
         cmocka_unit_test_setup(nothing_is_cut_or_outside_at_any_size, set_up),

@@ -14,6 +14,21 @@
 static struct dice rng = {1};
 static int max_words_seen;
 
+/* The time axis is the last row in which a click moves the clock. Its ticks are figures, although
+ * their unit is a letter. */
+static int count_axis_ticks(const struct canvas *canvas)
+{
+    int count = 0, axis_row = -1;
+    for (int i = canvas->rows * canvas->columns - 1; i > 0; i--) {
+        const struct cell *cell = &canvas->cells[i];
+        if (cell->spot_kind != SPOT_TIME || i / canvas->columns < axis_row)
+            continue;
+        axis_row = i / canvas->columns;
+        count += strcmp(cell->bytes, "s") == 0 || strcmp(cell->bytes, "초") == 0;
+    }
+    return count;
+}
+
 /* A word has a letter, so figures and drawings do not count. */
 static int count_words(struct lab *lab)
 {
@@ -28,7 +43,7 @@ static int count_words(struct lab *lab)
             is_word_counted = *byte != ' ' && (is_word_counted || is_letter);
         }
     }
-    return count;
+    return count - count_axis_ticks(&lab->canvas);
 }
 
 static void assert_or_print_screen(struct lab *lab, bool condition, const char *message)
