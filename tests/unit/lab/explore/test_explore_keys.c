@@ -3,6 +3,9 @@
  * docs/reference/screen.md.
  */
 #include <sys/resource.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/lesson_folder.h"
@@ -102,6 +105,22 @@ static void a_typed_value_is_checked_and_becomes_a_row(void **state)
     close_lab(lab);
 }
 
+static void an_unlisted_value_keeps_its_row_after_it_was_selected(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    (void)state;
+    assert_true(open_link(lab, "#explore=keep-alive,traffic=steady&compare=traffic"));
+    finish_frame(lab);
+    assert_shows(lab, "● Steady");
+    press(lab, KEY_CODE_UP);
+    finish_frame(lab);
+    assert_shows(lab, "○ Steady");
+    press(lab, KEY_CODE_DOWN);
+    finish_frame(lab);
+    assert_shows(lab, "● Steady");
+    close_lab(lab);
+}
+
 static void a_fault_after_the_last_request_still_gets_its_caption(void **state)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
@@ -165,6 +184,39 @@ static void leaving_the_tour_updates_the_headline_and_offers_a_return_button(voi
     assert_shows(lab, "those 2,119 orders");
     type(lab, "]");
     assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
+    close_lab(lab);
+}
+
+static void assert_fix_and_load_keys_do_nothing(struct lab *lab)
+{
+    const struct experiment_plan plan = *get_plan(lab);
+    assert_hides(lab, "Fix an outage");
+    assert_hides(lab, "More load");
+    for (const char *key = "F+=-"; *key; key++) {
+        type(lab, (const char[]){*key, 0});
+        assert_true(plan_equals(explore_get_state(&lab->model)->experiment, &plan, get_plan(lab)));
+    }
+}
+
+/* An outage or a higher load could give away the lesson's question. The last stop matters most,
+ * because it allows free play. */
+static void an_unfinished_lesson_offers_neither_fixes_nor_load_keys(void **state)
+{
+    static const uint32_t lessons[] = {1, 2, 3, 4, 5, 7, 8, 9, 12};
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    const struct explore *explore = explore_get_state(&lab->model);
+    (void)state;
+    for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++) {
+        page_open_lesson(lab, lessons[i]);
+        assert_true(explore->experiment->trouble_count > 0);
+        for (int stop = 0; stop < explore->tour->stop_count; stop++) {
+            explore_go_to_tour_stop(&lab->model, stop);
+            assert_fix_and_load_keys_do_nothing(lab);
+        }
+        type(lab, "R");
+        assert_fix_and_load_keys_do_nothing(lab);
+        model_home(&lab->model);
+    }
     close_lab(lab);
 }
 
@@ -322,9 +374,15 @@ static void a_run_ends_after_fifteen_minutes_and_the_next_needs_no_more_memory(v
 #ifdef SANITIZED
     skip(); /* The sanitizer keeps freed memory for a while. */
 #endif
+#ifdef __GLIBC__
+    /* glibc otherwise raises this threshold when a large block is freed. Later runs would then put
+     * such blocks on the heap, whose gaps add over 10% to the peak. */
+    assert_int_equal(mallopt(M_MMAP_THRESHOLD, 128 << 10), 1);
+#endif
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
     long peak = measure_peak_rss_after_runs(lab, 2);
-    assert_in_range(measure_peak_rss_after_runs(lab, 1), peak, peak + peak / 10);
+    /* Linux counts resident pages approximately, so a later reading can be slightly lower. */
+    assert_in_range(measure_peak_rss_after_runs(lab, 1), 1, peak + peak / 10);
     close_lab(lab);
 }
 
@@ -351,16 +409,18 @@ static void a_fault_key_says_that_the_run_is_full(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_fault_key_says_that_the_run_is_full),
         cmocka_unit_test(a_run_ends_after_fifteen_minutes_and_the_next_needs_no_more_memory),
+        cmocka_unit_test(a_fault_key_says_that_the_run_is_full),
         cmocka_unit_test(a_fault_happens_at_the_key_press_and_the_run_continues),
         cmocka_unit_test(a_setting_replays_the_same_faults_and_undo_reverts_each_step),
         cmocka_unit_test(a_fault_without_a_target_is_not_offered_and_its_row_skips_it),
         cmocka_unit_test(a_typed_value_is_checked_and_becomes_a_row),
+        cmocka_unit_test(an_unlisted_value_keeps_its_row_after_it_was_selected),
         cmocka_unit_test(a_fault_after_the_last_request_still_gets_its_caption),
         cmocka_unit_test(downtime_that_has_not_ended_is_a_lower_bound),
         cmocka_unit_test(the_first_tour_compares_three_kinds_of_persistence_in_three_keys),
         cmocka_unit_test(leaving_the_tour_updates_the_headline_and_offers_a_return_button),
+        cmocka_unit_test(an_unfinished_lesson_offers_neither_fixes_nor_load_keys),
         cmocka_unit_test(a_lesson_with_its_own_lines_starts_with_its_tour),
         cmocka_unit_test(tabs_rows_and_buttons_can_be_clicked),
         cmocka_unit_test(a_phone_has_a_large_target_for_everything),

@@ -26,6 +26,14 @@
     "headline after=p if=\"b.role == master\" \"Replaced after {world.downtime}.\"\n"              \
     "warm-up 12s\nsettle 30s\nmoment recovery\n"
 
+/* One row at a high speed keeps a long run cheap. */
+#define IDLE_EXPERIMENT                                                                            \
+    SMALL_WORLD                                                                                    \
+    "control disk \"Disk\"\nvalue none \"None\"\n"                                                 \
+    "value aof \"AOF\" unlisted set cache appendonly=yes\n"                                        \
+    "action p \"Power cut\" power-cut redis-1 && after 2s power-on redis-1\n"                      \
+    "measure orders.lost \"Lost\"\nwarm-up 2s\nsettle 4s\nlength 30s\nspeed x50\n"
+
 static struct player *get_player(const struct lab *lab)
 {
     return &explore_get_state(&lab->model)->player;
@@ -55,6 +63,15 @@ static void move_clock_to(struct lab *lab, uint64_t time_ms)
 
 /* --- Playback speed --------------------------------------------------------------------------- */
 
+/* Unlike shows(), this does not draw the screen again. */
+static bool was_drawn(const struct lab *lab, const char *text)
+{
+    char row[1024] = "";
+    for (int i = 0; i < lab->canvas.rows && !strstr(row, text); i++)
+        canvas_row(&lab->canvas, i, row, sizeof row);
+    return strstr(row, text) != NULL;
+}
+
 static void each_phase_lasts_a_second_and_the_result_comes_within_ten(void **state)
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 80, 24);
@@ -62,11 +79,11 @@ static void each_phase_lasts_a_second_and_the_result_comes_within_ten(void **sta
     (void)state;
     for (type(lab, "p"); !shows(lab, "Replaced after"); total_ns += FRAME_NS) {
         assert_true(total_ns < 10 * SECOND_NS);
-        assert_shows(lab, "Skip to the result");
+        assert_true(was_drawn(lab, "Skip to the result"));
+        silence_ns += was_drawn(lab, "Silence.") ? FRAME_NS : 0;
+        election_ns += was_drawn(lab, "Election.") ? FRAME_NS : 0;
+        fast_ns += was_drawn(lab, "x speed") ? FRAME_NS : 0;
         page_wait(lab, FRAME_NS);
-        silence_ns += shows(lab, "Silence.") ? FRAME_NS : 0;
-        election_ns += shows(lab, "Election.") ? FRAME_NS : 0;
-        fast_ns += shows(lab, "x speed") ? FRAME_NS : 0;
     }
     assert_true(silence_ns >= SECOND_NS && election_ns >= SECOND_NS && fast_ns > 0);
     uint64_t result_ns = get_player(lab)->shown_ns;
@@ -147,7 +164,7 @@ static void an_outage_is_drawn_as_crosses_that_stop_at_the_playhead(void **state
 
 static void ten_idle_minutes_keep_the_fault_in_view_and_allow_the_next(void **state)
 {
-    struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 80, 24);
+    struct lab *lab = open_first_frame(IDLE_EXPERIMENT, 80, 24);
     const struct player *player = get_player(lab);
     (void)state;
     for (int faults = 0; faults < 12; faults++) {
