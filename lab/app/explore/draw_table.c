@@ -243,7 +243,11 @@ static void draw_row_strips(const struct table_view *view, struct canvas *canvas
             rows[run] = screen_rows[i];
     }
     panel_draw_strips(canvas, &panel, &view->strip, rows);
-    for (int i = 0; i < view->line_count; i++) {
+    bool do_rows_differ = false;
+    for (int i = 1; i < view->line_count; i++)
+        do_rows_differ |= find_latest_skipped_fault(view->lines[i].row) !=
+                          find_latest_skipped_fault(view->lines[0].row);
+    for (int i = 0; do_rows_differ && i < view->line_count; i++) {
         int fault = find_latest_skipped_fault(view->lines[i].row);
         /* The timeline already says which faults the selected row has skipped. */
         if (fault == EXPERIMENT_NONE || i == view->selected || !screen_rows[i])

@@ -10,6 +10,8 @@
 #include "lab/tui/ui/text.h"
 
 #define REPORT_COLUMNS     146 /* This much text wraps into two lines of an 80-column screen. */
+#define REPORT_WIDE_SCREEN 120
+#define REPORT_WIDE_LINE   108 /* On a wide screen, the state has such a line to itself. */
 #define REPORT_ONSET_NS    (1500 * MS_NS)
 #define REPORT_SLOW_FACTOR 2
 
@@ -37,7 +39,8 @@ static bool has_damage_grown(const struct experiment_damage *before,
 }
 
 /* A repair, a fix or any other response to trouble belongs to the fault before it, so it is neither
- * blamed for the damage nor credited with the recovery. */
+ * blamed for the damage nor credited with the recovery. The exception is a fix that takes a
+ * running service down. */
 static struct fault_episode find_latest_episode(const struct explore *explore,
                                                 const struct explore_row *row)
 {
@@ -47,11 +50,17 @@ static struct fault_episode find_latest_episode(const struct explore *explore,
         const struct experiment_fault *fault = &row->plan.faults[i];
         const struct experiment_action *action = &explore->experiment->actions[fault->action];
         const struct experiment_damage *before = &row->result.damage_before[i];
-        if (bitset_contains(row->result.skipped_faults, i) ||
-            headline_is_remedy(explore->experiment, fault->action))
+        const struct experiment_damage *after =
+            i + 1 < row->plan.fault_count ? before + 1 : &row->result.damage;
+        if (bitset_contains(row->result.skipped_faults, i))
             continue;
         /* An outage takes a moment to detect, and then counts from its start. */
         bool overlaps = before->is_down || (harmed_ns && fault->time_ns < harmed_ns + SECOND_NS);
+        if (experiment_is_fix(explore->experiment, fault->action) && !action->is_inaction &&
+            !overlaps && after->downtime_ns > before->downtime_ns)
+            episode = (struct fault_episode){i, 1};
+        if (headline_is_remedy(explore->experiment, fault->action))
+            continue;
         bool is_cause = action->is_harmful || (!find_status_at(explore, fault->time_ns)->failing &&
                                                has_damage_grown(before, &row->result.damage));
         /* Without any cost, the latest fault is named, and a load level only if there is none. */
@@ -161,6 +170,10 @@ static void append_episode_name(struct text *to, const struct explore *explore,
         text_add(to, tr(language, " on, ", " 시점 이후 "));
         return;
     }
+    if (experiment_is_fix(explore->experiment, row->plan.faults[episode.first].action)) {
+        text_add(to, tr(language, "After your fix, ", "대응책 적용 이후 "));
+        return;
+    }
     if (episode.fault_count > 1) {
         text_printf(to, tr(language, "After %d overlapping faults, ", "겹친 장애 %d건 이후 "),
                     episode.fault_count);
@@ -184,6 +197,18 @@ static bool append_charted_cost(struct text *to, const struct explore *explore,
     explore_append_figure(to, explore->experiment, row, plot->probe, language);
     text_add(to, ".");
     return true;
+}
+
+/* A fault that met no request has not been shown to be harmless. */
+static bool has_been_idle_since(const struct explore *explore, uint64_t time_ns)
+{
+    if (!explore->player.snapshot)
+        return false;
+    const struct live_row *row = explore->player.rows[0];
+    for (uint64_t i = time_ns / LOOK_SAMPLE_NS; i < row->shown_sample_count; i++)
+        if (row->samples[i].response != STATUS_IDLE)
+            return false;
+    return row->latest.response == STATUS_IDLE;
 }
 
 void explore_append_fault_cost(struct text *to, const struct explore *explore,
@@ -216,9 +241,12 @@ void explore_append_fault_cost(struct text *to, const struct explore *explore,
         if (unit == CAPTION_MESSAGES || now->is_down ||
             (row->is_live && row->now_ns < row->plan.faults[episode.first].time_ns + SECOND_NS))
             return;
-        text_printf(&TEXT(clause), tr(language, "no %s%s has failed", "%s실패한 %s은 없"),
-                    now->failed ? tr(language, "further ", "추가로 ") : "",
-                    caption_name_unit(unit, 1, language));
+        if (has_been_idle_since(explore, row->plan.faults[episode.first].time_ns))
+            text_add(&TEXT(clause), tr(language, "no request has been sent", "보낸 요청은 없"));
+        else
+            text_printf(&TEXT(clause), tr(language, "no %s%s has failed", "%s실패한 %s은 없"),
+                        now->failed ? tr(language, "further ", "추가로 ") : "",
+                        caption_name_unit(unit, 1, language));
     }
     append_episode_name(to, explore, row, episode, language);
     if (clause[0])
@@ -312,8 +340,12 @@ static void append_present_state(struct text *to, struct frame_context *frame,
     const char *cause = impact ? explain_run_impact(frame, &problems) : NULL;
     if (!cause && explore->player.rows[0]->latest.is_down)
         cause = problems_explain_redis_outage(frame, 0);
-    if (cause && problems.count < PROBLEMS_MAX)
-        problems.sentences[problems.count++] = cause;
+    if (cause && problems.count < PROBLEMS_MAX) {
+        int index = problems.count++;
+        for (; index > 0 && problems.starts_with_spare; index--)
+            problems.sentences[index] = problems.sentences[index - 1];
+        problems.sentences[index] = cause;
+    }
     /* The last second's successes say nothing about a fault that is younger than that. */
     bool is_recent =
         row->plan.fault_count && row->now_ns < plan_get_last_fault_ns(&row->plan) + SECOND_NS;
@@ -348,5 +380,6 @@ void explore_report_state(struct explore_caption *caption, const struct model *m
     explore_append_fault_cost(&TEXT(caption->detail), explore, &explore->player.rows[0]->shown,
                               model->language);
     append_present_state(&TEXT(caption->headline), &frame, explore,
-                         REPORT_COLUMNS - ui_width(caption->detail));
+                         ui_max(REPORT_COLUMNS - ui_width(caption->detail),
+                                model->columns >= REPORT_WIDE_SCREEN ? REPORT_WIDE_LINE : 0));
 }

@@ -279,6 +279,10 @@ static void mark_ack_layer(struct frame_context *frame, const struct commit_path
     /* A request to the former primary can hang long after commits have resumed. */
     if (frame->exploring && look_number(pair->snapshot, pair->client, "throughput") > 0)
         waited_s = 0;
+    /* No COMMIT survives a restart, even if its client is still waiting. */
+    if (pair->primary->stopped_ns + (uint64_t)look_number(pair->snapshot, pair->client, "waits") >
+        pair->snapshot->now_ns)
+        waited_s = 0;
     if (pair->primary->up || layer == LAYER_REPLICA)
         box->lines[1] =
             chain_tr(frame, UI_TEXT("COMMIT returns here"), UI_TEXT("여기서 COMMIT 반환"));

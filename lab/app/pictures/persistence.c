@@ -104,7 +104,9 @@ static void add_recovery_to_box(struct frame_context *frame, const struct persis
     if (!view->in_aftermath && view->writes.gone > 0)
         box->lines[1] = PRINT("%s lost earlier", "이전 유실 %s건",
                               redis_number(frame, STYLE_MUTED, view->writes.gone));
-    if (view->restored == 0 || !view->in_aftermath)
+    bool is_from_earlier_fault = frame->exploring && frame->pre_fault[0] &&
+                                 view->redis->stopped_ns < frame->pre_fault[0]->now_ns;
+    if (view->restored == 0 || !view->in_aftermath || is_from_earlier_fault)
         return;
     const char *count = redis_number(frame, STYLE_GOOD, view->restored);
     int64_t load_ns = look_number(view->snapshot, view->redis, "load_time");
@@ -201,6 +203,15 @@ static const char *get_persistence_file_name(const struct frame_context *frame,
                : UI_FIT(columns - 5, "appendonly.aof", "AOF");
 }
 
+/* A crash leaves the file of an unfinished snapshot or rewrite on the disk. */
+static bool has_temp_file(const struct frame_context *frame, const struct persistence *view,
+                          const char *in_progress)
+{
+    return look_number(view->snapshot, view->redis, in_progress) ||
+           (read_metric_before_fault(frame, view->redis, in_progress) &&
+            view->redis->loss.lost > look_part(frame->pre_fault[0], view->redis->name)->loss.lost);
+}
+
 static void add_file_size_to_box(struct frame_context *frame, const struct persistence *view,
                                  struct ui_box *box)
 {
@@ -218,6 +229,9 @@ static void add_file_size_to_box(struct frame_context *frame, const struct persi
         box->lines[1] = PRINT("%s written", "%s 쓰기", box->short_lines[1]);
     } else if (bytes > 0) {
         box->lines[1] = frame_context_print(frame, "%s", size);
+        if (frame->exploring && (has_temp_file(frame, view, "rdb_bgsave_in_progress") ||
+                                 has_temp_file(frame, view, "aof_rewrite_in_progress")))
+            box->lines[2] = SAY("with temp file", "임시 파일 포함");
     }
 }
 
@@ -246,15 +260,15 @@ static struct ui_box make_disk_box(struct frame_context *frame, const struct per
         /* The AOF was turned on while Redis was down, so it does not load its snapshot. */
         box.lines[0] = SAY(UI_WARN("RDB ignored"), UI_WARN("RDB 무시됨"));
         box.lines[1] = SAY("no AOF", "AOF 없음");
-    } else if (redis_has_dataset_on_disk(view->snapshot, view->redis)) {
-        box.lines[0] = SAY("older data", "기존 데이터");
-        box.short_lines[0] = SAY("0 new", "신규 0건");
-        box.legend = get_persistence_file_name(frame, view, columns);
     } else if (view->has_aof && view->writes.acked == 0 &&
                look_number(view->snapshot, view->client, "unacked_kept") > 0) {
         /* The AOF is not empty, but each of its writes timed out before the reply. */
         box.lines[0] = SAY("none", "성공한 쓰기");
         box.lines[1] = SAY("acknowledged", "없음");
+    } else if (redis_has_dataset_on_disk(view->snapshot, view->redis)) {
+        box.lines[0] = SAY("older data", "기존 데이터");
+        box.short_lines[0] = SAY("0 new", "신규 0건");
+        box.legend = get_persistence_file_name(frame, view, columns);
     } else if (view->has_aof && has_saved_snapshot(frame, view)) {
         /* The snapshot has writes, but a restart would not load it. */
         box.lines[0] = SAY("AOF is empty", "AOF 비어 있음");

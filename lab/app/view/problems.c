@@ -33,8 +33,12 @@ enum process_problem {
     PROBLEM_BOOTING,
     PROBLEM_LOADING,
     PROBLEM_STARTING,
+    PROBLEM_STOPPING,
     PROBLEM_NONE
 };
+
+/* A reader takes the first problem for the cause, so the problems are listed in this order. */
+enum process_importance { IMPORTANCE_CALLED, IMPORTANCE_IRREPLACEABLE, IMPORTANCE_SPARE };
 
 static void add_problem_sentence(struct problem_survey *survey, const char *sentence)
 {
@@ -131,6 +135,15 @@ static const char *name_in_picture(const struct problem_survey *survey,
 {
     const struct part *peer = NULL;
     int peers = count_kind_peers(survey->snapshot, component, &peer);
+    /* A failover makes these two names misleading. */
+    if (explores_picture(survey->frame, "map") && peers == 1 &&
+        word_listed(component->name, "master replica")) {
+        const struct part *replica = strcmp(component->name, "replica") == 0 ? component : peer;
+        if (find_latest_event_ns(survey, replica, TRACE_PROMOTED) >
+            find_latest_event_ns(survey, replica == peer ? component : peer, TRACE_PROMOTED))
+            return replica == peer ? PROBLEM_WORD("the old master", "이전 마스터")
+                                   : PROBLEM_WORD("the promoted replica", "승격된 replica");
+    }
     if (!survey->frame->exploring || explores_picture(survey->frame, "map slots"))
         return component->name;
     if (!peers && (component->kind == KIND_STORE || component->kind == KIND_MYSQL))
@@ -185,6 +198,9 @@ static enum process_problem classify_process(const struct problem_survey *survey
     if (look_number(snapshot, component, "loading"))
         return PROBLEM_LOADING;
     uint64_t started_ns = find_latest_event_ns(survey, component, TRACE_STARTED);
+    if (survey->frame->exploring &&
+        find_latest_event_ns(survey, component, TRACE_TERMINATED) > started_ns)
+        return PROBLEM_STOPPING;
     if (look_number(snapshot, component, "recovering") ||
         (component->stopped_ns && started_ns &&
          snapshot->now_ns - started_ns < look_setting(snapshot, component, "startup")))
@@ -208,7 +224,26 @@ static const char *join_problem_names(const struct problem_survey *survey,
     return names;
 }
 
-static void survey_processes(struct problem_survey *survey)
+static enum process_importance rate_process_importance(const struct problem_survey *survey,
+                                                       const struct part *component)
+{
+    const struct look *snapshot = survey->snapshot;
+    if (!survey->frame->exploring)
+        return IMPORTANCE_CALLED;
+    for (const struct look_call *call = snapshot->calls;
+         call < snapshot->calls + snapshot->call_count; call++)
+        if (call->to == component->id && call->used && !call->copies)
+            return IMPORTANCE_CALLED;
+    for (const struct part *peer = snapshot->parts; peer < snapshot->parts + snapshot->part_count;
+         peer++)
+        if (peer->kind == component->kind && peer->up && !acts_as_replica(snapshot, peer) &&
+            classify_process(survey, peer) == PROBLEM_NONE)
+            return IMPORTANCE_SPARE;
+    return IMPORTANCE_IRREPLACEABLE;
+}
+
+/* Adds the problems that affect a process of this importance, unless they are already listed. */
+static void survey_processes(struct problem_survey *survey, enum process_importance importance)
 {
     /* Each has a singular, a plural, and a Korean form whose particle suits any name. */
     static const char *const predicates[PROBLEM_NONE][3] = {
@@ -223,17 +258,22 @@ static void survey_processes(struct problem_survey *survey)
         [PROBLEM_BOOTING] = {"'s host is booting", " are booting", "의 호스트가 부팅 중입니다"},
         [PROBLEM_LOADING] = {" is loading its data", " are loading their data",
                              "에서 데이터를 로딩 중입니다"},
-        [PROBLEM_STARTING] = {" is starting", " are starting", " 프로세스가 기동 중입니다"}};
+        [PROBLEM_STARTING] = {" is starting", " are starting", " 프로세스가 기동 중입니다"},
+        [PROBLEM_STOPPING] = {" is shutting down", " are shutting down",
+                              " 프로세스가 종료 중입니다"}};
     const struct look *snapshot = survey->snapshot;
-    const struct part *affected[PROBLEM_NONE + 1][PROBLEM_MAX_NAMES] = {0};
-    int counts[PROBLEM_NONE + 1] = {0};
+    const struct part *affected[PROBLEM_NONE][PROBLEM_MAX_NAMES] = {0};
+    int counts[PROBLEM_NONE] = {0};
+    bool is_due[PROBLEM_NONE] = {0};
     for (uint32_t i = 0; i < snapshot->part_count; i++) {
         enum process_problem problem = classify_process(survey, &snapshot->parts[i]);
-        if (snapshot->parts[i].kind != KIND_SENTINEL)
-            affected[problem][counts[problem]++ % PROBLEM_MAX_NAMES] = &snapshot->parts[i];
+        if (snapshot->parts[i].kind == KIND_SENTINEL || problem == PROBLEM_NONE)
+            continue;
+        is_due[problem] |= rate_process_importance(survey, &snapshot->parts[i]) == importance;
+        affected[problem][counts[problem]++ % PROBLEM_MAX_NAMES] = &snapshot->parts[i];
     }
     for (int i = 0; i < PROBLEM_NONE; i++) {
-        if (!counts[i])
+        if (!is_due[i])
             continue;
         const char *remaining = "";
         if (i == PROBLEM_BOOTING && counts[i] == 1) {
@@ -353,6 +393,10 @@ static void survey_partitions(struct problem_survey *survey)
         else if (!sentence)
             sentence = PROBLEM_WORD("The network is partitioned.", "네트워크가 단절됐습니다.");
     }
+    /* No call crosses a partition once each side has its own master. */
+    for (uint32_t i = 0; !sentence && survey->frame->exploring && i < snapshot->part_count; i++)
+        if (snapshot->parts[i].is_partitioned && explores_picture(survey->frame, "map"))
+            sentence = PROBLEM_WORD("The network is partitioned.", "네트워크가 단절됐습니다.");
     if (sentence)
         add_problem_sentence(survey, sentence);
 }
@@ -392,9 +436,13 @@ struct problems problems_list(struct frame_context *frame, unsigned side)
 {
     const struct look *snapshot = frame->looks[side];
     struct problem_survey survey = {frame, side, .snapshot = snapshot};
-    survey_processes(&survey);
+    survey_processes(&survey, IMPORTANCE_CALLED);
+    survey_processes(&survey, IMPORTANCE_IRREPLACEABLE);
     survey_partitions(&survey);
+    int serious_count = survey.problems.count;
+    survey_processes(&survey, IMPORTANCE_SPARE);
     survey_sentinels(&survey);
+    survey.problems.starts_with_spare = !serious_count && survey.problems.count;
     for (uint32_t i = 0; i < snapshot->part_count; i++) {
         const struct part *component = &snapshot->parts[i];
         if (component->hides)

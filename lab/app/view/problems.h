@@ -10,6 +10,7 @@
 struct problems {
     const char *sentences[PROBLEMS_MAX];
     int count;
+    bool starts_with_spare;   /* The first problem is with a process that gets no requests. */
     bool has_stopped_process; /* A process is down, frozen or not ready yet. */
 };
 

@@ -8,6 +8,9 @@
 #include "sim/engine/depend.h"
 #include "sim/net/connector.h"
 #include "sim/net/way.h"
+#include "sim/outbound/lettuce_state.h"
+#include "sim/server/http/calls.h"
+#include "sim/server/server_state.h"
 
 /* Merges the family of `component` into the family of `primary`, which it replicates or can
  * replace. */
@@ -91,6 +94,26 @@ static uint32_t resolve_standby(const struct look *snapshot, const struct world 
     return component && look_number(snapshot, component, "addresses") > 1 ? standby : id;
 }
 
+/* A server that is cut off from the Sentinels' new master keeps the one that it last learned of. */
+static uint32_t resolve_known_master(const struct world *world, uint32_t id, uint32_t to)
+{
+    const struct component *caller = component_at(world, id);
+    if (caller->kind != KIND_SERVER ||
+        !way_is_cut(world, caller->machine, component_at(world, to)->machine))
+        return to;
+    for (uint32_t pool = POOL_CALLS; pool < server_of(world, id)->calls_end; pool++) {
+        const struct call_target *target = server_target(world, id, pool);
+        uint32_t endpoint =
+            lettuce_find(world, id, server_target_index(pool), ENDPOINT_COMMANDS, 0);
+        uint32_t known =
+            endpoint ? lettuce_endpoint_at(world, id, endpoint)->last_peer : target->discovery.told;
+        if (target->settings.lookup == LOOKUP_SENTINELS && known &&
+            call_target_destination(world, target, 0) == to)
+            return known;
+    }
+    return to;
+}
+
 /* A server does not list a bus among its dependencies if a server that it calls publishes there. */
 static void add_subscriptions(struct look *snapshot, const struct world *world, uint32_t id)
 {
@@ -130,6 +153,7 @@ void look_take_calls(struct look *look, struct world *world)
                 add_work_flow_edge(look, world, id,
                                    call_to(&dependencies, dependencies.at[k].part));
         for (uint32_t k = 0, to; kind->leads_to && (to = kind->leads_to(world, id, k)) != 0; k++) {
+            to = resolve_known_master(world, id, to);
             if (component_at(world, to)->kind == KIND_NONE)
                 continue; /* It was removed, and the caller does not know yet. */
             struct look_call call = call_to(&dependencies, resolve_standby(look, world, to));

@@ -41,9 +41,11 @@ bool live_chart_choose(struct panel_chart *chart, const struct explore *explore,
     const struct experiment_plot *plot = &explore->experiment->plots[index];
     if (plot->probe == EXPERIMENT_NONE)
         return false;
-    *chart = panel_make_metric_chart(
-        explore->experiment->probes[plot->probe].metric,
-        explore->player.row_count ? explore->player.rows[0]->units[index] : UNIT_COUNT);
+    /* A row learns the unit from its first value, which the selected row may never get. */
+    enum unit unit = UNIT_COUNT;
+    for (int i = 0; unit == UNIT_COUNT && i < explore->player.row_count; i++)
+        unit = explore->player.rows[i]->units[index];
+    *chart = panel_make_metric_chart(explore->experiment->probes[plot->probe].metric, unit);
     chart->id = index;
     chart->label = chart->short_label = plot->label;
     if (slot == PLOT_LOST)

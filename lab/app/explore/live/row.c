@@ -85,6 +85,11 @@ static void record_live_sample(void *owner)
     }
     row->samples[row->sample_count++] =
         make_live_sample(row, &history->samples[history->count - 1]);
+    /* A silence that ended before it counted as downtime was only a slow response. */
+    struct live_sample *last = &row->samples[row->sample_count - 1];
+    if (row->sample_count > 2 && !last->is_down && !last[-2].is_down &&
+        last->downtime_ns == last[-2].downtime_ns)
+        last[-1].is_down = false;
 }
 
 /* --- The outcome ------------------------------------------------------------------------------ */

@@ -22,6 +22,8 @@ struct tier_member {
     const char *state; /* It is NULL while the component runs. */
     bool called;       /* Requests are sent to it. */
     bool ejected;      /* It runs, but the balancer has no backend that passes its checks. */
+    bool is_cut_off;   /* The network drops the requests of one of its callers. */
+    bool is_blocked;   /* It is an app whose own target is stopped or unreachable. */
     bool succeeds;     /* It runs, and so does a path from it to the last tier. */
     struct rect area;
 };
@@ -164,11 +166,17 @@ static void trace_requests_through_tiers(const struct frame_context *frame, stru
     for (int i = 1; i < tiers->count; i++)
         for (int from = 0; from < tiers->list[i].callers->count; from++)
             for (int to = 0; to < tiers->list[i].count; to++) {
-                const struct tier_member *caller = &tiers->list[i].callers->members[from];
+                struct tier_member *caller =
+                    &tiers->list[tiers->list[i].callers - tiers->list].members[from];
                 struct tier_member *callee = &tiers->list[i].members[to];
                 const struct look_call *call =
                     find_request_call(tiers->snapshot, caller->component, callee->component);
-                callee->called |= caller->called && !caller->state && call && call->used;
+                if (!caller->called || caller->state || !call || !call->used)
+                    continue;
+                callee->called |= !call->cut;
+                callee->is_cut_off |= call->cut;
+                caller->is_blocked |=
+                    caller->component->kind == KIND_SERVER && (call->cut || callee->state);
             }
     /* A path can be complete and still fail, as with a read-only replica or a stale connection. */
     bool is_stalled = look_number(tiers->snapshot, client->component, "failed") > 0 &&
@@ -184,9 +192,9 @@ static void trace_requests_through_tiers(const struct frame_context *frame, stru
             struct tier_member *member = &tier->members[k];
             bool rejects_writes = redis_has_role(tiers->snapshot, member->component, "replica") &&
                                   writes_of_all(tiers->snapshot).acked > 0;
-            member->ejected = has_no_backend && !member->state;
-            member->succeeds =
-                member->called && !member->state && next_succeeds && !is_stalled && !rejects_writes;
+            member->ejected = has_no_backend && !member->state && !member->is_cut_off;
+            member->succeeds = member->called && !member->state && !member->is_blocked &&
+                               next_succeeds && !is_stalled && !rejects_writes;
             any_succeeds = any_succeeds || member->succeeds;
         }
         next_succeeds = any_succeeds;
@@ -261,7 +269,7 @@ static enum ui_wire_state get_inbound_wire_state(const struct tier *tier, int in
     bool path_ends = is_tier_sending_requests(tier->callers) && is_tier_down(tier);
     if (member->state)
         return member->called || path_ends ? WIRE_FAILING : WIRE_UNUSED;
-    if (member->ejected)
+    if (member->ejected || (member->is_cut_off && !member->called))
         return WIRE_FAILING;
     return member->called ? WIRE_FLOWING : WIRE_UNUSED;
 }
@@ -333,6 +341,8 @@ static void draw_tier_boxes(struct frame_context *frame, const struct tiers *tie
             box.tag = "Redis";
             if (tiers->sentinels && i == tier->count - 1)
                 box.legend = format_sentinel_count(frame, tiers);
+            if (member->component->is_partitioned)
+                box.legend = SAY(UI_BAD("× split"), UI_BAD("× 단절"));
         }
         if (area.rows == 1)
             draw_member_label(canvas, member, title, status);
@@ -382,6 +392,9 @@ static void draw_tier_wires(const struct frame_context *frame, const struct tier
         const struct tier_member *caller = &callers->members[i];
         draw_wire_to_junction(canvas, get_wire_row(caller), from, junction,
                               caller->called && !caller->state, frame->animation_tick);
+        /* Beyond the junction, the wire shows the other app's traffic. */
+        if (merges && caller->is_blocked && callers->members[1 - i].succeeds)
+            ui_text(canvas, get_wire_row(caller), junction - 1, 0, STYLE_BAD | STYLE_BOLD, "×");
     }
     int middle = get_wire_row(forks ? &callers->members[0] : &tier->members[0]);
     for (int row = top; row <= bottom; row++) {

@@ -99,10 +99,21 @@ static void a_repair_reports_the_fault_before_it(void **state)
     close_lab(lab);
 }
 
+static void a_fault_without_traffic_is_not_called_harmless(void **state)
+{
+    struct lab *lab =
+        open_experiment_text(PAIR_EXPERIMENT "action q \"Quiet\" set orders rate=0/s\n", 80, 24);
+    (void)state;
+    play_keys(lab, "qn", 7000);
+    assert_claim("no request has been sent", true);
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_pair_of_actions_is_reported_truthfully),
+        cmocka_unit_test(a_fault_without_traffic_is_not_called_harmless),
         cmocka_unit_test(a_repair_reports_the_fault_before_it)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
