@@ -102,9 +102,9 @@ static void a_repair_reports_the_fault_before_it(void **state)
 static void a_fault_without_traffic_is_not_called_harmless(void **state)
 {
     struct lab *lab =
-        open_experiment_text(PAIR_EXPERIMENT "action q \"Quiet\" set orders rate=0/s\n", 80, 24);
+        open_experiment_text(PAIR_EXPERIMENT "action 1 \"Quiet\" set orders rate=0/s\n", 80, 24);
     (void)state;
-    play_keys(lab, "qn", 7000);
+    play_keys(lab, "1n", 7000);
     assert_claim("no request has been sent", true);
     close_lab(lab);
 }
