@@ -120,7 +120,7 @@ static void the_clock_follows_a_drag_before_its_release(void **state)
     vt_wait_for(vt, "newest first");
     char text[1024] = "";
     int row = -1;
-    while (!strstr(text, "━●") && ++row < vt_rows(vt))
+    while (!strstr(text, "─●") && ++row < vt_rows(vt))
         vt_row(vt, row, text, sizeof text);
     vt_move_mouse(vt, row, 40, true);
     vt_move_mouse(vt, row + 3, 0, true);

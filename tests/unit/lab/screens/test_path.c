@@ -22,8 +22,9 @@ static int finish_tour(struct lab *lab)
         /* Only an introduction may be read before its requests have finished. */
         if (explore->is_live && explore->player.is_clip && explore->position.stop > 0)
             assert_false(explore_stop_is_immediate(explore, explore_get_tour_stop(explore)));
+        bool skips = explore_get_next_step(explore).kind == EXPLORE_SKIP_TO_RESULT;
         press(lab, KEY_CODE_ENTER);
-        if (explore->player.is_skipping) /* A tour goes on only once it has shown its result. */
+        if (skips) /* A tour goes on only once it has shown its result. */
             page_wait(lab, FRAME_NS);
     }
     return explore->position.stop;
