@@ -43,6 +43,19 @@ static int64_t measure_spike(struct panel_series *series, const struct panel_cha
     return sample->value;
 }
 
+/* An outage outranks the latencies of its column, so a peak that it hides takes the next free bar.
+ */
+static void restore_latency_peak(struct panel_series *series, struct panel_point peak, int column)
+{
+    if (series->points[column].value != UI_NO_RESPONSE)
+        return;
+    for (int i = ui_max(0, column - 1); i <= column + 1 && i < series->count; i++)
+        if (series->points[i].value != UI_NO_RESPONSE && series->points[i].value != UI_NO_VALUE) {
+            series->points[i] = peak;
+            return;
+        }
+}
+
 /* Iterates backwards, because a loss colors the writes at risk that had piled up before it, and
  * because data that was missing for a while but came back was never lost. */
 void panel_build_series(struct panel_series *to, const struct panel *panel,
@@ -52,6 +65,8 @@ void panel_build_series(struct panel_series *to, const struct panel *panel,
     const struct panel_sample present = run->read(run, chart, run->count - 1);
     struct panel_sample sample = present, next = present;
     int64_t baseline = panel_find_baseline(chart, run);
+    struct panel_point peak = {0};
+    int peak_column = 0;
     bool was_lost = false;
     to->count = present.is_hidden ? 0 : panel_find_column(panel, present.time_ns) + 1;
     to->is_rate = false;
@@ -82,12 +97,19 @@ void panel_build_series(struct panel_series *to, const struct panel *panel,
         if (was_lost)
             point.style = STYLE_BAD;
         for (int column = panel_find_column(panel, earlier.time_ns);
-             column <= last && earlier.time_ns <= panel->window.end_ns; column++)
+             column <= last && earlier.time_ns <= panel->window.end_ns; column++) {
             if (outranks_point(chart, point, to->points[column]))
                 to->points[column] = point;
+            if (point.value > peak.value && point.value != UI_NO_RESPONSE) {
+                peak = point;
+                peak_column = column;
+            }
+        }
         next = sample;
         sample = earlier;
     }
+    if (chart->shape == PANEL_LATENCY && peak.value)
+        restore_latency_peak(to, peak, peak_column);
 }
 
 /* The steps are coarse, because every change of the scale redraws the whole chart. */

@@ -169,12 +169,32 @@ static void nothing_is_cut_or_outside_at_any_size(void **state)
         }
 }
 
+static struct panel_sample read_sample_with_restart(const struct panel_run *run,
+                                                    const struct panel_chart *chart, uint32_t index)
+{
+    struct panel_sample sample = read_sample(run, chart, index);
+    sample.is_down = index >= 80 && index < 96;
+    return sample;
+}
+
+static void an_outage_does_not_hide_the_peak_before_it(void **state)
+{
+    (void)state;
+    panel.runs[0].read = read_sample_with_restart;
+    for (int columns = 78; columns < 90; columns++) {
+        draw(columns, 20);
+        assert_true(count_rows_with("××") > 0);
+        assert_int_equal(count_rows_with("7.2 s"), 1);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup(a_still_screen_says_when_and_how_bad, set_up),
         cmocka_unit_test_setup(all_runs_share_one_scale, set_up),
         cmocka_unit_test_setup(a_peak_is_the_same_at_every_width, set_up),
+        cmocka_unit_test_setup(an_outage_does_not_hide_the_peak_before_it, set_up),
         cmocka_unit_test_setup(a_healthy_flat_chart_has_no_peak, set_up),
         cmocka_unit_test_setup(a_limit_appears_when_it_is_near, set_up),
         cmocka_unit_test(the_window_keeps_the_fault_and_stays_still_until_the_pause),
