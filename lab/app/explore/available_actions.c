@@ -42,8 +42,10 @@ int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROL
 
 uint32_t explore_get_listed_values(const struct explore *explore, int tab)
 {
-    return explore->visited_values[tab] |
-           ~(uint32_t)(explore->hidden.values[tab] | explore->experiment->unlisted.values[tab]);
+    uint32_t omitted = explore->hidden.values[tab] | explore->experiment->unlisted.values[tab];
+    if (explore->position.stop != EXPERIMENT_NONE)
+        omitted |= explore->tour->hidden.values[tab];
+    return explore->visited_values[tab] | ~omitted;
 }
 
 int explore_get_selected_value(const struct explore *explore)

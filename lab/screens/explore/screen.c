@@ -115,7 +115,10 @@ static void hide_later_lessons(struct explore_options *options, const struct mod
         path_find_topic(model, path_make_step(PATH_TOUR, (uint32_t)index), NULL);
     if (!topic || path_count_done(model, topic) == topic->step_count)
         return;
-    explore_hide(options, &options->tour->hidden);
+    /* A row that answers no lesson is left out only at the tour's stops. */
+    struct experiment_mask hidden = options->tour->hidden;
+    memset(hidden.values, 0, sizeof hidden.values);
+    explore_hide(options, &hidden);
     explore_hide(options, &options->tour->deferred);
 }
 
