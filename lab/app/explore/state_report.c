@@ -144,6 +144,8 @@ static bool is_cause_uncertain(const struct explore *explore, const struct explo
     const struct experiment_damage *before = &row->result.damage_before[fault];
     uint64_t time_ns = row->plan.faults[fault].time_ns;
     uint64_t onset = (time_ns + REPORT_ONSET_NS) / LOOK_SAMPLE_NS - 1;
+    if (before->is_down)
+        return true;
     if (row->plan.fault_count == 1 || !explore->player.snapshot ||
         onset >= explore->player.rows[0]->shown_sample_count ||
         !has_damage_grown(before, &row->result.damage))
