@@ -39,7 +39,6 @@ enum {
     VERB_CUTS_POWER = 8, /* The host loses its page cache, too. */
     VERB_WIPES_DISK = 16,
     VERB_PARTITIONS = 32,
-    VERB_LATENT = 64, /* The fault harms nothing until another event runs into it. */
 };
 
 /* One row of the command table, which the parser, help and completion all use. */
