@@ -202,19 +202,19 @@ static int draw_limit_steps(const struct plot_view *view)
 static void label_limit_line(const struct plot_view *view, int start)
 {
     const struct panel_chart *chart = view->chart;
-    bool is_demand = shows_demand(chart);
-    int64_t limit = view->series.points[is_demand ? start : view->series.count - 1].limit;
+    int64_t limit = view->series.points[view->series.count - 1].limit;
     char label[PANEL_LABEL_BYTES] = "";
     struct text text = TEXT(label);
+    /* Above a gap in the bars, a label for the demand would seem to name the lowest value. */
+    if (shows_demand(chart))
+        return;
     if (chart->limit_label)
         text_add(&text, chart->limit_label);
-    else if (is_demand)
-        text_add(&text, tr(view->language, "demand", "수요"));
     else if (chart->shape == PANEL_LATENCY)
         text_add(&text, tr(view->language, "goal", "목표"));
     else
         text_add(&text, tr(view->language, "limit", "한도"));
-    if (!is_demand && !chart->limit_label && limit != view->top) {
+    if (!chart->limit_label && limit != view->top) {
         text_add(&text, " ");
         append_plot_value(&text, view, limit);
     }
@@ -224,9 +224,9 @@ static void label_limit_line(const struct plot_view *view, int start)
         ui_right(view->canvas, find_value_row(view, limit), view->area.column - 1, STYLE_TEXT,
                  amount);
     }
-    if (limit && (is_demand || limit <= view->top))
-        place_plot_label(view, start + ui_width(label) / 2 + 2, limit,
-                         is_demand ? 0 : view->area.columns, STYLE_MUTED, label);
+    if (limit && limit <= view->top)
+        place_plot_label(view, start + ui_width(label) / 2 + 2, limit, view->area.columns,
+                         STYLE_MUTED, label);
 }
 
 /* --- Charts and strips ------------------------------------------------------------------------ */

@@ -81,7 +81,6 @@ static void a_still_screen_says_when_and_how_bad(void **state)
                                         "8 s ╌",
                                         "peak 7.2 s",
                                         "low 50/s",
-                                        "demand",
                                         "─ 10 s ─",
                                         "─ 50 s ─"};
     (void)state;
