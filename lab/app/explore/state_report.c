@@ -177,8 +177,7 @@ static void append_episode_name(struct text *to, const struct explore *explore,
         return;
     }
     if (episode.fault_count > 1) {
-        text_printf(to, tr(language, "After %d overlapping faults, ", "겹친 장애 %d건 이후 "),
-                    episode.fault_count);
+        text_printf(to, tr(language, "After %d faults, ", "장애 %d건 이후 "), episode.fault_count);
         return;
     }
     text_add(to, tr(language, "After \"", "\""));
@@ -213,6 +212,28 @@ static bool has_been_idle_since(const struct explore *explore, uint64_t time_ns)
     return row->latest.response == STATUS_IDLE;
 }
 
+/* A stopped client sends nothing, so that time adds neither failures nor downtime. */
+static bool has_client_stopped_since(const struct explore *explore, uint64_t time_ns)
+{
+    const struct trial_snapshot *snapshot = explore->player.snapshot;
+    const struct part *user = snapshot ? look_user(&snapshot->current) : NULL;
+    return user && !user->stays && user->stopped_ns && user->stopped_ns >= time_ns;
+}
+
+/* The downtime understates a fault during which requests waited clearly longer than that. */
+static bool has_latency_exceeded_downtime(const struct explore *explore,
+                                          const struct explore_row *row, int fault)
+{
+    int64_t downtime_ns =
+        (int64_t)(row->result.damage.downtime_ns - row->result.damage_before[fault].downtime_ns);
+    for (uint64_t time_ns = row->now_ns; time_ns > row->plan.faults[fault].time_ns + LOOK_SAMPLE_NS;
+         time_ns -= LOOK_SAMPLE_NS)
+        if (find_status_at(explore, time_ns)->values[STATUS_LATENCY] >
+            downtime_ns + downtime_ns / 10)
+            return true;
+    return false;
+}
+
 void explore_append_fault_cost(struct text *to, const struct explore *explore,
                                const struct explore_row *row, enum language language)
 {
@@ -226,15 +247,26 @@ void explore_append_fault_cost(struct text *to, const struct explore *explore,
          counts_loss = has_chart && chart.counts_loss;
     bool was_down = now->downtime_ns > before->downtime_ns;
     enum caption_unit unit = choose_work_unit(explore);
+    bool is_undercounted =
+        was_down && has_client_stopped_since(explore, row->plan.faults[episode.first].time_ns);
     char clause[2 * EXPLORE_LABEL_BYTES] = "";
     if (counts_loss && now->lost > before->lost) {
         append_loss_clause(&TEXT(clause), choose_loss_unit(explore), before->lost, now->lost,
                            language);
+        was_down = was_down && !is_undercounted;
+    } else if (is_undercounted) {
+        text_add(to, tr(language, "Totals omit the time the app was down.",
+                        "앱이 멈춘 동안은 집계에서 빠집니다."));
+        return;
     } else if (counts_loss && was_down && !now->is_down) {
         text_add(&TEXT(clause), now->lost ? tr(language, "nothing more was lost", "추가 유실은 없")
                                           : tr(language, "nothing was lost", "유실은 없"));
     } else if (now->failed > before->failed && unit != CAPTION_MESSAGES && !now->is_down) {
         append_failure_clause(&TEXT(clause), unit, before->failed, now->failed, language);
+    } else if (was_down && !now->is_down && unit != CAPTION_MESSAGES &&
+               has_latency_exceeded_downtime(explore, row, episode.first)) {
+        text_add(&TEXT(clause), tr(language, "latency spiked", "응답이 지연됐"));
+        was_down = false;
     } else if (!was_down) {
         if (has_chart && chart.field == STATUS_FIELDS &&
             append_charted_cost(to, explore, row, &explore->experiment->plots[chart.id], language))

@@ -116,6 +116,9 @@ static void add_recovery_to_box(struct frame_context *frame, const struct persis
     figures_add_result(&TEXT(time), &load_time, frame->model->language);
     box->lines[1] = PRINT("%s loaded from disk in %s", "디스크에서 %s건 로드, %s", count, time);
     box->short_lines[1] = PRINT("%s loaded in %s", "%s건 로드, %s", count, time);
+    /* Writes that have not reached the disk were read from the page cache. */
+    if (view->restored > view->writes.safe)
+        box->lines[1] = box->short_lines[1];
 }
 
 /* Memory holds the saved writes too, so it empties in a crash and refills from the file. */

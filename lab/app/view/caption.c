@@ -118,8 +118,8 @@ const char *caption_describe_impact(struct frame_context *frame, const struct lo
         return status->lost_unit == STATUS_DELIVERIES
                    ? TR("Some messages are late or missing.",
                         "일부 메시지가 늦거나 전달되지 않고 있습니다.")
-                   : TR("Requests are arriving faster than they complete.",
-                        "요청이 처리되는 속도보다 빠르게 들어오고 있습니다.");
+                   : TR("Some requests are waiting for a response.",
+                        "일부 요청이 응답을 기다리고 있습니다.");
     /* An experiment has no latency goal, and its round trip alone may take 300 ms. */
     if (frame->exploring)
         return (uint64_t)status->values[STATUS_LATENCY] > SECOND_NS
