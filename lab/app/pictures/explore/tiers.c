@@ -280,6 +280,8 @@ static const char *format_member_title(struct frame_context *frame, const struct
     const char *title = component == tiers->list[0].members[0].component
                             ? shape_get_client_title(frame, component)
                             : component->name;
+    if (ui_width(title) > columns)
+        title = component->name;
     return ui_width(title) <= columns ? title
                                       : frame_context_print(frame, "%.*s..", columns - 2, title);
 }
