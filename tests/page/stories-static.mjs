@@ -16,11 +16,15 @@ const MAX_PAGE_BYTES = 14_000, TABLE_BYTES = 4_000;
 /** A CSS rule looks like a placeholder. */
 const withoutStyle = html => html.replace(/<style>[^<]*/, '');
 
+/** WCAG requires no contrast of decoration, but axe takes a picture's empty slots for text when they share an element. */
+const isDecoration = (rule, node) => rule === 'color-contrast' && /^<span class="xterm-[^>]*>[·▶─-╿\s]+<\/span>$/u.test(node.html);
+
 async function assertAccessible(page) {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(AXE);
   const {violations, passes} = await page.evaluate(() => globalThis.axe.run({preload: false}));
   const serious = violations.filter(({impact}) => impact === 'serious' || impact === 'critical');
-  assert.deepEqual(serious.flatMap(({id, nodes}) => nodes.map(node => `${page.url()} ${id}: ${node.html} ${node.failureSummary}`)), []);
+  assert.deepEqual(serious.flatMap(({id, nodes}) => nodes.filter(node => !isDecoration(id, node))
+    .map(node => `${page.url()} ${id}: ${node.html} ${node.failureSummary}`)), []);
   assert.ok(passes.length > 10);
 }
 
