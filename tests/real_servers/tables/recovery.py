@@ -60,11 +60,18 @@ class OperatedDeployment(Deployment):
             case _:
                 super()._inject(fault)
 
+    def _save(self, store: Component) -> None:
+        # Redis refuses SAVE during a background save, so the rule is suspended first.
+        self._redis_cli(store, "CONFIG", "SET", "save", "")
+        self.workspace.wait(lambda: "rdb_bgsave_in_progress:0" in self._redis_cli(store, "INFO", "persistence"), "the background save")
+        self._redis_cli(store, "SAVE")
+        self._redis_cli(store, "CONFIG", "SET", "save", store.settings["save"])
+
     def run(self) -> Outcome:
         # A `save` rule counts from the last snapshot, and in the lab from the start of the load.
         for store in self.script.of_kind("store"):
             if store.settings.get("save"):
-                self._redis_cli(store, "SAVE")
+                self._save(store)
         self._boots: list[Future[None]] = []
         with ThreadPoolExecutor() as self._pool:
             outcome = super().run()
