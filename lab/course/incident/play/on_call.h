@@ -198,6 +198,8 @@ struct oncall_entry {
     const char *author;
     const char *subject; /* The component that the output is about, or "". */
     bool unreachable;    /* That component could not be reached. */
+    /* Where a drill's line was typed. The prompt is that of a program, or "" in the shell. */
+    const char *host, *prompt;
 };
 /* Returns whether a component other than an alert has this name. The console uses it to make
  * names clickable. */

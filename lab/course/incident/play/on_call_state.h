@@ -54,6 +54,7 @@ struct transcript_entry {
     uint32_t predicted_graph;
     char *text;
     char author[ONCALL_NAME_BYTES];
+    char host[NAME_BYTES], prompt[80];
     bool canceled, unreachable;
     uint32_t subject; /* The component that the output is about, or 0. */
 };

@@ -74,7 +74,8 @@ uint32_t oncall_entry_count(const struct oncall *oncall)
 struct oncall_entry oncall_entry(const struct oncall *oncall, uint32_t i)
 {
     if (i >= oncall->transcript_count)
-        return (struct oncall_entry){.text = "", .author = "", .subject = ""};
+        return (struct oncall_entry){
+            .text = "", .author = "", .subject = "", .host = "", .prompt = ""};
     const struct transcript_entry *entry = &oncall->transcript[i];
     bool held = oncall->prompt_state == ONCALL_PROMPT_PREDICTION && i == oncall->held_entry;
     return (struct oncall_entry){
@@ -83,6 +84,8 @@ struct oncall_entry oncall_entry(const struct oncall *oncall, uint32_t i)
         .is_change = entry->is_change && !held,
         .text = entry->text,
         .author = entry->author,
+        .host = entry->host,
+        .prompt = entry->prompt,
         .subject = entry->subject ? component_at(oncall_world(oncall), entry->subject)->name : "",
         .unreachable = entry->unreachable};
 }

@@ -1,0 +1,94 @@
+/*
+ * A drill is a guided incident: the learner does a routine job with real commands, steps are ticked
+ * from the simulated state, and a final fault tests the work.
+ *
+ * It drives an on-call session, which provides the console. The screen, `--plain`, `outage check`
+ * and the tests all use this object. In its texts, `backticks` mark code.
+ */
+#ifndef LAB_COURSE_INCIDENT_DRILL_DRILL_H
+#define LAB_COURSE_INCIDENT_DRILL_DRILL_H
+
+#include "lab/course/incident/play/on_call.h"
+
+#define DRILLS_MAX       32
+#define DRILL_TEXT_BYTES 1024
+
+/* --- Finding drills --------------------------------------------------------------------------- */
+
+struct drill_listing {
+    char id[48]; /* For example, "aof". */
+    char title[LANGUAGES][160], goal[LANGUAGES][200];
+    uint32_t minutes;
+};
+/* Lists the drills in the order of the course, without building their worlds. */
+uint32_t drill_list(struct drill_listing *listings, uint32_t max_count);
+/* Returns the folder for a name or a path, or NULL. The caller frees it. */
+char *drill_find(const char *name);
+bool drill_is_folder(const char *path);
+
+/* --- Playing ---------------------------------------------------------------------------------- */
+
+struct drill;
+
+/* Opens a drill by name or path, ready for the first line. On failure, returns NULL and writes the
+ * reason to `error_text`. */
+struct drill *drill_open(const char *name, const struct oncall_options *options,
+                         struct text *error_text);
+void drill_close(struct drill *drill);
+const struct drill_listing *drill_about(const struct drill *drill);
+/* The console, for its transcript, host, prompt and language. Lines and time must go
+ * through the functions below. */
+struct oncall *drill_console(const struct drill *drill);
+struct session *drill_session(const struct drill *drill);
+struct world *drill_world(const struct drill *drill);
+
+/* Runs a typed line. Returns false without accepting it while the drill is busy. */
+bool drill_submit_line(struct drill *drill, const char *line);
+/* A command, a wait, a story event or the final fault is running. */
+bool drill_busy(const struct drill *drill);
+void drill_cancel(struct drill *drill); /* Interrupts a command or a wait, like Ctrl-C. */
+/* Reports that this much real time has passed. Returns false if the simulated clock is stopped,
+ * because nothing is in progress. */
+bool drill_advance(struct drill *drill, uint64_t elapsed_ns);
+void drill_advance_until_ready(struct drill *drill); /* Advances until it is no longer busy. */
+/* Lets the work in progress finish and runs the final fault, unless there is a verdict already. */
+void drill_finish(struct drill *drill);
+bool drill_can_undo(const struct drill *drill);
+void drill_complete(struct drill *drill, const char *line, language_candidate *candidate,
+                    void *user);
+
+/* What Enter does on an empty line. */
+enum drill_enter {
+    DRILL_ENTER_NOTHING, /* The drill is busy or has been passed. */
+    DRILL_ENTER_HINT,    /* It adds a hint to the transcript. */
+    DRILL_ENTER_COMMAND, /* It fills in the next command, which may be `undo`. */
+    DRILL_ENTER_WAIT,    /* It fills in `wait`. */
+    DRILL_ENTER_TEST     /* It fills in `test`. */
+};
+enum drill_enter drill_next_enter(const struct drill *drill);
+/* Presses Enter on an empty line. `line` receives the text for the input field, or "". */
+void drill_press_enter(struct drill *drill, struct text *line);
+
+/* --- What the screen shows -------------------------------------------------------------------- */
+
+struct drill_step {
+    const char *title;
+    bool is_done, is_current;
+};
+uint32_t drill_step_count(const struct drill *drill); /* The last step is the final fault. */
+struct drill_step drill_step(const struct drill *drill, uint32_t index);
+
+/* Describes the present state, the running event, a mistake or the verdict. */
+struct drill_caption {
+    const char *name; /* Its name in world.lab. */
+    char headline[DRILL_TEXT_BYTES], detail[DRILL_TEXT_BYTES];
+    bool is_mistake; /* This includes a failed verdict. */
+};
+void drill_caption(const struct drill *drill, struct drill_caption *caption);
+
+enum drill_verdict { DRILL_UNTESTED, DRILL_PASSED, DRILL_FAILED };
+enum drill_verdict drill_verdict(const struct drill *drill);
+/* Appends the runbook as shell text with comments. */
+void drill_runbook_add(const struct drill *drill, struct text *to);
+
+#endif
