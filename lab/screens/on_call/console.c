@@ -75,19 +75,6 @@ void view_pager(const struct model *model, struct canvas *canvas)
 
 /* --- The transcript --------------------------------------------------------------------------- */
 
-/* Messages mark their commands with backticks, because --plain prints them too. */
-static void write_message(struct document *document, enum style style, const char *message)
-{
-    char text[TEXT_BYTES] = "";
-    bool code = false;
-    text_add(&TEXT(text), message);
-    for (char *tick = text; (tick = strchr(tick, '`')) && (code || strchr(tick + 1, '`'));) {
-        code = !code;
-        *tick = code ? '\x03' : '\x04';
-    }
-    document_paragraph(document, 0, style, text);
-}
-
 /* Long output is scrolled to its command, and a log to its end. While the incident is paused,
  * only notes are shown. */
 static void write_transcript(struct document *document)
@@ -115,46 +102,30 @@ static void write_transcript(struct document *document)
             document_paragraph(document, 0, entry.kind == ONCALL_NOTE ? STYLE_TEXT : STYLE_STRONG,
                                text);
         else
-            write_message(document, styles[entry.kind], entry.text);
+            console_write_message(document, styles[entry.kind], entry.text);
     }
 }
 
 /* --- The prompt ------------------------------------------------------------------------------- */
 
-struct completion {
-    char word[NAME_BYTES * 2]; /* The common prefix of all candidates. */
-    unsigned count;
-};
-
-static void merge_completion_candidate(void *user, const char *word, const char *help)
+static void list_completions(const struct model *model, const char *line,
+                             language_candidate *candidate, void *user)
 {
-    struct completion *completion = user;
-    (void)help;
-    size_t common_length = 0;
-    if (!completion->count++)
-        text_printf(&TEXT(completion->word), "%s", word);
-    while (completion->word[common_length] &&
-           completion->word[common_length] == word[common_length])
-        common_length++;
-    completion->word[common_length] = 0;
+    oncall_complete(on_call_of(model)->oncall, line, candidate, user);
 }
 
 static void prompt_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
     struct oncall *oncall = on_call_of(model)->oncall;
     const struct field *field = &model->field;
-    struct completion completion = {0};
     char prompt[NAME_BYTES + 8];
     int end = area.column + area.columns - 1;
     text_printf(&TEXT(prompt), "%s›", oncall_host(oncall));
     int column = input_draw(canvas, area, prompt, field);
-    const char *last = strrchr(field->text, ' ') ? strrchr(field->text, ' ') + 1 : field->text;
-    if (*last && field->cursor == field->used)
-        oncall_complete(oncall, field->text, merge_completion_candidate, &completion);
-    if (completion.count && strncmp(completion.word, last, strlen(last)) == 0)
-        column = ui_text(canvas, area.row, column, end, STYLE_MUTED,
-                         UI_FIT(end - column, completion.word + strlen(last)));
-    for (const struct oncall_command *command = oncall_commands; command->name && !*last; command++)
+    column = console_draw_completion(model, canvas, column, end, list_completions);
+    bool ends_word = field->used && field->text[field->used - 1] == ' ';
+    for (const struct oncall_command *command = oncall_commands; command->name && ends_word;
+         command++)
         if (field->used == strlen(command->name) + 1 &&
             strncmp(field->text, command->name, field->used - 1) == 0)
             column = ui_text(canvas, area.row, column, end, STYLE_MUTED, command->arguments);
@@ -279,12 +250,8 @@ static void console_draw(const struct model *model, struct canvas *canvas, struc
     }
     prompt_draw(model, canvas, (struct rect){prompt, inside.column - 1, 1, inside.columns + 2});
     inside.rows = (*question ? below.row - large : prompt - large) - inside.row;
-    if (document_show(model, canvas, inside, write_transcript).first) {
-        frame.tag = tr(language, UI_YOU("PgUp") " earlier output", UI_YOU("PgUp") " 이전 출력");
-        ui_frame(canvas, area, 0, &frame);
-        canvas_spot(canvas, area.row, area.column + area.columns - ui_width(frame.tag) - 3, 1,
-                    ui_width(frame.tag), spot_key("PgUp"));
-    }
+    if (document_show(model, canvas, inside, write_transcript).first)
+        console_draw_scroll_hint(canvas, area, frame, language);
     links_add(call, canvas, inside);
     if (!*question)
         other_commands_draw(model, canvas, area);

@@ -6,6 +6,7 @@
 #ifndef LAB_SCREENS_ON_CALL_DRAW_H
 #define LAB_SCREENS_ON_CALL_DRAW_H
 
+#include "lab/app/view/console.h"
 #include "lab/app/view/page.h"
 #include "lab/screens/on_call/screen.h"
 
@@ -26,27 +27,10 @@ void view_retro(const struct model *model, struct canvas *canvas);
 
 /* --- document.c: scrolling text --------------------------------------------------------------- */
 
-struct document {
-    const struct model *model;
-    struct oncall *oncall;
-    struct canvas *canvas;
-    struct rect area;
-    int first, lines;
-    int anchor; /* The line that is at the top, as far as possible, until the user scrolls. */
-};
-/* Calls `write` to measure, and again to draw. Returns the document as it was drawn. */
+/* Calls document_draw() with the open incident and its scroll position. */
 struct document document_show(const struct model *model, struct canvas *canvas, struct rect area,
                               void (*write)(struct document *document));
-/* Adds a line, and returns its row, or -1 if it is not visible. */
-int document_row(struct document *document);
-/* Both return the row of their first line, or -1. */
-int document_paragraph(struct document *document, int indent, enum style style, const char *text);
-int document_item(struct document *document, const char *label, int indent, const char *text);
-int document_heading(struct document *document, const char *title);
 void document_section(struct document *document, enum incident_section part);
-/* Draws an input line with its cursor. Returns the column after the text. */
-int input_draw(struct canvas *canvas, struct rect area, const char *prompt,
-               const struct field *field);
 
 /* --- dashboard.c: the monitoring dashboard ---------------------------------------------------- */
 

@@ -1,0 +1,81 @@
+/* Draws a console's messages, its input line and its completion. See console.h. */
+#include "lab/app/view/console.h"
+
+#include <string.h>
+
+void console_style_code(char *text)
+{
+    bool code = false;
+    for (char *tick = text; (tick = strchr(tick, '`')) && (code || strchr(tick + 1, '`'));) {
+        code = !code;
+        *tick = code ? '\x03' : '\x04';
+    }
+}
+
+void console_write_message(struct document *document, enum style style, const char *message)
+{
+    char text[CONSOLE_TEXT_BYTES] = "";
+    text_add(&TEXT(text), message);
+    console_style_code(text);
+    document_paragraph(document, 0, style, text);
+}
+
+int input_draw(struct canvas *canvas, struct rect area, const char *prompt,
+               const struct field *field)
+{
+    char before[FIELD_BYTES] = "";
+    const char *visible = before;
+    int end = area.column + area.columns - 1;
+    ui_fill_panel(canvas, area, STYLE_SURFACE, canvas->large);
+    int column = ui_text(canvas, area.row, area.column + 1, end, STYLE_YOU, prompt) + 1;
+    text_add_bytes(&TEXT(before), field->text, field->cursor);
+    while (*visible && (ui_width(visible) > end - column - 3 || (*visible & 0xc0) == 0x80))
+        visible++;
+    canvas->cursor_row = area.row;
+    canvas->cursor_column = ui_text(canvas, area.row, column, end, STYLE_STRONG, visible);
+    return ui_text_ellipsis(canvas, area.row, canvas->cursor_column, end, STYLE_STRONG,
+                            field->text + field->cursor);
+}
+
+struct console_completion {
+    char word[NAME_BYTES * 2]; /* The common prefix of all candidates. */
+    unsigned count;
+};
+
+static void merge_completion_candidate(void *user, const char *word, const char *help)
+{
+    struct console_completion *completion = user;
+    (void)help;
+    size_t common_length = 0;
+    if (!completion->count++)
+        text_printf(&TEXT(completion->word), "%s", word);
+    while (completion->word[common_length] &&
+           completion->word[common_length] == word[common_length])
+        common_length++;
+    completion->word[common_length] = 0;
+}
+
+int console_draw_completion(const struct model *model, struct canvas *canvas, int column, int end,
+                            console_completer *complete)
+{
+    const struct field *field = &model->field;
+    struct console_completion completion = {0};
+    const char *space = strrchr(field->text, ' '), *last = space ? space + 1 : field->text;
+    if (*last && field->cursor == field->used)
+        complete(model, field->text, merge_completion_candidate, &completion);
+    if (!completion.count || strncmp(completion.word, last, strlen(last)) != 0)
+        return column;
+    return ui_text(canvas, canvas->cursor_row, column, end, STYLE_MUTED,
+                   UI_FIT(end - column, completion.word + strlen(last)));
+}
+
+void console_draw_scroll_hint(struct canvas *canvas, struct rect area, struct ui_frame frame,
+                              enum language language)
+{
+    frame.tag = canvas->phone
+                    ? tr(language, UI_YOU("↑") " earlier output", UI_YOU("↑") " 이전 출력")
+                    : tr(language, UI_YOU("PgUp") " earlier output", UI_YOU("PgUp") " 이전 출력");
+    ui_frame(canvas, area, 0, &frame);
+    canvas_spot(canvas, area.row, area.column + area.columns - ui_width(frame.tag) - 3,
+                1 + 2 * canvas->phone, ui_width(frame.tag), spot_key("PgUp"));
+}
