@@ -94,7 +94,7 @@ bool command_check(const struct command *command, unsigned from, bool scheduled,
 void session_say(struct session *session, int32_t variant, const char *words)
 {
     const struct session_output *output = &session->options.output;
-    if (session->piped && session->shell.filter_count) {
+    if (session->piped && (session->shell.filter_count || session->shell.discards_output)) {
         struct text text = {session->answer, sizeof session->answer, strlen(words), false};
         text.used = text.used < text.bytes ? text.used : text.bytes - 1;
         memmove(text.at, words, text.used);
@@ -230,12 +230,18 @@ static bool verb_execute(struct session *session, struct call *call)
         if (!(call->mask & 1u << i))
             continue;
         text_clear(&answer);
+        call->error->exit_status = 0;
+        call->error->is_stderr = false;
         bool logged = variant->history && call->source != SOURCE_DUE;
         bool done = logged ? history_command(variant->history, variant->world, call->command,
                                              &answer, call->error)
                            : world_command(variant->world, call->command, &answer, call->error);
         if (!done)
             return false;
+        if (call->source == SOURCE_TYPED) {
+            session->shell.exit_status = call->error->exit_status;
+            session->shell.is_stderr = call->error->is_stderr;
+        }
         warnings_note(session, i, call->command);
         if (answer.used)
             session_say(session, (int32_t)i, session->answer);

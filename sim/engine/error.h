@@ -40,7 +40,19 @@ struct error {
     uint16_t byte;          /* and from which byte of that word on (the value of key=value, say) */
     uint32_t line, column;  /* from 1, filled in by whoever knows the text; 0 unknown */
     char arguments[4][128]; /* The longest usage must fit. */
+    /* A command that succeeds may set these for the program that it imitates. A caller that
+     * reads them clears them first. */
+    uint8_t exit_status;
+    bool is_stderr; /* The output is an error message, which bypasses a pipeline. */
 };
+
+/* Records that a program printed an error and exited. Returns true, because the command ran. */
+static inline bool error_exit(struct error *error, uint8_t status)
+{
+    error->exit_status = status;
+    error->is_stderr = true;
+    return true;
+}
 
 /* Fills an error in from one to four arguments, which may be NULL.  Returns false, so that
  * `return error_set(...)` reads well. */

@@ -72,7 +72,7 @@ bool shell_ping(const struct shell_run *run)
     const char *name = options.operands[0];
     if (!probe_resolve(run->world, run->machine, name, &host)) {
         SAY(run->text, "ping: {}: Name or service not known\n", W(name));
-        return true;
+        return error_exit(run->error, 2);
     }
     bool numeric = options.values['n'] || name[strspn(name, "0123456789.")] == 0;
     struct text *lines = options.values['q'] ? &TEXT(discarded) : run->text;
@@ -93,6 +93,7 @@ bool shell_ping(const struct shell_run *run)
     }
     text_add(run->text, options.values['c'] ? "" : "^C");
     append_ping_statistics(run->text, name, &stats, interval_ns);
+    run->error->exit_status = stats.received == 0;
     return true;
 }
 
@@ -110,7 +111,7 @@ static const char *service_name(uint64_t port)
     return "*";
 }
 
-/* The output is always verbose (-v), because the simulator cannot show an exit status. */
+/* The output is always verbose (-v), so that the result is visible without `echo $?`. */
 bool shell_nc(const struct shell_run *run)
 {
     struct shell_options options;
@@ -127,7 +128,7 @@ bool shell_nc(const struct shell_run *run)
     if (!probe_resolve(run->world, run->machine, name, &host)) {
         SAY(run->text, "nc: getaddrinfo for host \"{}\" port {}: Name or service not known\n",
             W(name), N(port));
-        return true;
+        return error_exit(run->error, 1);
     }
     enum probe_result result = probe_connect(&probe, run->machine, &host, port, max_wait_ns, &id);
     SAY(&TEXT(host_label), name[strspn(name, "0123456789.")] ? "{} ({a})" : "{}", W(name),
@@ -141,6 +142,7 @@ bool shell_nc(const struct shell_run *run)
     else
         SAY(run->text, "nc: connect to {} port {} (tcp) failed: {}\n", W(host_label), N(port),
             W(probe_strerror(result)));
+    run->error->exit_status = result != PROBE_OPEN;
     return true;
 }
 
@@ -201,12 +203,12 @@ bool shell_ssh(const struct shell_run *run)
     name = strchr(name, '@') ? strchr(name, '@') + 1 : name;
     if (!probe_resolve(run->world, run->machine, name, &host)) {
         SAY(run->text, "ssh: Could not resolve hostname {}: Name or service not known\n", W(name));
-        return true;
+        return error_exit(run->error, 255);
     }
     enum probe_result result = probe_connect(&probe, run->machine, &host, 22, TIME_NEVER, &id);
     if (result != PROBE_OPEN) {
         SAY(run->text, "ssh: connect to host {} port 22: {}\n", W(name), W(probe_strerror(result)));
-        return true;
+        return error_exit(run->error, 255);
     }
     if (at + 1 == run->words->count)
         command_of(&command, "uptime", NULL);

@@ -83,6 +83,7 @@ bool shell_pgrep(const struct shell_run *run)
     }
     if (options.values['c'])
         SAY(run->text, "{}\n", N(count));
+    run->error->exit_status = count == 0;
     return true;
 }
 

@@ -84,7 +84,7 @@ bool shell_redis_cli(const struct shell_run *run)
     if (result != PROBE_OPEN) {
         SAY(run->text, "Could not connect to Redis at {}:{}: {}\n", W(name), N(port),
             W(known ? probe_strerror(result) : "Name or service not known"));
-        return true;
+        return error_exit(run->error, 1);
     }
     const struct component *target = component_at(run->world, id);
     if ((!mode && at >= run->words->count) ||

@@ -114,7 +114,8 @@ void trim_input_line(char *line)
 
 bool stdin_prompt(const char *prompt, char *line, size_t size)
 {
-    printf("%s> ", prompt);
+    /* A program's own prompt already ends with a blank. */
+    printf("%s%s", prompt, *prompt && prompt[strlen(prompt) - 1] == ' ' ? "" : "> ");
     if (stdin_read_line(&(struct stdin_reader){.line = line, .size = size}) != STDIN_LINE) {
         printf("\n");
         return false;

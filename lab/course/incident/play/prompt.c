@@ -10,6 +10,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/base/files/grow.h"
+#include "lab/course/incident/play/program_prompt.h"
 #include "lab/session/language/help.h"
 #include "lab/session/language/pasted.h"
 #include "lab/session/shell.h"
@@ -379,6 +380,7 @@ static void submit_to_shell(struct oncall *oncall, const char *line)
     shell->allows_lists = shell->allows_sleep = true;
     shell->next_history_line = next_history_line;
     shell->owner = oncall;
+    shell->line_ns = SECOND_NS;
     shell_translate(shell, oncall_world(oncall), line, oncall->options.language);
     shell->next_history_line = NULL; /* The simulation session may outlive the on-call session. */
     trim_chain_from_transcript(oncall, shell->rest);
@@ -451,6 +453,11 @@ static bool append_to_pending_chain(struct oncall *oncall, const char *line)
 const char *oncall_host(const struct oncall *oncall)
 {
     return session_host(oncall->session);
+}
+
+const char *oncall_program_prompt(const struct oncall *oncall)
+{
+    return shell_prompt(session_shell(oncall->session));
 }
 
 bool oncall_busy(const struct oncall *oncall)

@@ -59,7 +59,7 @@ bool job_expand(struct job *job)
                 "명령 치환은 호스트에서 $(pgrep NAME)과 $(pidof NAME)만 지원합니다", NULL, NULL);
             return false;
         } else if (!quoted && strcmp(word, "$?") == 0) {
-            word_append(&words, job->previous_failed ? "1" : "0", false);
+            word_append(&words, GROUPED(job->previous_status), false);
         } else if (quoted || !glob_append(&words, job, word)) {
             word_append(&words, word, quoted);
         }
@@ -146,8 +146,8 @@ void run_sleep(struct job *job)
                    "`sleep`은 1분까지만 지원합니다. 대신 `wait {0}` 명령을 사용하세요", word, NULL);
     } else {
         job_print(job, "", NULL, NULL);
-        job->shell->delay_ns = duration_ns > SECOND_NS ? duration_ns - SECOND_NS
-                                                       : 0; /* Each line already takes 1 s. */
+        if (duration_ns > job->shell->line_ns)
+            job->shell->delay_ns = duration_ns - job->shell->line_ns;
     }
 }
 
@@ -156,7 +156,7 @@ void run_history(struct job *job)
 {
     char lines[32768], number[16];
     struct text text = TEXT_CLEARED(lines);
-    const struct shell *shell = job->shell;
+    struct shell *shell = job->shell;
     uint32_t count = 0, max_lines = UINT32_MAX, cursor = 0;
     word_parse_number(job_word(job, 1), &max_lines);
     while (shell->next_history_line(shell->owner, &cursor))

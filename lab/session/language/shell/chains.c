@@ -42,35 +42,23 @@ bool chain_save_rest(struct job *job, const char *rest, bool remote)
 bool shell_next(struct shell *shell, struct text *line)
 {
     const char *at = shell->rest;
+    text_clear(line);
+    if (step_is_pending(shell))
+        return !shell_is_asking(shell);
+    shell_cancel_step(shell);
     while (*at && *at == (shell->failed ? '&' : '|'))
         at = pipeline_end(at + 2);
     at += list_operator_bytes(at);
-    text_clear(line);
     text_add(line, at + strspn(at, " "));
     shell->rest[0] = 0;
-    return line->used != 0 && !line->cut;
+    return line->used != 0 && line->at[0] != '#' && !line->cut;
 }
 
 bool shell_has_failed(const struct shell *shell, const struct text *output)
 {
-    /* The simulated tools have no exit status, so failure is detected from their output. */
-    static const char *const failure_messages[] = {": No such file or directory",
-                                                   ": Name or service not known",
-                                                   "curl: (",
-                                                   "nc: connect to",
-                                                   " 100% packet loss",
-                                                   "Could not connect to",
-                                                   " could not be found.",
-                                                   "Active: inactive",
-                                                   "Active: failed",
-                                                   "Active: activating"};
-    if (shell->filter_count)
-        return shell->filters[shell->filter_count - 1].program == FILTER_GREP &&
-               (!output->used || strcmp(output->at, "0\n") == 0);
-    for (size_t i = 0; i < sizeof failure_messages / sizeof *failure_messages; i++)
-        if (strstr(output->at, failure_messages[i]))
-            return true;
-    if (strstr(shell->line, " is-active "))
-        return strcmp(output->at, "active\n") != 0;
-    return !output->used && (strstr(shell->line, " grep ") || strstr(shell->line, " pgrep "));
+    (void)output;
+    if (shell->filter_count && shell->filters[shell->filter_count - 1].program == FILTER_GREP)
+        return !shell->has_match;
+    /* A filter with a file argument is itself the program that failed to read the file. */
+    return shell->exit_status != 0 && shell->filter_count <= (shell->file_filter[0] ? 1u : 0u);
 }

@@ -142,6 +142,11 @@ static uint32_t client_connect(struct job *job, const struct client *client, con
     return 0;
 }
 
+uint32_t redis_cli_connect(struct job *job, const char *host, uint32_t port)
+{
+    return client_connect(job, &redis, host, port);
+}
+
 static void reject_interactive(struct job *job, const char *example)
 {
     job_reject(job,
@@ -336,8 +341,8 @@ void run_socat(struct job *job)
     struct command sent;
     char line[COMMAND_BYTES];
     struct text text = TEXT_CLEARED(line);
-    for (unsigned i = 1; i < job->words.count; i++)
-        text_printf(&text, "%s ", job_word(job, i));
+    if (job->input)
+        text_add_bytes(&text, job->input, strcspn(job->input, "\n"));
     if (!next_component_of_kinds(job, 0, "balancer", job->machine) || !shell_split(&sent, line)) {
         job_print(job, "socat: E connect(): No such file or directory", NULL, NULL);
         return;

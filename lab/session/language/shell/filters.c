@@ -78,7 +78,9 @@ static bool parse_grep(const struct job *job, struct shell_filter *grep)
             ok = !pattern;
             pattern = value ? value : word;
         } else if (strncmp(word, "--color", 7) != 0) {
-            ok = !word[1 + strspn(word + 1, "ivcEFw")];
+            ok = !word[1 + strspn(word + 1, "ivcEFwnq")];
+            grep->numbers_lines = grep->numbers_lines || strchr(word, 'n');
+            grep->quiet = grep->quiet || strchr(word, 'q');
             grep->ignore_case = grep->ignore_case || strchr(word, 'i');
             grep->invert = grep->invert || strchr(word, 'v');
             grep->count_only = grep->count_only || strchr(word, 'c');
@@ -141,7 +143,7 @@ bool filter_parse(struct job *job)
         "`{0}` 명령은 이 형식으로 쓸 수 없습니다. 파이프 뒤에는 다음 필터를 최대 8개까지 쓸 수 "
         "있습니다: {1}",
         program,
-        "grep [-ivcwEF] [-A|-B|-C N] PATTERN, head [-N], tail [-N], wc -l, "
+        "grep [-ivcnqwEF] [-A|-B|-C N] PATTERN, head [-N], tail [-N], wc -l, "
         "sort [-nru] [-k N], uniq [-c], cut -d C -f N, awk [-F C] '{print $N}', "
         "sed [-nE] 'A,Bp|d|q|s/OLD/NEW/g'");
     return false;
@@ -172,6 +174,7 @@ void run_filter(struct job *job)
     }
     snprintf(shell->file_filter, sizeof shell->file_filter, "%.7s", command_word(&words, 0));
     command_of(&job->words, "cat", command_word(&words, words.count - 1u), (const char *)NULL);
+    job_add_default_path(job);
     run_tool(job);
 }
 
@@ -198,15 +201,16 @@ static size_t grep_mark(const struct shell_filter *grep, struct line *lines, siz
     return match_count;
 }
 
-static void apply_line_filter(const struct shell_filter *filter, struct line *lines, size_t count,
+/* Returns whether any line matched. */
+static bool apply_line_filter(const struct shell_filter *filter, struct line *lines, size_t count,
                               struct text *text)
 {
     size_t match_count = filter->program == FILTER_GREP ? grep_mark(filter, lines, count) : count;
     if (filter->count_only || filter->program == FILTER_COUNT) {
         text_printf(text, "%zu\n", match_count);
-        return;
+        return match_count != 0;
     }
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count && !filter->quiet; i++) {
         bool is_selected = filter->program == FILTER_GREP   ? lines[i].is_selected
                            : filter->program == FILTER_HEAD ? i < filter->lines
                            : filter->from_start             ? i + 1 >= filter->lines
@@ -215,11 +219,14 @@ static void apply_line_filter(const struct shell_filter *filter, struct line *li
             continue;
         if ((filter->before || filter->after) && text->used && !lines[i - 1].is_selected)
             text_add(text, "--\n");
+        if (filter->numbers_lines)
+            text_printf(text, "%zu%c", i + 1, lines[i].matches ? ':' : '-');
         text_printf(text, "%s\n", lines[i].text);
     }
+    return match_count != 0;
 }
 
-static void filter_apply(const struct shell_filter *filter, struct text *text)
+static void filter_apply(struct shell *shell, const struct shell_filter *filter, struct text *text)
 {
     size_t count = 0, max_count = 1;
     for (size_t i = 0; i < text->used; i++)
@@ -240,7 +247,7 @@ static void filter_apply(const struct shell_filter *filter, struct text *text)
     else if (filter->program >= FILTER_SORT)
         field_filter_apply(filter, lines, count, text);
     else
-        apply_line_filter(filter, lines, count, text);
+        shell->has_match = apply_line_filter(filter, lines, count, text);
     free(lines);
     free(copy);
 }
@@ -259,18 +266,19 @@ static void rename_cat_in_error(const struct shell *shell, struct text *text)
     text_add(text, message + 3);
 }
 
-void shell_filter(const struct shell *shell, struct text *text)
+void shell_filter(struct shell *shell, struct text *text)
 {
-    const char *missing = strstr(text->at, ": No such file or directory");
-    if (missing && strcspn(text->at, "\n") + 1 >= text->used) {
+    if (shell->is_stderr) {
         rename_cat_in_error(shell, text);
         return; /* This message goes to stderr and bypasses the pipeline. */
     }
     for (uint32_t i = 0; i < shell->filter_count; i++) {
-        filter_apply(&shell->filters[i], text);
+        filter_apply(shell, &shell->filters[i], text);
         if (i > 0 || strcmp(shell->file_filter, "wc") != 0 || !text->used)
             continue;
         text->used--; /* wc prints the file name, which is cat's last argument. */
         text_printf(text, "%s\n", strrchr(shell->line, ' '));
     }
+    if (shell->discards_output)
+        text_clear(text);
 }

@@ -12,8 +12,22 @@ struct job {
     enum language language;
     uint32_t machine; /* 0 means the user's workstation. */
     struct command words;
-    bool previous_failed; /* $? */
+    uint8_t previous_status; /* $? */
+    const char *input;       /* The text piped to the program, or NULL. */
+    char user[NAME_BYTES];   /* From `sudo -u`, or "" for root. */
+    uint32_t subject;        /* The component that job_wait waited for. */
 };
+
+struct program {
+    const char *name; /* A name such as "sed -i" matches only with that option. */
+    job_step *run;
+    const char *en, *ko; /* Help text, or NULL to omit the program from completion. */
+};
+#define PROGRAM(name, function, en, ko) void function(struct job *job);
+#include "lab/session/language/shell/cluster_programs.def"
+#include "lab/session/language/shell/edit_programs.def"
+#include "lab/session/language/shell/file_programs.def"
+#undef PROGRAM
 
 static inline const char *job_word(const struct job *job, unsigned i)
 {
@@ -46,6 +60,28 @@ void job_run_command(struct job *job, const char *verb, uint32_t id, unsigned fr
 /* Finds a component or machine by name or address, where localhost is the job's machine. Returns
  * 0 if there is none. */
 uint32_t job_find(const struct job *job, const char *name);
+
+/* --- steps.c ---------------------------------------------------------------------------------- */
+
+/* Runs `next` with the job's current words and machine once its result has succeeded. Call this
+ * before the function that sets the result. */
+void job_then(struct job *job, job_step *next);
+/* Also blocks until `is_done` holds for `id` or the timeout passes. Both functions may be NULL. */
+void job_wait(struct job *job, shell_condition *is_done, uint32_t id, uint64_t timeout_ns,
+              job_step *next);
+/* Also asks a question, which must be a static string. `next` finds the answer in job->input. */
+void job_ask(struct job *job, const char *question, job_step *next);
+bool step_is_pending(const struct shell *shell);
+void step_resume(struct job *job, const char *answer);
+
+/* --- pipeline.c ------------------------------------------------------------------------------- */
+
+/* Parses a line into the job. Returns false if the job has ended with an error. With `remote`,
+ * the line's other commands will run on the job's machine. */
+bool pipeline_parse(struct job *job, const char *line, bool remote);
+/* Does the same for the text after the job's words. */
+bool pipeline_parse_rest(struct job *job, const char *rest, bool remote);
+void run_echo(struct job *job);
 
 /* --- filters.c -------------------------------------------------------------------------------- */
 
@@ -103,10 +139,13 @@ bool chain_save_rest(struct job *job, const char *rest, bool remote);
 
 /* Returns whether the component is reachable from the job's machine or the user's workstation. */
 struct reachability job_reachability(const struct job *job, uint32_t id);
+/* Returns the Redis or Sentinel at the address, or prints redis-cli's error and returns 0. A NULL
+ * host and a port of 0 are the defaults. */
+uint32_t redis_cli_connect(struct job *job, const char *host, uint32_t port);
 void run_redis_cli(struct job *job);
 void run_sql(struct job *job);
 void run_admin(struct job *job); /* rabbitmqctl, kafka-topics, jstack */
-void run_socat(struct job *job); /* The job's words are the text that echo sends to HAProxy. */
+void run_socat(struct job *job); /* Sends the job's input to HAProxy. */
 
 /* --- services.c: programs that start and stop processes and read their logs ------------------- */
 

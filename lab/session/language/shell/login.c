@@ -1,6 +1,7 @@
 /* Logs in to a host after `ssh HOST` and prints its greeting. */
 #include "lab/session/language/shell/internal.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* Inserts Debian's login banner before the output of `show`, with a note that the rest comes
@@ -23,6 +24,16 @@ static void prepend_banner(struct text *text, const char *host, enum language la
         return;
     memmove(text->at + banner_text.used, text->at, output_bytes);
     memcpy(text->at, banner, banner_text.used);
+}
+
+void shell_login(struct shell *shell, const char *host)
+{
+    char name[NAME_BYTES] = ""; /* `host` may point into the shell. */
+    snprintf(name, sizeof name, "%s", host);
+    memcpy(shell->home, name, sizeof name);
+    memcpy(shell->host, name, sizeof name);
+    shell->directory[0] = 0;
+    shell_interrupt(shell);
 }
 
 void shell_complete_login(struct shell *shell, struct text *text, enum language language)

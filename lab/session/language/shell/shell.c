@@ -87,8 +87,6 @@ static bool ssh_connect(struct job *job, uint32_t machine)
     return false;
 }
 
-static bool parse_pipeline(struct job *job, const char *rest, bool remote);
-
 /* Runs the job's words as a command on its machine. A single quoted word is parsed as a whole
  * line. */
 static void remote_run(struct job *job, unsigned hops)
@@ -101,7 +99,7 @@ static void remote_run(struct job *job, unsigned hops)
         memcpy(outer, shell->filters, sizeof outer);
         snprintf(line, sizeof line, "%s", job_word(job, 0));
         shell->filter_count = 0;
-        if (!parse_pipeline(job, shell_split(&job->words, line), job->machine != 0))
+        if (!pipeline_parse(job, line, job->machine != 0))
             return;
         for (uint32_t i = 0; i < count && shell->filter_count < FILTERS_MAX; i++)
             shell->filters[shell->filter_count++] = outer[i];
@@ -127,6 +125,10 @@ static void run_ssh(struct job *job, unsigned hops)
     } else if (at + 1 < job->words.count) {
         job_skip(job, at + 1);
         remote_run(job, hops);
+    } else if (job->shell->home[0]) {
+        snprintf(job->shell->host, NAME_BYTES, "%s", job_name(job, job->machine));
+        job->shell->directory[0] = 0;
+        job_print(job, "", NULL, NULL);
     } else {
         snprintf(job->shell->login, NAME_BYTES, "%s", job_name(job, job->machine));
         job_run_command(job, "show", job->machine, COMMAND_WORDS);
@@ -135,11 +137,12 @@ static void run_ssh(struct job *job, unsigned hops)
 
 /* --- Programs --------------------------------------------------------------------------------- */
 
-static const struct program {
-    const char *name;
-    void (*run)(struct job *job);
-    const char *en, *ko; /* Help text, or NULL to omit the program from completion. */
-} programs[] = {
+static const struct program programs[] = {
+#define PROGRAM(name, function, en, ko) {name, function, en, ko},
+#include "lab/session/language/shell/cluster_programs.def"
+#include "lab/session/language/shell/edit_programs.def"
+#include "lab/session/language/shell/file_programs.def"
+#undef PROGRAM
     {"ssh", NULL, "logs in to a host, or runs a command on it",
      "호스트에 접속하거나 원격으로 명령을 실행합니다"},
     {"sudo", NULL, NULL, NULL},
@@ -179,6 +182,22 @@ static const struct program *program_find(const char *name)
     return NULL;
 }
 
+/* Prefers a row such as "sed -i" whose option is among the job's arguments. */
+static const struct program *program_for_job(const struct job *job)
+{
+    const char *name = job_word(job, 0);
+    size_t bytes = strlen(name);
+    for (size_t i = 0; i < sizeof programs / sizeof *programs; i++) {
+        if (strncmp(programs[i].name, name, bytes) != 0 || programs[i].name[bytes] != ' ')
+            continue;
+        const char *option = programs[i].name + bytes + 1;
+        for (unsigned k = 1; k < job->words.count; k++)
+            if (strncmp(job_word(job, k), option, strlen(option)) == 0)
+                return &programs[i];
+    }
+    return program_find(name);
+}
+
 bool shell_has_program(const char *name)
 {
     return program_find(name) || is_tool(name);
@@ -210,13 +229,25 @@ static void run_watch(struct job *job, unsigned hops)
                          NULL);
 }
 
+/* The user is already root, so only `sudo -u` has an effect. */
+static void run_sudo(struct job *job, unsigned hops)
+{
+    unsigned at = 1;
+    for (; job_word(job, at)[0] == '-'; at++) {
+        const char *user = job_option(job, &at, "-u", "--user");
+        if (user)
+            snprintf(job->user, sizeof job->user, "%s", strcmp(user, "root") != 0 ? user : "");
+    }
+    job_skip(job, strcmp(job_word(job, 0), "sudo") == 0 ? at : COMMAND_WORDS);
+    job_run(job, hops + 1);
+}
+
 static void job_run(struct job *job, unsigned hops)
 {
     if (!word_listed(job_word(job, 0), "ssh sudo watch") && !job_expand(job))
         return;
     const char *name = job_word(job, 0);
-    const struct program *program = program_find(name);
-    unsigned at = 1;
+    const struct program *program = program_for_job(job);
     if (hops > HOPS_MAX) {
         job_reject(job, "Too many nested ssh and sudo commands",
                    "ssh와 sudo가 너무 많이 중첩되었습니다", NULL, NULL);
@@ -226,13 +257,15 @@ static void job_run(struct job *job, unsigned hops)
         run_ssh(job, hops);
     } else if (strcmp(name, "watch") == 0) {
         run_watch(job, hops);
-    } else if (word_listed(name, "sudo su")) { /* The user is already root. */
-        while (job_word(job, at)[0] == '-')
-            at += strcmp(job_word(job, at), "-u") == 0 ? 2 : 1;
-        job_skip(job, name[2] ? at : COMMAND_WORDS);
-        job_run(job, hops + 1);
+    } else if (word_listed(name, "sudo su")) {
+        run_sudo(job, hops);
     } else if (strcmp(name, "history") == 0 && job->shell->next_history_line) {
         run_history(job);
+    } else if (word_listed(name, "sh bash") && strcmp(job_word(job, 1), "-c") == 0) {
+        job_skip(job, 2);
+        remote_run(job, hops);
+    } else if (word_listed(name, "echo printf")) {
+        run_echo(job);
     } else if (program) {
         program->run(job);
     } else if (job->machine && filter_has_file(job)) {
@@ -240,7 +273,7 @@ static void job_run(struct job *job, unsigned hops)
     } else if (is_tool(name)) {
         job_add_default_path(job);
         run_tool(job);
-    } else if ((job->machine || strcmp(name, "echo") == 0) && basic_is_known(name)) {
+    } else if (job->machine && basic_is_known(name)) {
         run_basic(job);
     } else {
         print_command_not_found(job);
@@ -248,42 +281,6 @@ static void job_run(struct job *job, unsigned hops)
 }
 
 /* --- Parsing a line --------------------------------------------------------------------------- */
-
-static bool parse_pipeline(struct job *job, const char *rest, bool remote)
-{
-    struct job next_command = *job;
-    while (rest && rest[0] == '|' && rest[1] != '|') {
-        if ((rest = shell_split(&next_command.words, rest + 1)) == NULL)
-            break;
-        unsigned program = strcmp(job_word(&next_command, 0), "sudo") == 0;
-        if (strcmp(job_word(job, 0), "echo") == 0 &&
-            word_listed(job_word(&next_command, program), "socat nc")) {
-            struct command *words = &job->words; /* socat sends echo's output. */
-            if (words->used + sizeof "socat" > COMMAND_BYTES)
-                break;
-            words->words[0].start = words->used;
-            memcpy(words->bytes + words->used, "socat", sizeof "socat");
-            words->used += sizeof "socat";
-        } else if (!filter_parse(&next_command)) {
-            return false;
-        }
-    }
-    if (rest && rest[strspn(rest, "; ")] && chain_save_rest(job, rest, remote))
-        return true;
-    if (!rest)
-        job_reject(job, "The line has an unterminated quote or is too long",
-                   "따옴표가 닫히지 않았거나 명령이 너무 깁니다", NULL, NULL);
-    else if (rest[strspn(rest, "; ")])
-        job_reject(job, "Enter one command per line, without ; && or ||",
-                   "한 줄에 명령을 하나만 입력하세요. ; && || 기호는 쓸 수 없습니다", NULL, NULL);
-    return rest && !rest[strspn(rest, "; ")];
-}
-
-/* Parses the line and its pipeline. Returns false if the job has ended with an error. */
-static bool parse_job(struct job *job, const char *line)
-{
-    return parse_pipeline(job, shell_split(&job->words, line), false);
-}
 
 /* Returns true if the operator separates two commands. A `;` may also belong to SQL or to a
  * command scheduled with `at` or `every`. */
@@ -315,7 +312,7 @@ static void split_lab_command(struct job *job, const char *line)
                         strcmp(command_word(&next_command, 0), "jq") == 0
                   : joins_commands(job, rest, command_word(&next_command, 0))) {
             snprintf(job->shell->line, COMMAND_BYTES, "%.*s", (int)(rest - line), line);
-            parse_pipeline(job, rest, false);
+            pipeline_parse_rest(job, rest, false);
             return;
         }
         rest = next;
@@ -326,6 +323,8 @@ static void split_lab_command(struct job *job, const char *line)
 static bool is_shell_command(const struct job *job, const char *line)
 {
     const char *name = job_word(job, 0), *next = job_word(job, 1);
+    if (job->shell->rejects_lab_commands)
+        return true;
     if (strcmp(name, "kill") == 0)
         return next[0] == '-' || next[0] == '$' || (next[0] >= '0' && next[0] <= '9');
     if (strcmp(name, "watch") == 0) /* The lab's `run_watch` takes metrics. */
@@ -334,8 +333,9 @@ static bool is_shell_command(const struct job *job, const char *line)
     if (!*name || lab_command_find(name) || verb_find(name) || name[strlen(name) - 1] == ':')
         return false;
     return job->machine || (job->shell->next_history_line && strcmp(name, "history") == 0) ||
-           program_find(name) || is_tool(name) ||
-           (strcmp(name, "echo") == 0 && (job->shell->allows_lists || strstr(line, "socat")));
+           program_for_job(job) || is_tool(name) ||
+           (word_listed(name, "echo printf yes") &&
+            (job->shell->allows_lists || strstr(line, "socat")));
 }
 
 /* Returns true if `tell MACHINE WORDS` should act like ssh, which it does except for the
@@ -349,6 +349,8 @@ static bool is_remote(const struct job *job, uint32_t machine)
 
 bool shell_is_logout(const struct shell *shell, const char *line)
 {
+    if (shell_prompt(shell)[0])
+        return text_same_key(line, "exit") || text_same_key(line, "quit");
     return shell->host[0] && word_listed(line, "exit logout");
 }
 
@@ -360,48 +362,82 @@ static bool is_valid_utf8_line(const char *line)
     return !*line;
 }
 
+static void log_out(struct job *job)
+{
+    struct shell *shell = job->shell;
+    if (strcmp(shell->host, shell->home) == 0) {
+        job_reject(job, "This is your login shell on {0}. Use `ssh HOST` to work on another host",
+                   "{0}의 로그인 셸입니다. 다른 호스트에서 작업하려면 `ssh HOST`를 입력하세요",
+                   shell->host, NULL);
+        return;
+    }
+    job_print(job, "logout\nConnection to {0} closed.", shell->host, NULL);
+    memcpy(shell->host, shell->home, sizeof shell->host);
+    shell->directory[0] = 0;
+    shell->failed = false;
+}
+
+static void translate_bash_line(struct job *job, const char *line)
+{
+    char unrolled[COMMAND_BYTES];
+    struct shell *shell = job->shell;
+    if (shell->allows_lists && loop_unroll(line, &TEXT(unrolled)))
+        line = unrolled;
+    snprintf(shell->line, sizeof shell->line, "%s", line);
+    shell_split(&job->words, line);
+    uint32_t tell_target = component_find(job->world, job_word(job, 1));
+    if (job->words.count == 1 && shell_is_logout(shell, job_word(job, 0))) {
+        log_out(job);
+    } else if (!shell->rejects_lab_commands && is_remote(job, tell_target)) {
+        job->machine = 0; /* `tell` runs from the user's workstation. */
+        if (pipeline_parse(job, line, false) && ssh_connect(job, tell_target)) {
+            job_skip(job, 2);
+            remote_run(job, 0);
+        }
+    } else if (!is_shell_command(job, line)) {
+        split_lab_command(job, line);
+    } else if (job->machine && !machine_responds(job, job->machine)) {
+        job_print(job, "client_loop: send disconnect: Broken pipe", NULL, NULL);
+        text_add(&TEXT(shell->host), strcmp(shell->host, shell->home) != 0 ? shell->home : "");
+        shell->directory[0] = 0;
+    } else if (pipeline_parse(job, line, false)) {
+        job_run(job, 0);
+    }
+}
+
 void shell_translate(struct shell *shell, const struct world *world, const char *line,
                      enum language language)
 {
-    char unrolled[COMMAND_BYTES];
-    struct job job = {shell, world,        language, component_find(world, shell->host),
-                      {0},   shell->failed};
+    struct job job = {.shell = shell,
+                      .world = world,
+                      .language = language,
+                      .machine = component_find(world, shell->host)};
+    const bool resumes = shell_is_asking(shell) || (step_is_pending(shell) && !*line);
+    if (shell->failed)
+        job.previous_status = shell->exit_status ? shell->exit_status : 1;
     if (!job.machine || component_at(world, job.machine)->kind != KIND_MACHINE) {
         job.machine = 0; /* The host was removed, or the run was rewound. */
         shell->host[0] = 0;
     }
-    shell->action = SHELL_EXECUTE;
-    shell->output[0] = shell->login[0] = shell->rest[0] = shell->file_filter[0] = 0;
     if (!job.machine && !shell->allows_lists)
         shell->directory[0] = 0;
-    shell->failed = false;
-    shell->delay_ns = shell->filter_count = 0;
+    shell->action = SHELL_EXECUTE;
+    shell->output[0] = shell->login[0] = 0;
+    shell->failed = shell->is_stderr = false;
+    shell->delay_ns = shell->exit_status = 0;
     snprintf(shell->line, sizeof shell->line, "%s", line);
-    if (!is_valid_utf8_line(line))
-        return;
-    if (shell->allows_lists && loop_unroll(line, &TEXT(unrolled)))
-        line = unrolled;
-    snprintf(shell->line, sizeof shell->line, "%s", line);
-    shell_split(&job.words, line);
-    uint32_t tell_target = component_find(world, job_word(&job, 1));
-    if (job.words.count == 1 && shell_is_logout(shell, job_word(&job, 0))) {
-        job_print(&job, "logout\nConnection to {0} closed.", shell->host, NULL);
-        shell->host[0] = 0;
-        shell->failed = false;
-    } else if (is_remote(&job, tell_target)) {
-        job.machine = 0; /* `tell` runs from the user's workstation. */
-        if (parse_job(&job, line) && ssh_connect(&job, tell_target)) {
-            job_skip(&job, 2);
-            remote_run(&job, 0);
-        }
-    } else if (!is_shell_command(&job, line)) {
-        split_lab_command(&job, line);
-    } else if (job.machine && !machine_responds(&job, job.machine)) {
-        job_print(&job, "client_loop: send disconnect: Broken pipe", NULL, NULL);
-        shell->host[0] = 0;
-    } else if (parse_job(&job, line)) {
-        job_run(&job, 0);
+    if (resumes) {
+        step_resume(&job, line);
+    } else {
+        shell_cancel_step(shell);
+        shell->rest[0] = shell->file_filter[0] = 0;
+        shell->filter_count = 0;
+        shell->has_match = shell->discards_output = false;
+        if (is_valid_utf8_line(line))
+            translate_bash_line(&job, line);
     }
+    if (shell->discards_output && !shell->failed && shell->action != SHELL_REJECT)
+        shell->output[0] = 0;
 }
 
 /* --- Completion ------------------------------------------------------------------------------- */

@@ -10,6 +10,7 @@
 #define FILTERS_MAX   8
 #define FIELDS_MAX    8
 #define PATTERN_BYTES 200
+#define SHELL_POLL_NS (20 * MS_NS) /* How often an owner checks shell_is_blocked. */
 
 /* One filter in a pipeline. */
 struct shell_filter {
@@ -27,7 +28,8 @@ struct shell_filter {
     bool ignore_case, invert, count_only, extended;
     bool from_start;               /* tail -n +2 */
     uint32_t lines, before, after; /* The line count of head and tail, and grep's -B and -A. */
-    bool quiet;                    /* sed -n */
+    bool quiet;                    /* sed -n, grep -q */
+    bool numbers_lines;            /* grep -n */
     bool numeric, unique;          /* sort */
     char delimiter;                /* The field delimiter, or 0 for whitespace. */
     uint32_t fields[FIELDS_MAX], field_count;
@@ -40,12 +42,42 @@ enum shell_action {
     SHELL_REJECT   /* `output` explains what to type instead. */
 };
 
+struct job;
+typedef void job_step(struct job *job);
+typedef bool shell_condition(const struct world *world, uint32_t id);
+
+/* What a program does after its current lab command. See job_then, job_wait and job_ask. */
+struct shell_step {
+    job_step *run;
+    struct command words;
+    uint32_t machine, subject;
+    shell_condition *is_done;
+    uint64_t timeout_ns, deadline_ns; /* The deadline is 0 until the wait begins. */
+    const char *question;
+    char input[16]; /* The first line of piped input, which answers a question. */
+    bool has_input;
+};
+
+/* The connection of redis-cli, which reconnects for each command. */
+struct redis_connection {
+    char prompt[NAME_BYTES + 32]; /* "" unless redis-cli is interactive. */
+    char client_host[NAME_BYTES]; /* Where redis-cli runs, or "" for the workstation. */
+    char host[NAME_BYTES];        /* -h, or "" for the default. */
+    uint32_t port, database;      /* A port of 0 means the default. */
+    uint32_t id;                  /* The server that it last reached, or 0. */
+    bool follows_redirects;       /* -c */
+};
+
 struct shell {
     /* The host that the user is logged in to, or "" for the user's workstation. */
     char host[NAME_BYTES];
-    char directory[64]; /* The working directory on that host. "" means /root. */
-    bool allows_lists;  /* The owner calls shell_next. Otherwise ;, && and || are rejected. */
-    bool allows_sleep;  /* The owner lets delay_ns elapse. Otherwise sleep is rejected. */
+    char home[NAME_BYTES]; /* The host that `exit` returns to, or "" for the workstation. */
+    struct redis_connection redis;
+    uint64_t line_ns;    /* The time that the owner adds to each line, which `sleep` deducts. */
+    char directory[128]; /* The working directory on that host. "" means /root. */
+    bool allows_lists;   /* The owner calls shell_next. Otherwise ;, && and || are rejected. */
+    bool allows_sleep;   /* The owner lets delay_ns elapse. Otherwise sleep is rejected. */
+    bool rejects_lab_commands; /* Only what a real host has is accepted or suggested. */
     /* Callback for `history`, or NULL. Returns the next typed line from *cursor and advances
      * *cursor, or returns NULL at the end. */
     const char *(*next_history_line)(const void *owner, uint32_t *cursor);
@@ -63,6 +95,12 @@ struct shell {
     char file_filter[8];      /* The filter whose file argument is read by `cat` instead, or "". */
     char rest[COMMAND_BYTES]; /* The rest of the line from the first ;, && or ||. */
     bool failed;              /* The exit status is not 0. */
+    uint8_t exit_status;      /* The status that the program set, or 0. */
+    bool is_stderr;           /* The output bypasses the pipeline. */
+    bool has_match;           /* The last grep of the pipeline matched a line. */
+    bool discards_output;     /* The output is redirected. */
+    char input[1002];         /* The text that echo pipes to the program. */
+    struct shell_step step;
 };
 
 /* Translates one line and leaves a lab command unchanged. Does not modify the world. */
@@ -71,16 +109,31 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
 /* Completes the login and adds a greeting after `ssh HOST` has succeeded. Otherwise does
  * nothing. */
 void shell_complete_login(struct shell *shell, struct text *text, enum language language);
-/* Returns true if the line is `exit` while logged in to a host, which logs out instead of
- * quitting. */
+/* Logs in to a host that `exit` cannot leave, and ends any running program. */
+void shell_login(struct shell *shell, const char *host);
+/* Returns true if the line leaves a host or a program, and so must not quit the lab. */
 bool shell_is_logout(const struct shell *shell, const char *line);
 /* Passes output through the pipeline of the last line. */
-void shell_filter(const struct shell *shell, struct text *text);
-/* Infers from the filtered output whether the command failed. */
+void shell_filter(struct shell *shell, struct text *text);
+/* Returns whether the last program of the pipeline failed. Call it after shell_filter. */
 bool shell_has_failed(const struct shell *shell, const struct text *output);
 /* Takes the rest of the last line, starting at the command that runs next. Returns false if no
- * command does. */
+ * command does. The line is empty if a program continues, and must be translated all the same. */
 bool shell_next(struct shell *shell, struct text *line);
+/* Returns true while the last command waits. The owner advances the clock until it returns
+ * false, and then calls shell_next. Every wait has a timeout. */
+bool shell_is_blocked(struct shell *shell, const struct world *world);
+/* Returns redis-cli's prompt or a program's question, or "" if bash reads the next line. */
+const char *shell_prompt(const struct shell *shell);
+bool shell_is_asking(const struct shell *shell);
+static inline bool shell_in_redis_cli(const struct shell *shell)
+{
+    return shell->redis.prompt[0] != 0;
+}
+/* Drops the remaining steps of a program whose lab command did not run. */
+void shell_cancel_step(struct shell *shell);
+/* Ends the running program and drops the rest of its line, as Ctrl-C does. */
+void shell_interrupt(struct shell *shell);
 /* Returns true if simulated machines have this program. */
 bool shell_has_program(const char *name);
 

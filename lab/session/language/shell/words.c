@@ -34,7 +34,11 @@ static size_t blank_bytes(const char *at)
 static const char *read_shell_word(struct text *word, const char *at, uint16_t *quoted)
 {
     char open_quote = 0;
-    while (*at && (open_quote || (!blank_bytes(at) && !strchr("|;&", *at)))) {
+    if (*at == '>') { /* A redirection operator is a word of its own. */
+        text_add(word, at[1] == '>' ? ">>" : ">");
+        return at + (at[1] == '>' ? 2 : 1);
+    }
+    while (*at && (open_quote || (!blank_bytes(at) && !strchr("|;&>", *at)))) {
         size_t bytes;
         char quote = quote_at(at, &bytes);
         if (quote && (!open_quote || open_quote == quote)) {
@@ -43,6 +47,8 @@ static const char *read_shell_word(struct text *word, const char *at, uint16_t *
         } else if (*at == '\\' && at[1] &&
                    (!open_quote || (open_quote == '"' && strchr("\"\\", at[1])))) {
             text_add_char(word, *++at);
+            if (strchr("<>{", *at))
+                *quoted = 1;
         } else {
             text_add_bytes(word, at, bytes);
         }
@@ -55,9 +61,11 @@ static const char *read_shell_word(struct text *word, const char *at, uint16_t *
  * output stream. */
 static size_t ignored_bytes(const char *at)
 {
-    return strncmp(at, "2>&1", 4) == 0           ? 4
-           : strncmp(at, "2>/dev/null", 11) == 0 ? 11
-                                                 : blank_bytes(at);
+    static const char *const redirections[] = {"2>&1", "2>/dev/null", "2> /dev/null"};
+    for (size_t i = 0; i < sizeof redirections / sizeof *redirections; i++)
+        if (strncmp(at, redirections[i], strlen(redirections[i])) == 0)
+            return strlen(redirections[i]);
+    return blank_bytes(at);
 }
 
 const char *shell_split(struct command *words, const char *line)

@@ -1,0 +1,184 @@
+/* Parses a pipeline with its redirections, and implements the programs that produce its input. */
+#include "lab/session/language/shell/internal.h"
+
+#include <string.h>
+
+#include "lab/base/words/words.h"
+
+/* --- echo, printf and yes --------------------------------------------------------------------- */
+
+static bool is_text_source(const struct job *job)
+{
+    return word_listed(job_word(job, 0), "echo printf yes");
+}
+
+/* Appends one character or escape sequence, and returns the position after it. */
+static const char *append_unescaped(struct text *text, const char *at)
+{
+    static const char letters[] = "nt\\", characters[] = "\n\t\\";
+    const char *letter = at[0] == '\\' && at[1] ? strchr(letters, at[1]) : NULL;
+    text_add_bytes(text, letter ? &characters[letter - letters] : at, 1);
+    return at + (letter ? 2 : 1);
+}
+
+/* The format repeats while arguments remain. Only %s is supported. */
+static bool append_printf_output(struct text *text, const struct job *job)
+{
+    unsigned next = 2;
+    do {
+        for (const char *at = job_word(job, 1); *at;) {
+            if (*at != '%') {
+                at = append_unescaped(text, at);
+                continue;
+            }
+            if (at[1] != 's')
+                return false;
+            text_add(text, job_word(job, next++));
+            at += 2;
+        }
+    } while (next > 2 && next < job->words.count);
+    return true;
+}
+
+static void append_echo_output(struct text *text, const struct job *job)
+{
+    bool has_escapes = false, has_newline = true;
+    unsigned first = 1;
+    for (; word_listed(job_word(job, first), "-e -n -en -ne"); first++) {
+        has_escapes = has_escapes || strchr(job_word(job, first), 'e');
+        has_newline = has_newline && !strchr(job_word(job, first), 'n');
+    }
+    for (unsigned i = first; i < job->words.count; i++) {
+        text_printf(text, "%s%s", i > first ? " " : "", has_escapes ? "" : job_word(job, i));
+        for (const char *at = job_word(job, i); has_escapes && *at;)
+            at = append_unescaped(text, at);
+    }
+    text_add(text, has_newline ? "\n" : "");
+}
+
+/* Makes the output of echo, printf or yes the job's input. Returns false after an error. */
+static bool produce_input(struct job *job)
+{
+    struct text text = TEXT_CLEARED(job->shell->input);
+    bool is_supported = true;
+    if (strcmp(job_word(job, 0), "printf") == 0)
+        is_supported = append_printf_output(&text, job);
+    else if (strcmp(job_word(job, 0), "yes") == 0 && job->words.count == 1)
+        text_add(&text, "y\n");
+    else
+        append_echo_output(&text, job);
+    job->input = text.at;
+    if (is_supported && !text.cut && !strchr(text.at, '$'))
+        return true;
+    job_reject(job, "Use plain text of at most 1,000 bytes, without variables: {0}",
+               "변수 없이 1,000바이트 이하의 텍스트만 쓸 수 있습니다: {0}", "echo 'TEXT'", NULL);
+    return false;
+}
+
+void run_echo(struct job *job)
+{
+    struct shell *shell = job->shell;
+    struct text text = TEXT_CLEARED(shell->output);
+    if (!produce_input(job))
+        return;
+    text_add(&text, job->input);
+    shell_filter(shell, &text);
+    shell->action = SHELL_PRINT;
+    shell->failed = shell_has_failed(shell, &text);
+}
+
+/* --- Redirections ----------------------------------------------------------------------------- */
+
+static bool reject_redirection(struct job *job)
+{
+    job_reject(job, "Only these redirections are supported: {0}",
+               "리다이렉션은 다음 형식만 지원합니다: {0}",
+               "echo 'LINE' >> FILE, echo 'LINE' | tee -a FILE, COMMAND > /dev/null", NULL);
+    return false;
+}
+
+/* Turns `echo TEXT >> FILE` into `tee -a FILE` with TEXT as its input. Returns false after an
+ * error. */
+static bool parse_redirection(struct job *job)
+{
+    const struct command words = job->words;
+    for (unsigned i = 0; i < words.count; i++) {
+        const char *word = command_word(&words, i), *path = command_word(&words, i + 1);
+        if (words.words[i].quoted)
+            continue;
+        if (strcmp(word, "<") == 0 || strncmp(word, "<<", 2) == 0)
+            return reject_redirection(job);
+        /* A final `>` is an argument, as in XREADGROUP. */
+        if (!word_listed(word, "> >>") || i + 1 == words.count)
+            continue;
+        bool is_discarded = strcmp(path, "/dev/null") == 0;
+        if (i + 2 != words.count || (!is_discarded && !is_text_source(job)))
+            return reject_redirection(job);
+        job->words.count = (uint16_t)i;
+        job->shell->discards_output = true;
+        if (is_discarded)
+            return true;
+        if (!job_expand(job) || !produce_input(job))
+            return false;
+        command_of(&job->words, "tee", word[1] ? "-a" : NULL, (const char *)NULL);
+        return word_append(&job->words, path, words.words[i + 1].quoted);
+    }
+    return true;
+}
+
+/* --- Pipelines -------------------------------------------------------------------------------- */
+
+/* The user is already root, so a plain `sudo` changes nothing. */
+static void skip_plain_sudo(struct job *job)
+{
+    if (strcmp(job_word(job, 0), "sudo") == 0 && job_word(job, 1)[0] != '-')
+        job_skip(job, 1);
+}
+
+/* Adds the command after a `|` as a filter, or runs it on echo's text. */
+static bool parse_pipeline_stage(struct job *job, struct job *stage)
+{
+    skip_plain_sudo(stage);
+    const char *program = job_word(stage, 0);
+    if (!is_text_source(job) || job->shell->filter_count ||
+        !word_listed(program, "socat nc tee ssh sudo redis-cli")) {
+        if (strcmp(program, "tee") == 0)
+            return reject_redirection(job);
+        return parse_redirection(stage) && filter_parse(stage);
+    }
+    if (!job_expand(job) || !produce_input(job))
+        return false;
+    job->words = stage->words;
+    if (strcmp(program, "nc") == 0)
+        command_of(&job->words, "socat", (const char *)NULL);
+    return parse_redirection(job);
+}
+
+bool pipeline_parse_rest(struct job *job, const char *rest, bool remote)
+{
+    struct job stage = *job;
+    while (rest && rest[0] == '|' && rest[1] != '|') {
+        rest = shell_split(&stage.words, rest + 1);
+        if (rest && !parse_pipeline_stage(job, &stage))
+            return false;
+    }
+    if (rest && (!rest[strspn(rest, "; ")] || chain_save_rest(job, rest, remote)))
+        return true;
+    if (!rest)
+        job_reject(job, "The line has an unterminated quote or is too long",
+                   "따옴표가 닫히지 않았거나 명령이 너무 깁니다", NULL, NULL);
+    else if (rest[0] == '&' && rest[1] != '&')
+        job_reject(job, "Background jobs are not supported. Enter the command without &",
+                   "백그라운드 실행은 지원하지 않습니다. & 없이 입력하세요", NULL, NULL);
+    else
+        job_reject(job, "Enter one command per line, without ; && or ||",
+                   "한 줄에 명령을 하나만 입력하세요. ; && || 기호는 쓸 수 없습니다", NULL, NULL);
+    return false;
+}
+
+bool pipeline_parse(struct job *job, const char *line, bool remote)
+{
+    const char *rest = shell_split(&job->words, line);
+    skip_plain_sudo(job);
+    return (!rest || parse_redirection(job)) && pipeline_parse_rest(job, rest, remote);
+}
