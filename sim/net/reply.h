@@ -64,5 +64,7 @@ void reply_raw(struct reply *reply, const char *at, uint32_t bytes);
 /* Formats a reply as redis-cli --no-raw prints it, without the final newline. With `plain`,
  * strings are not quoted, as for INFO. */
 void reply_format(struct text *text, const char *at, uint32_t bytes, bool plain);
+/* Formats a reply as redis-cli --raw does, with one value on each line. */
+void reply_format_raw(struct text *text, const char *at, uint32_t bytes);
 
 #endif

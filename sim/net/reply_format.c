@@ -138,3 +138,20 @@ void reply_format(struct text *text, const char *at, uint32_t bytes, bool plain)
         print_reply_value(&reply_printer, 0, 0);
     }
 }
+
+void reply_format_raw(struct text *text, const char *at, uint32_t bytes)
+{
+    struct reply_printer reply_printer = {text, at, at + bytes, true};
+    while (reply_printer.at < reply_printer.end) {
+        char type = *reply_printer.at;
+        if (type == '*') {
+            reply_printer.at++;
+            if (read_reply_number(&reply_printer) > 0)
+                continue;
+        } else {
+            print_reply_value(&reply_printer, 0, 0);
+        }
+        if (type == '-' || reply_printer.at < reply_printer.end)
+            text_add_char(text, '\n');
+    }
+}

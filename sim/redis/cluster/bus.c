@@ -28,6 +28,8 @@ void bus_connect(struct world *world, uint32_t id, uint32_t node_index)
 {
     static const struct tcp_options options = {.nodelay = true, .port = BUS_PORT};
     struct cluster_node *node = node_at(world, cluster_of(world, id), node_index);
+    if (node->component == 0)
+        return;
     const struct component *peer = component_at(world, node->component);
     bool is_known_address = peer->kind == KIND_STORE && peer->machine == node->machine;
     node->link =
@@ -84,7 +86,8 @@ static struct bus_header *write_bus_header(struct world *world, uint32_t id,
 
 static bool may_gossip(const struct cluster_node *node, uint64_t message_number)
 {
-    return !node_is(node, NODE_PFAIL) && (node->link != 0 || node->slot_count != 0) &&
+    return !node_is(node, NODE_PFAIL | NODE_HANDSHAKE) &&
+           (node->link != 0 || node->slot_count != 0) &&
            node->last_gossip_message != message_number;
 }
 
@@ -139,7 +142,8 @@ void bus_ping(struct world *world, uint32_t id, uint32_t node_index)
 {
     struct cluster_node *node = node_at(world, cluster_of(world, id), node_index);
     node->ping_sent = cluster_ms(world);
-    send_ping_or_pong(world, id, node->link, BUS_PING);
+    send_ping_or_pong(world, id, node->link, node_is(node, NODE_MEET) ? BUS_MEET : BUS_PING);
+    node->flags &= ~(uint32_t)NODE_MEET;
 }
 
 void bus_pong(struct world *world, uint32_t id, uint32_t connection)
@@ -197,7 +201,7 @@ void bus_publish(struct world *world, uint32_t id, ref published, uint32_t bytes
     bus_message_carry(&message, published);
     for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++) {
         const struct cluster_node *node = node_at(world, cluster, node_index);
-        if (node->link != 0 &&
+        if (node->link != 0 && !node_is(node, NODE_HANDSHAKE) &&
             (to_all_nodes || node_index == master || node->master_index == master))
             tcp_send(world, node->link, id, &message);
     }
@@ -232,8 +236,8 @@ void bus_send_update(struct world *world, uint32_t id, uint32_t receiver, uint32
 
 /* --- Socket events ---------------------------------------------------------------------------- */
 
-static uint32_t find_node_by_link(const struct world *world, const struct cluster *cluster,
-                                  uint32_t connection)
+uint32_t bus_find_link(const struct world *world, const struct cluster *cluster,
+                       uint32_t connection)
 {
     for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++)
         if (node_at(world, cluster, node_index)->link == connection)
@@ -263,7 +267,7 @@ static void handle_bus_link_closed(struct cluster_node *node, bool refused)
 void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event event)
 {
     const struct cluster *cluster = cluster_of(world, id);
-    uint32_t node_index = cluster == NULL ? 0 : find_node_by_link(world, cluster, connection);
+    uint32_t node_index = cluster == NULL ? 0 : bus_find_link(world, cluster, connection);
     switch (event) {
     case SOCKET_CONNECTED:
         if (node_index != 0)
@@ -303,6 +307,7 @@ static const struct message_row rows[] = {
     BUS_MESSAGE_ROW(BUS_UPDATE, "UPDATE"),
     BUS_MESSAGE_ROW(BUS_MFSTART, "MFSTART"),
     BUS_MESSAGE_ROW(BUS_PUBLISH, "cluster PUBLISH"),
+    BUS_MESSAGE_ROW(BUS_MEET, "cluster MEET"),
 };
 const struct protocol cluster_protocol = {PROTOCOL_OF(KIND_STORE), true,
                                           sizeof rows / sizeof rows[0], rows};

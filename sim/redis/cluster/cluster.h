@@ -12,8 +12,9 @@
 #include "sim/net/resp.h"
 #include "sim/net/slot.h"
 
-#define BUS_PORT   16379u
-#define SLOT_WORDS (SLOTS / 64)
+#define BUS_PORT        16379u
+#define BUS_PORT_OFFSET 10000u /* From the port for clients. */
+#define SLOT_WORDS      (SLOTS / 64)
 /* The maximum number of nodes that Redis Cluster is designed for. */
 #define REDIS_CLUSTER_NODES_MAX 1000u
 
@@ -27,19 +28,28 @@ enum bus_type {
     BUS_UPDATE,       /* The receiver claims slots that another node owns now. */
     BUS_MFSTART,      /* A replica starts a manual failover, so the master pauses writes. */
     BUS_PUBLISH,      /* The payload is a published message (sim/net/bus_message.h). */
+    BUS_MEET,         /* A PING that makes the receiver add an unknown sender. */
     BUS_END
 };
 
 enum node_flag {
     NODE_MASTER = 1,
     NODE_REPLICA = 2,
-    NODE_PFAIL = 4, /* This node gets no reply from the node. */
-    NODE_FAIL = 8,  /* A majority of masters gets no reply from the node. */
+    NODE_PFAIL = 4,      /* This node gets no reply from the node. */
+    NODE_FAIL = 8,       /* A majority of masters gets no reply from the node. */
+    NODE_HANDSHAKE = 32, /* The node has not replied yet, so its ID is a random one. */
+    NODE_MEET = 128,     /* The first message to the node is a MEET. */
     NODE_HAD_REPLICAS = 256,
     NODE_NO_FAILOVER = 512
 };
 
-/* What this node knows about a node. Node indexes start at 1, which is this node itself. */
+struct cluster_address {
+    uint32_t ip;
+    uint16_t port, bus_port;
+};
+
+/* What this node knows about a node. Node indexes start at 1, which is this node itself, and change
+ * when a node is removed. */
 struct cluster_node {
     uint64_t name;               /* The node ID. */
     uint32_t component, machine; /* The node's address. */
@@ -55,6 +65,14 @@ struct cluster_node {
      * time. */
     uint64_t slots_hash, slots_hash_version;
     uint64_t last_gossip_message; /* The last outgoing message that included it in the gossip. */
+    /* Where and when a handshake started. `component` is 0 if no server has that address. */
+    struct cluster_address handshake_address;
+    uint64_t handshake_ms;
+};
+
+/* A forgotten node, which gossip cannot add again for a while. */
+struct cluster_ban {
+    uint64_t name, until_ms;
 };
 
 /* A master's report that a node is down. */
@@ -81,8 +99,10 @@ struct manual_failover {
 };
 
 struct cluster {
-    struct vector nodes;   /* struct cluster_node */
-    struct vector reports; /* struct failure_report */
+    struct vector nodes;     /* struct cluster_node */
+    struct vector reports;   /* struct failure_report */
+    struct vector bans;      /* struct cluster_ban */
+    uint64_t has_handshakes; /* 0 if no node has NODE_HANDSHAKE, which saves a search. */
     uint64_t epoch, vote_epoch;
     uint32_t ok;        /* cluster_state */
     uint32_t size;      /* The number of masters with slots. */
@@ -136,15 +156,20 @@ void cluster_release(struct world *world, uint32_t id);
 uint32_t cluster_find_node(const struct world *world, const struct cluster *cluster, uint64_t name);
 uint32_t cluster_add_node(struct world *world, struct cluster *cluster, uint64_t name,
                           uint32_t component, unsigned flags);
-/* Implements CLUSTER RESET, after which the node knows only itself and has no slots. */
-void cluster_reset(struct world *world, uint32_t id);
+/* Implements CLUSTER RESET, after which the node knows only itself and has no slots. A replica also
+ * drops its keys, and a hard reset changes the node ID. */
+void cluster_reset(struct world *world, uint32_t id, bool hard);
 
 /* --- create.c: the equivalent of redis-cli --cluster create ----------------------------------- */
+#define CLUSTER_MASTERS_MIN 3u
 struct cluster_plan {
-    const uint32_t
-        *nodes; /* Components, masters first. Replica i replicates master i modulo master_count. */
+    const uint32_t *nodes; /* Components, masters first. */
     unsigned master_count, count;
+    /* The index of each node's master. If NULL, the replicas go to the masters in turn. */
+    const unsigned *masters;
 };
+/* Returns the first slot of master `i`, or SLOTS if `i` is master_count. */
+uint32_t cluster_plan_first_slot(const struct cluster_plan *plan, unsigned i);
 bool cluster_create(struct world *world, const struct cluster_plan *plan, struct error *error);
 
 /* --- slots.c: slot ownership and cluster state ------------------------------------------------ */
@@ -163,6 +188,8 @@ void slots_handle_claim(struct world *world, uint32_t id, uint32_t sender, uint6
 const uint64_t *slots_advertised(struct world *world, struct cluster *cluster);
 bool slots_match_table(struct world *world, struct cluster *cluster, uint32_t node_index,
                        uint64_t slots_hash, const uint64_t *slots);
+/* Returns true if two servers know the same owner for every slot. */
+bool slots_agree(const struct world *world, uint32_t a, uint32_t b);
 void cluster_update_state(struct world *world, uint32_t id);
 /* Calls `visit` for each range of slots with the same owner, in order. */
 void slots_for_each_range(const struct cluster *cluster,
@@ -191,6 +218,9 @@ struct bus_gossip {
 void bus_connect(struct world *world, uint32_t id, uint32_t node_index);
 void bus_close_link(struct world *world, uint32_t id,
                     uint32_t node_index); /* Closes the link to the node. */
+/* Returns the index of the node to which this node opened the connection, or 0. */
+uint32_t bus_find_link(const struct world *world, const struct cluster *cluster,
+                       uint32_t connection);
 void bus_ping(struct world *world, uint32_t id, uint32_t node_index);
 void bus_pong(struct world *world, uint32_t id, uint32_t connection);
 /* Sends a PONG to all nodes or, with `siblings_only`, only to replicas of this node or its
@@ -212,6 +242,21 @@ extern const struct protocol cluster_protocol;
 void bus_handle_message(struct world *world, uint32_t id, uint32_t connection,
                         const struct message *message);
 
+/* --- membership.c: CLUSTER MEET, REPLICATE and FORGET ----------------------------------------- */
+struct cluster_address cluster_address_of(const struct world *world, uint32_t id);
+/* `peer` is the server at the address, or 0 if there is none. */
+void cluster_handshake_start(struct world *world, uint32_t id, uint32_t peer,
+                             struct cluster_address address, bool sends_meet);
+/* Does nothing unless the PONG arrived on the link of a handshake. */
+void cluster_handshake_finish(struct world *world, uint32_t id, uint32_t connection,
+                              const struct bus_header *pong);
+/* Drops the handshakes that have timed out, or all of them. */
+void cluster_handshakes_expire(struct world *world, uint32_t id, bool all);
+/* A command whose argument is a known node. Returns Redis's error, or NULL on success. */
+typedef const char *cluster_node_command(struct world *world, uint32_t id, uint32_t node_index);
+cluster_node_command cluster_forget, cluster_replicate;
+bool cluster_is_banned(const struct world *world, const struct cluster *cluster, uint64_t name);
+
 /* --- failure_detection.c: failure reports ----------------------------------------------------- */
 void failure_report_add(struct world *world, uint32_t id, uint32_t subject, uint32_t reporter);
 void failure_report_remove(struct world *world, uint32_t id, uint32_t subject, uint32_t reporter);
@@ -222,6 +267,8 @@ void set_node_fail_flag(struct world *world, uint32_t id, uint32_t subject);
 void clear_node_failure_if_needed(struct world *world, uint32_t id, uint32_t subject);
 
 /* --- election.c ------------------------------------------------------------------------------- */
+/* Returns true if this node is a replica that should try to replace its master. */
+bool election_is_due(const struct world *world, uint32_t id, bool manual);
 void election_step(struct world *world, uint32_t id);
 void election_vote(struct world *world, uint32_t id, uint32_t sender,
                    const struct bus_header *request);

@@ -26,11 +26,9 @@ static void append_cluster_node_flags(struct text *text, const struct cluster_no
     static const struct {
         unsigned flag;
         const char *name;
-    } flag_names[] = {{NODE_MASTER, "master,"},
-                      {NODE_REPLICA, "slave,"},
-                      {NODE_PFAIL, "fail?,"},
-                      {NODE_FAIL, "fail,"},
-                      {NODE_NO_FAILOVER, "nofailover,"}};
+    } flag_names[] = {{NODE_MASTER, "master,"},       {NODE_REPLICA, "slave,"},
+                      {NODE_PFAIL, "fail?,"},         {NODE_FAIL, "fail,"},
+                      {NODE_HANDSHAKE, "handshake,"}, {NODE_NO_FAILOVER, "nofailover,"}};
     text_add(text, is_self ? "myself," : "");
     for (unsigned i = 0; i < sizeof flag_names / sizeof flag_names[0]; i++)
         text_add(text, node_is(node, flag_names[i].flag) ? flag_names[i].name : "");
@@ -68,8 +66,14 @@ static void append_cluster_nodes_line(const struct query *query, const struct cl
         node->master_index == 0 ? NULL : node_at(query->world, cluster, node->master_index);
     struct slot_range_writer writer = {text, node_index};
     text_printf(text, "%s ", REPL_ID(node->name));
-    uint16_t port = query_ip_add(text, query, node->component);
-    text_printf(text, ":%u@%u ", port, port + BUS_PORT - 6379u);
+    if (node_is(node, NODE_HANDSHAKE)) {
+        text_add_ip(text, node->handshake_address.ip);
+        text_printf(text, ":%u@%u ", node->handshake_address.port,
+                    node->handshake_address.bus_port);
+    } else {
+        uint16_t port = query_ip_add(text, query, node->component);
+        text_printf(text, ":%u@%u ", port, port + BUS_PORT_OFFSET);
+    }
     append_cluster_node_flags(text, node, node_index == 1);
     text_printf(text, " %s", master != NULL ? REPL_ID(master->name) : "-");
     append_cluster_time(text, query, node->ping_sent);
@@ -159,8 +163,108 @@ void redis_cluster_reset(struct query *query)
                     "ERR CLUSTER RESET can't be called with master nodes containing keys");
         return;
     }
-    cluster_reset(query->world, query->id);
+    cluster_reset(query->world, query->id, query_is(query, 2, "HARD"));
     reply_status(query->reply, "OK");
+}
+
+/* Parses an IPv4 address as inet_pton(3) does. Redis 7.0 does not resolve host names here. */
+static bool parse_meet_ip(struct string word, uint32_t *ip)
+{
+    unsigned octets = 0;
+    for (uint32_t start = 0, end = 0; end <= word.bytes; end++) {
+        int64_t octet;
+        if (end < word.bytes && word.at[end] != '.')
+            continue;
+        if (!string_number((struct string){word.at + start, end - start}, &octet) || octet < 0 ||
+            octet > 255)
+            return false;
+        *ip = *ip << 8 | (uint32_t)octet;
+        octets++;
+        start = end + 1;
+    }
+    return octets == 4;
+}
+
+/* Returns the server whose cluster bus has this address, or 0. */
+static uint32_t find_bus_listener(const struct query *query, struct cluster_address address)
+{
+    uint32_t id = 0;
+    if (address.ip >> 24 == 127)
+        address.ip = cluster_address_of(query->world, query->id).ip;
+    while ((id = component_next(query->world, id, KIND_STORE)) != 0) {
+        const struct cluster_address other = cluster_address_of(query->world, id);
+        if (other.ip == address.ip && other.bus_port == address.bus_port)
+            break;
+    }
+    return id;
+}
+
+void redis_cluster_meet(struct query *query)
+{
+    const struct string *words = query->words;
+    int64_t port = 0, bus_port = 0;
+    uint32_t ip = 0;
+    if (cluster_require_enabled(query) == NULL)
+        return;
+    bool has_port = string_number(words[3], &port);
+    if (port <= UINT16_MAX)
+        bus_port = port + BUS_PORT_OFFSET;
+    if (query->count > 5) {
+        reply_subcommand_syntax_error(query);
+    } else if (!has_port) {
+        reply_error_of(query->reply, "ERR Invalid TCP base port specified: {0}", words[3],
+                       words[3]);
+    } else if (query->count == 5 && !string_number(words[4], &bus_port)) {
+        reply_error_of(query->reply, "ERR Invalid TCP bus port specified: {0}", words[4], words[4]);
+    } else if (!parse_meet_ip(words[2], &ip) || port <= 0 || port > UINT16_MAX || bus_port <= 0 ||
+               bus_port > UINT16_MAX) {
+        reply_error_of(query->reply, "ERR Invalid node address specified: {0}:{1}", words[2],
+                       words[3]);
+    } else {
+        const struct cluster_address address = {ip, (uint16_t)port, (uint16_t)bus_port};
+        cluster_handshake_start(query->world, query->id, find_bus_listener(query, address), address,
+                                true);
+        reply_status(query->reply, "OK");
+    }
+}
+
+/* Returns the index of the node whose ID is the command's argument. If there is none, replies with
+ * an error and returns 0. */
+static uint32_t require_known_node(struct query *query)
+{
+    const struct cluster *cluster = cluster_require_enabled(query);
+    const struct string word = query->words[2];
+    if (cluster == NULL)
+        return 0;
+    for (uint32_t i = 1; i <= cluster->nodes.count; i++) {
+        const struct label name = repl_id_label(node_at(query->world, cluster, i)->name);
+        if (word.bytes == strlen(name.string) && memcmp(word.at, name.string, word.bytes) == 0)
+            return i;
+    }
+    reply_error_of(query->reply, "ERR Unknown node {0}", word, word);
+    return 0;
+}
+
+static void run_node_command(struct query *query, cluster_node_command *command)
+{
+    uint32_t node_index = require_known_node(query);
+    if (node_index == 0)
+        return;
+    const char *error = command(query->world, query->id, node_index);
+    if (error != NULL)
+        reply_error(query->reply, error);
+    else
+        reply_status(query->reply, "OK");
+}
+
+void redis_cluster_forget(struct query *query)
+{
+    run_node_command(query, cluster_forget);
+}
+
+void redis_cluster_replicate(struct query *query)
+{
+    run_node_command(query, cluster_replicate);
 }
 
 void redis_cluster_myid(struct query *query)

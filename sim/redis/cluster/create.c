@@ -4,8 +4,6 @@
  */
 #include "sim/redis/store_state.h"
 
-#define CLUSTER_MASTERS_MIN 3u
-
 static bool check_node_can_join(const struct world *world, uint32_t id, struct error *error)
 {
     const struct cluster *cluster = cluster_of(world, id);
@@ -35,6 +33,16 @@ static bool check_cluster_plan(const struct world *world, const struct cluster_p
     return true;
 }
 
+uint32_t cluster_plan_first_slot(const struct cluster_plan *plan, unsigned i)
+{
+    return (SLOTS * i * 2 + plan->master_count) / (2 * plan->master_count);
+}
+
+static unsigned planned_master(const struct cluster_plan *plan, unsigned replica)
+{
+    return plan->masters != NULL ? plan->masters[replica] : replica % plan->master_count;
+}
+
 /* Node i gets config epoch i + 1, as with SET-CONFIG-EPOCH. */
 static void init_node_from_plan(struct world *world, const struct cluster_plan *plan, unsigned self)
 {
@@ -55,15 +63,12 @@ static void init_node_from_plan(struct world *world, const struct cluster_plan *
         node->config_epoch = i + 1;
         node->pong_received = node->data_received = cluster_ms(world);
         if (i < plan->master_count) {
-            uint32_t first = (uint32_t)((SLOTS * (uint64_t)i * 2 + plan->master_count) /
-                                        (2 * (uint64_t)plan->master_count));
-            uint32_t end = (uint32_t)((SLOTS * (uint64_t)(i + 1) * 2 + plan->master_count) /
-                                      (2 * (uint64_t)plan->master_count));
-            for (uint32_t slot = first; slot < end; slot++)
+            uint32_t end = cluster_plan_first_slot(plan, i + 1);
+            for (uint32_t slot = cluster_plan_first_slot(plan, i); slot < end; slot++)
                 slot_assign(world, cluster, slot, node_indexes[i]);
             continue;
         }
-        uint32_t master = node_indexes[(i - plan->master_count) % plan->master_count];
+        uint32_t master = node_indexes[planned_master(plan, i)];
         node->flags = (node->flags & ~(uint32_t)NODE_MASTER) | NODE_REPLICA;
         node->master_index = master;
         node_at(world, cluster, master)->flags |= NODE_HAD_REPLICAS;
@@ -83,7 +88,7 @@ bool cluster_create(struct world *world, const struct cluster_plan *plan, struct
         cluster->first_check_ms = 1;
         cluster_update_state(world, id);
         if (i >= plan->master_count)
-            repl_order(world, id, plan->nodes[(i - plan->master_count) % plan->master_count], true);
+            repl_order(world, id, plan->nodes[planned_master(plan, i)], true);
     }
     return true;
 }

@@ -16,7 +16,8 @@ static void ping_random_node(struct world *world, uint32_t id)
     for (unsigned i = 0; i < PING_SAMPLE_SIZE; i++) {
         uint32_t node_index = 1 + (uint32_t)stream_below(&cluster->random, cluster->nodes.count);
         const struct cluster_node *node = node_at(world, cluster, node_index);
-        if (node_index == 1 || node->link == 0 || node->ping_sent != 0)
+        if (node_index == 1 || node->link == 0 || node->ping_sent != 0 ||
+            node_is(node, NODE_HANDSHAKE))
             continue;
         if (oldest == 0 || node->pong_received < node_at(world, cluster, oldest)->pong_received)
             oldest = node_index;
@@ -32,6 +33,8 @@ static bool check_node_timeout(struct world *world, uint32_t id, uint32_t node_i
     struct cluster_node *node = node_at(world, cluster, node_index);
     uint64_t now = cluster_ms(world), timeout = cluster_node_timeout_ms(world, id);
     uint64_t ping_age = now - node->ping_sent, data_age = now - node->data_received;
+    if (node_is(node, NODE_HANDSHAKE))
+        return false;
     if (node->link != 0 && now - node->link_created_ms > timeout && node->ping_sent != 0 &&
         ping_age > timeout / 2 && data_age > timeout / 2)
         bus_close_link(world, id,
@@ -118,6 +121,7 @@ void cluster_cron(struct world *world, uint32_t id)
     bool no_failover = parameter_get(world, id, STORE_CLUSTER_REPLICA_NO_FAILOVER) != 0;
     self->flags =
         (self->flags & ~(uint32_t)NODE_NO_FAILOVER) | (no_failover ? NODE_NO_FAILOVER : 0);
+    cluster_handshakes_expire(world, id, false);
     for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++)
         if (node_at(world, cluster, node_index)->link == 0)
             bus_connect(world, id, node_index);

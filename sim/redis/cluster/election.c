@@ -68,7 +68,7 @@ static bool is_replica_data_stale(const struct world *world, uint32_t id)
                      timeout * VALIDITY_FACTOR;
 }
 
-static bool should_start_failover(const struct world *world, uint32_t id, bool manual)
+bool election_is_due(const struct world *world, uint32_t id, bool manual)
 {
     const struct cluster *cluster = cluster_of(world, id);
     const struct cluster_node *self = node_self(world, cluster);
@@ -165,7 +165,7 @@ void election_step(struct world *world, uint32_t id)
     uint64_t now = cluster_ms(world), auth_timeout = 2 * cluster_node_timeout_ms(world, id);
     auth_timeout = auth_timeout < ELECTION_TIMEOUT_MIN_MS ? ELECTION_TIMEOUT_MIN_MS : auth_timeout;
     cluster->todo &= ~(uint32_t)TODO_ELECTION;
-    if (!should_start_failover(world, id, manual))
+    if (!election_is_due(world, id, manual))
         return;
     if (now > election->start_ms + 2 * auth_timeout) {
         schedule_cluster_election(world, id);

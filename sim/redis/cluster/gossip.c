@@ -94,7 +94,8 @@ static void process_gossip_entry(struct world *world, uint32_t id, uint32_t send
     bool down = (gossip->flags & (NODE_PFAIL | NODE_FAIL)) != 0;
     uint32_t node_index = cluster_find_node(world, cluster, gossip->name);
     if (node_index == 0) {
-        cluster_add_node(world, cluster, gossip->name, gossip->component, gossip->flags);
+        if (!cluster_is_banned(world, cluster, gossip->name))
+            cluster_add_node(world, cluster, gossip->name, gossip->component, gossip->flags);
         return;
     }
     if (node_index != 1 && node_is(node_at(world, cluster, sender_index), NODE_MASTER)) {
@@ -170,12 +171,17 @@ void bus_handle_message(struct world *world, uint32_t id, uint32_t connection,
     const struct bus_header *header = payload_of(world, message);
     if (cluster == NULL || header == NULL)
         return;
+    if (cluster->has_handshakes != 0 && message->type == BUS_PONG && connection != 0)
+        cluster_handshake_finish(world, id, connection, header);
     uint32_t sender_index = cluster_find_node(world, cluster, header->name);
     if (sender_index > 1) {
         node_at(world, cluster, sender_index)->data_received = cluster_ms(world);
         update_epochs_from_header(world, id, sender_index, header);
     }
-    if (message->type == BUS_PING && connection != 0)
+    if (message->type == BUS_MEET && sender_index == 0)
+        cluster_handshake_start(world, id, header->component,
+                                cluster_address_of(world, header->component), false);
+    if ((message->type == BUS_PING || message->type == BUS_MEET) && connection != 0)
         bus_pong(world, id, connection);
     if (sender_index <= 1)
         return; /* The sender is unknown. */
@@ -186,6 +192,7 @@ void bus_handle_message(struct world *world, uint32_t id, uint32_t connection,
         process_ping_or_pong(world, id, sender_index, header);
         break;
     case BUS_PING:
+    case BUS_MEET:
         process_ping_or_pong(world, id, sender_index, header);
         break;
     case BUS_FAIL:

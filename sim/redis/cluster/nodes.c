@@ -26,11 +26,12 @@ uint32_t cluster_add_node(struct world *world, struct cluster *cluster, uint64_t
     struct cluster_node *node = vector_push(&world->region, &cluster->nodes, sizeof *node);
     if (node == NULL)
         return 0;
-    *node = (struct cluster_node){
-        .name = name,
-        .component = component,
-        .machine = component_at(world, component)->machine,
-        .flags = flags & (NODE_MASTER | NODE_REPLICA | NODE_PFAIL | NODE_FAIL | NODE_NO_FAILOVER)};
+    *node =
+        (struct cluster_node){.name = name,
+                              .component = component,
+                              .machine = component_at(world, component)->machine,
+                              .flags = flags & (NODE_MASTER | NODE_REPLICA | NODE_PFAIL |
+                                                NODE_FAIL | NODE_HAD_REPLICAS | NODE_NO_FAILOVER)};
     return cluster->nodes.count;
 }
 
@@ -49,13 +50,20 @@ static void reset_node_table(struct world *world, uint32_t id, struct cluster *c
     cluster_add_node(world, cluster, name, id, NODE_MASTER);
 }
 
-void cluster_reset(struct world *world, uint32_t id)
+void cluster_reset(struct world *world, uint32_t id, bool hard)
 {
     struct cluster *cluster = cluster_of(world, id);
     for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++)
         bus_close_link(world, id, node_index);
-    if (store_at(world, id)->repl.master != 0)
+    if (store_at(world, id)->repl.master != 0) {
         repl_order(world, id, 0, true);
+        change_flush(world, id, 0, FLUSH_SYNC);
+    }
+    if (hard) {
+        node_self(world, cluster)->name = stream_next(&cluster->random) | 1;
+        log_printf(world, id, "Node hard reset, now I'm %s",
+                   REPL_ID(node_self(world, cluster)->name));
+    }
     reset_node_table(world, id, cluster);
     manual_failover_reset(world, id);
 }
@@ -102,6 +110,8 @@ void cluster_start(struct world *world, uint32_t id)
     if (cluster == NULL)
         return;
     vector_clear(&world->region, &cluster->reports);
+    vector_clear(&world->region, &cluster->bans);
+    cluster_handshakes_expire(world, id, true);
     cluster->election = (struct cluster_election){0};
     cluster->manual = (struct manual_failover){.offset = UINT64_MAX};
     cluster->ok = cluster->read_only = cluster->todo = 0;
@@ -130,6 +140,7 @@ void cluster_release(struct world *world, uint32_t id)
         return;
     vector_clear(&world->region, &cluster->nodes);
     vector_clear(&world->region, &cluster->reports);
+    vector_clear(&world->region, &cluster->bans);
     arena_give(&world->region, redis->cluster, sizeof *cluster);
     redis->cluster = 0;
 }

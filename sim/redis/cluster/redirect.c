@@ -2,6 +2,7 @@
  * Finds the slot of a command's keys, and replies with a redirect or an error if this node cannot
  * serve it.
  */
+#include "sim/redis/cluster_view.h"
 #include "sim/redis/commands/query.h"
 
 uint32_t cluster_query_slot(const struct query *query)
@@ -32,16 +33,15 @@ static void reply_moved_error(struct query *query, uint32_t slot, uint32_t targe
 
 /* A shard's replicas also serve its channels, and the channels keep working while the cluster is
  * down (cluster-allow-pubsubshard-when-down). */
-static enum resp_type check_shard_channel_slot(const struct query *query, uint32_t slot,
-                                               uint32_t *target)
+static enum resp_type check_shard_channel_slot(const struct world *world, uint32_t id,
+                                               uint32_t slot, uint32_t *target)
 {
-    const struct cluster *cluster = cluster_of(query->world, query->id);
+    const struct cluster *cluster = cluster_of(world, id);
     uint32_t owner = cluster->owner[slot];
     if (owner == 0)
         return RESP_UNSERVED;
-    *target = node_at(query->world, cluster, owner)->component;
-    return owner == 1 || owner == node_self(query->world, cluster)->master_index ? RESP_OK
-                                                                                 : RESP_MOVED;
+    *target = node_at(world, cluster, owner)->component;
+    return owner == 1 || owner == node_self(world, cluster)->master_index ? RESP_OK : RESP_MOVED;
 }
 
 bool cluster_redirect_query(struct query *query)
@@ -59,7 +59,7 @@ bool cluster_redirect_query(struct query *query)
     bool is_shard_channel =
         query->command->run == redis_ssubscribe || query->command->run == redis_spublish;
     switch (is_shard_channel
-                ? check_shard_channel_slot(query, slot, &target)
+                ? check_shard_channel_slot(query->world, query->id, slot, &target)
                 : cluster_check_slot(query->world, query->id, slot, is_read, read_only, &target)) {
     case RESP_MOVED:
         reply_moved_error(query, slot, target);
@@ -76,4 +76,29 @@ bool cluster_redirect_query(struct query *query)
     default:
         return false;
     }
+}
+
+uint32_t cluster_redirect_target(const struct world *world, uint32_t id, const struct command *args,
+                                 uint32_t *slot)
+{
+    struct string argv[COMMAND_WORDS];
+    uint32_t target = 0;
+    if (!is_cluster_node(world, id) || args->count == 0)
+        return 0;
+    for (unsigned i = 0; i < args->count; i++)
+        argv[i] = string_of(command_word(args, i));
+    const struct redis_command *command = command_resolve(argv, args->count);
+    if (command == NULL || command->run == redis_exec ||
+        (command->arity < 0 ? args->count < -command->arity : args->count != command->arity))
+        return 0;
+    *slot = cluster_query_slot(
+        &(struct query){.count = args->count, .words = argv, .command = command});
+    if (*slot >= SLOTS)
+        return 0;
+    enum resp_type type =
+        command->run == redis_ssubscribe || command->run == redis_spublish
+            ? check_shard_channel_slot(world, id, *slot, &target)
+            : cluster_check_slot(world, id, *slot, (command->flags & COMMAND_WRITES) == 0,
+                                 cluster_of(world, id)->read_only != 0, &target);
+    return type == RESP_MOVED ? target : 0;
 }

@@ -115,6 +115,21 @@ void slots_for_each_range(const struct cluster *cluster,
     }
 }
 
+static uint64_t slot_owner_name(const struct world *world, const struct cluster *cluster,
+                                uint32_t slot)
+{
+    return cluster->owner[slot] == 0 ? 0 : node_at(world, cluster, cluster->owner[slot])->name;
+}
+
+bool slots_agree(const struct world *world, uint32_t a, uint32_t b)
+{
+    const struct cluster *first = cluster_of(world, a), *second = cluster_of(world, b);
+    for (uint32_t slot = 0; slot < SLOTS; slot++)
+        if (slot_owner_name(world, first, slot) != slot_owner_name(world, second, slot))
+            return false;
+    return true;
+}
+
 /* --- Cluster state ---------------------------------------------------------------------------- */
 
 static bool all_slots_covered(const struct world *world, const struct cluster *cluster)

@@ -107,3 +107,39 @@ bool cluster_state_is_ok(const struct world *world, uint32_t node)
     const struct cluster *cluster = cluster_of(world, node);
     return cluster != NULL && cluster->ok != 0;
 }
+
+uint32_t cluster_known_nodes(const struct world *world, uint32_t id)
+{
+    return is_cluster_node(world, id) ? cluster_of(world, id)->nodes.count : 0;
+}
+
+uint32_t cluster_count_listing(const struct world *world, uint32_t id)
+{
+    uint32_t count = 0;
+    if (!is_cluster_node(world, id))
+        return 0;
+    uint64_t name = node_self(world, cluster_of(world, id))->name;
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_STORE)) != 0;)
+        count += is_cluster_node(world, other) && component_at(world, other)->up &&
+                 cluster_find_node(world, cluster_of(world, other), name) > 1;
+    return count;
+}
+
+struct cluster_node_id cluster_node_id(const struct world *world, uint32_t id)
+{
+    struct cluster_node_id name = {""};
+    if (is_cluster_node(world, id))
+        repl_id_add(&TEXT(name.string), node_self(world, cluster_of(world, id))->name);
+    return name;
+}
+
+bool cluster_next_node_id(const struct world *world, uint32_t *cursor, struct text *id)
+{
+    while ((*cursor = component_next(world, *cursor, KIND_STORE)) != 0)
+        if (is_cluster_node(world, *cursor)) {
+            text_clear(id);
+            text_add(id, cluster_node_id(world, *cursor).string);
+            return true;
+        }
+    return false;
+}

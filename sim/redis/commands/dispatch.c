@@ -367,6 +367,9 @@ static void run_tell_command(struct world *world, uint32_t id, const struct comm
                           .reply = &reply};
     for (uint32_t i = 0; i < command->count; i++)
         argv[i] = string_of(command_word(command, i));
+    bool is_raw = query.count > 1 && query_is(&query, 0, "--raw");
+    query.words += is_raw;
+    query.count -= is_raw;
     bool selected = apply_database_option(&query);
     if (selected && is_real_but_not_simulated(query.words, query.count, &available)) {
         append_not_simulated(output, query.words[command_find(query.words[0]) != NULL].at, names);
@@ -376,6 +379,8 @@ static void run_tell_command(struct world *world, uint32_t id, const struct comm
         query_dispatch(&query);
     if (query.waits)
         text_add(output, "(blocked: the reply will appear in the log)");
+    else if (is_raw)
+        reply_format_raw(output, reply_bytes(&reply), reply.used);
     else
         reply_format(output, reply_bytes(&reply), reply.used, prints_raw_reply(&query));
     reply_release(&reply);
