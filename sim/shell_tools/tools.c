@@ -1,6 +1,7 @@
 /* Dispatches a command to the shell tool that its first word names. */
 #include "sim/shell_tools/tools.h"
 
+#include "sim/shell_tools/cluster_cli.h"
 #include "sim/shell_tools/internal.h"
 
 static const struct {
@@ -17,6 +18,9 @@ bool tools_tell(struct world *world, uint32_t machine, const struct command *arg
 {
     const struct shell_run run = {world, machine, args, output, error};
     const char *name = command_word(args, 0);
+    struct cluster_cli_options options;
+    if (cluster_cli_parse(args, &options))
+        return cluster_cli_run(&run, &options);
     for (size_t i = 0; i < sizeof tools / sizeof *tools; i++) {
         if (!str_equals(name, tools[i].name))
             continue;
