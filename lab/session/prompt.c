@@ -3,6 +3,8 @@
 #include "lab/session/session_state.h"
 #include "sim/engine/need.h"
 
+#define SHELL_WAIT_EVENTS_MAX 4000000 /* The screen does not respond during a wait. */
+
 /* help [TOPIC] */
 bool act_help(struct session *session, struct call *call)
 {
@@ -58,6 +60,24 @@ struct shell *session_shell(struct session *session)
 void session_pipe(struct session *session, bool on)
 {
     session->piped = on;
+}
+
+const char *session_program_prompt(const struct session *session)
+{
+    return session ? shell_prompt(&session->shell) : "";
+}
+
+bool session_wait_for_shell(struct session *session)
+{
+    const uint64_t max_events = session_events(session) + SHELL_WAIT_EVENTS_MAX;
+    while (shell_is_blocked(&session->shell, session->variants[0].world)) {
+        const uint64_t now_ns = session_now(session);
+        if (session->app.served || session_events(session) > max_events ||
+            !session_advance(session, now_ns + SHELL_POLL_NS, SHELL_WAIT_EVENTS_MAX) ||
+            session_now(session) == now_ns)
+            return false;
+    }
+    return true;
 }
 
 const char *session_host(const struct session *session)

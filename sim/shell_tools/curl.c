@@ -39,6 +39,7 @@ static bool curl_has_option(const struct transfer *transfer, unsigned char lette
 static void curl_print_error(const struct shell_run *run, const struct transfer *transfer,
                              unsigned code, const char *message)
 {
+    run->error->exit_status = (uint8_t)code;
     if (curl_has_option(transfer, 'v'))
         SAY(run->text, "* {}\n* Closing connection 0\n", W(message));
     if (!curl_has_option(transfer, 's') || curl_has_option(transfer, 'S'))

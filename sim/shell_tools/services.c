@@ -5,21 +5,28 @@
 
 #define JOURNAL_LINES 200u
 
-/* A machine's first Redis has the unit name of Debian's package. Every other component uses its
- * own name. */
-static const char *unit_of(const struct world *world, uint32_t id)
-{
-    const struct component *service = component_at(world, id);
-    return service->kind == KIND_STORE &&
-                   shell_find_service(world, service->machine, "redis-server") == id
-               ? "redis-server"
-               : service->name;
-}
-
+/* A machine's first Redis and first Sentinel have the units of Debian's packages. */
 static bool is_packaged(const struct world *world, uint32_t id)
 {
-    return component_at(world, id)->kind == KIND_STORE &&
-           str_equals(unit_of(world, id), "redis-server");
+    const struct component *service = component_at(world, id);
+    return (service->kind == KIND_STORE || service->kind == KIND_SENTINEL) &&
+           shell_find_service(world, service->machine, component_program(world, id)) == id;
+}
+
+static const char *unit_of(const struct world *world, uint32_t id)
+{
+    return is_packaged(world, id) ? component_program(world, id) : component_at(world, id)->name;
+}
+
+/* Debian's aliases work even if a component on another host has the same name. */
+static uint32_t find_unit(const struct shell_run *run, const char *name)
+{
+    uint32_t id = shell_find_service(run->world, run->machine, name);
+    if (id == 0 && shell_is_one_of(name, "redis redis.service"))
+        return shell_find_service(run->world, run->machine, "redis-server");
+    if (id == 0 && shell_is_one_of(name, "sentinel sentinel.service"))
+        return shell_find_service(run->world, run->machine, "redis-sentinel");
+    return id;
 }
 
 #define REDIS_DESCRIPTION "Advanced key-value store"
@@ -35,6 +42,8 @@ static void append_exec_start(struct text *text, const struct world *world, uint
     const char *file = component_at(world, id)->kind == KIND_STORE
                            ? parameter_text(world, id, STORE_CONFIG_FILE)
                            : "";
+    if (component_at(world, id)->kind == KIND_SENTINEL)
+        file = "/etc/redis/sentinel.conf";
     SAY(text, "ExecStart=/usr/bin/{}{}{}", W(component_program(world, id)), W(*file ? " " : ""),
         W(file));
     text_add(text, is_packaged(world, id) ? " --supervised systemd --daemonize no" : "");
@@ -213,8 +222,7 @@ bool shell_journalctl(const struct shell_run *run)
         options.operand_count != 0)
         return false;
     uint64_t lines = options.values['f'] ? 10 : JOURNAL_LINES;
-    uint32_t unit = options.values['u']
-                        ? shell_find_service(run->world, run->machine, options.values['u'])
+    uint32_t unit = options.values['u']   ? find_unit(run, options.values['u'])
                     : options.values['k'] ? run->machine
                                           : 0;
     if (!shell_parse_number(options.values['n'], UINT32_MAX, &lines))
@@ -308,8 +316,10 @@ static void append_running_status(const struct shell_run *run, uint32_t id)
     SAY(run->text, "   Main PID: {} ({})\n", N(process.pid), W(process.name));
     if (is_packaged(run->world, id))
         SAY(run->text, "     Status: \"{}\"\n      Tasks: 5 (limit: {})\n",
-            W(store_at(run->world, id)->loading != LOADING_NO ? "Redis is loading..."
-                                                              : "Ready to accept connections"),
+            W(component_at(run->world, id)->kind == KIND_STORE &&
+                      store_at(run->world, id)->loading != LOADING_NO
+                  ? "Redis is loading..."
+                  : "Ready to accept connections"),
             N((parameter_get(run->world, run->machine, MACHINE_RAM) >> 17) * 15 / 100));
     SAY(run->text, "     Memory: {.1}{}\n", N(process.resident_kib * 10 >> 10 * power),
         W(power == 2   ? "G"
@@ -346,8 +356,10 @@ static void append_unit_status(const struct shell_run *run, uint32_t id)
     append_since(run->text, " since",
                  service->up ? service->restart.started_ns : service->stopped_ns, world->now_ns);
     if (is_packaged(world, id))
-        text_add(run->text, "       Docs: http://redis.io/documentation,\n"
-                            "             man:redis-server(1)\n");
+        SAY(run->text,
+            "       Docs: http://redis.io/documentation,\n"
+            "             man:{}(1)\n",
+            W(unit_of(world, id)));
     if (service->up) {
         append_running_status(run, id);
     } else {
@@ -374,11 +386,14 @@ static void append_unit_file(const struct shell_run *run, uint32_t id)
     const struct kind *kind = component_kind(world, id);
     int first = parameter_find(kind, "restart");
     bool packaged = is_packaged(world, id);
+    const char *alias = component_at(world, id)->kind == KIND_SENTINEL ? "sentinel" : "redis";
     if (packaged)
-        text_add(run->text, "# /lib/systemd/system/redis-server.service\n[Unit]\n"
-                            "Description=" REDIS_DESCRIPTION "\nAfter=network.target\n"
-                            "Documentation=http://redis.io/documentation, man:redis-server(1)\n\n"
-                            "[Service]\nType=notify\n");
+        SAY(run->text,
+            "# /lib/systemd/system/{}.service\n[Unit]\n"
+            "Description=" REDIS_DESCRIPTION "\nAfter=network.target\n"
+            "Documentation=http://redis.io/documentation, man:{}(1)\n\n"
+            "[Service]\nType=notify\n",
+            W(unit_of(world, id)), W(unit_of(world, id)));
     else
         SAY(run->text, "# /etc/systemd/system/{}.service\n[Service]\n", W(unit_of(world, id)));
     append_exec_start(run->text, world, id);
@@ -391,11 +406,13 @@ static void append_unit_file(const struct shell_run *run, uint32_t id)
                       parameter_get(world, id, (unsigned)first + i));
         text_add_char(run->text, '\n');
     }
-    text_add(run->text, packaged ? "PIDFile=/run/redis/redis-server.pid\nTimeoutStopSec=0\n"
-                                   "User=redis\nGroup=redis\nLimitNOFILE=65535\n"
-                                 : "TasksAccounting=no\n");
+    SAY(run->text,
+        packaged ? "PIDFile=/run/{}/{}.pid\nTimeoutStopSec=0\n"
+                   "User=redis\nGroup=redis\nLimitNOFILE=65535\n"
+                 : "TasksAccounting=no\n",
+        W(alias), W(unit_of(world, id)));
     text_add(run->text, "\n[Install]\nWantedBy=multi-user.target\n");
-    text_add(run->text, packaged ? "Alias=redis.service\n" : "");
+    SAY(run->text, packaged ? "Alias={}.service\n" : "", W(alias));
 }
 
 static void append_machine_status(const struct shell_run *run)
@@ -448,6 +465,19 @@ static void append_unit_list(const struct shell_run *run, const char *state_filt
     SAY(run->text, "{}{} loaded units listed.\n", W(count ? "\n" : ""), N(count));
 }
 
+/* Returns the exit status that systemctl(1) documents for a query about one unit. */
+static uint8_t unit_query_status(const struct world *world, const char *verb, uint32_t id)
+{
+    enum unit_state state = id ? unit_state(world, id) : SERVICE_DEAD;
+    if (str_equals(verb, "is-failed"))
+        return state != SERVICE_FAILED;
+    if (shell_is_one_of(verb, "cat is-enabled"))
+        return id == 0;
+    if (id == 0 && str_equals(verb, "status"))
+        return 4;
+    return state == SERVICE_RUNNING ? 0 : 3;
+}
+
 bool shell_systemctl(const struct shell_run *run)
 {
     struct shell_options options;
@@ -467,21 +497,25 @@ bool shell_systemctl(const struct shell_run *run)
     }
     const char *verb = options.operands[0];
     if (shell_is_one_of(verb, "start stop restart kill")) {
-        uint32_t id = shell_find_service(run->world, run->machine, options.operands[1]);
+        uint32_t id = find_unit(run, options.operands[1]);
         SAY(&TEXT(line), "{} {}", W(verb), W(id ? component_at(run->world, id)->name : "NAME"));
         return error_set(run->error, ERROR_TOOL_ONLY_LOOKS, 0, line);
     }
-    if (!shell_is_one_of(verb, "status cat is-active is-failed"))
+    if (!shell_is_one_of(verb, "status cat is-active is-failed is-enabled"))
         return false;
     for (unsigned i = 1; i < options.operand_count; i++) {
         const char *name = options.operands[i];
-        uint32_t id = shell_find_service(run->world, run->machine, name);
-        if (str_equals(verb, "cat") && id != 0)
+        uint32_t id = find_unit(run, name);
+        if (!run->error->exit_status)
+            run->error->exit_status = unit_query_status(run->world, verb, id);
+        if (str_equals(verb, "is-enabled") && id != 0)
+            text_add(run->text, "enabled\n");
+        else if (str_equals(verb, "cat") && id != 0)
             append_unit_file(run, id);
         else if (str_equals(verb, "cat"))
             SAY(run->text, "No files found for {}{}.\n", W(name),
                 W(strstr(name, ".service") ? "" : ".service"));
-        else if (!str_equals(verb, "status"))
+        else if (shell_is_one_of(verb, "is-active is-failed"))
             SAY(run->text, "{}\n",
                 W(states[id ? unit_state(run->world, id) : SERVICE_DEAD].active));
         else if (id == 0)

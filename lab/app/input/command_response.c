@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/building/panel.h"
+#include "lab/app/clock/drive.h"
 #include "lab/app/commands/command.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/model/actions.h"
@@ -14,6 +15,7 @@
 #include "lab/app/compare/twins.h"
 #include "lab/app/compare/variant_text.h"
 #include "lab/app/model/variants.h"
+#include "lab/app/snapshot/snapshot.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/shell.h"
 
@@ -154,7 +156,7 @@ static bool run_single_command(struct model *model, const char *line)
     const struct text response = {model->answer, sizeof model->answer, strlen(model->answer),
                                   false};
     if (shell.action == SHELL_EXECUTE)
-        session_shell(session)->failed = shell_has_failed(&shell, &response);
+        session_shell(session)->failed = shell_has_failed(session_shell(session), &response);
     add_shell_messages(model, session_shell(session));
     return true;
 }
@@ -163,6 +165,29 @@ static void line_add(struct text *text, const char *line)
 {
     text_add(text, line);
     text_add(text, text->used && text->at[text->used - 1] != '\n' ? "\n" : "");
+}
+
+/* Lets simulated time pass while the last command blocks, unless a lesson controls the clock. */
+static void wait_for_command(struct model *model, struct text *output)
+{
+    struct session *session = model->session;
+    struct shell *shell = session_shell(session);
+    const uint64_t before_ns = session_now(session);
+    if (!shell_is_blocked(shell, session_variant(session, 0)->world))
+        return;
+    bool has_finished = !model->guide && session_wait_for_shell(session);
+    drive_moved(model, before_ns);
+    model_look(model);
+    if (has_finished)
+        return;
+    if (shell->rest[0] || !shell->step.is_optional)
+        line_add(
+            output,
+            tr(model->language,
+               "The prompt cannot wait for this command here, so the remaining steps were skipped.",
+               "여기서는 명령이 끝나기를 기다릴 수 없어 남은 단계를 건너뛰었습니다."));
+    shell_cancel_step(shell);
+    shell->rest[0] = 0;
 }
 
 /* Runs commands joined by `;`, `&&` or `||`, and shows their output together. */
@@ -179,11 +204,16 @@ static bool run_command_chain(struct model *model, const char *line)
     bool ok = run_single_command(model, line);
     if (model->session == session && !ok)
         session_shell(session)->failed = true;
-    if (!ok || model->session != session || !session_shell(session)->rest[0])
+    if (!ok || model->session != session ||
+        (!session_shell(session)->rest[0] && !session_shell(session)->step.timeout_ns &&
+         !session_shell(session)->step.run))
         return ok; /* A line whose first command fails stays at the prompt. */
     line_add(&output, model->answer[0] ? model->answer : model->message);
-    while (model->session == session && shell_next(session_shell(session), &TEXT(next))) {
-        if (session_run_end(session) != TIME_NEVER) {
+    while (model->session == session) {
+        wait_for_command(model, &output);
+        if (!shell_next(session_shell(session), &TEXT(next)))
+            break;
+        if (*next && session_run_end(session) != TIME_NEVER) {
             text_add(&output, still_running[model->language]);
             line_add(&output, next);
             break;

@@ -1,4 +1,5 @@
 /* Plays an on-call incident as lines of text: the page, the prompt, and the incident's messages. */
+#include "lab/course/incident/play/program_prompt.h"
 #include "lab/course/incident/play/group.h"
 #include "lab/app/plain/plain_on_call.h"
 
@@ -160,10 +161,11 @@ static bool prompt(struct printer *printer)
         print_graph_values(printer, true); /* The user answers with a graph's number. */
     bool command = oncall_prompt_state(oncall) == ONCALL_PROMPT_COMMAND;
     line[0] = 0;
-    if (!plain_on_call_read(command ? oncall_host(oncall) : oncall_question(oncall), line,
-                            sizeof line) &&
-        /* On a remote host, `exit` only logs out. */
-        !(oncall_host(oncall)[0] && strcmp(line, "exit") == 0))
+    const char *program = oncall_program_prompt(oncall);
+    const char *label = *program ? program : oncall_host(oncall);
+    if (!plain_on_call_read(command ? label : oncall_question(oncall), line, sizeof line) &&
+        /* These words only leave the remote host or the program. */
+        !(*label && strcmp(line, "exit") == 0) && !(*program && strcmp(line, "quit") == 0))
         return false;
     if (command && equals_in_either_language(line, "page", "호출")) {
         print_incident_page(printer);

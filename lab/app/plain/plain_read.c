@@ -110,7 +110,10 @@ enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigne
     bool accepts_commands = (offers & PLAIN_AT_COMMANDS) != 0;
     for (;;) {
         model->message[0] = 0;
-        if (!stdin_prompt(accepts_commands ? session_host(model->session) : "", line, bytes))
+        const char *prompt = session_program_prompt(model->session);
+        if (!*prompt)
+            prompt = session_host(model->session);
+        if (!stdin_prompt(accepts_commands ? prompt : "", line, bytes))
             return PLAIN_OVER;
         enum line_action action = app_match_keyword(model, line);
         if (action == MEANS_LEAVE || action == MEANS_HOME)

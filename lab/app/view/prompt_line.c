@@ -56,8 +56,16 @@ static void highlight_error_word(const struct model *model, struct canvas *canva
     canvas_write(canvas, row, column + canvas_width(before), 0, STYLE_BAD | STYLE_BOLD, word);
 }
 
-void chrome_prompt(const struct model *model, struct canvas *canvas, int row, int column)
+/* Returns the column at which the field starts. */
+static int draw_prompt_label(const struct model *model, struct canvas *canvas, int row, int column)
 {
+    const char *program = session_program_prompt(model->session);
+    if (model->asking == FIELD_COMMAND && *program) {
+        /* A long question loses its first words, to leave room for the answer. */
+        while (column + canvas_width(program) + 5 > canvas->columns && strchr(program, ' '))
+            program = strchr(program, ' ') + 1;
+        return canvas_write(canvas, row, column, 0, STYLE_YOU | STYLE_BOLD, program);
+    }
     const char *label = model->asking->label[model->language];
     if (label && canvas_width(label) > canvas->columns / 2)
         label = "";
@@ -66,7 +74,12 @@ void chrome_prompt(const struct model *model, struct canvas *canvas, int row, in
     else if (model->asking == FIELD_COMMAND && model->session)
         column = canvas_write(canvas, row, column, 0, STYLE_YOU | STYLE_BOLD,
                               session_host(model->session));
-    column = canvas_write(canvas, row, column, 0, STYLE_YOU | STYLE_BOLD, label ? ">" : ":") + 1;
+    return canvas_write(canvas, row, column, 0, STYLE_YOU | STYLE_BOLD, label ? ">" : ":") + 1;
+}
+
+void chrome_prompt(const struct model *model, struct canvas *canvas, int row, int column)
+{
+    column = draw_prompt_label(model, canvas, row, column);
     draw_field(canvas, row, column, &model->field);
     highlight_error_word(model, canvas, row, column);
 }

@@ -377,13 +377,19 @@ static void append_to_history(struct oncall *oncall, const char *line)
 static void submit_to_shell(struct oncall *oncall, const char *line)
 {
     struct shell *shell = session_shell(oncall->session);
+    const bool is_next_step = !*line && !shell_is_asking(shell);
     shell->allows_lists = shell->allows_sleep = true;
     shell->next_history_line = next_history_line;
     shell->owner = oncall;
     shell->line_ns = SECOND_NS;
     shell_translate(shell, oncall_world(oncall), line, oncall->options.language);
     shell->next_history_line = NULL; /* The simulation session may outlive the on-call session. */
-    trim_chain_from_transcript(oncall, shell->rest);
+    if (!is_next_step)
+        trim_chain_from_transcript(oncall, shell->rest);
+    else if (shell->action == SHELL_EXECUTE) /* Each change needs its own entry in the timeline. */
+        transcript_add(oncall, ONCALL_TYPED, shell->line);
+    else if (!shell->output[0])
+        return;
     if (shell->action == SHELL_REJECT)
         transcript_add(oncall, ONCALL_REJECTED, shell->output);
     else if (shell->action == SHELL_PRINT)
@@ -393,16 +399,44 @@ static void submit_to_shell(struct oncall *oncall, const char *line)
     if (shell->action != SHELL_EXECUTE)
         return;
     uint32_t typed = oncall->transcript_count - 1;
+    session_pipe(oncall->session, true);
     submit_lab_command(oncall, shell->line);
+    session_pipe(oncall->session, false);
     shell->failed = !oncall->diagnostic.busy && !oncall->transcript[typed].is_change;
-    if (shell->output[0] && (oncall->diagnostic.busy || oncall->transcript[typed].is_change))
+    if (shell->output[0] && !shell->failed)
         transcript_add(oncall, ONCALL_STATUS, shell->output);
+}
+
+/* Keeps the console busy while the last command blocks. A change that was declined or that takes
+ * effect later leaves nothing to wait for. */
+static bool wait_for_shell(struct oncall *oncall)
+{
+    struct shell *shell = session_shell(oncall->session);
+    const struct transcript_entry *last = transcript_last_command(oncall);
+    if (last && last->is_change && !last->took_effect)
+        shell_cancel_step(shell);
+    if (last && last->is_change && shell->exit_status)
+        shell->failed = true;
+    if (!shell_is_blocked(shell, oncall_world(oncall)))
+        return false;
+    shell->output[0] = 0;
+    diagnostic_wait(oncall, 0);
+    oncall->diagnostic.until_ns = oncall_now(oncall) + SHELL_POLL_NS;
+    return true;
+}
+
+/* Redis's WAIT has two arguments, whereas the on-call `wait` has at most one. */
+static bool is_redis_wait(const struct oncall *oncall, const char *line)
+{
+    const char *arguments = after_word(line, "wait");
+    return shell_in_redis_cli(session_shell(oncall->session)) && arguments &&
+           strchr(arguments, ' ');
 }
 
 static void submit_command_line(struct oncall *oncall, const char *line)
 {
     transcript_add(oncall, ONCALL_TYPED, line);
-    if (prompt_run_builtin(oncall, line))
+    if (!is_redis_wait(oncall, line) && prompt_run_builtin(oncall, line))
         return;
     unsigned char first = (unsigned char)line[0];
     if (first == 0xe3 || (first >= 0xea && first <= 0xed)) /* The lead bytes of Hangul in UTF-8. */
@@ -423,11 +457,13 @@ void prompt_continue_chain(struct oncall *oncall)
     const bool pasted = oncall->pasted;
     memcpy(speaker, oncall->speaker, sizeof speaker);
     while (oncall->stage == ONCALL_WORKING && !oncall->diagnostic.busy &&
-           oncall->prompt_state != ONCALL_PROMPT_PREDICTION &&
+           oncall->prompt_state != ONCALL_PROMPT_PREDICTION && !wait_for_shell(oncall) &&
            shell_next(session_shell(oncall->session), &TEXT(line))) {
         oncall->pasted = oncall->chain.text[0] != 0;
         snprintf(oncall->speaker, sizeof oncall->speaker, "%s", oncall->chain.author);
-        if (oncall->pasted && prompt_is_builtin(line))
+        if (!*line)
+            submit_to_shell(oncall, line);
+        else if (oncall->pasted && prompt_is_builtin(line))
             oncall_chat_enqueue(oncall, oncall->chain.author, line);
         else
             submit_command_line(oncall, line);
@@ -441,7 +477,9 @@ static bool append_to_pending_chain(struct oncall *oncall, const char *line)
 {
     char *rest = session_shell(oncall->session)->rest;
     size_t used = strlen(rest);
-    if (!used || oncall->needs_confirmation || strlen(line) < 2 ||
+    /* A command that blocks would leave the console too busy to accept the line. */
+    bool blocks = session_shell(oncall->session)->step.timeout_ns != 0 && line[0] != '#';
+    if ((!used && !blocks) || oncall->needs_confirmation || strlen(line) < 2 ||
         used + strlen(line) + 2 >= LINE_MAX_BYTES)
         return false;
     struct text text = {rest, LINE_MAX_BYTES, used, false};
@@ -488,7 +526,8 @@ bool oncall_submit_line(struct oncall *oncall, const char *line)
     /* Ignore a prediction that was not requested. */
     if (!*line || (line[0] >= '0' && line[0] <= '9' && !line[1]))
         return true;
-    session_shell(oncall->session)->rest[0] = 0;
+    if (!shell_is_asking(session_shell(oncall->session)))
+        session_shell(oncall->session)->rest[0] = 0;
     if (!oncall_host(oncall)[0]) /* A `cd` in an ssh command lasts only for that line. */
         session_shell(oncall->session)->directory[0] = 0;
     snprintf(oncall->chain.author, sizeof oncall->chain.author, "%s", oncall->speaker);
@@ -503,7 +542,7 @@ void oncall_cancel(struct oncall *oncall)
 {
     if (oncall->diagnostic.busy)
         transcript_add(oncall, ONCALL_OUTPUT, "^C");
-    session_shell(oncall->session)->rest[0] = 0;
+    shell_interrupt(session_shell(oncall->session));
     oncall->diagnostic.busy = false;
 }
 

@@ -1,7 +1,4 @@
-/*
- * Imitates what bash does before a program runs: expanding $? and $(pgrep NAME), and unrolling
- * `for` loops. Also implements watch, sleep, history and pidof.
- */
+/* Implements watch, sleep, history, true, false and pidof. */
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/internal.h"
 
@@ -10,115 +7,25 @@
 
 #define HISTORY_LINES 500
 
-/* --- Word expansion --------------------------------------------------------------------------- */
-
-bool word_append(struct command *words, const char *word, bool quoted)
+void job_append_pids(const struct job *job, const char *name, bool is_exact, struct text *text)
 {
-    size_t bytes = strlen(word) + 1;
-    if (words->count == COMMAND_WORDS || words->used + bytes > COMMAND_BYTES)
-        return false;
-    words->words[words->count++] = (struct command_word){.start = words->used, .quoted = quoted};
-    memcpy(words->bytes + words->used, word, bytes);
-    words->used = (uint16_t)(words->used + bytes);
-    return true;
-}
-
-/* Appends the PIDs of the matching processes. pidof matches the whole program name, and pgrep a
- * substring. */
-static void append_pids(struct command *words, const struct job *job, const char *name,
-                        bool is_exact)
-{
+    const char *separator = "";
     for (uint32_t id = 0; (id = component_next(job->world, id, KIND_NONE)) != 0;) {
         const struct component *component = component_at(job->world, id);
         const char *program = component_program(job->world, id);
-        char pid[16];
         if (!component_kind(job->world, id)->process || component->machine != job->machine ||
             !component->up || (is_exact ? strcmp(program, name) != 0 : !strstr(program, name)))
             continue;
-        snprintf(pid, sizeof pid, "%u", (unsigned)component_pid(job->world, id));
-        word_append(words, pid, false);
+        text_printf(text, "%s%u", separator, (unsigned)component_pid(job->world, id));
+        separator = " ";
     }
 }
 
-bool job_expand(struct job *job)
+void run_true_or_false(struct job *job)
 {
-    struct command words = {0};
-    for (unsigned i = 0; i < job->words.count; i++) {
-        const char *word = job_word(job, i);
-        unsigned last = i + 1 + (strcmp(job_word(job, i + 1), "-f") == 0);
-        const char *name = job_word(job, last), *end = strchr(name, ')');
-        bool quoted = job->words.words[i].quoted;
-        if (!quoted && job->machine && word_listed(word, "$(pgrep $(pidof") && end && !end[1]) {
-            char process_name[NAME_BYTES];
-            snprintf(process_name, sizeof process_name, "%.*s", (int)(end - name), name);
-            append_pids(&words, job, process_name, word[3] == 'i');
-            i = last;
-        } else if (!quoted && strstr(word, "$(")) {
-            job_reject(
-                job, "Only $(pgrep NAME) and $(pidof NAME) are supported, and only on a host",
-                "명령 치환은 호스트에서 $(pgrep NAME)과 $(pidof NAME)만 지원합니다", NULL, NULL);
-            return false;
-        } else if (!quoted && strcmp(word, "$?") == 0) {
-            word_append(&words, GROUPED(job->previous_status), false);
-        } else if (quoted || !glob_append(&words, job, word)) {
-            word_append(&words, word, quoted);
-        }
-    }
-    job->words = words;
-    return true;
+    job_print(job, "", NULL, NULL);
+    job->shell->failed = strcmp(job_word(job, 0), "false") == 0;
 }
-
-/* --- `for` loops ------------------------------------------------------------------------------ */
-
-static void append_loop_body(struct text *text, const char *body, const char *end, const char *name,
-                             const char *value)
-{
-    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
-    size_t bytes = strlen(name);
-    for (char quote = 0; body < end; body++) {
-        if (strchr("'\"", *body) && (!quote || quote == *body))
-            quote = (char)(quote ? 0 : *body);
-        size_t brace = body[1] == '{';
-        const char *word = body + 1 + brace;
-        if (*body != '$' || quote == '\'' || strspn(word, letters) != bytes ||
-            strncmp(word, name, bytes) != 0 || (brace && word[bytes] != '}')) {
-            text_add_char(text, *body);
-            continue;
-        }
-        text_add(text, value);
-        body += bytes + 2 * brace;
-    }
-}
-
-bool loop_unroll(const char *line, struct text *text)
-{
-    struct command head, words;
-    const char *at = shell_split(&head, line), *body = NULL;
-    if (!at || *at != ';' || head.count < 4 || strcmp(command_word(&head, 0), "for") != 0 ||
-        strcmp(command_word(&head, 2), "in") != 0 || memchr(line, '$', (size_t)(at - line)) ||
-        memchr(line, '{', (size_t)(at - line)))
-        return false;
-    at += 1 + strspn(at + 1, " ");
-    if (strncmp(at, "do ", 3) != 0)
-        return false;
-    body = at + 3;
-    for (at = shell_split(&words, body); at && *at;) {
-        const char *next = shell_split(&words, at + 1);
-        if (*at == ';' && words.count == 1 && strcmp(command_word(&words, 0), "done") == 0) {
-            text_clear(text);
-            for (unsigned i = 3; i < head.count; i++) {
-                text_add(text, i > 3 ? "; " : "");
-                append_loop_body(text, body, at, command_word(&head, 1), command_word(&head, i));
-            }
-            text_add(text, next ? next : "");
-            return next && (!*next || *next == ';') && !text->cut;
-        }
-        at = next;
-    }
-    return false;
-}
-
-/* --- Programs --------------------------------------------------------------------------------- */
 
 void job_strip_watch(struct job *job)
 {
@@ -186,7 +93,9 @@ void run_pidof(struct job *job)
         run_tool(job);
         return;
     }
-    append_pids(&pids, job, job_word(job, 1), true);
+    job_append_pids(job, job_word(job, 1), true, &text);
+    shell_split(&pids, line);
+    text_clear(&text);
     for (unsigned i = pids.count; i-- > 0;)
         text_printf(&text, "%s%s", command_word(&pids, i), i ? " " : "");
     shell_filter(job->shell, &text);

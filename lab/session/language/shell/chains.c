@@ -8,11 +8,12 @@ static size_t list_operator_bytes(const char *at)
     return *at == ';' ? 1 : strncmp(at, "&&", 2) == 0 || strncmp(at, "||", 2) == 0 ? 2 : 0;
 }
 
-/* Returns the end of the first pipeline in the line. */
+/* Returns the end of the first pipeline or loop in the line. */
 static const char *pipeline_end(const char *line)
 {
     struct command words;
-    const char *at = shell_split(&words, line);
+    const char *done = loop_find_done(line);
+    const char *at = shell_split(&words, done ? done + 1 : line);
     while (at && *at && !list_operator_bytes(at))
         at = shell_split(&words, at + 1);
     return at ? at : line + strlen(line);

@@ -6,7 +6,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "lab/base/words/words.h"
 #include "lab/session/language/language.h"
@@ -111,8 +110,12 @@ static uint32_t client_connect(struct job *job, const struct client *client, con
                                uint32_t port)
 {
     char address[NAME_BYTES + 100];
-    if (!host && !job->machine && next_component_of_kinds(job, 0, client->kinds, 0))
-        return find_only_component(job, client->kinds, client->example);
+    if (!host && !job->machine && next_component_of_kinds(job, 0, client->kinds, 0)) {
+        uint32_t only = find_only_component(job, client->kinds, client->example);
+        if (!only || client != &redis || component_at(job->world, only)->up)
+            return only;
+        host = job_name(job, only);
+    }
     host = host ? host : "127.0.0.1";
     uint32_t host_id = job_find(job, host);
     if (host_id != 0 && component_at(job->world, host_id)->kind == KIND_ENDPOINT)
@@ -155,99 +158,6 @@ static void reject_interactive(struct job *job, const char *example)
                job_word(job, 0), example);
 }
 
-/* --latency, --bigkeys and --scan are implemented by the client, so they run as a tool on a
- * machine. */
-static void run_redis_cli_mode(struct job *job, uint32_t id, const char *mode, const char *pattern,
-                               uint32_t database)
-{
-    const struct command original = job->words;
-    char port[12], number[12];
-    snprintf(number, sizeof number, "%u", (unsigned)database);
-    snprintf(port, sizeof port, "%u", (unsigned)component_port(job->world, id));
-    command_of(&job->words, "redis-cli", job->shell->filter_count ? "--raw" : "-c", "-h",
-               job_name(job, id), "-p", port, "-n", number,
-               original.bytes + (mode - job->words.bytes), pattern ? "--pattern" : NULL,
-               pattern ? original.bytes + (pattern - job->words.bytes) : NULL, (const char *)NULL);
-    run_probe(job);
-}
-
-/* Runs a command in another database, as `tell cache -n 1 GET k`. */
-static void run_in_database(struct job *job, uint32_t id, unsigned from, uint32_t database)
-{
-    struct text line = TEXT(job->shell->line);
-    job_skip(job, from);
-    text_printf(&line, "tell %s -n %u ", job_name(job, id), database);
-    language_join(&line, &job->words);
-    job->shell->action = SHELL_EXECUTE;
-    if (line.cut)
-        job_reject(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
-}
-
-/* `tell` has no connection, so Redis lists the caller as a local client. This prepends a filter
- * that rewrites that row with this connection's addresses. */
-static void rewrite_client_address(struct job *job, uint32_t id)
-{
-    struct shell *shell = job->shell;
-    struct job sed = *job;
-    char script[120];
-    struct text text = TEXT(script);
-    text_add(&text, "s/addr=127.0.0.1:50788 laddr=127.0.0.1:/addr=");
-    if (job->machine)
-        text_add_ip(&text, tcp_address(job->world, job->machine));
-    else
-        text_add(&text, "10.0.0.254"); /* the user's workstation, as in `w` */
-    text_add(&text, ":50788 laddr=");
-    text_add_ip(&text, tcp_address(job->world, component_at(job->world, id)->machine));
-    text_add(&text, ":/");
-    command_of(&sed.words, "sed", script, (const char *)NULL);
-    if (shell->filter_count == FILTERS_MAX || !filter_parse(&sed))
-        return;
-    const struct shell_filter first = shell->filters[shell->filter_count - 1];
-    memmove(shell->filters + 1, shell->filters, (shell->filter_count - 1) * sizeof first);
-    shell->filters[0] = first;
-}
-
-void run_redis_cli(struct job *job)
-{
-    const char *host = NULL, *mode = NULL, *pattern = NULL, *value;
-    uint32_t port = 0, database = 0;
-    unsigned i = 1;
-    for (; job_word(job, i)[0] == '-'; i++) {
-        const char *word = job_word(job, i);
-        if (word_listed(word, "--latency --bigkeys --scan")) {
-            mode = word;
-        } else if (strcmp(word, "--pattern") == 0 && i + 1 < job->words.count) {
-            pattern = job_word(job, ++i);
-        } else if (strcmp(word, "-n") == 0 && word_parse_number(job_word(job, i + 1), &database)) {
-            i++;
-        } else if ((value = job_option(job, &i, "-h", "--host")) != NULL) {
-            host = value;
-        } else if ((value = job_option(job, &i, "-p", "--port")) != NULL
-                       ? !word_parse_number(value, &port)
-                       : !job_option(job, &i, "-a", "--pass") &&
-                             !word_listed(word, "-c --no-raw --no-auth-warning")) {
-            job_reject(job, "The simulated redis-cli does not support `{0}`. Usage: {1}",
-                       "시뮬레이션의 redis-cli는 `{0}` 옵션을 지원하지 않습니다. 사용법: {1}", word,
-                       "redis-cli -h NAME [-p PORT] COMMAND");
-            return;
-        }
-    }
-    uint32_t id = client_connect(job, &redis, host, port);
-    if (id && host && !word_listed(host, "localhost 127.0.0.1") &&
-        strcasecmp(job_word(job, i), "client") == 0 &&
-        (strcasecmp(job_word(job, i + 1), "list") == 0 ||
-         strcasecmp(job_word(job, i + 1), "info") == 0))
-        rewrite_client_address(job, id);
-    if (id && mode)
-        run_redis_cli_mode(job, id, mode, pattern, database);
-    else if (id && i >= job->words.count)
-        reject_interactive(job, redis.example);
-    else if (id && database != 0)
-        run_in_database(job, id, i, database);
-    else if (id)
-        job_run_command(job, "tell", id, i);
-}
-
 void run_sql(struct job *job)
 {
     bool is_psql = strcmp(job_word(job, 0), "psql") == 0;
@@ -257,6 +167,10 @@ void run_sql(struct job *job)
     struct text text = TEXT(statement);
     uint32_t port = 0;
     for (unsigned i = 1; i < job->words.count; i++) {
+        if (is_psql && !job->shell->rejects_lab_commands && job_option(job, &i, "-f", "--file")) {
+            job_suggest(job, "psql -f", "restore NAME from=dump on=HOST");
+            return;
+        }
         if ((value = job_option(job, &i, "-h", "--host")) != NULL) {
             host = value;
         } else if ((value = job_option(job, &i, is_psql ? "-p" : "-P", "--port")) != NULL) {
@@ -316,10 +230,14 @@ void run_admin(struct job *job)
     bool rabbit = strcmp(program, "rabbitmqctl") == 0;
     const char *kinds = rabbit ? "rabbitmq" : "kafka";
     uint32_t id = 0;
-    if (program[0] == 'j') { /* A JVM tool, which takes a PID. */
-        if (!job->machine)
+    if (program[0] == 'j') { /* A JVM tool, which takes a PID or a server's name. */
+        id = component_find(job->world, job_word(job, job->words.count - 1u));
+        bool is_named =
+            id && job->words.count > 1 && component_at(job->world, id)->kind == KIND_SERVER;
+        if (!is_named && !job->machine)
             run_tool(job);
-        else if ((id = job_find_process(job, job_word(job, job->words.count - 1u))) == 0)
+        else if (!is_named &&
+                 (id = job_find_process(job, job_word(job, job->words.count - 1u))) == 0)
             job_print(job, "{0}: No such process", job_word(job, job->words.count - 1u), NULL);
         else {
             job->words.count--;

@@ -43,6 +43,11 @@ static inline const char *job_name(const struct job *job, uint32_t id)
 /* Splits words as sh does, up to an unquoted `|`, `;` or `&`. Returns that position or the end
  * of the line, or NULL if a quote is unclosed or there are too many words. */
 const char *shell_split(struct command *words, const char *line);
+/* Does the same with other operators. redis-cli's prompt has none. */
+const char *shell_split_at(struct command *words, const char *line, const char *operators);
+enum { WORD_LITERAL = 1, WORD_DOUBLE_QUOTED = 2 }; /* The bits of a split word's `quoted`. */
+/* Returns false if there is no room. */
+bool word_append(struct command *words, const char *word, bool quoted);
 bool word_parse_number(const char *word, uint32_t *number);
 void job_skip(struct job *job, unsigned count);
 /* Returns the value of the option at *at (`-p 1`, `-p1`, `--port 1` or `--port=1`) and advances
@@ -109,15 +114,36 @@ bool sed_parse(const struct job *job, struct shell_filter *sed);
 void sed_apply(const struct shell_filter *sed, const struct line *lines, size_t count,
                struct text *text);
 
+/* --- expand.c --------------------------------------------------------------------------------- */
+
+/* Expands braces, $?, $(COMMAND) and *. Returns false if the job has ended with an error. */
+bool job_expand(struct job *job);
+/* Returns the `;` before `done` if the line starts with a `for` loop, and otherwise NULL. */
+const char *loop_find_done(const char *line);
+/* Rewrites `for h in a b; do ping $h; done` as `ping a; ping b`. Returns false if the job has
+ * ended with an error. */
+bool loop_unroll(struct job *job, const char *line, struct text *text);
+
+/* --- alternatives.c --------------------------------------------------------------------------- */
+
+bool program_has_alternative(const char *name);
+void job_suggest(struct job *job, const char *refused, const char *command);
+void run_unknown_program(struct job *job);
+
+/* --- redis_cli.c ------------------------------------------------------------------------------ */
+
+bool word_is_redis_command(const char *word);
+void run_redis_cli(struct job *job);
+/* Handles a line at the redis-cli prompt. Returns false for `sleep` and for a lab command. */
+bool redis_cli_read_line(struct job *job, const char *line);
+/* Appends the output of `redis-cli CLUSTER MYID`. Returns false for any other command. */
+bool redis_cli_append_node_id(struct text *text, struct job *job);
+
 /* --- bash.c ----------------------------------------------------------------------------------- */
 
-/* Returns false if there is no room. */
-bool word_append(struct command *words, const char *word, bool quoted);
-/* Expands $?, $(pgrep NAME) and *. Returns false if the job has ended with an error. */
-bool job_expand(struct job *job);
-/* Rewrites `for h in a b; do ping $h; done` as `ping a; ping b`. Returns false if the line is
- * not such a loop. */
-bool loop_unroll(const char *line, struct text *text);
+/* Appends the PIDs of the processes whose program name equals or contains `name`. */
+void job_append_pids(const struct job *job, const char *name, bool is_exact, struct text *text);
+void run_true_or_false(struct job *job);
 void job_strip_watch(struct job *job); /* Removes `watch` and its options from the command. */
 void run_sleep(struct job *job);
 void run_history(struct job *job);
@@ -142,7 +168,6 @@ struct reachability job_reachability(const struct job *job, uint32_t id);
 /* Returns the Redis or Sentinel at the address, or prints redis-cli's error and returns 0. A NULL
  * host and a port of 0 are the defaults. */
 uint32_t redis_cli_connect(struct job *job, const char *host, uint32_t port);
-void run_redis_cli(struct job *job);
 void run_sql(struct job *job);
 void run_admin(struct job *job); /* rabbitmqctl, kafka-topics, jstack */
 void run_socat(struct job *job); /* Sends the job's input to HAProxy. */
@@ -168,6 +193,12 @@ void run_basic(struct job *job); /* The job must have a machine. */
 
 /* --- shell.c ---------------------------------------------------------------------------------- */
 
+const struct program *program_find(const char *name);
+const char *program_nearest(const char *typo); /* Returns NULL if no name is similar. */
+void programs_offer(enum language language, bool is_on_host, language_candidate *candidate,
+                    void *user);
+/* Ends the ssh session to the job's machine, which no longer responds. */
+void job_lose_connection(struct job *job);
 /* Appends the list of programs that a machine has. */
 void append_program_list(struct text *text, enum language language);
 /* Like run_tool, but from the workstation it picks a machine that responds. */

@@ -68,10 +68,10 @@ static bool produce_input(struct job *job)
     else
         append_echo_output(&text, job);
     job->input = text.at;
-    if (is_supported && !text.cut && !strchr(text.at, '$'))
+    if (is_supported && !text.cut)
         return true;
-    job_reject(job, "Use plain text of at most 1,000 bytes, without variables: {0}",
-               "변수 없이 1,000바이트 이하의 텍스트만 쓸 수 있습니다: {0}", "echo 'TEXT'", NULL);
+    job_reject(job, "Use plain text of at most 1,000 bytes: {0}",
+               "1,000바이트 이하의 텍스트만 쓸 수 있습니다: {0}", "echo 'TEXT'", NULL);
     return false;
 }
 
@@ -106,6 +106,11 @@ static bool parse_redirection(struct job *job)
         const char *word = command_word(&words, i), *path = command_word(&words, i + 1);
         if (words.words[i].quoted)
             continue;
+        if (strcmp(word, "\\") == 0 && i + 1 == words.count) {
+            job_reject(job, "Enter the whole command on one line, without \\",
+                       "명령 전체를 \\ 없이 한 줄로 입력하세요", NULL, NULL);
+            return false;
+        }
         if (strcmp(word, "<") == 0 || strncmp(word, "<<", 2) == 0)
             return reject_redirection(job);
         /* A final `>` is an argument, as in XREADGROUP. */

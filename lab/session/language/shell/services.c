@@ -11,6 +11,9 @@
 #include "sim/engine/restart_job.h"
 #include "sim/kubernetes/fleet.h"
 #include "sim/reachability.h"
+#include "sim/redis/store_state.h"
+
+#define UNIT_TIMEOUT_NS (90 * SECOND_NS) /* systemd's default for starting and stopping. */
 
 static bool is_local_process(const struct job *job, uint32_t id)
 {
@@ -43,8 +46,9 @@ static uint32_t unit_find(const struct job *job, const char *word, bool *is_ambi
              word);
     uint32_t id = component_find(job->world, unit);
     *is_ambiguous = false;
-    if (id)
-        return is_local_process(job, id) ? id : 0;
+    if (id && is_local_process(job, id))
+        return id;
+    id = 0;
     while ((id = component_next(job->world, id, KIND_NONE)) != 0)
         if (is_local_process(job, id) && is_unit_of(job, id, unit)) {
             *is_ambiguous = found != 0;
@@ -82,10 +86,11 @@ static const char *next_operand(const struct job *job, unsigned *at)
 static void change_process_state(struct job *job, const char *verb, uint32_t id)
 {
     const struct component *component = component_at(job->world, id);
-    bool already_in_state = strcmp(verb, "start") == 0 ? component->up
-                            : strcmp(verb, "resume") == 0
-                                ? component->up && !component->paused
-                                : strcmp(verb, "stop") == 0 && !component->up;
+    bool already_in_state =
+        strcmp(verb, "start") == 0 ? component->up
+        : strcmp(verb, "resume") == 0
+            ? component->up && !component->paused
+            : strcmp(verb, "stop") == 0 && !component->up && !restart_is_waiting(job->world, id);
     if (already_in_state &&
         reachability_check(job->world, component->machine).status == REACHABILITY_OK) {
         job_print(job, "", NULL, NULL); /* Having nothing to do is not an error. */
@@ -117,6 +122,34 @@ static void reject_operand_count(struct job *job)
                "`{0}` 명령에는 이름이나 PID를 하나만 지정하세요", job_word(job, 0), NULL);
 }
 
+static bool job_has_word(const struct job *job, const char *word)
+{
+    for (unsigned i = 1; i < job->words.count; i++)
+        if (strcmp(job_word(job, i), word) == 0)
+            return true;
+    return false;
+}
+
+/* A lab command has one target, so this queues the command again without the operand at `first`
+ * if it has more. Returns false if that is not possible. */
+static bool queue_other_operands(struct job *job, unsigned first)
+{
+    char line[COMMAND_BYTES];
+    struct text text = TEXT(line);
+    unsigned at = first + 1;
+    if (!*next_operand(job, &at))
+        return true;
+    text_add(&text, "&&");
+    for (unsigned i = 0; i < job->words.count; i++) {
+        if (strpbrk(job_word(job, i), " ;|&>$\"'{\\"))
+            return false;
+        if (i != first)
+            text_printf(&text, " %s", job_word(job, i));
+    }
+    return !text.cut &&
+           chain_save_rest(job, line, job->machine != component_find(job->world, job->shell->host));
+}
+
 /* Runs a query about a unit. From the user's workstation, it runs on the unit's machine. */
 static void run_unit_query(struct job *job, const char *unit)
 {
@@ -129,20 +162,99 @@ static void run_unit_query(struct job *job, const char *unit)
     run_tool(job);
 }
 
+static bool is_redis_unit(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->kind == KIND_STORE ||
+           component_at(world, id)->kind == KIND_SENTINEL;
+}
+
+static bool unit_has_stopped(const struct world *world, uint32_t id)
+{
+    return !component_at(world, id)->up || !component_at(world, id)->restart.manual_action;
+}
+
+/* Redis has Type=notify, so its start lasts until it has loaded its data or has exited. */
+static bool unit_start_has_ended(const struct world *world, uint32_t id)
+{
+    const struct component *service = component_at(world, id);
+    if (service->restart.manual_action && restart_is_waiting(world, id))
+        return false;
+    return !service->up || service->kind != KIND_STORE ||
+           store_at(world, id)->loading == LOADING_NO;
+}
+
+static void interrupt_unit_job(struct job *job)
+{
+    job_print(
+        job,
+        tr(job->language, "^C\n(systemctl was still waiting. See `journalctl -u {0}`)",
+           "^C\n(systemctl이 끝나지 않아 중단했습니다. `journalctl -u {0}` 명령으로 확인하세요)"),
+        component_program(job->world, job->subject), NULL);
+    job->shell->rest[0] = 0;
+}
+
+/* Debian's Redis units have no stop timeout, so only other services get SIGKILL. */
+static void finish_unit_stop(struct job *job)
+{
+    if (unit_has_stopped(job->world, job->subject))
+        job_print(job, "", NULL, NULL);
+    else if (is_redis_unit(job->world, job->subject) ||
+             restart_stop_timeout(job->world, job->subject) != TIME_NEVER)
+        interrupt_unit_job(job);
+    else
+        job_run_command(job, "kill", job->subject, COMMAND_WORDS);
+}
+
+static void finish_unit_start(struct job *job)
+{
+    const struct component *service = component_at(job->world, job->subject);
+    if (!unit_start_has_ended(job->world, job->subject))
+        interrupt_unit_job(job);
+    else if (is_redis_unit(job->world, job->subject) &&
+             (!service->up || service->restart.consecutive_restarts))
+        job_print(
+            job,
+            "Job for {0}.service failed because the control process exited with error code.\n"
+            "See \"systemctl status {0}.service\" and \"journalctl -xeu {0}.service\" for details.",
+            component_program(job->world, job->subject), NULL);
+    else
+        job_print(job, "", NULL, NULL);
+}
+
+/* systemctl returns when the job is complete, so the next command sees the final save. */
+static void run_unit_job(struct job *job, const char *verb, uint32_t id)
+{
+    bool is_stop = strcmp(verb, "stop") == 0, blocks = !job_has_word(job, "--no-block");
+    change_process_state(job, verb, id);
+    if (job->shell->action != SHELL_EXECUTE || !blocks)
+        return;
+    if (is_stop)
+        job_wait(job, unit_has_stopped, id, UNIT_TIMEOUT_NS, finish_unit_stop);
+    else /* A restart may first use up the whole stop timeout. */
+        job_wait(job, unit_start_has_ended, id, 2 * UNIT_TIMEOUT_NS, finish_unit_start);
+    job->shell->step.is_optional = true;
+}
+
 void run_systemctl(struct job *job)
 {
     unsigned at = 1;
     const char *verb = next_operand(job, &at), *unit = next_operand(job, &at);
-    if (word_listed(verb, "reload daemon-reload enable disable mask reboot poweroff")) {
-        job_reject(job,
-                   "`systemctl {0}` is not supported. Use status, start, stop, restart or kill, "
-                   "and `set NAME key=value` to change a setting",
-                   "`systemctl {0}` 명령은 지원하지 않습니다. status, start, stop, restart, "
-                   "kill을 쓸 수 있고, 설정은 `set NAME key=value`로 바꿉니다",
-                   verb, NULL);
-    } else if (!word_listed(verb, "start stop restart kill")) {
+    if (strcmp(verb, "enable") == 0 && job_has_word(job, "--now"))
+        verb = "start";
+    if (word_listed(verb, "daemon-reload reset-failed")) {
+        job_print(job, "", NULL,
+                  NULL); /* Unit files never change, and a manual start has no limit. */
+    } else if (word_listed(verb, "reload force-reload disable mask unmask edit reboot poweroff")) {
+        job_reject(
+            job,
+            "`systemctl {0}` is not supported. Use status, start, stop, restart or kill, and `{1}` "
+            "to change a setting",
+            "`systemctl {0}` 명령은 지원하지 않습니다. status, start, stop, restart, kill을 쓸 수 "
+            "있고, 설정은 `{1}` 명령으로 바꿉니다",
+            verb, job->shell->rejects_lab_commands ? "redis-cli CONFIG SET" : "set NAME key=value");
+    } else if (!word_listed(verb, "start stop restart kill enable")) {
         run_unit_query(job, unit);
-    } else if (!*unit || *next_operand(job, &at)) {
+    } else if (!*unit || !queue_other_operands(job, at - 1)) {
         reject_operand_count(job);
     } else {
         bool is_sigkill = false;
@@ -156,8 +268,10 @@ void run_systemctl(struct job *job)
                                    verb);
         if (id && verb[0] == 'k')
             signal_send(job, is_sigkill ? "kill" : "stop", id);
+        else if (id && strcmp(verb, "enable") == 0)
+            job_print(job, "", NULL, NULL); /* Every unit is already enabled. */
         else if (id)
-            change_process_state(job, verb, id);
+            run_unit_job(job, verb, id);
     }
 }
 
@@ -218,11 +332,11 @@ void run_kill(struct job *job)
     uint32_t id, number;
     for (; job_word(job, at)[0] == '-'; at++) {
         const char *value = job_option(job, &at, "-s", "--signal");
-        if (value || strcmp(job_word(job, at), "-f") != 0)
+        if (value || !word_listed(job_word(job, at), "-f -x"))
             signal = value ? value : job_word(job, at) + 1;
     }
     const char *target = job_word(job, at), *verb = signal_verb(signal);
-    if (at + 1 != job->words.count) {
+    if (!*target || !queue_other_operands(job, at)) {
         reject_operand_count(job);
     } else if (!verb) {
         reject_signal(job, signal);
@@ -314,6 +428,11 @@ void run_containers(struct job *job)
     const char *name = next_operand(job, &at);
     if (word_listed(name, "deployment deploy statefulset pod"))
         name = next_operand(job, &at);
+    if (job->shell->rejects_lab_commands && !has_containers(job)) {
+        job_suggest(job, job_word(job, 0),
+                    "systemctl status|start|stop redis-server, redis-cli -h HOST");
+        return;
+    }
     if (docker && job->machine && strcmp(verb, "ps") == 0 && !has_containers(job)) {
         job_print(job, "CONTAINER ID   IMAGE     COMMAND   CREATED   STATUS    PORTS     NAMES",
                   NULL, NULL);

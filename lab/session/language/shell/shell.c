@@ -1,7 +1,4 @@
-/*
- * Decides which program a shell line invokes and on which machine it runs. Also provides
- * completion.
- */
+/* Decides which program a shell line invokes and on which machine it runs. */
 #include "lab/session/language/shell/internal.h"
 
 #include <stdio.h>
@@ -9,6 +6,7 @@
 
 #include "lab/base/words/words.h"
 #include "lab/session/language/commands.h"
+#include "sim/engine/need.h"
 #include "sim/reachability.h"
 
 #define HOPS_MAX 8 /* Maximum nesting of ssh and sudo. */
@@ -83,6 +81,7 @@ static bool ssh_connect(struct job *job, uint32_t machine)
     reachability_append_error(&text, job->world, machine, reach.status);
     job->shell->action = SHELL_PRINT;
     job->shell->failed = true;
+    job->shell->exit_status = 255;
     job->shell->delay_ns = reach.delay_ns;
     return false;
 }
@@ -167,6 +166,8 @@ static const struct program programs[] = {
     {"service", run_service, NULL, NULL},
     {"docker", run_containers, NULL, NULL},
     {"kubectl", run_containers, NULL, NULL},
+    {"true", run_true_or_false, NULL, NULL},
+    {"false", run_true_or_false, NULL, NULL},
     {"find", run_find, NULL, NULL},
     {"pidof", run_pidof, NULL, NULL},
     {"sleep", run_sleep, NULL, NULL},
@@ -174,7 +175,7 @@ static const struct program programs[] = {
     {"pkill", run_kill, NULL, NULL},
     {"killall", run_kill, NULL, NULL}};
 
-static const struct program *program_find(const char *name)
+const struct program *program_find(const char *name)
 {
     for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
         if (strcmp(programs[i].name, name) == 0)
@@ -207,15 +208,50 @@ void append_program_list(struct text *text, enum language language)
 {
     text_add(text, tr(language, "Commands on this host: ", "이 호스트에서 쓸 수 있는 명령: "));
     text_add(text, "top, ps, uptime, free, df, ls, vmstat, iostat, ss, netstat, ip, dmesg, tail, "
-                   "journalctl, systemctl, kill, ping, curl, dig, nc, redis-cli");
+                   "journalctl, systemctl, kill, ping, curl, dig, nc, redis-cli, cat, grep, sed, "
+                   "tee, cp, scp, mv, rm, mkdir, chown, chmod");
 }
 
-static void print_command_not_found(struct job *job)
+const char *program_nearest(const char *typo)
 {
-    char list[400];
-    append_program_list(&TEXT(list), job->language);
-    job_print(job, "bash: {0}: command not found\n{1}", job_word(job, 0), list);
-    job->shell->filter_count = 0;
+    const char *best = NULL;
+    unsigned distance = 99;
+    for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
+        nearest_try(typo, programs[i].name, &best, &distance);
+    return distance <= strlen(typo) / 4 ? best : NULL;
+}
+
+void programs_offer(enum language language, bool is_on_host, language_candidate *candidate,
+                    void *user)
+{
+    char word[16];
+    for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
+        if (programs[i].en && !strchr(programs[i].name, ' '))
+            candidate(user, programs[i].name, tr(language, programs[i].en, programs[i].ko));
+    for (const char *list = tools; is_on_host && text_list_next(&list, word, sizeof word);)
+        candidate(user, word, "");
+    for (const char *list = "cd echo sed sudo exit";
+         is_on_host && text_list_next(&list, word, sizeof word);)
+        candidate(user, word, "");
+}
+
+/* Rewrites `/usr/bin/NAME`, `/etc/init.d/NAME` and the common alias `ll`. */
+static void resolve_program_name(struct job *job)
+{
+    struct command words;
+    const char *name = job_word(job, 0);
+    if (strncmp(name, "/etc/init.d/", 12) == 0)
+        command_of(&words, "service", name + 12, (const char *)NULL);
+    else if (strncmp(name, "/usr/bin/", 9) == 0 || strncmp(name, "/bin/", 5) == 0)
+        command_of(&words, strrchr(name, '/') + 1, (const char *)NULL);
+    else if (strcmp(name, "ll") == 0)
+        command_of(&words, "ls", "-l", (const char *)NULL);
+    else
+        return;
+    for (unsigned i = 1; i < job->words.count; i++)
+        if (!word_append(&words, job_word(job, i), job->words.words[i].quoted))
+            return;
+    job->words = words;
 }
 
 /* The prompt cannot redraw a screen, so the command runs once. */
@@ -244,8 +280,10 @@ static void run_sudo(struct job *job, unsigned hops)
 
 static void job_run(struct job *job, unsigned hops)
 {
-    if (!word_listed(job_word(job, 0), "ssh sudo watch") && !job_expand(job))
+    if (!word_listed(job_word(job, 0), "ssh sudo watch sh bash for while until if") &&
+        !job_expand(job))
         return;
+    resolve_program_name(job);
     const char *name = job_word(job, 0);
     const struct program *program = program_for_job(job);
     if (hops > HOPS_MAX) {
@@ -273,10 +311,14 @@ static void job_run(struct job *job, unsigned hops)
     } else if (is_tool(name)) {
         job_add_default_path(job);
         run_tool(job);
-    } else if (job->machine && basic_is_known(name)) {
+    } else if (strcmp(name, "cd") == 0 && job->shell->host[0] &&
+               job->machine != component_find(job->world, job->shell->host)) {
+        job_reject(job, "Use absolute paths, or log in with `ssh HOST` before `cd`",
+                   "절대 경로를 쓰거나, `ssh HOST`로 접속한 뒤에 `cd`를 입력하세요", NULL, NULL);
+    } else if (job->machine && basic_is_known(name) && !program_has_alternative(name)) {
         run_basic(job);
     } else {
-        print_command_not_found(job);
+        run_unknown_program(job);
     }
 }
 
@@ -334,6 +376,9 @@ static bool is_shell_command(const struct job *job, const char *line)
         return false;
     return job->machine || (job->shell->next_history_line && strcmp(name, "history") == 0) ||
            program_for_job(job) || is_tool(name) ||
+           (program_has_alternative(name) &&
+            !word_listed(name,
+                         "host redis reboot shutdown poweroff halt if until view make file")) ||
            (word_listed(name, "echo printf yes") &&
             (job->shell->allows_lists || strstr(line, "socat")));
 }
@@ -362,6 +407,17 @@ static bool is_valid_utf8_line(const char *line)
     return !*line;
 }
 
+void job_lose_connection(struct job *job)
+{
+    struct shell *shell = job->shell;
+    job_print(job, "client_loop: send disconnect: Broken pipe", NULL, NULL);
+    shell_interrupt(shell); /* The rest of the line must not run on another host. */
+    if (job->machine != component_find(job->world, shell->host))
+        return;
+    text_add(&TEXT(shell->host), strcmp(shell->host, shell->home) != 0 ? shell->home : "");
+    shell->directory[0] = 0;
+}
+
 static void log_out(struct job *job)
 {
     struct shell *shell = job->shell;
@@ -381,10 +437,14 @@ static void translate_bash_line(struct job *job, const char *line)
 {
     char unrolled[COMMAND_BYTES];
     struct shell *shell = job->shell;
-    if (shell->allows_lists && loop_unroll(line, &TEXT(unrolled)))
-        line = unrolled;
-    snprintf(shell->line, sizeof shell->line, "%s", line);
     shell_split(&job->words, line);
+    if (shell->allows_lists && strcmp(job_word(job, 0), "for") == 0) {
+        if (!loop_unroll(job, line, &TEXT(unrolled)))
+            return;
+        line = unrolled;
+        snprintf(shell->line, sizeof shell->line, "%s", line);
+        shell_split(&job->words, line);
+    }
     uint32_t tell_target = component_find(job->world, job_word(job, 1));
     if (job->words.count == 1 && shell_is_logout(shell, job_word(job, 0))) {
         log_out(job);
@@ -397,9 +457,7 @@ static void translate_bash_line(struct job *job, const char *line)
     } else if (!is_shell_command(job, line)) {
         split_lab_command(job, line);
     } else if (job->machine && !machine_responds(job, job->machine)) {
-        job_print(job, "client_loop: send disconnect: Broken pipe", NULL, NULL);
-        text_add(&TEXT(shell->host), strcmp(shell->host, shell->home) != 0 ? shell->home : "");
-        shell->directory[0] = 0;
+        job_lose_connection(job);
     } else if (pipeline_parse(job, line, false)) {
         job_run(job, 0);
     }
@@ -433,78 +491,14 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
         shell->rest[0] = shell->file_filter[0] = 0;
         shell->filter_count = 0;
         shell->has_match = shell->discards_output = false;
-        if (is_valid_utf8_line(line))
-            translate_bash_line(&job, line);
+        if (is_valid_utf8_line(line)) {
+            if (!shell_in_redis_cli(shell) || !redis_cli_read_line(&job, line))
+                translate_bash_line(&job, line);
+        } else if (shell->rejects_lab_commands) {
+            job_reject(&job, "The line contains an invalid character",
+                       "명령에 쓸 수 없는 문자가 있습니다", NULL, NULL);
+        }
     }
     if (shell->discards_output && !shell->failed && shell->action != SHELL_REJECT)
         shell->output[0] = 0;
-}
-
-/* --- Completion ------------------------------------------------------------------------------- */
-
-static void offer_word(const char *prefix, const char *word, const char *help,
-                       language_candidate *candidate, void *user)
-{
-    if (strncmp(word, prefix, strlen(prefix)) == 0)
-        candidate(user, word, help);
-}
-
-static void offer_words(const char *prefix, const char *list, language_candidate *candidate,
-                        void *user)
-{
-    char word[40];
-    while (text_list_next(&list, word, sizeof word))
-        offer_word(prefix, word, "", candidate, user);
-}
-
-static void offer_programs(const struct shell *shell, enum language language, const char *prefix,
-                           language_candidate *candidate, void *user)
-{
-    for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
-        if (programs[i].en && (*prefix || shell->host[0]))
-            offer_word(prefix, programs[i].name,
-                       language == LANGUAGE_KO ? programs[i].ko : programs[i].en, candidate, user);
-    if (shell->host[0]) {
-        offer_words(prefix, tools, candidate, user);
-        offer_word(prefix, "exit", "", candidate, user);
-    }
-}
-
-bool shell_complete(const struct shell *shell, const struct language_names *names, const char *line,
-                    language_candidate *candidate, void *user)
-{
-    char equivalent[COMMAND_BYTES + NAME_BYTES + 8];
-    struct command words;
-    line += strspn(line, " ");
-    line += strncmp(line, "sudo ", 5) == 0 ? 5 : 0;
-    const char *prefix = strrchr(line, ' ') ? strrchr(line, ' ') + 1 : line;
-    const char *pipe = strrchr(line, '|');
-    shell_split(&words, line);
-    const char *name = command_word(&words, 0);
-    unsigned complete_words = *prefix && words.count ? words.count - 1u : words.count;
-    if (pipe && pipe + 1 + strspn(pipe + 1, " ") == prefix) {
-        offer_words(prefix, "grep head tail wc sort uniq cut awk sed", candidate, user);
-        return true;
-    }
-    if (prefix == line) {
-        offer_programs(shell, names->language, prefix, candidate, user);
-        return false;
-    }
-    if (word_listed(name, "systemctl docker kubectl") && complete_words == 1) {
-        offer_words(prefix, name[0] == 's' ? "status start stop restart" : "logs", candidate, user);
-        return true;
-    }
-    if (strcmp(name, "ssh") == 0 && complete_words > 1)
-        snprintf(equivalent, sizeof equivalent, "tell %s", line + 4);
-    else if (strcmp(name, "redis-cli") == 0 && complete_words > 2 &&
-             strncmp(line + 9, " -h ", 4) == 0)
-        snprintf(equivalent, sizeof equivalent, "tell %s", line + 13);
-    else if (program_find(name) && !verb_find(name))
-        snprintf(equivalent, sizeof equivalent, "show %s", prefix);
-    else if (shell->host[0] && is_tool(name))
-        snprintf(equivalent, sizeof equivalent, "tell %s %s", shell->host, line);
-    else
-        return false;
-    language_complete(names, equivalent, candidate, user);
-    return true;
 }

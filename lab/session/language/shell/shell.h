@@ -56,6 +56,7 @@ struct shell_step {
     const char *question;
     char input[16]; /* The first line of piped input, which answers a question. */
     bool has_input;
+    bool is_optional; /* The work also finishes if the owner cannot wait for it. */
 };
 
 /* The connection of redis-cli, which reconnects for each command. */

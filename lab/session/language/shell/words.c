@@ -31,24 +31,28 @@ static size_t blank_bytes(const char *at)
 }
 
 /* Reads one word and returns the position after it, or NULL if a quote is unclosed. */
-static const char *read_shell_word(struct text *word, const char *at, uint16_t *quoted)
+static const char *read_shell_word(struct text *word, const char *at, const char *operators,
+                                   uint16_t *quoted)
 {
     char open_quote = 0;
-    if (*at == '>') { /* A redirection operator is a word of its own. */
+    if (*at == '>' && *operators) { /* A redirection operator is a word of its own. */
         text_add(word, at[1] == '>' ? ">>" : ">");
         return at + (at[1] == '>' ? 2 : 1);
     }
-    while (*at && (open_quote || (!blank_bytes(at) && !strchr("|;&>", *at)))) {
+    while (*at && (open_quote || (!blank_bytes(at) && !strchr(operators, *at)))) {
         size_t bytes;
         char quote = quote_at(at, &bytes);
         if (quote && (!open_quote || open_quote == quote)) {
             open_quote = (char)(open_quote ? 0 : quote);
-            *quoted = 1;
+            *quoted |= quote == '"' ? WORD_DOUBLE_QUOTED : WORD_LITERAL;
+        } else if (!open_quote && strncmp(at, "$(", 2) == 0 && strchr(at, ')')) {
+            bytes = strcspn(at, ")");
+            text_add_bytes(word, at, bytes);
         } else if (*at == '\\' && at[1] &&
-                   (!open_quote || (open_quote == '"' && strchr("\"\\", at[1])))) {
+                   (!open_quote || (open_quote == '"' && strchr("\"\\$", at[1])))) {
             text_add_char(word, *++at);
-            if (strchr("<>{", *at))
-                *quoted = 1;
+            if (strchr("<>{$", *at))
+                *quoted |= WORD_LITERAL;
         } else {
             text_add_bytes(word, at, bytes);
         }
@@ -68,26 +72,42 @@ static size_t ignored_bytes(const char *at)
     return blank_bytes(at);
 }
 
-const char *shell_split(struct command *words, const char *line)
+const char *shell_split_at(struct command *words, const char *line, const char *operators)
 {
     memset(words, 0, sizeof *words);
     for (;;) {
         while (ignored_bytes(line))
             line += ignored_bytes(line);
-        if (*line == '#')
+        if (*line == '#' && (*operators || line[1] == ' '))
             line += strlen(line);
-        if (!*line || strchr("|;&", *line))
+        if (!*line || (*line != '>' && strchr(operators, *line)))
             return line;
         if (words->count == COMMAND_WORDS || words->used >= COMMAND_BYTES)
             return NULL;
         struct command_word *entry = &words->words[words->count++];
         struct text word = {words->bytes + words->used, COMMAND_BYTES - words->used, 0, false};
         entry->start = words->used;
-        line = read_shell_word(&word, line, &entry->quoted);
+        line = read_shell_word(&word, line, operators, &entry->quoted);
         if (!line || word.cut)
             return NULL;
         words->used = (uint16_t)(words->used + word.used + 1);
     }
+}
+
+const char *shell_split(struct command *words, const char *line)
+{
+    return shell_split_at(words, line, "|;&>");
+}
+
+bool word_append(struct command *words, const char *word, bool quoted)
+{
+    size_t bytes = strlen(word) + 1;
+    if (words->count == COMMAND_WORDS || words->used + bytes > COMMAND_BYTES)
+        return false;
+    words->words[words->count++] = (struct command_word){.start = words->used, .quoted = quoted};
+    memcpy(words->bytes + words->used, word, bytes);
+    words->used = (uint16_t)(words->used + bytes);
+    return true;
 }
 
 /* --- Reading arguments ------------------------------------------------------------------------ */

@@ -92,6 +92,8 @@ static void lines_become_commands(void **state)
         {"curl api | jq .", "=bash: jq: command not found"},
         {"logs api | sed -i s/a/b/", "!This use of `sed`"},
         {"logs api | sed 's/a'", "!This use of `sed`"},
+        {"jstack api", "tell api jstack"},
+        {"pg_dump shop", "!`pg_dump` is not simulated. Use: dump"},
         {"ssh a 'top", "!The line has an unterminated quote"}};
     struct session *session = built(parts);
     struct shell shell = {0};

@@ -1,0 +1,169 @@
+/* Tests the shell as a console drives it: the redis-cli prompt, expansions, waits and refusals. */
+#include "tests/unit/fixtures/session_fixture.h"
+
+#include "lab/session/shell.h"
+
+static const char three_hosts[] =
+    "machine redis-1\nmachine redis-2\nmachine redis-3\n"
+    "add store a on redis-1 config-file=/etc/redis/redis.conf restart=always\n"
+    "add store b on redis-2 config-file=/etc/redis/redis.conf restart=always\n"
+    "add sentinel s on redis-2 watch=a\n";
+
+struct test_console {
+    struct session *session;
+    struct shell *shell;
+    struct text output;
+    char buffer[16384];
+};
+
+static void capture_output(void *user, int variant, const char *words)
+{
+    struct test_console *console = user;
+    (void)variant;
+    text_add(&console->output, words);
+}
+
+static void open_console(struct test_console *console, const char *script)
+{
+    struct error error;
+    const struct session_options options = {.output = {.user = console, .text = capture_output}};
+    console->output = TEXT_CLEARED(console->buffer);
+    console->session = session_open(script, strlen(script), &options, &error);
+    assert_non_null(console->session);
+    assert_int_not_equal(session_build(console->session), SESSION_FAILED);
+    assert_true(session_advance(console->session, 3 * SECOND_NS, 0));
+    session_pipe(console->session, true);
+    console->shell = session_shell(console->session);
+    console->shell->allows_lists = console->shell->allows_sleep = true;
+    console->shell->rejects_lab_commands = true;
+    shell_login(console->shell, "redis-1");
+}
+
+/* Returns the line's output and the next prompt. A refusal starts with `!`. */
+static const char *type_line(struct test_console *console, const char *typed)
+{
+    char line[COMMAND_BYTES];
+    struct session *session = console->session;
+    struct shell *shell = console->shell;
+    struct error error;
+    text_add(&TEXT_CLEARED(line), typed);
+    text_clear(&console->output);
+    do {
+        shell_translate(shell, session_variant(session, 0)->world, line, LANGUAGE_EN);
+        text_printf(&console->output, "%s%s", shell->action == SHELL_REJECT ? "!" : "",
+                    shell->output);
+        if (shell->action == SHELL_REJECT)
+            break;
+        if (shell->action == SHELL_EXECUTE)
+            shell->failed = !session_line(session, shell->line, &error) ||
+                            shell_has_failed(shell, &console->output);
+        assert_true(session_advance(session, session_now(session) + shell->delay_ns, 0));
+        assert_true(session_wait_for_shell(session));
+    } while (shell_next(shell, &TEXT(line)));
+    text_add(&console->output, shell_prompt(shell));
+    return console->buffer;
+}
+
+/* Each row has a line and its whole output, in which one `*` matches any text. */
+static void assert_dialogue(const char *script, const char *const rows[][2], size_t count)
+{
+    struct test_console console;
+    open_console(&console, script);
+    for (size_t i = 0; i < count; i++) {
+        const char *output = type_line(&console, rows[i][0]), *star = strchr(rows[i][1], '*');
+        bool matches = strcmp(output, rows[i][1]) == 0;
+        if (star && strlen(output) + 1 >= strlen(rows[i][1]))
+            matches = strncmp(output, rows[i][1], (size_t)(star - rows[i][1])) == 0 &&
+                      strcmp(output + strlen(output) - strlen(star + 1), star + 1) == 0;
+        if (!matches)
+            fail_msg("`%s` printed:\n%s", rows[i][0], output);
+    }
+    session_close(console.session);
+}
+#define ASSERT_DIALOGUE(script, rows) assert_dialogue(script, rows, sizeof(rows) / sizeof *(rows))
+
+static void the_redis_prompt_follows_its_connection(void **state)
+{
+    static const char *const rows[][2] = {
+        {"redis-cli", "127.0.0.1:6379> "},
+        {"set k a;b>{1,2}$c # a comment", "OK\n*"},
+        {"GET k", "\"a;b>{1,2}$c\"\n127.0.0.1:6379> "},
+        {"set k \"a", "Invalid argument(s)*"},
+        {"select 2", "OK\n127.0.0.1:6379[2]> "},
+        {"select 99", "(error) *[2]> "},
+        {"dbsize", "(integer) 0\n*"},
+        {"sudo systemctl stop redis", "!`sudo` is a shell command*"},
+        {"info | grep role", "!redis-cli has no pipes*"},
+        {"multi", "!This prompt reconnects*"},
+        {"shutdown", "*not connected> "},
+        {"sleep 1", "not connected> "},
+        {"ping", "PONG\n127.0.0.1:6379[2]> "},
+        {"QUIT", ""},
+        {"redis-cli -h redis-3", "Could not connect to Redis at redis-3:6379: *not connected> "},
+        {"connect redis-2 26379", "redis-2:26379> "},
+        {"sentinel masters", "1)*"},
+        {"exit", ""},
+        {"exit", "!This is your login shell*"},
+        {"ssh redis-2", ""},
+        {"exit", "logout*"},
+        {"hostname", "redis-1*"},
+        {"echo ping | redis-cli", "PONG\n"},
+        {"config set appendonly yes", "!*redis-cli config set appendonly yes"}};
+    (void)state;
+    ASSERT_DIALOGUE(three_hosts, rows);
+}
+
+static void expansions_match_bash_within_their_limits(void **state)
+{
+    static const char *const rows[][2] = {
+        {"echo r-{1..3}:1 {3..1} {09..10} # c", "r-1:1 r-2:1 r-3:1 3 2 1 09 10\n"},
+        {"echo f{,.bak} {a,b}{1,2} {tag} '{a,b}'", "f f.bak a1 a2 b1 b2 {tag} {a,b}\n"},
+        {"for n in {1,2} $(seq 3 4); do echo \"${n}\" '$n'; done # c", "1 $n\n2 $n\n3 $n\n4 $n\n"},
+        {"false && for n in 1 2; do echo $n; done; echo $?", "1\n"},
+        {"printf '%s\\n' a b | grep -n b", "2:b\n"},
+        {"sudo sh -c 'echo a > /dev/null; echo -e \"b\\nc\"'", "b\nc\n"},
+        {"echo {1..47} | wc -l", "1\n"},
+        {"echo {1..48}", "!A command may expand to at most 48 words*"},
+        {"echo {1..999999999}{1..999999999}", "!A command may expand*"},
+        {"echo {,}{,}{,}{,}{,}{,}{,}{,}{,}", "!A command may expand*"},
+        {"for n in {1..32}; do true; done", ""},
+        {"for n in {1..33}; do true; done", "!A loop takes*"},
+        {"for n in 1; do for m in 2; do true; done; done", "!A loop takes*"},
+        {"redis-cli del $KEY", "!Only *"},
+        {"cat <<EOF", "!Only these redirections*"},
+        {"redis-cli info > out", "!Only these redirections*"},
+        {"sudo vi /etc/redis/redis.conf", "!`vi` is not simulated. Use: sed -i*"},
+        {"redis-server s.conf --sentinel", "!*systemctl start redis-sentinel"},
+        {"systemclt status", "!*Did you mean `systemctl`?"}};
+    (void)state;
+    ASSERT_DIALOGUE(three_hosts, rows);
+}
+
+static void systemctl_blocks_and_statuses_do_not_depend_on_text(void **state)
+{
+    static const char *const rows[][2] = {
+        {"redis-cli echo 'curl: (7): No such file or directory' > /dev/null; echo $?", "0\n"},
+        {"curl -s redis-3; echo $?", "7\n"},
+        {"echo 0 | grep 0 && echo found", "0\nfound\n"},
+        {"redis-cli -h redis-2 replicaof redis-1 6379; sleep 8", "OK\n"},
+        /* The master waits for a replica that lags. */
+        {"ssh redis-2 pkill -STOP redis-server; redis-cli set k v", "OK\n"},
+        {"service redis stop; systemctl is-active redis-server; echo $?", "inactive\n3\n"},
+        {"date", "Thu Jan  1 00:00:21*"},
+        {"systemctl start redis && redis-cli get k", "\"v\"\n"},
+        {"systemctl restart redis && redis-cli get k", "\"v\"\n"},
+        {"pkill -9 redis; systemctl stop redis; sleep 1; pgrep redis || echo down", "down\n"},
+        {"ssh redis-2 systemctl stop redis-sentinel redis; echo next", "^C\n*)"},
+        {"ssh redis-2 systemctl status sentinel", "○ redis-sentinel.service *"}};
+    (void)state;
+    ASSERT_DIALOGUE(three_hosts, rows);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_redis_prompt_follows_its_connection),
+        cmocka_unit_test(expansions_match_bash_within_their_limits),
+        cmocka_unit_test(systemctl_blocks_and_statuses_do_not_depend_on_text)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
