@@ -54,6 +54,7 @@ uint64_t monitor_down_since(const struct world *world, uint32_t component);
 
 /* Suppresses the alert's notifications for this long. */
 void alert_silence(struct world *world, uint32_t alert, uint64_t duration_ns);
+bool alert_is_silenced(const struct world *world, uint32_t alert);
 
 extern const struct kind monitor_kind, alert_kind;
 

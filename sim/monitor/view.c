@@ -16,6 +16,11 @@ void alert_silence(struct world *world, uint32_t alert, uint64_t duration_ns)
     trace(world, alert, TRACE_SILENCED, duration_ns, 0);
 }
 
+bool alert_is_silenced(const struct world *world, uint32_t alert)
+{
+    return alert_of(world, alert)->silenced_until_ns > world->now_ns;
+}
+
 /* --- Single metrics --------------------------------------------------------------------------- */
 
 static int64_t round_to_int64(double number)

@@ -240,12 +240,9 @@ static void report_missed_goal(const struct seed_check *seed_check,
 }
 
 static void check_mitigation(const struct seed_check *seed_check,
-                             const struct incident_trial_result *row,
-                             const struct incident_losses *investigation_losses)
+                             const struct incident_trial_result *row)
 {
-    struct incident_losses losses = row->losses;
-    for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
-        losses.totals[loss] += investigation_losses->totals[loss];
+    const struct incident_losses losses = row->losses;
     const struct incident_goal *goal = first_missed_goal(seed_check->incident, &losses);
     if (row->error_line) {
         struct spot location = incident_spot(seed_check->check, row->error_line, NULL);
@@ -253,7 +250,7 @@ static void check_mitigation(const struct seed_check *seed_check,
         check_fail_error(&seed_check->check->check, location, &row->error);
     } else if (row->mitigation->is_correct && goal) {
         report_missed_goal(seed_check, row->mitigation, goal, &losses);
-    } else if (!row->mitigation->is_correct && !goal) {
+    } else if (!row->mitigation->is_correct && row->goals_met) {
         fail(seed_check, row->mitigation->line, row->mitigation->name, ERROR_INCIDENT_MEETS,
              row->mitigation->name, seed_check->seed);
     }
@@ -280,13 +277,7 @@ static void check_goal_conditions(const struct seed_check *seed_check)
 static void check_mitigations(const struct seed_check *seed_check)
 {
     const struct incident *incident = seed_check->incident;
-    struct incident_losses before, investigation_losses;
     struct error error;
-    incident_measure_baseline(incident, seed_check->paged_session, &before);
-    session_advance(seed_check->paged_session,
-                    session_now(seed_check->paged_session) + incident->investigation_ns, 0);
-    incident_measure_baseline(incident, seed_check->paged_session, &investigation_losses);
-    incident_losses_subtract(&investigation_losses, &before);
     struct incident_trial *trial = incident_trial_open(incident, seed_check->paged_session, 0,
                                                        seed_check->check->check.language, &error);
     if (!trial) {
@@ -294,10 +285,10 @@ static void check_mitigations(const struct seed_check *seed_check)
                          &error);
         return;
     }
-    incident_trial_verdicts_only(trial, &investigation_losses);
+    incident_trial_verdicts_only(trial);
     incident_trial_advance(trial, 0);
     for (uint32_t i = 0; i < incident->mitigation_count; i++)
-        check_mitigation(seed_check, incident_trial_get_result(trial, i), &investigation_losses);
+        check_mitigation(seed_check, incident_trial_get_result(trial, i));
     incident_trial_close(trial);
 }
 

@@ -1,8 +1,8 @@
 /*
- * Formats an incident's goals as sentences, and computes how long a command takes to apply during
+ * Evaluates and formats an incident's goals, and computes how long a command takes to apply during
  * an incident.
  */
-#include "lab/course/incident/incident.h"
+#include "lab/course/incident/judge.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -32,6 +32,56 @@ void incident_goal_add(struct text *to, const struct incident_goal *goal, enum l
     else
         text_add(to,
                  tr(language, "No acknowledged writes lost", "성공 응답을 받은 쓰기 유실 없음"));
+}
+
+bool incident_goal_met(const struct incident_goal *goal, const struct incident_losses *losses)
+{
+    return goal->condition ? !(losses->unmet_goals & 1u << goal->index)
+                           : losses->totals[goal->loss] <= goal->max;
+}
+
+bool judge_goal_met(const struct incident *incident, uint32_t index,
+                    const struct incident_losses *losses)
+{
+    if (index < incident->goal_count)
+        return incident_goal_met(&incident->goals[index], losses);
+    return !(losses->defects &
+             (index == incident->goal_count ? ~DEFECTS_MONITORING : DEFECTS_MONITORING));
+}
+
+void judge_goal_add(struct text *to, const struct incident *incident, uint32_t index,
+                    enum language language)
+{
+    if (index < incident->goal_count)
+        incident_goal_add(to, &incident->goals[index], language);
+    else if (index == incident->goal_count)
+        text_add(to, tr(language, "Service is back to normal", "서비스 정상화"));
+    else
+        text_add(to, tr(language, "Monitoring works", "모니터링 정상 동작"));
+}
+
+bool judge_passes(const struct incident *incident, const struct incident_losses *losses)
+{
+    for (uint32_t i = 0; i < incident->goal_count + JUDGE_STANDARD_GOALS; i++)
+        if (!judge_goal_met(incident, i, losses))
+            return false;
+    return true;
+}
+
+/* Responses that meet every goal rank first, and those that leave something broken rank last. Ties
+ * are decided by lost writes, then failed requests, then downtime. */
+bool judge_prefers(const struct incident *incident, const struct incident_losses *a,
+                   const struct incident_losses *b)
+{
+    bool a_is_broken = a->unmet_goals || a->defects, b_is_broken = b->unmet_goals || b->defects;
+    if (judge_passes(incident, a) != judge_passes(incident, b))
+        return judge_passes(incident, a);
+    if (a_is_broken != b_is_broken)
+        return b_is_broken;
+    for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
+        if (a->totals[loss] != b->totals[loss])
+            return a->totals[loss] < b->totals[loss];
+    return false;
 }
 
 bool incident_goal_uses_metric(const struct incident_goal *goal, const char *metric)

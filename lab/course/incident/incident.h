@@ -40,6 +40,7 @@ enum incident_loss {
 struct incident_losses {
     int64_t totals[INCIDENT_LOSSES];
     uint32_t unmet_goals; /* A bit for each goal whose condition is false at the end. */
+    uint64_t defects;     /* What is not back to normal at the end (judge.h). */
 };
 
 /* A goal is a limit on a loss or a condition. `goal world.acked_lost <= 500` counts only the
@@ -160,17 +161,19 @@ struct incident_trial_result {
 };
 struct incident_trial;
 
-/* `from` may be at any instant after the page. It is copied, so the caller may continue or close
- * it. Each mitigation starts there and runs for length_ns, or for the author's duration if that
- * is 0. A command takes as long as it would for the player, and later commands wait for it. */
+/* `from` is at the page. It is copied, so the caller may continue or close it. Each mitigation
+ * starts after the author's investigation time, and runs for length_ns, or for the author's
+ * duration if that is 0. A command takes as long as it would for the player, and later commands
+ * wait for it. */
 struct incident_trial *incident_trial_open(const struct incident *incident,
                                            const struct session *from, uint64_t length_ns,
                                            enum language language, struct error *error);
-/* Makes the trial determine only which mitigations meet their goals, given the `earlier_losses`.
- * A mitigation that is not marked as correct stops as soon as it has irreversibly missed a goal,
- * and its result has the losses up to that point. */
-void incident_trial_verdicts_only(struct incident_trial *trial,
-                                  const struct incident_losses *earlier_losses);
+/* Makes the trial determine only which mitigations meet their goals. A mitigation that is not
+ * marked as correct stops as soon as it has irreversibly missed a goal, and its result has the
+ * losses up to that point. */
+void incident_trial_verdicts_only(struct incident_trial *trial);
+/* Returns the defects that a correct mitigation leaves, which count against no response. */
+uint64_t incident_trial_accepted_defects(const struct incident_trial *trial);
 /* Advances by about `budget` events, or to the end if that is 0. Returns false when every
  * mitigation is done. */
 bool incident_trial_advance(struct incident_trial *trial, uint64_t budget);

@@ -1,5 +1,5 @@
-/* Measures an incident's losses, and runs each of its mitigations from the same instant. */
-#include "lab/course/incident/incident.h"
+/* Runs each of an incident's mitigations from the page. */
+#include "lab/course/incident/judge.h"
 #include "lab/base/files/alloc.h"
 
 #include <stdlib.h>
@@ -11,83 +11,16 @@ struct incident_trial {
     const struct incident *incident;
     struct session_options options;
     struct session *start_session; /* A copy of the session from which every mitigation starts. */
-    struct incident_losses baseline;
-    uint64_t start_ns, length_ns;
+    struct judge *start_judge, *judge; /* The judges of that session and of `run`. */
+    uint64_t start_ns, length_ns;      /* The period after the investigation. */
     struct incident_trial_result *results;
     uint32_t mitigation_index; /* The index of the running mitigation. */
     uint32_t step_index;       /* The index of its next command. */
     uint64_t last_command_ns;  /* The time at which its previous command took effect. */
     struct session *run;       /* Its session, or NULL if it has not started. */
     bool verdict_only;
-    /* The losses before the trial started, which count toward the verdict. */
-    struct incident_losses earlier_losses;
+    uint64_t accepted_defects;
 };
-
-/* --- Measuring losses ------------------------------------------------------------------------- */
-
-/* For clients with persistent connections, each failed connection attempt also counts as a
- * failure. If the author has a goal for failures, only that goal's metric counts. */
-static int64_t failed_connects(const struct incident *incident, struct session *session)
-{
-    struct world *world = session_variant(session, 0)->world;
-    int64_t sum = 0;
-    for (uint32_t i = 0; i < incident->goal_count; i++)
-        if (!incident->goals[i].condition && incident->goals[i].loss == INCIDENT_FAILED)
-            return 0;
-    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
-        const struct kind *kind = component_kind(world, id);
-        int index = metric_find(kind, "connect_failures");
-        struct value value = {0};
-        if (index >= 0 && kind->asks && (kind->asks(world, id) & ASKS_STAYS) &&
-            metric_read(world, id, (unsigned)index, &value))
-            sum += value.number;
-    }
-    return sum;
-}
-
-void incident_measure_losses(const struct incident *incident, struct session *session,
-                             struct incident_losses *losses)
-{
-    for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++) {
-        struct value value;
-        bool known = session_figure(session, incident->loss_metrics[loss], &value);
-        losses->totals[loss] = known ? value.number : 0;
-    }
-    losses->totals[INCIDENT_FAILED] += failed_connects(incident, session);
-    losses->unmet_goals = 0;
-    for (uint32_t i = 0; i < incident->goal_count; i++) {
-        const struct incident_goal *goal = &incident->goals[i];
-        struct value found;
-        struct error error; /* If the component no longer exists, the condition is not met. */
-        bool passed = false;
-        if (goal->condition &&
-            !(session_holds(session, goal->condition, &passed, &found, &error) && passed))
-            losses->unmet_goals |= 1u << goal->index;
-    }
-}
-
-void incident_measure_baseline(const struct incident *incident, struct session *session,
-                               struct incident_losses *losses)
-{
-    incident_measure_losses(incident, session, losses);
-    if (incident->counts_earlier_losses)
-        losses->totals[INCIDENT_LOST] = 0;
-}
-
-void incident_losses_subtract(struct incident_losses *losses, const struct incident_losses *before)
-{
-    for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++) {
-        losses->totals[loss] -= before->totals[loss];
-        if (losses->totals[loss] < 0) /* Lost writes reappeared when their data store recovered. */
-            losses->totals[loss] = 0;
-    }
-}
-
-bool incident_goal_met(const struct incident_goal *goal, const struct incident_losses *losses)
-{
-    return goal->condition ? !(losses->unmet_goals & 1u << goal->index)
-                           : losses->totals[goal->loss] <= goal->max;
-}
 
 /* --- Running one mitigation ------------------------------------------------------------------- */
 
@@ -95,19 +28,22 @@ static void finish_mitigation(struct incident_trial *trial)
 {
     const struct incident *incident = trial->incident;
     struct incident_trial_result *result = &trial->results[trial->mitigation_index];
-    incident_measure_losses(incident, trial->run, &result->losses);
-    incident_losses_subtract(&result->losses, &trial->baseline);
-    result->done = result->goals_met = true;
-    for (uint32_t i = 0; i < incident->goal_count; i++)
-        result->goals_met =
-            result->goals_met && incident_goal_met(&incident->goals[i], &result->losses);
+    judge_measure(trial->judge, trial->run, &result->losses);
+    result->done = true;
+    if (result->mitigation->is_correct)
+        trial->accepted_defects |= result->losses.defects;
+    for (struct incident_trial_result *row = trial->results; row <= result; row++) {
+        row->losses.defects &= ~trial->accepted_defects;
+        row->goals_met = row->done && judge_passes(incident, &row->losses);
+    }
+    judge_close(trial->judge);
+    trial->judge = NULL;
     session_close(trial->run);
     trial->run = NULL;
     trial->mitigation_index++;
 }
 
-/* Records the first failed command. The mitigation continues, because the player's earlier
- * changes may have made the command redundant. */
+/* Records the first failed command. The mitigation continues, as a player would. */
 static void record_command_error(struct incident_trial_result *result,
                                  const struct command *command, const struct error *error)
 {
@@ -140,7 +76,7 @@ static void run_due_commands(struct incident_trial *trial)
         const struct command *command = &mitigation->steps[trial->step_index].command;
         struct error error;
         trial->last_command_ns = session_now(trial->run);
-        if (!session_command(trial->run, command, &error))
+        if (!judge_command(trial->judge, trial->run, command, &error))
             record_command_error(&trial->results[trial->mitigation_index], command, &error);
     }
 }
@@ -170,12 +106,11 @@ static bool is_decided(const struct incident_trial *trial)
     if (!trial->verdict_only || mitigation->is_correct ||
         trial->step_index < mitigation->step_count)
         return false;
-    incident_measure_losses(incident, trial->run, &losses);
-    incident_losses_subtract(&losses, &trial->baseline);
+    judge_measure(trial->judge, trial->run, &losses);
     for (uint32_t i = 0; i < incident->goal_count; i++) {
         const struct incident_goal *goal = &incident->goals[i];
         if (!goal->condition && goal->loss != INCIDENT_LOST &&
-            losses.totals[goal->loss] + trial->earlier_losses.totals[goal->loss] > goal->max)
+            losses.totals[goal->loss] > goal->max)
             return true;
     }
     return false;
@@ -189,7 +124,7 @@ static bool advance_mitigation(struct incident_trial *trial, uint64_t budget)
         if (is_decided(trial))
             break;
         uint64_t stop_ns = next_stop(trial);
-        bool reached_stop = session_advance(trial->run, stop_ns, budget);
+        bool reached_stop = judge_advance(trial->judge, trial->run, stop_ns, budget);
         enum session_state state = session_state(trial->run);
         if (!reached_stop && state != SESSION_FAILED)
             return false;
@@ -219,24 +154,31 @@ struct incident_trial *incident_trial_open(const struct incident *incident,
         incident_trial_close(trial);
         return NULL;
     }
-    trial->start_ns = session_now(trial->start_session);
-    incident_measure_baseline(incident, trial->start_session, &trial->baseline);
+    trial->start_ns = session_now(trial->start_session) + incident->investigation_ns;
+    trial->start_judge = judge_open(incident, trial->start_session);
     return trial;
 }
 
-void incident_trial_verdicts_only(struct incident_trial *trial,
-                                  const struct incident_losses *earlier_losses)
+void incident_trial_verdicts_only(struct incident_trial *trial)
 {
     trial->verdict_only = true;
-    trial->earlier_losses = *earlier_losses;
+}
+
+uint64_t incident_trial_accepted_defects(const struct incident_trial *trial)
+{
+    return trial->accepted_defects;
 }
 
 bool incident_trial_advance(struct incident_trial *trial, uint64_t budget)
 {
     struct error error;
+    if (!judge_advance(trial->start_judge, trial->start_session, trial->start_ns, budget) &&
+        session_state(trial->start_session) != SESSION_FAILED)
+        return true;
     while (trial->mitigation_index < trial->incident->mitigation_count) {
         if (!trial->run) {
             trial->run = session_copy(trial->start_session, 0, &trial->options, &error);
+            trial->judge = trial->run ? judge_copy(trial->start_judge) : NULL;
             trial->step_index = 0;
             trial->last_command_ns = 0;
         }
@@ -274,6 +216,8 @@ void incident_trial_close(struct incident_trial *trial)
         return;
     session_close(trial->run);
     session_close(trial->start_session);
+    judge_close(trial->judge);
+    judge_close(trial->start_judge);
     free(trial->results);
     free(trial);
 }

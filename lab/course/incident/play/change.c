@@ -3,6 +3,7 @@
  * release or a power-on is delayed.
  */
 #include "lab/course/incident/play/on_call_state.h"
+#include "lab/course/incident/play/verdict.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -134,7 +135,7 @@ bool change_apply(struct oncall *oncall, const struct command *command)
     if (strcmp(verb, "isolate") == 0)
         isolation_begin(oncall, command_word(command, 1));
     oncall->capture = &text;
-    bool done = session_command(oncall->session, command, &error);
+    bool done = comparison_run_change(oncall, command, &error);
     oncall->capture = NULL;
     if (!done) {
         transcript_add_error(oncall, ONCALL_REJECTED, &error);

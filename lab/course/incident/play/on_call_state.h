@@ -244,6 +244,7 @@ struct oncall {
      * from it. */
     struct session *start_session;
     struct incident_losses page_losses, start_losses;
+    struct comparison *comparison; /* NULL before the page. */
     struct incident_trial *trial;
     bool comparison_done;
     struct loss_sample *loss_samples; /* Sampled from the page onward. */

@@ -1,5 +1,6 @@
 /* Writes the retrospective's summary of how the incident ended and who did what. */
 #include "lab/course/incident/play/on_call_state.h"
+#include "lab/course/incident/play/verdict.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -62,6 +63,9 @@ void oncall_verdict_add(struct oncall *oncall, struct text *to)
         return;
     if (oncall->escalated)
         text_add(to, ONCALL_TR(oncall, ESCALATED_EN, ESCALATED_KO));
+    else if (responses[rank].losses.defects)
+        text_add(to, ONCALL_TR(oncall, "Closed without a full recovery.",
+                               "완전히 복구하지 못한 채 종료했습니다."));
     else
         text_printf(to, ONCALL_TR(oncall, RESOLVED_EN "%u min.", RESOLVED_KO "%u분."),
                     (unsigned)((oncall->ended_ns - oncall->paged_ns) / (60 * SECOND_NS) + 1));
@@ -69,10 +73,8 @@ void oncall_verdict_add(struct oncall *oncall, struct text *to)
     text_add(to, responses[rank].goals_met
                      ? ONCALL_TR(oncall, " met every goal", " 목표를 모두 달성했고,")
                      : ONCALL_TR(oncall, " missed a goal", " 목표를 일부 달성하지 못했고,"));
-    bool tied = rank + 1 < count &&
-                !responses[rank].losses.unmet_goals == !responses[rank + 1].losses.unmet_goals &&
-                memcmp(responses[rank].losses.totals, responses[rank + 1].losses.totals,
-                       sizeof responses->losses.totals) == 0;
+    bool tied = rank + 1 < count && !judge_prefers(oncall->incident, &responses[rank].losses,
+                                                   &responses[rank + 1].losses);
     /* The player's response may be one of the others, so it is not counted as one more. */
     if (rank)
         text_printf(to,
@@ -112,6 +114,14 @@ void record_unrelated_tickets(struct oncall *oncall)
 
 void oncall_remarks_add(struct oncall *oncall, struct text *to)
 {
+    text_printf(
+        to,
+        ONCALL_TR(
+            oncall,
+            "Each response includes its investigation, which takes %s s in the alternatives.\n",
+            "각 대응의 수치에는 원인을 찾는 동안의 피해가 포함됩니다. 비교용 대응은 호출 %s초 뒤에 "
+            "시작합니다.\n"),
+        GROUPED(oncall->incident->investigation_ns / SECOND_NS));
     if (oncall->player_losses.totals[INCIDENT_LOST] > 0)
         text_add(to, ONCALL_TR(
                          oncall,

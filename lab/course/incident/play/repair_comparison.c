@@ -1,11 +1,30 @@
 /*
- * Compares the player's response with the author's mitigations. All of them start at the same
- * instant and run for the same duration.
+ * Compares the player's response with the author's mitigations. Every row counts from the page to
+ * the same end. The mitigations start at the author's time, so a later response never gains on
+ * them.
  */
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/base/files/alloc.h"
+#include "lab/course/incident/play/verdict.h"
+#include "sim/engine/minmax.h"
 
-#include <string.h>
+#include <stdlib.h>
+
+/* The limits leave a player at least this long to end the outage. */
+#define RESPONSE_TIME_NS (300 * SECOND_NS)
+#define LIMIT_PROBE_NS   (10 * SECOND_NS)
+#define LIMIT_MARGIN_NS  (30 * SECOND_NS)
+/* A change gets at least this long to work and to clear its alert. */
+#define SETTLE_NS (180 * SECOND_NS)
+/* The comparison waits at most this long for a pending change, since `after` accepts any delay. */
+#define PENDING_MAX_NS (1800 * SECOND_NS)
+
+struct comparison {
+    struct judge *judge;
+    struct session *paged_session;
+    struct incident_losses total; /* The player's result since the page. */
+    uint64_t applied_ns;          /* When the last change took effect. */
+};
 
 static struct session *copy_oncall_session(const struct oncall *oncall)
 {
@@ -14,11 +33,73 @@ static struct session *copy_oncall_session(const struct oncall *oncall)
     return session_copy(oncall->session, 0, &options, &error);
 }
 
+/* Returns the losses of doing nothing for this long after the page. */
+static struct incident_losses idle_losses(const struct oncall *oncall, struct session *idle,
+                                          uint64_t length_ns)
+{
+    struct incident_losses losses;
+    session_advance(idle, oncall->paged_ns + length_ns, 0);
+    incident_measure_losses(oncall->incident, idle, &losses);
+    incident_losses_subtract(&losses, &oncall->page_losses);
+    return losses;
+}
+
+static bool is_limit_below(const struct incident_goal *goal, const struct incident_losses *losses,
+                           int64_t factor)
+{
+    return !goal->condition && goal->loss != INCIDENT_LOST &&
+           goal->max < losses->totals[goal->loss] * factor;
+}
+
+static int64_t round_down_to_two_digits(int64_t number)
+{
+    int64_t unit = 1;
+    while (number / unit >= 100)
+        unit *= 10;
+    return number / unit * unit;
+}
+
+/* An author's limit may fit only the author's own short investigation. It is raised to the cost of
+ * RESPONSE_TIME_NS, provided that doing nothing still exceeds it. A short probe spares most
+ * incidents the whole simulation. */
+static void raise_tight_limits(struct oncall *oncall)
+{
+    struct incident *incident = oncall->incident;
+    struct session *idle = copy_oncall_session(oncall);
+    if (!idle)
+        return;
+    const struct incident_losses probe = idle_losses(oncall, idle, LIMIT_PROBE_NS);
+    bool is_tight = false;
+    for (uint32_t i = 0; i < incident->goal_count; i++)
+        is_tight |= is_limit_below(&incident->goals[i], &probe, RESPONSE_TIME_NS / LIMIT_PROBE_NS);
+    if (is_tight) {
+        const uint64_t later_ns = RESPONSE_TIME_NS + LIMIT_MARGIN_NS;
+        const struct incident_losses cost = idle_losses(oncall, idle, RESPONSE_TIME_NS);
+        const struct incident_losses later = idle_losses(oncall, idle, later_ns);
+        for (uint32_t i = 0; i < incident->goal_count; i++) {
+            struct incident_goal *goal = &incident->goals[i];
+            int64_t max = round_down_to_two_digits(cost.totals[goal->loss]);
+            if (is_limit_below(goal, &cost, 1) && goal->max < max &&
+                later.totals[goal->loss] > cost.totals[goal->loss]) {
+                goal->max = max;
+                incident->length_ns =
+                    max_u64(incident->investigation_ns + incident->length_ns, later_ns) -
+                    incident->investigation_ns;
+            }
+        }
+    }
+    session_close(idle);
+}
+
 void comparison_start_at_page(struct oncall *oncall)
 {
+    oncall->comparison = xcalloc(1, sizeof *oncall->comparison);
+    oncall->comparison->judge = judge_open(oncall->incident, oncall->session);
+    oncall->comparison->paged_session = copy_oncall_session(oncall);
     oncall->start_session = copy_oncall_session(oncall);
     incident_measure_baseline(oncall->incident, oncall->session, &oncall->page_losses);
     oncall->start_losses = oncall->page_losses;
+    raise_tight_limits(oncall);
     record_unrelated_tickets(oncall);
 }
 
@@ -32,10 +113,49 @@ void comparison_start_at_change(struct oncall *oncall)
     incident_measure_baseline(oncall->incident, oncall->session, &oncall->start_losses);
 }
 
+bool comparison_run_change(struct oncall *oncall, const struct command *command,
+                           struct error *error)
+{
+    static const struct {
+        uint64_t defect;
+        struct words text;
+    } warnings[] = {
+        {DEFECT_WORK,
+         {{"Requests no longer do their original work, so they count as failed until you revert "
+           "this change.",
+           "요청이 원래 작업을 수행하지 않으므로, 이 변경을 되돌릴 때까지 실패로 집계합니다."}}},
+        {DEFECT_TRAFFIC,
+         {{"The service is not back to normal until this app handles all of its traffic again.",
+           "이 앱이 원래 트래픽을 모두 처리해야 서비스가 정상화된 것으로 판정합니다."}}},
+        {DEFECT_RULES,
+         {{"The original alerts must be able to page again by the end.",
+           "종료 시점에는 기존 알림이 다시 정상 동작해야 합니다."}}}};
+    struct comparison *comparison = oncall->comparison;
+    uint64_t before = judge_violations(comparison->judge, oncall->session);
+    bool succeeded = judge_command(comparison->judge, oncall->session, command, error);
+    uint64_t added = judge_violations(comparison->judge, oncall->session) & ~before;
+    comparison->applied_ns = oncall_now(oncall);
+    for (size_t i = 0; i < sizeof warnings / sizeof *warnings; i++)
+        if (added & warnings[i].defect)
+            transcript_add(oncall, ONCALL_STATUS, warnings[i].text.in[oncall->options.language]);
+    return succeeded;
+}
+
+/* Measures the player's losses, including those before the page. */
+static void measure_player_losses(struct oncall *oncall, struct incident_losses *losses)
+{
+    judge_measure(oncall->comparison->judge, oncall->session, losses);
+    for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
+        losses->totals[loss] += oncall->page_losses.totals[loss];
+}
+
 void comparison_sample_losses(struct oncall *oncall)
 {
     uint64_t now_ns = oncall_now(oncall);
-    if (oncall->paged_ns == TIME_NEVER || oncall->loss_sample_count == LOSS_SAMPLES_MAX ||
+    if (!oncall->comparison)
+        return;
+    judge_observe(oncall->comparison->judge, oncall->session);
+    if (oncall->loss_sample_count == LOSS_SAMPLES_MAX ||
         (oncall->loss_sample_count &&
          now_ns < oncall->loss_samples[oncall->loss_sample_count - 1].at_ns + LOSS_SAMPLE_NS))
         return;
@@ -43,11 +163,17 @@ void comparison_sample_losses(struct oncall *oncall)
         oncall->loss_samples = xcalloc(LOSS_SAMPLES_MAX, sizeof *oncall->loss_samples);
     struct loss_sample *sample = &oncall->loss_samples[oncall->loss_sample_count++];
     sample->at_ns = now_ns;
-    incident_measure_losses(oncall->incident, oncall->session, &sample->losses);
+    measure_player_losses(oncall, &sample->losses);
 }
 
 void comparison_close(struct oncall *oncall)
 {
+    if (!oncall->comparison)
+        return;
+    judge_close(oncall->comparison->judge);
+    session_close(oncall->comparison->paged_session);
+    free(oncall->comparison);
+    oncall->comparison = NULL;
     incident_trial_close(oncall->trial);
     session_close(oncall->start_session);
     oncall->trial = NULL;
@@ -56,20 +182,24 @@ void comparison_close(struct oncall *oncall)
 
 /* --- Measuring losses ------------------------------------------------------------------------- */
 
-static uint64_t comparison_start_ns(const struct oncall *oncall)
-{
-    return oncall->first_change_ns != TIME_NEVER ? oncall->first_change_ns : oncall->paged_ns;
-}
-
-/* Returns the end of the comparison: the last change plus the author's whole period from the
- * page to the end. Waiting longer therefore neither extends the player's row nor slows the
- * simulation of the alternatives. */
+/* Returns the end of the comparison: the author's duration after the last change, or later if a
+ * slow change needs time to work. Waiting after the last change therefore has no effect. */
 static uint64_t comparison_end_ns(const struct oncall *oncall)
 {
-    uint64_t last_ns = oncall->changed_ns > comparison_start_ns(oncall)
-                           ? oncall->changed_ns
-                           : comparison_start_ns(oncall);
-    return last_ns + oncall->incident->investigation_ns + oncall->incident->length_ns;
+    const struct incident *incident = oncall->incident;
+    uint64_t last_ns = max_u64(oncall->changed_ns, oncall->paged_ns + incident->investigation_ns);
+    uint64_t applied_ns = oncall->comparison->applied_ns;
+    for (uint32_t i = 0; i < oncall->pending_count; i++)
+        if (oncall->pending_changes[i].due_ns <= last_ns + PENDING_MAX_NS)
+            applied_ns = max_u64(applied_ns, oncall->pending_changes[i].due_ns);
+    return max_u64(last_ns + incident->length_ns, applied_ns ? applied_ns + SETTLE_NS : 0);
+}
+
+static void set_player_losses(struct oncall *oncall, const struct incident_losses *losses)
+{
+    oncall->comparison->total = oncall->player_losses = *losses;
+    incident_losses_subtract(&oncall->comparison->total, &oncall->page_losses);
+    incident_losses_subtract(&oncall->player_losses, &oncall->start_losses);
 }
 
 static bool load_sampled_player_losses(struct oncall *oncall)
@@ -77,8 +207,7 @@ static bool load_sampled_player_losses(struct oncall *oncall)
     for (uint32_t i = 0; i < oncall->loss_sample_count; i++)
         if (oncall->loss_samples[i].at_ns >= comparison_end_ns(oncall)) {
             oncall->compared_until_ns = oncall->loss_samples[i].at_ns;
-            oncall->player_losses = oncall->loss_samples[i].losses;
-            incident_losses_subtract(&oncall->player_losses, &oncall->start_losses);
+            set_player_losses(oncall, &oncall->loss_samples[i].losses);
             return true;
         }
     return false;
@@ -91,30 +220,36 @@ static bool advance_player_run(struct oncall *oncall, uint64_t budget)
     if (!oncall->compared_until_ns && load_sampled_player_losses(oncall))
         return true;
     if (!oncall->compared_until_ns)
-        oncall->compared_until_ns = comparison_end_ns(oncall);
+        oncall->compared_until_ns = max_u64(comparison_end_ns(oncall), oncall_now(oncall));
     while (oncall_now(oncall) < oncall->compared_until_ns) {
         uint64_t stop_ns = change_next_due_ns(oncall);
         if (stop_ns > oncall->compared_until_ns)
             stop_ns = oncall->compared_until_ns;
-        bool reached_stop = session_advance(oncall->session, stop_ns, budget);
+        bool reached_stop =
+            judge_advance(oncall->comparison->judge, oncall->session, stop_ns, budget);
         if (session_state(oncall->session) == SESSION_FAILED)
             break; /* Keep the losses so far. */
         if (!reached_stop)
             return false;
         change_apply_due(oncall);
     }
-    incident_measure_losses(oncall->incident, oncall->session, &oncall->player_losses);
-    incident_losses_subtract(&oncall->player_losses, &oncall->start_losses);
+    struct incident_losses losses;
+    measure_player_losses(oncall, &losses);
+    set_player_losses(oncall, &losses);
     return true;
 }
 
 static bool start_trial(struct oncall *oncall)
 {
     struct error error;
-    if (oncall->start_session)
-        oncall->trial = incident_trial_open(oncall->incident, oncall->start_session,
-                                            oncall->compared_until_ns - comparison_start_ns(oncall),
+    struct comparison *comparison = oncall->comparison;
+    uint64_t start_ns = oncall->paged_ns + oncall->incident->investigation_ns;
+    if (comparison->paged_session)
+        oncall->trial = incident_trial_open(oncall->incident, comparison->paged_session,
+                                            oncall->compared_until_ns - start_ns,
                                             oncall->options.language, &error);
+    session_close(comparison->paged_session);
+    comparison->paged_session = NULL;
     session_close(oncall->start_session);
     oncall->start_session = NULL;
     return oncall->trial != NULL;
@@ -139,6 +274,7 @@ bool oncall_retro_step(struct oncall *oncall, uint64_t budget)
         return !oncall->comparison_done;
     }
     oncall->comparison_done = !incident_trial_advance(oncall->trial, budget);
+    oncall->comparison->total.defects &= ~incident_trial_accepted_defects(oncall->trial);
     return !oncall->comparison_done;
 }
 
@@ -151,32 +287,13 @@ unsigned oncall_retro_percent(const struct oncall *oncall)
 
 /* --- Rows ------------------------------------------------------------------------------------- */
 
-static bool all_goals_met(const struct incident *incident, const struct incident_losses *losses)
-{
-    for (uint32_t i = 0; i < incident->goal_count; i++)
-        if (!incident_goal_met(&incident->goals[i], losses))
-            return false;
-    return true;
-}
-
-/* Responses that meet every goal rank first, and those that leave something broken rank last. Ties
- * are decided by lost writes, then failed requests, then downtime. */
-static bool is_better(const struct oncall_response *a, const struct oncall_response *b)
-{
-    if (a->goals_met != b->goals_met)
-        return a->goals_met;
-    if (!a->losses.unmet_goals != !b->losses.unmet_goals)
-        return !a->losses.unmet_goals;
-    for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
-        if (a->losses.totals[loss] != b->losses.totals[loss])
-            return a->losses.totals[loss] < b->losses.totals[loss];
-    return false;
-}
-
-static void sort_responses(struct oncall_response *responses, uint32_t count)
+static void sort_responses(const struct incident *incident, struct oncall_response *responses,
+                           uint32_t count)
 {
     for (uint32_t i = 1; i < count; i++)
-        for (uint32_t k = i; k > 0 && is_better(&responses[k], &responses[k - 1]); k--) {
+        for (uint32_t k = i;
+             k > 0 && judge_prefers(incident, &responses[k].losses, &responses[k - 1].losses);
+             k--) {
             struct oncall_response response = responses[k];
             responses[k] = responses[k - 1];
             responses[k - 1] = response;
@@ -201,20 +318,21 @@ uint32_t oncall_list_responses(struct oncall *oncall, struct oncall_response *re
         (struct oncall_response){.description = ONCALL_TR(oncall, "Your response", "나의 대응"),
                                  .is_player = true,
                                  .known = oncall->trial || oncall->comparison_done,
-                                 .goals_met = all_goals_met(incident, &oncall->player_losses),
-                                 .losses = oncall->player_losses};
+                                 .goals_met = judge_passes(incident, &oncall->comparison->total),
+                                 .losses = oncall->comparison->total};
     for (uint32_t i = 0; oncall->trial && i < incident->mitigation_count && count < max_count;
          i++) {
         const struct incident_trial_result *result = incident_trial_get_result(oncall->trial, i);
         responses[count++] = (struct oncall_response){
             .description = mitigation_description(oncall, result->mitigation),
+            .mitigation = result->mitigation,
             .known = result->done,
             .goals_met = result->goals_met,
             .command_failed = result->error_line != 0,
             .losses = result->losses};
     }
     if (oncall->comparison_done)
-        sort_responses(responses, count);
+        sort_responses(incident, responses, count);
     return count;
 }
 
@@ -222,13 +340,34 @@ void oncall_missed_goals_add(const struct oncall *oncall, struct text *to,
                              const struct oncall_response *response)
 {
     const char *separator = ONCALL_TR(oncall, "Missed: ", "미달성 목표: ");
-    for (uint32_t i = 0; i < oncall->incident->goal_count; i++) {
-        if (incident_goal_met(&oncall->incident->goals[i], &response->losses))
+    for (uint32_t i = 0; i < oncall->incident->goal_count + JUDGE_STANDARD_GOALS; i++) {
+        if (judge_goal_met(oncall->incident, i, &response->losses))
             continue;
         text_add(to, separator);
-        incident_goal_add(to, &oncall->incident->goals[i], oncall->options.language);
+        judge_goal_add(to, oncall->incident, i, oncall->options.language);
         separator = ONCALL_TR(oncall, "; ", ", ");
     }
+}
+
+uint32_t oncall_list_goals(const struct oncall *oncall, struct oncall_goal goals[ONCALL_GOALS_MAX])
+{
+    const struct incident *incident = oncall->incident;
+    uint32_t count = 0, hidden_count = 0;
+    for (uint32_t i = 0; i < incident->goal_count + JUDGE_STANDARD_GOALS; i++) {
+        bool is_hidden =
+            i < incident->goal_count && incident->goals[i].condition && !retro_is_revealed(oncall);
+        if (is_hidden && hidden_count++)
+            continue;
+        struct oncall_goal *goal = &goals[count++];
+        struct text text = TEXT_CLEARED(goal->text);
+        if (is_hidden)
+            text_add(&text, ONCALL_TR(oncall, "The cause is fixed", "원인 해결"));
+        else
+            judge_goal_add(&text, incident, i, oncall->options.language);
+        goal->met = !is_hidden && oncall->comparison_done &&
+                    judge_goal_met(incident, i, &oncall->comparison->total);
+    }
+    return count;
 }
 
 static bool has_impact(const struct incident_losses *losses)
@@ -253,13 +392,8 @@ uint32_t oncall_earlier_periods(struct oncall *oncall, struct oncall_period peri
 
 void oncall_compared_period_add(struct oncall *oncall, struct text *to)
 {
-    uint64_t length_ns = oncall->compared_until_ns > comparison_start_ns(oncall)
-                             ? oncall->compared_until_ns - comparison_start_ns(oncall)
-                             : 0;
-    text_printf(to,
-                oncall->first_change_ns != TIME_NEVER
-                    ? ONCALL_TR(oncall, "The %s s after your first change", "첫 변경 이후 %s초")
-                    : ONCALL_TR(oncall, "The %s s after the page", "호출 이후 %s초"),
+    uint64_t length_ns = max_u64(oncall->compared_until_ns, oncall->paged_ns) - oncall->paged_ns;
+    text_printf(to, ONCALL_TR(oncall, "The %s s after the page", "호출 이후 %s초"),
                 GROUPED((length_ns + SECOND_NS / 2) / SECOND_NS));
 }
 
@@ -278,10 +412,8 @@ void oncall_result(struct oncall *oncall, struct oncall_result *result)
         incident_losses_subtract(&result->investigation, &oncall->page_losses);
     if (repaired)
         result->mitigation = oncall->player_losses;
-    for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
-        result->total.totals[loss] =
-            result->investigation.totals[loss] + result->mitigation.totals[loss];
-    result->total.unmet_goals = oncall->player_losses.unmet_goals;
+    if (oncall->comparison)
+        result->total = oncall->comparison->total;
     if (repaired)
         result->first_change_ns = oncall->first_change_ns - paged_ns;
     if (oncall->recovered_ns != TIME_NEVER)

@@ -75,7 +75,8 @@ void oncall_compared_period_add(struct oncall *oncall, struct text *to);
  * was none) and have the same duration. Once all are computed, they are sorted with the best
  * first. */
 struct oncall_response {
-    const char *description; /* "" until the questions are done. */
+    const char *description;                      /* "" until the questions are done. */
+    const struct incident_mitigation *mitigation; /* NULL for the player. */
     bool is_player;
     bool known;          /* The losses have been computed. */
     bool goals_met;      /* Every goal was met. */

@@ -86,7 +86,8 @@ static const char *const changing_admin_commands[][2] = {
     {"disable", NULL},        {"shutdown", NULL},         {"purge_queue", NULL},
     {"delete_queue", NULL},   {"close_connection", NULL}, {"stop_app", NULL},
     {"start_app", NULL},      {"force_boot", NULL},       {"BGSAVE", NULL},
-    {"SAVE", NULL},           {"BGREWRITEAOF", NULL}};
+    {"SAVE", NULL},           {"BGREWRITEAOF", NULL},     {"CLUSTER", "MEET"},
+    {"CLUSTER", "FORGET"},    {"CLUSTER", "REPLICATE"}};
 
 static bool is_among(const char *word, size_t bytes, const char *list)
 {
@@ -135,6 +136,14 @@ bool rules_tell_changes(const struct world *world, const struct command *command
 {
     if (rules_is_sql(world, command))
         return sql_has_side_effects(command);
+    if (word_listed(command_word(command, 2), "cp scp mv rm mkdir chown chmod edit"))
+        return true;
+    for (unsigned i = 2; i < command->count; i++) {
+        if (strcmp(command_word(command, i), "--rdb") == 0)
+            return true;
+        if (strcmp(command_word(command, i), "--cluster") == 0)
+            return !word_listed(command_word(command, i + 1), "check info help");
+    }
     unsigned at = strcmp(command_word(command, 2), "rabbitmqctl") == 0 ? 3 : 2;
     if (strcmp(command_word(command, 2), "-n") == 0) /* Skip the Redis database number. */
         at = 4;

@@ -3,11 +3,15 @@
  * shared_results.h.
  */
 #include "lab/course/incident/play/on_call_state.h"
+#include "lab/course/incident/judge.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define MAX_LOSS_DIGITS 15
+/* In a result line, this starts the changes of a response that missed a goal. Earlier versions
+ * read it as part of the changes. */
+#define MISSED_MARK "× "
 
 struct shared_results *oncall_shared_results(struct oncall *oncall)
 {
@@ -62,6 +66,8 @@ static void make_own_result(struct oncall *oncall, struct shared_result *shared)
              oncall->shared_results.player_name[0] ? oncall->shared_results.player_name
                                                    : ONCALL_TR(oncall, "You", "나"));
     text_clear(&changes);
+    shared->missed_goal = !judge_passes(oncall->incident, &result.total);
+    text_add(&changes, shared->missed_goal ? MISSED_MARK : "");
     append_change_list(oncall, &changes);
     set_result_losses(shared, &result.total);
 }
@@ -122,6 +128,7 @@ bool shared_result_parse(struct oncall *oncall, const char *text, struct shared_
         line.is_intact = line.is_intact && parse_loss(line.cells[1 + loss], &result->losses[loss]);
     memcpy(result->name, line.name, sizeof result->name);
     memcpy(result->changes, line.cells[0], sizeof result->changes);
+    result->missed_goal = strncmp(result->changes, MISSED_MARK, strlen(MISSED_MARK)) == 0;
     snprintf(subject, sizeof subject, "%.47s", subject_of(oncall));
     return result_line_matches(&line, LINE_INCIDENT, subject, oncall_seed(oncall),
                                oncall->options.language, error_text);
@@ -145,8 +152,10 @@ bool shared_results_add(struct oncall *oncall, const struct shared_result *resul
     return true;
 }
 
-static bool has_smaller_losses(const struct shared_result *a, const struct shared_result *b)
+static bool shared_result_is_better(const struct shared_result *a, const struct shared_result *b)
 {
+    if (a->missed_goal != b->missed_goal)
+        return b->missed_goal;
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
         if (a->losses[loss] != b->losses[loss])
             return a->losses[loss] < b->losses[loss];
@@ -156,29 +165,25 @@ static bool has_smaller_losses(const struct shared_result *a, const struct share
 uint32_t shared_results_list_rows(struct oncall *oncall, struct shared_result rows[SHARED_ROWS_MAX])
 {
     struct oncall_response responses[SHARED_ROWS_MAX - SHARED_RESULTS_MAX];
-    struct oncall_result result;
     uint32_t count = oncall->shared_results.count;
     if (!count)
         return 0;
     memcpy(rows, oncall->shared_results.others, count * sizeof *rows);
-    oncall_result(oncall, &result);
     uint32_t response_count =
         oncall_list_responses(oncall, responses, SHARED_ROWS_MAX - SHARED_RESULTS_MAX);
     for (uint32_t i = 0; i < response_count; i++) {
         if (responses[i].is_player) {
             make_own_result(oncall, &rows[count++]);
         } else if (responses[i].known) {
-            for (unsigned loss = 0; result.first_change_ns != TIME_NEVER && loss < INCIDENT_LOSSES;
-                 loss++)
-                responses[i].losses.totals[loss] += result.investigation.totals[loss];
             rows[count].name[0] = 0;
-            snprintf(rows[count].changes, sizeof rows[count].changes, "%s",
-                     responses[i].description);
+            rows[count].missed_goal = !responses[i].goals_met;
+            snprintf(rows[count].changes, sizeof rows[count].changes, "%s%s",
+                     rows[count].missed_goal ? MISSED_MARK : "", responses[i].description);
             set_result_losses(&rows[count++], &responses[i].losses);
         }
     }
     for (uint32_t i = 1; i < count; i++)
-        for (uint32_t k = i; k > 0 && has_smaller_losses(&rows[k], &rows[k - 1]); k--) {
+        for (uint32_t k = i; k > 0 && shared_result_is_better(&rows[k], &rows[k - 1]); k--) {
             const struct shared_result row = rows[k];
             rows[k] = rows[k - 1];
             rows[k - 1] = row;
@@ -196,11 +201,9 @@ const char *shared_results_remark(const struct oncall *oncall)
 {
     return ONCALL_TR(oncall,
                      "Each participant's results are measured until a fixed time after their last "
-                     "change. The reference responses start at the first change made on this "
-                     "computer, or at the time of the page if nothing was changed.",
+                     "change. Results that miss a goal (×) rank last.",
                      "참가자별 결과는 각자의 마지막 변경 후 동일한 시간이 지날 때까지 집계합니다. "
-                     "비교용 대응 방법은 이 컴퓨터에서 처음 변경한 시점부터 적용합니다. 변경이 "
-                     "없었다면 온콜 호출 시점부터 적용합니다.");
+                     "목표를 달성하지 못한 결과(×)는 아래에 표시합니다.");
 }
 
 void shared_results_markdown(struct oncall *oncall, struct text *to)

@@ -17,6 +17,7 @@ struct shared_result {
     char name[LINE_NAME_BYTES];    /* "" for one of the author's mitigations. */
     char changes[LINE_CELL_BYTES]; /* The changes, such as "+0:40 kill web-1; +1:10 start web-2". */
     int64_t losses[INCIDENT_LOSSES]; /* The losses since the page. Downtime is in seconds. */
+    bool missed_goal;
 };
 
 struct shared_results {
@@ -35,7 +36,7 @@ bool shared_result_parse(struct oncall *oncall, const char *text, struct shared_
                          struct text *error_text);
 /* Adds a result, or replaces the one with the same name. Returns false if the table is full. */
 bool shared_results_add(struct oncall *oncall, const struct shared_result *result);
-/* Lists the players and the author's mitigations, with the smallest losses first. Returns 0 if
+/* Lists the players and the author's mitigations, with the best result first. Returns 0 if
  * no result has been added. */
 uint32_t shared_results_list_rows(struct oncall *oncall,
                                   struct shared_result rows[SHARED_ROWS_MAX]);

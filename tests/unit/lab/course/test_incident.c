@@ -206,11 +206,11 @@ static void a_trial_stops_once_its_verdict_is_known(void **state)
     incident->goals[0].loss = INCIDENT_FAILED;
     unsigned steps[2];
     for (int64_t excess = 0; excess < 2; excess++) {
-        struct incident_losses prior_losses = {.totals = {0, incident->goals[0].max + excess, 0}};
+        incident->goals[0].max = excess ? -1 : INT64_MAX;
         struct incident_trial *trial =
             incident_trial_open(incident, session, 0, LANGUAGE_EN, &error);
         assert_non_null(trial);
-        incident_trial_verdicts_only(trial, &prior_losses);
+        incident_trial_verdicts_only(trial);
         steps[excess] = run_and_count_steps(trial);
         assert_true(incident_trial_get_result(trial, 2)->done);
         incident_trial_close(trial);

@@ -379,8 +379,8 @@ static void a_flush_loses_every_queued_job(void **state)
     char missed[256];
     oncall_missed_goals_add(oncall, &TEXT_CLEARED(missed),
                             &(struct oncall_response){.losses = result.total});
-    assert_string_equal(missed, "Missed: No acknowledged writes lost; At most 2,000 failed "
-                                "requests; The workers are running at the end");
+    assert_string_equal(missed, "Missed: No acknowledged writes lost; The workers are running at "
+                                "the end; Service is back to normal");
     oncall_close(oncall);
 }
 
@@ -436,7 +436,7 @@ static void the_result_agrees_with_the_console(void **state)
     assert_int_equal(timeline[count - 1].from_page_ns, resolved_ns);
     oncall_markdown(oncall, &TEXT_CLEARED(page));
     assert_says(page, "- Before you were paged: lost 0, failed ");
-    assert_says(page, "| Missed: At most 200 failed requests |");
+    assert_says(page, ",000 failed requests; Service is back to normal |");
     oncall_close(oncall);
 }
 
