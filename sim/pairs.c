@@ -10,6 +10,8 @@
 #include "sim/probe/probe.h"
 #include "sim/client/client.h"
 #include "sim/client/traffic_shape.h"
+#include "sim/redis/config_file.h"
+#include "sim/sentinel/sentinel_conf.h"
 #include "sim/server/server.h"
 
 #define KEY_BYTES          160 /* Spring's property names are long. */
@@ -392,6 +394,10 @@ static void pairs_put(struct world *world, uint32_t id, const struct kind *kind,
         kind->settled(world, id);
     if (kind == catalog[KIND_CLIENT])
         traffic_shape_was_set(world, id, pairs->given);
+    if (kind == catalog[KIND_STORE])
+        config_file_was_set(world, id, pairs->given);
+    if (kind == catalog[KIND_SENTINEL])
+        sentinel_conf_was_set(world, id, pairs->given);
     probe_was_set(world, id, pairs->given);
     if (runs)
         container_notify(world, id, CONTAINER_SET);

@@ -4,6 +4,7 @@
  */
 #include "sim/net/payload.h"
 #include "sim/redis/config.h"
+#include "sim/redis/config_text.h"
 #include "sim/redis/real_names.h"
 #include "sim/redis/commands/scripts.h"
 
@@ -16,21 +17,6 @@ static int setting_find(const char *name)
 {
     int place = parameter_find(&store_kind, name);
     return is_setting(place) ? place : -1;
-}
-
-/* What holds here and cannot be changed: only the whole name finds it. */
-static const struct {
-    const char *name, *value;
-} fixed[] = {{"databases", "16"}, {"hz", "10"},           {"maxmemory-clients", "0"},
-             {"requirepass", ""}, {"tcp-backlog", "511"}, {"tcp-keepalive", "300"},
-             {"timeout", "0"}};
-
-static const char *fixed_value(struct string name)
-{
-    for (unsigned i = 0; i < sizeof fixed / sizeof fixed[0]; i++)
-        if (string_is(name, fixed[i].name))
-            return fixed[i].value;
-    return NULL;
 }
 
 static bool is_script_limit(struct string name)
@@ -74,17 +60,17 @@ static void config_get(struct query *query)
     for (const struct old_name *old = store_old_names; old->name != NULL; old++)
         count += asked(query, old->name, old->parameter) != NULL;
     for (uint32_t i = 2; i < query->count; i++)
-        count += fixed_value(query->words[i]) != NULL || is_script_limit(query->words[i]);
+        count += config_fixed_value(query->words[i].at) != NULL || is_script_limit(query->words[i]);
     reply_map(query->reply, count);
     for (uint32_t i = 2; i < query->count; i++) {
         if (is_script_limit(query->words[i])) {
             reply_word(query->reply, query->words[i]);
             reply_number_word(query->reply, (int64_t)scripts_busy_ms(query->world, query->id));
         }
-        if (fixed_value(query->words[i]) == NULL)
+        if (config_fixed_value(query->words[i].at) == NULL)
             continue;
         reply_word(query->reply, query->words[i]);
-        reply_words(query->reply, fixed_value(query->words[i]));
+        reply_words(query->reply, config_fixed_value(query->words[i].at));
     }
     for (unsigned i = 0; i < STORE_PARAMETERS; i++)
         value_reply(query, asked(query, store_parameters[i].name, i), i);
@@ -168,7 +154,8 @@ static bool is_simulated(struct query *query, bool sets)
     bool app = query->visitor->connection != 0;
     for (uint32_t i = 2; i < query->count; i += sets ? 2 : 1) {
         const char *name = query->words[i].at;
-        bool holds = fixed_value(query->words[i]) != NULL || is_script_limit(query->words[i]);
+        bool holds =
+            config_fixed_value(query->words[i].at) != NULL || is_script_limit(query->words[i]);
         int place = setting_find(name);
         bool here = place >= 0 || !redis_has_setting(name) || (!sets && (app || holds)) ||
                     (sets && config_set_refusal(name) != NULL);

@@ -162,6 +162,7 @@ static void store_removed(struct world *world, uint32_t id)
     arena_give(&world->region, store->held.at, store->held.limit * sizeof(struct letter));
     repl_forget(world, id);
     cluster_release(world, id);
+    string_give(world, store->config_text);
     vector_clear(&world->region, &store->ready);
     vector_clear(&world->region, &store->losses);
     vector_clear(&world->region, &store->load.pieces);

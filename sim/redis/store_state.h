@@ -268,6 +268,9 @@ struct store {
     uint64_t lost_updates, caches_rows; /* These two outlive the process. */
     struct overwrites overwrites;
     struct recovery recovery;
+    ref config_text; /* redis.conf as a string, or 0 until it is edited or rewritten. */
+    uint32_t config_has_error;
+    uint64_t config_modified_ns;
 };
 
 static inline struct store *store_at(const struct world *world, uint32_t id)
@@ -508,6 +511,8 @@ void misconf_aof_add(struct text *text, const struct world *world, uint32_t id);
 /* CONFIG REWRITE: the next start goes by what the process goes by now. */
 bool config_has_file(const struct world *world, uint32_t id);
 enum file_error config_rewrite(struct world *world, uint32_t id);
+/* Returns false, and logs why, if redis.conf prevents the start. */
+bool config_file_check(struct world *world, uint32_t id);
 void config_keep(struct world *world, uint32_t id, unsigned place); /* one setting, in its file */
 
 extern const unsigned store_metric_count;

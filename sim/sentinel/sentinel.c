@@ -74,10 +74,10 @@ static void tilt_check(struct world *world, uint32_t id)
     uint64_t now = mstime(world);
     if (sentinel->previous_tick != 0 && now - sentinel->previous_tick > TILT_TRIGGER) {
         sentinel->tilt_until = now + TILT_PERIOD;
-        sentinel_say_words(world, id, "+tilt", "#tilt mode entered", "#tilt mode entered");
+        sentinel_say_words(world, id, "+tilt", "#tilt mode entered");
     } else if (sentinel->tilt_until != 0 && now >= sentinel->tilt_until) {
         sentinel->tilt_until = 0;
-        sentinel_say_words(world, id, "-tilt", "#tilt mode exited", "#tilt mode exited");
+        sentinel_say_words(world, id, "-tilt", "#tilt mode exited");
     }
     sentinel->previous_tick = now;
 }
@@ -140,6 +140,8 @@ static void conf_forget(struct world *world, uint32_t id)
     vector_clear(&world->region, &sentinel->sentinels);
     sentinel->master = (struct instance){0};
     sentinel->epoch = sentinel->config_epoch = 0;
+    if (sentinel->conf_modified_ns <= file_gone_ns(world, id))
+        sentinel_conf_forget(world, id);
     sentinel->myid = stream_next(&sentinel->draws) | 1;
 }
 
@@ -160,6 +162,10 @@ static void life_start(struct world *world, uint32_t id)
     struct sentinel *sentinel = sentinel_at(world, id);
     if (conf_is_gone(world, id))
         conf_forget(world, id);
+    if (!sentinel_conf_load(world, id)) {
+        component_exit(world, id, 1);
+        return;
+    }
     uint32_t watched = sentinel->master.component;
     uint64_t leader = sentinel->master.leader, leader_epoch = sentinel->master.leader_epoch;
     if (watched == 0)
@@ -177,7 +183,7 @@ static void life_start(struct world *world, uint32_t id)
     sentinel->started_ns = world->now_ns;
     tcp_listen(world, id, 511);
     if (sentinel->master.component != 0)
-        sentinel_say(world, id, "+monitor", &sentinel->master, "");
+        monitor_announce(world, id);
     view_note(world, id);
     tick_arm(world, id);
 }
@@ -223,6 +229,8 @@ static bool sentinel_check(struct world *world, uint32_t id, const uint64_t *val
     uint32_t watched = component_find(world, name);
     if (strcmp(name, parameter_text(world, id, SENTINEL_WATCH)) == 0 && name[0] != '\0')
         return true;
+    if (name[0] == '\0' && sentinel_at(world, id)->is_named) /* Its master was removed. */
+        return true;
     if (name[0] == '\0')
         return error_set(error, ERROR_SENTINEL_NOWHERE, SENTINEL_WATCH, NULL);
     if (watched == 0)
@@ -239,6 +247,7 @@ static void sentinel_removed(struct world *world, uint32_t id)
     vector_clear(&world->region, &sentinel->slaves);
     vector_clear(&world->region, &sentinel->sentinels);
     vector_clear(&world->region, &sentinel->views);
+    sentinel_conf_forget(world, id);
 }
 
 static const char *const report_metrics[] = {"master", "odown", "sdown", "failovers", NULL};

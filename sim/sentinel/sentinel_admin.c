@@ -15,7 +15,7 @@ static void run_address(struct sentinel_query *query)
     uint32_t master = sentinel_master(query->world, query->id);
     bool app = query->told == NULL;
     char ip[24] = "";
-    sentinel_ip_add(&TEXT(ip), query->world, master, app);
+    sentinel_ip_add(&TEXT(ip), query->world, query->id, master, app);
     reply_array(query->reply, 2);
     reply_words(query->reply, ip);
     reply_number_word(query->reply, sentinel_port(query->world, master, app));
@@ -83,6 +83,7 @@ void setting_put(struct world *world, uint32_t id, unsigned place, int64_t numbe
     uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
     file[place] = value;
     parameter_put(world, id, place, value);
+    sentinel_conf_flush(world, id);
 }
 
 static void run_set(struct sentinel_query *query)
@@ -91,7 +92,7 @@ static void run_set(struct sentinel_query *query)
         const struct string option = query->words[i];
         int place = parameter_find(&sentinel_kind, option.at);
         int64_t number;
-        if (place <= SENTINEL_WATCH || i + 1 == query->count) {
+        if (place <= SENTINEL_WATCH || place >= SENTINEL_PARAMETERS || i + 1 == query->count) {
             reply_error_of(query->reply,
                            "ERR Unknown option or number of arguments for SENTINEL SET '{0}'",
                            option, option);
@@ -122,10 +123,35 @@ static void run_reset(struct sentinel_query *query)
     reply_integer(query->reply, its);
 }
 
-/* SET wrote its file already. */
 static void run_flushconfig(struct sentinel_query *query)
 {
+    sentinel_conf_flush(query->world, query->id);
     reply_status(query->reply, "OK");
+}
+
+/* Of the global options, only resolve-hostnames is simulated. */
+static void run_config(struct sentinel_query *query)
+{
+    const struct string option = string_of("resolve-hostnames"), *words = query->words;
+    struct sentinel *sentinel = sentinel_at(query->world, query->id);
+    bool gets = query->count == 4 && string_is(words[2], "GET");
+    if (!gets && (query->count != 5 || !string_is(words[2], "SET"))) {
+        reply_error(query->reply,
+                    "ERR Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported.");
+    } else if (!string_is(words[3], option.at) && !(gets && string_matches(words[3], option))) {
+        reply_error_of(query->reply, "ERR '{0}' is not simulated here; supported: {1}", words[3],
+                       option);
+    } else if (gets) {
+        reply_map(query->reply, 1);
+        reply_word(query->reply, option);
+        reply_words(query->reply, sentinel->refuses_hostnames ? "no" : "yes");
+    } else if (string_is(words[4], "yes") || string_is(words[4], "no")) {
+        sentinel->refuses_hostnames = string_is(words[4], "no");
+        run_flushconfig(query);
+    } else {
+        reply_error_of(query->reply, "ERR Invalid value '{0}' to SENTINEL CONFIG SET '{1}'",
+                       words[4], words[3]);
+    }
 }
 
 static void run_help(struct sentinel_query *query)
@@ -192,12 +218,12 @@ static const struct {
                 {"RESET", 3, 0, run_reset},
                 {"MYID", 2, 0, run_myid},
                 {"FLUSHCONFIG", 2, 0, run_flushconfig},
+                {"CONFIG", -3, 0, run_config},
                 {"HELP", 2, 0, run_help}};
 
 bool sentinel_is_unsimulated_subcommand(const char *name)
 {
-    static const char *const names[] = {"CONFIG",          "DEBUG",
-                                        "INFO-CACHE",      "IS-MASTER-DOWN-BY-ADDR",
+    static const char *const names[] = {"DEBUG", "INFO-CACHE", "IS-MASTER-DOWN-BY-ADDR",
                                         "PENDING-SCRIPTS", "SIMULATE-FAILURE"};
     for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++)
         if (text_same_key(name, names[i]))

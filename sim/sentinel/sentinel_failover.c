@@ -180,6 +180,7 @@ void failover_promoted(struct world *world, uint32_t id, struct instance *slave)
     struct sentinel *sentinel = sentinel_at(world, id);
     sentinel->config_epoch = sentinel->failover_epoch;
     enter(world, id, FAILOVER_RECONF_SLAVES);
+    sentinel_conf_flush(world, id);
     sentinel_say(world, id, "+promoted-slave", slave, "");
     sentinel_say(world, id, "+failover-state-reconf-slaves", &sentinel->master, "");
     trace(world, id, TRACE_PROMOTED_SLAVE, slave->component, sentinel->epoch);
@@ -287,10 +288,9 @@ void failover_switch(struct world *world, uint32_t id, uint32_t master)
     struct sentinel *sentinel = sentinel_at(world, id);
     uint32_t old = sentinel->master.component;
     uint64_t leader = sentinel->master.leader, leader_epoch = sentinel->master.leader_epoch;
-    char more[NAME_BYTES + 8];
-    text_printf(&TEXT(more), " to %s", component_at(world, master)->name);
-    sentinel_say(world, id, "+switch-master", &sentinel->master, more);
     sentinel_say_switch(world, id, old, master);
+    sentinel->uses_loopback = 0;
+    sentinel_conf_flush(world, id);
     trace(world, id, TRACE_SWITCH_MASTER, master, old);
     instance_close(world, id, &sentinel->master);
     uint32_t kept = 0, count = sentinel->slaves.count;
@@ -349,6 +349,7 @@ void failover_reset(struct world *world, uint32_t id)
     sentinel->master = instance_of(world, sentinel->master.component, SRI_MASTER);
     sentinel->master.leader_epoch = leader_epoch;
     sentinel->master.info_refresh = info_refresh;
+    sentinel_conf_flush(world, id);
     sentinel_say(world, id, "+reset-master", &sentinel->master, "");
     view_note(world, id);
 }

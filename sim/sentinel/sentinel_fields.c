@@ -9,10 +9,14 @@
 #include "sim/redis/replication/repl.h"
 #include "sim/redis/store.h"
 
-void sentinel_ip_add(struct text *text, const struct world *world, uint32_t component, bool is_app)
+void sentinel_ip_add(struct text *text, const struct world *world, uint32_t id, uint32_t component,
+                     bool is_app)
 {
+    const struct sentinel *sentinel = sentinel_at(world, id);
     if (is_app)
         external_ports_ip_add(text, world, component);
+    else if (sentinel->uses_loopback && component == sentinel->master.component)
+        text_add(text, "127.0.0.1");
     else
         text_add_ip(text, tcp_address(world, component_at(world, component)->machine));
 }
@@ -111,7 +115,7 @@ static void format_instance_name(const struct sentinel_query *query,
     } else if ((instance->flags & SRI_SENTINEL) != 0) {
         repl_id_add(text, instance->runid);
     } else {
-        sentinel_ip_add(text, query->world, instance->component, is_app);
+        sentinel_ip_add(text, query->world, query->id, instance->component, is_app);
         text_printf(text, ":%u", sentinel_port(query->world, instance->component, is_app));
     }
 }
@@ -125,7 +129,7 @@ static void add_identity_fields(struct field_writer *field_writer, const struct 
     format_instance_name(query, instance, &value);
     add_field(field_writer, "name", buffer);
     text_clear(&value);
-    sentinel_ip_add(&value, query->world, instance->component, is_app);
+    sentinel_ip_add(&value, query->world, query->id, instance->component, is_app);
     add_field(field_writer, "ip", buffer);
     add_number_field(field_writer, "port",
                      sentinel_port(query->world, instance->component, is_app));
@@ -139,7 +143,7 @@ static void add_replica_fields(struct field_writer *field_writer, const struct i
     const struct world *world = field_writer->query->world;
     char master_host[40] = "?";
     if (instance->of != 0)
-        sentinel_ip_add(&TEXT(master_host), world, instance->of, true);
+        sentinel_ip_add(&TEXT(master_host), world, field_writer->query->id, instance->of, true);
     add_app_number_field(field_writer, "master-link-down-time", instance->link_down_time);
     add_field(field_writer, "master-link-status", instance->of_up != 0 ? "ok" : "err");
     add_app_field(field_writer, "master-host", master_host);

@@ -24,15 +24,43 @@ static void set_monitored_name(struct world *world, uint32_t id, const char *nam
     parameter_put(world, id, SENTINEL_WATCH, in_memory);
 }
 
+bool monitor_is_hostname(const char *host)
+{
+    return host[strspn(host, "0123456789.")] != '\0';
+}
+
+void monitor_set_master(struct world *world, uint32_t id, const char *name, uint32_t master,
+                        const char *host)
+{
+    struct sentinel *sentinel = sentinel_at(world, id);
+    failover_forget(world, id);
+    set_monitored_name(world, id, name);
+    sentinel->master = (struct instance){0};
+    sentinel->config_epoch = 0;
+    sentinel->is_named = 1;
+    sentinel->uses_loopback = list_has("127.0.0.1 localhost", host);
+    sentinel_conf_flush(world, id);
+    if (master == 0)
+        return;
+    sentinel->master = instance_of(world, master, SRI_MASTER);
+    setting_put(world, id, SENTINEL_DOWN_AFTER, DOWN_AFTER_MS);
+    setting_put(world, id, SENTINEL_FAILOVER_TIMEOUT, FAILOVER_TIMEOUT_MS);
+    setting_put(world, id, SENTINEL_PARALLEL_SYNCS, 1);
+}
+
+void monitor_announce(struct world *world, uint32_t id)
+{
+    char detail[40];
+    text_printf(&TEXT(detail), " quorum %" PRIu64, parameter_get(world, id, SENTINEL_QUORUM));
+    sentinel_say(world, id, "+monitor", &sentinel_at(world, id)->master, detail);
+}
+
 void monitor_remove(struct sentinel_query *query)
 {
     struct world *world = query->world;
     struct sentinel *sentinel = sentinel_at(world, query->id);
     sentinel_say(world, query->id, "-monitor", &sentinel->master, "");
-    failover_forget(world, query->id);
-    sentinel->master = (struct instance){0};
-    sentinel->config_epoch = 0;
-    set_monitored_name(world, query->id, "");
+    monitor_set_master(world, query->id, "", 0, "");
     view_end(world, query->id);
     reply_status(query->reply, "OK");
 }
@@ -46,7 +74,9 @@ static uint32_t find_redis_by_address(const struct sentinel_query *query, int64_
     bool is_loopback = strcmp(host, "127.0.0.1") == 0 || strcmp(host, "localhost") == 0;
     bool is_external_port = query->told == NULL && is_loopback && component != 0 &&
                             component_at(query->world, component)->kind == KIND_STORE;
-    return is_external_port ? component : repl_named(query->world, host, port);
+    if (sentinel_at(query->world, query->id)->refuses_hostnames && monitor_is_hostname(host))
+        return 0;
+    return is_external_port ? component : repl_resolve(query->world, query->id, host, port);
 }
 
 /* Parses the arguments of SENTINEL MONITOR. Returns the error reply, or NULL if they are valid. */
@@ -84,7 +114,6 @@ void monitor_begin(struct sentinel_query *query)
     struct world *world = query->world;
     uint32_t id = query->id, master = 0;
     struct sentinel *sentinel = sentinel_at(world, id);
-    char detail[40];
     int64_t quorum;
     const char *error = check_monitor_arguments(query, &master, &quorum);
     if (error != NULL) {
@@ -95,14 +124,11 @@ void monitor_begin(struct sentinel_query *query)
         reject_second_master(query);
         return;
     }
-    set_monitored_name(world, id, sentinel_word(query, 2));
+    /* An application's 127.0.0.1 is outside the simulated network. */
+    monitor_set_master(world, id, sentinel_word(query, 2), master,
+                       query->told != NULL ? sentinel_word(query, 3) : "");
     setting_put(world, id, SENTINEL_QUORUM, quorum);
-    setting_put(world, id, SENTINEL_DOWN_AFTER, DOWN_AFTER_MS);
-    setting_put(world, id, SENTINEL_FAILOVER_TIMEOUT, FAILOVER_TIMEOUT_MS);
-    setting_put(world, id, SENTINEL_PARALLEL_SYNCS, 1);
-    sentinel->master = instance_of(world, master, SRI_MASTER);
-    text_printf(&TEXT(detail), " quorum %" PRId64, quorum);
-    sentinel_say(world, id, "+monitor", &sentinel->master, detail);
+    monitor_announce(world, id);
     view_note(world, id);
     reply_status(query->reply, "OK");
 }

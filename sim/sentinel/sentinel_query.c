@@ -213,7 +213,7 @@ static void run_info(struct sentinel_query *query)
         text_add(&text, (flags & SRI_O_DOWN) != 0   ? ",status=odown,address="
                         : (flags & SRI_S_DOWN) != 0 ? ",status=sdown,address="
                                                     : ",status=ok,address=");
-        sentinel_ip_add(&text, world, sentinel->master.component, is_app);
+        sentinel_ip_add(&text, world, query->id, sentinel->master.component, is_app);
         text_printf(&text, ":%u,slaves=%u,sentinels=%u",
                     sentinel_port(world, sentinel->master.component, is_app),
                     sentinel->slaves.count, sentinel->sentinels.count + 1);

@@ -56,6 +56,12 @@ bool sentinel_is_unsimulated_subcommand(const char *name);
 
 /* --- sentinel_monitor.c ------------------------------------------------------------------------
  */
+/* Returns whether the Sentinel would have to resolve this host, which is not an IP address. */
+bool monitor_is_hostname(const char *host);
+/* Starts over with this master and the default settings. A master of 0 means none. */
+void monitor_set_master(struct world *world, uint32_t id, const char *name, uint32_t master,
+                        const char *host);
+void monitor_announce(struct world *world, uint32_t id); /* Logs +monitor. */
 void monitor_begin(struct sentinel_query *query);
 void monitor_remove(struct sentinel_query *query);
 
@@ -66,7 +72,8 @@ void fields_replicas(struct sentinel_query *query);
 void fields_sentinels(struct sentinel_query *query);
 /* These give the address at which the client reaches a component. A real application uses
  * 127.0.0.1 and the external port that is open for the component. */
-void sentinel_ip_add(struct text *text, const struct world *world, uint32_t component, bool is_app);
+void sentinel_ip_add(struct text *text, const struct world *world, uint32_t id, uint32_t component,
+                     bool is_app);
 uint32_t sentinel_port(const struct world *world, uint32_t component, bool is_app);
 
 #endif

@@ -10,6 +10,7 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/resp.h"
 #include "sim/sentinel/sentinel.h"
+#include "sim/sentinel/sentinel_conf.h"
 
 #define PING_PERIOD    1000u
 #define INFO_PERIOD    10000u
@@ -95,6 +96,12 @@ struct sentinel {
     uint64_t failovers;
     uint64_t started_ns;
     struct stream draws;
+    uint64_t conf_modified_ns;
+    ref conf_text;             /* sentinel.conf as it was last edited, or 0. */
+    uint8_t conf_is_edited;    /* The process has neither loaded nor overwritten that edit. */
+    uint8_t refuses_hostnames; /* resolve-hostnames no */
+    uint8_t is_named;          /* `sentinel monitor` named the master, instead of watch=. */
+    uint8_t uses_loopback;     /* It knows the master as 127.0.0.1. */
 };
 
 static inline struct sentinel *sentinel_at(const struct world *world, uint32_t id)
@@ -136,10 +143,9 @@ void view_note(struct world *world, uint32_t id);
 void view_end(struct world *world, uint32_t id); /* its process is gone: it believes nothing */
 void sentinel_say(struct world *world, uint32_t id, const char *event,
                   const struct instance *instance, const char *more);
-/* An event that is about no instance; apps get other words than the log. */
-void sentinel_say_words(struct world *world, uint32_t id, const char *event, const char *logged,
-                        const char *told);
-/* To apps: the master is another one now. */
+/* An event that is about no instance. */
+void sentinel_say_words(struct world *world, uint32_t id, const char *event, const char *words);
+/* Logs and publishes +switch-master. */
 void sentinel_say_switch(struct world *world, uint32_t id, uint32_t from, uint32_t to);
 
 /* --- sentinel_vote.c -------------------------------------------------------------------------- */

@@ -51,18 +51,15 @@ void vote_enter_epoch(struct world *world, uint32_t id, uint64_t epoch)
     char words[24];
     sentinel_at(world, id)->epoch = epoch;
     text_add_u64(&TEXT(words), epoch);
-    sentinel_say_words(world, id, "+new-epoch", words, words);
+    sentinel_say_words(world, id, "+new-epoch", words);
+    sentinel_conf_flush(world, id);
 }
 
-/* The log has the candidate's name, apps get its run ID. */
 static void vote_say(struct world *world, uint32_t id, uint64_t who, uint64_t epoch)
 {
-    char logged[NAME_BYTES + 24], told[72];
-    uint32_t candidate = sentinel_with(world, who);
-    text_printf(&TEXT(logged), "%s %" PRIu64,
-                candidate != 0 ? component_at(world, candidate)->name : REPL_ID(who), epoch);
-    text_printf(&TEXT(told), "%s %" PRIu64, REPL_ID(who), epoch);
-    sentinel_say_words(world, id, "+vote-for-leader", logged, told);
+    char words[72];
+    text_printf(&TEXT(words), "%s %" PRIu64, REPL_ID(who), epoch);
+    sentinel_say_words(world, id, "+vote-for-leader", words);
 }
 
 /* One vote an epoch, for who asks first. */
@@ -77,6 +74,7 @@ static uint64_t vote(struct world *world, uint32_t id, uint64_t epoch, uint64_t 
         master->leader = who;
         master->leader_epoch = sentinel->epoch;
         trace(world, id, TRACE_VOTED, who == sentinel->myid, epoch);
+        sentinel_conf_flush(world, id);
         vote_say(world, id, who, sentinel->epoch);
         if (who != sentinel->myid) /* not at the same time as the one that is to act */
             sentinel->failover_start = mstime(world) + stream_below(&sentinel->draws, MAX_DESYNC);

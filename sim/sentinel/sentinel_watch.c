@@ -9,6 +9,8 @@
 
 #include "sim/net/payload.h"
 #include "sim/sentinel/sentinel_query.h"
+#include "sim/machine/log.h"
+#include "sim/redis/replication/repl.h"
 
 #define HELLO_BYTES 190u /* PUBLISH __sentinel__:hello and eight words */
 
@@ -19,39 +21,62 @@ static uint64_t down_after(const struct world *world, uint32_t id)
 
 /* --- words ------------------------------------------------------------------------------------ */
 
-static const char *kind_words(const struct instance *instance)
+/* Appends " 10.0.0.1 6379". Applications get the address that they can reach. */
+static void address_add(struct text *text, const struct world *world, uint32_t id,
+                        uint32_t component, char separator, bool is_app)
 {
-    return (instance->flags & SRI_MASTER) != 0  ? "master "
-           : (instance->flags & SRI_SLAVE) != 0 ? "slave "
-                                                : "sentinel ";
+    text_add_char(text, ' ');
+    sentinel_ip_add(text, world, id, component, is_app);
+    text_printf(text, "%c%u", separator, sentinel_port(world, component, is_app));
 }
 
-/* "cache 127.0.0.1 16379" */
-static void address_add(struct text *text, const struct world *world, const char *name,
-                        uint32_t component)
+/* Describes an instance as sentinelEvent does. */
+static void instance_describe(struct text *text, const struct world *world, uint32_t id,
+                              const struct instance *instance, bool is_app)
 {
-    text_printf(text, "%s ", name);
-    sentinel_ip_add(text, world, component, true);
-    text_printf(text, " %u", sentinel_port(world, component, true));
-}
-
-/* As apps hear it, in the channel of the event's name: with addresses (sentinelEvent). */
-static void tell_apps(struct world *world, uint32_t id, const char *event,
-                      const struct instance *instance, const char *more)
-{
-    const char *master = parameter_text(world, id, SENTINEL_WATCH);
-    char words[300], own[64];
-    struct text line = TEXT(words), name = TEXT_CLEARED(own);
-    text_add(&line, kind_words(instance));
     if ((instance->flags & SRI_MASTER) != 0) {
-        address_add(&line, world, master, instance->component);
+        text_add(text, "master ");
     } else {
-        sentinel_ip_add(&name, world, instance->component, true);
-        text_printf(&name, ":%u", sentinel_port(world, instance->component, true));
-        address_add(&line, world, own, instance->component);
-        text_add(&line, " @ ");
-        address_add(&line, world, master, sentinel_at(world, id)->master.component);
+        if ((instance->flags & SRI_SLAVE) != 0) {
+            text_add(text, "slave");
+            address_add(text, world, id, instance->component, ':', is_app);
+        } else if (is_app) {
+            text_add(text, "sentinel");
+            address_add(text, world, id, instance->component, ':', is_app);
+        } else {
+            text_printf(text, "sentinel %s", REPL_ID(instance->runid));
+        }
+        address_add(text, world, id, instance->component, ' ', is_app);
+        text_add(text, " @ ");
     }
+    text_add(text, parameter_text(world, id, SENTINEL_WATCH));
+    address_add(text, world, id, sentinel_at(world, id)->master.component, ' ', is_app);
+}
+
+void sentinel_say_switch(struct world *world, uint32_t id, uint32_t from, uint32_t to)
+{
+    for (int is_app = 0; is_app < 2; is_app++) {
+        char words[200];
+        struct text line = TEXT(words);
+        text_add(&line, parameter_text(world, id, SENTINEL_WATCH));
+        address_add(&line, world, id, from, ' ', is_app);
+        address_add(&line, world, id, to, ' ', is_app);
+        if (is_app)
+            callers_publish(world, id, "+switch-master", &line, 0);
+        else
+            log_printf(world, id, "+switch-master %s", words);
+    }
+}
+
+void sentinel_say(struct world *world, uint32_t id, const char *event,
+                  const struct instance *instance, const char *more)
+{
+    char words[300];
+    struct text line = TEXT(words);
+    instance_describe(&line, world, id, instance, false);
+    log_printf(world, id, "%s %s%s", event, words, more);
+    text_clear(&line);
+    instance_describe(&line, world, id, instance, true);
     text_add(&line, more);
     bool is_status = list_has("+sdown -sdown +role-change", event);
     callers_publish(world, id, event, &line,
@@ -59,44 +84,12 @@ static void tell_apps(struct world *world, uint32_t id, const char *event,
                                                                      : 0);
 }
 
-/* "+switch-master": the master's name, where it was, and where it is. */
-void sentinel_say_switch(struct world *world, uint32_t id, uint32_t from, uint32_t to)
+void sentinel_say_words(struct world *world, uint32_t id, const char *event, const char *words)
 {
-    char words[200];
-    struct text line = TEXT(words);
-    address_add(&line, world, parameter_text(world, id, SENTINEL_WATCH), from);
-    text_add_char(&line, ' ');
-    sentinel_ip_add(&line, world, to, true);
-    text_printf(&line, " %u", sentinel_port(world, to, true));
-    callers_publish(world, id, "+switch-master", &line, 0);
-}
-
-void sentinel_say(struct world *world, uint32_t id, const char *event,
-                  const struct instance *instance, const char *more)
-{
-    char words[150];
-    struct text line = TEXT(words);
-    text_printf(&line, "%s %s%s", event, kind_words(instance),
-                component_at(world, instance->component)->name);
-    if ((instance->flags & SRI_MASTER) == 0) {
-        text_add(&line, " @ ");
-        text_add(&line, component_at(world, sentinel_at(world, id)->master.component)->name);
-    }
-    text_add(&line, more);
-    component_log(world, id, words);
-    if (strcmp(event, "+switch-master") != 0)
-        tell_apps(world, id, event, instance, more);
-}
-
-void sentinel_say_words(struct world *world, uint32_t id, const char *event, const char *logged,
-                        const char *told)
-{
-    char words[150];
-    struct text line = TEXT(words);
-    text_printf(&line, "%s %s", event, logged);
-    component_log(world, id, words);
-    text_clear(&line);
-    text_add(&line, told);
+    char buffer[150];
+    struct text line = TEXT(buffer);
+    log_printf(world, id, "%s %s", event, words);
+    text_add(&line, words);
     callers_publish(world, id, event, &line, 0);
 }
 
@@ -264,7 +257,9 @@ void watch_odown(struct world *world, uint32_t id)
     bool down = (master->flags & SRI_S_DOWN) != 0 && votes >= quorum;
     if (down == ((master->flags & SRI_O_DOWN) != 0))
         return;
-    sentinel_say(world, id, down ? "+odown" : "-odown", master, "");
+    char detail[56];
+    text_printf(&TEXT(detail), " #quorum %" PRIu64 "/%" PRIu64, votes, quorum);
+    sentinel_say(world, id, down ? "+odown" : "-odown", master, down ? detail : "");
     trace(world, id, down ? TRACE_ODOWN : TRACE_ODOWN_ENDED, master->component,
           votes << 32 | quorum);
     if (down)
@@ -287,6 +282,7 @@ static void slave_found(struct world *world, uint32_t id, uint32_t component)
     if (slave == NULL)
         return;
     *slave = instance_of(world, component, SRI_SLAVE);
+    sentinel_conf_flush(world, id);
     sentinel_say(world, id, "+slave", slave, "");
 }
 
@@ -446,6 +442,7 @@ static struct instance *sentinel_known(struct world *world, uint32_t id, uint32_
         return NULL;
     *other = instance_of(world, component, SRI_SENTINEL);
     other->runid = runid;
+    sentinel_conf_flush(world, id);
     sentinel_say(world, id, "+sentinel", other, "");
     return other;
 }
@@ -457,6 +454,11 @@ void watch_hello(struct world *world, uint32_t id, const struct message *hello)
     uint64_t config_epoch = hello->hello.config_epoch, epoch = hello->hello.epoch;
     if (sentinel->master.component == 0 || hello->hello.id == sentinel->myid ||
         component_at(world, from)->kind != KIND_SENTINEL)
+        return;
+    /* A hello is about one master name. With watch=, the name only says where to begin. */
+    if (sentinel->is_named && sentinel_at(world, from)->is_named &&
+        strcmp(parameter_text(world, id, SENTINEL_WATCH),
+               parameter_text(world, from, SENTINEL_WATCH)) != 0)
         return;
     struct instance *other = sentinel_known(world, id, from, hello->hello.id);
     if (other == NULL)

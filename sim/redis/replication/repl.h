@@ -227,6 +227,8 @@ void repl_info_add(struct query *query, struct text *text);
 struct label repl_address_label(const struct world *world, uint32_t component);
 /* A store by its name, its machine's name or its address, and its port (0: any); 0 none. */
 uint32_t repl_named(const struct world *world, const char *name, int64_t port);
+/* The same as seen from a process, for which the loopback address is its own host. */
+uint32_t repl_resolve(const struct world *world, uint32_t from, const char *host, int64_t port);
 /* A store by what an app or a person calls it; 0: nothing is there. */
 uint32_t repl_called(const struct query *query, const char *host, int64_t port);
 

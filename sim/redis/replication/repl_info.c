@@ -131,13 +131,20 @@ uint32_t repl_named(const struct world *world, const char *name, int64_t port)
     return 0;
 }
 
+uint32_t repl_resolve(const struct world *world, uint32_t from, const char *host, int64_t port)
+{
+    if (list_has("127.0.0.1 localhost", host))
+        host = component_at(world, component_at(world, from)->machine)->name;
+    return repl_named(world, host, port);
+}
+
 uint32_t repl_called(const struct query *query, const char *host, int64_t port)
 {
     uint32_t served = external_ports_component(query->world, (uint16_t)port);
     bool outside = strcmp(host, "127.0.0.1") == 0 || text_same_key(host, "localhost");
     if (query->visitor->connection != 0 && outside && served != 0)
         return component_at(query->world, served)->kind == KIND_STORE ? served : 0;
-    return repl_named(query->world, host, port);
+    return repl_resolve(query->world, query->id, host, port);
 }
 
 /* REPLICAOF HOST [PORT], REPLICAOF NO ONE: of the process; its file stays. */
@@ -148,6 +155,10 @@ void redis_replicaof(struct query *query)
     int64_t port = 0; /* here a name says enough */
     if (query->count > 3) {
         reply_wrong_arity(query);
+        return;
+    }
+    if (store_at(world, query->id)->cluster != 0) {
+        reply_error(query->reply, "ERR REPLICAOF not allowed in cluster mode.");
         return;
     }
     if (store_at(world, query->id)->tools.takeover.state != TAKEOVER_NONE) {
@@ -250,7 +261,7 @@ void redis_role(struct query *query)
         reply_words(query->reply, ip);
         reply_integer(query->reply, port);
         reply_words(query->reply, link_words(repl));
-        reply_integer(query->reply, (int64_t)repl->offset);
+        reply_integer(query->reply, repl->state == LINK_CONNECTED ? (int64_t)repl->offset : -1);
         return;
     }
     reply_array(query->reply, 3);

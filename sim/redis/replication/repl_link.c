@@ -8,6 +8,8 @@
 #include "sim/net/bus_message.h"
 #include "sim/redis/store_state.h"
 
+#define PSYNC_LATER "Master is currently unable to PSYNC but should be in the future"
+
 bool repl_is_link(const struct world *world, uint32_t id, uint32_t connection)
 {
     return connection != 0 && repl_of(world, id)->link == connection;
@@ -19,6 +21,11 @@ void repl_connect(struct world *world, uint32_t id)
     log_printf(world, id, "%s to MASTER %s", repl->cached != 0 ? "Reconnecting" : "Connecting",
                REPL_ADDRESS(world, repl->master));
     repl->heard_s = clock_s(world);
+    /* A replica of itself refuses its own PSYNC, because it has no link to a master. */
+    if (repl->master == id) {
+        component_log(world, id, PSYNC_LATER);
+        return;
+    }
     repl->state = LINK_CONNECTING;
     repl->link = component_at(world, repl->master)->kind == KIND_STORE
                      ? connector_connect(world, id, repl->master)
@@ -179,7 +186,7 @@ static void psync_heard(struct world *world, uint32_t id, const struct message *
     case RESP_NEWLINE:
         break;
     default:
-        component_log(world, id, "Master is currently unable to PSYNC but should be in the future");
+        component_log(world, id, PSYNC_LATER);
         repl_link_close(world, id);
         takeover_answered(world, id, false);
         break;

@@ -53,8 +53,8 @@ static void become_master(struct world *world, uint32_t id)
 
 void repl_join(struct world *world, uint32_t id, uint32_t master)
 {
-    if (component_at(world, master)->kind != KIND_STORE)
-        return; /* it was removed */
+    if (master == id || component_at(world, master)->kind != KIND_STORE)
+        return; /* It follows itself, or the master was removed. */
     key_families_join(world, id, master);
     ledger_join(world, id, master);
 }
@@ -82,8 +82,7 @@ static void become_replica(struct world *world, uint32_t id, uint32_t master)
 static void repl_set_master(struct world *world, uint32_t id, uint32_t master)
 {
     struct store *store = store_at(world, id);
-    if (!store_is_up(world, id) || store->loading != LOADING_NO || master == id ||
-        store->repl.master == master)
+    if (!store_is_up(world, id) || store->loading != LOADING_NO || store->repl.master == master)
         return;
     if (master == 0)
         become_master(world, id);
@@ -127,8 +126,6 @@ void repl_start(struct world *world, uint32_t id)
     repl->replid = repl_new_id(world, id);
     repl->second_offset = UINT64_MAX;
     repl->master = repl_component(world, parameter_text(world, id, STORE_REPLICAOF));
-    if (repl->master == id)
-        repl->master = 0;
     if (repl->master != 0)
         repl_join(world, id, repl->master);
     repl->state = repl->master == 0 ? LINK_NONE : LINK_CONNECT;
@@ -257,7 +254,8 @@ void repl_order(struct world *world, uint32_t id, uint32_t master, bool file)
 {
     const char *name = master == 0 ? "" : component_at(world, master)->name;
     parameter_put(world, id, STORE_REPLICAOF, string_take(world, name));
-    if (file && config_has_file(world, id)) {
+    /* A cluster node saves its master in nodes.conf, and leaves redis.conf alone. */
+    if (file && config_has_file(world, id) && store_at(world, id)->cluster == 0) {
         config_rewrite(world, id);
     } else if (file) {
         config_keep(world, id, STORE_REPLICAOF);

@@ -1,5 +1,6 @@
 /*
- * Implements sed with a single command (p, d, q or s), addressed by a line, a pattern or a range.
+ * Implements sed with one command (a, c, d, i, p, q or s), addressed by a line, a pattern or a
+ * range.
  */
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/internal.h"
@@ -82,6 +83,11 @@ static bool parse_script(struct script *script, const struct shell_filter *sed)
     }
     at += strspn(at, " ");
     script->command = *at;
+    if (*at && strchr("aci", *at)) {
+        at += 1 + strspn(at + 1, " \\");
+        snprintf(script->replacement, sizeof script->replacement, "%s", at);
+        return *at != 0;
+    }
     if (*at != 's')
         return word_listed(at, "p d q p; d; q;");
     char delimiter = at[1];
@@ -142,7 +148,7 @@ static void append_sed_replacement(struct text *text, const char *replacement, c
         int group = !escaped                                     ? (*replacement == '&' ? 0 : -1)
                     : *replacement >= '0' && *replacement <= '9' ? *replacement - '0'
                                                                  : -1;
-        if (group < 0)
+        if (group < 0 || !matches)
             text_add_char(text, (char)(!escaped              ? *replacement
                                        : *replacement == 'n' ? '\n'
                                        : *replacement == 't' ? '\t'
@@ -172,6 +178,12 @@ static void append_substituted(struct text *text, const struct script *script, c
     text_add(text, line);
 }
 
+static void append_sed_text(struct text *text, const struct script *script)
+{
+    append_sed_replacement(text, script->replacement, "", NULL);
+    text_add_char(text, '\n');
+}
+
 void sed_apply(const struct shell_filter *sed, const struct line *lines, size_t count,
                struct text *text)
 {
@@ -187,13 +199,18 @@ void sed_apply(const struct shell_filter *sed, const struct line *lines, size_t 
                         sed_address_matches(&script.search, lines, i, count);
         int copies =
             !sed->quiet + (replaces ? script.prints : is_selected && script.command == 'p');
-        for (copies = is_selected && script.command == 'd' ? 0 : copies; copies > 0; copies--) {
+        if (is_selected && (script.command == 'i' || (script.command == 'c' && !in_range)))
+            append_sed_text(text, &script);
+        for (copies = is_selected && strchr("cd", script.command) ? 0 : copies; copies > 0;
+             copies--) {
             if (replaces)
                 append_substituted(text, &script, lines[i].text);
             else
                 text_add(text, lines[i].text);
             text_add_char(text, '\n');
         }
+        if (is_selected && script.command == 'a')
+            append_sed_text(text, &script);
         running = !is_selected || script.command != 'q';
     }
     script_free(&script);

@@ -182,21 +182,22 @@ static bool log_has_in_order(struct world *world, const char *const *expected)
 static void a_failover_that_times_out_still_ends(void **unused)
 {
     (void)unused;
-    static const char *const steps[] = {"+new-epoch 1",
-                                        "+try-failover master r1",
-                                        "+vote-for-leader s",
-                                        "+elected-leader master r1",
-                                        "+failover-state-select-slave master r1",
-                                        "+selected-slave slave r2",
-                                        "+failover-state-send-slaveof-noone slave r2",
-                                        "+failover-state-wait-promotion slave r2",
-                                        "+promoted-slave slave r2",
-                                        "+failover-state-reconf-slaves master r1",
-                                        "+slave-reconf-sent slave r3",
-                                        "+failover-end-for-timeout master r1",
-                                        "+failover-end master r1",
-                                        "+switch-master master r1 to r2",
-                                        NULL};
+    static const char *const steps[] = {
+        "+new-epoch 1",
+        "+try-failover master r1",
+        "+vote-for-leader ",
+        "+elected-leader master r1",
+        "+failover-state-select-slave master r1",
+        "+selected-slave slave 10.0.0.2:6379 10.0.0.2 6379 @ r1 10.0.0.1 6379",
+        "+failover-state-send-slaveof-noone slave 10.0.0.2:6379",
+        "+failover-state-wait-promotion slave 10.0.0.2:6379",
+        "+promoted-slave slave 10.0.0.2:6379",
+        "+failover-state-reconf-slaves master r1",
+        "+slave-reconf-sent slave 10.0.0.3:6379",
+        "+failover-end-for-timeout master r1",
+        "+failover-end master r1",
+        "+switch-master r1 10.0.0.1 6379 10.0.0.2 6379",
+        NULL};
     struct world *world = open_sentinel_world("");
     for (unsigned i = 1; i <= 3; i++) {
         char line[60];
