@@ -92,6 +92,10 @@ static void life_start(struct world *world, uint32_t id)
     store->pid = life_new_pid(world, id);
     component_at(world, id)->pid = store->pid;
     store->runid = repl_new_id(world, id);
+    if (!config_file_check(world, id)) {
+        life_exit(world, id, 1);
+        return;
+    }
     log_printf(world, id, "Redis version=7.0.15, bits=64, pid=%u, just started", store->pid);
     store->term = store->exiting = store->exit_save = 0;
     aof_reset(world, id);

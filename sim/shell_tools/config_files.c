@@ -7,22 +7,6 @@
 #include "sim/sentinel/sentinel_conf.h"
 #include "sim/shell_tools/internal.h"
 
-static const struct error_code ERROR_CONFIG_TOO_LARGE[] = {
-    {.message = {{"a configuration file may have at most {0} bytes here",
-                  "여기서는 설정 파일의 크기가 최대 {0}바이트입니다"}}}};
-static const struct error_code ERROR_REDIS_CONF_LINE[] = {
-    {.message = {{"`{0}` is not simulated, so the file is unchanged; use the settings that "
-                  "`CONFIG GET *` lists, and the address of an existing Redis",
-                  "`{0}`: 지원하지 않아 파일을 바꾸지 않았습니다. `CONFIG GET *`에 나오는 "
-                  "설정과 실제로 있는 Redis의 주소를 사용하세요"}}}};
-static const struct error_code ERROR_SENTINEL_CONF_LINE[] = {
-    {.message = {{"`{0}` is not simulated, so the file is unchanged; use one `sentinel monitor` "
-                  "of an existing Redis, down-after-milliseconds, failover-timeout, "
-                  "parallel-syncs or resolve-hostnames",
-                  "`{0}`: 지원하지 않아 파일을 바꾸지 않았습니다. 실제로 있는 Redis에 대한 "
-                  "`sentinel monitor` 한 줄과 down-after-milliseconds, failover-timeout, "
-                  "parallel-syncs, resolve-hostnames를 쓸 수 있습니다"}}}};
-
 const char *config_files_path(const struct world *world, uint32_t id)
 {
     const struct component *component = component_at(world, id);
