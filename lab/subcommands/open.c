@@ -7,7 +7,7 @@
 
 #include "lab/app/open/open.h"
 #include "lab/course/brief/brief.h"
-#include "lab/course/incident/incident.h"
+#include "lab/course/incident/drill/drill.h"
 #include "lab/lab.h"
 #include "lab/open.h"
 #include "lab/review/report.h"
@@ -27,12 +27,14 @@ static int print_review(const char *folder, enum language language)
 
 int open_name_command(const struct lab_options *options)
 {
-    /* With --plain, an incident, a brief and a project each have a line mode of their own. */
+    /* With --plain, incidents, drills, briefs and projects have line modes of their own. */
     char *path = options->plain && options->file ? open_resolve_path(options->file) : NULL;
     char *arguments[] = {"on-call", path, "--plain", NULL};
     int status;
     if (path && incident_is_folder(path))
         status = on_call_command(3, arguments, options->language);
+    else if (path && drill_is_folder(path))
+        status = drill_command(3, arguments, options->language);
     else if (path && brief_is_folder(path))
         status = brief_command(3, arguments, options->language);
     else if (path && open_is_project(path))

@@ -52,4 +52,7 @@ int explore_command(int argc, char **argv, enum language language, bool has_expl
 /* Runs the on-call mode. Without a name, lists the incidents. */
 int on_call_command(int argc, char **argv, enum language language);
 
+/* Plays a drill. Without a name, lists the drills. */
+int drill_command(int argc, char **argv, enum language language);
+
 #endif

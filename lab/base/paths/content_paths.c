@@ -9,6 +9,7 @@
 #include "lab/base/files/built_in.h"
 #include "lab/base/files/file_system.h"
 #include "lab/base/files/program.h"
+#include "lab/base/paths/drill_paths.h"
 
 #define MAX_PARENT_LEVELS 4 /* Test programs are this deep in the build folder. */
 #define MAX_CATEGORY_FOLDERS                                                                       \
@@ -233,12 +234,11 @@ static void assign_numbers(struct content *items, uint32_t count)
     }
 }
 
-struct content *content_paths_list(enum shelf category, uint32_t *count)
+static struct content *list_folders(const struct folders *folders, enum shelf category,
+                                    uint32_t *count)
 {
-    struct folders *folders = xmalloc(sizeof *folders);
     struct content *all = NULL;
     *count = 0;
-    collect_folders(category, folders);
     for (unsigned i = 0; i < folders->count; i++) {
         uint32_t found = 0;
         struct content *folder_items = content_paths_in(folders->path[i], category, &found);
@@ -260,8 +260,42 @@ struct content *content_paths_list(enum shelf category, uint32_t *count)
         }
         free(folder_items);
     }
+    return all;
+}
+
+struct content *content_paths_list(enum shelf category, uint32_t *count)
+{
+    struct folders *folders = xmalloc(sizeof *folders);
+    collect_folders(category, folders);
+    struct content *all = list_folders(folders, category, count);
     if (category == SHELF_LESSONS || category == SHELF_ON_CALL)
         assign_numbers(all, *count);
     free(folders);
     return all;
+}
+
+struct content *content_paths_list_drills(uint32_t *count)
+{
+    struct folders *folders = xmalloc(sizeof *folders);
+    collect_folders(SHELF_ON_CALL, folders);
+    for (unsigned i = 0; i < folders->count; i++) {
+        struct text path = {folders->path[i], CONTENT_PATH_BYTES, strlen(folders->path[i]), false};
+        text_add(&path, path.used ? DRILLS_SUBFOLDER : "");
+    }
+    /* Like a brief, a drill is a folder without a number. */
+    struct content *all = list_folders(folders, SHELF_BRIEFS, count);
+    free(folders);
+    return all;
+}
+
+char *content_paths_find_drill(const char *name)
+{
+    uint32_t count;
+    struct content *items = content_paths_list_drills(&count);
+    char *path = NULL;
+    for (uint32_t i = count; i-- > 0 && !path;)
+        if (strcmp(strrchr(items[i].path, '/') + 1, name) == 0)
+            path = xstrdup(items[i].path);
+    content_paths_free(items, count);
+    return path;
 }

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "lab/base/files/file_system.h"
+#include "lab/base/paths/drill_paths.h"
 #include "lab/base/words/printable.h"
 #include "lab/cli/manual.h"
 #include "lab/session/language/text_file.h"
@@ -51,8 +52,10 @@ static void folder_checked(struct tally *tally, const char *folder)
     const struct authored *row = authored;
     while (row->is_folder && !row->is_folder(folder))
         row++;
-    /* One seed of a brief is many runs of large worlds. */
-    unsigned seeds = row->shelf == SHELF_BRIEFS && !tally->seeds_told ? 1 : tally->seeds;
+    /* One seed of a brief is many runs of large worlds, and a drill is always played with its own.
+     */
+    bool has_one_seed = row->shelf == SHELF_BRIEFS || strcmp(row->name, "drill") == 0;
+    unsigned seeds = has_one_seed && !tally->seeds_told ? 1 : tally->seeds;
     char path[PATH_MAX];
     snprintf(path, sizeof path, "%s/world.lab", folder);
     char *script = text_file_read(path, &(size_t){0}, &(struct error){0});
@@ -93,9 +96,10 @@ static uint32_t owned_check(struct tally *tally, bool own)
     static const enum shelf order[] = {SHELF_ON_CALL, SHELF_LESSONS, SHELF_WORLDS, SHELF_BRIEFS,
                                        SHELF_EXPERIMENTS};
     uint32_t checked = 0;
-    for (unsigned i = 0; i < SHELVES; i++) {
+    for (unsigned i = 0; i <= SHELVES; i++) {
         uint32_t count;
-        struct content *places = content_paths_list(order[i], &count);
+        struct content *places =
+            i < SHELVES ? content_paths_list(order[i], &count) : content_paths_list_drills(&count);
         for (uint32_t k = 0; k < count; k++)
             if (places[k].own == own) {
                 path_check(tally, places[k].path);
@@ -115,6 +119,8 @@ static void word_check(struct tally *tally, const char *word)
     char *place = path ? NULL : content_paths_look_up(word, &shelf);
     if (!place && file_type_of(word) == FILE_TYPE_MISSING)
         place = content_paths_find_versioned_world(word);
+    if (!place && !path)
+        place = content_paths_find_drill(word);
     tally->missing +=
         !place && strcmp(word, "-") != 0 &&
         (file_type_of(word) == FILE_TYPE_MISSING || (access(word, R_OK) != 0 && errno == EACCES));

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "lab/base/files/program.h"
+#include "lab/base/paths/drill_paths.h"
 #include "lab/course/lesson/reading.h"
 
 #define PATH_BYTES   4096
@@ -33,6 +34,11 @@ struct making {
     char folder[PATH_BYTES]; /* of the new one */
     unsigned made;           /* files so far: taken away again when one fails */
 };
+
+static bool makes_drill(const struct making *making)
+{
+    return strcmp(making->kind->name, "drill") == 0;
+}
 
 static unsigned file_count(const struct making *making)
 {
@@ -71,8 +77,9 @@ static void skeleton_path(const struct making *making, const char *file, char pa
 {
     char home[PATH_BYTES];
     bool found = content_paths_home(making->kind->shelf, home);
-    snprintf(path, PATH_BYTES, "%.*s/skeleton/%s", PATH_BYTES - 64,
-             found ? home : shelf_folders[making->kind->shelf], file);
+    snprintf(path, PATH_BYTES, "%.*s%s/skeleton/%s", PATH_BYTES - 64,
+             found ? home : shelf_folders[making->kind->shelf],
+             makes_drill(making) ? DRILLS_SUBFOLDER : "", file);
 }
 
 /* Its id becomes the new name; all else is as it was. */
@@ -187,10 +194,13 @@ static bool folder_choose(struct making *making, bool elsewhere)
     uint32_t count;
     long last = FIRST_NUMBER - 1;
     char there[PATH_BYTES] = "";
-    struct content *places = content_paths_in(making->parent, making->kind->shelf, &count);
+    /* A drill's folder is named like a brief's. */
+    enum shelf naming = makes_drill(making) ? SHELF_BRIEFS : making->kind->shelf;
+    struct content *places = content_paths_in(making->parent, naming, &count);
     look_through(making, places, count, &last, there);
     if (!elsewhere) {
-        places = content_paths_list(making->kind->shelf, &count);
+        places = makes_drill(making) ? content_paths_list_drills(&count)
+                                     : content_paths_list(naming, &count);
         look_through(making, places, count, &last, there);
     }
     enum shelf shelf;
@@ -201,9 +211,8 @@ static bool folder_choose(struct making *making, bool elsewhere)
     if (other && shelf != SHELF_EXPERIMENTS)
         content_base_name(other, &TEXT(there));
     free(other);
-    bool numbered = making->kind->shelf != SHELF_BRIEFS && !is_file;
-    if (making->kind->shelf == SHELF_BRIEFS &&
-        strcmp(making->name, "skeleton") == 0) /* no list has it */
+    bool numbered = naming != SHELF_BRIEFS && !is_file;
+    if (naming == SHELF_BRIEFS && strcmp(making->name, "skeleton") == 0) /* no list has it */
         strcpy(there, "skeleton");
     if (there[0])
         return fail(making, making->parent, ERROR_NEW_TAKEN, making->name, there);
@@ -256,6 +265,8 @@ static void report(const struct making *making)
     put_line(making->kind == &world_kind ? "run " : "check ", making->folder);
     if (making->kind == &experiment_kind)
         put_line("explore ", making->folder);
+    else if (makes_drill(making))
+        put_line("drill ", making->folder);
     else
         put_line(making->kind->shelf == SHELF_BRIEFS ? "brief " : "", making->folder);
 }
@@ -296,6 +307,11 @@ int authoring_new(int argc, char **argv, enum language language)
     snprintf(making.parent, sizeof making.parent, "%.*s", (int)bytes, parent);
     if (!parent_check(&making, in != NULL))
         return STATUS_WRONG;
+    if (!in && makes_drill(&making)) {
+        snprintf(making.parent, sizeof making.parent, "%s" DRILLS_SUBFOLDER, parent);
+        if (!parent_check(&making, false))
+            return STATUS_WRONG;
+    }
     if (!folder_choose(&making, in != NULL) ||
         !(shelf_has_files(making.kind->shelf) ? world_make(&making) : folder_make(&making))) {
         if (making.parent_made)

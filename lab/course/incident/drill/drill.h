@@ -25,6 +25,9 @@ uint32_t drill_list(struct drill_listing *listings, uint32_t max_count);
 /* Returns the folder for a name or a path, or NULL. The caller frees it. */
 char *drill_find(const char *name);
 bool drill_is_folder(const char *path);
+/* Checks a drill as incident_check checks an incident, and returns the number of problems. */
+uint32_t drill_check(const char *folder, unsigned seeds, enum language language,
+                     void (*report)(void *user, const char *line), void *user);
 
 /* --- Playing ---------------------------------------------------------------------------------- */
 

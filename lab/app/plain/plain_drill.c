@@ -1,0 +1,169 @@
+/* Plays a drill from standard input or from one of its variants, and prints text or JSON. */
+#include "lab/app/plain/plain_drill.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "lab/base/words/printable.h"
+#include "lab/course/incident/drill/record.h"
+#include "lab/session/language/commands.h"
+#include "lab/session/shell.h"
+#include "lab/tui/term/stdin_reader.h"
+
+#define DRILL_RUNBOOK_BYTES 16384
+
+struct drill_player {
+    struct drill *drill;
+    enum language language;
+    bool is_interactive;
+    struct json json; /* Its file is NULL unless JSON is written. */
+    const char *variant;
+    uint32_t line_count;
+    /* These record what has been printed. */
+    uint32_t entry_count, done_steps;
+    const char *caption;
+    enum drill_verdict verdict;
+};
+
+static void drill_print_prompt(const char *host, const char *prompt)
+{
+    if (*prompt)
+        fputs(prompt, stdout);
+    else
+        printf("%s$ ", host);
+}
+
+/* Prints text of any length without the characters that would control a terminal. */
+static void drill_print_text(const char *text)
+{
+    while (*text) {
+        size_t bytes = *text == '\n' || *text == '\t' ? 1 : printable_bytes(text);
+        fwrite(text, 1, bytes, stdout);
+        text += bytes ? bytes : 1;
+    }
+    putchar('\n');
+}
+
+static void drill_print_verdict(const struct drill_player *player)
+{
+    char runbook[DRILL_RUNBOOK_BYTES];
+    if (player->verdict == DRILL_FAILED)
+        puts(tr(player->language, "The drill failed.", "실습에 실패했습니다."));
+    if (player->verdict != DRILL_PASSED)
+        return;
+    puts(tr(player->language, "The drill passed. Runbook:\n", "실습을 통과했습니다. 런북:\n"));
+    drill_runbook_add(player->drill, &TEXT_CLEARED(runbook));
+    drill_print_text(runbook);
+}
+
+/* Prints the new output, and the steps, the caption and the verdict if they have changed. */
+static void drill_print_changes(struct drill_player *player)
+{
+    const struct drill *drill = player->drill;
+    struct drill_caption caption;
+    while (player->entry_count < oncall_entry_count(drill_console(drill))) {
+        struct oncall_entry entry = oncall_entry(drill_console(drill), player->entry_count++);
+        if (entry.kind == ONCALL_TYPED && player->is_interactive)
+            continue;
+        if (entry.kind == ONCALL_TYPED)
+            drill_print_prompt(entry.host, entry.prompt);
+        drill_print_text(entry.text);
+    }
+    uint32_t done_steps = 0;
+    for (uint32_t i = 0; i < drill_step_count(drill); i++) {
+        struct drill_step step = drill_step(drill, i);
+        done_steps |= (uint32_t)step.is_done << i;
+        if (!player->caption || ((done_steps ^ player->done_steps) >> i & 1))
+            printf("[%c] %s\n", step.is_done ? 'x' : ' ', PRINTABLE(step.title));
+    }
+    player->done_steps = done_steps;
+    drill_caption(drill, &caption);
+    if (!player->caption || strcmp(player->caption, caption.name) != 0)
+        printf("%s %s%s%s\n", caption.is_mistake ? "!!" : "--", PRINTABLE(caption.headline),
+               *caption.detail ? "\n   " : "", PRINTABLE(caption.detail));
+    player->caption = caption.name;
+    if (player->verdict != drill_verdict(drill)) {
+        player->verdict = drill_verdict(drill);
+        drill_print_verdict(player);
+    }
+}
+
+static void drill_play_line(struct drill_player *player, const char *line)
+{
+    if (player->json.file) {
+        drill_record_line(&player->json, player->drill, line);
+        return;
+    }
+    drill_submit_line(player->drill, line);
+    drill_advance_until_ready(player->drill);
+    drill_print_changes(player);
+}
+
+static bool drill_read_input(struct drill_player *player, struct text *line, const char *offer)
+{
+    const struct shell *shell = session_shell(drill_session(player->drill));
+    if (player->variant)
+        return drill_variant_line(player->drill, player->variant, player->line_count++, line);
+    if (player->is_interactive && *offer)
+        printf(tr(player->language, "Enter runs: %s\n", "Enter를 누르면 실행: %s\n"),
+               PRINTABLE(offer));
+    if (player->is_interactive)
+        drill_print_prompt(shell->host, shell_prompt(shell));
+    enum stdin_status status = stdin_read_line(
+        &(struct stdin_reader){.line = line->at, .size = line->bytes, .skip_long = true});
+    if (status == STDIN_TOO_LONG) /* The drill refuses this stand-in because of its length. */
+        text_add_repeated(line, '.', DRILL_TEXT_BYTES);
+    else if (status != STDIN_LINE)
+        return false;
+    trim_input_line(line->at);
+    return !lab_is_quit_command(line->at) || *shell_prompt(shell) || strcmp(line->at, "exit") == 0;
+}
+
+static void drill_play_input(struct drill_player *player)
+{
+    char line[COMMAND_BYTES], offer[DRILL_TEXT_BYTES] = "";
+    while (drill_read_input(player, &TEXT_CLEARED(line), offer)) {
+        if (line[0] || offer[0]) {
+            drill_play_line(player, line[0] ? line : offer);
+            offer[0] = 0;
+            continue;
+        }
+        drill_press_enter(player->drill, &TEXT(offer));
+        if (!player->json.file)
+            drill_print_changes(player);
+    }
+    player->is_interactive = false;
+    if (drill_verdict(player->drill) == DRILL_UNTESTED) {
+        drill_play_line(player, "wait");
+        drill_play_line(player, "test");
+    }
+}
+
+bool plain_drill_run(struct drill *drill, enum language language, const char *variant, bool is_json)
+{
+    struct drill_player *player = &(struct drill_player){.drill = drill,
+                                                         .language = language,
+                                                         .variant = variant,
+                                                         .json.file = is_json ? stdout : NULL};
+    const struct drill_listing *about = drill_about(player->drill);
+    struct json *json = &player->json;
+    if (json->file) {
+        json_open(json, NULL, '{');
+        json_string(json, "drill", about->id);
+        json_open(json, "records", '[');
+        drill_play_input(player);
+        json_close(json, ']');
+        drill_write_result(json, player->drill);
+        json_close(json, '}');
+    } else {
+        player->is_interactive = !player->variant && isatty(STDIN_FILENO);
+        printf(tr(language,
+                  "Drill: %s\nGoal: %s\nEnter gives a hint, `help` lists the commands, and `quit` "
+                  "ends the drill.\n",
+                  "실습: %s\n목표: %s\nEnter는 힌트, `help`는 명령 목록, `quit`은 종료입니다.\n"),
+               PRINTABLE(about->title[language]), PRINTABLE(about->goal[language]));
+        drill_print_changes(player);
+        drill_play_input(player);
+    }
+    return drill_verdict(player->drill) == DRILL_PASSED;
+}

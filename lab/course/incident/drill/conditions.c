@@ -1,0 +1,266 @@
+/* Evaluates a drill's conditions and placeholders, which read metrics, facts and saved values. */
+#include <string.h>
+
+#include "lab/course/incident/drill/facts.h"
+#include "lab/course/incident/drill/state.h"
+
+#define DRILL_NAME_BYTES 200
+/* These bound the work that nested definitions and placeholders can cause. */
+#define DRILL_TERMS_MAX 2000
+#define DRILL_DEPTH_MAX 16
+
+struct drill_evaluation {
+    const struct drill *drill;
+    bool is_validating; /* Every term is read, even if the result is already known. */
+    unsigned terms, depth;
+    struct error error;
+};
+
+/* --- Values ----------------------------------------------------------------------------------- */
+
+/* Returns whether an action with this verb has the name as its word number `index`. */
+static bool drill_action_names(const struct drill *drill, const char *verb, unsigned index,
+                               const char *name)
+{
+    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++)
+        if (rule->kind == DRILL_ACTION && strcmp(drill_word(rule, rule->action), verb) == 0 &&
+            strcmp(drill_word(rule, rule->action + index), name) == 0)
+            return true;
+    return false;
+}
+
+static bool drill_read_saved(struct drill_evaluation *run, const char *name, struct value *value)
+{
+    const struct drill_progress *progress = &run->drill->progress;
+    for (unsigned i = 0; i < DRILL_SAVED_MAX && progress->saved[i].name; i++)
+        if (strcmp(progress->saved[i].name, name) == 0) {
+            text_add(&TEXT(value->words), progress->saved[i].value);
+            return strcmp(value->words, "?") != 0;
+        }
+    if (run->is_validating && !drill_action_names(run->drill, "remember", 1, name))
+        error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, name, "remember");
+    return false;
+}
+
+/* Returns false if there is no value now, and also sets the error if there can never be one. */
+static bool drill_read_value(struct drill_evaluation *run, const char *name, struct value *value)
+{
+    struct world *world = drill_world(run->drill);
+    char subject[DRILL_NAME_BYTES], *argument = subject;
+    text_add(&TEXT_CLEARED(subject), name);
+    strsep(&argument, ".");
+    const char *member = strsep(&argument, ":");
+    *value = (struct value){.unit = UNIT_TEXT};
+    if (member && strcmp(subject, "saved") == 0)
+        return drill_read_saved(run, member, value);
+    uint32_t id = component_find(world, subject);
+    bool exists = id || strcmp(subject, "world") == 0;
+    if (!exists &&
+        (!subject[0] || strchr(subject, '?') || drill_action_names(run->drill, "add", 2, subject)))
+        return false;
+    const struct drill_fact *fact = exists && member ? drill_fact_find(world, id, member) : NULL;
+    if (fact) {
+        value->unit = fact->unit;
+        return fact->read(world, id, argument ? argument : "", value);
+    }
+    struct metric_ref metric;
+    return world_metric(world, name, &metric, &run->error) && world_read(world, metric, value);
+}
+
+static void drill_value_add(struct text *to, const struct value *value, bool is_prose)
+{
+    if (unit_is_words((enum unit)value->unit))
+        text_add(to, value->words);
+    else if (is_prose)
+        value_add_screen(to, value);
+    else if (value->unit == UNIT_COUNT)
+        text_add_i64(to, value->number);
+    else
+        value_add_exact(to, (uint64_t)value->number, (enum unit)value->unit, NULL);
+}
+
+/* Distinguishes a value's name from an address, a number and the shell's own uses of braces. */
+static bool drill_is_value_name(const char *name)
+{
+    bool starts_as_name = (*name >= 'a' && *name <= 'z') || *name == '?';
+    return starts_as_name && strchr(name, '.') && !strstr(name, "..") && !strpbrk(name, " ,");
+}
+
+/* Replaces each placeholder when its closing brace is reached, so inner ones come first. */
+static void drill_fill(struct drill_evaluation *run, struct text *to, const char *text,
+                       bool is_prose)
+{
+    size_t starts[DRILL_DEPTH_MAX];
+    unsigned depth = 0;
+    for (; *text && !to->cut; text++) {
+        struct value value;
+        if (*text == '{' && depth < DRILL_DEPTH_MAX)
+            starts[depth++] = to->used;
+        bool closes = *text == '}' && depth;
+        depth -= closes;
+        if (!closes || !drill_is_value_name(to->at + starts[depth] + 1)) {
+            text_add_char(to, *text);
+            continue;
+        }
+        bool is_known = drill_read_value(run, to->at + starts[depth] + 1, &value);
+        to->used = starts[depth];
+        to->at[to->used] = 0;
+        if (is_known)
+            drill_value_add(to, &value, is_prose);
+        else
+            text_add_char(to, '?');
+    }
+}
+
+void drill_expand(const struct drill *drill, struct text *to, const char *text)
+{
+    drill_fill(&(struct drill_evaluation){.drill = drill}, to, text, false);
+}
+
+void drill_item_add(const struct drill *drill, struct text *to, enum drill_section section,
+                    const char *name)
+{
+    const char *item =
+        drill_find_item(&drill->incident->text[drill->console->options.language], section, name);
+    if (item)
+        drill_fill(&(struct drill_evaluation){.drill = drill}, to, item, true);
+}
+
+/* --- Conditions ------------------------------------------------------------------------------- */
+
+static bool drill_read_operand(struct drill_evaluation *run, const struct drill_rule *rule,
+                               unsigned index, bool may_be_literal, struct value *value)
+{
+    char name[DRILL_NAME_BYTES];
+    const char *word = drill_word(rule, index);
+    drill_fill(run, &TEXT_CLEARED(name), word, false);
+    if (!(may_be_literal || *word == '{') ||
+        (drill_is_value_name(name) && !rule->words->words[index].quoted))
+        return drill_read_value(run, name, value);
+    *value = (struct value){.unit = UNIT_TEXT};
+    text_add(&TEXT(value->words), name);
+    return *name != '?' && *name != '.';
+}
+
+/* Converts text to a number in the unit of the other side. */
+static bool drill_make_number(struct value *value, const struct value *other, struct error *error)
+{
+    enum unit unit = unit_is_words((enum unit)other->unit) ? UNIT_COUNT : (enum unit)other->unit;
+    return !unit_is_words((enum unit)value->unit) ||
+           language_number(value->words, unit, &value->number, error);
+}
+
+static bool drill_compare(struct drill_evaluation *run, const struct drill_rule *rule, unsigned at)
+{
+    struct value left, right;
+    static const char *const operators[OP_NEAR] = {"==", "!=", "<", "<=", ">", ">="};
+    uint16_t comparison = OP_EQUAL;
+    while (comparison < OP_NEAR && strcmp(drill_word(rule, at + 1), operators[comparison]) != 0)
+        comparison++;
+    if (comparison == OP_NEAR)
+        return error_set(&run->error, ERROR_NOT_A_CHOICE, 0, drill_word(rule, at + 1),
+                         "== != < <= > >=");
+    bool has_left = drill_read_operand(run, rule, at, false, &left);
+    if (!drill_read_operand(run, rule, at + 2, true, &right) || !has_left)
+        return false;
+    if (comparison <= OP_NOT_EQUAL && unit_is_words((enum unit)left.unit) &&
+        unit_is_words((enum unit)right.unit))
+        return (strcmp(left.words, right.words) == 0) == (comparison == OP_EQUAL);
+    return drill_make_number(&left, &right, &run->error) &&
+           drill_make_number(&right, &left, &run->error) &&
+           condition_compare(left.number, right.number, &(struct condition){.operator = comparison});
+}
+
+static bool drill_evaluate(struct drill_evaluation *run, const struct drill_rule *rule);
+
+static bool drill_evaluate_name(struct drill_evaluation *run, const struct drill_rule *rule,
+                                const char *name)
+{
+    const struct drill *drill = run->drill;
+    if (strcmp(name, "busy") == 0)
+        return drill->is_working;
+    if (strncmp(name, "done.", 5) == 0) {
+        for (const struct drill_rule *other = drill->rules; other->kind; other++)
+            if ((other->kind == DRILL_STEP || other->kind == DRILL_EVENT ||
+                 other->kind == DRILL_TEST) &&
+                strcmp(other->name, name + 5) == 0)
+                return drill->progress.done[other - drill->rules];
+        return error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, name + 5, "step|event");
+    }
+    const struct drill_rule *definition = drill_find_rule(drill, DRILL_DEFINE, name);
+    if (!definition || definition >= rule)
+        return error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, name, "define");
+    if (run->depth == DRILL_DEPTH_MAX || run->terms > DRILL_TERMS_MAX)
+        return error_set(&run->error, ERROR_LESSON_LONG, 0, name);
+    run->depth++;
+    bool holds = drill_evaluate(run, definition);
+    run->depth--;
+    return holds;
+}
+
+static bool drill_evaluate_term(struct drill_evaluation *run, const struct drill_rule *rule,
+                                unsigned at, unsigned end)
+{
+    bool is_negated = strcmp(drill_word(rule, at), "not") == 0;
+    at += is_negated;
+    run->terms++;
+    if (end == at + 1)
+        return drill_evaluate_name(run, rule, drill_word(rule, at)) != is_negated;
+    if (end == at + 2 && strcmp(drill_word(rule, at), "known") == 0)
+        return drill_read_operand(run, rule, at + 1, false, &(struct value){0}) != is_negated;
+    if (end == at + 3)
+        return drill_compare(run, rule, at) != is_negated;
+    return error_set(&run->error, ERROR_DRILL_CONDITION, 0, NULL);
+}
+
+static bool drill_evaluate(struct drill_evaluation *run, const struct drill_rule *rule)
+{
+    bool any = false, all = true;
+    if (rule->condition == rule->condition_end)
+        return true;
+    for (unsigned at = rule->condition, end = at; end <= rule->condition_end; end++) {
+        bool ends_group = end == rule->condition_end || strcmp(drill_word(rule, end), "or") == 0;
+        if (!ends_group && strcmp(drill_word(rule, end), "and") != 0)
+            continue;
+        if (run->is_validating || (all && !any))
+            all = drill_evaluate_term(run, rule, at, end) && all;
+        if (run->is_validating && run->error.id) {
+            run->error.word = (uint16_t)(at < end ? at : at - 1);
+            run->error.byte = 0;
+            return false;
+        }
+        any = any || (ends_group && all);
+        all = all || ends_group;
+        at = end + 1;
+    }
+    return any;
+}
+
+bool drill_holds(const struct drill *drill, const struct drill_rule *rule)
+{
+    return drill_evaluate(&(struct drill_evaluation){.drill = drill}, rule);
+}
+
+bool drill_validate_text(const struct drill *drill, const char *text, struct error *error)
+{
+    char filled[COMMAND_BYTES];
+    struct drill_evaluation run = {.drill = drill, .is_validating = true};
+    drill_fill(&run, &TEXT_CLEARED(filled), text, false);
+    *error = run.error;
+    error->byte = 0;
+    return !error->id;
+}
+
+bool drill_validate_rule(const struct drill *drill, const struct drill_rule *rule,
+                         struct error *error)
+{
+    struct drill_evaluation run = {.drill = drill, .is_validating = true};
+    for (uint16_t i = 0; i < rule->words->count; i++)
+        if (!drill_validate_text(drill, drill_word(rule, i), error)) {
+            error->word = i;
+            return false;
+        }
+    drill_evaluate(&run, rule);
+    *error = run.error;
+    return !error->id;
+}

@@ -1,0 +1,257 @@
+/* Derives a drill's steps, caption, hint, next command and verdict from the simulated state. */
+#include <string.h>
+
+#include "lab/course/incident/drill/facts.h"
+#include "lab/course/incident/drill/state.h"
+
+static const struct drill_rule *drill_first_holding(const struct drill *drill,
+                                                    enum drill_rule_kind kind)
+{
+    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++)
+        if (rule->kind == kind && drill_holds(drill, rule))
+            return rule;
+    return NULL;
+}
+
+/* --- Steps ------------------------------------------------------------------------------------ */
+
+static void drill_tick_steps(struct drill *drill)
+{
+    bool *done = drill->progress.done;
+    for (uint32_t i = drill->progress.frozen; i < drill->rule_count; i++) {
+        const struct drill_rule *rule = &drill->rules[i];
+        bool is_step = rule->kind == DRILL_STEP;
+        if (is_step && !(rule->has_option && done[i]))
+            done[i] = drill_holds(drill, rule);
+        bool blocks_later_steps =
+            is_step ? rule->has_option : rule->kind == DRILL_EVENT && !rule->has_option;
+        if (blocks_later_steps && !done[i])
+            return;
+    }
+}
+
+static const struct drill_rule *drill_current_step(const struct drill *drill)
+{
+    for (uint32_t i = 0; i < drill->rule_count; i++)
+        if (drill->rules[i].kind == DRILL_STEP && !drill->progress.done[i])
+            return &drill->rules[i];
+    return NULL;
+}
+
+uint32_t drill_step_count(const struct drill *drill)
+{
+    uint32_t count = 1;
+    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++)
+        count += rule->kind == DRILL_STEP;
+    return count;
+}
+
+struct drill_step drill_step(const struct drill *drill, uint32_t index)
+{
+    const struct drill_rule *current = drill_current_step(drill);
+    bool has_passed = drill_verdict(drill) == DRILL_PASSED;
+    struct drill_step step = {"test", has_passed, !current && !has_passed};
+    for (uint32_t i = 0, number = 0; i < drill->rule_count; i++) {
+        const struct drill_rule *rule = &drill->rules[i];
+        if (rule->kind == DRILL_STEP && number++ == index)
+            step = (struct drill_step){rule->name, drill->progress.done[i],
+                                       rule == current && !has_passed};
+    }
+    const char *title = drill_find_item(&drill->incident->text[drill->console->options.language],
+                                        DRILL_SECTION_STEPS, step.title);
+    if (title)
+        step.title = title;
+    return step;
+}
+
+/* --- Advice ----------------------------------------------------------------------------------- */
+
+static struct drill_advice drill_advice_of(const struct drill_rule *rule)
+{
+    struct drill_advice advice = {rule->name, "", "undo", rule->kind == DRILL_MISTAKE};
+    if (rule[1].kind == DRILL_SHELL) {
+        advice.host = drill_word(&rule[1], 0);
+        advice.command = drill_word(&rule[1], 1);
+    }
+    return advice;
+}
+
+static const struct drill_advice drill_stuck = {"stuck", "", "undo", true};
+
+static struct drill_advice drill_choose_advice(struct drill *drill)
+{
+    if (drill->event)
+        return (struct drill_advice){drill->event->name, "", "", false};
+    if (drill_verdict(drill) == DRILL_PASSED)
+        return (struct drill_advice){"passed", "", "", false};
+    const struct drill_rule *rule = drill->progress.failure;
+    if (rule) {
+        drill->seen[rule - drill->rules] = true;
+        return (struct drill_advice){rule->name, "", "undo", true};
+    }
+    if ((rule = drill_first_holding(drill, DRILL_MISTAKE))) {
+        drill->seen[rule - drill->rules] = true;
+        return drill_advice_of(rule);
+    }
+    if (!(rule = drill_current_step(drill)))
+        return (struct drill_advice){"ready", "", "test", false};
+    for (rule++; rule->kind == DRILL_CASE; rule += 2)
+        if (drill_holds(drill, rule))
+            return drill_advice_of(rule);
+    return drill->is_working ? (struct drill_advice){"working", "", "wait", false} : drill_stuck;
+}
+
+bool drill_advises(const struct drill *drill, const char *command)
+{
+    return strcmp(drill->advice.command, command) == 0;
+}
+
+bool drill_in_progress(const struct drill *drill)
+{
+    /* A command's effect may begin only at a server's next cron, so one second always passes. */
+    uint64_t quiet_ns = drill_now(drill) - drill->progress.acted_ns;
+    return quiet_ns <= SECOND_NS ||
+           (quiet_ns < DRILL_SETTLE_NS && (drill->is_working || drill_advises(drill, "wait")));
+}
+
+void drill_refresh(struct drill *drill)
+{
+    drill->is_working = drill_redis_is_busy(drill_world(drill));
+    drill->is_working = drill->is_working || drill_first_holding(drill, DRILL_BUSY);
+    drill_tick_steps(drill);
+    drill->advice = drill_choose_advice(drill);
+    if (drill_advises(drill, "wait") && !drill_in_progress(drill))
+        drill->advice = drill_stuck;
+}
+
+void drill_decide_verdict(struct drill *drill)
+{
+    drill->progress.verdict = DRILL_PASSED;
+    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++)
+        if (rule->kind == DRILL_GOAL && !drill_holds(drill, rule)) {
+            const struct drill_rule *mistake = drill_first_holding(drill, DRILL_MISTAKE);
+            drill->progress.verdict = DRILL_FAILED;
+            drill->progress.failure = mistake ? mistake : rule;
+            return;
+        }
+}
+
+enum drill_verdict drill_verdict(const struct drill *drill)
+{
+    return drill->progress.verdict;
+}
+
+void drill_caption(const struct drill *drill, struct drill_caption *caption)
+{
+    *caption =
+        (struct drill_caption){.name = drill->advice.name, .is_mistake = drill->advice.is_mistake};
+    struct text text = TEXT(caption->headline);
+    drill_item_add(drill, &text, DRILL_SECTION_CAPTIONS, caption->name);
+    if (!text.used && caption->is_mistake)
+        text_add(
+            &text,
+            DRILL_TR(
+                drill, "This step is not making progress. `undo` takes back the last command.",
+                "이 단계가 진행되지 않고 있습니다. `undo`로 마지막 명령을 되돌릴 수 있습니다."));
+    else if (!text.used)
+        text_add(&text,
+                 DRILL_TR(drill, "Work is still in progress. `wait` lets it finish.",
+                          "작업이 아직 진행 중입니다. `wait`로 끝날 때까지 기다릴 수 있습니다."));
+    char *end = strstr(caption->headline, ". ");
+    if (end) {
+        text_add(&TEXT(caption->detail), end + 2);
+        end[1] = 0;
+    }
+}
+
+/* --- Hints and filled-in commands ------------------------------------------------------------- */
+
+static void drill_ssh_add(struct text *line, const char *host, const char *command)
+{
+    const char *quote = strpbrk(command, "'\"\\|&;<>*$") ? "\"" : "";
+    text_printf(line, "ssh %s %s", host, quote);
+    for (; *command; command++)
+        text_printf(line, "%s%c", strchr("\"\\$", *command) ? "\\" : "", *command);
+    text_add(line, quote);
+}
+
+/* Returns the command as it is typed at the open redis-cli prompt, or `exit` if it needs the shell
+ * or another server. */
+static const char *drill_redis_cli_form(const struct drill *drill, const char *host,
+                                        const char *command)
+{
+    const struct world *world = drill_world(drill);
+    uint32_t id = drill_shell(drill)->redis.id;
+    if (!id || strpbrk(command, "|&;<>$"))
+        return "exit";
+    const char *server = component_at(world, component_at(world, id)->machine)->name;
+    for (int is_remote = strcmp(host, server) != 0; is_remote < 2; is_remote++) {
+        char buffer[2 * NAME_BYTES];
+        struct text prefix = TEXT(buffer);
+        text_add(&prefix, "redis-cli ");
+        if (is_remote)
+            text_printf(&prefix, "-h %s ", server);
+        if (component_port(world, id) != 6379)
+            text_printf(&prefix, "-p %u ", component_port(world, id));
+        if (strncmp(command, buffer, prefix.used) == 0 && command[prefix.used] != '-')
+            return command + prefix.used;
+    }
+    return "exit";
+}
+
+static void drill_next_command_add(const struct drill *drill, struct text *line)
+{
+    const struct shell *shell = drill_shell(drill);
+    char host[NAME_BYTES], command[LINE_MAX_BYTES];
+    bool is_builtin = drill_advises(drill, "undo") || drill_advises(drill, "wait") ||
+                      drill_advises(drill, "test");
+    drill_expand(drill, &TEXT_CLEARED(host),
+                 *drill->advice.host ? drill->advice.host : shell->host);
+    drill_expand(drill, &TEXT_CLEARED(command), drill->advice.command);
+    if (shell_is_asking(shell) && !drill_advises(drill, "undo"))
+        text_add(line, "yes");
+    else if (!is_builtin && shell_in_redis_cli(shell))
+        text_add(line, drill_redis_cli_form(drill, host, command));
+    else if (!is_builtin && strcmp(host, shell->host) != 0)
+        drill_ssh_add(line, host, command);
+    else
+        text_add(line, command);
+}
+
+enum drill_enter drill_next_enter(const struct drill *drill)
+{
+    if (drill_busy(drill) || drill_verdict(drill) == DRILL_PASSED)
+        return DRILL_ENTER_NOTHING;
+    if (shell_is_asking(drill_shell(drill)) || drill_advises(drill, "undo"))
+        return DRILL_ENTER_COMMAND;
+    if (drill_advises(drill, "wait"))
+        return DRILL_ENTER_WAIT;
+    if (drill_advises(drill, "test"))
+        return DRILL_ENTER_TEST;
+    return strcmp(drill->hinted, drill->advice.name) == 0 ? DRILL_ENTER_COMMAND : DRILL_ENTER_HINT;
+}
+
+void drill_show_hint(struct drill *drill)
+{
+    char hint[DRILL_TEXT_BYTES], command[LINE_MAX_BYTES];
+    struct text text = TEXT_CLEARED(hint);
+    if (strcmp(drill->hinted, drill->advice.name) != 0 && drill_verdict(drill) == DRILL_UNTESTED)
+        drill_item_add(drill, &text, DRILL_SECTION_HINTS, drill->advice.name);
+    drill_next_command_add(drill, &TEXT_CLEARED(command));
+    if (drill_verdict(drill) == DRILL_PASSED)
+        drill_item_add(drill, &text, DRILL_SECTION_CAPTIONS, "passed");
+    else if (!text.used)
+        text_printf(&text, DRILL_TR(drill, "Next command: `%s`", "다음 명령: `%s`"), command);
+    transcript_add(drill->console, ONCALL_HINT, hint);
+    drill->hinted = drill->advice.name;
+}
+
+void drill_press_enter(struct drill *drill, struct text *line)
+{
+    enum drill_enter enter = drill_next_enter(drill);
+    text_clear(line);
+    if (enter == DRILL_ENTER_HINT)
+        drill_show_hint(drill);
+    else if (enter != DRILL_ENTER_NOTHING)
+        drill_next_command_add(drill, line);
+}

@@ -1,0 +1,318 @@
+/* Runs the lines that are typed in a drill: shell commands, and wait, undo, hint, test and help. */
+#include "lab/base/files/alloc.h"
+#include "lab/course/incident/drill/state.h"
+#include "sim/engine/minmax.h"
+
+#define DRILL_OUTPUT_BYTES 262144
+
+static void drill_refuse(struct drill *drill, const char *reason)
+{
+    transcript_add(drill->console, ONCALL_REJECTED, reason);
+    drill->line.is_refused = true;
+}
+
+static void drill_pass_time(struct drill *drill, enum drill_activity activity, uint64_t duration_ns)
+{
+    drill->line.activity = activity;
+    drill->line.until_ns = drill_now(drill) + duration_ns;
+}
+
+/* --- Undo ------------------------------------------------------------------------------------- */
+
+/* Saves the state before a line's first command. The session's history restores the world. */
+static void drill_save_checkpoint(struct drill *drill, const struct shell *shell)
+{
+    if (drill->line.has_checkpoint)
+        return;
+    if (drill->checkpoint_count == DRILL_UNDO_MAX) {
+        /* The first one stays, so that no mistake is ever beyond the reach of `undo`. */
+        free(drill->checkpoints[1]);
+        drill->checkpoint_count--;
+        for (uint32_t i = 1; i < drill->checkpoint_count; i++)
+            drill->checkpoints[i] = drill->checkpoints[i + 1];
+    }
+    struct drill_checkpoint *checkpoint = xmalloc(sizeof *checkpoint);
+    *checkpoint = (struct drill_checkpoint){drill_now(drill), drill->progress, *shell,
+                                            drill->line.text, drill_advises(drill, "undo")};
+    drill->checkpoints[drill->checkpoint_count++] = checkpoint;
+    drill->line.has_checkpoint = true;
+}
+
+bool drill_can_undo(const struct drill *drill)
+{
+    return drill->checkpoint_count > 0;
+}
+
+static void drill_run_undo(struct drill *drill)
+{
+    if (!drill_can_undo(drill)) {
+        drill_refuse(drill,
+                     DRILL_TR(drill, "There is nothing to undo.", "되돌릴 명령이 없습니다."));
+        return;
+    }
+    /* The lines that only followed a mistake are taken back with it. */
+    uint32_t index = drill->checkpoint_count - 1;
+    while (index && drill_advises(drill, "undo") && drill->checkpoints[index]->needs_undo)
+        index--;
+    const struct drill_checkpoint *checkpoint = drill->checkpoints[index];
+    if (!session_rewind(drill_session(drill), checkpoint->time_ns)) {
+        drill_refuse(drill, DRILL_TR(drill, "The earlier state could not be restored.",
+                                     "이전 상태를 복원하지 못했습니다."));
+        return;
+    }
+    drill->progress = checkpoint->progress;
+    *drill_shell(drill) = checkpoint->shell;
+    drill_shell(drill)->rest[0] = 0;
+    drill->hinted = "";
+    transcript_printf(
+        drill->console, ONCALL_STATUS,
+        DRILL_TR(drill, "Restored the state before `%s`.", "`%s` 실행 전으로 되돌렸습니다."),
+        checkpoint->line);
+    while (drill->checkpoint_count > index)
+        free(drill->checkpoints[--drill->checkpoint_count]);
+    drill->line.has_checkpoint = false;
+    drill_refresh(drill);
+}
+
+/* --- The drill's own commands ----------------------------------------------------------------- */
+
+static void drill_run_wait(struct drill *drill)
+{
+    drill_pass_time(drill, DRILL_SETTLING, SECOND_NS);
+}
+
+static void drill_run_sleep(struct drill *drill, const char *argument)
+{
+    char duration[NAME_BYTES + 4];
+    const char *unit = argument + strspn(argument, "0123456789.");
+    uint64_t duration_ns;
+    text_printf(&TEXT(duration), "%s%s%s", argument, *unit ? "" : "s",
+                strcmp(unit, "m") == 0 ? "in" : "");
+    if (value_parse(duration, UNIT_DURATION, NULL, &duration_ns, &(struct error){0}) &&
+        duration_ns <= DRILL_WAIT_MAX_NS)
+        drill_pass_time(drill, DRILL_SLEEPING, duration_ns);
+    else
+        drill_refuse(drill, DRILL_TR(drill, "Give at most 600 seconds, as in `wait 10`.",
+                                     "`wait 10`처럼 600초 이하의 시간을 지정하세요."));
+}
+
+static void drill_run_test(struct drill *drill)
+{
+    if (drill_verdict(drill) != DRILL_UNTESTED) {
+        drill_refuse(
+            drill, DRILL_TR(drill, "The test has already run. Use `undo` to go back to before it.",
+                            "이미 테스트했습니다. `undo`로 테스트 전으로 되돌릴 수 있습니다."));
+        return;
+    }
+    drill->line.has_checkpoint = false;
+    drill_save_checkpoint(drill, drill_shell(drill));
+    drill_pass_time(drill, DRILL_SLEEPING, 0);
+    drill_start_event(drill, drill_find_rule(drill, DRILL_TEST, NULL));
+}
+
+static void drill_run_help(struct drill *drill);
+
+static const struct drill_builtin {
+    struct words name, summary;
+    void (*run)(struct drill *drill);
+} drill_builtins[] = {
+    {{{"hint", "힌트"}},
+     {{"gives a hint, and then the next command", "힌트와 다음 명령을 차례로 보여 줍니다"}},
+     drill_show_hint},
+    {{{"wait", "기다리기"}},
+     {{"lets the work in progress finish", "진행 중인 작업이 끝나기를 기다립니다"}},
+     drill_run_wait},
+    {{{"undo", "되돌리기"}},
+     {{"takes back the last command", "마지막 명령을 되돌립니다"}},
+     drill_run_undo},
+    {{{"test", "테스트"}},
+     {{"tests your work with a fault", "장애를 일으켜 작업을 검증합니다"}},
+     drill_run_test},
+    {{{"help", "도움말"}}, {{"lists the commands", "명령 목록을 보여 줍니다"}}, drill_run_help},
+    {.run = NULL}};
+
+static void drill_run_help(struct drill *drill)
+{
+    char help[DRILL_TEXT_BYTES];
+    struct text text = TEXT(help);
+    for (const struct drill_builtin *row = drill_builtins; row->run; row++)
+        text_printf(&text, "`%s`  %s\n", row->name.in[LANGUAGE_EN],
+                    row->summary.in[drill->console->options.language]);
+    text_add(&text, DRILL_TR(drill, "The shell has ", "셸 명령: "));
+    text_add(&text, "redis-cli, systemctl, journalctl, ssh, scp, ls, cat, grep, sed, echo, cp, mv, "
+                    "rm, chown, ...");
+    transcript_add(drill->console, ONCALL_STATUS, help);
+}
+
+/* Returns false if the line starts with another command, such as `WAIT 1 100` or `test -f FILE`. */
+static bool drill_run_builtin(struct drill *drill, const char *line)
+{
+    char first[LINE_MAX_BYTES], name[NAME_BYTES] = "", argument[NAME_BYTES] = "";
+    const char *rest = line + strcspn(line, ";&|#"), *words = first;
+    struct shell *shell = drill_shell(drill);
+    text_add_bytes(&TEXT_CLEARED(first), line, (size_t)(rest - line));
+    text_list_next(&words, name, sizeof name);
+    bool has_argument = text_list_next(&words, argument, sizeof argument);
+    if (words[strspn(words, " ")] || ((*rest == '&' || *rest == '|') && rest[1] != *rest))
+        return false;
+    const struct drill_builtin *row = drill_builtins;
+    while (row->run && !text_same_key(name, row->name.in[LANGUAGE_EN]) &&
+           strcmp(name, row->name.in[LANGUAGE_KO]) != 0)
+        row++;
+    bool sleeps = has_argument && (row->run == drill_run_wait || strcmp(name, "sleep") == 0);
+    if (sleeps)
+        drill_run_sleep(drill, argument);
+    else if (row->run && (!has_argument || row->run == drill_run_help))
+        row->run(drill);
+    else
+        return false;
+    text_add(&TEXT_CLEARED(drill->line.rest), *rest == '#' ? "" : rest);
+    drill->line.is_builtin = true;
+    shell->failed = drill->line.is_refused;
+    return true;
+}
+
+void drill_complete(struct drill *drill, const char *line, language_candidate *candidate,
+                    void *user)
+{
+    const struct language_names names = {.language = drill->console->options.language,
+                                         .world = drill_world(drill)};
+    shell_complete(drill_shell(drill), &names, line, candidate, user);
+    for (const struct drill_builtin *row = drill_builtins; row->run; row++)
+        if (strncmp(row->name.in[LANGUAGE_EN], line, strlen(line)) == 0)
+            candidate(user, row->name.in[LANGUAGE_EN], row->summary.in[names.language]);
+}
+
+/* --- Shell commands --------------------------------------------------------------------------- */
+
+/* Runs the lab command into which the shell has translated a line. */
+static void drill_execute(struct drill *drill)
+{
+    struct oncall *console = drill->console;
+    struct shell *shell = drill_shell(drill);
+    struct text output = {xcalloc(DRILL_OUTPUT_BYTES, 1), DRILL_OUTPUT_BYTES, 0, false};
+    struct error error;
+    if (shell->output[0])
+        transcript_add(console, ONCALL_OUTPUT, shell->output);
+    console->capture = &output;
+    bool ok = session_line(console->session, shell->line, &error);
+    console->capture = NULL;
+    if (ok) {
+        shell_filter(shell, &output);
+        shell->failed = shell_has_failed(shell, &output);
+        shell_complete_login(shell, &output, console->options.language);
+    } else {
+        transcript_add_error(console, ONCALL_REJECTED, &error);
+        shell->failed = drill->line.is_refused = true;
+        shell_cancel_step(shell);
+    }
+    if (output.used)
+        transcript_add(console, ONCALL_OUTPUT, output.at);
+    free(output.at);
+}
+
+static void drill_run_command(struct drill *drill, const char *line)
+{
+    if (drill_run_builtin(drill, line))
+        return;
+    struct shell *shell = drill_shell(drill);
+    const struct shell before = *shell;
+    drill->line.is_builtin = false;
+    drill->line.uses_shell = true;
+    shell_translate(shell, drill_world(drill), line, drill->console->options.language);
+    if (shell->action == SHELL_REJECT) {
+        drill_refuse(drill, shell->output);
+        return;
+    }
+    /* An answer is undone together with the command that asked for it. */
+    drill->line.has_checkpoint = drill->line.has_checkpoint || shell_is_asking(&before);
+    drill_save_checkpoint(drill, &before);
+    drill->progress.acted_ns = drill_now(drill);
+    if (shell->action == SHELL_PRINT) {
+        drill_pass_time(drill, DRILL_PRINTING, min_u64(shell->delay_ns, DRILL_WAIT_MAX_NS));
+        return;
+    }
+    drill_execute(drill);
+    drill_pass_time(drill, DRILL_RUNNING, 0);
+}
+
+static bool drill_take_next_command(struct drill *drill, struct text *line)
+{
+    if (drill->line.is_refused || drill->line.is_canceled)
+        return false;
+    if (!drill->line.is_builtin)
+        return shell_next(drill_shell(drill), line);
+    /* The shell has not seen this list, and an event may have moved its login in the meantime. */
+    struct shell list = {0};
+    text_add(&TEXT(list.rest), drill->line.rest);
+    return shell_next(&list, line);
+}
+
+/* Runs the rest of the line, up to the first command that takes time. */
+static void drill_run_rest(struct drill *drill)
+{
+    char line[COMMAND_BYTES];
+    while (drill->line.activity == DRILL_IDLE &&
+           drill_take_next_command(drill, &TEXT_CLEARED(line))) {
+        if (drill_now(drill) > drill->line.started_ns + DRILL_WAIT_MAX_NS) {
+            drill_refuse(drill, DRILL_TR(drill, "A line may run for at most 600 seconds.",
+                                         "한 줄은 최대 600초까지 실행할 수 있습니다."));
+            shell_interrupt(drill_shell(drill));
+            return;
+        }
+        drill_run_command(drill, line);
+    }
+}
+
+void drill_continue_line(struct drill *drill)
+{
+    struct drill_line *line = &drill->line;
+    struct shell *shell = drill_shell(drill);
+    if (line->activity == DRILL_IDLE || drill_now(drill) < line->until_ns ||
+        (line->activity == DRILL_SETTLING && drill_in_progress(drill)))
+        return;
+    if (line->activity == DRILL_PRINTING) {
+        if (shell->output[0])
+            transcript_add(drill->console, ONCALL_OUTPUT, shell->output);
+        line->activity = DRILL_RUNNING;
+    }
+    if (line->activity == DRILL_RUNNING && shell_is_blocked(shell, drill_world(drill)))
+        return;
+    line->activity = DRILL_IDLE;
+    line->failed = shell->failed;
+    drill_run_rest(drill);
+}
+
+bool drill_submit_line(struct drill *drill, const char *line)
+{
+    if (drill_busy(drill))
+        return false;
+    line += strspn(line, " \t");
+    transcript_add(drill->console, ONCALL_TYPED, line);
+    struct transcript_entry *entry = transcript_last_command(drill->console);
+    text_add(&TEXT(entry->host), drill_shell(drill)->host);
+    text_add(&TEXT(entry->prompt), shell_prompt(drill_shell(drill)));
+    drill->line = (struct drill_line){
+        .text = entry->text, .started_ns = drill_now(drill), .is_builtin = true};
+    if (strlen(line) >= LINE_MAX_BYTES)
+        drill_refuse(drill, DRILL_TR(drill, "A line may have at most 1,023 bytes.",
+                                     "한 줄은 최대 1,023바이트입니다."));
+    else if (*line && *line != '#')
+        drill_run_command(drill, line);
+    drill_run_rest(drill);
+    if (drill_busy(drill))
+        drill_tick(drill);
+    return true;
+}
+
+void drill_cancel(struct drill *drill)
+{
+    transcript_add(drill->console, ONCALL_OUTPUT, "^C");
+    if (!drill_busy(drill) || !drill->line.is_builtin)
+        shell_interrupt(drill_shell(drill));
+    drill->line.is_canceled = true;
+    if (drill->line.activity != DRILL_IDLE) {
+        drill_pass_time(drill, DRILL_SLEEPING, 0);
+        drill_tick(drill);
+    }
+}

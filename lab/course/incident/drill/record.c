@@ -1,0 +1,139 @@
+/* Writes a run of a drill as JSON, with which another program can repeat it on real servers. */
+#include "lab/course/incident/drill/record.h"
+
+#include "lab/base/files/alloc.h"
+#include "lab/course/incident/drill/state.h"
+
+bool drill_has_variant(const struct drill *drill, const char *variant)
+{
+    return drill_find_rule(drill, DRILL_VARIANT, variant) != NULL;
+}
+
+bool drill_variant_line(const struct drill *drill, const char *variant, uint32_t index,
+                        struct text *line)
+{
+    const struct drill_rule *rule = drill_find_rule(drill, DRILL_VARIANT, variant);
+    text_clear(line);
+    for (uint32_t number = 0; rule && (++rule)->kind > DRILL_VARIANT;)
+        if (rule->kind == DRILL_SHELL && number++ == index) {
+            drill_expand(drill, line, drill_word(rule, 1));
+            return true;
+        }
+    return false;
+}
+
+void drill_write_variants(struct json *json, const struct drill *drill)
+{
+    json_open(json, "variants", '[');
+    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++) {
+        if (rule->kind != DRILL_VARIANT)
+            continue;
+        json_open(json, NULL, '{');
+        json_string(json, "name", rule->name);
+        json_bool(json, "passes", rule->has_option);
+        json_open(json, "mistakes", '[');
+        for (unsigned i = 3; i < rule->words->count; i++)
+            json_string(json, NULL, drill_word(rule, i));
+        json_close(json, ']');
+        json_close(json, '}');
+    }
+    json_close(json, ']');
+}
+
+static void drill_write_servers(struct json *json, const struct drill *drill)
+{
+    static const char *const metrics[] = {"role", "keys"};
+    const struct world *world = drill_world(drill);
+    json_open(json, "servers", '[');
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
+        const struct component *server = component_at(world, id);
+        json_open(json, NULL, '{');
+        json_string(json, "name", server->name);
+        json_string(json, "host", component_at(world, server->machine)->name);
+        json_bool(json, "up", server->up);
+        for (size_t i = 0; i < sizeof metrics / sizeof *metrics; i++) {
+            char name[2 * NAME_BYTES];
+            struct value value;
+            text_printf(&TEXT(name), "%s.%s", server->name, metrics[i]);
+            if (server->up && session_figure(drill_session(drill), name, &value))
+                json_value(json, metrics[i], &value);
+            else
+                json_null(json, metrics[i]);
+        }
+        json_close(json, '}');
+    }
+    json_close(json, ']');
+}
+
+static void drill_write_output(struct json *json, const struct oncall *console, uint32_t first)
+{
+    size_t bytes = 1;
+    for (uint32_t i = first; i < oncall_entry_count(console); i++)
+        bytes += strlen(oncall_entry(console, i).text) + 1;
+    struct text output = {xcalloc(bytes, 1), bytes, 0, false};
+    for (uint32_t i = first; i < oncall_entry_count(console); i++) {
+        struct oncall_entry entry = oncall_entry(console, i);
+        if (entry.kind == ONCALL_OUTPUT || entry.kind == ONCALL_REJECTED)
+            text_printf(&output, "%s\n", entry.text);
+    }
+    json_string(json, "output", output.at);
+    free(output.at);
+}
+
+/* Writes the seconds since the login. A rate is the unit that JSON shows with decimals. */
+static void drill_write_time(struct json *json, const char *name, const struct drill *drill,
+                             uint64_t time_ns)
+{
+    json_value(
+        json, name,
+        &(struct value){.unit = UNIT_RATE,
+                        .number = (int64_t)((time_ns - drill->login_ns) / (SECOND_NS / 1000))});
+}
+
+void drill_record_line(struct json *json, struct drill *drill, const char *line)
+{
+    uint32_t first_entry = oncall_entry_count(drill->console), first_action = drill->record_count;
+    drill_submit_line(drill, line);
+    drill_advance_until_ready(drill);
+    struct oncall_entry typed = oncall_entry(drill->console, first_entry);
+    json_open(json, NULL, '{');
+    json_string(json, "type", "line");
+    drill_write_time(json, "time", drill, typed.at_ns);
+    drill_write_time(json, "end", drill, drill_now(drill));
+    json_string(json, "line", typed.text);
+    json_string(json, "host", typed.host);
+    json_string(json, "prompt", typed.prompt);
+    drill_write_output(json, drill->console, first_entry);
+    json_bool(json, "refused", drill->line.is_refused);
+    json_bool(json, "failed", drill->line.is_refused || drill->line.failed);
+    json_bool(json, "builtin", !drill->line.uses_shell);
+    json_string(json, "state", drill->advice.name);
+    drill_write_servers(json, drill);
+    json_close(json, '}');
+    for (uint32_t i = first_action; i < drill->record_count; i++) {
+        const struct drill_action_record *record = &drill->records[i];
+        json_open(json, NULL, '{');
+        json_string(json, "type", "action");
+        drill_write_time(json, "time", drill, record->time_ns);
+        json_string(json, "event", record->event);
+        json_string(json, "command", record->command);
+        json_bool(json, "failed", record->failed);
+        json_close(json, '}');
+    }
+}
+
+void drill_write_result(struct json *json, const struct drill *drill)
+{
+    char digest[20];
+    json_open(json, "steps", '[');
+    for (uint32_t i = 0; i < drill_step_count(drill); i++) {
+        json_open(json, NULL, '{');
+        json_string(json, "title", drill_step(drill, i).title);
+        json_bool(json, "done", drill_step(drill, i).is_done);
+        json_close(json, '}');
+    }
+    json_close(json, ']');
+    json_string(json, "verdict", drill_verdict(drill) == DRILL_PASSED ? "passed" : "failed");
+    text_add_hex(&TEXT(digest), session_digest(drill_session(drill)), 16);
+    json_string(json, "digest", digest);
+}

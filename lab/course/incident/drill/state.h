@@ -1,0 +1,194 @@
+/* The parsed form of a drill and the state of a run, shared by the files that implement drills. */
+#ifndef LAB_COURSE_INCIDENT_DRILL_STATE_H
+#define LAB_COURSE_INCIDENT_DRILL_STATE_H
+
+#include "lab/course/incident/drill/drill.h"
+#include "lab/course/incident/play/on_call_state.h"
+#include "lab/session/shell.h"
+
+/* The clock moves in whole ticks, so results do not depend on the screen's frame rate. */
+#define DRILL_TICK_NS (SECOND_NS / 10)
+/* Work that has not finished this long after the last command is considered stuck. */
+#define DRILL_SETTLE_NS   (120 * SECOND_NS)
+#define DRILL_WAIT_MAX_NS (600 * SECOND_NS)
+#define DRILL_RULES_MAX   1024
+#define DRILL_STEPS_MAX   6
+#define DRILL_SAVED_MAX   4
+#define DRILL_UNDO_MAX    200
+
+enum drill_section {
+    DRILL_SECTION_GOAL,
+    DRILL_SECTION_SERVICE,
+    DRILL_SECTION_STEPS,
+    DRILL_SECTION_CAPTIONS,
+    DRILL_SECTION_HINTS,
+    DRILL_SECTION_RUNBOOK,
+    DRILL_SECTIONS
+};
+extern const struct lesson_form drill_form;
+
+enum drill_rule_kind {
+    DRILL_END,
+    DRILL_DEFINE,
+    DRILL_BUSY,
+    DRILL_STEP,
+    DRILL_CASE,
+    DRILL_EVENT,
+    DRILL_TEST,
+    DRILL_GOAL,
+    DRILL_MISTAKE,
+    DRILL_VARIANT,
+    DRILL_EXPECT,
+    DRILL_SIGN,
+    DRILL_SHELL,
+    DRILL_ACTION
+};
+
+/* A line of world.lab, from `login` on. The lines that belong to a rule follow it. */
+struct drill_rule {
+    enum drill_rule_kind kind;
+    struct command_packed *words; /* A shell line has two: its host and its text. */
+    const char *name;
+    bool has_option;                   /* `once`, `anytime` or `passes`. */
+    unsigned condition, condition_end; /* A range of words, which is true if it is empty. */
+    unsigned action;                   /* The first word of an action. */
+    uint64_t duration_ns;              /* Of `run` and `wait`. */
+};
+
+static inline const char *drill_word(const struct drill_rule *rule, unsigned index)
+{
+    return command_packed_word(rule->words, index);
+}
+
+/* What `undo` restores, apart from the world and the shell. */
+struct drill_progress {
+    bool done[DRILL_RULES_MAX]; /* The ticked steps and the finished events, by rule. */
+    uint32_t frozen;            /* The steps before this rule no longer change. */
+    struct {
+        const char *name;
+        char value[64];
+    } saved[DRILL_SAVED_MAX];
+    uint64_t acted_ns; /* The time of the last command or action. */
+    enum drill_verdict verdict;
+    const struct drill_rule *failure; /* The mistake or the goal that explains a failed verdict. */
+};
+
+struct drill_checkpoint {
+    uint64_t time_ns;
+    struct drill_progress progress;
+    struct shell shell;
+    const char *line; /* The line that was typed next, which the transcript owns. */
+    bool needs_undo;  /* The mistake had already been made. */
+};
+
+/* What the learner should do next. */
+struct drill_advice {
+    const char *name; /* It selects the caption and the hint. */
+    const char *host, *command;
+    bool is_mistake;
+};
+
+enum drill_activity {
+    DRILL_IDLE,
+    DRILL_PRINTING, /* The shell's own output is due at until_ns. */
+    DRILL_RUNNING,  /* A command has run, and may still block the shell. */
+    DRILL_SLEEPING,
+    DRILL_SETTLING /* `wait` without a duration. */
+};
+
+/* The typed line that is running, or the last one. */
+struct drill_line {
+    const char *text;
+    enum drill_activity activity;
+    uint64_t started_ns, until_ns;
+    bool has_checkpoint, is_refused, is_canceled, uses_shell, failed;
+    bool is_builtin; /* The last command was one of the drill's own, and `rest` follows it. */
+    char rest[COMMAND_BYTES];
+};
+
+struct drill_action_record {
+    uint64_t time_ns;
+    const char *event;
+    const struct drill_rule *rule;
+    char command[200];
+    bool failed;
+};
+
+struct drill {
+    struct drill_listing about;
+    struct incident *incident; /* The console owns it, once that is open. */
+    struct oncall *console;
+    struct drill_rule *rules; /* The first is `login`, and the last is DRILL_END. */
+    uint32_t rule_count;
+
+    struct drill_progress progress;
+    struct drill_checkpoint *checkpoints[DRILL_UNDO_MAX];
+    uint32_t checkpoint_count;
+    struct drill_line line;
+    const struct drill_rule *event, *action; /* The running event, or NULL, and its next action. */
+    bool is_action_started;
+
+    bool is_working; /* The value of `busy`. */
+    struct drill_advice advice;
+    const char *hinted;         /* The name of the advice whose hint has been shown. */
+    bool seen[DRILL_RULES_MAX]; /* The mistakes that have appeared. */
+    uint64_t login_ns, unspent_ns;
+    struct drill_action_record *records;
+    uint32_t record_count, record_capacity;
+};
+
+#define DRILL_TR(drill, en, ko) ONCALL_TR((drill)->console, en, ko)
+
+/* --- read.c ----------------------------------------------------------------------------------- */
+
+bool drill_read_world(struct drill *drill, enum language language, struct text *error_text);
+/* Returns the first rule of this kind and name, or NULL. A NULL name matches any. */
+const struct drill_rule *drill_find_rule(const struct drill *drill, enum drill_rule_kind kind,
+                                         const char *name);
+
+/* --- texts.c ---------------------------------------------------------------------------------- */
+
+/* Reads a folder into an incident that has no script yet. Returns NULL on failure. */
+struct incident *drill_read_folder(const char *folder, struct drill_listing *about,
+                                   enum language language, struct text *error_text);
+/* Returns the text of the item "NAME: text", or NULL. */
+const char *drill_find_item(const struct lesson_text *text, enum drill_section section,
+                            const char *name);
+bool drill_runbook_block_add(struct text *to, const struct block *block, enum language language,
+                             struct error *error);
+
+/* --- conditions.c ----------------------------------------------------------------------------- */
+
+bool drill_holds(const struct drill *drill, const struct drill_rule *rule);
+/* Appends the text with its placeholders filled in. One without a value becomes `?`. */
+void drill_expand(const struct drill *drill, struct text *to, const char *text);
+/* Appends an item in the console's language, with its placeholders filled in. */
+void drill_item_add(const struct drill *drill, struct text *to, enum drill_section section,
+                    const char *name);
+/* These check the syntax and the names, whatever the present values are. */
+bool drill_validate_rule(const struct drill *drill, const struct drill_rule *rule,
+                         struct error *error);
+bool drill_validate_text(const struct drill *drill, const char *text, struct error *error);
+
+/* --- guide.c ---------------------------------------------------------------------------------- */
+
+void drill_refresh(struct drill *drill); /* Ticks the steps and chooses the advice. */
+bool drill_in_progress(const struct drill *drill);
+bool drill_advises(const struct drill *drill, const char *command);
+void drill_decide_verdict(struct drill *drill);
+void drill_show_hint(struct drill *drill);
+
+/* --- events.c --------------------------------------------------------------------------------- */
+
+void drill_start_event(struct drill *drill, const struct drill_rule *event);
+void drill_start_due_event(struct drill *drill);
+void drill_continue_event(struct drill *drill);
+
+/* --- lines.c, drill.c ------------------------------------------------------------------------- */
+
+void drill_continue_line(struct drill *drill);
+void drill_tick(struct drill *drill);
+struct shell *drill_shell(const struct drill *drill);
+uint64_t drill_now(const struct drill *drill);
+
+#endif
