@@ -1,19 +1,19 @@
-// Sorts the bytes of a WebAssembly module into streams of one kind each, such as opcodes or call targets, and back.
-// Similar bytes are then adjacent, so xz compresses the code about 6% better.
+// Sorts the bytes of a WebAssembly module into streams of one kind each, such as opcodes or local variables, and back.
+// Similar bytes are then adjacent, so xz compresses the code about 7% better.
+// Constants, labels and call targets repeat together with their opcodes, so they stay in that stream.
 
-const [OTHER, OPCODE, SIZE, LOCALS, VARIABLE, LABEL, CALL, ALIGNMENT, OFFSET, INT32, INT64] = Array(11).keys();
-const STREAMS = INT64 + 1, HEADER_BYTES = 4 * STREAMS, CODE_SECTION = 10;
+const [OTHER, OPCODE, SIZE, LOCALS, VARIABLE, ALIGNMENT, OFFSET] = Array(7).keys();
+const STREAMS = OFFSET + 1, HEADER_BYTES = 4 * STREAMS, CODE_SECTION = 10;
 
 /** The streams of each opcode's immediate operands, which are all LEB128 numbers. @type {number[][]} */
 const OPERANDS = Array(256).fill([])
   .fill([OPCODE], 0x02, 0x05) // block, loop, if
-  .fill([LABEL], 0x0c, 0x0e) // br, br_if
-  .fill([CALL], 0x10, 0x11) // call
+  .fill([OPCODE], 0x0c, 0x0e) // br, br_if
+  .fill([OPCODE], 0x10, 0x11) // call
   .fill([OPCODE, OPCODE], 0x11, 0x12) // call_indirect
   .fill([VARIABLE], 0x20, 0x25) // local.*, global.*
   .fill([ALIGNMENT, OFFSET], 0x28, 0x3f) // loads and stores
-  .fill([INT32], 0x41, 0x42)
-  .fill([INT64], 0x42, 0x43);
+  .fill([OPCODE], 0x41, 0x43); // i32.const, i64.const
 
 /**
  * Visits a module's bytes in order. Both directions use this walk, so an opcode that it does not know costs only compression.
@@ -38,7 +38,7 @@ function walk(length, move) {
     while (position < end) {
       const opcode = byte(OPCODE);
       for (const stream of OPERANDS[opcode]) number(stream);
-      if (opcode === 0x0e) for (let count = number(LABEL); count >= 0 && position < end; count--) number(LABEL); // br_table
+      if (opcode === 0x0e) for (let count = number(OPCODE); count >= 0 && position < end; count--) number(OPCODE); // br_table
       if (opcode === 0x43 || opcode === 0x44) copy(opcode === 0x43 ? 4 : 8); // f32.const, f64.const
       if (opcode === 0xfc) for (let count = {10: 2, 11: 1}[number(OPCODE)] ?? 0; count > 0; count--) byte(OPCODE); // memory.copy, memory.fill
     }
