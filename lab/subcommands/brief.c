@@ -114,6 +114,11 @@ static void print_requirement_results(const struct brief *brief, const struct br
     for (uint32_t i = 0; i < brief->requirement_count; i++) {
         print_brief_line(result->requirements[i].passed ? passed_label : failed_label,
                          brief->requirements[i].description[language]);
+        /* When every server dies, the requirements fail for one reason, which is printed once. */
+        const char *cause = result->causes[i][language];
+        if (i && cause[0] && result->runs[result->requirements[i].run].stopped_early &&
+            strcmp(cause, result->causes[i - 1][language]) == 0)
+            continue;
         text_clear(&text);
         brief_finding_add(&text, brief, result, i, language);
         if (!result->requirements[i].passed)

@@ -115,12 +115,19 @@ struct brief_run {
     /* The second since which a requirement has been failing, or TIME_NEVER. The requirement may
      * still recover until the run is done. */
     uint64_t failing_since_ns;
+    bool stopped_early; /* No server was left after one had run out of memory. */
+    /* The first process that ran out of memory, or "". */
+    char oom_process[NAME_BYTES];
+    uint64_t oom_ns;
+    int64_t oom_connections; /* Its connections at the last sample. */
+    bool oom_is_heap;        /* Its heap was full, rather than its host's RAM. */
 };
 
 struct brief_finding {
     bool done; /* All runs of the requirement's trial have finished. */
     bool passed;
-    bool known; /* False if the metric had no value, in which case the requirement fails. */
+    bool known;   /* False if the metric had no value, in which case the requirement fails. */
+    bool is_idle; /* It failed only because no client was served, so nothing could go wrong. */
     /* The value in the first failing run, or else the worst value of all runs. */
     struct value measured;
     uint64_t since_ns; /* TIME_NEVER if the requirement passed. */
@@ -151,6 +158,8 @@ struct brief_result {
     uint32_t run_count;
     /* Why a client cannot start and how to fix it, or "" if all can start. */
     char client_error[LANGUAGES][400];
+    /* For each failed requirement, the cause that its run revealed, or "". */
+    char causes[BRIEF_MAX_REQUIREMENTS][LANGUAGES][320];
     /* The first line of the design that was ignored because it injects a fault, or 0. */
     uint32_t ignored_line;
 };
@@ -212,7 +221,7 @@ void brief_finding_add(struct text *to, const struct brief *brief,
                        const struct brief_result *result, uint32_t requirement,
                        enum language language);
 /* Returns why the requirement failed, or NULL if no reason is given. This is the brief's
- * `failure_text` text, unless a client could not start at all. */
+ * `failure_text` text, unless a client could not start or the run revealed the cause. */
 const char *brief_failure_reason(const struct brief *brief, const struct brief_result *result,
                                  uint32_t requirement, enum language language);
 

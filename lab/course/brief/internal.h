@@ -115,4 +115,8 @@ void run_close(struct running_trial *trial);
 /* Returns whether value `a` is worse than `b` for this requirement. */
 bool requirement_value_is_worse(const struct brief_requirement *requirement, int64_t a, int64_t b);
 
+/* Fills in `causes` for a requirement whose findings have been combined. */
+void brief_explain_failure(const struct brief *brief, struct brief_result *result,
+                           uint32_t requirement);
+
 #endif

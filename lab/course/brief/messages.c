@@ -125,12 +125,50 @@ void design_find_startup_error(const struct world *world, struct brief_result *r
     }
 }
 
+static void append_out_of_memory(const struct message_writer *writer, const struct brief_run *run)
+{
+    char seconds[24], connections[32];
+    text_add_decimal(&TEXT(seconds), (int64_t)(run->oom_ns / SECOND_NS), 0);
+    text_add(&TEXT(connections), GROUPED((uint64_t)run->oom_connections));
+    if (run->oom_is_heap)
+        WRITE_MESSAGE(writer, "The heap of {0} was full at {1} s.",
+                      "{1}초에 {0}의 힙이 가득 찼습니다.", run->oom_process, seconds);
+    else
+        WRITE_MESSAGE(writer, "The kernel killed {0} at {1} s because its host ran out of RAM.",
+                      "{1}초에 호스트의 RAM이 부족해 커널이 {0} 프로세스를 종료했습니다.",
+                      run->oom_process, seconds);
+    if (run->oom_connections > 1)
+        WRITE_MESSAGE(writer, " It held {0} connections, and each needs memory.",
+                      " 커넥션 {0}개가 각각 메모리를 쓰고 있었습니다.", connections);
+}
+
+void brief_explain_failure(const struct brief *brief, struct brief_result *result,
+                           uint32_t requirement)
+{
+    const struct brief_finding *finding = &result->requirements[requirement];
+    const struct brief_run *run = &result->runs[finding->run];
+    for (unsigned i = 0; i < LANGUAGES; i++) {
+        const struct message_writer writer = {&TEXT_CLEARED(result->causes[requirement][i]),
+                                              (enum language)i, NULL};
+        if (finding->passed || finding->since_ns == TIME_NEVER)
+            continue;
+        if (run->oom_process[0] && run->oom_ns <= brief->requirements[requirement].check_ns)
+            append_out_of_memory(&writer, run);
+        else if (finding->is_idle)
+            WRITE_MESSAGE(&writer,
+                          "No user was served, so the trial could not test this requirement.",
+                          "처리된 요청이 없어 이 요구 사항을 검증할 수 없습니다.", NULL);
+    }
+}
+
 const char *brief_failure_reason(const struct brief *brief, const struct brief_result *result,
                                  uint32_t requirement, enum language language)
 {
-    return result->client_error[language][0]
-               ? result->client_error[language]
-               : brief->requirements[requirement].failure_text[language];
+    if (result->client_error[language][0])
+        return result->client_error[language];
+    if (result->causes[requirement][language][0])
+        return result->causes[requirement][language];
+    return brief->requirements[requirement].failure_text[language];
 }
 
 /* Rounds a duration to three significant digits, or to as many as are needed to distinguish it
@@ -248,6 +286,12 @@ void brief_finding_add(struct text *to, const struct brief *brief,
         WRITE_MESSAGE(&writer, "The design has no {0} for this trial.",
                       "설계에 이 테스트의 대상({0})이 없습니다.",
                       brief->trials[brief->requirements[requirement].trial].kind);
+        return;
+    }
+    if (run->stopped_early && brief->requirements[requirement].check_ns > run->now_ns) {
+        text_add_decimal(&TEXT(since), (int64_t)(run->now_ns / MS_NS), 3);
+        WRITE_MESSAGE(&writer, "Every server had failed at {0} s, so the trial stopped.",
+                      "{0}초에 모든 서버가 다운되어 테스트를 중단했습니다.", since);
         return;
     }
     brief_measured_add(&TEXT(measured), brief, result, requirement, language);

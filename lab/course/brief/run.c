@@ -5,6 +5,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/brief/internal.h"
+#include "lab/session/language/script.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,6 +24,12 @@ struct watch {
     struct condition condition;
 };
 
+struct watched_server {
+    uint32_t id;
+    int64_t connections; /* The count at the last sample. */
+    bool ran_out_of_memory;
+};
+
 struct running_trial {
     const struct brief *brief;
     struct brief_run *run;
@@ -32,6 +39,9 @@ struct running_trial {
     uint32_t design_lines;
     uint64_t sampled_ns, sampled_events;
     struct watch watches[BRIEF_MAX_REQUIREMENTS];
+    bool has_served; /* A client has had a response or a long-lived connection. */
+    uint32_t server_count;
+    struct watched_server servers[BRIEF_MAX_COMPONENTS];
 };
 
 /* Appends the text with a component's name substituted for EACH. */
@@ -119,6 +129,93 @@ static bool resolve_requirement(struct running_trial *trial,
            language_number(requirement->threshold, watch->unit, &watch->condition.number, error);
 }
 
+/* --- A design that serves nobody -------------------------------------------------------------- */
+
+static void run_sample_service(struct running_trial *trial)
+{
+    struct world *world = trial->world;
+    for (uint32_t i = 0; i < trial->server_count; i++)
+        trial->servers[i].connections = metric_by_name(world, trial->servers[i].id, "connections");
+    trial->has_served |= !component_next(world, 0, KIND_CLIENT);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        bool stays = component_kind(world, id)->asks(world, id) & ASKS_STAYS;
+        trial->has_served |= metric_by_name(world, id, "acked") > 0 ||
+                             metric_by_name(world, id, stays ? "connections" : "done") > 0;
+    }
+}
+
+static void run_record_out_of_memory(void *user, int variant, struct world *world,
+                                     const struct record *record)
+{
+    struct running_trial *trial = user;
+    struct brief_run *run = trial->run;
+    bool is_heap = record->what == TRACE_HEAP_FULL || record->what == TRACE_HEAP_LIMIT;
+    int64_t connections = 0;
+    (void)variant;
+    if (!is_heap && record->what != TRACE_OOM_KILL)
+        return;
+    for (uint32_t i = 0; i < trial->server_count; i++)
+        if (trial->servers[i].id == record->who) {
+            trial->servers[i].ran_out_of_memory = true;
+            connections = trial->servers[i].connections;
+        }
+    if (run->oom_process[0])
+        return;
+    text_add(&TEXT(run->oom_process), component_at(world, record->who)->name);
+    run->oom_ns = record->time_ns;
+    run->oom_connections = connections;
+    run->oom_is_heap = is_heap;
+}
+
+static bool run_may_restart_servers(const struct running_trial *trial)
+{
+    struct script_cursor cursor = {.rest = trial->brief->trials[trial->run->trial].commands};
+    struct script_line line;
+    while (script_next(&cursor, &line))
+        if (verb_has_flags(command_word(&line.command, 0), VERB_STARTS))
+            return true;
+    return false;
+}
+
+/* Returns whether every server has run out of memory even without a fault, or is down for good. The
+ * rest of such a run is a reconnect storm, which takes long to simulate and shows nothing new. */
+static bool run_has_lost_all_servers(const struct running_trial *trial)
+{
+    if (!trial->run->oom_process[0] || !trial->server_count)
+        return false;
+    for (const struct watched_server *server = trial->servers;
+         server < trial->servers + trial->server_count; server++) {
+        if (server->ran_out_of_memory && !trial->run->fault[0])
+            continue;
+        if (component_at(trial->world, server->id)->up ||
+            restart_is_waiting(trial->world, server->id) || run_may_restart_servers(trial))
+            return false;
+    }
+    return true;
+}
+
+static void run_stop_early(struct running_trial *trial)
+{
+    struct brief_run *run = trial->run;
+    run->done = run->stopped_early = true;
+    run->failing_since_ns = run->oom_ns;
+    for (uint32_t i = 0; i < trial->brief->requirement_count; i++)
+        if (trial->brief->requirements[i].trial == run->trial &&
+            trial->brief->requirements[i].check_ns > run->now_ns)
+            trial->findings[i] = (struct brief_finding){.since_ns = run->oom_ns};
+}
+
+/* A limit on failures or losses proves nothing about a design that did no work. */
+static void run_fail_idle_requirements(struct running_trial *trial)
+{
+    for (uint32_t i = 0; i < trial->brief->requirement_count; i++) {
+        const struct brief_requirement *requirement = &trial->brief->requirements[i];
+        if (requirement->trial == trial->run->trial && trial->findings[i].passed)
+            trial->findings[i] =
+                (struct brief_finding){.is_idle = true, .since_ns = requirement->check_ns};
+    }
+}
+
 /* --- Sampling --------------------------------------------------------------------------------- */
 
 bool requirement_value_is_worse(const struct brief_requirement *requirement, int64_t a, int64_t b)
@@ -158,6 +255,7 @@ static void sample_requirements(struct running_trial *trial)
     trial->sampled_ns = now_ns;
     trial->sampled_events = trial->world->events;
     trial->run->failing_since_ns = TIME_NEVER;
+    run_sample_service(trial);
     for (uint32_t i = 0; i < trial->brief->requirement_count; i++) {
         const struct brief_requirement *requirement = &trial->brief->requirements[i];
         if (requirement->trial != trial->run->trial)
@@ -209,12 +307,13 @@ static bool run_build(struct running_trial *trial, const char *script, uint64_t 
                       const struct message_writer *writer)
 {
     const struct brief *brief = trial->brief;
-    const struct session_options options = {.language = writer->language,
-                                            .seed = seed,
-                                            .alone = true,
-                                            .leaves_out = sample_before_command,
-                                            .leaves_out_user = trial,
-                                            .output = {.user = trial, .acted = record_fault}};
+    const struct session_options options = {
+        .language = writer->language,
+        .seed = seed,
+        .alone = true,
+        .leaves_out = sample_before_command,
+        .leaves_out_user = trial,
+        .output = {.user = trial, .acted = record_fault, .record = run_record_out_of_memory}};
     uint32_t line = brief->trials[trial->run->trial].line;
     struct error error = {0};
     trial->session = session_open(script, strlen(script), &options, &error);
@@ -223,6 +322,9 @@ static bool run_build(struct running_trial *trial, const char *script, uint64_t 
     if (session_build(trial->session) == SESSION_FAILED)
         return report_trial_error(trial, line, session_error(trial->session), writer);
     trial->world = session_variant(trial->session, 0)->world;
+    for (uint32_t id = 0; (id = component_next(trial->world, id, KIND_SERVER)) != 0 &&
+                          trial->server_count < BRIEF_MAX_COMPONENTS;)
+        trial->servers[trial->server_count++].id = id;
     for (uint32_t i = 0; i < brief->requirement_count; i++) {
         if (brief->requirements[i].trial != trial->run->trial)
             continue;
@@ -295,6 +397,10 @@ enum brief_step run_step(struct running_trial *trial, uint64_t budget,
     if (reached_sample_time)
         sample_requirements(trial);
     run->done = trial->sampled_ns >= run->end_ns;
+    if (run->done && !trial->has_served)
+        run_fail_idle_requirements(trial);
+    else if (!run->done && reached_sample_time && run_has_lost_all_servers(trial))
+        run_stop_early(trial);
     return run->done ? BRIEF_DONE : BRIEF_MORE;
 }
 

@@ -97,6 +97,7 @@ static void summarize_result(const struct brief_trying *evaluation)
     result->total_count = evaluation->brief->requirement_count + 1;
     for (uint32_t i = 0; i < evaluation->brief->requirement_count; i++) {
         result->requirements[i] = combine_findings(evaluation, i);
+        brief_explain_failure(evaluation->brief, result, i);
         result->done = result->done && result->requirements[i].done;
         result->passed_count += result->requirements[i].done && result->requirements[i].passed;
     }

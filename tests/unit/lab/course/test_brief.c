@@ -330,9 +330,46 @@ static void check_reports_mistakes_in_a_brief(void **state)
     }
 }
 
+static void a_design_that_serves_nobody_passes_no_trial(void **state)
+{
+    (void)state;
+    assert_true(run_trials(GROUND "add store hub on web min-replicas-to-write=1\n"
+                                  "add server shop on web " SERVER " sessions=hub\n" PEOPLE,
+                           1));
+    assert_int_equal(result.passed_count, 1);
+    assert_non_null(
+        strstr(brief_failure_reason(brief, &result, 1, LANGUAGE_EN), "No user was served"));
+}
+
+static void trials_stop_when_every_server_has_run_out_of_memory(void **state)
+{
+    static const char *const cases[][2] = {
+        {"set chat-1 ram=1GiB", "ran out of RAM"},
+        {"set chat-1 ram=1GiB\nset chat restart=always", "ran out of RAM"},
+        {"set chat heap=128m", "heap of chat was full"}};
+    struct brief *chat =
+        brief_open(OUTAGE_SOURCE_DIR "/briefs/chat-50000", LANGUAGE_EN, &TEXT(said));
+    char design[1024];
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        snprintf(design, sizeof design, "%s%s\n", chat->world, cases[i][0]);
+        assert_true(
+            brief_evaluate(chat, design, &(struct brief_options){.jobs = 1}, &result, &TEXT(said)));
+        assert_int_equal(result.passed_count, 1);
+        for (uint32_t run = 0; run < result.run_count; run++)
+            assert_in_range(result.runs[run].now_ns, SECOND_NS, 15 * SECOND_NS);
+        for (uint32_t need = 0; need < chat->requirement_count; need++)
+            assert_non_null(
+                strstr(brief_failure_reason(chat, &result, need, LANGUAGE_EN), cases[i][1]));
+    }
+    brief_close(chat);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_design_that_serves_nobody_passes_no_trial),
+        cmocka_unit_test(trials_stop_when_every_server_has_run_out_of_memory),
         cmocka_unit_test(a_failed_requirement_reports_its_time_and_component),
         cmocka_unit_test(a_failing_value_is_never_rounded_to_a_passing_one),
         cmocka_unit_test(a_producer_that_cannot_start_reports_the_reason),
