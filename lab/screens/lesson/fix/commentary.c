@@ -206,6 +206,19 @@ static void add_caveat(struct text *out, const struct subject *subject)
         text_add(out, tr(language, "The scenario could not run as planned: ",
                          "시나리오를 계획대로 실행하지 못했습니다: "));
         add_error(out, subject);
+    } else if (subject->trial->unserved[0] && first_missed(subject) < 0) {
+        start_sentence(out);
+        text_printf(
+            out,
+            subject->trial->changes_load
+                ? tr(language,
+                     "A fix must serve the same load, but this one changes the load of %s.",
+                     "해결책은 같은 부하를 처리해야 하는데, %s의 부하를 바꿨습니다.")
+                : tr(language,
+                     "A fix must still do the work, but most of the work of %s was not done.",
+                     "해결책은 원래 작업을 계속 처리해야 하는데, %s의 작업이 대부분 처리되지 "
+                     "않았습니다."),
+            subject->trial->unserved);
     }
 }
 

@@ -103,7 +103,7 @@ static uint32_t worst_variant(const struct trial *trial, const struct fix_table 
 void trial_evaluate(struct trial *trial, const struct fix_table *table, struct session *session)
 {
     unsigned failing = 0;
-    bool passed = !trial->error.id;
+    bool passed = workload_check(trial, table, session) && !trial->error.id;
     trial_sync(trial, table, session);
     for (uint32_t i = 0; i < table->column_count; i++) {
         trial->measurements[i] = measure(&table->columns[i], session);

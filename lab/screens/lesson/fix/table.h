@@ -17,6 +17,7 @@
 #define FIX_MAX_ADDED        12 /* Combinations and the learner's own changes. */
 #define FIX_MAX_PLACEHOLDERS 32
 #define FIX_CUSTOM_BYTES     300
+#define FIX_MAX_WORK_COUNTS  16
 #define FIX_NAME_BYTES       160
 
 /* A change is a set of sources, each with its commands, followed by the learner's own commands.
@@ -60,6 +61,12 @@ enum trial_state {
     TRIAL_REFUSED /* One of its commands could not be applied. */
 };
 
+/* How much of its work a client, table or route completed. */
+struct work_count {
+    char component[NAME_BYTES];
+    int64_t percent;
+};
+
 struct trial {
     struct change change;
     enum trial_state state;
@@ -81,6 +88,10 @@ struct trial {
     bool is_store_down; /* A data store never came back, so its data loss is unknown. */
     bool is_searching;  /* The run is over, and each component is being removed in turn. */
     uint32_t search_done, search_total;
+    struct work_count work[FIX_MAX_WORK_COUNTS];
+    uint32_t work_count;
+    char unserved[NAME_BYTES]; /* The component whose work a typed change avoids, or "". */
+    bool changes_load;         /* The change does so by stopping or reconfiguring that client. */
     char spofs[256];
     struct value placeholder_values[FIX_MAX_PLACEHOLDERS];
     uint32_t
@@ -171,5 +182,8 @@ void trial_sync(struct trial *trial, const struct fix_table *table, struct sessi
 bool table_needs_recovery(const struct fix_table *table, struct session *session);
 /* Measures a session that has ended, and sets the state to passed or failed. */
 void trial_evaluate(struct trial *trial, const struct fix_table *table, struct session *session);
+/* Records the work of a session that has ended. Returns false if a typed change alters the load, or
+ * completes much less of it than "No change" (workload.c). */
+bool workload_check(struct trial *trial, const struct fix_table *table, struct session *session);
 
 #endif

@@ -324,6 +324,26 @@ static void removing_the_fault_or_the_recovery_does_not_pass(void **state)
     close_lab(lab);
 }
 
+static void avoiding_the_work_does_not_pass(void **state)
+{
+    static const char *const changes[][2] = {
+        {":set orders rate=10/s", "changes the load"},
+        {":set orders count=50", "changes the load"},
+        {":at 100ms stop orders", "changes the load"},
+        {":ramp orders.rate 20/s 10/s over 2s", "changes the load"},
+        {":at 100ms set cache min-replicas-to-write=1", "must still do the work"}};
+    struct lab *lab = open_fix(1, 120, 40);
+    (void)state;
+    for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
+        submit(lab, changes[i][0]);
+        assert_int_equal(fix_selected(&lab->model)->state, TRIAL_FAILED);
+        assert_shows(lab, changes[i][1]);
+    }
+    submit(lab, ":set orders timeout=2s && set cache appendonly=yes");
+    assert_int_equal(fix_selected(&lab->model)->state, TRIAL_PASSED);
+    close_lab(lab);
+}
+
 static void a_latency_without_responses_is_not_zero(void **state)
 {
     (void)state;
@@ -488,6 +508,7 @@ int main(void)
         ON_SKELETON(a_refused_option_works_in_a_combination),
         ON_SKELETON(a_typed_change_becomes_a_row),
         ON_SKELETON(removing_the_fault_or_the_recovery_does_not_pass),
+        ON_SKELETON(avoiding_the_work_does_not_pass),
         ON_SKELETON(a_latency_without_responses_is_not_zero),
         ON_SKELETON(with_many_variants_the_picture_shows_a_failing_one),
         ON_SKELETON(hints_come_before_the_solution),

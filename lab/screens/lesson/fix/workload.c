@@ -1,0 +1,153 @@
+/*
+ * Checks that a typed change still serves the scenario's load. Most goals limit failures or losses,
+ * and a system that does no work has neither.
+ */
+#include <string.h>
+
+#include "lab/course/lesson/run.h"
+#include "lab/screens/lesson/fix/table.h"
+#include "lab/session/language/script.h"
+#include "sim/engine/verb.h"
+
+#define WORKLOAD_SETTINGS                                                                          \
+    "op,route,rate,count,start,think,people,send,room,update,keys,key_offset,skew,disposable"
+
+/* --- The load --------------------------------------------------------------------------------- */
+
+static bool workload_has_setting(const struct world *world, uint32_t client, const char *setting)
+{
+    const struct kind *kind = component_kind(world, client);
+    char key[2 * NAME_BYTES];
+    text_add_bytes(&TEXT_CLEARED(key), setting, strcspn(setting, "="));
+    int index = parameter_find(kind, key);
+    const char *name = index < 0 ? "" : kind->parameters[index].name;
+    /* A long-lived connection is a user, but other connections are a pool that a fix may resize. */
+    if (strcmp(name, "connections") == 0)
+        return kind->asks(world, client) & ASKS_STAYS;
+    return index >= 0 && list_has(WORKLOAD_SETTINGS, name);
+}
+
+static bool workload_is_changed_by(const struct world *world, uint32_t client,
+                                   const struct script_line *line)
+{
+    const struct component *component = component_at(world, client);
+    const struct command *command = &line->command;
+    const char *target = command_word(command, 1);
+    size_t length = strlen(component->name);
+    if (script_line_is(line, "ramp"))
+        return strncmp(target, component->name, length) == 0 && target[length] == '.' &&
+               workload_has_setting(world, client, target + length + 1);
+    uint32_t id = component_find(world, target);
+    if (script_line_is(line, "remove") || verb_has_flags(command_word(command, 0), VERB_INTERRUPTS))
+        return id == client || id == component->machine;
+    for (unsigned i = 2; id == client && script_line_is(line, "set") && i < command->count; i++)
+        if (workload_has_setting(world, client, command_word(command, i)))
+            return true;
+    return id == client && command_effect(command) == EFFECT_FAULT;
+}
+
+/* An author may offer a lower load as a fix, and a learner may then type that command too. */
+static bool workload_is_offered(const struct fix_table *table, const char *command)
+{
+    char offered[COMMAND_BYTES];
+    for (unsigned source = 0; source <= SOURCE_SOLUTION; source++)
+        for (const char *rest = table->sources[source];
+             rest && lesson_next_command(&rest, TEXT(offered));)
+            if (strcmp(offered, command) == 0)
+                return true;
+    return false;
+}
+
+static const struct work_count *workload_find_count(const struct trial *trial, const char *name)
+{
+    for (uint32_t i = 0; i < trial->work_count; i++)
+        if (strcmp(trial->work[i].component, name) == 0)
+            return &trial->work[i];
+    return NULL;
+}
+
+/* Returns the name of a scenario's client whose load the commands change, or NULL. */
+static const char *workload_find_changed(const struct fix_table *table, const struct world *world,
+                                         const char *commands)
+{
+    char text[COMMAND_BYTES];
+    struct script_line line;
+    while (lesson_next_command(&commands, TEXT(text))) {
+        if (!script_parse_line(&line, text) || workload_is_offered(table, text))
+            continue;
+        for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+            if (workload_find_count(&table->trials[0], component_at(world, id)->name) &&
+                workload_is_changed_by(world, id, &line))
+                return component_at(world, id)->name;
+    }
+    return NULL;
+}
+
+/* --- Completed work --------------------------------------------------------------------------- */
+
+/* A fix may shorten the run or slow down a closed loop, so a client's work is the percentage of its
+ * requests that succeeded. A fix may also save most queries, so any number of them counts as 100.
+ */
+static int64_t workload_read_percent(struct world *world, uint32_t id)
+{
+    enum kind_id kind = component_at(world, id)->kind;
+    if (kind != KIND_CLIENT)
+        return metric_by_name(world, id, kind == KIND_ROUTE ? "statements" : "rows") > 0 ? 100 : 0;
+    int64_t sent = metric_by_name(world, id, "sent");
+    return sent > 0 ? 100 * metric_by_name(world, id, "acked") / sent : 0;
+}
+
+static void workload_count(struct trial *trial, struct world *world)
+{
+    static const enum kind_id kinds[] = {KIND_CLIENT, KIND_TABLE, KIND_ROUTE};
+    trial->work_count = 0;
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+        for (uint32_t id = 0; (id = component_next(world, id, kinds[i])) != 0 &&
+                              trial->work_count < FIX_MAX_WORK_COUNTS;) {
+            struct work_count *count = &trial->work[trial->work_count++];
+            text_add(&TEXT(count->component), component_at(world, id)->name);
+            count->percent = workload_read_percent(world, id);
+        }
+}
+
+/* A goal on the client's successes takes precedence, because a rate limit is meant to reject. */
+static bool workload_has_goal(const struct fix_table *table, const char *client)
+{
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        const struct metric_name *metric = &table->columns[i].metric;
+        if (table->columns[i].condition && strcmp(metric->owner, client) == 0 &&
+            strcmp(metric->name, "acked") == 0)
+            return true;
+    }
+    return false;
+}
+
+/* Returns the name of a component that completed less than half its work, or NULL. */
+static const char *workload_find_unserved(const struct fix_table *table, const struct trial *trial)
+{
+    for (uint32_t i = 0; i < table->trials[0].work_count; i++) {
+        const struct work_count *before = &table->trials[0].work[i];
+        const struct work_count *after = workload_find_count(trial, before->component);
+        if (!after ||
+            (2 * after->percent < before->percent && !workload_has_goal(table, before->component)))
+            return before->component;
+    }
+    return NULL;
+}
+
+bool workload_check(struct trial *trial, const struct fix_table *table, struct session *session)
+{
+    struct world *world = session_variant(session, 0)->world;
+    bool is_stored = trial->change.sources & SOURCE_BIT(SOURCE_STORED);
+    workload_count(trial, world);
+    if (!trial->change.custom[0] && !is_stored)
+        return true;
+    const char *name = workload_find_changed(table, world, trial->change.custom);
+    if (!name && is_stored)
+        name = workload_find_changed(table, world, table->sources[SOURCE_STORED]);
+    trial->changes_load = name != NULL;
+    if (!name)
+        name = workload_find_unserved(table, trial);
+    text_add(&TEXT(trial->unserved), name ? name : "");
+    return !name;
+}
