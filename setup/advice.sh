@@ -46,3 +46,10 @@ install_tradeoff_programs() {
     install_spring_programs
     install_advice_programs
 }
+
+# The hosts of tests/real_servers/drills.
+install_drill_programs() {
+    install_packages python3 iproute2 procps mount hostname openssh-client redis-tools
+    unpack_with_libraries openssh-server
+    unpack_packages redis-server redis-sentinel
+}

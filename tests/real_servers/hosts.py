@@ -40,10 +40,10 @@ class Network(Namespace):
 
 
 class Host(Namespace):
-    def __init__(self, network: Network) -> None:
+    def __init__(self, network: Network, address: str = "") -> None:
         super().__init__(network.workspace, "net")
         self.network = network
-        self.address = network.new_address()
+        self.address = address or network.new_address()
         self._port = f"port{self.pid}"
         self._processes: list[Process] = []
         network.ip(f"link add name {self._port} up master switch type veth peer name eth0 netns {self.pid}")
