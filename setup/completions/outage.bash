@@ -31,6 +31,7 @@ _outage()
         case $command in
         "") words="$(awk '!/^--/ { print $1 }' <<<"$options" | uniq) $(_outage_names "$word")" ;;
         on-call | seal) words=$(_outage_names "$word" incident) ;;
+        drill) words=$(outage drill 2>/dev/null | awk '{ print $1 }') ;;
         brief) words=$(_outage_names "$word" brief) ;;
         explore) words=$(_outage_names "$word" explore) ;;
         import | review) ;; # files only: lessons and worlds are no settings

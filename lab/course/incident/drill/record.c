@@ -80,14 +80,12 @@ static void drill_write_output(struct json *json, const struct oncall *console, 
     free(output.at);
 }
 
-/* Writes the seconds since the login. A rate is the unit that JSON shows with decimals. */
+/* Writes the seconds since the login, as a member that is not the first of its object. */
 static void drill_write_time(struct json *json, const char *name, const struct drill *drill,
                              uint64_t time_ns)
 {
-    json_value(
-        json, name,
-        &(struct value){.unit = UNIT_RATE,
-                        .number = (int64_t)((time_ns - drill->login_ns) / (SECOND_NS / 1000))});
+    uint64_t tenths = (time_ns - drill->login_ns) / (SECOND_NS / 10);
+    fprintf(json->file, ",\"%s\":%" PRIu64 ".%" PRIu64, name, tenths / 10, tenths % 10);
 }
 
 void drill_record_line(struct json *json, struct drill *drill, const char *line)
