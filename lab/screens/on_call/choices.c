@@ -35,18 +35,24 @@ static void add_candidate(void *user, const char *word, const char *help)
     bool is_metric = is_component && word[length];
     if (is_metric && typed <= length)
         add_choice(choices, name + typed, ".", (int)typed);
+    else if (strchr(choices->last_word, '='))
+        add_choice(choices, word + typed, " ", (int)strlen(strchr(choices->last_word, '=') + 1));
     else
         add_choice(choices, word + typed, strchr(word, '=') ? "" : " ",
                    (int)(is_metric ? typed - length - 1 : typed));
 }
 
-/* Values have no completions, so they are put together from digits, units and names. */
-static void add_value_tokens(struct choices *choices)
+/* Numbers and lists have no completions, so they are put together from digits, units and names. */
+static void add_value_tokens(struct choices *choices, bool is_redis_setting)
 {
-    static const char *const tokens[] = {"1", "2", "3",  "4", "5",  "6",  "7",   "8", "9",
-                                         "0", ",", "ms", "s", "/s", "mb", "yes", "no"};
-    for (size_t i = 0; i < sizeof tokens / sizeof *tokens; i++)
-        add_choice(choices, tokens[i], "", 0);
+    const char *tokens =
+        is_redis_setting ? "1 2 3 4 5 6 7 8 9 0 kb mb gb" : "1 2 3 4 5 6 7 8 9 0 ms s /s mb Mbit";
+    char token[8];
+    while (text_list_next(&tokens, token, sizeof token))
+        add_choice(choices, token, "", 0);
+    if (is_redis_setting)
+        return;
+    add_choice(choices, ",", "", 0);
     for (uint32_t i = 0; i < choices->call->component_count; i++)
         add_choice(choices, choices->call->components[i].name, "", 0);
 }
@@ -66,7 +72,7 @@ void choices_collect(struct choices *choices, const struct model *model)
     oncall_complete(call->oncall, field->text, add_candidate, choices);
     bool after_set = word_listed("SET", field->text) && strcmp(choices->last_word, "SET") != 0;
     if (!choices->count && (strchr(choices->last_word, '=') || after_set))
-        add_value_tokens(choices);
+        add_value_tokens(choices, word_listed("CONFIG", field->text));
 }
 
 static int link_draw(struct canvas *canvas, int row, int end, const char *label, int link)
@@ -86,10 +92,11 @@ void choices_draw(const struct choices *choices, struct canvas *canvas, struct r
     int i = first = first > 0 && first < choices->count ? first : 0;
     for (; i < choices->count; i++) {
         const struct choice *choice = &choices->items[i];
+        size_t bytes = strlen(choice->suffix);
         char label[2 * sizeof choice->suffix];
         text_printf(&TEXT(label), "%s%.*s",
                     choices->last_word + strlen(choices->last_word) - choice->prefix_bytes,
-                    (int)strcspn(choice->suffix, " "), choice->suffix);
+                    (int)bytes - (choice->suffix[bytes - 1] == ' '), choice->suffix);
         int width = canvas_width(label);
         if (column + width > end && row < last_row) {
             row++;

@@ -5,6 +5,8 @@
 
 #include "lab/session/language/commands.h"
 #include "lab/session/language/language.h"
+#include "sim/redis/real_names.h"
+#include "sim/redis/store.h"
 #include "sim/route/print.h"
 #include "sim/route/route.h"
 
@@ -66,6 +68,29 @@ static void metrics_offer(const struct completion *c)
     }
 }
 
+/* Offers the values that are words, each after `key`. Numbers and names cannot be listed. */
+static void values_offer(const struct completion *c, const struct parameter *row, const char *key)
+{
+    static const char *const examples[][2] = {
+        {"client-output-buffer-limit",
+         "\"normal 0 0 0\"|\"pubsub 32mb 8mb 60\"|\"replica 256mb 64mb 60\"|"
+         "\"replica 1gb 512mb 120\""},
+        {"save", "\"\"|\"60 1\"|\"3600 1 300 100 60 10000\""}};
+    const char *values = row->unit == UNIT_CHOICE ? row->named : "";
+    if (row->unit == UNIT_BOOLEAN)
+        values = "yes|no";
+    for (size_t i = 0; i < sizeof examples / sizeof *examples; i++)
+        if (strcmp(row->name, examples[i][0]) == 0)
+            values = examples[i][1];
+    while (*values) {
+        char word[2 * NAME_BYTES];
+        size_t bytes = strcspn(values, "|");
+        text_printf(&TEXT(word), "%s%.*s", key, (int)bytes, values);
+        offer(c, word, tr(c->names->language, row->en, row->ko));
+        values += bytes + (values[bytes] == '|');
+    }
+}
+
 static void parameters_offer(const struct completion *c, const struct kind *kind)
 {
     char word[NAME_BYTES];
@@ -75,6 +100,8 @@ static void parameters_offer(const struct completion *c, const struct kind *kind
         text_add(&text, kind->parameters[i].name);
         text_add_char(&text, '=');
         offer(c, word, tr(c->names->language, kind->parameters[i].en, kind->parameters[i].ko));
+        if (strncmp(c->last, word, text.used) == 0)
+            values_offer(c, &kind->parameters[i], word);
     }
 }
 
@@ -172,6 +199,23 @@ static bool phrases_begin(const char *phrase, const char *name)
     return false;
 }
 
+/* tell REDIS CONFIG GET SETTING, and tell REDIS CONFIG SET SETTING VALUE. */
+static void redis_config_offer(const struct completion *c, const struct kind *kind, unsigned word)
+{
+    bool sets = text_same_key(command_word(c->command, 3), "SET");
+    if (!sets && !text_same_key(command_word(c->command, 3), "GET"))
+        return;
+    for (unsigned i = 0; i < kind->parameter_count; i++) {
+        const struct parameter *row = &kind->parameters[i];
+        if (!store_is_redis_setting(i) || (sets && config_set_refusal(row->name)))
+            continue;
+        if (!sets || word % 2 == 0)
+            offer(c, row->name, tr(c->names->language, row->en, row->ko));
+        else if (text_same_key(command_word(c->command, word - 1), row->name))
+            values_offer(c, row, "");
+    }
+}
+
 /* tell NAME WORDS... */
 static void tell_offer(const struct completion *c, unsigned word)
 {
@@ -186,6 +230,8 @@ static void tell_offer(const struct completion *c, unsigned word)
         strcpy(before, next);
     }
     const struct kind *kind = id ? component_kind(c->names->world, id) : NULL;
+    if (kind == catalog[KIND_STORE] && text_same_key(command_word(c->command, 2), "CONFIG"))
+        redis_config_offer(c, kind, word);
     struct tool_command command;
     for (uint32_t i = 0; kind && kind->tool && word == 2 && kind->tool(i, &command); i++)
         if (!phrases_begin(kind->tells, command.name))
