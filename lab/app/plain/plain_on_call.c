@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/course/incident/play/service_map.h"
 #include "lab/session/language/commands.h"
 #include "lab/tui/term/stdin_reader.h"
 
@@ -100,6 +101,11 @@ static void print_incident_page(const struct printer *printer)
     plain_on_call_print_section(printer->oncall, INCIDENT_PAGE);
     printf("\n%s\n", tr(printer->language, "Your service", "담당 서비스"));
     plain_on_call_print_section(printer->oncall, INCIDENT_SERVICE);
+    char overview[PART_BYTES];
+    struct text text = TEXT_CLEARED(overview);
+    oncall_service_map_add(printer->oncall, &text);
+    oncall_goals_add(printer->oncall, &text);
+    printf("%s\n", overview);
     print_command_durations(printer);
 }
 

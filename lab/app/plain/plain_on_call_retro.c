@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "lab/course/incident/play/group.h"
+#include "lab/course/incident/play/hints.h"
+#include "lab/course/incident/play/verdict.h"
 
 #define LINE_BYTES          1024
 #define MAX_RETRO_MOMENTS   256
@@ -54,6 +56,15 @@ static void print_retro_losses(const char *label, const struct incident_losses *
     printf("%s: %s\n", label, line);
 }
 
+static void print_response_commands(const struct oncall *oncall,
+                                    const struct oncall_response *response)
+{
+    char commands[4 * LINE_BYTES], *rest;
+    oncall_response_commands_add(oncall, &TEXT_CLEARED(commands), response->mitigation);
+    for (char *line = strtok_r(commands, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
+        printf("          %s\n", line);
+}
+
 static void print_compared_responses(struct oncall *oncall, enum language language)
 {
     struct oncall_response responses[MAX_RETRO_RESPONSES];
@@ -77,13 +88,11 @@ static void print_compared_responses(struct oncall *oncall, enum language langua
         oncall_missed_goals_add(oncall, &TEXT_CLEARED(buffer), &responses[i]);
         if (*buffer)
             printf("        %s\n", buffer);
+        print_response_commands(oncall, &responses[i]);
     }
-    const struct incident *incident = oncall_incident(oncall);
-    for (uint32_t i = 0; i < incident->goal_count; i++) {
-        char line[300] = "";
-        incident_goal_add(&TEXT(line), &incident->goals[i], language);
-        printf("%s: %s\n", tr(language, "Goal", "목표"), line);
-    }
+    struct oncall_goal goals[ONCALL_GOALS_MAX];
+    for (uint32_t i = 0, count = oncall_list_goals(oncall, goals); i < count; i++)
+        printf("%s: %s\n", tr(language, "Goal", "목표"), goals[i].text);
 }
 
 static void print_retro_remarks(struct oncall *oncall)
@@ -135,11 +144,8 @@ bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *playe
     print_retro_timeline(oncall, language, false);
     if (!ask_retro_questions(oncall, language))
         return false;
-    printf("\n%s\n",
-           tr(language,
-              "Simulating other responses from the moment of your first change. This can take a "
-              "minute.",
-              "첫 변경 시점부터 다른 대응 방법을 시뮬레이션합니다. 최대 1분 정도 걸립니다."));
+    printf("\n%s\n", tr(language, "Simulating other responses. This can take a minute.",
+                        "다른 대응 방법을 시뮬레이션합니다. 최대 1분 정도 걸립니다."));
     fflush(stdout);
     while (oncall_retro_step(oncall, 0))
         ;

@@ -4,9 +4,12 @@
 #include <string.h>
 
 #include "lab/app/view/lesson_list.h"
+#include "lab/base/words/words.h"
+#include "lab/course/incident/play/service_map.h"
 #include "lab/session/language/script.h"
 
 enum { MAX_COMMAND_COSTS = 12, COMMANDS_SHOWN = 4, KNOWN_COLUMNS = 27, TEXT_BYTES = 2048 };
+enum { DIAGRAM_ROWS = 5, COMPACT_DIAGRAM_ROWS = 2, MAX_GOAL_ROWS = 3 };
 
 static void append_role(struct text *to, const struct oncall *oncall, int role)
 {
@@ -22,6 +25,10 @@ static void write_overview(struct document *document)
     enum language language = document->model->language;
     struct oncall_delay costs[MAX_COMMAND_COSTS];
     char text[TEXT_BYTES];
+    if (on_call_of(document->model)->stage == ONCALL_RINGING) {
+        oncall_goals_add(on_call_of(document->model)->oncall, &TEXT(text));
+        document_paragraph(document, 0, STYLE_STRONG, text);
+    }
     document_heading(document, tr(language, "Your service", "담당 서비스"));
     document_section(document, INCIDENT_SERVICE);
     document_heading(document, tr(language, "How long your console commands will take",
@@ -68,6 +75,9 @@ void view_pager(const struct model *model, struct canvas *canvas)
                 paged ? tr(language, "the clock is running", "시간이 흐르는 중") : NULL, report,
                 tr(language, "Acknowledge", "호출 확인"), paged ? call->oncall : NULL}) +
         canvas->large;
+    row += service_diagram_draw(model, canvas,
+                                (struct rect){row, body.column, DIAGRAM_ROWS, body.columns}) +
+           canvas->large;
     document_show(model, canvas,
                   (struct rect){row, body.column, body.row + body.rows - row, body.columns},
                   write_overview);
@@ -206,19 +216,36 @@ static void add_answer_targets(struct canvas *canvas, struct rect area)
     }
 }
 
-/* The lower border lists the commands that the table has no room for, followed by a link to all
- * commands. */
-static void other_commands_draw(const struct model *model, struct canvas *canvas, struct rect area)
+/* The lower border lists the commands that the table has no room for, or the most common ones if
+ * there is no table. A link to all commands follows. */
+static void other_commands_draw(const struct model *model, struct canvas *canvas, struct rect area,
+                                bool has_table)
 {
     const char *more = tr(model->language, " all commands ", " 모든 명령 ");
     int row = area.row + area.rows - 1, column = area.column + 2;
-    for (int i = ONCALL_PURPOSES * COMMANDS_SHOWN; oncall_commands[i].name; i++) {
+    for (int i = 0; oncall_commands[i].name; i++) {
+        if (has_table ? i < ONCALL_PURPOSES * COMMANDS_SHOWN
+                      : !word_listed(oncall_commands[i].name,
+                                     "show logs print tell set hint resolve start wait"))
+            continue;
         int end = canvas_print(canvas, row, column, 0, STYLE_CODE, " %s ", oncall_commands[i].name);
         canvas_spot(canvas, row, column, 1, end - column, spot_row(LINK_COMMAND + i));
         column = end;
     }
     canvas_write(canvas, row, column, 0, STYLE_MUTED, more);
     canvas_spot(canvas, row, column, 1, ui_width(more), spot_row(LINK_MORE));
+}
+
+/* A low console explains the commands only until there is output to read. */
+static int command_table_rows(const struct oncall *oncall, bool is_large, int console_rows)
+{
+    enum { MIN_ROWS = 9, ROOMY_ROWS = 18 };
+    if (is_large)
+        return COMMANDS_SHOWN + 1;
+    for (uint32_t i = 0; console_rows < ROOMY_ROWS && i < oncall_entry_count(oncall); i++)
+        if (oncall_entry(oncall, i).kind == ONCALL_OUTPUT)
+            return 0;
+    return console_rows < MIN_ROWS ? 0 : ONCALL_PURPOSES;
 }
 
 static void console_draw(const struct model *model, struct canvas *canvas, struct rect area)
@@ -232,10 +259,10 @@ static void console_draw(const struct model *model, struct canvas *canvas, struc
     append_question(&TEXT(question), call->oncall, language);
     static struct choices choices; /* It is too large for the stack. */
     choices_collect(&choices, model);
-    int rows = *question                          ? ui_paragraph_rows(inside.columns, question)
-               : large                            ? COMMANDS_SHOWN + 1
-               : inside.rows > 8 || choices.count ? ONCALL_PURPOSES
-                                                  : 0;
+    int table_rows = command_table_rows(call->oncall, large, inside.rows);
+    int rows = choices.count ? ui_max(table_rows, ONCALL_PURPOSES) : table_rows;
+    if (*question)
+        rows = ui_paragraph_rows(inside.columns, question);
     struct rect below = {inside.row + inside.rows - rows, inside.column, rows, inside.columns};
     int prompt = below.row - 1 - large;
     if (*question) { /* A question is drawn above the prompt that takes its answer. */
@@ -254,19 +281,20 @@ static void console_draw(const struct model *model, struct canvas *canvas, struc
         console_draw_scroll_hint(canvas, area, frame, language);
     links_add(call, canvas, inside);
     if (!*question)
-        other_commands_draw(model, canvas, area);
+        other_commands_draw(model, canvas, area, table_rows > 0);
 }
 
 /* --- The incident ----------------------------------------------------------------------------- */
 
-static void goal_draw(const struct model *model, struct canvas *canvas, struct rect body)
+/* Draws the goals, or a notice in their place. Returns the number of rows that the goals take. */
+static int goal_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
     const struct on_call *call = on_call_of(model);
     enum language language = model->language;
-    const char *headline = tr(language, "Goal: clear the alert with minimal data loss.",
-                              "목표: 데이터 유실을 최소화하면서 장애를 해소하세요.");
-    const char *detail = tr(language, "Inspect first, then make a change.",
-                            "설정과 로그를 먼저 확인한 뒤 변경하세요.");
+    const char *headline, *detail;
+    char goals[TEXT_BYTES];
+    oncall_goals_add(call->oncall, &TEXT(goals));
+    body.rows = ui_min(ui_paragraph_rows(body.columns, goals), MAX_GOAL_ROWS);
     if (call->stage == ONCALL_PAUSED) {
         headline = tr(language, "Paused. Graphs and output are hidden.",
                       "일시 정지 중에는 그래프와 출력을 가립니다.");
@@ -284,11 +312,15 @@ static void goal_draw(const struct model *model, struct canvas *canvas, struct r
         headline = tr(language, "The alert has cleared.", "알림이 해제됐습니다.");
         detail = tr(language, "If the service is healthy, type " UI_CODE("resolve") ".",
                     "서비스가 정상이면 " UI_CODE("resolve") "를 입력하세요.");
+    } else {
+        ui_paragraph(canvas, body, 0, STYLE_TEXT, goals);
+        return body.rows;
     }
     int column = ui_text(canvas, body.row, body.column, 0, STYLE_STRONG, headline) + 1;
     ui_text(canvas, body.row, column, 0, STYLE_TEXT,
             UI_FIT(body.column + body.columns - column, detail));
     links_add(call, canvas, (struct rect){body.row, body.column, 1, body.columns});
+    return body.rows;
 }
 
 /* Draws the group's current tasks, and returns the number of rows used. */
@@ -311,20 +343,23 @@ void view_console(const struct model *model, struct canvas *canvas)
 {
     const struct on_call *call = on_call_of(model);
     struct rect body = incident_header(model, canvas);
-    int large = canvas->large, status = body.row + body.rows - 2 - large,
-        row = body.row + 2 + large;
+    int large = canvas->large, end = body.row + body.rows;
     int graphs = body.rows >= 48 ? 14 : large ? 8 : body.rows >= 28 && body.columns >= 100 ? 7 : 2;
-    goal_draw(model, canvas, body);
+    int row = body.row + goal_draw(model, canvas, body);
     if (call->stage != ONCALL_PAUSED) {
-        alerts_draw(model, canvas,
-                    (struct rect){body.row + 1, body.column, 1 + large, body.columns});
+        alerts_draw(model, canvas, (struct rect){row, body.column, 1 + large, body.columns});
+        row += 1 + large;
         graphs_draw(model, canvas, (struct rect){row, body.column, graphs, body.columns});
-        incident_status_draw(model, canvas, (struct rect){status, body.column, 2, body.columns});
-        row += graphs + large;
+        row += graphs;
     }
-    row += roles_draw(call->oncall, canvas,
-                      (struct rect){row, body.column, status - row, body.columns});
-    struct rect area = {row, body.column, status - large - row, body.columns};
+    struct rect diagram = {row, body.column, body.rows >= 26 ? DIAGRAM_ROWS : COMPACT_DIAGRAM_ROWS,
+                           body.columns};
+    diagram.rows = service_diagram_draw(model, canvas, diagram);
+    links_add(call, canvas, diagram);
+    row += diagram.rows;
+    row +=
+        roles_draw(call->oncall, canvas, (struct rect){row, body.column, end - row, body.columns});
+    struct rect area = {row, body.column, end - row, body.columns};
     if (body.columns >= 110 && call->stage != ONCALL_PAUSED) {
         int columns = ui_max(KNOWN_COLUMNS, body.columns / 5);
         known_components_draw(model, canvas, (struct rect){row, body.column, area.rows, columns});

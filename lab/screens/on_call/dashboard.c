@@ -1,11 +1,10 @@
-/* Draws the on-call monitoring dashboard: the clock, the alerts, the graphs and the status bar. */
+/* Draws the on-call monitoring dashboard: the clock, the alerts and the graphs. */
 #include "lab/screens/on_call/draw.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/view/status_bar.h"
-#include "lab/tui/ui/status_layout.h"
 
 enum { MAX_ALERTS = 32, MAX_SAMPLES = 128, CHART_GUTTER = 7 };
 
@@ -313,74 +312,6 @@ void graphs_draw(const struct model *model, struct canvas *canvas, struct rect a
     }
 }
 
-/* --- The status bar --------------------------------------------------------------------------- */
-
-static void append_failures(struct text *to, const struct oncall_status *status)
-{
-    text_printf(to, UI_STYLED("%s"),
-                UI_LETTER(value_style(ONCALL_ERRORS, status->failed, STYLE_STRONG) | STYLE_BOLD),
-                GROUPED((uint64_t)status->failed));
-}
-
-/* Only the monitor's scrapes are known here, so the values differ from those of a sandbox. */
-static void append_status_value(struct text *to, const struct oncall_status *status,
-                                enum status_field field, enum language language)
-{
-    char latency[32];
-    if (field == STATUS_LOST) {
-        text_add(to, tr(language, "? shown later", "? 회고에서 공개"));
-    } else if (field == STATUS_CAPACITY) {
-        text_add(to, tr(language, "? unknown", "? 알 수 없음"));
-    } else if (field == STATUS_FAILURES && status->failed >= 0) {
-        /* Clients without a graph may fail too, so the total names the clients that it counts. */
-        append_failures(to, status);
-        text_printf(to, tr(language, " on %s", "건, %s"), status->counted_clients);
-    } else if (field == STATUS_LATENCY && status->latency_ns >= 0) {
-        value_add_screen(&TEXT(latency),
-                         &(struct value){.unit = UNIT_DURATION, .number = status->latency_ns});
-        text_printf(
-            to, UI_STYLED("%s"),
-            UI_LETTER(value_style(ONCALL_LATENCY, status->latency_ns, STYLE_STRONG) | STYLE_BOLD),
-            latency);
-    } else if (field == STATUS_THROUGHPUT && status->succeeded >= 0) {
-        /* Requests in flight are neither successes nor errors, so a share of those sent would
-         * contradict the error graph. */
-        text_printf(to, UI_STRONG("%s") "/s", GROUPED((uint64_t)status->succeeded));
-    } else {
-        text_add(to, tr(language, "? no data", "? 값 없음"));
-    }
-}
-
-void incident_status_draw(const struct model *model, struct canvas *canvas, struct rect area)
-{
-    enum { MIN_VALUE_COLUMNS = 10, MAX_COUNT_COLUMNS = 10 };
-    const struct oncall_status status = oncall_status(on_call_of(model)->oncall);
-    char values[STATUS_FIELDS][160];
-    struct ui_status_form forms[STATUS_FIELDS + 1];
-    for (enum status_field field = 0; field < STATUS_FIELDS; field++) {
-        append_status_value(&TEXT_CLEARED(values[field]), &status, field, model->language);
-        int columns = field == STATUS_FAILURES ? 0 : ui_width(values[field]);
-        forms[field] = (struct ui_status_form){(int)field, status_label(field, model->language),
-                                               ui_max(columns, MIN_VALUE_COLUMNS)};
-    }
-    forms[STATUS_FIELDS] = (struct ui_status_form){
-        STATUS_FAILURES, NULL, MAX_COUNT_COLUMNS + ui_width(status.counted_clients)};
-    int margin = canvas->large ? 3 : 0;
-    const struct ui_status_layout layout =
-        ui_status_lay_out(forms, STATUS_FIELDS + 1, area.columns - 2 * margin, false);
-    ui_fill_panel(canvas, area, STYLE_BAND, canvas->large);
-    for (enum status_field field = 0; field < STATUS_FIELDS; field++) {
-        const struct ui_status_column *slot = &layout.fields[field];
-        int column = area.column + margin + slot->column;
-        if (!slot->label)
-            continue;
-        if (field == STATUS_FAILURES && ui_width(values[field]) > slot->columns)
-            append_failures(&TEXT_CLEARED(values[field]), &status);
-        ui_text(canvas, area.row, column, 0, STYLE_MUTED, slot->label);
-        ui_text(canvas, area.row + 1, column, 0, STYLE_MUTED, values[field]);
-    }
-}
-
 /* --- The incident card, shown in the list and when paged -------------------------------------- */
 
 static void page_graph_draw(struct canvas *canvas, struct rect area, struct oncall *oncall,
@@ -391,8 +322,12 @@ static void page_graph_draw(struct canvas *canvas, struct rect area, struct onca
     uint32_t count = oncall_graphs(oncall, graphs), graph_index = 0;
     if (!oncall_page(oncall, &alert) || !count)
         return;
+    /* With several error graphs, the first may belong to a healthy client. */
     for (uint32_t i = 0; i < count; i++)
-        if (graphs[i].measure == ONCALL_LATENCY && alert.rule.reads_latency)
+        if (alert.rule.reads_latency ? graphs[i].measure == ONCALL_LATENCY
+                                     : graphs[i].measure == ONCALL_ERRORS &&
+                                           graphs[graph_index].measure == ONCALL_ERRORS &&
+                                           graphs[i].number > graphs[graph_index].number)
             graph_index = i;
     alert.condition = "";
     alert.rule.form = RULE_OTHER;

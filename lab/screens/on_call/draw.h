@@ -37,7 +37,6 @@ void document_section(struct document *document, enum incident_section part);
 struct rect incident_header(const struct model *model, struct canvas *canvas);
 void alerts_draw(const struct model *model, struct canvas *canvas, struct rect area);
 void graphs_draw(const struct model *model, struct canvas *canvas, struct rect area);
-void incident_status_draw(const struct model *model, struct canvas *canvas, struct rect area);
 /* A card with text and buttons at the left, and the page's alert with its graph at the right.
  * `oncall` may be NULL. incident_card_draw() returns the row after the card. */
 struct incident_card {
@@ -46,6 +45,11 @@ struct incident_card {
 };
 int incident_card_draw(const struct model *model, struct canvas *canvas, struct rect body,
                        const struct incident_card *card);
+
+/* --- service_diagram.c ------------------------------------------------------------------------ */
+
+/* Draws boxes if the area has at least four rows, and otherwise lines. Returns the rows used. */
+int service_diagram_draw(const struct model *model, struct canvas *canvas, struct rect area);
 
 /* --- choices.c: the words that a click can add to the command -------------------------------- */
 

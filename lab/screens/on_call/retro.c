@@ -5,7 +5,9 @@
 
 #include "lab/app/pictures/map.h"
 #include "lab/app/view/lesson_list.h"
+#include "lab/course/incident/play/hints.h"
 #include "lab/course/incident/play/shared_results.h"
+#include "lab/course/incident/play/verdict.h"
 #include "lab/session/snapshot/metric_name.h"
 
 enum { MAX_TIMELINE_EVENTS = 256, MAX_RESPONSES = 32, LOSS_COLUMNS = 10, TEXT_BYTES = 4096 };
@@ -185,7 +187,8 @@ static void write_result(struct document *document)
     const struct on_call *call = on_call_of(document->model);
     const struct incident *incident = oncall_incident(call->oncall);
     enum language language = document->model->language;
-    struct oncall_response responses[MAX_RESPONSES], own_response = {0};
+    struct oncall_response responses[MAX_RESPONSES];
+    struct oncall_goal goals[ONCALL_GOALS_MAX];
     struct oncall_result result;
     char text[TEXT_BYTES];
     oncall_result(call->oncall, &result);
@@ -208,10 +211,12 @@ static void write_result(struct document *document)
     write_table_heading(document, text);
     for (uint32_t i = 0, count = oncall_list_responses(call->oncall, responses, MAX_RESPONSES);
          i < count; i++) {
-        own_response = responses[i].is_player ? responses[i] : own_response;
         write_table_row(document, marks[responses[i].goals_met], responses[i].description,
                         responses[i].is_player, responses[i].losses.totals,
                         (uint64_t)responses[i].losses.totals[INCIDENT_DOWNTIME] / SECOND_NS);
+        oncall_response_commands_add(call->oncall, &TEXT_CLEARED(text), responses[i].mitigation);
+        if (*text)
+            document_paragraph(document, 6, STYLE_CODE, text);
         oncall_missed_goals_add(call->oncall, &TEXT_CLEARED(text), &responses[i]);
         if (*text)
             document_paragraph(document, 6, STYLE_MUTED, text);
@@ -226,12 +231,9 @@ static void write_result(struct document *document)
         document_paragraph(document, 0, STYLE_MUTED, text);
     }
     document_heading(document, tr(language, "Goals for that time", "이 구간의 목표"));
-    for (uint32_t i = 0; i < incident->goal_count; i++) {
-        incident_goal_add(&TEXT(text), &incident->goals[i], language);
-        ui_text(document->canvas, document_paragraph(document, 4, STYLE_TEXT, text),
-                document->area.column + 2, 0, STYLE_TEXT,
-                marks[incident_goal_met(&incident->goals[i], &own_response.losses)]);
-    }
+    for (uint32_t i = 0, count = oncall_list_goals(call->oncall, goals); i < count; i++)
+        ui_text(document->canvas, document_paragraph(document, 4, STYLE_TEXT, goals[i].text),
+                document->area.column + 2, 0, STYLE_TEXT, marks[goals[i].met]);
     document->lines++;
     write_lines(document, STYLE_MUTED, oncall_remarks_add);
 }

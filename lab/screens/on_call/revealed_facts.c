@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "lab/course/incident/play/service_map.h"
+
 #define NAME_LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_"
 
 int known_component_index(const struct on_call *call, const char *name)
@@ -114,6 +116,7 @@ void known_components_update(struct on_call *call, uint32_t first, enum language
             call->components[0].inspected_ns = oncall_paged_ns(call->oncall);
         }
         oncall_section_add(call->oncall, &text, INCIDENT_SERVICE);
+        oncall_service_names_add(call->oncall, &text);
         for (uint32_t i = 0, count = oncall_graphs(call->oncall, graphs); i < count; i++)
             text_printf(&text, " %s", graphs[i].title);
         collect_component_names(call, overview);

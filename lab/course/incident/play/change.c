@@ -37,6 +37,7 @@ static bool parse_after_prefix(struct oncall *oncall, const struct command *comm
     enum command_kind kind;
     *inner = *command;
     *delay_ns = 0;
+    spring_address_translate(oncall_world(oncall), inner);
     if (strcmp(command_word(command, 0), "after") != 0)
         return true;
     if (!need_count(command, 3, COMMAND_WORDS, "after D COMMAND", &error) ||
@@ -45,6 +46,7 @@ static bool parse_after_prefix(struct oncall *oncall, const struct command *comm
         return false;
     }
     command_tail(inner, command, 2);
+    spring_address_translate(oncall_world(oncall), inner);
     if (!rules_classify(oncall, inner, &kind, &error)) {
         transcript_add_error(oncall, ONCALL_REJECTED, &error);
         return false;
@@ -141,6 +143,7 @@ bool change_apply(struct oncall *oncall, const struct command *command)
         transcript_add_error(oncall, ONCALL_REJECTED, &error);
         return false;
     }
+    repair_record_change(oncall, command);
     warn_if_via_overrides_calls(oncall, command);
     if (strcmp(verb, "heal") == 0)
         isolation_end(oncall, command_word(command, 1));
@@ -209,6 +212,27 @@ void change_begin(struct oncall *oncall, const struct command *command)
         apply_change_and_confirm(oncall, &inner);
 }
 
+/* A stopped process accepts the settings that a running one refuses. */
+static void change_reject(struct oncall *oncall, const struct command *command,
+                          const struct error *error)
+{
+    const struct world *world = oncall_world(oncall);
+    uint32_t id = rules_find_target(world, command);
+    if (error->id != ERROR_NOT_WHILE_RUNNING || !id ||
+        component_kind(world, id)->role != ROLE_SERVICE) {
+        transcript_add_error(oncall, ONCALL_REJECTED, error);
+        return;
+    }
+    transcript_printf(oncall, ONCALL_REJECTED,
+                      ONCALL_TR(oncall,
+                                "`%s` is read only at startup. Run `stop %s`, set it once the "
+                                "process has exited, and run `start %s`.",
+                                "`%s` 설정은 시작할 때만 읽습니다. `stop %s` 명령으로 종료한 뒤에 "
+                                "설정을 바꾸고 `start %s` 명령을 실행하세요."),
+                      error->arguments[0], component_at(world, id)->name,
+                      component_at(world, id)->name);
+}
+
 void change_submit(struct oncall *oncall, const struct command *command)
 {
     struct command inner;
@@ -217,9 +241,10 @@ void change_submit(struct oncall *oncall, const struct command *command)
     uint64_t delay_ns;
     if (!parse_after_prefix(oncall, command, &inner, &delay_ns) || !is_allowed(oncall, &inner))
         return;
+    /* A process that is still shutting down may have exited when a later `start` runs. */
     if (!diagnostic_is_unreachable(oncall, &inner, command_kind_of(&inner), &reach) &&
-        !dry_run_change(oncall, &inner, &error)) {
-        transcript_add_error(oncall, ONCALL_REJECTED, &error);
+        !dry_run_change(oncall, &inner, &error) && !(delay_ns && error.id == ERROR_IS_UP)) {
+        change_reject(oncall, &inner, &error);
         return;
     }
     oncall->transcript[oncall->transcript_count - 1].is_change = true; /* Marks the typed line. */

@@ -69,3 +69,27 @@ void commands_show_help(struct oncall *oncall)
                     ONCALL_TR(oncall, "For databases", "데이터베이스"));
     transcript_add(oncall, ONCALL_OUTPUT, help);
 }
+
+/* The full page of a kind has hundreds of lines, which nobody can read during an incident. */
+bool commands_show_kind_help(struct oncall *oncall, const char *topic)
+{
+    char help[8192];
+    struct text text = TEXT(help);
+    uint32_t id = component_find(oncall_world(oncall), topic);
+    const struct kind *kind = id ? component_kind(oncall_world(oncall), id) : NULL;
+    for (unsigned i = 1; !kind && i < KIND_COUNT; i++)
+        if (kind_is_called(catalog[i], topic))
+            kind = catalog[i];
+    if (!kind || verb_find(topic))
+        return false;
+    text_printf(&text, "%s: %s\n%s", kind->name, ONCALL_TR(oncall, kind->en, kind->ko),
+                ONCALL_TR(oncall,
+                          "`help SETTING` explains a setting, `print NAME` lists the metrics, and "
+                          "`tell NAME` lists the admin commands.\nSettings:",
+                          "설정의 설명은 `help SETTING`, 지표는 `print NAME`, 관리 명령은 `tell "
+                          "NAME`으로 확인합니다.\n설정:"));
+    for (unsigned i = 0; i < kind->parameter_count; i++)
+        text_printf(&text, " %s", kind->parameters[i].name);
+    transcript_add(oncall, ONCALL_OUTPUT, help);
+    return true;
+}

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/words.h"
 #include "lab/output/report/report.h"
 #include "lab/session/query.h"
 #include "lab/session/shell.h"
@@ -331,6 +332,20 @@ static bool append_unreachable_error(struct oncall *oncall, const struct diagnos
     return true;
 }
 
+/* Spring Boot's default port is closed here, which would look like a server that is down. */
+static void diagnostic_explain_port(struct oncall *oncall, const struct command *command)
+{
+    bool has_port = false;
+    for (unsigned i = 3; i < command->count; i++)
+        has_port = has_port || strstr(command_word(command, i), "8080");
+    if (has_port && word_listed(command_word(command, 2), "curl nc telnet") &&
+        component_next(oncall_world(oncall), 0, KIND_SERVER))
+        transcript_add(oncall, ONCALL_STATUS,
+                       ONCALL_TR(oncall,
+                                 "The app servers of this service listen on port 80, not 8080.",
+                                 "이 서비스의 앱 서버는 8080이 아닌 80 포트를 사용합니다."));
+}
+
 void diagnostic_end(struct oncall *oncall)
 {
     const struct diagnostic diagnostic = oncall->diagnostic;
@@ -366,5 +381,6 @@ void diagnostic_end(struct oncall *oncall)
         entry->unreachable = unanswered && diagnostic.kind != COMMAND_KIND_UNAVAILABLE;
     }
     free(text.at);
+    diagnostic_explain_port(oncall, &diagnostic.command);
     prompt_continue_chain(oncall);
 }

@@ -149,48 +149,6 @@ uint32_t oncall_graphs(struct oncall *oncall, struct oncall_graph graphs[ONCALL_
     return count;
 }
 
-static void add_sample(int64_t *sum, int64_t number)
-{
-    *sum = (*sum < 0 ? 0 : *sum) + number;
-}
-
-static void add_rate(struct world *world, int64_t *sum, const char *graph_metric,
-                     const char *metric)
-{
-    char name[2 * NAME_BYTES];
-    int64_t rate;
-    text_printf(&TEXT(name), "%.*s.%s", (int)strcspn(graph_metric, "."), graph_metric, metric);
-    if (read_last_scrape(world, name, &rate))
-        add_sample(sum, rate);
-}
-
-struct oncall_status oncall_status(struct oncall *oncall)
-{
-    struct world *world = oncall_world(oncall);
-    struct oncall_graph graphs[ONCALL_GRAPHS];
-    struct oncall_status status = {.failed = -1, .latency_ns = -1, .succeeded = -1};
-    struct text clients = TEXT(status.counted_clients);
-    for (uint32_t i = 0, count = oncall_graphs(oncall, graphs); i < count; i++) {
-        const struct oncall_graph *graph = &graphs[i];
-        struct value total;
-        uint64_t at_ns;
-        if (graph->measure == ONCALL_LATENCY && graph->known && graph->number > status.latency_ns)
-            status.latency_ns = graph->number;
-        if (graph->measure == ONCALL_ERRORS &&
-            monitor_last_scraped(world, graph->metric, &total, &at_ns)) {
-            text_printf(&clients, "%s%.*s", status.failed < 0 ? "" : ", ",
-                        (int)strcspn(graph->metric, "."), graph->metric);
-            add_sample(&status.failed, total.number);
-        }
-        uint32_t first = 0; /* A client counts once, however many graphs it has. */
-        while (strncmp(graphs[first].metric, graph->metric, strcspn(graph->metric, ".") + 1) != 0)
-            first++;
-        if (first == i)
-            add_rate(world, &status.succeeded, graph->metric, "acked");
-    }
-    return status;
-}
-
 uint32_t oncall_points(struct oncall *oncall, uint32_t graph, uint64_t from_ns, uint64_t to_ns,
                        struct graph_point *points, uint32_t max_count)
 {

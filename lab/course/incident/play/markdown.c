@@ -41,12 +41,12 @@ void oncall_losses_add(struct text *to, const struct incident_losses *losses,
         GROUPED((uint64_t)losses->totals[INCIDENT_DOWNTIME] / SECOND_NS));
 }
 
-static void append_fence(struct text *to, const struct block *code)
+static void append_fence(struct text *to, const char *language, const char *code)
 {
     char *fence;
     size_t bytes;
     FILE *file = or_abort(open_memstream(&fence, &bytes));
-    markdown_write_fence(file, lesson_code_heading(code).language, code->words);
+    markdown_write_fence(file, language, code);
     if (fclose(file) != 0)
         abort();
     text_add(to, fence);
@@ -67,7 +67,7 @@ static void append_section(struct oncall *oncall, struct text *to, enum incident
             text_add(to, "\n");
         text_add(to, block->kind == BLOCK_ITEM ? "\n- " : "\n");
         if (block->kind == BLOCK_CODE)
-            append_fence(to, block);
+            append_fence(to, lesson_code_heading(block).language, block->words);
         else
             markdown_escape(to, block->words, MARKDOWN_BLOCK | MARKDOWN_MARKS);
         text_add(to, block->kind == BLOCK_ITEM || block->kind == BLOCK_CODE ? "" : "\n");
@@ -142,6 +142,27 @@ static void append_comparison(struct oncall *oncall, struct text *to)
     }
 }
 
+static void append_response_commands(struct oncall *oncall, struct text *to)
+{
+    struct oncall_response responses[MAX_MARKDOWN_RESPONSES];
+    const char *heading =
+        ONCALL_TR(oncall, "\n## Commands of each response\n", "\n## 대응 방법별 명령\n");
+    for (uint32_t i = 0, count = oncall_list_responses(oncall, responses, MAX_MARKDOWN_RESPONSES);
+         i < count; i++) {
+        char commands[4 * LINE_MAX_BYTES];
+        oncall_response_commands_add(oncall, &TEXT_CLEARED(commands), responses[i].mitigation);
+        if (!*commands)
+            continue;
+        text_printf(to, "%s\n%s", heading,
+                    responses[i].goals_met ? ONCALL_TR(oncall, "Passed: ", "통과: ")
+                                           : ONCALL_TR(oncall, "Failed: ", "실패: "));
+        markdown_escape(to, responses[i].description, MARKDOWN_LINE_END);
+        text_add(to, "\n\n");
+        append_fence(to, "sh", commands);
+        heading = "";
+    }
+}
+
 /* Appends each line that `add` produces as a list item. */
 static void append_list(struct oncall *oncall, struct text *to,
                         void (*add)(struct oncall *oncall, struct text *to))
@@ -185,6 +206,7 @@ void oncall_markdown(struct oncall *oncall, struct text *to)
     shared_results_markdown(oncall, to);
     append_comparison(oncall, to);
     append_list(oncall, to, oncall_remarks_add);
+    append_response_commands(oncall, to);
     for (size_t i = 0; i < ONCALL_REVEALED_SECTIONS; i++)
         append_section(oncall, to, oncall_revealed_section[i].section,
                        oncall_revealed_section[i].heading.in[oncall->options.language]);

@@ -65,8 +65,10 @@ static bool start_oncall_session(struct oncall *oncall, struct error *error)
     oncall->session = session_open(script, strlen(script), &options, error);
     if (!oncall->session)
         return false;
-    if (session_build(oncall->session) != SESSION_FAILED)
+    if (session_build(oncall->session) != SESSION_FAILED) {
+        service_map_take(&oncall->map, oncall_world(oncall));
         return true;
+    }
     *error = *session_error(oncall->session);
     return false;
 }
@@ -185,7 +187,7 @@ static uint64_t next_stop(const struct oncall *oncall, uint64_t until_ns)
         stop_ns = min_u64(stop_ns, oncall->wait_until_ns);
     if (oncall->stage == ONCALL_RESOLVED)
         stop_ns = min_u64(stop_ns, oncall->resolved_until_ns);
-    return min_u64(stop_ns, min_u64(change_next_due_ns(oncall), prompt_next_hint_ns(oncall)));
+    return min_u64(stop_ns, min_u64(change_next_due_ns(oncall), hints_next_ns(oncall)));
 }
 
 static void check_wait_end(struct oncall *oncall)
@@ -208,7 +210,7 @@ static void process_due_work(struct oncall *oncall)
     change_apply_due(oncall);
     if (oncall->diagnostic.busy && now_ns >= oncall->diagnostic.until_ns)
         diagnostic_end(oncall);
-    prompt_deliver_due_hints(oncall);
+    hints_deliver_due(oncall);
     if (now_ns >= oncall->polled_ns + STEP_NS) {
         oncall->polled_ns = now_ns;
         alerts_poll(oncall);

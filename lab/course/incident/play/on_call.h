@@ -116,14 +116,6 @@ struct oncall_graph {
     int64_t number;
 };
 uint32_t oncall_graphs(struct oncall *oncall, struct oncall_graph graphs[ONCALL_GRAPHS]);
-/* The last scrape of the clients that have a graph. -1 means that there is no data. */
-struct oncall_status {
-    int64_t failed; /* The total so far. */
-    int64_t latency_ns;
-    int64_t succeeded;        /* Per second. */
-    char counted_clients[64]; /* The clients that `failed` counts. */
-};
-struct oncall_status oncall_status(struct oncall *oncall);
 /* Appends a value of this graph as the screen shows it, such as "45/s" or "0.5 s". */
 void oncall_graph_value_add(struct text *to, const struct oncall_graph *graph, int64_t number);
 /* Gets the points of graph 0..3, oldest first, with one for each scrape. A point whose `known`

@@ -6,7 +6,9 @@
 #define LAB_COURSE_INCIDENT_PLAY_ON_CALL_STATE_H
 
 #include "lab/course/incident/play/group.h"
+#include "lab/course/incident/play/hints.h"
 #include "lab/course/incident/play/retro.h"
+#include "lab/course/incident/play/service_map.h"
 #include "lab/course/incident/play/shared_results.h"
 #include "sim/reachability.h"
 
@@ -40,6 +42,8 @@ void page_show_command_help(struct oncall *oncall, struct text *help, const char
 /* --- commands.c ------------------------------------------------------------------------------- */
 
 void commands_show_help(struct oncall *oncall); /* Prints the output of `help`. */
+/* Lists the settings of a component or of a kind. Returns false if the topic is neither. */
+bool commands_show_kind_help(struct oncall *oncall, const char *topic);
 const char *command_summary(const struct oncall *oncall, const char *name);
 
 /* --- transcript.c ----------------------------------------------------------------------------- */
@@ -237,6 +241,8 @@ struct oncall {
     uint64_t hint_ns, changed_ns;
     uint32_t hint_count, change_count;
     bool hint_offered, escalated;
+    struct hint_progress hints;
+    struct service_map map;
     struct pause_span pauses[PAUSES_MAX];
     uint32_t pause_count;
 
@@ -317,6 +323,10 @@ bool change_apply(struct oncall *oncall, const struct command *command);
 uint64_t change_next_due_ns(const struct oncall *oncall);
 void change_apply_due(struct oncall *oncall);
 
+/* --- spring_address.c ------------------------------------------------------------------------- */
+/* Rewrites spring.data.redis.host and spring.data.redis.sentinel.nodes in a `set` command. */
+void spring_address_translate(const struct world *world, struct command *command);
+
 /* --- repair_predictions.c: predicting which graph will recover -------------------------------- */
 /* Returns true if the command now waits for a prediction. */
 bool prediction_request(struct oncall *oncall, const struct command *command);
@@ -349,9 +359,6 @@ void isolation_forget(struct oncall *oncall); /* Called when the script itself h
 void alerts_poll(struct oncall *oncall);
 
 /* --- prompt.c --------------------------------------------------------------------------------- */
-void prompt_deliver_due_hints(
-    struct oncall *oncall); /* Delivers or offers the hints that are due. */
-uint64_t prompt_next_hint_ns(const struct oncall *oncall);
 /* Runs an on-call command. Returns false if the line is not one. */
 bool prompt_run_builtin(struct oncall *oncall, const char *line);
 bool prompt_is_builtin(

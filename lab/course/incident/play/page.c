@@ -7,6 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/course/incident/play/verdict.h"
+
 void oncall_acknowledge(struct oncall *oncall)
 {
     if (oncall->stage != ONCALL_RINGING)
@@ -247,6 +249,14 @@ void oncall_delay_add(const struct oncall *oncall, struct text *to,
         text_add(to, ONCALL_TR(oncall, "immediate", "즉시"));
 }
 
+void oncall_goals_add(const struct oncall *oncall, struct text *to)
+{
+    struct oncall_goal goals[ONCALL_GOALS_MAX];
+    text_add(to, ONCALL_TR(oncall, "Goals:", "목표:"));
+    for (uint32_t i = 0, count = oncall_list_goals(oncall, goals); i < count; i++)
+        text_printf(to, " %s.", goals[i].text);
+}
+
 void page_append_text(struct oncall *oncall, struct text *text)
 {
     struct oncall_delay delays[DELAYS_MAX];
@@ -254,6 +264,9 @@ void page_append_text(struct oncall *oncall, struct text *text)
     oncall_alerts_add(oncall, text);
     oncall_section_add(oncall, text, INCIDENT_PAGE);
     oncall_section_add(oncall, text, INCIDENT_SERVICE);
+    oncall_service_map_add(oncall, text);
+    oncall_goals_add(oncall, text);
+    text_add_char(text, '\n');
     uint32_t count = oncall_list_delays(oncall, delays, DELAYS_MAX);
     for (uint32_t i = 0; i < count; i++) {
         oncall_delay_add(oncall, text, &delays[i]);

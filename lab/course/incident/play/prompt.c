@@ -17,82 +17,6 @@
 
 #define HELP_BYTES 65536
 
-/* --- Hints ------------------------------------------------------------------------------------ */
-
-/* Returns the next hint in the session's language, or in the other language if this text has
- * fewer hints. */
-static const char *next_hint(const struct oncall *oncall)
-{
-    const enum language language = oncall->options.language;
-    if (oncall->hint_count >= INCIDENT_HINT_COUNT)
-        return NULL;
-    const char *hint = oncall->incident->hints[language][oncall->hint_count];
-    return hint ? hint : oncall->incident->hints[!language][oncall->hint_count];
-}
-
-static void request_hint(struct oncall *oncall, const char *rest)
-{
-    (void)rest;
-    if (oncall->hint_ns != TIME_NEVER) {
-        transcript_add(oncall, ONCALL_STATUS,
-                       ONCALL_TR(oncall, "Your colleague has not replied yet.",
-                                 "동료가 아직 확인하고 있습니다."));
-        return;
-    }
-    if (!next_hint(oncall)) {
-        transcript_add(oncall, ONCALL_STATUS,
-                       ONCALL_TR(oncall, "There are no more hints.", "힌트가 더 없습니다."));
-        return;
-    }
-    oncall->hint_ns = oncall_now(oncall) + HINT_DELAY_NS;
-    transcript_add(
-        oncall, ONCALL_STATUS,
-        ONCALL_TR(
-            oncall, "You messaged a colleague, who will reply in a minute. `wait` skips ahead.",
-            "동료에게 문의했습니다. 1분 뒤에 답이 옵니다. `wait`로 시간을 건너뛸 수 있습니다."));
-}
-
-static bool is_stuck(const struct oncall *oncall)
-{
-    return oncall->stage == ONCALL_WORKING && !oncall->hint_offered && oncall->change_count == 0 &&
-           oncall->acknowledged_ns != TIME_NEVER;
-}
-
-uint64_t prompt_next_hint_ns(const struct oncall *oncall)
-{
-    uint64_t offer_ns = is_stuck(oncall) ? oncall->acknowledged_ns + STUCK_NS : TIME_NEVER;
-    return oncall->hint_ns < offer_ns ? oncall->hint_ns : offer_ns;
-}
-
-static void deliver_hint(struct oncall *oncall)
-{
-    transcript_printf(oncall, ONCALL_HINT, ONCALL_TR(oncall, "Colleague: %s", "동료: %s"),
-                      next_hint(oncall));
-    oncall->hint_count++;
-    oncall_end_wait(oncall);
-}
-
-void prompt_deliver_due_hints(struct oncall *oncall)
-{
-    uint64_t now_ns = oncall_now(oncall);
-    if (now_ns >= oncall->hint_ns) {
-        oncall->hint_ns = TIME_NEVER;
-        if (!oncall_alerts_cleared(
-                oncall)) /* Otherwise, the problem was solved without the hint. */
-            deliver_hint(oncall);
-    }
-    if (is_stuck(oncall) && now_ns >= oncall->acknowledged_ns + STUCK_NS) {
-        oncall->hint_offered = true;
-        if (oncall->hint_count == 0)
-            transcript_add(
-                oncall, ONCALL_STATUS,
-                ONCALL_TR(oncall,
-                          "You have not changed anything in four minutes. Type `hint` to ask a "
-                          "colleague.",
-                          "4분 동안 변경한 것이 없습니다. 막혔다면 `hint`로 동료에게 물어보세요."));
-    }
-}
-
 /* --- On-call commands ------------------------------------------------------------------------- */
 
 static void start_wait(struct oncall *oncall, const char *rest)
@@ -159,7 +83,7 @@ static void show_oncall_help(struct oncall *oncall, const char *rest)
     for (size_t end = strlen(topic); end && topic[end - 1] == ' ';)
         topic[--end] = 0;
     rest = topic;
-    if (*rest && show_builtin_help(oncall, rest))
+    if (*rest && (show_builtin_help(oncall, rest) || commands_show_kind_help(oncall, rest)))
         return;
     struct text text = {xmalloc(HELP_BYTES), HELP_BYTES, 0, false};
     struct error error;
@@ -187,7 +111,7 @@ static const struct {
     const char *alias_of; /* Set for a name that earlier versions used. */
 } builtins[] = {{"page", "호출", show_page, NULL},
                 {"wait", "기다리기", start_wait, NULL},
-                {"hint", "힌트", request_hint, NULL},
+                {"hint", "힌트", hints_request, NULL},
                 {"resolve", "해결", resolve_incident, NULL},
                 {"escalate", "에스컬레이션", escalate_incident, NULL},
                 {"bed", "자러 가기", resolve_incident, "resolve"},

@@ -344,20 +344,21 @@ static void p99_has_a_value_whenever_requests_succeed(void **state)
     struct oncall *oncall = open_test_oncall();
     write_incident_file("world.lab", incident_world);
     unsigned gaps = 0;
+    struct oncall_graph graphs[ONCALL_GRAPHS];
     oncall_acknowledge(oncall);
     while (now_seconds(oncall) < 45) {
         gaps +=
             strstr(run_oncall_command(oncall, "print users.last_latency_p99"), "no data") != NULL;
-        const struct oncall_status status = oncall_status(oncall);
-        assert_true(status.succeeded > 0);
-        assert_in_range(status.latency_ns, 1, 100 * MS_NS);
+        oncall_graphs(oncall, graphs);
+        assert_true(graphs[0].known);
+        assert_in_range(graphs[0].number, 1, 100 * MS_NS);
     }
     assert_true(gaps > 0);
     run_oncall_command(oncall, "isolate a");
     run_oncall_command(oncall, "");
     run_oncall_command(oncall, "wait 15s");
-    assert_int_equal(oncall_status(oncall).succeeded, 0);
-    assert_int_equal(oncall_status(oncall).latency_ns, -1);
+    oncall_graphs(oncall, graphs);
+    assert_false(graphs[0].known);
     oncall_close(oncall);
 }
 

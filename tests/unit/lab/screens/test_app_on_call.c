@@ -87,11 +87,12 @@ static void an_incident_can_be_played_by_keys(void **state)
     enter_line(lab, "");
     pass_seconds(lab, 10);
     assert_shows(lab, "Start it again");
+    assert_shows(lab, "  start api-1");
     assert_shows(lab, "Resolved within 1 min. Your response m");
     assert_shows(lab, "Lost writes");
-    assert_shows(lab, "Missed: At most 200 failed requests");
+    assert_shows(lab, "Missed: At most ");
     assert_shows(lab, "While you investigated");
-    assert_shows(lab, " s after your first change");
+    assert_shows(lab, " s after the page");
     assert_hides(lab, "A plug."); /* One sentence and one table come first. */
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "A plug.");
@@ -150,17 +151,16 @@ static void the_screen_shows_only_what_the_output_has_revealed(void **state)
     (void)state;
     struct lab *lab = open_acknowledged_incident();
     page_resize(lab, 120, 40);
-    assert_shows(lab, "? shown later");
+    assert_shows(lab, "Goals: At most ");
     assert_shows(lab, "scraped ");
     assert_shows(lab, "Click to inspect: lb-1");
-    assert_hides(lab, "api-1");
+    assert_shows(lab, "│ users │──▶│ lb-1 │──▶│ api-1 api-2 │");
     assert_hides(lab, "DOWN");
     enter_line(lab, "show lb-1");
     pass_seconds(lab, 10);
     assert_shows(lab, "balancer, host-3");
     assert_shows(lab, "to api-1");
     assert_hides(lab, "─ api-1 "); /* It has been named, but not inspected. */
-    assert_hides(lab, "api-2");    /* It runs, but no output has named it. */
     enter_line(lab, "tell redis-1 INFO replication");
     const struct on_call *call = on_call_of(&lab->model);
     struct oncall_entry typed = oncall_entry(call->oncall, oncall_entry_count(call->oncall) - 1);
@@ -217,11 +217,10 @@ static void an_incident_is_resolved_by_mouse_alone(void **state)
     (void)state;
     struct lab *lab = open_acknowledged_incident();
     page_click_on(lab, "show: settings");
-    assert_hides(lab, "api-1"); /* No output has named it yet. */
     choose(lab, "lb-1");
     pass_seconds(lab, 6);
     assert_shows(lab, "› show lb-1");
-    page_click_on(lab, "set: parameters");
+    choose(lab, "set");
     choose(lab, "lb-1");
     choose(lab, "to=");
     choose(lab, "api-1");
@@ -239,13 +238,33 @@ static void an_incident_is_resolved_by_mouse_alone(void **state)
         choose(lab, "wait");
         pass_seconds(lab, 20);
     }
-    page_click_on(lab, "resolve: when");
+    choose(lab, "resolve");
     pass_seconds(lab, 60);
     for (int i = 0; i < ONCALL_QUESTIONS; i++)
         page_click_on(lab, "Continue");
     pass_seconds(lab, 10);
     assert_shows(lab, "Another list");
     assert_shows(lab, "See the root cause");
+    close_lab(lab);
+}
+
+static void a_redis_setting_and_its_value_can_be_clicked(void **state)
+{
+    static const char *const words[] = {"redis-1", "CONFIG", "SET", "client-output-buffer-limit",
+                                        "\"replica 1gb 512mb 120\""};
+    (void)state;
+    struct lab *lab = open_acknowledged_incident();
+    struct oncall *oncall = on_call_of(&lab->model)->oncall;
+    page_click_on(lab, "tell: admin");
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+        choose(lab, words[i]);
+    page_click_on(lab, "run the command");
+    page_click_on(lab, "0 (");
+    assert_non_null(strstr(run_oncall_command(oncall, "tell redis-1 CONFIG GET client-output*"),
+                           "1073741824 536870912 120"));
+    type(lab, "set lb-1 policy=");
+    choose(lab, "leastconn");
+    assert_string_equal(lab->model.field.text, "set lb-1 policy=leastconn ");
     close_lab(lab);
 }
 
@@ -423,6 +442,7 @@ int main(void)
         cmocka_unit_test(escape_cancels_the_three_questions),
         cmocka_unit_test(commands_and_names_can_be_clicked),
         cmocka_unit_test(an_incident_is_resolved_by_mouse_alone),
+        cmocka_unit_test(a_redis_setting_and_its_value_can_be_clicked),
         cmocka_unit_test(a_click_keeps_the_line_that_is_being_typed),
         cmocka_unit_test(korean_input_mode_gets_a_notice),
         cmocka_unit_test(the_stored_retrospective_has_the_outcome),
