@@ -87,6 +87,17 @@ uint32_t file_add(struct world *world, uint32_t component, const char *name)
     return id;
 }
 
+bool file_attributes_permit(struct file_attributes attributes, enum file_user user, unsigned access)
+{
+    unsigned granted = attributes.mode;
+
+    if (attributes.user == user)
+        granted >>= 6;
+    else if (attributes.group == user)
+        granted >>= 3;
+    return user == FILE_USER_ROOT || (granted & access) == access;
+}
+
 /* --- writeback ------------------------------------------------------------------------------ */
 
 uint64_t memory_left(const struct world *world, uint32_t machine)
@@ -330,6 +341,37 @@ void file_truncate(struct world *world, uint32_t id, uint64_t length)
     damage_cut(world, file);
 }
 
+enum file_error file_copy(struct world *world, uint32_t to, uint32_t from)
+{
+    struct file *copy = file_at(world, to);
+    const struct file *original = file_at(world, from);
+    const ref content =
+        original->content == 0 ? 0 : arena_take(&world->region, original->content_bytes);
+    uint64_t written;
+
+    assert(to != from);
+    if (content == 0 && original->content != 0)
+        return FILE_FAILED;
+    file_truncate(world, to, 0);
+    if (copy->content != 0)
+        arena_give(&world->region, copy->content, copy->content_bytes);
+    copy->content = content;
+    copy->content_bytes = original->content_bytes;
+    if (content != 0)
+        memcpy(arena_at(&world->region, content), arena_at(&world->region, original->content),
+               copy->content_bytes);
+    memcpy(copy->mark, original->mark, sizeof copy->mark);
+    for (uint32_t i = 0; i < original->damage.count; i++) {
+        struct file_damage *damage = vector_push(&world->region, &copy->damage, sizeof *damage);
+        if (damage != NULL)
+            *damage = *(struct file_damage *)vector_at(&world->region, &original->damage, i);
+    }
+    const enum file_error error = file_append(world, to, original->length, &written);
+    if (error != FILE_OK)
+        damage_cut(world, copy);
+    return error;
+}
+
 void file_rename(struct world *world, uint32_t id, const char *name)
 {
     const uint32_t over = file_find(world, file_at(world, id)->owner, name);
@@ -351,6 +393,8 @@ void file_remove(struct world *world, uint32_t id)
     vector_clear(&world->region, &file->damage);
     if (file->content != 0)
         arena_give(&world->region, file->content, file->content_bytes);
+    if (file->path != 0)
+        string_give(world, file->path);
     if (file->previous != 0)
         file_at(world, file->previous)->next = file->next;
     else

@@ -5,6 +5,7 @@
 #include "sim/net/payload.h"
 #include "sim/redis/config.h"
 #include "sim/redis/config_text.h"
+#include "sim/redis/persistence/data_files.h"
 #include "sim/redis/real_names.h"
 #include "sim/redis/commands/scripts.h"
 
@@ -70,7 +71,11 @@ static void config_get(struct query *query)
         if (config_fixed_value(query->words[i].at) == NULL)
             continue;
         reply_word(query->reply, query->words[i]);
-        reply_words(query->reply, config_fixed_value(query->words[i].at));
+        char directory[FILE_PATH_BYTES];
+        store_append_directory(&TEXT(directory), query->world, query->id);
+        reply_words(query->reply, string_is(query->words[i], "dir")
+                                      ? directory
+                                      : config_fixed_value(query->words[i].at));
     }
     for (unsigned i = 0; i < STORE_PARAMETERS; i++)
         value_reply(query, asked(query, store_parameters[i].name, i), i);
@@ -137,6 +142,13 @@ static void config_set(struct query *query)
         set_failed(query, name, said);
         return;
     }
+    for (uint32_t i = 2; i < query->count; i += 2)
+        if (setting_find(query->words[i].at) == STORE_APPENDONLY && values[i / 2] != 0 &&
+            store_at(query->world, query->id)->aof.state == AOF_OFF &&
+            !aof_check_directory(query->world, query->id)) {
+            set_failed(query, "appendonly", "Unable to turn on AOF. Check server logs.");
+            return;
+        }
     for (uint32_t i = 2; i < query->count; i += 2)
         parameter_put(query->world, query->id, (unsigned)setting_find(query->words[i].at),
                       values[i / 2]);

@@ -316,26 +316,3 @@ bool config_has_file(const struct world *world, uint32_t id)
 {
     return parameter_text(world, id, STORE_CONFIG_FILE)[0] != '\0';
 }
-
-/* Returns the Redis server on this machine that uses the file, or 0. */
-static uint32_t find_config_file_owner(const struct world *world, uint32_t machine,
-                                       const char *path)
-{
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
-        if (component_at(world, id)->machine == machine && path[0] != '\0' &&
-            strcmp(parameter_text(world, id, STORE_CONFIG_FILE), path) == 0)
-            return id;
-    return 0;
-}
-
-bool store_tell_machine(const struct world *world, uint32_t machine, const struct command *words,
-                        struct text *answer)
-{
-    const char *tool = "cat", *path = command_word(words, 1);
-    uint32_t id = find_config_file_owner(world, machine, path);
-    if (id != 0)
-        config_file_read(world, id, answer);
-    if (id == 0)
-        text_printf(answer, "%s: %s: No such file or directory\n", tool, path);
-    return true;
-}

@@ -117,7 +117,7 @@ static void write_files(struct world *world, uint32_t id)
     }
     if (redis->aof.state != AOF_ON)
         return;
-    const uint64_t *manifest = file_at(world, manifest_file(world, id))->mark;
+    const uint64_t *manifest = redis->manifest;
     const uint64_t bytes = rewrite_base_bytes(world, id);
     if (!write_snapshot(world, id, file_find(world, id, AOF_BASE_NAME(manifest)), bytes))
         return;

@@ -4,6 +4,7 @@
 #include "sim/engine/minmax.h"
 #include "sim/net/process.h"
 #include "sim/redis/persistence/at_risk.h"
+#include "sim/redis/persistence/data_files.h"
 #include "sim/redis/store_state.h"
 
 #define FIRST_CRON_NS MS_NS /* aeCreateTimeEvent(server.el, 1, serverCron, ...) */
@@ -52,6 +53,8 @@ enum ledger_cause store_get_file_loss_cause(const struct world *world, uint32_t 
     uint64_t gone_ns = file_gone_ns(world, id);
     if (store->down != 0 && gone_ns != 0 && gone_ns >= store->down_ns)
         return LOST_DISK;
+    if (store->files_changed != 0)
+        return LOST_COMMAND;
     return store->down_appendonly != parameter_get(world, id, STORE_APPENDONLY) ? LOST_COMMAND
                                                                                 : LOST_DAMAGE;
 }
@@ -80,6 +83,9 @@ void life_tell_keys(struct world *world, uint32_t id)
         if (row->counted == holds)
             continue;
         journal_hold(world, id, tip, row->counted, holds, LOST_CAUSES);
+        /* A restored file may also bring writes that are older than the key's previous value. */
+        if (store->files_changed != 0 && row->counted != 0)
+            journal_hold(world, id, tip, 0, holds, LOST_CAUSES);
         row->counted = holds;
     }
 }
@@ -162,7 +168,7 @@ void life_ready(struct world *world, uint32_t id)
     life_tell_keys(world, id);
     vector_clear(&world->region, &store->losses);
     vector_clear(&world->region, &store->load.pieces);
-    store->down = 0;
+    store->down = store->files_changed = 0;
     store->loading = LOADING_NO;
     store->load_ns = world->now_ns - store->load.started_ns;
     ledger_service(world, id, true, LOST_CAUSES);
@@ -202,6 +208,7 @@ static void process_gone(struct world *world, uint32_t id, enum ledger_cause cau
     store->save_again = 0;
     store->resident = 0;
     aof_reset(world, id);
+    store_close_unlinked(world, id);
     store->pool = (struct evict_pool){0};
     if (power)
         child_forget(world, id);

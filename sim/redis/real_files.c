@@ -3,19 +3,13 @@
 
 #include "sim/redis/formats/formats.h"
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/persistence/data_files.h"
 
-#define DUMP_NAME       "dump.rdb"
-#define AOF_NAME_PREFIX "appendonly.aof."
+#define DUMP_NAME "dump.rdb"
 
 static bool is_aof_file(const struct file *file)
 {
-    return strncmp(file->name, AOF_NAME_PREFIX, strlen(AOF_NAME_PREFIX)) == 0;
-}
-
-static bool ends_with(const char *name, const char *suffix)
-{
-    size_t bytes = strlen(name), suffix_bytes = strlen(suffix);
-    return bytes >= suffix_bytes && strcmp(name + bytes - suffix_bytes, suffix) == 0;
+    return strncmp(file->name, AOF_NAME, strlen(AOF_NAME)) == 0;
 }
 
 uint32_t real_file_next(const struct world *world, uint32_t redis_id, uint32_t file)
@@ -85,7 +79,7 @@ static void export_keys(struct output *output, struct export_context *context)
 {
     const uint64_t *mark = output->file->mark;
     struct keyspace keys = {.store = context->redis_id};
-    bool is_aof_base = ends_with(output->file->name, ".aof");
+    bool is_aof_base = data_file_attributes(context->world, context->file).format == DATA_AOF_BASE;
     rebuild_snapshot_keys(context->world, context->file, &keys);
     context->keys = &keys;
     context->is_aof_base = is_aof_file(output->file);
@@ -102,13 +96,13 @@ bool real_file_write(struct world *world, uint32_t file, uint64_t date_ms, byte_
     struct export_context context = {
         .world = world, .redis_id = file_at(world, file)->owner, .file = file, .date_ms = date_ms};
     struct output output;
-    const char *name = file_at(world, file)->name;
+    const unsigned format = data_file_attributes(world, file).format;
     output_open(&output, world, file, sink, user);
-    if (strcmp(name, MANIFEST_NAME) == 0) {
+    if (format == DATA_MANIFEST) {
         uint64_t bytes = manifest_bytes(file_at(world, file)->mark);
         output_part(&output, 0, bytes, write_manifest, &context);
         output_close(&output, bytes);
-    } else if (ends_with(name, ".incr.aof")) {
+    } else if (format == DATA_AOF_INCR) {
         aof_export_incremental(&output, &context);
     } else {
         export_keys(&output, &context);

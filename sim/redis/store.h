@@ -135,11 +135,6 @@ void store_stream_read(const struct world *world, uint32_t store, struct store_s
 /* The table of `report replication`: each master, and below it its replicas. */
 void store_replication_report(const struct world *world, struct text *text, enum language language);
 
-/* `tell MACHINE cat PATH`, `grep WORD PATH`: the redis.conf of a store there; false: other words.
- */
-bool store_tell_machine(const struct world *world, uint32_t machine, const struct command *words,
-                        struct text *answer);
-
 /* The key of an acked write that is the last one of its key. */
 struct store_key {
     uint32_t store, key;

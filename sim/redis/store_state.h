@@ -239,6 +239,8 @@ struct store {
     uint64_t save_again;      /* and once more when this one is done */
     struct child children[2]; /* its child, and one that outlived its parent */
     struct load load;
+    uint64_t manifest[4];   /* The process's copy of the AOF manifest (enum manifest_mark). */
+    uint64_t files_changed; /* A user has replaced or removed a data file since the last start. */
     /* persistence */
     uint64_t dirty_before;
     uint64_t lastsave_s, save_try_s;

@@ -19,6 +19,8 @@ struct shell_run {
     const struct command *words; /* The arguments, starting with the tool's name. */
     struct text *text;
     struct error *error;
+    const char *directory; /* Relative paths start here. */
+    enum file_user user;
 };
 
 /* A tool returns false if it does not support the arguments. If it sets no error, the caller
@@ -175,6 +177,12 @@ void shell_append_loadavg(const struct shell_run *run); /* /proc/loadavg */
 /* Returns the component on this machine that a name such as `api-1`, `redis` or
  * `haproxy.service` refers to, or 0. */
 uint32_t shell_find_service(const struct world *world, uint32_t machine, const char *name);
+
+/* --- file_change.c, file_copy.c --------------------------------------------------------------- */
+
+/* Sets *user to an enum file_user. Returns false if the machine has no such user or group. */
+bool shell_parse_user(const char *name, bool is_group, uint8_t *user);
+bool shell_redis_rdb(const struct shell_run *run);
 
 /* --- probe.c ---------------------------------------------------------------------------------- */
 

@@ -1,5 +1,6 @@
 /*
- * `tell MACHINE WORDS` runs the shell tools of Debian 12. They read the world and change nothing.
+ * `tell MACHINE WORDS` runs the shell tools of Debian 12. They never touch the real machine.
+ * Trailing --cwd=DIRECTORY and --as=USER replace /root and root.
  */
 #ifndef SIM_SHELL_TOOLS_TOOLS_H
 #define SIM_SHELL_TOOLS_TOOLS_H

@@ -4,6 +4,7 @@
  */
 #include "sim/redis/commands/tracking.h"
 #include "sim/redis/lazyfree.h"
+#include "sim/redis/persistence/data_files.h"
 
 static const char save_in_progress_error[] = "ERR Background save already in progress";
 static const char generic_error[] = "ERR";
@@ -62,6 +63,10 @@ void redis_bgrewriteaof(struct query *query)
     } else if (child_active(query->world, query->id) || query->visitor->multi == MULTI_EXECUTING) {
         redis->rewrite_scheduled = 1;
         reply_status(query->reply, "Background append only file rewriting scheduled");
+    } else if (!aof_check_directory(query->world, query->id)) {
+        redis->aof.rewrite_status = 1;
+        reply_error(query->reply, "ERR Can't execute an AOF background rewriting. Please check the "
+                                  "server logs for more information.");
     } else {
         redis->wants |= WANT_REWRITE;
         reply_status(query->reply, "Background append only file rewriting started");

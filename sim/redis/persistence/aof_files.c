@@ -8,7 +8,9 @@
 
 struct label aof_base_name(uint64_t sequence, uint64_t type)
 {
-    struct label name;
+    struct label name = {AOF_NAME};
+    if (type == BASE_UPGRADED)
+        return name;
     text_printf(&TEXT(name.string), "appendonly.aof.%" PRIu64 ".base.%s", sequence,
                 type == BASE_AOF ? "aof" : "rdb");
     return name;
@@ -32,6 +34,8 @@ static uint64_t line_bytes(uint64_t sequence)
 uint64_t manifest_bytes(const uint64_t mark[4])
 {
     uint64_t bytes = mark[MANIFEST_BASE] == 0 ? 0 : line_bytes(mark[MANIFEST_BASE]);
+    if (mark[MANIFEST_BASE_TYPE] == BASE_UPGRADED)
+        bytes -= strlen(".1.base.rdb");
     for (uint64_t i = mark[MANIFEST_FIRST]; i != 0 && i <= mark[MANIFEST_LAST]; i++)
         bytes += line_bytes(i);
     return bytes;
@@ -60,8 +64,10 @@ bool manifest_write(struct world *world, uint32_t id, const uint64_t mark[4], ui
 void manifest_switch(struct world *world, uint32_t id)
 {
     uint32_t file = file_find(world, id, MANIFEST_TEMP);
-    if (file != 0)
-        file_rename(world, file, MANIFEST_NAME);
+    if (file == 0)
+        return;
+    memcpy(store_at(world, id)->manifest, file_at(world, file)->mark, 4 * sizeof(uint64_t));
+    file_rename(world, file, MANIFEST_NAME);
 }
 
 /* --- segments: runs of positions -------------------------------------------------------------- */

@@ -7,6 +7,7 @@
 #include "sim/engine/text.h"
 #include "sim/machine/machine.h"
 
+#define AOF_NAME      "appendonly.aof"
 #define MANIFEST_NAME "appendonly.aof.manifest"
 #define MANIFEST_TEMP "temp_appendonly.aof.manifest"
 struct aof_segment {
@@ -17,7 +18,8 @@ struct aof_segment {
     uint64_t offset;
 };
 enum manifest_mark { MANIFEST_BASE, MANIFEST_BASE_TYPE, MANIFEST_FIRST, MANIFEST_LAST };
-enum base_type { BASE_NONE, BASE_RDB, BASE_AOF };
+/* BASE_UPGRADED is the single file of Redis 6, which keeps its name when Redis 7 adopts it. */
+enum base_type { BASE_NONE, BASE_RDB, BASE_AOF, BASE_UPGRADED };
 enum incr_mark { INCR_SEGMENTS, INCR_CURSOR_BYTES, INCR_CURSOR_POSITION };
 enum snapshot_mark {
     SNAPSHOT_POSITION,

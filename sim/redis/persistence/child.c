@@ -4,6 +4,7 @@
  * It outlives its parent: then it ends at its next report, about once a second, unless it is done
  * before (TRUTH redis.orphan-child.1; rdb.c, childinfo.c).
  */
+#include "sim/redis/persistence/data_files.h"
 #include "sim/redis/store_state.h"
 
 #define PIECE_NS       (20 * MS_NS) /* what it does between two looks at the clock */
@@ -161,6 +162,12 @@ static void piece_written(struct world *world, uint32_t id, unsigned which)
     struct store *store = store_at(world, id);
     struct child *child = &store->children[which];
     uint64_t written;
+    if (child->written == 0 &&
+        !store_check_temp_file(world, id, file_at(world, child->file)->name)) {
+        file_remove(world, child->file);
+        child_finish(world, id, which, CHILD_FAILED);
+        return;
+    }
     enum file_error error = file_append(world, child->file, child->piece, &written);
     store->bytes_written += written;
     if (error != FILE_OK) {

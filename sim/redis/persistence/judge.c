@@ -5,9 +5,11 @@
  * redis.aof-corrupt.1, redis.aof-enable.1.
  */
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/persistence/data_files.h"
 #include "sim/redis/store_state.h"
 
 #define MAGIC_BYTES 9u /* REDIS0010 */
+#define DENIED      ": Permission denied"
 
 static void refuse(struct store *store, const char *a, const char *b, const char *c)
 {
@@ -23,7 +25,7 @@ static void piece_add(struct world *world, struct store *store, uint64_t from, u
         const struct journal_interval *last =
             vector_at(&world->region, &store->load.pieces, count - 1);
         /* What a command changed while a rewrite began is in the base, too. */
-        if (from <= last->to && to > last->to)
+        if (writer == last->writer && from <= last->to && to > last->to)
             from = (uint64_t)last->to + 1;
     }
     if (to < from)
@@ -189,7 +191,10 @@ static uint32_t named_file(struct world *world, uint32_t id, const char *name)
     if (file == 0)
         refuse(store_at(world, id), "Unable to obtain the AOF file ", name,
                " length. stat: No such file or directory");
-    return file;
+    else if (!redis_may_access(world, file, FILE_READ))
+        refuse(store_at(world, id), "Fatal error: can't open the append log file ", name,
+               " for reading" DENIED);
+    return store_at(world, id)->load.refused ? 0 : file;
 }
 
 static void judge_base(struct world *world, uint32_t id, const uint64_t mark[4])
@@ -206,7 +211,7 @@ static void judge_base(struct world *world, uint32_t id, const uint64_t mark[4])
         return;
     }
     judge_snapshot(world, id, file);
-    if (mark[MANIFEST_BASE_TYPE] != BASE_RDB) {
+    if (mark[MANIFEST_BASE_TYPE] == BASE_AOF) {
         store->load.commands += store->load.snapshot_keys;
         store->load.snapshot_keys = store->load.snapshot_bytes = 0;
     }
@@ -216,6 +221,10 @@ static void judge_log(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     uint32_t manifest = manifest_file(world, id);
+    if (!store_may_use_directory(world, id, AOF_DIRECTORY, manifest == 0 ? FILE_WRITE : 0)) {
+        refuse(store, "Error moving temp append only file on the final destination", DENIED, "");
+        return;
+    }
     if (manifest == 0)
         return; /* AOF_NOT_EXIST: it starts empty, without a word */
     const struct file *file = file_at(world, manifest);
@@ -236,6 +245,8 @@ static void judge_log(struct world *world, uint32_t id)
         uint32_t incr = named_file(world, id, AOF_INCR_NAME(i));
         if (incr != 0)
             judge_incr(world, id, incr, i == mark[MANIFEST_LAST]);
+        if (incr != 0 && i == mark[MANIFEST_LAST] && !redis_may_access(world, incr, FILE_WRITE))
+            refuse(store, "Can't open the append-only file ", AOF_INCR_NAME(i), DENIED);
     }
 }
 
@@ -245,13 +256,21 @@ void load_judge(struct world *world, uint32_t id)
     vector_clear(&world->region, &store->load.pieces);
     vector_clear(&world->region, &store->load.files);
     store->load = (struct load){.started_ns = world->now_ns};
-    if (parameter_get(world, id, STORE_APPENDONLY) != 0) {
+    const uint32_t manifest = manifest_file(world, id), dump = file_find(world, id, "dump.rdb");
+    if (!store_may_use_directory(world, id, DATA_DIRECTORY, 0)) {
+        refuse(store, "*** FATAL CONFIG FILE ERROR (Redis 7.0.15) *** 'dir'", DENIED, "");
+    } else if (manifest != 0 && store_may_use_directory(world, id, AOF_DIRECTORY, 0) &&
+               !redis_may_access(world, manifest, FILE_READ)) {
+        /* Redis reads the manifest even if the AOF is off. */
+        refuse(store, "Fatal error: can't open the AOF manifest file ",
+               AOF_DIRECTORY "/" MANIFEST_NAME, " for reading" DENIED);
+    } else if (parameter_get(world, id, STORE_APPENDONLY) != 0) {
         judge_log(world, id);
-        return;
+    } else if (dump != 0 && !redis_may_access(world, dump, FILE_READ)) {
+        refuse(store, "Fatal error loading the DB", DENIED, ". Exiting.");
+    } else if (dump != 0) {
+        judge_snapshot(world, id, dump);
     }
-    uint32_t file = file_find(world, id, "dump.rdb");
-    if (file != 0)
-        judge_snapshot(world, id, file);
 }
 
 uint32_t store_find_closed_snapshot(const struct world *world, uint32_t id)

@@ -7,6 +7,7 @@
  */
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/key_use.h"
+#include "sim/redis/persistence/data_files.h"
 #include "sim/redis/store_state.h"
 
 #define LOAD_KEY_NS        550u
@@ -19,16 +20,54 @@
 
 #define NO_SPACE "Can't open the append-only file: No space left on device"
 
+/* Files that were copied from another server hold that server's writes, so this one joins its
+ * key family and its ledger group, as a replica does. Returns true if there was such a file. */
+static bool join_sources(struct world *world, uint32_t id)
+{
+    const struct vector *files = &store_at(world, id)->load.files;
+    const uint32_t member = ledger_member(world, id);
+    bool has_joined = false;
+    for (uint32_t i = 0; i < files->count; i++) {
+        const uint32_t file = *(uint32_t *)vector_at(&world->region, files, i);
+        const uint32_t source = file_at(world, file)->attributes.source;
+        if (source == 0 || source == member)
+            continue;
+        /* A removed server has left its keys' chains to another member of its family. */
+        uint32_t relative = ledger_next_kin(world, source);
+        while (relative != source && journal_store(world, relative) == 0)
+            relative = ledger_next_kin(world, relative);
+        if (journal_store(world, relative) != 0)
+            key_families_join(world, id, journal_store(world, relative));
+        ledger_join_members(world, member, source);
+        has_joined = true;
+    }
+    return has_joined;
+}
+
+/* If the source's whole family was removed, only the file's entries lead to its keys' chains. */
+static void merge_key_chain(struct world *world, uint32_t id, uint32_t position)
+{
+    const struct journal_entry *entry = journal_entry(world, position);
+    const unsigned chained = 1u << OP_SET | 1u << OP_INCR | 1u << OP_EDIT | 1u << OP_DEL |
+                             1u << OP_EXPIRED | 1u << OP_EVICT;
+    if ((chained >> entry->op & 1) != 0 && journal_store(world, entry->writer) == 0)
+        journal_merge(world, key_tip(world, id, entry->key), position);
+}
+
 static void replay(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
+    const bool is_restore = join_sources(world, id);
     keyspace_forget(world, &store->keys);
     for (uint32_t i = 0; i < store->load.pieces.count; i++) {
         const struct journal_interval piece =
             *(struct journal_interval *)vector_at(&world->region, &store->load.pieces, i);
         for (uint64_t p = journal_next(world, piece.writer, piece.from); p <= piece.to;
-             p = journal_next(world, piece.writer, p + 1))
+             p = journal_next(world, piece.writer, p + 1)) {
+            if (is_restore)
+                merge_key_chain(world, id, (uint32_t)p);
             key_apply(world, &store->keys, (uint32_t)p);
+        }
     }
     keyspace_settle(&store->keys);
     keys_loaded(world, id);
@@ -147,6 +186,7 @@ void load_begin(struct world *world, uint32_t id)
     uint32_t unfinished = file_find(world, id, MANIFEST_TEMP);
     if (unfinished != 0)
         file_remove(world, unfinished);
+    aof_read_manifest(world, id);
     load_judge(world, id);
     if (!store->load.refused)
         replay(world, id);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/persistence/data_files.h"
 #include "sim/redis/store_state.h"
 
 #define RDB_NAME        "dump.rdb"
@@ -166,7 +167,7 @@ bool rdb_save_begin(struct world *world, uint32_t id)
         return true;
     }
     text_printf(&TEXT(name), "temp-%u.rdb", store->pid);
-    uint32_t file = file_create(world, id, name);
+    uint32_t file = store_check_temp_file(world, id, name) ? file_create(world, id, name) : 0;
     if (file == 0)
         return false;
     uint64_t bytes = rdb_file_bytes(world, id), written;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/persistence/data_files.h"
 #include "sim/redis/store_state.h"
 
 #define TEMP_INCR       "temp-appendonly.aof.incr"
@@ -12,10 +13,10 @@
 #define LIMIT_MOST_S    3600u
 #define RDB_EMPTY_BYTES 89u
 
+/* Redis reads the manifest only at startup, so it does not notice if the file is removed. */
 static const uint64_t *manifest_mark_of(const struct world *world, uint32_t id)
 {
-    uint32_t file = manifest_file(world, id);
-    return file == 0 ? NULL : file_at(world, file)->mark;
+    return store_at(world, id)->manifest;
 }
 
 bool rewrite_limited(struct world *world, uint32_t id)
@@ -93,12 +94,29 @@ static uint32_t log_create(struct world *world, uint32_t id, const char *name)
     return file;
 }
 
+bool aof_check_directory(struct world *world, uint32_t id)
+{
+    const struct store *store = store_at(world, id);
+    if (store_may_use_directory(world, id, AOF_DIRECTORY, FILE_WRITE))
+        return true;
+    const struct label next = aof_incr_name(store->manifest[MANIFEST_LAST] + 1);
+    log_printf(world, id, "Can't open the append-only file %s: Permission denied",
+               store->aof.state == AOF_ON ? next.string : TEMP_INCR);
+    return false;
+}
+
 void rewrite_begin(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     struct aof *aof = &store->aof;
     if (child_active(world, id)) {
         store->rewrite_scheduled = 1;
+        return;
+    }
+    if (!aof_check_directory(world, id)) {
+        aof->rewrite_status = 1;
+        aof->failures++;
+        store->rewrite_scheduled = aof->state == AOF_WAIT_REWRITE;
         return;
     }
     aof->selected = 0;
@@ -189,8 +207,7 @@ void rewrite_child_done(struct world *world, uint32_t id, struct child *child)
     component_log(world, id, "Background AOF rewrite terminated with success");
     bool rdb = parameter_get(world, id, STORE_AOF_USE_RDB_PREAMBLE) != 0;
     uint64_t mark[4] = {0};
-    if (manifest_mark_of(world, id) != NULL)
-        memcpy(mark, manifest_mark_of(world, id), sizeof mark);
+    memcpy(mark, manifest_mark_of(world, id), sizeof mark);
     mark[MANIFEST_BASE]++;
     mark[MANIFEST_BASE_TYPE] = rdb ? BASE_RDB : BASE_AOF;
     file_rename(world, child_file(world, id, child), AOF_BASE_NAME(mark));
@@ -230,11 +247,11 @@ void rewrite_switched(struct world *world, uint32_t id)
     struct aof *aof = &store->aof;
     uint64_t old[4] = {0};
     store->busy = BUSY_NO;
-    if (manifest_mark_of(world, id) != NULL)
-        memcpy(old, manifest_mark_of(world, id), sizeof old);
+    memcpy(old, manifest_mark_of(world, id), sizeof old);
     manifest_switch(world, id);
     const uint64_t *now = manifest_mark_of(world, id);
     remove_history(world, id, old, now);
+    store_close_unlinked(world, id);
     const struct file *base = file_at(world, file_find(world, id, AOF_BASE_NAME(now)));
     if (aof->file != 0) { /* 0: it was switched off meanwhile */
         aof->current_size = base->length + file_at(world, aof->file)->length;
@@ -292,6 +309,7 @@ void aof_stop(struct world *world, uint32_t id)
     uint64_t delayed = aof->delayed;
     aof_reset(world, id);
     aof->delayed = delayed;
+    store_close_unlinked(world, id);
 }
 
 /* --- the files of a process that starts ------------------------------------------------------- */
@@ -319,7 +337,38 @@ static bool manifest_make(struct world *world, uint32_t id, const uint64_t mark[
     uint32_t file = file_make(world, id, MANIFEST_NAME, manifest_bytes(mark));
     if (file != 0)
         memcpy(file_at(world, file)->mark, mark, 4 * sizeof mark[0]);
+    memcpy(store_at(world, id)->manifest, mark, 4 * sizeof mark[0]);
     return file != 0;
+}
+
+/* Without a manifest, Redis adopts a file named appendonly.aof as its base (aofUpgradePrepare).
+ * Such a file may be an RDB snapshot, so this is a common way to restore a backup. */
+static void adopt_single_aof(struct world *world, uint32_t id)
+{
+    char path[FILE_PATH_BYTES];
+    struct text text = TEXT(path);
+    store_append_directory(&text, world, id);
+    text_add(&text, "/" AOF_NAME);
+    const uint32_t file = file_find_path(world, component_at(world, id)->machine, path);
+    if (file == 0 || !store_may_use_directory(world, id, AOF_DIRECTORY, FILE_WRITE) ||
+        !manifest_make(world, id, (uint64_t[4]){1, BASE_UPGRADED}))
+        return;
+    remove_named(world, id, AOF_NAME);
+    text.used -= strlen(AOF_NAME);
+    text_add(&text, AOF_DIRECTORY "/" AOF_NAME);
+    data_file_link(world, file, path);
+    component_log(world, id, "Successfully migrated an old-style AOF into the AOF directory");
+}
+
+void aof_read_manifest(struct world *world, uint32_t id)
+{
+    struct store *store = store_at(world, id);
+    const uint32_t file = manifest_file(world, id);
+    memset(store->manifest, 0, sizeof store->manifest);
+    if (file != 0)
+        memcpy(store->manifest, file_at(world, file)->mark, sizeof store->manifest);
+    else if (parameter_get(world, id, STORE_APPENDONLY) != 0)
+        adopt_single_aof(world, id);
 }
 
 /* An empty data set gets a base and a manifest; a manifest of a rewrite without appendonly names no
@@ -331,7 +380,7 @@ bool aof_make_files(struct world *world, uint32_t id, bool *waits)
     *waits = false;
     if (parameter_get(world, id, STORE_APPENDONLY) == 0)
         return true;
-    if (manifest_mark_of(world, id) != NULL) {
+    if (manifest_file(world, id) != 0) {
         memcpy(mark, manifest_mark_of(world, id), sizeof mark);
         if (mark[MANIFEST_FIRST] != 0)
             return true;

@@ -1,5 +1,5 @@
 /* Implements the basic programs that every host has, such as whoami, hostname, cd, pwd and date. */
-#include "lab/session/language/shell/internal.h"
+#include "lab/session/language/shell/paths.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -12,63 +12,43 @@
 /* For the tools, every world starts at midnight on January 1, 2026. */
 #define START_TIME_S 1767225600
 
-static void append_date(struct text *text, uint64_t now_ns)
+void job_append_date(const struct job *job, const char *format, struct text *text)
 {
-    char buffer[64];
+    static const char fields[] = "aAbBdeFHjmMSTyY";
+    char values[128];
     struct tm calendar;
-    time_t now_s = (time_t)(START_TIME_S + now_ns / SECOND_NS);
-    if (gmtime_r(&now_s, &calendar) &&
-        strftime(buffer, sizeof buffer, "%a %b %e %T UTC %Y", &calendar))
-        text_add(text, buffer);
+    const time_t now_s = (time_t)(START_TIME_S + job->world->now_ns / SECOND_NS);
+    if (!gmtime_r(&now_s, &calendar) ||
+        !strftime(values, sizeof values, "%a|%A|%b|%B|%d|%e|%F|%H|%j|%m|%M|%S|%T|%Y|%Y", &calendar))
+        return;
+    for (format += *format == '+'; *format; format++) {
+        const char *field = *format == '%' && format[1] ? strchr(fields, format[1]) : NULL,
+                   *value = values;
+        if (field) {
+            for (; field > fields; field--)
+                value += strcspn(value, "|") + 1;
+            value += *++format == 'y' ? 2 : 0;
+            text_add_bytes(text, value, strcspn(value, "|"));
+        } else if (strncmp(format, "%s", 2) == 0) {
+            text_add_u64(text, (uint64_t)now_s);
+            format++;
+        } else {
+            text_add_char(text, *format);
+        }
+    }
 }
 
 const char *job_directory(const struct job *job)
 {
     const struct shell *shell = job->shell;
     bool is_login_host = strcmp(shell->host, job_name(job, job->machine)) == 0 || !shell->host[0];
+    if (!is_login_host && shell->remote_machine == job->machine)
+        return shell->remote_directory;
     return is_login_host && shell->directory[0] ? shell->directory : "/root";
 }
 
-static void run_cd(struct job *job)
-{
-    char path[sizeof job->shell->directory], name[NAME_BYTES];
-    struct text text = TEXT(path);
-    const char *to = job_word(job, 1), *at = to + (*to == '~');
-    text_add(&text, *to == '/' ? "" : *to && *to != '~' ? job_directory(job) : "/root");
-    text.used -= text.used == 1;
-    for (size_t bytes; *(at += strspn(at, "/")); at += bytes) {
-        bytes = strcspn(at, "/");
-        snprintf(name, sizeof name, "/%.*s", (int)bytes, at);
-        if (strcmp(name, "/..") == 0 && text.used)
-            text.used = (size_t)(strrchr(path, '/') - path);
-        path[text.used] = 0;
-        text_add(&text, word_listed(name, "/. /..") ? "" : name);
-    }
-    text_add(&text, text.used ? "" : "/");
-    if (text.cut ||
-        !word_listed(path, "/ /root /home /tmp /opt /run /proc /usr /etc /etc/redis /var "
-                           "/var/log /var/log/redis /var/lib /var/lib/redis")) {
-        job_print(job, "bash: cd: {0}: No such file or directory", to, NULL);
-        return;
-    }
-    if (!job->shell->host[0] || strcmp(job->shell->host, job_name(job, job->machine)) == 0)
-        memcpy(job->shell->directory, path, sizeof path);
-    job_print(job, "", NULL, NULL);
-}
-
-void job_add_default_path(struct job *job)
-{
-    struct command *words = &job->words;
-    if (!job->machine || !word_listed(job_word(job, 0), "ls du") ||
-        (words->count > 1 && job_word(job, words->count - 1u)[0] != '-'))
-        return;
-    const char *path = job_directory(job);
-    if (strcmp(path, "/root") != 0)
-        word_append(words, path, false);
-}
-
-/* Appends the output of `which`, `hostname` or `uname` with one argument. Returns false if that
- * form is not supported. */
+/* Appends the output of `which`, `date`, `hostname` or `uname` with one argument. Returns false if
+ * that form is not supported. */
 static bool append_one_argument_output(struct text *text, const struct job *job)
 {
     const char *name = job_word(job, 0), *word = job_word(job, 1);
@@ -79,6 +59,8 @@ static bool append_one_argument_output(struct text *text, const struct job *job)
     }
     if (strcmp(name, "hostname") == 0 && word_listed(word, "-I -i"))
         text_add_ip(text, tcp_address(job->world, job->machine));
+    else if (strcmp(name, "date") == 0 && word[0] == '+')
+        job_append_date(job, word, text);
     else if (strcmp(name, "uname") == 0 && word_listed(word, "-a -r"))
         TEXT_TEMPLATE(text,
                       word[1] == 'r' ? "6.1.0"
@@ -94,12 +76,6 @@ static bool append_basic_output(struct text *text, const struct job *job)
                                                    {"uname", "Linux"},
                                                    {"clear", ""}};
     const char *name = job_word(job, 0);
-    if (strcmp(name, "echo") == 0) {
-        for (unsigned i = 1; i < job->words.count; i++) {
-            text_printf(text, "%s%s", i > 1 ? " " : "", job_word(job, i));
-        }
-        return !strpbrk(text->at, "$>");
-    }
     if (job->words.count > 1)
         return job->words.count == 2 && append_one_argument_output(text, job);
     for (size_t i = 0; i < sizeof fixed_outputs / sizeof *fixed_outputs; i++)
@@ -114,7 +90,7 @@ static bool append_basic_output(struct text *text, const struct job *job)
     else if (strcmp(name, "nproc") == 0)
         text_add_u64(text, parameter_get(job->world, job->machine, MACHINE_CORES));
     else if (strcmp(name, "date") == 0)
-        append_date(text, job->world->now_ns);
+        job_append_date(job, "%a %b %e %T UTC %Y", text);
     return text->used > 0;
 }
 

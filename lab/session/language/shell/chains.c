@@ -52,7 +52,10 @@ bool shell_next(struct shell *shell, struct text *line)
     at += list_operator_bytes(at);
     text_add(line, at + strspn(at, " "));
     shell->rest[0] = 0;
-    return line->used != 0 && line->at[0] != '#' && !line->cut;
+    if (line->used != 0 && line->at[0] != '#' && !line->cut)
+        return true;
+    shell->remote_machine = 0;
+    return false;
 }
 
 bool shell_has_failed(const struct shell *shell, const struct text *output)

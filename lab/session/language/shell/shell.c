@@ -311,10 +311,6 @@ static void job_run(struct job *job, unsigned hops)
     } else if (is_tool(name)) {
         job_add_default_path(job);
         run_tool(job);
-    } else if (strcmp(name, "cd") == 0 && job->shell->host[0] &&
-               job->machine != component_find(job->world, job->shell->host)) {
-        job_reject(job, "Use absolute paths, or log in with `ssh HOST` before `cd`",
-                   "절대 경로를 쓰거나, `ssh HOST`로 접속한 뒤에 `cd`를 입력하세요", NULL, NULL);
     } else if (job->machine && basic_is_known(name) && !program_has_alternative(name)) {
         run_basic(job);
     } else {

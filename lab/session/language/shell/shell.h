@@ -74,10 +74,12 @@ struct shell {
     char host[NAME_BYTES];
     char home[NAME_BYTES]; /* The host that `exit` returns to, or "" for the workstation. */
     struct redis_connection redis;
-    uint64_t line_ns;    /* The time that the owner adds to each line, which `sleep` deducts. */
-    char directory[128]; /* The working directory on that host. "" means /root. */
-    bool allows_lists;   /* The owner calls shell_next. Otherwise ;, && and || are rejected. */
-    bool allows_sleep;   /* The owner lets delay_ns elapse. Otherwise sleep is rejected. */
+    uint64_t line_ns;        /* The time that the owner adds to each line, which `sleep` deducts. */
+    char directory[128];     /* The working directory on that host. "" means /root. */
+    uint32_t remote_machine; /* The host of an `ssh HOST 'cd ...'` earlier in this line, or 0. */
+    char remote_directory[128];
+    bool allows_lists; /* The owner calls shell_next. Otherwise ;, && and || are rejected. */
+    bool allows_sleep; /* The owner lets delay_ns elapse. Otherwise sleep is rejected. */
     bool rejects_lab_commands; /* Only what a real host has is accepted or suggested. */
     /* Callback for `history`, or NULL. Returns the next typed line from *cursor and advances
      * *cursor, or returns NULL at the end. */

@@ -94,6 +94,7 @@ void shell_cancel_step(struct shell *shell)
 
 void shell_interrupt(struct shell *shell)
 {
+    shell->remote_machine = 0;
     shell_cancel_step(shell);
     shell->redis = (struct redis_connection){0};
     shell->rest[0] = 0;

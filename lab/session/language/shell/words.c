@@ -173,6 +173,7 @@ void job_reject(struct job *job, const char *en, const char *ko, const char *a, 
 {
     job_print_remark(job, en, ko, a, b);
     job->shell->action = SHELL_REJECT;
+    job->shell->remote_machine = 0;
 }
 
 void job_run_command(struct job *job, const char *verb, uint32_t id, unsigned from)

@@ -187,7 +187,7 @@ static void ls_shows_size_and_age_of_each_file(void **unused)
     plain_say(world, "tell cache DEBUG POPULATE 1000 k 100");
     plain_say(world, "tell cache BGSAVE");
     plain_run_ms(world, 185000);
-    assert_output_has(world, "tell redis-1 ls -l", "\n-rw-r--r-- 1 root root ");
+    assert_output_has(world, "tell redis-1 ls -l", "\n-rw-rw---- 1 redis redis ");
     assert_output_has(world, "tell redis-1 ls -l", " Jan  1 00:02 dump.rdb");
     assert_output_has(world, "tell redis-1 ls -lh", "K Jan  1 00:02 dump.rdb");
     plain_close(world);
