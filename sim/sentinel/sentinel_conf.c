@@ -276,7 +276,7 @@ static struct config_check conf_check(const struct world *world, uint32_t id, co
 static struct config_check conf_check_file(const struct world *world, uint32_t id)
 {
     char text[CONFIG_TEXT_BYTES];
-    if (sentinel_at(world, id)->conf_text == 0)
+    if (!sentinel_at(world, id)->conf_has_error)
         return (struct config_check){0};
     sentinel_conf_read(world, id, &TEXT_CLEARED(text));
     return conf_check(world, id, text);
@@ -296,6 +296,7 @@ void sentinel_conf_write(struct world *world, uint32_t id, const char *text,
     sentinel_conf_forget(world, id);
     sentinel_at(world, id)->conf_text = string_take(world, text);
     sentinel_at(world, id)->conf_is_edited = 1;
+    sentinel_at(world, id)->conf_has_error = check->error[0] != '\0';
 }
 
 /* --- Loading ---------------------------------------------------------------------------------- */

@@ -97,8 +97,10 @@ struct sentinel {
     uint64_t started_ns;
     struct stream draws;
     uint64_t conf_modified_ns;
-    ref conf_text;             /* sentinel.conf as it was last edited, or 0. */
-    uint8_t conf_is_edited;    /* The process has neither loaded nor overwritten that edit. */
+    ref conf_text;          /* sentinel.conf as it was last edited, or 0. */
+    uint8_t conf_is_edited; /* The process has neither loaded nor overwritten that edit. */
+    uint8_t conf_has_error; /* That edit had an error, which a rewrite may have removed. */
+    uint8_t unused[7];
     uint8_t refuses_hostnames; /* resolve-hostnames no */
     uint8_t is_named;          /* `sentinel monitor` named the master, instead of watch=. */
     uint8_t uses_loopback;     /* It knows the master as 127.0.0.1. */
