@@ -107,6 +107,7 @@ static void sentinel_loads_and_overwrites_its_file(void **unused)
         {"tell s sentinel set m quorum 1", "OK"},
         {"restart s clean", ""},
         {"tell s sentinel master m", "quorum 1\n    down-after-milliseconds 5000"},
+        {"cat" SENTINEL, "sentinel monitor m 10.0.0.1 6379 1\n"},
         {"tell s sentinel remove m", "OK"},
         {"tell s sentinel monitor m a 6379 2", "ERR Invalid IP address or hostname specified"},
         {"tell s sentinel monitor m 127.0.0.1 6379 2", "OK"},
