@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "lab/session/language/help.h"
+
 const struct words oncall_purposes[ONCALL_PURPOSES] = {
     {{"Inspect", "조회"}}, {{"Change", "변경"}}, {{"Get help or finish", "도움 요청과 종료"}}};
 
@@ -70,6 +72,26 @@ void commands_show_help(struct oncall *oncall)
     transcript_add(oncall, ONCALL_OUTPUT, help);
 }
 
+/* Explains a setting for the kinds that this service has. Returns false if none of them has it. */
+static bool commands_show_setting_help(struct oncall *oncall, const char *topic)
+{
+    char help[8192];
+    struct text text = TEXT(help);
+    for (enum kind_id kind = 1; kind < KIND_COUNT; kind++) {
+        int index = parameter_find(catalog[kind], topic);
+        if (index < 0 || !component_next(oncall_world(oncall), 0, kind))
+            continue;
+        const struct parameter *row = &catalog[kind]->parameters[index];
+        text_printf(&text, "%s: %s=%s  ", catalog[kind]->name, row->name,
+                    row->initial ? row->initial : "");
+        help_values_add(&text, row, oncall->options.language);
+        text_printf(&text, "\n  %s\n", ONCALL_TR(oncall, row->en, row->ko));
+    }
+    if (text.used)
+        transcript_add(oncall, ONCALL_OUTPUT, help);
+    return text.used != 0;
+}
+
 /* The full page of a kind has hundreds of lines, which nobody can read during an incident. */
 bool commands_show_kind_help(struct oncall *oncall, const char *topic)
 {
@@ -82,6 +104,9 @@ bool commands_show_kind_help(struct oncall *oncall, const char *topic)
             kind = catalog[i];
     if (!kind || verb_find(topic))
         return false;
+    /* A word such as `queue` names both a setting and a kind. */
+    if (!id && commands_show_setting_help(oncall, topic))
+        return true;
     text_printf(&text, "%s: %s\n%s", kind->name, ONCALL_TR(oncall, kind->en, kind->ko),
                 ONCALL_TR(oncall,
                           "`help SETTING` explains a setting, `print NAME` lists the metrics, and "

@@ -66,14 +66,13 @@ struct oncall_period {
 #define ONCALL_PERIODS 2
 uint32_t oncall_earlier_periods(struct oncall *oncall,
                                 struct oncall_period periods[ONCALL_PERIODS]);
-/* Names the period of the comparison: "The 160 s after your first change". */
+/* Names the period of the comparison: "The 420 s after the page". */
 void oncall_compared_period_add(struct oncall *oncall, struct text *to);
 
 /* --- Comparing responses ---------------------------------------------------------------------- */
 
-/* A row of the comparison. All rows start at the player's first change (or at the page if there
- * was none) and have the same duration. Once all are computed, they are sorted with the best
- * first. */
+/* A row of the comparison. All rows start at the page and have the same duration. Once all are
+ * computed, they are sorted with the best first. */
 struct oncall_response {
     const char *description;                      /* "" until the questions are done. */
     const struct incident_mitigation *mitigation; /* NULL for the player. */

@@ -140,6 +140,7 @@ static void false_leads_name_the_next_step(void **state)
     struct oncall *oncall = start_shift(incident_folder);
     assert_mentions(run_oncall_command(oncall, "curl api-1:8080"), "port 80,");
     assert_in_range(strlen(run_oncall_command(oncall, "help balancer")), 300, 1600);
+    assert_mentions(run_oncall_command(oncall, "help queue"), "server: queue=");
     type_lines(oncall, "stop sentinel-1");
     assert_mentions(ask_colleague(oncall), "`start sentinel-1`");
     assert_mentions(run_oncall_command(oncall, "set api-1 loops=8"), "`stop api-1`");
