@@ -7,6 +7,7 @@
 #include "lab/app/commands/prompt_history.h"
 #include "lab/app/input/command_response.h"
 #include "lab/app/input/keys.h"
+#include "lab/session/shell.h"
 #include "lab/tui/term/screen.h"
 
 void prompt_open(struct model *model, const char *text)
@@ -54,13 +55,20 @@ void prompt_commit(struct model *model)
     prompt_history_append(model, line);
     if (switch_theme(model, line + start))
         return;
+    if (model->overlay == OVERLAY_ANSWER)
+        model->overlay = OVERLAY_NONE;
     app_answer(model, line + start, &answer);
     if (answer.meaning == MEANS_REFUSED) {
         model->wrong += model->wrong ? (uint32_t)start : 0;
         return;
     }
-    if (model->asking == FIELD_COMMAND)
+    if (model->asking == FIELD_COMMAND && answer.meaning == MEANS_DONE &&
+        *session_program_prompt(model->session)) {
+        field_set(&model->field, ""); /* The running program reads the next line too. */
+        prompt_of(model)->at = prompt_of(model)->count;
+    } else if (model->asking == FIELD_COMMAND) {
         model->asking = FIELD_NONE;
+    }
     if (answer.meaning == MEANS_LEAVE)
         keys_quit(model);
     else if (answer.meaning == MEANS_HOME)
@@ -130,7 +138,7 @@ void prompt_complete(struct model *model, prompt_source *source)
     field_insert(field, completion.common + typed);
     if (completion.count == 1) {
         model->message[0] = 0;
-        if (completion.common[strlen(completion.common) - 1] != '=')
+        if (!strchr("=/", completion.common[strlen(completion.common) - 1]))
             field_insert(field, " ");
     }
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "lab/session/language/shell/paths.h"
 #include "sim/redis/cluster_view.h"
 
 struct shell_completion {
@@ -147,6 +148,15 @@ static void offer_units(struct shell_completion *completion)
         offer_hosts(completion, "");
 }
 
+static void offer_paths(const struct shell_completion *completion)
+{
+    struct shell shell = *completion->shell;
+    if (strcmp(shell.host, completion->host) != 0)
+        shell_login(&shell, completion->host);
+    path_complete(&shell, completion->names->world, completion->prefix, completion->candidate,
+                  completion->user);
+}
+
 static bool offer_program_arguments(struct shell_completion *completion)
 {
     const char *name = command_word(&completion->words, 0);
@@ -161,6 +171,10 @@ static bool offer_program_arguments(struct shell_completion *completion)
         offer_units(completion);
     else if (strcmp(name, "chown") == 0 && count == 1)
         offer_words(completion, "redis:redis");
+    else if (completion->host[0] && completion->prefix[0] != '-' &&
+             (filter_is_known(name) || word_listed(word_from_end(completion, 1), "> >>") ||
+              word_listed(name, "ls cd du find cp scp mv rm rmdir mkdir chown chmod tee")))
+        offer_paths(completion);
     else if (program_find(name) && !verb_find(name))
         offer_hosts(completion, "");
     else if (completion->host[0] && shell_has_program(name) && !verb_find(name))

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "lab/session/language/shell/paths.h"
 #include "sim/engine/ascii.h"
 
 #define BRACE_DEPTH_MAX  4 /* Brace groups in one word. */
@@ -99,6 +100,10 @@ static bool append_command_output(struct text *text, const struct job *job, cons
         return append_sequence(text, &inner);
     if (strcmp(name, "redis-cli") == 0)
         return redis_cli_append_node_id(text, &inner);
+    if (strcmp(name, "date") == 0 && inner.words.count == 2 && *last == '+') {
+        job_append_date(job, last + 1, text);
+        return true;
+    }
     const char *option = job_word(&inner, 1);
     if (!job->machine || !word_listed(name, "pgrep pidof") ||
         inner.words.count != (word_listed(option, "-f -x") ? 3 : 2))

@@ -52,7 +52,10 @@ static bool set_grep_pattern(struct shell_filter *grep, const char *source, bool
     for (; *source; source++) {
         if (fixed && strchr(".[\\*^$", *source))
             text_add_char(&pattern, '\\');
-        text_add_char(&pattern, *source);
+        if (*source == '\n') /* A newline separates the patterns of several -e options. */
+            text_add(&pattern, grep->extended ? "|" : "\\|");
+        else
+            text_add_char(&pattern, *source);
     }
     text_add(&pattern, !whole_word ? "" : grep->extended ? ")\\>" : "\\)\\>");
     if (pattern.cut || !pattern_is_cheap(grep->pattern) || !pattern_compile(&regex, grep))
@@ -63,6 +66,8 @@ static bool set_grep_pattern(struct shell_filter *grep, const char *source, bool
 
 static bool parse_grep(const struct job *job, struct shell_filter *grep)
 {
+    char patterns[PATTERN_BYTES];
+    struct text text = TEXT_CLEARED(patterns);
     const char *pattern = NULL, *value;
     bool fixed = false, whole_word = false, ok = true;
     grep->extended = strcmp(job_word(job, 0), "egrep") == 0;
@@ -75,8 +80,9 @@ static bool parse_grep(const struct job *job, struct shell_filter *grep)
         } else if ((value = job_option(job, &i, "-C", "--context")) != NULL) {
             ok = word_parse_number(value, &grep->after) && word_parse_number(value, &grep->before);
         } else if ((value = job_option(job, &i, "-e", "--regexp")) != NULL || word[0] != '-') {
-            ok = !pattern;
-            pattern = value ? value : word;
+            ok = !pattern || value;
+            text_printf(&text, "%s%s", pattern ? "\n" : "", value ? value : word);
+            pattern = patterns;
         } else if (strncmp(word, "--color", 7) != 0) {
             ok = !word[1 + strspn(word + 1, "ivcEFwnq")];
             grep->numbers_lines = grep->numbers_lines || strchr(word, 'n');
@@ -89,7 +95,7 @@ static bool parse_grep(const struct job *job, struct shell_filter *grep)
             whole_word = whole_word || strchr(word, 'w');
         }
     }
-    return ok && pattern && set_grep_pattern(grep, pattern, fixed, whole_word);
+    return ok && pattern && !text.cut && set_grep_pattern(grep, pattern, fixed, whole_word);
 }
 
 static bool parse_line_count(const struct job *job, struct shell_filter *filter)

@@ -149,7 +149,7 @@ static bool parse_pipeline_stage(struct job *job, struct job *stage)
         !word_listed(program, "socat nc tee ssh sudo redis-cli")) {
         if (strcmp(program, "tee") == 0)
             return reject_redirection(job);
-        return parse_redirection(stage) && filter_parse(stage);
+        return parse_redirection(stage) && job_expand(stage) && filter_parse(stage);
     }
     if (!job_expand(job) || !produce_input(job))
         return false;

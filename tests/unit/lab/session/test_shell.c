@@ -121,6 +121,7 @@ static void pipes_filter_like_the_real_programs(void **state)
         {"grep -c '^f'", "2\n"},
         {"grep -E 'one|four' -A1", "one\nTwo\n--\nfour\nfive\n"},
         {"grep -F .", ""},
+        {"grep -n -e one -e four", "1:one\n4:four\n"},
         {"head -n 4 | tail -2", "three\nfour\n"},
         {"tail -n +5", "five\n"},
         {"grep o | wc -l", "3\n"},

@@ -159,10 +159,71 @@ static void systemctl_blocks_and_statuses_do_not_depend_on_text(void **state)
     ASSERT_DIALOGUE(three_hosts, rows);
 }
 
+static const char empty_cluster[] =
+    "machine redis-1\nmachine redis-2\nmachine redis-3\n"
+    "add store a on redis-1 cluster-enabled=yes\nadd store b on redis-2 cluster-enabled=yes\n"
+    "add store c on redis-3 cluster-enabled=yes\n";
+
+static void a_question_holds_the_line_and_c_follows_moved(void **state)
+{
+    static const char *const rows[][2] = {
+        {"redis-cli --cluster create redis-{1..3}:6379; echo after", "*(type 'yes' to accept): "},
+        {"no", "after\n"},
+        {"echo yes | redis-cli --cluster create redis-{1..3}:6379", "*slots covered.\n"},
+        {"sleep 5; redis-cli set foo 1", "(error) MOVED 12182 10.0.0.3:6379\n"},
+        {"redis-cli -c set foo 1", "OK\n"},
+        {"redis-cli cluster nodes | grep -c \"$(redis-cli -h redis-2 cluster myid)\"", "1\n"},
+        {"redis-cli -c", "127.0.0.1:6379> "},
+        {"get foo",
+         "-> Redirected to slot [12182] located at 10.0.0.3:6379\n\"1\"\n10.0.0.3:6379> "},
+        {"shutdown", "*not connected> "},
+        {"exit", ""},
+        {"redis-cli -c get foo",
+         "Could not connect to Redis at 10.0.0.3:6379: Connection refused"}};
+    (void)state;
+    ASSERT_DIALOGUE(empty_cluster, rows);
+}
+
+static void collect_candidate(void *user, const char *word, const char *help)
+{
+    (void)help;
+    text_printf(user, "%s ", word);
+}
+
+static void tab_completes_the_last_command(void **state)
+{
+    static const char *const rows[][2] = {
+        {"sc", "scp "},
+        {"date; ssh redis-2 sudo systemctl stop re", "redis-server "},
+        {"redis-cli --cluster a", "add-node "},
+        {"redis-cli --cluster check redis-2", "redis-2:6379 "},
+        {"redis-cli -c -h redis-2 BGS", "BGSAVE "},
+        {"cp /var/lib/re", "/var/lib/redis/ "}};
+    char words[400], line[100], id[48];
+    struct test_console console;
+    (void)state;
+    open_console(&console, empty_cluster);
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        session_complete(console.session, rows[i][0], collect_candidate, &TEXT_CLEARED(words));
+        assert_string_equal(words, rows[i][1]);
+    }
+    snprintf(id, sizeof id, "%.40s ", type_line(&console, "redis-cli --raw cluster myid"));
+    snprintf(line, sizeof line, "redis-cli --cluster call redis-2:6379 cluster forget %.4s", id);
+    session_complete(console.session, line, collect_candidate, &TEXT_CLEARED(words));
+    assert_string_equal(words, id);
+    type_line(&console, "redis-cli");
+    session_complete(console.session, strstr(line, "cluster forget"), collect_candidate,
+                     &TEXT_CLEARED(words));
+    assert_string_equal(words, id);
+    session_close(console.session);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_redis_prompt_follows_its_connection),
+        cmocka_unit_test(a_question_holds_the_line_and_c_follows_moved),
+        cmocka_unit_test(tab_completes_the_last_command),
         cmocka_unit_test(expansions_match_bash_within_their_limits),
         cmocka_unit_test(systemctl_blocks_and_statuses_do_not_depend_on_text)};
     return cmocka_run_group_tests(tests, NULL, NULL);
