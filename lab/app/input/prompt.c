@@ -55,8 +55,6 @@ void prompt_commit(struct model *model)
     prompt_history_append(model, line);
     if (switch_theme(model, line + start))
         return;
-    if (model->overlay == OVERLAY_ANSWER)
-        model->overlay = OVERLAY_NONE;
     app_answer(model, line + start, &answer);
     if (answer.meaning == MEANS_REFUSED) {
         model->wrong += model->wrong ? (uint32_t)start : 0;

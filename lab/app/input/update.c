@@ -11,6 +11,8 @@
 #include "lab/app/input/timeline_drag.h"
 #include "lab/app/model/screens.h"
 #include "lab/app/clock/task.h"
+#include "lab/app/input/prompt.h"
+#include "lab/session/shell.h"
 #include "sim/engine/ascii.h"
 
 bool update_is_too_small(const struct model *model)
@@ -72,6 +74,8 @@ static bool overlay_key(struct model *model, const struct key *key)
     char letter = key->code == KEY_CODE_TEXT && !key->syllable ? (char)key->letter : 0;
     bool shell = model->asking && model->asking->shows & SHOWS_SHELL;
     bool typed = shell && letter && letter != 'j' && letter != 'k';
+    if (letter && model->asking == FIELD_COMMAND && *session_program_prompt(model->session))
+        typed = true;
     if (letter == ':' || letter == ';' || typed) { /* the next letters are a command's, not keys */
         model->overlay = OVERLAY_NONE;
         return false;

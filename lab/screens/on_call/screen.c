@@ -8,6 +8,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/open/open.h"
+#include "lab/course/incident/play/program_prompt.h"
 #include "lab/course/incident/play/shared_results.h"
 #include "lab/screens/on_call/on_call.h"
 
@@ -160,7 +161,7 @@ static void press_interrupt(struct model *model)
     struct on_call *call = on_call_of(model);
     call->typeahead[0] = 0;
     oncall_chat_clear(call->oncall);
-    if (oncall_busy(call->oncall))
+    if (oncall_busy(call->oncall) || (!model->field.used && *oncall_program_prompt(call->oncall)))
         oncall_cancel(call->oncall);
     else
         field_clear(&model->field);

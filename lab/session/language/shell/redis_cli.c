@@ -162,6 +162,24 @@ static bool needs_lasting_connection(const char *name)
                        "multi watch subscribe psubscribe ssubscribe monitor readonly asking");
 }
 
+/* redis-cli answers HELP itself. A group without that subcommand shows its own help. */
+static void print_redis_help(struct job *job)
+{
+    const struct string words[] = {string_of(job_word(job, 1)), string_of(job_word(job, 2))};
+    const struct redis_command *group = command_find(words[0]);
+    const struct redis_command *command = command_resolve(words, words[1].at[0] ? 2 : 1);
+    struct text text = TEXT(job->shell->output);
+    if (!group) {
+        job_suggest(job, "help TOPIC", "help COMMAND, SENTINEL HELP, Tab");
+        return;
+    }
+    command = command ? command : group;
+    job_print(job, "", NULL, NULL);
+    text_printf(&text, "  %s %s%s%s\n  summary: %s\n", words[0].at,
+                command != group ? words[1].at : "", command != group ? " " : "",
+                command->arguments, tr(job->language, command->en, command->ko));
+}
+
 static void finish_redis_shutdown(struct job *job)
 {
     if (!component_at(job->world, job->subject)->up)
@@ -204,6 +222,8 @@ static bool is_lab_line_at_redis_prompt(const struct job *job)
     const char *name = job_word(job, 0);
     if (job->shell->rejects_lab_commands)
         return false;
+    if (strcmp(name, "help") == 0)
+        return !word_is_redis_command(job_word(job, 1));
     if (strcmp(name, "set") == 0)
         return component_find(job->world, job_word(job, 1)) && strchr(job_word(job, 2), '=');
     return (lab_command_find(name) || verb_find(name)) && !word_is_redis_command(name);
@@ -220,6 +240,8 @@ bool redis_cli_read_line(struct job *job, const char *line)
     job->machine = machine;
     if (job->words.count == 0 || text_same_key(name, "clear")) {
         job_print(job, "", NULL, NULL);
+    } else if (text_same_key(name, "help")) {
+        print_redis_help(job);
     } else if (shell_is_logout(shell, name)) {
         shell_interrupt(shell);
         job_print(job, "", NULL, NULL);

@@ -87,7 +87,7 @@ static void lines_become_commands(void **state)
         {"ssh b 'kill $(cat pid)'", "!Only $(pgrep"},
         {"ssh c cat /var/log/ap*.log", "tell c cat /var/log/api.log"},
         {"redis-cli -h cache KEYS /var/log/*", "tell cache KEYS /var/log/*"},
-        {"ssh c find /var -iname 'L*' -type f", "=/var/log/lb.log\n"},
+        {"ssh c find /var -iname 'L*' -type f", "=/var/log/lastlog\n/var/log/lb.log\n"},
         {"ssh c find /usr", "!`find` searches only"},
         {"curl api | jq .", "=bash: jq: command not found"},
         {"logs api | sed -i s/a/b/", "!This use of `sed`"},

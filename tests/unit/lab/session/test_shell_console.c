@@ -94,6 +94,7 @@ static void the_redis_prompt_follows_its_connection(void **state)
         {"dbsize", "(integer) 0\n*"},
         {"sudo systemctl stop redis", "!`sudo` is a shell command*"},
         {"info | grep role", "!redis-cli has no pipes*"},
+        {"help config set", "  config set *"},
         {"multi", "!This prompt reconnects*"},
         {"shutdown", "*not connected> "},
         {"sleep 1", "not connected> "},
