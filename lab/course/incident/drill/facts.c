@@ -89,6 +89,7 @@ const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id,
     static const struct drill_fact *const tables[] = {
         drill_basic_facts,
         drill_replication_facts,
+        drill_cluster_facts,
         NULL,
     };
     uint32_t subject = id ? component_at(world, id)->kind : DRILL_FACT_WORLD;

@@ -21,6 +21,7 @@ struct drill_fact {
 
 extern const struct drill_fact drill_basic_facts[];
 extern const struct drill_fact drill_replication_facts[];
+extern const struct drill_fact drill_cluster_facts[];
 
 /* Returns the fact of this component, or of the world if `id` is 0. Returns NULL if it has none. */
 const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id, const char *name);
