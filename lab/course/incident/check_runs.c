@@ -4,6 +4,7 @@
  */
 #include "lab/base/errors.h"
 #include "lab/course/incident/check.h"
+#include "lab/course/incident/judge.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -239,8 +240,10 @@ static void report_missed_goal(const struct seed_check *seed_check,
                      incident_spot(seed_check->check, mitigation->line, mitigation->name), &error);
 }
 
+/* A correct mitigation may miss a standard goal, unless an incorrect one fails for no other reason.
+ * `deciding_defects` has the defects of such incorrect mitigations. */
 static void check_mitigation(const struct seed_check *seed_check,
-                             const struct incident_trial_result *row)
+                             const struct incident_trial_result *row, uint64_t deciding_defects)
 {
     const struct incident_losses losses = row->losses;
     const struct incident_goal *goal = first_missed_goal(seed_check->incident, &losses);
@@ -250,7 +253,16 @@ static void check_mitigation(const struct seed_check *seed_check,
         check_fail_error(&seed_check->check->check, location, &row->error);
     } else if (row->mitigation->is_correct && goal) {
         report_missed_goal(seed_check, row->mitigation, goal, &losses);
-    } else if (!row->mitigation->is_correct && row->goals_met) {
+    } else if (row->mitigation->is_correct && (row->all_defects & deciding_defects)) {
+        char sentence[200];
+        bool is_monitoring = row->all_defects & deciding_defects & DEFECTS_MONITORING;
+        judge_goal_add(&TEXT_CLEARED(sentence), seed_check->incident,
+                       seed_check->incident->goal_count + is_monitoring,
+                       seed_check->check->check.language);
+        check_fail(&seed_check->check->check,
+                   incident_spot(seed_check->check, row->mitigation->line, row->mitigation->name),
+                   ERROR_INCIDENT_UNMET, row->mitigation->name, sentence, seed_check->seed);
+    } else if (!row->mitigation->is_correct && !goal && !row->all_defects) {
         fail(seed_check, row->mitigation->line, row->mitigation->name, ERROR_INCIDENT_MEETS,
              row->mitigation->name, seed_check->seed);
     }
@@ -287,8 +299,14 @@ static void check_mitigations(const struct seed_check *seed_check)
     }
     incident_trial_verdicts_only(trial);
     incident_trial_advance(trial, 0);
+    uint64_t deciding_defects = 0;
+    for (uint32_t i = 0; i < incident->mitigation_count; i++) {
+        const struct incident_trial_result *row = incident_trial_get_result(trial, i);
+        if (!row->mitigation->is_correct && row->goals_met)
+            deciding_defects |= row->all_defects;
+    }
     for (uint32_t i = 0; i < incident->mitigation_count; i++)
-        check_mitigation(seed_check, incident_trial_get_result(trial, i));
+        check_mitigation(seed_check, incident_trial_get_result(trial, i), deciding_defects);
     incident_trial_close(trial);
 }
 

@@ -156,6 +156,7 @@ struct incident_trial_result {
     bool done;      /* False while the mitigation is waiting for its turn or still running. */
     bool goals_met; /* Every goal was met. */
     struct incident_losses losses; /* The losses since the start of the trial. */
+    uint64_t all_defects;          /* Includes those that the trial accepts. */
     uint32_t error_line; /* The line in world.lab of its first command that failed, or 0. */
     struct error error;
 };

@@ -30,6 +30,7 @@ static void finish_mitigation(struct incident_trial *trial)
     struct incident_trial_result *result = &trial->results[trial->mitigation_index];
     judge_measure(trial->judge, trial->run, &result->losses);
     result->done = true;
+    result->all_defects = result->losses.defects;
     if (result->mitigation->is_correct)
         trial->accepted_defects |= result->losses.defects;
     for (struct incident_trial_result *row = trial->results; row <= result; row++) {
@@ -88,9 +89,7 @@ static uint64_t next_stop(const struct incident_trial *trial)
     uint64_t command_ns = next_command_ns(trial), end_ns = trial->start_ns + trial->length_ns;
     uint64_t stop_ns = command_ns < end_ns ? command_ns : end_ns,
              check_ns = session_now(trial->run);
-    if (!trial->verdict_only)
-        return stop_ns;
-    check_ns += VERDICT_EVERY_NS;
+    check_ns += VERDICT_EVERY_NS - (check_ns - trial->start_ns) % VERDICT_EVERY_NS;
     return check_ns < stop_ns ? check_ns : stop_ns;
 }
 
@@ -116,12 +115,23 @@ static bool is_decided(const struct incident_trial *trial)
     return false;
 }
 
+/* Past the author's duration, a mitigation that has restored the service has no further losses. */
+static bool has_recovered(const struct incident_trial *trial)
+{
+    uint64_t elapsed_ns = session_now(trial->run) - trial->start_ns;
+    struct incident_losses losses;
+    if (elapsed_ns < trial->incident->length_ns || elapsed_ns % VERDICT_EVERY_NS)
+        return false;
+    judge_measure(trial->judge, trial->run, &losses);
+    return !losses.defects && !losses.unmet_goals;
+}
+
 /* Returns false if the event budget runs out. */
 static bool advance_mitigation(struct incident_trial *trial, uint64_t budget)
 {
     while (session_now(trial->run) < trial->start_ns + trial->length_ns) {
         run_due_commands(trial);
-        if (is_decided(trial))
+        if (is_decided(trial) || has_recovered(trial))
             break;
         uint64_t stop_ns = next_stop(trial);
         bool reached_stop = judge_advance(trial->judge, trial->run, stop_ns, budget);

@@ -122,6 +122,14 @@ void oncall_remarks_add(struct oncall *oncall, struct text *to)
             "각 대응의 수치에는 원인을 찾는 동안의 피해가 포함됩니다. 비교용 대응은 호출 %s초 뒤에 "
             "시작합니다.\n"),
         GROUPED(oncall->incident->investigation_ns / SECOND_NS));
+    if (oncall->trial &&
+        oncall->paged_ns + comparison_alternatives_ns(oncall) < oncall->compared_until_ns)
+        text_printf(
+            to,
+            ONCALL_TR(oncall,
+                      "Alternatives that do not recover are counted for the first %s s only.\n",
+                      "복구에 실패한 비교용 대응은 처음 %s초까지만 집계했습니다.\n"),
+            GROUPED(comparison_alternatives_ns(oncall) / SECOND_NS));
     if (oncall->player_losses.totals[INCIDENT_LOST] > 0)
         text_add(to, ONCALL_TR(
                          oncall,

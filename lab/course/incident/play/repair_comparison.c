@@ -1,7 +1,6 @@
 /*
- * Compares the player's response with the author's mitigations. Every row counts from the page to
- * the same end. The mitigations start at the author's time, so a later response never gains on
- * them.
+ * Compares the player's response with the author's mitigations. Every row counts from the page,
+ * and the mitigations start at the author's time, so a later response never gains on them.
  */
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/base/files/alloc.h"
@@ -14,6 +13,8 @@
 #define RESPONSE_TIME_NS (300 * SECOND_NS)
 #define LIMIT_PROBE_NS   (10 * SECOND_NS)
 #define LIMIT_MARGIN_NS  (30 * SECOND_NS)
+/* This keeps the retrospective of a long incident quick. */
+#define ALTERNATIVES_MAX_NS (600 * SECOND_NS)
 /* A change gets at least this long to work and to clear its alert. */
 #define SETTLE_NS (180 * SECOND_NS)
 /* The comparison waits at most this long for a pending change, since `after` accepts any delay. */
@@ -239,14 +240,21 @@ static bool advance_player_run(struct oncall *oncall, uint64_t budget)
     return true;
 }
 
+uint64_t comparison_alternatives_ns(const struct oncall *oncall)
+{
+    uint64_t author_ns = oncall->incident->investigation_ns + oncall->incident->length_ns;
+    return min_u64(oncall->compared_until_ns - oncall->paged_ns,
+                   max_u64(author_ns, ALTERNATIVES_MAX_NS));
+}
+
 static bool start_trial(struct oncall *oncall)
 {
     struct error error;
     struct comparison *comparison = oncall->comparison;
-    uint64_t start_ns = oncall->paged_ns + oncall->incident->investigation_ns;
     if (comparison->paged_session)
         oncall->trial = incident_trial_open(oncall->incident, comparison->paged_session,
-                                            oncall->compared_until_ns - start_ns,
+                                            comparison_alternatives_ns(oncall) -
+                                                oncall->incident->investigation_ns,
                                             oncall->options.language, &error);
     session_close(comparison->paged_session);
     comparison->paged_session = NULL;

@@ -132,11 +132,25 @@ bool rules_is_sql(const struct world *world, const struct command *command)
            sql_is_spoken(component_at(world, id)->kind);
 }
 
+/* Returns the index of the admin command's name in a `tell`, which options may precede. */
+static unsigned admin_command_index(const struct command *command)
+{
+    for (unsigned at = 2;; at++) {
+        const char *word = command_word(command, at);
+        if (strcmp(word, "-n") == 0) /* The Redis database number follows. */
+            at++;
+        else if (at >= command->count ||
+                 (word[0] != '-' && !strchr(word, '=') && !word_listed(word, "rabbitmqctl env")))
+            return at;
+    }
+}
+
 bool rules_tell_changes(const struct world *world, const struct command *command)
 {
     if (rules_is_sql(world, command))
         return sql_has_side_effects(command);
-    if (word_listed(command_word(command, 2), "cp scp mv rm mkdir chown chmod edit"))
+    unsigned at = admin_command_index(command);
+    if (word_listed(command_word(command, at), "cp scp mv rm rmdir mkdir chown chmod edit"))
         return true;
     for (unsigned i = 2; i < command->count; i++) {
         if (strcmp(command_word(command, i), "--rdb") == 0)
@@ -144,9 +158,6 @@ bool rules_tell_changes(const struct world *world, const struct command *command
         if (strcmp(command_word(command, i), "--cluster") == 0)
             return !word_listed(command_word(command, i + 1), "check info help");
     }
-    unsigned at = strcmp(command_word(command, 2), "rabbitmqctl") == 0 ? 3 : 2;
-    if (strcmp(command_word(command, 2), "-n") == 0) /* Skip the Redis database number. */
-        at = 4;
     for (size_t i = 0; i < sizeof changing_admin_commands / sizeof *changing_admin_commands; i++)
         if (text_same_key(command_word(command, at), changing_admin_commands[i][0]) &&
             (!changing_admin_commands[i][1] ||
@@ -163,8 +174,7 @@ void rules_append_change_kind(const struct command *command, struct text *to)
     text_clear(to);
     text_add(to, command_word(command, 0));
     if (strcmp(command_word(command, 0), "tell") == 0)
-        text_printf(to, " %s",
-                    command_word(command, strcmp(command_word(command, 2), "-n") == 0 ? 4 : 2));
+        text_printf(to, " %s", command_word(command, admin_command_index(command)));
 }
 
 uint32_t rules_find_target(const struct world *world, const struct command *command)

@@ -18,5 +18,7 @@ uint32_t oncall_list_goals(const struct oncall *oncall, struct oncall_goal goals
 /* Runs one of the player's changes, and warns if it works against a standard goal. */
 bool comparison_run_change(struct oncall *oncall, const struct command *command,
                            struct error *error);
+/* Returns for how long after the page the alternatives are simulated. */
+uint64_t comparison_alternatives_ns(const struct oncall *oncall);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/course/incident/play/verdict.h"
+#include "sim/engine/minmax.h"
 
 #define MINUTES(n) (SECOND_NS * 60 * (n))
 
@@ -62,7 +63,19 @@ static struct incident_losses try_stopping(const struct attempt *from, enum kind
     return finish_attempt(&attempt, length_ns);
 }
 
-/* Applies the first of the correct responses that have the fewest commands. */
+/* Returns the time that a response's slowest command needs. */
+static uint64_t fix_duration_ns(const struct attempt *from, const struct incident_mitigation *fix)
+{
+    const struct world *world = session_variant(from->session, 0)->world;
+    uint64_t duration_ns = 0;
+    for (const struct incident_step *step = fix->steps; step < fix->steps + fix->step_count; step++)
+        duration_ns =
+            max_u64(duration_ns,
+                    step->after_ns + incident_command_delay(from->incident, world, &step->command));
+    return duration_ns;
+}
+
+/* Applies the quickest of the correct responses. */
 static struct attempt start_fix(const struct attempt *from)
 {
     const struct incident *incident = from->incident;
@@ -71,7 +84,7 @@ static struct attempt start_fix(const struct attempt *from)
     struct error error;
     for (uint32_t i = 0; i < incident->mitigation_count; i++)
         if (incident->mitigations[i].is_correct &&
-            (!fix || incident->mitigations[i].step_count < fix->step_count))
+            (!fix || fix_duration_ns(from, &incident->mitigations[i]) < fix_duration_ns(from, fix)))
             fix = &incident->mitigations[i];
     for (uint32_t i = 0; fix && i < fix->step_count; i++) {
         const struct incident_step *step = &fix->steps[i];
@@ -121,16 +134,16 @@ static void try_loopholes(const char *folder)
     const struct incident *incident = oncall->incident;
     struct attempt idle = {incident, oncall->session, judge_open(incident, oncall->session)};
     const struct incident_losses prompt = try_prompt_fix(&idle);
-    struct incident_losses losses = try_stopping(&idle, KIND_CLIENT, MINUTES(2));
+    struct incident_losses losses = try_stopping(&idle, KIND_CLIENT, MINUTES(1));
     assert_verdict(incident, !judge_passes(incident, &losses) &&
-                                 losses.totals[INCIDENT_DOWNTIME] >= (int64_t)MINUTES(2));
+                                 losses.totals[INCIDENT_DOWNTIME] >= (int64_t)MINUTES(1));
     losses = try_stopping(&idle, KIND_MONITOR, SECOND_NS);
     assert_verdict(incident, !judge_goal_met(incident, incident->goal_count + 1, &losses));
 
-    /* The wait outlasts each fault that ends by itself. */
-    static const unsigned self_healing_minutes[100] = {[3] = 12, [4] = 10, [6] = 7, [8] = 15};
+    /* Five minutes of investigation still pass, but waiting for a fault to end by itself fails. */
+    static const unsigned self_healing_minutes[100] = {[3] = 11, [4] = 8, [6] = 6, [8] = 13};
     unsigned minutes = self_healing_minutes[strtoul(incident->id, NULL, 10) % 100];
-    for (unsigned minute = 1; minute <= (minutes ? minutes : 6); minute++) {
+    for (unsigned minute = 1; minute <= (minutes ? minutes : 5); minute++) {
         losses = advance_attempt(&idle, oncall->paged_ns + MINUTES(minute));
         assert_verdict(incident, !judge_passes(incident, &losses));
         if (minutes && minute == 3) {

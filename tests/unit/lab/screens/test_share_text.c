@@ -155,7 +155,7 @@ static void pasted_results_are_listed_beside_the_known_responses(void **state)
         ;
     type(lab, "yMinsu");
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "outage night | Minsu | 01-error-pages | changed nothing | lost ");
+    assert_shows(lab, "outage night | Minsu | 01-error-pages | × changed nothing | lost ");
     assert_true(share_text_is_shown(&lab->model));
     press(lab, KEY_CODE_ESCAPE);
     shared_result_line_add(oncall, &TEXT(own_line));
@@ -180,7 +180,7 @@ static void pasted_results_are_listed_beside_the_known_responses(void **state)
     assert_shows(lab, "1,234");
     oncall_markdown(oncall, &TEXT(page));
     assert_non_null(strstr(page, "| \\<b>Jiyeon | +0:40 kill web-1 | 0 | 1,234 |"));
-    assert_non_null(strstr(page, "| Minsu | changed nothing |"));
+    assert_non_null(strstr(page, "| Minsu | × changed nothing |"));
     close_lab(lab);
 }
 
