@@ -189,12 +189,13 @@ uint32_t rules_find_target(const struct world *world, const struct command *comm
 
 /* Returns whether one of the author's mitigations changes this client. If so, it is a job or an
  * app rather than customers. */
-static bool is_changed_by_mitigation(const struct incident *incident, const char *client)
+static bool is_changed_by_mitigation(const struct incident *incident, const char *verb,
+                                     const char *client)
 {
     for (uint32_t i = 0; i < incident->mitigation_count; i++)
         for (uint32_t k = 0; k < incident->mitigations[i].step_count; k++) {
             const struct command *command = &incident->mitigations[i].steps[k].command;
-            if (strcmp(command_word(command, 0), "set") == 0 &&
+            if (strcmp(command_word(command, 0), verb) == 0 &&
                 strcmp(command_word(command, 1), client) == 0)
                 return true;
         }
@@ -234,10 +235,11 @@ bool rules_preserves_user_traffic(const struct oncall *oncall, const struct comm
         return true;
     const char *name = component_at(world, id)->name;
     if (strcmp(verb, "set") == 0)
-        return !changes_demand(command) || is_changed_by_mitigation(oncall->incident, name);
+        return !changes_demand(command) || is_changed_by_mitigation(oncall->incident, verb, name);
     for (size_t i = 0; i < sizeof process_verbs / sizeof *process_verbs; i++)
         if (strcmp(verb, process_verbs[i]) == 0)
-            return strncmp(name, "users", 5) != 0;
+            return strncmp(name, "users", 5) != 0 ||
+                   is_changed_by_mitigation(oncall->incident, verb, name);
     return true;
 }
 

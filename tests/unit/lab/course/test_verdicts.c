@@ -133,6 +133,7 @@ static void try_loopholes(const char *folder)
     struct oncall *oncall = open_oncall_at(folder);
     const struct incident *incident = oncall->incident;
     struct attempt idle = {incident, oncall->session, judge_open(incident, oncall->session)};
+    advance_attempt(&idle, oncall->paged_ns + incident->investigation_ns);
     const struct incident_losses prompt = try_prompt_fix(&idle);
     struct incident_losses losses = try_stopping(&idle, KIND_CLIENT, MINUTES(1));
     assert_verdict(incident, !judge_passes(incident, &losses) &&
