@@ -235,9 +235,12 @@ static void commands_add(struct text *text, enum language language)
     int column = 0;
     for (const struct manual_row *row = next_command(manual); row; row = next_command(row + 1)) {
         const char *description = description_of(row, language);
+        /* The last command, `version`, is also named below, so it needs no line of its own. */
+        if (!column && !next_command(row + 1))
+            break;
         column = !column;
         text_printf(text, "  %-*s", NAME_CELLS - 2, row->name);
-        if (column && next_command(row + 1))
+        if (column)
             text_printf(text, "%-*s", COMMAND_COLUMNS - NAME_CELLS, description);
         else
             text_printf(text, "%s\n", description);
@@ -259,8 +262,8 @@ void manual_append_overview(struct text *text, enum language language)
         if (row->type == MANUAL_OPTION)
             append_option(text, row, language);
     append_option(text, global_options, language);
-    text_add(text, tr(language, "More: outage run --help, outage help power-cut\n",
-                      "더 보기: outage run --help, outage help power-cut\n"));
+    text_add(text, tr(language, "More: outage run --help, outage help power-cut, outage version\n",
+                      "더 보기: outage run --help, outage help power-cut, outage version\n"));
 }
 
 /* --- Machine-readable lists ------------------------------------------------------------------- */

@@ -9,8 +9,10 @@
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/course/incident/drill/record.h"
+#include "lab/course/progress/progress.h"
 #include "lab/lab.h"
 #include "lab/subcommands/subcommands.h"
+#include "lab/tui/term/wall_clock.h"
 
 struct drill_request {
     enum language language;
@@ -64,6 +66,15 @@ static bool drill_take_option(void *user, const struct manual_row *option, const
     return true;
 }
 
+static void drill_store_pass(const char *id)
+{
+    struct saved_result result = {.topic = "drill", .name = "passed", .number = 1};
+    struct progress *progress = progress_open(NULL, wall_ms());
+    text_add(&TEXT(result.subject), id);
+    progress_result(progress, &result, wall_ms());
+    progress_close(progress);
+}
+
 int drill_command(int argc, char **argv, enum language language)
 {
     char error[DRILL_TEXT_BYTES];
@@ -92,6 +103,9 @@ int drill_command(int argc, char **argv, enum language language)
     else if (request.is_plain &&
              !plain_drill_run(drill, language, request.variant, request.json.file != NULL))
         status = STATUS_FAILED;
+    else if (request.is_plain && !request.variant && !request.json.file &&
+             !strchr(argv[first], '/'))
+        drill_store_pass(drill_about(drill)->id);
     drill_close(drill);
     if (request.is_plain)
         return batch_flush(status, language);

@@ -128,6 +128,8 @@ static void drill_play_input(struct drill_player *player)
             offer[0] = 0;
             continue;
         }
+        if (drill_verdict(player->drill) == DRILL_PASSED)
+            break;
         drill_press_enter(player->drill, &TEXT(offer));
         if (!player->json.file)
             drill_print_changes(player);

@@ -106,8 +106,9 @@ static void drill_check_enter(struct check *check, struct drill *drill,
             continue;
         drill_submit_line(drill, line);
         drill_advance_until_ready(drill);
-        /* If the drill itself offers a test that fails, it would only offer the same test again. */
-        if (drill->line.is_refused || drill_verdict(drill) == DRILL_FAILED)
+        /* The filled-in commands alone must never lead to a failed test. */
+        if (drill->line.is_refused ||
+            (from == drill->rules && drill_verdict(drill) == DRILL_FAILED))
             break;
     }
     if (drill_verdict(drill) != DRILL_PASSED)

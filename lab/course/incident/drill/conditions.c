@@ -1,8 +1,10 @@
 /* Evaluates a drill's conditions and placeholders, which read metrics, facts and saved values. */
 #include <string.h>
 
+#include "lab/base/words/words.h"
 #include "lab/course/incident/drill/facts.h"
 #include "lab/course/incident/drill/state.h"
+#include "sim/engine/need.h"
 
 #define DRILL_NAME_BYTES 200
 /* These bound the work that nested definitions and placeholders can cause. */
@@ -49,19 +51,21 @@ static bool drill_read_value(struct drill_evaluation *run, const char *name, str
     char subject[DRILL_NAME_BYTES], *argument = subject;
     text_add(&TEXT_CLEARED(subject), name);
     strsep(&argument, ".");
-    const char *member = strsep(&argument, ":");
+    const char *member = strsep(&argument, ":"), *detail = argument ? argument : "";
     *value = (struct value){.unit = UNIT_TEXT};
     if (member && strcmp(subject, "saved") == 0)
         return drill_read_saved(run, member, value);
     uint32_t id = component_find(world, subject);
-    bool exists = id || strcmp(subject, "world") == 0;
-    if (!exists &&
+    if (!id &&
         (!subject[0] || strchr(subject, '?') || drill_action_names(run->drill, "add", 2, subject)))
         return false;
-    const struct drill_fact *fact = exists && member ? drill_fact_find(world, id, member) : NULL;
+    const struct drill_fact *fact = id && member ? drill_fact_find(world, id, member) : NULL;
+    if (fact && run->is_validating && word_listed(member, "running file") &&
+        parameter_find(component_kind(world, id), detail) < 0)
+        return need_parameter(component_kind(world, id), detail, 0, &run->error);
     if (fact) {
         value->unit = fact->unit;
-        return fact->read(world, id, argument ? argument : "", value);
+        return fact->read(world, id, detail, value);
     }
     struct metric_ref metric;
     return world_metric(world, name, &metric, &run->error) && world_read(world, metric, value);
@@ -150,6 +154,22 @@ static bool drill_make_number(struct value *value, const struct value *other, st
            language_number(value->words, unit, &value->number, error);
 }
 
+/* Rejects a literal that the metric can never have, such as a misspelled role. */
+static bool drill_validate_literal(struct drill_evaluation *run, const struct drill_rule *rule,
+                                   unsigned at)
+{
+    const struct world *world = drill_world(run->drill);
+    const char *literal = drill_word(rule, at + 2);
+    struct metric_ref metric;
+    if (strchr(literal, '.') ||
+        !world_metric(world, drill_word(rule, at), &metric, &(struct error){0}) ||
+        !metric.component || metric.other)
+        return true;
+    const struct kind *kind = component_kind(world, metric.component);
+    const char *choices = kind->metric_named ? kind->metric_named(metric.metric) : NULL;
+    return !choices || value_parse(literal, UNIT_CHOICE, choices, &(uint64_t){0}, &run->error);
+}
+
 static bool drill_compare(struct drill_evaluation *run, const struct drill_rule *rule, unsigned at)
 {
     struct value left, right;
@@ -160,6 +180,8 @@ static bool drill_compare(struct drill_evaluation *run, const struct drill_rule 
     if (comparison == OP_NEAR)
         return error_set(&run->error, ERROR_NOT_A_CHOICE, 0, drill_word(rule, at + 1),
                          "== != < <= > >=");
+    if (run->is_validating && !drill_validate_literal(run, rule, at))
+        return false;
     bool has_left = drill_read_operand(run, rule, at, false, &left);
     if (!drill_read_operand(run, rule, at + 2, true, &right) || !has_left)
         return false;

@@ -205,7 +205,10 @@ void drill_advance_until_ready(struct drill *drill)
 void drill_finish(struct drill *drill)
 {
     drill_advance_until_ready(drill);
-    if (drill_verdict(drill) == DRILL_UNTESTED)
-        drill_submit_line(drill, "wait; test");
+    if (drill_verdict(drill) != DRILL_UNTESTED)
+        return;
+    drill_submit_line(drill, "wait");
+    drill_advance_until_ready(drill);
+    drill_submit_line(drill, "test");
     drill_advance_until_ready(drill);
 }

@@ -66,6 +66,14 @@ static bool drill_fact_aof_ready(struct world *world, uint32_t id, const char *a
     return true;
 }
 
+static bool drill_fact_has_aof(struct world *world, uint32_t id, const char *argument,
+                               struct value *value)
+{
+    (void)argument;
+    value->number = store_file(world, id, "manifest") != 0;
+    return true;
+}
+
 static bool drill_fact_starts(struct world *world, uint32_t id, const char *argument,
                               struct value *value)
 {
@@ -81,6 +89,7 @@ const struct drill_fact drill_basic_facts[] = {
     {"starts", DRILL_FACT_ANY, UNIT_COUNT, drill_fact_starts},
     {"running", DRILL_FACT_ANY, UNIT_TEXT, drill_fact_running},
     {"file", DRILL_FACT_ANY, UNIT_TEXT, drill_fact_file},
+    {"has_aof", KIND_STORE, UNIT_COUNT, drill_fact_has_aof},
     {"aof_ready", KIND_STORE, UNIT_COUNT, drill_fact_aof_ready},
     {0}};
 
@@ -92,10 +101,10 @@ const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id,
         drill_cluster_facts,
         NULL,
     };
-    uint32_t subject = id ? component_at(world, id)->kind : DRILL_FACT_WORLD;
+    uint32_t subject = component_at(world, id)->kind;
     for (size_t i = 0; tables[i]; i++)
         for (const struct drill_fact *fact = tables[i]; fact->name; fact++)
-            if ((fact->subject == subject || (id && fact->subject == DRILL_FACT_ANY)) &&
+            if ((fact->subject == subject || fact->subject == DRILL_FACT_ANY) &&
                 strcmp(fact->name, name) == 0)
                 return fact;
     return NULL;

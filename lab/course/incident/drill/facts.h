@@ -7,8 +7,8 @@
 
 #include "sim/sim.h"
 
-#define DRILL_FACT_WORLD UINT32_MAX       /* The subject is `world`, and the ID is 0. */
-#define DRILL_FACT_ANY   (UINT32_MAX - 1) /* The subject is any component. */
+#define DRILL_FACT_WORLD KIND_WORLD /* The subject is `world`. */
+#define DRILL_FACT_ANY   UINT32_MAX /* The subject is any component. */
 
 struct drill_fact {
     const char *name; /* NULL ends a table. */
@@ -23,7 +23,7 @@ extern const struct drill_fact drill_basic_facts[];
 extern const struct drill_fact drill_replication_facts[];
 extern const struct drill_fact drill_cluster_facts[];
 
-/* Returns the fact of this component, or of the world if `id` is 0. Returns NULL if it has none. */
+/* Returns the fact of this component, or NULL if it has none. */
 const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id, const char *name);
 /* Returns whether a Redis server is saving, rewriting, loading, synchronizing or restarting. */
 bool drill_redis_is_busy(struct world *world);

@@ -93,7 +93,10 @@ static struct drill_advice drill_choose_advice(struct drill *drill)
         drill->seen[rule - drill->rules] = true;
         return drill_advice_of(rule);
     }
-    if (!(rule = drill_current_step(drill)))
+    rule = drill_current_step(drill);
+    if (!rule && drill->has_failed_here)
+        return (struct drill_advice){"failed-before", "", "undo", true};
+    if (!rule)
         return (struct drill_advice){"ready", "", "test", false};
     for (rule++; rule->kind == DRILL_CASE; rule += 2)
         if (drill_holds(drill, rule))
@@ -147,7 +150,13 @@ void drill_caption(const struct drill *drill, struct drill_caption *caption)
         (struct drill_caption){.name = drill->advice.name, .is_mistake = drill->advice.is_mistake};
     struct text text = TEXT(caption->headline);
     drill_item_add(drill, &text, DRILL_SECTION_CAPTIONS, caption->name);
-    if (!text.used && caption->is_mistake)
+    if (!text.used && !drill_current_step(drill))
+        text_add(&text, DRILL_TR(drill,
+                                 "This state has failed the test. Fix the cause, or take back "
+                                 "another command with `undo`.",
+                                 "이 상태로는 테스트에 실패했습니다. 원인을 고치거나 `undo`로 "
+                                 "명령을 더 되돌리세요."));
+    else if (!text.used && caption->is_mistake)
         text_add(
             &text,
             DRILL_TR(

@@ -32,8 +32,13 @@ static void drill_save_checkpoint(struct drill *drill, const struct shell *shell
             drill->checkpoints[i] = drill->checkpoints[i + 1];
     }
     struct drill_checkpoint *checkpoint = xmalloc(sizeof *checkpoint);
-    *checkpoint = (struct drill_checkpoint){drill_now(drill), drill->progress, *shell,
-                                            drill->line.text, drill_advises(drill, "undo")};
+    *checkpoint = (struct drill_checkpoint){drill_now(drill),
+                                            drill->progress,
+                                            *shell,
+                                            drill->line.text,
+                                            drill_advises(drill, "undo") && !drill->has_failed_here,
+                                            false};
+    drill->has_failed_here = false;
     drill->checkpoints[drill->checkpoint_count++] = checkpoint;
     drill->line.has_checkpoint = true;
 }
@@ -60,9 +65,9 @@ static void drill_run_undo(struct drill *drill)
                                      "이전 상태를 복원하지 못했습니다."));
         return;
     }
+    drill->has_failed_here = checkpoint->precedes_test && drill_verdict(drill) == DRILL_FAILED;
     drill->progress = checkpoint->progress;
     *drill_shell(drill) = checkpoint->shell;
-    drill_shell(drill)->rest[0] = 0;
     drill->hinted = "";
     transcript_printf(
         drill->console, ONCALL_STATUS,
@@ -104,8 +109,13 @@ static void drill_run_test(struct drill *drill)
                             "이미 테스트했습니다. `undo`로 테스트 전으로 되돌릴 수 있습니다."));
         return;
     }
-    drill->line.has_checkpoint = false;
+    if (drill->line.uses_shell) {
+        /* The commands before it in the same line are undone separately. */
+        drill->line.has_checkpoint = false;
+        drill->line.text = "test";
+    }
     drill_save_checkpoint(drill, drill_shell(drill));
+    drill->checkpoints[drill->checkpoint_count - 1]->precedes_test = !drill->is_working;
     drill_pass_time(drill, DRILL_SLEEPING, 0);
     drill_start_event(drill, drill_find_rule(drill, DRILL_TEST, NULL));
 }
@@ -160,13 +170,16 @@ static bool drill_run_builtin(struct drill *drill, const char *line)
            strcmp(name, row->name.in[LANGUAGE_KO]) != 0)
         row++;
     bool sleeps = has_argument && (row->run == drill_run_wait || strcmp(name, "sleep") == 0);
+    bool is_last = !*rest || *rest == '#';
+    if (!is_last && (sleeps || row->run == drill_run_wait))
+        drill_save_checkpoint(drill, shell);
     if (sleeps)
         drill_run_sleep(drill, argument);
     else if (row->run && (!has_argument || row->run == drill_run_help))
         row->run(drill);
     else
         return false;
-    text_add(&TEXT_CLEARED(drill->line.rest), *rest == '#' ? "" : rest);
+    text_add(&TEXT_CLEARED(drill->line.rest), is_last ? "" : rest);
     drill->line.is_builtin = true;
     shell->failed = drill->line.is_refused;
     return true;

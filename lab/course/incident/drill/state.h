@@ -79,6 +79,7 @@ struct drill_checkpoint {
     struct shell shell;
     const char *line; /* The line that was typed next, which the transcript owns. */
     bool needs_undo;  /* The mistake had already been made. */
+    bool precedes_test;
 };
 
 /* What the learner should do next. */
@@ -128,7 +129,8 @@ struct drill {
     const struct drill_rule *event, *action; /* The running event, or NULL, and its next action. */
     bool is_action_started;
 
-    bool is_working; /* The value of `busy`. */
+    bool has_failed_here; /* A failed test of exactly this state has just been undone. */
+    bool is_working;      /* The value of `busy`. */
     struct drill_advice advice;
     const char *hinted;         /* The name of the advice whose hint has been shown. */
     bool seen[DRILL_RULES_MAX]; /* The mistakes that have appeared. */

@@ -86,7 +86,7 @@ static void test_it_writes_over_nothing(void **state)
 static void test_what_is_refused(void **state)
 {
     (void)state;
-    expect(2, "$o new", "outage new: world|experiment|lesson|incident|brief is missing");
+    expect(2, "$o new", "outage new: world|experiment|lesson|incident|drill|brief is missing");
     expect(2, "$o new planet x --in $f", "`planet`");
     expect(2, "$o new lesson", "outage new lesson: NAME is missing");
     expect(2, "$o new lesson a b --in $f", "`b`");
