@@ -9,6 +9,7 @@
 
 #include "sim/engine/ascii.h"
 #include "sim/redis/config.h"
+#include "sim/redis/persistence/data_files.h"
 #include "sim/redis/replication/repl.h"
 
 #define CONFIG_FILE_BYTES 2048u
@@ -75,11 +76,14 @@ uint64_t config_file_read(const struct world *world, uint32_t id, struct text *t
 {
     const struct store *store = store_at(world, id);
     const struct config_rewriter rewriter = {.world = world, .id = id};
-    const char *fixed = "bind protected-mode dir dbfilename appenddirname appendfilename";
+    const char *fixed = "bind protected-mode dbfilename appenddirname appendfilename";
     if (store->config_text != 0) {
         text_add(text, string_at(world, store->config_text));
         return store->config_modified_ns;
     }
+    text_add(text, "dir ");
+    store_append_directory(text, world, id);
+    text_add_char(text, '\n');
     for (char name[NAME_BYTES]; text_list_next(&fixed, name, sizeof name);)
         text_printf(text, "%s %s\n", name, config_fixed_value(name));
     for (unsigned i = 0; i < STORE_PARAMETERS; i++) {
@@ -174,6 +178,8 @@ static void config_file_parse(struct world *world, uint32_t id, const char *text
 {
     struct config_parser parser = {.world = world, .id = id, .check = check};
     struct error error;
+    char directory[2 * NAME_BYTES];
+    store_append_directory(&TEXT(directory), world, id);
     for (unsigned i = 0; i < STORE_PARAMETERS; i++)
         if (i != STORE_OUTPUT_BUFFER_LIMIT) /* An empty list means the defaults. */
             parameter_parse(world, &store_parameters[i], store_parameters[i].initial,
@@ -186,8 +192,10 @@ static void config_file_parse(struct world *world, uint32_t id, const char *text
             config_parse_setting(&parser, &line, (unsigned)index);
         else if (config_line_is(&line, 0, "sentinel"))
             config_check_fail(check, &line, "sentinel directive while not in sentinel mode");
-        else
+        else if (!config_line_is(&line, 0, "dir"))
             config_check_fixed(check, &line);
+        else if (line.words.count != 2 || strcmp(command_word(&line.words, 1), directory) != 0)
+            config_check_refuse(check, &line);
     }
     uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
     bool is_cluster = parser.values[STORE_CLUSTER_ENABLED] != 0;

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "lab/session/language/shell/paths.h"
 #include "sim/shell_tools/config_files.h"
 
 /* Reads the file and returns its component. Returns 0 if the job has ended with an error. */
@@ -18,8 +19,7 @@ static uint32_t edit_open(struct job *job, const char *name, struct text *text)
         run_tool(job);
         return 0;
     }
-    text_printf(&TEXT(path), "%s/%s", *name == '/' ? "" : job_directory(job),
-                name + (*name == '/'));
+    job_resolve_path(job, name, &TEXT_CLEARED(path));
     uint32_t id = config_files_find(job->world, job->machine, path);
     if (id) {
         config_files_read(job->world, id, text);

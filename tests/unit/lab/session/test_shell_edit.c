@@ -61,7 +61,7 @@ static void an_edit_waits_for_the_next_start(void **unused)
         {"redis-cli config get client-output-buffer-limit", "slave 268435456 67108864 60"},
         {"redis-cli config get dir", "\"/var/lib/redis\""},
         {"redis-cli role", "\"10.0.0.2\""},
-        {"sed -i /^slaveof/d" CONF, ""},
+        {"sed -i /^slaveof/d ../etc/redis/./redis.conf", ""},
         {"restart r clean", ""},
         {"redis-cli role", "master"},
         {"redis-cli slaveof 127.0.0.1 6379", "OK"},
