@@ -157,11 +157,11 @@ static int run_screen(struct app *app, const struct lab_options *options)
 static bool open_first(struct model *model, const struct lab_options *options,
                        const struct address *address, bool language_told)
 {
-    bool home =
-        !options->on_call && !options->explore &&
-        (address ? !address->run && !address->explore[0] && !address->meets && !address->name[0] &&
-                       !address->embed && (!address->list[0] || options->plain)
-                 : !options->file);
+    bool home = !options->on_call && !options->explore &&
+                (address ? !address->run && !address->explore[0] && !address->meets &&
+                               !address->name[0] && !address->embed && !address->drill[0] &&
+                               (!address->list[0] || options->plain)
+                         : !options->file);
     model->slices = !options->plain;
     if (home && !language_told && !options->plain)
         home_ask_language(model);

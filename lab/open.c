@@ -95,6 +95,8 @@ static bool open_path(struct model *model, const char *path)
 {
     struct error error;
     struct text message = TEXT(model->message);
+    if (drill_is_folder(path))
+        return drill_screen_open(model, path);
     if (incident_is_folder(path))
         return on_call_open(model, path);
     if (brief_is_folder(path))
@@ -223,11 +225,24 @@ static bool open_experiment_link(struct model *model, const struct address *addr
     return false;
 }
 
+/* An address never refers to a path, so only a listed drill opens. */
+static bool open_drill_link(struct model *model, const char *id)
+{
+    char name[ADDRESS_NAME_BYTES];
+    if (home_find_drill(model, id) >= 0)
+        return drill_screen_open(model, id);
+    text_printf(&TEXT(name), "drill=%s", id);
+    report_unknown_address(model, name);
+    return false;
+}
+
 bool open_address(struct model *model, const struct address *address)
 {
     enum shelf shelf;
     if (address->explore[0])
         return open_experiment_link(model, address);
+    if (address->drill[0])
+        return open_drill_link(model, address->drill);
     if (address->embed)
         return open_embedded(model, address);
     if (address->run) {
@@ -295,6 +310,12 @@ static const struct oncall *current_incident(const struct model *model)
     return word_listed(model->screen->name, "phone call retro") ? on_call_of(model)->oncall : NULL;
 }
 
+static const struct drill_listing *current_drill(const struct model *model)
+{
+    bool is_shown = model->screen == &drill_screen || model->screen == &drill_result_screen;
+    return is_shown ? drill_about(drill_view_of(model)->drill) : NULL;
+}
+
 /* A run that is replayed only to reach the Why step has the address of that step. */
 static enum lesson_step displayed_step(const struct flow *flow)
 {
@@ -342,6 +363,9 @@ bool location_address_add(struct text *out, const struct model *model)
     const struct oncall *oncall = current_incident(model);
     if (oncall) {
         text_printf(out, "#%s&seed=%" PRIu64, oncall_incident(oncall)->id, oncall_seed(oncall));
+    } else if (current_drill(model)) {
+        text_printf(out, "#drill=%s", current_drill(model)->id);
+        return drill_view_of(model)->index >= 0;
     } else if (current_list_screen(model)) {
         text_printf(out, "#list=%s", current_list_screen(model)->name);
     } else if (meeting_is_on(model) || model->screen == &discussion_screen) {
@@ -396,6 +420,8 @@ void location_title_add(struct text *out, const struct model *model)
     if (current_incident(model))
         text_printf(out, "%s %.2s", tr(model->language, "On call", "온콜"),
                     oncall_incident(current_incident(model))->id);
+    else if (current_drill(model))
+        text_add(out, current_drill(model)->title[model->language]);
     else if (current_list_screen(model))
         text_add(out, model_say(model, &current_list_screen(model)->title));
     else if (flow->lesson)

@@ -16,6 +16,7 @@
 #include "lab/app/explore/tradeoffs/json.h"
 #include "lab/course/experiment/topic_lesson.h"
 #include "lab/output/export/json.h"
+#include "lab/screens/drill/screen.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/plain/lines.h"
@@ -111,11 +112,14 @@ static int spot_run_length(const struct canvas *canvas, int row, int column, str
     return end - column;
 }
 
-/* Returns the block of At work that a target selects or copies, or NULL. */
+/* Returns the runbook or the block of At work that a target selects or copies, or NULL. */
 static const char *block_text(const struct model *model, struct spot spot, int columns)
 {
-    if (model->screen != &work_screen || model->overlay != OVERLAY_NONE ||
-        columns < BLOCK_MIN_COLUMNS)
+    if (model->overlay != OVERLAY_NONE || columns < BLOCK_MIN_COLUMNS)
+        return NULL;
+    if (model->screen == &drill_result_screen && spot_is(spot, spot_key("y")))
+        return drill_view_of(model)->runbook;
+    if (model->screen != &work_screen)
         return NULL;
     const struct work_state *work = screen_state(model, &work_screen);
     for (uint32_t i = 0; i < 9 && work_block(model, i); i++)

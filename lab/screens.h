@@ -3,6 +3,7 @@
 #define LAB_SCREENS_H
 
 #include "lab/screens/brief/screen.h"
+#include "lab/screens/drill/screen.h"
 #include "lab/screens/embed/screen.h"
 #include "lab/screens/explore/screen.h"
 #include "lab/screens/found/screen.h"

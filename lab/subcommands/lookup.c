@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/open/home.h"
+#include "lab/app/open/home_drills.h"
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/open/open.h"
 #include "lab/cli/manual.h"
@@ -69,6 +70,9 @@ static void append_result_row(struct text *text, const struct model *model,
     else if (row->kind <= FOUND_EXPERIMENT)
         append_experiment_row(text, home_get_experiments(model)->items[row->experiment], row,
                               description);
+    else if (row->kind == FOUND_DRILL)
+        text_printf(text, "  outage drill %-14s  %s\n",
+                    home_get_drills(model)->items[row->drill].id, row->name);
     else if (row->kind == FOUND_SYSTEM)
         text_printf(text, "  outage %-20s  %s\n", row->words, row->name);
     else if (row->kind == FOUND_HELP)
@@ -86,6 +90,7 @@ static void append_results(struct text *text, const struct model *model,
     static const struct words headings[] = {[FOUND_LESSON] = {{"Lessons", "강의"}},
                                             [FOUND_ANSWER] = {{"Answers", "답변"}},
                                             [FOUND_EXPERIMENT] = {{"Try it", "실험"}},
+                                            [FOUND_DRILL] = {{"Drills", "실습"}},
                                             [FOUND_SYSTEM] = {{"Systems", "시스템"}},
                                             [FOUND_HELP] = {{"Reference", "레퍼런스"}},
                                             [FOUND_ERROR] = {{"Error messages", "오류 메시지"}},

@@ -83,7 +83,7 @@ struct insertion {
     bool full;
 };
 
-/* A field gets one character at a time, because it may filter them. A newline becomes a space. */
+/* A field gets one character at a time, because it may filter them. */
 static void insert_character(void *user, const struct key *key)
 {
     static const struct key space = {.code = KEY_CODE_TEXT, .letter = ' ', .utf8 = " "};
@@ -92,7 +92,11 @@ static void insert_character(void *user, const struct key *key)
     struct field *field = update_open_field(insertion->model);
     character.pasted = true;
     insertion->full |= field && field->used + strlen(character.utf8) >= FIELD_BYTES;
-    if (field && !insertion->full)
+    if (!field || insertion->full)
+        return;
+    if (key->code == KEY_CODE_ENTER && insertion->model->asking->line_pasted)
+        insertion->model->asking->line_pasted(insertion->model);
+    else
         update_type(insertion->model, field, &character);
 }
 

@@ -88,6 +88,8 @@ struct screen {
     unsigned shows;
     enum back_target back;
     void (*draw)(const struct model *model, struct canvas *canvas);
+    /* Draws only its picture, for the card on home. May be NULL. */
+    void (*draw_preview)(const struct model *model, struct canvas *canvas);
 
     const struct action *keys;                 /* The first row is the suggested next action. */
     const struct action *entry_keys;           /* Keys on other screens that lead to this one. */
@@ -134,6 +136,8 @@ struct screen {
     struct field *(*field)(struct model *model); /* If NULL, the model's field is used. */
     /* Handles a key that has no action. If NULL, the key goes into the field. */
     void (*type)(struct model *model, struct field *field, const struct key *key);
+    /* Takes the field's text at the end of a pasted line. If NULL, a newline becomes a space. */
+    void (*line_pasted)(struct model *model);
     /* Opens the screen's text field with a letter that is not one of its keys. May be NULL. */
     void (*start_typing)(struct model *model, const struct key *key);
 };

@@ -46,6 +46,15 @@ static struct path_step_info describe_answer_step(const struct model *model, uin
         .is_done = path_has_seen(model, PATH_ANSWER, (int)index, 0)};
 }
 
+static struct path_step_info describe_drill_step(const struct model *model, uint32_t index,
+                                                 enum language language)
+{
+    const struct drill_listing *drill = &home_get_drills(model)->items[index];
+    return (struct path_step_info){.title = drill->title[language],
+                                   .minutes = drill->minutes,
+                                   .is_done = home_has_passed_drill(model, drill)};
+}
+
 static const struct {
     struct words heading, button;
     const char *screen;
@@ -57,8 +66,11 @@ static const struct {
                      "lesson",
                      describe_lesson_step},
     [PATH_TOUR] = {{{"Try it", "실험"}}, {{"Try it", "실험"}}, "experiment", describe_tour_step},
-    [PATH_ANSWER] = {
-        {{"Answer", "답변"}}, {{"Answer", "답변"}}, "experiment", describe_answer_step}};
+    [PATH_ANSWER] = {{{"Answer", "답변"}},
+                     {{"Answer", "답변"}},
+                     "experiment",
+                     describe_answer_step},
+    [PATH_DRILL] = {{{"Drill", "실습"}}, {{"Drill", "실습"}}, "drill", describe_drill_step}};
 
 struct path_step_info path_describe_step(const struct model *model, uint32_t step,
                                          enum language language)
@@ -77,6 +89,13 @@ const struct experiment *path_get_experiment(const struct model *model, uint32_t
     return home_get_loaded_experiments(model)->items[step % PATH_KIND_STEPS];
 }
 
+const struct drill_listing *path_get_drill(const struct model *model, uint32_t step)
+{
+    if (path_get_kind(step) != PATH_DRILL)
+        return NULL;
+    return &home_get_drills(model)->items[step % PATH_KIND_STEPS];
+}
+
 static bool is_step_done(const struct model *model, uint32_t step)
 {
     return path_describe_step(model, step, LANGUAGE_EN).is_done;
@@ -93,6 +112,17 @@ static void add_experiment_steps(struct path_topic *topic, const struct model *m
         return;
     topic->steps[topic->step_count++] = (uint16_t)path_make_step(PATH_ANSWER, index);
     topic->question = questions_get_table(experiment, 0)->question;
+}
+
+static void add_drill_steps(struct path_topic *topic, const struct model *model, const char *ids)
+{
+    char id[LINE_BYTES];
+    while (topic->step_count < PATH_TOPIC_STEPS && text_list_next(&ids, id, sizeof id)) {
+        int index = home_find_drill(model, id);
+        if (index >= 0)
+            topic->steps[topic->step_count++] =
+                (uint16_t)path_make_step(PATH_DRILL, (uint32_t)index);
+    }
 }
 
 /* Returns the number of the first topic that names the experiment, or 0. */
@@ -117,6 +147,8 @@ static void add_numbered_topic(struct path *path, const struct model *model, uin
     for (uint32_t i = 0; i < home->lesson_count; i++)
         if (home->topic[i] == number)
             topic.steps[topic.step_count++] = (uint16_t)path_make_step(PATH_LESSON, i);
+    if (number)
+        add_drill_steps(&topic, model, home->topics->drills[number - 1]);
     if (topic.step_count)
         path->topics[path->topic_count++] = topic;
 }

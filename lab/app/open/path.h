@@ -2,16 +2,18 @@
  * The learning path: the topics of home, their steps in order, and what the learner has seen.
  *
  * A step is a value of home.cursor. It combines a kind with an index, so that a lesson's step is
- * its index in home.lessons. Tours and answers have the index of a home experiment.
+ * its index in home.lessons. Tours and answers have the index of a home experiment, and
+ * drills have their index in home_drills.
  */
 #ifndef LAB_APP_OPEN_PATH_H
 #define LAB_APP_OPEN_PATH_H
 
 #include "lab/app/open/home.h"
+#include "lab/app/open/home_drills.h"
 #include "lab/app/open/home_experiments.h"
 
 /* A new kind needs a row in `path_kinds`, and a place in path_list_topics(). */
-enum path_kind { PATH_LESSON, PATH_TOUR, PATH_ANSWER, PATH_KINDS };
+enum path_kind { PATH_LESSON, PATH_TOUR, PATH_ANSWER, PATH_DRILL, PATH_KINDS };
 
 #define PATH_KIND_STEPS  HOME_LESSONS /* The number of indexes that each kind has. */
 #define PATH_END         HOME_ALL_QUESTIONS
@@ -69,6 +71,8 @@ struct path_step_info path_describe_step(const struct model *model, uint32_t ste
                                          enum language language);
 /* Returns the experiment of a tour or an answer, and otherwise NULL. */
 const struct experiment *path_get_experiment(const struct model *model, uint32_t step);
+/* Returns NULL unless the step is a drill. */
+const struct drill_listing *path_get_drill(const struct model *model, uint32_t step);
 int path_count_done(const struct model *model, const struct path_topic *topic);
 /* Returns a started lesson, a due review, the first unfinished step, or else the first step. */
 uint32_t path_choose_step(const struct model *model, const struct path_topic *topic);
@@ -93,6 +97,8 @@ bool path_has_seen(const struct model *model, enum path_kind kind, int experimen
 /* Returns false if the lesson has no tour, or no answer, in a built-in experiment. */
 bool path_has_seen_in_lesson(const struct model *model, enum path_kind kind,
                              const struct lesson *lesson);
+/* Stores a tick, and tells the user if that fails. */
+void path_store_result(struct model *model, const struct saved_result *result);
 void path_restore_seen(struct model *model);
 
 #endif

@@ -101,6 +101,16 @@ bool path_has_seen_in_lesson(const struct model *model, enum path_kind kind,
     return false;
 }
 
+void path_store_result(struct model *model, const struct saved_result *result)
+{
+    progress_result(model->progress, result, model->wall_ms ? model->wall_ms() : 0);
+    char trouble[sizeof model->trouble] = "";
+    if (progress_words(model->progress, model->language, &TEXT(trouble))) {
+        memcpy(model->trouble, trouble, sizeof trouble);
+        model_tell(model, "%s", trouble);
+    }
+}
+
 void path_mark_seen(struct model *model, enum path_kind kind, const struct experiment *experiment,
                     int item)
 {
@@ -110,12 +120,7 @@ void path_mark_seen(struct model *model, enum path_kind kind, const struct exper
     if (index == EXPERIMENT_NONE || bitset_contains(*get_seen_set(model, kind, index), item))
         return;
     const struct saved_result result = make_seen_result(experiment, kind, item);
-    progress_result(model->progress, &result, model->wall_ms ? model->wall_ms() : 0);
-    char trouble[sizeof model->trouble] = "";
-    if (progress_words(model->progress, model->language, &TEXT(trouble))) {
-        memcpy(model->trouble, trouble, sizeof trouble);
-        model_tell(model, "%s", trouble);
-    }
+    path_store_result(model, &result);
     *get_seen_set(model, kind, index) |= bitset_of(item);
     if (item == 0 && home_of(model)->cursor == path_make_step(kind, (uint32_t)index))
         home_select(model, path_find_next(model, home_of(model)->cursor));
@@ -125,4 +130,5 @@ void path_mark_seen(struct model *model, enum path_kind kind, const struct exper
 void path_restore_seen(struct model *model)
 {
     memset(model_state(model, &seen_sets_type), 0, seen_sets_type.bytes);
+    home_restore_drills(model);
 }

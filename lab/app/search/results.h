@@ -9,11 +9,12 @@
 #define FOUND_MAX          100
 #define SEARCH_ALL_ANSWERS 1 /* The screen opens with this list instead of the prompt. */
 
-/* Results are sorted in this order, and then by score. The first three are ranked together. */
+/* Results are sorted in this order, and then by score. The first four are ranked together. */
 enum found_kind {
     FOUND_LESSON,
     FOUND_ANSWER,
     FOUND_EXPERIMENT,
+    FOUND_DRILL,
     FOUND_SYSTEM,
     FOUND_HELP,
     FOUND_ERROR
@@ -24,6 +25,7 @@ struct found_row {
     unsigned score;
     uint32_t lesson;         /* Its index in home.lessons. */
     uint32_t experiment;     /* Its index among home's experiments. */
+    uint32_t drill;          /* Its index among home's drills. */
     int scene_number;        /* The experiment's scene that matches, from 1, or 0. */
     int question;            /* For an answer, the index of its question. */
     int passage_number;      /* The passage at which it opens, from 1, or 0 for its start. */

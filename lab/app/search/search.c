@@ -11,6 +11,7 @@
 #include "lab/base/paths/content_paths.h"
 #include "lab/cli/manual.h"
 #include "lab/course/experiment/tradeoffs.h"
+#include "lab/app/search/drills.h"
 #include "lab/app/search/excerpt.h"
 #include "lab/app/search/match.h"
 #include "lab/session/language/commands.h"
@@ -143,7 +144,7 @@ static unsigned text_score(const struct query *query, const char *text)
 
 static enum found_kind get_sort_group(const struct found_row *row)
 {
-    return row->kind <= FOUND_EXPERIMENT ? FOUND_LESSON : row->kind;
+    return row->kind <= FOUND_DRILL ? FOUND_LESSON : row->kind;
 }
 
 /* Inserts a result at its rank.  Without `words`, the row keeps its own. */
@@ -250,6 +251,25 @@ static void search_experiment(const struct query *query, const struct experiment
     apply_relevance(query, &row);
     if (row.score)
         add_row(query->found, row, experiment->title.in[query->language], NULL);
+}
+
+/* A drill comes first if the query asks for its job. Otherwise it follows the best explanations. */
+static void search_drills(const struct model *model, struct found *found)
+{
+    static const struct words tag = {{"drill", "실습"}};
+    const struct home_drills *drills = home_get_drills(model);
+    unsigned third_score = found->rows[2].score;
+    for (uint32_t i = 0; i < drills->count && !found->note; i++) {
+        enum drill_match match = search_match_drill(&drills->items[i], found);
+        struct found_row row = {FOUND_DRILL, third_score, .drill = i, .tag = &tag};
+        if (match == DRILL_MATCH_JOB) {
+            row.score = UINT32_MAX;
+            found->has_literal_match = true;
+        }
+        if (match != DRILL_MATCH_NONE)
+            add_row(found, row, drills->items[i].title[model->language],
+                    drills->items[i].goal[model->language]);
+    }
 }
 
 static void search_systems(const struct query *query)
@@ -449,6 +469,7 @@ bool search(struct model *model, const char *typed, struct found *found)
 {
     struct query *query = search_course(model, typed, found);
     add_excerpts(model, query);
+    search_drills(model, found);
     search_systems(query);
     search_reference(query);
     if (query->needs_all) {

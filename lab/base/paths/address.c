@@ -53,6 +53,8 @@ static void parse_address_parameter(const char *at, const char *end, struct addr
         snprintf(address->lessons, sizeof address->lessons, "%s", parameter + 8);
     } else if (strncmp(parameter, "explore=", 8) == 0) {
         snprintf(address->explore, sizeof address->explore, "%s", parameter + 8);
+    } else if (strncmp(parameter, "drill=", 6) == 0) {
+        snprintf(address->drill, sizeof address->drill, "%.47s", parameter + 6);
     } else if (strncmp(parameter, "compare=", 8) == 0) {
         snprintf(address->compare, sizeof address->compare, "%.31s", parameter + 8);
     } else if (strncmp(parameter, "v=", 2) == 0) {

@@ -38,6 +38,7 @@ struct content {
 struct topics {
     char names[MAX_TOPICS][LANGUAGES][64];
     char experiments[MAX_TOPICS][64]; /* The NAME of a topic's `NAME.explore`, or "". */
+    char drills[MAX_TOPICS][128];     /* The NAME of each `NAME.drill`, separated by commas. */
     uint32_t count;
 };
 

@@ -59,6 +59,7 @@ static void add_topic(struct topics *topics, const char *heading)
     copy_name(topics->names[topics->count][LANGUAGE_EN], sizeof **topics->names, heading);
     copy_name(topics->names[topics->count][LANGUAGE_KO], sizeof **topics->names,
               korean_name(heading));
+    topics->drills[topics->count][0] = 0;
     topics->experiments[topics->count++][0] = 0;
 }
 
@@ -68,6 +69,11 @@ static void place_next(struct ordering *ordering, const char *id)
     uint32_t index = find_bundled_item(items, ordering->placed, ordering->count, id);
     const char *suffix = strrchr(id, '.');
     bool is_experiment = index == ordering->count && suffix && strcmp(suffix, ".explore") == 0;
+    if (suffix && strcmp(suffix, ".drill") == 0 && !ordering->heading && ordering->topics->count) {
+        struct text drills = TEXT(ordering->topics->drills[ordering->topics->count - 1]);
+        drills.used = strlen(drills.at);
+        text_printf(&drills, "%s%.*s", drills.used ? "," : "", (int)(suffix - id), id);
+    }
     if (index == ordering->count && !is_experiment)
         return;
     if (ordering->heading)

@@ -40,6 +40,7 @@ const char *found_get_open_label(const struct found_row *row, enum language lang
         [FOUND_LESSON] = {{"Open the lesson", "강의 열기"}},
         [FOUND_ANSWER] = {{"Show the answer", "답 보기"}},
         [FOUND_EXPERIMENT] = {{"Try it", "실험 시작"}},
+        [FOUND_DRILL] = {{"Start the drill", "실습 시작"}},
         [FOUND_SYSTEM] = {{"Open in the sandbox", "샌드박스에서 열기"}},
         [FOUND_HELP] = {{"Show details", "자세히 보기"}},
         [FOUND_ERROR] = {{"Show details", "자세히 보기"}},

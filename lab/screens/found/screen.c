@@ -154,6 +154,9 @@ void found_open_selected(struct model *model)
         if (model->guide) /* The search was opened in another lesson. */
             model_home(model);
         screen_enter(model, "lesson-hit", row->lesson);
+    } else if (row->kind == FOUND_DRILL) {
+        building_autosave(model);
+        screen_enter(model, "drill", row->drill);
     } else {
         home_open_experiment(model, row->experiment);
     }
@@ -176,7 +179,7 @@ static void open_result(struct model *model)
         passage_screen.open(model, 0);
         return;
     }
-    if (row->kind <= FOUND_EXPERIMENT) {
+    if (row->kind <= FOUND_DRILL) {
         found_open_selected(model);
         return;
     }

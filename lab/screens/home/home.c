@@ -3,6 +3,7 @@
 
 #include "lab/app/open/home.h"
 #include "lab/app/open/path.h"
+#include "lab/app/view/console.h"
 #include "lab/app/view/lesson_list.h"
 #include "lab/app/view/page.h"
 #include "lab/course/experiment/tradeoffs.h"
@@ -43,11 +44,7 @@ static void add_teaser(struct text *to, const char *teaser)
     while (facts && teaser[facts - 1] == ' ')
         facts--;
     text_printf(to, "%.*s%s" UI_STRONG("%s"), facts, teaser, facts ? "\n" : "", question);
-    bool code = false; /* Front matter still has its `code` as Markdown. */
-    for (char *tick = to->at; (tick = strchr(tick, '`')) && (code || strchr(tick + 1, '`'));) {
-        code = !code;
-        *tick = code ? '\x03' : '\x04';
-    }
+    console_style_code(to->at); /* Front matter still has its `code` as Markdown. */
 }
 
 static void add_step(struct text *to, const struct model *model, uint32_t index)
@@ -154,6 +151,19 @@ static void take_experiment_card(struct card *card, const struct model *model,
     if (question && !canvas->large && !canvas->phone && path_get_kind(cursor) == PATH_TOUR)
         card->title = UI_FIT(canvas->columns - 8, question, card->title);
     card->buttons[0] = (struct ui_button){"Enter", label, .primary = true};
+}
+
+static void take_drill_card(struct card *card, const struct model *model,
+                            const struct drill_listing *drill)
+{
+    enum language language = model->language;
+    card->title = drill->title[language];
+    home_append_drill_teaser(&TEXT(card->teaser), drill, language);
+    text_printf(&TEXT(card->tag), tr(language, "%u min", "%u분"), drill->minutes);
+    if (home_has_passed_drill(model, drill))
+        text_printf(&TEXT(card->tag), UI_GOOD("✓") " %s", tr(language, "passed", "통과"));
+    card->buttons[0] =
+        (struct ui_button){"Enter", tr(language, "Start the drill", "실습 시작"), .primary = true};
 }
 
 static void take_questions_card(struct card *card, const struct model *model)
@@ -343,7 +353,10 @@ void view_home(const struct model *model, struct canvas *canvas)
                                  tr(model->language, "Break it before it breaks at work.",
                                     "장애는 여기서 먼저 겪어 보세요."));
     const struct experiment *experiment = path_get_experiment(model, home->cursor);
-    if (experiment)
+    const struct drill_listing *drill = path_get_drill(model, home->cursor);
+    if (drill)
+        take_drill_card(&card, model, drill);
+    else if (experiment)
         take_experiment_card(&card, model, canvas);
     else if (home->cursor < home->lesson_count)
         take_lesson_card(&card, model, home->cursor);
@@ -351,7 +364,7 @@ void view_home(const struct model *model, struct canvas *canvas)
         take_questions_card(&card, model);
     else
         take_meeting_card(&card, model);
-    card.has_picture = experiment || home->cursor < home->lesson_count;
+    card.has_picture = path_get_kind(home->cursor) != PATH_KINDS;
     bool tall = canvas->large && canvas->rows >= TALL_ROWS && card.has_picture;
     int top = canvas->phone ? draw_phone_card(model, canvas, &card, area)
               : tall        ? draw_tall_card(model, canvas, &card, area)

@@ -40,6 +40,8 @@ static void append_step_word(struct text *to, const struct model *model, uint32_
     if (experiment)
         text_printf(to, "%s%s", experiment->name,
                     path_get_kind(step) == PATH_ANSWER ? " answer" : "");
+    else if (path_get_drill(model, step))
+        text_printf(to, "%s drill", path_get_drill(model, step)->id);
     else
         text_printf(to, "%u", home_of(model)->lessons[step]->number);
 }

@@ -25,6 +25,7 @@ static bool is_visible(const struct model *model)
 {
     return model->screen == PLACE_HOME && model->overlay == OVERLAY_NONE &&
            (home_of(model)->cursor < home_of(model)->lesson_count ||
+            path_get_drill(model, home_of(model)->cursor) ||
             path_get_experiment(model, home_of(model)->cursor)) &&
            !home_shows_only_steps(model) && !update_is_too_small(model);
 }
@@ -39,8 +40,9 @@ static bool is_current(const struct model *model)
 static struct model *current_preview_model(const struct model *model)
 {
     struct model *preview_model = preview_of(model)->model;
-    bool is_open = preview_model && (explore_is_shown(preview_model) ||
-                                     (preview_model->guide && preview_model->session));
+    bool is_open =
+        preview_model && (explore_is_shown(preview_model) || preview_model->screen->draw_preview ||
+                          (preview_model->guide && preview_model->session));
     return is_open && is_current(model) ? preview_model : NULL;
 }
 
@@ -88,11 +90,13 @@ static void open_selected(struct model *model)
     model_home(preview->model);
     if (path_get_experiment(model, cursor))
         open_tour_in(preview->model, path_get_experiment(model, cursor));
+    else if (path_get_drill(model, cursor))
+        screen_enter(preview->model, "drill", cursor);
     else
         open_lesson_in(preview->model, home_of(model)->lessons[cursor]);
     if (explore_is_shown(preview->model))
         explore_enter_preview_mode(preview->model);
-    else if (current_preview_model(model))
+    else if (current_preview_model(model) && preview->model->guide)
         preview->model->guide->prepare_preview(preview->model);
 }
 
@@ -144,6 +148,10 @@ void preview_draw(const struct model *model, struct canvas *canvas)
     const struct model *preview_model = current_preview_model(model);
     if (!preview_model)
         return;
+    if (preview_model->screen->draw_preview) {
+        preview_model->screen->draw_preview(preview_model, canvas);
+        return;
+    }
     if (explore_is_shown(preview_model)) {
         explore_draw_preview(preview_model, canvas);
         return;

@@ -212,7 +212,7 @@ static const char *open_key_label(const struct model *model, uint32_t max_scroll
     (void)max_scroll;
     if (is_review_due(model))
         return tr(model->language, "review", "복습");
-    if (path_get_experiment(model, home->cursor) || home->cursor == HOME_ALL_QUESTIONS)
+    if (path_get_kind(home->cursor) != PATH_LESSON && home->cursor != HOME_MEETING)
         return NULL;
     bool resumes = home->cursor >= home->lesson_count || home->begun[home->cursor];
     return resumes ? tr(model->language, "continue", "이어서") : NULL;

@@ -6,6 +6,7 @@
 #include "lab/app/view/lesson_list.h"
 #include "lab/base/words/words.h"
 #include "lab/course/incident/play/service_map.h"
+#include "lab/course/incident/play/program_prompt.h"
 #include "lab/session/language/script.h"
 
 enum { MAX_COMMAND_COSTS = 12, COMMANDS_SHOWN = 4, KNOWN_COLUMNS = 27, TEXT_BYTES = 2048 };
@@ -128,9 +129,13 @@ static void prompt_draw(const struct model *model, struct canvas *canvas, struct
 {
     struct oncall *oncall = on_call_of(model)->oncall;
     const struct field *field = &model->field;
-    char prompt[NAME_BYTES + 8];
+    char prompt[LINE_BYTES];
     int end = area.column + area.columns - 1;
-    text_printf(&TEXT(prompt), "%s›", oncall_host(oncall));
+    const char *program = UI_FIT(area.columns - 8, oncall_program_prompt(oncall), "> ");
+    if (*program) /* input_draw() adds the prompt's last space. */
+        text_printf(&TEXT(prompt), "%.*s", (int)strlen(program) - 1, program);
+    else
+        text_printf(&TEXT(prompt), "%s›", oncall_host(oncall));
     int column = input_draw(canvas, area, prompt, field);
     column = console_draw_completion(model, canvas, column, end, list_completions);
     bool ends_word = field->used && field->text[field->used - 1] == ' ';

@@ -4,17 +4,36 @@
 #include <string.h>
 
 #include "lab/app/input/keys.h"
+#include "lab/app/messenger/share_text.h"
+#include "lab/app/open/home_drills.h"
 #include "lab/app/view/lesson_list.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/screens/on_call/draw.h"
 
 enum { GROUP_ROWS = 3 };
 
+/* The drills follow the incidents. Returns NULL for the row of an incident. */
+static const struct drill_listing *get_listed_drill(const struct model *model, uint32_t index)
+{
+    uint32_t first = on_call_of(model)->incident_count;
+    return index < first ? NULL : &home_get_drills(model)->items[index - first];
+}
+
+static uint32_t count_listed_rows(const struct model *model)
+{
+    return on_call_of(model)->incident_count + home_get_drills(model)->count;
+}
+
 /* Appends the incident's outcome, and returns its status mark. */
 static const char *note_add(struct text *to, const struct model *model, uint32_t index)
 {
     const struct on_call *call = on_call_of(model);
     enum language language = model->language;
+    const struct drill_listing *drill = get_listed_drill(model, index);
+    if (drill) {
+        text_printf(to, tr(language, "guided, %u min", "안내 있음, %u분"), drill->minutes);
+        return home_has_passed_drill(model, drill) ? UI_GOOD("✓") : UI_LINE("○");
+    }
     if (call->outcomes[index] > 0) {
         text_printf(to, tr(language, "resolved within %d min", "%d분 만에 해결"),
                     call->outcomes[index]);
@@ -34,14 +53,20 @@ static void row_draw(const struct model *model, struct canvas *canvas, struct re
                      uint32_t index)
 {
     const struct on_call *call = on_call_of(model);
-    const char *title = call->incidents[index].title[model->language];
+    const struct drill_listing *drill = get_listed_drill(model, index);
+    const char *title =
+        drill ? drill->title[model->language] : call->incidents[index].title[model->language];
     char note[160] = "";
     const char *mark = note_add(&TEXT(note), model, index);
     int end = area.column + area.columns - 2;
     if (index == call->cursor)
         ui_selection(canvas, area);
-    ui_right(canvas, area.row, area.column + 5, STYLE_YOU | STYLE_BOLD,
-             GROUPED(call->incidents[index].number));
+    if (drill)
+        ui_text(canvas, area.row, area.column + 1, 0, STYLE_MUTED,
+                tr(model->language, "Drill", "실습"));
+    else
+        ui_right(canvas, area.row, area.column + 5, STYLE_YOU | STYLE_BOLD,
+                 GROUPED(call->incidents[index].number));
     ui_text(canvas, area.row, area.column + 7, 0, STYLE_TEXT, mark);
     int column =
         ui_text_ellipsis(canvas, area.row, area.column + 9, end,
@@ -56,15 +81,16 @@ static void rows_draw(const struct model *model, struct canvas *canvas, struct r
 {
     const struct on_call *call = on_call_of(model);
     enum language language = model->language;
-    int count = (int)call->incident_count, visible = ui_min(count, area.rows - 1),
+    int count = (int)count_listed_rows(model), visible = ui_min(count, area.rows - 1),
         last = area.row + area.rows - 1;
     int first = ui_max(0, ui_min((int)call->cursor - visible / 2, count - visible));
     int resolved = 0, escalated = 0, spaced = count + count / GROUP_ROWS < area.rows;
     char legend[160] = "";
     struct text text = TEXT(legend);
     for (int i = 0; i < count; i++) {
-        resolved += call->outcomes[i] > 0;
-        escalated += call->outcomes[i] == ONCALL_ESCALATED;
+        int outcome = i < (int)call->incident_count ? call->outcomes[i] : 0;
+        resolved += outcome > 0;
+        escalated += outcome == ONCALL_ESCALATED;
         if (i >= first && i < first + visible)
             row_draw(model, canvas,
                      (struct rect){area.row + i - first + spaced * i / GROUP_ROWS, area.column, 1,
@@ -87,18 +113,19 @@ static void rows_draw(const struct model *model, struct canvas *canvas, struct r
     ui_right(canvas, last, area.column + area.columns - 2, STYLE_MUTED, legend);
 }
 
-static void view_incident_list(const struct model *model, struct canvas *canvas)
+/* Returns the row after the card. */
+static int selected_card_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
     const struct on_call *call = on_call_of(model);
+    const struct drill_listing *drill = get_listed_drill(model, call->cursor);
     enum language language = model->language;
-    struct rect body = home_body(canvas);
     char text[512];
-    home_header(model, canvas, TAB_ON_CALL);
-    if (!call->incident_count) {
-        ui_paragraph(canvas, body, 0, STYLE_WARN,
-                     tr(language, "No incidents were found in the on-call folder.",
-                        "on-call 폴더에 장애 파일이 없습니다."));
-        return;
+    if (drill) {
+        home_append_drill_teaser(&TEXT(text), drill, language);
+        return incident_card_draw(
+            model, canvas, body,
+            &(struct incident_card){drill->title[language], .text = text,
+                                    .button = tr(language, "Start the drill", "실습 시작")});
     }
     const struct oncall_listing *incident = &call->incidents[call->cursor];
     text_printf(&TEXT(text), "%s%s%s" UI_STRONG("%s"),
@@ -111,13 +138,26 @@ static void view_incident_list(const struct model *model, struct canvas *canvas)
                 canvas->large ? "\n\n" : "\n",
                 tr(language, "Find the cause and restore the service.",
                    "원인을 찾아 서비스를 복구하세요."));
-    int row =
-        canvas->large +
-        incident_card_draw(model, canvas, body,
-                           &(struct incident_card){
-                               incident->title[language], tr(language, "15 min", "15분"), text,
-                               tr(language, "Go on call", "온콜 시작"),
-                               call->preview_number == call->cursor + 1 ? call->preview : NULL});
+    return incident_card_draw(
+        model, canvas, body,
+        &(struct incident_card){incident->title[language], tr(language, "15 min", "15분"), text,
+                                tr(language, "Go on call", "온콜 시작"),
+                                call->preview_number == call->cursor + 1 ? call->preview : NULL});
+}
+
+static void view_incident_list(const struct model *model, struct canvas *canvas)
+{
+    const struct on_call *call = on_call_of(model);
+    enum language language = model->language;
+    struct rect body = home_body(canvas);
+    home_header(model, canvas, TAB_ON_CALL);
+    if (!call->incident_count) {
+        ui_paragraph(canvas, body, 0, STYLE_WARN,
+                     tr(language, "No incidents were found in the on-call folder.",
+                        "on-call 폴더에 장애 파일이 없습니다."));
+        return;
+    }
+    int row = canvas->large + selected_card_draw(model, canvas, body);
     ui_heading(canvas, row, body.column, body.columns, tr(language, "Incidents", "장애 목록"),
                tr(language, "listed by symptom; finding the cause is up to you",
                   "증상만 보여 줍니다. 원인은 직접 찾아보세요"));
@@ -134,7 +174,7 @@ static void select_step(struct model *model, int delta)
     struct on_call *call = on_call_of(model);
     call->typed_number = 0;
     call->cursor =
-        step_within(call->cursor, delta, call->incident_count ? call->incident_count - 1 : 0);
+        step_within(call->cursor, delta, call->incident_count ? count_listed_rows(model) - 1 : 0);
 }
 
 /* Selects the first incident whose number starts with these digits. */
@@ -159,12 +199,37 @@ static bool press_digit(struct model *model, const struct key *key)
 
 static void open_selected(struct model *model)
 {
-    const struct oncall_listing incident = on_call_of(model)->incidents[on_call_of(model)->cursor];
+    const struct on_call *call = on_call_of(model);
+    if (get_listed_drill(model, call->cursor)) {
+        screen_enter(model, "drill", call->cursor - call->incident_count);
+        return;
+    }
+    const struct oncall_listing incident = call->incidents[call->cursor];
     on_call_open(model, incident.id); /* The entry was copied, because opening frees the list. */
+}
+
+static void select_first_drill(struct model *model)
+{
+    on_call_of(model)->cursor = on_call_of(model)->incident_count;
+}
+
+static bool has_drills(const struct model *model)
+{
+    return home_get_drills(model)->count > 0;
 }
 
 static void copy_link(struct model *model)
 {
+    const struct drill_listing *drill = get_listed_drill(model, on_call_of(model)->cursor);
+    if (drill) {
+        char address[LINE_BYTES];
+        text_printf(&TEXT(address), "drill=%s", drill->id);
+        share_text_invitation(
+            model,
+            tr(model->language, "This link opens the drill.", "이 링크를 열면 실습이 시작됩니다."),
+            address);
+        return;
+    }
     const struct oncall_listing *incident =
         &on_call_of(model)->incidents[on_call_of(model)->cursor];
     on_call_copy_link(model, incident->id, incident->seed);
@@ -206,6 +271,7 @@ static const struct action incident_keys[] = {
     {.also = select_keys},
     {"0-9", ON_LINE, {"choose by number", "번호로 선택"}, .act = press_digit},
     {"Enter", ON_LINE, {"start", "시작"}, .call = open_selected},
+    {"p", ON_LINE, {"drills", "실습"}, .call = select_first_drill, .here = has_drills},
     {"y", IN_HELP, {"copy a link", "링크 복사"}, .call = copy_link},
     {0}};
 static const struct action keys[] = {

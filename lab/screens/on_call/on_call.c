@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "lab/app/messenger/share_text.h"
+#include "lab/app/open/home_drills.h"
 #include "lab/app/open/open.h"
 #include "lab/base/files/alloc.h"
 #include "lab/screens/on_call/draw.h"
@@ -29,7 +30,7 @@ static void load_incident_list(struct model *model)
         call->played[i] = progress_calls(model->progress, call->incidents[i].id, &saved, 1) > 0;
         call->outcomes[i] = oncall_outcome_read(saved.opening);
     }
-    if (call->cursor >= call->incident_count)
+    if (call->cursor >= call->incident_count + home_get_drills(model)->count)
         call->cursor = 0;
 }
 
@@ -223,7 +224,8 @@ static bool is_simulating_responses(const struct on_call *call)
 static bool wants_preview(const struct model *model)
 {
     const struct on_call *call = on_call_of(model);
-    return model->slices && model->screen == PLACE_INCIDENT_LIST && call->incident_count &&
+    return model->slices && model->screen == PLACE_INCIDENT_LIST &&
+           call->cursor < call->incident_count &&
            (call->preview_number != call->cursor + 1 ||
             (call->preview && oncall_stage(call->preview) == ONCALL_BEFORE_PAGE));
 }

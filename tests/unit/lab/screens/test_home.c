@@ -120,7 +120,7 @@ static void each_progress_state_has_its_own_mark_label_and_button(void **state)
     home->step[2] = 4;
     select_lesson(lab, 0);
     assert_shows(lab, "! Redis persistence");
-    assert_shows(lab, "4/5");
+    assert_shows(lab, "4/7");
     assert_shows(lab, "Enter  Play it again");
     page_resize(lab, 80, 24);
     home->cursor = 2;

@@ -62,6 +62,13 @@ static void play_step(struct lab *lab, uint32_t step, struct text *shown)
         }
         return;
     }
+    if (path_get_kind(step) == PATH_DRILL) {
+        assert_string_equal(drill_about(drill_view_of(model)->drill)->id,
+                            path_get_drill(model, step)->id);
+        for (int i = 0; i < 100 && model->screen == &drill_screen; i++)
+            press(lab, KEY_CODE_ENTER);
+        return;
+    }
     assert_string_equal(explore->experiment->name, path_get_experiment(model, step)->name);
     if (path_get_kind(step) == PATH_TOUR) {
         assert_ptr_equal(explore->tour, explore->experiment->tours);
@@ -77,6 +84,9 @@ static void enter_visits_every_step_once_and_names_the_next(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct path *path = path_list_topics(&lab->model);
+    static const char *const buttons[] = {[PATH_ANSWER] = "Enter  See the answer",
+                                          [PATH_LESSON] = "Enter  Next lesson",
+                                          [PATH_DRILL] = "Enter  Drill"};
     char names[16384] = "";
     struct text shown = TEXT(names);
     for (int i = 0; i < path->topic_count; i++) {
@@ -85,9 +95,7 @@ static void enter_visits_every_step_once_and_names_the_next(void **state)
         assert_shows(lab, topic->name.in[LANGUAGE_EN]);
         for (int k = 0; k < topic->step_count; k++) {
             if (k)
-                assert_shows(lab, path_get_kind(topic->steps[k]) == PATH_ANSWER
-                                      ? "Enter  See the answer"
-                                      : "Enter  Next lesson");
+                assert_shows(lab, buttons[path_get_kind(topic->steps[k])]);
             press(lab, KEY_CODE_ENTER);
             play_step(lab, topic->steps[k], &shown);
         }

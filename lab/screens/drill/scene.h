@@ -1,0 +1,74 @@
+/*
+ * The facts that a drill's picture shows. They are read from the world, so a drill's files say
+ * nothing about its picture.
+ */
+#ifndef LAB_SCREENS_DRILL_SCENE_H
+#define LAB_SCREENS_DRILL_SCENE_H
+
+#include "lab/base/words/words.h"
+#include "lab/tui/ui/diagram.h"
+#include "sim/engine/world.h"
+
+#define SCENE_HOSTS 12 /* Further hosts are left out. */
+#define SCENE_FILES 2
+
+enum scene_subject { SCENE_PERSISTENCE, SCENE_REPLICATION, SCENE_SENTINEL, SCENE_CLUSTER };
+
+enum { SCENE_FILE_WRITING = -1, SCENE_FILE_UNUSED = -2 };
+struct scene_file {
+    char name[NAME_BYTES];
+    int64_t keys; /* Or one of the states above. */
+};
+
+struct scene_sentinel {
+    bool exists, is_up;
+    char master[NAME_BYTES]; /* "" if it monitors nothing. */
+    const char *alarm;       /* "+sdown" and so on, or NULL while the master responds. */
+    unsigned peers, replicas, quorum;
+    uint64_t down_after_ms;
+};
+
+struct scene_host {
+    char name[NAME_BYTES];
+    uint32_t machine, store; /* A backup host has no store. */
+    bool has_power, is_up, has_app;
+    int64_t keys, at_risk; /* The second counts the writes that a crash would lose. */
+
+    struct scene_file files[SCENE_FILES];
+    int file_count;
+    bool has_aof, file_has_aof;   /* The `file_` members are the settings of redis.conf. */
+    char file_master[NAME_BYTES]; /* "" for a master. */
+
+    const struct scene_host *master; /* NULL for a master. */
+    bool is_synced, is_syncing;
+    struct scene_sentinel sentinel;
+
+    bool is_member, is_serving; /* A dead node is a member as long as another node lists it. */
+    unsigned slots;
+};
+
+/* It points into itself, so it must not be copied. */
+struct drill_scene {
+    enum scene_subject subject;
+    struct scene_host hosts[SCENE_HOSTS];
+    int host_count;
+    int64_t written; /* The acknowledged writes. */
+    int64_t max_keys;
+    enum language language;
+    unsigned beat; /* Advancing it moves the dots on the wires. */
+};
+
+/* --- scene.c ---------------------------------------------------------------------------------- */
+
+void scene_read(struct drill_scene *scene, struct world *world);
+void scene_append_keys(struct text *to, int64_t keys, enum language language);
+/* Returns the styled role of the host's server, or says that it is down. */
+const char *scene_get_role(const struct scene_host *host, enum language language);
+
+/* --- scene_boxes.c and scene_cluster.c -------------------------------------------------------- */
+
+/* Both adapt to the area, and return the number of rows that they use. */
+int scene_draw(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
+int scene_draw_cluster(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
+
+#endif

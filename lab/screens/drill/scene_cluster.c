@@ -1,0 +1,135 @@
+/* Draws the nodes of a Redis Cluster in groups, each with a master and its replicas. */
+#include "lab/screens/drill/scene.h"
+
+enum { SHARD_MIN_NODE_COLUMNS = 11, SHARD_LABEL_COLUMNS = 13 };
+
+struct scene_shard {
+    const struct scene_host *nodes[SCENE_HOSTS];
+    int count;
+    char label[48];
+    enum style style;
+};
+
+/* Returns the master of the node's shard, or NULL if the node is outside the cluster. */
+static const struct scene_host *shard_find_master(const struct scene_host *node)
+{
+    if (!node->is_member)
+        return NULL;
+    bool follows = node->master && node->master->is_member && !node->master->master;
+    return follows ? node->master : node;
+}
+
+/* A shard is green if it would survive the loss of its master, and otherwise amber. */
+static struct scene_shard shard_collect(const struct drill_scene *scene,
+                                        const struct scene_host *master)
+{
+    struct scene_shard shard = {{master}, master != NULL, .style = STYLE_WARN};
+    struct text label = TEXT(shard.label);
+    for (const struct scene_host *node = scene->hosts; node < scene->hosts + scene->host_count;
+         node++) {
+        if (node == master || shard_find_master(node) != master)
+            continue;
+        shard.nodes[shard.count++] = node;
+        if (node->is_up && node->is_synced)
+            shard.style = STYLE_GOOD;
+    }
+    if (!master) {
+        shard.style = STYLE_MUTED;
+        text_add(&label, tr(scene->language, "not joined", "미참여"));
+    } else if (master->slots || master->is_up) {
+        text_printf(&label, tr(scene->language, "%s slots", "슬롯 %s"), GROUPED(master->slots));
+        if (master->slots && !master->is_serving)
+            shard.style = STYLE_BAD;
+    } else {
+        text_add(&label, tr(scene->language, "listed", "목록에 남음"));
+    }
+    return shard;
+}
+
+static void shard_draw_node(const struct drill_scene *scene, struct canvas *canvas,
+                            struct rect area, const struct scene_host *node)
+{
+    char keys[64] = "";
+    struct rect inside =
+        ui_frame(canvas, area, area.columns > SHARD_MIN_NODE_COLUMNS + 2,
+                 &(struct ui_frame){node->name, .border = node->is_up ? STYLE_LINE : STYLE_BAD});
+    if (node->is_up && node->master && !node->is_synced)
+        text_add(&TEXT(keys), tr(scene->language, UI_WARN("unsynced"), UI_WARN("미동기화")));
+    else if (node->is_up)
+        scene_append_keys(&TEXT(keys), node->keys, scene->language);
+    if (node->is_member || !node->is_up)
+        ui_center(canvas, inside.row, inside.column, inside.columns, STYLE_TEXT,
+                  scene_get_role(node, scene->language));
+    ui_center(canvas, inside.row + 1, inside.column, inside.columns, STYLE_MUTED,
+              UI_FIT(inside.columns, keys, GROUPED((uint64_t)node->keys)));
+    inside.row += 2;
+    inside.rows -= 2;
+    ui_dots(canvas, inside,
+            &(struct ui_dots){{{node->keys, STYLE_FLOW}}, .capacity = scene->max_keys / 2 + 20});
+}
+
+/* `area` is that of the first node, with the shard's label above it and its link below. */
+static void shard_draw_boxes(const struct drill_scene *scene, struct canvas *canvas,
+                             struct rect area, const struct scene_shard *shard)
+{
+    int columns = shard->count * area.columns, width = ui_width(shard->label);
+    int bar = ui_max(0, (columns - width - 4) / 2), bottom = area.row + area.rows - 1;
+    const char *glyph = shard->style == STYLE_GOOD ? "━" : "╌";
+    ui_repeat(canvas, area.row, area.column + 1, bar, shard->style, glyph);
+    ui_repeat(canvas, area.row, area.column + columns - 1 - bar, bar, shard->style, glyph);
+    ui_center(canvas, area.row, area.column, columns, shard->style, UI_FIT(columns, shard->label));
+    for (int i = 0; i < shard->count; i++, area.column += area.columns) {
+        const struct scene_host *node = shard->nodes[i];
+        shard_draw_node(scene, canvas,
+                        (struct rect){area.row + 1, area.column, area.rows - 2, area.columns},
+                        node);
+        if (!i || !node->master || !node->is_up || !node->is_synced)
+            continue;
+        int left = area.column - area.columns / 2;
+        ui_wire(canvas, bottom, left, area.columns,
+                &(struct ui_wire){WIRE_FLOWING, .animation_step = scene->beat});
+        canvas_write(canvas, bottom, left - 1, 0, STYLE_LINE, i > 1 ? "┴" : "╰");
+        canvas_write(canvas, bottom, left + area.columns - 1, 0, STYLE_LINE, "╯");
+        canvas_write(canvas, bottom - 1, left - 1, 0, STYLE_LINE, i > 1 ? "" : "┬");
+        canvas_write(canvas, bottom - 1, left + area.columns - 1, 0, STYLE_FLOW, "↑");
+    }
+}
+
+/* Returns the number of rows. An arrow leads from the master to its replicas. */
+static int shard_draw_line(struct canvas *canvas, struct rect area, const struct scene_shard *shard)
+{
+    char names[SCENE_HOSTS * (NAME_BYTES + 16)] = "";
+    struct text text = TEXT(names);
+    for (int i = 0; i < shard->count; i++) {
+        const struct scene_host *node = shard->nodes[i];
+        if (node->master)
+            text_add(&text, node->is_synced ? UI_FLOW("→ ") : UI_WARN("╌ "));
+        text_printf(&text, node->is_up ? "%s " : UI_BAD("×%s") " ", node->name);
+    }
+    ui_text(canvas, area.row, area.column, 0, shard->style, shard->label);
+    area.column += SHARD_LABEL_COLUMNS;
+    area.columns -= SHARD_LABEL_COLUMNS;
+    return ui_min(area.rows, ui_paragraph(canvas, area, 0, STYLE_TEXT, names));
+}
+
+int scene_draw_cluster(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
+{
+    struct rect node = {area.row, area.column + area.columns % scene->host_count / 2,
+                        ui_min(area.rows, canvas->large ? 9 : 6), area.columns / scene->host_count};
+    bool has_boxes = node.rows >= 6 && node.columns >= SHARD_MIN_NODE_COLUMNS;
+    for (int i = 0; i <= scene->host_count && area.rows > 0; i++) {
+        const struct scene_host *master = i < scene->host_count ? &scene->hosts[i] : NULL;
+        const struct scene_shard shard = shard_collect(scene, master);
+        if (!shard.count || (master && shard_find_master(master) != master))
+            continue;
+        if (has_boxes) {
+            shard_draw_boxes(scene, canvas, node, &shard);
+            node.column += shard.count * node.columns;
+            continue;
+        }
+        int rows = shard_draw_line(canvas, area, &shard);
+        area.row += rows;
+        area.rows -= rows;
+    }
+    return has_boxes ? node.rows : area.row - node.row;
+}

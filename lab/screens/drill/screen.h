@@ -1,0 +1,45 @@
+/* Declares the two screens of a drill: the console with its picture, and the result. */
+#ifndef LAB_SCREENS_DRILL_SCREEN_H
+#define LAB_SCREENS_DRILL_SCREEN_H
+
+#include "lab/app/model/screens.h"
+#include "lab/course/incident/drill/drill.h"
+#include "lab/screens/drill/scene.h"
+
+#define DRILL_UNDO_ITEM 1
+
+struct drill_view {
+    struct drill *drill; /* NULL if no drill is open. */
+    int index;           /* Among home's drills, or -1 for a folder that is not listed. */
+    struct drill_scene scene;
+    struct drill_caption caption;
+    uint64_t shown_ns;    /* The real time since the drill was opened. */
+    uint32_t entry_count; /* The transcript's length at the last update. */
+    int scroll;           /* In lines from the end of the transcript, so it is never positive. */
+    bool is_running;      /* The simulated clock advanced in the last frame. */
+    bool has_warned;      /* The next Esc abandons the work. */
+    char queue[8192];     /* Lines that were pasted or typed ahead, each with its newline. */
+    char runbook[8192];
+};
+
+/* The first opens with a drill's index among home's drills, or with its step of the path. */
+extern const struct screen drill_screen, drill_result_screen;
+
+static inline struct drill_view *drill_view_of(const struct model *model)
+{
+    return screen_state(model, &drill_screen);
+}
+
+/* Opens a drill by name or path. Returns false with the reason in model->message. */
+bool drill_screen_open(struct model *model, const char *name);
+void drill_screen_show_console(struct model *model);
+
+/* --- draw.c ----------------------------------------------------------------------------------- */
+
+void drill_screen_draw(const struct model *model, struct canvas *canvas);
+/* Returns the page's body. */
+struct rect drill_screen_draw_header(const struct model *model, struct canvas *canvas);
+/* Returns the number of rows. */
+int drill_screen_draw_caption(const struct model *model, struct canvas *canvas, struct rect area);
+
+#endif

@@ -1,0 +1,208 @@
+/* Plays the drills on their screen, by keyboard and by touch, and follows the ways to them. */
+#include "tests/unit/fixtures/phone_fixture.h"
+#include "tests/unit/fixtures/progress_fixture.h"
+
+#include "lab/app/search/search.h"
+#include "lab/page_bridge.h"
+#include "lab/screens/lesson/flow/save.h"
+
+#define MAX_DRILL_TAPS 80
+
+static struct lab *open_drill(const char *id, int columns, int rows)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, columns, rows);
+    if (!drill_screen_open(&lab->model, id))
+        fail_msg("%s", lab->model.message);
+    return lab;
+}
+
+static void paste_lines(struct lab *lab, const char *text)
+{
+    send_key(lab, &(struct key){.code = KEY_CODE_PASTE, .text = text, .length = strlen(text)});
+}
+
+static void run_drill_lines(struct lab *lab, const char *text)
+{
+    paste_lines(lab, text);
+    while (drill_busy(drill_view_of(&lab->model)->drill))
+        update_time(&lab->model, SECOND_NS / 4);
+}
+
+/* The last size is the smallest phone, on which the test then taps. */
+static void check_drill_sizes(struct lab *lab)
+{
+    static const int sizes[][2] = {
+        {120, 40}, {80, 24}, {PHONE_COLUMNS, 42}, {PHONE_COLUMNS, PHONE_ROWS}};
+    for (int i = 0; i < 4 * LANGUAGES; i++) {
+        model_set_language(&lab->model, (enum language)(i / 4));
+        page_resize(lab, sizes[i % 4][0], sizes[i % 4][1]);
+        page_assert_nothing_cut(lab);
+        if (lab->model.screen != &drill_screen)
+            continue;
+        assert_in_range(lab->canvas.cursor_row, 0, lab->canvas.rows - 3);
+        if (!lab->canvas.phone)
+            assert_shows(lab, tr(lab->model.language, "Goal:", "목표:"));
+    }
+}
+
+static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct home_drills *drills = home_get_drills(&lab->model);
+    const struct drill_view *view = drill_view_of(&lab->model);
+    assert_true(drills->count > 0);
+    for (uint32_t i = 0; i < drills->count; i++) {
+        const char *checked = NULL;
+        assert_non_null(path_find_topic(&lab->model, path_make_step(PATH_DRILL, i), NULL));
+        path_select(&lab->model, path_make_step(PATH_DRILL, i));
+        page_wait(lab, FRAME_NS);
+        check_drill_sizes(lab);
+        press(lab, KEY_CODE_ENTER);
+        for (int taps = 0; lab->model.screen == &drill_screen; taps++) {
+            assert_true(taps < MAX_DRILL_TAPS);
+            if (checked != view->caption.name)
+                check_drill_sizes(lab);
+            checked = view->caption.name;
+            tap(lab, spot_key("Enter"));
+        }
+        assert_true(drills->is_passed[i]);
+        check_drill_sizes(lab);
+        assert_target(lab, spot_key("y"));
+        scroll_to(lab, spot_key("Home"));
+    }
+    close_lab(lab);
+}
+
+static void the_picture_shows_a_mistake_and_the_button_undoes_it(void **state)
+{
+    (void)state;
+    struct lab *lab = open_drill("aof", 120, 40);
+    assert_shows(lab, "200 at risk");
+    run_drill_lines(lab, "redis-cli CONFIG SET appendonly yes\n");
+    assert_shows(lab, "writing");
+    run_drill_lines(lab, "wait\n\ntest\n");
+    assert_shows(lab, "300 missing");
+    assert_shows(lab, "× failed");
+    page_click_on(lab, "Take back the last command");
+    assert_shows(lab, "step 3 of 4");
+    assert_shows(lab, "200 at risk");
+    run_drill_lines(lab, "redis-cli \\\n  CONFIG REWRITE\n");
+    assert_hides(lab, "at risk");
+    close_lab(lab);
+}
+
+static void watching_and_thinking_leave_the_world_unchanged(void **state)
+{
+    (void)state;
+    struct lab *lab = open_drill("aof", 120, 40);
+    const struct drill_view *view = drill_view_of(&lab->model);
+    uint64_t before_ns = drill_world(view->drill)->now_ns;
+    page_wait(lab, 60 * SECOND_NS);
+    assert_int_equal(drill_world(view->drill)->now_ns, before_ns);
+    assert_true(view->scene.beat > 0);
+    close_lab(lab);
+}
+
+static void the_console_edits_scrolls_and_interrupts(void **state)
+{
+    (void)state;
+    struct lab *lab = open_drill("aof", 80, 24);
+    type(lab, "systemc");
+    press(lab, KEY_CODE_TAB);
+    assert_string_equal(lab->model.field.text, "systemctl ");
+    press(lab, KEY_CODE_ESCAPE);
+    run_drill_lines(lab, "redis-cli\nINFO persistence\n");
+    assert_shows(lab, "127.0.0.1:6379>");
+    assert_hides(lab, "# Persistence");
+    for (int i = 0; !shows(lab, "# Persistence"); i++) {
+        assert_true(i < 10);
+        press(lab, KEY_CODE_PAGE_UP);
+    }
+    press(lab, KEY_CODE_UP);
+    type(lab, " server clients memory replication keyspace");
+    assert_shows(lab, "> INFO persistence server");
+    assert_shows(lab, "keyspace");
+    press(lab, KEY_CODE_ESCAPE);
+    paste_lines(lab, "wait 10\nFLUSHALL\n");
+    send_key(lab, &(struct key){.code = KEY_CODE_CONTROL, .letter = 'c'});
+    page_wait(lab, 11 * SECOND_NS);
+    assert_shows(lab, "1,000 keys");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_shows(lab, "Press Esc again");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_null(drill_view_of(&lab->model)->drill);
+    close_lab(lab);
+}
+
+static void a_link_opens_a_drill_and_the_on_call_list_shows_the_pass(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct progress *progress = open_good(&place);
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    char address[LINE_BYTES] = "";
+    save_open(&lab->model, progress, NULL);
+    location_go(&lab->model, "#drill=on-call/drills/aof");
+    assert_null(drill_view_of(&lab->model)->drill);
+    location_go(&lab->model, "#drill=AOF");
+    assert_true(location_address_add(&TEXT(address), &lab->model));
+    assert_string_equal(address, "#drill=aof");
+    run_drill_lines(lab,
+                    "redis-cli config set appendonly yes\nwait\nredis-cli config rewrite\ntest\n");
+    close_lab(lab);
+    char *exported = text_of(progress);
+    assert_non_null(strstr(exported, "topic=\"drill\" subject=\"aof\""));
+    free(exported);
+    lab = open_lab(LANGUAGE_EN);
+    save_open(&lab->model, progress, NULL);
+    type(lab, "cp");
+    assert_shows(lab, "✓ Turn on the AOF safely");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "step 1 of 4");
+    close_lab(lab);
+    progress_close(progress);
+    place_remove(&place);
+}
+
+static void search_puts_the_drill_first_when_asked_for_its_job(void **state)
+{
+    (void)state;
+    static const char *const queries[][2] = {{"레디스 백업", "backup"},
+                                             {"restore a Redis backup", "backup"},
+                                             {"set up a cluster", "cluster"},
+                                             {"레디스 클러스터 구축", "cluster"},
+                                             {"센티넬 설정", "sentinel"},
+                                             {"how do I set up Redis replication", "replica"},
+                                             {"AOF 켜기", "aof"},
+                                             {"실습", "aof"},
+                                             {"MySQL backup", ""},
+                                             {"set up Kafka cluster", ""},
+                                             {"drill", "aof"}};
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    struct found *found = found_of(&lab->model);
+    for (size_t i = 0; i < sizeof queries / sizeof *queries; i++) {
+        search(&lab->model, queries[i][0], found);
+        const char *id = home_get_drills(&lab->model)->items[found->rows[0].drill].id;
+        if (strcmp(found->rows[0].kind == FOUND_DRILL ? id : "", queries[i][1]) != 0)
+            fail_msg("`%s` finds %s", queries[i][0], found->rows[0].name);
+    }
+    found_open_selected(&lab->model);
+    assert_shows(lab, "step 1 of 4");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_shows(lab, "Start the drill");
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_main_button_finishes_every_drill_and_nothing_is_cut),
+        cmocka_unit_test(the_picture_shows_a_mistake_and_the_button_undoes_it),
+        cmocka_unit_test(watching_and_thinking_leave_the_world_unchanged),
+        cmocka_unit_test(the_console_edits_scrolls_and_interrupts),
+        cmocka_unit_test(a_link_opens_a_drill_and_the_on_call_list_shows_the_pass),
+        cmocka_unit_test(search_puts_the_drill_first_when_asked_for_its_job),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
