@@ -87,7 +87,7 @@ def prepare_backup(system: System) -> None:
     prepare_aof(system)
     system.hosts["backup-1"].shell("mkdir /backup")
     system.hosts["redis-2"].shell("sed -i 's/^appendonly no/appendonly yes/' /etc/redis/redis.conf")
-    system.start(system.hosts["redis-2"])
+    system.start(system.hosts["redis-2"], "rdb-key-save-delay 3000")
 
 
 def prepare_replica(system: System) -> None:

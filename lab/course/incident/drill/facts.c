@@ -106,6 +106,7 @@ const struct drill_fact drill_basic_facts[] = {
 const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id, const char *name)
 {
     static const struct drill_fact *const tables[] = {
+        drill_backup_facts,
         drill_basic_facts,
         drill_replication_facts,
         drill_cluster_facts,

@@ -19,6 +19,7 @@ struct drill_fact {
     bool (*read)(struct world *world, uint32_t id, const char *argument, struct value *value);
 };
 
+extern const struct drill_fact drill_backup_facts[];
 extern const struct drill_fact drill_basic_facts[];
 extern const struct drill_fact drill_replication_facts[];
 extern const struct drill_fact drill_cluster_facts[];

@@ -1,0 +1,97 @@
+/* Provides the facts about snapshots and data files that a restore depends on.
+ */
+#include "lab/course/incident/drill/facts.h"
+
+#include <string.h>
+
+#include "sim/redis/persistence/data_files.h"
+#include "sim/redis/store_state.h"
+#include "sim/shell_tools/file_tree.h"
+
+static bool read_summary_keys(struct snapshot_summary snapshot, struct value *value)
+{
+    value->number = (int64_t)snapshot.keys;
+    return snapshot.file != 0;
+}
+
+static bool read_snapshot_keys(struct world *world, uint32_t id, const char *argument,
+                               struct value *value)
+{
+    (void)argument;
+    return read_summary_keys(machine_best_snapshot(world, id), value);
+}
+
+static bool read_snapshot_path(struct world *world, uint32_t id, const char *argument,
+                               struct value *value)
+{
+    (void)argument;
+    const uint32_t file = machine_best_snapshot(world, id).file;
+    char path[FILE_PATH_BYTES];
+    struct text word = TEXT_CLEARED(value->words);
+    if (file == 0)
+        return false;
+    file_append_path(&TEXT(path), world, file);
+    for (const char *at = path; *at; at++) /* The path becomes part of a shell command. */
+        text_printf(&word, "%s%c", strchr(" '\"\\;&|<>()$*?[{", *at) ? "\\" : "", *at);
+    return !word.cut;
+}
+
+static bool read_has_directory(struct world *world, uint32_t id, const char *path,
+                               struct value *value)
+{
+    const struct tree_entry entry = file_tree_find((struct file_tree){world, id}, "/", path);
+    value->number = tree_entry_is_directory(&entry);
+    return true;
+}
+
+static bool read_dump_keys(struct world *world, uint32_t id, const char *argument,
+                           struct value *value)
+{
+    (void)argument;
+    return read_summary_keys(store_dump_summary(world, id), value);
+}
+
+static bool read_files_changed(struct world *world, uint32_t id, const char *argument,
+                               struct value *value)
+{
+    (void)argument;
+    value->number = store_at(world, id)->files_changed != 0;
+    return true;
+}
+
+static bool read_load_failed(struct world *world, uint32_t id, const char *argument,
+                             struct value *value)
+{
+    (void)argument;
+    value->number = store_at(world, id)->load.refused != 0;
+    return true;
+}
+
+static bool read_access(struct world *world, uint32_t id, const char *argument, struct value *value)
+{
+    static const unsigned needed[] = {[DATA_FOLDER] = FILE_WRITE | FILE_SEARCH,
+                                      [DATA_RDB] = FILE_READ,
+                                      [DATA_AOF_BASE] = FILE_READ,
+                                      [DATA_AOF_INCR] = FILE_READ | FILE_WRITE,
+                                      [DATA_MANIFEST] = FILE_READ};
+    (void)argument;
+    const char *obstacle = "ok";
+    for (uint32_t file = 0; (file = file_next(world, component_at(world, id)->machine, file));) {
+        const struct file_attributes attributes = data_file_attributes(world, file);
+        if (file_at(world, file)->owner == id && file_at(world, file)->name[0] &&
+            !redis_may_access(world, file, needed[attributes.format]))
+            obstacle = attributes.user == FILE_USER_REDIS ? "mode" : "owner";
+    }
+    text_add(&TEXT(value->words), obstacle);
+    return true;
+}
+
+const struct drill_fact drill_backup_facts[] = {
+    {"snapshot_keys", KIND_MACHINE, UNIT_COUNT, read_snapshot_keys},
+    {"snapshot_path", KIND_MACHINE, UNIT_TEXT, read_snapshot_path},
+    {"has_directory", KIND_MACHINE, UNIT_COUNT, read_has_directory},
+    {"dump_keys", KIND_STORE, UNIT_COUNT, read_dump_keys},
+    {"files_changed", KIND_STORE, UNIT_COUNT, read_files_changed},
+    {"load_failed", KIND_STORE, UNIT_COUNT, read_load_failed},
+    {"access", KIND_STORE, UNIT_TEXT, read_access},
+    {0}};
