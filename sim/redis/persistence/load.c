@@ -20,28 +20,38 @@
 
 #define NO_SPACE "Can't open the append-only file: No space left on device"
 
+static void join_source(struct world *world, uint32_t id, uint32_t source)
+{
+    /* A removed server has left its keys' chains to another member of its family. */
+    uint32_t relative = ledger_next_kin(world, source);
+    while (relative != source && journal_store(world, relative) == 0)
+        relative = ledger_next_kin(world, relative);
+    if (journal_store(world, relative) != 0)
+        key_families_join(world, id, journal_store(world, relative));
+    ledger_join_members(world, ledger_member(world, id), source);
+}
+
 /* Files that were copied from another server hold that server's writes, so this one joins its
- * key family and its ledger group, as a replica does. Returns true if there was such a file. */
+ * key family and its ledger group, as a replica does. Returns true if a file may be a copy. */
 static bool join_sources(struct world *world, uint32_t id)
 {
-    const struct vector *files = &store_at(world, id)->load.files;
+    const struct load *load = &store_at(world, id)->load;
     const uint32_t member = ledger_member(world, id);
-    bool has_joined = false;
-    for (uint32_t i = 0; i < files->count; i++) {
-        const uint32_t file = *(uint32_t *)vector_at(&world->region, files, i);
+    bool has_copy = false;
+    for (uint32_t i = 0; i < load->files.count; i++) {
+        const uint32_t file = *(uint32_t *)vector_at(&world->region, &load->files, i);
         const uint32_t source = file_at(world, file)->attributes.source;
-        if (source == 0 || source == member)
-            continue;
-        /* A removed server has left its keys' chains to another member of its family. */
-        uint32_t relative = ledger_next_kin(world, source);
-        while (relative != source && journal_store(world, relative) == 0)
-            relative = ledger_next_kin(world, relative);
-        if (journal_store(world, relative) != 0)
-            key_families_join(world, id, journal_store(world, relative));
-        ledger_join_members(world, member, source);
-        has_joined = true;
+        has_copy = has_copy || source != 0;
+        if (source != 0 && source != member)
+            join_source(world, id, source);
     }
-    return has_joined;
+    /* A third server may have appended to a copy of an AOF without ever loading it. */
+    for (uint32_t i = 0; has_copy && i < load->pieces.count; i++) {
+        const struct journal_interval *piece = vector_at(&world->region, &load->pieces, i);
+        if (!ledger_are_kin(world, member, piece->writer))
+            join_source(world, id, piece->writer);
+    }
+    return has_copy;
 }
 
 /* If the source's whole family was removed, only the file's entries lead to its keys' chains. */

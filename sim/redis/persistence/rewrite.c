@@ -171,6 +171,11 @@ void rewrite_opened(struct world *world, uint32_t id)
     struct store *store = store_at(world, id);
     store->busy = BUSY_NO;
     manifest_switch(world, id);
+    /* The AOF was turned off and on during the manifest's fsync, so another rewrite is pending. */
+    if (store->aof.state == AOF_WAIT_REWRITE && store->aof.file == 0) {
+        loop_next(world, id);
+        return;
+    }
     store->rewrites++;
     if (child_fork(world, id, CHILD_AOF, rewrite_base_bytes(world, id))) {
         store->rewrite_scheduled = 0;

@@ -106,11 +106,7 @@ const struct drill_fact drill_basic_facts[] = {
 const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id, const char *name)
 {
     static const struct drill_fact *const tables[] = {
-        drill_backup_facts,
-        drill_basic_facts,
-        drill_replication_facts,
-        drill_cluster_facts,
-        NULL,
+        drill_backup_facts, drill_basic_facts, drill_replication_facts, drill_cluster_facts, NULL,
     };
     uint32_t subject = component_at(world, id)->kind;
     for (size_t i = 0; tables[i]; i++)

@@ -126,6 +126,29 @@ static void the_first_rewrite_must_finish(void **unused)
     }
 }
 
+static void toggling_the_aof_as_a_rewrite_begins_keeps_the_keys(void **unused)
+{
+    (void)unused;
+    struct world *world = open_two_hosts();
+    play(world, "set live appendonly=yes");
+    plain_say(world, "tell live BGREWRITEAOF");
+    plain_say(world, "set live appendonly=no");
+    play(world, "set live appendonly=yes; kill live; start live");
+    same(world, "live.keys", 100);
+    close_checked(world);
+}
+
+static void an_aof_with_two_writers_loads(void **unused)
+{
+    (void)unused;
+    struct world *world = open_two_hosts();
+    play(world, "set live appendonly=yes; set spare appendonly=yes; kill spare;"
+                "tell b scp -r /var/lib/redis/appendonlydir a:/var/lib/redis; set orders count=120;"
+                "tell a scp -r /var/lib/redis/appendonlydir b:/var/lib/redis; start spare");
+    same(world, "spare.keys", 20);
+    close_checked(world);
+}
+
 static void copies_need_space_and_writeback(void **unused)
 {
     (void)unused;
@@ -175,6 +198,59 @@ static void a_refused_command_changes_nothing(void **unused)
     close_checked(world);
 }
 
+static const char *pick_word(uint32_t *seed, const char *const words[], size_t count)
+{
+    *seed = *seed * 1664525u + 1013904223u;
+    return words[(*seed >> 16) % count];
+}
+#define PICK(words) pick_word(&seed, words, sizeof words / sizeof *words)
+
+static void random_file_commands_keep_the_ledger_consistent(void **unused)
+{
+    static const char *const commands[] = {"tell {0} cp -a {2} {3}",
+                                           "tell {0} mv {2} {3}",
+                                           "tell {0} rm -r {2}",
+                                           "tell {0} scp -r a:{2} {2}",
+                                           "tell {0} scp -r {2} a:{3}",
+                                           "tell {0} scp -r b:{2} /var/lib/redis",
+                                           "tell {0} redis-cli -h a --rdb {2}",
+                                           "tell {0} chown -R redis /var/lib/redis",
+                                           "kill {1}",
+                                           "stop {1}",
+                                           "start {1}",
+                                           "start {1}",
+                                           "tell {1} BGSAVE",
+                                           "tell {1} BGREWRITEAOF",
+                                           "set {1} appendonly=yes",
+                                           "set {1} appendonly=no",
+                                           "set orders to={1}"};
+    static const char *const hosts[] = {"a", "b"};
+    static const char *const paths[] = {"x",
+                                        "/var/lib/redis/dump.rdb",
+                                        "/var/lib/redis/appendonly.aof",
+                                        "/var/lib/redis/appendonlydir",
+                                        "/var/lib/redis/appendonlydir/appendonly.aof.manifest",
+                                        "/var/lib/redis/appendonlydir/appendonly.aof.1.base.rdb",
+                                        "/var/lib/redis/appendonlydir/appendonly.aof.1.incr.aof"};
+    (void)unused;
+    for (uint32_t run = 1; run <= 20; run++) {
+        uint32_t seed = run;
+        struct world *world = open_two_hosts();
+        play(world,
+             "set live appendonly=yes; set spare appendonly=yes; set orders count=10000 rate=50/s");
+        for (unsigned step = 0; step < 80; step++) {
+            char line[300];
+            const char *host = PICK(hosts), *from = PICK(paths), *to = PICK(paths);
+            TEXT_TEMPLATE(&TEXT(line), PICK(commands), host, *host == 'a' ? "live" : "spare", from,
+                          to);
+            plain_try(world, line);
+            run_more_ms(world, (seed >> 8) % 3 * 60ull);
+            plain_check(world);
+        }
+        plain_close(world);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -183,8 +259,11 @@ int main(void)
         cmocka_unit_test(owners_and_modes_decide_what_redis_can_open),
         cmocka_unit_test(a_removed_aof_is_lost_unless_it_is_rewritten),
         cmocka_unit_test(the_first_rewrite_must_finish),
+        cmocka_unit_test(toggling_the_aof_as_a_rewrite_begins_keeps_the_keys),
+        cmocka_unit_test(an_aof_with_two_writers_loads),
         cmocka_unit_test(copies_need_space_and_writeback),
         cmocka_unit_test(errors_match_the_real_tools),
+        cmocka_unit_test(random_file_commands_keep_the_ledger_consistent),
         cmocka_unit_test(a_refused_command_changes_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
