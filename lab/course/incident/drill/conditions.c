@@ -160,13 +160,15 @@ static bool drill_validate_literal(struct drill_evaluation *run, const struct dr
 {
     const struct world *world = drill_world(run->drill);
     const char *literal = drill_word(rule, at + 2);
-    struct metric_ref metric;
-    if (strchr(literal, '.') ||
-        !world_metric(world, drill_word(rule, at), &metric, &(struct error){0}) ||
-        !metric.component || metric.other)
+    char subject[DRILL_NAME_BYTES], *member = subject;
+    text_add(&TEXT_CLEARED(subject), drill_word(rule, at));
+    uint32_t id = component_find(world, strsep(&member, "."));
+    if (!id || !member || strchr(literal, '.'))
         return true;
-    const struct kind *kind = component_kind(world, metric.component);
-    const char *choices = kind->metric_named ? kind->metric_named(metric.metric) : NULL;
+    const struct kind *kind = component_kind(world, id);
+    int metric = metric_find(kind, member);
+    const char *choices =
+        metric >= 0 && kind->metric_named ? kind->metric_named((unsigned)metric) : NULL;
     return !choices || value_parse(literal, UNIT_CHOICE, choices, &(uint64_t){0}, &run->error);
 }
 

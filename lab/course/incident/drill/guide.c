@@ -117,13 +117,26 @@ bool drill_in_progress(const struct drill *drill)
            (quiet_ns < DRILL_SETTLE_NS && (drill->is_working || drill_advises(drill, "wait")));
 }
 
+static void drill_next_command_add(const struct drill *drill, struct text *line);
+
+/* Returns whether the advice is a command that has already been run twice without success. */
+static bool drill_advice_is_futile(const struct drill *drill)
+{
+    char command[LINE_MAX_BYTES];
+    if (drill->repeats < 2 || drill_busy(drill) || !drill_can_undo(drill))
+        return false;
+    drill_next_command_add(drill, &TEXT_CLEARED(command));
+    return strcmp(command, drill->line.text) == 0 && drill->line.uses_shell;
+}
+
 void drill_refresh(struct drill *drill)
 {
     drill->is_working = drill_redis_is_busy(drill_world(drill));
     drill->is_working = drill->is_working || drill_first_holding(drill, DRILL_BUSY);
     drill_tick_steps(drill);
     drill->advice = drill_choose_advice(drill);
-    if (drill_advises(drill, "wait") && !drill_in_progress(drill))
+    drill->is_futile = drill_advice_is_futile(drill);
+    if (drill->is_futile || (drill_advises(drill, "wait") && !drill_in_progress(drill)))
         drill->advice = drill_stuck;
 }
 
@@ -150,7 +163,7 @@ void drill_caption(const struct drill *drill, struct drill_caption *caption)
         (struct drill_caption){.name = drill->advice.name, .is_mistake = drill->advice.is_mistake};
     struct text text = TEXT(caption->headline);
     drill_item_add(drill, &text, DRILL_SECTION_CAPTIONS, caption->name);
-    if (!text.used && !drill_current_step(drill))
+    if (!text.used && drill->has_failed_here && !drill_current_step(drill))
         text_add(&text, DRILL_TR(drill,
                                  "This state has failed the test. Fix the cause, or take back "
                                  "another command with `undo`.",

@@ -59,6 +59,10 @@ static void drill_run_undo(struct drill *drill)
     uint32_t index = drill->checkpoint_count - 1;
     while (index && drill_advises(drill, "undo") && drill->checkpoints[index]->needs_undo)
         index--;
+    /* If the offered command keeps failing, the cause lies before its first attempt. */
+    const char *attempt = drill->checkpoints[index]->line;
+    while (index && drill->is_futile && strcmp(drill->checkpoints[index]->line, attempt) == 0)
+        index--;
     const struct drill_checkpoint *checkpoint = drill->checkpoints[index];
     if (!session_rewind(drill_session(drill), checkpoint->time_ns)) {
         drill_refuse(drill, DRILL_TR(drill, "The earlier state could not be restored.",
@@ -198,6 +202,25 @@ void drill_complete(struct drill *drill, const char *line, language_candidate *c
 
 /* --- Shell commands --------------------------------------------------------------------------- */
 
+/* A real client would hang on a frozen process, so the console gives up for the learner. */
+static bool drill_report_no_response(struct drill *drill)
+{
+    struct shell *shell = drill_shell(drill);
+    struct command command;
+    struct reachability reach;
+    if (!language_split(&command, shell->line, 0, &(struct error){0}) ||
+        strcmp(command_word(&command, 0), "tell") != 0 ||
+        !diagnostic_is_unreachable(drill->console, &command, COMMAND_KIND_TELL, &reach) ||
+        reach.status != REACHABILITY_NO_RESPONSE)
+        return false;
+    transcript_add(drill->console, ONCALL_OUTPUT,
+                   DRILL_TR(drill, "(no response; interrupted with Ctrl-C)",
+                            "(응답이 없어 Ctrl-C로 중단했습니다)"));
+    shell_interrupt(shell);
+    shell->failed = true;
+    return true;
+}
+
 /* Runs the lab command into which the shell has translated a line. */
 static void drill_execute(struct drill *drill)
 {
@@ -245,7 +268,8 @@ static void drill_run_command(struct drill *drill, const char *line)
         drill_pass_time(drill, DRILL_PRINTING, min_u64(shell->delay_ns, DRILL_WAIT_MAX_NS));
         return;
     }
-    drill_execute(drill);
+    if (!drill_report_no_response(drill))
+        drill_execute(drill);
     drill_pass_time(drill, DRILL_RUNNING, 0);
 }
 
@@ -294,6 +318,7 @@ void drill_continue_line(struct drill *drill)
     line->activity = DRILL_IDLE;
     line->failed = shell->failed;
     drill_run_rest(drill);
+    drill_refresh(drill);
 }
 
 bool drill_submit_line(struct drill *drill, const char *line)
@@ -301,6 +326,8 @@ bool drill_submit_line(struct drill *drill, const char *line)
     if (drill_busy(drill))
         return false;
     line += strspn(line, " \t");
+    drill->repeats =
+        drill->line.text && strcmp(drill->line.text, line) == 0 ? drill->repeats + 1 : 1;
     transcript_add(drill->console, ONCALL_TYPED, line);
     struct transcript_entry *entry = transcript_last_command(drill->console);
     text_add(&TEXT(entry->host), drill_shell(drill)->host);

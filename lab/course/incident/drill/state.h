@@ -103,6 +103,7 @@ struct drill_line {
     enum drill_activity activity;
     uint64_t started_ns, until_ns;
     bool has_checkpoint, is_refused, is_canceled, uses_shell, failed;
+
     bool is_builtin; /* The last command was one of the drill's own, and `rest` follows it. */
     char rest[COMMAND_BYTES];
 };
@@ -130,6 +131,8 @@ struct drill {
     bool is_action_started;
 
     bool has_failed_here; /* A failed test of exactly this state has just been undone. */
+    uint32_t repeats;     /* How often the last line has been typed in a row. */
+    bool is_futile;       /* Enter would offer that line once more. */
     bool is_working;      /* The value of `busy`. */
     struct drill_advice advice;
     const char *hinted;         /* The name of the advice whose hint has been shown. */

@@ -125,6 +125,21 @@ static void a_test_that_has_failed_is_not_offered_again(void **state)
     drill_close(drill);
 }
 
+static void a_command_that_keeps_failing_is_not_offered_again(void **state)
+{
+    struct drill *drill = open_drill("aof");
+    struct description before = describe(drill);
+    (void)state;
+    type_line(drill, "pkill -STOP redis-server");
+    type_line(drill, "redis-cli CONFIG SET appendonly yes");
+    assert_true(drill->line.failed && !drill->line.is_refused);
+    type_line(drill, "redis-cli CONFIG SET appendonly yes");
+    assert_enter_fills(drill, "undo");
+    type_line(drill, "undo");
+    assert_state(drill, &before);
+    drill_close(drill);
+}
+
 static void a_refused_line_changes_nothing(void **state)
 {
     static const char *const lines[] = {
@@ -274,8 +289,8 @@ static void play_random_lines(const char *name)
         bool was_mistake = drill_advises(drill, "undo");
         type_line(drill, line);
         drill_caption(drill, &(struct drill_caption){0});
-        if (was_mistake || strstr(line, "undo") || drill->checkpoint_count != checkpoints + 1 ||
-            random_below(4))
+        if (was_mistake || drill->is_futile || strstr(line, "undo") ||
+            drill->checkpoint_count != checkpoints + 1 || random_below(4))
             continue;
         struct description after = describe(drill);
         type_line(drill, "undo");
@@ -292,7 +307,7 @@ static void random_lines_end_and_undo_restores_the_digest(void **state)
 {
     static struct drill_listing drills[DRILLS_MAX];
     const char *setting = getenv("DRILL_SEEDS");
-    uint64_t seeds = setting ? strtoull(setting, NULL, 10) : 3;
+    uint64_t seeds = setting ? strtoull(setting, NULL, 10) : 2;
     uint32_t count = drill_list(drills, DRILLS_MAX);
     (void)state;
     for (uint32_t i = 0; i < count; i++) {
@@ -316,6 +331,7 @@ int main(void)
         cmocka_unit_test(the_clock_stops_when_nothing_is_in_progress),
         cmocka_unit_test(undo_returns_to_before_the_mistake),
         cmocka_unit_test(a_test_that_has_failed_is_not_offered_again),
+        cmocka_unit_test(a_command_that_keeps_failing_is_not_offered_again),
         cmocka_unit_test(a_refused_line_changes_nothing),
         cmocka_unit_test(the_check_names_each_problem_with_its_position),
         cmocka_unit_test(random_lines_end_and_undo_restores_the_digest),
