@@ -325,6 +325,21 @@ static void reject_signal(struct job *job, const char *signal)
                NULL);
 }
 
+/* pkill signals every match, so `pkill redis` also reaches a Sentinel. This replaces a pattern
+ * that matches several processes with their PIDs. */
+static void expand_pkill_pattern(struct job *job, unsigned at)
+{
+    char pids[400], pid[16];
+    if (strcmp(job_word(job, 0), "pkill") != 0 || at + 1 != job->words.count)
+        return;
+    job_append_pids(job, job_word(job, at), job_has_word(job, "-x"), &TEXT_CLEARED(pids));
+    if (!strchr(pids, ' '))
+        return;
+    job->words.count--;
+    for (const char *list = pids; text_list_next(&list, pid, sizeof pid);)
+        word_append(&job->words, pid, false);
+}
+
 void run_kill(struct job *job)
 {
     const char *signal = "TERM", *program = job_word(job, 0);
@@ -335,6 +350,7 @@ void run_kill(struct job *job)
         if (value || !word_listed(job_word(job, at), "-f -x"))
             signal = value ? value : job_word(job, at) + 1;
     }
+    expand_pkill_pattern(job, at);
     const char *target = job_word(job, at), *verb = signal_verb(signal);
     if (!*target || !queue_other_operands(job, at)) {
         reject_operand_count(job);

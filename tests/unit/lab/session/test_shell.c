@@ -198,6 +198,7 @@ static void a_shell_command_that_changes_something_counts_as_a_change(void **sta
                 {"tell host-2 redis-cli CONFIG GET save", false},
                 {"tell host-2 redis-cli CONFIG SET maxmemory 1gb", true},
                 {"redis-cli -h redis-1 del k", true},
+                {"redis-cli -h redis-1 --raw -n 1 del k", true},
                 {"ssh host-2 kill -STOP api-2", false}, /* pausing is not allowed on call */
                 {"tell host-1 sudo systemctl start api-1", true},
                 {"docker kill api-2", true}};

@@ -144,6 +144,7 @@ static void systemctl_blocks_and_statuses_do_not_depend_on_text(void **state)
 {
     static const char *const rows[][2] = {
         {"redis-cli echo 'curl: (7): No such file or directory' > /dev/null; echo $?", "0\n"},
+        {"ssh redis-2 'pkill -9 redis; pgrep -c redis; systemctl start redis sentinel'", "0\n"},
         {"curl -s redis-3; echo $?", "7\n"},
         {"echo 0 | grep 0 && echo found", "0\nfound\n"},
         {"redis-cli -h redis-2 replicaof redis-1 6379; sleep 8", "OK\n"},
