@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "sim/net/tcp/tcp.h"
-#include "sim/redis/persistence/data_files.h"
 #include "sim/redis/store_state.h"
 
 static bool drill_fact_host(struct world *world, uint32_t id, const char *argument,
@@ -75,14 +74,6 @@ static bool drill_fact_has_aof(struct world *world, uint32_t id, const char *arg
     return true;
 }
 
-static bool drill_fact_dump_keys(struct world *world, uint32_t id, const char *argument,
-                                 struct value *value)
-{
-    (void)argument;
-    value->number = (int64_t)store_dump_summary(world, id).keys;
-    return true;
-}
-
 static bool drill_fact_starts(struct world *world, uint32_t id, const char *argument,
                               struct value *value)
 {
@@ -98,7 +89,6 @@ const struct drill_fact drill_basic_facts[] = {
     {"starts", DRILL_FACT_ANY, UNIT_COUNT, drill_fact_starts},
     {"running", DRILL_FACT_ANY, UNIT_TEXT, drill_fact_running},
     {"file", DRILL_FACT_ANY, UNIT_TEXT, drill_fact_file},
-    {"dump_keys", KIND_STORE, UNIT_COUNT, drill_fact_dump_keys},
     {"has_aof", KIND_STORE, UNIT_COUNT, drill_fact_has_aof},
     {"aof_ready", KIND_STORE, UNIT_COUNT, drill_fact_aof_ready},
     {0}};

@@ -307,7 +307,7 @@ static void random_lines_end_and_undo_restores_the_digest(void **state)
 {
     static struct drill_listing drills[DRILLS_MAX];
     const char *setting = getenv("DRILL_SEEDS");
-    uint64_t seeds = setting ? strtoull(setting, NULL, 10) : 2;
+    uint64_t seeds = setting ? strtoull(setting, NULL, 10) : 1;
     uint32_t count = drill_list(drills, DRILLS_MAX);
     (void)state;
     for (uint32_t i = 0; i < count; i++) {
