@@ -8,7 +8,7 @@ from hosts import Host, Network
 from workspace import SERVERS, Workspace
 
 PROGRAMS = Path(__file__).resolve().parent / "drill_host"
-PROMPT = re.compile(r"(?:\[exit (\d+)\]# |^(?:[\w.-]+:\d+(?:\[\d+\])?|not connected)> |\(type 'yes' to accept\): )\Z", re.MULTILINE)
+PROMPT = re.compile(r"(?:\[exit (\d+)\]# |^(?:[\w.-]+:\d+(?:\[\d+\])?(?:\(TX\))?|not connected)> |\(type 'yes' to accept\): )\Z", re.MULTILINE)
 # Only hosts of the same isolated network can reach sshd, so root needs no password.
 FILES = {
     "etc/ssh/sshd_config": "HostKey /etc/ssh/key\nPermitRootLogin yes\nPermitEmptyPasswords yes\nPrintLastLog no\nSubsystem sftp internal-sftp\n",
