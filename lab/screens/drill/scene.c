@@ -149,11 +149,8 @@ static void scene_read_clients(struct drill_scene *scene, struct world *world)
     uint32_t app = component_next(world, 0, KIND_CLIENT);
     if (!app)
         return;
-    const char *sentinels = parameter_text_by_name(world, app, "via");
-    struct scene_host *target = scene_find_host(
-        scene, scene->subject == SCENE_SENTINEL && sentinels[0]
-                   ? sentinel_ask(world, sentinels)
-                   : component_find(world, parameter_text_by_name(world, app, "to")));
+    struct scene_host *target =
+        scene_find_host(scene, component_find(world, parameter_text_by_name(world, app, "to")));
     if (target)
         target->has_app = true;
     for (uint32_t id = app; id; id = component_next(world, id, KIND_CLIENT))

@@ -184,8 +184,9 @@ static void scene_describe_host(struct scene_boxes *boxes, const struct scene_ho
     struct scene_box *box = scene_add_box(boxes, host, host->name);
     if (!host->has_power || (host->store && (!host->is_up || scene->subject != SCENE_PERSISTENCE)))
         box->tag = scene_get_role(host, boxes->language);
-    if (host->has_app)
-        box->legend = tr(boxes->language, UI_FLOW("● app"), UI_FLOW("● 앱"));
+    if (host->has_app && host->is_up && scene->subject == SCENE_REPLICATION)
+        box->legend =
+            tr(boxes->language, UI_FLOW("the app writes here"), UI_FLOW("앱이 쓰는 서버"));
     if (host->store)
         scene_add_memory(scene, box);
     if (scene->subject == SCENE_PERSISTENCE)
@@ -273,7 +274,7 @@ static int scene_draw_across(struct scene_boxes *boxes, struct canvas *canvas, s
     int text_rows = scene->subject == SCENE_REPLICATION ? 2 : 4;
     if (scene->host_count == 1)
         text_rows = 1;
-    int rows = canvas->large ? text_rows + SCENE_DOT_ROWS : ui_max(3, text_rows);
+    int rows = canvas->large ? text_rows + SCENE_DOT_ROWS : ui_min(4, text_rows + 2);
     rows = ui_min(rows + 2, area.rows - has_links);
     int gap = scene->host_count > 2 ? 1 + 2 * canvas->large : 9;
     int small_columns = area.columns >= 100 ? 24 : 18, spare = area.columns, count = 0;
