@@ -24,16 +24,16 @@ static const struct {
     {"sentinel", "$sentinel, automatic|자동+failover|페일오버, $redis+high availability|고가용성"},
     {"cluster", "$cluster"}};
 
-enum drill_match search_match_drill(const struct drill_listing *drill, const struct found *found)
+enum drill_match search_match_drill(const struct drill_listing *drill, const char *typed)
 {
     struct cue_text query;
-    bool is_subject = match_count(found->query, drill->id), has_subject = false;
+    bool is_subject = match_count(typed, drill->id), has_subject = false;
     for (enum language language = 0; language < LANGUAGES; language++) {
-        if (match_whole(drill->title[language], found->query))
+        if (match_whole(drill->title[language], typed))
             return DRILL_MATCH_JOB;
-        is_subject |= match_count(drill->title[language], found->query) > 0;
+        is_subject |= match_count(drill->title[language], typed) > 0;
     }
-    cues_read_question(&query, found->query);
+    cues_read_question(&query, typed);
     if (cues_match(&query, DRILL_OTHER_PRODUCTS))
         return DRILL_MATCH_NONE;
     for (size_t i = 0; i < sizeof drill_subjects / sizeof *drill_subjects; i++) {
@@ -49,7 +49,7 @@ enum drill_match search_match_drill(const struct drill_listing *drill, const str
     bool is_term = query.word_count <= DRILL_TERM_WORDS, is_job = cues_match(&query, drill_jobs);
     if (!is_subject || !(is_term || is_job))
         return DRILL_MATCH_NONE;
-    bool asks_how = cues_match(&query, "$how_to|어떻게") && !cues_match(&query, "$trouble");
-    bool has_answer = found->relevance.level == RELEVANCE_ANSWERED;
-    return is_job && (is_term || (asks_how && !has_answer)) ? DRILL_MATCH_JOB : DRILL_MATCH_SUBJECT;
+    bool asks_how = query.word_count <= 2 * DRILL_TERM_WORDS &&
+                    cues_match(&query, "$how_to|어떻게") && !cues_match(&query, "$trouble");
+    return is_job && (is_term || asks_how) ? DRILL_MATCH_JOB : DRILL_MATCH_SUBJECT;
 }

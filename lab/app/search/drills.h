@@ -3,7 +3,6 @@
 #define LAB_APP_SEARCH_DRILLS_H
 
 #include "lab/app/open/home_drills.h"
-#include "lab/app/search/results.h"
 
 enum drill_match {
     DRILL_MATCH_NONE,
@@ -11,7 +10,6 @@ enum drill_match {
     DRILL_MATCH_JOB      /* "set up Sentinel" */
 };
 
-/* `found` must already have its query and its relevance. */
-enum drill_match search_match_drill(const struct drill_listing *drill, const struct found *found);
+enum drill_match search_match_drill(const struct drill_listing *drill, const char *typed);
 
 #endif

@@ -260,7 +260,7 @@ static void search_drills(const struct model *model, struct found *found)
     const struct home_drills *drills = home_get_drills(model);
     unsigned third_score = found->rows[2].score;
     for (uint32_t i = 0; i < drills->count && !found->note; i++) {
-        enum drill_match match = search_match_drill(&drills->items[i], found);
+        enum drill_match match = search_match_drill(&drills->items[i], found->query);
         struct found_row row = {FOUND_DRILL, third_score, .drill = i, .tag = &tag};
         if (match == DRILL_MATCH_JOB) {
             row.score = UINT32_MAX;

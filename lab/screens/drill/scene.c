@@ -21,7 +21,7 @@ void scene_append_keys(struct text *to, int64_t keys, enum language language)
 
 const char *scene_get_role(const struct scene_host *host, enum language language)
 {
-    if (!host->has_power)
+    if (!host->has_power || (!host->is_up && host->is_member))
         return tr(language, UI_BAD_BOLD("DOWN"), UI_BAD_BOLD("다운"));
     if (!host->is_up)
         return tr(language, UI_WARN_BOLD("stopped"), UI_WARN_BOLD("중지됨"));
@@ -84,8 +84,12 @@ static void scene_read_files(struct scene_host *host, struct world *world)
         scene_add_file(host, "dump.rdb", SCENE_FILE_WRITING);
     else if (dump.file)
         scene_add_file(host, "dump.rdb", (int64_t)dump.keys);
-    if (copy.file && !host->store)
-        scene_add_file(host, file_at(world, copy.file)->name, (int64_t)copy.keys);
+    if (!copy.file || host->store)
+        return;
+    char path[256] = "";
+    file_append_path(&TEXT(path), world, copy.file);
+    const char *slash = strrchr(path, '/');
+    scene_add_file(host, slash ? slash + 1 : path, (int64_t)copy.keys);
 }
 
 static void scene_read_server(struct drill_scene *scene, struct scene_host *host,

@@ -163,7 +163,8 @@ static void scene_describe_server(struct scene_boxes *boxes, bool shows_app)
     enum language language = boxes->language;
     if (shows_app) {
         struct scene_box *app = scene_add_box(boxes, NULL, tr(language, "app", "앱"));
-        text_printf(&TEXT(app->rows[app->row_count++].label),
+        app->row_count = 1;
+        text_printf(&TEXT(app->rows[0].label),
                     tr(language, UI_STRONG("%s") UI_MUTED(" writes"),
                        UI_MUTED("쓰기 ") UI_STRONG("%s") UI_MUTED("건")),
                     GROUPED((uint64_t)boxes->scene->written));

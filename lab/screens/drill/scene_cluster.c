@@ -41,7 +41,7 @@ static struct scene_shard shard_collect(const struct drill_scene *scene,
         if (master->slots && !master->is_serving)
             shard.style = STYLE_BAD;
     } else {
-        text_add(&label, tr(scene->language, "listed", "목록에 남음"));
+        text_add(&label, tr(scene->language, "listed", "제거 안 됨"));
     }
     return shard;
 }
@@ -77,7 +77,8 @@ static void shard_draw_boxes(const struct drill_scene *scene, struct canvas *can
     const char *glyph = shard->style == STYLE_GOOD ? "━" : "╌";
     ui_repeat(canvas, area.row, area.column + 1, bar, shard->style, glyph);
     ui_repeat(canvas, area.row, area.column + columns - 1 - bar, bar, shard->style, glyph);
-    ui_center(canvas, area.row, area.column, columns, shard->style, UI_FIT(columns, shard->label));
+    ui_center(canvas, area.row, area.column, columns, shard->style,
+              UI_FIT(columns - 1, shard->label, GROUPED(shard->nodes[0]->slots)));
     for (int i = 0; i < shard->count; i++, area.column += area.columns) {
         const struct scene_host *node = shard->nodes[i];
         shard_draw_node(scene, canvas,

@@ -45,6 +45,21 @@ static void check_drill_sizes(struct lab *lab)
     }
 }
 
+/* Each picture ends in the state that its drill's final fault has left. */
+static void check_final_picture(struct lab *lab, const char *id)
+{
+    static const char *const facts[][3] = {{"aof", "1,100 keys", "appendonly yes │"},
+                                           {"backup", "DOWN", "│ dump.rdb       │"},
+                                           {"replica", "← redis-2", "replicaof redis-2 │"},
+                                           {"sentinel", "peers 2", "5,000 ms"},
+                                           {"cluster", "5,462 slots", "DOWN"}};
+    model_set_language(&lab->model, LANGUAGE_EN);
+    page_resize(lab, 80, 24);
+    for (size_t i = 0; i < sizeof facts / sizeof *facts; i++)
+        for (int k = 1; k < 3 && strcmp(facts[i][0], id) == 0; k++)
+            assert_shows(lab, facts[i][k]);
+}
+
 static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state)
 {
     (void)state;
@@ -70,6 +85,8 @@ static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state
         check_drill_sizes(lab);
         assert_target(lab, spot_key("y"));
         scroll_to(lab, spot_key("Home"));
+        tap(lab, spot_key("Esc"));
+        check_final_picture(lab, drills->items[i].id);
     }
     close_lab(lab);
 }
@@ -92,7 +109,7 @@ static void the_picture_shows_a_mistake_and_the_button_undoes_it(void **state)
     close_lab(lab);
 }
 
-static void watching_and_thinking_leave_the_world_unchanged(void **state)
+static void the_picture_moves_while_the_clock_is_stopped(void **state)
 {
     (void)state;
     struct lab *lab = open_drill("aof", 120, 40);
@@ -199,7 +216,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_main_button_finishes_every_drill_and_nothing_is_cut),
         cmocka_unit_test(the_picture_shows_a_mistake_and_the_button_undoes_it),
-        cmocka_unit_test(watching_and_thinking_leave_the_world_unchanged),
+        cmocka_unit_test(the_picture_moves_while_the_clock_is_stopped),
         cmocka_unit_test(the_console_edits_scrolls_and_interrupts),
         cmocka_unit_test(a_link_opens_a_drill_and_the_on_call_list_shows_the_pass),
         cmocka_unit_test(search_puts_the_drill_first_when_asked_for_its_job),
