@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "lab/course/lesson/reading.h"
+#include "lab/session/language/script.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/session/language/text_file.h"
 
@@ -93,6 +94,12 @@ struct incident *incident_read(const char *path, const struct incident_files *fi
                                enum language language, struct text *error_text)
 {
     char name[PATH_BYTES + 16];
+    if (script_runs(files->world, "login", NULL)) {
+        struct error error;
+        error_set(&error, ERROR_IS_DRILL, 0, path);
+        error_add(error_text, &error, language);
+        return NULL;
+    }
     struct incident *incident = incident_grow(NULL, 0, sizeof *incident);
     snprintf(name, sizeof name, "%s/world.lab", path);
     incident->path = xstrdup(name);
