@@ -209,9 +209,11 @@ void config_value_add(struct text *text, struct world *world, uint32_t id, unsig
         text_add(text, flags);
     } else if (index == STORE_REPLICAOF) {
         const char *master = parameter_text(world, id, index);
-        text_add(text, master);
+        uint32_t server = repl_component(world, master);
+        if (server != 0 && config_has_file(world, id)) /* The file names the host. */
+            master = component_at(world, component_at(world, server)->machine)->name;
         if (master[0] != '\0')
-            text_printf(text, " %u", store_port(world, repl_component(world, master)));
+            text_printf(text, "%s %u", master, store_port(world, server));
     } else if (parameter->unit == UNIT_REDIS) {
         text_add_u64(text, parameter_get(world, id, index)); /* Redis shows sizes in bytes. */
     } else {

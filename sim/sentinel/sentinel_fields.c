@@ -102,7 +102,7 @@ static void format_instance_flags(struct text *text, const struct instance *inst
 }
 
 /* A master keeps the name under which it is monitored, even after a failover. For applications,
- * a replica is named by its address and a Sentinel by its run ID. */
+ * and after `sentinel monitor`, a replica is named by its address and a Sentinel by its run ID. */
 static void format_instance_name(const struct sentinel_query *query,
                                  const struct instance *instance, struct text *text)
 {
@@ -110,7 +110,7 @@ static void format_instance_name(const struct sentinel_query *query,
     text_clear(text);
     if ((instance->flags & SRI_MASTER) != 0) {
         text_add(text, parameter_text(query->world, query->id, SENTINEL_WATCH));
-    } else if (!is_app) {
+    } else if (!is_app && !sentinel_at(query->world, query->id)->is_named) {
         text_add(text, component_at(query->world, instance->component)->name);
     } else if ((instance->flags & SRI_SENTINEL) != 0) {
         repl_id_add(text, instance->runid);

@@ -59,6 +59,7 @@ static void an_edit_waits_for_the_next_start(void **unused)
         {"redis-cli config get maxmemory", "\"2097152\""},
         {"redis-cli config get save", "\"100 1 200 2\""},
         {"redis-cli config get client-output-buffer-limit", "slave 268435456 67108864 60"},
+        {"redis-cli config get replicaof", "\"b 6379\""},
         {"redis-cli config get dir", "\"/var/lib/redis\""},
         {"redis-cli role", "\"10.0.0.2\""},
         {"sed -i /^slaveof/d ../etc/redis/./redis.conf", ""},

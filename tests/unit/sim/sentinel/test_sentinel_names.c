@@ -143,7 +143,7 @@ static void a_failover_rewrites_the_files_of_reconfigured_servers(void **unused)
     assert_string_equal(tell_reply(world, "r2 CONFIG GET replicaof maxmemory"),
                         "1) \"maxmemory\"\n2) \"1073741824\"\n3) \"replicaof\"\n4) \"\"\n");
     assert_string_equal(tell_reply(world, "r3 CONFIG GET replicaof maxmemory"),
-                        "1) \"maxmemory\"\n2) \"1073741824\"\n3) \"replicaof\"\n4) \"r2 6379\"\n");
+                        "1) \"maxmemory\"\n2) \"1073741824\"\n3) \"replicaof\"\n4) \"m-2 6379\"\n");
     plain_close(world);
 }
 
