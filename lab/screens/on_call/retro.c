@@ -181,6 +181,18 @@ static void write_progress(struct document *document)
                           : incident->mitigations[i].name);
 }
 
+/* The missed goals come first, because a low-ranking row is below the fold of a small window. */
+static void write_verdict(struct document *document)
+{
+    struct oncall_response player;
+    char missed[TEXT_BYTES];
+    write_lines(document, STYLE_STRONG, oncall_verdict_add);
+    if (!oncall_list_responses(document->oncall, &player, 1) || player.goals_met)
+        return;
+    oncall_missed_goals_add(document->oncall, &TEXT_CLEARED(missed), &player);
+    document_paragraph(document, 0, STYLE_TEXT, missed);
+}
+
 static void write_result(struct document *document)
 {
     static const char *const marks[] = {UI_BAD("×"), UI_GOOD("✓")};
@@ -192,7 +204,7 @@ static void write_result(struct document *document)
     struct oncall_result result;
     char text[TEXT_BYTES];
     oncall_result(call->oncall, &result);
-    write_lines(document, STYLE_STRONG, oncall_verdict_add);
+    write_verdict(document);
     for (uint32_t i = 0; i < call->guess_count; i++)
         write_prediction(document, call->guesses[i].author, call->guesses[i].failed,
                          result.total.totals[INCIDENT_FAILED]);

@@ -1,6 +1,8 @@
 /* Draws the service's architecture as boxes, or as lines of names where rows are scarce. */
 #include "lab/screens/on_call/draw.h"
 
+#include <string.h>
+
 #include "lab/course/incident/play/service_map.h"
 
 enum { SERVICE_BOX_ROWS = 3, SERVICE_WIRE_COLUMNS = 3, SERVICE_CHAIN_GAP = 4 };
@@ -15,13 +17,22 @@ static int service_box_columns(const struct service_box *box, enum language lang
     return ui_max(ui_width(box->names), ui_width(service_box_title(box, language)) + 2) + 4;
 }
 
-/* Draws the chains that fit side by side, and returns the number of their boxes. */
+static bool service_box_is_repeated(const struct service_map *map, uint32_t index)
+{
+    for (uint32_t i = 0; i < index; i++)
+        if (strcmp(map->boxes[i].names, map->boxes[index].names) == 0)
+            return true;
+    return false;
+}
+
+/* Draws the chains that fit side by side, and returns the number of their boxes. A second box for
+ * the same component would look like a second component. */
 static uint32_t service_boxes_draw(const struct service_map *map, struct canvas *canvas,
                                    struct rect area, enum language language)
 {
     uint32_t count = 0;
     int width = -SERVICE_WIRE_COLUMNS, column = area.column;
-    for (uint32_t i = 0; i < map->box_count; i++) {
+    for (uint32_t i = 0; i < map->box_count && !service_box_is_repeated(map, i); i++) {
         width += SERVICE_WIRE_COLUMNS + service_box_columns(&map->boxes[i], language);
         if (width <= area.columns &&
             (i + 1 == map->box_count || map->boxes[i + 1].link == SERVICE_LINK_NONE))
