@@ -16,6 +16,8 @@ void incident_goal_add(struct text *to, const struct incident_goal *goal, enum l
         &TEXT(max),
         &(struct value){.unit = goal->loss == INCIDENT_DOWNTIME ? UNIT_DURATION : UNIT_COUNT,
                         .number = goal->max});
+    if (language == LANGUAGE_KO && goal->loss == INCIDENT_DOWNTIME)
+        text_printf(&TEXT(max), "%s초", GROUPED((uint64_t)goal->max / SECOND_NS));
     if (goal->description[language])
         text_add(to, goal->description[language]);
     else if (goal->condition)
@@ -55,9 +57,9 @@ void judge_goal_add(struct text *to, const struct incident *incident, uint32_t i
     if (index < incident->goal_count)
         incident_goal_add(to, &incident->goals[index], language);
     else if (index == incident->goal_count)
-        text_add(to, tr(language, "Service is back to normal", "서비스 정상화"));
+        text_add(to, tr(language, "Restore normal service", "서비스 정상화"));
     else
-        text_add(to, tr(language, "Monitoring works", "모니터링 정상 동작"));
+        text_add(to, tr(language, "Keep monitoring on", "모니터링 유지"));
 }
 
 bool judge_passes(const struct incident *incident, const struct incident_losses *losses)

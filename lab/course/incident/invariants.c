@@ -13,6 +13,7 @@ enum invariant_type {
     INVARIANT_EQUAL,   /* A setting keeps its value. */
     INVARIANT_MAX,     /* A setting does not increase. */
     INVARIANT_STEP,    /* A route still runs a step. */
+    INVARIANT_CPU,     /* A route uses no less CPU time. */
     INVARIANT_BACKENDS /* If every server had a backend, none responds without one. */
 };
 
@@ -65,6 +66,15 @@ static uint64_t invariant_count_bypasses(const struct invariant *invariant,
     return UINT64_MAX;
 }
 
+static uint64_t invariant_route_cpu_ns(const struct route_definition *route)
+{
+    uint64_t total_ns = 0;
+    for (uint32_t i = 0; i < route->line_count; i++)
+        if (route->lines[i].step.type == STEP_CPU)
+            total_ns += step_option(&route->lines[i].step, OPTION_TIME, 0);
+    return total_ns;
+}
+
 static enum invariant_scope invariant_scope_of(const struct invariant *invariant)
 {
     if (invariant->kind == KIND_CLIENT && invariant->parameter == CLIENT_SCRAPE)
@@ -89,6 +99,9 @@ static uint64_t invariant_read(const struct invariant *invariant, const struct w
     if (invariant->type == INVARIANT_STEP)
         return invariant_count_bypasses(
             invariant, route_definition_at(world, route_of(world, id)->definition));
+    if (invariant->type == INVARIANT_CPU) /* A larger result is a violation. */
+        return UINT64_MAX -
+               invariant_route_cpu_ns(route_definition_at(world, route_of(world, id)->definition));
     /* The file also has the changes that wait for a restart. */
     const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
     if (component_kind(world, id)->parameters[invariant->parameter].unit != UNIT_TEXT)
@@ -115,6 +128,7 @@ static void invariants_add_steps(struct invariants *invariants, const struct wor
     const struct route_definition *route =
         route_definition_at(world, route_of(world, id)->definition);
     bool has_sql = false;
+    invariants_add(invariants, INVARIANT_CPU, component_at(world, id));
     for (uint32_t i = 0; i < route->line_count; i++)
         has_sql = has_sql || step_is_sql(&route->lines[i].step);
     for (uint32_t i = 0; i < route->line_count; i++) {

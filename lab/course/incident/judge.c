@@ -21,9 +21,9 @@
  * long-lived connection counts as one request per second, as it does for downtime. */
 struct judged_client {
     char name[NAME_BYTES];
-    uint64_t load, acked; /* The values at the last observation. */
-    uint64_t demand;      /* Its load before the response reduced it, or 0 if it is not reduced. */
-    uint64_t excess;      /* The load that the response has added. */
+    uint64_t load, acked, downtime_ns; /* The values at the last observation. */
+    uint64_t demand; /* Its load before the response reduced it, or 0 if it is not reduced. */
+    uint64_t excess; /* The load that the response has added. */
     uint64_t load_per_user; /* The average before the page, for a closed loop. */
     /* The loads to which a correct response reduces it, at any time and at the end. */
     uint64_t allowed_load, allowed_final_load;
@@ -37,6 +37,7 @@ struct judge {
     struct invariants invariants;
     unsigned violated_scopes;
     bool had_monitor;
+    bool has_added_load; /* The response has added a client or raised a rate. */
     uint64_t observed_ns, window_ns;
     /* The simulator's counters at the last observation. Lost writes keep the value at the page. */
     struct incident_losses counters;
@@ -118,6 +119,14 @@ static uint32_t judge_find_client(const struct world *world, const struct judged
     return id && component_at(world, id)->kind == KIND_CLIENT ? id : 0;
 }
 
+static uint32_t judge_count_clients(const struct world *world)
+{
+    uint32_t count = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+        count++;
+    return count;
+}
+
 static uint64_t judge_user_count(const struct world *world, uint32_t id)
 {
     uint64_t people = parameter_get(world, id, CLIENT_PEOPLE);
@@ -187,6 +196,26 @@ static uint64_t judge_take_increase(struct judge *judge, struct session *session
     return judge_increase((uint64_t)before, (uint64_t)judge->counters.totals[loss]);
 }
 
+/* Returns the new downtime of the original clients, if it affects most of their load. The
+ * simulator's own total would be diluted by successful requests that a response has added. */
+static uint64_t judge_take_client_downtime(struct judge *judge, const struct world *world)
+{
+    uint64_t total_load = 0, down_load = 0, increase_ns = 0;
+    for (uint32_t i = 0; i < judge->client_count; i++) {
+        struct judged_client *client = &judge->clients[i];
+        uint32_t id = judge_find_client(world, client);
+        if (!id || !judge_counts_client(judge, client, INCIDENT_DOWNTIME))
+            continue;
+        uint64_t downtime_ns = outage_seconds_ns(world, &client_of(world, id)->dark);
+        uint64_t load = judge_increase(client->excess, client->load);
+        total_load += load;
+        down_load += downtime_ns > client->downtime_ns ? load : 0;
+        increase_ns = max_u64(increase_ns, judge_increase(client->downtime_ns, downtime_ns));
+        client->downtime_ns = downtime_ns;
+    }
+    return 2 * down_load > total_load ? increase_ns : 0;
+}
+
 void judge_observe(struct judge *judge, struct session *session)
 {
     const struct world *world = session_variant(session, 0)->world;
@@ -221,6 +250,9 @@ void judge_observe(struct judge *judge, struct session *session)
     }
     judge->failed_thousandths += judge_take_increase(judge, session, INCIDENT_FAILED) * 1000;
     uint64_t measured_ns = judge_take_increase(judge, session, INCIDENT_DOWNTIME);
+    uint64_t original_ns = judge_take_client_downtime(judge, world);
+    if (judge->has_added_load)
+        measured_ns = original_ns;
     bool is_down = skips_work || withheld > offered;
     judge->downtime_ns += is_down ? elapsed_ns : measured_ns;
     /* The simulator counts a second late, so these seconds came before the clients stopped. */
@@ -248,8 +280,10 @@ bool judge_command(struct judge *judge, struct session *session, const struct co
 {
     judge_observe(judge, session);
     invariants_refresh(&judge->invariants, session_variant(session, 0)->world);
+    uint32_t client_count = judge_count_clients(session_variant(session, 0)->world);
     bool succeeded = session_command(session, command, error);
     const struct world *world = session_variant(session, 0)->world;
+    judge->has_added_load |= judge_count_clients(world) > client_count;
     judge->violated_scopes = invariants_check(&judge->invariants, world);
     for (uint32_t i = 0; i < judge->client_count; i++) {
         struct judged_client *client = &judge->clients[i];
@@ -259,6 +293,7 @@ bool judge_command(struct judge *judge, struct session *session, const struct co
             client->demand ? client->demand : judge_increase(client->excess, client->load);
         client->excess = normal ? judge_increase(normal, load) : 0;
         client->demand = load < normal ? normal : 0;
+        judge->has_added_load |= load > normal;
     }
     judge_observe(judge, session);
     return succeeded;
@@ -358,9 +393,7 @@ static void judge_allow(struct judge *judge, const struct session *paged,
 struct judge *judge_open(const struct incident *incident, struct session *session)
 {
     const struct world *world = session_variant(session, 0)->world;
-    uint32_t count = 0;
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
-        count++;
+    uint32_t count = judge_count_clients(world);
     struct judge *judge = xcalloc(1, sizeof *judge + count * sizeof *judge->clients);
     judge->incident = incident;
     judge->observed_ns = judge->window_ns = session_now(session);

@@ -3,6 +3,7 @@
  * release or a power-on is delayed.
  */
 #include "lab/course/incident/play/on_call_state.h"
+#include "lab/course/incident/play/fixed_costs.h"
 #include "lab/course/incident/play/verdict.h"
 
 #include <stdio.h>
@@ -11,23 +12,6 @@
 #include "sim/engine/need.h"
 
 /* --- Validation ------------------------------------------------------------------------------- */
-
-/* Tries the command in a copy of the session, with all pending changes applied. A mistyped name
- * is then reported now, rather than after the delay. */
-static bool dry_run_change(struct oncall *oncall, const struct command *command,
-                           struct error *error)
-{
-    const struct session_options options = {.language = oncall->options.language};
-    struct session *trial = session_copy(oncall->session, 0, &options, error);
-    struct error ignored;
-    if (!trial)
-        return false;
-    for (uint32_t i = 0; i < oncall->pending_count; i++)
-        session_line(trial, oncall->pending_changes[i].line, &ignored);
-    bool succeeded = session_command(trial, command, error);
-    session_close(trial);
-    return succeeded;
-}
 
 /* Splits `after D COMMAND` into the command and the delay. Any other command has a delay of 0. */
 static bool parse_after_prefix(struct oncall *oncall, const struct command *command,
@@ -233,19 +217,50 @@ static void change_reject(struct oncall *oncall, const struct command *command,
                       component_at(world, id)->name);
 }
 
-void change_submit(struct oncall *oncall, const struct command *command)
+/* Tries the command in a copy of the session, with all pending changes applied. A mistyped name
+ * is then reported now, rather than after the delay. */
+static bool dry_run_change(struct oncall *oncall, const struct command *command, uint64_t delay_ns,
+                           struct text *inherited)
 {
-    struct command inner;
+    const struct session_options options = {.language = oncall->options.language};
     struct error error;
     struct reachability reach;
+    struct session *trial = session_copy(oncall->session, 0, &options, &error);
+    for (uint32_t i = 0; trial && i < oncall->pending_count; i++)
+        session_line(trial, oncall->pending_changes[i].line, &error);
+    /* A process that is still shutting down may have exited when a later `start` runs. An
+     * unreachable host reports no error, but it may be back when the change is applied. */
+    bool is_valid =
+        trial &&
+        (session_command(trial, command, &error) || (delay_ns && error.id == ERROR_IS_UP) ||
+         diagnostic_is_unreachable(oncall, command, command_kind_of(command), &reach));
+    if (is_valid)
+        is_valid = fixed_costs_check(oncall, command, session_variant(trial, 0)->world, inherited);
+    else
+        change_reject(oncall, command, &error);
+    session_close(trial);
+    return is_valid;
+}
+
+void change_submit(struct oncall *oncall, const struct command *command)
+{
+    char line[2 * COMMAND_BYTES];
+    struct text text = TEXT_CLEARED(line);
+    struct command inner, completed;
+    struct error error;
     uint64_t delay_ns;
     if (!parse_after_prefix(oncall, command, &inner, &delay_ns) || !is_allowed(oncall, &inner))
         return;
-    /* A process that is still shutting down may have exited when a later `start` runs. */
-    if (!diagnostic_is_unreachable(oncall, &inner, command_kind_of(&inner), &reach) &&
-        !dry_run_change(oncall, &inner, &error) && !(delay_ns && error.id == ERROR_IS_UP)) {
-        change_reject(oncall, &inner, &error);
+    language_join(&text, command);
+    size_t typed_bytes = text.used;
+    if (!dry_run_change(oncall, &inner, delay_ns, &text))
         return;
+    if (text.used > typed_bytes) {
+        if (!language_split(&completed, line, 0, &error)) {
+            transcript_add_error(oncall, ONCALL_REJECTED, &error);
+            return;
+        }
+        command = &completed;
     }
     oncall->transcript[oncall->transcript_count - 1].is_change = true; /* Marks the typed line. */
     if (!prediction_request(oncall, command))

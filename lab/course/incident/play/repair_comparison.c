@@ -369,7 +369,7 @@ uint32_t oncall_list_goals(const struct oncall *oncall, struct oncall_goal goals
         struct oncall_goal *goal = &goals[count++];
         struct text text = TEXT_CLEARED(goal->text);
         if (is_hidden)
-            text_add(&text, ONCALL_TR(oncall, "The cause is fixed", "원인 해결"));
+            text_add(&text, ONCALL_TR(oncall, "Fix the cause", "원인 해결"));
         else
             judge_goal_add(&text, incident, i, oncall->options.language);
         goal->met = !is_hidden && oncall->comparison_done &&

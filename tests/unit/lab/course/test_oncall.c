@@ -381,7 +381,7 @@ static void a_flush_loses_every_queued_job(void **state)
     oncall_missed_goals_add(oncall, &TEXT_CLEARED(missed),
                             &(struct oncall_response){.losses = result.total});
     assert_string_equal(missed, "Missed: No acknowledged writes lost; The workers are running at "
-                                "the end; Service is back to normal");
+                                "the end; Restore normal service");
     oncall_close(oncall);
 }
 
@@ -437,7 +437,7 @@ static void the_result_agrees_with_the_console(void **state)
     assert_int_equal(timeline[count - 1].from_page_ns, resolved_ns);
     oncall_markdown(oncall, &TEXT_CLEARED(page));
     assert_says(page, "- Before you were paged: lost 0, failed ");
-    assert_says(page, ",000 failed requests; Service is back to normal |");
+    assert_says(page, ",000 failed requests; Restore normal service |");
     oncall_close(oncall);
 }
 

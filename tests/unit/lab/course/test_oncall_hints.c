@@ -76,6 +76,21 @@ static void assert_recovers(struct oncall *oncall)
     assert_true(oncall_alerts_cleared(oncall));
 }
 
+static void assert_passes(struct oncall *oncall)
+{
+    struct oncall_response player = {0};
+    char missed[512] = "";
+    type_lines(oncall, "escalate");
+    while (!player.goals_met && oncall_retro_step(oncall, 5000)) {
+        oncall_list_responses(oncall, &player, 1);
+        player.goals_met &= player.known;
+    }
+    oncall_list_responses(oncall, &player, 1);
+    oncall_missed_goals_add(oncall, &TEXT(missed), &player);
+    if (!player.goals_met)
+        fail_msg("%s: %s", oncall_incident(oncall)->id, missed);
+}
+
 static void assert_mentions(const char *text, const char *part)
 {
     if (!strstr(text, part))
@@ -95,6 +110,7 @@ static void the_fourth_hint_repairs_the_service(void **state)
         hint = ask_colleague(oncall);
         assert_mentions(hint, strstr(hint, "`resolve`") ? "`resolve`" : "nothing else");
         assert_recovers(oncall);
+        assert_passes(oncall);
         oncall_close(oncall);
     }
 }
