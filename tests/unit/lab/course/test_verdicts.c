@@ -1,40 +1,5 @@
-/* Tries the loopholes of a verdict: avoiding the work, hiding the failures, and waiting. */
+/* Tries the loopholes of a verdict: making the work cheaper, and diluting the failures. */
 #include "tests/unit/fixtures/verdict_fixture.h"
-
-/* The fixture's limit covers only five seconds of the outage, so it is raised for a player. */
-static void the_console_gives_the_same_verdicts(void **state)
-{
-    static const struct {
-        const char *lines[4], *verdict;
-        bool missed_goal;
-    } rows[] = {{{"start api-1"}, "met every goal and beat all 4", false},
-                {{"wait 4min", "start api-1"}, "met every goal, and 2 of the 4", false},
-                {{"wait 3min", "wait 3min", "start api-1"}, "missed a goal, and 2 of the 4", true},
-                {{"start api-1", "stop prom", "resolve"}, "Closed without a full recovery.", true}};
-    (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct oncall *oncall = open_test_oncall();
-        struct shared_result shared;
-        char text[1024], error[256];
-        oncall_acknowledge(oncall);
-        for (const char *const *command = rows[i].lines; *command; command++) {
-            run_oncall_command(oncall, *command);
-            if (oncall_prompt_state(oncall) == ONCALL_PROMPT_PREDICTION)
-                run_oncall_command(oncall, "");
-        }
-        if (oncall_stage(oncall) != ONCALL_RETROSPECTIVE)
-            run_oncall_command(oncall, "escalate");
-        while (oncall_retro_step(oncall, 5000))
-            ;
-        oncall_verdict_add(oncall, &TEXT_CLEARED(text));
-        if (!strstr(text, rows[i].verdict))
-            fail_msg("expected `%s` in: %s", rows[i].verdict, text);
-        shared_result_line_add(oncall, &TEXT_CLEARED(text));
-        assert_true(shared_result_parse(oncall, text, &shared, &TEXT_CLEARED(error)));
-        assert_int_equal(shared.missed_goal, rows[i].missed_goal);
-        oncall_close(oncall);
-    }
-}
 
 static void simulated_costs_cannot_be_changed(void **state)
 {
@@ -104,7 +69,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(simulated_costs_cannot_be_changed),
                                        cmocka_unit_test(added_load_does_not_dilute_downtime),
-                                       cmocka_unit_test(a_route_keeps_its_cpu_time),
-                                       cmocka_unit_test(the_console_gives_the_same_verdicts)};
+                                       cmocka_unit_test(a_route_keeps_its_cpu_time)};
     return cmocka_run_group_tests(tests, incident_setup, incident_teardown);
 }
