@@ -157,6 +157,12 @@ static void instances_renew(struct world *world, struct vector *rows, uint32_t f
     }
 }
 
+/* With watch=none, a Sentinel waits for SENTINEL MONITOR, unless a component has that name. */
+static bool sentinel_starts_idle(const struct world *world, const char *watch)
+{
+    return strcmp(watch, "none") == 0 && component_find(world, watch) == 0;
+}
+
 static void life_start(struct world *world, uint32_t id)
 {
     struct sentinel *sentinel = sentinel_at(world, id);
@@ -166,6 +172,9 @@ static void life_start(struct world *world, uint32_t id)
         component_exit(world, id, 1);
         return;
     }
+    if (!sentinel->is_named &&
+        sentinel_starts_idle(world, parameter_text(world, id, SENTINEL_WATCH)))
+        monitor_set_master(world, id, "", 0, "");
     uint32_t watched = sentinel->master.component;
     uint64_t leader = sentinel->master.leader, leader_epoch = sentinel->master.leader_epoch;
     if (watched == 0)
@@ -230,6 +239,8 @@ static bool sentinel_check(struct world *world, uint32_t id, const uint64_t *val
     if (strcmp(name, parameter_text(world, id, SENTINEL_WATCH)) == 0 && name[0] != '\0')
         return true;
     if (name[0] == '\0' && sentinel_at(world, id)->is_named) /* Its master was removed. */
+        return true;
+    if (sentinel_starts_idle(world, name))
         return true;
     if (name[0] == '\0')
         return error_set(error, ERROR_SENTINEL_NOWHERE, SENTINEL_WATCH, NULL);

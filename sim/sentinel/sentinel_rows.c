@@ -7,7 +7,8 @@
 
 const struct parameter sentinel_parameters[] = {
     [SENTINEL_WATCH] = {"watch", UNIT_TEXT, 0, 0, "", NULL, false,
-                        "Master to monitor at first startup", "처음 시작할 때 감시할 마스터"},
+                        "Master to monitor at first startup, or none",
+                        "처음 시작할 때 감시할 마스터. 없으면 none"},
     [SENTINEL_QUORUM] = {"quorum", UNIT_COUNT, 1, 1000, "2", NULL, true,
                          "Number of Sentinels that must agree that the master is down",
                          "마스터 다운 판정에 동의해야 하는 Sentinel 수(쿼럼)"},
