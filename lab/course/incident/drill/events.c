@@ -67,6 +67,11 @@ static bool drill_is_wait_action(const struct drill_rule *rule)
     return word_listed(drill_word(rule, rule->action), "run wait");
 }
 
+static bool drill_is_remember_action(const struct drill_rule *rule)
+{
+    return rule->kind == DRILL_ACTION && strcmp(drill_word(rule, rule->action), "remember") == 0;
+}
+
 static void drill_run_action(struct drill *drill, const struct drill_rule *rule)
 {
     char source[COMMAND_BYTES], line[COMMAND_BYTES];
@@ -80,7 +85,7 @@ static void drill_run_action(struct drill *drill, const struct drill_rule *rule)
     bool ok = language_split(&command, line, 0, &error);
     if (ok && strcmp(verb, "login") == 0)
         ok = drill_move_login(drill, command_word(&command, 1));
-    else if (ok && strcmp(verb, "remember") == 0)
+    else if (ok && drill_is_remember_action(rule))
         ok = drill_remember(&drill->progress, drill_word(rule, rule->action + 1),
                             command_word(&command, 2));
     else if (ok && !drill_is_wait_action(rule))
@@ -128,14 +133,17 @@ void drill_continue_event(struct drill *drill)
 void drill_start_event(struct drill *drill, const struct drill_rule *event)
 {
     char announcement[DRILL_TEXT_BYTES];
+    drill->event = event;
+    /* The leading `remember` actions run first, so that the announcement can use their values. */
+    for (drill->action = event + 1; drill_is_remember_action(drill->action); drill->action++)
+        if (!drill->action->action || drill_holds(drill, drill->action))
+            drill_run_action(drill, drill->action);
     drill_item_add(drill, &TEXT_CLEARED(announcement), DRILL_SECTION_CAPTIONS, event->name);
     transcript_add(drill->console, ONCALL_ALERT, announcement);
     if (event->kind == DRILL_TEST)
         drill->progress.frozen = drill->rule_count;
     else if (!event->has_option)
         drill->progress.frozen = (uint32_t)(event - drill->rules);
-    drill->event = event;
-    drill->action = event + 1;
     drill->progress.acted_ns = drill_now(drill);
     drill_refresh(drill);
     drill_continue_event(drill);
