@@ -137,11 +137,13 @@ int code_block_draw(struct canvas *canvas, struct rect area, const struct code_b
     const char *copy = canvas->phone ? tr(language, UI_YOU("Copy"), UI_YOU("복사"))
                                      : tr(language, UI_YOU("y") " copy", UI_YOU("y") " 복사");
     int row = area.row + 1 + block->is_padded;
-    char title[512] = "";
-    text_printf(&TEXT(title), UI_YOU("%u") "%s%s", block->number, block->title[0] ? " " : "",
+    char title[512] = "", number[24] = "";
+    if (block->number)
+        text_printf(&TEXT(number), UI_YOU("%u"), block->number);
+    text_printf(&TEXT(title), "%s%s%s", number, number[0] && block->title[0] ? " " : "",
                 block->title);
     if (ui_width(title) > area.columns - 6) { /* The border would cut the title. */
-        text_printf(&TEXT(title), UI_YOU("%u"), block->number);
+        text_add(&TEXT_CLEARED(title), number);
         row += ui_paragraph(canvas,
                             (struct rect){row, area.column + inset, 9, area.columns - 2 * inset}, 0,
                             STYLE_STRONG, block->title);
@@ -161,11 +163,15 @@ int code_block_draw(struct canvas *canvas, struct rect area, const struct code_b
 
 void code_block_copy(struct model *model, unsigned number, const char *code)
 {
+    char copied[64];
     host_copy(code);
-    model_tell(model,
-               host_is_page() ? tr(model->language, "Copied block %u.", "%u번 블록을 복사했습니다.")
-                              : tr(model->language,
-                                   "Copied block %u. If pasting fails, press w to save a file.",
-                                   "%u번 블록을 복사했습니다. 복사가 안 되면 w로 저장하세요."),
-               number);
+    if (number)
+        text_printf(&TEXT(copied),
+                    tr(model->language, "Copied block %u.", "%u번 블록을 복사했습니다."), number);
+    else
+        text_add(&TEXT(copied), tr(model->language, "Copied.", "복사했습니다."));
+    model_tell(model, "%s%s", copied,
+               host_is_page() ? ""
+                              : tr(model->language, " If pasting fails, press w to save a file.",
+                                   " 복사가 안 되면 w로 저장하세요."));
 }

@@ -13,7 +13,7 @@ struct code_heading code_heading_of(const struct block *block, enum language lan
 int code_draw(struct canvas *canvas, struct rect area, const char *language, const char *code);
 
 struct code_block {
-    unsigned number;
+    unsigned number;         /* 0 for a screen's only block, which shows no number. */
     const char *title, *tag; /* The tag may be NULL. */
     const char *syntax, *code;
     bool is_selected, is_padded;

@@ -11,7 +11,9 @@ enum {
     DRILL_SCROLLBACK_ENTRIES = 200,
     DRILL_MAX_PICTURE_ROWS = 9,
     DRILL_MIN_CONSOLE_ROWS = 8,
-    DRILL_UNDO_COLUMNS = 11 /* On a phone. */
+    DRILL_CHECKLIST_COLUMNS = 32,
+    DRILL_MIN_CONSOLE_COLUMNS = 76, /* Beside the checklist. */
+    DRILL_UNDO_COLUMNS = 11         /* On a phone. */
 };
 
 static uint32_t drill_view_find_step(const struct drill *drill)
@@ -97,7 +99,7 @@ static int drill_view_draw_checklist(const struct model *model, struct canvas *c
     return rows + ui_paragraph(canvas, area, 0, STYLE_MUTED, text);
 }
 
-/* A phone names only the current step, among the marks of the others. Returns the rows. */
+/* A narrow screen names only the current step, after the marks of all. Returns the rows. */
 static int drill_view_draw_progress(const struct model *model, struct canvas *canvas,
                                     struct rect area)
 {
@@ -109,10 +111,15 @@ static int drill_view_draw_progress(const struct model *model, struct canvas *ca
     text_printf(&text, " %s", drill_step(drill, drill_view_find_step(drill)).title);
     console_style_code(line);
     int rows = ui_paragraph(canvas, area, 0, STYLE_STRONG, line);
-    if (canvas->rows < SHORT_PHONE_ROWS) /* The transcript has the goal instead. */
+    int spare = area.columns - ui_width(line) - 2;
+    if (canvas->phone && canvas->rows < SHORT_PHONE_ROWS) /* The transcript has the goal instead. */
         return rows;
-    area.row += rows;
     drill_view_append_goal(&TEXT(line), model);
+    if (!canvas->phone && ui_width(line) <= spare) {
+        ui_right(canvas, area.row, area.column + area.columns, STYLE_MUTED, line);
+        return rows;
+    }
+    area.row += rows;
     return rows + ui_paragraph(canvas, area, 0, STYLE_MUTED, line);
 }
 
@@ -162,17 +169,14 @@ static void drill_view_write_input(struct document *document, const char *prompt
         console_draw_completion(document->model, canvas, column, end, drill_view_list_completions);
 }
 
-/* The frame names the present host, so only a line that ran elsewhere names its own. */
 static void drill_view_write_entry(struct document *document, struct oncall_entry entry)
 {
     static const enum style styles[] = {[ONCALL_REJECTED] = STYLE_WARN,
                                         [ONCALL_ALERT] = STYLE_WARN | STYLE_BOLD,
-
                                         [ONCALL_STATUS] = STYLE_MUTED};
     char text[CONSOLE_TEXT_BYTES];
     if (entry.kind == ONCALL_TYPED) {
-        bool names_host = !*entry.prompt && strcmp(entry.host, oncall_host(document->oncall)) != 0;
-        text_printf(&TEXT(text), UI_MUTED("%s%s") "%s", names_host ? entry.host : "",
+        text_printf(&TEXT(text), UI_MUTED("%s%s") "%s", *entry.prompt ? "" : entry.host,
                     *entry.prompt ? entry.prompt : "$ ", entry.text);
         document_paragraph(document, 0, STYLE_STRONG, text);
     } else if (entry.kind == ONCALL_OUTPUT) {
@@ -188,9 +192,13 @@ static void drill_view_write_transcript(struct document *document)
 {
     const struct model *model = document->model;
     const char *prompt = oncall_program_prompt(document->oncall);
+    const char *headline = drill_view_of(model)->caption.headline;
     int count = (int)oncall_entry_count(document->oncall);
     for (int i = ui_max(0, count - DRILL_SCROLLBACK_ENTRIES); i < count; i++) {
-        drill_view_write_entry(document, oncall_entry(document->oncall, (uint32_t)i));
+        const struct oncall_entry entry = oncall_entry(document->oncall, (uint32_t)i);
+        /* A running event is announced by the caption, and joins the transcript when it ends. */
+        if (entry.kind != ONCALL_ALERT || strncmp(entry.text, headline, strlen(headline)) != 0)
+            drill_view_write_entry(document, entry);
         if (i == 0 && document->canvas->phone && model->rows < SHORT_PHONE_ROWS) {
             char goal[LINE_BYTES];
             drill_view_append_goal(&TEXT(goal), model);
@@ -199,7 +207,9 @@ static void drill_view_write_transcript(struct document *document)
     }
     /* A phone has a field below, which is too short to show a long command. */
     if (!document->canvas->phone || *prompt || ui_width(model->field.text) > 20) {
-        prompt = *prompt ? prompt : "$ ";
+        char host_prompt[NAME_BYTES + 2];
+        text_printf(&TEXT(host_prompt), "%s$ ", oncall_host(document->oncall));
+        prompt = *prompt ? prompt : host_prompt;
         drill_view_write_input(document, drill_busy(drill_view_of(model)->drill) ? "" : prompt);
     }
     document->anchor = document->lines;
@@ -288,10 +298,10 @@ void drill_screen_draw(const struct model *model, struct canvas *canvas)
     picture.rows = ui_min(canvas->phone ? area.rows / 2 : DRILL_MAX_PICTURE_ROWS,
                           area.rows - DRILL_MIN_CONSOLE_ROWS - 3 * canvas->phone);
     drill_view_take_rows(&area, large + scene_draw(&drill_view_of(model)->scene, canvas, picture));
-    if (canvas->phone) {
+    if (area.columns <= DRILL_CHECKLIST_COLUMNS + DRILL_MIN_CONSOLE_COLUMNS) {
         drill_view_take_rows(&area, drill_view_draw_progress(model, canvas, area));
     } else {
-        struct rect list = {area.row, area.column, area.rows, area.columns >= 100 ? 32 : 25};
+        struct rect list = {area.row, area.column, area.rows, DRILL_CHECKLIST_COLUMNS};
         drill_view_take_rows(&list, drill_view_draw_checklist(model, NULL, list, 0) < list.rows);
         drill_view_draw_checklist(model, canvas, list,
                                   drill_view_draw_checklist(model, NULL, list, 1) <= list.rows);

@@ -22,11 +22,11 @@ static void drill_result_draw_runbook(const struct model *model, struct canvas *
                                       struct rect area)
 {
     struct canvas content;
-    const struct code_block block = {1,
-                                     tr(model->language, "Runbook for work", "실무용 런북"),
-                                     "shell",
-                                     "sh",
-                                     drill_view_of(model)->runbook,
+    const struct code_block block = {.title =
+                                         tr(model->language, "Runbook for work", "실무용 런북"),
+
+                                     .syntax = "sh",
+                                     .code = drill_view_of(model)->runbook,
                                      .is_selected = true,
                                      .is_padded = canvas->large};
     if (!ui_part_begin(&content, canvas, (struct rect){0, 0, DRILL_RESULT_MAX_ROWS, area.columns}))
@@ -79,7 +79,7 @@ static void drill_result_continue(struct model *model)
 
 static void drill_result_copy(struct model *model)
 {
-    code_block_copy(model, 1, drill_view_of(model)->runbook);
+    code_block_copy(model, 0, drill_view_of(model)->runbook);
 }
 
 static void drill_result_save(struct model *model)
@@ -89,7 +89,7 @@ static void drill_result_save(struct model *model)
     struct error error;
     struct output_file *output = markdown_open("outage-runbook", name, &error);
     if (output)
-        fprintf(output->stream, "```sh\n%s\n```\n", view->runbook);
+        fprintf(output->stream, "```\n%s\n```\n", view->runbook);
     if (output && output_file_commit(output, &error))
         markdown_saved(model, name);
     else

@@ -11,6 +11,15 @@
 #include "sim/redis/store.h"
 #include "sim/sentinel/sentinel.h"
 
+#define SCENE_MIN_KEY_SCALE 1200
+
+/* The scale changes rarely, because the dots would otherwise become fewer while keys arrive. */
+static void scene_fit_scale(struct drill_scene *scene, int64_t keys)
+{
+    while (scene->key_scale < keys)
+        scene->key_scale *= 2;
+}
+
 void scene_append_keys(struct text *to, int64_t keys, enum language language)
 {
     const char *english =
@@ -113,8 +122,7 @@ static void scene_read_server(struct drill_scene *scene, struct scene_host *host
     host->keys = metric_by_name(world, id, "keys");
     if (scene->subject == SCENE_PERSISTENCE)
         host->at_risk = (int64_t)store_at_risk(world, id, STAGE_KILL);
-    if (host->keys > scene->max_keys)
-        scene->max_keys = host->keys;
+    scene_fit_scale(scene, host->keys);
 }
 
 static void scene_read_sentinel(struct scene_sentinel *to, struct world *world, uint32_t id)
@@ -129,7 +137,6 @@ static void scene_read_sentinel(struct scene_sentinel *to, struct world *world, 
     if (sentinel_views(world, id))
         to->alarm = alarms[sentinel_view(world, id, sentinel_views(world, id) - 1).belief];
     to->peers = (unsigned)metric_by_name(world, id, "sentinels") - 1;
-    to->replicas = (unsigned)metric_by_name(world, id, "slaves");
     to->quorum = (unsigned)parameter_get(world, id, SENTINEL_QUORUM);
     to->down_after_ms = parameter_get(world, id, SENTINEL_DOWN_AFTER);
 }
@@ -159,7 +166,7 @@ static void scene_read_clients(struct drill_scene *scene, struct world *world)
         target->has_app = true;
     for (uint32_t id = app; id; id = component_next(world, id, KIND_CLIENT))
         scene->written += metric_by_name(world, id, "acked");
-    scene->max_keys = scene->written;
+    scene_fit_scale(scene, scene->written);
 }
 
 /* A host that runs nothing can only hold files, so a world that has one is about persistence. */
@@ -189,7 +196,8 @@ static void scene_list_hosts(struct drill_scene *scene, const struct world *worl
 
 void scene_read(struct drill_scene *scene, struct world *world)
 {
-    *scene = (struct drill_scene){.language = scene->language, .beat = scene->beat};
+    *scene = (struct drill_scene){
+        .key_scale = SCENE_MIN_KEY_SCALE, .language = scene->language, .beat = scene->beat};
     scene_list_hosts(scene, world);
     scene_read_clients(scene, world);
     for (struct scene_host *host = scene->hosts; host < scene->hosts + scene->host_count; host++) {

@@ -24,7 +24,7 @@ struct scene_sentinel {
     bool exists, is_up;
     char master[NAME_BYTES]; /* "" if it monitors nothing. */
     const char *alarm;       /* "+sdown" and so on, or NULL while the master responds. */
-    unsigned peers, replicas, quorum;
+    unsigned peers, quorum;
     uint64_t down_after_ms;
 };
 
@@ -52,8 +52,8 @@ struct drill_scene {
     enum scene_subject subject;
     struct scene_host hosts[SCENE_HOSTS];
     int host_count;
-    int64_t written; /* The acknowledged writes. */
-    int64_t max_keys;
+    int64_t written;   /* The acknowledged writes. */
+    int64_t key_scale; /* The number of keys that fills a grid of dots. */
     enum language language;
     unsigned beat; /* Advancing it moves the dots on the wires. */
 };

@@ -63,12 +63,12 @@ static void scene_add_memory(const struct drill_scene *scene, struct scene_box *
     const struct scene_host *host = box->host;
     bool shows_risk = scene->subject == SCENE_PERSISTENCE;
     int64_t at_risk = host->at_risk < host->keys ? host->at_risk : host->keys;
-    int64_t missing = scene->host_count == 1 && host->is_up ? scene->written - host->keys : 0;
+    int64_t missing = shows_risk && host->has_app && host->is_up ? scene->written - host->keys : 0;
     struct text value = scene_add_row(box, "");
     box->dots = (struct ui_dots){{{host->keys - at_risk, shows_risk ? STYLE_GOOD : STYLE_FLOW},
                                   {at_risk, STYLE_WARN},
                                   {missing, STYLE_BAD}},
-                                 .capacity = scene->max_keys + 1};
+                                 .capacity = scene->key_scale};
     if (!host->is_up)
         return;
     scene_append_keys(&TEXT(box->rows[0].label), host->keys, scene->language);
@@ -140,10 +140,9 @@ static void scene_add_sentinel(struct scene_box *box, enum language language)
         text_printf(&value, UI_GOOD("→ %s"), sentinel->master);
     struct scene_row *rows = &box->rows[box->row_count];
     box->row_count += 2;
-    text_printf(&TEXT(rows[0].label), UI_MUTED("%s") " %u", tr(language, "peers", "피어"),
-                sentinel->peers);
-    text_printf(&TEXT(rows[0].value), "%s " UI_TEXT("%u"), tr(language, "replicas", "레플리카"),
-                sentinel->replicas);
+    text_printf(&TEXT(rows[0].label), UI_MUTED("%s"),
+                tr(language, "other Sentinels", "다른 Sentinel"));
+    text_printf(&TEXT(rows[0].value), UI_TEXT("%u"), sentinel->peers);
     text_printf(&TEXT(rows[1].label), UI_MUTED("%s") " %u", tr(language, "quorum", "쿼럼"),
                 sentinel->quorum);
     text_printf(&TEXT(rows[1].value), UI_TEXT("%s") " ms", GROUPED(sentinel->down_after_ms));

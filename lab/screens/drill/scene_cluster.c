@@ -41,7 +41,7 @@ static struct scene_shard shard_collect(const struct drill_scene *scene,
         if (master->slots && !master->is_serving)
             shard.style = STYLE_BAD;
     } else {
-        text_add(&label, tr(scene->language, "listed", "제거 안 됨"));
+        text_add(&label, tr(scene->language, "listed", "미제거"));
     }
     return shard;
 }
@@ -65,7 +65,7 @@ static void shard_draw_node(const struct drill_scene *scene, struct canvas *canv
     inside.row += 2;
     inside.rows -= 2;
     ui_dots(canvas, inside,
-            &(struct ui_dots){{{node->keys, STYLE_FLOW}}, .capacity = scene->max_keys / 2 + 20});
+            &(struct ui_dots){{{node->keys, STYLE_FLOW}}, .capacity = scene->key_scale / 2});
 }
 
 /* `area` is that of the first node, with the shard's label above it and its link below. */

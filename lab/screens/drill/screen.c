@@ -168,6 +168,17 @@ static bool drill_view_hold(struct model *model, const struct key *key)
     return true;
 }
 
+static void drill_view_leave(struct model *model)
+{
+    bool is_from_list = drill_view_of(model)->is_from_list;
+    int index = drill_view_of(model)->index;
+    model_home(model);
+    if (is_from_list)
+        screen_enter(model, "calls", 0);
+    else if (index >= 0)
+        path_select(model, path_make_step(PATH_DRILL, (uint32_t)index));
+}
+
 static const struct action drill_console_keys[] = {
     {"Enter", IN_HELP, {"run, or get a hint", "실행 또는 힌트"}, .call = drill_view_press_enter},
     {"Tab", ON_LINE, {"complete", "자동 완성"}, .call = drill_view_complete},
@@ -177,7 +188,7 @@ static const struct action drill_console_keys[] = {
     {"Ctrl-C", IN_HELP, {"interrupt the command", "명령 중단"}, .call = drill_view_interrupt},
     {"?", ON_LINE, {"help", "도움말"}, .call = keys_help, .here = drill_view_is_line_empty},
     {"Esc", UNLISTED, {"leave", "나가기"}, .act = drill_view_hold},
-    {"Esc", ON_LINE, {"leave", "나가기"}, .call = keys_home},
+    {"Esc", ON_LINE, {"leave", "나가기"}, .call = drill_view_leave},
     {0}};
 
 static const struct screen drill_console_field = {.shows = SHOWS_SHELL,
@@ -212,7 +223,9 @@ bool drill_screen_open(struct model *model, const char *name)
                                      &TEXT_CLEARED(model->message));
     if (!drill)
         return false;
+    bool is_from_list = model->screen == screen_named(model, "calls");
     model_home(model);
+    view->is_from_list = is_from_list;
     view->drill = drill;
     view->index = drill_view_find_index(model, name, drill_about(drill)->id);
     view->is_running = true;

@@ -17,6 +17,7 @@ struct drill_view {
     uint32_t entry_count; /* The transcript's length at the last update. */
     int scroll;           /* In lines from the end of the transcript, so it is never positive. */
     bool is_running;      /* The simulated clock advanced in the last frame. */
+    bool is_from_list;    /* It was opened in the On call list, to which Esc returns. */
     bool has_warned;      /* The next Esc abandons the work. */
     char queue[8192];     /* Lines that were pasted or typed ahead, each with its newline. */
     char runbook[8192];

@@ -48,11 +48,12 @@ static void check_drill_sizes(struct lab *lab)
 /* Each picture ends in the state that its drill's final fault has left. */
 static void check_final_picture(struct lab *lab, const char *id)
 {
-    static const char *const facts[][3] = {{"aof", "1,100 keys", "appendonly yes │"},
-                                           {"backup", "DOWN", "│ dump.rdb       │"},
-                                           {"replica", "← redis-2", "replicaof redis-2 │"},
-                                           {"sentinel", "peers 2", "5,000 ms"},
-                                           {"cluster", "5,462 slots", "DOWN"}};
+    static const char *const facts[][3] = {
+        {"aof", "1,100 keys", "appendonly yes │"},
+        {"backup", "100 missing", "│ dump.rdb       │"},
+        {"replica", "← redis-2", "replicaof redis-2 │"},
+        {"sentinel", "other Sentinels", "5,000 ms"},
+        {"cluster", "5,462 slots", "redis-7 was promoted in place of redis-5"}};
     model_set_language(&lab->model, LANGUAGE_EN);
     page_resize(lab, 80, 24);
     for (size_t i = 0; i < sizeof facts / sizeof *facts; i++)
@@ -152,6 +153,17 @@ static void the_console_edits_scrolls_and_interrupts(void **state)
     close_lab(lab);
 }
 
+static void the_console_names_its_host_and_shows_no_trace_of_the_setup(void **state)
+{
+    (void)state;
+    struct lab *lab = open_drill("sentinel", 120, 40);
+    run_drill_lines(lab, "ssh redis-2\njournalctl -u redis-sentinel\n");
+    assert_shows(lab, "redis-2$ journalctl");
+    assert_shows(lab, "Deactivated");
+    assert_hides(lab, "monitor master");
+    close_lab(lab);
+}
+
 static void a_link_opens_a_drill_and_the_on_call_list_shows_the_pass(void **state)
 {
     (void)state;
@@ -177,6 +189,9 @@ static void a_link_opens_a_drill_and_the_on_call_list_shows_the_pass(void **stat
     assert_shows(lab, "✓ Turn on the AOF safely");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "step 1 of 4");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_string_equal(lab->model.screen->name, "calls");
+    assert_shows(lab, "Start the drill");
     close_lab(lab);
     progress_close(progress);
     place_remove(&place);
@@ -218,6 +233,7 @@ int main(void)
         cmocka_unit_test(the_picture_shows_a_mistake_and_the_button_undoes_it),
         cmocka_unit_test(the_picture_moves_while_the_clock_is_stopped),
         cmocka_unit_test(the_console_edits_scrolls_and_interrupts),
+        cmocka_unit_test(the_console_names_its_host_and_shows_no_trace_of_the_setup),
         cmocka_unit_test(a_link_opens_a_drill_and_the_on_call_list_shows_the_pass),
         cmocka_unit_test(search_puts_the_drill_first_when_asked_for_its_job),
     };
