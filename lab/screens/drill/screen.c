@@ -168,15 +168,14 @@ static bool drill_view_hold(struct model *model, const struct key *key)
     return true;
 }
 
-static void drill_view_leave(struct model *model)
+static bool drill_view_return_to_list(struct model *model, const struct key *key)
 {
-    bool is_from_list = drill_view_of(model)->is_from_list;
-    int index = drill_view_of(model)->index;
+    (void)key;
+    if (!drill_view_of(model)->is_from_list)
+        return false;
     model_home(model);
-    if (is_from_list)
-        screen_enter(model, "calls", 0);
-    else if (index >= 0)
-        path_select(model, path_make_step(PATH_DRILL, (uint32_t)index));
+    screen_enter(model, "calls", 0);
+    return true;
 }
 
 static const struct action drill_console_keys[] = {
@@ -188,7 +187,8 @@ static const struct action drill_console_keys[] = {
     {"Ctrl-C", IN_HELP, {"interrupt the command", "명령 중단"}, .call = drill_view_interrupt},
     {"?", ON_LINE, {"help", "도움말"}, .call = keys_help, .here = drill_view_is_line_empty},
     {"Esc", UNLISTED, {"leave", "나가기"}, .act = drill_view_hold},
-    {"Esc", ON_LINE, {"leave", "나가기"}, .call = drill_view_leave},
+    {"Esc", UNLISTED, {"leave", "나가기"}, .act = drill_view_return_to_list},
+    {"Esc", ON_LINE, {"leave", "나가기"}, .call = keys_home},
     {0}};
 
 static const struct screen drill_console_field = {.shows = SHOWS_SHELL,

@@ -222,6 +222,7 @@ static void search_puts_the_drill_first_when_asked_for_its_job(void **state)
     found_open_selected(&lab->model);
     assert_shows(lab, "step 1 of 4");
     press(lab, KEY_CODE_ESCAPE);
+    assert_string_equal(lab->model.screen->name, "results");
     assert_shows(lab, "Start the drill");
     close_lab(lab);
 }
