@@ -49,6 +49,9 @@ bool cluster_is_gossiping(const struct world *world);
  * finished and cluster_state has followed. */
 bool cluster_is_failing_over(const struct world *world);
 
+/* Appends the contents of a cluster node's nodes.conf, even if the node is down. */
+void cluster_append_nodes_file(struct text *text, struct world *world, uint32_t id);
+
 struct cluster_node_id {
     char string[41];
 };

@@ -55,7 +55,7 @@ static void run_myid(struct sentinel_query *query)
     uint64_t myid = sentinel_at(query->world, query->id)->myid;
     char digits[17];
     text_add_hex(&TEXT(digits), myid, 16);
-    reply_words(query->reply, query->told == NULL ? REPL_ID(myid) : digits);
+    reply_words(query->reply, query->is_summary ? digits : REPL_ID(myid));
 }
 
 /* --- changing -----------------------------------------------------------------------------------

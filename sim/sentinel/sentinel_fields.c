@@ -2,7 +2,8 @@
  * Builds the replies to SENTINEL MASTERS, MASTER, REPLICAS and SENTINELS, field by field
  * (addReplySentinelRedisInstance of Redis 7.0, sentinel.c).
  *
- * An application gets all fields. `tell` shows only the commonly used ones, one per line.
+ * An application and `tell --raw` get all fields. `tell` shows only the commonly used ones, one per
+ * line.
  */
 #include "sim/net/external_ports.h"
 #include "sim/sentinel/sentinel_query.h"
@@ -42,7 +43,7 @@ static void add_field(struct field_writer *field_writer, const char *name, const
     field_writer->count++;
     if (field_writer->is_counting)
         return;
-    if (output == NULL) {
+    if (!field_writer->query->is_summary) {
         reply_words(field_writer->query->reply, name);
         reply_words(field_writer->query->reply, value);
         return;
@@ -60,14 +61,14 @@ static void add_number_field(struct field_writer *field_writer, const char *name
 /* Adds a field that applications get but `tell` omits. */
 static void add_app_field(struct field_writer *field_writer, const char *name, const char *value)
 {
-    if (field_writer->query->told == NULL)
+    if (!field_writer->query->is_summary)
         add_field(field_writer, name, value);
 }
 
 static void add_app_number_field(struct field_writer *field_writer, const char *name,
                                  int64_t number)
 {
-    if (field_writer->query->told == NULL)
+    if (!field_writer->query->is_summary)
         add_number_field(field_writer, name, number);
 }
 
@@ -110,7 +111,7 @@ static void format_instance_name(const struct sentinel_query *query,
     text_clear(text);
     if ((instance->flags & SRI_MASTER) != 0) {
         text_add(text, parameter_text(query->world, query->id, SENTINEL_WATCH));
-    } else if (!is_app && !sentinel_at(query->world, query->id)->is_named) {
+    } else if (query->is_summary && !sentinel_at(query->world, query->id)->is_named) {
         text_add(text, component_at(query->world, instance->component)->name);
     } else if ((instance->flags & SRI_SENTINEL) != 0) {
         repl_id_add(text, instance->runid);
@@ -141,14 +142,15 @@ static void add_identity_fields(struct field_writer *field_writer, const struct 
 static void add_replica_fields(struct field_writer *field_writer, const struct instance *instance)
 {
     const struct world *world = field_writer->query->world;
+    bool is_app = field_writer->query->told == NULL;
     char master_host[40] = "?";
     if (instance->of != 0)
-        sentinel_ip_add(&TEXT(master_host), world, field_writer->query->id, instance->of, true);
+        sentinel_ip_add(&TEXT(master_host), world, field_writer->query->id, instance->of, is_app);
     add_app_number_field(field_writer, "master-link-down-time", instance->link_down_time);
     add_field(field_writer, "master-link-status", instance->of_up != 0 ? "ok" : "err");
     add_app_field(field_writer, "master-host", master_host);
     add_app_number_field(field_writer, "master-port",
-                         instance->of == 0 ? 0 : sentinel_port(world, instance->of, true));
+                         instance->of == 0 ? 0 : sentinel_port(world, instance->of, is_app));
     add_number_field(field_writer, "slave-priority", (int64_t)instance->priority);
     add_number_field(field_writer, "slave-repl-offset", (int64_t)instance->offset);
     add_app_field(field_writer, "replica-announced", "1");
@@ -201,7 +203,7 @@ static void add_master_fields(struct field_writer *field_writer)
     add_number_field(field_writer, "num-slaves", sentinel->slaves.count);
     add_number_field(field_writer, "num-other-sentinels", sentinel->sentinels.count);
     add_number_field(field_writer, "quorum", parameter_of(query, SENTINEL_QUORUM));
-    if (query->told != NULL)
+    if (query->is_summary)
         add_number_field(field_writer, "down-after-milliseconds",
                          parameter_of(query, SENTINEL_DOWN_AFTER));
     add_number_field(field_writer, "failover-timeout",
@@ -220,7 +222,7 @@ static void add_instance_reply(struct sentinel_query *query, const struct instan
             add_instance_fields(&field_writer, instance);
         else
             add_master_fields(&field_writer);
-        if (pass == 0 && query->told == NULL)
+        if (pass == 0 && !query->is_summary)
             reply_map(query->reply, field_writer.count);
         field_writer.is_counting = false;
     }
@@ -228,7 +230,7 @@ static void add_instance_reply(struct sentinel_query *query, const struct instan
 
 static void list_begin(struct sentinel_query *query, uint32_t count)
 {
-    if (query->told == NULL)
+    if (!query->is_summary)
         reply_array(query->reply, count);
     else if (count == 0)
         text_add(query->told, "(empty array)");
@@ -236,7 +238,7 @@ static void list_begin(struct sentinel_query *query, uint32_t count)
 
 static void add_list_index(struct sentinel_query *query, uint32_t position)
 {
-    if (query->told == NULL)
+    if (!query->is_summary)
         return;
     text_printf(query->told, "%u)\n", position);
 }

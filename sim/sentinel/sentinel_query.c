@@ -322,20 +322,24 @@ bool sentinel_tell(struct world *world, uint32_t id, const struct command *words
     struct string args[COMMAND_WORDS];
     struct caller caller = {.protocol = 2};
     struct reply reply = {.world = world, .protocol = 2};
+    const bool is_raw = words->count > 1 && strcmp(command_word(words, 0), "--raw") == 0;
     struct sentinel_query query = {.world = world,
                                    .id = id,
-                                   .count = words->count,
-                                   .words = args,
+                                   .count = (uint32_t)(words->count - is_raw),
+                                   .words = args + is_raw,
                                    .caller = &caller,
                                    .reply = &reply,
-                                   .told = answer};
+                                   .told = answer,
+                                   .is_summary = !is_raw};
     if (component->paused)
         return error_set(error, ERROR_IS_PAUSED, 0, component->name);
     for (uint32_t i = 0; i < words->count; i++)
         args[i] = string_of(command_word(words, i));
-    if (!report_unsimulated(args, words->count, answer))
+    if (!report_unsimulated(query.words, query.count, answer))
         run(&query);
-    if (reply.used != 0)
+    if (reply.used != 0 && is_raw)
+        reply_format_raw(answer, reply_bytes(&reply), reply.used);
+    else if (reply.used != 0)
         reply_format(answer, reply_bytes(&reply), reply.used, string_is(args[0], "INFO"));
     reply_release(&reply);
     caller_forget(world, &caller);

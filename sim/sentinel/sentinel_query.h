@@ -30,6 +30,7 @@ struct sentinel_query {
     struct caller *caller;      /* For `tell`, this is a caller without a connection. */
     struct reply *reply;
     struct text *told; /* For `tell`, the output of multi-field replies. NULL for an application. */
+    bool is_summary;   /* Multi-field replies are shortened, as for `tell` without --raw. */
 };
 
 static inline const char *sentinel_word(const struct sentinel_query *query, uint32_t i)

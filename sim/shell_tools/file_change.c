@@ -99,6 +99,12 @@ bool file_change_check_data(struct file_change *change, const struct file_operan
     if ((entry->source == TREE_IMPLIED && change->is_dry_run) ||
         (entry->source == TREE_DISK && entry->attributes.format != DATA_OTHER))
         return true;
+    if (entry->source == TREE_NODES && change->is_dry_run) {
+        char command[32];
+        text_printf(&TEXT(command), "%s nodes.conf", command_word(change->run->words, 0));
+        return error_set(change->run->error, ERROR_NOT_SIMULATED, 0, command,
+                         "cat nodes.conf, redis-cli CLUSTER RESET");
+    }
     const bool is_config = entry->source == TREE_CONFIG || str_equals(entry->path, "/etc/redis");
     return file_change_refuse(change, is_config ? ERROR_PATH_CONFIG : ERROR_PATH_FIXED,
                               entry->path);

@@ -1,5 +1,6 @@
 /* Implements ls and du. */
 #include "sim/engine/minmax.h"
+#include "sim/redis/cluster_view.h"
 #include "sim/redis/replication/repl.h"
 #include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/file_tree.h"
@@ -51,6 +52,8 @@ static uint64_t listed_file_measure(struct listed_file *file, const struct shell
         reader.text = &text;
         if (entry->source == TREE_CONFIG)
             file->modified_ns = config_files_read(run->world, entry->id, &text);
+        else if (entry->source == TREE_NODES)
+            cluster_append_nodes_file(&text, run->world, entry->id);
         else
             shell_append_system_file(&reader, entry->path);
         file->bytes = text.used + (entry->source == TREE_DEBIAN ? entry->id : 0);

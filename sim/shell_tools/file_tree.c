@@ -1,6 +1,7 @@
 /* Enumerates the directory tree of a simulated machine. See file_tree.h. */
 #include "sim/shell_tools/file_tree.h"
 
+#include "sim/redis/cluster_view.h"
 #include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/internal.h"
 
@@ -140,6 +141,12 @@ static void walk_processes(const struct tree_walk *walk)
             walk_emit(walk, config_files_path(world, id), TREE_CONFIG, id, packaged);
         if (is_store)
             walk_implied_directories(walk, id);
+        if (is_cluster_node(world, id)) {
+            struct text text = TEXT(path);
+            store_append_directory(&text, world, id);
+            text_add(&text, "/nodes.conf");
+            walk_emit(walk, path, TREE_NODES, id, packaged);
+        }
     }
     if (!has_package[0] && !has_package[1])
         return;

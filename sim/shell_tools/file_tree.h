@@ -10,7 +10,15 @@
 #define FILE_TREE_PATH_MAX   120 /* The longest path that a user may create, in bytes. */
 #define FILE_TREE_COPIES_MAX 100 /* The entries that users may add to one machine. */
 
-enum tree_source { TREE_NONE, TREE_DEBIAN, TREE_LOG, TREE_CONFIG, TREE_IMPLIED, TREE_DISK };
+enum tree_source {
+    TREE_NONE,
+    TREE_DEBIAN,
+    TREE_LOG,
+    TREE_CONFIG,
+    TREE_NODES,
+    TREE_IMPLIED,
+    TREE_DISK
+};
 struct tree_entry {
     char path[FILE_PATH_BYTES];
     uint32_t name_offset; /* Where the name starts. Other programs' names may contain slashes. */

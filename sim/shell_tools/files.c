@@ -1,6 +1,7 @@
 /* Implements cat, tail and grep. Each component's log is /var/log/NAME.log. */
 #include "sim/shell_tools/internal.h"
 
+#include "sim/redis/cluster_view.h"
 #include "sim/redis/real_files.h"
 #include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/file_tree.h"
@@ -43,6 +44,10 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
     const char *base = strrchr(entry.path, '/') + 1;
     if (entry.attributes.format == DATA_MANIFEST) {
         real_file_write(run->world, entry.id, 0, append_exported_bytes, run->text);
+        return FILE_FOUND;
+    }
+    if (entry.source == TREE_NODES) {
+        cluster_append_nodes_file(run->text, run->world, entry.id);
         return FILE_FOUND;
     }
     if (entry.source == TREE_DISK || tree_entry_is_directory(&entry) ||

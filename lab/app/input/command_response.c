@@ -153,10 +153,8 @@ static bool run_single_command(struct model *model, const char *line)
     }
     if (model->session != session)
         return true;
-    const struct text response = {model->answer, sizeof model->answer, strlen(model->answer),
-                                  false};
     if (shell.action == SHELL_EXECUTE)
-        session_shell(session)->failed = shell_has_failed(session_shell(session), &response);
+        session_shell(session)->failed = shell_has_failed(session_shell(session));
     add_shell_messages(model, session_shell(session));
     return true;
 }

@@ -1,5 +1,6 @@
 /* Implements CLUSTER, READONLY and READWRITE (cluster.c of Redis 7.0.15). */
 #include "sim/net/payload.h"
+#include "sim/redis/cluster_view.h"
 #include "sim/redis/commands/query.h"
 
 static const char cluster_disabled_error[] = "ERR This instance has cluster support disabled";
@@ -82,6 +83,18 @@ static void append_cluster_nodes_line(const struct query *query, const struct cl
                 node_index == 1 || node->link != 0 ? " connected" : " disconnected");
     slots_for_each_range(cluster, append_node_slot_range, &writer);
     text_add_char(text, '\n');
+}
+
+void cluster_append_nodes_file(struct text *text, struct world *world, uint32_t id)
+{
+    const struct cluster *cluster = cluster_of(world, id);
+    struct redis_client_state client = {0};
+    const struct query query = {.world = world, .id = id, .visitor = &client};
+    for (uint32_t node_index = 1; node_index <= cluster->nodes.count; node_index++)
+        if (!node_is(node_at(world, cluster, node_index), NODE_HANDSHAKE))
+            append_cluster_nodes_line(&query, cluster, node_index, text);
+    text_printf(text, "vars currentEpoch %" PRIu64 " lastVoteEpoch %" PRIu64 "\n", cluster->epoch,
+                cluster->vote_epoch);
 }
 
 /* Scattered slots make long lines. */

@@ -141,8 +141,8 @@ static void append_client_line(const struct query *query, const struct store_cli
     text_add(line, " name=");
     if (state != NULL && state->name_bytes != 0)
         text_add(line, arena_at(&world->region, state->name));
-    else if (state == NULL)
-        text_add(line, peer != 0 ? component_at(world, peer)->name : "");
+    else if (state == NULL && peer != 0 && component_at(world, peer)->kind != KIND_STORE)
+        text_add(line, component_at(world, peer)->name);
     append_field(line, "age", now_s - client->connected_s);
     append_field(line, "idle", now_s - client->heard_s);
     append_client_flags(query, client, line);

@@ -172,7 +172,9 @@ void redis_replicaof(struct query *query)
     }
     uint32_t master = none ? 0 : repl_called(query, query->words[1].at, port);
     if (!none && master == 0) {
-        reply_error(query->reply, "ERR there is no store at this address");
+        reply_error(
+            query->reply,
+            "ERR no simulated Redis has this address (real Redis replies OK and keeps retrying)");
         return;
     }
     if (!none && repl_of(world, query->id)->master == master) {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/net/tcp/tcp.h"
+#include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/store_state.h"
 
 static bool drill_fact_host(struct world *world, uint32_t id, const char *argument,
@@ -70,7 +71,15 @@ static bool drill_fact_has_aof(struct world *world, uint32_t id, const char *arg
                                struct value *value)
 {
     (void)argument;
-    value->number = store_file(world, id, "manifest") != 0;
+    uint32_t manifest = store_file(world, id, "manifest");
+    value->number = 0;
+    if (!manifest)
+        return true;
+    const uint64_t *mark = file_at(world, manifest)->mark;
+    bool is_complete = mark[MANIFEST_BASE] == 0 || file_find(world, id, AOF_BASE_NAME(mark));
+    for (uint64_t i = mark[MANIFEST_FIRST]; i != 0 && i <= mark[MANIFEST_LAST]; i++)
+        is_complete = is_complete && file_find(world, id, AOF_INCR_NAME(i));
+    value->number = is_complete;
     return true;
 }
 

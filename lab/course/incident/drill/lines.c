@@ -235,7 +235,7 @@ static void drill_execute(struct drill *drill)
     console->capture = NULL;
     if (ok) {
         shell_filter(shell, &output);
-        shell->failed = shell_has_failed(shell, &output);
+        shell->failed = shell_has_failed(shell);
         shell_complete_login(shell, &output, console->options.language);
     } else {
         transcript_add_error(console, ONCALL_REJECTED, &error);

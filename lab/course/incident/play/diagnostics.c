@@ -369,7 +369,7 @@ void diagnostic_end(struct oncall *oncall)
         change_apply(oncall, &diagnostic.command);
     if (!unanswered) {
         shell_filter(shell, &text);
-        shell->failed = shell_has_failed(shell, &text);
+        shell->failed = shell_has_failed(shell);
         shell_complete_login(shell, &text, oncall->options.language);
     }
     shell->failed = shell->failed || (unanswered && diagnostic.kind != COMMAND_KIND_UNAVAILABLE);

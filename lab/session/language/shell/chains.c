@@ -58,9 +58,8 @@ bool shell_next(struct shell *shell, struct text *line)
     return false;
 }
 
-bool shell_has_failed(const struct shell *shell, const struct text *output)
+bool shell_has_failed(const struct shell *shell)
 {
-    (void)output;
     if (shell->filter_count && shell->filters[shell->filter_count - 1].program == FILTER_GREP)
         return !shell->has_match;
     /* A filter with a file argument is itself the program that failed to read the file. */

@@ -159,7 +159,9 @@ bool filter_has_file(const struct job *job)
 {
     const char *last = job_word(job, job->words.count - 1u);
     bool grep = word_listed(job_word(job, 0), "grep egrep");
-    return (grep ? job->words.count > 3 || job_word(job, 0)[0] == 'e'
+    /* A machine's own grep matches only fixed strings. */
+    bool has_regex = job->words.count == 3 && strpbrk(job_word(job, 1), "^$.*[\\");
+    return (grep ? has_regex || job->words.count > 3 || job_word(job, 0)[0] == 'e'
                  : word_listed(job_word(job, 0), "head wc less more sort uniq") ||
                        (job->words.count > 2 && word_listed(job_word(job, 0), "sed awk cut"))) &&
            (last[0] == '/' || strstr(last, ".log") || strstr(last, ".conf"));

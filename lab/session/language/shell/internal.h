@@ -13,6 +13,7 @@ struct job {
     uint32_t machine; /* 0 means the user's workstation. */
     struct command words;
     uint8_t previous_status; /* $? */
+    bool is_piped;           /* The output goes to a pipe instead of the terminal. */
     const char *input;       /* The text piped to the program, or NULL. */
     char user[NAME_BYTES];   /* From `sudo -u`, or "" for root. */
     uint32_t subject;        /* The component that job_wait waited for. */

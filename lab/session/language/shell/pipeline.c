@@ -84,7 +84,7 @@ void run_echo(struct job *job)
     text_add(&text, job->input);
     shell_filter(shell, &text);
     shell->action = SHELL_PRINT;
-    shell->failed = shell_has_failed(shell, &text);
+    shell->failed = shell_has_failed(shell);
 }
 
 /* --- Redirections ----------------------------------------------------------------------------- */
@@ -149,6 +149,7 @@ static bool parse_pipeline_stage(struct job *job, struct job *stage)
         !word_listed(program, "socat nc tee ssh sudo redis-cli")) {
         if (strcmp(program, "tee") == 0)
             return reject_redirection(job);
+        job->is_piped = true;
         return parse_redirection(stage) && job_expand(stage) && filter_parse(stage);
     }
     if (!job_expand(job) || !produce_input(job))

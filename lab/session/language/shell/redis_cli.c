@@ -36,9 +36,9 @@ static void run_redis_cli_mode(struct job *job, uint32_t id, const char *mode, c
     char port[12], number[12];
     snprintf(number, sizeof number, "%u", (unsigned)database);
     snprintf(port, sizeof port, "%u", (unsigned)component_port(job->world, id));
-    command_of(&job->words, "redis-cli", job->shell->filter_count ? "--raw" : "-c", "-h",
-               job_name(job, id), "-p", port, "-n", number,
-               original.bytes + (mode - job->words.bytes), pattern ? "--pattern" : NULL,
+    command_of(&job->words, "redis-cli", job->is_piped ? "--raw" : "-c", "-h", job_name(job, id),
+               "-p", port, "-n", number, original.bytes + (mode - job->words.bytes),
+               pattern ? "--pattern" : NULL,
                pattern ? original.bytes + (pattern - job->words.bytes) : NULL, (const char *)NULL);
     run_probe(job);
 }
@@ -98,6 +98,14 @@ static bool follow_redirects(struct job *job, struct redis_connection *connectio
     return connection->id != 0;
 }
 
+/* Commands such as INFO print the same text on a terminal and in a pipe. */
+static bool is_always_raw(const struct job *job)
+{
+    const struct string words[] = {string_of(job_word(job, 0)), string_of(job_word(job, 1))};
+    const struct redis_command *command = command_resolve(words, job->words.count > 1 ? 2 : 1);
+    return command && (command->flags & COMMAND_RAW_REPLY) != 0;
+}
+
 /* Sends the job's words as `tell NAME [--raw] [-n DB] COMMAND`. */
 static void redis_cli_send(struct job *job, struct redis_connection *connection, bool is_raw)
 {
@@ -110,7 +118,7 @@ static void redis_cli_send(struct job *job, struct redis_connection *connection,
         (text_same_key(job_word(job, 1), "list") || text_same_key(job_word(job, 1), "info")))
         rewrite_client_address(job, connection->id);
     text_printf(&line, "tell %s %s", job_name(job, connection->id),
-                is_raw && is_store ? "--raw " : "");
+                is_raw && !is_always_raw(job) ? "--raw " : "");
     if (connection->database)
         text_printf(&line, "-n %u ", connection->database);
     language_join(&line, &job->words);
@@ -319,7 +327,7 @@ static bool parse_redis_cli_option(const struct job *job, unsigned *at,
 
 static bool parse_redis_cli_options(struct job *job, struct redis_cli_options *options)
 {
-    *options = (struct redis_cli_options){.command_index = 1};
+    *options = (struct redis_cli_options){.command_index = 1, .is_raw = job->is_piped};
     for (unsigned *at = &options->command_index; job_word(job, *at)[0] == '-'; ++*at) {
         const char *word = job_word(job, *at);
         if (parse_redis_cli_option(job, at, options))

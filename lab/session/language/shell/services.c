@@ -87,10 +87,10 @@ static void change_process_state(struct job *job, const char *verb, uint32_t id)
 {
     const struct component *component = component_at(job->world, id);
     bool already_in_state =
-        strcmp(verb, "start") == 0 ? component->up
-        : strcmp(verb, "resume") == 0
-            ? component->up && !component->paused
-            : strcmp(verb, "stop") == 0 && !component->up && !restart_is_waiting(job->world, id);
+        (strcmp(verb, "start") == 0 && component->up) ||
+        (strcmp(verb, "pause") == 0 && component->up && component->paused) ||
+        (strcmp(verb, "resume") == 0 && component->up && !component->paused) ||
+        (strcmp(verb, "stop") == 0 && !component->up && !restart_is_waiting(job->world, id));
     if (already_in_state &&
         reachability_check(job->world, component->machine).status == REACHABILITY_OK) {
         job_print(job, "", NULL, NULL); /* Having nothing to do is not an error. */

@@ -119,7 +119,7 @@ bool shell_is_logout(const struct shell *shell, const char *line);
 /* Passes output through the pipeline of the last line. */
 void shell_filter(struct shell *shell, struct text *text);
 /* Returns whether the last program of the pipeline failed. Call it after shell_filter. */
-bool shell_has_failed(const struct shell *shell, const struct text *output);
+bool shell_has_failed(const struct shell *shell);
 /* Takes the rest of the last line, starting at the command that runs next. Returns false if no
  * command does. The line is empty if a program continues, and must be translated all the same. */
 bool shell_next(struct shell *shell, struct text *line);

@@ -55,8 +55,7 @@ static const char *type_line(struct test_console *console, const char *typed)
         if (shell->action == SHELL_REJECT)
             break;
         if (shell->action == SHELL_EXECUTE)
-            shell->failed = !session_line(session, shell->line, &error) ||
-                            shell_has_failed(shell, &console->output);
+            shell->failed = !session_line(session, shell->line, &error) || shell_has_failed(shell);
         assert_true(session_advance(session, session_now(session) + shell->delay_ns, 0));
         assert_true(session_wait_for_shell(session));
     } while (shell_next(shell, &TEXT(line)));
@@ -108,6 +107,11 @@ static void the_redis_prompt_follows_its_connection(void **state)
         {"ssh redis-2", ""},
         {"exit", "logout*"},
         {"hostname", "redis-1*"},
+        {"redis-cli config get dir | tail -1", "/var/lib/redis\n"},
+        {"ssh redis-1 redis-cli exists none | cat", "0\n"},
+        {"redis-cli --no-raw exists none | cat", "(integer) 0\n"},
+        {"redis-cli -h redis-2 -p 26379 sentinel masters | grep -A1 down-after",
+         "down-after-milliseconds\n30000\n"},
         {"echo ping | redis-cli", "PONG\n"},
         {"config set appendonly yes", "!*redis-cli config set appendonly yes"}};
     (void)state;
@@ -175,6 +179,10 @@ static void a_question_holds_the_line_and_c_follows_moved(void **state)
         {"sleep 5; redis-cli set foo 1", "(error) MOVED 12182 10.0.0.3:6379\n"},
         {"redis-cli -c set foo 1", "OK\n"},
         {"redis-cli cluster nodes | grep -c \"$(redis-cli -h redis-2 cluster myid)\"", "1\n"},
+        {"ls /var/lib/redis", "nodes.conf\n"},
+        {"cat /var/lib/redis/nodes.conf", "* 10923-16383\nvars currentEpoch 3 lastVoteEpoch 0\n"},
+        {"grep '^v.rs' /var/lib/redis/nodes.conf", "vars *"},
+        {"pkill -STOP redis-server && pkill -STOP redis-server && pkill -CONT redis-server", ""},
         {"redis-cli -c", "127.0.0.1:6379> "},
         {"get foo",
          "-> Redirected to slot [12182] located at 10.0.0.3:6379\n\"1\"\n10.0.0.3:6379> "},
