@@ -173,6 +173,8 @@ static bool drill_run_builtin(struct drill *drill, const char *line)
     while (row->run && !text_same_key(name, row->name.in[LANGUAGE_EN]) &&
            strcmp(name, row->name.in[LANGUAGE_KO]) != 0)
         row++;
+    if (row->run == drill_run_help && has_argument && shell_in_redis_cli(shell))
+        return false;
     bool sleeps = has_argument && (row->run == drill_run_wait || strcmp(name, "sleep") == 0);
     bool is_last = !*rest || *rest == '#';
     if (!is_last && (sleeps || row->run == drill_run_wait))

@@ -130,7 +130,9 @@ static void the_console_edits_scrolls_and_interrupts(void **state)
     press(lab, KEY_CODE_TAB);
     assert_string_equal(lab->model.field.text, "systemctl ");
     press(lab, KEY_CODE_ESCAPE);
-    run_drill_lines(lab, "redis-cli\nINFO persistence\n");
+    run_drill_lines(lab, "redis-cli\nhelp replicaof\n");
+    assert_shows(lab, "summary:");
+    run_drill_lines(lab, "INFO persistence\n");
     assert_shows(lab, "127.0.0.1:6379>");
     assert_hides(lab, "# Persistence");
     for (int i = 0; !shows(lab, "# Persistence"); i++) {
