@@ -2,18 +2,12 @@
 
 Nothing waits between a block and the fault after it, so a runbook that ends too early fails.
 """
+import re
 from collections.abc import Callable
 
 from drill_hosts import DrillHost
 from drill_systems import ServerState, System
 from workspace import expect, expect_equal
-
-
-def fill_addresses(block: str, hosts: dict[str, DrillHost]) -> str:
-    for placeholder, host in hosts.items():
-        expect(placeholder in block, f"the runbook no longer has the placeholder `{placeholder}`")
-        block = block.replace(placeholder, host.address)
-    return block
 
 
 def wait_for_states(system: System, hosts: list[DrillHost], *states: ServerState) -> None:
@@ -76,15 +70,21 @@ def check_replica(system: System, replicate: str, promote: str, rejoin: str) -> 
     expect_equal(old.shell("redis-cli CONFIG GET min-replicas-to-write").split()[1], "0", "min-replicas-to-write")
 
 
-def check_sentinel(system: System, monitor: str, verify: str) -> None:
+def check_sentinel(system: System, monitor: str, verify: str, properties: str) -> None:
     master, *replicas = system.redis_hosts
     for host in system.redis_hosts:
-        host.shell(fill_addresses(monitor, {"10.0.0.11": master}))
+        host.shell(monitor)
     for host in system.redis_hosts:
         output = host.shell(verify)
         expect("OK 3 usable Sentinels" in output, output)
     master.crash()
     wait_for_states(system, replicas, ServerState("master", 1000), ServerState("slave", 1000))
+    # The block's own check runs it on Spring, so only its name and addresses are checked here.
+    settings = dict(re.findall(r"(?m)^spring\.\S+\.sentinel\.(\w+)=(.*)", properties))
+    promoted = next(host for host in replicas if system.read_state(host).role == "master")
+    for node in settings["nodes"].split(",")[1:]:
+        lookup = f"redis-cli -u redis://{node} SENTINEL GET-MASTER-ADDR-BY-NAME {settings['master']}"
+        system.workspace.wait(lambda: promoted.address in promoted.shell(lookup).split(), f"{node} to name the new master")
 
 
 def check_cluster(system: System, config: str, create: str, wait_for_sync: str, add_replica: str, forget: str) -> None:
@@ -98,13 +98,13 @@ def check_cluster(system: System, config: str, create: str, wait_for_sync: str, 
     for host in system.redis_hosts:
         host.shell("systemctl stop redis-server; sed -i /^cluster-/d /etc/redis/redis.conf")
         system.start(host, config)
-    dead.shell(fill_addresses(create, {f"n{number}": host for number, host in enumerate(members, 1)}))
+    dead.shell(create)
     for host in members:
         host.shell(wait_for_sync)
     system.send_orders(1000)
     kill_redis(dead)
     wait_for_promotion(promoted)
-    spare.shell(fill_addresses(add_replica, {"n4": spare, "n1": promoted}))
+    spare.shell(add_replica)
     expect_equal(observer.shell(forget).count("| 1 slaves"), 3, "the masters with a replica")
     for host in system.redis_hosts[1:]:
         expect(f" {dead.address}:" not in host.shell("redis-cli CLUSTER NODES"), f"{host.name} still lists the dead node")
