@@ -152,8 +152,9 @@ void redis_replicaof(struct query *query)
 {
     struct world *world = query->world;
     bool none = query_is(query, 1, "NO") && query_is(query, 2, "ONE");
-    int64_t port = 0; /* here a name says enough */
-    if (query->count > 3) {
+    int64_t port = 0;
+    /* Unlike Redis, the lab accepts a name from its world without a port. */
+    if (query->count > 3 || (query->count == 2 && !repl_called(query, query->words[1].at, 0))) {
         reply_wrong_arity(query);
         return;
     }
