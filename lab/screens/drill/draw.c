@@ -263,6 +263,8 @@ static void drill_view_draw_buttons(const struct model *model, struct canvas *ca
     struct ui_button undo = {
         "undo", tr(model->language, "Take back the last command", "마지막 명령 되돌리기"),
         .disabled = !drill_can_undo(drill_view_of(model)->drill), .padded = padded};
+    if (drill_undo_count(drill_view_of(model)->drill) > 1)
+        undo.label = tr(model->language, "Go back to before the mistake", "실수 전으로 되돌리기");
     if (canvas->phone) {
         undo.label = tr(model->language, "Undo", "되돌리기");
         undo.columns = DRILL_UNDO_COLUMNS;

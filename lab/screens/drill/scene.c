@@ -110,7 +110,9 @@ static void scene_read_server(struct drill_scene *scene, struct scene_host *host
     host->is_up = component_at(world, id)->up;
     host->has_aof = parameter_get(world, id, STORE_APPENDONLY);
     host->file_has_aof = config_file_value(world, id, STORE_APPENDONLY);
-    text_add(&TEXT(host->file_master), scene_get_host_name(world, config_file_master(world, id)));
+    uint32_t file_master = config_file_master(world, id);
+    text_add(&TEXT(host->file_master), scene_get_host_name(world, file_master));
+    host->file_master_port = file_master ? component_port(world, file_master) : 0;
     if (is_cluster_node(world, id))
         host->is_member =
             host->is_up ? cluster_known_nodes(world, id) > 1 : cluster_count_listing(world, id) > 0;
@@ -118,7 +120,8 @@ static void scene_read_server(struct drill_scene *scene, struct scene_host *host
         return;
     host->master = scene_find_host(scene, stream.master);
     host->is_synced = stream.link_up;
-    host->is_syncing = stream.syncing;
+    /* A master already lists a replica while it delays the snapshot. */
+    host->is_syncing = stream.syncing || (stream.listed && component_at(world, stream.master)->up);
     host->keys = metric_by_name(world, id, "keys");
     if (scene->subject == SCENE_PERSISTENCE)
         host->at_risk = (int64_t)store_at_risk(world, id, STAGE_KILL);

@@ -38,6 +38,7 @@ struct scene_host {
     int file_count;
     bool has_aof, file_has_aof;   /* The `file_` members are the settings of redis.conf. */
     char file_master[NAME_BYTES]; /* "" for a master. */
+    unsigned file_master_port;
 
     const struct scene_host *master; /* NULL for a master. */
     bool is_synced, is_syncing;

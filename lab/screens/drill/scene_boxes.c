@@ -14,6 +14,7 @@ enum {
 
 struct scene_row {
     char label[SCENE_TEXT_BYTES], value[SCENE_TEXT_BYTES];
+    char short_label[SCENE_TEXT_BYTES]; /* If set, it replaces a label that does not fit. */
 };
 
 struct scene_box {
@@ -72,11 +73,13 @@ static void scene_add_memory(const struct drill_scene *scene, struct scene_box *
     if (!host->is_up)
         return;
     scene_append_keys(&TEXT(box->rows[0].label), host->keys, scene->language);
+    text_printf(&TEXT(box->rows[0].short_label), UI_STRONG("%s") "%s",
+                GROUPED((uint64_t)host->keys), tr(scene->language, "", "개"));
     if (missing > 0)
         text_printf(&value, tr(scene->language, UI_BAD("%s missing"), UI_BAD("%s개 없음")),
                     GROUPED((uint64_t)missing));
     else if (at_risk)
-        text_printf(&value, tr(scene->language, UI_WARN("%s at risk"), UI_WARN("%s개 위험")),
+        text_printf(&value, tr(scene->language, UI_WARN("%s at risk"), UI_WARN("%s개 유실 위험")),
                     GROUPED((uint64_t)at_risk));
     else if (host->master && host->is_synced)
         text_printf(&value, "← %s", host->master->name);
@@ -117,10 +120,11 @@ static void scene_add_file_role(struct scene_box *box, enum language language)
     bool differs =
         host->is_up && strcmp(host->file_master, host->master ? host->master->name : "") != 0;
     struct text value = scene_add_row(box, "redis.conf");
-    text_printf(&value, differs ? UI_WARN_BOLD("%s%s") : UI_CODE("%s%s"),
-                host->file_master[0] ? "replicaof "
-                                     : tr(language, "no replicaof", "replicaof 없음"),
-                host->file_master);
+    char line[SCENE_TEXT_BYTES];
+    text_add(&TEXT(box->rows[box->row_count - 1].short_label), tr(language, "file", "파일"));
+    text_printf(&TEXT(line), "replicaof %s %u", host->file_master, host->file_master_port);
+    text_printf(&value, differs ? UI_WARN_BOLD("%s") : UI_CODE("%s"),
+                host->file_master[0] ? line : tr(language, "no replicaof", "replicaof 없음"));
 }
 
 static void scene_add_sentinel(struct scene_box *box, enum language language)
@@ -140,11 +144,11 @@ static void scene_add_sentinel(struct scene_box *box, enum language language)
         text_printf(&value, UI_GOOD("→ %s"), sentinel->master);
     struct scene_row *rows = &box->rows[box->row_count];
     box->row_count += 2;
-    text_printf(&TEXT(rows[0].label), UI_MUTED("%s"),
-                tr(language, "other Sentinels", "다른 Sentinel"));
-    text_printf(&TEXT(rows[0].value), UI_TEXT("%u"), sentinel->peers);
-    text_printf(&TEXT(rows[1].label), UI_MUTED("%s") " %u", tr(language, "quorum", "쿼럼"),
+    text_printf(&TEXT(rows[0].label), UI_MUTED("%s") " %u", tr(language, "quorum", "쿼럼"),
                 sentinel->quorum);
+    text_printf(&TEXT(rows[0].value),
+                tr(language, "peers " UI_TEXT("%u"), "피어 " UI_TEXT("%u") "대"), sentinel->peers);
+    text_printf(&TEXT(rows[1].label), UI_MUTED("%s"), tr(language, "down after", "다운 판정"));
     text_printf(&TEXT(rows[1].value), UI_TEXT("%s") " ms", GROUPED(sentinel->down_after_ms));
 }
 
@@ -209,8 +213,11 @@ static void scene_draw_row(struct canvas *canvas, struct rect area, const struct
     int end = area.column + area.columns;
     const char *value = UI_FIT(area.columns, row->value);
     end = ui_right(canvas, area.row, end, STYLE_MUTED, value) - (*value != 0);
+    const char *label = row->label;
+    if (row->short_label[0] && ui_width(label) > end - area.column)
+        label = row->short_label;
     if (end > area.column + 2)
-        ui_text_ellipsis(canvas, area.row, area.column, end, STYLE_TEXT, row->label);
+        ui_text_ellipsis(canvas, area.row, area.column, end, STYLE_TEXT, label);
 }
 
 /* The dots follow the first row, and take the height that `reserved_rows` of text leave. */

@@ -41,7 +41,7 @@ static struct scene_shard shard_collect(const struct drill_scene *scene,
         if (master->slots && !master->is_serving)
             shard.style = STYLE_BAD;
     } else {
-        text_add(&label, tr(scene->language, "listed", "미제거"));
+        text_add(&label, tr(scene->language, "to remove", "제거 대상"));
     }
     return shard;
 }
@@ -53,7 +53,7 @@ static void shard_draw_node(const struct drill_scene *scene, struct canvas *canv
     struct rect inside =
         ui_frame(canvas, area, area.columns > SHARD_MIN_NODE_COLUMNS + 2,
                  &(struct ui_frame){node->name, .border = node->is_up ? STYLE_LINE : STYLE_BAD});
-    if (node->is_up && node->master && !node->is_synced)
+    if (node->is_up && node->master && node->master->is_up && !node->is_synced)
         text_add(&TEXT(keys), tr(scene->language, UI_WARN("unsynced"), UI_WARN("미동기화")));
     else if (node->is_up)
         scene_append_keys(&TEXT(keys), node->keys, scene->language);
@@ -77,8 +77,11 @@ static void shard_draw_boxes(const struct drill_scene *scene, struct canvas *can
     const char *glyph = shard->style == STYLE_GOOD ? "━" : "╌";
     ui_repeat(canvas, area.row, area.column + 1, bar, shard->style, glyph);
     ui_repeat(canvas, area.row, area.column + columns - 1 - bar, bar, shard->style, glyph);
+    char ungrouped[sizeof shard->label];
+    text_printf(&TEXT(ungrouped), tr(scene->language, "%u slots", "슬롯 %u"),
+                shard->nodes[0]->slots);
     ui_center(canvas, area.row, area.column, columns, shard->style,
-              UI_FIT(columns - 1, shard->label, GROUPED(shard->nodes[0]->slots)));
+              UI_FIT(columns - 1, shard->label, ungrouped, GROUPED(shard->nodes[0]->slots)));
     for (int i = 0; i < shard->count; i++, area.column += area.columns) {
         const struct scene_host *node = shard->nodes[i];
         shard_draw_node(scene, canvas,

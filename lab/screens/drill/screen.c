@@ -227,6 +227,7 @@ bool drill_screen_open(struct model *model, const char *name)
     model_home(model);
     view->is_from_list = is_from_list;
     view->drill = drill;
+    drill_allow_pauses(drill);
     view->index = drill_view_find_index(model, name, drill_about(drill)->id);
     view->is_running = true;
     drill_screen_show_console(model);

@@ -136,6 +136,11 @@ void drill_close(struct drill *drill)
 
 /* --- The clock -------------------------------------------------------------------------------- */
 
+void drill_allow_pauses(struct drill *drill)
+{
+    drill->allows_pauses = true;
+}
+
 bool drill_busy(const struct drill *drill)
 {
     return drill->line.activity != DRILL_IDLE || drill->event;
@@ -185,8 +190,9 @@ bool drill_advance(struct drill *drill, uint64_t elapsed_ns)
         drill->unspent_ns = 0;
         return false;
     }
+    bool is_watched = drill->line.resumed && drill->line.activity == DRILL_SETTLING;
     /* A wait starts slowly enough to watch, and speeds up so that even a long one ends soon. */
-    if (drill_busy(drill))
+    if (drill_busy(drill) && !is_watched)
         speed = DRILL_BUSY_SPEED + (drill_now(drill) - drill->progress.acted_ns) / (2 * SECOND_NS);
     drill->unspent_ns += min_u64(elapsed_ns, DRILL_WAIT_MAX_NS) * speed;
     for (; drill->unspent_ns >= DRILL_TICK_NS && drill_is_clock_running(drill);

@@ -38,6 +38,8 @@ struct drill;
 struct drill *drill_open(const char *name, const struct oncall_options *options,
                          struct text *error_text);
 void drill_close(struct drill *drill);
+/* Makes each `pause` event wait for the learner. In scripts, such events start by themselves. */
+void drill_allow_pauses(struct drill *drill);
 const struct drill_listing *drill_about(const struct drill *drill);
 /* The console, for its transcript, host, prompt and language. Lines and time must go
  * through the functions below. */
@@ -57,6 +59,7 @@ void drill_advance_until_ready(struct drill *drill); /* Advances until it is no 
 /* Lets the work in progress finish and runs the final fault, unless there is a verdict already. */
 void drill_finish(struct drill *drill);
 bool drill_can_undo(const struct drill *drill);
+uint32_t drill_undo_count(const struct drill *drill); /* The lines that `undo` would take back. */
 void drill_complete(struct drill *drill, const char *line, language_candidate *candidate,
                     void *user);
 

@@ -149,7 +149,7 @@ void drill_start_event(struct drill *drill, const struct drill_rule *event)
     drill_continue_event(drill);
 }
 
-void drill_start_due_event(struct drill *drill)
+static const struct drill_rule *drill_find_due_event(const struct drill *drill, bool paused)
 {
     bool is_reached = true;
     for (uint32_t i = 0; i < drill->rule_count && drill_verdict(drill) == DRILL_UNTESTED; i++) {
@@ -157,11 +157,24 @@ void drill_start_due_event(struct drill *drill)
         bool is_event = rule->kind == DRILL_EVENT;
         if (drill->progress.done[i])
             continue;
-        if (is_event && (is_reached || rule->has_option) && drill_holds(drill, rule)) {
-            drill_start_event(drill, rule);
-            return;
-        }
+        bool is_paused = rule->pauses && drill->allows_pauses && rule != drill->line.resumed;
+        if (is_event && is_paused == paused && (is_reached || rule->has_option) &&
+            drill_holds(drill, rule))
+            return rule;
         if (rule->kind == DRILL_STEP || (is_event && !rule->has_option))
             is_reached = false;
     }
+    return NULL;
+}
+
+const struct drill_rule *drill_find_paused_event(const struct drill *drill)
+{
+    return drill->event ? NULL : drill_find_due_event(drill, true);
+}
+
+void drill_start_due_event(struct drill *drill)
+{
+    const struct drill_rule *event = drill_find_due_event(drill, false);
+    if (event)
+        drill_start_event(drill, event);
 }

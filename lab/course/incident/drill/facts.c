@@ -102,6 +102,13 @@ const struct drill_fact drill_basic_facts[] = {
     {"aof_ready", KIND_STORE, UNIT_COUNT, drill_fact_aof_ready},
     {0}};
 
+bool drill_fact_name(const struct world *world, uint32_t id, struct value *value)
+{
+    if (id)
+        text_add(&TEXT(value->words), component_at(world, id)->name);
+    return id != 0;
+}
+
 const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id, const char *name)
 {
     static const struct drill_fact *const tables[] = {

@@ -24,6 +24,8 @@ extern const struct drill_fact drill_basic_facts[];
 extern const struct drill_fact drill_replication_facts[];
 extern const struct drill_fact drill_cluster_facts[];
 
+/* Makes a component's name the value. Returns false if `id` is 0. */
+bool drill_fact_name(const struct world *world, uint32_t id, struct value *value);
 /* Returns the fact of this component, or NULL if it has none. */
 const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id, const char *name);
 /* Returns whether a Redis server is saving, rewriting, loading, synchronizing or restarting. */

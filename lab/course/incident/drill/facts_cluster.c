@@ -97,10 +97,8 @@ static uint32_t next_node_in_role(const struct world *world, uint32_t id, const 
 static bool read_cluster_node(struct world *world, uint32_t id, const char *argument,
                               struct value *value)
 {
-    id = next_node_in_role(world, 0, argument);
-    if (id != 0)
-        text_add(&TEXT(value->words), component_at(world, id)->name);
-    return id != 0;
+    (void)id;
+    return drill_fact_name(world, next_node_in_role(world, 0, argument), value);
 }
 
 static bool read_cluster_nodes(struct world *world, uint32_t id, const char *argument,

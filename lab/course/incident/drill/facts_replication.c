@@ -119,18 +119,11 @@ static uint32_t process_next_in_state(const struct world *world, uint32_t id, co
 
 /* --- Facts ------------------------------------------------------------------------------------ */
 
-static bool fact_name_process(const struct world *world, uint32_t id, struct value *value)
-{
-    if (id)
-        text_add(&TEXT(value->words), component_at(world, id)->name);
-    return id != 0;
-}
-
 static bool fact_first_in_state(struct world *world, uint32_t id, const char *state,
                                 struct value *value)
 {
     (void)id;
-    return fact_name_process(world, process_next_in_state(world, 0, state), value);
+    return drill_fact_name(world, process_next_in_state(world, 0, state), value);
 }
 
 static bool fact_count_in_state(struct world *world, uint32_t id, const char *state,
@@ -156,13 +149,13 @@ static uint32_t sentinel_find_extreme(const struct world *world, const char *set
 static bool fact_highest(struct world *world, uint32_t id, const char *setting, struct value *value)
 {
     (void)id;
-    return fact_name_process(world, sentinel_find_extreme(world, setting, 1), value);
+    return drill_fact_name(world, sentinel_find_extreme(world, setting, 1), value);
 }
 
 static bool fact_lowest(struct world *world, uint32_t id, const char *setting, struct value *value)
 {
     (void)id;
-    return fact_name_process(world, sentinel_find_extreme(world, setting, -1), value);
+    return drill_fact_name(world, sentinel_find_extreme(world, setting, -1), value);
 }
 
 static bool fact_invalid_config(struct world *world, uint32_t id, const char *argument,
@@ -175,7 +168,21 @@ static bool fact_invalid_config(struct world *world, uint32_t id, const char *ar
             (kind == KIND_SENTINEL && !sentinel_conf_is_valid(world, id)))
             break;
     }
-    return fact_name_process(world, id, value);
+    return drill_fact_name(world, id, value);
+}
+
+static bool fact_portless_replicaof(struct world *world, uint32_t id, const char *argument,
+                                    struct value *value)
+{
+    char file[CONFIG_TEXT_BYTES];
+    (void)argument;
+    config_file_read(world, id, &TEXT_CLEARED(file));
+    for (struct config_line line = {.next = file}; config_line_next(&line);)
+        if (line.words.count == 2 && config_line_is(&line, 0, "replicaof slaveof")) {
+            config_line_join(&TEXT(value->words), &line, 0);
+            return true;
+        }
+    return false;
 }
 
 const struct drill_fact drill_replication_facts[] = {
@@ -184,4 +191,5 @@ const struct drill_fact drill_replication_facts[] = {
     {"highest", KIND_WORLD, UNIT_TEXT, fact_highest},
     {"lowest", KIND_WORLD, UNIT_TEXT, fact_lowest},
     {"invalid_config", KIND_WORLD, UNIT_TEXT, fact_invalid_config},
+    {"portless_replicaof", KIND_STORE, UNIT_TEXT, fact_portless_replicaof},
     {0}};

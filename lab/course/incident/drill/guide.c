@@ -109,12 +109,17 @@ bool drill_advises(const struct drill *drill, const char *command)
     return strcmp(drill->advice.command, command) == 0;
 }
 
+static bool drill_awaits_work(const struct drill *drill)
+{
+    return drill_advises(drill, "wait") && !drill->paused;
+}
+
 bool drill_in_progress(const struct drill *drill)
 {
     /* A command's effect may begin only at a server's next cron, so one second always passes. */
     uint64_t quiet_ns = drill_now(drill) - drill->progress.acted_ns;
     return quiet_ns <= SECOND_NS ||
-           (quiet_ns < DRILL_SETTLE_NS && (drill->is_working || drill_advises(drill, "wait")));
+           (quiet_ns < DRILL_SETTLE_NS && (drill->is_working || drill_awaits_work(drill)));
 }
 
 static void drill_next_command_add(const struct drill *drill, struct text *line);
@@ -134,9 +139,10 @@ void drill_refresh(struct drill *drill)
     drill->is_working = drill_redis_is_busy(drill_world(drill));
     drill->is_working = drill->is_working || drill_first_holding(drill, DRILL_BUSY);
     drill_tick_steps(drill);
+    drill->paused = drill_find_paused_event(drill);
     drill->advice = drill_choose_advice(drill);
     drill->is_futile = drill_advice_is_futile(drill);
-    if (drill->is_futile || (drill_advises(drill, "wait") && !drill_in_progress(drill)))
+    if (drill->is_futile || (drill_awaits_work(drill) && !drill_in_progress(drill)))
         drill->advice = drill_stuck;
 }
 
@@ -188,6 +194,11 @@ void drill_caption(const struct drill *drill, struct drill_caption *caption)
 
 /* --- Hints and filled-in commands ------------------------------------------------------------- */
 
+static void drill_advice_host_add(const struct drill *drill, struct text *to)
+{
+    drill_expand(drill, to, *drill->advice.host ? drill->advice.host : drill_shell(drill)->host);
+}
+
 static void drill_ssh_add(struct text *line, const char *host, const char *command)
 {
     const char *quote = strpbrk(command, "'\"\\|&;<>*$") ? "\"" : "";
@@ -197,15 +208,15 @@ static void drill_ssh_add(struct text *line, const char *host, const char *comma
     text_add(line, quote);
 }
 
-/* Returns the command as it is typed at the open redis-cli prompt, or `exit` if it needs the shell
- * or another server. */
-static const char *drill_redis_cli_form(const struct drill *drill, const char *host,
-                                        const char *command)
+/* Returns the length of the command's `redis-cli ...` prefix if it addresses the server of the open
+ * prompt, and otherwise 0. */
+static size_t drill_redis_cli_prefix(const struct drill *drill, const char *host,
+                                     const char *command)
 {
     const struct world *world = drill_world(drill);
     uint32_t id = drill_shell(drill)->redis.id;
-    if (!id || strpbrk(command, "|&;<>$"))
-        return "exit";
+    if (!id)
+        return 0;
     const char *server = component_at(world, component_at(world, id)->machine)->name;
     for (int is_remote = strcmp(host, server) != 0; is_remote < 2; is_remote++) {
         char buffer[2 * NAME_BYTES];
@@ -216,9 +227,9 @@ static const char *drill_redis_cli_form(const struct drill *drill, const char *h
         if (component_port(world, id) != 6379)
             text_printf(&prefix, "-p %u ", component_port(world, id));
         if (strncmp(command, buffer, prefix.used) == 0 && command[prefix.used] != '-')
-            return command + prefix.used;
+            return prefix.used;
     }
-    return "exit";
+    return 0;
 }
 
 static void drill_next_command_add(const struct drill *drill, struct text *line)
@@ -227,13 +238,13 @@ static void drill_next_command_add(const struct drill *drill, struct text *line)
     char host[NAME_BYTES], command[LINE_MAX_BYTES];
     bool is_builtin = drill_advises(drill, "undo") || drill_advises(drill, "wait") ||
                       drill_advises(drill, "test");
-    drill_expand(drill, &TEXT_CLEARED(host),
-                 *drill->advice.host ? drill->advice.host : shell->host);
+    drill_advice_host_add(drill, &TEXT_CLEARED(host));
     drill_expand(drill, &TEXT_CLEARED(command), drill->advice.command);
+    size_t prefix = strpbrk(command, "|&;<>$") ? 0 : drill_redis_cli_prefix(drill, host, command);
     if (shell_is_asking(shell) && !drill_advises(drill, "undo"))
         text_add(line, "yes");
     else if (!is_builtin && shell_in_redis_cli(shell))
-        text_add(line, drill_redis_cli_form(drill, host, command));
+        text_add(line, prefix ? command + prefix : "exit");
     else if (!is_builtin && strcmp(host, shell->host) != 0)
         drill_ssh_add(line, host, command);
     else
@@ -253,13 +264,31 @@ enum drill_enter drill_next_enter(const struct drill *drill)
     return strcmp(drill->hinted, drill->advice.name) == 0 ? DRILL_ENTER_COMMAND : DRILL_ENTER_HINT;
 }
 
+/* Hints are written for the shell, so they are adapted at the redis-cli prompt. */
+static void drill_hint_add(const struct drill *drill, struct text *to, const char *next_command)
+{
+    char hint[DRILL_TEXT_BYTES], host[NAME_BYTES];
+    bool is_at_prompt = shell_in_redis_cli(drill_shell(drill));
+    bool needs_shell = is_at_prompt && strcmp(next_command, "exit") == 0;
+    drill_item_add(drill, &TEXT_CLEARED(hint), DRILL_SECTION_HINTS, drill->advice.name);
+    drill_advice_host_add(drill, &TEXT_CLEARED(host));
+    if (needs_shell && hint[0])
+        text_add(
+            to, DRILL_TR(drill, "Return to the shell with `exit`. ", "`exit`로 셸에 돌아가세요. "));
+    for (const char *at = hint; *at; at++) {
+        text_add_char(to, *at);
+        if (*at == '`' && is_at_prompt && !needs_shell)
+            at += drill_redis_cli_prefix(drill, host, at + 1);
+    }
+}
+
 void drill_show_hint(struct drill *drill)
 {
     char hint[DRILL_TEXT_BYTES], command[LINE_MAX_BYTES];
     struct text text = TEXT_CLEARED(hint);
-    if (strcmp(drill->hinted, drill->advice.name) != 0 && drill_verdict(drill) == DRILL_UNTESTED)
-        drill_item_add(drill, &text, DRILL_SECTION_HINTS, drill->advice.name);
     drill_next_command_add(drill, &TEXT_CLEARED(command));
+    if (strcmp(drill->hinted, drill->advice.name) != 0 && drill_verdict(drill) == DRILL_UNTESTED)
+        drill_hint_add(drill, &text, command);
     if (drill_verdict(drill) == DRILL_PASSED)
         drill_item_add(drill, &text, DRILL_SECTION_CAPTIONS, "passed");
     else if (!text.used)

@@ -48,13 +48,10 @@ bool drill_can_undo(const struct drill *drill)
     return drill->checkpoint_count > 0;
 }
 
-static void drill_run_undo(struct drill *drill)
+uint32_t drill_undo_count(const struct drill *drill)
 {
-    if (!drill_can_undo(drill)) {
-        drill_refuse(drill,
-                     DRILL_TR(drill, "There is nothing to undo.", "되돌릴 명령이 없습니다."));
-        return;
-    }
+    if (!drill_can_undo(drill))
+        return 0;
     /* The lines that only followed a mistake are taken back with it. */
     uint32_t index = drill->checkpoint_count - 1;
     while (index && drill_advises(drill, "undo") && drill->checkpoints[index]->needs_undo)
@@ -63,6 +60,17 @@ static void drill_run_undo(struct drill *drill)
     const char *attempt = drill->checkpoints[index]->line;
     while (index && drill->is_futile && strcmp(drill->checkpoints[index]->line, attempt) == 0)
         index--;
+    return drill->checkpoint_count - index;
+}
+
+static void drill_run_undo(struct drill *drill)
+{
+    if (!drill_can_undo(drill)) {
+        drill_refuse(drill,
+                     DRILL_TR(drill, "There is nothing to undo.", "되돌릴 명령이 없습니다."));
+        return;
+    }
+    uint32_t index = drill->checkpoint_count - drill_undo_count(drill);
     const struct drill_checkpoint *checkpoint = drill->checkpoints[index];
     if (!session_rewind(drill_session(drill), checkpoint->time_ns)) {
         drill_refuse(drill, DRILL_TR(drill, "The earlier state could not be restored.",
@@ -185,6 +193,8 @@ static bool drill_run_builtin(struct drill *drill, const char *line)
         row->run(drill);
     else
         return false;
+    if ((sleeps || row->run == drill_run_wait) && !drill->line.is_refused)
+        drill->line.resumed = drill->paused;
     text_add(&TEXT_CLEARED(drill->line.rest), is_last ? "" : rest);
     drill->line.is_builtin = true;
     shell->failed = drill->line.is_refused;

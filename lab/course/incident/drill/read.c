@@ -21,7 +21,7 @@ static const struct drill_syntax {
     [DRILL_BUSY] = {"busy", "busy CONDITION", NULL, 2, 1, DRILL_END},
     [DRILL_STEP] = {"step", "step NAME [once] CONDITION", "once", 3, 2, DRILL_END},
     [DRILL_CASE] = {"case", "case NAME [CONDITION]", NULL, 2, 2, DRILL_STEP},
-    [DRILL_EVENT] = {"event", "event NAME [anytime] [CONDITION]", "anytime", 2, 2, DRILL_END},
+    [DRILL_EVENT] = {"event", "event NAME [anytime|pause] [CONDITION]", "anytime", 2, 2, DRILL_END},
     [DRILL_TEST] = {"test", "test", NULL, 1, 0, DRILL_END},
     [DRILL_GOAL] = {"goal", "goal NAME CONDITION", NULL, 3, 2, DRILL_END},
     [DRILL_MISTAKE] = {"mistake", "mistake NAME CONDITION", NULL, 3, 2, DRILL_END},
@@ -72,6 +72,7 @@ static bool drill_read_keyword(struct drill_parser *parser, enum drill_rule_kind
                *option = command_word(command, 2);
     struct drill_rule rule = {.kind = kind,
                               .has_option = syntax->option && strcmp(option, syntax->option) == 0};
+    rule.pauses = kind == DRILL_EVENT && strcmp(option, "pause") == 0;
     bool is_open_ended = syntax->condition || kind == DRILL_VARIANT;
     if (!need_count(command, syntax->min_words + (kind == DRILL_STEP && rule.has_option),
                     is_open_ended ? COMMAND_WORDS : syntax->min_words, syntax->usage, error))
@@ -86,7 +87,7 @@ static bool drill_read_keyword(struct drill_parser *parser, enum drill_rule_kind
     if (kind == DRILL_STEP && drill_step_count(parser->drill) > DRILL_STEPS_MAX)
         return error_set(error, ERROR_LESSON_MOST, 0, "step", GROUPED(DRILL_STEPS_MAX));
     if (syntax->condition) {
-        rule.condition = syntax->condition + rule.has_option;
+        rule.condition = syntax->condition + (rule.has_option || rule.pauses);
         rule.condition_end = command->count;
     }
     if (!syntax->parent)

@@ -50,6 +50,7 @@ struct drill_rule {
     struct command_packed *words; /* A shell line has two: its host and its text. */
     const char *name;
     bool has_option;                   /* `once`, `anytime` or `passes`. */
+    bool pauses;                       /* An event with `pause`. */
     unsigned condition, condition_end; /* A range of words, which is true if it is empty. */
     unsigned action;                   /* The first word of an action. */
     uint64_t duration_ns;              /* Of `run` and `wait`. */
@@ -103,6 +104,7 @@ struct drill_line {
     enum drill_activity activity;
     uint64_t started_ns, until_ns;
     bool has_checkpoint, is_refused, is_canceled, uses_shell, failed;
+    const struct drill_rule *resumed; /* The paused event that its `wait` has released. */
 
     bool is_builtin; /* The last command was one of the drill's own, and `rest` follows it. */
     char rest[COMMAND_BYTES];
@@ -129,6 +131,8 @@ struct drill {
     struct drill_line line;
     const struct drill_rule *event, *action; /* The running event, or NULL, and its next action. */
     bool is_action_started;
+    bool allows_pauses;
+    const struct drill_rule *paused; /* The event that is due but waits for the learner. */
 
     bool has_failed_here; /* A failed test of exactly this state has just been undone. */
     uint32_t repeats;     /* How often the last line has been typed in a row. */
@@ -186,6 +190,7 @@ void drill_show_hint(struct drill *drill);
 /* --- events.c --------------------------------------------------------------------------------- */
 
 void drill_start_event(struct drill *drill, const struct drill_rule *event);
+const struct drill_rule *drill_find_paused_event(const struct drill *drill);
 void drill_start_due_event(struct drill *drill);
 void drill_continue_event(struct drill *drill);
 

@@ -51,8 +51,8 @@ static void check_final_picture(struct lab *lab, const char *id)
     static const char *const facts[][3] = {
         {"aof", "1,100 keys", "appendonly yes │"},
         {"backup", "100 missing", "│ dump.rdb       │"},
-        {"replica", "← redis-2", "replicaof redis-2 │"},
-        {"sentinel", "other Sentinels", "5,000 ms"},
+        {"replica", "← redis-2", "replicaof redis-2 6379 │"},
+        {"sentinel", "down after", "5,000 ms"},
         {"cluster", "5,462 slots", "redis-7 was promoted in place of redis-5"}};
     model_set_language(&lab->model, LANGUAGE_EN);
     page_resize(lab, 80, 24);
@@ -107,6 +107,47 @@ static void the_picture_shows_a_mistake_and_the_button_undoes_it(void **state)
     assert_shows(lab, "200 at risk");
     run_drill_lines(lab, "redis-cli \\\n  CONFIG REWRITE\n");
     assert_hides(lab, "at risk");
+    close_lab(lab);
+}
+
+static void the_first_cluster_crash_waits_for_the_learner(void **state)
+{
+    (void)state;
+    struct lab *lab = open_drill("cluster", 80, 24);
+    struct drill *drill = drill_view_of(&lab->model)->drill;
+    run_drill_lines(
+        lab, "redis-cli --cluster create redis-{1..6}:6379 --cluster-replicas 1\nyes\nwait\n");
+    assert_false(drill_advance(drill, 3600 * SECOND_NS));
+    run_drill_lines(lab, "redis-cli -c\nGET k:1\nwait 601\n");
+    drill_advance(drill, 3600 * SECOND_NS);
+    page_wait(lab, FRAME_NS);
+    assert_shows(lab, "The cluster is healthy");
+    paste_lines(lab, "wait\n");
+    page_wait(lab, 3 * SECOND_NS);
+    assert_shows(lab, "have lost their master");
+    assert_hides(lab, "unsynced");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "5461 slots");
+    run_drill_lines(lab, "undo\n");
+    assert_shows(lab, "The cluster is healthy");
+    close_lab(lab);
+}
+
+static void a_missing_port_is_explained(void **state)
+{
+    (void)state;
+    struct lab *lab = open_drill("replica", 80, 24);
+    run_drill_lines(lab, "redis-cli replicaof redis-1:6379\n");
+    assert_shows(lab, "ERR wrong number of arguments for 'replicaof' command");
+    run_drill_lines(lab, "redis-cli -h redis-2\nhint\n");
+    assert_shows(lab, "REPLICAOF <host>");
+    assert_hides(lab, "redis-2 REPLICAOF");
+    run_drill_lines(lab, "replicaof store-1\n");
+    assert_shows(lab, "syncing");
+    run_drill_lines(lab, "exit\necho replicaof redis-2 >> /etc/redis/redis.conf\nls\n");
+    assert_shows(lab, "replicaof redis-2 needs the port");
+    assert_shows(lab, "Go back to before the mistake");
+    check_drill_sizes(lab);
     close_lab(lab);
 }
 
@@ -234,6 +275,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_main_button_finishes_every_drill_and_nothing_is_cut),
         cmocka_unit_test(the_picture_shows_a_mistake_and_the_button_undoes_it),
+        cmocka_unit_test(the_first_cluster_crash_waits_for_the_learner),
+        cmocka_unit_test(a_missing_port_is_explained),
         cmocka_unit_test(the_picture_moves_while_the_clock_is_stopped),
         cmocka_unit_test(the_console_edits_scrolls_and_interrupts),
         cmocka_unit_test(the_console_names_its_host_and_shows_no_trace_of_the_setup),
