@@ -206,7 +206,8 @@ static void add_caveat(struct text *out, const struct subject *subject)
         text_add(out, tr(language, "The scenario could not run as planned: ",
                          "시나리오를 계획대로 실행하지 못했습니다: "));
         add_error(out, subject);
-    } else if (subject->trial->unserved[0] && first_missed(subject) < 0) {
+    } else if (subject->trial->unserved[0] && subject->trial->state == TRIAL_FAILED &&
+               first_missed(subject) < 0) {
         start_sentence(out);
         text_printf(
             out,

@@ -90,7 +90,7 @@ struct trial {
     uint32_t search_done, search_total;
     struct work_count work[FIX_MAX_WORK_COUNTS];
     uint32_t work_count;
-    char unserved[NAME_BYTES]; /* The component whose work a typed change avoids, or "". */
+    char unserved[NAME_BYTES]; /* The component whose work the change avoids, or "". */
     bool changes_load;         /* The change does so by stopping or reconfiguring that client. */
     char spofs[256];
     struct value placeholder_values[FIX_MAX_PLACEHOLDERS];

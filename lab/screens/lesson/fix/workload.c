@@ -9,6 +9,8 @@
 #include "lab/session/language/script.h"
 #include "sim/engine/verb.h"
 
+/* Rejecting a single conflicting request can be the fix, so fewer requests have no share. */
+#define WORKLOAD_MIN_REQUESTS 10
 #define WORKLOAD_SETTINGS                                                                          \
     "op,route,rate,count,start,think,people,send,room,update,keys,key_offset,skew,disposable"
 
@@ -94,7 +96,18 @@ static int64_t workload_read_percent(struct world *world, uint32_t id)
     if (kind != KIND_CLIENT)
         return metric_by_name(world, id, kind == KIND_ROUTE ? "statements" : "rows") > 0 ? 100 : 0;
     int64_t sent = metric_by_name(world, id, "sent");
-    return sent > 0 ? 100 * metric_by_name(world, id, "acked") / sent : 0;
+    if (sent < WORKLOAD_MIN_REQUESTS)
+        return sent > 0 ? 100 : 0;
+    return 100 * metric_by_name(world, id, "acked") / sent;
+}
+
+/* A fix may make a background job unnecessary, so only the routes that users request count. */
+static bool workload_is_requested(const struct world *world, uint32_t route)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+        if (list_has(parameter_text_by_name(world, id, "route"), component_at(world, route)->name))
+            return true;
+    return false;
 }
 
 static void workload_count(struct trial *trial, struct world *world)
@@ -104,6 +117,8 @@ static void workload_count(struct trial *trial, struct world *world)
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         for (uint32_t id = 0; (id = component_next(world, id, kinds[i])) != 0 &&
                               trial->work_count < FIX_MAX_WORK_COUNTS;) {
+            if (kinds[i] == KIND_ROUTE && !workload_is_requested(world, id))
+                continue;
             struct work_count *count = &trial->work[trial->work_count++];
             text_add(&TEXT(count->component), component_at(world, id)->name);
             count->percent = workload_read_percent(world, id);
@@ -140,8 +155,6 @@ bool workload_check(struct trial *trial, const struct fix_table *table, struct s
     struct world *world = session_variant(session, 0)->world;
     bool is_stored = trial->change.sources & SOURCE_BIT(SOURCE_STORED);
     workload_count(trial, world);
-    if (!trial->change.custom[0] && !is_stored)
-        return true;
     const char *name = workload_find_changed(table, world, trial->change.custom);
     if (!name && is_stored)
         name = workload_find_changed(table, world, table->sources[SOURCE_STORED]);
@@ -149,5 +162,6 @@ bool workload_check(struct trial *trial, const struct fix_table *table, struct s
     if (!name)
         name = workload_find_unserved(table, trial);
     text_add(&TEXT(trial->unserved), name ? name : "");
-    return !name;
+    /* The goals alone judge the options of an author. */
+    return !name || (!trial->change.custom[0] && !is_stored);
 }

@@ -131,6 +131,9 @@ static void assert_explained(struct lab *lab)
         misses_goal != (trial->state == TRIAL_FAILED) || strpbrk(commentary, "{?"))
         fail_msg("%s, row %u: %s", flow_of(&lab->model)->lesson->id, fix_of(&lab->model)->selected,
                  commentary);
+    if (!misses_goal && trial->unserved[0])
+        fail_msg("%s, row %u would fail if it were typed, because of %s",
+                 flow_of(&lab->model)->lesson->id, fix_of(&lab->model)->selected, trial->unserved);
 }
 
 /* Each row's picture is frozen at the same time as the "No change" row, unless its run ends
