@@ -203,7 +203,7 @@ static const char *pick_word(uint32_t *seed, const char *const words[], size_t c
     *seed = *seed * 1664525u + 1013904223u;
     return words[(*seed >> 16) % count];
 }
-#define PICK(words) pick_word(&seed, words, sizeof words / sizeof *words)
+#define PICK(words) pick_word(&seed, words, sizeof(words) / sizeof *(words))
 
 static void random_file_commands_keep_the_ledger_consistent(void **unused)
 {
