@@ -4,10 +4,24 @@ option(BATCHES "compiles the files in batches, which takes less than half the ti
 # These files stay alone.  Tests replace some of them, so the linker must be able to leave them out, and Lua needs other headers.
 set(UNBATCHED "^(sim/(catalog|machine/answer)|lab/(tui/term/(host|sockets[a-z_]*)|lua/[a-z_]+))\\.c$")
 
+set(COVERAGE "" CACHE STRING "the folders whose branches are counted, for ./check coverage")
+if(COVERAGE)
+  list(JOIN COVERAGE "|" COVERED_FOLDERS)
+  add_link_options(--coverage)
+endif()
+
 # add_files(TARGET GROUP FILES file... [OPTIONS option...]) adds files, named relative to the checkout, to a target.
 # The files of one GROUP may share a batch.
 function(add_files target group)
   cmake_parse_arguments(PARSE_ARGV 2 given "" "" "FILES;OPTIONS")
+  if(COVERAGE)
+    set(covered ${given_FILES})
+    list(FILTER covered INCLUDE REGEX "^(${COVERED_FOLDERS})/")
+    list(FILTER given_FILES EXCLUDE REGEX "^(${COVERED_FOLDERS})/")
+    target_sources(${target} PRIVATE ${covered})
+    # Optimization would merge branches, and a count lost between threads would make gcov report a branch that never ran.
+    set_property(SOURCE ${covered} APPEND PROPERTY COMPILE_OPTIONS -O0 --coverage -fprofile-update=atomic)
+  endif()
   set(sources ${given_FILES})
   if(BATCHES AND sources)
     list(FILTER sources INCLUDE REGEX "${UNBATCHED}")
