@@ -9,10 +9,8 @@
 #include "lab/tui/canvas/canvas.h"
 #include "lab/tui/term/sockets.h"
 
-#define PAGE_COLUMNS 80
-#define EXAMPLE_COLUMNS                                                                            \
-    37                     /* The column at which an example's description starts in the overview. \
-                            */
+#define PAGE_COLUMNS    80
+#define EXAMPLE_COLUMNS 31 /* The column of an example's description in the overview. */
 #define COMMAND_COLUMNS 40 /* The width of each of the two columns of subcommands. */
 #define NAME_CELLS      13
 #define OPTION_CELLS    28
@@ -26,6 +24,14 @@ const struct manual_row manual[] = {
 #define OPTION(name, letter, argument, en, ko)     {MANUAL_OPTION, letter, name, argument, en, ko},
 #include "lab/cli/manual.def"
     {MANUAL_END, 0, NULL, NULL, NULL, NULL}};
+
+static const struct manual_group {
+    const char *names; /* Separated by spaces. */
+    const char *en, *ko;
+} manual_groups[] = {
+#define GROUP(names, en, ko) {names, en, ko},
+#include "lab/cli/manual.def"
+    {NULL, NULL, NULL}};
 
 /* Options that every subcommand accepts. main handles them before the subcommand runs. */
 static const struct manual_row global_options[] = {
@@ -183,13 +189,18 @@ void manual_wrap(struct text *text, const char *lines)
     }
 }
 
+static void manual_append_option_name(struct text *text, const struct manual_row *row)
+{
+    text_printf(text, "  --%s", row->name);
+    if (row->argument)
+        text_printf(text, " %s", row->argument);
+}
+
 static void append_option(struct text *text, const struct manual_row *row, enum language language)
 {
     char prefix[80];
     struct text label = TEXT(prefix);
-    text_printf(&label, "  --%s", row->name);
-    if (row->argument)
-        text_printf(&label, " %s", row->argument);
+    manual_append_option_name(&label, row);
     append_entry(text, prefix, description_of(row, language), OPTION_CELLS);
 }
 
@@ -222,48 +233,48 @@ void manual_page(struct text *text, const struct manual_row *command, enum langu
         append_option(text, row, language);
 }
 
-static const struct manual_row *next_command(const struct manual_row *row)
+/* Appends a group's heading, and its subcommands in two columns. */
+static void manual_append_group(struct text *text, const struct manual_group *group,
+                                enum language language)
 {
-    while ((row->type != MANUAL_COMMAND || !manual_offers(row)) && row->type != MANUAL_END)
-        row++;
-    return row->type == MANUAL_END ? NULL : row;
-}
-
-/* Appends the subcommands in two columns. */
-static void commands_add(struct text *text, enum language language)
-{
-    int column = 0;
-    for (const struct manual_row *row = next_command(manual); row; row = next_command(row + 1)) {
-        const char *description = description_of(row, language);
-        /* The last command, `version`, is also named below, so it needs no line of its own. */
-        if (!column && !next_command(row + 1))
-            break;
-        column = !column;
-        text_printf(text, "  %-*s", NAME_CELLS - 2, row->name);
-        if (column)
-            text_printf(text, "%-*s", COMMAND_COLUMNS - NAME_CELLS, description);
+    unsigned count = 0;
+    int padding = 0;
+    text_printf(text, "%s:", tr(language, group->en, group->ko));
+    for (const char *name = group->names; name; name = strchr(name, ' ')) {
+        name += strspn(name, " ");
+        const struct manual_row *row = manual_find(name);
+        if (!row || !manual_offers(row))
+            continue;
+        if (count++ % 2 == 0)
+            text_add_char(text, '\n');
         else
-            text_printf(text, "%s\n", description);
+            text_printf(text, "%*s", padding, "");
+        const char *description = description_of(row, language);
+        text_printf(text, "  %-*s%s", NAME_CELLS - 2, row->name, description);
+        padding = COMMAND_COLUMNS - NAME_CELLS - canvas_width(description);
     }
+    text_add_char(text, '\n');
 }
 
 void manual_append_overview(struct text *text, enum language language)
 {
     char prefix[120];
     text_printf(text, "outage: %s\n", description_of(manual, language));
+    text_add(text, tr(language, "Start here:\n", "시작하기:\n"));
     for (const struct manual_row *row = manual; row; row = manual_next(row)) {
         text_printf(&TEXT(prefix), "  %s", row->name);
         if (row->type == MANUAL_EXAMPLE && manual_offers(row))
             append_entry(text, prefix, description_of(row, language), EXAMPLE_COLUMNS);
     }
-    text_add_char(text, '\n');
-    commands_add(text, language);
+    for (const struct manual_group *group = manual_groups; group->names; group++)
+        manual_append_group(text, group, language);
+    text_add(text, tr(language, "Options:", "옵션:"));
+    manual_append_option_name(text, global_options);
     for (const struct manual_row *row = manual; row; row = manual_next(row))
         if (row->type == MANUAL_OPTION)
-            append_option(text, row, language);
-    append_option(text, global_options, language);
-    text_add(text, tr(language, "More: outage run --help, outage help power-cut, outage version\n",
-                      "더 보기: outage run --help, outage help power-cut, outage version\n"));
+            manual_append_option_name(text, row);
+    text_printf(text, "\n%s:  outage COMMAND --help, outage help --options, outage version\n",
+                tr(language, "More", "더 보기"));
 }
 
 /* --- Machine-readable lists ------------------------------------------------------------------- */

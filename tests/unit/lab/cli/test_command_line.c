@@ -69,6 +69,19 @@ static void help_fits_on_a_screen(void **unused)
     }
 }
 
+static void the_overview_starts_with_learning_and_names_every_command(void **unused)
+{
+    (void)unused;
+    assert_int_equal(sh("$O --help --lang en"), 0);
+    assert_non_null(strstr(output, "capacity\nStart here:\n  outage  "));
+    assert_non_null(strstr(output, "\nMeasure a system:\n  run  "));
+    assert_int_equal(
+        sh("page=$($O --help); for name in $($O help --options | cut -f1 | grep -v ' '); do "
+           "echo \"$page\" | grep -qE \"(outage|COMMAND) $name|  $name( |$)\" || echo $name; done"),
+        0);
+    assert_string_equal(output, "");
+}
+
 /* A newcomer's request or omission gets a response that says what to do. */
 static void typical_newcomer_input_gets_guidance(void **unused)
 {
@@ -163,6 +176,7 @@ int main(void)
         cmocka_unit_test(each_subcommand_has_its_help),
         cmocka_unit_test(each_option_appears_in_the_help),
         cmocka_unit_test(help_fits_on_a_screen),
+        cmocka_unit_test(the_overview_starts_with_learning_and_names_every_command),
         cmocka_unit_test(typical_newcomer_input_gets_guidance),
         cmocka_unit_test(help_finds_the_topics_of_lessons),
         cmocka_unit_test(a_missing_argument_gets_a_complete_example),
