@@ -15,6 +15,7 @@
 #include "lab/base/files/output_file.h"
 #include "lab/session/language/language.h"
 #include "lab/session/language/pasted.h"
+#include "lab/session/language/script.h"
 #include "lab/session/language/text_file.h"
 #include "lab/base/paths/content_paths.h"
 
@@ -141,6 +142,20 @@ char *batch_read_file(const char *path, size_t *bytes, enum language language)
     return script;
 }
 
+/* A drill's world has lines that only `outage drill` reads. Returns true after saying so. */
+static bool batch_refuse_drill(const char *word, const char *path, const char *script,
+                               enum language language)
+{
+    const char *slash = strrchr(path, '/'), *file = slash ? slash + 1 : path;
+    if (strcmp(file, "world.lab") != 0 || !script_runs(script, "login", NULL))
+        return false;
+    char folder[CONTENT_PATH_BYTES] = ".";
+    if (slash)
+        snprintf(folder, sizeof folder, "%.*s", (int)(slash - path), path);
+    batch_misuse(ERROR_IS_DRILL, strcmp(word, path) == 0 ? folder : word, NULL, "", language);
+    return true;
+}
+
 char *batch_read(const char *word, size_t *bytes, enum language language)
 {
     struct error error;
@@ -154,6 +169,10 @@ char *batch_read(const char *word, size_t *bytes, enum language language)
     char *script = path ? batch_read_file(path, bytes, language) : NULL;
     if (!path)
         batch_error(word, NULL, &error, language);
+    if (script && batch_refuse_drill(word, path, script, language)) {
+        free(script);
+        script = NULL;
+    }
     free(path);
     return script;
 }

@@ -12,6 +12,7 @@
 #include "lab/course/brief/brief.h"
 #include "lab/course/experiment/experiment.h"
 #include "lab/tui/canvas/canvas.h"
+#include "lab/course/incident/drill/drill.h"
 #include "lab/course/incident/incident.h"
 #include "lab/base/paths/content_paths.h"
 
@@ -92,6 +93,19 @@ void list_shelf(enum shelf shelf, enum list_style style, enum language language)
     content_paths_free(entries, count);
 }
 
+static void list_drills(enum language language)
+{
+    static struct drill_listing drills[DRILLS_MAX];
+    uint32_t count = drill_list(drills, DRILLS_MAX);
+    for (uint32_t i = 0; i < count; i++) {
+        char name[CONTENT_PATH_BYTES];
+        text_printf(&TEXT(name), "%s.drill", drills[i].id);
+        print_padded_column(tr(language, "drill", "실습"), KIND_CELLS);
+        print_padded_column(make_printable(name), NAME_CELLS);
+        puts(make_printable(drills[i].title[language]));
+    }
+}
+
 static void print_chapter_list(enum language language)
 {
     static struct book book;
@@ -125,5 +139,6 @@ int list_command(int argc, char **argv, enum language language)
                                               SHELF_ON_CALL, SHELF_BRIEFS};
     for (unsigned i = 0; i < SHELVES; i++)
         list_shelf(order[i], LIST_UNIQUE_NAMES, language);
+    list_drills(language);
     return batch_flush(STATUS_HELD, language);
 }

@@ -31,10 +31,12 @@ int open_name_command(const struct lab_options *options)
     char *path = options->plain && options->file ? open_resolve_path(options->file) : NULL;
     char *arguments[] = {"on-call", path, "--plain", NULL};
     int status;
+    /* A drill stores a pass only if it is opened by its name. */
+    char *drill_arguments[] = {"drill", (char *)options->file, "--plain", NULL};
     if (path && incident_is_folder(path))
         status = on_call_command(3, arguments, options->language);
     else if (path && drill_is_folder(path))
-        status = drill_command(3, arguments, options->language);
+        status = drill_command(3, drill_arguments, options->language);
     else if (path && brief_is_folder(path))
         status = brief_command(3, arguments, options->language);
     else if (path && open_is_project(path))

@@ -293,9 +293,13 @@ char *content_paths_find_drill(const char *name)
     uint32_t count;
     struct content *items = content_paths_list_drills(&count);
     char *path = NULL;
-    for (uint32_t i = count; i-- > 0 && !path;)
-        if (strcmp(strrchr(items[i].path, '/') + 1, name) == 0)
+    for (uint32_t i = count; i-- > 0 && !path;) {
+        const char *id = strrchr(items[i].path, '/') + 1;
+        size_t length = strlen(id);
+        if (strncmp(name, id, length) == 0 &&
+            (!name[length] || strcmp(name + length, ".drill") == 0))
             path = xstrdup(items[i].path);
+    }
     content_paths_free(items, count);
     return path;
 }

@@ -11,7 +11,7 @@
 
 /* Lists the bundled drills by name, and then the user's. The caller frees the list. */
 struct content *content_paths_list_drills(uint32_t *count);
-/* Returns the path of the drill with this name, or NULL. The user's drills take precedence. */
+/* Returns the path of the drill NAME or NAME.drill, or NULL. The user's drills take precedence. */
 char *content_paths_find_drill(const char *name);
 
 #endif

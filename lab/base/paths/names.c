@@ -10,6 +10,7 @@
 
 #include "lab/base/files/file_system.h"
 #include "lab/base/paths/address.h"
+#include "lab/base/paths/drill_paths.h"
 #include "sim/engine/need.h"
 #include "sim/engine/text.h"
 
@@ -155,6 +156,12 @@ char *content_paths_look_up(const char *word, enum shelf *category)
     for (unsigned i = 0; i < SHELVES && !found; i++) {
         *category = order[i];
         found = content_paths_find(order[i], word);
+    }
+    /* A drill needs its suffix, so that a term such as `aof` still starts a search. */
+    const char *suffix = strrchr(word, '.');
+    if (!found && suffix && strcmp(suffix, ".drill") == 0) {
+        *category = SHELF_ON_CALL;
+        found = content_paths_find_drill(word);
     }
     return found;
 }

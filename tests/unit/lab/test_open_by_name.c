@@ -82,6 +82,17 @@ static void an_experiment_does_not_shadow_other_names(void **state)
     assert_prints(0, "echo y | o --plain '#dirty-read.explore'", "#explore=dirty-read");
 }
 
+static void a_drill_is_listed_and_other_commands_say_how_to_open_it(void **state)
+{
+    (void)state;
+    assert_prints(0, "o list", "\ndrill     aof.drill            Turn on the AOF safely\n");
+    assert_prints(1, "o --plain aof.drill </dev/null", "Drill: Turn on the AOF safely");
+    assert_prints(2, "o run aof.drill", "open it with `outage drill aof.drill`");
+    assert_prints(2, "o new drill a --in . && o spof a/world.lab", "open it with `outage drill a`");
+    assert_prints(2, "echo login a >a.lab && o run a.lab", "unknown command `login`");
+    assert_prints(2, "o aof", "Lessons\n");
+}
+
 static void an_unknown_word_is_searched_for_but_a_path_is_not(void **state)
 {
     (void)state;
@@ -131,6 +142,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_listed_name_opens_its_item),
         cmocka_unit_test(an_experiment_does_not_shadow_other_names),
+        cmocka_unit_test(a_drill_is_listed_and_other_commands_say_how_to_open_it),
         cmocka_unit_test(an_unknown_word_is_searched_for_but_a_path_is_not),
         cmocka_unit_test(the_experiment_template_passes_and_accepts_a_field_value),
         cmocka_unit_test(a_search_result_opens_the_lesson_where_the_term_is),
