@@ -77,8 +77,11 @@ bool stomp_session_buffered(struct world *world, uint32_t id, uint32_t job, uint
     }
     const uint64_t write_ns =
         world->now_ns - job_at(world, server, session->writing.jobs.first)->since_ns;
+    /* Spring has already taken the message that it is writing out of its buffer. */
+    const struct kept *writing =
+        rows_at(&world->region, &server->kept, sizeof(struct kept), session->kept.first);
     if (write_ns > parameter_get(world, id, SERVER_SEND_TIME_LIMIT) ||
-        session->kept_bytes > parameter_get(world, id, SERVER_SEND_BUFFER)) {
+        session->kept_bytes - writing->bytes > parameter_get(world, id, SERVER_SEND_BUFFER)) {
         job_pop(world, server, &session->writing); /* Closing must not release the writer. */
         fanout_close_slow(world, id, channel);
     }
