@@ -88,3 +88,17 @@ void producing_log_rejected_record(struct world *world, uint32_t id)
 {
     component_log_often(world, id, producer_error_text(PRODUCER_MESSAGE_TOO_LARGE));
 }
+
+void producing_log_blocked_send(struct world *world, uint32_t id, bool has_metadata,
+                                uint64_t max_block_ns)
+{
+    struct text line = TEXT((char[192]){0});
+    text_printf(&line,
+                !has_metadata
+                    ? "org.apache.kafka.common.errors.TimeoutException: Topic topic not "
+                      "present in metadata after %llu ms."
+                    : "BufferExhaustedException: Failed to allocate 16384 bytes within the "
+                      "configured max blocking time %llu ms.",
+                (unsigned long long)(max_block_ns / MS_NS));
+    component_log_often(world, id, line.at);
+}

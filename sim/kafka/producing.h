@@ -43,6 +43,9 @@ bool producing_check_record_size(struct world *world, uint32_t id, uint64_t key,
                                  uint32_t value_bytes, uint64_t max_bytes);
 /* Logs that the broker rejected a record because of message.max.bytes. */
 void producing_log_rejected_record(struct world *world, uint32_t id);
+/* Logs that send() timed out while it waited for metadata or for space in the buffer. */
+void producing_log_blocked_send(struct world *world, uint32_t id, bool has_metadata,
+                                uint64_t max_block_ns);
 
 /* Returns the size that the producer compares with max.request.size. */
 uint32_t producing_record_bytes(uint64_t key, uint32_t value_bytes);

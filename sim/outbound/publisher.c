@@ -158,15 +158,9 @@ static void expire_blocked_sends(const struct publisher_context *c)
 {
     struct world *world = c->sender.world;
     while (block_deadline(world, c->publishers, c->publisher) <= world->now_ns) {
-        struct text line = TEXT((char[192]){0});
-        text_printf(&line,
-                    view_partitions(&c->publisher->producer.view) == 0
-                        ? "org.apache.kafka.common.errors.TimeoutException: Topic topic not "
-                          "present in metadata after %llu ms."
-                        : "BufferExhaustedException: Failed to allocate 16384 bytes within the "
-                          "configured max blocking time %llu ms.",
-                    (unsigned long long)(c->publishers->max_block_ns / MS_NS));
-        component_log_often(world, c->sender.id, line.at);
+        producing_log_blocked_send(world, c->sender.id,
+                                   view_partitions(&c->publisher->producer.view) != 0,
+                                   c->publishers->max_block_ns);
         publication_end(c, c->publisher->waiting.first, 0, REFUSED_TIMED_OUT);
     }
 }

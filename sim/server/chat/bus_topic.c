@@ -3,7 +3,6 @@
  * partitions.
  */
 #include "sim/kafka/broker.h"
-#include "sim/net/failure.h"
 #include "sim/net/bus_message.h"
 #include "sim/server/server_state.h"
 
@@ -17,8 +16,8 @@ bool bus_is_topic(const struct world *world, const char *names)
 
 static const char *topic_names(const struct world *world, uint32_t id)
 {
-    const char *subscribed = subscription_names(world, id);
-    return subscribed[0] != 0 ? subscribed : bus_names(world, id);
+    return server_of(world, id)->topic.is_consumer != 0 ? subscription_names(world, id)
+                                                        : bus_names(world, id);
 }
 
 static void schedule_tick(struct world *world, uint32_t id)
@@ -90,9 +89,10 @@ void bus_topic_begin(struct world *world, uint32_t id)
         topic_end(world, id, &server->topic);
     }
     server->topic_event = 0;
-    if (!component_at(world, id)->up || !bus_is_topic(world, topic_names(world, id)))
+    const bool consumes = bus_is_topic(world, subscription_names(world, id));
+    if (!component_at(world, id)->up || !(consumes || bus_is_topic(world, bus_names(world, id))))
         return;
-    topic_begin(world, id, &server->topic, bus_subscribes(world, id));
+    topic_begin(world, id, &server->topic, consumes);
     schedule_tick(world, id);
     bus_topic_poll(world, id);
 }
@@ -171,7 +171,9 @@ void bus_topic_leave(struct world *world, uint32_t id, uint32_t job)
         if (other != job)
             job_push(world, server, &server->publishing, other);
         else
-            failure_log_pool(world, id);
+            producing_log_blocked_send(world, id,
+                                       view_partitions(&server->topic.producer.view) != 0,
+                                       server_target(world, id, POOL_BUS)->settings.timeout_ns);
     }
 }
 
