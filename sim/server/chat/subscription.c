@@ -74,6 +74,7 @@ static void subscription_set_timer(struct world *world, uint32_t id, uint64_t de
     struct subscription *subscription = subscription_of(world, id);
     if (subscription->event != 0)
         world_cancel(world, subscription->event);
+    subscription->is_overdue = 0;
     subscription->event =
         delay_ns == 0 ? 0 : world_after(world, delay_ns, id, SERVER_EVENT_BUS, &empty_payload);
 }
@@ -106,12 +107,12 @@ static void subscription_connect(struct world *world, uint32_t id)
         connector_open(world, &connecting, &subscription->connector);
 }
 
+/* The caller then backs off or starts over, which clears the socket. */
 static void subscription_close(struct world *world, uint32_t id)
 {
     struct subscription *subscription = subscription_of(world, id);
     if (subscription->connector.socket != 0)
         tcp_close(world, subscription->connector.socket, id);
-    subscription->connector.socket = 0;
 }
 
 void subscription_begin(struct world *world, uint32_t id)
@@ -181,7 +182,6 @@ void subscription_thaw(struct world *world, uint32_t id)
     struct subscription *subscription = subscription_of(world, id);
     if (subscription->is_overdue == 0 || server_stands(world, id))
         return;
-    subscription->is_overdue = 0;
     subscription_due(world, id);
 }
 
@@ -271,6 +271,10 @@ void subscription_socket(struct world *world, uint32_t id, uint32_t connection,
         break;
     case SOCKET_CLOSED:
         subscription->peer_closed = 1; /* Data that has already arrived is read first. */
+        if (subscription->state == SUBSCRIPTION_CONNECTING) {
+            subscription_close(world, id);
+            subscription_back_off(world, id);
+        }
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
