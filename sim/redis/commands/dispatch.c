@@ -397,7 +397,12 @@ bool admin_tell(struct world *world, uint32_t id, const struct command *words, s
         return error_set(error, ERROR_NOT_UP, 0, component->name);
     if (component->paused)
         return error_set(error, ERROR_IS_PAUSED, 0, component->name);
+    const struct store *redis = store_at(world, id);
+    const uint64_t published = redis->pubsub.next;
     run_tell_command(world, id, words, answer);
+    /* An idle server has no turn of its event loop that would write a published message. */
+    if (redis->pubsub.next != published && redis->busy == BUSY_NO)
+        pubsub_write(world, id);
     if (answer->used > output_start)
         text_add_char(answer, '\n');
     return true;
