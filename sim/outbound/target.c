@@ -123,7 +123,7 @@ uint32_t call_names_destination(const struct world *world, const char *names,
         return slots_lead_to(world, &target->slots, names, i);
     if (lookup == LOOKUP_DIRECT)
         return component_named(world, names, i);
-    uint32_t master = i == 0 ? sentinel_ask(world, names) : 0;
+    uint32_t master = i == 0 ? sentinel_ask(world, names, target->discovery.told) : 0;
     return i == 0 && master == 0 ? target->discovery.told : master;
 }
 

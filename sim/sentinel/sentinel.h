@@ -57,9 +57,10 @@ bool sentinel_check_names(const struct world *world, const char *names, unsigned
                           struct error *error);
 /* SENTINEL GET-MASTER-ADDR-BY-NAME: how a connection finds the master. */
 extern const struct guide sentinel_guide;
-/* The first of them that answers: its master; 0 none does.  For who looks at the world, not for its
- * processes. */
-uint32_t sentinel_ask(const struct world *world, const char *names);
+/* Returns the master that the first running Sentinel names, or 0. `discovered` is the result of the
+ * client's last lookup, or 0. It wins if it has a newer epoch, because the first Sentinel may be
+ * cut off. This is for the ledger and for screens; a process has to use sentinel_guide. */
+uint32_t sentinel_ask(const struct world *world, const char *names, uint32_t discovered);
 
 /* --------------------------------------------------------------------------------------------- */
 

@@ -33,13 +33,20 @@ static uint32_t master_told(const struct message *answer)
 
 const struct guide sentinel_guide = {.ask = ask_for_master, .told = master_told};
 
-uint32_t sentinel_ask(const struct world *world, const char *names)
+uint32_t sentinel_ask(const struct world *world, const char *names, uint32_t discovered)
 {
     char name[NAME_BYTES];
+    uint32_t first = 0;
     while (text_list_next(&names, name, sizeof name)) {
         uint32_t id = component_find(world, name);
-        if (id != 0 && sentinel_answers(world, id))
-            return sentinel_master(world, id);
+        if (!sentinel_answers(world, id))
+            continue;
+        if (sentinel_master(world, id) == discovered &&
+            (first == 0 ||
+             sentinel_at(world, id)->config_epoch > sentinel_at(world, first)->config_epoch))
+            return discovered;
+        if (first == 0)
+            first = id;
     }
-    return 0;
+    return first != 0 ? sentinel_master(world, first) : 0;
 }
