@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/sentinel/sentinel_query.h"
+#include "sim/machine/log.h"
 #include "sim/redis/replication/repl.h"
 
 /* --- asking -------------------------------------------------------------------------------------
@@ -69,6 +70,8 @@ static void run_failover(struct sentinel_query *query)
     } else if (failover_select(query->world, query->id) == NULL) {
         reply_error(query->reply, "NOGOODSLAVE No suitable replica to promote");
     } else {
+        log_printf(query->world, query->id, "Executing user requested FAILOVER of '%s'",
+                   sentinel_word(query, 2));
         failover_start(query->world, query->id);
         sentinel->master.flags |= SRI_FORCE_FAILOVER;
         reply_status(query->reply, "OK");

@@ -287,7 +287,7 @@ void failover_switch(struct world *world, uint32_t id, uint32_t master)
 {
     struct sentinel *sentinel = sentinel_at(world, id);
     uint32_t old = sentinel->master.component;
-    uint64_t leader = sentinel->master.leader, leader_epoch = sentinel->master.leader_epoch;
+    uint64_t leader_epoch = sentinel->master.leader_epoch;
     sentinel_say_switch(world, id, old, master);
     sentinel->uses_loopback = 0;
     sentinel_conf_flush(world, id);
@@ -312,7 +312,8 @@ void failover_switch(struct world *world, uint32_t id, uint32_t master)
     }
     sentinel->master = instance_of(world, master, SRI_MASTER);
     sentinel->master.leader_epoch = leader_epoch;
-    (void)leader;
+    for (uint32_t i = 0; i < sentinel->slaves.count; i++)
+        sentinel_say(world, id, "+slave", instance_at(world, &sentinel->slaves, i), "");
     sentinel->promoted = 0;
     sentinel->failover_start = 0; /* it may be done again at once */
     sentinel->failovers += old != master;

@@ -175,7 +175,7 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t connection,
         watch_hello(world, id, message);
         break;
     case RESP_VOTE:
-        vote_heard(world, instance, message);
+        vote_heard(world, id, instance, message);
         break;
     default:
         break;

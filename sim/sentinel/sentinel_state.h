@@ -152,7 +152,8 @@ void sentinel_say_switch(struct world *world, uint32_t id, uint32_t from, uint32
 
 /* --- sentinel_vote.c -------------------------------------------------------------------------- */
 void vote_ask(struct world *world, uint32_t id, bool forced);
-void vote_heard(struct world *world, struct instance *from, const struct message *answer);
+void vote_heard(struct world *world, uint32_t id, struct instance *from,
+                const struct message *answer);
 struct message vote_answer(struct world *world, uint32_t id, const struct message *request);
 uint64_t vote_count(const struct world *world, uint32_t id); /* for this one, now */
 uint64_t vote_leader(struct world *world, uint32_t id, uint64_t epoch);

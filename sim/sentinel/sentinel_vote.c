@@ -5,6 +5,7 @@
  * (sentinel.c); TRUTH redis.sentinel-quorum.1.
  */
 #include "sim/sentinel/sentinel_state.h"
+#include "sim/machine/log.h"
 #include "sim/redis/replication/repl.h"
 
 #define ASK_BYTES    150u /* SENTINEL is-master-down-by-addr IP PORT EPOCH RUNID */
@@ -33,7 +34,8 @@ void vote_ask(struct world *world, uint32_t id, bool forced)
     }
 }
 
-void vote_heard(struct world *world, struct instance *from, const struct message *answer)
+void vote_heard(struct world *world, uint32_t id, struct instance *from,
+                const struct message *answer)
 {
     from->last_down_reply = mstime(world);
     if (answer->vote.down != 0)
@@ -41,6 +43,9 @@ void vote_heard(struct world *world, struct instance *from, const struct message
     else
         from->flags &= ~(uint32_t)SRI_MASTER_DOWN;
     if (answer->vote.leader != 0) {
+        if (from->leader_epoch != answer->vote.epoch)
+            log_printf(world, id, "%s voted for %s %" PRIu64, REPL_ID(from->runid),
+                       REPL_ID(answer->vote.leader), answer->vote.epoch);
         from->leader = answer->vote.leader;
         from->leader_epoch = answer->vote.epoch;
     }

@@ -40,9 +40,6 @@ static void instance_describe(struct text *text, const struct world *world, uint
         if ((instance->flags & SRI_SLAVE) != 0) {
             text_add(text, "slave");
             address_add(text, world, id, instance->component, ':', is_app);
-        } else if (is_app) {
-            text_add(text, "sentinel");
-            address_add(text, world, id, instance->component, ':', is_app);
         } else {
             text_printf(text, "sentinel %s", REPL_ID(instance->runid));
         }
@@ -68,20 +65,26 @@ void sentinel_say_switch(struct world *world, uint32_t id, uint32_t from, uint32
     }
 }
 
-void sentinel_say(struct world *world, uint32_t id, const char *event,
-                  const struct instance *instance, const char *more)
+static void event_publish(struct world *world, uint32_t id, const char *event,
+                          const struct instance *instance, const char *more)
 {
     char words[300];
     struct text line = TEXT(words);
-    instance_describe(&line, world, id, instance, false);
-    log_printf(world, id, "%s %s%s", event, words, more);
-    text_clear(&line);
     instance_describe(&line, world, id, instance, true);
     text_add(&line, more);
     bool is_status = list_has("+sdown -sdown +role-change", event);
     callers_publish(world, id, event, &line,
                     is_status && (instance->flags & SRI_MASTER) != 0 ? RESP_EVENT_MASTER_STATUS
                                                                      : 0);
+}
+
+void sentinel_say(struct world *world, uint32_t id, const char *event,
+                  const struct instance *instance, const char *more)
+{
+    char words[300];
+    instance_describe(&TEXT(words), world, id, instance, false);
+    log_printf(world, id, "%s %s%s", event, words, more);
+    event_publish(world, id, event, instance, more);
 }
 
 void sentinel_say_words(struct world *world, uint32_t id, const char *event, const char *words)
@@ -294,7 +297,8 @@ static void role_heard(struct world *world, uint32_t id, struct instance *instan
     instance->role_time = mstime(world);
     if (role == SRI_SLAVE)
         instance->conf_change = mstime(world);
-    sentinel_say(
+    /* Redis logs this event only at the verbose level. */
+    event_publish(
         world, id,
         (instance->flags & (SRI_MASTER | SRI_SLAVE)) == role ? "+role-change" : "-role-change",
         instance,
@@ -378,6 +382,8 @@ static void head_heard(struct world *world, uint32_t id, struct instance *instan
 {
     bool slave = (head->info.state & RESP_INFO_IS_SLAVE) != 0;
     uint32_t of = head->info.master;
+    if (instance->runid != 0 && instance->runid != head->info.runid)
+        sentinel_say(world, id, "+reboot", instance, "");
     instance->runid = head->info.runid;
     instance->link_down_time =
         head->info.link_down_s == UINT32_MAX ? -1000 : head->info.link_down_s * 1000ll;
