@@ -93,13 +93,13 @@ static void format_instance_flags(struct text *text, const struct instance *inst
                  {SRI_FORCE_FAILOVER, "force_failover,"},
                  {SRI_SCRIPT_KILL_SENT, "script_kill_sent,"}};
     text_clear(text);
-    for (unsigned i = 0; i < sizeof flags / sizeof flags[0]; i++)
+    for (unsigned i = 0; i < sizeof flags / sizeof flags[0]; i++) {
         if ((instance->flags & flags[i].flag) != 0)
             text_add(text, flags[i].words);
-    if (instance->disconnected != 0)
-        text_add(text, "disconnected,");
-    if (text->used > 0)
-        text->at[--text->used] = '\0';
+        if (flags[i].flag == SRI_SENTINEL && instance->disconnected != 0)
+            text_add(text, "disconnected,");
+    }
+    text->at[--text->used] = '\0';
 }
 
 /* A master keeps the name under which it is monitored, even after a failover. For applications,
@@ -163,11 +163,19 @@ static int64_t parameter_of(const struct sentinel_query *query, unsigned paramet
 
 static void add_instance_fields(struct field_writer *field_writer, const struct instance *instance)
 {
-    int64_t now = (int64_t)mstime(field_writer->query->world);
+    static const char *const states[] = {
+        [FAILOVER_WAIT_START] = "wait_start",          [FAILOVER_SELECT_SLAVE] = "select_slave",
+        [FAILOVER_SEND_NO_ONE] = "send_slaveof_noone", [FAILOVER_WAIT_PROMOTION] = "wait_promotion",
+        [FAILOVER_RECONF_SLAVES] = "reconf_slaves",    [FAILOVER_UPDATE_CONFIG] = "update_config"};
+    const struct world *world = field_writer->query->world;
+    int64_t now = (int64_t)mstime(world);
     uint32_t flags = instance->flags;
     add_identity_fields(field_writer, instance);
     add_app_number_field(field_writer, "link-pending-commands", instance->pending);
     add_app_field(field_writer, "link-refcount", "1");
+    if ((flags & SRI_FAILOVER) != 0)
+        add_app_field(field_writer, "failover-state",
+                      states[sentinel_at(world, field_writer->query->id)->state]);
     add_app_number_field(field_writer, "last-ping-sent",
                          instance->act_ping == 0 ? 0 : now - (int64_t)instance->act_ping);
     add_number_field(field_writer, "last-ok-ping-reply", now - (int64_t)instance->last_avail);
@@ -179,7 +187,9 @@ static void add_instance_fields(struct field_writer *field_writer, const struct 
     add_app_number_field(field_writer, "down-after-milliseconds",
                          parameter_of(field_writer->query, SENTINEL_DOWN_AFTER));
     if ((flags & SRI_SENTINEL) == 0) {
-        add_app_number_field(field_writer, "info-refresh", now - (int64_t)instance->info_refresh);
+        add_app_number_field(field_writer, "info-refresh",
+                             instance->info_refresh == 0 ? 0
+                                                         : now - (int64_t)instance->info_refresh);
         add_app_field(field_writer, "role-reported",
                       instance->role == SRI_MASTER ? "master" : "slave");
         add_app_number_field(field_writer, "role-reported-time",
@@ -187,7 +197,8 @@ static void add_instance_fields(struct field_writer *field_writer, const struct 
     } else {
         add_app_number_field(field_writer, "last-hello-message",
                              now - (int64_t)instance->last_hello);
-        add_app_field(field_writer, "voted-leader", "?");
+        add_app_field(field_writer, "voted-leader",
+                      instance->leader == 0 ? "?" : REPL_ID(instance->leader));
         add_app_number_field(field_writer, "voted-leader-epoch", (int64_t)instance->leader_epoch);
     }
     if ((flags & SRI_SLAVE) != 0)

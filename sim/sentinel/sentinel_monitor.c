@@ -92,6 +92,8 @@ static const char *check_monitor_arguments(const struct sentinel_query *query, u
         return "ERR Invalid port";
     if (*quorum <= 0)
         return "ERR Quorum must be 1 or greater.";
+    if (port < 0 || port > UINT16_MAX)
+        return "ERR Invalid port number.";
     *master = find_redis_by_address(query, port);
     if (*master == 0)
         return "ERR Invalid IP address or hostname specified";

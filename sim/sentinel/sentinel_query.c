@@ -69,8 +69,10 @@ void callers_publish(struct world *world, uint32_t id, const char *channel,
 
 static void run_ping(struct sentinel_query *query)
 {
-    if (subscription_set_count(&query->caller->subscriptions) != 0 &&
-        query->caller->protocol == 2) {
+    if (query->count > 2) {
+        sentinel_reject_arity(query, NULL);
+    } else if (subscription_set_count(&query->caller->subscriptions) != 0 &&
+               query->caller->protocol == 2) {
         reply_array(query->reply, 2);
         reply_words(query->reply, "pong");
         reply_words(query->reply, sentinel_word(query, 1));
@@ -81,6 +83,15 @@ static void run_ping(struct sentinel_query *query)
     }
 }
 
+/* Only the default user exists, and it accepts any password. */
+static bool authenticate_user(struct sentinel_query *query, const char *user)
+{
+    if (strcmp(user, "default") == 0)
+        return true;
+    reply_error(query->reply, "WRONGPASS invalid username-password pair or user is disabled.");
+    return false;
+}
+
 static void run_auth(struct sentinel_query *query)
 {
     if (query->count == 2)
@@ -89,10 +100,8 @@ static void run_auth(struct sentinel_query *query)
                     "user. Are you sure your configuration is correct?");
     else if (query->count > 3)
         reply_error(query->reply, "ERR syntax error");
-    else if (string_is(query->words[1], "default"))
+    else if (authenticate_user(query, sentinel_word(query, 1)))
         reply_status(query->reply, "OK");
-    else
-        reply_error(query->reply, "WRONGPASS invalid username-password pair or user is disabled.");
 }
 
 static void set_caller_name(struct sentinel_query *query, struct string name)
@@ -124,6 +133,9 @@ static void run_client(struct sentinel_query *query)
         else
             reply_word(query->reply, (struct string){arena_at(&query->world->region, caller->name),
                                                      caller->name_bytes});
+    } else if (string_is(query->words[1], "SETNAME") || string_is(query->words[1], "GETNAME") ||
+               string_is(query->words[1], "ID")) {
+        sentinel_reject_arity(query, sentinel_word(query, 1));
     } else {
         reply_error_of(query->reply, "ERR unknown subcommand '{0}'. Try CLIENT HELP.",
                        query->words[1], query->words[1]);
@@ -136,6 +148,8 @@ static bool parse_hello_options(struct sentinel_query *query)
     for (uint32_t i = 2; i < query->count; i++) {
         uint32_t remaining = query->count - 1 - i;
         if (remaining >= 2 && string_is(query->words[i], "AUTH")) {
+            if (!authenticate_user(query, sentinel_word(query, i + 1)))
+                return false;
             i += 2;
         } else if (remaining >= 1 && string_is(query->words[i], "SETNAME")) {
             set_caller_name(query, query->words[++i]);
@@ -204,10 +218,17 @@ static void run_info(struct sentinel_query *query)
     const struct sentinel *sentinel = sentinel_at(world, query->id);
     uint32_t flags = sentinel->master.flags;
     bool is_monitoring = sentinel->master.component != 0, is_app = query->told == NULL;
-    char buffer[500];
+    char buffer[640];
     struct text text = TEXT(buffer);
     text_printf(&text, "# Sentinel\r\nsentinel_masters:%d\r\nsentinel_tilt:%d", is_monitoring,
                 sentinel_tilted(world, query->id));
+    int tilt_s = -1;
+    if (sentinel_tilted(world, query->id))
+        tilt_s = (int)((mstime(world) + TILT_PERIOD - sentinel->tilt_until) / 1000);
+    text_printf(&text,
+                "\r\nsentinel_tilt_since_seconds:%d\r\nsentinel_running_scripts:0\r\n"
+                "sentinel_scripts_queue_length:0\r\nsentinel_simulate_failure_flags:0",
+                tilt_s);
     if (is_monitoring) {
         text_printf(&text, "\r\nmaster0:name=%s", parameter_text(world, query->id, SENTINEL_WATCH));
         text_add(&text, (flags & SRI_O_DOWN) != 0   ? ",status=odown,address="
@@ -251,7 +272,7 @@ static void reject_in_subscribed_mode(struct sentinel_query *query)
     struct text text = TEXT(buffer);
     text_add(&text, "ERR Can't execute '");
     text_add_lower(&text, sentinel_word(query, 0));
-    if (query->count > 1 && string_is(query->words[0], "SENTINEL")) {
+    if (string_is(query->words[0], "SENTINEL") || string_is(query->words[0], "CLIENT")) {
         text_add_char(&text, '|');
         text_add_lower(&text, sentinel_word(query, 1));
     }

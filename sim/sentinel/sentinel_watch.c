@@ -221,7 +221,7 @@ static void links_check(struct world *world, uint32_t id, struct instance *insta
     if (instance->cc != 0 && now - instance->cc_conn > MIN_RECONNECT && instance->act_ping != 0 &&
         now - instance->act_ping > half && now - instance->last_pong > half) {
         tcp_close(world, instance->cc, id);
-        instance->cc = 0;
+        instance->cc = instance->pending = 0;
         instance->disconnected = 1;
     }
     if (instance->pc != 0 && now - instance->pc_conn > MIN_RECONNECT &&
