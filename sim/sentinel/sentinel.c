@@ -2,7 +2,7 @@
  * The kind `sentinel`: its process, its timer, and what it keeps over a restart.
  *
  * sentinelTimer, sentinelHandleRedisInstance of Redis 7.0 (sentinel.c).  What sentinel.conf keeps
- * - the master, replicas, sentinels, epochs, its vote - outlives the process; a destroyed disk
+ * - the master, replicas, sentinels, epochs - outlives the process; a destroyed disk
  * takes it.
  */
 #include <string.h>
@@ -72,7 +72,7 @@ static void tilt_check(struct world *world, uint32_t id)
 {
     struct sentinel *sentinel = sentinel_at(world, id);
     uint64_t now = mstime(world);
-    if (sentinel->previous_tick != 0 && now - sentinel->previous_tick > TILT_TRIGGER) {
+    if (now - sentinel->previous_tick > TILT_TRIGGER) {
         sentinel->tilt_until = now + TILT_PERIOD;
         sentinel_say_words(world, id, "+tilt", "#tilt mode entered");
     } else if (sentinel->tilt_until != 0 && now >= sentinel->tilt_until) {
@@ -176,19 +176,19 @@ static void life_start(struct world *world, uint32_t id)
         sentinel_starts_idle(world, parameter_text(world, id, SENTINEL_WATCH)))
         monitor_set_master(world, id, "", 0, "");
     uint32_t watched = sentinel->master.component;
-    uint64_t leader = sentinel->master.leader, leader_epoch = sentinel->master.leader_epoch;
+    uint64_t leader_epoch = sentinel->master.leader_epoch;
     if (watched == 0)
         watched = component_find(world, parameter_text(world, id, SENTINEL_WATCH));
     if (watched != 0 && component_at(world, watched)->kind == KIND_STORE)
         sentinel->master = instance_of(world, watched, SRI_MASTER);
-    sentinel->master.leader = leader;
     sentinel->master.leader_epoch = leader_epoch;
     instances_renew(world, &sentinel->slaves, SRI_SLAVE);
     instances_renew(world, &sentinel->sentinels, SRI_SENTINEL);
     sentinel->state = FAILOVER_NONE;
     sentinel->promoted = 0;
     sentinel->failover_start = sentinel->failover_change = sentinel->delay_logged = 0;
-    sentinel->previous_tick = sentinel->tilt_until = 0;
+    sentinel->previous_tick = mstime(world);
+    sentinel->tilt_until = 0;
     sentinel->started_ns = world->now_ns;
     tcp_listen(world, id, 511);
     if (sentinel->master.component != 0)

@@ -329,7 +329,8 @@ static void conf_load_option(struct world *world, uint32_t id, const struct conf
     if (option == CONF_RESOLVE) {
         sentinel->refuses_hostnames = config_line_is(line, 2, "no");
     } else if (option == CONF_EPOCH) {
-        sentinel->epoch = conf_number(line, 2);
+        if (sentinel->epoch < conf_number(line, 2))
+            sentinel->epoch = conf_number(line, 2);
     } else if (option == CONF_MONITOR) {
         monitor_set_master(world, id, command_word(&line->words, 2),
                            conf_find_instance(world, id, line, option),

@@ -350,7 +350,6 @@ void failover_reset(struct world *world, uint32_t id)
     sentinel->master = instance_of(world, sentinel->master.component, SRI_MASTER);
     sentinel->master.leader_epoch = leader_epoch;
     sentinel->master.info_refresh = info_refresh;
-    sentinel_conf_flush(world, id);
     sentinel_say(world, id, "+reset-master", &sentinel->master, "");
     view_note(world, id);
 }
