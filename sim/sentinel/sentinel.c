@@ -18,8 +18,7 @@ uint32_t sentinel_master(const struct world *world, uint32_t id)
     const struct sentinel *sentinel = sentinel_at(world, id);
     /* While it reconfigures the others, who asks is sent to the new one (7.0,
      * sentinelGetCurrentMasterAddress). */
-    if ((sentinel->master.flags & SRI_FAILOVER) != 0 && sentinel->promoted != 0 &&
-        sentinel->state >= FAILOVER_RECONF_SLAVES)
+    if (sentinel->state >= FAILOVER_RECONF_SLAVES)
         return sentinel->promoted;
     return sentinel->master.component;
 }
@@ -100,9 +99,7 @@ static void tick(struct world *world, uint32_t id)
         for (uint32_t i = 0; i < sentinel->sentinels.count; i++)
             instance_handle(world, id, instance_at(world, &sentinel->sentinels, i));
         if (sentinel->state == FAILOVER_UPDATE_CONFIG)
-            failover_switch(world, id,
-                            sentinel->promoted != 0 ? sentinel->promoted
-                                                    : sentinel->master.component);
+            failover_switch(world, id, sentinel->promoted);
     }
     tick_arm(world, id);
 }

@@ -245,10 +245,6 @@ bool sentinel_takes_master_name(const char *subcommand)
 void sentinel_run_subcommand(struct sentinel_query *query)
 {
     int count = (int)query->count;
-    if (count < 2) {
-        sentinel_reject_arity(query, NULL);
-        return;
-    }
     for (unsigned i = 0; i < sizeof commands / sizeof commands[0]; i++) {
         if (!string_is(query->words[1], commands[i].name))
             continue;

@@ -164,8 +164,9 @@ static void send_no_one(struct world *world, uint32_t id)
 {
     struct sentinel *sentinel = sentinel_at(world, id);
     struct instance *slave = slave_of(world, id, sentinel->promoted);
-    if (slave == NULL || slave->disconnected != 0) {
-        if (slave == NULL || too_long(world, id))
+    assert(slave != NULL); /* Forgetting the replicas also ends the failover. */
+    if (slave->disconnected != 0) {
+        if (too_long(world, id))
             failover_abort(world, id, "-failover-abort-slave-timeout");
         return;
     }
@@ -208,7 +209,8 @@ static void detect_end(struct world *world, uint32_t id)
     const struct instance *promoted = slave_of(world, id, sentinel->promoted);
     uint32_t left = 0;
     bool timeout = too_long(world, id);
-    if (promoted == NULL || (promoted->flags & SRI_S_DOWN) != 0)
+    assert(promoted != NULL);
+    if ((promoted->flags & SRI_S_DOWN) != 0)
         return;
     for (uint32_t i = 0; i < sentinel->slaves.count; i++) {
         uint32_t flags = instance_at(world, &sentinel->slaves, i)->flags;
@@ -255,8 +257,6 @@ static void reconf_next(struct world *world, uint32_t id)
 void failover_step(struct world *world, uint32_t id)
 {
     const struct sentinel *sentinel = sentinel_at(world, id);
-    if ((sentinel->master.flags & SRI_FAILOVER) == 0)
-        return;
     switch ((enum failover_state)sentinel->state) {
     case FAILOVER_WAIT_START:
         wait_start(world, id);
@@ -288,6 +288,7 @@ void failover_switch(struct world *world, uint32_t id, uint32_t master)
     struct sentinel *sentinel = sentinel_at(world, id);
     uint32_t old = sentinel->master.component;
     uint64_t leader_epoch = sentinel->master.leader_epoch;
+    assert(master != old);
     sentinel_say_switch(world, id, old, master);
     sentinel->uses_loopback = 0;
     sentinel_conf_flush(world, id);
@@ -298,27 +299,24 @@ void failover_switch(struct world *world, uint32_t id, uint32_t master)
         struct instance *slave = instance_at(world, &sentinel->slaves, i);
         uint32_t component = slave->component;
         instance_close(world, id, slave);
-        if (component != master && component != old)
+        if (component != master)
             *instance_at(world, &sentinel->slaves, kept++) =
                 instance_of(world, component, SRI_SLAVE);
     }
     for (uint32_t i = kept; i < count; i++)
         *instance_at(world, &sentinel->slaves, i) = (struct instance){0};
     sentinel->slaves.count = kept;
-    if (old != master) {
-        struct instance *slave = vector_push(&world->region, &sentinel->slaves, sizeof *slave);
-        if (slave != NULL)
-            *slave = instance_of(world, old, SRI_SLAVE);
-    }
+    struct instance *demoted = vector_push(&world->region, &sentinel->slaves, sizeof *demoted);
+    if (demoted != NULL)
+        *demoted = instance_of(world, old, SRI_SLAVE);
     sentinel->master = instance_of(world, master, SRI_MASTER);
     sentinel->master.leader_epoch = leader_epoch;
     for (uint32_t i = 0; i < sentinel->slaves.count; i++)
         sentinel_say(world, id, "+slave", instance_at(world, &sentinel->slaves, i), "");
     sentinel->promoted = 0;
     sentinel->failover_start = 0; /* it may be done again at once */
-    sentinel->failovers += old != master;
+    sentinel->failovers++;
     sentinel->state = FAILOVER_NONE;
-    sentinel->failover_change = 0;
     view_note(world, id);
 }
 
@@ -344,8 +342,6 @@ void failover_reset(struct world *world, uint32_t id)
     struct sentinel *sentinel = sentinel_at(world, id);
     uint64_t leader_epoch = sentinel->master.leader_epoch;
     uint64_t info_refresh = sentinel->master.info_refresh;
-    if (sentinel->master.component == 0)
-        return;
     failover_forget(world, id);
     sentinel->master = instance_of(world, sentinel->master.component, SRI_MASTER);
     sentinel->master.leader_epoch = leader_epoch;

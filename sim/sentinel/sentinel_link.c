@@ -147,12 +147,9 @@ static void script_kill(struct world *world, uint32_t id, struct instance *insta
     instance->flags |= SRI_SCRIPT_KILL_SENT;
 }
 
-static void answer_heard(struct world *world, uint32_t id, uint32_t connection,
-                         const struct message *message)
+static void answer_heard(struct world *world, uint32_t id, struct instance *instance,
+                         uint32_t connection, const struct message *message)
 {
-    struct instance *instance = instance_behind(world, id, connection);
-    if (instance == NULL)
-        return;
     instance->pending -=
         instance->pending > 0 && instance->cc == connection && message->type != RESP_INFO_HEAD;
     switch ((enum resp_type)message->type) {
@@ -168,7 +165,7 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t connection,
         break;
     case RESP_INFO_HEAD:
     case RESP_INFO_END:
-        watch_info(world, id, connection, message);
+        watch_info(world, id, instance, message);
         break;
     case RESP_HELLO:
         instance->pc_activity = mstime(world);
@@ -314,8 +311,9 @@ static void all_read(struct world *world, uint32_t id, uint32_t connection)
 {
     struct message message;
     while (tcp_receive(world, connection, id, &message)) {
-        if (instance_behind(world, id, connection) != NULL)
-            answer_heard(world, id, connection, &message);
+        struct instance *instance = instance_behind(world, id, connection);
+        if (instance != NULL)
+            answer_heard(world, id, instance, connection, &message);
         else
             caller_heard(world, id, connection, &message);
     }

@@ -135,7 +135,7 @@ void watch_periodic(struct world *world, uint32_t id, struct instance *instance)
 uint64_t sentinel_silence(const struct world *world, const struct instance *instance);
 void watch_down(struct world *world, uint32_t id, struct instance *instance);
 void watch_odown(struct world *world, uint32_t id);
-void watch_info(struct world *world, uint32_t id, uint32_t connection,
+void watch_info(struct world *world, uint32_t id, struct instance *instance,
                 const struct message *message);
 void watch_hello(struct world *world, uint32_t id, const struct message *hello);
 void watch_force_hello(struct world *world, uint32_t id);

@@ -166,7 +166,7 @@ static void hello_send(struct world *world, uint32_t id, struct instance *instan
                                             .epoch = (uint32_t)sentinel->epoch,
                                             .config_epoch = (uint32_t)sentinel->config_epoch,
                                             .id = sentinel->myid}};
-    if (instance->disconnected == 0 && instance_say(world, id, instance, &hello))
+    if (instance_say(world, id, instance, &hello))
         instance->last_pub = mstime(world);
 }
 
@@ -307,9 +307,7 @@ static void role_heard(struct world *world, uint32_t id, struct instance *instan
 
 static bool not_down_for(const struct world *world, const struct instance *instance, uint64_t ms)
 {
-    uint64_t last = instance->s_down_since > instance->o_down_since ? instance->s_down_since
-                                                                    : instance->o_down_since;
-    return last == 0 || mstime(world) - last > ms;
+    return instance->s_down_since == 0 || mstime(world) - instance->s_down_since > ms;
 }
 
 /* A replica says that it is a master: the one that was promoted, or one that came back. */
@@ -317,8 +315,7 @@ static void claims_master(struct world *world, uint32_t id, struct instance *sla
 {
     struct sentinel *sentinel = sentinel_at(world, id);
     uint64_t wait = 4 * PUBLISH_PERIOD;
-    if ((slave->flags & SRI_PROMOTED) != 0 && (sentinel->master.flags & SRI_FAILOVER) != 0 &&
-        sentinel->state == FAILOVER_WAIT_PROMOTION) {
+    if ((slave->flags & SRI_PROMOTED) != 0 && sentinel->state == FAILOVER_WAIT_PROMOTION) {
         failover_promoted(world, id, slave);
     } else if ((slave->flags & SRI_PROMOTED) == 0 && failover_master_sane(world, id) &&
                not_down_for(world, slave, wait) && mstime(world) - slave->role_time > wait &&
@@ -364,19 +361,6 @@ static void act_on_info(struct world *world, uint32_t id, struct instance *insta
     reconf_heard(world, id, instance);
 }
 
-static struct instance *informer(const struct world *world, uint32_t id, uint32_t connection)
-{
-    struct sentinel *sentinel = sentinel_at(world, id);
-    if (sentinel->master.cc == connection)
-        return &sentinel->master;
-    for (uint32_t i = 0; i < sentinel->slaves.count; i++) {
-        struct instance *slave = instance_at(world, &sentinel->slaves, i);
-        if (slave->cc == connection)
-            return slave;
-    }
-    return NULL;
-}
-
 static void head_heard(struct world *world, uint32_t id, struct instance *instance,
                        const struct message *head)
 {
@@ -403,12 +387,9 @@ static void head_heard(struct world *world, uint32_t id, struct instance *instan
         slave_found(world, id, replicas[i]);
 }
 
-void watch_info(struct world *world, uint32_t id, uint32_t connection,
+void watch_info(struct world *world, uint32_t id, struct instance *instance,
                 const struct message *message)
 {
-    struct instance *instance = informer(world, id, connection);
-    if (instance == NULL)
-        return;
     if (message->type == RESP_INFO_HEAD)
         head_heard(world, id, instance, message);
     else
