@@ -160,9 +160,26 @@ static bool sentinel_starts_idle(const struct world *world, const char *watch)
     return strcmp(watch, "none") == 0 && component_find(world, watch) == 0;
 }
 
+/* From the promotion on, sentinel.conf names the new master, and the old one as a replica. */
+static void conf_apply_promotion(struct world *world, uint32_t id)
+{
+    struct sentinel *sentinel = sentinel_at(world, id);
+    const uint32_t master = sentinel_master(world, id);
+    for (uint32_t i = 0; i < sentinel->slaves.count; i++) {
+        struct instance *slave = instance_at(world, &sentinel->slaves, i);
+        if (slave->component != master)
+            continue;
+        *slave = instance_of(world, sentinel->master.component, SRI_SLAVE);
+        sentinel->master.component = master;
+        sentinel->uses_loopback = 0;
+        sentinel->failovers++;
+    }
+}
+
 static void life_start(struct world *world, uint32_t id)
 {
     struct sentinel *sentinel = sentinel_at(world, id);
+    conf_apply_promotion(world, id);
     if (conf_is_gone(world, id))
         conf_forget(world, id);
     if (!sentinel_conf_load(world, id)) {
@@ -176,7 +193,7 @@ static void life_start(struct world *world, uint32_t id)
     uint64_t leader_epoch = sentinel->master.leader_epoch;
     if (watched == 0)
         watched = component_find(world, parameter_text(world, id, SENTINEL_WATCH));
-    if (watched != 0 && component_at(world, watched)->kind == KIND_STORE)
+    if (sentinel->master.component != 0 || component_at(world, watched)->kind == KIND_STORE)
         sentinel->master = instance_of(world, watched, SRI_MASTER);
     sentinel->master.leader_epoch = leader_epoch;
     instances_renew(world, &sentinel->slaves, SRI_SLAVE);
