@@ -188,9 +188,24 @@ struct conf_checker {
     const struct world *world;
     uint32_t id;
     struct config_check *check;
+    const char *text;
     bool resolves, has_master;
     char name[COMMAND_BYTES];
 };
+
+/* Returns whether an earlier line has the same option, and the same words from `first` on. */
+static bool conf_is_duplicate(const char *text, const struct config_line *line, unsigned first)
+{
+    char key[COMMAND_BYTES], other_key[COMMAND_BYTES];
+    config_line_join(&TEXT_CLEARED(key), line, first);
+    for (struct config_line other = {.next = text}; other.next != line->at;) {
+        config_line_next(&other);
+        config_line_join(&TEXT_CLEARED(other_key), &other, first);
+        if (conf_find_option(&other) == conf_find_option(line) && strcmp(key, other_key) == 0)
+            return true;
+    }
+    return false;
+}
 
 /* Returns NULL or Sentinel's error message. */
 static const char *conf_check_option(struct conf_checker *checker, const struct config_line *line,
@@ -215,12 +230,16 @@ static const char *conf_check_option(struct conf_checker *checker, const struct 
         config_check_refuse(checker->check, line);
     if (conf_options[option].parameter != 0 && conf_number(line, 3) == 0)
         return "negative or zero time parameter.";
+    if (option == CONF_REPLICA && conf_is_duplicate(checker->text, line, 3))
+        return "Duplicate hostname and port for replica.";
+    if (option == CONF_SENTINEL && conf_is_duplicate(checker->text, line, 5))
+        return "Duplicate runid for sentinel.";
     if (option != CONF_MONITOR)
         return NULL;
     uint32_t master = conf_find_instance(checker->world, checker->id, line, option);
     if (conf_number(line, 5) == 0)
         return "Quorum must be 1 or greater.";
-    if (monitor_is_hostname(command_word(&line->words, 3)) && (!checker->resolves || master == 0))
+    if (monitor_is_hostname(command_word(&line->words, 3)) && !checker->resolves)
         return "Can't resolve instance hostname.";
     if (is_known)
         return "Duplicate master name.";
@@ -257,7 +276,7 @@ static int conf_pass(int option)
 static struct config_check conf_check(const struct world *world, uint32_t id, const char *text)
 {
     struct config_check check = {0};
-    struct conf_checker checker = {.world = world, .id = id, .check = &check};
+    struct conf_checker checker = {.world = world, .id = id, .check = &check, .text = text};
     for (int pass = 0; pass < 3; pass++) {
         for (struct config_line line = {.next = text}; config_line_next(&line);) {
             int option = conf_find_option(&line);
