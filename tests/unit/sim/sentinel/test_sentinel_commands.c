@@ -109,6 +109,7 @@ static void connection_commands_reply_as_redis_does(void **unused)
     assert_replies(rows, sizeof rows / sizeof *rows);
     assert_reply(client_open(), "CLIENT ID", ":4 ");
     restart_sentinel();
+    assert_int_equal(sentinel_at(sim, S1->id)->callers.count, 0);
     assert_reply(client_open(), "CLIENT ID", ":3 ");
     assert_reply(client_open(), "CLIENT SETINFO lib-name x", "+OK "); /* This is from Redis 7.2. */
     assert_int_equal(client_call((struct message){.type = RESP_PING}).type, RESP_OK);
@@ -133,6 +134,19 @@ static void a_subscription_restricts_only_a_resp2_connection(void **unused)
                                           {"CLIENT ID", ":3 "}};
     start_sentinel(0, 0, "");
     assert_replies(rows, sizeof rows / sizeof *rows);
+}
+
+static void replies_are_not_delayed_by_nagle(void **unused)
+{
+    (void)unused;
+    start_sentinel(0, 0, "");
+    const uint32_t socket = client_open();
+    const struct message ping = {.type = RESP_PING, .bytes = 14};
+    for (unsigned i = 0; i < 20; i++) /* This ends the client's quick ACKs. */
+        request(socket, "PING");
+    tcp_send_both(sim, socket, S5->id, &ping, &ping);
+    exchange();
+    assert_int_equal(tcp_waiting(sim, socket, S5->id), 2);
 }
 
 static void closing_one_client_leaves_the_others_intact(void **unused)
@@ -430,7 +444,8 @@ static void remove_and_monitor_start_over_with_the_defaults(void **unused)
     send_hello(S2, R1, 4);
     take_log_at(100);
     assert_tell("SENTINEL REMOVE r1", "OK");
-    assert_log_by(1000, "-monitor " MASTER);
+    assert_log_by(31000, "-monitor " MASTER);
+    same(sim, "s1.silence", 0);
     assert_int_equal(conf_saved_ms(), 100);
     assert_int_equal(open_connections(), 0);
     assert_null(strstr(say("tell s1 INFO"), "master0"));
@@ -440,7 +455,7 @@ static void remove_and_monitor_start_over_with_the_defaults(void **unused)
         say("tell s1 SENTINEL MASTERS"),
         "config-epoch 0\n    num-slaves 0\n    num-other-sentinels 0\n    quorum 3\n"
         "    down-after-milliseconds 30000\n    failover-timeout 180000\n    parallel-syncs 1");
-    run_to(1100);
+    run_to(31100);
     assert_contains(say("tell s1 SENTINEL REPLICAS r1"), "name 10.0.0.2:6379\n");
 }
 
@@ -465,6 +480,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         sentinel_test(connection_commands_reply_as_redis_does),
         sentinel_test(a_subscription_restricts_only_a_resp2_connection),
+        sentinel_test(replies_are_not_delayed_by_nagle),
         sentinel_test(closing_one_client_leaves_the_others_intact),
         sentinel_test(a_client_leaves_no_memory_behind),
         sentinel_test(events_reach_subscribers_with_the_addresses_that_they_can_use),

@@ -40,6 +40,7 @@ static void the_file_has_the_state_and_the_settings_that_are_not_defaults(void *
     hello.hello.epoch = 4;
     client_call(hello);
     for (unsigned i = 0; i < 2; i++) {
+        assert_contains(read_conf(), "\nport 26379\n");
         assert_contains(with_names(read_conf()), "\nsentinel myid <s1>\n");
         assert_contains(read_conf(), "\nsentinel current-epoch 4\n");
         assert_contains(read_conf(), "\nsentinel resolve-hostnames yes\n");
@@ -119,14 +120,17 @@ static void unknown_instances_are_dropped_and_huge_values_are_limited(void **unu
     start_sentinel(0, 0, "");
     restart_with(MONITOR "sentinel known-replica r1 10.0.0.99 6379\n"
                          "sentinel known-replica r1 10.0.0.2 0\n"
+                         "sentinel known-replica r1 10.0.0.2 1\n"
                          "sentinel known-replica r1 10.0.0.1 6379\n"
                          "sentinel known-sentinel r1 10.0.0.5 26379 a\n"
                          "sentinel known-sentinel r1 10.0.0.6 26380 b\n"
                          "sentinel known-sentinel r1 10.0.0.99 26379 c\n"
-                         "sentinel failover-timeout r1 18446744073709551617\n");
+                         "sentinel failover-timeout r1 18446744073709551617\n"
+                         "sentinel parallel-syncs r1 4294967297\n");
     same(sim, "s1.slaves", 0);
     same(sim, "s1.sentinels", 1);
     assert_field("MASTER", "failover-timeout", "1000000000");
+    assert_field("MASTER", "parallel-syncs", "1000");
     write_conf(MONITOR "sentinel known-replica r1 10.0.0.2 6379\n");
     peer_kill(R1);
     say("remove r1");
@@ -151,6 +155,12 @@ static void an_error_in_the_file_prevents_the_start(void **unused)
         {"sentinel monitor yes m1 6379 1\n", "Can't resolve instance hostname."},
         {"sentinel resolve-hostnames no\nsentinel monitor r1 m1 6379 1\n",
          "Can't resolve instance hostname."},
+        {MONITOR
+         "sentinel known-replica r1 10.0.0.2 6379\nsentinel known-replica r1 10.0.0.2 6379\n",
+         "Duplicate hostname and port for replica."},
+        {MONITOR "sentinel known-sentinel r1 10.0.0.6 26379 a\nsentinel known-sentinel r1 10.0.0.7 "
+                 "26379 a\n",
+         "Duplicate runid for sentinel."},
         {MONITOR MONITOR, "Duplicate master name."}};
     start_sentinel(0, 0, "");
     say("kill s1");
@@ -196,6 +206,9 @@ static void an_edit_that_cannot_be_simulated_is_refused(void **unused)
     }
     assert_string_not_equal(write_conf("sentinel myid " OTHER_ID)->refused, "");
     assert_string_not_equal(write_conf("sentinel monitor r1 10.0.0.99 6379 1")->refused, "");
+    assert_string_not_equal(
+        write_conf("sentinel resolve-hostnames yes\nsentinel monitor r1 nowhere 6379 1")->refused,
+        "");
     assert_string_equal(read_conf(), MONITOR);
 }
 
@@ -209,6 +222,9 @@ static void a_loopback_address_is_reported_until_the_master_changes(void **unuse
     assert_field("REPLICAS", "ip", "10.0.0.2");
     send_hello(S2, R2, 1);
     assert_field("MASTER", "ip", "10.0.0.2");
+    say("tell s1 SENTINEL REMOVE r1");
+    say("tell s1 SENTINEL MONITOR r1 127.0.0.1 6379 2");
+    assert_field("MASTER", "ip", "127.0.0.1");
 }
 
 /* --- The process and its disk ----------------------------------------------------------------- */
@@ -231,9 +247,8 @@ static void a_restart_keeps_the_instances_and_reconnects_to_them(void **unused)
     same(sim, "s1.slaves", 1);
 }
 
-static void replace_disk(void)
+static void power_on(void)
 {
-    say("destroy m5");
     run_more_ms(sim, 10);
     say("power-on m5");
     for (unsigned i = 0; i < 10000 && !sentinel_answers(sim, S1->id); i++)
@@ -247,7 +262,8 @@ static void a_new_disk_loses_everything_once(void **unused)
     const uint64_t old_id = myid_of(S1);
     send_hello(S2, R2, 1);
     write_conf("# note\n");
-    replace_disk();
+    say("destroy m5");
+    power_on();
     const uint64_t new_id = myid_of(S1);
     assert_int_not_equal(new_id, old_id);
     assert_int_equal(sentinel_master(sim, S1->id), R1->id);
@@ -255,8 +271,20 @@ static void a_new_disk_loses_everything_once(void **unused)
                     "config-epoch 0\n    num-slaves 0\n    num-other-sentinels 0\n");
     same(sim, "s1.current_epoch", 0);
     assert_null(strstr(read_conf(), "# note"));
+    assert_contains(read_conf(), "\nport 26379\n");
     restart_sentinel();
     assert_int_equal(myid_of(S1), new_id);
+}
+
+static void a_file_that_was_written_to_the_new_disk_is_loaded(void **unused)
+{
+    (void)unused;
+    start_sentinel(0, 0, "");
+    say("destroy m5");
+    run_more_ms(sim, 10);
+    write_conf("sentinel monitor r1 10.0.0.3 6379 2\n");
+    power_on();
+    assert_int_equal(sentinel_master(sim, S1->id), R3->id);
 }
 
 static void edits_and_new_names_free_the_old_text(void **unused)
@@ -327,6 +355,7 @@ int main(void)
         sentinel_test(a_loopback_address_is_reported_until_the_master_changes),
         sentinel_test(a_restart_keeps_the_instances_and_reconnects_to_them),
         sentinel_test(a_new_disk_loses_everything_once),
+        sentinel_test(a_file_that_was_written_to_the_new_disk_is_loaded),
         sentinel_test(edits_and_new_names_free_the_old_text),
         sentinel_test(a_removed_sentinel_leaves_no_memory_behind),
         sentinel_test(watch_must_name_a_store_or_none),

@@ -167,6 +167,20 @@ static void a_candidate_votes_for_the_sentinel_that_is_ahead(void **unused)
     assert_log_by(elapsed_ms() + 100, "");
 }
 
+static void a_candidate_ignores_the_votes_that_have_expired(void **unused)
+{
+    (void)unused;
+    start_sentinel(1, 3, "quorum=1 failover-timeout=3000");
+    fail_master();
+    peer_vote(S2, S2, 2);
+    peer_vote(S3, S2, 2);
+    peer_vote(S4, S4, 2);
+    run_to(4101);
+    peer_kill(S2);
+    peer_kill(S3);
+    assert_contains(take_log_at(failover_start_ms() + 6000), "+vote-for-leader <s4> 2");
+}
+
 static void a_candidate_that_voted_in_a_later_epoch_does_not_count_its_own_vote(void **unused)
 {
     (void)unused;
@@ -325,9 +339,11 @@ static void select_r2(uint32_t replicas, const char *settings)
     peer_report(R2);
     assert_tell("SENTINEL FAILOVER r1", "OK");
     assert_tell("SENTINEL FAILOVER r1", "(error) INPROG Failover already in progress");
+    const uint64_t start = failover_start_ms();
     assert_log_by(100, "Executing user requested FAILOVER of 'r1'\n" TRY(1) "\n" ELECTED);
     assert_field("MASTER", "flags", "master,failover_in_progress,force_failover");
     assert_field("MASTER", "failover-state", "select_slave");
+    assert_int_equal(sentinel_at(sim, S1->id)->failover_start, START_MS + start);
     assert_log_by(200,
                   "+selected-slave " REPLICA(2) "\n+failover-state-send-slaveof-noone " REPLICA(2));
     assert_true(was_traced(TRACE_SELECTED, R2->id, 77));
@@ -497,6 +513,16 @@ static void a_failover_does_not_wait_for_replicas_that_are_down(void **unused)
     assert_contains(take_log_at(2100 + 3002), "+failover-end " MASTER "\n" SWITCH);
 }
 
+static void a_failover_waits_for_the_first_replica_even_if_the_last_one_is_done(void **unused)
+{
+    (void)unused;
+    promote_r2(3, "parallel-syncs=2");
+    run_to(1002);
+    peer_follow(R4, R2->id, true);
+    assert_contains(take_log_at(2002), "+slave-reconf-done " REPLICA(4));
+    assert_log_by(3000, "");
+}
+
 static void a_failover_does_not_end_while_the_new_master_is_down(void **unused)
 {
     (void)unused;
@@ -518,6 +544,7 @@ int main(void)
         sentinel_test(a_leader_needs_a_majority_in_the_current_epoch),
         sentinel_test(a_leader_also_needs_the_quorum),
         sentinel_test(a_candidate_votes_for_the_sentinel_that_is_ahead),
+        sentinel_test(a_candidate_ignores_the_votes_that_have_expired),
         sentinel_test(a_candidate_that_voted_in_a_later_epoch_does_not_count_its_own_vote),
         sentinel_test(an_election_is_aborted_after_10_seconds),
         sentinel_test(an_election_ends_at_failover_timeout_and_is_retried_after_twice_that),
@@ -539,6 +566,7 @@ int main(void)
         sentinel_test(at_failover_timeout_the_remaining_replicas_get_the_command),
         sentinel_test(a_disconnected_replica_gets_no_command),
         sentinel_test(a_failover_does_not_wait_for_replicas_that_are_down),
+        sentinel_test(a_failover_waits_for_the_first_replica_even_if_the_last_one_is_done),
         sentinel_test(a_failover_does_not_end_while_the_new_master_is_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

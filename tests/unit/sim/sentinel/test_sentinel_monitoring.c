@@ -74,6 +74,7 @@ static void periodic_commands_stop_while_100_are_pending(void **unused)
         peer_report(R1);
     run_to(31000);
     assert_field("MASTER", "link-pending-commands", "100");
+    R1->is_silent = false;
     peer_report(R1);
     assert_field("MASTER", "link-pending-commands", "99");
     struct message hello = hello_of(S1, R1, 0);
@@ -81,7 +82,6 @@ static void periodic_commands_stop_while_100_are_pending(void **unused)
     tcp_send(sim, R1->pubsub, R1->id, &hello);
     exchange();
     assert_field("MASTER", "link-pending-commands", "99");
-    R1->is_silent = false;
     peer_close(R1, &R1->commands);
     run_to(32200);
     assert_field("MASTER", "link-pending-commands", "0");
@@ -174,6 +174,17 @@ static void a_removed_instance_is_not_confused_with_a_new_one(void **unused)
     restart_sentinel();
     assert_count_by(3500, open_connections(), 2);
     assert_field("REPLICAS", "flags", "s_down,slave,disconnected");
+}
+
+static void a_removed_master_is_checked_anew_after_a_restart(void **unused)
+{
+    (void)unused;
+    start_sentinel(0, 0, "down-after-milliseconds=400");
+    peer_kill(R1);
+    say("remove r1");
+    run_to(500);
+    restart_sentinel();
+    assert_count_at(901, plain_metric(sim, "s1.sdown"), 1);
 }
 
 /* --- sentinelCheckSubjectivelyDown, sentinelPingReplyCallback --------------------------------- */
@@ -383,6 +394,19 @@ static void a_recent_sdown_delays_corrections(void **unused)
     assert_int_equal(corrections_at(4101 + 8001), 2);
 }
 
+static void a_replica_is_corrected_only_while_it_is_connected(void **unused)
+{
+    (void)unused;
+    start_with_wrong_replicas();
+    run_to(9000);
+    peer_close(R2, &R2->pubsub);
+    peer_close(R3, &R3->pubsub);
+    peer_report(R2);
+    peer_report(R3);
+    assert_log("");
+    assert_int_equal(corrections_at(9100), 2);
+}
+
 static void corrections_need_a_master_that_looks_sane(void **unused)
 {
     (void)unused;
@@ -497,6 +521,7 @@ int main(void)
         sentinel_test(a_healthy_connection_stays_open_between_pings),
         sentinel_test(a_subscription_is_reopened_after_6_idle_seconds),
         sentinel_test(a_removed_instance_is_not_confused_with_a_new_one),
+        sentinel_test(a_removed_master_is_checked_anew_after_a_restart),
         sentinel_test(sdown_counts_from_the_first_unanswered_ping),
         sentinel_test(without_a_connection_sdown_counts_from_the_last_reply),
         sentinel_test(loading_and_masterdown_are_valid_replies_but_misconf_is_not),
@@ -509,6 +534,7 @@ int main(void)
         sentinel_test(a_second_master_is_converted_after_8_seconds),
         sentinel_test(a_replica_of_another_master_is_fixed_after_failover_timeout),
         sentinel_test(a_recent_sdown_delays_corrections),
+        sentinel_test(a_replica_is_corrected_only_while_it_is_connected),
         sentinel_test(corrections_need_a_master_that_looks_sane),
         sentinel_test(a_hello_introduces_a_sentinel_and_a_new_id_replaces_it),
         sentinel_test(only_a_newer_configuration_switches_the_master),

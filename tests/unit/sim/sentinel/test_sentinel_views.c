@@ -46,8 +46,9 @@ static void the_report_has_a_row_for_each_change_and_each_vote(void **unused)
                                                     " 101.000 s - r1 r3\n"
                                                     " 101.100 s - r1 -\n"
                                                     "`-> s1, 2` means a vote for s1 in epoch 2.\n");
-    say("remove s1");
     say("remove s2");
+    assert_contains(report(), " 101.100 s r1 -\n");
+    say("remove s1");
     say("remove s5");
     assert_string_equal(report(), "There are no Sentinels.\n");
 }
@@ -65,11 +66,21 @@ static void odown_is_marked_only_in_the_row_that_reaches_it(void **unused)
     request_vote(R1, S2, 2);
     sentinel_story_begin(&story, sim);
     while (sentinel_story_next(&story, sim))
-        if (story.row.time_ms > START_MS)
+        if (story.row.time_ms >= START_MS)
             text_printf(&text, "%" PRIu64 "%s%s,", story.row.time_ms - START_MS,
                         story.row.votes ? " vote" : "", story.row.reached_odown[4] ? " odown" : "");
-    assert_string_equal(marks, "500 odown,500 vote odown,600 odown,700 vote,");
+    assert_string_equal(marks, "0,500 odown,500 vote odown,600 odown,700 vote,");
     assert_contains(report(), " r1 odown r1\n");
+}
+
+static void a_forgotten_vote_adds_no_row(void **unused)
+{
+    (void)unused;
+    start_sentinel(0, 0, "");
+    request_vote(R1, S2, 1);
+    run_to(100);
+    say("tell s1 SENTINEL RESET r1");
+    assert_null(strstr(report(), "100.100"));
 }
 
 static void the_history_has_8_columns_and_the_last_256_views(void **unused)
@@ -97,6 +108,7 @@ the_first_running_sentinel_names_the_master_unless_the_client_knows_a_newer_one(
     send_hello(S2, R2, 1);
     say("kill s3");
     assert_int_equal(sentinel_ask(sim, "nobody,m1,s2,s3", R1->id), 0);
+    assert_false(sentinel_answers(sim, component_find(sim, "m1")));
     assert_int_equal(sentinel_ask(sim, "s2,s3,s1", 0), R2->id);
     say("resume s2");
     assert_int_equal(sentinel_ask(sim, "s2,s1", 0), R1->id);
@@ -105,6 +117,16 @@ the_first_running_sentinel_names_the_master_unless_the_client_knows_a_newer_one(
     assert_int_equal(sentinel_ask(sim, "s1,s2", R1->id), R2->id);
     say("add sentinel other on m1 watch=r3");
     assert_int_equal(sentinel_ask(sim, "s2,other", R3->id), R1->id);
+}
+
+static void a_vote_for_a_removed_sentinel_has_no_name(void **unused)
+{
+    (void)unused;
+    start_sentinel(0, 0, "");
+    request_vote(R1, S2, 1);
+    say("remove s2");
+    say("kill s1");
+    assert_int_equal(sentinel_view(sim, S1->id, sentinel_views(sim, S1->id) - 1).vote, 0);
 }
 
 static void via_must_name_sentinels(void **unused)
@@ -124,9 +146,11 @@ int main(void)
     const struct CMUnitTest tests[] = {
         sentinel_test(the_report_has_a_row_for_each_change_and_each_vote),
         sentinel_test(odown_is_marked_only_in_the_row_that_reaches_it),
+        sentinel_test(a_forgotten_vote_adds_no_row),
         sentinel_test(the_history_has_8_columns_and_the_last_256_views),
         sentinel_test(
             the_first_running_sentinel_names_the_master_unless_the_client_knows_a_newer_one),
+        sentinel_test(a_vote_for_a_removed_sentinel_has_no_name),
         sentinel_test(via_must_name_sentinels),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
