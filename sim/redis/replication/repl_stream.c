@@ -257,7 +257,8 @@ static COLD void replicas_serve(struct world *world, uint32_t id)
     waiting_replicas(world, id);
     if (repl->get_ack != 0 && !pause_writes(world, id) && !cluster_pauses_writes(world, id)) {
         repl->get_ack = 0;
-        repl_push(world, id, &(struct repl_item){.bytes = GETACK_BYTES, .kind = REPL_GETACK});
+        if (repl->master == 0) /* The pause may have ended with a failover. */
+            repl_push(world, id, &(struct repl_item){.bytes = GETACK_BYTES, .kind = REPL_GETACK});
     }
     takeover_check(world, id);
     if (repl->replicas.count == 0)
