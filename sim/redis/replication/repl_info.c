@@ -43,13 +43,15 @@ static void replicas_add(const struct query *query, struct text *text)
 static void sync_add(const struct repl *repl, struct text *text)
 {
     const struct transfer *transfer = &repl->transfer;
-    int64_t total = transfer->mark != 0 ? -1 : (int64_t)transfer->bytes;
-    bool sized = transfer->mark == 0 && transfer->bytes != 0;
+    const bool has_header = transfer->bytes != 0, sized = has_header && transfer->mark == 0;
+    int64_t total = sized ? (int64_t)transfer->bytes : 0;
+    if (!has_header)
+        total = -1; /* Redis divides by this size, and so prints -0.00. */
     text_printf(text, "master_sync_total_bytes:%" PRId64 "\n", total);
     info_field(text, "master_sync_read_bytes", transfer->read);
     text_printf(text, "master_sync_left_bytes:%" PRId64 "\n", total - (int64_t)transfer->read);
-    text_add(text, "master_sync_perc:");
-    text_add_fixed(text, sized ? (int64_t)(transfer->read * 10000 / transfer->bytes) : 0, 2);
+    text_printf(text, "master_sync_perc:%s", has_header ? "" : "-");
+    text_add_fixed(text, sized ? ((int64_t)transfer->read * 10000 + total / 2) / total : 0, 2);
     text_add_char(text, '\n');
 }
 
@@ -60,7 +62,7 @@ static void link_add(const struct query *query, struct text *text)
     const struct repl *repl = repl_of(world, id);
     bool up = repl->state == LINK_CONNECTED;
     bool syncing = repl->state == LINK_TRANSFER || repl->state == LINK_SYNCING;
-    uint64_t offset = up || syncing ? repl->offset : repl->cached_offset;
+    uint64_t offset = up || repl->cached != 0 ? repl->offset : 1;
     text_add(text, "master_host:");
     uint16_t port = query_ip_add(text, query, repl->master);
     text_printf(text, "\nmaster_port:%u\n", port);
@@ -97,7 +99,8 @@ void repl_info_add(struct query *query, struct text *text)
     if (repl->master != 0)
         link_add(query, text);
     info_field(text, "connected_slaves", repl->replicas.count);
-    if (repl->master == 0 && parameter_get(world, id, STORE_MIN_REPLICAS_TO_WRITE) != 0)
+    if (parameter_get(world, id, STORE_MIN_REPLICAS_TO_WRITE) != 0 &&
+        parameter_get(world, id, STORE_MIN_REPLICAS_MAX_LAG) != 0)
         info_field(text, "min_slaves_good_slaves", repl->good);
     replicas_add(query, text);
     info_words_field(text, "master_failover_state",
@@ -236,8 +239,6 @@ void redis_wait(struct query *query)
 static const char *link_words(const struct repl *repl)
 {
     switch ((enum link_state)repl->state) {
-    case LINK_NONE:
-        return "none";
     case LINK_CONNECT:
         return "connect";
     case LINK_CONNECTING:
@@ -270,9 +271,11 @@ void redis_role(struct query *query)
     reply_array(query->reply, 3);
     reply_words(query->reply, "master");
     reply_integer(query->reply, (int64_t)repl->offset);
-    reply_array(query->reply, repl->replicas.count);
+    reply_array(query->reply, (uint32_t)repl_count_acked(query->world, query->id, 0));
     for (uint32_t i = 0; i < repl->replicas.count; i++) {
         const struct replica *replica = replica_at(query->world, repl, i);
+        if (replica->state != REPLICA_ONLINE)
+            continue;
         text_clear(&host);
         uint16_t port = query_ip_add(&host, query, replica->component);
         reply_array(query->reply, 3);

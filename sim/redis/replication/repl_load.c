@@ -120,7 +120,9 @@ void repl_sync_synced(struct world *world, uint32_t id, bool good)
         return;
     if (store->children[0].type != CHILD_NONE)
         child_kill(world, id);
+    repl->cached = 0;
     repl_drop_all(world, id);
+    repl_backlog_close(world, id);
     uint32_t file = transfer->file;
     snapshot_take(world, file, transfer->picture, transfer->keys, transfer_file_bytes(transfer));
     file_at(world, file)->mark[SNAPSHOT_REPLID] = transfer->replid;
@@ -211,7 +213,6 @@ void repl_sync_loaded(struct world *world, uint32_t id)
     repl->offset = transfer.offset;
     repl->replid2 = 0;
     repl->second_offset = UINT64_MAX;
-    repl_backlog_close(world, id);
     repl_backlog_open(world, id);
     trace(world, id, TRACE_SYNCED, store->keys.keys, transfer.offset);
     if (repl->link == 0) { /* the master went away since it sent the last byte */

@@ -69,7 +69,7 @@ static void become_replica(struct world *world, uint32_t id, uint32_t master)
     repl->master = master;
     repl->state = LINK_CONNECT;
     if (was_master) { /* its own history may be a part of the other's */
-        repl->cached = repl->backlog.active;
+        repl->cached = 1;
         repl->cached_id = repl->replid;
         repl->cached_offset = repl->offset;
     }

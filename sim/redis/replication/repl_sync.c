@@ -116,7 +116,6 @@ static bool try_partial(struct world *world, uint32_t id, uint32_t connection,
     replica->state = REPLICA_ONLINE;
     replica->item = item;
     replica->pending = repl->offset - request->sync.offset;
-    replica->ack_offset = request->sync.offset;
     repl->partial_ok++;
     log_printf(world, id, "Partial resynchronization request from %s accepted.",
                REPL_ADDRESS(world, replica->component));
