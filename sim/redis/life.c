@@ -118,6 +118,7 @@ static void life_start(struct world *world, uint32_t id)
     store->started_ns = world->now_ns;
     store->loading = LOADING_FILES;
     cluster_start(world, id);
+    repl_init(world, id);
     footprint_start(world, id);
     if (!footprint_follow(world, id))
         return;

@@ -192,6 +192,7 @@ void repl_receive_newline(struct world *world, uint32_t id, uint32_t connection)
 void repl_sync_loaded(struct world *world, uint32_t id);
 
 /* --- repl_role.c ------------------------------------------------------------------------------ */
+void repl_init(struct world *world, uint32_t id);   /* Sets the role before the files are read. */
 void repl_start(struct world *world, uint32_t id);  /* the process has read its files */
 void repl_forget(struct world *world, uint32_t id); /* and it is gone */
 /* Its master is who the parameter names, when it can be. */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/engine/text_table.h"
+#include "sim/redis/config_file.h"
 #include "sim/redis/store_state.h"
 
 static const struct replica *listed_at(const struct world *world, uint32_t master, uint32_t store)
@@ -44,6 +45,12 @@ void store_stream_read(const struct world *world, uint32_t store, struct store_s
 
 /* --- the table -------------------------------------------------------------------------------- */
 
+/* A server that is down is listed in the role that it will start with. */
+static uint32_t listed_master(const struct world *world, uint32_t id)
+{
+    return store_is_up(world, id) ? repl_of(world, id)->master : config_file_master(world, id);
+}
+
 static const char *state_words(const struct store_stream *stream, enum language language)
 {
     if (!stream->up)
@@ -62,6 +69,7 @@ static void append_store(struct text_table *table, const struct world *world, ui
     enum language language = table->language;
     struct store_stream stream;
     store_stream_read(world, store, &stream);
+    stream.master = listed_master(world, store);
     text_printf(text_table_cell(table), "%s%s", stream.master == 0 ? "" : "  ",
                 component_at(world, store)->name);
     text_add_grouped(text_table_cell(table), stream.offset);
@@ -74,7 +82,8 @@ static void append_store(struct text_table *table, const struct world *world, ui
         if (!stream.up)
             text_add(cell, tr(language, ", down", ", 다운"));
     } else {
-        text_printf(cell, "-%s B", GROUPED(stream.behind));
+        if (stream.up)
+            text_printf(cell, "-%s B", GROUPED(stream.behind));
         cell = text_table_cell(table);
         if (stream.listed)
             text_printf(cell, "ack %s lag %" PRIu64 " s  ", GROUPED(stream.acked),
@@ -90,18 +99,18 @@ void store_replication_report(const struct world *world, struct text *text, enum
     bool any = false;
     TEXT_TABLE_COLUMNS(&table, {.width = 12}, {.width = 13});
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
-        if (store_at(world, id)->repl.master != 0)
+        if (listed_master(world, id) != 0)
             continue;
         any = true;
         append_store(&table, world, id);
         for (uint32_t of = 0; (of = component_next(world, of, KIND_STORE)) != 0;)
-            if (store_at(world, of)->repl.master == id)
+            if (listed_master(world, of) == id)
                 append_store(&table, world, of);
     }
     /* Chained ones stand below no master. */
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
-        uint32_t master = store_at(world, id)->repl.master;
-        if (master != 0 && store_at(world, master)->repl.master != 0)
+        uint32_t master = listed_master(world, id);
+        if (master != 0 && listed_master(world, master) != 0)
             append_store(&table, world, id);
     }
     if (!any)

@@ -120,15 +120,27 @@ static void history_read(struct world *world, uint32_t id)
     repl->cached_offset = offset;
 }
 
-void repl_start(struct world *world, uint32_t id)
+static void read_configured_role(struct world *world, uint32_t id)
+{
+    struct repl *repl = repl_of(world, id);
+    repl->master = repl_component(world, parameter_text(world, id, STORE_REPLICAOF));
+    repl->state = repl->master == 0 ? LINK_NONE : LINK_CONNECT;
+}
+
+void repl_init(struct world *world, uint32_t id)
 {
     struct repl *repl = repl_of(world, id);
     repl->replid = repl_new_id(world, id);
     repl->second_offset = UINT64_MAX;
-    repl->master = repl_component(world, parameter_text(world, id, STORE_REPLICAOF));
+    read_configured_role(world, id);
+}
+
+void repl_start(struct world *world, uint32_t id)
+{
+    struct repl *repl = repl_of(world, id);
+    read_configured_role(world, id); /* The setting may have changed during the load. */
     if (repl->master != 0)
         repl_join(world, id, repl->master);
-    repl->state = repl->master == 0 ? LINK_NONE : LINK_CONNECT;
     repl->none_since_s = clock_s(world);
     history_read(world, id);
 }
