@@ -333,14 +333,12 @@ static bool kill_master_link_if_matching(const struct query *query,
                                          const struct kill_filter *filter)
 {
     const struct repl *repl = &store_at(query->world, query->id)->repl;
-    bool matches = repl->link != 0 && filter->client_id == 0 && filter->address == NULL &&
-                   filter->local_address == NULL &&
+    bool matches = repl->state == LINK_CONNECTED && filter->client_id == 0 &&
+                   filter->address == NULL && filter->local_address == NULL &&
                    (filter->type == TYPE_MASTER || filter->type == TYPE_ALL);
     if (!matches)
         return false;
-    repl_link_close(query->world, query->id);
-    /* Reconnect immediately, as replicationHandleMasterDisconnection does. */
-    repl_connect(query->world, query->id);
+    repl_reconnect(query->world, query->id);
     return true;
 }
 

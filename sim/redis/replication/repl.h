@@ -172,6 +172,8 @@ void repl_count_good(struct world *world, uint32_t id);
 
 /* --- repl_link.c: the master's end of a replica ----------------------------------------------- */
 void repl_connect(struct world *world, uint32_t id);
+/* Closes the link, and connects again without waiting for the next cron. */
+void repl_reconnect(struct world *world, uint32_t id);
 bool repl_is_link(const struct world *world, uint32_t id, uint32_t connection);
 void repl_link_socket(struct world *world, uint32_t id, enum socket_event what);
 void repl_link_message(struct world *world, uint32_t id, const struct message *message);

@@ -15,11 +15,9 @@ bool repl_is_link(const struct world *world, uint32_t id, uint32_t connection)
     return connection != 0 && repl_of(world, id)->link == connection;
 }
 
-void repl_connect(struct world *world, uint32_t id)
+static void open_link(struct world *world, uint32_t id)
 {
     struct repl *repl = repl_of(world, id);
-    log_printf(world, id, "%s to MASTER %s", repl->cached != 0 ? "Reconnecting" : "Connecting",
-               REPL_ADDRESS(world, repl->master));
     repl->heard_s = clock_s(world);
     /* A replica of itself refuses its own PSYNC, because it has no link to a master. */
     if (repl->master == id) {
@@ -32,6 +30,13 @@ void repl_connect(struct world *world, uint32_t id)
                      : 0;
     if (repl->link == 0)
         repl->state = LINK_CONNECT;
+}
+
+void repl_connect(struct world *world, uint32_t id)
+{
+    log_printf(world, id, "Connecting to MASTER %s",
+               REPL_ADDRESS(world, repl_of(world, id)->master));
+    open_link(world, id);
 }
 
 static void ask(struct world *world, uint32_t id, enum resp_type type, uint64_t replid,
@@ -48,20 +53,26 @@ static void ask(struct world *world, uint32_t id, enum resp_type type, uint64_t 
 
 /* --- the link goes ---------------------------------------------------------------------------- */
 
-/* the connection is gone already */
-static void repl_link_lost(struct world *world, uint32_t id)
+/* Applies the commands that were already read, and forgets the socket without closing it. */
+static void detach_link(struct world *world, uint32_t id)
 {
     struct repl *repl = repl_of(world, id);
-    bool connected = repl->state == LINK_CONNECTED;
-    if (connected)
-        loop_run_link(world, id); /* what was read is applied */
-    if (repl->link != 0)
-        loop_forget(world, id, repl->link);
+    if (repl->state == LINK_CONNECTED)
+        loop_run_link(world, id);
+    loop_forget(world, id, repl->link);
     repl->link = 0;
-    if (repl->state == LINK_SYNCING && repl->transfer.load_begun != 0)
-        return; /* it loads what has come, and looks then */
+}
+
+void repl_link_close(struct world *world, uint32_t id)
+{
+    struct repl *repl = repl_of(world, id);
+    const uint32_t link = repl->link;
+    if (link != 0) {
+        detach_link(world, id);
+        tcp_close(world, link, id);
+    }
     repl_transfer_forget(world, id);
-    if (connected) {
+    if (repl->state == LINK_CONNECTED) {
         component_log(world, id, "Connection with master lost.");
         trace(world, id, TRACE_LINK_LOST, repl->master, 0);
         repl->cached = 1;
@@ -72,12 +83,45 @@ static void repl_link_lost(struct world *world, uint32_t id)
     repl->state = repl->master == 0 ? LINK_NONE : LINK_CONNECT;
 }
 
-void repl_link_close(struct world *world, uint32_t id)
+void repl_reconnect(struct world *world, uint32_t id)
 {
-    uint32_t link = repl_of(world, id)->link;
-    repl_link_lost(world, id);
-    if (link != 0)
-        tcp_close(world, link, id);
+    const struct repl *repl = repl_of(world, id);
+    const char *suffix = repl->state == LINK_CONNECTED ? "" : " after failure";
+    repl_link_close(world, id);
+    log_printf(world, id, "Reconnecting to MASTER %s%s", REPL_ADDRESS(world, repl->master), suffix);
+    open_link(world, id);
+}
+
+static const char *describe_failure(enum tcp_failure failure)
+{
+    switch (failure) {
+    case TCP_TIMED_OUT:
+        return "Connection timed out";
+    case TCP_NO_ROUTE:
+        return "No route to host";
+    case TCP_RESET_BY_PEER:
+        return "Connection reset by peer";
+    default:
+        return "Connection refused";
+    }
+}
+
+static void handle_disconnect(struct world *world, uint32_t id, const char *reason)
+{
+    switch ((enum link_state)repl_of(world, id)->state) {
+    case LINK_SYNCING: /* The snapshot is complete, so Redis loads it before it notices. */
+        break;
+    case LINK_TRANSFER:
+        log_printf(world, id, "I/O error trying to sync with MASTER: %s", reason);
+        repl_reconnect(world, id);
+        break;
+    case LINK_CONNECTED: /* A second later, the backlog may no longer have its offset. */
+        repl_reconnect(world, id);
+        break;
+    default:
+        repl_link_close(world, id);
+        break;
+    }
 }
 
 void repl_link_socket(struct world *world, uint32_t id, enum socket_event what)
@@ -92,19 +136,20 @@ void repl_link_socket(struct world *world, uint32_t id, enum socket_event what)
         ask(world, id, RESP_PING, 0, 0);
         break;
     case SOCKET_FAILED:
-        component_log(world, id, "Error condition on socket for SYNC: Connection refused");
-        repl_link_lost(world, id);
+        log_printf(world, id, "Error condition on socket for SYNC: %s",
+                   describe_failure(tcp_failure(world, link)));
+        detach_link(world, id);
+        repl_link_close(world, id);
         break;
     case SOCKET_CLOSED:
-    case SOCKET_RESET: {
-        bool again = repl->state == LINK_CONNECTED;
-        repl_link_lost(world, id);
-        if (what == SOCKET_CLOSED)
-            tcp_close(world, link, id);
-        if (again && repl->master != 0) /* at once: a second later the backlog may be gone */
-            repl_connect(world, id);
+        detach_link(world, id);
+        tcp_close(world, link, id);
+        handle_disconnect(world, id, "connection lost");
         break;
-    }
+    case SOCKET_RESET:
+        detach_link(world, id);
+        handle_disconnect(world, id, describe_failure(tcp_failure(world, link)));
+        break;
     default:
         break;
     }

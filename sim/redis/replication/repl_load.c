@@ -215,18 +215,14 @@ void repl_sync_loaded(struct world *world, uint32_t id)
     repl->second_offset = UINT64_MAX;
     repl_backlog_open(world, id);
     trace(world, id, TRACE_SYNCED, store->keys.keys, transfer.offset);
+    repl->state = LINK_CONNECTED;
+    repl_join(world, id, repl->master);
+    repl->down_since_s = 0;
+    repl->heard_s = clock_s(world);
+    trace(world, id, TRACE_LINK_UP, repl->master, repl->offset);
     if (repl->link == 0) { /* the master went away since it sent the last byte */
-        repl->cached = 1;
-        repl->cached_id = repl->replid;
-        repl->cached_offset = repl->offset;
-        repl->state = LINK_CONNECT;
-        repl->down_since_s = clock_s(world) + 1;
+        repl_reconnect(world, id);
     } else {
-        repl->state = LINK_CONNECTED;
-        repl_join(world, id, repl->master);
-        repl->down_since_s = 0;
-        repl->heard_s = clock_s(world);
-        trace(world, id, TRACE_LINK_UP, repl->master, repl->offset);
         if (transfer.mark != 0)
             repl_send_ack(world, id);
         loop_readable(world, id, repl->link);

@@ -37,7 +37,6 @@ static void become_master(struct world *world, uint32_t id)
     repl->master = 0;
     repl_link_close(world, id);
     repl->cached = 0;
-    repl->state = LINK_NONE;
     repl->down_since_s = 0;
     shift_id(world, id);
     repl_drop_all(world, id);
@@ -192,10 +191,7 @@ static void link_timeouts(struct world *world, uint32_t id)
                       ? "Timeout receiving bulk data from MASTER... If the problem persists try to "
                         "set the 'repl-timeout' parameter in redis.conf to a larger value."
                       : "Timeout connecting to the MASTER...");
-    bool again = repl->state == LINK_CONNECTED;
-    repl_link_close(world, id);
-    if (again)
-        repl_connect(world, id);
+    repl_reconnect(world, id);
 }
 
 /* Those that wait for their snapshot hear that the master is there. */
@@ -236,9 +232,9 @@ void repl_cron(struct world *world, uint32_t id)
 {
     struct repl *repl = repl_of(world, id);
     link_timeouts(world, id);
-    if (repl->master != 0 && repl->state == LINK_CONNECT)
+    if (repl->state == LINK_CONNECT)
         repl_connect(world, id);
-    if (repl->master != 0 && repl->state == LINK_CONNECTED)
+    if (repl->state == LINK_CONNECTED)
         repl_send_ack(world, id);
     /* A PING would put the end of the stream off that a replica has to reach in time. */
     bool quiet =
