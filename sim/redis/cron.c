@@ -70,10 +70,13 @@ void cron_run(struct world *world, uint32_t id)
     aof_advance(world, id);
     if (!child_active(world, id) && store->rewrite_scheduled != 0 && !rewrite_limited(world, id))
         store->wants |= WANT_REWRITE;
-    if (child_active(world, id))
+    if (child_active(world, id)) {
         child_reap(world, id);
-    else if ((store->wants & WANT_REWRITE) == 0)
+        if (store->busy == BUSY_NO) /* A finished rewrite first writes its manifest. */
+            repl_start_pending(world, id);
+    } else if ((store->wants & WANT_REWRITE) == 0) {
         start_what_is_due(world, id);
+    }
     if (!child_active(world, id) && store->bgsave_scheduled != 0 && may_try(world, store) &&
         (store->wants & WANT_REWRITE) == 0 && rdb_background(world, id))
         store->bgsave_scheduled = 0;
