@@ -199,6 +199,7 @@ void redis_failover(struct query *query)
                                 .target = target,
                                 .force = options.force,
                                 .until_ns = timeout_ns == 0 ? 0 : world->now_ns + timeout_ns};
-    log_failover_progress(world, query->id, " requested.", "");
+    log_printf(world, query->id, "FAILOVER requested to %s.",
+               target != 0 ? REPL_ADDRESS(world, target) : "any replica");
     reply_status(query->reply, "OK");
 }

@@ -6,6 +6,7 @@
  */
 #include "sim/net/connector.h"
 #include "sim/net/bus_message.h"
+#include "sim/net/protocol.h"
 #include "sim/redis/store_state.h"
 
 #define PSYNC_LATER "Master is currently unable to PSYNC but should be in the future"
@@ -168,20 +169,13 @@ static void psync_ask(struct world *world, uint32_t id)
         repl->cached != 0 ? repl->cached_offset : UINT64_MAX);
 }
 
-static void ping_refused(struct world *world, uint32_t id, enum resp_type type)
-{
-    const char *why = type == RESP_MISCONF ? "MISCONF Redis is configured to save RDB snapsh..."
-                      : type == RESP_MASTERDOWN ? "MASTERDOWN Link with MASTER is down and repli..."
-                                                : "LOADING Redis is loading the dataset in memory";
-    log_printf(world, id, "Error reply to PING from master: '-%s'", why);
-}
-
 /* PING's answer, then the two of REPLCONF. */
 static void handshake_heard(struct world *world, uint32_t id, const struct message *message)
 {
     struct repl *repl = repl_of(world, id);
     if (message->type != RESP_OK) {
-        ping_refused(world, id, (enum resp_type)message->type);
+        log_printf(world, id, "Error reply to PING from master: '%s'",
+                   message_row_of(message)->wire);
         repl_link_close(world, id);
         return;
     }

@@ -40,11 +40,14 @@ static void head_heard(struct world *world, uint32_t id, const struct message *h
     transfer->keys = head->snapshot.keys;
     transfer->bytes = head->snapshot.bytes;
     transfer->mark = head->flags;
-    component_log(world, id,
-                  transfer->mark != 0
-                      ? "MASTER <-> REPLICA sync: receiving streamed RDB from master with EOF to "
-                        "disk"
-                      : "MASTER <-> REPLICA sync: receiving RDB from master to disk");
+    if (transfer->mark != 0)
+        component_log(
+            world, id,
+            "MASTER <-> REPLICA sync: receiving streamed RDB from master with EOF to disk");
+    else
+        log_printf(world, id,
+                   "MASTER <-> REPLICA sync: receiving %" PRIu64 " bytes from master to disk",
+                   transfer->bytes);
 }
 
 static void abandon(struct world *world, uint32_t id, const char *why)

@@ -220,9 +220,8 @@ static void replica_timeouts(struct world *world, uint32_t id)
                      clock_s(world) + 1 - replica->stuck_s > timeout_s;
         if (!late && !stuck)
             continue;
-        component_log(world, id,
-                      online ? "Disconnecting timedout replica (streaming sync)"
-                             : "Disconnecting timedout replica (full sync)");
+        log_printf(world, id, "Disconnecting timedout replica (%s sync): %s",
+                   online ? "streaming" : "full", REPL_ADDRESS(world, replica->component));
         repl_replica_drop(world, id, replica->connection);
         i--;
     }
@@ -250,6 +249,9 @@ void repl_cron(struct world *world, uint32_t id)
         repl->replid2 = 0;
         repl->second_offset = UINT64_MAX;
         repl_backlog_close(world, id);
+        log_printf(world, id,
+                   "Replication backlog freed after %u seconds without connected replicas.",
+                   BACKLOG_TTL_S);
     }
     repl_start_pending(world, id);
     repl_count_good(world, id);

@@ -124,6 +124,28 @@ static bool try_partial(struct world *world, uint32_t id, uint32_t connection,
     return true;
 }
 
+/* PSYNC names the first byte that the replica lacks, so the log's offsets are one higher. */
+static void log_full_resync_reason(struct world *world, uint32_t id, uint32_t replica,
+                                   uint64_t replid, uint64_t offset)
+{
+    const struct repl *repl = repl_of(world, id);
+    if (replid == 0)
+        log_printf(world, id, "Full resync requested by replica %s", REPL_ADDRESS(world, replica));
+    else if (same_history(repl, replid, offset))
+        log_printf(world, id,
+                   "Unable to partial resync with replica %s for lack of backlog (Replica request "
+                   "was: %" PRIu64 ").",
+                   REPL_ADDRESS(world, replica), offset + 1);
+    else if (replid == repl->replid2)
+        log_printf(
+            world, id,
+            "Partial resynchronization not accepted: Requested offset for second ID was %" PRIu64
+            ", but I can reply up to %" PRIu64,
+            offset + 1, repl->second_offset + 1);
+    else
+        component_log(world, id, "Partial resynchronization not accepted: Replication ID mismatch");
+}
+
 /* A snapshot that is under way may do for one more: what changed since is kept for another. */
 static bool joins_child(struct world *world, uint32_t id, struct replica *replica)
 {
@@ -133,7 +155,7 @@ static bool joins_child(struct world *world, uint32_t id, struct replica *replic
         return false;
     for (uint32_t i = 0; i < repl->replicas.count; i++) {
         const struct replica *other = replica_at(world, repl, i);
-        if (other->state != REPLICA_WAIT_END || other == replica)
+        if (other->state != REPLICA_WAIT_END)
             continue;
         replica->item = other->item;
         replica->pending = other->pending;
@@ -185,7 +207,6 @@ static void start_sync(struct world *world, uint32_t id)
             continue;
         }
         replica->item = repl->backlog.next;
-        replica->pending = 0;
         replica->psync_offset = repl->offset;
         full_resync_tell(world, id, replica, disk);
         if (disk)
@@ -214,8 +235,8 @@ struct message repl_psync(struct world *world, uint32_t id, uint32_t connection,
     struct replica *replica = replica_add(world, id, connection);
     if (replica == NULL)
         return answer_of(RESP_ERROR, 0, 0);
-    log_printf(world, id, "Full resync requested by replica %s",
-               REPL_ADDRESS(world, replica->component));
+    log_full_resync_reason(world, id, replica->component, request->sync.replid,
+                           request->sync.offset);
     trace(world, id, TRACE_RESYNC_FULL, replica->component, 0);
     if (repl->backlog.active == 0) {
         repl->replid = repl_new_id(world, id);
