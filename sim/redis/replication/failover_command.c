@@ -6,7 +6,10 @@
  * This follows failoverCommand, updateFailoverStatus and abortFailover of Redis 7.0
  * (replication.c).
  */
+#include "sim/engine/minmax.h"
 #include "sim/redis/commands/query.h"
+
+#define MAX_TIMEOUT_MS 1000000000000u /* A much longer one would overflow the clock. */
 
 static struct redis_failover *failover_of(const struct world *world, uint32_t id)
 {
@@ -193,7 +196,7 @@ void redis_failover(struct query *query)
         reply_error(query->reply, error);
         return;
     }
-    uint64_t timeout_ns = (uint64_t)options.timeout_ms * MS_NS;
+    uint64_t timeout_ns = min_u64((uint64_t)options.timeout_ms, MAX_TIMEOUT_MS) * MS_NS;
     *failover_of(world, query->id) =
         (struct redis_failover){.state = TAKEOVER_WAITING,
                                 .target = target,
