@@ -143,13 +143,18 @@ void repl_link_socket(struct world *world, uint32_t id, enum socket_event what)
         repl_link_close(world, id);
         break;
     case SOCKET_CLOSED:
+    case SOCKET_RESET:
+        loop_run_link(world,
+                      id); /* Redis handles the data before it reads the end of the stream. */
+        if (repl->link != link)
+            break;
         detach_link(world, id);
+        if (what == SOCKET_RESET) {
+            handle_disconnect(world, id, describe_failure(tcp_failure(world, link)));
+            break;
+        }
         tcp_close(world, link, id);
         handle_disconnect(world, id, "connection lost");
-        break;
-    case SOCKET_RESET:
-        detach_link(world, id);
-        handle_disconnect(world, id, describe_failure(tcp_failure(world, link)));
         break;
     default:
         break;
