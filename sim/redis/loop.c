@@ -275,6 +275,7 @@ static void inbox_run(struct world *world, uint32_t id)
             continue;
         }
         const struct letter letter = letter_take(world, &store->inbox, i);
+        at->message.type = RESP_NONE; /* A REPLICAOF in this turn must not run it again. */
         if (letter.message.type != RESP_NONE)
             letter_run(world, id, &letter);
     }
