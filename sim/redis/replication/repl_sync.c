@@ -406,8 +406,10 @@ void repl_ack(struct world *world, uint32_t id, uint32_t connection, uint64_t of
     if (offset > replica->ack_offset)
         replica->ack_offset = offset;
     replica->ack_s = clock_s(world);
-    if (replica->state == REPLICA_WAIT_END && child_ended(world, id))
+    if (replica->state == REPLICA_WAIT_END && child_ended(world, id)) {
         child_reap(world, id); /* it may tell that this one is online */
+        repl_start_pending(world, id);
+    }
     replica = repl_replica_of(world, id, connection);
     if (replica != NULL && replica->on_ack != 0 && replica->state == REPLICA_ONLINE) {
         replica->on_ack = 0;
