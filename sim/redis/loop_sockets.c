@@ -13,6 +13,13 @@ static COLD void reply_while_loading(struct world *world, uint32_t id, uint32_t 
             bus_handle_message(world, id, connection, &request);
             continue;
         }
+        if (component_at(world, tcp_peer(world, connection, id))->kind == KIND_GUEST) {
+            /* An external app needs the bytes of a reply, which only the dispatcher writes. */
+            const struct message reply = command_run(world, id, connection, &request);
+            if (reply.type != RESP_NONE)
+                loop_say(world, id, connection, &reply);
+            continue;
+        }
         struct message allowed_reply = watched_run(world, id, connection, &request);
         if (allowed_reply.type ==
             RESP_NONE) /* Pub/Sub needs no keys, so Redis allows it while loading. */
@@ -28,6 +35,7 @@ static COLD void reply_while_loading(struct world *world, uint32_t id, uint32_t 
         calls_record_simulated_reply(world, id, request.type, RESP_LOADING);
         tcp_send(world, connection, id, &loading_error);
     }
+    loop_send_outbox(world, id);
     pubsub_write(world, id);
 }
 
