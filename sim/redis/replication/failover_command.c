@@ -154,7 +154,7 @@ static const char *check_failover_preconditions(const struct world *world, uint3
         return "ERR FAILOVER requires connected replicas.";
     if (options->force && (options->timeout_ms == 0 || options->host == NULL))
         return "ERR FAILOVER with force option requires both a timeout and target HOST and IP.";
-    for (uint32_t i = 0; i < repl->replicas.count && options->host != NULL; i++)
+    for (uint32_t i = 0; i < repl->replicas.count; i++)
         if (replica_at(world, repl, i)->component == target)
             replica = replica_at(world, repl, i);
     if (options->host != NULL && replica == NULL)

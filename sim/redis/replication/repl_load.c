@@ -27,7 +27,7 @@ bool repl_transfer_begin(struct world *world, uint32_t id, const struct message 
 void repl_transfer_forget(struct world *world, uint32_t id)
 {
     struct repl *repl = repl_of(world, id);
-    if (repl->transfer.file != 0 && repl->transfer.load_begun == 0)
+    if (repl->transfer.file != 0)
         file_remove(world, repl->transfer.file);
     repl->transfer = (struct transfer){0};
     store_at(world, id)->wants &= ~(uint32_t)WANT_SYNC;
@@ -121,8 +121,7 @@ void repl_sync_synced(struct world *world, uint32_t id, bool good)
     aof_stop(world, id);
     if (!store_is_up(world, id) || component_at(world, id)->life != life)
         return;
-    if (store->children[0].type != CHILD_NONE)
-        child_kill(world, id);
+    child_kill(world, id);
     repl->cached = 0;
     repl_drop_all(world, id);
     repl_backlog_close(world, id);
@@ -141,7 +140,6 @@ void repl_sync_synced(struct world *world, uint32_t id, bool good)
     keyspace_forget(world, &store->keys);
     ledger_service(world, id, false, LOST_RESYNC);
     store->loading = LOADING_FLUSHES;
-    store->load.started_ns = world->now_ns;
     store->busy = BUSY_LOAD;
     if (flush_ns != 0)
         cpu_run(world, id, flush_ns, EVENT_SYNC_FLUSHED, NULL);

@@ -46,8 +46,6 @@ static void become_master(struct world *world, uint32_t id)
                   repl->asked != 0 ? "MASTER MODE enabled (failover request)"
                                    : "MASTER MODE enabled (user request)");
     trace(world, id, TRACE_PROMOTED, 0, repl->offset);
-    if (parameter_get(world, id, STORE_APPENDONLY) != 0)
-        aof_start(world, id); /* a synchronization that was cut short had stopped it */
 }
 
 void repl_join(struct world *world, uint32_t id, uint32_t master)

@@ -57,7 +57,6 @@ void repl_replica_closed(struct world *world, uint32_t id, uint32_t connection)
 
 void repl_replica_drop(struct world *world, uint32_t id, uint32_t connection)
 {
-    repl_replica_closed(world, id, connection);
     loop_closed(world, id, connection);
     tcp_close(world, connection, id);
 }
