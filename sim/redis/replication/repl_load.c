@@ -188,8 +188,6 @@ static void picture_load(struct world *world, uint32_t id, uint32_t picture)
     }
     keyspace_settle(&store->keys);
     keys_loaded(world, id);
-    watch_touched(world, id,
-                  &(struct journal_entry){.op = OP_FLUSH}); /* keys that were not there */
     journal_set_lineage(world, id, rows, count);
     arena_give(&world->region, at, (count + 1) * sizeof(struct journal_interval));
     journal_lose(world, id, 0, UINT32_MAX, world->now_ns, LOST_RESYNC);
