@@ -238,6 +238,20 @@ static void a_second_transfer_keeps_the_first_snapshot_until_it_is_complete(void
     assert_reply("b", "GET k", "\"v\"");
 }
 
+/* Both servers have a value for the same key, so b's three writes are replaced by a's. */
+static void a_sync_loses_the_writes_of_an_unrelated_master(void **state)
+{
+    (void)state;
+    add_redis("a", "");
+    add_redis("b", "");
+    play("add client first on app-1 to=a keys=1 count=2; until 50; "
+         "add client second on app-1 to=b keys=1 count=3; until 100; tell b REPLICAOF a; "
+         "until 200");
+    assert_metric("first.acked_lost", 0);
+    assert_metric("second.acked_lost", 3);
+    assert_int_equal(life_of(fixture.world, 5).cause, LOST_DEMOTED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -258,6 +272,7 @@ int main(void)
         REPLICATION_TEST(a_sync_builds_the_same_keyspace_as_a_restart),
         REPLICATION_TEST(a_synchronized_replica_serves_the_writes_after_its_promotion),
         REPLICATION_TEST(a_second_transfer_keeps_the_first_snapshot_until_it_is_complete),
+        REPLICATION_TEST(a_sync_loses_the_writes_of_an_unrelated_master),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -221,6 +221,18 @@ static void a_write_is_safe_from_disk_loss_only_if_it_can_reach_a_replica(void *
     assert_metric("a.at_risk_disk", 3);
 }
 
+static void the_replica_that_is_furthest_ahead_decides_the_risk(void **state)
+{
+    (void)state;
+    play("link m-1 m-2 latency=50ms");
+    start_replicating("", NULL);
+    play("set a repl-diskless-sync-delay=5");
+    add_redis("c", "replicaof=a");
+    play("add client orders on app-1 to=a count=3; until 2530");
+    assert_metric("orders.acked", 3);
+    assert_metric("a.at_risk_disk", 0);
+}
+
 static void the_report_lists_replicas_below_their_master(void **state)
 {
     (void)state;
@@ -304,6 +316,7 @@ int main(void)
         REPLICATION_TEST(a_backlog_returns_its_memory),
         REPLICATION_TEST(a_replica_that_cannot_persist_crashes_on_the_next_write),
         REPLICATION_TEST(a_write_is_safe_from_disk_loss_only_if_it_can_reach_a_replica),
+        REPLICATION_TEST(the_replica_that_is_furthest_ahead_decides_the_risk),
         REPLICATION_TEST(the_report_lists_replicas_below_their_master),
         REPLICATION_TEST(the_report_follows_a_full_sync),
         REPLICATION_TEST(a_published_message_passes_through_a_chain_and_leaves_the_backlogs),

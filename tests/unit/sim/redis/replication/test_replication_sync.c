@@ -133,7 +133,7 @@ static void a_second_replica_joins_a_snapshot_on_disk(void **state)
     play("destroy m-2; power-on m-2; until 2600; tell a INCR n");
     add_redis("c", "replicaof=a");
     play("until 3500");
-    assert_info("a", "total_forks:2 sync_full:3");
+    assert_info("a", "total_forks:2 sync_full:3 sync_partial_ok:0");
     assert_true(was_traced("c", TRACE_SYNCED, 1, 50));
     assert_in_sync("b", "a");
     assert_in_sync("c", "a");
@@ -230,7 +230,7 @@ static void a_failed_fork_drops_every_waiting_replica(void **state)
 static void a_stuck_replica_delays_the_others_until_it_times_out(void **state)
 {
     (void)state;
-    add_large_master("repl-diskless-sync-delay=1 repl-timeout=2 rdb-key-save-delay=10000");
+    add_large_master("repl-diskless-sync-delay=1 repl-timeout=2 rdb-key-save-delay=20000");
     add_redis("b", "replicaof=a");
     add_redis("c", "replicaof=a");
     play("until 500; pause b; until 4000");
@@ -316,7 +316,8 @@ static void a_promotion_during_the_transfer_discards_it(void **state)
     (void)state;
     add_slow_master("");
     add_redis("b", "replicaof=a");
-    play("until 500; tell b REPLICAOF NO ONE; until 600");
+    play("until 500; tell b REPLICAOF NO ONE; until 1500");
+    assert_int_equal(count_logged("b", "Connecting"), 1);
     assert_null(find_file("b", "temp-"));
     assert_info("b", "role:master aof_enabled:0 total_forks:0");
     assert_info("a", "connected_slaves:0 rdb_bgsave_in_progress:0");
