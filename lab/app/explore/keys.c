@@ -4,9 +4,9 @@
 #include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
-#include "lab/app/input/dispatch.h"
 #include "lab/app/explore/shared_keys.h"
 #include "lab/app/input/keys.h"
+#include "lab/app/input/prompt.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/picture.h"
 
@@ -382,12 +382,13 @@ void explore_skip_to_next_step(struct model *model)
 }
 
 /* Explore's runs are not the model's session, so commands are typed in the sandbox. */
-static bool forward_key_to_sandbox(struct model *model, const struct key *key)
+static void open_sandbox_prompt(struct model *model)
 {
-    if (!is_wide_enough_for_sandbox(model))
-        return true;
-    explore_open_sandbox(model);
-    return explore_is_shown(model) || actions_press(model, key);
+    if (is_wide_enough_for_sandbox(model))
+        explore_open_sandbox(model);
+    /* The sandbox's own key would stop its clock before it has reached the shown moment. */
+    if (!explore_is_shown(model))
+        prompt_open(model, "");
 }
 
 void explore_open_menu(struct model *model)
@@ -500,7 +501,7 @@ static const struct action live_picture_keys[] = {
      .here = is_wide_enough_for_sandbox,
      .listed = minor_key_listing},
     EXPLORE_KEY_UNDO(IN_HELP, .here = explore_can_undo),
-    {":", UNLISTED, .act = forward_key_to_sandbox, .second = ';'},
+    {":", UNLISTED, .call = open_sandbox_prompt, .second = ';'},
     EXPLORE_KEY_MENU(NULL),
     {0}};
 
