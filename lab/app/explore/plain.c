@@ -145,12 +145,10 @@ static void print_run_phases(struct model *model)
     }
 }
 
-/* EXPERIMENT_REPAIR stands for the latest fault. Returns NULL if no repair is listed. */
+/* EXPERIMENT_REPAIR stands for the latest fault. Returns NULL if it has no repair. */
 static const char *find_plain_repair_key(const struct explore *explore, int action)
 {
-    const struct available_actions *available = &explore->player.available;
-    if (!available->repairs || fixes_are_listed(explore) ||
-        action == available->repair_operations[EXPERIMENT_REPAIR].action)
+    if (!explore->player.available.repairs || fixes_are_listed(explore))
         return NULL;
     return action == EXPERIMENT_REPAIR ? explore->experiment->actions[action].key
                                        : explore_find_repair_key(explore, action);
@@ -159,12 +157,13 @@ static const char *find_plain_repair_key(const struct explore *explore, int acti
 static void append_repair_choice(struct text *to, const struct explore *explore, int action,
                                  enum language language)
 {
+    const struct plan_operation *repairs = explore->player.available.repair_operations;
     const char *key = find_plain_repair_key(explore, action);
     char label[EXPLORE_LABEL_BYTES] = "";
-    if (!key || explore_is_touring(explore))
+    if (!key || explore_is_touring(explore) || action == repairs[EXPERIMENT_REPAIR].action)
         return;
     operation_append_label(&TEXT(label), explore->experiment, &explore->position.plan,
-                           explore->player.available.repair_operations[action], language);
+                           repairs[action], language);
     text_printf(to, "  %s  ", key);
     lesson_plain(to, label, label + strlen(label));
     text_add(to, "\n");
@@ -224,7 +223,16 @@ static void add_fault_at_run_end(struct model *model, int action, int repaired)
                 "이 실행에는 장애를 더 넣을 수 없습니다. R을 입력해 처음부터 시작하세요."));
 }
 
-/* Settings and faults that a lesson hides cannot be typed either. */
+static int count_hidden_faults(const struct explore *explore, const struct experiment_plan *plan)
+{
+    int count = 0;
+    for (int i = 0; i < plan->fault_count; i++)
+        count += bitset_contains(explore->hidden.actions, plan->faults[i].action);
+    return count;
+}
+
+/* Settings and faults that a lesson hides cannot be typed either. The run may already have some,
+ * because "Fix an outage" can use them. */
 static bool uses_hidden_item(const struct explore *explore, const struct explore_position *position)
 {
     const struct experiment_mask *hidden = &explore->hidden;
@@ -234,9 +242,8 @@ static bool uses_hidden_item(const struct explore *explore, const struct explore
         uses_hidden |= position->plan.values[i] != explore->position.plan.values[i] &&
                        (bitset_contains(hidden->controls, i) ||
                         bitset_contains(hidden->values[i], position->plan.values[i]));
-    for (int i = 0; i < position->plan.fault_count; i++)
-        uses_hidden |= bitset_contains(hidden->actions, position->plan.faults[i].action);
-    return uses_hidden;
+    return uses_hidden || count_hidden_faults(explore, &position->plan) >
+                              count_hidden_faults(explore, &explore->position.plan);
 }
 
 /* Each argument is `SETTING=VALUE`, `KEY@TIME`, or the name of the setting to compare. */
@@ -248,7 +255,6 @@ static bool apply_typed_arguments(struct model *model, const char *line)
     struct command command;
     struct error error = {0};
     bool valid = language_split(&command, line, 0, &error);
-    next.tab = next.tab == EXPERIMENT_NONE && experiment->control_count ? 0 : next.tab;
     next.order[0] = 0;
     next.fix_stage = FIXES_CLOSED;
     next.plan.moment_ns = 0;
