@@ -1,4 +1,5 @@
 // The --explore part of measure.mjs: how soon Explore answers a changed setting, and how much memory it takes when it is kept running.
+import assert from 'node:assert/strict';
 import {loadavg} from 'node:os';
 import {DESKTOP, launch, serve, Tab} from './browser.mjs';
 
@@ -8,13 +9,16 @@ const EXPERIMENTS = ['persistence', 'replication', 'keep-alive', 'websocket', 's
 
 /** From each address, one key selects the next setting, and a second key changes its value at once. No row of that table is cached. */
 const CHANGES = [
-  {name: 'persistence: snapshot every 15 s to 5 s', address: 'persistence,persistence=rdb,every=15s,p@88.4s&compare=persistence', key: 'ArrowUp'},
-  {name: 'replication: a replica to Sentinel', address: 'replication,setup=replica,p@20.5s&compare=wait'},
-  {name: 'keep-alive: off to on', address: 'keep-alive,n@0s&compare=close'},
-  {name: 'websocket: idle to chat', address: 'websocket,x@10s&compare=memory'},
-  {name: 'spof: one server to two', address: 'spof,2@10.5s&compare=databases'},
-  {name: 'websocket: 20,000 to 40,000 users', address: 'websocket,users=20k,limit=none&compare=activity', targetMs: LARGE_TABLE_TARGET_MS},
-  {name: 'websocket: the same with a fault', address: 'websocket,users=20k,limit=none,x@70s&compare=activity', targetMs: LARGE_TABLE_TARGET_MS},
+  {name: 'persistence: snapshot every 15 s to 5 s', address: 'persistence,persistence=rdb,every=15s,p@88.4s&compare=persistence',
+    change: 'every=5s', key: 'ArrowUp'},
+  {name: 'replication: a replica to Sentinel', address: 'replication,setup=replica,p@20.5s&compare=snapshots', change: 'setup=sentinel'},
+  {name: 'keep-alive: off to on', address: 'keep-alive,n@0s&compare=close', change: 'keepalive=on'},
+  {name: 'websocket: idle to chat', address: 'websocket,x@10s&compare=memory', change: 'activity=chats'},
+  {name: 'spof: one server to two', address: 'spof,2@10.5s&compare=databases', change: 'servers=two'},
+  {name: 'websocket: 20,000 to 40,000 users', address: 'websocket,users=20k,limit=none&compare=activity',
+    change: 'users=40k', targetMs: LARGE_TABLE_TARGET_MS},
+  {name: 'websocket: the same with a fault', address: 'websocket,users=20k,limit=none,x@70s&compare=activity',
+    change: 'users=40k', targetMs: LARGE_TABLE_TARGET_MS},
 ];
 
 /** Runs in the worker before its own script. It exposes the program's memory, and plays frames on a clock of its own. */
@@ -62,7 +66,7 @@ async function timeKeys(key) {
     if (getPlan(state) === before) return;
     if (experiment.hasPicture) times.move ??= performance.now() - start;
     if (!experiment.isComputing) times.table ??= performance.now() - start;
-    if (times.move && times.table) done(times);
+    if (times.move && times.table) done({...times, plan: getPlan(state)});
   }));
 }
 
@@ -77,12 +81,14 @@ function describeTimes(times, targetMs) {
   return `${median} ms (${sorted[0]}-${sorted.at(-1)})${median > targetMs ? `, above the target of ${targetMs} ms` : ''}`;
 }
 
-async function reportChange(browser, url, {name, address, key = 'ArrowDown', targetMs = TABLE_TARGET_MS}) {
+async function reportChange(browser, url, {name, address, change, key = 'ArrowDown', targetMs = TABLE_TARGET_MS}) {
   const rounds = [];
   let mebibytes;
   for (let round = 0; round < ROUNDS; round++) {
     const {page} = await openExperiment(browser, url, address);
     rounds.push(await page.evaluate(timeKeys, key));
+    // A new setting shifts the tabs, and the keys would then time another change.
+    assert.ok(rounds[round].plan.includes(change), `${name}: the keys led to ${rounds[round].plan}`);
     mebibytes = await page.workers()[0].evaluate(() => globalThis.measureMemoryAfter(0));
     await page.context().close();
   }
