@@ -188,8 +188,9 @@ static void connect_timeout(struct world *world, uint32_t index, unsigned use)
 static void accept_timeout(struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
-    if (end->backoff >= TCP_SYNACK_RETRIES) {
-        tcp_end_fail(world, index, e, SOCKET_FAILED, TCP_TIMED_OUT);
+    bool has_listener = end->port == TCP_EXPORTER_PORT || tcp_listening(world, end->component);
+    if (!has_listener || end->backoff >= TCP_SYNACK_RETRIES) {
+        tcp_end_gone(world, index, e);
         return;
     }
     end->backoff++;
