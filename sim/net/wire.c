@@ -49,7 +49,7 @@ static uint8_t window_shift(const struct world *world, uint32_t machine)
 static struct wire_options options_of(const struct world *world, const struct segment *segment,
                                       uint32_t machine, bool loopback)
 {
-    struct wire_options options = {0};
+    struct wire_options options = {.window_shift = window_shift(world, machine)};
     bool reset = (segment->flags & SEGMENT_RST) != 0, syn = (segment->flags & SEGMENT_SYN) != 0;
     if (reset)
         return options;
@@ -57,7 +57,6 @@ static struct wire_options options_of(const struct world *world, const struct se
     options.timestamp_value = (uint32_t)(world->now_ns / MS_NS);
     if (segment->sacks != 0)
         sacks_fill(world, segment, &options);
-    options.window_shift = window_shift(world, machine);
     if (!syn)
         return options;
     options.mss = loopback ? UINT16_MAX - 40 : 1460;
