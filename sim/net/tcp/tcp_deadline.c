@@ -24,7 +24,8 @@ static bool keepalive_applies(const struct world *world, const struct tcp_end *e
     const struct tcp_flight *flight = tcp_flight(world, end);
     return end_is(end, END_KEEPALIVE) && end->snd_nxt == end->snd_end &&
            (flight == NULL || flight->sent_count == 0) &&
-           (end->state == TCP_ESTABLISHED || end->state == TCP_CLOSE_WAIT);
+           (end->state == TCP_ESTABLISHED || end->state == TCP_CLOSE_WAIT ||
+            end->state == TCP_FIN_WAIT_2);
 }
 
 /* As in Linux's tcp_keepalive_timer, the time counts from the last segment received. */
