@@ -168,7 +168,8 @@ void tcp_recover(struct world *world, uint32_t index, unsigned e, struct tcp_new
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     struct tcp_flight *flight = tcp_flight(world, end);
     bool mending = flight->recovery >= RECOVERY_FAST;
-    if (flight->transmit_for == TIMER_REORDER) /* it is set again where it is still right */
+    /* find_losses sets the timer again if necessary, but only after a new delivery. */
+    if (flight->transmit_for == TIMER_REORDER && news->acked > 0)
         tcp_rto_rearm(world, end);
     if (mending && !seq_before(end->snd_una, flight->high_seq))
         recovery_end(end, flight);
