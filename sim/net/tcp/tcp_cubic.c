@@ -133,7 +133,7 @@ uint32_t tcp_cubic_ssthresh(struct world *world, struct tcp_end *end)
 {
     struct tcp_cubic *cubic = cubic_need(world, end);
     if (cubic != NULL) {
-        cubic->epoch_ms = 0;
+        cubic->epoch_ms = cubic->credit = 0;
         cubic->last_max =
             end->cwnd < cubic->last_max ? end->cwnd * (1024 + BETA) / 2048 : end->cwnd;
     }
@@ -216,6 +216,10 @@ COLD void tcp_idle_restart(const struct world *world, uint32_t index, unsigned e
     if (end->cwnd < least)
         end->cwnd = least;
     struct tcp_cubic *cubic = cubic_at(world, end);
-    if (cubic != NULL && cubic->epoch_ms != 0) /* Linux cubictcp_cwnd_event: the curve waits */
-        cubic->epoch_ms += time_ms(world) - end->sent_ms;
+    if (cubic == NULL || cubic->epoch_ms == 0)
+        return;
+    /* Linux cubictcp_cwnd_event: the curve waits, but it cannot begin in the future. */
+    cubic->epoch_ms += time_ms(world) - end->sent_ms;
+    if (seq_before(time_ms(world), cubic->epoch_ms))
+        cubic->epoch_ms = time_ms(world);
 }

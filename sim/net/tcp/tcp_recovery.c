@@ -197,10 +197,9 @@ void tcp_enter_loss(struct world *world, uint32_t index, unsigned e)
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     struct tcp_flight *flight = tcp_flight(world, end);
     if (flight->recovery <= RECOVERY_DISORDER ||
-        (flight->recovery == RECOVERY_LOSS && end->backoff == 0)) {
+        (flight->recovery == RECOVERY_LOSS && end->backoff == 0))
         end->ssthresh = tcp_cubic_ssthresh(world, end);
-        tcp_cubic_reset(world, end);
-    }
+    tcp_cubic_reset(world, end);
     for (uint32_t i = 0; i < flight->sent_count; i++) {
         struct tcp_sent *sent = tcp_sent_at(world, flight, i);
         bool recent = i > 0 && lost_at(end, flight, sent) > world->now_ns;
