@@ -157,10 +157,8 @@ static void recovery_end(struct tcp_end *end, struct tcp_flight *flight)
 
 static void recovery_begin(struct world *world, struct tcp_end *end, struct tcp_flight *flight)
 {
-    if (flight->recovery != RECOVERY_LOSS) {
-        reduction_begin(world, end, flight);
-        flight->recovery = RECOVERY_FAST;
-    }
+    reduction_begin(world, end, flight);
+    flight->recovery = RECOVERY_FAST;
 }
 
 void tcp_recover(struct world *world, uint32_t index, unsigned e, struct tcp_news *news)

@@ -41,8 +41,7 @@ static void row_of_end(const struct world *world, uint32_t index, unsigned e, st
     row->owner = end->component;
     text_add(&TEXT(row->words[SS_STATE]), wire_state_name(end->state));
     text_add_u64(&TEXT(row->words[SS_RECV]), waits ? 0 : end->rcv_nxt - end->rcv_read);
-    text_add_u64(&TEXT(row->words[SS_SEND]),
-                 waits || end->snd_end == end->snd_una ? 0 : end->snd_end - end->snd_una);
+    text_add_u64(&TEXT(row->words[SS_SEND]), end->snd_end - end->snd_una);
     put_address(row->words[SS_LOCAL], tcp_end_address(world, index, e));
     text_add_u64(&TEXT(row->words[SS_LOCAL_PORT]), end->port);
     put_address(row->words[SS_PEER], tcp_end_address(world, index, 1 - e));
