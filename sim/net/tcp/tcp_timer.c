@@ -239,9 +239,10 @@ static void loss_probe(struct world *world, uint32_t index, unsigned e)
             tcp_send_again(world, index, e, last);
         }
         flight->probe_seq = end->snd_nxt;
+        tcp_rto_rearm(world, end);
+    } else { /* Only a probe that is sent postpones the timeout. */
+        transmit_set(flight, TIMER_RTO, oldest_due(world, end, flight));
     }
-    flight->transmit_for = TIMER_NONE;
-    tcp_rto_rearm(world, end);
 }
 
 void tcp_transmit_due(struct world *world, uint32_t index, unsigned e)
