@@ -275,25 +275,41 @@ static void count_retransmission(void *user, struct world *world,
     ((struct path_counts *)user)->retransmissions += segment->again;
 }
 
+static void compare_paths(uint64_t seed, unsigned steps, struct path_counts *fast,
+                          struct path_counts *slow)
+{
+    static struct twin instances[2];
+    open_instance(&instances[0], seed, fast);
+    open_instance(&instances[1], seed, slow);
+    wire_listen(instances[1].world, count_retransmission, slow);
+    for (unsigned i = 0; i < steps; i++) {
+        for (twin = instances; twin < instances + 2; twin++)
+            step_randomly();
+        if (!same_bytes(instances[0].world, instances[1].world))
+            fail_msg("seed %u: the worlds differ after step %u", (unsigned)seed, i);
+    }
+    assert_int_equal(instances[0].world->region.full, 0);
+    free(instances[0].world);
+    free(instances[1].world);
+}
+
+/* Few faults have accumulated in a short run, so most segments must take the fast path. */
+static void test_young_connections_take_the_fast_path(void **state)
+{
+    (void)state;
+    static struct path_counts fast, slow;
+    for (uint64_t seed = 1001; seed <= 1004; seed++)
+        compare_paths(seed, 150, &fast, &slow);
+    assert_true(fast.fast_inputs > fast.inputs / 2);
+    assert_true(fast.fast_outputs > fast.outputs / 4);
+}
+
 static void test_both_paths_leave_the_same_world(void **state)
 {
     (void)state;
-    static struct twin instances[2];
     static struct path_counts fast, slow;
-    for (uint64_t seed = 1; seed <= seeds; seed++) {
-        open_instance(&instances[0], seed, &fast);
-        open_instance(&instances[1], seed, &slow);
-        wire_listen(instances[1].world, count_retransmission, &slow);
-        for (unsigned i = 0; i < STEPS; i++) {
-            for (twin = instances; twin < instances + 2; twin++)
-                step_randomly();
-            if (!same_bytes(instances[0].world, instances[1].world))
-                fail_msg("seed %u: the worlds differ after step %u", (unsigned)seed, i);
-        }
-        assert_int_equal(instances[0].world->region.full, 0);
-        free(instances[0].world);
-        free(instances[1].world);
-    }
+    for (uint64_t seed = 1; seed <= seeds; seed++)
+        compare_paths(seed, STEPS, &fast, &slow);
     /* Both paths were exercised heavily, and lost segments were retransmitted between idle
      * periods. */
     assert_in_range(fast.fast_inputs, fast.inputs / 4, fast.inputs * 9 / 10);
@@ -331,7 +347,8 @@ int main(int argc, char **argv)
 {
     if (argc > 1)
         seeds = strtoull(argv[1], NULL, 10);
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_both_paths_leave_the_same_world),
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_young_connections_take_the_fast_path),
+                                       cmocka_unit_test(test_both_paths_leave_the_same_world),
                                        cmocka_unit_test(test_reserved_timers_change_no_segment)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
