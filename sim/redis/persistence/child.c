@@ -350,11 +350,11 @@ void child_kill(struct world *world, uint32_t id)
         return;
     uint16_t type = child->type;
     memory_child_gone(world, id, child->pid);
-    if (child->end == CHILD_RUNS) {
-        if (child->file != 0)
-            file_remove(world, child->file);
-        cow_end(world, id);
-    }
+    /* A child that failed has removed its file, and a finished snapshot is dump.rdb by now. */
+    const bool is_saved = type == CHILD_RDB && child->end == CHILD_DONE;
+    if (child->file != 0 && child->end != CHILD_FAILED && !is_saved)
+        file_remove(world, child->file);
+    cow_end(world, id);
     *child = (struct child){0}; /* events that still come find another pid */
     store->keys.frozen = 0;
     if (type != CHILD_AOF)

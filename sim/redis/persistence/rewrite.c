@@ -192,13 +192,6 @@ void rewrite_opened(struct world *world, uint32_t id)
 
 /* --- end -------------------------------------------------------------------------------------- */
 
-static uint32_t child_file(struct world *world, uint32_t id, const struct child *child)
-{
-    char name[48];
-    text_printf(&TEXT(name), "temp-rewriteaof-bg-%u.aof", child->pid);
-    return file_find(world, id, name);
-}
-
 void rewrite_child_done(struct world *world, uint32_t id, struct child *child)
 {
     struct store *store = store_at(world, id);
@@ -215,11 +208,12 @@ void rewrite_child_done(struct world *world, uint32_t id, struct child *child)
     memcpy(mark, manifest_mark_of(world, id), sizeof mark);
     mark[MANIFEST_BASE]++;
     mark[MANIFEST_BASE_TYPE] = rdb ? BASE_RDB : BASE_AOF;
-    file_rename(world, child_file(world, id, child), AOF_BASE_NAME(mark));
+    file_rename(world, child->file, AOF_BASE_NAME(mark));
     if (aof->state == AOF_WAIT_REWRITE)
         file_rename(world, aof->file, AOF_INCR_NAME(++mark[MANIFEST_LAST]));
     mark[MANIFEST_FIRST] = aof->state == AOF_OFF ? 0 : mark[MANIFEST_LAST];
     if (!manifest_write(world, id, mark, EVENT_SWITCH_FSYNC)) {
+        file_remove(world, child->file);
         rewrite_failed(world, id, "Can't write the AOF manifest");
         wait_again(world, id);
         return;
@@ -242,7 +236,7 @@ static void remove_history(struct world *world, uint32_t id, const uint64_t old[
     if (old[MANIFEST_BASE] != 0)
         remove_named(world, id, AOF_BASE_NAME(old));
     for (uint64_t i = old[MANIFEST_FIRST]; i != 0 && i <= old[MANIFEST_LAST]; i++)
-        if (i < now[MANIFEST_FIRST] || i > now[MANIFEST_LAST])
+        if (now[MANIFEST_FIRST] == 0 || i < now[MANIFEST_FIRST])
             remove_named(world, id, AOF_INCR_NAME(i));
 }
 
@@ -374,6 +368,9 @@ void aof_read_manifest(struct world *world, uint32_t id)
         memcpy(store->manifest, file_at(world, file)->mark, sizeof store->manifest);
     else if (parameter_get(world, id, STORE_APPENDONLY) != 0)
         adopt_single_aof(world, id);
+    /* Redis knows only the sequence numbers that the manifest lists. */
+    if (store->manifest[MANIFEST_FIRST] == 0)
+        store->manifest[MANIFEST_LAST] = 0;
 }
 
 /* An empty data set gets a base and a manifest; a manifest of a rewrite without appendonly names no
