@@ -31,6 +31,13 @@ void redis_save(struct query *query)
         reply_error(query->reply, generic_error);
 }
 
+/* Redis forks within BGREWRITEAOF, so a rewrite that is about to fork counts as a child. */
+static bool has_rewrite_child(const struct query *query)
+{
+    return rewrite_runs(query->world, query->id) &&
+           store_at(query->world, query->id)->busy != BUSY_SWITCH;
+}
+
 void redis_bgsave(struct query *query)
 {
     struct store *redis = store_at(query->world, query->id);
@@ -40,11 +47,10 @@ void redis_bgsave(struct query *query)
     } else if (child_saves(query->world, query->id)) {
         reply_error(query->reply, save_in_progress_error);
         /* A snapshot must not contain half a transaction. */
-    } else if ((redis->children[0].type == CHILD_AOF && schedule) ||
-               query->visitor->multi == MULTI_EXECUTING) {
+    } else if ((has_rewrite_child(query) && schedule) || query->visitor->multi == MULTI_EXECUTING) {
         redis->bgsave_scheduled = 1;
         reply_status(query->reply, "Background saving scheduled");
-    } else if (redis->children[0].type == CHILD_AOF) {
+    } else if (has_rewrite_child(query)) {
         reply_error(query->reply,
                     "ERR Another child process is active (AOF?): can't BGSAVE right now. Use "
                     "BGSAVE SCHEDULE in order to schedule a BGSAVE whenever possible.");
@@ -58,7 +64,7 @@ void redis_bgsave(struct query *query)
 void redis_bgrewriteaof(struct query *query)
 {
     struct store *redis = store_at(query->world, query->id);
-    if (redis->children[0].type == CHILD_AOF || (redis->wants & WANT_REWRITE) != 0) {
+    if (has_rewrite_child(query)) {
         reply_error(query->reply, "ERR Background append only file rewriting already in progress");
     } else if (child_active(query->world, query->id) || query->visitor->multi == MULTI_EXECUTING) {
         redis->rewrite_scheduled = 1;

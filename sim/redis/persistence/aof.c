@@ -9,14 +9,6 @@
 #define POSTPONE_S  2u  /* so many whole seconds a write is put off behind a running fsync */
 #define ERROR_LOG_S 30u /* AOF_WRITE_LOG_ERROR_RATE */
 
-static bool feeds(const struct world *world, uint32_t id)
-{
-    const struct store *store = store_at(world, id);
-    if (store->aof.state == AOF_WAIT_REWRITE)
-        return store->children[0].type == CHILD_AOF || store->busy == BUSY_SWITCH;
-    return store->aof.state == AOF_ON;
-}
-
 void aof_break(struct world *world, uint32_t id)
 {
     store_at(world, id)->aof.broken = 1;
@@ -73,7 +65,7 @@ void aof_feed(struct world *world, uint32_t id, uint32_t position)
 {
     struct store *store = store_at(world, id);
     struct aof *aof = &store->aof;
-    if (!feeds(world, id))
+    if (aof->file == 0) /* The AOF is off, or its first rewrite has not begun. */
         return;
     bool joined;
     const struct journal_entry *entry = journal_entry_joined(world, position, &joined);
@@ -208,7 +200,7 @@ static bool log_write(struct world *world, uint32_t id)
 bool aof_flush(struct world *world, uint32_t id, bool force)
 {
     struct aof *aof = &store_at(world, id)->aof;
-    if (aof->file == 0 || aof->state == AOF_OFF)
+    if (aof->file == 0)
         return true;
     bool everysec = parameter_get(world, id, STORE_APPENDFSYNC) == FSYNC_EVERYSEC;
     if (aof->buffer_bytes == 0) {
@@ -247,7 +239,7 @@ void aof_write_on(struct world *world, uint32_t id)
 static bool turn_needs_fsync(const struct world *world, uint32_t id)
 {
     const struct aof *aof = &store_at(world, id)->aof;
-    return aof->file != 0 && aof->state != AOF_OFF && aof->buffer_bytes == 0 &&
+    return aof->file != 0 && aof->buffer_bytes == 0 &&
            parameter_get(world, id, STORE_APPENDFSYNC) == FSYNC_ALWAYS &&
            aof->fsync_offset != file_at(world, aof->file)->length && !fsync_held_back(world, id);
 }

@@ -3,6 +3,7 @@
  */
 #include <string.h>
 
+#include "sim/engine/minmax.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/persistence/data_files.h"
 #include "sim/redis/store_state.h"
@@ -217,6 +218,8 @@ void rdb_save_synced(struct world *world, uint32_t id, bool good)
         file_rename(world, store->save_file, RDB_NAME);
         component_log(world, id, "DB saved on disk");
         store->dirty -= store->save_dirty;
+        /* A BGSAVE that began meanwhile must not subtract the same changes again. */
+        store->dirty_before -= min_u64(store->dirty_before, store->save_dirty);
         store->lastsave_s = clock_s(world);
         store->bgsave_failed = 0;
         store->rdb_saves++;
