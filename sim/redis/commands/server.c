@@ -68,6 +68,7 @@ void redis_bgrewriteaof(struct query *query)
         reply_error(query->reply, "ERR Background append only file rewriting already in progress");
     } else if (child_active(query->world, query->id) || query->visitor->multi == MULTI_EXECUTING) {
         redis->rewrite_scheduled = 1;
+        redis->aof.failures = 0; /* A manual rewrite is exempt from the retry limit. */
         reply_status(query->reply, "Background append only file rewriting scheduled");
     } else if (!aof_check_directory(query->world, query->id)) {
         redis->aof.rewrite_status = 1;

@@ -46,13 +46,22 @@ uint32_t manifest_file(const struct world *world, uint32_t id)
     return file_find(world, id, MANIFEST_NAME);
 }
 
+void manifest_log_error(struct world *world, uint32_t id, bool is_disk_full)
+{
+    log_printf(world, id,
+               "Error trying to write the temporary AOF manifest file " MANIFEST_TEMP ": %s",
+               is_disk_full ? "No space left on device" : "Input/output error");
+}
+
 bool manifest_write(struct world *world, uint32_t id, const uint64_t mark[4], uint8_t what)
 {
     uint32_t file = file_create(world, id, MANIFEST_TEMP);
     uint64_t bytes = manifest_bytes(mark), written;
     if (file == 0)
         return false;
-    if (file_append(world, file, bytes, &written) != FILE_OK) {
+    const enum file_error error = file_append(world, file, bytes, &written);
+    if (error != FILE_OK) {
+        manifest_log_error(world, id, error == FILE_FULL);
         file_remove(world, file);
         return false;
     }

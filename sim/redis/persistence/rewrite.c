@@ -9,8 +9,8 @@
 #include "sim/redis/store_state.h"
 
 #define TEMP_INCR       "temp-appendonly.aof.incr"
-#define LIMIT_FAILURES  3u /* AOF_REWRITE_LIMITE_THRESHOLD */
-#define LIMIT_MOST_S    3600u
+#define LIMIT_FAILURES  3u  /* AOF_REWRITE_LIMITE_THRESHOLD */
+#define LIMIT_MINUTES   60u /* AOF_REWRITE_LIMITE_MAX_MINUTES */
 #define RDB_EMPTY_BYTES 89u
 
 /* Redis reads the manifest only at startup, so it does not notice if the file is removed. */
@@ -22,15 +22,18 @@ static const uint64_t *manifest_mark_of(const struct world *world, uint32_t id)
 bool rewrite_limited(struct world *world, uint32_t id)
 {
     struct aof *aof = &store_at(world, id)->aof;
-    if (aof->failures < LIMIT_FAILURES)
+    if (aof->failures < LIMIT_FAILURES) {
+        aof->retry_s = 0;
         return false;
+    }
     if (aof->retry_s == 0) {
-        uint64_t shift = aof->failures - LIMIT_FAILURES;
-        uint64_t wait_s = shift > 6 ? LIMIT_MOST_S : 60u << shift;
-        aof->retry_s = clock_s(world) + (wait_s < LIMIT_MOST_S ? wait_s : LIMIT_MOST_S);
-        component_log(world, id,
-                      "Background AOF rewrite has repeatedly failed and triggered the limit, will "
-                      "retry later");
+        const uint64_t doublings = aof->failures - LIMIT_FAILURES;
+        const unsigned minutes = doublings > 5 ? LIMIT_MINUTES : 1u << doublings;
+        aof->retry_s = clock_s(world) + minutes * 60;
+        log_printf(world, id,
+                   "Background AOF rewrite has repeatedly failed and triggered the limit, will "
+                   "retry in %u minutes",
+                   minutes);
     }
     if (clock_s(world) < aof->retry_s)
         return true;
@@ -59,14 +62,6 @@ bool rewrite_runs(const struct world *world, uint32_t id)
 }
 
 /* --- begin ------------------------------------------------------------------------------------ */
-
-static void rewrite_failed(struct world *world, uint32_t id, const char *why)
-{
-    struct aof *aof = &store_at(world, id)->aof;
-    component_log(world, id, why);
-    aof->rewrite_status = 1;
-    aof->failures++;
-}
 
 /* The old file's last bytes go to the disk in the thread; new ones go to the new file. */
 static void incr_change(struct world *world, uint32_t id, uint32_t file)
@@ -115,7 +110,6 @@ void rewrite_begin(struct world *world, uint32_t id)
     }
     if (!aof_check_directory(world, id)) {
         aof->rewrite_status = 1;
-        aof->failures++;
         store->rewrite_scheduled = aof->state == AOF_WAIT_REWRITE;
         return;
     }
@@ -123,7 +117,8 @@ void rewrite_begin(struct world *world, uint32_t id)
     if (!aof_flush(world, id, true))
         return;
     if (aof->buffer_bytes != 0) {
-        rewrite_failed(world, id, "Can't rewrite: the AOF buffer cannot be written");
+        manifest_log_error(world, id, aof->error_full != 0);
+        aof->rewrite_status = 1;
         return;
     }
     if (aof->state != AOF_ON) {
@@ -138,17 +133,19 @@ void rewrite_begin(struct world *world, uint32_t id)
     if (file == 0 || !manifest_write(world, id, mark, EVENT_OPEN_FSYNC)) {
         if (file != 0)
             file_remove(world, file);
-        rewrite_failed(world, id, "Can't open the append-only file for rewrite");
+        aof->rewrite_status = 1;
         return;
     }
     incr_change(world, id, file);
     store->busy = BUSY_OPEN;
 }
 
-static void wait_again(struct world *world, uint32_t id)
+static void rewrite_failed(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     struct aof *aof = &store->aof;
+    aof->rewrite_status = 1;
+    aof->failures++;
     if (aof->state != AOF_WAIT_REWRITE)
         return;
     aof_unbuffer(world, id);
@@ -183,9 +180,7 @@ void rewrite_opened(struct world *world, uint32_t id)
         log_printf(world, id, "Background append only file rewriting started by pid %u",
                    store->children[0].pid);
     } else {
-        store->aof.rewrite_status = 1;
-        store->aof.failures++;
-        wait_again(world, id);
+        rewrite_failed(world, id);
     }
     loop_next(world, id);
 }
@@ -198,8 +193,10 @@ void rewrite_child_done(struct world *world, uint32_t id, struct child *child)
     struct aof *aof = &store->aof;
     store->rewrite_seconds = clock_s(world) - aof->rewrite_started_ns / SECOND_NS;
     if (child->end != CHILD_DONE) {
-        rewrite_failed(world, id, "Background AOF rewrite terminated with error");
-        wait_again(world, id);
+        component_log(world, id,
+                      child->end == CHILD_KILLED ? "Background AOF rewrite terminated by signal 9"
+                                                 : "Background AOF rewrite terminated with error");
+        rewrite_failed(world, id);
         return;
     }
     component_log(world, id, "Background AOF rewrite terminated with success");
@@ -214,8 +211,7 @@ void rewrite_child_done(struct world *world, uint32_t id, struct child *child)
     mark[MANIFEST_FIRST] = aof->state == AOF_OFF ? 0 : mark[MANIFEST_LAST];
     if (!manifest_write(world, id, mark, EVENT_SWITCH_FSYNC)) {
         file_remove(world, child->file);
-        rewrite_failed(world, id, "Can't write the AOF manifest");
-        wait_again(world, id);
+        rewrite_failed(world, id);
         return;
     }
     journal_mark(world, id, STAGE_SNAPSHOT, child->position);
@@ -258,8 +254,7 @@ void rewrite_switched(struct world *world, uint32_t id)
         aof->state = AOF_ON;
     }
     aof->rewrite_status = 0;
-    aof->failures = 0;
-    aof->retry_s = 0;
+    aof->failures = aof->retry_s = 0;
     component_log(world, id, "Background AOF rewrite finished successfully");
     trace(world, id, TRACE_REWRITTEN, base->mark[SNAPSHOT_POSITION], 0);
     loop_next(world, id);
@@ -274,8 +269,7 @@ void aof_start(struct world *world, uint32_t id)
     if (aof->state != AOF_OFF || store->loading)
         return;
     aof->state = AOF_WAIT_REWRITE;
-    aof->last_fsync_s = clock_s(world);
-    aof->write_error = aof->bio_error = 0;
+    aof->bio_error = 0;
     if (store->children[0].type == CHILD_AOF) {
         component_log(world, id,
                       "AOF was enabled but there is already an AOF rewriting in background. "
@@ -305,9 +299,10 @@ void aof_stop(struct world *world, uint32_t id)
     if (store->children[0].type == CHILD_AOF)
         child_kill(world, id);
     store->rewrite_scheduled = 0;
-    uint64_t delayed = aof->delayed;
+    const struct aof kept = {
+        .delayed = aof->delayed, .failures = aof->failures, .rewrite_status = aof->rewrite_status};
     aof_reset(world, id);
-    aof->delayed = delayed;
+    *aof = kept;
     store_close_unlinked(world, id);
 }
 
