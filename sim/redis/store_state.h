@@ -168,7 +168,7 @@ struct load {
     uint64_t bytes, base_bytes, snapshot_bytes;
     uint64_t read_bytes;
     struct vector pieces; /* struct journal_interval: what is replayed, in order */
-    char words[152];      /* the last words of a refused start */
+    char words[184];      /* the last words of a refused start */
 };
 
 /* A fault after which the files hold nothing behind `from`. */

@@ -93,6 +93,8 @@ static void log_short_write(struct world *world, uint32_t id, uint64_t written)
     aof->error_log_s = clock_s(world) + 1;
     if (aof->error_full == 0)
         component_log(world, id, "Error writing to the AOF file: Input/output error");
+    else if (written == 0)
+        component_log(world, id, "Error writing to the AOF file: No space left on device");
     else
         log_printf(world, id,
                    "Short write while writing to the AOF file: (nwritten=%" PRIu64
@@ -302,9 +304,12 @@ void aof_bio_done(struct world *world, uint32_t id, const struct event *event)
 {
     struct aof *aof = &store_at(world, id)->aof;
     aof->fsync_runs = 0;
-    aof->bio_error = event->payload.u64[2] != FILE_OK;
-    if (aof->bio_error == 0)
+    const bool has_failed = event->payload.u64[2] != FILE_OK;
+    if (!has_failed)
         note_fsync(world, id, event);
+    else if (aof->bio_error == 0)
+        component_log(world, id, "Fail to fsync the AOF file: Input/output error");
+    aof->bio_error = has_failed;
 }
 
 void aof_advance(struct world *world, uint32_t id)

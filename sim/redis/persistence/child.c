@@ -94,13 +94,14 @@ static void child_finish(struct world *world, uint32_t id, unsigned which, enum 
         store->rdb_cow = copied;
 }
 
-static void child_fail(struct world *world, uint32_t id, unsigned which, const char *why)
+static void child_fail(struct world *world, uint32_t id, unsigned which, const char *operation,
+                       const char *why)
 {
     struct child *child = &store_at(world, id)->children[which];
-    log_printf(world, id, "Write error %s: %s",
-               child->type == CHILD_RDB ? "saving DB on disk(rdbSaveRio)"
-                                        : "writing append only file on disk",
-               why);
+    if (child->type == CHILD_RDB)
+        log_printf(world, id, "Write error saving DB on disk(%s): %s", operation, why);
+    else
+        log_printf(world, id, "Write error writing append only file on disk: %s", why);
     file_remove(world, child->file);
     child_finish(world, id, which, CHILD_FAILED);
 }
@@ -171,7 +172,7 @@ static void piece_written(struct world *world, uint32_t id, unsigned which)
     enum file_error error = file_append(world, child->file, child->piece, &written);
     store->bytes_written += written;
     if (error != FILE_OK) {
-        child_fail(world, id, which,
+        child_fail(world, id, which, "rdbSaveRio",
                    error == FILE_FULL ? "No space left on device" : "Input/output error");
         return;
     }
@@ -233,7 +234,9 @@ void child_event(struct world *world, uint32_t id, const struct event *event)
         return;
     if (synced) {
         if (event->payload.u64[2] != FILE_OK)
-            child_fail(world, id, (unsigned)which, "Input/output error");
+            child_fail(world, id, (unsigned)which,
+                       child->written < child->bytes ? "rdbSaveRio" : "fsync",
+                       "Input/output error");
         else if (child->written < child->bytes)
             piece_begin(world, id, (unsigned)which);
         else

@@ -148,7 +148,8 @@ static void judge_tail(struct world *world, uint32_t id, uint32_t file_id, uint6
     const struct file *file = file_at(world, file_id);
     if (parameter_get(world, id, STORE_AOF_LOAD_TRUNCATED) == 0) {
         refuse(store, "Unexpected end of file reading the append only file ", file->name,
-               ". You can: 1) Make a backup of your AOF file, then use ./redis-check-aof --fix");
+               ". You can: 1) Make a backup of your AOF file, then use ./redis-check-aof --fix "
+               "<filename.manifest>.");
         return;
     }
     if (!last) {

@@ -351,7 +351,9 @@ static void adopt_single_aof(struct world *world, uint32_t id)
     text.used -= strlen(AOF_NAME);
     text_add(&text, AOF_DIRECTORY "/" AOF_NAME);
     data_file_link(world, file, path);
-    component_log(world, id, "Successfully migrated an old-style AOF into the AOF directory");
+    component_log(world, id,
+                  "Successfully migrated an old-style AOF file (" AOF_NAME
+                  ") into the AOF directory (" AOF_DIRECTORY ").");
 }
 
 void aof_read_manifest(struct world *world, uint32_t id)

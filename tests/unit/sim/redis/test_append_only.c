@@ -189,8 +189,7 @@ static void a_full_disk_under_the_log(void **unused)
     answers(world, "SET c 1",
             "(error) MISCONF Errors writing to the AOF file: No space left on device");
     answers(world, "GET b", "\"1\"");
-    assert_true(
-        logged(world, "Short write while writing to the AOF file: (nwritten=0, expected=27)"));
+    assert_true(logged(world, "Error writing to the AOF file: No space left on device"));
     plain_say(world, "free-disk redis-1");
     run_more_ms(world, 1100);
     answers(world, "SET c 1", "OK");
