@@ -152,10 +152,9 @@ static void judge_tail(struct world *world, uint32_t id, uint32_t file_id, uint6
                "<filename.manifest>.");
         return;
     }
-    if (!last) {
+    /* Redis truncates the file before it checks this, so its next start succeeds. */
+    if (!last)
         refuse(store, "Fatal error: the truncated file is not the last file", "", "");
-        return;
-    }
     store->load.truncated = file_id;
     store->load.truncate_to = end;
 }

@@ -118,6 +118,7 @@ static void load_done(struct world *world, uint32_t id)
     struct store *store = store_at(world, id);
     store->busy = BUSY_NO;
     if (store->load.refused) {
+        cut_tail(world, id);
         fail_start(world, id, store->load.words);
         return;
     }
