@@ -110,7 +110,7 @@ void rewrite_begin(struct world *world, uint32_t id)
     }
     if (!aof_check_directory(world, id)) {
         aof->rewrite_status = 1;
-        store->rewrite_scheduled = aof->state == AOF_WAIT_REWRITE;
+        store->rewrite_scheduled |= aof->state == AOF_WAIT_REWRITE;
         return;
     }
     aof->selected = 0;
