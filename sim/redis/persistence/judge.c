@@ -25,7 +25,7 @@ static void piece_add(struct world *world, struct store *store, uint64_t from, u
         const struct journal_interval *last =
             vector_at(&world->region, &store->load.pieces, count - 1);
         /* What a command changed while a rewrite began is in the base, too. */
-        if (writer == last->writer && from <= last->to && to > last->to)
+        if (writer == last->writer && from <= last->to && to >= last->to)
             from = (uint64_t)last->to + 1;
     }
     if (to < from)
