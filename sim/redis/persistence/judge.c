@@ -114,7 +114,7 @@ static bool hits_payload(const struct world *world, uint32_t id, uint32_t file_i
     if (position > journal_end_position(world, id))
         return false;
     const struct journal_entry *entry = journal_entry(world, position);
-    if (entry->op != OP_SET || entry->flags != 0)
+    if (entry->op != OP_SET || (entry->flags & ~(ENTRY_TEXT | ENTRY_ASKED)) != 0)
         return false;
     uint64_t end = start + entry_command_bytes(world, (uint32_t)position);
     uint64_t value = end - 2 - entry->value_bytes;
