@@ -104,7 +104,6 @@ static void write_aof_tail(struct world *world, uint32_t id)
         return;
     file_settle(world, redis->aof.file);
     redis->aof.fsync_offset = file_at(world, redis->aof.file)->length;
-    journal_mark(world, id, STAGE_FSYNCED, redis->aof.written);
 }
 
 static void write_files(struct world *world, uint32_t id)

@@ -271,19 +271,6 @@ uint64_t journal_end_position(const struct world *world, uint32_t store)
     return log == NULL ? 0 : log->end;
 }
 
-void journal_mark(struct world *world, uint32_t store, enum journal_stage stage, uint64_t position)
-{
-    struct log *log = log_of(world, store);
-    if (log != NULL)
-        log->stage[stage] = position;
-}
-
-uint64_t journal_position(const struct world *world, uint32_t store, enum journal_stage stage)
-{
-    const struct log *log = log_of(world, store);
-    return log == NULL ? 0 : log->stage[stage];
-}
-
 void journal_keep_text(struct world *world, uint32_t position, struct string text,
                        uint32_t said_bytes)
 {

@@ -16,14 +16,9 @@
 #include "sim/net/redis_string.h"
 
 enum journal_stage {
-    STAGE_APPLIED,  /* In the process's memory. */
-    STAGE_KILL,     /* Would survive SIGKILL and a restart. */
-    STAGE_POWER,    /* Would survive a power cut. */
-    STAGE_SNAPSHOT, /* In the last complete snapshot. */
-    STAGE_LOGGED,   /* Written to the AOF, at least to the page cache. */
-    STAGE_FSYNCED,  /* Synced to disk in the AOF. */
-    STAGE_DISK,     /* On a replica, so it would survive the loss of the disk. */
-    STAGE_COUNT
+    STAGE_KILL,  /* Would survive SIGKILL and a restart. */
+    STAGE_POWER, /* Would survive a power cut. */
+    STAGE_DISK,  /* On a replica, so it would survive the loss of the disk. */
 };
 
 /* What an entry does to the keyspace. */
@@ -152,8 +147,6 @@ uint64_t journal_end(const struct world *world);
 /* Returns true if any write in a TRACE_LOST record had been acknowledged. `from` and `b`
  * are the record's two arguments. */
 bool journal_lost_acked(const struct world *world, uint64_t from, uint64_t b);
-void journal_mark(struct world *world, uint32_t store, enum journal_stage stage, uint64_t position);
-uint64_t journal_position(const struct world *world, uint32_t store, enum journal_stage stage);
 
 /* Stores the value that a user or an app wrote, as value_bytes of binary data followed by a NUL.
  * `said_bytes` is the size of their command in the AOF, for entries that do not imply it

@@ -66,10 +66,9 @@ struct log {
     struct vector writers;
     struct vector positions; /* struct write_position, sorted by write. */
     struct vector lineage;   /* struct journal_interval */
-    uint64_t stage[STAGE_COUNT];
-    struct vector revived;  /* struct log_revived */
-    uint64_t max_successor; /* No record in `revived` has a later successor. */
-    struct vector losses;   /* struct log_loss */
+    struct vector revived;   /* struct log_revived */
+    uint64_t max_successor;  /* No record in `revived` has a later successor. */
+    struct vector losses;    /* struct log_loss */
     /* struct log_loss with only `from`, `to` and `at_ns`. Kept only in worlds that have had a
      * flush. */
     struct vector faults;

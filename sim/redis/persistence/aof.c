@@ -145,7 +145,6 @@ static bool buffer_write(struct world *world, uint32_t id)
         aof->written = run.to;
     }
     aof->buffer_bytes = store->aof_runs.count = 0;
-    journal_mark(world, id, STAGE_LOGGED, aof->written);
     trace(world, id, TRACE_WRITTEN, aof->written, 0);
     return true;
 }
@@ -280,7 +279,6 @@ static void note_fsync(struct world *world, uint32_t id, const struct event *eve
             to->mark[INCR_CURSOR_BYTES] = end;
         }
     }
-    journal_mark(world, id, STAGE_FSYNCED, position);
     trace(world, id, TRACE_FSYNCED, position, 0);
 }
 

@@ -179,15 +179,10 @@ uint64_t store_only_copied(const struct world *world, uint32_t id)
 
 uint64_t store_at_risk(struct world *world, uint32_t id, enum journal_stage stage)
 {
-    switch (stage) {
-    case STAGE_KILL:
-    case STAGE_POWER:
-        return fault_takes(world, id, stage == STAGE_POWER, copies_hold(world, id, true));
-    case STAGE_DISK:
-        return behind(world, id, copies_hold(world, id, true));
-    default:
-        return journal_above(world, id, journal_position(world, id, stage));
-    }
+    const uint64_t copies = copies_hold(world, id, true);
+    if (stage == STAGE_DISK)
+        return behind(world, id, copies);
+    return fault_takes(world, id, stage == STAGE_POWER, copies);
 }
 
 uint64_t store_at_risk_cut(struct world *world, uint32_t id)

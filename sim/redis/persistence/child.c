@@ -199,7 +199,6 @@ static void child_done(struct world *world, uint32_t id, unsigned which)
     if (child->type == CHILD_RDB) {
         file_rename(world, child->file, "dump.rdb");
         component_log(world, id, "DB saved on disk");
-        journal_mark(world, id, STAGE_SNAPSHOT, child->position);
         trace(world, id, TRACE_SNAPSHOTTED, child->position, 0);
     } else {
         file_name(&text, child, true);

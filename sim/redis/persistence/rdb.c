@@ -223,7 +223,6 @@ void rdb_save_synced(struct world *world, uint32_t id, bool good)
         store->lastsave_s = clock_s(world);
         store->bgsave_failed = 0;
         store->rdb_saves++;
-        journal_mark(world, id, STAGE_SNAPSHOT, store->save_position);
         trace(world, id, TRACE_SNAPSHOTTED, store->save_position, 0);
     } else {
         component_log(world, id, "Write error saving DB on disk(fsync): Input/output error");

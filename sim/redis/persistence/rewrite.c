@@ -214,7 +214,6 @@ void rewrite_child_done(struct world *world, uint32_t id, struct child *child)
         rewrite_failed(world, id);
         return;
     }
-    journal_mark(world, id, STAGE_SNAPSHOT, child->position);
     store->busy = BUSY_SWITCH;
 }
 
