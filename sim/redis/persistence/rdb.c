@@ -169,8 +169,10 @@ bool rdb_save_begin(struct world *world, uint32_t id)
     }
     text_printf(&TEXT(name), "temp-%u.rdb", store->pid);
     uint32_t file = store_check_temp_file(world, id, name) ? file_create(world, id, name) : 0;
-    if (file == 0)
+    if (file == 0) {
+        trace(world, id, TRACE_SNAPSHOT_FAILED, 0, 0);
         return false;
+    }
     uint64_t bytes = rdb_file_bytes(world, id), written;
     enum file_error error = file_append(world, file, bytes, &written);
     store->bytes_written += written;
