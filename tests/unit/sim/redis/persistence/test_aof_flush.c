@@ -276,6 +276,38 @@ static void always_exits_without_a_reply_if_the_fsync_fails(void **unused)
     assert_trace_count(TRACE_FSYNCED, 0);
 }
 
+static void a_buffer_with_two_databases_can_be_cut_between_them(void **unused)
+{
+    (void)unused;
+    open_with_slow_fsync();
+    play("SET b 1; -n 1 MSET c 1 d 1; -n 2 SET e 1; until 3100");
+    play("kill cache; truncate-file cache aof 150; start cache; wait 10");
+    assert_values("cache.keys:4");
+    assert_files("* 1.incr.aof:142 *");
+}
+
+static void an_fsync_that_ends_late_is_followed_by_the_next_at_once(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    play("set a fsync=3500ms; until 1000; SET a 1; SET b 1; until 4700");
+    assert_values("cache.aof_fsyncs:1 aof_pending_bio_fsync:1");
+}
+
+static void writeback_protects_the_writes_that_it_reached(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes appendfsync=no");
+    write_orders("cache", 2, "");
+    play("until 36000");
+    write_orders("cache", 1, "");
+    play("wait 200");
+    assert_values("cache.at_risk_power:1");
+    play("power-cut a; power-on a; wait 100");
+    assert_values("cache.keys:2");
+    assert_files("* 1.incr.aof:283 *");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -300,6 +332,9 @@ int main(void)
         persistence_test(reopening_ignores_an_fsync_that_failed_while_the_aof_was_off),
         persistence_test(always_exits_without_a_reply_if_the_write_fails),
         persistence_test(always_exits_without_a_reply_if_the_fsync_fails),
+        persistence_test(a_buffer_with_two_databases_can_be_cut_between_them),
+        persistence_test(an_fsync_that_ends_late_is_followed_by_the_next_at_once),
+        persistence_test(writeback_protects_the_writes_that_it_reached),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

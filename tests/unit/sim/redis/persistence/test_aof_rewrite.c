@@ -311,6 +311,45 @@ static void a_scheduled_manual_rewrite_resets_the_retry_limit(void **unused)
     assert_log("*retry in 1 minutes\n*retry in 1 minutes");
 }
 
+static void turning_the_aof_on_again_changes_nothing(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    play("CONFIG SET appendonly yes; add store lead on b; set cache replicaof=lead; REPLICAOF NO "
+         "ONE; wait 200");
+    assert_values("aof_rewrites:0");
+}
+
+static void a_write_between_two_attempts_is_only_in_the_base(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    play("until 10; fill-disk a; set cache appendonly=yes; until 150; SET a 1");
+    assert_values("aof_buffer_length:0 aof_last_write_status:ok");
+}
+
+static void a_scheduled_first_rewrite_waits_for_permission(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    play("until 10; BGSAVE; CONFIG SET appendonly yes; wait 20; $ mkdir appendonlydir; until 250");
+    assert_log("*\nCan't open the append-only file temp-appendonly.aof.incr: Permission denied");
+    play("$ chown redis appendonlydir; wait 300");
+    assert_values("aof_rewrites:1 aof_last_bgrewrite_status:ok");
+}
+
+static void always_exits_if_a_forced_flush_fails(void **unused)
+{
+    (void)unused;
+    static const char *const commands[] = {"BGREWRITEAOF", "CONFIG SET appendonly no"};
+    for (size_t i = 0; i < 2; i++) {
+        open_redis("appendonly=yes appendfsync=always");
+        play("until 10; SAVE; fill-disk a; SET a 1; %s; wait 200", commands[i]);
+        assert_log("*when the AOF fsync policy is 'always'. Exiting...");
+        assert_trace_count(TRACE_FORKED, 0);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -336,6 +375,10 @@ int main(void)
         persistence_test(a_failed_first_rewrite_drops_its_buffer_and_is_retried),
         persistence_test(the_delay_after_three_failures_doubles_up_to_an_hour),
         persistence_test(a_scheduled_manual_rewrite_resets_the_retry_limit),
+        persistence_test(turning_the_aof_on_again_changes_nothing),
+        persistence_test(a_write_between_two_attempts_is_only_in_the_base),
+        persistence_test(a_scheduled_first_rewrite_waits_for_permission),
+        persistence_test(always_exits_if_a_forced_flush_fails),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -229,6 +229,8 @@ static void the_best_snapshot_is_the_largest_intact_one(void **unused)
 static void a_fault_names_the_snapshot_that_a_start_would_load(void **unused)
 {
     (void)unused;
+    open_redis("");
+    assert_int_equal(store_file(cache.world, cache.id, "rdb"), 0);
     open_redis("appendonly=yes");
     play("set cache appendonly=no");
     assert_int_equal(store_file(cache.world, cache.id, "rdb"), find_file(BASE_1));

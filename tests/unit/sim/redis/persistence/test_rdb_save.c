@@ -368,7 +368,8 @@ static void killing_the_child_drops_its_replicas(void **unused)
 static void a_diskless_child_waits_for_a_paused_replica(void **unused)
 {
     (void)unused;
-    open_redis("dataset=40MB repl-diskless-sync-delay=1");
+    open_redis("dataset=8MB repl-diskless-sync-delay=1");
+    play("set a tcp_wmem=64KiB; set b tcp_rmem=64KiB");
     play("add store copy on b save= replicaof=cache; wait 100; pause copy; until 4000");
     assert_values("rdb_bgsave_in_progress:1");
     play("resume copy; until 6000");
@@ -390,6 +391,60 @@ static void a_snapshot_allows_a_partial_resync_after_a_restart(void **unused)
         assert_values("sync_partial_ok:1");
         assert_output("tell copy GET n", "\"1\"");
     }
+}
+
+static void a_child_that_has_ended_does_not_become_an_orphan(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    play("until 10; BGSAVE; wait 20; kill cache; wait 100");
+    assert_log(STARTED "DB saved on disk");
+}
+
+static void a_killed_child_writes_nothing_more(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    fork_and_run_out_of_memory("BGSAVE");
+    const int64_t written = plain_metric(cache.world, "cache.bytes_written");
+    play("until 100");
+    same(cache.world, "cache.bytes_written", written);
+}
+
+static void a_failed_incremental_fsync_is_a_write_error(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    play("set a fsync=200ms; DEBUG POPULATE 10 key 1000000; BGSAVE; wait 100; fail-disk a; wait "
+         "400");
+    assert_log(STARTED "Write error saving DB on disk(rdbSaveRio): Input/output error\n*");
+}
+
+static void a_child_keeps_its_open_file_when_permissions_change(void **unused)
+{
+    (void)unused;
+    open_with_slow_child();
+    play("wait 100; $ chmod 500 .; wait 500");
+    assert_values("rdb_bgsave_in_progress:1");
+}
+
+static void shutdown_is_canceled_if_the_last_save_fails(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    play("SHUTDOWN SAVE; SAVE; fill-disk a; wait 50");
+    assert_log("*Error trying to save the DB, can't exit.*");
+}
+
+static void a_diskless_child_waits_for_its_slowest_replica(void **unused)
+{
+    (void)unused;
+    open_redis("dataset=16MB repl-diskless-sync-delay=1");
+    play("set a tcp_wmem=64KiB; set b tcp_rmem=64KiB; add store fast on web save= replicaof=cache");
+    play("add store copy on b save= replicaof=cache; wait 100; pause copy; until 4000");
+    assert_values("rdb_bgsave_in_progress:1 fast.keys:0");
+    play("kill copy; until 5000");
+    same(cache.world, "fast.keys", plain_metric(cache.world, "cache.keys"));
 }
 
 int main(void)
@@ -422,6 +477,12 @@ int main(void)
         persistence_test(killing_the_child_drops_its_replicas),
         persistence_test(a_diskless_child_waits_for_a_paused_replica),
         persistence_test(a_snapshot_allows_a_partial_resync_after_a_restart),
+        persistence_test(a_child_that_has_ended_does_not_become_an_orphan),
+        persistence_test(a_killed_child_writes_nothing_more),
+        persistence_test(a_failed_incremental_fsync_is_a_write_error),
+        persistence_test(a_child_keeps_its_open_file_when_permissions_change),
+        persistence_test(shutdown_is_canceled_if_the_last_save_fails),
+        persistence_test(a_diskless_child_waits_for_its_slowest_replica),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

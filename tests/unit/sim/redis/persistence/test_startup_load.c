@@ -353,6 +353,96 @@ static void a_dataset_beyond_the_memory_never_becomes_ready(void **unused)
     assert_trace_count(TRACE_READY, 0);
 }
 
+static void damage_in_the_framing_of_other_commands_prevents_the_start(void **unused)
+{
+    (void)unused;
+    /* Each offset is the dollar sign of the command's last argument. */
+    static const struct {
+        const char *command;
+        unsigned offset;
+    } rows[] = {{"INCR n", 37}, {"SET a 0123456789abcdef KEEPTTL", 66}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        open_redis("appendonly=yes");
+        play("%s; kill cache; flip-file cache aof %u; start cache; wait 10", rows[i].command,
+             rows[i].offset);
+        assert_refused(BAD_FORMAT);
+    }
+}
+
+static void an_rdb_base_counts_as_loaded_keys(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    play("MSET a 1 b 1 c 1 d 1 e 1; BGREWRITEAOF; wait 200; SET f 1");
+    restart_redis();
+    assert_values("rdb_last_load_keys_loaded:5 cache.keys:6");
+}
+
+static void a_new_empty_base_protects_later_writes(void **unused)
+{
+    (void)unused;
+    open_redis("aof-use-rdb-preamble=no");
+    start_after("set cache appendonly=yes");
+    assert_log("*Creating AOF base file appendonly.aof.1.base.aof on server start*");
+    write_orders("cache", 1, "");
+    assert_values("cache.at_risk_kill:0");
+}
+
+static void sequence_numbers_restart_without_a_manifest(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    start_after("$ rm -r appendonlydir; set cache appendonly=no");
+    play("BGREWRITEAOF; wait 200");
+    assert_files("1.base.rdb:89 manifest:44");
+}
+
+static void a_migrated_aof_replaces_the_previous_one(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    play("SAVE");
+    start_after("$ mv dump.rdb appendonly.aof; set cache appendonly=yes");
+    play("SET a 1; SAVE");
+    start_after("$ mv dump.rdb appendonly.aof; remove-file cache aof; remove-file cache manifest");
+    assert_files("1.incr.aof:0 appendonly.aof:99 manifest:77");
+}
+
+static void a_promoted_replica_loads_the_writes_of_both_masters(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    play("add store lead on b repl-diskless-sync-delay=0; set cache replicaof=lead; wait 2500");
+    play("tell lead SET a 1; wait 10; set cache replicaof=; SET b 1");
+    restart_redis();
+    assert_values("cache.keys:2");
+}
+
+static void restarts_and_moved_files_leak_no_memory(void **unused)
+{
+    (void)unused;
+    uint64_t previous_bytes = 0;
+    open_redis("appendonly=yes");
+    play("SET a 1");
+    for (unsigned round = 0; round < 4; round++) {
+        previous_bytes = cache.world->region.arena_live;
+        play("$ mv appendonlydir/" INCR_1 " /tmp; $ mv /tmp/" INCR_1 " appendonlydir");
+        restart_redis();
+        play("wait 1000");
+    }
+    assert_int_equal(cache.world->region.arena_live, previous_bytes);
+}
+
+/* rdbLoadRio sizes the hash table for the snapshot's keys. */
+static void a_loaded_hash_table_forgets_deleted_keys(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    play("MSET a 1 b 1 c 1 d 1 e 1; DEL a b c; SAVE; wait 10");
+    restart_redis();
+    assert_int_equal(store_at(cache.world, cache.id)->keys.slots, 4);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -377,6 +467,14 @@ int main(void)
         persistence_test(loading_reports_the_bytes_of_cached_and_uncached_files),
         persistence_test(only_a_start_after_a_power_cut_reads_the_disk),
         persistence_test(a_dataset_beyond_the_memory_never_becomes_ready),
+        persistence_test(damage_in_the_framing_of_other_commands_prevents_the_start),
+        persistence_test(an_rdb_base_counts_as_loaded_keys),
+        persistence_test(a_new_empty_base_protects_later_writes),
+        persistence_test(sequence_numbers_restart_without_a_manifest),
+        persistence_test(a_migrated_aof_replaces_the_previous_one),
+        persistence_test(a_promoted_replica_loads_the_writes_of_both_masters),
+        persistence_test(restarts_and_moved_files_leak_no_memory),
+        persistence_test(a_loaded_hash_table_forgets_deleted_keys),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -339,6 +339,80 @@ static void a_slow_replica_keeps_the_writes_in_its_input_buffer(void **unused)
     assert_fates(".");
 }
 
+static void the_snapshot_of_a_full_sync_protects_its_writes(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    write_orders("cache", 2, "");
+    add_replica();
+    write_orders("cache", 1, "");
+    play("kill cache");
+    assert_values("copy.at_risk_kill:1");
+    play("kill copy");
+    assert_fates("..k");
+    play("start copy");
+    assert_values("copy.loading:1");
+    assert_fates("..k");
+}
+
+/* A former replica loads a copy of the incremental file, without the base that holds write 1. */
+static void a_node_with_another_history_still_protects_its_writes(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    add_replica();
+    play("tell copy REPLICAOF NO ONE; set copy replicaof=");
+    write_orders("cache", 1, "");
+    play("BGREWRITEAOF; wait 200");
+    write_orders("cache", 2, "");
+    play("set copy appendonly=yes; wait 200; kill copy");
+    play("tell b scp a:/var/lib/redis/appendonlydir/appendonly.aof.2.incr.aof "
+         "/var/lib/redis/appendonlydir/" INCR_1 "; wait 100; start copy; wait 100");
+    write_orders("cache", 1, "");
+    play("destroy a");
+    assert_values("copy.keys:2 world.lost:2 c2.lost:0");
+    play("kill copy");
+    assert_values("world.lost:2 c2.lost:0");
+    play("start copy");
+    assert_values("world.lost:2 c2.lost:0");
+}
+
+static void a_replica_protects_an_overwritten_loss(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    write_orders("cache", 20, "");
+    play("SAVE; wait 10");
+    write_orders("cache", 1, "keys=1");
+    restart_redis();
+    add_replica();
+    write_orders("cache", 2, "");
+    play("cut a b");
+    write_orders("cache", 1, "keys=1");
+    play("kill cache");
+    assert_values("world.lost:2 c3.lost:0");
+}
+
+static void an_aof_that_was_turned_off_is_not_the_cause_of_a_loss(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    write_orders("cache", 1, "");
+    play("set cache appendonly=no; kill cache");
+    assert_fates("k");
+}
+
+static void an_empty_base_keeps_the_history_of_deleted_keys(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes aof-use-rdb-preamble=no");
+    write_orders("cache", 2, "");
+    play("DEL k:1 k:2; BGREWRITEAOF; wait 200");
+    assert_files("2.base.aof:0 *");
+    restart_redis();
+    assert_true(journal_holds(cache.world, cache.id, 1));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -359,6 +433,11 @@ int main(void)
         persistence_test(writes_in_transit_survive_unless_the_link_fails_too),
         persistence_test(a_paused_replica_keeps_the_writes_in_its_socket),
         persistence_test(a_slow_replica_keeps_the_writes_in_its_input_buffer),
+        persistence_test(the_snapshot_of_a_full_sync_protects_its_writes),
+        persistence_test(a_node_with_another_history_still_protects_its_writes),
+        persistence_test(a_replica_protects_an_overwritten_loss),
+        persistence_test(an_aof_that_was_turned_off_is_not_the_cause_of_a_loss),
+        persistence_test(an_empty_base_keeps_the_history_of_deleted_keys),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
