@@ -197,7 +197,9 @@ static void broker_handle_sigterm(struct world *world, uint32_t id)
 static void broker_dispatch_event(struct world *world, uint32_t id, unsigned type,
                                   const struct payload *payload)
 {
-    bool same_generation = payload->u32[0] == component_at(world, id)->life;
+    /* The generation changes only at the next start, so a dead process still has its last one. */
+    const struct component *process = component_at(world, id);
+    bool same_generation = process->up && payload->u32[0] == process->life;
     switch ((enum broker_event)type) {
     case BROKER_EVENT_READ:
         channels_read(world, id, payload);
