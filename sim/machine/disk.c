@@ -327,20 +327,37 @@ void disk_due(struct world *world, uint32_t machine)
     disk_request_done(world, machine, &request);
 }
 
+/* A result stays in the list until its event, so disk_forget still drops it if the process dies at
+ * the instant of its SIGCONT. */
 void disk_release_held(struct world *world, uint32_t component)
 {
-    struct disk *disk = &machine_at(world, component_at(world, component)->machine)->disk;
-    uint32_t i = 0;
+    const uint32_t machine = component_at(world, component)->machine;
+    const struct disk *disk = &machine_at(world, machine)->disk;
 
-    while (i < disk->held.count) {
+    for (uint32_t i = 0; i < disk->held.count; i++) {
         const struct disk_answer *held = vector_at(&world->region, &disk->held, i);
 
-        if (held->component != component) {
-            i++;
+        if (held->component == component)
+            world_after(world, 0, machine, MACHINE_HELD_DUE, &(struct payload){.u32 = {component}});
+    }
+}
+
+void disk_held_due(struct world *world, uint32_t machine, uint32_t component)
+{
+    struct disk *disk = &machine_at(world, machine)->disk;
+    const struct component *process = component_at(world, component);
+
+    if (process->paused || process->kind == KIND_NONE)
+        return;
+    for (uint32_t i = 0; i < disk->held.count; i++) {
+        const struct disk_answer held =
+            *(const struct disk_answer *)vector_at(&world->region, &disk->held, i);
+
+        if (held.component != component)
             continue;
-        }
-        (void)world_after(world, 0, component, (uint8_t)held->what, &held->payload);
         vector_drop(world, &disk->held, i);
+        machine_answer(world, component, (uint8_t)held.what, &held.payload);
+        return;
     }
 }
 

@@ -58,6 +58,9 @@ static void machine_event(struct world *world, uint32_t id, const struct event *
     case MACHINE_QUOTA_DUE:
         quota_due(world, event->payload.u32[0]);
         break;
+    case MACHINE_HELD_DUE:
+        disk_held_due(world, id, event->payload.u32[0]);
+        break;
     case MACHINE_WIPE_DUE:
         container_wipe(world, event->payload.u32[0]);
         break;
