@@ -285,7 +285,9 @@ static uint64_t find_time_of_loss_ns(const struct world *world, uint32_t member,
 {
     uint64_t loss_ns = member_at(world, member)->down_ns;
     for (uint32_t id = 0; cause == LOST_DISK && (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (component_at(world, id)->kind == member_at(world, member)->kind)
+        if (component_at(world, id)->kind == member_at(world, member)->kind &&
+            (member_keeper(world, member)->forwards_writes ||
+             ledger_are_kin(world, member, ledger_member(world, id))))
             loss_ns = max_u64(loss_ns, file_gone_ns(world, id));
     return loss_ns;
 }
