@@ -3,15 +3,21 @@
  * drawn.
  *
  * Whatever happens: every request ends once, the totals agree with the full sums, the same script
- * gives the same run, and a copy that was made on the way goes the same way.
+ * gives the same run, and a copy that was made on the way goes the same way. After all faults are
+ * repaired, the ledger agrees with the keys in Redis, and no dead process has left anything behind.
  *
  * test_random_worlds [COUNT [FIRST]]: so many seeds, from the first on.
  */
+#include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/plain_world.h"
 #include "tests/unit/fixtures/random_script.h"
+#include "tests/unit/fixtures/write_audit.h"
+
+#include "sim/redis/store_state.h"
 
 #define SEEDS        3
 #define SEEDS_SUMMED 40 /* so many are about something of everything: their sums are asserted */
+#define SHARED_KEYS  50 /* The scripts' own commands change the keys below this number. */
 
 static uint64_t first_seed = 200, seed_count = SEEDS;
 
@@ -26,6 +32,7 @@ static void run_checked(struct world *world, uint64_t until_ns)
         struct text none = {.at = (char[8]){0}, .bytes = 8};
         enum world_stop stop = world_run(world, until_ns, 4999);
         plain_check(world);
+        assert_dead_processes_hold_nothing(world);
         if (stop == WORLD_TIME)
             return;
         assert_int_not_equal(stop, WORLD_FULL);
@@ -118,6 +125,40 @@ static void add_sums(struct world *world, struct sums *sums)
         }
 }
 
+static void recover(struct world *world)
+{
+    repair_all_faults(world);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+        component_signal(world, id, SIGNAL_KILL);
+    run_more_ms(world, 10000); /* Timed faults end, and Redis loads its files. */
+}
+
+/* Only a key that has a single write shows whether that write survived. Clients switch between
+ * unrelated servers here, so the ledger chooses where to look; test_failover_random checks that
+ * choice. */
+static void audit_against_keys(struct world *world, struct write_audit *audit)
+{
+    for (uint64_t number = 1; number <= world->writes; number++) {
+        struct audited_write *write = audit_get(audit, number);
+        struct ledger_life life;
+        if (write->key != number && write->key <= world->writes)
+            audit_get(audit, write->key)->is_undecided = true;
+        if (!write->is_acked)
+            continue;
+        assert_true(ledger_of(world, number, &life));
+        if (write->key != number || write->key < SHARED_KEYS || !write->is_applied ||
+            !component_at(world, life.service)->up ||
+            metric_by_name(world, life.service, "loading") != 0) {
+            write->is_undecided = true;
+            continue;
+        }
+        const struct key_row *row =
+            key_row(world, &store_at(world, life.service)->keys, (uint32_t)write->key);
+        write->is_present = row != NULL && row->holds != 0;
+    }
+    audit_finish(audit, world);
+}
+
 static void every_random_world_adds_up_and_repeats(void **unused)
 {
     (void)unused;
@@ -129,6 +170,7 @@ static void every_random_world_adds_up_and_repeats(void **unused)
         write_script(&script, seed);
         struct world *world = plain_open(), *again = plain_open(), *copy = plain_open();
         unsigned middle = script.actions / 2;
+        struct write_audit *audit = audit_start(world);
         build(world, &script);
         play(world, &script, 0, middle);
         world_copy(copy, world);
@@ -139,6 +181,9 @@ static void every_random_world_adds_up_and_repeats(void **unused)
         play(again, &script, 0, script.actions);
         assert_same(world, again, seed);
         add_sums(world, &sums);
+        recover(world);
+        audit_against_keys(world, audit);
+        assert_nothing_leaks(world);
         plain_close(world);
         plain_close(again);
         plain_close(copy);

@@ -9,7 +9,9 @@
  * single seed, it prints the commands and traces the record WRITE.
  */
 #define SEEDS 1
+#include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"
+#include "tests/unit/fixtures/write_audit.h"
 
 #include "sim/ledger/ledger.h"
 #include "sim/kafka/broker.h"
@@ -106,18 +108,6 @@ static void inject_random_fault(struct world *world)
         print_message("at %.3f s %s\n", (double)world->now_ns / 1e9, line);
 }
 
-static void print_trace_record(void *user, struct world *world, const struct record *record)
-{
-    char buffer[200];
-    struct text text = TEXT(buffer);
-    (void)user;
-    if (record->a != traced_write || record->what < TRACE_WRITE_SENT)
-        return;
-    text_clear(&text);
-    trace_add(&text, world, record);
-    print_message("%s\n", buffer);
-}
-
 /* Ends all faults, stops producing and lets the backlog drain. */
 static void recover_from_faults(struct world *world)
 {
@@ -204,6 +194,19 @@ static void assert_ledger_copy_counts(struct world *world, uint64_t seed)
     free(log_copies);
 }
 
+static void audit_against_logs(struct world *world, struct write_audit *audit)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_KAFKA)) != 0;)
+        for (uint32_t i = 1; i < kafka_broker_of(world, id)->replicas.count; i++) {
+            const struct replica *replica = replica_at(world, kafka_broker_of(world, id), i);
+            for (uint64_t at = replica->start; at < replica_end(replica); at++) {
+                uint32_t write = log_record(world, replica_record(world, replica, at))->write;
+                audit_get(audit, write)->is_present = true;
+            }
+        }
+    audit_finish(audit, world);
+}
+
 static void check_accounting(struct world *world, uint64_t seed, int64_t sums[4])
 {
     uint64_t acked = 0, done = 0, lost = 0;
@@ -251,14 +254,15 @@ static void no_record_is_unaccounted_for(void **unused)
     int64_t sums[4] = {0};
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open(), *copy = plain_open();
-        if (traced_write != 0)
-            trace_listen(world, print_trace_record, NULL);
+        struct write_audit *audit = audit_start(world);
+        audit->printed_write = traced_write;
         build_random_world(world, seed);
         for (unsigned i = 0; i < FAULTS; i++) {
             /* Sometimes run long enough for records to time out. */
             plain_run(world, world->now_ns + draw(draw(6) == 0 ? 60000 : 4000) * MS_NS);
             plain_check(world);
             inject_random_fault(world);
+            assert_dead_processes_hold_nothing(world);
             plain_check(world);
             assert_ledger_copy_counts(world, seed);
         }
@@ -271,6 +275,8 @@ static void no_record_is_unaccounted_for(void **unused)
         assert_ledger_copy_counts(world, seed);
         assert_replicas_agree(world, seed);
         check_accounting(world, seed, sums);
+        audit_against_logs(world, audit);
+        assert_nothing_leaks(world);
         plain_close(world);
         plain_close(copy);
     }

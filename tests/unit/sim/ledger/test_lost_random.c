@@ -4,6 +4,7 @@
  * `acked_lost` has already counted, such as an evicted key, but that an older snapshot restores.
  * Usage: test_lost_random [HISTORIES] runs more histories, and OUTAGE_SHOW=1 prints their commands.
  */
+#include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/loss_fixture.h"
 
 #include "sim/engine/random.h"
@@ -23,7 +24,7 @@ static const char *const redis_settings[] = {
     "store db on a save=\"1 1\"",
     "store db on a save=\"2 10\" maxmemory=1mb maxmemory-policy=allkeys-lru",
     "store db on a appendonly=yes appendfsync=everysec",
-    "store db on a appendonly=yes appendfsync=no auto-aof-rewrite-min-size=20kb",
+    "store db on a appendonly=yes appendfsync=no auto-aof-rewrite-min-size=7kb",
     "store db on a appendonly=yes appendfsync=always",
     NULL};
 static const char *const redis_loads[] = {
@@ -82,11 +83,11 @@ static struct world *build_world(struct stream *stream, const struct store_type 
     run_command(world, line, true);
     for (size_t i = 0; i < COUNT(clients); i++) {
         snprintf(line, sizeof line, "add client %s on app to=db rate=%u/s %s", clients[i],
-                 20 + (unsigned)stream_below(stream, 200), pick_line(stream, type->loads));
+                 10 + (unsigned)stream_below(stream, 60), pick_line(stream, type->loads));
         run_command(world, line, true);
     }
     if (type->has_worker && stream_below(stream, 2) == 0)
-        run_command(world, "add worker mail on b from=db work=20ms", true);
+        run_command(world, "add worker mail on b from=db work=60ms", true);
     return world;
 }
 
@@ -95,13 +96,18 @@ static struct world *build_world(struct stream *stream, const struct store_type 
 static int64_t count_resurrected_writes(const struct world *before, const struct world *after,
                                         const char *owner)
 {
+    const uint32_t id = component_find(before, owner);
     int64_t count = 0;
+    if (component_at(before, component_find(before, "db"))->kind != KIND_STORE)
+        return 0; /* Only Redis restarts from a snapshot. */
     for (uint64_t write = 1; write <= before->writes; write++) {
-        struct ledger_life old_state;
-        struct ledger_life new_state;
-        assert_true(ledger_of(before, write, &old_state) && ledger_of(after, write, &new_state));
-        count += old_state.outcome == LEDGER_ACKED && old_state.lost && !new_state.lost &&
-                 (strcmp(owner, "world") == 0 || old_state.client == component_find(before, owner));
+        struct ledger_life state;
+        assert_true(ledger_of(before, write, &state));
+        if (state.outcome != LEDGER_ACKED || !state.lost ||
+            (id != before->self && state.client != id))
+            continue;
+        assert_true(ledger_of(after, write, &state));
+        count += !state.lost;
     }
     return count;
 }
@@ -156,12 +162,14 @@ static void check_random_fault_histories(const struct store_type *type)
                  faults_left--) {
                 run_command(world, pick_line(&stream, faults), false);
                 run_more_ms(world, stream_below(&stream, 500));
+                assert_dead_processes_hold_nothing(world);
                 with_loss += check_loss_against_restart(world, copy, history) != 0;
             }
             run_command(world, "power-on a", false);
             run_command(world, "start db", false);
             run_more_ms(world, stream_below(&stream, 10000));
         }
+        assert_nothing_leaks(world);
         plain_close(world);
     }
     assert_true(with_loss > histories);

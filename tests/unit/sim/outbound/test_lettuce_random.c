@@ -4,6 +4,7 @@
  * again in the end.
  */
 #include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/plain_world.h"
 
 static const char *const setup[] = {
@@ -84,6 +85,7 @@ static void assert_consistent(struct world *world, uint64_t seed)
     struct text reason = TEXT(message);
     if (!world_check(world, &reason))
         fail_msg("seed %llu: %s", (unsigned long long)seed, message);
+    assert_dead_processes_hold_nothing(world);
 }
 
 static void check_random_world(uint64_t seed)
@@ -104,7 +106,8 @@ static void check_random_world(uint64_t seed)
     plain_try(world, "power-on redis-1");
     plain_say(world, "set users rate=0/s");
     plain_say(world, "set phones rate=0/s");
-    run_more_ms(world, 120000);
+    for (unsigned s = 0; s < 120 && (s < 30 || plain_metric(world, "shop.threads_busy") != 0); s++)
+        run_more_ms(world, 1000);
     assert_consistent(world, seed);
     assert_int_equal(plain_metric(world, "shop.up"), 1);
     assert_int_equal(plain_metric(world, "shop.threads_busy"), 0);
@@ -113,6 +116,7 @@ static void check_random_world(uint64_t seed)
     plain_say(world, "set users rate=10/s arrival=constant");
     run_more_ms(world, 5000);
     assert_in_range(plain_metric(world, "users.acked") - acked, 40, 51);
+    assert_nothing_leaks(world);
     plain_close(world);
 }
 

@@ -5,6 +5,7 @@
  * Usage: test_pgbouncer_random [COUNT [FIRST]] runs COUNT seeds starting at FIRST.
  */
 #define SEEDS 16
+#include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"
 
 static void build(struct world *world, uint64_t seed)
@@ -71,6 +72,7 @@ static void every_connection_is_returned(void **unused)
         for (unsigned i = 0; i < 20; i++) {
             run_more_ms(world, 1 + draw(1500));
             plain_try(world, ONE_OF(faults)); /* Some do not apply in the current state. */
+            assert_dead_processes_hold_nothing(world);
         }
         run_more_ms(world, 4000);
         for (unsigned i = 0; i < sizeof recoveries / sizeof *recoveries; i++)
@@ -87,6 +89,7 @@ static void every_connection_is_returned(void **unused)
         same(world, "bouncer.cl_waiting", 0);
         same(world, "adds.acked_lost", 0);
         same(world, "moves.acked_lost", 0);
+        assert_nothing_leaks(world);
         plain_close(world);
     }
 }

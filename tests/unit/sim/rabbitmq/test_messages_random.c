@@ -9,7 +9,9 @@
  * single seed, it prints the commands and traces the message WRITE.
  */
 #define SEEDS 1
+#include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"
+#include "tests/unit/fixtures/write_audit.h"
 
 #include "sim/ledger/ledger.h"
 
@@ -146,18 +148,6 @@ static void break_something(struct world *world)
         print_message("at %.3f s %s\n", (double)world->now_ns / 1e9, line);
 }
 
-static void print_trace_record(void *user, struct world *world, const struct record *record)
-{
-    char buffer[200];
-    struct text text = TEXT(buffer);
-    (void)user;
-    if (record->a != watched || record->what < TRACE_WRITE_SENT)
-        return;
-    text_clear(&text);
-    trace_add(&text, world, record);
-    print_message("%s\n", buffer);
-}
-
 /* Ends all faults, stops publishing and lets the backlog drain. */
 static void recover_from_faults(struct world *world)
 {
@@ -228,13 +218,14 @@ static void check_all_seeds(void)
     int64_t sums[4] = {0};
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open(), *copy = plain_open();
-        if (watched != 0)
-            trace_listen(world, print_trace_record, NULL);
+        struct write_audit *audit = audit_start(world);
+        audit->printed_write = watched;
         build(world, seed);
         for (unsigned i = 0; i < FAULTS; i++) {
             plain_run(world, world->now_ns + draw(2000) * MS_NS);
             plain_check(world);
             break_something(world);
+            assert_dead_processes_hold_nothing(world);
             plain_check(world);
         }
         world_copy(copy, world);
@@ -244,6 +235,8 @@ static void check_all_seeds(void)
         if (trace_digest(world) != trace_digest(copy))
             fail_msg("seed %u: a copy goes another way", (unsigned)seed);
         account(world, seed, sums);
+        audit_finish(audit, world); /* The queues are empty, so only processed messages count. */
+        assert_nothing_leaks(world);
         plain_close(world);
         plain_close(copy);
     }

@@ -10,6 +10,7 @@
  * prints the commands.
  */
 #define SEEDS 1
+#include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"
 
 #include "sim/net/deliveries.h"
@@ -154,14 +155,13 @@ static void recover_from_faults(struct world *world)
         plain_try(world, lines[i]);
 }
 
-static void stop_sending_and_drain(struct world *world)
+static void stop_sending_and_drain(struct world *world, uint64_t ms)
 {
     char report[4000];
     struct text text = TEXT(report);
     plain_say(world, "set c0 send=0/s");
     plain_say(world, "set c1 send=0/s");
-    /* Long enough for waits on a machine that vanished silently to time out. */
-    run_more_ms(world, 1000000);
+    run_more_ms(world, ms);
     plain_check(world);
     text_clear(&text);
     deliveries_report(world, &text, LANGUAGE_EN);
@@ -183,6 +183,12 @@ static int64_t account(struct world *world)
     return missed;
 }
 
+static void count_received_message(void *user, struct world *world, const struct record *record)
+{
+    (void)world;
+    *(int64_t *)user += record->what == TRACE_MESSAGE_DELIVERED;
+}
+
 static void every_delivery_ends_once_whatever_happens_to_the_bus(void **unused)
 {
     (void)unused;
@@ -190,26 +196,32 @@ static void every_delivery_ends_once_whatever_happens_to_the_bus(void **unused)
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open();
         enum bus bus;
+        int64_t received = 0;
+        trace_listen(world, count_received_message, &received);
         build(world, seed, &bus);
         for (unsigned i = 0; i < FAULTS; i++) {
             run_more_ms(world, 100 + draw(2500));
             plain_check(world);
             break_something(world);
+            assert_dead_processes_hold_nothing(world);
         }
         recover_from_faults(world);
         if (bus == BUS_SENTINELS) /* hub may no longer be the master. */
             plain_try(world, "set v1 subscribe=s1,s2,s3");
-        run_more_ms(world, 60000);
-        stop_sending_and_drain(world);
+        run_more_ms(world, 20000);
+        /* Long enough for waits on a machine that vanished silently to time out. */
+        stop_sending_and_drain(world, 1000000);
         int64_t before = account(world);
         missed += before;
         plain_say(world, "set c0 send=1/s");
         run_more_ms(world, 3000);
-        stop_sending_and_drain(world);
+        stop_sending_and_drain(world, 10000);
         if (account(world) != before)
             fail_msg("seed %llu, bus %d: a message is missed when all is well",
                      (unsigned long long)seed, bus);
         delivered += plain_metric(world, "c0.deliveries");
+        same(world, "c1.deliveries", received - plain_metric(world, "c0.deliveries"));
+        assert_nothing_leaks(world);
         plain_close(world);
     }
     print_message("missed %lld, heard %lld\n", (long long)missed, (long long)delivered);

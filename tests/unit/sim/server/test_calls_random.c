@@ -3,6 +3,7 @@
  * always be consistent, and after recovery no thread may be left waiting.
  */
 #include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/plain_world.h"
 
 static const char *const setup_commands[] = {
@@ -59,6 +60,7 @@ static void assert_counters_consistent(struct world *world, uint64_t seed)
     struct text error_text = TEXT(buffer);
     if (!world_check(world, &error_text))
         fail_msg("seed %llu: %s", (unsigned long long)seed, buffer);
+    assert_dead_processes_hold_nothing(world);
 }
 
 static void one_world(uint64_t seed)
@@ -88,6 +90,7 @@ static void one_world(uint64_t seed)
     plain_say(world, "set users rate=10/s arrival=constant");
     run_more_ms(world, 5000);
     assert_in_range(plain_metric(world, "users.acked") - acked, 40, 51);
+    assert_nothing_leaks(world);
     plain_close(world);
 }
 

@@ -8,6 +8,7 @@
  * prints the commands.
  */
 #define SEEDS 24
+#include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"
 
 #include "sim/sql/sql.h"
@@ -160,6 +161,7 @@ static void every_commit_is_accounted_for(void **unused)
             else
                 break_something(world);
             plain_check(world);
+            assert_dead_processes_hold_nothing(world);
             if (draw(2) == 0)
                 repair_and_start(world);
         }
@@ -172,6 +174,7 @@ static void every_commit_is_accounted_for(void **unused)
         plain_say(world, "remove db");
         run_more_ms(world, 1000);
         plain_check(world);
+        assert_nothing_leaks(world);
         plain_close(world);
         plain_close(copy);
     }

@@ -10,7 +10,9 @@
  * seed, it prints the commands.
  */
 #define SEEDS 6
+#include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"
+#include "tests/unit/fixtures/write_audit.h"
 
 #include "sim/sql/replica_state.h"
 
@@ -161,13 +163,12 @@ static uint32_t database_id(const struct world *world, unsigned i)
     return component_find(world, name);
 }
 
-/* Asserts that each write for which the database is responsible is lost if and only if its log
- * has no such row. */
-static void assert_ledger_matches_log(struct world *world, uint64_t seed, uint32_t id)
+/* Returns a flag for each write, which is set if the database's log has its row. The caller frees
+ * the array. */
+static bool *find_logged_writes(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     bool *has_write = calloc(world->writes + 1, sizeof *has_write), dropped[4] = {0};
-    struct ledger_life write_state;
     assert_non_null(has_write);
     for (uint32_t position = db->log.records.count; position != 0; position--) {
         const struct sql_record *record = sql_record(world, db, position);
@@ -179,6 +180,24 @@ static void assert_ledger_matches_log(struct world *world, uint64_t seed, uint32
     for (uint32_t place = relay_received(world, id, NULL); place > relay_committed(world, id);
          place--)
         has_write[relay_record(world, relay, place)->write] = true;
+    return has_write;
+}
+
+static void audit_against_log(struct world *world, struct write_audit *audit, uint32_t primary)
+{
+    bool *has_write = find_logged_writes(world, primary);
+    for (uint64_t write = 1; write <= world->writes; write++)
+        audit_get(audit, write)->is_present = has_write[write];
+    free(has_write);
+    audit_finish(audit, world);
+}
+
+/* Asserts that each write for which the database is responsible is lost if and only if its log
+ * has no such row. */
+static void assert_ledger_matches_log(struct world *world, uint64_t seed, uint32_t id)
+{
+    bool *has_write = find_logged_writes(world, id);
+    struct ledger_life write_state;
     for (uint64_t write = 1; write <= world->writes; write++) {
         assert_true(ledger_of(world, write, &write_state));
         if (write_state.outcome == LEDGER_ACKED && write_state.service == id &&
@@ -211,6 +230,13 @@ static void start_all(struct world *world, unsigned first_index)
     run_more_ms(world, 8000);
 }
 
+static void wait_for_promotion(struct world *world, unsigned promoted)
+{
+    const uint32_t id = database_id(world, promoted);
+    for (unsigned s = 0; s < 600 && sql_of(world, id)->replication.standby; s++)
+        run_more_ms(world, 1000); /* It applies its relay log first. */
+}
+
 /* Promotes one database and rebuilds the others as its replicas. Returns its number. */
 static unsigned recover_from_faults(struct world *world, unsigned promoted)
 {
@@ -221,11 +247,11 @@ static unsigned recover_from_faults(struct world *world, unsigned promoted)
         promoted = 1u + (relay_received(world, database_id(world, 2), NULL) >
                          relay_received(world, database_id(world, 1), NULL));
     try(world, "set d%u replicaof=\"\"", promoted);
+    if (safe) /* A client's commit would wait for a replica while it blocks the relay log's rows. */
+        wait_for_promotion(world, promoted);
     point_clients_at(world, promoted);
     start_all(world, 0);
-    for (unsigned s = 0;
-         s < 600 && sql_of(world, database_id(world, promoted))->replication.standby; s++)
-        run_more_ms(world, 1000); /* It applies its relay log first. */
+    wait_for_promotion(world, promoted);
     for (unsigned i = 0; i < DATABASES; i++) {
         if (i == promoted)
             continue;
@@ -315,6 +341,7 @@ static void no_commit_is_unaccounted_for(void **unused)
     int64_t acked = 0, lost = 0;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open(), *copy = plain_open();
+        struct write_audit *audit = audit_start(world);
         build(world, seed);
         run_more_ms(world, 1000);
         try(world, "dump d0 to=vault");
@@ -325,6 +352,7 @@ static void no_commit_is_unaccounted_for(void **unused)
             run_more_ms(world, draw(draw(3) == 0 ? 150 : draw(25) == 0 ? 70000 : 3000));
             plain_check(world);
             break_something(world);
+            assert_dead_processes_hold_nothing(world);
             plain_check(world);
             for (unsigned d = 0; d < DATABASES; d++)
                 assert_ledger_matches_log(world, seed, database_id(world, d));
@@ -337,8 +365,10 @@ static void no_commit_is_unaccounted_for(void **unused)
         if (trace_digest(world) != trace_digest(copy))
             fail_msg("seed %u: a copy goes another way", (unsigned)seed);
         account(world, seed, promoted);
+        audit_against_log(world, audit, database_id(world, promoted));
         acked += plain_metric(world, "rows.acked");
         lost += plain_metric(world, "rows.acked_lost");
+        assert_nothing_leaks(world);
         plain_close(world);
         plain_close(copy);
     }
