@@ -224,8 +224,7 @@ void explore_make_caption(struct explore_caption *caption, const struct model *m
     }
     const struct explore_row *row = explore_get_selected_row(explore);
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
-    struct caption_source source = {explore, row, stop ? stop->tab : EXPERIMENT_NONE, language,
-                                    false};
+    struct caption_source source = {explore, row, EXPERIMENT_NONE, language, false};
     *caption = (struct explore_caption){0};
     if (row && row->result.error.id) {
         text_add(&TEXT(caption->headline),

@@ -191,7 +191,53 @@ static void other_runs_play_on(void **state)
     assert_clock("2000 playing");
 }
 
+static void starting_over_rewinds_even_before_the_first_fault(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP, "x@5s");
+    tiny_seek(3000);
+    tiny_press("R");
+    assert_clock("2000 playing");
+}
+
+static void a_long_settle_does_not_delay_the_start_of_free_play(void **state)
+{
+    (void)state;
+    tiny_open(STEADY_SHOP "speed x1\n", .skips_first_frame = true);
+    assert_clock("1000 playing");
+}
+
+static void only_a_clock_that_was_heading_for_a_result_pauses_in_another_row(void **state)
+{
+    (void)state;
+    tiny_open(TINY_SHOP, "x@2s");
+    tiny_press("Space Down");
+    assert_false(tiny.player->is_playing);
+    tiny_press("Space Up");
+    assert_int_equal(tiny.player->pause_ns, PLAYER_PAUSE_WHEN_SETTLED);
+    tiny_seek(3000);
+    tiny_press("Space Down");
+    assert_clock("3000 playing");
+    tiny_press("Space Enter");
+    assert_clock("4000 playing");
+}
+
 /* --- Clips ------------------------------------------------------------------------------------ */
+
+static void a_clip_without_requests_lasts_until_it_has_settled(void **state)
+{
+    (void)state;
+    tiny_open(CLIP_SITE "set visitor count=0\n");
+    assert_int_equal(tiny.player->clip_ns, SECOND_NS);
+}
+
+static void a_finished_clip_still_takes_a_fault(void **state)
+{
+    (void)state;
+    tiny_open(CLIP_SITE, "@1s");
+    tiny_press("x");
+    assert_plan("x@0s");
+}
 
 static void a_clip_restarts_for_another_row_and_remembers_the_previous_length(void **state)
 {
@@ -358,6 +404,23 @@ static void stops_of_one_run_continue_or_rewind_to_their_moments(void **state)
     assert_clock("1000 to 2900");
 }
 
+static void returning_to_the_row_of_a_steady_stop_pauses_there_again(void **state)
+{
+    (void)state;
+    tiny_open(STEADY_SHOP "tour start t\n"
+                          "tour stop \"Hello.\"\n"
+                          "tour button \"AOF\" disk=aof\n"
+                          "tour stop \"{orders.acked} orders.\"\n",
+              .starts_tour = true);
+    tiny_press("Enter");
+    tiny_seek(1500);
+    assert_caption("15 orders.");
+    tiny_press("Up");
+    tiny.player->is_auto_paused = true;
+    tiny_press("Down");
+    assert_clock("1500 to the result");
+}
+
 /* --- Fixes and answers ------------------------------------------------------------------------ */
 
 static void the_clock_cannot_pass_the_end_of_a_comparison(void **state)
@@ -384,6 +447,16 @@ static void the_clock_cannot_pass_the_end_of_a_comparison(void **state)
     assert_plan("x@2s nothing@3s");
 }
 
+static void a_skip_after_the_moment_of_a_story_does_not_rewind(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP WITH_TROUBLE "at 3200ms start cache\n");
+    tiny_press("F");
+    tiny_seek(3500);
+    skip_to_result();
+    assert_clock("4000 playing");
+}
+
 static void a_link_into_a_comparison_pauses_at_its_end(void **state)
 {
     (void)state;
@@ -408,8 +481,9 @@ static void the_clock_waits_behind_the_answer_and_pauses_at_a_watched_figure(voi
     assert_false(update_wants_frames(tiny.model));
     update_time(tiny.model, SECOND_NS);
     assert_clock("2000 playing");
+    tiny_press("Up");
     press_button("Watch this run");
-    assert_plan("disk=aof x@2s");
+    assert_plan("x@2s");
     assert_clock("1000 to the result");
     skip_to_result();
     assert_main_button("Back to the answer");
@@ -431,6 +505,11 @@ int main(void)
         cmocka_unit_test(space_restarts_a_run_that_has_failed),
         cmocka_unit_test(a_run_without_faults_to_trigger_pauses_at_its_result),
         cmocka_unit_test(other_runs_play_on),
+        cmocka_unit_test(starting_over_rewinds_even_before_the_first_fault),
+        cmocka_unit_test(a_long_settle_does_not_delay_the_start_of_free_play),
+        cmocka_unit_test(only_a_clock_that_was_heading_for_a_result_pauses_in_another_row),
+        cmocka_unit_test(a_clip_without_requests_lasts_until_it_has_settled),
+        cmocka_unit_test(a_finished_clip_still_takes_a_fault),
         cmocka_unit_test(a_clip_restarts_for_another_row_and_remembers_the_previous_length),
         cmocka_unit_test(a_fault_after_the_last_request_opens_the_replay),
         cmocka_unit_test(a_tab_with_another_kind_of_picture_restarts_the_clock),
@@ -441,7 +520,9 @@ int main(void)
         cmocka_unit_test(a_steady_stop_with_figures_plays_only_its_last_four_seconds),
         cmocka_unit_test(a_stop_with_an_outcome_plays_from_the_warm_up),
         cmocka_unit_test(stops_of_one_run_continue_or_rewind_to_their_moments),
+        cmocka_unit_test(returning_to_the_row_of_a_steady_stop_pauses_there_again),
         cmocka_unit_test(the_clock_cannot_pass_the_end_of_a_comparison),
+        cmocka_unit_test(a_skip_after_the_moment_of_a_story_does_not_rewind),
         cmocka_unit_test(a_link_into_a_comparison_pauses_at_its_end),
         cmocka_unit_test(the_clock_waits_behind_the_answer_and_pauses_at_a_watched_figure),
     };

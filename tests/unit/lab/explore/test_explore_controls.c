@@ -1,4 +1,5 @@
 /* Tests the keys, buttons, menus and clicks of Explore on tiny experiments. */
+#include "lab/app/code/editor.h"
 #include "lab/app/input/dispatch.h"
 #include "tests/unit/fixtures/tiny_features.h"
 
@@ -70,6 +71,8 @@ static void an_unlisted_value_keeps_its_row_once_chosen(void **state)
     (void)state;
     tiny_open(SOLO_SHOP WITH_SIZE, "size=l", "size");
     tiny_press("k");
+    assert_tabs("mode size(S *M L)");
+    tiny_press("k j");
     assert_tabs("mode size(S *M L)");
 }
 
@@ -168,6 +171,15 @@ static void a_free_digit_repairs_a_fault_that_can_be_repeated(void **state)
                         "r Start cache, 8 Fast disk, 7 Small, d Slow disk, 9 Big, R Start over");
     tiny_press("7");
     assert_plan("d@2s 9@2s x@2s r9@2s");
+}
+
+static void each_repeatable_fault_takes_the_next_digit(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP WITH_SLOW_DISK WITH_CUT "action b \"Big\" set orders value=1KB\n"
+                                                "action-repair \"Small\" set orders value=100B\n");
+    tiny_press("d b x");
+    assert_has(list_menu(), "9 Fast disk, 8 Small");
 }
 
 static void a_key_that_repeats_before_the_next_frame_counts_once(void **state)
@@ -303,6 +315,7 @@ static void a_component_offers_its_own_faults_and_repair(void **state)
 {
     (void)state;
     tiny_open(SOLO_SHOP "action f \"Freeze\" pause orders\n" WITH_LOAD WITH_TROUBLE);
+    click_item(EXPLORE_FIRST_COMPONENT);
     click_item(EXPLORE_FIRST_COMPONENT + 99);
     assert_int_equal(tiny.model->overlay, OVERLAY_NONE);
     click_component("cache");
@@ -328,6 +341,19 @@ static void a_component_without_faults_has_no_menu(void **state)
     assert_string_equal(list_menu(), "Space Pause, y Copy a link, Y Copy the table");
 }
 
+static void a_component_has_no_menu_while_its_row_restarts(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP WITH_RATE, .compared = "rate");
+    const uint32_t cache =
+        component_find(session_variant(tiny.player->rows[0]->run.session, 0)->world, "cache");
+    tiny_press("E 5");
+    tiny_send_key("Enter");
+    assert_false(explore_has_component_menu(tiny.explore, cache));
+    finish_frame(tiny.lab);
+    assert_true(explore_has_component_menu(tiny.explore, cache));
+}
+
 static void a_phone_has_everything_in_the_menu_and_no_sandbox(void **state)
 {
     (void)state;
@@ -338,6 +364,7 @@ static void a_phone_has_everything_in_the_menu_and_no_sandbox(void **state)
         list_menu(),
         "n Cut, ] See the answer, Space Play, u Undo, y Copy a link, Y Copy the table");
     assert_true(explore_is_shown(tiny.model));
+    assert_null(tiny.model->asking);
     click_component("cache");
     assert_lacks(list_menu(), "Copy");
 }
@@ -460,6 +487,16 @@ static void the_stepper_has_its_own_keys_clicks_and_menu(void **state)
     assert_lacks(list_keys(), "Space");
 }
 
+static void a_click_in_the_editor_of_a_race_applies_the_selected_step(void **state)
+{
+    (void)state;
+    tiny_open(STOCK_RACE);
+    tiny_press("e a");
+    assert_int_equal(code_editor_of(tiny.model)->mode, CODE_ADDING);
+    explore_click_row(tiny.model);
+    assert_int_not_equal(code_editor_of(tiny.model)->mode, CODE_ADDING);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -471,6 +508,7 @@ int main(void)
         cmocka_unit_test(a_fault_hits_every_row),
         cmocka_unit_test(r_repairs_the_latest_fault_and_its_own_key_an_earlier_one),
         cmocka_unit_test(a_free_digit_repairs_a_fault_that_can_be_repeated),
+        cmocka_unit_test(each_repeatable_fault_takes_the_next_digit),
         cmocka_unit_test(a_key_that_repeats_before_the_next_frame_counts_once),
         cmocka_unit_test(a_fault_can_precede_the_first_frame),
         cmocka_unit_test(a_full_run_says_so_until_the_clock_is_moved_back),
@@ -482,6 +520,7 @@ int main(void)
         cmocka_unit_test(buttons_that_do_not_fit_move_to_the_menu),
         cmocka_unit_test(a_component_offers_its_own_faults_and_repair),
         cmocka_unit_test(a_component_without_faults_has_no_menu),
+        cmocka_unit_test(a_component_has_no_menu_while_its_row_restarts),
         cmocka_unit_test(a_phone_has_everything_in_the_menu_and_no_sandbox),
         cmocka_unit_test(the_choice_of_a_fix_has_no_clock_and_no_faults),
         cmocka_unit_test(a_story_does_not_repeat_its_main_button),
@@ -491,6 +530,7 @@ int main(void)
         cmocka_unit_test(a_lesson_offers_the_skip_until_enter_leads_there),
         cmocka_unit_test(the_answer_has_its_own_keys_clicks_and_menu),
         cmocka_unit_test(the_stepper_has_its_own_keys_clicks_and_menu),
+        cmocka_unit_test(a_click_in_the_editor_of_a_race_applies_the_selected_step),
     };
     return tiny_run_tests(tests);
 }

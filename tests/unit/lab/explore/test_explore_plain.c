@@ -75,11 +75,43 @@ static void a_link_is_read_at_its_moment_until_something_changes(void **state)
     assert_plan("n@0.5s");
 }
 
+static void no_phase_is_printed_after_the_conclusion(void **state)
+{
+    (void)state;
+    open_plain(SOLO_SHOP "moment 500ms\n"
+                         "phase after=x if=\"orders.failed < 10\" \"Early.\"\n"
+                         "headline after=x \"Over.\"\n",
+               "x@1s");
+    assert_has(tiny_plain("q\n"), "]\n1.0 s: Early.\nOver.\n");
+}
+
+static void a_steady_run_prints_no_phase(void **state)
+{
+    (void)state;
+    open_plain(SOLO_SHOP "phase \"Phase.\"\n"
+                         "headline \"Steady.\"\n");
+    assert_has(tiny_plain("q\n"), "Tiny shop\n\nSteady.\n");
+}
+
+static void a_stop_is_printed_without_waiting_for_a_clock(void **state)
+{
+    (void)state;
+    open_plain(TINY_SHOP "tour start t x@2s\n"
+                         "tour stop \"Down.\" moment=3s\n"
+                         "tour button \"AOF\" disk=aof\n"
+                         "tour stop \"Safe.\"\n",
+               .starts_tour = true);
+    assert_has(tiny_plain("q\n"), "\nDown.\n");
+    assert_has(tiny.text, "Enter: AOF\n");
+}
+
 static void a_clip_has_no_phases_and_takes_its_fault_at_the_start(void **state)
 {
     (void)state;
     open_plain(CLIP_SITE);
     assert_has(reply_to("x\n"), "[x@0s]\nAfter \"Crash\", ");
+    open_plain(CLIP_SITE "action d \"Idle\" set web-1 fsync=2ms\n", "d@0s d@0s");
+    assert_has(tiny_plain("q\n"), "\nAfter \"Idle\", no request has failed.\n");
 }
 
 static void a_failed_run_has_no_charts(void **state)
@@ -220,12 +252,28 @@ static void a_full_run_takes_no_further_fault(void **state)
     assert_has(reply_to("x\n"), "This run has no room for another fault. Type R to start over.\n");
 }
 
+static void a_run_takes_no_fault_after_its_end(void **state)
+{
+    (void)state;
+    open_plain("machine m\nadd server web on m\n" ONE_ROW "action x \"Crash\" kill web\n"
+               "measure web.up \"Up\"\n",
+               "@900s");
+    assert_has(reply_to("x\nx\n"), "Type R to start over.\n");
+    assert_plan("x@900s");
+    assert_lacks(tiny.text, "reached its end");
+}
+
+static void a_word_is_not_taken_for_a_key(void **state)
+{
+    (void)state;
+    open_plain(TINY_SHOP WITH_LOAD "scene disk \"Scene\" x@1s\n" WITH_ANSWER WITH_TOUR, "@1s");
+    assert_has(reply_to("word\n"), "`word` is neither a setting nor a fault");
+}
+
 static void a_scene_brings_the_time_of_its_fault(void **state)
 {
     (void)state;
     open_plain(SOLO_SHOP "scene mode \"Scene\" x@1s\n");
-    tiny_plain("word\n");
-    assert_plan("");
     tiny_plain("\n");
     assert_plan("x@1s");
 }
@@ -318,6 +366,14 @@ static void a_field_is_typed_below_its_answer_and_enter_follows_the_path(void **
     assert_has(tiny.text, "Without a disk, 20 orders are lost.");
 }
 
+static void enter_does_not_follow_the_path_once_the_answer_is_closed(void **state)
+{
+    (void)state;
+    tiny_open_link("#explore=shop&step=" TRADEOFFS_STEP);
+    tiny_plain("[\n\n");
+    assert_plan("x@4s");
+}
+
 static void a_race_is_described_and_played_by_the_stepper(void **state)
 {
     (void)state;
@@ -333,6 +389,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_choices_are_listed_once_and_the_phases_after_each_fault),
         cmocka_unit_test(a_link_is_read_at_its_moment_until_something_changes),
+        cmocka_unit_test(no_phase_is_printed_after_the_conclusion),
+        cmocka_unit_test(a_steady_run_prints_no_phase),
+        cmocka_unit_test(a_stop_is_printed_without_waiting_for_a_clock),
         cmocka_unit_test(a_clip_has_no_phases_and_takes_its_fault_at_the_start),
         cmocka_unit_test(a_failed_run_has_no_charts),
         cmocka_unit_test(a_figure_that_the_run_lacks_is_a_dash),
@@ -348,6 +407,8 @@ int main(void)
         cmocka_unit_test(the_load_keys_work),
         cmocka_unit_test(undo_reverts_starting_over),
         cmocka_unit_test(a_full_run_takes_no_further_fault),
+        cmocka_unit_test(a_run_takes_no_fault_after_its_end),
+        cmocka_unit_test(a_word_is_not_taken_for_a_key),
         cmocka_unit_test(a_scene_brings_the_time_of_its_fault),
         cmocka_unit_test(a_fix_is_typed_by_name_and_a_setting_ends_the_comparison),
         cmocka_unit_test(y_prints_the_command_and_the_table),
@@ -356,6 +417,7 @@ int main(void)
         cmocka_unit_test(the_answer_stays_open_for_its_own_commands),
         cmocka_unit_test(any_other_line_returns_from_the_answer),
         cmocka_unit_test(a_field_is_typed_below_its_answer_and_enter_follows_the_path),
+        cmocka_unit_test(enter_does_not_follow_the_path_once_the_answer_is_closed),
         cmocka_unit_test(a_race_is_described_and_played_by_the_stepper),
     };
     return tiny_run_tests(tests);

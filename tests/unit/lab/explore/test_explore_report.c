@@ -81,6 +81,7 @@ static void one_fault_states_its_loss_failures_and_downtime(void **state)
         {"x@5s", {FAILED(2), FAILED(3)}, "After \"Crash\", 1 more order failed."},
         {"x@5s", {FAILED(2), FAILED(2)}, "After \"Crash\", no further order has failed."},
         {"x@5s", {{0}, {.is_down = true}}, ""},
+        {"x@0s", {{0}, {DOWNTIME(3)}}, "After \"Crash\", nothing was lost and downtime was 3 s."},
         {"x@19s", {{0}}, "After \"Crash\", no order has failed."},
         {"x@19001ms", {{0}}, ""},
         {"x@5s", {{.is_down = true}, LOST(2)}, "In this run, 2 orders were lost."},
@@ -288,6 +289,8 @@ static void an_experiment_can_chart_a_cost_of_its_own(void **state)
     (void)state;
     tiny_open(SOLO_SHOP WITH_SLOW_DISK "plot lost orders.acked \"Bills\"\n", "d@0s @10ms");
     assert_lacks(tiny_caption(), "Bills");
+    assert_costs((const struct cost_case[]){
+        {"d@5s", {{0}}, "After \"Slow disk\", no request has been sent."}, {0}});
     tiny_seek(2000);
     assert_has(tiny_caption(), "| Bills in this run: 20.");
     assert_lacks(tiny_caption(), "After");
@@ -303,6 +306,35 @@ static void more_than_twice_the_usual_latency_is_slow(void **state)
     assert_has(tiny_caption(), "Requests are succeeding.");
     tiny_seek(8000);
     assert_has(tiny_caption(), "The service responds, but more slowly.");
+}
+
+static void the_usual_latency_is_the_worst_of_the_three_seconds_before_the_fault(void **state)
+{
+    (void)state;
+    tiny_open(SITE "at 1100ms set web external=30ms\n"
+                   "at 1800ms set web external=10ms\n"
+                   "action b \"B\" set web external=26ms\n",
+              "b@3s @5s");
+    assert_has(tiny_caption(), "Requests are succeeding.");
+    tiny_press("R");
+    tiny_seek(6000);
+    tiny_press("b");
+    tiny_seek(8000);
+    assert_caption("The service responds, but more slowly. | After \"B\", no request has failed.");
+}
+
+static void a_cause_follows_one_stopped_process_but_not_two(void **state)
+{
+    (void)state;
+    tiny_open(SITE "set web maxThreads=1\n"
+                   "add store one on web-1\n"
+                   "add store two on app-1\n"
+                   "action a \"A\" set web external=300ms && kill one\n"
+                   "action b \"B\" pause two\n",
+              "a@2s @6s", .columns = 120);
+    assert_has(tiny_caption(), "All threads on web are busy");
+    tiny_press("b");
+    assert_lacks(tiny_caption(), "All threads");
 }
 
 static void saturation_is_named_as_the_cause(void **state)
@@ -345,6 +377,16 @@ static void a_redis_outage_is_explained_before_the_spare_that_caused_it(void **s
     assert_has(tiny_caption(), "Writes need a replica. The replica is down. No order succeeds. | ");
 }
 
+static void a_redis_that_serves_needs_no_explanation(void **state)
+{
+    (void)state;
+    struct explore_caption caption = {.detail = "stale"};
+    tiny_open(SOLO_SHOP "view line\n");
+    explore_report_state(&caption, tiny.model);
+    assert_string_equal(caption.headline, "Orders are succeeding.");
+    assert_string_equal(caption.detail, "");
+}
+
 static void chat_users_are_counted_while_they_are_offline(void **state)
 {
     (void)state;
@@ -378,9 +420,12 @@ int main(void)
         cmocka_unit_test(downtime_is_omitted_if_the_app_itself_was_down),
         cmocka_unit_test(an_experiment_can_chart_a_cost_of_its_own),
         cmocka_unit_test(more_than_twice_the_usual_latency_is_slow),
+        cmocka_unit_test(the_usual_latency_is_the_worst_of_the_three_seconds_before_the_fault),
+        cmocka_unit_test(a_cause_follows_one_stopped_process_but_not_two),
         cmocka_unit_test(saturation_is_named_as_the_cause),
         cmocka_unit_test(further_problems_are_listed_only_if_they_fit),
         cmocka_unit_test(a_redis_outage_is_explained_before_the_spare_that_caused_it),
+        cmocka_unit_test(a_redis_that_serves_needs_no_explanation),
         cmocka_unit_test(chat_users_are_counted_while_they_are_offline),
     };
     return tiny_run_tests(tests);

@@ -44,6 +44,7 @@ static void a_setting_turns_on_the_one_that_it_depends_on(void **state)
     assert_int_equal(explore_find_implied_settings(tiny.explore->experiment,
                                                    &tiny.explore->position.plan, named, 2),
                      1);
+    assert_int_equal(tiny.explore->position.tab, 0);
     assert_string_equal(parse("", "fsync"), "disk=aof");
     assert_int_equal(tiny.explore->position.tab, 1);
     assert_string_equal(parse("disk=none fsync=always", NULL), "disk=none fsync=always");
@@ -51,6 +52,7 @@ static void a_setting_turns_on_the_one_that_it_depends_on(void **state)
     assert_string_equal(parse("disk=none", "fsync"), "error");
     assert_string_equal(parse("", "color"), "error");
     assert_string_equal(parse("fixes", NULL), "error");
+    assert_has(tiny.text, "neither a setting nor a fault");
     assert_string_equal(parse("order=AB", NULL), "error");
     assert_string_equal(parse("x@1s x@2s x@3s @2s", NULL), "x@1s x@2s @2s");
 }
@@ -99,7 +101,7 @@ static void a_link_with_a_wrong_question_or_field_says_which(void **state)
     tiny_open_home(LANGUAGE_EN, 80, 24);
     assert_false(open_link(tiny.lab, "#explore=shop,question=first,question=second"));
     assert_has(tiny.model->message, "first");
-    assert_false(open_link(tiny.lab, "#explore=shop,question=rate,rate=many,rate=5"));
+    assert_false(open_link(tiny.lab, "#explore=shop,question=rate,rate=many,rate=few"));
     assert_has(tiny.model->message, "many");
 }
 
@@ -166,6 +168,17 @@ static void the_link_of_an_answer_omits_the_default_question(void **state)
     assert_string_equal(make_address(), "explore=shop,question=rate&step=" TRADEOFFS_STEP);
 }
 
+static void the_default_question_is_named_with_its_fields(void **state)
+{
+    (void)state;
+    tiny_open(TINY_SHOP "tradeoffs include rate questions/rate.lab default\n",
+              .path = TINY_DATA "/lessons/experiments/shop.lab", .skips_first_frame = true);
+    experiment_detect_built_in(tiny.explore->experiment);
+    tradeoffs_open_question(tiny.model, 0);
+    tiny_press("e 5 Enter");
+    assert_has(make_address(), ",rate=5&step=");
+}
+
 static void a_file_is_shared_as_a_quoted_command(void **state)
 {
     (void)state;
@@ -199,7 +212,35 @@ static void edits_are_shared_as_commands(void **state)
     assert_string_equal(make_link(), "outage explore 'tiny.lab'");
 }
 
+static void a_link_has_the_moment_of_the_frame_even_at_the_end_of_the_run(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP);
+    update_time(tiny.model, 100 * MS_NS);
+    assert_string_equal(make_link(), "outage explore 'tiny.lab' @2s");
+    tiny.player->limit_ns = 2 * SECOND_NS;
+    assert_string_equal(make_link(), "outage explore 'tiny.lab' @2s");
+}
+
 /* --- Markdown --------------------------------------------------------------------------------- */
+
+static void a_skipped_fault_keeps_its_own_name_in_the_heading(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP WITH_CUT, "n@1s n@2s @2s", .skips_first_frame = true);
+    assert_has(make_markdown(), "Cut at 1.0 s · Cut at 2.0 s");
+    finish_frame(tiny.lab);
+    assert_has(make_markdown(), "Cut at 1.0 s · Cut at 2.0 s");
+}
+
+static void an_answer_can_be_copied_while_no_setting_is_visible(void **state)
+{
+    (void)state;
+    tiny_open(TINY_SHOP WITH_ANSWER, .hidden.controls = 1);
+    assert_false(explore_shows_table(tiny.model));
+    tradeoffs_open(tiny.model);
+    assert_true(explore_shows_table(tiny.model));
+}
 
 static void markdown_names_the_other_settings_the_faults_and_the_moment(void **state)
 {
@@ -262,7 +303,9 @@ static void the_sandbox_gets_the_past_and_escape_returns_to_the_moment(void **st
     (void)state;
     tiny_open(SOLO_SHOP WITH_CUT "view disk\n", "x@1s n@3s");
     tiny_seek(2000);
+    tiny.model->slices = true;
     tiny_press("s");
+    assert_true(tiny.model->drive.playing);
     assert_false(explore_is_shown(tiny.model));
     assert_int_equal(tiny.player->row_count, 0);
     assert_int_equal(now_ns(tiny.lab), 2 * SECOND_NS);
@@ -338,6 +381,17 @@ static void explore_stays_if_the_sandbox_cannot_open(void **state)
     assert_null(live_panel_get_inherited(tiny.model));
 }
 
+static void the_sandbox_opens_before_a_fault_that_a_skip_has_not_reached(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP, "x@3s");
+    tiny_seek(1000);
+    tiny_send_key("Enter");
+    tiny_press("s");
+    assert_int_equal(now_ns(tiny.lab), SECOND_NS);
+    assert_lacks(tiny.model->script, "kill");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -351,9 +405,13 @@ int main(void)
         cmocka_unit_test(a_link_has_the_shown_moment_and_the_address_has_the_whole_plan),
         cmocka_unit_test(a_link_reopens_the_stage_of_a_fix),
         cmocka_unit_test(the_link_of_an_answer_omits_the_default_question),
+        cmocka_unit_test(the_default_question_is_named_with_its_fields),
         cmocka_unit_test(a_file_is_shared_as_a_quoted_command),
         cmocka_unit_test(a_finished_clip_is_shared_without_a_moment),
         cmocka_unit_test(edits_are_shared_as_commands),
+        cmocka_unit_test(a_link_has_the_moment_of_the_frame_even_at_the_end_of_the_run),
+        cmocka_unit_test(a_skipped_fault_keeps_its_own_name_in_the_heading),
+        cmocka_unit_test(an_answer_can_be_copied_while_no_setting_is_visible),
         cmocka_unit_test(markdown_names_the_other_settings_the_faults_and_the_moment),
         cmocka_unit_test(markdown_omits_what_its_rows_compare),
         cmocka_unit_test(the_markdown_of_an_answer_ends_with_its_url),
@@ -363,6 +421,7 @@ int main(void)
         cmocka_unit_test(the_sandbox_inherits_the_charts_in_both_languages),
         cmocka_unit_test(the_sandbox_knows_when_each_command_of_a_fix_runs),
         cmocka_unit_test(explore_stays_if_the_sandbox_cannot_open),
+        cmocka_unit_test(the_sandbox_opens_before_a_fault_that_a_skip_has_not_reached),
     };
     return tiny_run_tests(tests);
 }

@@ -1,4 +1,6 @@
 /* Tests which runs Explore keeps, what it gives the picture, and what it frees. */
+#include <malloc.h>
+
 #include "lab/app/explore/tradeoffs/view.h"
 #include "tests/unit/fixtures/tiny_features.h"
 
@@ -148,6 +150,18 @@ static void a_story_runs_only_its_own_row(void **state)
     (void)state;
     tiny_open(TINY_SHOP WITH_TROUBLE);
     tiny_send_key("F");
+    assert_int_equal(tiny.player->row_count, 1);
+}
+
+static void only_listed_values_run_and_a_preview_omits_those_of_a_stop(void **state)
+{
+    (void)state;
+    tiny_open(TINY_SHOP WITH_SIZE WITH_TOUR, .compared = "size", .skips_first_frame = true);
+    assert_int_equal(tiny.player->row_count, 2);
+    explore_go_to_tour_stop(tiny.model, 2);
+    explore_select_tab(tiny.model, 1);
+    assert_int_equal(tiny.player->row_count, 3);
+    explore_enter_preview_mode(tiny.model);
     assert_int_equal(tiny.player->row_count, 1);
 }
 
@@ -319,6 +333,30 @@ static void nothing_runs_behind_another_screen(void **state)
     assert_false(explore_listener.work(tiny.model));
 }
 
+static size_t count_heap_bytes(void)
+{
+    const struct mallinfo2 heap = mallinfo2();
+    return heap.uordblks + heap.hblkhd;
+}
+
+/* The first round fills the caches. The margin is for the small blocks that malloc keeps. */
+static void closing_frees_the_experiment_and_all_its_runs(void **state)
+{
+    (void)state;
+    size_t bytes[2];
+    for (int i = 0; i < 2; i++) {
+        tiny_open(SOLO_SHOP);
+        request_rows(1, 1);
+        finish_rows();
+        request_rows(900000, 1);
+        explore_rows_run_slice(&tiny.explore->rows);
+        tiny_open(STOCK_RACE);
+        tiny_close(NULL);
+        bytes[i] = count_heap_bytes();
+    }
+    assert_in_range(bytes[1], 0, bytes[0] + 32768);
+}
+
 /* --- Races ------------------------------------------------------------------------------------ */
 
 static void a_race_asks_for_frames_until_its_table_is_complete(void **state)
@@ -354,6 +392,29 @@ static void each_stop_of_a_race_plays_its_order_once(void **state)
     assert_false(update_wants_frames(tiny.model));
 }
 
+static void a_preview_of_a_race_plays_its_stop_without_rows(void **state)
+{
+    (void)state;
+    tiny_open(STOCK_RACE RACE_TOUR, .starts_tour = true, .skips_first_frame = true);
+    explore_enter_preview_mode(tiny.model);
+    assert_int_equal(tiny.player->row_count, 0);
+    assert_false(explore_is_computing(tiny.explore));
+    assert_string_equal(tiny.explore->stepper->autoplay_order, "aabb");
+}
+
+static void returning_to_the_row_of_a_stop_plays_its_order_again(void **state)
+{
+    (void)state;
+    tiny_open(STOCK_RACE ONE_ROW "value other \"Other\" set shop maxThreads=9\n" RACE_TOUR,
+              .starts_tour = true, .skips_first_frame = true);
+    explore_go_to_tour_stop(tiny.model, 1);
+    explore_select_tab(tiny.model, 0);
+    assert_string_equal(tiny.explore->stepper->autoplay_order, "");
+    explore_choose_value(tiny.model, 1);
+    explore_choose_value(tiny.model, 0);
+    assert_string_equal(tiny.explore->stepper->autoplay_order, "abab");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -364,6 +425,7 @@ int main(void)
         cmocka_unit_test(a_search_runs_trials_until_it_finds_the_capacity),
         cmocka_unit_test(a_preview_runs_only_the_selected_row),
         cmocka_unit_test(a_story_runs_only_its_own_row),
+        cmocka_unit_test(only_listed_values_run_and_a_preview_omits_those_of_a_stop),
         cmocka_unit_test(a_row_has_no_figures_while_it_catches_up),
         cmocka_unit_test(a_run_records_for_every_picture_that_it_may_show),
         cmocka_unit_test(the_picture_gets_the_first_fault_the_scale_and_the_beat),
@@ -374,8 +436,11 @@ int main(void)
         cmocka_unit_test(new_numbers_run_the_answer_again),
         cmocka_unit_test(opening_an_experiment_resets_the_previous_one),
         cmocka_unit_test(nothing_runs_behind_another_screen),
+        cmocka_unit_test(closing_frees_the_experiment_and_all_its_runs),
         cmocka_unit_test(a_race_asks_for_frames_until_its_table_is_complete),
         cmocka_unit_test(each_stop_of_a_race_plays_its_order_once),
+        cmocka_unit_test(a_preview_of_a_race_plays_its_stop_without_rows),
+        cmocka_unit_test(returning_to_the_row_of_a_stop_plays_its_order_again),
     };
     return tiny_run_tests(tests);
 }

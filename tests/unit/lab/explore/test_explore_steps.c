@@ -58,6 +58,15 @@ static void the_answer_follows_the_last_value(void **state)
     assert_true(tradeoffs_is_open(tiny.explore));
 }
 
+static void undo_is_not_offered_for_a_fix_that_a_link_has_left_behind(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP WITH_TROUBLE, "x@1s start@2s x@3s", .skips_first_frame = true);
+    assert_false(explore_can_undo(tiny.model));
+    tiny_open(SOLO_SHOP WITH_TROUBLE, "x@1s start@2s", "mode", .skips_first_frame = true);
+    assert_false(explore_can_undo(tiny.model));
+}
+
 static void a_kept_fix_leads_to_the_next_step(void **state)
 {
     (void)state;
@@ -151,7 +160,7 @@ static void the_entered_scene_wins_over_an_earlier_one_that_also_fits(void **sta
 {
     (void)state;
     tiny_open(CALM_SHOP WITH_SIZE "scene disk:none \"First\"\n"
-                                  "scene disk \"Second\" size=m\n"
+                                  "scene disk \"Second\" disk=none size=m\n"
                                   "scene size \"Third\"\n");
     press_button("Second");
     press_button("Replay with AOF");
@@ -218,6 +227,41 @@ static void a_tour_hides_its_values_and_keeps_its_picture_only_at_its_stops(void
     tiny_press("T Enter ->");
     assert_tabs("disk size(*S)");
     assert_string_equal(explore_get_current_picture(tiny.explore)->name, "disk");
+}
+
+static void a_tour_without_a_picture_uses_that_of_the_experiment(void **state)
+{
+    (void)state;
+    tiny_open(TINY_SHOP "view disk\n" WITH_TOUR, .starts_tour = true, .skips_first_frame = true);
+    assert_string_equal(explore_get_current_picture(tiny.explore)->name, "disk");
+}
+
+static void the_selected_row_is_listed_even_if_the_tour_has_not_revealed_it(void **state)
+{
+    (void)state;
+    tiny_open(CALM_SHOP WITH_SIZE "tour start t\n"
+                                  "tour stop \"One.\"\n"
+                                  "tour button \"M\" size=m\n"
+                                  "tour stop \"Two.\"\n",
+              .starts_tour = true);
+    explore_choose_value(tiny.model, 2);
+    assert_tabs("size(S M? *L)");
+}
+
+static void returning_to_a_stop_does_not_skip_to_a_next_one_with_the_same_run(void **state)
+{
+    (void)state;
+    tiny_open(CALM_SHOP "tour start t compare=disk\n"
+                        "tour stop \"One.\"\n"
+                        "tour button \"On\" compare=disk\n"
+                        "tour stop \"Two.\"\n",
+              .starts_tour = true);
+    tiny_press("Down Up");
+    assert_string_equal(describe_progress(true), "1/2");
+    tiny_press("T");
+    assert_string_equal(describe_progress(true), "");
+    tiny_press("T Enter");
+    assert_main_button("Replay with AOF");
 }
 
 static void only_the_row_of_the_next_button_is_hidden(void **state)
@@ -336,6 +380,7 @@ int main(void)
         cmocka_unit_test(enter_visits_the_next_setting_but_no_typed_value),
         cmocka_unit_test(enter_suggests_only_a_fault_that_is_listed_possible_and_no_surprise),
         cmocka_unit_test(the_answer_follows_the_last_value),
+        cmocka_unit_test(undo_is_not_offered_for_a_fix_that_a_link_has_left_behind),
         cmocka_unit_test(a_kept_fix_leads_to_the_next_step),
         cmocka_unit_test(the_korean_particle_follows_the_last_syllable),
         cmocka_unit_test(scenes_play_their_values_in_a_cycle),
@@ -348,6 +393,9 @@ int main(void)
         cmocka_unit_test(a_fault_at_another_time_leaves_the_stop),
         cmocka_unit_test(enter_and_t_resume_a_tour_that_was_left),
         cmocka_unit_test(a_tour_hides_its_values_and_keeps_its_picture_only_at_its_stops),
+        cmocka_unit_test(a_tour_without_a_picture_uses_that_of_the_experiment),
+        cmocka_unit_test(the_selected_row_is_listed_even_if_the_tour_has_not_revealed_it),
+        cmocka_unit_test(returning_to_a_stop_does_not_skip_to_a_next_one_with_the_same_run),
         cmocka_unit_test(only_the_row_of_the_next_button_is_hidden),
         cmocka_unit_test(a_tour_button_with_a_fix_opens_the_choice),
         cmocka_unit_test(the_last_stop_ticks_the_tour_and_leads_to_the_answer),

@@ -218,7 +218,74 @@ static void the_caption_says_why_a_run_has_ended(void **state)
                "| The run ends early, because the simulation needs too much memory.");
 }
 
+static void a_stop_waits_for_the_row_that_it_quotes(void **state)
+{
+    (void)state;
+    tiny_open(TINY_SHOP "tour start t compare=disk\n"
+                        "tour stop \"It takes {aof:orders.latency_p99}.\"\n"
+                        "tour button \"AOF\" disk=aof\n"
+                        "tour stop \"Two.\"\n",
+              .starts_tour = true);
+    assert_has(tiny_caption(), "It takes");
+    tiny_seek(0);
+    assert_lacks(tiny_caption(), "It takes");
+}
+
+static void a_link_concludes_before_it_pauses(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP "moment 1s\n"
+                        "headline after=x \"Down.\"\n",
+              "x@1s");
+    player_seek(tiny.player, 2500 * MS_NS);
+    finish_frame(tiny.lab);
+    assert_main_button("Skip to the result");
+    assert_caption("Down.");
+    tiny.player->limit_ns = 3 * SECOND_NS;
+    assert_caption("Down.");
+}
+
+static void a_stop_with_two_faults_concludes_the_first_on_its_way(void **state)
+{
+    (void)state;
+    tiny_open(TINY_SHOP "headline after=x \"Down.\"\n"
+                        "tour start t\n"
+                        "tour stop \"One.\"\n"
+                        "tour button \"Go\" x@1s r@4s\n"
+                        "tour stop \"Two.\"\n",
+              .starts_tour = true);
+    tiny_press("Enter");
+    tiny_seek(3500);
+    assert_caption("Down.");
+}
+
 /* --- Tables ----------------------------------------------------------------------------------- */
+
+static void a_hidden_row_does_not_reveal_a_skipped_fault(void **state)
+{
+    (void)state;
+    tiny_open(TINY_SHOP "tour start t x@1s x@2s\n"
+                        "tour stop \"One.\"\n"
+                        "tour button \"AOF\" disk=aof\n"
+                        "tour stop \"Two.\"\n",
+              .starts_tour = true);
+    skip_to_result();
+    assert_has(tiny_table(), "10   (skipped: Crash)\n  AOF       ?\n");
+}
+
+static void a_figure_that_needs_no_rounding_is_not_called_approximate(void **state)
+{
+    (void)state;
+    tiny_open(BARE_SHOP "measure orders.failed \"Failed\" about\n");
+    assert_table("  Mode    Failed\n* Usual        0\n");
+}
+
+static void a_row_without_figures_has_no_verdict(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP WITH_TROUBLE, "x@2s start@3s fixes", .skips_first_frame = true);
+    assert_has(tiny_table(), "* Start Redis            -\n");
+}
 
 static void an_ongoing_outage_is_marked_in_a_live_and_in_a_printed_table(void **state)
 {
@@ -291,8 +358,8 @@ static void a_default_that_another_setting_amends_is_called_overridden(void **st
 static void the_table_of_fixes_hides_its_verdicts_until_one_is_chosen(void **state)
 {
     (void)state;
-    tiny_open(SOLO_SHOP "action-role who \"the spare\" if=\"cache.up == 1\" cache\n"
-                        "action-role who \"the master\" cache\n" WITH_TROUBLE
+    tiny_open(SOLO_SHOP "action-role who \"the master\" if=\"cache.up == 0\" cache\n"
+                        "action-role who \"the spare\" cache\n" WITH_TROUBLE
                         "trouble fix role \"Start {who}\" start {who}\n",
               "fixes");
     assert_has(tiny_caption(), "Redis is down");
@@ -325,6 +392,12 @@ int main(void)
         cmocka_unit_test(only_a_text_without_figures_precedes_the_first_frame),
         cmocka_unit_test(a_failed_run_shows_its_error),
         cmocka_unit_test(the_caption_says_why_a_run_has_ended),
+        cmocka_unit_test(a_stop_waits_for_the_row_that_it_quotes),
+        cmocka_unit_test(a_link_concludes_before_it_pauses),
+        cmocka_unit_test(a_stop_with_two_faults_concludes_the_first_on_its_way),
+        cmocka_unit_test(a_hidden_row_does_not_reveal_a_skipped_fault),
+        cmocka_unit_test(a_figure_that_needs_no_rounding_is_not_called_approximate),
+        cmocka_unit_test(a_row_without_figures_has_no_verdict),
         cmocka_unit_test(an_ongoing_outage_is_marked_in_a_live_and_in_a_printed_table),
         cmocka_unit_test(a_measure_can_be_blank_replaced_or_rounded),
         cmocka_unit_test(a_limit_that_was_never_reached_is_printed_as_a_lower_bound),
