@@ -172,8 +172,10 @@ static void a_run_without_faults_to_trigger_pauses_at_its_result(void **state)
     assert_clock("2000 to the result");
     skip_to_result();
     assert_clock("3000 paused");
-    tiny_seek(3100);
     tiny_press("Space");
+    tiny_send_key(">");
+    assert_clock("8000 playing");
+    explore_move_clock(tiny.explore, 3100 * MS_NS);
     assert_clock("3100 playing");
     tiny_seek(2900);
     tiny_press("Space");
@@ -198,6 +200,16 @@ static void starting_over_rewinds_even_before_the_first_fault(void **state)
     tiny_seek(3000);
     tiny_press("R");
     assert_clock("2000 playing");
+}
+
+static void a_scene_with_another_fault_starts_before_that_fault(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP WITH_CUT "speed x1\n"
+                                 "scene mode \"Cut\" n@2s\n",
+              "x@1s @3s");
+    press_button("Replay: Cut");
+    assert_clock("1000 playing");
 }
 
 static void a_long_settle_does_not_delay_the_start_of_free_play(void **state)
@@ -479,6 +491,8 @@ static void the_clock_waits_behind_the_answer_and_pauses_at_a_watched_figure(voi
     finish_frame(tiny.lab);
     assert_true(tiny.model->redraw);
     assert_false(update_wants_frames(tiny.model));
+    while (player_has_work(tiny.player))
+        player_simulate_slice(tiny.player);
     update_time(tiny.model, SECOND_NS);
     assert_clock("2000 playing");
     tiny_press("Up");
@@ -506,6 +520,7 @@ int main(void)
         cmocka_unit_test(a_run_without_faults_to_trigger_pauses_at_its_result),
         cmocka_unit_test(other_runs_play_on),
         cmocka_unit_test(starting_over_rewinds_even_before_the_first_fault),
+        cmocka_unit_test(a_scene_with_another_fault_starts_before_that_fault),
         cmocka_unit_test(a_long_settle_does_not_delay_the_start_of_free_play),
         cmocka_unit_test(only_a_clock_that_was_heading_for_a_result_pauses_in_another_row),
         cmocka_unit_test(a_clip_without_requests_lasts_until_it_has_settled),

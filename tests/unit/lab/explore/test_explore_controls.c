@@ -224,6 +224,7 @@ static void a_fault_follows_its_setting_and_its_button_follows_its_tab(void **st
 {
     (void)state;
     tiny_open(TINY_SHOP WITH_SIZE "action f \"Freeze\" when=disk:aof tab=size pause cache\n");
+    assert_false(explore_is_action_visible(tiny.explore, 1));
     tiny_press("f Down");
     assert_string_equal(list_buttons(), "");
     click_component("cache");

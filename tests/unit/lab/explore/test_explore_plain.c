@@ -266,7 +266,7 @@ static void a_run_takes_no_fault_after_its_end(void **state)
 static void a_word_is_not_taken_for_a_key(void **state)
 {
     (void)state;
-    open_plain(TINY_SHOP WITH_LOAD "scene disk \"Scene\" x@1s\n" WITH_ANSWER WITH_TOUR, "@1s");
+    open_plain(TINY_SHOP WITH_LOAD "scene disk \"Scene\" x@1s\n" WITH_ANSWER WITH_TOUR);
     assert_has(reply_to("word\n"), "`word` is neither a setting nor a fault");
 }
 
@@ -284,6 +284,7 @@ static void a_fix_is_typed_by_name_and_a_setting_ends_the_comparison(void **stat
     open_plain(SOLO_SHOP WITH_TROUBLE, "fixes");
     assert_has(tiny_plain("start\nmode\n"), "  start  Start Redis\n");
     assert_lacks(tiny.text, "  r  ");
+    assert_lacks(tiny.text, "is neither");
     assert_plan("x@2s start@3s");
     assert_tabs("mode(*Usual)");
 }

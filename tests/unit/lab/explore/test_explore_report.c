@@ -200,7 +200,7 @@ static void an_outage_is_reported_from_its_start_to_the_recovery(void **state)
 static void a_skipped_fault_is_not_counted(void **state)
 {
     (void)state;
-    tiny_open(SOLO_SHOP, "x@1s x@2s @3s");
+    tiny_open(SOLO_SHOP "action f \"Freeze\" pause cache\n", "x@1s f@2s @3s");
     assert_has(tiny_caption(), "After \"Crash\", 10 orders");
 }
 
@@ -347,22 +347,37 @@ static void saturation_is_named_as_the_cause(void **state)
                                "requests are waiting for a response. | ");
 }
 
+static void a_picture_with_roles_names_the_saturated_resource_instead(void **state)
+{
+    (void)state;
+    tiny_open(SITE "set web maxThreads=1\n"
+                   "add store one on web-1\n"
+                   "action a \"A\" set web external=300ms\n"
+                   "action b \"B\" kill one\n"
+                   "view latencies\n",
+              "a@2s @6s", .columns = 120);
+    assert_lacks(tiny_caption(), "on web are busy");
+    assert_has(tiny_caption(), "hread");
+    tiny_press("b");
+    assert_lacks(tiny_caption(), "hread");
+}
+
 static void further_problems_are_listed_only_if_they_fit(void **state)
 {
     (void)state;
     tiny_open(SOLO_SHOP WITH_CUT
               "machine m\n"
               "machine the-second-spare-host\n"
-              "add store the-first-spare-store on m\n"
+              "add store a-spare on m\n"
               "add store the-second-spare-store on the-second-spare-host\n"
-              "action f \"More\" pause the-first-spare-store && power-cut the-second-spare-host\n",
+              "action f \"More\" pause a-spare && power-cut the-second-spare-host\n",
               "x@1s f@1s n@1s @3s");
     page_resize(tiny.lab, 119, 40);
     assert_has(
         tiny_caption(),
         "cache is down. the-second-spare-store has no power. No order succeeds. | After 3 faults");
     page_resize(tiny.lab, 120, 40);
-    assert_has(tiny_caption(), "no power. the-first-spare-store is frozen. No order succeeds. | ");
+    assert_has(tiny_caption(), "no power. a-spare is frozen. ");
 }
 
 static void a_redis_outage_is_explained_before_the_spare_that_caused_it(void **state)
@@ -423,6 +438,7 @@ int main(void)
         cmocka_unit_test(the_usual_latency_is_the_worst_of_the_three_seconds_before_the_fault),
         cmocka_unit_test(a_cause_follows_one_stopped_process_but_not_two),
         cmocka_unit_test(saturation_is_named_as_the_cause),
+        cmocka_unit_test(a_picture_with_roles_names_the_saturated_resource_instead),
         cmocka_unit_test(further_problems_are_listed_only_if_they_fit),
         cmocka_unit_test(a_redis_outage_is_explained_before_the_spare_that_caused_it),
         cmocka_unit_test(a_redis_that_serves_needs_no_explanation),

@@ -227,10 +227,10 @@ static void a_link_has_the_moment_of_the_frame_even_at_the_end_of_the_run(void *
 static void a_skipped_fault_keeps_its_own_name_in_the_heading(void **state)
 {
     (void)state;
-    tiny_open(SOLO_SHOP WITH_CUT, "n@1s n@2s @2s", .skips_first_frame = true);
-    assert_has(make_markdown(), "Cut at 1.0 s · Cut at 2.0 s");
+    tiny_open(SOLO_SHOP WITH_CUT, "r@1s n@2s @2s", .skips_first_frame = true);
+    assert_has(make_markdown(), "Repair at 1.0 s · Cut at 2.0 s");
     finish_frame(tiny.lab);
-    assert_has(make_markdown(), "Cut at 1.0 s · Cut at 2.0 s");
+    assert_has(make_markdown(), "Repair at 1.0 s · Cut at 2.0 s");
 }
 
 static void an_answer_can_be_copied_while_no_setting_is_visible(void **state)
@@ -286,6 +286,8 @@ static void the_markdown_of_an_answer_ends_with_its_url(void **state)
 static void the_table_of_a_race_counts_its_orders(void **state)
 {
     (void)state;
+    tiny_open(STOCK_RACE ONE_ROW);
+    assert_lacks(strstr(tiny_table(), "Usual") + 1, "Usual");
     tiny_open(STOCK_RACE);
     assert_true(explore_shows_table(tiny.model));
     assert_table("              Orders   Lost update   Deadlock\n"

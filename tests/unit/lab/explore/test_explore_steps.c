@@ -83,10 +83,15 @@ static void a_kept_fix_leads_to_the_next_step(void **state)
 static void the_korean_particle_follows_the_last_syllable(void **state)
 {
     (void)state;
-    static const char *const cases[][2] = {
-        {"추가", "추가로 다시 실행"}, {"파일", "파일로 다시 실행"}, {"끔", "끔으로 다시 실행"},
-        {"힣", "힣으로 다시 실행"},   {"AOF", "다시 실행: AOF"},    {"1", "다시 실행: 1"},
-        {"→", "다시 실행: →"},        {"Ａ", "다시 실행: Ａ"},      {"log", "다시 실행: log"}};
+    static const char *const cases[][2] = {{"추가", "추가로 다시 실행"},
+                                           {"파일", "파일로 다시 실행"},
+                                           {"모두 끔", "모두 끔으로 다시 실행"},
+                                           {"힣", "힣으로 다시 실행"},
+                                           {"AOF", "다시 실행: AOF"},
+                                           {"1", "다시 실행: 1"},
+                                           {"→", "다시 실행: →"},
+                                           {"Ａ", "다시 실행: Ａ"},
+                                           {"log", "다시 실행: log"}};
     tiny_open(CALM_SHOP, .language = LANGUAGE_KO);
     struct words *label = &tiny.explore->experiment->controls[0].values[1].label;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
