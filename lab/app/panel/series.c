@@ -21,6 +21,13 @@ static bool outranks_point(const struct panel_chart *chart, struct panel_point p
     return chart->sense == SENSE_BENEFIT ? point.value < other.value : point.value > other.value;
 }
 
+/* Before its first sample, a run starts with nothing at 0 s. */
+static struct panel_sample read_previous_sample(const struct panel_run *run,
+                                                const struct panel_chart *chart, uint32_t index)
+{
+    return index ? run->read(run, chart, index - 1) : (struct panel_sample){0};
+}
+
 /* Returns the growth of a total in the second up to a sample, so that a bar's height does not
  * depend on the width of the screen. */
 static int64_t measure_spike(struct panel_series *series, const struct panel_chart *chart,
@@ -28,11 +35,11 @@ static int64_t measure_spike(struct panel_series *series, const struct panel_cha
                              const struct panel_sample *sample)
 {
     int64_t base = sample->value;
-    for (uint32_t i = index; i-- > 0;) {
-        const struct panel_sample earlier = run->read(run, chart, i);
+    for (uint32_t i = index + 1; i-- > 0;) {
+        const struct panel_sample earlier = read_previous_sample(run, chart, i);
         int64_t total = pick_larger(earlier.value, 0);
         uint64_t age_ns = sample->time_ns - earlier.time_ns;
-        if (age_ns > SECOND_NS && i + 1 < index) {
+        if (age_ns > SECOND_NS && i < index) {
             series->is_rate |= total < base;
             return sample->value - base;
         }
@@ -73,7 +80,7 @@ void panel_build_series(struct panel_series *to, const struct panel *panel,
     for (int i = 0; i < to->count; i++)
         to->points[i] = (struct panel_point){UI_NO_VALUE, 0, STYLE_FLOW};
     for (uint32_t i = run->count; i-- > 0 && sample.time_ns > panel->window.start_ns;) {
-        struct panel_sample earlier = i ? run->read(run, chart, i - 1) : (struct panel_sample){0};
+        struct panel_sample earlier = read_previous_sample(run, chart, i);
         struct panel_point point =
             panel_make_point(chart, &sample, sample.time_ns > run->baseline_ns ? baseline : 0);
         int last =
