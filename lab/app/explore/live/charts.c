@@ -158,7 +158,7 @@ static void add_plan_events(struct panel *panel, const struct explore *explore)
             kind = PANEL_REPAIR;
             text_add(&text, action->label.in[panel->language]);
         } else if (experiment_is_fix(experiment, fault->action)) {
-            if (action->is_inaction && fixes_is_choosing(explore))
+            if (fixes_is_choosing(explore) && i + 1 == explore->position.plan.fault_count)
                 continue;
             kind = PANEL_FIX;
             text_add(&text, action->is_inaction ? action->label.in[panel->language]
