@@ -60,6 +60,15 @@ static int measure_heading_column(const struct experiment *experiment, int measu
                   ui_width(heading));
 }
 
+/* Without room for its `instead` text, a column would vanish when that text applies. */
+static int measure_reserved_column(const struct experiment *experiment, int measure,
+                                   enum language language)
+{
+    const char *replacement = experiment->measures[measure].replacement.in[language];
+    return ui_max(measure_heading_column(experiment, measure, language),
+                  replacement ? ui_width(replacement) : 0);
+}
+
 static int measure_label_column(const struct explore *explore, int tab, enum language language)
 {
     int width = 0, shown[EXPERIMENT_VALUES];
@@ -105,8 +114,7 @@ static void align_strips_with_charts(struct explore_columns *columns, const stru
     columns->end = panel->plot_column + panel->plot_columns;
 }
 
-/* The columns depend only on the headings, so that the axis stays still while the figures change.
- */
+/* The columns depend only on the file, so that the axis stays still while the figures change. */
 struct explore_columns explore_lay_out_columns(const struct model *model,
                                                const struct canvas *canvas, struct rect body)
 {
@@ -119,7 +127,7 @@ struct explore_columns explore_lay_out_columns(const struct model *model,
     columns.end = columns.figures_end;
     for (int i = explore_list_visible_metrics(explore, tab, measures); i-- > 0;)
         columns.end -= get_column_gap(canvas) +
-                       measure_heading_column(explore->experiment, measures[i], model->language);
+                       measure_reserved_column(explore->experiment, measures[i], model->language);
     if (!explore->player.is_clip) {
         explore_make_panel(&columns.panel, model);
         align_strips_with_charts(&columns, canvas, body, fixes_are_listed(explore));
@@ -190,11 +198,11 @@ static void build_table_view(struct table_view *view, const struct model *model,
                                 .columns = columns,
                                 .line_count = explore_list_values(explore, values),
                                 .has_fault = explore->player.rows[0]->shown.plan.fault_count > 0};
-    view->has_strips =
-        columns->panel.plot_columns && live_chart_choose(&view->strip, explore, PLOT_STRIP);
+    view->measure_count = explore_list_visible_metrics(explore, position->tab, view->measures);
+    view->has_strips = view->measure_count && columns->panel.plot_columns &&
+                       live_chart_choose(&view->strip, explore, PLOT_STRIP);
     if (view->has_strips && fixes_get_trouble(explore) && columns->panel.chart_count)
         view->strip = columns->panel.charts[panel_get_main_chart(&columns->panel)];
-    view->measure_count = explore_list_visible_metrics(explore, position->tab, view->measures);
     view->has_short_verdict = canvas->phone && fixes_are_listed(explore) && view->measure_count > 1;
     for (int i = 0; i < view->line_count; i++) {
         struct table_line *line = &view->lines[i];
