@@ -25,18 +25,12 @@ static void write_order_string(struct json *json, const char *name, const char *
         json_null(json, name);
 }
 
-/* A finished order no longer shows how long a move took or which request it killed, so the move
- * is repeated in `replay`. */
-static void write_move_effects(struct json *json, struct race_run *replay, char letter)
+static void write_move_effects(struct json *json, const struct order_step *step)
 {
-    const uint64_t start_ns = session_now(replay->session);
-    const enum side_state before[RACE_SIDES] = {replay->sides[0].state, replay->sides[1].state};
-    race_play_move(replay, letter);
-    json_u64(json, "duration", session_now(replay->session) - start_ns);
+    json_u64(json, "duration", step->duration_ns);
     json_open(json, "killed", '[');
     for (int side = 0; side < RACE_SIDES; side++)
-        if (before[side] != SIDE_ENDED && replay->sides[side].state == SIDE_ENDED &&
-            !replay->sides[side].outcome[0])
+        if (step->has_killed[side])
             json_string(json, NULL, side ? "B" : "A");
     json_close(json, ']');
 }
@@ -49,7 +43,7 @@ static bool is_local_lock(const struct race_run *run, const struct order_step *s
 }
 
 static void write_move(struct json *json, const struct experiment *experiment,
-                       const struct race_run *run, struct race_run *replay, int index)
+                       const struct race_run *run, int index)
 {
     static const char *const statuses[] = {[ORDER_STEP_IN_PROGRESS] = "waiting",
                                            [ORDER_STEP_DONE] = "done",
@@ -60,7 +54,7 @@ static void write_move(struct json *json, const struct experiment *experiment,
     char command[LISTING_TEXT_BYTES] = "", line[LISTING_TEXT_BYTES] = "";
     json_open(json, NULL, '{');
     write_order_string(json, "move", (const char[]){run->order[index], 0});
-    write_move_effects(json, replay, run->order[index]);
+    write_move_effects(json, step);
     if (step->side != RACE_NO_SIDE) {
         listing_append_code_line(&TEXT(line), experiment, run, step->side, step->line,
                                  step->is_rollback);
@@ -110,12 +104,8 @@ static void write_played_order(struct json *json, const char *name, const struct
     write_order_string(json, "order", run->order);
     json_string(json, "outcome", outcomes[run->outcome]);
     json_open(json, "moves", '[');
-    struct race_run *replay = xcalloc(1, sizeof *replay);
-    race_run_open(replay, run->race);
     for (int i = 0; i < run->move_count; i++)
-        write_move(json, explore->experiment, run, replay, i);
-    race_run_close(replay);
-    free(replay);
+        write_move(json, explore->experiment, run, i);
     json_close(json, ']');
     explore_write_data(json, "data", run);
     json_open(json, "state", '{');

@@ -9,8 +9,9 @@
 #include "lab/search/interleavings/coverage.h"
 #include "lab/search/interleavings/stall.h"
 
-#define INITIAL_CAPACITY  64
-#define STALL_CHECKPOINTS 16
+#define INITIAL_CAPACITY      64
+#define STALL_CHECKPOINTS     16
+#define CHECKPOINT_MIN_EVENTS 1000 /* A cheaper move is not worth the memory of a world. */
 
 struct order_search {
     const struct race *race;
@@ -27,8 +28,10 @@ struct order_search {
     struct race_run run;
     /* Every second of a stall is simulated, and thousands of orders can start with the same stall,
      * so they continue from a copy of the state after it. */
-    struct race_run checkpoints[STALL_CHECKPOINTS];
-    int checkpoint_count;
+    struct order_checkpoint {
+        struct race_run run;
+        uint64_t events; /* The cost of its last move, or 0 if the slot is free. */
+    } checkpoints[STALL_CHECKPOINTS];
 };
 
 /* Returns false if the set has the signature already. */
@@ -84,20 +87,48 @@ void order_search_close(struct order_search *search)
     if (!search)
         return;
     race_run_close(&search->run);
-    for (int i = 0; i < search->checkpoint_count; i++)
-        race_run_close(&search->checkpoints[i]);
+    for (int i = 0; i < STALL_CHECKPOINTS; i++)
+        race_run_close(&search->checkpoints[i].run);
     free(search->prefixes);
     free(search->signatures);
     free(search);
+}
+
+/* Only a much more expensive move takes another's slot, so that equal stalls do not keep evicting
+ * each other. */
+static void save_order_checkpoint(struct order_search *search, uint64_t events)
+{
+    struct order_checkpoint *cheapest = &search->checkpoints[0];
+    for (int i = 1; i < STALL_CHECKPOINTS; i++)
+        if (search->checkpoints[i].events < cheapest->events)
+            cheapest = &search->checkpoints[i];
+    if (events <= 2 * cheapest->events)
+        return;
+    race_run_copy(&cheapest->run, &search->run);
+    cheapest->events = events;
+}
+
+static void play_search_move(struct order_search *search, char move)
+{
+    struct race_run *run = &search->run;
+    const uint64_t events_before = session_events(run->session);
+    race_play_move(run, move);
+    const uint64_t events = session_events(run->session) - events_before;
+    const struct order_step *step = &run->steps[run->move_count - 1];
+    search->counts.events += events;
+    /* So many orders follow the expiry of a guard that even a short stall adds up. */
+    if (run->outcome == ORDER_UNFINISHED && step->side == RACE_NO_SIDE &&
+        (events >= CHECKPOINT_MIN_EVENTS || step->stall.is_guard))
+        save_order_checkpoint(search, events);
 }
 
 static void play_order_prefix(struct order_search *search, const char *prefix)
 {
     struct race_run *run = &search->run;
     const struct race_run *latest = NULL;
-    for (int i = 0; i < search->checkpoint_count; i++) {
-        const struct race_run *checkpoint = &search->checkpoints[i];
-        if (checkpoint->session &&
+    for (int i = 0; i < STALL_CHECKPOINTS; i++) {
+        const struct race_run *checkpoint = &search->checkpoints[i].run;
+        if (checkpoint->session && (!latest || checkpoint->move_count > latest->move_count) &&
             strncmp(checkpoint->order, prefix, (size_t)checkpoint->move_count) == 0)
             latest = checkpoint;
     }
@@ -107,12 +138,8 @@ static void play_order_prefix(struct order_search *search, const char *prefix)
         race_run_open(run, search->race);
     run->coverage = &search->coverage;
     for (const char *move = prefix + run->move_count; *move && run->outcome == ORDER_UNFINISHED;
-         move++) {
-        race_play_move(run, *move);
-        if (run->steps[run->move_count - 1].stall.is_guard && run->outcome == ORDER_UNFINISHED &&
-            search->checkpoint_count < STALL_CHECKPOINTS)
-            race_run_copy(&search->checkpoints[search->checkpoint_count++], run);
-    }
+         move++)
+        play_search_move(search, *move);
 }
 
 static void play_default_moves(struct order_search *search)
@@ -126,7 +153,7 @@ static void play_default_moves(struct order_search *search)
         for (const char *other = letters; *other; other++)
             if (*other != move && !(*other == RACE_STALL && stall_is_redundant(run)))
                 enqueue_prefix(search, run->order, *other);
-        race_play_move(run, move);
+        play_search_move(search, move);
     }
 }
 

@@ -17,7 +17,8 @@
 struct order_counts {
     uint32_t orders; /* The number of orders with distinct signatures. See race_hash_order(). */
     uint32_t violations, deadlocks;
-    bool is_complete;          /* Every order was played. */
+    uint64_t events;  /* The number of events that the search has simulated in its moves. */
+    bool is_complete; /* Every order was played. */
     enum race_verdict verdict; /* This and `scope` are set when the search is over. */
     /* The verdict is "unsafe" only for deadlocks that the database ends with the data intact. */
     bool needs_only_retry;

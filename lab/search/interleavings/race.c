@@ -340,12 +340,14 @@ void race_play_move(struct race_run *run, char letter)
     assert(race_allows_move(run, letter));
     assert(run->move_count < ORDER_MAX_MOVES);
     struct order_step *step = &run->steps[run->move_count];
+    const uint64_t start_ns = session_now(run->session);
+    const enum side_state before[RACE_SIDES] = {run->sides[0].state, run->sides[1].state};
     uint64_t wait_ns = move ? move->wait_ns : 0;
     *step = (struct order_step){
         .side = side, .status = side == RACE_NO_SIDE ? ORDER_STEP_DONE : ORDER_STEP_IN_PROGRESS};
     if (letter == RACE_STALL) {
         step->stall = *stall_find_deadline(run);
-        wait_ns = step->stall.time_ns - session_now(run->session);
+        wait_ns = step->stall.time_ns - start_ns;
     }
     run->order[run->move_count++] = letter;
     if (side == RACE_NO_SIDE)
@@ -355,6 +357,10 @@ void race_play_move(struct race_run *run, char letter)
     if (move)
         run_move_commands(run, move);
     finish_move(run, side, wait_ns);
+    step->duration_ns = session_now(run->session) - start_ns;
+    for (int i = 0; i < RACE_SIDES; i++)
+        step->has_killed[i] = before[i] != SIDE_ENDED && run->sides[i].state == SIDE_ENDED &&
+                              !run->sides[i].outcome[0];
 }
 
 int race_play_order(struct race_run *run, const char *order)

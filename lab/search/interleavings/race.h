@@ -76,8 +76,8 @@ struct lock_deadline {
     bool is_guard; /* The lease is the TTL of a key that the route never deletes. */
 };
 
-/* The effect of one move of an order. For a move that is not a line, only `status` and `stall`
- * are set. */
+/* The effect of one move of an order. For a move that is not a line, only `status` and the
+ * members from `stall` on are set. */
 struct order_step {
     int side;
     uint8_t line;
@@ -90,6 +90,8 @@ struct order_step {
     int64_t key, operand, result;
     char error[NAME_BYTES];
     struct lock_deadline stall; /* The deadline that a stall has reached. */
+    uint64_t duration_ns;
+    bool has_killed[RACE_SIDES]; /* The request ended during this move, without an outcome. */
 };
 
 enum side_state { SIDE_UNSENT, SIDE_ARRIVING, SIDE_READY, SIDE_BUSY, SIDE_BLOCKED, SIDE_ENDED };

@@ -129,7 +129,31 @@ static void a_lease_ends_only_when_time_passes(void **state)
     assert_false(race_allows_move(&file->run, 'x'));
     assert_int_equal(play_whole_execution_order(file, "abx")->sides[1].state, SIDE_BLOCKED);
     assert_int_equal(play_whole_execution_order(file, "abxwbbb")->outcome, ORDER_SAFE);
+    for (int i = 0; i < file->run.move_count; i++) {
+        assert_int_equal(file->run.steps[i].has_killed[0], file->run.order[i] == 'x');
+        assert_false(file->run.steps[i].has_killed[1]);
+    }
     assert_int_equal(play_whole_execution_order(file, "aawbbbbaa")->outcome, ORDER_VIOLATION);
+    close_race_file(file);
+}
+
+static void a_search_simulates_each_long_stall_once(void **state)
+{
+    (void)state;
+    struct race_file *file =
+        open_race_file(RACE_WORLD("mysql") "route a \"lock x in redis lease=1h; n = select t 1; "
+                                           "update t 1 = n - 1; unlock x\"\n"
+                                           "request A shop a\nrequest B other a\n" NO_LOST_UPDATE);
+    const struct race_run *run = play_whole_execution_order(file, "aW");
+    const uint64_t stall_events = session_events(run->session) - session_events(file->race.start);
+    assert_in_range(run->steps[1].duration_ns, 3599 * SECOND_NS, 3601 * SECOND_NS);
+    const struct order_counts counts = count_all_execution_orders(file, ORDER_SEARCH_LIMIT);
+    assert_true(counts.is_complete);
+    assert_true(counts.violations > 10);
+    /* Every violation needs a stall, but the only stalls are those of A's lease and of B's. */
+    assert_in_range(counts.events, 2 * stall_events, 3 * stall_events);
+    assert_int_equal(play_whole_execution_order(file, counts.shortest_violation)->outcome,
+                     ORDER_VIOLATION);
     close_race_file(file);
 }
 
@@ -229,6 +253,7 @@ int main(void)
         cmocka_unit_test(each_iteration_and_each_remote_handler_is_a_move),
         cmocka_unit_test(a_retry_follows_its_first_attempt_and_has_its_id),
         cmocka_unit_test(a_lease_ends_only_when_time_passes),
+        cmocka_unit_test(a_search_simulates_each_long_stall_once),
         cmocka_unit_test(a_consumer_starts_when_its_message_arrives),
         cmocka_unit_test(a_request_waits_for_a_thread_or_a_connection),
         cmocka_unit_test(a_search_that_stops_at_its_limit_is_never_complete),
