@@ -57,3 +57,9 @@ void bisection_record(struct bisection *gap, uint64_t load, const struct limit_v
         gap->guided_runs = GUIDED_RUNS;
     }
 }
+
+void bisection_assume_result(struct bisection *gap, uint64_t load)
+{
+    static const struct limit_verdict failure = {.has_passed = false};
+    bisection_record(gap, load, gap->guided_runs > 0 && load > gap->estimate ? &failure : NULL);
+}

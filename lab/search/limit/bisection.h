@@ -18,5 +18,8 @@ struct bisection {
 uint64_t bisection_choose_next_load(const struct bisection *gap, uint64_t start, uint64_t max);
 /* Moves one of the bounds to `load`.  `verdict` is NULL for a pass that is only assumed. */
 void bisection_record(struct bisection *gap, uint64_t load, const struct limit_verdict *verdict);
+/* Records the likely result of a run that has not ended: a failure if the search is following an
+ * estimate below `load`, and otherwise a pass. */
+void bisection_assume_result(struct bisection *gap, uint64_t load);
 
 #endif

@@ -28,19 +28,21 @@ static void step_choose_length(const struct limit_trial_pool *pool, struct bisec
                                                                     : SHORT_SEARCH_NS;
 }
 
-/* Lets other cores continue as if this step passed. A step that fails usually does so early, so
- * little of their work is wasted. While the load is doubling they go only one step ahead,
- * because worlds grow with the load. */
+/* Lets other cores continue as if this step had its likely result. While the load is doubling they
+ * go only one step ahead, because worlds grow with the load. */
 static void prefetch_next_steps(struct limit_trial_pool *pool, struct bisection gap,
                                 struct limit_step step)
 {
-    bisection_record(&gap, step.load, NULL);
+    bisection_assume_result(&gap, step.load);
     for (unsigned pending = 0; pending < (gap.high ? MAX_SPECULATIVE_STEPS : 1);) {
         if (!(step.load = bisection_choose_next_load(&gap, 0, pool->setup.load_setting.max)))
             return;
         step_choose_length(pool, gap, &step);
         const struct limit_verdict *verdict = limit_prefetch_step(pool, &step);
-        bisection_record(&gap, step.load, verdict);
+        if (verdict)
+            bisection_record(&gap, step.load, verdict);
+        else
+            bisection_assume_result(&gap, step.load);
         pending += !verdict;
     }
 }

@@ -57,6 +57,24 @@ static void an_estimate_changes_only_the_number_of_runs(void **state)
     assert_int_equal(count_runs_to_find_capacity(&with_estimate, 11100, 11100), 4);
 }
 
+static void other_cores_start_only_needed_runs_if_the_estimate_is_right(void **state)
+{
+    static struct limit_verdict passed = {.has_passed = true}, failed;
+    (void)state;
+    for (failed.estimate = 8000; failed.estimate < 16000; failed.estimate += 97) {
+        struct bisection actual = {0};
+        bisection_record(&actual, 8000, &passed);
+        bisection_record(&actual, 16000, &failed);
+        struct bisection assumed = actual;
+        for (uint64_t load; (load = bisection_choose_next_load(&actual, 0, 64511)) != 0;) {
+            assert_int_equal(bisection_choose_next_load(&assumed, 0, 64511), load);
+            bisection_assume_result(&assumed, load);
+            bisection_record(&actual, load, load <= failed.estimate ? &passed : &failed);
+        }
+        assert_int_equal(bisection_choose_next_load(&assumed, 0, 64511), 0);
+    }
+}
+
 static void a_connection_limit_is_found_in_four_runs_on_any_number_of_cores(void **state)
 {
     static const char script[] =
@@ -100,6 +118,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_estimate_changes_only_the_number_of_runs),
+        cmocka_unit_test(other_cores_start_only_needed_runs_if_the_estimate_is_right),
         cmocka_unit_test(a_connection_limit_is_found_in_four_runs_on_any_number_of_cores),
         cmocka_unit_test(a_late_failure_is_not_missed)};
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
