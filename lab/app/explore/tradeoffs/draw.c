@@ -207,12 +207,10 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
     int hidden = ui_max(0, rows - body.rows), first = ui_min((int)model->scroll, hidden);
     if (explore->tradeoffs.follows_cursor)
         first = ui_max(first, ui_min(drawing.cursor_end - body.rows, hidden));
+    /* The scroll keys do not work while a number is typed, so its field must be in view. */
+    if (drawing.typed_text)
+        first = ui_max(0, content.cursor_row + 1 - body.rows);
     page_draw_window(canvas, body, &content, first);
-    if (drawing.typed_text && content.cursor_row >= first &&
-        content.cursor_row < first + body.rows) {
-        canvas->cursor_row = body.row + content.cursor_row - first;
-        canvas->cursor_column = body.column + content.cursor_column;
-    }
     canvas_release(&content);
     canvas_scrolls(canvas, rows, body.rows);
     ui_paragraph(canvas,
