@@ -32,8 +32,14 @@ static void run_next_request_line(struct model *model, int side)
         stepper_make_move(model, (char)('a' + side));
         return;
     }
-    if (!stepper->error.id)
-        stepper_append_request_state(&TEXT(state), &stepper->run, side, model->language);
+    if (stepper->error.id || stepper->run.outcome == ORDER_ERROR ||
+        stepper->run.outcome == ORDER_TOO_LONG) {
+        model_tell(
+            model, "%s",
+            tr(model->language, "This order cannot continue.", "이 순서는 더 실행할 수 없습니다."));
+        return;
+    }
+    stepper_append_request_state(&TEXT(state), &stepper->run, side, model->language);
     model_tell(model, "%c: %s", 'A' + side,
                state[0] ? state : tr(model->language, "not started yet", "아직 시작 전"));
 }
@@ -93,7 +99,7 @@ void stepper_show_hint(struct model *model)
         play_unsafe_order(model);
 }
 
-static const char *get_hint_label(const struct model *model)
+const char *stepper_get_hint_label(const struct model *model)
 {
     return has_unseen_hint(model) ? tr(model->language, "Hint", "힌트")
                                   : tr(model->language, "Show me", "정답 보기");
@@ -229,7 +235,7 @@ int stepper_list_buttons(const struct model *model, struct ui_button buttons[STE
             .label = explore->stepper->shows_orders ? tr(language, "Lines", "코드 보기")
                                                     : tr(language, "All orders", "모든 순서")};
     if (can_show_hint(model))
-        buttons[count++] = (struct ui_button){.key = "h", .label = get_hint_label(model)};
+        buttons[count++] = (struct ui_button){.key = "h", .label = stepper_get_hint_label(model)};
     if (can_play_unsafe_order(model) && !explore_is_touring(explore) &&
         stepper_get_next_step(explore).kind != STEPPER_PLAY_UNSAFE)
         buttons[count++] =

@@ -176,9 +176,10 @@ static void append_request_listings(struct text *to, const struct explore *explo
         text_printf(to, "%s: %s%s", items[i].name, items[i].value, i + 1 < count ? ", " : "\n");
 }
 
-static void append_available_commands(struct text *to, const struct explore *explore,
-                                      enum language language)
+static void append_available_commands(struct text *to, const struct model *model)
 {
+    const struct explore *explore = explore_get_state(model);
+    const enum language language = model->language;
     char letters[RACE_CHOICES + 1] = "", label[EXPLORE_LABEL_BYTES] = "";
     if (!explore->stepper->error.id)
         race_list_moves(&explore->stepper->run, letters);
@@ -188,8 +189,7 @@ static void append_available_commands(struct text *to, const struct explore *exp
         text_add(to, "\n");
     }
     if (stepper_has_challenge(explore))
-        text_add(to, explore->stepper->shows_hint ? tr(language, "h: Show me\n", "h: 정답 보기\n")
-                                                  : tr(language, "h: Hint\n", "h: 힌트\n"));
+        text_printf(to, "h: %s\n", stepper_get_hint_label(model));
     else if (stepper_shows_table(explore) && stepper_get_unsafe_order(explore))
         text_printf(to, "p: %s\n", stepper_get_unsafe_label(explore, language));
     stepper_append_step_label(&TEXT(label), explore, language);
@@ -210,7 +210,7 @@ void stepper_describe_screen(const struct model *model, struct text *to)
         stepper_append_table(to, explore, model->language);
         stepper_append_verdicts(to, explore, false, model->language);
     }
-    append_available_commands(to, explore, model->language);
+    append_available_commands(to, model);
 }
 
 /* --- The interactive mode --------------------------------------------------------------------- */

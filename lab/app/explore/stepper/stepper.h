@@ -129,7 +129,9 @@ void stepper_append_screen_note(struct text *to, const struct explore *explore,
 
 extern const struct action stepper_keys[];
 void stepper_press_main_button(struct model *model);
-void stepper_show_hint(struct model *model); /* Only during a challenge. */
+/* Both need a challenge that has not been won. */
+void stepper_show_hint(struct model *model);
+const char *stepper_get_hint_label(const struct model *model);
 /* Lists the buttons besides the main one and those of the two requests. */
 int stepper_list_buttons(const struct model *model, struct ui_button buttons[STEPPER_BUTTONS]);
 void stepper_select_adjacent_row(struct model *model, int by);
