@@ -60,6 +60,7 @@ static void every_port_is_used_before_connect_fails(void **state)
     assert_int_equal(peers[client].failure, TCP_FINE);
     pass_ms(0);
     assert_int_equal(peers[client].failure, TCP_NO_PORT);
+    assert_int_equal(tcp_count(world, left, TCP_ATTEMPT_FAILS), 0); /* As measured on Linux. */
     assert_int_equal(live_connections(), 800);
     static const unsigned freed[] = {1536, 1002, 1800, 1024, 1537, 1001, 1279, 1799, 1025};
     for (size_t i = 0; i < sizeof freed / sizeof freed[0]; i++) {
