@@ -51,6 +51,8 @@ static void run_keepalive(struct world *world, uint32_t index, unsigned e)
         tcp_end_fail(world, index, e, SOCKET_RESET, TCP_TIMED_OUT);
         return;
     }
+    /* A new setting can make a probe overdue, but the next one still waits a full interval. */
+    end->heard_ms += (uint32_t)((world->now_ns - keepalive_due(world, end)) / MS_NS);
     end->probes++;
     tcp_neighbour_tried(world, index, e);
     tcp_send_stale(world, index, e);

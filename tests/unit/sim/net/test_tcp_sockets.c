@@ -671,6 +671,18 @@ static void the_memory_check_names_a_machine_with_a_wrong_total(void **state)
     }
 }
 
+/* Linux sent the first probe at its next timer tick, and the second one a full interval later. */
+static void a_shortened_idle_time_sends_one_probe_at_a_time(void **state)
+{
+    (void)state;
+    connect_first();
+    tcp_set_option(world, connection, client, TCP_OPTION_KEEPINTVL, SECOND_NS);
+    tcp_set_option(world, connection, client, TCP_OPTION_KEEPALIVE, 1);
+    pass_ms(60000);
+    tcp_set_option(world, connection, client, TCP_OPTION_KEEPIDLE, 5 * SECOND_NS);
+    expect_arrivals(900, "cA sA");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -710,6 +722,7 @@ int main(void)
         TCP_TEST(kernel_memory_follows_the_buffers),
         TCP_TEST(sockets_and_their_buffers_can_exhaust_the_memory),
         TCP_TEST(the_memory_check_names_a_machine_with_a_wrong_total),
+        TCP_TEST(a_shortened_idle_time_sends_one_probe_at_a_time),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
