@@ -67,15 +67,23 @@ void connector_skip_discovery_node(const struct connector *c, struct discovery *
     discovery->node_index += c->asks != 0 && discovery->node_index == c->node_index;
 }
 
-static void connector_read_discovery_reply(struct world *world, const struct connecting *params,
+/* Returns false if the node replied that it knows no target, which closes the socket. */
+static bool connector_read_discovery_reply(struct world *world, const struct connecting *params,
                                            struct connector *c)
 {
     struct message reply;
     if (!socket_receive(world, c->socket, params->component, &reply))
-        return;
-    params->route->told = params->guide->told(&reply);
+        return true;
+    const uint32_t target = params->guide->told(&reply);
+    if (target == 0) {
+        socket_close(world, c->socket, params->component);
+        c->socket = 0;
+        return false;
+    }
+    params->route->told = target;
     c->asks = 0;
-    connector_redirect(world, params, c, params->route->told);
+    connector_redirect(world, params, c, target);
+    return true;
 }
 
 bool connector_handle_discovery(struct world *world, const struct connecting *params,
@@ -86,8 +94,11 @@ bool connector_handle_discovery(struct world *world, const struct connecting *pa
         params->guide->ask(world, c->socket, params->component);
         return true;
     case SOCKET_READABLE:
-        connector_read_discovery_reply(world, params, c);
-        return true;
+        if (connector_read_discovery_reply(world, params, c))
+            return true;
+        if (params->first_reply_is_final)
+            return false;
+        break;
     case SOCKET_CLOSED:
         socket_close(world, c->socket, params->component);
         break;

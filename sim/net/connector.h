@@ -43,6 +43,8 @@ struct connecting {
     struct discovery *route;
     uint32_t (*open)(struct world *world, uint32_t component, uint32_t to);
     uint64_t cookie; /* the cookie set on its sockets */
+    /* If a Sentinel knows no master, Lettuce gives up, whereas Jedis asks the next one. */
+    bool first_reply_is_final;
 };
 
 /* These return the length of a list of names, and the component that its i-th entry names (from
@@ -55,7 +57,7 @@ void connector_open(struct world *world, const struct connecting *params, struct
 void connector_redirect(struct world *world, const struct connecting *params, struct connector *c,
                         uint32_t to);
 
-/* Handles a socket event during discovery. Returns false if every discovery node has failed, in
+/* Handles a socket event during discovery. Returns false if the lookup has failed, in
  * which case the connector has no socket. */
 bool connector_handle_discovery(struct world *world, const struct connecting *params,
                                 struct connector *c, enum socket_event event);

@@ -91,6 +91,7 @@ static struct connecting endpoint_connect_params(const struct world *world, uint
         .to = endpoint->node != 0 ? component_at(world, endpoint->node)->name : names,
         .via = endpoint->node == 0 && target->settings.lookup == LOOKUP_SENTINELS ? names : "",
         .guide = &sentinel_guide,
+        .first_reply_is_final = true,
         .route = &endpoint->discovery,
         .open = connector_connect,
         .cookie = CALL_COOKIE_BIT | LETTUCE_COOKIE_BIT | index};

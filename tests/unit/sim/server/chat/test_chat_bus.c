@@ -532,6 +532,28 @@ static void a_reported_master_counts_only_if_no_sentinel_contradicts_it(void **s
     assert_sent(world, "other", SYN_SEGMENT, "6004 7110");
 }
 
+/* JedisSentinelPool.initSentinels continues after a nil reply, but Lettuce's lookupRedis fails. */
+static void a_sentinel_without_a_master_is_skipped_except_by_lettuce(void **state)
+{
+    struct world *world = *state;
+    add_sentinels(world);
+    plain_say(world, "tell s2 SENTINEL REMOVE other");
+    add_chat(world, "bus=s2,s1", "connections=1");
+    send_from(world, 1, 100);
+    assert_metric(world, "users.deliveries", 1);
+    act(world, "add client writer on users-1 via=s2,s1 count=1", 100);
+    assert_metric(world, "writer.acked", 1);
+    plain_say(world, "kill a");
+    plain_say(world, "set a bus= publish=s2,s1 redis_client=lettuce");
+    act(world, "start a", 100);
+    act(world, "restart users", 3000);
+    mark(world);
+    send_from(world, 1, 5000);
+    assert_string_not_equal(
+        list_observed(world, component_find(world, "s2"), RESP_GET_MASTER, false), "");
+    assert_int_equal(sockets_to(world, "hub"), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -565,6 +587,7 @@ int main(void)
         chat_test(a_direct_publisher_ignores_the_sentinels),
         chat_test(a_switch_during_the_reconnect_delay_waits_for_the_next_attempt),
         chat_test(a_reported_master_counts_only_if_no_sentinel_contradicts_it),
+        chat_test(a_sentinel_without_a_master_is_skipped_except_by_lettuce),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
