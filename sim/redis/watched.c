@@ -57,8 +57,10 @@ static void apps_hear(struct world *world, uint32_t id, const struct message *re
     uint32_t sentinel = request->hello.sentinel, master = request->hello.master;
     char words[250];
     struct text text = TEXT_CLEARED(words);
-    if (store_at(world, id)->visitors.listeners == 0 || master == 0)
+    if (store_at(world, id)->visitors.listeners == 0 || master == 0 ||
+        component_at(world, sentinel)->kind != KIND_SENTINEL)
         return;
+    const unsigned watch = (unsigned)parameter_find(component_kind(world, sentinel), "watch");
     external_ports_ip_add(&text, world, sentinel);
     text_add_char(&text, ',');
     text_add_u64(&text, external_ports_port(world, sentinel) != 0
@@ -69,7 +71,7 @@ static void apps_hear(struct world *world, uint32_t id, const struct message *re
     text_add_char(&text, ',');
     text_add_u64(&text, request->hello.epoch);
     text_add_char(&text, ',');
-    text_add(&text, component_at(world, master)->name);
+    text_add(&text, parameter_text(world, sentinel, watch));
     text_add_char(&text, ',');
     external_ports_ip_add(&text, world, master);
     text_add_char(&text, ',');

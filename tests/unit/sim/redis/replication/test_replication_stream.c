@@ -302,6 +302,43 @@ static void a_value_above_the_output_limit_drops_a_healthy_replica(void **state)
                     "Connection with replica 10.0.0.2:6379 lost.");
 }
 
+static void count_short_segments(void *count, struct world *world,
+                                 const struct wire_segment *segment)
+{
+    (void)world;
+    if (segment->fate == WIRE_LEFT && segment->to == id_of("b") && segment->length % 1448 != 0)
+        ++*(unsigned *)count;
+}
+
+/* _writeToClient writes one block of the backlog at a time, and each write ends a segment. */
+static void a_batch_of_more_than_16_kib_takes_two_writes(void **state)
+{
+    (void)state;
+    static unsigned writes;
+    start_replicating("", NULL);
+    /* The large value opens the congestion window. */
+    play("add client large on app-1 to=a count=1 value=200KB; until 2550");
+    play("set m-1 fsync=100ms; tell a SAVE"); /* The commands queue up for a single turn. */
+    play("add client batch on app-1 to=a count=24 connections=24 value=1KB; until 2620");
+    wire_listen(fixture.world, count_short_segments, &writes);
+    play("until 2800");
+    assert_in_sync("b", "a");
+    assert_int_equal(writes, 2);
+}
+
+/* sentinelSendHello sends the name under which the master is monitored. */
+static void a_hello_carries_the_monitored_name(void **state)
+{
+    (void)state;
+    add_redis("a", "");
+    play("add sentinel s on m-2 watch=none; tell s SENTINEL MONITOR mymaster 10.0.0.1 6379 1");
+    add_external_app(fixture.world);
+    app_open_connection(fixture.world, 1, "a");
+    app_request(fixture.world, 1, "SUBSCRIBE __sentinel__:hello");
+    play("until 4000");
+    assert_non_null(strstr(app_connections[1].at, ",0,mymaster,"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -321,6 +358,8 @@ int main(void)
         REPLICATION_TEST(the_report_follows_a_full_sync),
         REPLICATION_TEST(a_published_message_passes_through_a_chain_and_leaves_the_backlogs),
         REPLICATION_TEST(a_value_above_the_output_limit_drops_a_healthy_replica),
+        REPLICATION_TEST(a_batch_of_more_than_16_kib_takes_two_writes),
+        REPLICATION_TEST(a_hello_carries_the_monitored_name),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
