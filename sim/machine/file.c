@@ -372,6 +372,16 @@ enum file_error file_copy(struct world *world, uint32_t to, uint32_t from)
     return error;
 }
 
+enum file_error disk_check_write(struct world *world, uint32_t machine, uint64_t bytes)
+{
+    const struct machine_state *state = machine_at(world, machine);
+    const uint64_t size = parameter_get(world, machine, MACHINE_DISK_SIZE);
+
+    if (state->disk.fails)
+        return FILE_FAILED;
+    return state->disk_used + bytes > size ? FILE_FULL : FILE_OK;
+}
+
 void file_rename(struct world *world, uint32_t id, const char *name)
 {
     const uint32_t over = file_find(world, file_at(world, id)->owner, name);

@@ -155,7 +155,7 @@ static void rdb_add(struct world *world, uint32_t id, struct text *text)
     seconds_field(text, "rdb_last_bgsave_time_sec", store->bgsave_seconds);
     seconds_field(text, "rdb_current_bgsave_time_sec",
                   saves ? clock_s(world) - child->started_ns / SECOND_NS : SECONDS_NONE);
-    info_field(text, "rdb_saves", store->rdb_saves);
+    info_field(text, "rdb_saves", store->rdb_save_attempts);
     info_field(text, "rdb_last_cow_size", store->rdb_cow);
     info_field(text, "rdb_last_load_keys_expired", store->load_expired);
     info_field(text, "rdb_last_load_keys_loaded", store->load_keys);

@@ -109,7 +109,7 @@ static void life_start(struct world *world, uint32_t id)
     store->bgsave_failed = store->bgsave_scheduled = store->rewrite_scheduled = 0;
     store->lastsave_s = store->save_try_s = clock_s(world);
     store->commands = store->connections_received = store->connected = 0;
-    store->rdb_saves = store->fsyncs = store->bytes_written = 0;
+    store->rdb_saves = store->rdb_save_attempts = store->fsyncs = store->bytes_written = 0;
     store->fork_usec = store->forks = store->rdb_cow = store->aof_cow = store->rewrites = 0;
     store->evicted = store->expired = store->hits = store->misses = 0;
     store->net_in = store->net_out = store->rejected = 0;

@@ -46,14 +46,19 @@ static void file_event(struct world *world, uint32_t id, const struct event *eve
         rdb_save_synced(world, id, good);
         break;
     case EVENT_OPEN_FSYNC:
-        rewrite_opened(world, id);
+        if (good)
+            rewrite_opened(world, id);
+        else
+            rewrite_fsync_failed(world, id, false);
         break;
     case EVENT_SWITCH_FSYNC:
-        rewrite_switched(world, id);
+        if (good)
+            rewrite_switched(world, id);
+        else
+            rewrite_fsync_failed(world, id, true);
         break;
     case EVENT_START_FSYNC:
-        manifest_switch(world, id);
-        load_opened(world, id);
+        load_manifest_synced(world, id, good);
         break;
     case EVENT_EXIT_FSYNC:
         life_log_synced(world, id);

@@ -255,7 +255,7 @@ struct store {
     uint64_t down;            /* 1: it served, and does not */
     /* metrics, counted since its start */
     uint64_t connections_received, connected, rejected;
-    uint64_t rdb_saves, fsyncs;
+    uint64_t rdb_saves, rdb_save_attempts, fsyncs;
     uint64_t fork_usec, forks, rdb_cow, aof_cow, load_ns, restored;
     uint64_t evicted, expired, rewrites;
     struct stream sampling;
@@ -442,6 +442,10 @@ uint64_t rewrite_base_bytes(const struct world *world, uint32_t id);
 void rewrite_opened(struct world *world, uint32_t id);
 void rewrite_child_done(struct world *world, uint32_t id, struct child *child);
 void rewrite_switched(struct world *world, uint32_t id);
+/* Returns whether a rewrite could write its manifest now, and logs the error if not. */
+bool rewrite_check_disk(struct world *world, uint32_t id);
+/* Undoes the step of a rewrite whose manifest could not be fsynced. */
+void rewrite_fsync_failed(struct world *world, uint32_t id, bool has_new_base);
 bool rewrite_limited(struct world *world, uint32_t id);
 bool rewrite_due(struct world *world, uint32_t id, uint64_t *growth);
 void aof_start(struct world *world, uint32_t id); /* CONFIG SET appendonly yes */
@@ -460,7 +464,7 @@ struct load_work {
 uint64_t load_compute_cpu_ns(const struct world *world, uint32_t id, struct load_work work);
 void load_begin(struct world *world, uint32_t id);
 void load_event(struct world *world, uint32_t id, const struct event *event);
-void load_opened(struct world *world, uint32_t id); /* the first files are on the disk */
+void load_manifest_synced(struct world *world, uint32_t id, bool good);
 
 /* --- life.c: signals, exit -------------------------------------------------------------------- */
 void life_signal(struct world *world, uint32_t id, enum signal signal);

@@ -16,6 +16,7 @@ static bool save_now(struct query *query, enum save_reason reason)
 {
     struct store *redis = store_at(query->world, query->id);
     redis->tools.save_reason = reason;
+    redis->rdb_save_attempts += reason == SAVE_BY_COMMAND;
     bool started = rdb_save_begin(query->world, query->id);
     redis->visitors.held_up |= started && query->visitor->connection != 0;
     return started;
@@ -70,7 +71,7 @@ void redis_bgrewriteaof(struct query *query)
         redis->rewrite_scheduled = 1;
         redis->aof.failures = 0; /* A manual rewrite is exempt from the retry limit. */
         reply_status(query->reply, "Background append only file rewriting scheduled");
-    } else if (!aof_check_directory(query->world, query->id)) {
+    } else if (!rewrite_check_disk(query->world, query->id)) {
         redis->aof.rewrite_status = 1;
         reply_error(query->reply, "ERR Can't execute an AOF background rewriting. Please check the "
                                   "server logs for more information.");

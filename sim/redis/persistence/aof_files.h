@@ -10,6 +10,8 @@
 #define AOF_NAME      "appendonly.aof"
 #define MANIFEST_NAME "appendonly.aof.manifest"
 #define MANIFEST_TEMP "temp-appendonly.aof.manifest"
+#define MANIFEST_FSYNC_ERROR                                                                       \
+    "Fail to fsync the temp AOF file " MANIFEST_TEMP ": Input/output error."
 struct aof_segment {
     uint32_t from, to;
     uint32_t writer; /* The writer whose positions `from` and `to` refer to. */

@@ -204,7 +204,7 @@ static void judge_base(struct world *world, uint32_t id, const uint64_t mark[4])
     if (file == 0)
         return;
     store->load.base_bytes = file_at(world, file)->length;
-    if (mark[MANIFEST_BASE_TYPE] == BASE_AOF && file_at(world, file)->length == 0) {
+    if (file_at(world, file)->length == 0) { /* Redis skips an empty base of either format. */
         file_plan(world, store, file);
         if (file_at(world, file)->mark[SNAPSHOT_BYTES] == 0)
             snapshot_pieces(world, id, file);

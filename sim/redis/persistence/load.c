@@ -104,13 +104,23 @@ static void cut_tail(struct world *world, uint32_t id)
     file_truncate(world, file, store->load.truncate_to);
 }
 
-void load_opened(struct world *world, uint32_t id)
+static void load_opened(struct world *world, uint32_t id)
 {
     store_at(world, id)->busy = BUSY_NO;
     if (aof_open(world, id))
         life_ready(world, id);
     else
         fail_start(world, id, NO_SPACE);
+}
+
+void load_manifest_synced(struct world *world, uint32_t id, bool good)
+{
+    if (!good) {
+        fail_start(world, id, MANIFEST_FSYNC_ERROR);
+        return;
+    }
+    manifest_switch(world, id);
+    load_opened(world, id);
 }
 
 static void load_done(struct world *world, uint32_t id)

@@ -127,6 +127,7 @@ bool rdb_background(struct world *world, uint32_t id)
     struct store *store = store_at(world, id);
     if (child_active(world, id))
         return false;
+    store->rdb_save_attempts++;
     store->dirty_before = store->dirty;
     store->save_try_s = clock_s(world);
     if (!child_fork(world, id, CHILD_RDB, rdb_file_bytes(world, id))) {

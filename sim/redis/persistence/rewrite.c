@@ -100,6 +100,23 @@ bool aof_check_directory(struct world *world, uint32_t id)
     return false;
 }
 
+bool rewrite_check_disk(struct world *world, uint32_t id)
+{
+    const struct aof *aof = &store_at(world, id)->aof;
+    if (!aof_check_directory(world, id))
+        return false;
+    if (aof->state != AOF_ON)
+        return true;
+    uint64_t mark[4];
+    memcpy(mark, manifest_mark_of(world, id), sizeof mark);
+    mark[MANIFEST_LAST]++;
+    const enum file_error error =
+        disk_check_write(world, component_at(world, id)->machine, manifest_bytes(mark));
+    if (error != FILE_OK)
+        manifest_log_error(world, id, error == FILE_FULL);
+    return error == FILE_OK;
+}
+
 void rewrite_begin(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
@@ -256,6 +273,26 @@ void rewrite_switched(struct world *world, uint32_t id)
     aof->failures = aof->retry_s = 0;
     component_log(world, id, "Background AOF rewrite finished successfully");
     trace(world, id, TRACE_REWRITTEN, base->mark[SNAPSHOT_POSITION], 0);
+    loop_next(world, id);
+}
+
+void rewrite_fsync_failed(struct world *world, uint32_t id, bool has_new_base)
+{
+    struct store *store = store_at(world, id);
+    store->busy = BUSY_NO;
+    store->aof.rewrite_status = 1;
+    component_log(world, id, MANIFEST_FSYNC_ERROR);
+    if (has_new_base) {
+        const uint32_t manifest = file_find(world, id, MANIFEST_TEMP);
+        if (manifest != 0)
+            remove_named(world, id, AOF_BASE_NAME(file_at(world, manifest)->mark));
+        rewrite_failed(world, id);
+    } else if (store->aof.state == AOF_ON) {
+        const uint32_t listed = file_find(world, id, AOF_INCR_NAME(store->manifest[MANIFEST_LAST]));
+        if (listed != 0)
+            incr_change(world, id, listed);
+    }
+    remove_named(world, id, MANIFEST_TEMP);
     loop_next(world, id);
 }
 

@@ -5,9 +5,10 @@
  */
 #include "tests/unit/fixtures/persistence_fixture.h"
 
-#define STARTED    "Background append only file rewriting started by pid ????"
-#define CHILD_DONE "Background AOF rewrite terminated with success"
-#define FINISHED   CHILD_DONE "\nBackground AOF rewrite finished successfully"
+#define STARTED     "Background append only file rewriting started by pid ????"
+#define CHILD_DONE  "Background AOF rewrite terminated with success"
+#define FINISHED    CHILD_DONE "\nBackground AOF rewrite finished successfully"
+#define FSYNC_ERROR "Fail to fsync the temp AOF file temp-" MANIFEST ": Input/output error."
 #define MANIFEST_ERROR                                                                             \
     "Error trying to write the temporary AOF manifest file temp-appendonly.aof.manifest: "
 
@@ -341,13 +342,70 @@ static void a_scheduled_first_rewrite_waits_for_permission(void **unused)
 static void always_exits_if_a_forced_flush_fails(void **unused)
 {
     (void)unused;
-    static const char *const commands[] = {"BGREWRITEAOF", "CONFIG SET appendonly no"};
+    static const char *const commands[] = {"BGREWRITEAOF; fill-disk a",
+                                           "fill-disk a; CONFIG SET appendonly no"};
     for (size_t i = 0; i < 2; i++) {
         open_redis("appendonly=yes appendfsync=always");
-        play("until 10; SAVE; fill-disk a; SET a 1; %s; wait 200", commands[i]);
+        play("until 10; SAVE; SET a 1; %s; wait 200", commands[i]);
         assert_log("*when the AOF fsync policy is 'always'. Exiting...");
         assert_trace_count(TRACE_FORKED, 0);
     }
+}
+
+static void bgrewriteaof_fails_if_the_manifest_cannot_be_written(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    leave_disk_space(131);
+    assert_output("BGREWRITEAOF", "*ERR Can't execute an AOF background rewriting. *");
+    assert_log(MANIFEST_ERROR "No space left on device");
+    assert_values("aof_last_bgrewrite_status:err");
+    play("free-disk a");
+    leave_disk_space(132);
+    assert_output("BGREWRITEAOF", "*started");
+    play("wait 200; fail-disk a");
+    assert_output("BGREWRITEAOF", "*ERR Can't execute *");
+    assert_log("*" MANIFEST_ERROR "Input/output error");
+    play("CONFIG SET appendonly no");
+    assert_output("BGREWRITEAOF", "*started");
+}
+
+/* See writeAofManifestFile and openNewIncrAofForAppend. */
+static void a_failed_first_fsync_of_the_manifest_keeps_the_old_file_open(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    play("set a fsync=20ms; until 10; SET a 1; BGREWRITEAOF; fail-disk a");
+    write_orders("cache", 1, "op=get");
+    play("until 90");
+    assert_log(FSYNC_ERROR);
+    assert_values("aof_last_bgrewrite_status:err aof_rewrites:0 aof_rewrite_in_progress:0 "
+                  "aof_rewrites_consecutive_failures:0 keyspace_misses:1");
+    disk_fail(cache.world, cache.host, false);
+    play("SET b 1");
+    assert_files("1.base.rdb:89 1.incr.aof:100 2.incr.aof:0 manifest:88");
+    restart_redis();
+    assert_values("cache.keys:2");
+}
+
+static void a_failed_second_fsync_of_the_manifest_removes_the_new_base(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    play("set a fsync=10ms; until 10; SET a 1; BGREWRITEAOF; until 105; fail-disk a; until 150");
+    assert_log(STARTED "\n" CHILD_DONE "\n" FSYNC_ERROR);
+    assert_files("1.base.rdb:89 1.incr.aof:50 2.incr.aof:0 manifest:132");
+    assert_values("aof_rewrites_consecutive_failures:1 aof_rewrite_in_progress:0");
+}
+
+/* See aofOpenIfNeededOnServerStart. */
+static void a_failed_fsync_of_the_first_manifest_prevents_the_start(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    play("kill cache; set cache appendonly=yes; start cache; fail-disk a; wait 50");
+    assert_log("*\n" FSYNC_ERROR);
+    assert_false(component_at(cache.world, cache.id)->up);
 }
 
 int main(void)
@@ -379,6 +437,10 @@ int main(void)
         persistence_test(a_write_between_two_attempts_is_only_in_the_base),
         persistence_test(a_scheduled_first_rewrite_waits_for_permission),
         persistence_test(always_exits_if_a_forced_flush_fails),
+        persistence_test(bgrewriteaof_fails_if_the_manifest_cannot_be_written),
+        persistence_test(a_failed_first_fsync_of_the_manifest_keeps_the_old_file_open),
+        persistence_test(a_failed_second_fsync_of_the_manifest_removes_the_new_base),
+        persistence_test(a_failed_fsync_of_the_first_manifest_prevents_the_start),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

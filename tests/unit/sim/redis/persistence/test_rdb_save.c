@@ -286,7 +286,7 @@ static void an_orphan_that_finishes_first_replaces_the_snapshot(void **unused)
     play("until 600");
     assert_log("*\nDB saved on disk\n" BROKEN_PIPE);
     assert_files("dump.rdb:99");
-    assert_values("cache.keys:0 rdb_saves:0");
+    assert_values("cache.keys:0 cache.rdb_saves:0");
     assert_trace_count(TRACE_CHILD_ENDED, 0);
 }
 
@@ -447,6 +447,20 @@ static void a_diskless_child_waits_for_its_slowest_replica(void **unused)
     same(cache.world, "fast.keys", plain_metric(cache.world, "cache.keys"));
 }
 
+/* Only saveCommand and rdbSaveBackground increment stat_rdb_saves, before they write. */
+static void info_counts_attempts_and_the_metric_counts_snapshots(void **unused)
+{
+    (void)unused;
+    open_redis("save=\"3600 1\"");
+    play("FLUSHALL; wait 10");
+    assert_values("rdb_saves:0 cache.rdb_saves:1");
+    play("fill-disk a; BGSAVE; wait 200");
+    assert_output("SAVE", "*ERR*");
+    assert_values("rdb_saves:2 cache.rdb_saves:1");
+    restart_redis();
+    assert_values("rdb_saves:0");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -483,6 +497,7 @@ int main(void)
         persistence_test(a_child_keeps_its_open_file_when_permissions_change),
         persistence_test(shutdown_is_canceled_if_the_last_save_fails),
         persistence_test(a_diskless_child_waits_for_its_slowest_replica),
+        persistence_test(info_counts_attempts_and_the_metric_counts_snapshots),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -443,6 +443,19 @@ static void a_loaded_hash_table_forgets_deleted_keys(void **unused)
     assert_int_equal(store_at(cache.world, cache.id)->keys.slots, 4);
 }
 
+/* loadSingleAppendOnlyFile returns AOF_EMPTY, which is no error. */
+static void an_emptied_base_is_skipped(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    write_orders("cache", 2, "");
+    play("BGREWRITEAOF; wait 200");
+    write_orders("cache", 1, "");
+    play("kill cache; truncate-file cache rdb 0; start cache; wait 20");
+    assert_log("*" READY);
+    assert_values("cache.keys:1 c1.lost:2 c2.lost:0");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -475,6 +488,7 @@ int main(void)
         persistence_test(a_promoted_replica_loads_the_writes_of_both_masters),
         persistence_test(restarts_and_moved_files_leak_no_memory),
         persistence_test(a_loaded_hash_table_forgets_deleted_keys),
+        persistence_test(an_emptied_base_is_skipped),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
