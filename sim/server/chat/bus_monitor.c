@@ -12,8 +12,8 @@
 struct sentinel_watch {
     uint32_t socket;
     uint16_t connected;
-    uint16_t switch_pending; /* A +switch-master message is waiting for the new address. */
-    uint32_t master;         /* The master last reported on this connection, or 0. */
+    uint16_t has_switched; /* Every later address follows a +switch-master message. */
+    uint32_t master;       /* The master last reported on this connection, or 0. */
 };
 
 static struct sentinel_watch *watch_at(const struct world *world,
@@ -128,14 +128,13 @@ static void on_master_reported(struct world *world, uint32_t id, uint32_t index,
 {
     struct server *server = server_of(world, id);
     struct sentinel_watch *watch = watch_at(world, &server->subscription, index);
-    bool switch_pending = watch->switch_pending != 0, is_unanimous = true;
+    bool is_unanimous = true;
     watch->master = master;
-    watch->switch_pending = 0;
     for (uint32_t i = 0; i < server->subscription.sentinels.count; i++) {
         uint32_t other = watch_at(world, &server->subscription, i)->master;
         is_unanimous = is_unanimous && (other == 0 || other == master);
     }
-    if (master == 0 || !(switch_pending || is_unanimous))
+    if (master == 0 || !(watch->has_switched != 0 || is_unanimous))
         return;
     uint32_t bus = server_target_index(POOL_BUS);
     for (uint32_t i = 1; i <= server->calls.connections.used; i++) {
@@ -175,7 +174,7 @@ void bus_monitor_on_socket(struct world *world, uint32_t id, uint32_t socket,
             on_master_reported(world, id, index, message.address.master);
         if (message.type != RESP_ANSWER || message.flags == 0)
             continue;
-        watch->switch_pending = 1;
+        watch->has_switched = 1;
         send_command(world, id, socket, RESP_GET_MASTER);
     }
 }
