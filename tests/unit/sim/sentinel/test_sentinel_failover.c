@@ -534,6 +534,26 @@ static void a_failover_does_not_end_while_the_new_master_is_down(void **unused)
     assert_contains(take_log_at(13500), "-sdown " REPLICA(2) "\n+failover-end-for-timeout");
 }
 
+/* The failover's steps assert that the promoted replica is known and is not the master. */
+static void a_failover_survives_an_interruption_in_any_state(void **unused)
+{
+    static const char *const lines[] = {"tell s1 SENTINEL RESET r1", "tell s1 SENTINEL REMOVE r1",
+                                        "set s1 watch=r2", "remove r2"};
+    for (unsigned i = 0; i < 4 * 4; i++) {
+        if (i != 0)
+            stop_sentinel(unused);
+        start_sentinel(2, 0, "failover-timeout=1500");
+        assert_tell("SENTINEL FAILOVER r1", "OK");
+        while (sentinel_at(sim, S1->id)->state < FAILOVER_SELECT_SLAVE + i / 4 &&
+               elapsed_ms() < 2000)
+            run_to(elapsed_ms() + 100);
+        assert_int_equal(sentinel_at(sim, S1->id)->state, FAILOVER_SELECT_SLAVE + i / 4);
+        plain_try(sim, lines[i % 4]);
+        run_to(elapsed_ms() + 3500);
+        assert_int_equal(sentinel_at(sim, S1->id)->state, FAILOVER_NONE);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -568,6 +588,7 @@ int main(void)
         sentinel_test(a_failover_does_not_wait_for_replicas_that_are_down),
         sentinel_test(a_failover_waits_for_the_first_replica_even_if_the_last_one_is_done),
         sentinel_test(a_failover_does_not_end_while_the_new_master_is_down),
+        sentinel_test(a_failover_survives_an_interruption_in_any_state),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -413,6 +413,131 @@ static void an_empty_base_keeps_the_history_of_deleted_keys(void **unused)
     assert_true(journal_holds(cache.world, cache.id, 1));
 }
 
+static void a_missing_incremental_file_hides_the_later_ones(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    write_orders("cache", 2, "");
+    play("BGREWRITEAOF; wait 10");
+    write_orders("cache", 3, "");
+    play("kill cache; $ rm appendonlydir/" INCR_1);
+    assert_values("cache.at_risk:5");
+}
+
+static void a_file_that_the_manifest_does_not_list_protects_nothing(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    write_orders("cache", 2, "");
+    play("$ cp -p appendonlydir/" MANIFEST " /tmp/x; BGREWRITEAOF; wait 10");
+    write_orders("cache", 3, "");
+    play("kill cache; $ cp /tmp/x appendonlydir/" MANIFEST);
+    assert_values("cache.at_risk:3 world.lost:3");
+}
+
+/* Write 5 replaces the lost write 1, and the cut removes 4 and 5. A SET takes 130 bytes. */
+static void a_truncated_aof_protects_only_its_complete_commands(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    write_orders("cache", 1, "keys=1");
+    play("kill cache; truncate-file cache aof 0; start cache; wait 20");
+    write_orders("cache", 3, "");
+    write_orders("cache", 1, "keys=1");
+    play("kill cache; truncate-file cache aof 300");
+    assert_values("cache.at_risk:3 world.lost:3 c2.lost:1");
+}
+
+static void an_older_snapshot_of_another_history_protects_nothing(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    write_orders("cache", 3, "");
+    play("add store other on b; tell other SET x 1; tell other SAVE; wait 10");
+    write_orders("cache", 1, "");
+    play("tell b scp /var/lib/redis/dump.rdb a:/var/lib/redis; wait 100");
+    assert_values("cache.at_risk_kill:4");
+    play("kill cache");
+    assert_values("world.lost:4");
+}
+
+static void bulk_commands_and_foreign_keys_add_nothing_to_an_overwritten_loss(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    write_orders("cache", 30, "");
+    play("SAVE; wait 10");
+    write_orders("cache", 2, "keys=1");
+    restart_redis();
+    write_orders("cache", 1, "keys=1");
+    play("add store other on b; DEBUG POPULATE 3; tell other FLUSHALL");
+    write_orders("other", 2, "");
+    assert_values("cache.at_risk_kill:3");
+    play("kill cache");
+    assert_values("world.lost:3 c4.lost:0");
+}
+
+static void a_replica_does_not_protect_with_the_stream_of_another_master(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    add_replica();
+    play("add store next on web save= replicaof=cache repl-diskless-sync-delay=0; wait 2500");
+    play("set next replicaof=; set copy replicaof=next; wait 2500; pause copy");
+    write_orders("cache", 2, "");
+    play("tell next SET x 1; wait 10; kill cache");
+    assert_values("world.lost:2");
+}
+
+static void a_stopped_replica_does_not_protect_with_a_foreign_snapshot(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    add_replica();
+    write_orders("cache", 2, "");
+    play("add store other on web; tell other SET x 1; tell other SAVE; wait 10; kill copy");
+    play("tell web scp /var/lib/redis/dump.rdb b:/var/lib/redis; wait 100; kill cache");
+    assert_values("world.lost:2");
+}
+
+/* The writes of the two masters alternate, so the snapshot's interval spans the lost write. */
+static void a_stopped_master_does_not_protect_the_writes_of_its_rival(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    add_replica();
+    play("set copy replicaof=; tell copy SET x 1");
+    write_orders("cache", 1, "");
+    play("tell copy SET y 1; tell copy SAVE; wait 10; kill copy; kill cache");
+    assert_values("world.lost:1");
+}
+
+static void each_client_loses_only_its_own_unsaved_writes(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    write_orders("cache", 2, "");
+    play("SAVE; wait 10");
+    write_orders("cache", 3, "");
+    write_orders("cache", 1, "");
+    play("kill cache");
+    assert_values("c1.lost:0 c2.lost:3 c3.lost:1");
+}
+
+static void a_full_sync_loses_the_old_writes_as_soon_as_the_load_begins(void **unused)
+{
+    (void)unused;
+    open_redis("compression_ratio=1%");
+    write_orders("cache", 2, "");
+    play("SAVE; wait 10");
+    restart_redis();
+    play("add store lead on b save= compression_ratio=1%% repl-diskless-sync-delay=0");
+    play("tell lead DEBUG POPULATE 20 key 1000000; set a cpu-speed=1%%; set cache replicaof=lead");
+    play("wait 2000");
+    assert_values("loading:1");
+    assert_fates("rr");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -438,6 +563,16 @@ int main(void)
         persistence_test(a_replica_protects_an_overwritten_loss),
         persistence_test(an_aof_that_was_turned_off_is_not_the_cause_of_a_loss),
         persistence_test(an_empty_base_keeps_the_history_of_deleted_keys),
+        persistence_test(a_missing_incremental_file_hides_the_later_ones),
+        persistence_test(a_file_that_the_manifest_does_not_list_protects_nothing),
+        persistence_test(a_truncated_aof_protects_only_its_complete_commands),
+        persistence_test(an_older_snapshot_of_another_history_protects_nothing),
+        persistence_test(bulk_commands_and_foreign_keys_add_nothing_to_an_overwritten_loss),
+        persistence_test(a_replica_does_not_protect_with_the_stream_of_another_master),
+        persistence_test(a_stopped_replica_does_not_protect_with_a_foreign_snapshot),
+        persistence_test(a_stopped_master_does_not_protect_the_writes_of_its_rival),
+        persistence_test(each_client_loses_only_its_own_unsaved_writes),
+        persistence_test(a_full_sync_loses_the_old_writes_as_soon_as_the_load_begins),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -252,6 +252,19 @@ static void a_sync_loses_the_writes_of_an_unrelated_master(void **state)
     assert_int_equal(life_of(fixture.world, 5).cause, LOST_DEMOTED);
 }
 
+static void a_newer_value_on_the_master_supersedes_a_write_from_before_the_sync(void **state)
+{
+    (void)state;
+    add_redis("a", "");
+    add_redis("b", "");
+    play("add client older on app-1 to=b keys=1 count=1; until 100");
+    play("add client newer on app-1 to=a keys=1 count=1; until 200");
+    play("set b replicaof=a; until 2500");
+    assert_in_sync("b", "a");
+    assert_metric("older.acked", 1);
+    assert_metric("older.lost", 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -273,6 +286,7 @@ int main(void)
         REPLICATION_TEST(a_synchronized_replica_serves_the_writes_after_its_promotion),
         REPLICATION_TEST(a_second_transfer_keeps_the_first_snapshot_until_it_is_complete),
         REPLICATION_TEST(a_sync_loses_the_writes_of_an_unrelated_master),
+        REPLICATION_TEST(a_newer_value_on_the_master_supersedes_a_write_from_before_the_sync),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -366,6 +366,17 @@ static void the_pods_of_a_deployment_change_their_table_together(void **state)
                         "a already has history=notes, and all servers must use the same table");
 }
 
+static void a_full_socket_gets_no_ping(void **state)
+{
+    struct world *world = *state;
+    add_stalled_chat(world, "ping=1s ping_timeout=10");
+    send_from(world, 2, 690);
+    /* Just before the ping, the kernel gets room, but reports it only with the next ACK. */
+    act(world, "set chat-1 tcp_wmem=1MiB", 100);
+    act(world, "stall users 0", 500);
+    assert_sent_bytes(world, "users", WS_PING, "2 2");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -391,6 +402,7 @@ int main(void)
         chat_test(the_outcome_of_the_route_decides_on_acknowledgment_and_broadcast),
         chat_test(the_history_lasts_while_any_server_has_it),
         chat_test(the_pods_of_a_deployment_change_their_table_together),
+        chat_test(a_full_socket_gets_no_ping),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
