@@ -143,6 +143,16 @@ static bool has_begun(const struct model *model)
                                                           : STEP_PREDICT);
 }
 
+/* Guess, Watch and Why repeat for each act, so the furthest step may be that of an earlier act. A
+ * skipped question has no record and will be asked again. */
+static enum lesson_step get_step_to_store(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    if (flow->group || flow->act == 0 || flow->furthest > STEP_EXPLAIN)
+        return flow->furthest;
+    return flow->guesses[flow_first_question(model)][0].locked ? flow->step : STEP_PREDICT;
+}
+
 void save_step(struct model *model)
 {
     struct flow *flow = flow_of(model);
@@ -153,10 +163,10 @@ void save_step(struct model *model)
     if (!lesson_is_topic(flow->lesson))
         home_of(model)->begun[flow_lesson_index(model)] = true;
     add_lines(model, &TEXT(lines));
-    if (!model->progress ||
-        (attempt->step == (uint32_t)flow->furthest && strcmp(attempt->lines, lines) == 0))
+    uint32_t step = (uint32_t)get_step_to_store(model);
+    if (!model->progress || (attempt->step == step && strcmp(attempt->lines, lines) == 0))
         return;
-    attempt->step = (uint32_t)flow->furthest;
+    attempt->step = step;
     memcpy(attempt->lines, lines, sizeof lines);
     progress_save(model->progress, attempt, wall_ms(model));
     save_trouble(model);
@@ -243,6 +253,29 @@ static void read_guesses(struct model *model)
     }
 }
 
+/* The act is not stored. An attempt at Guess has moved past every act whose result it has. */
+static void skip_watched_acts(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    if (flow->group || flow->attempt.meeting_ms || flow->attempt.step != STEP_PREDICT)
+        return;
+    struct saved_counted results[QUESTIONS_MAX];
+    uint32_t count = progress_counts(model->progress, flow->attempt.lesson,
+                                     flow->attempt.started_ms, results, QUESTIONS_MAX);
+    for (uint32_t result = 0; result < count && result < QUESTIONS_MAX; result++) {
+        for (uint32_t i = 0; i < flow_question_count(model); i++) {
+            const struct question *question = flow_question_at(model, i);
+            uint32_t next_act = question->part + 1;
+            if (next_act >= flow_acts(model) ||
+                strcmp(question->name, results[result].question) != 0)
+                continue;
+            flow->locked[i] = true;
+            if (next_act > flow->act)
+                flow->act = next_act;
+        }
+    }
+}
+
 static enum lesson_step get_first_step(const struct model *model)
 {
     return flow_has_explore_step(model) ? STEP_TRY : STEP_PREDICT;
@@ -298,6 +331,7 @@ enum lesson_step save_begin(struct model *model)
     flow->resumed = flow->attempt.step < STEP_WORK ? flow->attempt.step : STEP_WORK;
     read_lines(flow);
     read_guesses(model);
+    skip_watched_acts(model);
     return begin_homework(model, &fresh) ? STEP_PREDICT : step_to_resume(model);
 }
 

@@ -52,6 +52,12 @@ static bool has_next_answer(const struct model *model)
     return find_answer_with_table(meeting, meeting->stage_index + 1) < TOPIC_ANSWERS_MAX;
 }
 
+static bool has_next_question(const struct model *model)
+{
+    return has_next_answer(model) || meeting_has_next_topic(model) ||
+           meeting_of(model)->agenda.discussions.count;
+}
+
 static void open_next_answer(struct model *model)
 {
     meeting_open_answer(model, meeting_of(model)->stage_index + 1);
@@ -81,9 +87,8 @@ void meeting_open_answer(struct model *model, uint32_t answer)
     }
     meeting_set_stage(model, MEETING_AT_ANSWER, answer);
     meeting_save_due_count(model);
-    bool has_next = has_next_answer(model) || meeting_has_next_topic(model) ||
-                    meeting->agenda.discussions.count;
-    explore_open(model, experiment, &(struct explore_options){.host = &hosts[has_next]});
+    explore_open(model, experiment,
+                 &(struct explore_options){.host = &hosts[has_next_question(model)]});
     tradeoffs_open_question(
         model, planned_answer_find_question(&meeting->agenda.answers[meeting->at][answer],
                                             explore_get_state(model)->experiment));
@@ -99,7 +104,7 @@ void meeting_open_conclusion(struct model *model)
 /* While a cell's run is shown, the key may belong to one of the experiment's faults. */
 bool meeting_can_end_early(const struct model *model)
 {
-    if (!meeting_is_on(model) || !meeting_has_next_topic(model))
+    if (!meeting_is_on(model) || !has_next_question(model))
         return false;
     if (model->screen == &conclusion_screen)
         return tradeoffs_is_shown(model);

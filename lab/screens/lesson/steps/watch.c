@@ -198,7 +198,7 @@ static void fill_result_card(struct frame_context *context, const struct canvas 
     card->frame.title = tr(language, "Result", "결과");
     card->buttons[0] = (struct ui_button){.key = "Enter",
                                           .label = flow_skips_why(context->model)
-                                                       ? tr(language, "See the answer", "결론 보기")
+                                                       ? tr(language, "See the answer", "답변 보기")
                                                        : tr(language, "See why", "해설 보기")};
     card->buttons[1] = (struct ui_button){
         .key = "v",

@@ -85,6 +85,31 @@ static void a_lesson_resumes_where_it_was_left(void **state)
     }
 }
 
+static void a_lesson_resumes_at_its_second_question(void **state)
+{
+    (void)state;
+    for (int skips_first = 0; skips_first < 2; skips_first++) {
+        struct where place = place_make();
+        struct lab *lab = start(&place, LANGUAGE_EN);
+        open_first(lab);
+        if (skips_first)
+            enter(lab);
+        to_step(lab, STEP_EXPLAIN);
+        flow_next(&lab->model);
+        for (enum lesson_step step = STEP_PREDICT; step <= STEP_WATCH; step++) {
+            to_step(lab, step);
+            end(lab);
+            lab = start(&place, LANGUAGE_EN);
+            assert_int_equal(home_of(&lab->model)->step[0], step == STEP_PREDICT ? 2 : 3);
+            open_first(lab);
+            assert_int_equal(flow_of(&lab->model)->act, 1);
+            assert_int_equal(flow_of(&lab->model)->step, step);
+        }
+        end(lab);
+        place_remove(&place);
+    }
+}
+
 /* Brief and Try resume at Explore, and a guess of a renamed question is asked again. */
 static void an_attempt_of_an_older_version_resumes_at_the_matching_step(void **state)
 {
@@ -265,6 +290,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_language_that_was_chosen_is_known_at_the_next_start),
         cmocka_unit_test(a_lesson_resumes_where_it_was_left),
+        cmocka_unit_test(a_lesson_resumes_at_its_second_question),
         cmocka_unit_test(an_attempt_of_an_older_version_resumes_at_the_matching_step),
         cmocka_unit_test(the_guess_stays_locked_and_is_explained),
         cmocka_unit_test(a_right_review_comes_back_later_with_another_question),

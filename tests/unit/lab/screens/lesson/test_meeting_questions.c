@@ -424,6 +424,24 @@ static void each_question_is_answered_and_resumed(void **state)
     place_remove(&location);
 }
 
+static void a_meeting_finishes_early_before_a_discussion_or_an_answer(void **state)
+{
+    static const char *const agendas[] = {
+        "What does a chat need to run on two servers?\nHow does a web crawler avoid loops?",
+        "What does a chat need to run on two servers?\n"
+        "Redis Pub/Sub, RabbitMQ or Kafka between chat servers?"};
+    (void)state;
+    for (size_t i = 0; i < sizeof agendas / sizeof *agendas; i++) {
+        struct lab *lab = open_lab(LANGUAGE_EN);
+        type(lab, "g");
+        paste_and_accept(lab, agendas[i]);
+        hurry_to(lab, &conclusion_screen);
+        type(lab, "f");
+        assert_ptr_equal(lab->model.screen, &takeaway_screen);
+        close_lab(lab);
+    }
+}
+
 static void a_guess_of_one_is_singular(void **state)
 {
     (void)state;
@@ -527,6 +545,7 @@ int main(void)
         cmocka_unit_test(a_table_is_finished_after_a_restart),
         cmocka_unit_test(each_question_is_answered_and_resumed),
         cmocka_unit_test(a_lesson_plays_the_act_that_explains_the_question),
+        cmocka_unit_test(a_meeting_finishes_early_before_a_discussion_or_an_answer),
         cmocka_unit_test(a_guess_of_one_is_singular),
         cmocka_unit_test(a_letter_that_is_no_key_starts_a_question),
         cmocka_unit_test(a_note_on_the_table_has_the_selected_row),
