@@ -408,6 +408,25 @@ static void a_failed_fsync_of_the_first_manifest_prevents_the_start(void **unuse
     assert_false(component_at(cache.world, cache.id)->up);
 }
 
+static void bgrewriteaof_fails_without_permission(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    play("$ chmod 500 appendonlydir");
+    assert_output("BGREWRITEAOF", "*ERR Can't execute *");
+}
+
+static void a_failed_fsync_does_not_reopen_an_aof_that_was_turned_off(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    play("until 10; BGREWRITEAOF; set cache appendonly=no; fail-disk a; wait 50");
+    assert_log(FSYNC_ERROR);
+    disk_fail(cache.world, cache.host, false);
+    play("SET a 1; wait 200");
+    assert_files("1.base.rdb:89 1.incr.aof:0 2.incr.aof:0 manifest:88");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -441,6 +460,8 @@ int main(void)
         persistence_test(a_failed_first_fsync_of_the_manifest_keeps_the_old_file_open),
         persistence_test(a_failed_second_fsync_of_the_manifest_removes_the_new_base),
         persistence_test(a_failed_fsync_of_the_first_manifest_prevents_the_start),
+        persistence_test(bgrewriteaof_fails_without_permission),
+        persistence_test(a_failed_fsync_does_not_reopen_an_aof_that_was_turned_off),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -471,7 +471,8 @@ static void bulk_commands_and_foreign_keys_add_nothing_to_an_overwritten_loss(vo
     restart_redis();
     write_orders("cache", 1, "keys=1");
     play("add store other on b; DEBUG POPULATE 3; tell other FLUSHALL");
-    write_orders("other", 2, "");
+    write_orders("other", 2, "keys=1000000");
+    play("SET x 1");
     assert_values("cache.at_risk_kill:3");
     play("kill cache");
     assert_values("world.lost:3 c4.lost:0");
@@ -538,6 +539,63 @@ static void a_full_sync_loses_the_old_writes_as_soon_as_the_load_begins(void **u
     assert_fates("rr");
 }
 
+/* Each interrupted rewrite leaves another incremental file. */
+static void an_aof_of_70_files_protects_all_its_writes(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    for (unsigned i = 0; i < 70; i++) {
+        play("SET a 1; BGREWRITEAOF; wait 10; CONFIG SET appendonly no; SET b 1");
+        restart_redis();
+    }
+    write_orders("cache", 2, "");
+    play("kill cache");
+    assert_fates("..");
+    play("start cache");
+    assert_fates("..");
+}
+
+static void the_writes_of_a_removed_server_are_lost_with_its_disk(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    play("add store old on b");
+    write_orders("old", 2, "");
+    play("remove old");
+    assert_fates("dd");
+}
+
+static void a_replica_keeps_its_socket_behind_its_input_buffer(void **unused)
+{
+    (void)unused;
+    open_redis("");
+    add_replica();
+    play("set b cpu-speed=1%%; add client c on web to=cache rate=1000/s count=1");
+    const struct store *replica = store_at(cache.world, component_find(cache.world, "copy"));
+    for (unsigned step = 0; step < 10000 && replica->inbox.count == 0; step++)
+        plain_run(cache.world, cache.world->now_ns + 10 * US_NS);
+    play("pause copy");
+    write_orders("cache", 2, "");
+    play("power-cut a");
+    assert_fates("...");
+}
+
+/* The AOF has writes 1 and 3, because it was off during write 2, which only the snapshot has. */
+static void a_gap_between_two_runs_of_an_aof_is_not_protected(void **unused)
+{
+    (void)unused;
+    open_redis("appendonly=yes");
+    write_orders("cache", 1, "");
+    play("CONFIG SET appendonly no");
+    write_orders("cache", 1, "");
+    play("SAVE; wait 10");
+    restart_redis();
+    write_orders("cache", 1, "");
+    play("kill cache; set cache appendonly=no; start cache; wait 20");
+    play("kill cache; set cache appendonly=yes");
+    assert_values("cache.at_risk:1 c1.lost:0 c2.lost:1");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -573,6 +631,10 @@ int main(void)
         persistence_test(a_stopped_master_does_not_protect_the_writes_of_its_rival),
         persistence_test(each_client_loses_only_its_own_unsaved_writes),
         persistence_test(a_full_sync_loses_the_old_writes_as_soon_as_the_load_begins),
+        persistence_test(an_aof_of_70_files_protects_all_its_writes),
+        persistence_test(the_writes_of_a_removed_server_are_lost_with_its_disk),
+        persistence_test(a_replica_keeps_its_socket_behind_its_input_buffer),
+        persistence_test(a_gap_between_two_runs_of_an_aof_is_not_protected),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -263,6 +263,9 @@ static void a_newer_value_on_the_master_supersedes_a_write_from_before_the_sync(
     assert_in_sync("b", "a");
     assert_metric("older.acked", 1);
     assert_metric("older.lost", 0);
+    play("restart a; until 6500");
+    assert_reply("b", "DBSIZE", "(integer) 0");
+    assert_metric("older.lost", 1);
 }
 
 int main(void)
