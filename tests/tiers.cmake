@@ -1,0 +1,88 @@
+# Labels each test with its subject, and chooses the first tier by these labels.
+# In the build of ./play, ./check runs the tests with the label `first`, and `./check ci` runs the other `large` ones.
+# With the sanitizers, `./check ci` runs every test that is not `large`.
+
+# A wrong result in these subjects misleads a learner, so their tests are in the first tier whatever they cost.
+set(CORE_LABELS "ledger|persistence|failover|tcp|chat|topic|drill")
+# The first tier has only the `smoke` tests of these.
+set(SECONDARY_LABELS "import|review|serve|lua|meeting|analysis|design|on-call|exhaustive")
+# Every other test of these kinds is in the first tier, so a new test needs no entry here.
+set(FIRST_KINDS "unit|trace|truth|world|lesson")
+
+get_property(ALL_TESTS DIRECTORY PROPERTY TESTS)
+
+# label_tests(LABEL [IN folder...] [NAMED pattern...]): the folders are below unit/, and a pattern matches a whole name,
+# with or without `test_`.
+function(label_tests label)
+  cmake_parse_arguments(PARSE_ARGV 1 given "" "" "IN;NAMED")
+  foreach(folder IN LISTS given_IN)
+    set(names ${UNIT_TESTS})
+    list(FILTER names INCLUDE REGEX "/unit/${folder}/")
+    list(TRANSFORM names REPLACE "^.*/(.*)\\.c$" "\\1")
+    set_property(TEST ${names} APPEND PROPERTY LABELS ${label})
+  endforeach()
+  foreach(pattern IN LISTS given_NAMED)
+    set(names ${ALL_TESTS})
+    list(FILTER names INCLUDE REGEX "^(test_)?(${pattern})$")
+    # Otherwise, a renamed test would silently change its tier.
+    if(NOT names)
+      message(FATAL_ERROR "No test matches '${pattern}', which has the label ${label}.")
+    endif()
+    set_property(TEST ${names} APPEND PROPERTY LABELS ${label})
+  endforeach()
+endfunction()
+
+label_tests(ledger IN sim/ledger NAMED at_risk repeated_losses "invariants.*" random_worlds "world_.*(ledger|lost).*")
+label_tests(persistence IN sim/redis/persistence NAMED persistence append_only everysec real_files "(world|truth)_.*(aof|rdb).*")
+label_tests(failover IN sim/redis/replication sim/sentinel NAMED "(world|truth)_.*(repl-|replica|sentinel|failover).*")
+label_tests(tcp NAMED "tcp.*" "net_truth_.*" "(truth_net|world_tcp).*")
+label_tests(chat IN sim/server/chat NAMED chat_history websocket bus_random "truth_ws.*" "world_(chat|bus|websocket).*")
+label_tests(topic NAMED "experiment_(persistence|replication|keep-alive|websocket|spof)" answers_page answer_size captions
+            fix_stories repairs path)
+label_tests(drill NAMED "drill.*")
+
+label_tests(import IN lab/import NAMED project_screen)
+label_tests(review IN lab/review NAMED "review.*" ranking)
+label_tests(serve IN lab/serve NAMED serve_screen fault_proxy_screen "external_.*")
+label_tests(lua IN lab/lua)
+label_tests(meeting NAMED "meeting.*" share_text)
+label_tests(analysis IN lab/search NAMED app_limit app_twins spof_pairs)
+label_tests(design IN lab/world_edit NAMED "brief.*" "app_(design|building)" design_menus mitigation_menu)
+label_tests(on-call NAMED "incident.*" "(app_)?on_?call.*" "verdicts.*")
+label_tests(smoke NAMED import test_serve meeting sweep brief incident verdicts "incident_01-.*")
+
+# These repeat a check for every lesson, screen size or seed, where the first tier has examples.
+label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers question_layout "paused_.*_figures" picture_modes
+            doubled_blanks nothing_cut "(explore|map)_sizes" explore_keys app_key_line app_plain inner_screens home_experiments
+            live_servers redis_pictures progress_lab search links long_work large_files user_mistakes world_comments
+            questions_sweep "race_(verdicts|safe_holds)" lettuce_random cluster_faults error_handler caller_target_pairs)
+
+# Each of these targets builds the programs of one part of the tests.
+add_custom_target(first_tests)
+add_custom_target(large_tests)
+add_custom_target(small_tests)
+add_dependencies(first_tests ${GOLDEN_SCREEN_TESTS})
+add_dependencies(large_tests test_messages_random ${LONG_SCREEN_TESTS})
+add_dependencies(small_tests screen_tests)
+foreach(name IN LISTS ALL_TESTS)
+  get_test_property(${name} LABELS labels)
+  if("all" IN_LIST labels)
+    continue()
+  endif()
+  set(targets)
+  if(";${labels};" MATCHES ";(${CORE_LABELS}|smoke);" OR
+     (";${labels};" MATCHES ";(${FIRST_KINDS});" AND NOT ";${labels};" MATCHES ";(${SECONDARY_LABELS});"))
+    set_property(TEST ${name} APPEND PROPERTY LABELS first)
+    set(targets first_tests)
+  elseif("large" IN_LIST labels)
+    set(targets large_tests)
+  endif()
+  if(NOT "large" IN_LIST labels)
+    list(APPEND targets small_tests)
+  endif()
+  if(TARGET ${name})
+    foreach(target IN LISTS targets)
+      add_dependencies(${target} ${name})
+    endforeach()
+  endif()
+endforeach()
