@@ -48,8 +48,8 @@ export async function serve(folder, send = (response, bytes) => response.end(byt
   return `http://127.0.0.1:${server.address().port}${SUBFOLDER}`;
 }
 
-function launchOptions(flags) {
-  const executablePath = process.env.CHROMIUM ?? execFileSync('sh', ['-c', 'command -v chromium'], {encoding: 'utf8'}).trim();
+function launchOptions(flags, program = 'chromium') {
+  const executablePath = process.env.CHROMIUM ?? execFileSync('sh', ['-c', `command -v ${program}`], {encoding: 'utf8'}).trim();
   return {executablePath, args: [...FLAGS, ...flags]};
 }
 
@@ -57,6 +57,8 @@ export const DESKTOP = {locale: 'en-US', viewport: {width: 1280, height: 800}};
 export const PHONE = {locale: 'en-US', viewport: {width: 390, height: 700}, hasTouch: true, isMobile: true};
 export const TALL_PHONE = {...PHONE, viewport: {width: 390, height: 844}};
 export const launch = (flags = ['--disable-gpu']) => chromium.launch(launchOptions(flags));
+/** The same engine without the browser's own interface, which saves several CPU seconds for each story. */
+export const launchShell = flags => chromium.launch(launchOptions(flags, 'chromium-headless-shell'));
 /** A browser whose profile stays in a folder. */
 export const launchWith = profile => chromium.launchPersistentContext(profile, {...launchOptions(['--disable-gpu']), ...DESKTOP});
 

@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import {readdirSync} from 'node:fs';
 import {resolve} from 'node:path';
-import {DESKTOP, launch, serve, Tab} from './browser.mjs';
+import {DESKTOP, launchShell, serve, Tab} from './browser.mjs';
 
 const [folder, native, words = ''] = process.argv.slice(2);
 const url = await serve(resolve(folder));
 // Phones limit a page's memory, so every story runs under a cap, and a newcomer's first steps under a lower one.
 const SMALL_MEMORY_STORIES = /lesson 1 to its end|a guest guesses|^memory:/;
-const launchCapped = mebibytes => launch(['--disable-gpu', `--js-flags=--wasm-max-mem-pages=${mebibytes * 16}`]);
+const launchCapped = mebibytes => launchShell(['--disable-gpu', `--js-flags=--wasm-max-mem-pages=${mebibytes * 16}`]);
 // In reverse order, so that the long stories of stories-same.mjs start early.
 const storyFiles = readdirSync(new URL('.', import.meta.url)).filter(name => /^stories-.*\.mjs$/.test(name)).sort().reverse();
 const modules = await Promise.all(storyFiles.map(name => import(`./${name}`)));
