@@ -19,8 +19,8 @@ function(add_files target group)
     list(FILTER covered INCLUDE REGEX "^(${COVERED_FOLDERS})/")
     list(FILTER given_FILES EXCLUDE REGEX "^(${COVERED_FOLDERS})/")
     target_sources(${target} PRIVATE ${covered})
-    # Optimization would merge branches, and a count lost between threads would make gcov report a branch that never ran.
-    set_property(SOURCE ${covered} APPEND PROPERTY COMPILE_OPTIONS -O0 --coverage -fprofile-update=atomic)
+    # More optimization would merge branches, and so would gcc's rewriting of && and ||.
+    set_property(SOURCE ${covered} APPEND PROPERTY COMPILE_OPTIONS --coverage -Og --param=logical-op-non-short-circuit=0)
   endif()
   set(sources ${given_FILES})
   if(BATCHES AND sources)
