@@ -1,5 +1,5 @@
 /*
- * Declares the table of the lab's own commands, which lab/commands.c defines with one row per
+ * Declares the table of the lab's own commands, which lab/catalog.c defines with one row per
  * command. The session uses it for execution, `help` for its listing and the prompt for completion.
  */
 #ifndef LAB_SESSION_LANGUAGE_COMMANDS_H

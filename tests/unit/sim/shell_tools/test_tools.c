@@ -39,7 +39,7 @@ static void normalize_output(const char *input, char *output)
         if (strncmp(input, ";; WHEN", 7) == 0 || strncmp(input, "{ [", 3) == 0 ||
             strncmp(input, "* Connection #0", 15) == 0 || strncmp(input, "Linux ", 6) == 0) {
             input += strcspn(input, "\n");
-        } else if (strncmp(input, "redis   ", 8) == 0) { /* `make` starts Redis as root. */
+        } else if (strncmp(input, "redis   ", 8) == 0) { /* `record` starts Redis as root. */
             memcpy(output, "root", 4);
             output += 4;
             input += 5;
