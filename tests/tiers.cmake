@@ -34,7 +34,7 @@ endfunction()
 
 label_tests(ledger IN sim/ledger NAMED at_risk repeated_losses "invariants.*" random_worlds "world_.*(ledger|lost).*")
 label_tests(persistence IN sim/redis/persistence NAMED persistence append_only everysec real_files "(world|truth)_.*(aof|rdb).*")
-label_tests(failover IN sim/redis/replication sim/sentinel NAMED "(world|truth)_.*(repl-|replica|sentinel|failover).*")
+label_tests(failover IN sim/redis/replication sim/sentinel NAMED failover_random "(world|truth)_.*(repl-|replica|sentinel|failover).*")
 label_tests(tcp NAMED "tcp.*" "net_truth_.*" "(truth_net|world_tcp).*")
 label_tests(chat IN sim/server/chat NAMED chat_history websocket bus_random "truth_ws.*" "world_(chat|bus|websocket).*")
 label_tests(topic NAMED "experiment_(persistence|replication|keep-alive|websocket|spof)" answers_page answer_size captions
