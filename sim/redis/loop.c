@@ -74,6 +74,7 @@ static void turn_begin(struct world *world, uint32_t id)
     struct store *store = store_at(world, id);
     uint64_t cost_ps = TURN_NS * 1000u;
     uint32_t count = store->ready.count, kept = 0;
+    const uint32_t earlier_commands = store->inbox.count;
     if (store->aof.state != AOF_OFF)
         cost_ps += AOF_WRITE_NS * 1000u;
     for (uint32_t i = 0; i < count; i++) {
@@ -90,7 +91,11 @@ static void turn_begin(struct world *world, uint32_t id)
         if ((cookie & COOKIE_CLOSING) != 0 && repl_is_link(world, id, connection)) {
             repl_link_socket(world, id, SOCKET_CLOSED);
         } else if ((cookie & COOKIE_CLOSING) != 0) {
-            loop_closed(world, id, connection);
+            *(uint32_t *)vector_at(&world->region, &store->ready, i) = 0;
+            if (earlier_commands == 0)
+                loop_closed_after_read(world, id, connection);
+            else
+                loop_closed(world, id, connection);
             tcp_close(world, connection, id);
         }
     }

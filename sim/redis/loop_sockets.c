@@ -76,7 +76,7 @@ void loop_forget(struct world *world, uint32_t id, uint32_t connection)
     client_buffers_detach(world, &redis->held, connection);
 }
 
-void loop_closed(struct world *world, uint32_t id, uint32_t connection)
+static void remove_connection_state(struct world *world, uint32_t id, uint32_t connection)
 {
     struct store *redis = store_at(world, id);
     if (redis->connected > 0)
@@ -86,7 +86,26 @@ void loop_closed(struct world *world, uint32_t id, uint32_t connection)
     pubsub_on_connection_closed(world, id, connection);
     repl_replica_closed(world, id, connection);
     repl_wait_forget(world, id, connection);
+}
+
+void loop_closed(struct world *world, uint32_t id, uint32_t connection)
+{
+    remove_connection_state(world, id, connection);
     loop_forget(world, id, connection);
+}
+
+void loop_closed_after_read(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct store *redis = store_at(world, id);
+    for (uint32_t i = redis->inbox.count; i-- > 0;) {
+        struct letter *command = letter_at(world, &redis->inbox, i);
+        if (command->connection != connection)
+            break;
+        command->connection = 0;
+    }
+    remove_connection_state(world, id, connection);
+    client_buffers_detach(world, &redis->outbox, connection);
+    client_buffers_detach(world, &redis->held, connection);
 }
 
 void loop_answer_waiting(struct world *world, uint32_t id)
