@@ -157,7 +157,7 @@ static void range_read(const struct world *world, uint32_t machine, uint32_t ran
 /* The next port of one parity after the last that was given, 0 when none may be had.  Chunks that
  * are known to be full are passed over (full NULL: nothing is known). */
 static uint32_t port_of_parity(const struct world *world, const struct port_set *set,
-                               uint32_t first, uint32_t last, const uint64_t *full)
+                               uint32_t first, uint32_t last, uint64_t *full)
 {
     if (first > last)
         return 0;
@@ -170,6 +170,9 @@ static uint32_t port_of_parity(const struct world *world, const struct port_set 
             if (port_may_be_had(world, set, port, full == NULL))
                 return port;
             i++;
+            /* After a whole chunk without a free port, later searches can skip that chunk. */
+            if (full != NULL && i >= CHUNK_PORTS / 2 && (port + 2) / CHUNK_PORTS != chunk)
+                full[chunk / 64] |= (uint64_t)1 << chunk % 64;
             continue;
         }
         uint32_t of_chunk = (CHUNK_PORTS - 1 - port % CHUNK_PORTS) / 2 + 1;
