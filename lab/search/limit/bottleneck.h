@@ -32,6 +32,9 @@ bool limit_bottleneck_find_for_retest(struct limit_trial_pool *pool,
  * recovers_after_ns and recovers_easily. */
 bool limit_recovery_find(struct limit_trial_pool *pool, const struct limit_changes *changes,
                          struct limit_result *result);
+/* Lets an idle core start the first test, which a slightly lower limit does not change. */
+void limit_recovery_prefetch(struct limit_trial_pool *pool, const struct limit_changes *changes,
+                             const struct limit_result *result);
 
 /* --- Text ------------------------------------------------------------------------------------- */
 

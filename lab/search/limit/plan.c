@@ -298,6 +298,8 @@ static void run_search_stages(struct limit_search *search)
     struct limit_result *result = &search->result;
     struct bisection gap;
     enum found found = find_limit_and_bottleneck(search, result->load_setting.start, 0, &gap);
+    if (found == FOUND_GAP)
+        limit_verify_prefetch(search, gap.low_verdict);
     if (found != FOUND_BOTTLENECK)
         return;
     bool is_verified = result->outcome != LIMIT_FOUND || limit_verify(search, gap.low_verdict);
@@ -305,6 +307,8 @@ static void run_search_stages(struct limit_search *search)
         result->stage = LIMIT_DONE;
         return;
     }
+    if (!is_verified && !search->skip_recovery)
+        limit_recovery_prefetch(&search->pool, &search->changes, result);
     bool recovery_done =
         search->skip_recovery ||
         (is_verified && limit_recovery_find(&search->pool, &search->changes, result));

@@ -17,8 +17,9 @@ static uint64_t get_recovery_load(const struct limit_result *result, unsigned i)
     return load != 0 ? load : 1;
 }
 
-bool limit_recovery_find(struct limit_trial_pool *pool, const struct limit_changes *changes,
-                         struct limit_result *result)
+static struct limit_step make_first_recovery_step(const struct limit_trial_pool *pool,
+                                                  const struct limit_changes *changes,
+                                                  const struct limit_result *result)
 {
     const struct limit_load_setting *load_setting = limit_trial_pool_setting(pool);
     const uint64_t peak = result->highest + (result->highest + 1) / 2;
@@ -28,10 +29,26 @@ bool limit_recovery_find(struct limit_trial_pool *pool, const struct limit_chang
                                   peak < load_setting->max ? peak : load_setting->max,
                               .purpose = LIMIT_FOR_RECOVERY};
     step.short_ns = limit_allows_short_run(pool, step.load) ? SECOND_NS : 0;
+    step.overload.recovery_load = step.load;
+    return step;
+}
+
+void limit_recovery_prefetch(struct limit_trial_pool *pool, const struct limit_changes *changes,
+                             const struct limit_result *result)
+{
+    const struct limit_step step = make_first_recovery_step(pool, changes, result);
+    if (limit_trial_pool_setting(pool)->value_unit == UNIT_RATE)
+        limit_prefetch_step(pool, &step);
+}
+
+bool limit_recovery_find(struct limit_trial_pool *pool, const struct limit_changes *changes,
+                         struct limit_result *result)
+{
+    struct limit_step step = make_first_recovery_step(pool, changes, result);
     result->recovery_tested = result->recovers_easily = false;
     result->recovers_at = result->recovers_after_ns = 0;
     /* Connected users are never disconnected, so only a rate can be lowered. */
-    if (load_setting->value_unit != UNIT_RATE)
+    if (limit_trial_pool_setting(pool)->value_unit != UNIT_RATE)
         return true;
     for (unsigned i = 0; i < RECOVERY_LOAD_COUNT; i++) {
         step.overload.recovery_load = get_recovery_load(result, i);

@@ -15,11 +15,23 @@ struct load_check {
     uint64_t min_run_ns, max_run_ns;
 };
 
+static bool verify_needs_soak(const struct limit_verdict *run)
+{
+    return growth_needs_soak(&run->forecast) && run->last_pass_ns < LIMIT_SOAK_NS;
+}
+
+void limit_verify_prefetch(struct limit_search *search, const struct limit_verdict *first)
+{
+    const struct limit_step step = {
+        .load = search->result.limit, .changes = &search->changes, .is_soak = true};
+    if (verify_needs_soak(first))
+        limit_prefetch_step(&search->pool, &step);
+}
+
 static bool verify_first_seed(struct limit_search *search, uint64_t load, struct load_check *check)
 {
     const struct limit_step step = {.load = load, .changes = &search->changes, .is_soak = true};
-    if (!check->first ||
-        (growth_needs_soak(&check->first->forecast) && check->first->last_pass_ns < LIMIT_SOAK_NS))
+    if (!check->first || verify_needs_soak(check->first))
         check->first = limit_request_step(&search->pool, &step);
     const struct limit_verdict *run = check->first;
     if (!run)

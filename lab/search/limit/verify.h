@@ -10,5 +10,7 @@
 /* Lowers the result's limit until it is verified.  `first` is the first seed's full run at that
  * limit.  Returns false while a run is missing, as step.h describes. */
 bool limit_verify(struct limit_search *search, const struct limit_verdict *first);
+/* Lets an idle core start the longer run while the bottleneck is still being identified. */
+void limit_verify_prefetch(struct limit_search *search, const struct limit_verdict *first);
 
 #endif
