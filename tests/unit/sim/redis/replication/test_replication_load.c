@@ -268,6 +268,20 @@ static void a_newer_value_on_the_master_supersedes_a_write_from_before_the_sync(
     assert_metric("older.lost", 1);
 }
 
+static void a_sync_replaces_a_newer_value_with_the_older_one_of_the_master(void **state)
+{
+    (void)state;
+    add_redis("a", "");
+    add_redis("b", "");
+    play("add client older on app-1 to=a keys=1 count=1; until 100");
+    play("add client newer on app-1 to=b keys=1 count=1; until 200");
+    play("set b replicaof=a; until 2500; set b replicaof=; destroy m-1; set older to=b");
+    assert_metric("older.lost", 0);
+    assert_metric("newer.lost", 1);
+    play("restart b; until 4500");
+    assert_metric("older.lost", 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -290,6 +304,7 @@ int main(void)
         REPLICATION_TEST(a_second_transfer_keeps_the_first_snapshot_until_it_is_complete),
         REPLICATION_TEST(a_sync_loses_the_writes_of_an_unrelated_master),
         REPLICATION_TEST(a_newer_value_on_the_master_supersedes_a_write_from_before_the_sync),
+        REPLICATION_TEST(a_sync_replaces_a_newer_value_with_the_older_one_of_the_master),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
