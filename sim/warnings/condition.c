@@ -184,6 +184,16 @@ static bool hosts_kind(const struct world *world, uint32_t machine, enum kind_id
 }
 
 /* Evaluates a term that begins with @. */
+static bool uses_one_kafka_cluster(const struct world *world, uint32_t id)
+{
+    const uint32_t subscribed = component_named(world, names_in(world, id, "subscribe"), 0);
+    const uint32_t published = component_named(world, names_in(world, id, "publish"), 0);
+    return component_at(world, subscribed)->kind != KIND_KAFKA ||
+           component_at(world, published)->kind != KIND_KAFKA ||
+           strcmp(kafka_broker_cluster(world, subscribed),
+                  kafka_broker_cluster(world, published)) == 0;
+}
+
 static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
 {
     const char *scaled = names_in(world, id, "target");
@@ -205,6 +215,8 @@ static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
         return routes_call(world, id, strcmp(fact, "@route_sql") == 0 ? "sql" : NULL);
     if (strcmp(fact, "@runs_routes") == 0)
         return hosts_kind(world, id, KIND_SERVER) || hosts_kind(world, id, KIND_WORKER);
+    if (strcmp(fact, "@one_kafka") == 0)
+        return uses_one_kafka_cluster(world, id);
     if (strcmp(fact, "@labels") == 0)
         return monitor_labels_are_valid(world, id);
     if (strcmp(fact, "@deployment") == 0)

@@ -1,5 +1,4 @@
 /* Resolves and validates a server's bus settings, and publishes messages to the bus. */
-#include "sim/kafka/broker.h"
 #include "sim/server/chat/bus.h"
 
 #include "sim/net/bus_message.h"
@@ -61,16 +60,6 @@ static bool check_bus_names(struct world *world, uint32_t id, const uint64_t *va
     return true;
 }
 
-/* The consumer and the producer share their metadata, so they cannot use different clusters. */
-static bool uses_two_kafka_clusters(const struct world *world, const uint64_t *values)
-{
-    const char *subscribe = string_at(world, (ref)values[SERVER_SUBSCRIBE]);
-    const char *publish = string_at(world, (ref)values[SERVER_PUBLISH]);
-    return bus_is_topic(world, subscribe) && bus_is_topic(world, publish) &&
-           strcmp(kafka_broker_cluster(world, component_named(world, subscribe, 0)),
-                  kafka_broker_cluster(world, component_named(world, publish, 0))) != 0;
-}
-
 bool bus_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
 {
     bool has_bus = string_at(world, (ref)values[SERVER_BUS])[0] != 0;
@@ -78,8 +67,6 @@ bool bus_check(struct world *world, uint32_t id, const uint64_t *values, struct 
     uint16_t conflicting = has_subscribe ? SERVER_SUBSCRIBE : SERVER_PUBLISH;
     if (has_bus && string_at(world, (ref)values[conflicting])[0] != 0)
         return error_set(error, ERROR_BUS_TWICE, conflicting, server_parameters[conflicting].name);
-    if (uses_two_kafka_clusters(world, values))
-        return error_set(error, ERROR_BUS_TWO_CLUSTERS, SERVER_PUBLISH, NULL);
     return check_bus_names(world, id, values, SERVER_BUS, error) &&
            check_bus_names(world, id, values, SERVER_SUBSCRIBE, error) &&
            check_bus_names(world, id, values, SERVER_PUBLISH, error);

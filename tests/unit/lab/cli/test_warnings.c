@@ -53,6 +53,8 @@ static void the_suggested_value_works(void **unused)
         {KAFKA "add client c on b to=k rate=1/s value=5000B max.request.size=4000",
          "max.request.size=6024B"},
         {HOSTS "add kafka k on a min.insync.replicas=2", "min.insync.replicas=1"},
+        {KAFKA "add kafka l on b\nadd server s on b websocket=yes subscribe=k publish=l",
+         "publish=k"},
         {WEB "add client u on b to=web failure-rate-threshold=80 minimumNumberOfCalls=6",
          "breaker=yes"},
         {WEB "add client u on b to=web retry_delay=1s jitter=full", "retry=3"},

@@ -368,18 +368,6 @@ static void a_server_may_subscribe_to_redis_and_publish_to_kafka(void **state)
     assert_string_equal(bus_state(world), "subscribed");
 }
 
-static void a_server_cannot_use_two_kafka_clusters(void **state)
-{
-    struct world *world = *state;
-    add_kafka(world);
-    plain_say(world, "add kafka peer on hub-2 join=hub");
-    plain_say(world, "add kafka other on hub-3");
-    add_server(world, "subscribe=hub publish=peer");
-    assert_int_equal(plain_try(world, "set a publish=other").id, ERROR_BUS_TWO_CLUSTERS);
-    assert_int_equal(plain_try(world, "set a subscribe=other").id, ERROR_BUS_TWO_CLUSTERS);
-    assert_string_equal(error_of(world, "set a publish=redis"), "");
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -407,7 +395,6 @@ int main(void)
         chat_test(a_new_bus_closes_the_kafka_client),
         chat_test(a_publisher_does_not_consume),
         chat_test(a_server_may_subscribe_to_redis_and_publish_to_kafka),
-        chat_test(a_server_cannot_use_two_kafka_clusters),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
