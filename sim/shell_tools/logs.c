@@ -206,17 +206,16 @@ static void append_closed_client(const struct world *world, uint32_t id, struct 
     copy_field(&TEXT(address), message, " addr=", ": ");
     copy_field(&TEXT(bytes), message, " omem=", " ");
     shell_parse_number(bytes, INT64_MAX, &output);
-    SAY(&TEXT(peer), "eplica {}:", W(address));
+    SAY(&TEXT(peer), " {}:", W(address));
     for (size_t i = 0; i < at; i++) {
         bool names_replica = replica && strstr(lines[i].message, peer) != NULL;
         bool requests_sync =
-            names_replica &&
-            shell_contains_any(lines[i].message, "asks for synchronization|resync requested");
+            names_replica && shell_contains_any(lines[i].message, "asks for synchronization");
         if (requests_sync || strstr(lines[i].message, "just started") != NULL)
             since_ns = lines[i].time_ns;
-        is_syncing =
-            requests_sync ||
-            (is_syncing && !(names_replica && strstr(lines[i].message, "succeeded") != NULL));
+        is_syncing = requests_sync ||
+                     (is_syncing && !(names_replica &&
+                                      shell_contains_any(lines[i].message, "succeeded|accepted.")));
     }
     uint64_t age_s = (lines[at].time_ns - since_ns) / SECOND_NS;
     text_add_bytes(text, message, (size_t)(flags - message));

@@ -227,6 +227,8 @@ struct message repl_psync(struct world *world, uint32_t id, uint32_t connection,
         return answer_of(RESP_NOMASTERLINK, 0, 0);
     if (repl->master != 0 && repl->state != LINK_CONNECTED)
         return answer_of(RESP_NOMASTERLINK, 0, 0);
+    log_printf(world, id, "Replica %s asks for synchronization",
+               REPL_ADDRESS(world, tcp_peer(world, connection, id)));
     if (try_partial(world, id, connection, request))
         return answer_of(RESP_CONTINUE, repl->replid, 0);
     repl->partial_err += request->sync.replid != 0;
