@@ -15,14 +15,8 @@ static bool log_has(struct world *world, const char *text)
 static struct world *open_large_world(uint32_t clients)
 {
     struct world_limits limits = plain_limits;
-    struct error error;
     limits.components += clients;
-    size_t bytes = (size_t)(world_bytes(&limits) + (256ull << 20));
-    struct outside *outside = calloc(1, sizeof *outside);
-    void *memory = calloc(1, bytes);
-    assert_true(outside != NULL && memory != NULL);
-    struct world *world = world_open(memory, bytes, &limits, outside, &error);
-    assert_non_null(world);
+    struct world *world = plain_open_sized(&limits, world_bytes(&limits) + (256ull << 20));
     plain_say(world, "machine users-1");
     plain_say(world, "machine edge-1");
     plain_say(world, "machine app-1");
