@@ -70,6 +70,26 @@ static void every_port_is_used_before_connect_fails(void **state)
     }
 }
 
+/* The search remembers which chunks of 256 ports are full, but it has seen only a part of the chunk
+ * in which it starts. */
+static void a_free_port_just_behind_the_search_is_still_found(void **state)
+{
+    (void)state;
+    uint32_t sockets[2048] = {0};
+    set_port_range(left, "1024 2047");
+    link_set_cut(world, left, right, true);
+    for (unsigned i = 0; i < 512; i++) {
+        const unsigned port = next_port();
+        sockets[port] = connection;
+    }
+    for (unsigned i = 0; i < 3; i++) {
+        tcp_close(world, sockets[1280], client);
+        assert_int_equal(next_port(), 1280);
+        sockets[1280] = connection;
+    }
+    assert_int_equal(next_port() % 2, 1);
+}
+
 static void a_freed_port_is_taken_last(void **state)
 {
     (void)state;
@@ -512,6 +532,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TCP_TEST(every_port_is_used_before_connect_fails),
+        TCP_TEST(a_free_port_just_behind_the_search_is_still_found),
         TCP_TEST(a_freed_port_is_taken_last),
         TCP_TEST(a_new_range_applies_at_once),
         TCP_TEST(each_server_has_its_own_ports),
