@@ -34,8 +34,10 @@ static inline struct vt *lab_open_paused(const char *language, const char *world
                                          const struct vt_options *size)
 {
     struct vt *vt = lab_open(language, world, size);
-    vt_wait_for(vt, ".lab");
+    /* The key is typed ahead. If the world had run past a test's fault, that would start a branch.
+     */
     vt_send(vt, "R");
+    vt_wait_for(vt, ".lab");
     return vt;
 }
 
