@@ -4,6 +4,23 @@
 #include "sim/net/http.h"
 #include "sim/net/protocol.h"
 
+static const struct {
+    uint32_t number;
+    const char *description;
+} socket_errors[] = {[TCP_FINE] = {0, NULL}, /* abandoned without a response */
+                     [TCP_REFUSED] = {111, "Connection refused"},
+                     [TCP_TIMED_OUT] = {110, "Connection timed out"},
+                     [TCP_RESET_BY_PEER] = {104, "Connection reset by peer"},
+                     [TCP_LOCAL_POWER] = {0, NULL},
+                     [TCP_NO_PORT] = {99, "Cannot assign requested address"},
+                     [TCP_NO_ROUTE] = {113, "No route to host"}};
+
+const char *failure_strerror(enum tcp_failure failure)
+{
+    const char *description = socket_errors[failure].description;
+    return description != NULL ? description : socket_errors[TCP_REFUSED].description;
+}
+
 static void append_host_and_port(const struct world *world, uint32_t to, struct text *text)
 {
     /* Every failed request gets here, so this avoids the cost of a format string. */
@@ -15,27 +32,17 @@ static void append_host_and_port(const struct world *world, uint32_t to, struct 
 static void append_connect_error(const struct world *world, const struct connector *connector,
                                  struct text *text)
 {
-    static const struct {
-        uint32_t number;
-        const char *description;
-    } errors[] = {[TCP_FINE] = {0, NULL}, /* abandoned without a response */
-                  [TCP_REFUSED] = {111, "Connection refused"},
-                  [TCP_TIMED_OUT] = {110, "Connection timed out"},
-                  [TCP_RESET_BY_PEER] = {104, "Connection reset by peer"},
-                  [TCP_LOCAL_POWER] = {0, NULL},
-                  [TCP_NO_PORT] = {99, "Cannot assign requested address"},
-                  [TCP_NO_ROUTE] = {113, "No route to host"}};
     enum tcp_failure failure = connector->socket == 0 || quic_is(connector->socket)
                                    ? TCP_FINE
                                    : tcp_failure(world, connector->socket);
-    if (errors[failure].description == NULL) {
+    if (socket_errors[failure].description == NULL) {
         text_add(text, "Timeout connecting to ");
         append_host_and_port(world, connector->to, text);
         return;
     }
-    text_printf(text, "Error %u connecting to ", errors[failure].number);
+    text_printf(text, "Error %u connecting to ", socket_errors[failure].number);
     append_host_and_port(world, connector->to, text);
-    text_printf(text, ". %s.", errors[failure].description);
+    text_printf(text, ". %s.", socket_errors[failure].description);
 }
 
 static const char *http_status_reason(uint32_t status)

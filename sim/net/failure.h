@@ -7,6 +7,8 @@
 
 #include "sim/net/connector.h"
 
+/* Returns the text of strerror(). A failure that has no errno counts as a refused connection. */
+const char *failure_strerror(enum tcp_failure failure);
 /* `refusal` is REFUSED_CONNECT if connecting failed. `response` is the error response, or NULL if
  * there was none. Call this before releasing the socket, which holds the details of the failure. */
 void failure_log(struct world *world, uint32_t id, const struct connector *connector,

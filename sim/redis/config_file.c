@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/engine/ascii.h"
+#include "sim/machine/log.h"
 #include "sim/redis/config.h"
 #include "sim/redis/persistence/data_files.h"
 #include "sim/redis/replication/repl.h"
@@ -303,9 +304,7 @@ enum file_error config_rewrite(struct world *world, uint32_t id)
 {
     enum file_error error = check_disk_space(world, id);
     if (error != FILE_OK) {
-        component_log(world, id,
-                      error == FILE_FULL ? "CONFIG REWRITE failed: No space left on device"
-                                         : "CONFIG REWRITE failed: Input/output error");
+        log_printf(world, id, "CONFIG REWRITE failed: %s", file_strerror(error));
         return error;
     }
     if (store_at(world, id)->config_text == 0) {

@@ -46,11 +46,11 @@ uint32_t manifest_file(const struct world *world, uint32_t id)
     return file_find(world, id, MANIFEST_NAME);
 }
 
-void manifest_log_error(struct world *world, uint32_t id, bool is_disk_full)
+void manifest_log_error(struct world *world, uint32_t id, enum file_error error)
 {
     log_printf(world, id,
                "Error trying to write the temporary AOF manifest file " MANIFEST_TEMP ": %s",
-               is_disk_full ? "No space left on device" : "Input/output error");
+               file_strerror(error));
 }
 
 bool manifest_write(struct world *world, uint32_t id, const uint64_t mark[4], uint8_t what)
@@ -61,7 +61,7 @@ bool manifest_write(struct world *world, uint32_t id, const uint64_t mark[4], ui
         return false;
     const enum file_error error = file_append(world, file, bytes, &written);
     if (error != FILE_OK) {
-        manifest_log_error(world, id, error == FILE_FULL);
+        manifest_log_error(world, id, error);
         file_remove(world, file);
         return false;
     }

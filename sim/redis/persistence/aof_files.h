@@ -41,7 +41,7 @@ uint32_t manifest_file(const struct world *world, uint32_t id);
 /* Writes a new manifest next to the old one. `what` is delivered when it is on disk, and the
  * caller then calls manifest_switch. */
 bool manifest_write(struct world *world, uint32_t id, const uint64_t mark[4], uint8_t what);
-void manifest_log_error(struct world *world, uint32_t id, bool is_disk_full);
+void manifest_log_error(struct world *world, uint32_t id, enum file_error error);
 void manifest_switch(struct world *world, uint32_t id);
 const struct aof_segment *aof_segment(const struct world *world, const struct file *file,
                                       uint64_t i);

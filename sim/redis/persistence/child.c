@@ -172,8 +172,7 @@ static void piece_written(struct world *world, uint32_t id, unsigned which)
     enum file_error error = file_append(world, child->file, child->piece, &written);
     store->bytes_written += written;
     if (error != FILE_OK) {
-        child_fail(world, id, which, "rdbSaveRio",
-                   error == FILE_FULL ? "No space left on device" : "Input/output error");
+        child_fail(world, id, which, "rdbSaveRio", file_strerror(error));
         return;
     }
     child->written += written;

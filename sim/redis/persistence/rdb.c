@@ -178,10 +178,8 @@ bool rdb_save_begin(struct world *world, uint32_t id)
     enum file_error error = file_append(world, file, bytes, &written);
     store->bytes_written += written;
     if (error != FILE_OK) {
-        component_log(world, id,
-                      error == FILE_FULL
-                          ? "Write error saving DB on disk(rdbSaveRio): No space left on device"
-                          : "Write error saving DB on disk(rdbSaveRio): Input/output error");
+        log_printf(world, id, "Write error saving DB on disk(rdbSaveRio): %s",
+                   file_strerror(error));
         file_remove(world, file);
         trace(world, id, TRACE_SNAPSHOT_FAILED, 0, 0);
         return false;

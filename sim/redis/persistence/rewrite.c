@@ -113,7 +113,7 @@ bool rewrite_check_disk(struct world *world, uint32_t id)
     const enum file_error error =
         disk_check_write(world, component_at(world, id)->machine, manifest_bytes(mark));
     if (error != FILE_OK)
-        manifest_log_error(world, id, error == FILE_FULL);
+        manifest_log_error(world, id, error);
     return error == FILE_OK;
 }
 
@@ -134,7 +134,7 @@ void rewrite_begin(struct world *world, uint32_t id)
     if (!aof_flush(world, id, true))
         return;
     if (aof->buffer_bytes != 0) {
-        manifest_log_error(world, id, aof->error_full != 0);
+        manifest_log_error(world, id, aof->error_full != 0 ? FILE_FULL : FILE_FAILED);
         aof->rewrite_status = 1;
         return;
     }

@@ -6,6 +6,7 @@
  */
 #include "sim/net/connector.h"
 #include "sim/net/bus_message.h"
+#include "sim/net/failure.h"
 #include "sim/net/protocol.h"
 #include "sim/redis/store_state.h"
 
@@ -93,20 +94,6 @@ void repl_reconnect(struct world *world, uint32_t id)
     open_link(world, id);
 }
 
-static const char *describe_failure(enum tcp_failure failure)
-{
-    switch (failure) {
-    case TCP_TIMED_OUT:
-        return "Connection timed out";
-    case TCP_NO_ROUTE:
-        return "No route to host";
-    case TCP_RESET_BY_PEER:
-        return "Connection reset by peer";
-    default:
-        return "Connection refused";
-    }
-}
-
 static void handle_disconnect(struct world *world, uint32_t id, const char *reason)
 {
     switch ((enum link_state)repl_of(world, id)->state) {
@@ -138,7 +125,7 @@ void repl_link_socket(struct world *world, uint32_t id, enum socket_event what)
         break;
     case SOCKET_FAILED:
         log_printf(world, id, "Error condition on socket for SYNC: %s",
-                   describe_failure(tcp_failure(world, link)));
+                   failure_strerror(tcp_failure(world, link)));
         detach_link(world, id);
         repl_link_close(world, id);
         break;
@@ -150,7 +137,7 @@ void repl_link_socket(struct world *world, uint32_t id, enum socket_event what)
             break;
         detach_link(world, id);
         if (what == SOCKET_RESET) {
-            handle_disconnect(world, id, describe_failure(tcp_failure(world, link)));
+            handle_disconnect(world, id, failure_strerror(tcp_failure(world, link)));
             break;
         }
         tcp_close(world, link, id);
