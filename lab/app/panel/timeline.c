@@ -1,4 +1,5 @@
 /* Draws the events above the charts, and the time axis with the clock below them. */
+#include <stdio.h>
 #include <string.h>
 
 #include "lab/app/panel/series.h"
@@ -138,6 +139,19 @@ static uint64_t choose_tick_ns(const struct panel *panel)
     return (uint64_t)ui_round_up((int64_t)((min_ns + unit_ns - 1) / unit_ns)) * unit_ns;
 }
 
+/* The step chooses the unit, so that an axis does not mix seconds and minutes. */
+static void panel_format_tick(char *label, size_t bytes, uint64_t time_ns, uint64_t step_ns,
+                              enum language language)
+{
+    unsigned seconds = (unsigned)(time_ns / SECOND_NS);
+    if (step_ns % SECOND_NS != 0)
+        ui_format_time(label, bytes, time_ns, language);
+    else if (step_ns <= 60 * SECOND_NS)
+        snprintf(label, bytes, tr(language, "%u s", "%u초"), seconds);
+    else
+        snprintf(label, bytes, tr(language, "%u min", "%u분"), seconds / 60);
+}
+
 /* A label is centered on its time, but makes way for the playhead. */
 static void draw_axis_ticks(struct canvas *canvas, int row, const struct panel *panel, int playhead)
 {
@@ -146,10 +160,7 @@ static void draw_axis_ticks(struct canvas *canvas, int row, const struct panel *
     for (uint64_t time_ns = (panel->window.start_ns + step_ns - 1) / step_ns * step_ns;
          time_ns <= panel->window.end_ns; time_ns += step_ns) {
         char label[32];
-        ui_format_time(label, sizeof label, time_ns, panel->language);
-        if (step_ns % SECOND_NS == 0 && step_ns <= 60 * SECOND_NS) /* It matches the clock. */
-            text_printf(&TEXT_CLEARED(label), tr(panel->language, "%u s", "%u초"),
-                        (unsigned)(time_ns / SECOND_NS));
+        panel_format_tick(label, sizeof label, time_ns, step_ns, panel->language);
         int width = ui_width(label), center = panel_find_column(panel, time_ns);
         int column = ui_min(ui_max(0, center - width / 2), panel->plot_columns - width);
         if (column < first_free || (playhead >= column && playhead < column + width))

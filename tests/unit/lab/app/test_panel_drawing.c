@@ -302,6 +302,16 @@ static void ticks_are_round_times_that_avoid_the_playhead(void **state)
     assert_golden_canvas(&canvas, "panel-ticks");
 }
 
+static void a_long_axis_counts_only_minutes(void **state)
+{
+    (void)state;
+    open_canvas(112, 1);
+    clear_panel(0, 1500);
+    draw_axis(50);
+    assert_non_null(strstr(read_row(0), " 5 min "));
+    assert_non_null(strstr(read_row(0), " 10 min "));
+}
+
 /* Returns the axis from 11 s to 19 s, which has no ticks. */
 static const char *draw_outages(const char *samples)
 {
@@ -452,6 +462,7 @@ int main(void)
         cmocka_unit_test(failovers_and_memory_errors_are_events),
         cmocka_unit_test(the_clock_shows_the_time_and_an_unusual_speed),
         cmocka_unit_test(ticks_are_round_times_that_avoid_the_playhead),
+        cmocka_unit_test(a_long_axis_counts_only_minutes),
         cmocka_unit_test(the_axis_marks_an_outage_until_a_response_arrives),
         cmocka_unit_test(a_low_panel_has_figures_then_the_axis_and_then_a_chart),
         cmocka_unit_test(a_tall_panel_has_all_charts),
