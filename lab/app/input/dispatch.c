@@ -64,6 +64,8 @@ static bool has_nothing_to_scroll(const struct model *model, const struct action
                                   uint32_t max_scroll)
 {
     const struct screen *screen = model->screen;
+    if (action->only_scrolls)
+        return max_scroll == 0;
     return action->step == screen_step && max_scroll == 0 &&
            (screen->step == scroll_step ||
             (screen->is_scroll_step && screen->is_scroll_step(action->by)));

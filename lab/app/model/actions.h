@@ -33,6 +33,7 @@ struct action {
     void (*step)(struct model *model, int by);
     int by;
     char second;          /* a letter that does the same; 0 none */
+    bool only_scrolls;    /* The key is listed only if some content is out of view. */
     unsigned on;          /* of a screen's `offers`: on screens that show one of these */
     enum key_group group; /* On a row with `also`, this applies to the rows that have none. */
     /* Replaces the label if the row also describes an UNLISTED one: "←→", "+ -". May be NULL. */

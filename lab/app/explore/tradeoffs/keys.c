@@ -253,11 +253,6 @@ static bool can_return_to_explore(const struct model *model)
     return !explore_has_next_step(model);
 }
 
-static bool can_scroll_tradeoffs(const struct model *model)
-{
-    return model->scroll_most > 0;
-}
-
 static bool can_open_tradeoffs(const struct model *model)
 {
     return tradeoffs_is_offered(explore_get_state(model));
@@ -309,7 +304,7 @@ const struct action tradeoffs_keys[] = {
      {"scroll", "스크롤"},
      .step = scroll_tradeoffs,
      .by = SCROLL_ROWS,
-     .useful = can_scroll_tradeoffs},
+     .only_scrolls = true},
     {"PgUp", UNLISTED, .step = scroll_tradeoffs, .by = -SCROLL_ROWS},
     {"Home", UNLISTED, .step = scroll_tradeoffs, .by = INT16_MIN},
     {"e",

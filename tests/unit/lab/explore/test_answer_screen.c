@@ -238,6 +238,7 @@ static void a_terminal_scrolls_a_long_answer(void **state)
     assert_int_equal(tiny.lab->canvas.cursor_row, tiny_find_row("Users online") + 1);
     tiny_send_keys("Esc");
     press(tiny.lab, KEY_CODE_PAGE_UP);
+    tiny.lab->model.scroll_most = 0; /* The hint must not depend on the previous frame. */
     assert_shows(tiny.lab, "PgDn scroll");
     assert_shows(tiny.lab, "┃");
     press(tiny.lab, KEY_CODE_PAGE_DOWN);
