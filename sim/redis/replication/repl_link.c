@@ -112,6 +112,15 @@ static void handle_disconnect(struct world *world, uint32_t id, const char *reas
     }
 }
 
+/* Without a free port, connect() itself fails, so Redis never waits for the socket. */
+static void repl_log_connect_error(struct world *world, uint32_t id, enum tcp_failure failure)
+{
+    if (failure == TCP_NO_PORT)
+        log_printf(world, id, "Unable to connect to MASTER: %s", failure_strerror(failure));
+    else
+        log_printf(world, id, "Error condition on socket for SYNC: %s", failure_strerror(failure));
+}
+
 void repl_link_socket(struct world *world, uint32_t id, enum socket_event what)
 {
     struct repl *repl = repl_of(world, id);
@@ -124,8 +133,7 @@ void repl_link_socket(struct world *world, uint32_t id, enum socket_event what)
         ask(world, id, RESP_PING, 0, 0);
         break;
     case SOCKET_FAILED:
-        log_printf(world, id, "Error condition on socket for SYNC: %s",
-                   failure_strerror(tcp_failure(world, link)));
+        repl_log_connect_error(world, id, tcp_failure(world, link));
         detach_link(world, id);
         repl_link_close(world, id);
         break;

@@ -82,6 +82,20 @@ static void a_failed_connect_logs_the_error_of_the_kernel(void **state)
     assert_log("c", "Error condition on socket for SYNC: No route to host");
 }
 
+/* The first link keeps the only port in TIME_WAIT. The log lines are those of Redis 7.0.15. */
+static void a_replica_without_a_free_port_retries_every_second(void **state)
+{
+    (void)state;
+    play("set m-2 ip_local_port_range=\"40000 40000\"");
+    start_replicating("", NULL);
+    play("tell b REPLICAOF NO ONE; until 3500; tell b REPLICAOF a 6379; until 5500");
+    assert_int_equal(
+        count_logged("b", "Unable to connect to MASTER: Cannot assign requested address"), 3);
+    assert_int_equal(count_logged("b", "Error condition on socket"), 0);
+    play("until 70000");
+    assert_in_sync("b", "a");
+}
+
 static void a_removed_master_leaves_its_replica_retrying(void **state)
 {
     (void)state;
@@ -414,6 +428,7 @@ int main(void)
         REPLICATION_TEST(a_reset_link_is_retried_immediately),
         REPLICATION_TEST(a_broken_handshake_is_retried_at_the_next_cron),
         REPLICATION_TEST(a_failed_connect_logs_the_error_of_the_kernel),
+        REPLICATION_TEST(a_replica_without_a_free_port_retries_every_second),
         REPLICATION_TEST(a_removed_master_leaves_its_replica_retrying),
         REPLICATION_TEST(a_replica_of_itself_never_synchronizes),
         REPLICATION_TEST(a_silent_link_times_out_at_both_ends),
