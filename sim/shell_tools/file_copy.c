@@ -10,11 +10,6 @@ static bool change_is(const struct file_change *change, const char *tool)
     return str_equals(command_word(change->run->words, 0), tool);
 }
 
-static const char *write_error_text(enum file_error error)
-{
-    return error == FILE_FULL ? "No space left on device" : "Input/output error";
-}
-
 /* Returns why open(2) would not let the user write the target, or NULL. */
 static const char *target_open_error(const struct file_change *change,
                                      const struct file_operand *target, bool is_directory)
@@ -62,7 +57,7 @@ static void copy_contents(struct file_change *change, const struct file_operand 
     }
     data_file_overwritten(world, to->entry.id);
     if (error != FILE_OK) {
-        file_change_fail(change, "error writing '%s': %s", to->name, write_error_text(error));
+        file_change_fail(change, "error writing '%s': %s", to->name, file_strerror(error));
     } else if (is_scp && !flags['q'] && !tree_entry_is_directory(&from->entry)) {
         static const char *const units[] = {"", "KB", "MB", "GB"};
         uint64_t size = copy->length;
@@ -338,7 +333,7 @@ static bool download_snapshot(const struct shell_run *run, uint32_t id,
     else
         SAY(run->text, "SYNC sent to master, writing {} bytes to '{}'\n", N(bytes), W(to->name));
     if (error != FILE_OK)
-        text_printf(run->text, "Error writing data to file: %s\n", write_error_text(error));
+        text_printf(run->text, "Error writing data to file: %s\n", file_strerror(error));
     else
         SAY(run->text,
             is_diskless ? "Transfer finished with success after {} bytes\n"
