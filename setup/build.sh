@@ -7,7 +7,7 @@ cores() {
 
 # expected_seconds PRESET: the time of a first build of the program, from its CPU time on a cloud host.
 expected_seconds() {
-    local cpu=100
+    local cpu=180
     [ "$1" = release ] || cpu=240
     echo $(((cpu / $(cores) + 14) / 10 * 10))
 }
