@@ -1,7 +1,6 @@
 """Builds the system of a cell's script from Redis, Sentinel or Cluster, Tomcat with Lettuce, HAProxy and keepalived, and injects its faults."""
 import itertools
 import re
-import signal
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -183,9 +182,9 @@ class Deployment:
             case ["power-cut" | "destroy", name]:
                 self.hosts[name].cut_power()
             case ["pause", name, "for", duration]:
-                self.processes[name].popen.send_signal(signal.SIGSTOP)
+                self.processes[name].pause()
                 self.workspace.sleep(quantity(duration))
-                self.processes[name].popen.send_signal(signal.SIGCONT)
+                self.processes[name].resume()
             case ["cut" | "heal" as verb, first, second]:
                 for host, other in itertools.permutations((self.hosts[first], self.hosts[second])):
                     (host.cut_link if verb == "cut" else host.heal_link)(other)

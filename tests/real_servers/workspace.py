@@ -3,6 +3,7 @@ import contextlib
 import os
 import re
 import shutil
+import signal
 import socket
 import subprocess
 import tempfile
@@ -61,6 +62,17 @@ class Process:
     def stop(self) -> None:
         self.popen.terminate()
         self.popen.wait(TIMEOUT_S)
+
+    def pause(self) -> None:
+        """Sends SIGSTOP, and waits, because the other threads keep running until one thread has taken the signal."""
+        self.popen.send_signal(signal.SIGSTOP)
+        if self.running():
+            os.waitid(os.P_PID, self.popen.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+        if not self.running():
+            raise Failure(f"the program ended before its pause:\n{self.output()[-3000:]}")
+
+    def resume(self) -> None:
+        self.popen.send_signal(signal.SIGCONT)
 
     def write(self, text: str) -> None:
         assert self.popen.stdin

@@ -1,5 +1,4 @@
 """MySQL's locks, indexes and replication."""
-import signal
 import time
 
 from databases import MySql, Session
@@ -136,23 +135,23 @@ def semi_sync_waits_only_until_its_timeout(workspace: Workspace, block: str, def
     # A frozen source is a dead link to the replica, which still reports no lag.
     lag = f"Seconds_Behind_{role.title()}"
     workspace.wait(lambda: on_replica.rows("SHOW REPLICA STATUS")[0][lag] == "0", "the replica to catch up")
-    source.process.popen.send_signal(signal.SIGSTOP)
+    source.process.pause()
     workspace.sleep(2)
     header, row = (line.split("\t") for line in on_replica.run(block).splitlines()[-2:])
     expect_equal(row[header.index(lag)], "0", lag)
     expect_equal(on_replica.value(f"SELECT @@{'slave' if source.is_mariadb else 'replica'}_net_timeout"), "60", "the seconds until it notices")
-    source.process.popen.send_signal(signal.SIGCONT)
+    source.process.resume()
 
     observer.run(f"SET GLOBAL {longer}")
-    replica.process.popen.send_signal(signal.SIGSTOP)
+    replica.process.pause()
     orders.send("INSERT INTO orders VALUES (1)")
     workspace.sleep(11)
     expect(not orders.has_reply(), "the commit did not wait for the replica")
-    replica.process.popen.send_signal(signal.SIGCONT)
+    replica.process.resume()
     expect_equal(orders.receive(), "", "the reply once the replica is back")
 
     observer.run(f"SET GLOBAL {default}")
-    replica.process.popen.send_signal(signal.SIGSTOP)
+    replica.process.pause()
     start = time.monotonic()
     orders.run("INSERT INTO orders VALUES (2)")
     expect(time.monotonic() - start >= 9.9, "the commit did not wait for the timeout")

@@ -1,6 +1,5 @@
 """Replicas, backups, Sentinel and Cluster."""
 import shutil
-import signal
 import time
 
 from experiments import parse_seconds
@@ -16,7 +15,7 @@ def a_frozen_replica_shows_in_the_lag_and_in_wait(workspace: Workspace, lag: str
     # On an overloaded machine, a healthy replica can miss the 500 ms.
     workspace.wait(lambda: master.shell(confirm) == "OK\n1\n", "WAIT to return 1")
     expect(0 < int(replica.call("TTL test:wait")) <= 60, "the test key does not expire")
-    replica.process.popen.send_signal(signal.SIGSTOP)
+    replica.process.pause()
     expect_equal(master.shell(confirm), "OK\n0\n", "the replies while the replica is frozen")
     expect_equal(master.call("WAIT 1 500"), "1", "the misleading reply to WAIT on another connection")
     output = master.inspect(lag)
@@ -112,9 +111,9 @@ def freeze_until_replaced(workspace: Workspace, *config: str) -> Redis:
     sentinels = start_sentinels(workspace, master, "red")
     for sentinel in sentinels:
         sentinel.call("SENTINEL SET red down-after-milliseconds 1000 failover-timeout 5000")
-    master.process.popen.send_signal(signal.SIGSTOP)
+    master.process.pause()
     workspace.wait(lambda: str(replica.port) in sentinels[0].call("SENTINEL GET-MASTER-ADDR-BY-NAME red"), "the failover")
-    master.process.popen.send_signal(signal.SIGCONT)
+    master.process.resume()
     master.wait_for(connected_slaves=0)
     return master
 
@@ -138,11 +137,11 @@ def min_replicas_stops_an_isolated_master(workspace: Workspace, block: str) -> N
     for server in (master, replica):
         server.shell(block)
     workspace.wait(lambda: master.attempt("SET order 1") == "OK", "the master to accept a write")
-    replica.process.popen.send_signal(signal.SIGSTOP)
+    replica.process.pause()
     workspace.wait(lambda: master.attempt("SET order 2").startswith("NOREPLICAS"), "the master to reject writes")
     lag = int(expect_match(r"lag=(\d+)", master.info("slave0"))[1])
     expect(lag > int(expect_match(r"max-lag (\d+)", block)[1]), f"the master stopped at a lag of {lag} s")
-    replica.process.popen.send_signal(signal.SIGCONT)
+    replica.process.resume()
     replica.call("REPLICAOF NO ONE")
     expect_match("^NOREPLICAS", replica.attempt("SET order 3"))
 
@@ -157,7 +156,7 @@ def wait_returns_once_the_replica_has_the_write(workspace: Workspace, replicaof:
 
     workspace.wait(lambda: write()[1] == "1", "WAIT to return 1")
     expect_equal(replica.call("GET orders"), master.call("GET orders"), "the orders on the replica")
-    replica.process.popen.send_signal(signal.SIGSTOP)
+    replica.process.pause()
     start = time.monotonic()
     expect_equal(write()[1], "0", "the reply while the replica is frozen")
     expect(time.monotonic() - start >= 0.9, "WAIT did not wait for the replica")
@@ -171,7 +170,7 @@ def each_sentinel_waits_for_its_own_timeout(workspace: Workspace, monitor: str, 
 
     # This master has no replica, so no failover ends the outage before the slowest Sentinel has noticed it.
     single = Redis(workspace)
-    single.process.popen.send_signal(signal.SIGSTOP)
+    single.process.pause()
     start = time.monotonic()
     observers = {parse_seconds(value): start_sentinel(single, timeout) for value, timeout in timeouts.items()}
     master = Redis(workspace)

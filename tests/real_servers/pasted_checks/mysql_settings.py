@@ -1,7 +1,6 @@
 """Pastes the commit and ID answers into running MySQL servers, and restarts them. The MariaDB of CI lacks these statements."""
 import contextlib
 import shlex
-import signal
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -97,7 +96,7 @@ def a_busy_mysql_gains_a_semi_sync_replica(workspace: Workspace, lab: Lab) -> No
         expect_match("super-read-only", replica.admin.attempt(ORDER))
         workspace.wait(lambda: replica.count_orders() == primary.count_orders(), "the replica to have every order")
     expect_match("falls back to asynchronous replication without an error", answer.warning)
-    replica.process.popen.send_signal(signal.SIGSTOP)
+    replica.process.pause()
     primary.admin.run(ORDER)
     expect_match("status\tOFF", primary.admin.run(check_of(enable)))
 

@@ -1,7 +1,6 @@
 """Follows the answers about replicas, Sentinel and Cluster, on Redis with Debian's config and a Spring Boot app."""
 import re
 import shutil
-import signal
 from collections.abc import Callable
 
 from answers import Answer, Lab, Step, pasted
@@ -117,10 +116,10 @@ class SentinelSystem:
         self.users.expect_no_failure()
 
     def pause(self, store: Machine, seconds: float) -> None:
-        process = store.services["redis-server"].popen
-        process.send_signal(signal.SIGSTOP)
+        process = store.services["redis-server"]
+        process.pause()
         store.workspace.sleep(seconds)
-        process.send_signal(signal.SIGCONT)
+        process.resume()
         self.users.wait_for_recovery()
 
 

@@ -77,9 +77,9 @@ class FailoverTest {
     @Test
     void aReplacedMasterAcknowledgesWritesAndThenDiscardsThem() {
         Orders batch = start(fixedAddress());
-        redis.master().program().signal("STOP");
+        redis.master().program().pause();
         redis.awaitFailover();
-        redis.master().program().signal("CONT");
+        redis.master().program().resume();
 
         IntStream.range(0, 20).forEach(i -> batch.place("batch-" + i));
         await().atMost(TIMEOUT).until(() -> redis.master().info("master_link_status").equals("up"));

@@ -25,12 +25,12 @@ class KafkaRowTest {
         KafkaTemplate<String, String> template = new KafkaTemplate<>(producers);
         template.send(topic, "first").get();
         Future<?> sent;
-        kafka.program().signal("STOP");
+        kafka.program().pause();
         try {
             sent = template.send(topic, "second");
             assertThatThrownBy(() -> sent.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         } finally {
-            kafka.program().signal("CONT");
+            kafka.program().resume();
         }
         sent.get();
         producers.destroy();

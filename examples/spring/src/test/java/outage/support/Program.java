@@ -121,9 +121,17 @@ public final class Program {
         process.onExit().join();
     }
 
-    /** Sends a signal such as STOP or CONT. */
-    public void signal(String name) {
-        unchecked(() -> new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor());
+    /** Sends SIGSTOP, and waits, because the other threads keep running until one thread has taken the signal. */
+    public void pause() {
+        signal("STOP");
+        // A thread may exit between the listing and the read of its status.
+        await().atMost(TIMEOUT).pollInSameThread().pollInterval(Duration.ofMillis(1))
+            .ignoreExceptionsInstanceOf(IOException.class).until(this::allThreadsStopped);
+    }
+
+    /** Sends SIGCONT. */
+    public void resume() {
+        signal("CONT");
     }
 
     /** Calls a method whose checked exceptions can only fail the test. */
@@ -135,6 +143,22 @@ public final class Program {
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private void signal(String name) {
+        var kill = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()));
+        if (unchecked(() -> kill.start().waitFor()) != 0) {
+            throw new IllegalStateException(builder.command() + " did not receive SIG" + name + ":\n" + output());
+        }
+    }
+
+    private boolean allThreadsStopped() throws IOException {
+        try (var threads = Files.newDirectoryStream(Path.of("/proc", Long.toString(process.pid()), "task"))) {
+            for (Path thread : threads) {
+                if (!Files.readString(thread.resolve("status")).contains("\nState:\tT")) return false;
+            }
+        }
+        return true;
     }
 
     private static void kill(ProcessHandle process) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.Socket;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.amqp.core.AmqpAdmin;
 import org.springframework.amqp.core.Queue;
@@ -59,6 +61,35 @@ class ServersTest {
             assertThat(redis.info("role")).isEqualTo("master");
             redis.kill();
             assertThatThrownBy(() -> redis.info("role")).hasMessageContaining("Connection refused");
+        }
+    }
+
+    @Test
+    void noThreadOfAPausedProgramRuns() throws Exception {
+        // The main thread takes the signal late, because it has the lowest priority on the core of a busy thread.
+        String script = """
+            import os, threading
+            def write():
+                while True:
+                    sum(range(5000))
+                    os.write(1, b".")
+            os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
+            threading.Thread(target=write).start()
+            os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))
+            """;
+        Program writer = new Program(Program.newFolder("writer"), Map.of(), List.of("python3", "-c", script)).start();
+        try {
+            for (int i = 0; i < 10; i++) {
+                int before = writer.output().length();
+                writer.awaitReady(() -> writer.output().length() > before);
+                writer.pause();
+                int written = writer.output().length();
+                Thread.sleep(20);
+                assertThat(writer.output().length()).isEqualTo(written);
+                writer.resume();
+            }
+        } finally {
+            writer.kill();
         }
     }
 

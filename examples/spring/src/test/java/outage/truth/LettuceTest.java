@@ -120,7 +120,7 @@ class LettuceTest {
     @Test // lettuce.reset
     void aResetFailsOnlyTheOldestCommand() {
         try (var app = new LettuceApp(redis.properties()).awaitReply("n")) {
-            redis.program().signal("STOP");
+            redis.program().pause();
             List<CompletableFuture<Long>> replies = Stream.generate(() -> app.incrInFlight("n")).limit(3).toList();
             redis.kill(); // The kernel sends a RST, because the socket has unread data.
             redis.start();

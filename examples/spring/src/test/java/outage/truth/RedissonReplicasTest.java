@@ -64,7 +64,7 @@ class RedissonReplicasTest {
     void aLockFailsAfterFiveAttemptsThatAConnectedReplicaDoesNotConfirm() {
         RLock held = client.getLock("held");
         held.lock();
-        redis.replica().program().signal("STOP");
+        redis.replica().program().pause();
         try {
             assertThatThrownBy(held::unlock).hasStackTraceContaining("None of slaves were synced");
             redis.master().cli("CONFIG", "RESETSTAT");
@@ -72,7 +72,7 @@ class RedissonReplicasTest {
             assertThat(redis.master().info("cmdstat_wait")).as("five locks and five releases").startsWith("calls=10,");
             assertThat(redis.master().cli("EXISTS", "held", "job")).isEqualTo("0");
         } finally {
-            redis.replica().program().signal("CONT");
+            redis.replica().program().resume();
         }
         await().atMost(Program.TIMEOUT).until(() -> redis.sentinels().stream()
             .noneMatch(sentinel -> sentinel.cli("SENTINEL", "REPLICAS", Sentinels.NAME).contains("s_down")));

@@ -70,8 +70,8 @@ class SpringKafkaTest {
         String topic = kafka.newTopic(1);
         KafkaTemplate<String, String> template = template(kafka.address(), Map.of());
         template.send(topic, "0").get(60, SECONDS);
-        kafka.program().signal("STOP");
-        cleanup.add(() -> kafka.program().signal("CONT"));
+        kafka.program().pause();
+        cleanup.add(() -> kafka.program().resume());
         assertThat(template.send(topic, "1")).isNotDone();
     }
 
