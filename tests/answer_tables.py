@@ -4,6 +4,7 @@
 `layouts` requires released rows and columns to keep their positions, and every setting to come from a block.
 `size` requires the size answer to leave room for the OS, and the RAM that it prescribes to be enough.
 """
+import functools
 import json
 import subprocess
 import sys
@@ -12,6 +13,7 @@ from pathlib import Path
 OUTAGE = sys.argv[1]
 
 
+@functools.cache
 def ask(experiment, question, *fields):
     return json.loads(subprocess.check_output([OUTAGE, "explore", experiment, "--question", question, *fields, "--json", "--lang", "en"]))
 

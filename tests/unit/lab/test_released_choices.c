@@ -261,6 +261,14 @@ static void append_differences(struct text *differences, struct experiment *root
             text_printf(differences, "The fault `%s` no longer applies. ", word);
 }
 
+/* Since 0.12.0, the recorded choices are those of the system that replaced the `earlier` one. */
+static bool has_earlier_system(const char *release)
+{
+    static const char prefix[] = "choices-0.";
+    return strncmp(release, prefix, strlen(prefix)) == 0 &&
+           strtoul(release + strlen(prefix), NULL, 10) < 12;
+}
+
 /* Prints each failure of a row, and returns their number. */
 static int check_row(struct source *source, const char *release, char *row)
 {
@@ -284,7 +292,7 @@ static int check_row(struct source *source, const char *release, char *row)
         char differences[ROW_BYTES] = "";
         append_differences(&TEXT(differences), source->experiment, cells, compared);
         /* Any further argument may lead to the earlier system, so it must have every choice. */
-        if (questions_find_earlier(source->experiment))
+        if (has_earlier_system(release) && questions_find_earlier(source->experiment))
             append_differences(&TEXT(differences), questions_find_earlier(source->experiment),
                                cells, compared);
         if (differences[0])
