@@ -112,13 +112,13 @@ static int spot_run_length(const struct canvas *canvas, int row, int column, str
     return end - column;
 }
 
-/* Returns the runbook or the block of At work that a target selects or copies, or NULL. */
+/* Returns the code of a runbook or of At work that a target selects or copies, or NULL. */
 static const char *block_text(const struct model *model, struct spot spot, int columns)
 {
     if (model->overlay != OVERLAY_NONE || columns < BLOCK_MIN_COLUMNS)
         return NULL;
     if (model->screen == &drill_result_screen && spot_is(spot, spot_key("y")))
-        return drill_view_of(model)->runbook;
+        return drill_result_get_code(model);
     if (model->screen != &work_screen)
         return NULL;
     const struct work_state *work = screen_state(model, &work_screen);

@@ -41,16 +41,8 @@ struct review_fix *fix_try_settings(const struct planner *planner,
 struct advice review_fix_make_advice(const struct review_fix *fix)
 {
     struct advice advice = {0};
-    struct command reference;
-    const char *names = fix->blocks;
-    for (char name[NAME_BYTES]; names && text_list_next(&names, name, sizeof name);) {
-        command_of(&reference, name, NULL);
-        /* Some of the steps alone could do harm. */
-        if (!advice_add_block(&advice, &reference, &(struct error){0})) {
-            advice_release(&advice);
-            break;
-        }
-    }
+    if (fix->blocks)
+        advice_add_blocks(&advice, fix->blocks, &(struct error){0});
     return advice;
 }
 

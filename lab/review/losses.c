@@ -85,7 +85,7 @@ static void aof_plan(const struct planner *planner, bool is_ephemeral)
         if (fix && has_aof)
             fix->blocks = "redis-fsync-always";
         else if (fix)
-            fix->blocks = is_always ? "redis-aof,redis-fsync-always" : "redis-aof";
+            fix->blocks = is_always ? "compose-aof,redis-fsync-always" : "compose-aof";
     }
 }
 

@@ -11,8 +11,6 @@
 #include "lab/review/report_writer.h"
 #include "lab/tui/canvas/canvas.h"
 
-#define STEPS_BYTES 16384
-
 /* A short report takes the first layout that fits into LINES_MAX lines. */
 static const struct layout layouts[] = {
     {3, 0, ALL, 4, true}, {3, 0, 3, 3, true},   {2, 1, ALL, 4, true}, {2, 1, 3, 3, true},
@@ -72,16 +70,12 @@ static void fix_steps_write(struct writer *writer, const struct review_fix *fix)
 {
     const enum language language = writer->review->options.language;
     struct advice advice = review_fix_make_advice(fix);
-    char steps[STEPS_BYTES] = "";
     if (advice.count && writer->is_markdown) {
         advice_write_markdown(writer->out, &advice, language);
         putc('\n', writer->out);
     } else if (advice.count) {
-        advice_append_text(&TEXT(steps), &advice, language);
-        char *rest = steps;
         putc('\n', writer->out);
-        for (const char *line; (line = strsep(&rest, "\n")) && rest;)
-            fprintf(writer->out, "%s%s\n", line[0] ? "     " : "", line);
+        advice_write_text(writer->out, &advice, "     ", language);
     }
     advice_release(&advice);
 }

@@ -55,4 +55,7 @@ int on_call_command(int argc, char **argv, enum language language);
 /* Plays a drill. Without a name, lists the drills. */
 int drill_command(int argc, char **argv, enum language language);
 
+/* Prints blocks of advice. Without a name, lists the checklists. */
+int checklist_command(int argc, char **argv, enum language language);
+
 #endif

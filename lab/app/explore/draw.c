@@ -269,7 +269,7 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
 {
     const struct explore *explore = explore_get_state(model);
     if (tradeoffs_shows_notes(model))
-        tradeoffs_draw_notes(model, canvas, body);
+        tradeoffs_draw_notes(model, canvas);
     else if (tradeoffs_is_open(explore))
         tradeoffs_draw(model, canvas, body);
     else if (explore->stepper)

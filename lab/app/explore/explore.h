@@ -61,12 +61,14 @@ struct tradeoffs_view {
     struct tradeoffs_cell cursor;
     /* If there is a next step, Enter goes there until the learner selects a figure. */
     bool has_cursor;
-    bool follows_cursor;    /* If the table has to scroll, it keeps the cursor in view. */
-    bool is_option_chosen;  /* The learner has moved the cursor since the numbers changed. */
-    bool shows_notes;       /* The option's settings and the notes replace the table. */
-    int selected_step;      /* The step of those settings that `y` copies. */
-    bool computes_unlisted; /* JSON also has the `unlisted` options and columns. */
-    int field;              /* The index of the field that is being edited. */
+    bool follows_cursor;   /* If the table has to scroll, it keeps the cursor in view. */
+    bool is_option_chosen; /* The learner has moved the cursor since the numbers changed. */
+    bool shows_notes;      /* The option's settings and the notes replace the table. */
+    int selected_step;     /* The step of those settings that `y` copies. */
+    bool shows_link;       /* The steps are those that the step `link` leads to. */
+    int link;
+    bool computes_unlisted;             /* JSON also has the `unlisted` options and columns. */
+    int field;                          /* The index of the field that is being edited. */
     struct script_fields fields_before; /* Esc restores them. */
     struct path_link next; /* It has no labels unless the answer leads to the learning path. */
 };

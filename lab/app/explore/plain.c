@@ -48,7 +48,7 @@ static void append_caption_and_table(struct text *to, const struct model *model)
         struct tradeoffs_report report;
         tradeoffs_make_report(&report, explore_get_state(model), model->language);
         if (tradeoffs_shows_notes(model))
-            tradeoffs_append_notes(to, &report, explore_get_state(model)->tradeoffs.cursor.option);
+            tradeoffs_describe_notes(model, to);
         else
             tradeoffs_append_text(to, &report);
         return;

@@ -10,8 +10,6 @@
 #include "lab/session/shell.h"
 #include "lab/tui/term/stdin_reader.h"
 
-#define DRILL_RUNBOOK_BYTES 16384
-
 struct drill_player {
     struct drill *drill;
     enum language language;
@@ -46,14 +44,14 @@ static void drill_print_text(const char *text)
 
 static void drill_print_verdict(const struct drill_player *player)
 {
-    char runbook[DRILL_RUNBOOK_BYTES];
     if (player->verdict == DRILL_FAILED)
         puts(tr(player->language, "The drill failed.", "실습에 실패했습니다."));
     if (player->verdict != DRILL_PASSED)
         return;
     puts(tr(player->language, "The drill passed. Runbook:\n", "실습을 통과했습니다. 런북:\n"));
-    drill_runbook_add(player->drill, &TEXT_CLEARED(runbook));
-    drill_print_text(runbook);
+    struct advice runbook = drill_make_runbook(player->drill);
+    advice_write_text(stdout, &runbook, "", player->language);
+    advice_release(&runbook);
 }
 
 /* Prints the new output, and the steps, the caption and the verdict if they have changed. */

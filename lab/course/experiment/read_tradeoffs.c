@@ -13,7 +13,8 @@
 #define TWO_ROWS_WIDTH        156
 #define DEFAULT_QUESTION_NAME "main"
 #define MIN_OPTIONS           2
-#define MAX_OPTION_STEPS      24
+#define MAX_LINK_WIDTH        150
+#define MAX_OPTION_STEPS      240
 
 /* --- The question and the options ------------------------------------------------------------- */
 
@@ -233,6 +234,26 @@ static bool read_tradeoffs_block(struct experiment_loader *loader, struct tradeo
     return true;
 }
 
+static bool read_tradeoffs_see(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    char plain[LANGUAGES][ADVICE_PROSE_BYTES];
+    struct words line;
+    const char *names;
+    if (!table->option_total)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs see",
+                                      "tradeoffs option");
+
+    struct advice *advice = &table->options[table->option_total - 1].advice;
+    if (!loader_read_text(loader, MAX_LINK_WIDTH, &line) || !loader_read_word(loader, &names))
+        return false;
+
+    for (int i = 0; i < LANGUAGES; i++)
+        lesson_plain(&TEXT_CLEARED(plain[i]), line.in[i], line.in[i] + strlen(line.in[i]));
+    const char *const texts[] = {plain[LANGUAGE_EN], plain[LANGUAGE_KO]};
+    return advice_add_link(advice, texts, names, &loader->error) ||
+           loader_fail_at_last_word(loader);
+}
+
 /* --- The columns ------------------------------------------------------------------------------ */
 
 /* A column may read a metric at another moment than Explore does, and then gets its own probe. */
@@ -352,6 +373,7 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
         {"suits", "tradeoffs suits \"TEXT\"", read_tradeoffs_suits},
         {"settings", "tradeoffs settings \"LINE\"...", read_tradeoffs_settings},
         {"block", "tradeoffs block [for=SETTING] NAME [PARAMETER=VALUE...]", read_tradeoffs_block},
+        {"see", "tradeoffs see \"TEXT\" BLOCK[,BLOCK...]", read_tradeoffs_see},
         {"column", "tradeoffs column NAME METRIC \"LABEL\" [CHANGE...]", read_tradeoffs_column},
         {"note", "tradeoffs note [instead|exact] if=\"CONDITION\" \"TEXT\"", read_tradeoffs_note},
         {"recommend", "tradeoffs recommend [option=NAME] [if=\"CLAIM\"...] \"TEXT\"",

@@ -9,7 +9,7 @@
 #include "lab/course/progress/conclusion.h"
 
 enum settings_line {
-    SETTINGS_PROSE = '#', /* The option's label in the first line, and a step's place elsewhere. */
+    SETTINGS_PROSE = '#', /* The option's label in the first line, and a step's prose elsewhere. */
     SETTINGS_CODE = '|',
     SETTINGS_SYNTAX = '=' /* It ends a step, and names the language of its code. */
 };
@@ -29,9 +29,16 @@ void conclusion_set_settings(struct conclusion *conclusion, const char *option,
     struct text text = TEXT_CLEARED(conclusion->settings);
     add_settings_lines(&text, SETTINGS_PROSE, option);
     for (int i = 0; i < advice->count; i++) {
-        add_settings_lines(&text, SETTINGS_PROSE, advice->steps[i].place[language]);
-        add_settings_lines(&text, SETTINGS_CODE, advice->steps[i].code[language]);
-        text_printf(&text, "%c%s\n", SETTINGS_SYNTAX, advice->steps[i].syntax);
+        struct advice_parts parts;
+        advice_make_parts(&parts, advice, i, language);
+        for (int kind = 0; kind < ADVICE_PART_CHECK; kind++) {
+            if (kind != ADVICE_PART_CODE) {
+                add_settings_lines(&text, SETTINGS_PROSE, parts.texts[kind]);
+            } else if (parts.texts[kind][0]) {
+                add_settings_lines(&text, SETTINGS_CODE, parts.texts[kind]);
+                text_printf(&text, "%c%s\n", SETTINGS_SYNTAX, advice->steps[i].syntax);
+            }
+        }
     }
     if (text.cut || !advice->count)
         text_clear(&text);

@@ -3,11 +3,9 @@
 
 #include "lab/app/input/keys.h"
 #include "lab/app/open/path.h"
-#include "lab/app/view/code_block.h"
+#include "lab/app/view/advice_page.h"
 #include "lab/app/view/markdown_file.h"
 #include "lab/app/view/page.h"
-
-#define DRILL_RESULT_MAX_ROWS 400
 
 static struct path_link drill_result_make_link(const struct model *model)
 {
@@ -18,38 +16,32 @@ static struct path_link drill_result_make_link(const struct model *model)
     return path_make_link(model, step, path_find_next(model, step));
 }
 
-static void drill_result_draw_runbook(const struct model *model, struct canvas *canvas,
-                                      struct rect area)
+/* The scroll hint and the buttons stand below the area that this returns. */
+static struct rect drill_result_draw_heading(const struct model *model, struct canvas *canvas)
 {
-    struct canvas content;
-    const struct code_block block = {.title =
-                                         tr(model->language, "Runbook for work", "실무용 런북"),
+    struct rect body = drill_screen_draw_header(model, canvas);
+    const int end = body.row + body.rows - 2 - (canvas->large || canvas->phone) - canvas->large;
+    body.row += drill_screen_draw_caption(model, canvas, body) + 1;
+    body.rows = end - body.row;
+    return body;
+}
 
-                                     .syntax = "sh",
-                                     .code = drill_view_of(model)->runbook,
-                                     .is_selected = true,
-                                     .is_padded = canvas->large};
-    if (!ui_part_begin(&content, canvas, (struct rect){0, 0, DRILL_RESULT_MAX_ROWS, area.columns}))
-        return;
-    content.rows = ui_min(content.rows,
-                          code_block_draw(&content, ui_whole(&content), &block, model->language));
-    canvas_scrolls(canvas, content.rows, area.rows);
-    int first = ui_min((int)model->scroll, (int)canvas->scroll_most);
-    page_draw_window(canvas, area, &content, first);
-    ui_scrollbar(canvas, area.row, area.column + area.columns, area.rows, first, area.rows,
-                 content.rows);
-    canvas_release(&content);
+static struct advice_page drill_result_make_page(const struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    return (struct advice_page){.advice = &view->runbook,
+                                .selected_step = &view->selected_step,
+                                .get_area = drill_result_draw_heading};
 }
 
 static void drill_result_draw(const struct model *model, struct canvas *canvas)
 {
     const struct path_link link = drill_result_make_link(model);
-    struct rect body = drill_screen_draw_header(model, canvas);
+    const struct advice_page page = drill_result_make_page(model);
+    const struct rect area = advice_page_draw(&page, model, canvas);
+
     bool padded = canvas->large || canvas->phone;
-    struct rect buttons = {body.row + body.rows - 1 - padded, body.column, 1, body.columns};
-    body.row += drill_screen_draw_caption(model, canvas, body) + 1;
-    body.rows = buttons.row - 1 - body.row;
-    drill_result_draw_runbook(model, canvas, body);
+    struct rect buttons = {area.row + area.rows + 1 + canvas->large, area.column, 1, area.columns};
     bool is_at_end = model->scroll >= canvas->scroll_most;
     if (canvas->phone && canvas->scroll_most)
         page_scroll_button(canvas, &buttons, is_at_end ? "Home" : "PgDn", is_at_end);
@@ -63,11 +55,28 @@ static void drill_result_draw(const struct model *model, struct canvas *canvas)
     ui_button(canvas, buttons.row, column + 1, &copy);
 }
 
+void drill_result_load_runbook(struct drill_view *view)
+{
+    advice_release(&view->runbook);
+    view->runbook = drill_make_runbook(view->drill);
+    if (view->selected_step >= view->runbook.count)
+        view->selected_step = 0;
+}
+
+const char *drill_result_get_code(const struct model *model)
+{
+    const struct drill_view *view = drill_view_of(model);
+    if (!view->runbook.count)
+        return NULL;
+    return view->runbook.steps[view->selected_step].code[model->language];
+}
+
 static void drill_result_open(struct model *model, uint64_t unused)
 {
     struct drill_view *view = drill_view_of(model);
     (void)unused;
-    drill_runbook_add(view->drill, &TEXT_CLEARED(view->runbook));
+    view->selected_step = 0;
+    drill_result_load_runbook(view);
     model->asking = FIELD_NONE;
     model_show_first(model, &drill_result_screen);
 }
@@ -77,9 +86,36 @@ static void drill_result_continue(struct model *model)
     path_open(model, drill_result_make_link(model).step);
 }
 
+static void drill_result_act(struct model *model, enum advice_action action, int argument)
+{
+    const struct advice_page page = drill_result_make_page(model);
+    advice_page_act(&page, model, action, argument);
+}
+
 static void drill_result_copy(struct model *model)
 {
-    code_block_copy(model, 0, drill_view_of(model)->runbook);
+    drill_result_act(model, ADVICE_COPY, 0);
+}
+
+static void drill_result_select(struct model *model, int32_t item)
+{
+    drill_result_act(model, ADVICE_SELECT, item);
+}
+
+static void drill_result_select_next(struct model *model)
+{
+    drill_result_act(model, ADVICE_SELECT_NEXT, 0);
+}
+
+static bool drill_result_select_by_digit(struct model *model, const struct key *key)
+{
+    drill_result_act(model, ADVICE_SELECT_NUMBER, (int)key->letter - '0');
+    return true;
+}
+
+static void drill_result_move(struct model *model, int by)
+{
+    drill_result_act(model, ADVICE_MOVE, by);
 }
 
 static void drill_result_save(struct model *model)
@@ -89,7 +125,7 @@ static void drill_result_save(struct model *model)
     struct error error;
     struct output_file *output = markdown_open("outage-runbook", name, &error);
     if (output)
-        fprintf(output->stream, "```\n%s\n```\n", view->runbook);
+        advice_write_markdown(output->stream, &view->runbook, model->language);
     if (output && output_file_commit(output, &error))
         markdown_saved(model, name);
     else
@@ -99,8 +135,18 @@ static void drill_result_save(struct model *model)
 static const struct action drill_result_keys[] = {
     {"Enter", IN_HELP, {"continue", "계속"}, .call = drill_result_continue},
     {"y", IN_HELP, {"copy", "복사"}, .call = drill_result_copy},
+    {"Tab", ON_LINE, {"next step", "다음 단계"}, .call = drill_result_select_next},
+    {"1-9", IN_HELP, {"select a step", "단계 선택"}, .act = drill_result_select_by_digit},
+    {"Down",
+     ON_LINE,
+     {"move", "이동"},
+     .step = drill_result_move,
+     .by = 1,
+     .second = 'j',
+     .shown = "↑↓"},
+    {"Up", UNLISTED, .step = drill_result_move, .by = -1, .second = 'k'},
     {"w", ON_LINE, {"save as Markdown", "Markdown 저장"}, .call = drill_result_save},
-    {.also = scroll_keys},
+    {.also = scroll_keys, .line = UNLISTED},
     {"Esc", ON_LINE, {"console", "콘솔"}, .call = drill_screen_show_console},
     {0}};
 
@@ -110,4 +156,5 @@ const struct screen drill_result_screen = {.name = "runbook",
                                            .draw = drill_result_draw,
                                            .keys = drill_result_keys,
                                            .step = scroll_step,
+                                           .item_clicked = drill_result_select,
                                            .open = drill_result_open};

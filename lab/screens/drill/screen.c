@@ -247,6 +247,7 @@ static void drill_view_close(struct model *model)
     if (!view->drill)
         return;
     drill_close(view->drill);
+    advice_release(&view->runbook);
     memset(view, 0, sizeof *view);
 }
 
@@ -256,7 +257,7 @@ static void drill_view_set_language(struct model *model)
     if (!view->drill)
         return;
     oncall_set_language(drill_console(view->drill), model->language);
-    drill_runbook_add(view->drill, &TEXT_CLEARED(view->runbook));
+    drill_result_load_runbook(view);
     drill_view_update(model);
 }
 

@@ -20,7 +20,8 @@ struct drill_view {
     bool is_from_list;    /* It was opened in the On call list, to which Esc returns. */
     bool has_warned;      /* The next Esc abandons the work. */
     char queue[8192];     /* Lines that were pasted or typed ahead, each with its newline. */
-    char runbook[8192];
+    struct advice runbook;
+    int selected_step; /* The step of the runbook that `y` copies. */
 };
 
 /* The first opens with a drill's index among home's drills, or with its step of the path. */
@@ -34,6 +35,13 @@ static inline struct drill_view *drill_view_of(const struct model *model)
 /* Opens a drill by name or path. Returns false with the reason in model->message. */
 bool drill_screen_open(struct model *model, const char *name);
 void drill_screen_show_console(struct model *model);
+
+/* --- result.c --------------------------------------------------------------------------------- */
+
+/* Reads the runbook again, in the console's language. */
+void drill_result_load_runbook(struct drill_view *view);
+/* Returns what `y` copies, or NULL if the runbook is empty. */
+const char *drill_result_get_code(const struct model *model);
 
 /* --- draw.c ----------------------------------------------------------------------------------- */
 

@@ -1,137 +1,130 @@
 /* Shows the selected option's settings as steps to copy, followed by the table's notes. */
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/keys.h"
-#include "lab/app/view/code_block.h"
+#include "lab/app/view/advice_page.h"
 #include "lab/app/view/markdown_file.h"
 #include "lab/app/view/page.h"
-#include "lab/app/view/scroll_marks.h"
 
 #define NOTES_PAGE_ROWS 12
 
 struct notes_page {
     struct tradeoffs_report report;
     struct advice advice; /* The caller of notes_page_init() releases it. */
-    int option, selected_step;
-    int selected_top, selected_end; /* The rows on which that step was drawn. */
+    char heading[EXPLORE_TEXT_BYTES];
+    struct advice_page view;
 };
 
-static void notes_page_init(struct notes_page *page, const struct model *model)
+static struct tradeoffs_view *notes_get_view(const struct model *model)
 {
-    const struct explore *explore = explore_get_state(model);
-    *page = (struct notes_page){.option = explore->tradeoffs.cursor.option};
-    tradeoffs_make_report(&page->report, explore, model->language);
-    page->advice = tradeoffs_make_advice(&page->report, page->option);
-    page->selected_step = ui_min(explore->tradeoffs.selected_step, page->advice.count - 1);
-}
-
-/* --- Drawing ---------------------------------------------------------------------------------- */
-
-/* This and the next two functions return the row after what they have drawn. */
-static int notes_draw_text(struct canvas *canvas, int row, enum style style, const char *text)
-{
-    return row +
-           ui_paragraph(canvas, (struct rect){row, 0, INT16_MAX, canvas->columns}, 0, style, text);
-}
-
-static int notes_draw_step(struct notes_page *page, struct canvas *canvas, int top, int index)
-{
-    const struct advice_step *step = &page->advice.steps[index];
-    const enum language language = page->report.language;
-    const struct code_block block = {.number = (unsigned)index + 1,
-                                     .title = step->place[language],
-                                     .syntax = step->syntax,
-                                     .code = step->code[language],
-                                     .is_selected = index == page->selected_step,
-                                     .select = {SPOT_ITEM, EXPLORE_FIRST_STEP + index}};
-    char check[EXPLORE_LABEL_BYTES] = "";
-    int row =
-        top + code_block_draw(canvas, (struct rect){top, 0, 0, canvas->columns}, &block, language);
-    if (advice_ends_check(&page->advice, index)) {
-        advice_append_check(&TEXT(check), step, language);
-        row = notes_draw_text(canvas, row,
-                              step->check == ADVICE_UNCHECKED ? STYLE_WARN : STYLE_MUTED, check);
-    }
-    if (block.is_selected) {
-        page->selected_top = top;
-        page->selected_end = row;
-    }
-    return row;
-}
-
-static int notes_draw_page(struct notes_page *page, struct canvas *canvas, int row)
-{
-    const struct tradeoffs *table = page->report.table;
-    const enum language language = page->report.language;
-    const char *caution = tradeoffs_get_option_caution(&page->report, page->option);
-    char heading[EXPLORE_TEXT_BYTES] = "";
-    text_printf(&TEXT(heading), UI_STRONG("%s:") " %s",
-                table->options[page->option].label.in[language],
-                table->options[page->option].use_case.in[language]);
-    row = notes_draw_text(canvas, row, STYLE_TEXT, heading);
-    if (caution && page->advice.count)
-        row = notes_draw_text(canvas, row, STYLE_WARN, caution);
-    for (int i = 0; i < page->advice.count; i++)
-        row = notes_draw_step(page, canvas, row + (canvas->large || !i), i);
-    row = notes_draw_text(canvas, row + 1, STYLE_MUTED, page->report.conditions);
-    for (int i = 0; i < table->caveat_count; i++)
-        row = notes_draw_text(canvas, row + 1, STYLE_TEXT, table->caveats[i].in[language]);
-    return row;
+    return &explore_get_state(model)->tradeoffs;
 }
 
 /* Leaves room for the scroll hint, or for a phone's buttons. */
-static struct rect notes_get_area(const struct canvas *canvas, struct rect body)
+static struct rect notes_get_area(const struct model *model, struct canvas *canvas)
 {
+    struct rect body = page_center_body(page_body(canvas));
+    (void)model;
     body.rows -= canvas->phone ? TAP_ROWS : 1;
     return body;
 }
 
-/* Lays the page out from row 0 without showing it, and returns its rows. */
-static int notes_measure_page(struct notes_page *page, const struct canvas *canvas, int columns)
+static void notes_page_show_option(struct notes_page *page, int option)
 {
-    struct canvas scratch;
-    if (!ui_part_begin(&scratch, canvas, (struct rect){0, 0, 1, columns}))
-        return 0;
-    int rows = notes_draw_page(page, &scratch, 0);
-    canvas_release(&scratch);
-    return rows;
+    const struct tradeoffs *table = page->report.table;
+    const enum language language = page->report.language;
+    text_printf(&TEXT(page->heading), UI_STRONG("%s:") " %s",
+                table->options[option].label.in[language],
+                table->options[option].use_case.in[language]);
+
+    if (page->advice.count)
+        page->view.caution = tradeoffs_get_option_caution(&page->report, option);
+    page->view.conditions = page->report.conditions;
+    page->view.notes = table->caveats;
+    page->view.note_count = table->caveat_count;
 }
 
-void tradeoffs_draw_notes(const struct model *model, struct canvas *canvas, struct rect body)
+/* Replaces the option's steps with those that one of its links leads to. */
+static void notes_page_show_link(struct notes_page *page, int index)
 {
-    const struct rect area = notes_get_area(canvas, body);
-    struct rect buttons = {area.row + area.rows + 1, area.column, 1, area.columns};
+    const struct advice_step *link = &page->advice.steps[index];
+    struct advice details = {0};
+    struct error error;
+    if (advice_add_blocks(&details, link->targets, &error))
+        text_add(&TEXT(page->heading), link->place[page->report.language]);
+    else
+        error_add(&TEXT(page->heading), &error, page->report.language);
+
+    advice_release(&page->advice);
+    page->advice = details;
+}
+
+static void notes_page_init(struct notes_page *page, const struct model *model)
+{
+    struct tradeoffs_view *view = notes_get_view(model);
+    *page = (struct notes_page){.view = {.advice = &page->advice,
+                                         .selected_step = &view->selected_step,
+                                         .first_item = EXPLORE_FIRST_STEP,
+                                         .heading = page->heading,
+                                         .get_area = notes_get_area}};
+    tradeoffs_make_report(&page->report, explore_get_state(model), model->language);
+    page->advice = tradeoffs_make_advice(&page->report, view->cursor.option);
+
+    if (view->shows_link && view->link < page->advice.count)
+        notes_page_show_link(page, view->link);
+    else
+        notes_page_show_option(page, view->cursor.option);
+
+    /* The recommended row, and so the steps, can change while the table is being computed. */
+    if (view->selected_step >= page->advice.count)
+        view->selected_step = 0;
+}
+
+/* --- Output ----------------------------------------------------------------------------------- */
+
+void tradeoffs_draw_notes(const struct model *model, struct canvas *canvas)
+{
     struct notes_page page;
-    struct canvas viewport;
-    if (!ui_part_begin(&viewport, canvas, area))
-        return;
     notes_page_init(&page, model);
-    int rows = notes_measure_page(&page, canvas, area.columns);
-    int hidden = ui_max(0, rows - area.rows), first = ui_min((int)model->scroll, hidden);
-    notes_draw_page(&page, &viewport, -first);
+    const struct rect area = advice_page_draw(&page.view, model, canvas);
     advice_release(&page.advice);
-    ui_part_end(&viewport, canvas, area);
-    scroll_marks_draw(model, canvas, area, first, rows);
     if (!canvas->phone)
         return;
-    if (hidden)
-        page_scroll_button(canvas, &buttons, first < hidden ? "PgDn" : "Home", first == hidden);
+
+    struct rect buttons = {area.row + area.rows + 1, area.column, 1, area.columns};
+    const bool is_at_end = model->scroll >= canvas->scroll_most;
+    const char *back = tr(model->language, "Back to the table", "표로 돌아가기");
+    if (notes_get_view(model)->shows_link)
+        back = tr(model->language, "Back", "뒤로");
+    if (canvas->scroll_most)
+        page_scroll_button(canvas, &buttons, is_at_end ? "Home" : "PgDn", is_at_end);
     ui_button(canvas, buttons.row, buttons.column,
-              &(struct ui_button){"Enter",
-                                  tr(model->language, "Back to the table", "표로 돌아가기"),
-                                  .primary = true, .padded = true, .columns = buttons.columns});
+              &(struct ui_button){"Esc", back, .primary = true, .padded = true,
+                                  .columns = buttons.columns});
+}
+
+void tradeoffs_describe_notes(const struct model *model, struct text *to)
+{
+    struct notes_page page;
+    notes_page_init(&page, model);
+    if (notes_get_view(model)->shows_link)
+        advice_append_text(to, &page.advice, model->language);
+    else
+        tradeoffs_append_notes(to, &page.report, notes_get_view(model)->cursor.option);
+    advice_release(&page.advice);
 }
 
 /* --- Keys ------------------------------------------------------------------------------------- */
 
 bool tradeoffs_shows_notes(const struct model *model)
 {
-    return tradeoffs_is_shown(model) && explore_get_state(model)->tradeoffs.shows_notes;
+    return tradeoffs_is_shown(model) && notes_get_view(model)->shows_notes;
 }
 
 void tradeoffs_toggle_notes(struct model *model)
 {
-    struct tradeoffs_view *view = &explore_get_state(model)->tradeoffs;
+    struct tradeoffs_view *view = notes_get_view(model);
     view->shows_notes = !view->shows_notes;
+    view->shows_link = false;
     view->selected_step = 0;
     model->scroll = 0;
 }
@@ -155,54 +148,96 @@ static bool notes_have_several_steps(const struct model *model)
     return notes_count_steps(model) > 1;
 }
 
-void tradeoffs_select_step(struct model *model, int index)
+static bool notes_is_on_link(const struct model *model)
 {
     struct notes_page page;
-    struct canvas canvas;
-    if (index < 0 || index >= notes_count_steps(model) ||
-        !canvas_init(&canvas, model->rows, model->columns))
-        return;
-    explore_get_state(model)->tradeoffs.selected_step = index;
-    const struct rect area = notes_get_area(&canvas, page_center_body(page_body(&canvas)));
     notes_page_init(&page, model);
-    notes_measure_page(&page, &canvas, area.columns);
-    model->scroll = (uint32_t)ui_min(ui_max((int)model->scroll, page.selected_end - area.rows),
-                                     index ? page.selected_top : 0);
+    bool is_link = page.advice.count && page.advice.steps[*page.view.selected_step].targets[0];
     advice_release(&page.advice);
-    canvas_release(&canvas);
+    return is_link;
+}
+
+static bool notes_is_on_code(const struct model *model)
+{
+    return notes_have_step(model) && !notes_is_on_link(model);
+}
+
+static void notes_act(struct model *model, enum advice_action action, int argument)
+{
+    struct notes_page page;
+    notes_page_init(&page, model);
+    advice_page_act(&page.view, model, action, argument);
+    advice_release(&page.advice);
+}
+
+static void notes_open_link(struct model *model)
+{
+    struct tradeoffs_view *view = notes_get_view(model);
+    view->shows_link = true;
+    view->link = view->selected_step;
+    view->selected_step = 0;
+    model->scroll = 0;
+}
+
+static void notes_go_back(struct model *model)
+{
+    struct tradeoffs_view *view = notes_get_view(model);
+    if (!view->shows_link) {
+        tradeoffs_toggle_notes(model);
+        return;
+    }
+
+    view->shows_link = false;
+    model->scroll = 0;
+    notes_act(model, ADVICE_SELECT, view->link);
+}
+
+void tradeoffs_select_step(struct model *model, int index)
+{
+    notes_act(model, ADVICE_SELECT, index);
+    if (notes_get_view(model)->selected_step == index && notes_is_on_link(model))
+        notes_open_link(model);
 }
 
 static bool notes_select_by_digit(struct model *model, const struct key *key)
 {
-    tradeoffs_select_step(model, (int)key->letter - '1');
+    notes_act(model, ADVICE_SELECT_NUMBER, (int)key->letter - '0');
     return true;
 }
 
 static void notes_select_next(struct model *model)
 {
-    int next = explore_get_state(model)->tradeoffs.selected_step + 1;
-    tradeoffs_select_step(model, next < notes_count_steps(model) ? next : 0);
+    notes_act(model, ADVICE_SELECT_NEXT, 0);
+}
+
+static void notes_move(struct model *model, int by)
+{
+    notes_act(model, ADVICE_MOVE, by);
 }
 
 static void notes_copy_step(struct model *model)
 {
+    notes_act(model, ADVICE_COPY, 0);
+}
+
+static void notes_write_markdown(FILE *file, const struct model *model)
+{
     struct notes_page page;
     notes_page_init(&page, model);
-    code_block_copy(model, (unsigned)page.selected_step + 1,
-                    page.advice.steps[page.selected_step].code[model->language]);
+    if (notes_get_view(model)->shows_link)
+        advice_write_markdown(file, &page.advice, model->language);
+    else
+        tradeoffs_write_settings(file, &page.report, notes_get_view(model)->cursor.option);
     advice_release(&page.advice);
 }
 
 static void notes_save_steps(struct model *model)
 {
-    const struct explore *explore = explore_get_state(model);
     char name[MARKDOWN_NAME_BYTES];
-    struct tradeoffs_report report;
     struct error error;
-    tradeoffs_make_report(&report, explore, model->language);
     struct output_file *output = markdown_open("outage-settings", name, &error);
     if (output)
-        tradeoffs_write_settings(output->stream, &report, explore->tradeoffs.cursor.option);
+        notes_write_markdown(output->stream, model);
     if (output && output_file_commit(output, &error))
         markdown_saved(model, name);
     else
@@ -210,25 +245,24 @@ static void notes_save_steps(struct model *model)
 }
 
 const struct action tradeoffs_notes_keys[] = {
-    {"y", ON_LINE, {"copy", "복사"}, .call = notes_copy_step, .here = notes_have_step},
+    {"y", ON_LINE, {"copy", "복사"}, .call = notes_copy_step, .here = notes_is_on_code},
+    {"Enter",
+     ON_LINE,
+     {"show the steps", "절차 보기"},
+     .call = notes_open_link,
+     .here = notes_is_on_link},
     {"Tab",
      ON_LINE,
-     {"next block", "다음 블록"},
+     {"next step", "다음 단계"},
      .call = notes_select_next,
      .here = notes_have_several_steps},
     {"1-9",
      IN_HELP,
-     {"select a block", "블록 선택"},
+     {"select a step", "단계 선택"},
      .act = notes_select_by_digit,
      .here = notes_have_several_steps},
-    {"Down",
-     ON_LINE,
-     {"scroll", "스크롤"},
-     .step = scroll_step,
-     .by = 1,
-     .second = 'j',
-     .shown = "↑↓"},
-    {"Up", UNLISTED, .step = scroll_step, .by = -1, .second = 'k'},
+    {"Down", ON_LINE, {"move", "이동"}, .step = notes_move, .by = 1, .second = 'j', .shown = "↑↓"},
+    {"Up", UNLISTED, .step = notes_move, .by = -1, .second = 'k'},
     {"PgDn", UNLISTED, .step = scroll_step, .by = NOTES_PAGE_ROWS},
     {"PgUp", UNLISTED, .step = scroll_step, .by = -NOTES_PAGE_ROWS},
     {"Home", UNLISTED, .step = scroll_step, .by = INT16_MIN},
@@ -237,8 +271,8 @@ const struct action tradeoffs_notes_keys[] = {
      {"save as Markdown", "Markdown으로 저장"},
      .call = notes_save_steps,
      .here = notes_have_step},
-    {"Esc", ON_LINE, {"back", "뒤로"}, .call = tradeoffs_toggle_notes, .group = KEYS_GENERAL},
-    {"Enter", UNLISTED, .call = tradeoffs_toggle_notes},
+    {"Esc", ON_LINE, {"back", "뒤로"}, .call = notes_go_back, .group = KEYS_GENERAL},
+    {"Enter", UNLISTED, .call = notes_go_back},
     {"i", UNLISTED, .call = tradeoffs_toggle_notes},
     {"[", UNLISTED, .call = tradeoffs_toggle_notes},
     {0}};

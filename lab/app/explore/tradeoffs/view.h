@@ -48,7 +48,8 @@ extern const struct action tradeoffs_notes_keys[];
 bool tradeoffs_shows_notes(const struct model *model);
 void tradeoffs_toggle_notes(struct model *model);
 void tradeoffs_select_step(struct model *model, int index); /* It ignores an invalid index. */
-void tradeoffs_draw_notes(const struct model *model, struct canvas *canvas, struct rect body);
+void tradeoffs_draw_notes(const struct model *model, struct canvas *canvas);
+void tradeoffs_describe_notes(const struct model *model, struct text *to);
 
 /* --- Typing numbers (fields.c) ---------------------------------------------------------------- */
 

@@ -33,11 +33,12 @@ static void drill_check_block(struct check *check, const struct drill *drill,
 {
     struct spot spot = spot_text(&drill->incident->text[language], block->line, NULL);
     const char *title = strstr(block->words, ": ");
-    char ignored[DRILL_TEXT_BYTES];
+    struct advice runbook = {0};
     struct error error;
     bool is_valid = section == DRILL_SECTION_RUNBOOK
-                        ? drill_runbook_block_add(&TEXT(ignored), block, language, &error)
+                        ? drill_runbook_block_add(&runbook, block, language, &error)
                         : drill_validate_text(drill, block->words, &error);
+    advice_release(&runbook);
     if (!is_valid)
         check_fail_error(check, spot, &error);
     if (section == DRILL_SECTION_STEPS && title &&

@@ -8,6 +8,7 @@
 #ifndef LAB_COURSE_INCIDENT_DRILL_DRILL_H
 #define LAB_COURSE_INCIDENT_DRILL_DRILL_H
 
+#include "lab/advice/advice.h"
 #include "lab/course/incident/play/on_call.h"
 
 #define DRILLS_MAX       32
@@ -94,7 +95,7 @@ void drill_caption(const struct drill *drill, struct drill_caption *caption);
 
 enum drill_verdict { DRILL_UNTESTED, DRILL_PASSED, DRILL_FAILED };
 enum drill_verdict drill_verdict(const struct drill *drill);
-/* Appends the runbook as shell text with comments. */
-void drill_runbook_add(const struct drill *drill, struct text *to);
+/* Returns the runbook in the console's language. The caller releases it. */
+struct advice drill_make_runbook(const struct drill *drill);
 
 #endif

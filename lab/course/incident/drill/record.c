@@ -134,4 +134,12 @@ void drill_write_result(struct json *json, const struct drill *drill)
     json_string(json, "verdict", drill_verdict(drill) == DRILL_PASSED ? "passed" : "failed");
     text_add_hex(&TEXT(digest), session_digest(drill_session(drill)), 16);
     json_string(json, "digest", digest);
+    if (drill_verdict(drill) != DRILL_PASSED)
+        return;
+
+    struct advice runbook = drill_make_runbook(drill);
+    json_open(json, "runbook", '{');
+    advice_write_json(json, &runbook, drill->console->options.language);
+    json_close(json, '}');
+    advice_release(&runbook);
 }

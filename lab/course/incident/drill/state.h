@@ -163,7 +163,7 @@ struct incident *drill_read_folder(const char *folder, struct drill_listing *abo
 /* Returns the text of the item "NAME: text", or NULL. */
 const char *drill_find_item(const struct lesson_text *text, enum drill_section section,
                             const char *name);
-bool drill_runbook_block_add(struct text *to, const struct block *block, enum language language,
+bool drill_runbook_block_add(struct advice *to, const struct block *block, enum language language,
                              struct error *error);
 
 /* --- conditions.c ----------------------------------------------------------------------------- */

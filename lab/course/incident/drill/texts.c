@@ -1,7 +1,6 @@
-/* Finds drills, and reads their texts and runbooks. */
+/* Finds drills, and reads their texts. */
 #include <stdio.h>
 
-#include "lab/advice/advice.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/paths/drill_paths.h"
 #include "lab/course/incident/drill/state.h"
@@ -129,62 +128,4 @@ uint32_t drill_list(struct drill_listing *listings, uint32_t max_count)
     }
     content_paths_free(items, count);
     return listed;
-}
-
-/* --- The runbook ------------------------------------------------------------------------------ */
-
-/* Appends the code that `include BLOCK STEP [PARAMETER=VALUE...]` stands for. */
-static bool drill_include_add(struct text *to, const char *line, enum language language,
-                              struct error *error)
-{
-    struct command words, reference;
-    struct advice advice = {0};
-    if (!language_split(&words, line, 0, error))
-        return false;
-    if (words.count < 3)
-        return error_set(error, ERROR_MISSING_WORD, 0, line,
-                         "include BLOCK STEP [PARAMETER=VALUE...]");
-    const char *number = command_word(&words, 2);
-    long step = strtol(number, NULL, 10);
-    words.words[2] = words.words[1];
-    command_tail(&reference, &words, 2);
-    bool ok = advice_add_block(&advice, &reference, error);
-    if (ok && step >= 1 && step <= advice.count)
-        text_add(to, advice.steps[step - 1].code[language]);
-    else if (ok)
-        ok = error_set(error, ERROR_OUT_OF_RANGE, 0, number, "1", GROUPED((uint64_t)advice.count));
-    advice_release(&advice);
-    return ok;
-}
-
-bool drill_runbook_block_add(struct text *to, const struct block *block, enum language language,
-                             struct error *error)
-{
-    const char *title = block->info ? strchr(block->info, ' ') : NULL;
-    char *lines = xstrdup(block->words), *rest = lines;
-    bool ok = true;
-    if (title)
-        text_printf(to, "#%s\n", title);
-    for (const char *line; ok && (line = strsep(&rest, "\n"));)
-        if (block->kind != BLOCK_CODE)
-            text_printf(to, "# %s\n", line);
-        else if (strncmp(line, "include ", 8) == 0)
-            ok = drill_include_add(to, line, language, error);
-        else
-            text_printf(to, "%s\n", line);
-    free(lines);
-    return ok;
-}
-
-void drill_runbook_add(const struct drill *drill, struct text *to)
-{
-    enum language language = drill->console->options.language;
-    const struct lesson_text *text = &drill->incident->text[language];
-    for (uint32_t i = 0; i < text->block_count[DRILL_SECTION_RUNBOOK]; i++) {
-        text_add(to, i ? "\n" : "");
-        /* The later commands may be unsafe without the missing ones. */
-        if (!drill_runbook_block_add(to, &text->blocks[DRILL_SECTION_RUNBOOK][i], language,
-                                     &(struct error){0}))
-            return;
-    }
 }
