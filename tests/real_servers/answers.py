@@ -20,10 +20,23 @@ class Step:
     syntax: str
     code: str
     checked: str
+    checklist: str = ""
+    covers: str = ""
+    docs: str = ""
+    number: int = 0
+    expect: str = ""
+    otherwise: str = ""
+    see: str = ""
+
+
+def read_blocks(program: str | Path, *names: str) -> list[Step]:
+    """Returns the steps that `outage checklist` prints, with those of the required checklists first."""
+    return [Step(**step) for step in json.loads(subprocess.check_output([program, "checklist", *names, "--lang", "en", "--json"]))["steps"]]
 
 
 class Answer:
     def __init__(self, command: list[str]) -> None:
+        self._program = command[0]
         self.json = json.loads(subprocess.check_output([*command, "--json"]))
         self.warning: str = self.json["warning"]
         self.fields: dict[str, int] = {field["name"]: field["value"] for field in self.json["fields"]}
@@ -40,8 +53,17 @@ class Answer:
             option["steps"] = [{"block": "", "place": "", "syntax": "text", "code": option["settings"], "checked": "no"}]
 
     def steps(self, option: str = "", block: str = "") -> list[Step]:
-        """Returns the steps of an option, which is the recommended one by default. `block` keeps only that block's steps."""
-        steps = [Step(**step) for step in self.options[option or self.recommended]["steps"] if block in ("", step["block"])]
+        """Returns the steps of an option, which is the recommended one by default. `block` keeps only that block's steps.
+
+        A link stands for the steps that it leads to.
+        """
+        steps = []
+        for step in self.options[option or self.recommended]["steps"]:
+            if "see" in step:
+                steps += read_blocks(self._program, *step["see"].split(","))
+            else:
+                steps.append(Step(**step))
+        steps = [step for step in steps if block in ("", step.block)]
         expect(steps, f"the option {option or self.recommended} has no block {block}")
         return steps
 
@@ -71,6 +93,7 @@ class PasteCheck:
     experiments: list[str]
     blocks: tuple[str, ...]
     quick: bool
+    follows_checklist: bool = False
 
 
 PASTE_CHECKS: list[PasteCheck] = []
