@@ -65,7 +65,7 @@ def check_chat(answer: Json, numbers: Numbers) -> Iterator[str]:
         if load["good"] and not get_cells(answer, answer["recommended"])["load"]["good"]:
             yield f"{option} is enough, but the recommended row is not"
     for option in answer["options"]:
-        for cap in re.findall(r"max-connections=(.*)", option["settings"]):
+        for cap in re.findall(r"max-connections: (.*)", option["settings"]):
             if int(cap) > max(8192, get_cells(answer, option["name"])["limit"]["value"]):
                 yield f"{option['name']} accepts {cap} connections, which is more than it holds"
     changed = set(re.findall(r"(\w+)=", get_cells(answer, "needed")["load"]["changes"]))

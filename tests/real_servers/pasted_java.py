@@ -19,12 +19,24 @@ public class Application {
     }
 }
 """
+YOUR_PACKAGE = "<YOUR_PACKAGE>"
+# Appended text could repeat a key of this file, or land in its last document, which is inactive.
+EXISTING_YAML = """spring:
+  application:
+    name: shop
+---
+spring:
+  config:
+    activate:
+      on-profile: local
+"""
 
 
 def libraries(jars: str) -> list[str]:
     """Returns Spring Boot's core, and those libraries of examples/spring whose names match the pattern `jars`."""
     expect((TARGET / "classpath").exists(), f"{TARGET}/classpath is missing; ./check spring writes it")
-    return [jar for jar in (TARGET / "classpath").read_text().strip().split(":") if re.match(rf"({COMMON_JARS}|{jars})-\d", Path(jar).name)]
+    paths = (TARGET / "classpath").read_text().strip().split(":")
+    return [jar for jar in paths if re.match(rf"({COMMON_JARS}|snakeyaml|{jars})-\d", Path(jar).name)]
 
 
 def read_app(name: str) -> str:
@@ -43,14 +55,14 @@ def jvm_options(steps: Iterable[Step]) -> list[str]:
 def compile_java(workspace: Workspace, sources: Iterable[str] = (), jars: str = ".*") -> Path:
     """Compiles whole files and the application's main class in one call, and returns the folder of the classes.
 
-    A file without a package line joins the package `app`, which the application scans. No import is added.
+    The application scans the package `app`, which replaces a block's placeholder. A check's own class joins it too. No import is added.
     """
     folder = Path(tempfile.mkdtemp(prefix="java-", dir=workspace.folder))
     files = []
     for number, source in enumerate([APPLICATION, *sources]):
         name = expect_match(r"^(?:\w+ )*?(?:class|record|interface|enum) (\w+)", source)[1]
         package = "" if re.search(r"(?m)^package ", source) else "package app; "
-        files.append(workspace.write(f"{folder.name}/{number}/{name}.java", package + source))
+        files.append(workspace.write(f"{folder.name}/{number}/{name}.java", package + source.replace(YOUR_PACKAGE, "app")))
     workspace.run("javac", *(f"-J{option}" for option in QUICK_START), "-proc:none", "-parameters", "-encoding", "UTF-8",
                   "-cp", ":".join(libraries(jars)), "-d", folder / "classes", *files)
     return folder / "classes"
@@ -59,6 +71,7 @@ def compile_java(workspace: Workspace, sources: Iterable[str] = (), jars: str = 
 class SpringApp:
     """Runs the result of compile_java() with `properties` as its application.properties, and `options` for the JVM.
 
+    From its first `---` line on, `properties` is pasted YAML, which is appended to an existing application.yml instead.
     It sizes its pools for two cores. `prefix` is a command that runs the JVM, for example in a network namespace.
     """
 
@@ -76,7 +89,9 @@ class SpringApp:
 
     def start(self) -> None:
         """Uses the present attributes, and returns when the application is ready."""
-        folder = self.workspace.write(f"app-{self.address}-{self.port}/application.properties", self.properties).parent
+        own, separator, pasted = self.properties.partition("---\n")
+        folder = self.workspace.write(f"app-{self.address}-{self.port}/application.properties", own).parent
+        (folder / "application.yml").write_text(EXISTING_YAML + separator + pasted)
         self.process = self.workspace.start(
             *self.prefix, "java", *QUICK_START, "-XX:ActiveProcessorCount=2", "-XX:-UsePerfData", f"-Djava.io.tmpdir={folder}", *self.options,
             "-cp", ":".join([str(self.classes), *libraries(self.jars)]), "app.Application",

@@ -38,7 +38,7 @@ def only_acks_keep_the_backlog_of_a_killed_worker(workspace: Workspace, lab: Lab
     for option, consumer, ready, kept in (("one", "true\t1", 149, 150), ("", "true\t10", 140, 150), ("many", "true\t250", 0, 150), ("none", "false\t0", 0, 0)):
         steps, queue = lab.answer("queue").steps(option), f"mail-{option}"
         options = [f"-Dqueue={queue}", f"-Dspring.rabbitmq.addresses={LOOPBACK}:{port}"]
-        worker = SpringApp(workspace, classes, JARS, "".join(code_of(steps, "properties")), options)
+        worker = SpringApp(workspace, classes, JARS, "".join(code_of(steps, "yaml")), options)
         wait_for_queue(f"{queue}\t{ready}\t{kept}")
         expect_match(f"^{queue}\t{consumer}$", workspace.shell(workspace.fill(steps[-1].code)))
         worker.process.kill()

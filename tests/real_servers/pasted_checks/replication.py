@@ -105,7 +105,7 @@ class SentinelSystem:
             host.install_sentinel(f"sentinel monitor mymaster {self.master.address} 6379 2")
         app = self.sentinels[0]
         before = "spring.data.redis.sentinel.master=mymaster\nspring.data.redis.sentinel.nodes=s1:26379,s2:26379,s3:26379"
-        app.deploy("\n".join([before, *code_of(answer.steps(), "properties")]))
+        app.deploy("\n".join([before, *code_of(answer.steps(), "yaml")]))
         self.users = Users(staging, recommended_cell(answer, "host")["script"], app.address, HTTP_PORT)
         step = answer.steps()[0]
         for host in self.sentinels:
@@ -175,7 +175,7 @@ def the_backup_restores_what_flushall_deleted(workspace: Workspace, lab: Lab) ->
 
 
 def connect_app(steps: list[Step], app: Machine, redis: Machine) -> None:
-    app.deploy("\n".join(code_of(steps, "properties")))
+    app.deploy("\n".join(code_of(steps, "yaml")))
     expect_match(f" addr={app.address}:", redis.paste(steps[1].code))
 
 

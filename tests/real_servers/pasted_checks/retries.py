@@ -8,7 +8,7 @@ from spring_programs import TOMCAT_JARS
 from web_servers import request
 from workspace import LOOPBACK, Workspace, expect, expect_equal
 
-JARS = rf"{TOMCAT_JARS}|resilience4j-[\w-]+|aspectjweaver|snakeyaml|kotlin-stdlib|micrometer-core"
+JARS = rf"{TOMCAT_JARS}|resilience4j-[\w-]+|aspectjweaver|kotlin-stdlib|micrometer-core"
 TOMCAT_THREADS, QUEUE, EXCESS = 200, 10, 5
 SHOP = """
 import io.github.resilience4j.core.functions.Either;
@@ -66,8 +66,7 @@ def start_app(workspace: Workspace, lab: Lab, option: str) -> SpringApp:
     client, *annotations = code_of(steps, "java")
     client = workspace.fill(client, {"shop:8080": f"{LOOPBACK}:{port}", "@Retry": "\n".join([*annotations, "@Retry"])})
     classes = compile_java(workspace, [client, SHOP], JARS)
-    (classes / "application.yaml").write_text("\n".join(code_of(steps, "yaml")))
-    return SpringApp(workspace, classes, JARS, "\n".join(code_of(steps, "properties")), port=port)
+    return SpringApp(workspace, classes, JARS, "\n".join(code_of(steps, "yaml")), port=port)
 
 
 def expect_call(app: SpringApp, outcome: str, result: str) -> None:

@@ -5,7 +5,7 @@ import select
 from answers import Lab, Step, pasted
 from browsers import RECORDED_HANDSHAKE, Browsers, receive_some
 from pasted_dependencies import expect_dependencies
-from pasted_java import SpringApp, code_of, compile_java
+from pasted_java import YOUR_PACKAGE, SpringApp, code_of, compile_java
 from redis_server import Redis
 from spring_programs import STOMP_JARS, TOMCAT_JARS
 from web_servers import Backend, HaProxy, request
@@ -56,7 +56,7 @@ class User:
 
 def redis_properties(workspace: Workspace, steps: list[Step]) -> str:
     redis = Redis(workspace)
-    properties = workspace.fill("\n".join(code_of(steps, "properties")), {"10.0.0.9": "REDIS_HOST", "6379": redis.port})
+    properties = workspace.fill("\n".join(code_of(steps, "yaml")), {"10.0.0.9": "REDIS_HOST", "6379": redis.port})
     return properties.replace("REDIS_HOST", LOOPBACK)
 
 
@@ -86,7 +86,7 @@ def each_broker_compiles(workspace: Workspace, lab: Lab) -> None:
     sources = []
     for option in answer.options:
         expect_dependencies(answer.steps(option))
-        sources += [f"package {option};\n{code}" for code in (CHAT, *code_of(answer.steps(option), "java"))]
+        sources += [f"package {option};\n{CHAT}", *(code.replace(YOUR_PACKAGE, option) for code in code_of(answer.steps(option), "java"))]
     compile_java(workspace, sources)
 
 

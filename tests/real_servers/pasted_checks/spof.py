@@ -29,7 +29,7 @@ def start_haproxy(workspace: Workspace, answer: Answer, server: str, timeout: st
 def haproxy_keeps_servers_without_a_root_page_or_redis(workspace: Workspace, lab: Lab) -> None:
     answer, redis = lab.answer("spof"), Redis(workspace, debian_redis())
     steps = answer.steps("servers")
-    properties = [f"spring.data.redis.url=redis://{redis.address}", *code_of(steps, "properties")]
+    properties = [f"spring.data.redis.url=redis://{redis.address}", *code_of(steps, "yaml")]
     app = SpringApp(workspace, workspace.shared(compile_shop), shop_jars("".join(code_of(steps, "groovy"))), "\n".join(properties))
     expect_equal(app.request("/")[0], 404, "the status of the root page")
 

@@ -51,7 +51,7 @@ def stack_of_tomcat(workspace: Workspace, lab: Lab) -> None:
     for option in ("defaults", "virtual"):
         steps = lab.answer("websocket", "stack").steps(option)
         classes = compile_java(workspace, [TOMCAT_ECHO, *code_of(steps, "java")])
-        app = SpringApp(workspace, classes, properties="\n".join(code_of(steps, "properties")), options=jvm_options(steps))
+        app = SpringApp(workspace, classes, properties="\n".join(code_of(steps, "yaml")), options=jvm_options(steps))
         expect_equal(echo(app).compressed, option == "defaults", f"compression with {option}")
         expect_equal("VirtualThread[" in app.process.output(), option == "virtual", f"virtual threads with {option}")
         expect(int(app.shell(code_of(steps, "sh")[-1]).split()[-1]) >= USERS, "the count of sockets misses users")

@@ -1,5 +1,7 @@
 # real: limitForPeriod: 80 ...
 # snippet: 18.2
+# Append this to application.yml, or create that file.
+---
 # Put @RateLimiter(name = "shop") on the calling method.
 resilience4j.ratelimiter.instances.shop:
   limitForPeriod: 80      # Keep this below the server's capacity.
@@ -9,6 +11,8 @@ resilience4j.ratelimiter.instances.shop:
 
 # real: waitDurationInOpenState: 5s
 # snippet: 18.3
+# Append this to application.yml, or create that file.
+---
 # Put @CircuitBreaker(name = "shop") on the calling method.
 resilience4j.circuitbreaker.instances.shop:
   # The default is 60s. Rate limiting and 4xx are not failures.

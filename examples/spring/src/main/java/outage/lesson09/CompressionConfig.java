@@ -1,3 +1,9 @@
+/* The lesson shows this package line, which does not compile until the reader fills it in.
+// snippet: 09.2
+// Use the package of your @SpringBootApplication class.
+package <YOUR_PACKAGE>;
+// end snippet
+*/
 package outage.lesson09;
 
 import org.springframework.context.annotation.Profile;
@@ -19,6 +25,9 @@ import org.springframework.context.annotation.Configuration;
 // snippet: 09.2
 @Configuration
 public class CompressionConfig {
+    // Check: the app prints this line when it starts.
+    CompressionConfig() { System.out.println("No compression"); }
+
     @Bean
     Filter noWebSocketCompression() {
         return (request, response, chain) -> chain.doFilter(

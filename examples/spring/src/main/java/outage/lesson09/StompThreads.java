@@ -1,3 +1,9 @@
+/* The lesson shows this package line, which does not compile until the reader fills it in.
+// snippet: 09.1
+// Use the package of your @SpringBootApplication class.
+package <YOUR_PACKAGE>;
+// end snippet
+*/
 package outage.lesson09;
 
 import org.springframework.context.annotation.Profile;
@@ -15,6 +21,9 @@ import org.springframework.web.socket.config.annotation.*;
 // executor bean, such as a heartbeat scheduler, and uses that bean.
 @Configuration
 public class StompThreads implements WebSocketMessageBrokerConfigurer {
+    // Check: the app prints this line when it starts.
+    StompThreads() { System.out.println("StompThreads loaded"); }
+
     @Override
     public void configureClientInboundChannel(ChannelRegistration r) {
         r.executor(pool("stomp-in-"));

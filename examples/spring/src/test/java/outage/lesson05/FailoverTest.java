@@ -103,7 +103,7 @@ class FailoverTest {
 
     /** Only the addresses of the Sentinels differ from the lesson's properties. */
     private App fixed() {
-        return App.of(Lesson05Application.class).load("lesson05/application.properties")
+        return App.of(Lesson05Application.class).load("lesson05/application.yml")
             .set("spring.data.redis.sentinel.nodes", redis.properties().get("spring.data.redis.sentinel.nodes"));
     }
 

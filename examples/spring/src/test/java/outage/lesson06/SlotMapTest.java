@@ -26,7 +26,7 @@ class SlotMapTest {
         try (Redis master = node(); Redis replica = node()) {
             createCluster(master, replica);
             try (var defaults = app(master, replica).start();
-                 var fixed = app(master, replica).load("lesson06/application.properties").start()) {
+                 var fixed = app(master, replica).load("lesson06/application.yml").start()) {
                 // Adaptive refresh is the default since Boot 4.1.
                 assertThat(refresh(defaults).getAdaptiveRefreshTriggers())
                     .isEqualTo(Boot.isVersion4() ? EnumSet.allOf(RefreshTrigger.class) : Set.of());

@@ -31,7 +31,7 @@ class HandshakeTest {
 
     @BeforeAll
     static void start() {
-        app = App.of(HandshakeApplication.class).load("lesson07/application.properties").web().start();
+        app = App.of(HandshakeApplication.class).load("lesson07/application.yml").web().start();
     }
 
     @AfterAll

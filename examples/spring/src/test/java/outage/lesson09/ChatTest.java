@@ -151,7 +151,7 @@ class ChatTest {
     }
 
     private static App tomcat() {
-        return App.of(ChatApplication.class).load("lesson09/application.properties").with(mysql)
+        return App.of(ChatApplication.class).load("lesson09/application.yml").with(mysql)
             .set("spring.profiles.active", "tomcat").web();
     }
 

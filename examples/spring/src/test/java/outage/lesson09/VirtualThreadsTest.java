@@ -32,7 +32,7 @@ class VirtualThreadsTest {
         ReflectionTestUtils.setField(Registry.class, "registry", null);
         MySql mysql = new MySql();
         mysql.jdbc().execute("create table message (id serial, body text)");
-        App chat = App.of(ChatApplication.class).load("lesson09/application.properties").with(mysql)
+        App chat = App.of(ChatApplication.class).load("lesson09/application.yml").with(mysql)
             .set("spring.profiles.active", "tomcat").set("spring.threads.virtual.enabled", true)
             .set("server.tomcat.threads.max", POOL).set("spring.datasource.hikari.maximum-pool-size", POOL)
             .set("spring.datasource.hikari.connection-timeout", TIMEOUT.toMillis()).web();

@@ -22,7 +22,7 @@ class PropertiesTest {
 
     @Test
     void theFixedPropertiesMakeAClientThatFollowsAFailover() {
-        try (var app = start("lesson12/application.properties")) {
+        try (var app = start("lesson12/application.yml")) {
             var redis = app.getBean(LettuceConnectionFactory.class);
             assertThat(redis.getSentinelConfiguration().getMaster().getName()).isEqualTo("mymaster");
             assertThat(redis.getSentinelConfiguration().getSentinels()).map(RedisNode::asString)

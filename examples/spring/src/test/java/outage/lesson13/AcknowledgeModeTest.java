@@ -17,7 +17,7 @@ import outage.support.RealStrings;
 class AcknowledgeModeTest {
     @Test
     void autoAcksAfterTheListenerReturns() {
-        assertThat(sent(app("ack-auto").load("lesson13/application.properties"), "ack-auto")).containsExactly("1", "2");
+        assertThat(sent(app("ack-auto").load("lesson13/application.yml"), "ack-auto")).containsExactly("1", "2");
     }
 
     @Test

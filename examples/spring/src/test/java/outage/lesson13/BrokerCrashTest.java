@@ -38,7 +38,7 @@ class BrokerCrashTest {
 
     @BeforeAll
     static void crashTheBroker() throws Exception {
-        fixed = app().load("lesson13/application.properties")
+        fixed = app().load("lesson13/application.yml")
             .set("spring.rabbitmq.listener.simple.prefetch", 10).start();
         Shop fixedShop = fixed.getBean(Shop.class);
         List.of("plain", "confirmed").forEach(name -> fixed.getBean(AmqpAdmin.class).declareQueue(new Queue(name)));

@@ -52,7 +52,7 @@ class PrefetchTest {
 
     @Test
     void aSmallPrefetchLeavesTheBacklogInTheQueue() {
-        assertReady(createWorkerApp().load("lesson13/prefetch.properties"), "prefetch-5", BACKLOG - 5);
+        assertReady(createWorkerApp().load("lesson13/prefetch.yml"), "prefetch-5", BACKLOG - 5);
     }
 
     private static App createWorkerApp() {

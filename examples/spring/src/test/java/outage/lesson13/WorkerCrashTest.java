@@ -63,7 +63,7 @@ class WorkerCrashTest {
         return new Workers(
             worker(kafka, topic, "defaults").start(),
             worker(kafka, topic, "short-poll").set(CONSUMER + "max.poll.interval.ms", 10000).start(),
-            worker(kafka, topic, "fixed").load("lesson13/application.properties").start());
+            worker(kafka, topic, "fixed").load("lesson13/application.yml").start());
     }
 
     private static App worker(String kafka, String topic, String group) {

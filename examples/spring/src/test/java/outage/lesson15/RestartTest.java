@@ -70,7 +70,7 @@ class RestartTest {
 
     @Test
     void withoutTheHandlerRequestsFailWhileRedisIsDown() {
-        try (var app = CatalogApp.of(MYSQL, redis).load("lesson15/application.properties")
+        try (var app = CatalogApp.of(MYSQL, redis).load("lesson15/application.yml")
             .set("spring.profiles.active", "broken").start()) {
             Catalog catalog = awaitCached(app);
             redis.kill();
@@ -82,7 +82,7 @@ class RestartTest {
     @Test
     void withTheHandlerRequestsWaitForTheTimeoutsAndThenSucceed() {
         try (var app = App.of(Lesson15Application.class, Editor.class).with(MYSQL).with(redis)
-            .load("lesson15/application.properties").start()) {
+            .load("lesson15/application.yml").start()) {
             assertThat(client(app).getCommandTimeout()).hasMillis(500);
             assertThat(client(app).getClientOptions().orElseThrow().getSocketOptions().getConnectTimeout())
                 .hasMillis(500);
@@ -111,7 +111,7 @@ class RestartTest {
     void threadsConnectOneAtATimeIfRedisHangsFromTheStart() {
         try (Relay relay = new Relay(redis.port());
              var app = CatalogApp.of(MYSQL, redis).set("spring.data.redis.port", relay.port())
-                 .load("lesson15/application.properties").start()) {
+                 .load("lesson15/application.yml").start()) {
             relay.silence();
             var template = app.getBean(StringRedisTemplate.class);
             long start = System.nanoTime();

@@ -52,7 +52,7 @@ class PoolTest {
         largePool = App.of(PoolApplication.class).with(mysql).set("spring.datasource.hikari.maximum-pool-size", 100)
             .set("spring.datasource.hikari.minimum-idle", 10)
             .set("spring.datasource.hikari.leak-detection-threshold", 2000).web().start();
-        fixed = App.of(PoolApplication.class).with(mysql).load("lesson16/fixed.properties").web().start();
+        fixed = App.of(PoolApplication.class).with(mysql).load("lesson16/fixed.yml").web().start();
         mysql.jdbc().update("insert into product (id, name) values (1, 'Keyboard')");
     }
 

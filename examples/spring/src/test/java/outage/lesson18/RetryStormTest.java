@@ -53,9 +53,9 @@ class RetryStormTest {
     @BeforeAll
     static void start() {
         broken = shop().start();
-        assertThat(Path.of("src/main/resources/lesson18/bounded-queue.properties")).content()
-            .contains("\n" + RealStrings.read("retry-storm.lab guard=shed") + "\n");
-        bounded = shop().load("lesson18/bounded-queue.properties").start();
+        assertThat(Path.of("src/main/resources/lesson18/bounded-queue.yml")).content()
+            .contains("\n" + RealStrings.read("retry-storm.lab guard=shed").replace("=", ": ") + "\n");
+        bounded = shop().load("lesson18/bounded-queue.yml").start();
         limited = shop().load("lesson18/limits.yaml").start();
         for (var app : List.of(broken, bounded, limited)) {
             Boot.tomcat(app).setMaxThreads(Boot.tomcat(app).getMaxThreads() / SCALE);

@@ -60,7 +60,7 @@ class VirtualThreadsTest {
 
     @Test
     void theBulkheadRejectsTheExcessAtOnce() {
-        App shop = configureShop(App.of(RetryStormApplication.class)).load("lesson18/bulkhead.properties");
+        App shop = configureShop(App.of(RetryStormApplication.class)).load("lesson18/bulkhead.yml");
         try (var app = shop.set("spring.profiles.active", "bulkhead").start()) {
             Bulkhead bulkhead = app.getBean(BulkheadRegistry.class).bulkhead("orders");
             assertThat(bulkhead.getBulkheadConfig().getMaxWaitDuration()).isZero();
@@ -73,7 +73,7 @@ class VirtualThreadsTest {
     }
 
     private static App configureShop(App shop) {
-        return shop.load("lesson18/application.properties").load("lesson18/bounded-queue.properties")
+        return shop.load("lesson18/application.properties").load("lesson18/bounded-queue.yml")
             .set("spring.threads.virtual.enabled", true).web();
     }
 

@@ -79,9 +79,9 @@ class NPlusOneTest {
 
     @Test
     void batchFetchingNeedsTwoQueries(CapturedOutput log) {
-        assertThat(Path.of("src/main/resources/lesson24/fixed.properties")).content()
-            .contains("\n" + RealStrings.read("n-plus-one.lab loading=batch") + "\n");
-        App batching = board().load("lesson24/fixed.properties").set("spring.jpa.hibernate.ddl-auto", "none");
+        assertThat(Path.of("src/main/resources/lesson24/fixed.yml")).content()
+            .contains("\n" + RealStrings.read("n-plus-one.lab loading=batch").replace("=", ": ") + "\n");
+        App batching = board().load("lesson24/fixed.yml").set("spring.jpa.hibernate.ddl-auto", "none");
         try (var fixed = batching.start()) {
             BrokenPostService posts = fixed.getBean(BrokenPostService.class);
             compareQueries("batch fetching", queries(fixed, posts::list), lab.metric("batch", "list.statements"));

@@ -122,7 +122,7 @@ class RateLimitTest {
     void tokenBucketFailsOpenAfterItsTimeout() {
         assertThat(APP.getBean(LettuceConnectionFactory.class).getTimeout()).as("the default").isEqualTo(60_000);
         try (Redis dying = new Redis("save \"\"");
-             var app = App.of(RateLimitApplication.class).with(dying).load("lesson25/application.properties").start()) {
+             var app = App.of(RateLimitApplication.class).with(dying).load("lesson25/application.yml").start()) {
             TokenBucket bucket = app.getBean(TokenBucket.class);
             await().atMost(TIMEOUT).until(() -> passing(200, i -> bucket.tryAcquire(1)) < 200);
             dying.kill();
