@@ -161,6 +161,57 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.8.1</version>
+        <executions>
+          <!-- Feign stays off the class path, because Spring Cloud would configure itself in every example. -->
+          <execution>
+            <id>feign</id>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/feign</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.springframework.cloud</groupId>
+                  <artifactId>spring-cloud-openfeign-core</artifactId>
+                  <version>${cloud.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework.cloud</groupId>
+                  <artifactId>spring-cloud-commons</artifactId>
+                  <version>${cloud.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework.cloud</groupId>
+                  <artifactId>spring-cloud-context</artifactId>
+                  <version>${cloud.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.openfeign</groupId>
+                  <artifactId>feign-core</artifactId>
+                  <version>${feign.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.openfeign</groupId>
+                  <artifactId>feign-slf4j</artifactId>
+                  <version>${feign.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.openfeign</groupId>
+                  <artifactId>feign-form</artifactId>
+                  <version>${feign.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.openfeign</groupId>
+                  <artifactId>feign-form-spring</artifactId>
+                  <version>${feign.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -207,6 +258,8 @@
         <boot.version>3.5.16</boot.version>
         <boot.folder>boot3</boot.folder>
         <redisson.version>3.52.0</redisson.version>
+        <cloud.version>4.3.3</cloud.version>
+        <feign.version>13.6.1</feign.version>
       </properties>
       <dependencies>
         <dependency>
@@ -243,6 +296,8 @@
         <boot.version>4.2.1</boot.version>
         <boot.folder>boot4</boot.folder>
         <redisson.version>4.8.0</redisson.version>
+        <cloud.version>5.1.1</cloud.version>
+        <feign.version>13.17</feign.version>
       </properties>
       <dependencies>
         <dependency>

@@ -36,7 +36,9 @@ def libraries(jars: str) -> list[str]:
     """Returns Spring Boot's core, and those libraries of examples/spring whose names match the pattern `jars`."""
     expect((TARGET / "classpath").exists(), f"{TARGET}/classpath is missing; ./check spring writes it")
     paths = (TARGET / "classpath").read_text().strip().split(":")
-    return [jar for jar in paths if re.match(rf"({COMMON_JARS}|snakeyaml|{jars})-\d", Path(jar).name)]
+    # Maven copies Feign to a folder of its own, so that only a check that names it gets it.
+    feign = [str(jar) for jar in TARGET.glob("feign/*.jar") if "feign" in jars.split("|")]
+    return feign + [jar for jar in paths if re.match(rf"({COMMON_JARS}|snakeyaml|{jars})-\d", Path(jar).name)]
 
 
 def read_app(name: str) -> str:

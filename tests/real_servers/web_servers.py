@@ -80,9 +80,9 @@ class Backend(http.server.ThreadingHTTPServer):
             filler.connect_ex((LOOPBACK, self.port))
 
 
-def request(connection: socket.socket, path: str = "/", *headers: str) -> http.client.HTTPResponse:
+def request(connection: socket.socket, path: str = "/", *headers: str, host: str = "shop") -> http.client.HTTPResponse:
     """Sends a GET and reads the head of the response. The connection stays open."""
-    connection.sendall("\r\n".join([f"GET {path} HTTP/1.1", "Host: shop", *headers, "", ""]).encode())
+    connection.sendall("\r\n".join([f"GET {path} HTTP/1.1", f"Host: {host}", *headers, "", ""]).encode())
     with http.client.HTTPResponse(connection) as response:
         response.begin()
         return response

@@ -31,7 +31,7 @@ def server_lines(apps: list[Backend], options: str = "") -> str:
 @check("26.1")
 def nginx_moves_urls_only_to_the_new_server(workspace: Workspace, block: str) -> None:
     a, b, c = (Backend(workspace, name) for name in "abc")
-    ring = workspace.fill(block, {"10.0.0.1:8080": a.address, "10.0.0.2:8080": b.address})
+    ring = f"upstream caches {{\n{workspace.fill(block)}server {a.address}; server {b.address}; }}"
     for upstream, is_ring in ((ring, True), (ring.replace(" consistent;", ";"), False)):
         before, after = (servers_of(workspace, start_nginx(workspace, "location / { proxy_pass http://caches; }", text), USERS[:300])
                          for text in (upstream, upstream.replace("}", f"server {c.address}; }}")))

@@ -25,7 +25,7 @@ def java(workspace: Workspace, main: str, level: str = "INFO") -> list[str]:
     return ["java", *options, f"-Dlogback.configurationFile={logging}", "-cp", classpath.read_text().strip(), main]
 
 
-@check("08.3")
+@check("08.4")
 def reactor_netty_reads_the_options(workspace: Workspace, block: str) -> None:
     """The effect on Spring's clients is checked in pasted_checks/keep_alive.py."""
     source = workspace.write("Pool.java", """import reactor.netty.resources.ConnectionProvider;

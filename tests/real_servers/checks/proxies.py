@@ -3,7 +3,10 @@ import socket
 import time
 from collections import Counter
 
+from browsers import RECORDED_HANDSHAKE
+from pasted_java import SpringApp, compile_java, read_app
 from registry import check
+from spring_programs import TOMCAT_JARS
 from web_servers import Backend, HaProxy, request, start_nginx, wait_for_close
 from workspace import LOOPBACK, Workspace, expect, expect_equal, expect_match
 
@@ -11,14 +14,16 @@ FORWARDED = "proxy_set_header X-Forwarded-For $remote_addr;"
 REPEAT_HERE = "# Repeat your other"
 
 
-@check("08.2", slow=True)
-def nginx_reuses_upstream_connections(workspace: Workspace, block: str) -> None:
+def start_pasted_nginx(workspace: Workspace, address: str, upstream: str, location: str) -> int:
+    return start_nginx(workspace, FORWARDED + workspace.fill(location), workspace.fill(upstream, {"10.0.0.5:8080": address}))
+
+
+@check("08.2", "08.3", slow=True)
+def nginx_reuses_upstream_connections(workspace: Workspace, upstream: str, location: str) -> None:
     app = Backend(workspace)
-    upstream, keyword, location = workspace.fill(block, {"10.0.0.5:8080": app.address}).partition("location")
-    location = keyword + location
     repeated = location.replace(REPEAT_HERE, f"{FORWARDED} #")
     for server, connections, forwarded in (("location / { proxy_pass http://app; }", 3, LOOPBACK), (repeated, 1, LOOPBACK), (location, 1, None)):
-        port = start_nginx(workspace, FORWARDED + server, upstream)
+        port = start_pasted_nginx(workspace, app.address, upstream, server)
         app.requests.clear()
         start = time.monotonic()
         for _ in range(3):
@@ -31,24 +36,43 @@ def nginx_reuses_upstream_connections(workspace: Workspace, block: str) -> None:
     expect(closed - start >= timeout_s - 1, "nginx closed the idle connection early")
 
 
-@check("10.1")
-def nginx_proxies_websockets(workspace: Workspace, block: str) -> None:
+@check("10.1", "10.2")
+def nginx_proxies_websockets(workspace: Workspace, upstream: str, block: str) -> None:
     app = Backend(workspace)
 
-    def upgrade(directives: str, status: int, forwarded: str | None) -> socket.socket:
-        connection = workspace.connect(start_nginx(workspace, f"{FORWARDED} location / {{ proxy_pass http://{app.address};\n{directives} }}"))
+    def upgrade(location: str, status: int, forwarded: str | None) -> socket.socket:
+        connection = workspace.connect(start_pasted_nginx(workspace, app.address, upstream, location))
         expect_equal(request(connection, "/", "Upgrade: websocket", "Connection: Upgrade").status, status, "the status")
         expect_equal(app.requests[-1][1]["X-Forwarded-For"], forwarded, "X-Forwarded-For")
         return connection
 
-    upgrade("", 200, LOOPBACK)
+    upgrade("location / { proxy_pass http://app; }", 200, LOOPBACK)
     upgrade(block.replace(REPEAT_HERE, f"{FORWARDED} #"), 101, LOOPBACK)
-    connection = upgrade(workspace.fill(block), 101, None)
+    connection = upgrade(block, 101, None)
     connection.sendall(b"ping\n")
     expect_equal(connection.recv(100), b"ping\n", "the echo")
     # The lesson's timeout is too long to wait for, so a shorter one shows that it closes a WebSocket without pings.
     timeout = expect_match(r"proxy_read_timeout \d+s", block)[0]
     wait_for_close(workspace, upgrade(block.replace(timeout, "proxy_read_timeout 3s"), 101, None), timeout_s=55)
+
+
+@check("08.2", "08.3", "10.1", "10.2", slow=True)
+def one_nginx_serves_keep_alive_and_websockets_of_spring(workspace: Workspace, upstream: str, location: str, *lesson_10: str) -> None:
+    expect_equal(lesson_10, (upstream, location), "the blocks of lesson 10")
+    app = SpringApp(workspace, compile_java(workspace, [read_app("Sockets")], TOMCAT_JARS))
+    port = start_pasted_nginx(workspace, f"{LOOPBACK}:{app.port}", upstream, location)
+    verdict = workspace.run("nginx", "-t", "-e", "stderr", "-p", workspace.folder, "-c", f"nginx-{port}.conf")
+    expect("[warn]" not in verdict, verdict)
+    # A port mapping, as in Compose, makes the browser's port differ from that of nginx.
+    for path, host, origin, status in (("/chat", "shop", "http://shop", 101), ("/chat", f"shop:{port}", f"http://shop:{port}", 101),
+                                       ("/chat", "shop:8000", "http://shop:8000", 101), ("/chat", "shop", "http://other", 403),
+                                       ("/chat", "shop", "https://shop", 403), ("/listed", "shop", "https://shop", 101)):
+        headers = [line for line in RECORDED_HANDSHAKE.read_text().strip().splitlines()[1:] if not line.startswith(("Host:", "Origin:"))]
+        expect_equal(request(workspace.connect(port), path, f"Origin: {origin}", *headers, host=host).status, status, f"{path} from {origin}")
+    expect_equal(len({int(request(workspace.connect(port), "/port").headers["Port"]) for _ in range(3)}), 1, "upstream connections")
+    # Tomcat rejects a request without a Host header, which a health check may omit.
+    for target in ("/port", f"http://{LOOPBACK}:{port}/port"):
+        workspace.run("curl", "--fail", "--http1.0", "-H", "Host:", "--request-target", target, f"http://{LOOPBACK}:{port}")
 
 
 def connect_users(workspace: Workspace, port: int, count: int) -> list[tuple[str, socket.socket]]:
@@ -82,11 +106,12 @@ def restart_first_server(workspace: Workspace, section: str, names: str) -> dict
 
 @check("11.2", "11 balance leastconn", "11 balance roundrobin", "second-server.lab balancing=round")
 def leastconn_balances_only_new_connections(workspace: Workspace, block: str, leastconn: str, *roundrobin: str) -> None:
-    for section in (workspace.fill(block), f"backend chat\n{leastconn}"):
+    pasted = f"backend chat\n{workspace.fill(block)}"
+    for section in (pasted, f"backend chat\n{leastconn}"):
         expect_equal(restart_first_server(workspace, section, "abc"), {"a": 4}, "new users with leastconn")
     for balance in set(roundrobin):
         expect_equal(restart_first_server(workspace, f"backend chat\n{balance}", "ab"), {"a": 2, "b": 2}, "new users with round robin")
-    proxy = start_chat(workspace, block, "ab")
+    proxy = start_chat(workspace, pasted, "ab")
     connect_users(workspace, proxy.port, 8)
     proxy.command("disable server chat/a")
     disconnect(proxy, "a")
@@ -110,7 +135,8 @@ def a_cookie_or_the_address_keeps_a_user_on_one_server(workspace: Workspace, sou
 @check("11.3")
 def least_conn_fills_the_emptiest_server(workspace: Workspace, block: str) -> None:
     apps = [Backend(workspace, f"chat-{number}") for number in (1, 2, 3)]
-    upstream = workspace.fill(block, {app.name: app.address for app in apps})
+    servers = "".join(f"server {app.address}; " for app in apps)
+    upstream = f"upstream chat {{\n{workspace.fill(block)}{servers} keepalive 32; }}"
     port = start_nginx(workspace, "location / { proxy_pass http://chat; proxy_buffering off; }", upstream)
     users = connect_users(workspace, port, 12)
     expect_equal(spread(users), {app.name: 4 for app in apps}, "users per server")

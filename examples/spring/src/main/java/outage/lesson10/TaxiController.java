@@ -17,7 +17,7 @@ public class TaxiController {
         this.positions = positions;
     }
 
-    // snippet: 10.2
+    // snippet: 10.3
     @GetMapping("/taxis/{id}/next")
     DeferredResult<Object> next(@PathVariable long id,
             @RequestParam long seen) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +40,11 @@ class LessonPropertiesTest {
 
     @BeforeAll
     static void readMetadata() throws IOException {
-        var files = ClassLoader.getSystemResources("META-INF/spring-configuration-metadata.json");
-        for (URL file : Collections.list(files)) {
+        String name = "META-INF/spring-configuration-metadata.json";
+        List<URL> files = Collections.list(ClassLoader.getSystemResources(name));
+        Path feign = Path.of("target/boot" + VERSION, "feign/spring-cloud-openfeign-core.jar");
+        files.add(URI.create("jar:" + feign.toUri() + "!/" + name).toURL());
+        for (URL file : files) {
             try (InputStream json = file.openStream()) {
                 new ObjectMapper().readTree(json).path("properties")
                     .forEach(property -> METADATA.put(property.get("name").asText(), property));
