@@ -8,7 +8,7 @@ const MAX_TAPS = 40;
 const MAIN_LABELS = ['Show a hint', 'Show the command', 'Run the command', 'Wait', 'Test your work', 'See the runbook'];
 
 export default {
-  async 'drill: a finger turns on the AOF at 390x844, copies the runbook, and the pass is stored'({open, profile}) {
+  async 'drill: a finger turns on the AOF at 390x844, copies one step, and the pass is stored'({open, profile}) {
     const phone = {...TALL_PHONE, permissions: ['clipboard-read', 'clipboard-write']};
     const tab = await open('#drill=aof', await profile(phone));
     const findMainLabel = async () => {
@@ -31,9 +31,9 @@ export default {
       assert.ok(width >= 44 && height >= 44, `${previous} has ${width}x${height} px`);
       assert.equal(await tab.page.locator('#field input:focus').count(), 0, 'the keyboard opened by itself');
     }
-    await waitForWords(tab, 'Runbook for work');
+    await waitForWords(tab, 'Checklist 1 of');
     await tapWords(tab, 'Copy');
-    await until(async () => /CONFIG REWRITE/i.test(await tab.page.evaluate(() => navigator.clipboard.readText())), () => tab.text());
+    await until(async () => /^[^\n]*redis[^\n]*\n?$/.test(await tab.page.evaluate(() => navigator.clipboard.readText())), () => tab.text());
     await tab.isAt('#drill=aof');
     await tab.page.tap('#more');
     assert.match(await tab.exported(), /topic="drill" subject="aof"/);

@@ -52,16 +52,15 @@ static void advice_page_draw_item(struct advice_layout *layout, int index)
 {
     const struct advice *advice = layout->page->advice;
     const int top = layout->row;
-    enum style style = STYLE_TEXT;
+    enum style style = STYLE_MUTED;
 
+    if (advice->steps[index].targets[0])
+        style = STYLE_TEXT;
     if (index == *layout->page->selected_step) {
         ui_text(layout->canvas, top, 0, 0, STYLE_YOU, "▶");
         style = STYLE_STRONG;
     }
-    if (advice->steps[index].targets[0])
-        ui_text(layout->canvas, top, 3, 0, STYLE_YOU, "→");
-    else
-        ui_printf(layout->canvas, top, 2, 0, STYLE_YOU, "%2d", advice_get_number(advice, index));
+    ui_printf(layout->canvas, top, 2, 0, STYLE_YOU, "%2d", advice_get_number(advice, index));
 
     advice_page_draw_prose(layout, ADVICE_PAGE_INDENT, style,
                            advice->steps[index].place[layout->language]);
@@ -86,7 +85,7 @@ static void advice_page_draw_code(struct advice_layout *layout, int index,
     const struct rect area = {layout->row, 0, 0, layout->canvas->columns};
     layout->row += code_block_draw(layout->canvas, area, &block, layout->language);
 
-    advice_page_draw_prose(layout, 2, STYLE_GOOD, parts->texts[ADVICE_PART_EXPECT]);
+    advice_page_draw_prose(layout, 2, STYLE_TEXT, parts->texts[ADVICE_PART_EXPECT]);
     advice_page_draw_prose(layout, 2, STYLE_WARN, parts->texts[ADVICE_PART_OTHERWISE]);
 }
 
@@ -116,11 +115,12 @@ static void advice_page_draw_step(struct advice_layout *layout, int index)
         layout->row++;
 
     const int top = layout->row;
-    advice_page_draw_text(layout, 0, STYLE_STRONG, parts.texts[ADVICE_PART_TITLE]);
     if (is_hidden) {
+        advice_page_draw_text(layout, 0, STYLE_MUTED, parts.texts[ADVICE_PART_TITLE]);
         advice_page_mark_rows(layout, top, index);
         return;
     }
+    advice_page_draw_text(layout, 0, STYLE_STRONG, parts.texts[ADVICE_PART_TITLE]);
     advice_page_draw_prose(layout, 0, STYLE_TEXT, parts.texts[ADVICE_PART_COVERS]);
     advice_page_draw_text(layout, 0, STYLE_MUTED, parts.texts[ADVICE_PART_DOCS]);
     if (step->checklist_number == 1 && layout->canvas->large)

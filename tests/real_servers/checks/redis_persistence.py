@@ -1,8 +1,10 @@
 """RDB snapshots and the AOF. The tests cannot cut the power, so they use kill -9 and count the calls of fdatasync."""
+import os
 import shutil
 import time
 
 from experiments import parse_seconds
+from lessons import ROOT
 from redis_server import Redis
 from registry import check
 from workspace import LOOPBACK, Workspace, expect, expect_equal, expect_match
@@ -23,17 +25,10 @@ def the_default_is_snapshots_only(workspace: Workspace, block: str, default: str
 
 
 @check("01.2")
-def turning_on_the_aof_keeps_the_data(workspace: Workspace, *blocks: str) -> None:
-    for block in blocks:
-        redis = Redis(workspace)
-        redis.write("before", 100)
-        # Readers paste the whole block, so it has to wait by itself for a rewrite that takes 2 s.
-        redis.call("CONFIG SET rdb-key-save-delay 20000")
-        redis.shell(block)
-        expect_equal((redis.info("aof_rewrite_in_progress"), redis.info("aof_rewrites")), ("0", "1"), "the rewrite when the block ends")
-        redis.write("after", 10)
-        redis.crash_and_restart()
-        expect_equal((redis.keys(), redis.info("aof_enabled")), (110, "1"), "keys and aof_enabled after a crash")
+def the_lesson_names_checklists_that_turn_on_the_aof(workspace: Workspace, block: str) -> None:
+    program = os.environ.get("OUTAGE", ROOT / "build/release/outage")
+    output = workspace.shell(f'outage() {{ "{program}" "$@"; }}\n{block}')
+    expect_match(r"(?s)^docker compose [^\n]* CONFIG SET appendonly yes$.*^redis-cli CONFIG SET appendonly yes", output)
 
 
 @check(lesson="02")
@@ -192,11 +187,12 @@ def repairing_the_aof_truncates_it_at_the_damage(workspace: Workspace, block: st
     damaged = aof.read_bytes().replace(b"$7\r\norder:4", b"?7\r\norder:4")
     aof.write_bytes(damaged)
     expect_match("Bad file format", workspace.run("redis-server", redis.config, status=1))
-    expect_match("Successfully truncated", workspace.shell(f"cd '{redis.data}'\n{workspace.fill(block)}", answer="y\n"))
+    command = f"cd '{redis.data}'\n{workspace.fill(block)}"
+    expect_match("ok_up_to=", workspace.shell(command, status=1))
+    expect_equal(aof.read_bytes(), damaged, "the file after the check")
+    expect_match("Successfully truncated", workspace.shell(command.replace("redis-check-aof", "redis-check-aof --fix"), answer="y\n"))
     redis.start()
     expect_equal(redis.keys(), 24, "keys after the repair")
-    copies = [path.read_bytes() for path in redis.data.glob(f"*/{aof.name}") if path != aof]
-    expect_equal(copies, [damaged], "the copy of the damaged file")
 
 
 @check("persistence.lab persistence=none", "cache-dies.lab persistence=none", lesson="01")

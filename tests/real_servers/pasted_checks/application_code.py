@@ -7,8 +7,8 @@ from pathlib import Path
 
 from answers import Lab, pasted
 from databases import MySql, Session
-from pasted_checks.persistence import StockRedis
 from pasted_java import SpringApp, compile_java
+from redis_server import Redis
 from spring_programs import JDBC_JARS, JPA_JARS, STOMP_JARS, TOMCAT_JARS
 from workspace import LOOPBACK, Workspace, expect_equal, expect_match
 
@@ -30,7 +30,7 @@ def paste_into(path: Path, lab: Lab) -> str:
     return re.sub(r"// paste: (.*)", lambda line: step_code(lab, line[1]), path.read_text())
 
 
-def start_shop(workspace: Workspace, lab: Lab, mysql: MySql, sql: Session, redis: StockRedis) -> SpringApp:
+def start_shop(workspace: Workspace, lab: Lab, mysql: MySql, sql: Session, redis: Redis) -> SpringApp:
     feeds, read, push = (step_code(lab, f"news-feed hybrid {step}") for step in ("feed-read 1", "feed-read 2", "feed-push 1"))
     sources = [feeds.removesuffix("}\n") + read + push + "}", *(step_code(lab, name) for name in FILES)]
     classes = compile_java(workspace, sources + [paste_into(path, lab) for path in SHOP.glob("*.java")], JARS)
@@ -67,19 +67,18 @@ def check_chat(shop: SpringApp, lab: Lab, sql: Session) -> None:
     shop.workspace.run("node", shop.workspace.write("chat.mjs", paste_into(SHOP / "chat.mjs", lab)), f"http://{LOOPBACK}:{shop.port}")
 
 
-def check_feeds(shop: SpringApp, lab: Lab, redis: StockRedis) -> None:
+def check_feeds(shop: SpringApp, lab: Lab, redis: Redis) -> None:
     for option, newest_pushed in (("push", "30"), ("pull", ""), ("hybrid", "29")):
         redis.call("FLUSHALL")
         expect_equal(shop.get(f"/feed/{option}").split(), [str(post) for post in range(30, 10, -1)], f"the feed with {option}")
-        check = redis.paste(step_code(lab, "news-feed push feed-push 3"))
+        check = redis.call(expect_match("^redis-cli (.*)", step_code(lab, "news-feed push feed-push 3"))[1])
         expect_equal(check.strip(), newest_pushed, "the newest pushed post")
 
 
-def check_ids(shop: SpringApp, lab: Lab, redis: StockRedis) -> None:
+def check_ids(shop: SpringApp, lab: Lab, redis: Redis) -> None:
     expect_equal(shop.get("/uuids"), "4 7 2", "the versions and the variant")
     expect_equal(shop.get("/snowflakes"), "80000 from 7", "the distinct IDs and their server")
     expect_equal(shop.request("/counter")[0], 500, "the status without a counter")
-    redis.paste(step_code(lab, "unique-ids aof redis-aof 1") + step_code(lab, "unique-ids aof redis-fsync-always 1"))
     # Lua's numbers would round an ID of this size.
     redis.shell(step_code(lab, "unique-ids aof id-redis-counter 1"), {"HIGHEST_ID": 2**60})
     expect_equal(int(shop.get("/counter")), 2**60 + 1, "the first ID")
@@ -87,7 +86,7 @@ def check_ids(shop: SpringApp, lab: Lab, redis: StockRedis) -> None:
     expect_equal(int(redis.call("GET order-id")), 2**60 + 1, "the counter after a kill")
 
 
-def check_limiters(shop: SpringApp, redis: StockRedis) -> None:
+def check_limiters(shop: SpringApp, redis: Redis) -> None:
     for option, key in (("fixed", "window:-1"), ("log", "requests:-1")):
         # The window could end during an attempt on a busy machine.
         shop.workspace.wait(lambda: redis.call(f"DEL {key}") and shop.get(f"/limit/{option}") == "100", f"{option} to pass 100 requests")
@@ -101,7 +100,7 @@ def check_limiters(shop: SpringApp, redis: StockRedis) -> None:
         "coupon-row-lock", "coupon-version", "coupon-atomic-update", "chat-gap", "chat-resend", "chat-unique-id", "feed-read", "feed-push",
         "jpa-open-in-view", "id-uuid4")
 def the_pasted_code_works_in_one_shop(workspace: Workspace, lab: Lab) -> None:
-    mysql, redis = workspace.shared(MySql), StockRedis(workspace, "Debian's config")
+    mysql, redis = workspace.shared(MySql), Redis(workspace, "appendonly yes", "appendfsync always")
     [sql] = mysql.sessions(workspace, 1)
     shop = start_shop(workspace, lab, mysql, sql, redis)
     expect_equal(shop.get("/connections"), "0", "the connections that a controller holds after its query")

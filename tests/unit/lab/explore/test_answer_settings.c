@@ -23,7 +23,8 @@ static const char threads_question[] =
     "tradeoffs settings \"threads.min=1\"\n"
     "tradeoffs option many \"Fifty threads\" threads=many\n"
     "tradeoffs suits \"A slow API\"\n"
-    "tradeoffs block redis-aof\n"
+    "tradeoffs block compose-aof\n"
+    "tradeoffs see \"Restore it later.\" compose-restore\n"
     "tradeoffs column failed users.failed \"Failed\" red=\"users.failed > 0\" "
     "tight=\"users.latency_max > 150ms\"\n"
     "tradeoffs recommend option=many if=\"few:failed tight\" \"Ten are tight.\"\n"
@@ -86,10 +87,32 @@ static void each_step_scrolls_into_view_and_is_copied_alone(void **state)
 {
     struct lab *lab = open_answer(80, 24, "500");
     (void)state;
-    type(lab, "i3");
-    assert_shows(lab, "Tested on Redis 7.0.");
-    type(lab, "29y");
-    assert_string_equal(host.copied, "--appendonly yes\n");
+    type(lab, "i");
+    assert_shows(lab, "Checklist 1 of 3");
+    type(lab, "39y");
+    assert_string_equal(host.copied, "docker compose exec redis df -h /data\n");
+
+    /* A digit counts within the checklist that is open. */
+    type(lab, "jj5y");
+    assert_string_equal(host.copied, "docker compose exec redis redis-check-rdb /tmp/backup.rdb\n");
+    assert_shows(lab, "Expect: RDB looks OK");
+    assert_shows(lab, "Otherwise: Stop.");
+    close_lab(lab);
+}
+
+static void a_link_opens_its_steps_and_returns(void **state)
+{
+    struct lab *lab = open_answer(120, 40, "500");
+    (void)state;
+    type(lab, "i");
+    page_click_on(lab, "Restore it later.");
+    type(lab, "y");
+    assert_string_equal(host.copied, "docker compose ps -a -q redis\n");
+
+    press(lab, KEY_CODE_ESCAPE);
+    assert_shows(lab, "Checklist 3 of 3");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "Check that this Redis has never run");
     close_lab(lab);
 }
 
@@ -99,8 +122,8 @@ static void a_phone_copies_and_returns_by_touch(void **state)
     (void)state;
     type(lab, "i");
     page_assert_nothing_cut(lab);
-    page_click_on(lab, "Do not stop");
-    assert_non_null(strstr(host.copied, "redis-cli CONFIG SET appendonly yes\n"));
+    page_click_on(lab, "Read how Redis");
+    assert_non_null(strstr(host.copied, "INFO server replication\n"));
     page_click_on(lab, "Back to the table");
     assert_shows(lab, "Use fifty.");
     close_lab(lab);
@@ -119,10 +142,10 @@ static void a_block_has_both_languages_and_refuses_paths_and_unknown_parameters(
 {
     struct advice advice = {0};
     (void)state;
-    assert_null(add_block(&advice, "redis-aof", NULL));
+    assert_null(add_block(&advice, "http-reuse", NULL));
     assert_null(strstr(advice.steps[0].code[LANGUAGE_EN], "확인"));
     assert_null(strstr(advice.steps[0].code[LANGUAGE_KO], "Check"));
-    assert_non_null(strstr(advice.steps[0].code[LANGUAGE_KO], "CONFIG REWRITE\n# 확인: "));
+    assert_non_null(strstr(advice.steps[0].code[LANGUAGE_KO], "# 확인: "));
     advice_release(&advice);
     assert_null(add_block(&advice, "hikari-pool", "size=77"));
     assert_non_null(strstr(advice.steps[1].code[LANGUAGE_KO], "maximum-pool-size=77\n"));
@@ -137,6 +160,7 @@ int main(void)
         cmocka_unit_test(inline_settings_are_called_unchecked_and_copied_only_on_request),
         cmocka_unit_test(the_recommended_row_is_selected_until_the_learner_moves),
         cmocka_unit_test(each_step_scrolls_into_view_and_is_copied_alone),
+        cmocka_unit_test(a_link_opens_its_steps_and_returns),
         cmocka_unit_test(a_phone_copies_and_returns_by_touch),
         cmocka_unit_test(a_block_has_both_languages_and_refuses_paths_and_unknown_parameters),
     };
