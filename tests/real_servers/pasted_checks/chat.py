@@ -67,7 +67,7 @@ def compile_chat(workspace: Workspace, steps: list[Step], *sources: str, jars: s
 def start_chat(workspace: Workspace, answer: Answer, classes: Path, steps: list[Step], properties: str, jars: str = JARS) -> SpringApp:
     lines = [properties, f"write-millis={answer.fields['write'] // 1_000_000}", *code_of(steps, "yaml")]
     app = SpringApp(workspace, classes, jars, "\n".join(lines), [f"-XX:MaxRAM={answer.fields['ram']}", *jvm_options(steps)])
-    for name, line in re.findall(r'(\w+)\(\) { System.out.println\("(.*)"\)', "".join(code_of(steps, "java"))):
+    for line, name in re.findall(r'"((\w+) is loaded)"', "".join(code_of(steps, "java"))):
         expect_equal(line in app.process.output(), any(classes.rglob(f"{name}.class")), f"whether {name} says that it was loaded")
     return app
 

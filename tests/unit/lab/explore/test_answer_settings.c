@@ -148,7 +148,7 @@ static void a_block_has_both_languages_and_refuses_paths_and_unknown_parameters(
     assert_non_null(strstr(advice.steps[0].code[LANGUAGE_KO], "# 확인: "));
     advice_release(&advice);
     assert_null(add_block(&advice, "hikari-pool", "size=77"));
-    assert_non_null(strstr(advice.steps[1].code[LANGUAGE_KO], "maximum-pool-size=77\n"));
+    assert_non_null(strstr(advice.steps[1].code[LANGUAGE_KO], "maximum-pool-size: 77\n"));
     assert_ptr_equal(add_block(&advice, "../01-plug/en", NULL), ERROR_BLOCK_UNKNOWN);
     assert_ptr_equal(add_block(&advice, "hikari-pool", "siz=7"), ERROR_BLOCK_PARAMETER);
     advice_release(&advice);

@@ -26,7 +26,9 @@ import org.springframework.context.annotation.Configuration;
 @Configuration
 public class CompressionConfig {
     // Check: the app prints this line when it starts.
-    CompressionConfig() { System.out.println("No compression"); }
+    CompressionConfig() {
+        System.out.println("CompressionConfig is loaded");
+    }
 
     @Bean
     Filter noWebSocketCompression() {

@@ -22,7 +22,9 @@ import org.springframework.web.socket.config.annotation.*;
 @Configuration
 public class StompThreads implements WebSocketMessageBrokerConfigurer {
     // Check: the app prints this line when it starts.
-    StompThreads() { System.out.println("StompThreads loaded"); }
+    StompThreads() {
+        System.out.println("StompThreads is loaded");
+    }
 
     @Override
     public void configureClientInboundChannel(ChannelRegistration r) {
