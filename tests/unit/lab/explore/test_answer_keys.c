@@ -325,7 +325,7 @@ static void the_notes_scroll_and_leave_the_cursor_alone(void **state)
     tiny_send_keys("Enter Up i");
     assert_int_equal(tiny_find_style("The answer recommends another row."), STYLE_WARN);
     assert_shows(tiny.lab, "save as Markdown");
-    assert_hides(tiny.lab, "next block");
+    assert_hides(tiny.lab, "next step");
     tiny_send_keys("[ Up i");
     assert_hides(tiny.lab, "recommends another");
     assert_hides(tiny.lab, "save as Markdown");
