@@ -22,11 +22,15 @@ FILES = {
 
 
 class DrillHost(Host):
-    """`addresses` has the address of every host by name. Redis is installed, but not started."""
+    """`addresses` has the address of every host by name. Redis is installed, but not started.
 
-    def __init__(self, network: Network, name: str, addresses: dict[str, str]) -> None:
+    With `redis_prefix`, the host runs that build of Redis, and no sshd.
+    """
+
+    def __init__(self, network: Network, name: str, addresses: dict[str, str], redis_prefix: Path | None = None) -> None:
         super().__init__(network, addresses[name])
         self.name = name
+        self._redis_prefix = redis_prefix
         self.root = self.workspace.folder / name
         self._install(addresses)
         self.boot()
@@ -47,11 +51,15 @@ class DrillHost(Host):
             chown -R redis: etc/redis var/*/redis; chmod 750 var/lib/redis; chmod 2770 etc/redis; chmod 640 etc/redis/*""", cwd=self.root)
 
     def boot(self) -> None:
-        self._init = self.start("unshare", "--pid", "--mount", "--uts", "--kill-child", PROGRAMS / "boot", self.root, self.name, SERVERS)
-        self.workspace.wait_for_output(self._init, "Server listening")
+        command = ["unshare", "--pid", "--mount", "--uts", "--kill-child", PROGRAMS / "boot", self.root, self.name, SERVERS]
+        if self._redis_prefix:
+            command.append(self._redis_prefix)
+        self._init = self.start(*command)
+        self.workspace.wait_for_output(self._init, "Server listening|Booted")
+
         first = self.workspace.run("pgrep", "-P", self._init.popen.pid).strip()
         self.login = ("nsenter", f"--target={first}", "--net", "--pid", "--mount", "--uts", "--root", "--wd",
-                      "env", "PATH=/usr/local/bin:/usr/bin:/bin", "HOME=/root")
+                      "env", "PATH=/usr/local/bin:/redis/bin:/usr/bin:/bin", "HOME=/root")
 
     def is_up(self) -> bool:
         return self._init.running()

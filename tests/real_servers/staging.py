@@ -40,7 +40,7 @@ record Orders(StringRedisTemplate redis) {
 # These lines of Debian's sentinel.conf differ from the defaults, apart from paths.
 DEBIAN_SENTINEL = f"protected-mode no\nsentinel monitor mymaster {LOOPBACK} 6379 2\n"
 # The hosts have no systemd, so Machine.paste() does its work and then lets the shell continue.
-SYSTEMCTL = 'systemctl() { echo "<systemctl $*>"; read -r; }\n'
+SYSTEMCTL = 'systemctl() { echo "<systemctl $1 ${*: -1}>"; read -r; }\n'
 EXAMPLE_ADDRESS = re.compile(r"\b(\d+(\.\d+){3}|[sn]\d)\b")
 RECOVERED_AFTER_S = 5
 
@@ -81,7 +81,7 @@ class Machine(Host):
         self.staging = staging
         staging.examples.update(dict.fromkeys(examples, self.address))
         self.folder = self.workspace.folder / f"host-{self.pid}"
-        self.files = {"redis-server": self.folder / "redis.conf", "redis-sentinel": self.folder / "sentinel.conf",
+        self.files = {"redis-server": self.folder / "redis/redis.conf", "redis-sentinel": self.folder / "sentinel.conf",
                       "haproxy": self.folder / "haproxy/haproxy.cfg", "keepalived": self.folder / "keepalived/keepalived.conf"}
         for file in self.files.values():
             file.parent.mkdir(parents=True, exist_ok=True)

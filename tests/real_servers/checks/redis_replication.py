@@ -1,8 +1,10 @@
 """Replicas, backups, Sentinel and Cluster."""
+import os
 import shutil
 import time
 
 from experiments import parse_seconds
+from lessons import ROOT
 from redis_server import Redis
 from registry import check
 from workspace import LOOPBACK, Workspace, expect, expect_equal, expect_match
@@ -132,15 +134,20 @@ def a_replaced_master_without_replicas_rejects_writes(workspace: Workspace, requ
 
 @check("05.3", slow=True)
 def min_replicas_stops_an_isolated_master(workspace: Workspace, block: str) -> None:
+    """Applies only the checklist's setting, to show why it asks for two replicas."""
+    program = os.environ.get("OUTAGE", ROOT / "build/release/outage")
+    checklist = workspace.shell(f'outage() {{ "{program}" "$@"; }}\n{block}')
+    setting = expect_match(r"^redis-cli CONFIG SET .*", checklist)[0]
+
     master = Redis(workspace)
     replica = master.add_replica()
     for server in (master, replica):
-        server.shell(block)
+        server.shell(setting)
     workspace.wait(lambda: master.attempt("SET order 1") == "OK", "the master to accept a write")
     replica.process.pause()
     workspace.wait(lambda: master.attempt("SET order 2").startswith("NOREPLICAS"), "the master to reject writes")
     lag = int(expect_match(r"lag=(\d+)", master.info("slave0"))[1])
-    expect(lag > int(expect_match(r"max-lag (\d+)", block)[1]), f"the master stopped at a lag of {lag} s")
+    expect(lag > int(expect_match(r"max-lag (\d+)", setting)[1]), f"the master stopped at a lag of {lag} s")
     replica.process.resume()
     replica.call("REPLICAOF NO ONE")
     expect_match("^NOREPLICAS", replica.attempt("SET order 3"))

@@ -1,10 +1,10 @@
 """Follows the answers about replicas, Sentinel and Cluster, on Redis with Debian's config and a Spring Boot app."""
-import re
-import shutil
 from collections.abc import Callable
+from dataclasses import replace
 
 from answers import Answer, Lab, Step, pasted
 from cell_script import Script
+from debian_reader import DebianReader
 from deployment import HTTP_PORT
 from pasted_java import code_of
 from redis_server import Redis
@@ -29,22 +29,28 @@ def count_lost(users: Users, master: Machine) -> int:
     return len(set(users.results("ok")) - set(master.run("redis-cli", "KEYS", "*").split()))
 
 
+class StagingReader(DebianReader):
+    def run(self, step: Step, command: str) -> list[str]:
+        """Removes the line by which a Machine's shell requests a restart, because systemctl prints nothing."""
+        return [output.replace("<systemctl restart redis-server>", "") for output in super().run(step, command)]
+
+
+def follow(steps: list[Step], roles: dict[str, list[Machine]]) -> None:
+    """Leaves out redis-check, because these hosts lack Debian's paths. The checks in debian_*.py follow it."""
+    staging = next(iter(roles.values()))[0].staging
+    steps = [replace(step, expect=staging.localize(step.expect)) for step in steps if step.block != "redis-check"]
+    StagingReader(staging.workspace, roles).follow(steps)
+
+
 def add_replica(steps: list[Step], master: Machine, replica: Machine) -> None:
-    replica.install_redis()
-    replica.run("redis-cli", "SET", "own", "data")
-    replica.configure("redis-server", steps[0].code, master.files["redis-server"].read_text())
-    expect_match("^master_link_status:up", replica.paste(steps[1].code))
-    expect_match("erases all data", steps[0].code)
-    expect_equal(replica.run("redis-cli", "EXISTS", "own"), "0\n", "the replica's own key")
+    replica.install_redis(" ".join(master.run("redis-cli", "CONFIG", "GET", "appendonly").split()))
+    follow(steps, {"Master": [master], "Replica": [replica], "Each Redis": [master, replica]})
 
 
 def add_sentinels(steps: list[Step], hosts: list[Machine]) -> None:
     for host in hosts:
         host.install_sentinel()
-    for host in hosts:
-        expect_equal(host.paste(steps[0].code).split(), ["OK"] * 3, "the Sentinel's replies")
-    for host in hosts:
-        expect_match(f"^OK {len(hosts)} usable Sentinels", host.paste(steps[1].code))
+    follow(steps, {"Each Sentinel": hosts})
 
 
 def wait_for_redundancy(replica: Machine, sentinels: list[Machine]) -> None:
@@ -58,20 +64,6 @@ def warned_setting(answer: Answer) -> tuple[str, int]:
     """Returns the warning's setting, and the replicas of a reader who follows it: the table's, unless it asks for two."""
     in_table = len(Script(recommended_cell(answer, "host")["script"]).of_kind("store")) - 1
     return expect_match(r"min-replicas-\S+ \d+", answer.warning)[0], 2 if "With two replicas" in answer.warning else in_table
-
-
-@pasted("replication", "sentinel-timeout")
-def each_sentinel_timeout_survives_a_restart(workspace: Workspace, lab: Lab) -> None:
-    answer = lab.answer("replication", "timeout")
-    master = Redis(workspace, debian_redis())
-    sentinel = Redis(workspace, f"sentinel monitor mymaster {LOOPBACK} {master.port} 2", sentinel=True)
-    for option in ("1s", "5s", "30s"):
-        step = answer.steps(option)[0]
-        code = step.code if step.syntax == "sh" else f"redis-cli {step.code}"
-        effect = f"^down-after-milliseconds\n{option.removesuffix('s')}000$"
-        expect_match(effect, master.shell(code.replace("26379", str(sentinel.port))))
-        sentinel.crash_and_restart()
-        expect_match(effect, sentinel.call("SENTINEL MASTER mymaster"))
 
 
 @pasted("replication")
@@ -107,9 +99,8 @@ class SentinelSystem:
         before = "spring.data.redis.sentinel.master=mymaster\nspring.data.redis.sentinel.nodes=s1:26379,s2:26379,s3:26379"
         app.deploy("\n".join([before, *code_of(answer.steps(), "yaml")]))
         self.users = Users(staging, recommended_cell(answer, "host")["script"], app.address, HTTP_PORT)
-        step = answer.steps()[0]
+        follow(answer.steps(block="sentinel-timeout"), {"Each Sentinel": self.sentinels})
         for host in self.sentinels:
-            expect_match("^OK", host.paste(step.code if step.syntax == "sh" else f"redis-cli -p 26379 {step.code}"))
             host.restart("redis-sentinel")
             host.wait_for(SENTINEL_INFO, f"slaves={replicas},sentinels=3")
         wait_for_redundancy(self.replicas[-1], self.sentinels)
@@ -142,11 +133,10 @@ def the_timeout_answer_gives_the_tables_downtime(workspace: Workspace, lab: Lab)
 def the_timeout_warning_limits_the_loss_and_keeps_the_failover(workspace: Workspace, lab: Lab) -> None:
     answer = lab.answer("replication", "timeout")
     setting, replicas = warned_setting(answer)
-    count, apply = lab.answer("replication", "app").steps("guarded", "redis-min-replicas")
-    expect_match(f"CONFIG SET {setting}$", apply.code)
+    steps = lab.answer("replication", "app").steps("guarded", "redis-min-replicas")
+    expect_match(f"CONFIG SET .*{setting}$", "\n".join(code_of(steps, "sh")))
     system = SentinelSystem(workspace, answer, replicas)
-    expect_equal(system.master.paste(count.code), "2\n", "the number of replicas")
-    expect_match("^min_slaves_good_slaves:2", "".join(store.paste(apply.code) for store in system.stores))
+    follow(steps, {"Master": [system.master], "Each Redis": system.stores})
     system.users.expect_no_failure()
     system.pause(system.master, 8)
     wait_for_redundancy(system.master, system.sentinels)
@@ -158,20 +148,6 @@ def the_timeout_warning_limits_the_loss_and_keeps_the_failover(workspace: Worksp
     successor.boot()
     name, value = setting.split()
     expect_equal(successor.run("redis-cli", "CONFIG", "GET", name).split(), [name, value], "the setting after a restart")
-
-
-@pasted("replication", "redis-backup")
-def the_backup_restores_what_flushall_deleted(workspace: Workspace, lab: Lab) -> None:
-    for option in ("backup", "both"):
-        redis = Redis(workspace)
-        redis.write("order", 100)
-        [step] = lab.answer("replication", "backup").steps(option, "redis-backup")
-        expect_match(r"(?s)RDB looks OK.* 100 keys read", redis.shell(re.sub(r"-h \S+", f"-p {redis.port}", step.code)))
-        redis.call("FLUSHALL")
-        [backup] = workspace.folder.glob("*.rdb")
-        shutil.move(backup, redis.data / "dump.rdb")
-        redis.crash_and_restart()
-        expect_equal(redis.keys(), 100, "keys from the backup")
 
 
 def connect_app(steps: list[Step], app: Machine, redis: Machine) -> None:
@@ -187,15 +163,15 @@ def the_rows_with_fewer_sentinels_reach_redis(workspace: Workspace, lab: Lab) ->
     connect_app(lab.answer("slots", "cluster").steps("single"), app, master)
     add_replica(lab.answer("slots", "cluster").steps(block="redis-replica"), master, replica)
     for count, option in enumerate(("one", "two", "three"), 1):
-        add_sentinels(lab.answer("replication", "sentinels").steps(option), [master, replica, app][:count])
+        add_sentinels(lab.answer("replication", "sentinels").steps(option, "sentinel-monitor"), [master, replica, app][:count])
     connect_app(lab.answer("replication", "app").steps("defaults"), app, master)
 
 
 def create_cluster(staging: Staging, steps: list[Step], size: int) -> list[Machine]:
     nodes = [Machine(staging, f"n{number + 1}") for number in range(size)]
     for node in nodes:
-        node.install_redis(steps[0].code)
-    expect_match("^cluster_state:ok", nodes[0].paste(steps[1].code))
+        node.install_redis()
+    follow([step for step in steps if step.number], {"Each new node": nodes, "Each node": nodes, "One node": nodes[:1]})
     return nodes
 
 
@@ -204,24 +180,25 @@ def a_new_cluster_has_its_replicas_and_keeps_its_coverage(workspace: Workspace, 
     nodes = create_cluster(Staging(workspace), lab.answer("slots", "cluster").steps("cluster"), 6)
     for master in nodes[:3]:
         master.wait_for("redis-cli INFO replication", "state=online")
-    [step] = lab.answer("slots", "replicas").steps("partial")
-    nodes[0].paste(step.code)
+    follow(lab.answer("slots", "replicas").steps("partial", "redis-partial-coverage"), {"Each node": nodes})
     nodes[0].restart("redis-server")
-    expect_match("^no$", nodes[0].paste(step.code[step.code.index("# Check:"):]))
+    expect_match("^no$", nodes[0].paste("redis-cli CONFIG GET cluster-require-full-coverage"))
 
 
 @pasted("slots", "redis-cluster-replica", "spring-cluster-nodes", "spring-cluster-refresh", quick=False)
 def the_app_follows_a_cluster_to_an_added_replica(workspace: Workspace, lab: Lab) -> None:
     answer, staging = lab.answer("slots", "replicas"), Staging(workspace)
-    master = create_cluster(staging, answer.steps("none"), 3)[0]
+    masters = create_cluster(staging, answer.steps("none"), 3)
+    master = masters[0]
     replica, app = Machine(staging, "n4"), Machine(staging)
-    config, join, properties, check = answer.steps()
+    properties, check = answer.steps(block="spring-cluster-refresh")
     nodes, clients = lab.answer("slots", "cluster").steps("cluster", "spring-cluster-nodes")
     app.deploy(f"{nodes.code}\n{properties.code}")
     users = Users(staging, recommended_cell(answer, "writes")["script"], app.address, HTTP_PORT)
     expect_match(f" addr={app.address}:", master.paste(clients.code))
-    replica.install_redis(config.code)
-    expect_match("^master_link_status:up", replica.paste(join.code))
+    replica.install_redis()
+    follow([step for step in answer.steps() if step.number],
+           {"Each new node": [replica], "New node": [replica], "Both nodes": [master, replica], "Each node": masters})
     users.expect_no_failure()
     calls = master.paste(check.code)
     workspace.wait(lambda: master.paste(check.code) != calls, "the next refresh")
