@@ -12,5 +12,7 @@ struct retired_question {
 
 /* Returns NULL if unknown. */
 const struct retired_question *retired_find(const char *lesson, const char *name);
+/* Returns "" if unknown. */
+const char *retired_find_scenario(const char *lesson, const char *name, enum language language);
 
 #endif

@@ -8,7 +8,7 @@
 #include <stdio.h>
 
 #include "lab/course/lesson/lesson.h"
-#include "lab/course/progress/recap.h"
+#include "lab/course/progress/wording.h"
 
 enum retro_word {
 #define RETRO(id, en, ko) RETRO_##id,
@@ -86,13 +86,19 @@ void retro_notes_write(const struct retro *retro, const struct saved_note *notes
 uint32_t retro_lesson_questions(const struct retro *retro, const struct retro_lesson *page,
                                 const char *names[PAGE_COUNTS]);
 
+/* Reads what any version has stored of a question's text. Its scenario is empty where the recap's
+ * applies. */
+void retro_lesson_wording(const struct retro *retro, const struct retro_lesson *page,
+                          const char *name, struct wording *wording);
 /* Reads the stored recap, or else takes it from the lesson if that still asks the question. */
 void retro_lesson_recap(const struct retro *retro, const struct retro_lesson *page,
                         struct recap *recap);
 /* Appends the choices or components as a numbered list, one on each line.  `question` is NULL if
- * the lesson no longer has it, and `retired` is then its text from retired.h, or NULL. */
+ * the lesson no longer has it, and `retired` is then its text from retired.h, or NULL.
+ * The choices in `wording` take precedence over both. */
 void retro_choices_add(struct text *to, const struct lesson *lesson,
-                       const struct question *question, const char *const *retired);
+                       const struct question *question, const char *const *retired,
+                       const struct wording *wording);
 
 /* "db, lb": what is marked, in a world of the lesson; false: it cannot be built any more. */
 bool retro_marks_add(const struct lesson *lesson, const struct question *question, int64_t bits,

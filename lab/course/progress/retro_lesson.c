@@ -85,11 +85,39 @@ uint32_t retro_lesson_questions(const struct retro *retro, const struct retro_le
     return count;
 }
 
+/* A resumed meeting that asks a successor overwrites the recap, so only a sole result is sure to
+ * be the recap's subject. */
+static bool has_own_recap(const struct retro *retro, const struct retro_lesson *page,
+                          const char *name)
+{
+    struct recap recap;
+    return page->counted_count == 1 && find_counted(page, name) &&
+           recap_load(retro->progress, &page->attempt, retro->language, &recap);
+}
+
+void retro_lesson_wording(const struct retro *retro, const struct retro_lesson *page,
+                          const char *name, struct wording *wording)
+{
+    if (wording_load(retro->progress, &page->attempt, name, retro->language, wording))
+        return;
+
+    const struct saved_counted *counted = find_counted(page, name);
+    if (counted && wording_has_changed(page->lesson, counted))
+        text_add(&TEXT(wording->question), counted->asked);
+    if (!has_own_recap(retro, page, name))
+        text_add(&TEXT(wording->scenario),
+                 retired_find_scenario(page->attempt.lesson, name, retro->language));
+}
+
 void retro_lesson_recap(const struct retro *retro, const struct retro_lesson *page,
                         struct recap *recap)
 {
     if (recap_load(retro->progress, &page->attempt, retro->language, recap))
         return;
+    /* Today's scenario and cause may contradict a question that had other numbers. */
+    for (uint32_t i = 0; i < page->counted_count; i++)
+        if (wording_has_changed(page->lesson, &page->counts[i]))
+            return;
     const struct question *first = NULL;
     for (uint32_t i = 0; i < page->guess_count; i++) {
         const struct question *question = find_question(retro, page, page->guesses[i].question);
@@ -110,6 +138,7 @@ struct asked {
     const struct question *question;     /* NULL: the lesson does not ask it any more */
     const struct saved_counted *counted; /* NULL: not counted */
     const char *const *retired; /* The text of a retired question and its choices, or NULL. */
+    const struct wording *wording;
     bool choice, map;
     const char *unit;
 };
@@ -117,8 +146,8 @@ struct asked {
 static void answer_value_add(struct text *to, const struct asked *asked, int64_t number)
 {
     if (asked->choice) {
-        const char *choice = NULL;
-        if (number >= 0 && number < LESSON_CHOICES)
+        const char *choice = wording_get_choice(asked->wording, number);
+        if (!choice && number >= 0 && number < LESSON_CHOICES)
             choice = asked->question  ? asked->question->choices[number]
                      : asked->retired ? asked->retired[1 + number]
                                       : NULL;
@@ -256,9 +285,9 @@ static void put_nearest(const struct asked *asked)
 }
 
 static void put_question(const struct retro *retro, const struct retro_lesson *page,
-                         const char *name, const char *scenario)
+                         const char *name, const struct wording *wording, const char *scenario)
 {
-    struct asked asked = {.retro = retro, .page = page, .name = name};
+    struct asked asked = {.retro = retro, .page = page, .name = name, .wording = wording};
     asked.question = find_question(retro, page, name);
     asked.counted = find_counted(page, name);
     asked.choice = asked.question  ? asked.question->form == QUESTION_CHOICE
@@ -276,6 +305,10 @@ static void put_question(const struct retro *retro, const struct retro_lesson *p
         asked.unit = retired->unit;
         words = asked.retired[0];
     }
+    if (wording->question[0])
+        words = wording->question;
+    if (wording_get_choice(wording, 0))
+        asked.choice = true;
     char quote[2 * RECAP_BYTES];
     text_printf(&TEXT(quote), "%s%s%s", scenario, scenario[0] ? " " : "", words[0] ? words : name);
     retro_write_block(retro->file, "> ", quote, MARKDOWN_BLOCK | MARKDOWN_BACKTICKS);
@@ -352,9 +385,13 @@ void retro_lesson_write(const struct retro *retro, const struct retro_lesson *pa
     retro_lesson_recap(retro, page, &recap);
     if (!count)
         put_labeled(retro, RETRO_SCENARIO, recap.parts[RECAP_SCENARIO]);
+    char previous[RECAP_BYTES] = "";
     for (uint32_t i = 0; i < count; i++) {
+        struct wording wording;
+        retro_lesson_wording(retro, page, names[i], &wording);
         fputs(i ? "\n" : "", retro->file);
-        put_question(retro, page, names[i], i ? "" : recap.parts[RECAP_SCENARIO]);
+        put_question(retro, page, names[i], &wording,
+                     wording_next_scenario(&wording, &recap, previous));
     }
     if (page->counted_count) { /* The cause would give an unwatched result away. */
         put_labeled(retro, RETRO_OBSERVED, recap.parts[RECAP_OBSERVED]);

@@ -22,14 +22,19 @@ static struct session *open_marks(const struct lesson *lesson, const struct ques
 }
 
 void retro_choices_add(struct text *to, const struct lesson *lesson,
-                       const struct question *question, const char *const *retired)
+                       const struct question *question, const char *const *retired,
+                       const struct wording *wording)
 {
     const char *names[LESSON_MARKS];
     unsigned count = 0;
     bool is_map = question && question->form == QUESTION_MAP;
     struct session *session = is_map ? open_marks(lesson, question, names, &count) : NULL;
-    for (; !is_map && (question || retired) && count < LESSON_CHOICES; count++) {
-        names[count] = question ? question->choices[count] : retired[1 + count];
+    for (; !is_map && count < LESSON_CHOICES; count++) {
+        names[count] = wording_get_choice(wording, count);
+        if (!names[count] && question)
+            names[count] = question->choices[count];
+        else if (!names[count] && retired)
+            names[count] = retired[1 + count];
         if (!names[count])
             break;
     }

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/course/progress/wording.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/app/open/home.h"
 #include "lab/session/language/script.h"
@@ -337,6 +338,29 @@ enum lesson_step save_begin(struct model *model)
 
 /* --- what is said in it ----------------------------------------------------------------------- */
 
+static void save_wording(struct model *model, const char *question)
+{
+    const struct flow *flow = flow_of(model);
+    if (flow->group && flow->attempt.meeting_ms)
+        wording_store(model->progress, &flow->attempt, flow->lesson, question, wall_ms(model));
+}
+
+/* A learner can continue a meeting's attempt alone, perhaps after the lesson has changed. */
+static bool is_result_of_past_meeting(const struct model *model, const char *question)
+{
+    const struct flow *flow = flow_of(model);
+    if (flow->group || !flow->attempt.meeting_ms)
+        return false;
+
+    struct saved_counted results[QUESTIONS_MAX];
+    uint32_t count = progress_counts(model->progress, flow->attempt.lesson,
+                                     flow->attempt.started_ms, results, QUESTIONS_MAX);
+    for (uint32_t i = 0; i < count && i < QUESTIONS_MAX; i++)
+        if (strcmp(results[i].question, question) == 0)
+            return true;
+    return false;
+}
+
 void save_guess(struct model *model, uint32_t person)
 {
     const struct flow *flow = flow_of(model);
@@ -355,6 +379,7 @@ void save_guess(struct model *model, uint32_t person)
     snprintf(kept.words, sizeof kept.words, "%s", guess->field.text);
     memcpy(kept.name, flow->names[person], sizeof kept.name);
     progress_guess(model->progress, &kept);
+    save_wording(model, kept.question);
     save_trouble(model);
 }
 
@@ -367,13 +392,14 @@ void save_counted(struct model *model)
         struct saved_counted counted = {.started_ms = flow->attempt.started_ms,
                                         .choice = question->form == QUESTION_CHOICE,
                                         .number = flow->counted[i].number};
-        if (!flow->counted_known[i])
+        if (!flow->counted_known[i] || is_result_of_past_meeting(model, question->name))
             continue;
         snprintf(counted.lesson, sizeof counted.lesson, "%s", flow->attempt.lesson);
         snprintf(counted.question, sizeof counted.question, "%s", question->name);
         snprintf(counted.asked, sizeof counted.asked, "%.500s", question->words);
         snprintf(counted.unit, sizeof counted.unit, "%s", question->unit);
         progress_counted(model->progress, &counted, wall_ms(model));
+        save_wording(model, question->name);
     }
     save_trouble(model);
 }

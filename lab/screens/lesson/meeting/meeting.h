@@ -12,7 +12,7 @@
 #include "lab/course/progress/comparisons.h"
 #include "lab/course/progress/conclusion.h"
 #include "lab/course/progress/discussions.h"
-#include "lab/course/progress/recap.h"
+#include "lab/course/progress/wording.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/tui/canvas/canvas.h"
 
@@ -71,6 +71,7 @@ struct guess_record {
 /* A question as it was played. The lesson may have replaced it since, so it has its own text. */
 struct question_record {
     struct saved_counted answer;
+    struct wording wordings[LANGUAGES]; /* They are empty if the question was just played. */
     bool answered;
     enum style style; /* Of the answer, as Watch showed it. It is not stored. */
     struct guess_record guesses[PEOPLE_MAX];

@@ -87,6 +87,7 @@ void records_from_flow(struct model *model)
         record->answered = flow->counted_known[i];
         record->style = get_result_style(model, i);
         record->answer.number = flow->counted[i].number;
+        memset(record->wordings, 0, sizeof record->wordings);
         memset(record->guesses, 0, sizeof record->guesses);
         for (uint32_t person = 0; person < flow->people; person++) {
             if (flow->second[i] && flow->first[i][person].locked)
@@ -127,6 +128,18 @@ static void read_page(struct lesson_record *lesson, const struct retro *retro,
     }
 }
 
+static void load_wordings(struct lesson_record *lesson, struct progress *progress,
+                          const struct retro_lesson *page)
+{
+    for (uint32_t i = 0; i < lesson->question_count; i++) {
+        struct question_record *record = &lesson->questions[i];
+        for (struct retro retro = {.progress = progress}; retro.language < LANGUAGES;
+             retro.language++)
+            retro_lesson_wording(&retro, page, record->answer.question,
+                                 &record->wordings[retro.language]);
+    }
+}
+
 static void load_comparisons(struct lesson_record *record, struct progress *progress,
                              const struct saved_attempt *attempt)
 {
@@ -164,6 +177,7 @@ void records_from_progress(struct model *model)
             home_open(model, index);
         retro_lesson_read(&retro, &attempt, page);
         read_page(&meeting->records[i], &retro, page);
+        load_wordings(&meeting->records[i], model->progress, page);
         read_closing_takeaways(meeting, page);
         for (uint32_t k = 0; k < agenda_count_answers(&meeting->agenda, i); k++) {
             conclusion_load_numbers(model->progress, &attempt, k, &meeting->records[i].numbers[k]);
@@ -221,9 +235,11 @@ const char *const *record_retired(const struct model *model, const struct questi
 const char *record_text(const struct model *model, const struct question_record *record)
 {
     const struct question *question = record_question(model, record);
+    if (record->wordings[model->language].question[0])
+        return record->wordings[model->language].question;
     if (question)
         return question->words;
-    if (!record->answer.asked[0] && record_retired(model, record))
+    if (record_retired(model, record))
         return record_retired(model, record)[0];
     return record->answer.asked[0]
                ? record->answer.asked
@@ -236,7 +252,10 @@ void record_add_value(struct text *out, const struct model *model,
     const struct question *question = record_question(model, record);
     const char *const *retired = record_retired(model, record);
     char marks[LINE_BYTES] = "";
-    if (retired && !retired[1]) {
+    const char *stored = wording_get_choice(&record->wordings[model->language], number);
+    if (stored) {
+        text_add(out, stored);
+    } else if (retired && !retired[1]) {
         word_amount(out, model->language, number,
                     retired_find(record->answer.lesson, record->answer.question)->unit);
     } else if (retired && number >= 0 && number < LESSON_CHOICES && retired[1 + number]) {

@@ -114,7 +114,8 @@ static void add_answer(struct text *out, const struct model *model,
 {
     const struct question *question = record_question(model, record);
     const char *const *retired = record_retired(model, record);
-    if (question ? question->form == QUESTION_CHOICE : retired && retired[1])
+    if (wording_get_choice(&record->wordings[model->language], number) ||
+        (question ? question->form == QUESTION_CHOICE : retired && retired[1]))
         text_printf(out, "(%" PRIu64 ") ", (uint64_t)number + 1);
     record_add_value(out, model, record, number);
 }
@@ -133,7 +134,8 @@ static void add_question(struct text *out, const struct model *model,
     uint32_t correct_mask = record_correct_mask(model, record);
     text_printf(out, "%s\n", record_text(model, record));
     retro_choices_add(out, meeting_lesson(model, record->answer.lesson),
-                      record_question(model, record), record_retired(model, record));
+                      record_question(model, record), record_retired(model, record),
+                      &record->wordings[model->language]);
     if (record->answered) {
         text_add(out, tr(model->language, "Result: ", "결과: "));
         add_answer(out, model, record, record->answer.number);
@@ -202,8 +204,13 @@ static void copy(struct model *model)
                         record_topic_question(model, i, k));
             append_copied_answer(&text, model, i, k);
         }
-        add_labeled(&text, model, RETRO_SCENARIO, recap->parts[RECAP_SCENARIO]);
+        char previous[RECAP_BYTES] = "";
+        if (!record->question_count)
+            add_labeled(&text, model, RETRO_SCENARIO, recap->parts[RECAP_SCENARIO]);
         for (uint32_t k = 0; k < record->question_count; k++) {
+            const struct wording *wording = &record->questions[k].wordings[model->language];
+            add_labeled(&text, model, RETRO_SCENARIO,
+                        wording_next_scenario(wording, recap, previous));
             add_question(&text, model, &record->questions[k]);
             answered = answered || record->questions[k].answered;
         }

@@ -171,7 +171,7 @@ static void a_replaced_question_is_not_confused_with_its_successor(void **state)
     assert_shows(lab, "Result: 0 orders");
     assert_shows(lab, "0 of your 1 guess");
     assert_int_equal(place_outage(&location, "retro", output, sizeof output), 0);
-    assert_contains(output, "for 2 s: how many are left?\n\n- Result");
+    assert_contains(output, "> How many are left?\n\n- Result");
     assert_contains(output, "Result: **0 orders** · Closest guess: A, B (42,274 orders off)");
     kill_lab(lab);
     place_remove(&location);
