@@ -20,6 +20,7 @@
 #include "lab/base/words/words.h"
 #include "lab/page_bridge.h"
 #include "lab/course/brief/brief.h"
+#include "lab/course/experiment/changes.h"
 #include "lab/course/incident/play/shared_results.h"
 #include "lab/import/import.h"
 #include "lab/screens.h"
@@ -202,10 +203,27 @@ static bool is_experiment_name(const char *name)
     return exists;
 }
 
+static void warn_changed_experiment(struct model *model, const char *version)
+{
+    if (!experiment_has_changed_since(explore_get_state(model)->experiment, version))
+        return;
+
+    /* The change may explain an earlier message, such as a move that is no longer possible. */
+    char earlier[LINE_BYTES] = "";
+    if (model->message[0])
+        text_printf(&TEXT(earlier), "\n%s", model->message);
+    model_tell(model,
+               tr(model->language,
+                  "The experiment has changed since this link (%s), so results may differ.%s",
+                  "이 링크(%s)를 만든 뒤 실험이 바뀌어 결과가 다를 수 있습니다.%s"),
+               version, earlier);
+}
+
 static bool open_experiment_link(struct model *model, const struct address *address)
 {
     if (explore_open_from_address(model, address)) {
         location_restore(model, address);
+        warn_changed_experiment(model, address->version);
         return true;
     }
     char name[ADDRESS_NAME_BYTES] = "", reason_text[LINE_BYTES] = "";

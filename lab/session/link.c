@@ -9,6 +9,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/session/language/commands.h"
 #include "lab/base/paths/address.h"
+#include "lab/version.h"
 
 #define CRC_BYTES 4
 
@@ -126,21 +127,6 @@ char *link_unpack(const char *encoded, size_t count, enum link_verdict *state)
 
 /* --- Validation ------------------------------------------------------------------------------- */
 
-static bool is_newer(const char *version)
-{
-    const char *current = OUTAGE_VERSION;
-    for (unsigned part = 0; part < 3; part++) {
-        char *ends[2];
-        unsigned long theirs = strtoul(version, &ends[0], 10),
-                      ours = strtoul(current, &ends[1], 10);
-        if (theirs != ours)
-            return theirs > ours;
-        version = ends[0] + (*ends[0] == '.');
-        current = ends[1] + (*ends[1] == '.');
-    }
-    return false;
-}
-
 /* Returns true if the command writes a file, including a nested one as in `act 1s 5 b: at 2s
  * chart FILE`. `again` counts because it can contain any command. */
 static bool command_writes_file(const struct command *command)
@@ -192,7 +178,7 @@ enum link_verdict link_check(const char *script)
             continue;
         if (!split || (!has_header && strcmp(command_word(&command, 0), "made-with") != 0))
             state = LINK_DAMAGED;
-        else if (!has_header && is_newer(command_word(&command, 1)))
+        else if (!has_header && version_is_older(OUTAGE_VERSION, command_word(&command, 1)))
             state = LINK_NEWER;
         else if (command_writes_file(&command))
             state = LINK_WRITES_FILE;
