@@ -32,12 +32,14 @@ static void start_sentence(struct text *out)
     text_add(out, out->used && out->at[out->used - 1] != '\n' ? " " : "");
 }
 
-static void add_error(struct text *out, const struct subject *subject)
+static void add_error(struct text *out, const struct subject *subject, bool is_typed)
 {
     char message[LINE_BYTES] = "";
     error_add(&TEXT(message), &subject->trial->error, subject->model->language);
     /* The advice after the semicolon is meant for a user who typed the command. */
-    text_printf(out, "%.*s.", (int)strcspn(message, ";"), message);
+    if (!is_typed)
+        message[strcspn(message, ";")] = 0;
+    text_printf(out, "%s.", message);
 }
 
 static const char *option_explanation(const struct subject *subject)
@@ -176,9 +178,14 @@ static void add_refusal(struct text *out, const struct subject *subject)
     enum language language = subject->model->language;
     text_add(out, tr(language, "This change cannot be applied as it is: ",
                      "이 변경은 이대로 적용할 수 없습니다: "));
-    add_error(out, subject);
-    text_add(out, tr(language, " Combine it with the options that it depends on.",
-                     " 선행 대응책과 함께 적용해 보세요."));
+    bool is_typed = subject->trial->change.custom[0] != 0;
+    add_error(out, subject, is_typed);
+    if (is_typed)
+        text_add(out, tr(language, " Correct the command, and try it again.",
+                         " 명령을 고쳐서 다시 실행해 보세요."));
+    else
+        text_add(out, tr(language, " Combine it with the options that it depends on.",
+                         " 선행 대응책과 함께 적용해 보세요."));
 }
 
 static void add_spofs(struct text *out, const struct subject *subject)
@@ -205,7 +212,7 @@ static void add_caveat(struct text *out, const struct subject *subject)
         start_sentence(out);
         text_add(out, tr(language, "The scenario could not run as planned: ",
                          "시나리오를 계획대로 실행하지 못했습니다: "));
-        add_error(out, subject);
+        add_error(out, subject, false);
     } else if (subject->trial->unserved[0] && subject->trial->state == TRIAL_FAILED &&
                first_missed(subject) < 0) {
         start_sentence(out);

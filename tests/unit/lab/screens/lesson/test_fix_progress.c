@@ -179,6 +179,27 @@ static void only_the_typed_rows_of_0_7_0_are_restored(void **state)
     place_remove(&location);
 }
 
+/* Lesson 12's servers had one target in 0.11.0, and no option can repair this command. */
+static void a_stored_command_that_no_longer_applies_asks_for_a_correction(void **state)
+{
+    (void)state;
+    struct where location = place_make();
+    struct lab *lab = open_with_progress(&location);
+    const struct saved_attempt attempt = {.lesson = "12-spof",
+                                          .started_ms = NOW,
+                                          .step = STEP_VARY,
+                                          .lines = "# tried 0 set chat-1 calls=cache-2\n"};
+    assert_true(progress_save(lab->model.progress, &attempt, NOW));
+
+    flow_open(&lab->model, lesson_numbered(lab, 12));
+    for (uint32_t i = 1; i < table_of(lab)->trial_count; i++)
+        press(lab, KEY_CODE_DOWN);
+    assert_shows(lab, "Correct the command");
+    assert_hides(lab, "Combine it");
+    close_with_progress(lab);
+    place_remove(&location);
+}
+
 static void a_custom_fix_outlives_the_attempt(void **state)
 {
     struct where location = place_make();
@@ -271,6 +292,7 @@ int main(void)
         ON_SKELETON(plain_mode_combines_options_and_stores_its_rows),
         ON_SKELETON(plain_mode_explains_a_refused_option_as_the_screen_does),
         ON_SKELETON(plain_mode_accumulates_changes_and_runs_them_on_an_empty_line),
+        cmocka_unit_test(a_stored_command_that_no_longer_applies_asks_for_a_correction),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
