@@ -17,10 +17,11 @@ def write_configs(workspace: Workspace, shop: Backend, rule_file: str = "", job:
 
 
 def paste_alert(workspace: Workspace, shop: Backend, steps: list[Step]) -> None:
-    rules, rule_file, job, route, validate = (workspace.fill(step.code) for step in steps[:-1])
+    rules, rule_file, job, route, validate, validate_routes = (workspace.fill(step.code) for step in steps[:-2])
     workspace.write("server-down.yml", rules)
     write_configs(workspace, shop, rule_file, job, route)
     expect_match("2 rule files found", workspace.shell(validate))
+    expect_match("SUCCESS", workspace.shell(validate_routes))
 
 
 @pasted("alarm", "prometheus-alert")
@@ -48,6 +49,8 @@ def a_running_prometheus_reloads_the_alert(workspace: Workspace, lab: Lab) -> No
     paste_alert(workspace, shop, steps)
     prometheus.popen.send_signal(signal.SIGHUP)
     workspace.wait(lambda: len(shop.requests) >= 2, "two scrapes", prometheus)
-    expect_match(r'^ServerDown\nup\{.*job="shop"\} =>', workspace.shell(workspace.fill(steps[-1].code, {"localhost:9090": address})))
+    rules, servers = (workspace.shell(workspace.fill(step.code, {"localhost:9090": address})) for step in steps[-2:])
+    expect_match('"name":"ServerDown"', rules)
+    expect_match(r'^up\{.*job="shop"\} =>', servers)
     expect_match('"scrapeInterval":"5s"', workspace.run("curl", "-sS", f"{address}/api/v1/targets"))
     expect_match("Watchdog", workspace.run("curl", "-sS", f"{address}/api/v1/rules"))

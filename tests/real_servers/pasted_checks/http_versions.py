@@ -2,6 +2,7 @@
 import os
 
 from answers import Lab, pasted
+from operators import Operator, nginx_examples
 from pasted_java import SpringApp, compile_java
 from workspace import LOOPBACK, Workspace, expect_equal
 
@@ -19,7 +20,8 @@ def point_at(workspace: Workspace, code: str, port: int) -> str:
 
 @pasted("keep-alive", "nginx-http2")
 def http2_after_a_reload_of_nginx(workspace: Workspace, lab: Lab) -> None:
-    listen, reload = lab.answer("keep-alive", "protocol").steps(block="nginx-http2")
+    answer = lab.answer("keep-alive", "protocol")
+    steps = answer.steps(block="nginx-http2")
     trust_new_certificate(workspace)
     port = workspace.port()
     paths = "".join(f"{kind}_temp_path {kind};\n" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
@@ -30,17 +32,17 @@ def http2_after_a_reload_of_nginx(workspace: Workspace, lab: Lab) -> None:
             http {{ access_log off; {paths} server {{ {workspace.fill(directives, {'443': f'{LOOPBACK}:{port}'})}
             ssl_certificate certificate.pem; ssl_certificate_key key.pem; return 204; }} }}""")
 
-    options = f"-e stderr -p {workspace.folder} -c {workspace.folder}/nginx.conf"
-    script = point_at(workspace, reload.code, port).replace("nginx -", f"nginx {options} -")
-    check = script.partition("# Check:")[2].partition("\n")[2]
     configure("listen 443 ssl;")
-    workspace.serve(port, "nginx", *options.split())
-    expect_equal(workspace.shell(check), "1.1\n", "the version before the change")
-    configure(listen.code)
-    # On a busy machine, the reload can outlast the block's wait.
-    workspace.shell(script, status=None)
-    workspace.wait(lambda: workspace.shell(check, status=None) == "2\n", "HTTP/2")
-    expect_equal(workspace.shell(check.replace("curl", "curl --http1.1")), "1.1\n", "the version of an old client")
+    workspace.serve(port, "nginx", "-e", "stderr", "-p", workspace.folder, "-c", "nginx.conf")
+    reader = Operator(workspace, lambda step: configure(step.code), nginx_examples(workspace, "nginx.conf") | {"example.com": f"{LOOPBACK}:{port}"})
+    reader.follow(answer.steps("http3"), stop=("nginx-http3", 1))
+    configure("listen 443 ssl; misspelled on;")
+    reader.follow(steps, stop=("nginx-http2", 2))
+
+    configure("listen 443 ssl;")
+    reader.follow(steps)
+    check = reader.localize(steps[-1].code)
+    expect_equal(workspace.shell(check.replace("curl", "curl --http1.1")), "HTTP/1.1\n", "the version of an old client")
 
 
 @pasted("keep-alive", "spring-http2", quick=False)

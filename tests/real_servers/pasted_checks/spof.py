@@ -4,7 +4,8 @@ import pwd
 import re
 from concurrent.futures import ThreadPoolExecutor
 
-from answers import Answer, Lab, pasted
+from answers import Answer, Lab, Step, pasted, read_blocks
+from operators import HaProxyOperator, Operator, report_failure
 from pasted_checks.replication import add_replica, add_sentinels, count_lost, expect_downtime, recommended_cell, wait_for_redundancy
 from pasted_java import SpringApp, code_of
 from redis_server import Redis
@@ -33,18 +34,27 @@ def haproxy_keeps_servers_without_a_root_page_or_redis(workspace: Workspace, lab
     app = SpringApp(workspace, workspace.shared(compile_shop), shop_jars("".join(code_of(steps, "groovy"))), "\n".join(properties))
     expect_equal(app.request("/")[0], 404, "the status of the root page")
 
-    def start_healthy_proxy() -> int:
-        proxy, port = start_haproxy(workspace, answer, f"{LOOPBACK}:{app.port}")
+    def start_healthy_proxy() -> None:
+        proxy, _ = start_haproxy(workspace, answer, f"{LOOPBACK}:{app.port}")
         for server in ("chat-1", "chat-2"):
             expect_equal(workspace.wait(lambda: proxy.stat(server, "check_code"), "a health check"), "200", f"the health check of {server}")
             proxy.wait_for(server, "status", "UP")
-        return port
 
-    port = start_healthy_proxy()
-    workspace.wait(lambda: request(workspace.connect(port), "/1").status == 200, "an order to succeed", app.process)
+    start_healthy_proxy()
+    reader = HaProxyOperator(workspace, [f"{LOOPBACK}:{app.port}"] * 2)
+    reader.follow([step for step in steps if step.block.startswith("haproxy-")])
+    workspace.wait(lambda: request(workspace.connect(reader.port), "/1").status == 200, "an order to succeed", app.process)
     redis.process.kill()
     expect_equal(app.request("/actuator/health")[0], 503, "the overall health without Redis")
     start_healthy_proxy()
+
+
+@pasted("spof", "haproxy-health-checks")
+def haproxy_is_unchanged_if_the_app_reports_no_readiness(workspace: Workspace, lab: Lab) -> None:
+    reader = HaProxyOperator(workspace, [Backend(workspace).address])
+    original = reader.config.read_text()
+    reader.follow(read_blocks(lab.program, "haproxy-second-server"), stop=("haproxy-health-checks", 2))
+    expect_equal(reader.config.read_text(), original, "the config after the stop")
 
 
 @pasted("spof", "haproxy-health-checks")
@@ -67,6 +77,53 @@ def keepalived_accepts_its_config(workspace: Workspace, lab: Lab) -> None:
     # Only root may name another user for the script.
     code = code.replace("script_user root", f"script_user {pwd.getpwuid(os.geteuid()).pw_name}")
     workspace.run("keepalived", "-t", "-f", workspace.write("keepalived.conf", code))
+
+
+class BalancerOperator(Operator):
+    """Follows each step on all of these hosts."""
+
+    def __init__(self, *edges: Machine) -> None:
+        super().__init__(edges[0].workspace, self._edit, {})
+        self.edges = edges
+
+    def _edit(self, step: Step) -> None:
+        before = {"haproxy-health-checks": debian_haproxy(), "haproxy-second-server": None, "keepalived": ""}[step.block]
+        for edge in self.edges:
+            edge.configure(step.block.partition("-")[0], step.code, before)
+
+    def shell(self, command: str) -> list[str]:
+        if command.strip() == "systemctl disable --now keepalived":
+            for edge in self.edges:
+                edge.services.pop("keepalived").stop()
+            return [""]
+        command = report_failure(command.replace("systemctl enable --now", "systemctl restart"))
+        return [re.sub(r"<systemctl .*>\n", "", edge.paste(command)) for edge in self.edges]
+
+    def judge(self, step: Step, output: str) -> bool:
+        if step.expect.startswith("Exactly one host"):
+            return self.last_output.count(self.edges[0].staging.localize("10.0.0.100/")) == 1
+        return super().judge(step, output)
+
+
+@pasted("spof", "keepalived", quick=False)
+def keepalived_stops_at_an_address_conflict(workspace: Workspace, lab: Lab) -> None:
+    staging, steps = Staging(workspace), read_blocks(lab.program, "keepalived")
+    edges = [Machine(staging), Machine(staging)]
+    reader = BalancerOperator(*edges)
+    reader.follow(steps, stop=("keepalived", 2))
+    for edge in edges:
+        edge.configure("haproxy", "frontend app\nbind :80\nhttp-request return content-type text/plain string UP", debian_haproxy())
+        edge.restart("haproxy")
+    Machine(staging, "10.0.0.100")
+    reader.follow(steps, stop=("keepalived", 4))
+
+    address = staging.examples["10.0.0.100"] = staging.new_address()
+    # Without multicast, neither balancer receives the other's VRRP packets.
+    staging.ip(*(f"link set port{edge.pid} type bridge_slave mcast_flood off" for edge in edges))
+    reader.follow(steps, stop=("keepalived", 8))
+    expect_equal(reader.outputs["keepalived", 8].count(f"{address}/"), 2, "the balancers that took the address")
+    expect(all(f"{address}/" not in edge.run("ip", "address") for edge in edges), "a balancer kept the address after the stop")
+    reader.follow(steps, stop=("keepalived", 1))
 
 
 class Chat:
@@ -104,15 +161,13 @@ class Chat:
             list(pool.map(lambda app: app.deploy(properties, dependencies), self.apps))
 
     def _set_up_balancers(self, answer: Answer) -> None:
-        for block, before in (("haproxy-health-checks", debian_haproxy()), ("haproxy-second-server", None)):
-            config, reload = answer.steps(block=block)
-            for edge in self.edges:
-                edge.configure("haproxy", config.code, before)
-                expect_match('(?s)systemctl reload.*"UP"', edge.paste(reload.code))
-        config, start = answer.steps(block="keepalived")
         for edge in self.edges:
-            edge.configure("keepalived", config.code, "")
-            expect_equal(f"{self.address}/" in edge.paste(start.code), edge is self.edges[0], "whether this balancer has the address")
+            BalancerOperator(edge).follow([step for step in answer.steps() if step.block.startswith("haproxy-")])
+        BalancerOperator(*self.edges).follow(answer.steps(block="keepalived"))
+        # Either balancer can win the election, and the first fault must hit the winner.
+        if self.active_edges() != self.edges[:1]:
+            self.edges.reverse()
+        expect_equal(self.active_edges(), self.edges[:1], "the balancers that have the address")
 
     def active_edges(self) -> list[Machine]:
         return [edge for edge in self.edges if f"{self.address}/" in edge.run("ip", "address")]
