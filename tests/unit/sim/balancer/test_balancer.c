@@ -459,6 +459,20 @@ static void who_hangs_on_a_silent_server_may_be_thrown_out(void **unused)
     }
 }
 
+static void uptime_counts_from_the_latest_start(void **unused)
+{
+    (void)unused;
+    struct world *world = balanced("", "");
+    plain_run_ms(world, 60000);
+
+    plain_say(world, "kill lb");
+    plain_say(world, "start lb");
+    run_more_ms(world, 10000);
+
+    assert_non_null(strstr(plain_answer(world, "tell lb show info"), "Uptime_sec: 10\n"));
+    plain_close(world);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -486,6 +500,7 @@ int main(void)
         cmocka_unit_test(errors_name_what_would_be_right),
         cmocka_unit_test(websockets_go_through),
         cmocka_unit_test(who_hangs_on_a_silent_server_may_be_thrown_out),
+        cmocka_unit_test(uptime_counts_from_the_latest_start),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
