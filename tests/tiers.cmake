@@ -5,7 +5,7 @@
 # A wrong result in these subjects misleads a learner, so their tests are in the first tier whatever they cost.
 set(CORE_LABELS "ledger|persistence|failover|tcp|chat|topic|drill")
 # The first tier has only the `smoke` tests of these.
-set(SECONDARY_LABELS "import|review|serve|lua|meeting|analysis|design|on-call|exhaustive")
+set(SECONDARY_LABELS "import|review|serve|lua|meeting|analysis|design|on-call|exhaustive|costly")
 # Every other test of these kinds is in the first tier, so a new test needs no entry here.
 set(FIRST_KINDS "unit|trace|truth|world|lesson")
 
@@ -37,8 +37,9 @@ label_tests(persistence IN sim/redis/persistence NAMED persistence append_only e
 label_tests(failover IN sim/redis/replication sim/sentinel NAMED failover_random "(world|truth)_.*(repl-|replica|sentinel|failover).*")
 label_tests(tcp NAMED "tcp.*" "net_truth_.*" "(truth_net|world_tcp).*")
 label_tests(chat IN sim/server/chat NAMED chat_history websocket bus_random "truth_ws.*" "world_(chat|bus|websocket).*")
-label_tests(topic NAMED "experiment_(persistence|replication|keep-alive|websocket|spof)" answers_page answer_size captions
-            fix_stories repairs path)
+# An experiment's test plays its tours, and checks the tables and claims of its answers.
+label_tests(topic NAMED "experiment_(persistence|replication|keep-alive|websocket|spof)" captions repairs tradeoffs
+            "explore_(fixes|live)")
 label_tests(drill NAMED "drill.*")
 
 label_tests(import IN lab/import NAMED project_screen)
@@ -49,13 +50,24 @@ label_tests(meeting NAMED "meeting.*" share_text)
 label_tests(analysis IN lab/search NAMED app_limit app_twins spof_pairs)
 label_tests(design IN lab/world_edit NAMED "brief.*" "app_(design|building)" design_menus mitigation_menu)
 label_tests(on-call NAMED "incident.*" "(app_)?on_?call.*" "verdicts.*")
-label_tests(smoke NAMED import test_serve meeting sweep brief incident verdicts "incident_01-.*")
+label_tests(smoke NAMED import test_serve sweep brief incident verdicts "incident_01-.*")
 
 # These repeat a check for every lesson, screen size or seed, where the first tier has examples.
 label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers question_layout "paused_.*_figures" picture_modes
             doubled_blanks nothing_cut "(explore|map)_sizes" explore_keys app_key_line app_plain inner_screens home_experiments
             live_servers redis_pictures progress_lab search links long_work large_files user_mistakes world_comments
             questions_sweep "race_(verdicts|safe_holds)" lettuce_random cluster_faults error_handler caller_target_pairs)
+
+# These are the slower tests outside the core, and would double the time of the first tier. A core label takes precedence.
+label_tests(costly NAMED "^experiment_.*" answers_page answer_size fix_stories path questions "(stepper|explore)_random"
+            "explore_(command|pictures|packets)" locking_races stepper_keys race_lessons)
+label_tests(costly NAMED released "released_(lessons?|pictures|map_questions)" earlier_scripts command_line content_paths shell
+            warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time)
+label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|lesson|hidden|large|paste|flow|slow|rooms|menus)" status_bar
+            command_response mechanism_pictures stored_chat fix fix_progress at_work "sandbox(_view|_list|_figures)?" home
+            lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm)" clicks relevance chrome embed)
+label_tests(costly NAMED "(sql|sql_replicas|calls|messages)_random" quorum_limits kafka_broker cluster pipeline redis_steps
+            "truth_queue.kafka.(order|group).1" truth_cures.storm truth_sql_anomalies world_waiting-room)
 
 # Each of these targets builds the programs of one part of the tests.
 add_custom_target(first_tests)
@@ -86,3 +98,33 @@ foreach(name IN LISTS ALL_TESTS)
     endforeach()
   endif()
 endforeach()
+
+# Most of these take milliseconds, and together they catch most mistakes in the simulator.
+label_tests(quick IN sim NAMED "(world_|truth_|trace-).*")
+# .ci/run gives the tests with the label `background` only idle CPU time, so they must not depend on a real clock.
+set(BACKGROUND_KINDS "unit|truth|world|lesson|incident|brief")
+set(CLOCKED_LABELS "serve|analysis|lua")
+
+# In the first tier, each timeout is about twenty times the CPU time of its slowest test, which leaves room for a busy machine.
+foreach(name IN LISTS ALL_TESTS)
+  get_test_property(${name} LABELS labels)
+  if("all" IN_LIST labels OR COVERAGE OR (SANITIZE AND "large" IN_LIST labels))
+    set_tests_properties(${name} PROPERTIES TIMEOUT 3600)
+  elseif(SANITIZE)
+    set_tests_properties(${name} PROPERTIES TIMEOUT ${PATIENCE})
+  elseif("first" IN_LIST labels AND "quick" IN_LIST labels)
+    # ctest starts with the highest cost. The long tests of the topics come second, so that no core is idle at the end.
+    set_tests_properties(${name} PROPERTIES TIMEOUT 120 COST 2000)
+  elseif("topic" IN_LIST labels)
+    set_tests_properties(${name} PROPERTIES TIMEOUT 600 COST 1000)
+  elseif("first" IN_LIST labels)
+    set_tests_properties(${name} PROPERTIES TIMEOUT 300)
+  elseif("large" IN_LIST labels AND ";${labels};" MATCHES ";(${BACKGROUND_KINDS});" AND NOT ";${labels};" MATCHES ";(${CLOCKED_LABELS});")
+    # Such a test may wait long for a core, so ./check also limits its CPU time.
+    set_property(TEST ${name} APPEND PROPERTY LABELS background)
+    set_tests_properties(${name} PROPERTIES TIMEOUT 1800)
+  endif()
+endforeach()
+
+# This test runs every example of the manual, so it starts first and gets more time.
+set_tests_properties(manual PROPERTIES TIMEOUT 1800 COST 1000)
