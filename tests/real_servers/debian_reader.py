@@ -90,6 +90,8 @@ class DebianReader(Reader):
             "same `redis_version`": lambda: find_value("redis_version", output) == find_value("redis_version", self._first_output),
             "same values everywhere": lambda: settings == read_settings(self._first_output),
             "may be empty only if": lambda: settings["save"] or settings["appendonly"] == "yes",
+            "private IP or 0.0.0.0": lambda: set(settings["bind"].split()) - {"127.0.0.1", "-::1"},
+            "may be empty only when": lambda: settings["requirepass"] or settings["protected-mode"] == "no",
             "Only `default`": lambda: output.split() == ["default"],
             "`masterauth` equals `requirepass`": lambda: settings["masterauth"] == settings["requirepass"],
             "without spaces or quotes": lambda: not re.search("[ '\"]", settings["requirepass"]),

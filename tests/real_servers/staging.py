@@ -66,7 +66,7 @@ def debian_haproxy() -> str:
 class Staging(Network):
     def __init__(self, workspace: Workspace) -> None:
         super().__init__(workspace)
-        self.examples = {LOOPBACK: LOOPBACK}
+        self.examples = {LOOPBACK: LOOPBACK, "0.0.0.0": "0.0.0.0"}
 
     def localize(self, code: str) -> str:
         """An example address that stands for no host raises KeyError."""

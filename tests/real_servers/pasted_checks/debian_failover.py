@@ -70,8 +70,9 @@ def promotion_needs_no_password(site: Site) -> None:
     a_master_on_loopback=(LOOPBACK_ONLY, "", ("redis-replica", 1)),
     a_replica_on_loopback=("", LOOPBACK_ONLY, ("redis-replica", 2)),
     keys_in_another_db=("", "redis-cli -n 3 SET own 1", ("redis-replica", 2)),
-    a_read_only_config=("", READ_ONLY_CONFIG, ("redis-replica", 4)),
-    a_refused_sync=("redis-cli ACL SETUSER default -psync -sync", "", ("redis-replica", 6)))
+    an_ignored_snapshot=("", "redis-cli -h redis-11 --rdb /var/lib/redis/dump.rdb", ("redis-replica", 3)),
+    a_read_only_config=("", READ_ONLY_CONFIG, ("redis-replica", 5)),
+    a_refused_sync=("redis-cli ACL SETUSER default -psync -sync", "", ("redis-replica", 7)))
 def replica_stops_at(site: Site, master_setup: str, replica_setup: str, stop: StepId) -> None:
     master, replica = start_servers(site, (11, 12))
     master.paste(master_setup)
@@ -247,6 +248,14 @@ def cluster_survives_three_failures(site: Site) -> None:
     observer.wait_for("CLUSTER INFO", "cluster_slots_fail:5461")
     # The key c belongs to the second shard.
     observer.wait_for("-c SET c 1", "OK")
+
+
+@for_each_setup("cluster", loopback=("bind 127.0.0.1",), protected_mode=("protected-mode yes",))
+def cluster_stops_at(site: Site, config: str) -> None:
+    server = site.add_server(1, config, password="")
+    site.reader.roles = {"Each Redis": [server], "Each new node": [server]}
+    site.follow("redis-cluster", ("redis-cluster-node", 3))
+    server.expect_unharmed(0)
 
 
 @on_site("cluster")

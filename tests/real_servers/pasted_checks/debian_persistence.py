@@ -51,7 +51,8 @@ def aof_works_with(site: Site, setup: str) -> None:
     an_overriding_flag=(with_flags("--appendonly no"), ("redis-check", 2)),
     an_included_module=("echo loadmodule /module.so >/extra.conf; " + with_config("include /extra.conf"), ("redis-check", 3)),
     renamed_config=(with_config('rename-command CONFIG ""'), ("redis-check", 3)),
-    an_acl_without_config=("redis-cli ACL SETUSER default -config", ("redis-aof", 1)),
+    an_acl_without_config=("redis-cli ACL SETUSER default -config", ("redis-backup", 3)),
+    a_sync_through_the_disk=("redis-cli CONFIG SET repl-diskless-sync no", ("redis-backup", 3)),
     a_moved_dir=(MOVED_DIR, ("redis-aof", 1)),
     a_nearly_full_disk=(SMALL_DISK, ("redis-aof", 2)),
     a_read_only_config=(READ_ONLY_CONFIG, ("redis-aof", 3)),
@@ -59,6 +60,17 @@ def aof_works_with(site: Site, setup: str) -> None:
 def aof_stops_at(site: Site, setup: str, stop: StepId) -> None:
     server = start_single(site, setup)
     site.follow("redis-aof", stop)
+    server.expect_unharmed()
+
+
+@on_site("aof")
+def aof_is_undone_if_the_disk_fills_up(site: Site) -> None:
+    server = start_single(site, SMALL_DISK.replace("1m", "20m"))
+    site.reader.before["redis-aof", 4] = lambda: server.paste("cp /dev/zero /var/lib/redis/filler")
+    site.follow("redis-aof", ("redis-aof", 5))
+    expect_equal(server.call("SET k:1 paid"), "OK", "a write on the full disk")
+
+    server.shell("rm /var/lib/redis/filler")
     server.expect_unharmed()
 
 

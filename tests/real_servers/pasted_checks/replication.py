@@ -31,7 +31,8 @@ def count_lost(users: Users, master: Machine) -> int:
 
 class StagingReader(DebianReader):
     def run(self, step: Step, command: str) -> list[str]:
-        """Removes the line by which a Machine's shell requests a restart, because systemctl prints nothing."""
+        # A Machine keeps its data beside its config files, and its shell prints a line to request a restart.
+        command = command.replace("find /var/lib/redis/", "find . -name '*.rdb'")
         return [output.replace("<systemctl restart redis-server>", "") for output in super().run(step, command)]
 
 
