@@ -70,7 +70,8 @@ static void assert_summary_has_answers(const struct where *location)
     char *page = read_whole(path);
     assert_contains(page, "## " REDIS_QUESTION "\n\n**결론** ");
     assert_contains(page, "## Keep-Alive 헤더란 무엇인가요?\n\n**정의** ");
-    assert_contains(page, "\nredis-cli CONFIG SET appendonly yes\n");
+    assert_contains(page,
+                    "\ndocker compose exec redis redis-cli --askpass CONFIG SET appendonly yes\n");
     assert_int_equal(count_occurrences(page, "**설정** "), MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- 결과: **"), MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- 다음에 공부할 것: "), MEETING_LESSONS);
