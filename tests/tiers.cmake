@@ -67,7 +67,8 @@ label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|les
             command_response mechanism_pictures stored_chat fix fix_progress at_work "sandbox(_view|_list|_figures)?" home
             lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm)" clicks relevance chrome embed)
 label_tests(costly NAMED "(sql|sql_replicas|calls|messages)_random" quorum_limits kafka_broker cluster pipeline redis_steps
-            "truth_queue.kafka.(order|group).1" truth_cures.storm truth_sql_anomalies world_waiting-room)
+            "truth_queue.kafka.(order|group).1" truth_cures.storm truth_sql_anomalies world_waiting-room
+            "lesson_..-(second-server|cache-dies|retry-storm|stale-cache|n-plus-one|unique-ids|news-feed)")
 
 # Each of these targets builds the programs of one part of the tests.
 add_custom_target(first_tests)
