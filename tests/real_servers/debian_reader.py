@@ -102,7 +102,7 @@ class DebianReader(Reader):
             "For every replica": lambda: set(re.findall(r"(?m)^(?:flags|master-link-status)\n(.*)", output)) == {"slave", "ok"},
             "Every other Sentinel": lambda: output.count("\nrunid\n") == len(self.roles["Each Sentinel"]) - 1,
             "ID of 40 characters": lambda: len(output.strip()) == 40,
-            "without slot numbers": lambda: self._find_dead_node(step, output),
+            "no numbers after it": lambda: self._find_dead_node(step, output),
             "saves the file": lambda: not output,
         }
         return all(holds() for phrase, holds in comparisons.items() if phrase in step.expect)
