@@ -4,6 +4,7 @@
 #include "lab/app/model/screens.h"
 #include "lab/app/view/code_block.h"
 #include "lab/app/view/console.h"
+#include "lab/app/view/page.h"
 #include "lab/app/view/scroll_marks.h"
 
 #define ADVICE_PAGE_INDENT 5
@@ -14,6 +15,7 @@ struct advice_layout {
     enum language language;
     int row;                        /* The first row that is still free. */
     int selected_top, selected_end; /* The rows of the selected step, with its headings. */
+    int code_top;                   /* Where it starts without them. */
     int visible_rows;
 };
 
@@ -43,8 +45,19 @@ static struct spot advice_page_make_spot(const struct advice_page *page, int ind
 
 static void advice_page_mark_rows(struct advice_layout *layout, int top, int index)
 {
+    if (layout->canvas->phone)
+        layout->row = ui_max(layout->row, top + TAP_ROWS);
     canvas_spot(layout->canvas, top, 0, layout->row - top, layout->canvas->columns,
                 advice_page_make_spot(layout->page, index));
+}
+
+static void advice_page_draw_closed_checklist(struct advice_layout *layout, int index,
+                                              const char *title)
+{
+    const int top = layout->row;
+    ui_text(layout->canvas, top, 0, 0, STYLE_YOU, "+");
+    advice_page_draw_text(layout, 2, STYLE_TEXT, title);
+    advice_page_mark_rows(layout, top, index);
 }
 
 /* Draws a link or a closed step as one item of a list. */
@@ -102,11 +115,14 @@ static void advice_page_draw_step(struct advice_layout *layout, int index)
     const struct advice_page *page = layout->page;
     const struct advice_step *step = &page->advice->steps[index];
     const bool is_selected = index == *page->selected_step;
-    /* A finger cannot hit a single row, so a phone shows every step open. */
+    /* A finger cannot hit a single row, so a phone opens all steps of a checklist. */
     const bool can_close = step->checklist_number && !layout->canvas->phone;
-    const bool is_hidden = can_close && !advice_page_is_in_open_section(page, index);
+    const bool is_hidden = step->checklist_number && !advice_page_is_in_open_section(page, index);
     struct advice_parts parts;
     advice_make_parts(&parts, page->advice, index, layout->language);
+
+    if (is_hidden && step->checklist_number > 1)
+        return;
 
     bool has_gap = !index || parts.texts[ADVICE_PART_TITLE][0] || step->targets[0];
     if (!can_close && (layout->canvas->large || step->checklist_number))
@@ -116,8 +132,7 @@ static void advice_page_draw_step(struct advice_layout *layout, int index)
 
     const int top = layout->row;
     if (is_hidden) {
-        advice_page_draw_text(layout, 0, STYLE_MUTED, parts.texts[ADVICE_PART_TITLE]);
-        advice_page_mark_rows(layout, top, index);
+        advice_page_draw_closed_checklist(layout, index, parts.texts[ADVICE_PART_TITLE]);
         return;
     }
     advice_page_draw_text(layout, 0, STYLE_STRONG, parts.texts[ADVICE_PART_TITLE]);
@@ -126,6 +141,8 @@ static void advice_page_draw_step(struct advice_layout *layout, int index)
     if (step->checklist_number == 1 && layout->canvas->large)
         layout->row++;
 
+    if (is_selected)
+        layout->code_top = layout->row;
     if (step->targets[0] || (can_close && !is_selected))
         advice_page_draw_item(layout, index);
     else
@@ -208,6 +225,13 @@ static struct advice_layout advice_page_measure_screen(const struct advice_page 
     return layout;
 }
 
+static void advice_page_reveal(const struct advice_page *page, struct model *model)
+{
+    const struct advice_layout layout = advice_page_measure_screen(page, model);
+    const int scroll = ui_max((int)model->scroll, layout.selected_end - layout.visible_rows);
+    model->scroll = (uint32_t)ui_min(scroll, layout.code_top);
+}
+
 static void advice_page_select(const struct advice_page *page, struct model *model, int index)
 {
     if (index < 0 || index >= page->advice->count)
@@ -274,6 +298,9 @@ void advice_page_act(const struct advice_page *page, struct model *model, enum a
         advice_page_move(page, model, argument);
         break;
     case ADVICE_COPY:
+        /* The reader must see the conditions of the command that was copied. */
+        if (advice->steps[selected].checklist_number)
+            advice_page_reveal(page, model);
         code_block_copy(model, (unsigned)advice_get_number(advice, selected),
                         advice->steps[selected].code[model->language]);
         break;

@@ -1,4 +1,6 @@
 /* Plays the drills on their screen, by keyboard and by touch, and follows the ways to them. */
+#include "tests/unit/fixtures/host_fixture.h"
+
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
@@ -86,6 +88,9 @@ static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state
         check_drill_sizes(lab);
         assert_target(lab, spot_key("y"));
         scroll_to(lab, spot_key("Home"));
+        tap(lab, spot_key("y"));
+        assert_shows(lab, "╭─ 1 ");
+        assert_string_equal(host.copied, view->runbook.steps[0].code[LANGUAGE_KO]);
         tap(lab, spot_key("Esc"));
         check_final_picture(lab, drills->items[i].id);
     }
