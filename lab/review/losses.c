@@ -82,6 +82,9 @@ static void aof_plan(const struct planner *planner, bool is_ephemeral)
                          "AOF가 생기기 전에 이 옵션으로 재시작하면 빈 상태로 시작합니다."),
                 false},
             settings);
+        /* The checklists do not cover a cluster. */
+        if (parameter_get(planner->world, planner->id, STORE_CLUSTER_ENABLED))
+            continue;
         if (fix && has_aof)
             fix->blocks = "redis-fsync-always";
         else if (fix)

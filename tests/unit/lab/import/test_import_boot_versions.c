@@ -122,7 +122,7 @@ static struct example examples[] = {
      {CONFIG_YML, CLUSTER "spring.data.redis.lettuce.cluster.refresh.adaptive: false\n", MAIN,
       WEB("RedisTemplate t;"), "build.gradle", BOOT("4.1.0")},
      WITH_CLUSTER IMPORT " && " REVIEW,
-     "cluster.refresh.adaptive=yes adaptiveRefreshTriggersTimeout=5s|Delete the key",
+     "cluster.refresh.adaptive=yes adaptiveRefreshTriggersTimeout=5s|Delete the key|!compose-aof",
      0},
     {"the code turns adaptive refresh off",
      {CONFIG_YML, CLUSTER, MAIN,
