@@ -31,9 +31,9 @@ export default {
       assert.ok(width >= 44 && height >= 44, `${previous} has ${width}x${height} px`);
       assert.equal(await tab.page.locator('#field input:focus').count(), 0, 'the keyboard opened by itself');
     }
-    await waitForWords(tab, 'Checklist 1 of');
+    await waitForWords(tab, 'read its state');
     await tapWords(tab, 'Copy');
-    await until(async () => /^[^\n]*redis[^\n]*\n?$/.test(await tab.page.evaluate(() => navigator.clipboard.readText())), () => tab.text());
+    await until(async () => /^redis-cli INFO server persistence\n?$/.test(await tab.page.evaluate(() => navigator.clipboard.readText())), () => tab.text());
     await tab.isAt('#drill=aof');
     await tab.page.tap('#more');
     assert.match(await tab.exported(), /topic="drill" subject="aof"/);
