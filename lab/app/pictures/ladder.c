@@ -402,4 +402,5 @@ const struct picture picture_ladder = {.name = "ladder",
                                        .draw = draw_ladder,
                                        .count = count,
                                        .required_records = RECORDS_WIRE,
-                                       .has_time_axis = true};
+                                       .has_time_axis = true,
+                                       .heights = {.full = 11, .compact = 7}};

@@ -511,5 +511,7 @@ static void draw_persistence(struct frame_context *frame, unsigned side, struct 
     shape_draw_case(frame, side, canvas, draw_persistence_case);
 }
 
-const struct picture picture_disk = {.name = "disk", .draw = draw_persistence};
-const struct picture picture_page_cache = {.name = "page-cache", .draw = draw_persistence};
+const struct picture picture_disk = {
+    .name = "disk", .draw = draw_persistence, .heights = {.full = 7, .compact = 3}};
+const struct picture picture_page_cache = {
+    .name = "page-cache", .draw = draw_persistence, .heights = {.full = 7, .compact = 3}};

@@ -439,4 +439,5 @@ static void draw_window(struct frame_context *frame, unsigned side, struct canva
 const struct picture picture_window = {.name = "window",
                                        .draw = draw_window,
                                        .required_records = RECORDS_REQUESTS,
-                                       .has_time_axis = true};
+                                       .has_time_axis = true,
+                                       .heights = {.full = 9, .compact = 5}};

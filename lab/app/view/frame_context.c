@@ -15,6 +15,7 @@
 #include "lab/app/numbers/figures.h"
 #include "lab/app/view/picture.h"
 #include "lab/base/words/words.h"
+#include "lab/session/snapshot/job_name.h"
 #include "lab/tui/ui/chart.h"
 
 /* The placeholder for `frame->picture`. A screen that draws a picture replaces it. */
@@ -251,6 +252,21 @@ const char *frame_context_machine(const struct frame_context *frame, unsigned si
     const struct part *host =
         component ? look_part_id(frame->looks[side], component->machine) : NULL;
     return host ? host->name : "";
+}
+
+const char *frame_context_job(struct frame_context *frame, unsigned side,
+                              const struct part *component)
+{
+    struct job_name job = job_name_of(frame->looks[side], component, frame->model->language);
+    return frame_context_print(frame, "%s", job.text);
+}
+
+const char *frame_context_title(struct frame_context *frame, unsigned side,
+                                const struct part *component)
+{
+    if (frame_context_shows_identifiers(frame))
+        return component->name;
+    return frame_context_job(frame, side, component);
 }
 
 const char *frame_context_display_name(const struct frame_context *frame, const char *name)

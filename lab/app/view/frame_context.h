@@ -156,6 +156,17 @@ int64_t frame_context_setting(const struct frame_context *frame, unsigned side,
 /* Returns the name of the component's host, which is how data stores are usually referred to. */
 const char *frame_context_machine(const struct frame_context *frame, unsigned side,
                                   const struct part *component);
+/* Returns the component's job, such as "load balancer" (job_name.h). */
+const char *frame_context_job(struct frame_context *frame, unsigned side,
+                              const struct part *component);
+/* Whether boxes carry identifiers, which a lesson's text and the sandbox's commands refer to. */
+static inline bool frame_context_shows_identifiers(const struct frame_context *frame)
+{
+    return !frame->exploring || !frame->recorded;
+}
+/* Returns the identifier if the frame shows identifiers, and otherwise the job. */
+const char *frame_context_title(struct frame_context *frame, unsigned side,
+                                const struct part *component);
 /* Returns the name under which a component appears in the events beside this picture. */
 const char *frame_context_display_name(const struct frame_context *frame, const char *name);
 const char *frame_context_seconds(struct frame_context *frame, int64_t time_ns);

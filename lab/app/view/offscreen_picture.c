@@ -32,6 +32,23 @@ void picture_draw_frame(struct frame_context *frame, struct canvas *canvas)
     }
 }
 
+struct picture_heights picture_measure_heights(struct frame_context *frame, int columns)
+{
+    const struct picture *picture = frame->picture;
+    bool has_headings = frame->sides > 1 && !picture->draws_all_cases;
+    struct picture_heights heights = {.full = 8, .compact = 5};
+    if (picture->measure)
+        heights = picture->measure(frame, has_headings ? columns / 2 - 2 : columns);
+    else if (picture->rows)
+        heights.full = heights.compact = picture->rows(frame, columns);
+    else if (picture->heights.full > 0)
+        heights = picture->heights;
+
+    heights.full += has_headings;
+    heights.compact += has_headings;
+    return heights;
+}
+
 /* --- Off-screen drawing ----------------------------------------------------------------------- */
 
 /* Boxes are centered in their rows, which may leave more than one blank row below the headings. */

@@ -28,6 +28,12 @@ static inline struct running_count running_count_unknown(const char *reason)
     return (struct running_count){.label = reason};
 }
 
+/* A picture draws well in `compact` rows, in `full` rows, and in any height between them. */
+struct picture_heights {
+    int full;
+    int compact; /* The least height that holds what the story needs. */
+};
+
 struct picture {
     const char *name;
     void (*draw)(struct frame_context *frame, unsigned side, struct canvas *canvas);
@@ -45,7 +51,15 @@ struct picture {
     unsigned (*count_items)(const struct frame_context *frame);
     /* Returns the number of rows needed by a picture that cannot omit detail. May be NULL. */
     int (*rows)(const struct frame_context *frame, int columns);
+    /* The heights of one case. If they are zero, those of a row of boxes apply. */
+    struct picture_heights heights;
+    /* Replaces `heights` if they depend on the system or the width. May be NULL. */
+    struct picture_heights (*measure)(struct frame_context *frame, int columns);
 };
+
+/* Returns the heights of frame->picture, including the headings of two cases. They depend on the
+ * system and the width, but not on faults or the clock. */
+struct picture_heights picture_measure_heights(struct frame_context *frame, int columns);
 
 /* Draws frame->picture on the whole canvas. Two cases get a half and a heading each. */
 void picture_draw_frame(struct frame_context *frame, struct canvas *canvas);

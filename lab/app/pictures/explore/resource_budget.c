@@ -388,4 +388,5 @@ static void draw_memory_budget(struct frame_context *frame, unsigned side, struc
     draw_server_memory_box(frame, side, &budget, canvas, server_area);
 }
 
-const struct picture picture_budget = {.name = "budget", .draw = draw_memory_budget};
+const struct picture picture_budget = {
+    .name = "budget", .draw = draw_memory_budget, .heights = {.full = 6, .compact = 4}};

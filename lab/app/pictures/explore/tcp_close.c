@@ -159,4 +159,5 @@ static void draw_tcp_close(struct frame_context *frame, unsigned side, struct ca
 const struct picture picture_tcp_close = {.name = "tcp-close",
                                           .draw = draw_tcp_close,
                                           .required_records = RECORDS_WIRE,
-                                          .has_time_axis = true};
+                                          .has_time_axis = true,
+                                          .heights = {.full = 9, .compact = 6}};

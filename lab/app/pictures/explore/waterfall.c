@@ -483,4 +483,5 @@ const struct picture picture_waterfall = {.name = "waterfall",
                                           .draw = draw_waterfall,
                                           .required_records = RECORDS_WIRE,
                                           .has_time_axis = true,
-                                          .count_items = count_handshakes};
+                                          .count_items = count_handshakes,
+                                          .heights = {.full = 11, .compact = 7}};

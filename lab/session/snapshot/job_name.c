@@ -1,0 +1,142 @@
+/* Derives a component's job from its kind and its role. See job_name.h. */
+#include "lab/session/snapshot/job_name.h"
+
+#include <string.h>
+
+#include "sim/engine/text.h"
+
+enum job_role { JOB_ORIGINAL, JOB_REPLICA, JOB_PROMOTED, JOB_DEMOTED, JOB_STANDBY };
+
+static const struct words job_role_formats[] = {
+    [JOB_ORIGINAL] = {{"%s", "%s"}},
+    [JOB_REPLICA] = {{"%s replica", "%s 레플리카"}},
+    [JOB_PROMOTED] = {{"promoted %s", "승격된 %s"}},
+    [JOB_DEMOTED] = {{"demoted %s", "강등된 %s"}},
+    [JOB_STANDBY] = {{"standby balancer", "예비 로드 밸런서"}},
+};
+
+static const struct job_noun {
+    struct words words;
+    bool is_common;
+} job_nouns[KIND_COUNT] = {
+    [KIND_STORE] = {{{"Redis", "Redis"}}},
+    [KIND_SENTINEL] = {{{"Sentinel", "Sentinel"}}},
+    [KIND_RABBITMQ] = {{{"RabbitMQ", "RabbitMQ"}}},
+    [KIND_KAFKA] = {{{"Kafka", "Kafka"}}},
+    [KIND_POSTGRES] = {{{"PostgreSQL", "PostgreSQL"}}},
+    [KIND_MYSQL] = {{{"MySQL", "MySQL"}}},
+    [KIND_MARIADB] = {{{"MariaDB", "MariaDB"}}},
+    [KIND_PGBOUNCER] = {{{"PgBouncer", "PgBouncer"}}},
+    [KIND_MONITOR] = {{{"Prometheus", "Prometheus"}}},
+    [KIND_BALANCER] = {{{"load balancer", "로드 밸런서"}}, true},
+    [KIND_ENDPOINT] = {{{"DNS endpoint", "DNS 엔드포인트"}}, true},
+    [KIND_WORKER] = {{{"consumer", "컨슈머"}}, true},
+    [KIND_HPA] = {{{"HPA", "HPA"}}, true},
+    [KIND_ASG] = {{{"Auto Scaling group", "Auto Scaling 그룹"}}, true},
+};
+
+static enum job_role job_find_role(const struct look *snapshot, const struct part *component)
+{
+    bool is_original = component->family == component->id;
+    if (component->kind == KIND_BALANCER && !is_original)
+        return JOB_STANDBY;
+    if (!part_keeps(component) || catalog[component->kind]->hands_out)
+        return JOB_ORIGINAL;
+
+    for (uint32_t i = 0; i < snapshot->call_count; i++)
+        if (snapshot->calls[i].copies && snapshot->calls[i].to == component->id)
+            return is_original ? JOB_DEMOTED : JOB_REPLICA;
+    return is_original ? JOB_ORIGINAL : JOB_PROMOTED;
+}
+
+/* Returns 0 if the component needs no number. A failover changes no numbers, because they follow
+ * the roles with which the components started. */
+static int job_find_number(const struct look *snapshot, const struct part *component)
+{
+    int count = 0, number = 0;
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        const struct part *other = &snapshot->parts[i];
+        if (other->kind == component->kind &&
+            (catalog[other->kind]->hands_out ||
+             (other->family == other->id) == (component->family == component->id)))
+            count++;
+        if (other->id == component->id)
+            number = count;
+    }
+    return count > 1 ? number : 0;
+}
+
+/* Returns NULL if the identifier says more than a noun would. */
+static const char *job_find_app_noun(const struct look *snapshot, const struct part *component,
+                                     enum language language)
+{
+    const struct part *orders = look_part(snapshot, "orders");
+    if (orders && part_is_user(orders) &&
+        (component->id == orders->id ||
+         (component->id == orders->to && component->machine == orders->machine)))
+        return tr(language, "order app", "주문 앱");
+    if (part_is_user(component) && strcmp(component->name, "users") == 0)
+        return tr(language, "users", "사용자");
+
+    /* A name such as chat-1 belongs to one instance of a service, which may get more of them. */
+    if (component->kind != KIND_SERVER || job_find_number(snapshot, component) != 0 ||
+        strpbrk(component->name, "0123456789"))
+        return NULL;
+    return tr(language, "server", "서버");
+}
+
+/* Sentinels, endpoints and clients do not count, because they share the hosts of services. */
+static const struct part *job_find_only_service(const struct look *snapshot,
+                                                const struct part *host)
+{
+    const struct part *service = NULL;
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        const struct part *other = &snapshot->parts[i];
+        if (other->machine != host->id || !catalog[other->kind]->process || part_is_user(other) ||
+            other->kind == KIND_SENTINEL || other->kind == KIND_ENDPOINT)
+            continue;
+        if (service)
+            return NULL;
+        service = other;
+    }
+    return service;
+}
+
+static struct job_name job_name_process(const struct look *snapshot, const struct part *component,
+                                        enum language language)
+{
+    struct job_name name = {0};
+    struct text text = TEXT(name.text);
+    const struct job_noun *noun = &job_nouns[component->kind];
+    if (!noun->words.in[language]) {
+        const char *app = job_find_app_noun(snapshot, component, language);
+        text_printf(&text, "%s", app ? app : component->name);
+        name.takes_article = app != NULL;
+        return name;
+    }
+
+    enum job_role role = job_find_role(snapshot, component);
+    int number = job_find_number(snapshot, component);
+    text_printf(&text, job_role_formats[role].in[language], noun->words.in[language]);
+    if (number != 0)
+        text_printf(&text, " %d", number);
+    name.takes_article = number == 0 && (noun->is_common || role != JOB_ORIGINAL);
+    return name;
+}
+
+struct job_name job_name_of(const struct look *snapshot, const struct part *component,
+                            enum language language)
+{
+    if (!component)
+        return (struct job_name){0};
+
+    const struct part *service =
+        component->kind == KIND_MACHINE ? job_find_only_service(snapshot, component) : NULL;
+    if (!service)
+        return job_name_process(snapshot, component, language);
+
+    struct job_name service_name = job_name_process(snapshot, service, language);
+    struct job_name name = {.takes_article = true};
+    text_printf(&TEXT(name.text), tr(language, "%s host", "%s 호스트"), service_name.text);
+    return name;
+}
