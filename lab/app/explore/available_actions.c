@@ -9,6 +9,17 @@ bool explore_is_touring(const struct explore *explore)
            explore->position.stop + 1 < explore->tour->stop_count;
 }
 
+bool explore_shows_tour(const struct explore *explore)
+{
+    const struct explore_position *position = &explore->position;
+    if (position->stop == EXPERIMENT_NONE)
+        return false;
+
+    const struct experiment_stop *stop = &explore->tour->stops[position->stop];
+    return explore_is_touring(explore) || (position->tab == ui_max(0, stop->tab) &&
+                                           plan_has_same_faults(&position->plan, &stop->plan));
+}
+
 const struct experiment_stop *explore_get_tour_stop(const struct explore *explore)
 {
     if (explore->position.stop == EXPERIMENT_NONE)

@@ -3,7 +3,8 @@
 #include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/view/page.h"
 
-#define BUTTON_GAP 2
+#define BUTTON_GAP             2
+#define FREE_PLAY_SIDE_BUTTONS 3
 
 /* --- Available actions ------------------------------------------------------------------------ */
 
@@ -213,7 +214,16 @@ int explore_list_buttons(const struct model *model, struct ui_button buttons[EXP
         ui_min(page_body(&screen).columns, PAGE_TEXT_COLUMNS) -
         ui_button_width(&screen, &(struct ui_button){.key = "Enter", .label = label});
     int more_columns = BUTTON_GAP + ui_button_width(&screen, &more);
-    for (; count < total; count++) {
+    int limit = total;
+    if (explore_shows_tour(explore_get_state(model)) && total > 1) {
+        /* The end of a tour leads on to the outage, or else to the menu of faults. */
+        limit = fixes_get_button_label(explore_get_state(model), model->language) != NULL;
+        total = 1;
+    } else if (total > FREE_PLAY_SIDE_BUTTONS) {
+        limit = FREE_PLAY_SIDE_BUTTONS - 1;
+    }
+
+    for (; count < limit; count++) {
         int columns = BUTTON_GAP + ui_button_width(&screen, &buttons[count]);
         if (columns + (count + 1 < total ? more_columns : 0) > free_columns)
             break;
@@ -278,8 +288,9 @@ static struct action *list_fix_and_load_keys(const struct model *model, struct a
 {
     const struct explore *explore = explore_get_state(model);
     if (can_change_load(explore, 0)) {
+        const enum listing listing = explore_shows_tour(explore) ? IN_HELP : IF_ROOM;
         *row++ =
-            (struct action){"+",     IF_ROOM,       {"load", "부하"}, .step = change_load_level,
+            (struct action){"+",     listing,       {"load", "부하"}, .step = change_load_level,
                             .by = 1, .second = '=', .shown = "+ -",   .group = KEYS_BREAK};
         *row++ = (struct action){"-", UNLISTED, .step = change_load_level, .by = -1};
     }

@@ -248,19 +248,21 @@ void explore_draw_run(const struct model *model, struct canvas *canvas, struct r
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     areas[EXPLORE_PICTURE].column = centered.column;
     areas[EXPLORE_PICTURE].columns = centered.columns;
-    struct explore_columns columns = explore_lay_out_columns(model, canvas, body);
+    struct panel panel = {0};
+    if (!explore->player.is_clip) {
+        explore_make_panel(&panel, model);
+        panel_place_plot(&panel, body, 0, 0);
+        panel.story_chart = explore_choose_story_chart(explore, &panel);
+    }
 
     ui_paragraph(canvas, areas[EXPLORE_CAPTION], 0, STYLE_TEXT, caption);
     if (explore_prepare_stage_from_snapshot(&frame, model))
         draw_picture_in_area(&frame, canvas, areas[EXPLORE_PICTURE]);
     if (hides_charts(explore))
-        columns.panel.chart_count = 0;
-    panel_draw(canvas, areas[EXPLORE_PANEL], &columns.panel);
-    if (explore->position.tab != EXPERIMENT_NONE) {
-        explore_draw_table(model, canvas, areas[EXPLORE_TABLE], &columns);
-        if (rows[EXPLORE_TABS])
-            explore_draw_tabs(model, canvas, areas[EXPLORE_TABS]);
-    }
+        panel.chart_count = 0;
+    panel_draw(canvas, areas[EXPLORE_PANEL], &panel);
+    areas[EXPLORE_TABS].rows += rows[EXPLORE_TABLE];
+    explore_draw_table(model, canvas, areas[EXPLORE_TABS]);
     if (has_buttons && !model->asking)
         draw_button_row(model, canvas, areas[EXPLORE_BUTTON]);
 }

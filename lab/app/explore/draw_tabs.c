@@ -38,16 +38,12 @@ static void build_tab_strip(struct tab_strip *tabs, const struct model *model)
     }
 }
 
-/* A value's real configuration syntax would distract from a tour, so it appears only afterwards. */
+/* Only the stepper's free play shows the syntax here. The live screen has it in its help. */
 static const char *selected_config_syntax(const struct explore *explore)
 {
-    int tab = explore->position.tab;
-    const struct experiment_control *control = &explore->experiment->controls[tab];
-    if (explore_is_value_amended(explore->experiment, &explore->position.plan, tab))
+    if (!explore->stepper || explore_is_touring(explore))
         return NULL;
-    return explore_is_touring(explore) || (explore->position.uses_edits && control->changes_code)
-               ? NULL
-               : control->values[explore->position.plan.values[tab]].real_name;
+    return explore_get_config_syntax(explore);
 }
 
 /* In the stepper, the arrow keys run the requests' lines. */
@@ -89,6 +85,11 @@ static void draw_setting_tabs(const struct model *model, struct canvas *canvas, 
         draw_phone_tab(model, canvas, area, &tabs);
         return;
     }
+    if (area.rows > 1)
+        ui_rule(canvas, area.row + 1, area.column, area.columns);
+    /* The first tab lines up with the marks of the rows. */
+    area.column++;
+    area.columns--;
     while (tabs.gap > 3 && measure_tabs_width(&tabs, 0, tabs.count) > area.columns)
         tabs.gap--;
     /* Tabs that do not fit scroll, and an arrow on each side indicates the hidden ones. */
@@ -101,8 +102,6 @@ static void draw_setting_tabs(const struct model *model, struct canvas *canvas, 
         else
             first++;
     }
-    if (area.rows > 1)
-        ui_rule(canvas, area.row + 1, area.column, area.columns);
     if (first > 0) {
         column = 1 + ui_text(canvas, area.row, column, 0, STYLE_YOU | STYLE_BOLD, "‹");
         canvas_spot(canvas, area.row, area.column, area.rows, 2, tab_arrow_target(model, -1));
@@ -157,8 +156,6 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
         return;
     }
     explore_append_table_title(&TEXT(title), explore_get_state(model), model->language);
-    ui_text_ellipsis(canvas, area.row, area.column, area.column + area.columns,
+    ui_text_ellipsis(canvas, area.row, area.column + 1, area.column + area.columns,
                      STYLE_YOU | STYLE_BOLD, title);
-    if (area.rows > 1)
-        ui_rule(canvas, area.row + 1, area.column, area.columns);
 }

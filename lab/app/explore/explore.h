@@ -165,6 +165,9 @@ extern const struct listener explore_listener; /* Exactly one screen of the tabl
 
 /* The tour has not reached its last stop, so it still decides what is visible. */
 bool explore_is_touring(const struct explore *explore);
+/* The screen has a tour's few columns and buttons. At the last stop, that lasts until the learner
+ * selects another setting or changes the faults. */
+bool explore_shows_tour(const struct explore *explore);
 /* Returns the current tour stop if the run still has that stop's plan, or else NULL. */
 const struct experiment_stop *explore_get_tour_stop(const struct explore *explore);
 /* These list indexes in the order of the file, and return their number. */
@@ -264,6 +267,8 @@ void explore_append_value_label(struct text *to, const struct experiment *experi
                                 enum language language);
 bool explore_is_value_amended(const struct experiment *experiment,
                               const struct experiment_plan *plan, int control);
+/* Returns the selected value as the real program spells it, or NULL. */
+const char *explore_get_config_syntax(const struct explore *explore);
 /* Appends a dash if the run has no such figure. */
 void explore_append_figure(struct text *to, const struct experiment *experiment,
                            const struct explore_row *row, int probe, enum language language);
@@ -288,8 +293,8 @@ const char *explore_find_repair_key(const struct explore *explore, int action);
 /* Lists the buttons besides the main one, or else those of one component. */
 int explore_list_all_buttons(const struct model *model, uint32_t component,
                              struct ui_button buttons[EXPLORE_BUTTONS]);
-/* Lists the buttons that fit beside the main button. If some do not fit, the last one opens the
- * menu. */
+/* Lists the buttons beside the main one: at most one in a tour, and three in free play, where the
+ * last opens the menu if there are more. */
 int explore_list_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS]);
 bool explore_has_component_menu(const struct explore *explore, uint32_t component);
 const struct action *explore_list_fault_keys(const struct model *model);

@@ -287,21 +287,25 @@ static const char *get_pause_key_label(const struct model *model, uint32_t max_s
     return player_has_ended(player) ? tr(model->language, "play", "재생") : NULL;
 }
 
-/* The load keys take the place of less important keys, so that the key line stays short. */
-static bool has_load_keys(const struct explore *explore)
+static enum listing free_play_key_listing(const struct model *model)
 {
-    return fixes_find_load_offer(explore, 0) != EXPERIMENT_NONE;
+    const struct explore *explore = explore_get_state(model);
+    return explore_shows_tour(explore) || fixes_are_listed(explore) ? IN_HELP : ON_LINE;
 }
 
-static bool lists_time_keys(const struct explore *explore)
+/* At a tour's last stop, the other settings are the way into free play. */
+static enum listing setting_key_listing(const struct model *model)
 {
-    return !explore_is_touring(explore) &&
-           !(explore_get_tour_stop(explore) && has_load_keys(explore));
+    return explore_is_touring(explore_get_state(model)) ? IN_HELP : ON_LINE;
 }
 
-static enum listing pause_key_listing(const struct model *model)
+/* There, "Fix an outage" also takes the place of the menu's button. */
+static enum listing menu_key_listing(const struct model *model)
 {
-    return lists_time_keys(explore_get_state(model)) ? ON_LINE : IN_HELP;
+    const struct explore *explore = explore_get_state(model);
+    if (explore_shows_tour(explore) && fixes_get_button_label(explore, model->language))
+        return ON_LINE;
+    return IN_HELP;
 }
 
 static bool has_timeline(const struct model *model)
@@ -317,23 +321,6 @@ enum listing explore_optional_key_listing(const struct model *model)
     return explore_is_touring(explore) || fixes_are_listed(explore) ? IN_HELP : IF_ROOM;
 }
 
-static enum listing rewind_key_listing(const struct model *model)
-{
-    return lists_time_keys(explore_get_state(model)) ? explore_optional_key_listing(model)
-                                                     : IN_HELP;
-}
-
-static enum listing minor_key_listing(const struct model *model)
-{
-    const struct explore *explore = explore_get_state(model);
-    return has_load_keys(explore) ? IN_HELP : explore_optional_key_listing(model);
-}
-
-static enum listing copy_table_key_listing(const struct model *model)
-{
-    return explore_get_tour_stop(explore_get_state(model)) ? IN_HELP : minor_key_listing(model);
-}
-
 bool explore_can_undo(const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
@@ -347,12 +334,22 @@ static bool can_run_clock(const struct model *model)
     return !fixes_is_choosing(explore_get_state(model));
 }
 
+/* The help also shows the selected value as the real program spells it. */
 static const char *get_row_key_label(const struct model *model, uint32_t max_scroll)
 {
+    static const struct state_type type = {EXPLORE_TEXT_BYTES};
+    const struct explore *explore = explore_get_state(model);
+    const char *syntax = explore_get_config_syntax(explore);
     (void)max_scroll;
-    return fixes_are_listed(explore_get_state(model))
-               ? tr(model->language, "choose a fix", "대응책 선택")
-               : NULL;
+    if (fixes_is_choosing(explore))
+        return tr(model->language, "choose a fix", "대응책 선택");
+    if (model->overlay != OVERLAY_HELP || !syntax)
+        return NULL;
+
+    char(*label)[EXPLORE_TEXT_BYTES] = model_state(model, &type);
+    text_printf(&TEXT_CLEARED(*label), "%s " UI_CODE("%s"),
+                tr(model->language, "compare; selected:", "비교, 선택한 값:"), syntax);
+    return *label;
 }
 
 static bool is_wide_enough_for_sandbox(const struct model *model)
@@ -409,6 +406,8 @@ static unsigned list_live_menu_items(const struct model *model, struct action *r
             (struct action){buttons[i].key, .words = {buttons[i].label, buttons[i].label}};
     if (explore->menu_component || (count && !explore_is_phone_sized(model)))
         return count;
+    if (explore_shows_tour(explore) && has_other_tabs(model))
+        rows[count++] = (struct action){"->", .words = {"Next setting", "다음 설정"}};
     if (tradeoffs_is_offered(explore))
         rows[count++] = (struct action){"]", .words = {"See the answer", "답변 보기"}};
     if (can_run_clock(model))
@@ -442,7 +441,7 @@ static const struct action no_keys[] = {{0}};
 
 static const struct action live_picture_keys[] = {
     EXPLORE_KEY_MAIN_BUTTON(explore_press_main_button),
-    EXPLORE_KEYS_SELECT_ROW("value", "값", .shown = "↑↓", .useful = has_multiple_setting_values,
+    EXPLORE_KEYS_SELECT_ROW("compare", "비교", .shown = "↑↓", .useful = has_multiple_setting_values,
                             .says = get_row_key_label),
     {"->",
      ON_LINE,
@@ -450,7 +449,8 @@ static const struct action live_picture_keys[] = {
      .step = explore_cycle_tab,
      .by = 1,
      .shown = "←→",
-     .useful = has_other_tabs},
+     .useful = has_other_tabs,
+     .listed = setting_key_listing},
     {"<-", UNLISTED, .step = explore_cycle_tab, .by = -1},
     {"E", IF_ROOM, {"type a value", "값 입력"}, .call = ask_for_number, .here = has_typed_value},
     {"Tab",
@@ -477,32 +477,29 @@ static const struct action live_picture_keys[] = {
      .call = explore_toggle_pause,
      .here = can_run_clock,
      .says = get_pause_key_label,
-     .listed = pause_key_listing,
+     .listed = free_play_key_listing,
      .group = KEYS_TIME},
     {",",
-     IF_ROOM,
+     IN_HELP,
      {"rewind, forward", "되감기, 빨리 감기"},
      .step = explore_step_clock,
      .by = -1,
      .second = '<',
      .shown = "< >",
      .here = has_timeline,
-     .listed = rewind_key_listing,
      .group = KEYS_TIME},
     {".", UNLISTED, .step = explore_step_clock, .by = 1, .second = '>', .here = has_timeline},
     PANEL_KEY_CHART(.here = has_timeline),
-    EXPLORE_KEY_COPY_TABLE(IF_ROOM, "copy table", .here = explore_shows_table,
-                           .listed = copy_table_key_listing),
+    EXPLORE_KEY_COPY_TABLE(IN_HELP, "copy table", .here = explore_shows_table),
     EXPLORE_KEY_COPY_LINK(IN_HELP, .here = NULL),
     {"s",
-     IF_ROOM,
+     IN_HELP,
      {"sandbox", "샌드박스"},
      .call = explore_open_sandbox,
-     .here = is_wide_enough_for_sandbox,
-     .listed = minor_key_listing},
+     .here = is_wide_enough_for_sandbox},
     EXPLORE_KEY_UNDO(IN_HELP, .here = explore_can_undo),
     {":", UNLISTED, .call = open_sandbox_prompt, .second = ';'},
-    EXPLORE_KEY_MENU(NULL),
+    {"M", IN_HELP, {"more", "더 보기"}, .call = explore_open_menu, .listed = menu_key_listing},
     {0}};
 
 static bool shows_live_picture(const struct model *model)

@@ -86,6 +86,19 @@ bool explore_is_value_amended(const struct experiment *experiment,
     return false;
 }
 
+const char *explore_get_config_syntax(const struct explore *explore)
+{
+    const struct explore_position *position = &explore->position;
+    if (position->tab == EXPERIMENT_NONE || position->fix_stage != FIXES_CLOSED ||
+        explore_is_value_amended(explore->experiment, &position->plan, position->tab))
+        return NULL;
+
+    const struct experiment_control *control = &explore->experiment->controls[position->tab];
+    if (position->uses_edits && control->changes_code)
+        return NULL;
+    return control->values[position->plan.values[position->tab]].real_name;
+}
+
 void explore_append_value_label(struct text *to, const struct experiment *experiment,
                                 const struct experiment_plan *plan, int control, int value,
                                 enum language language)

@@ -271,6 +271,7 @@ struct experiment_scene {
 struct experiment_text {
     struct words headline, detail;
     bool quotes_metrics;
+    uint64_t quoted_probes;
 };
 
 struct experiment_headline {

@@ -193,9 +193,10 @@ int loader_add_measured_metric(struct experiment_loader *loader, const char *met
 }
 
 struct placeholder_check {
+    uint64_t probes;
     struct experiment_loader *loader;
     int tab;
-    bool failed, has_metric;
+    bool failed;
 };
 
 /* A placeholder is a control's name, a metric, or a metric in another row: `15s:cache.keys`. */
@@ -211,16 +212,19 @@ static bool check_placeholder(void *user, const char *placeholder, struct text *
         return true;
     if (experiment_is_stepper(experiment) && word_listed(placeholder, "orders broken"))
         return true; /* These two are the counts of the search. */
-    check->has_metric = true;
     placeholder += is_approximate;
     if (colon)
         text_add_bytes(&TEXT(row), placeholder, (size_t)(colon - placeholder));
     if (colon && (check->tab == EXPERIMENT_NONE || experiment_is_stepper(experiment) ||
                   experiment_find_value(&experiment->controls[check->tab], row) == EXPERIMENT_NONE))
         check->failed = !loader_fail_with_error(check->loader, ERROR_EXPLORE_ROW, row, NULL);
-    else
-        check->failed = loader_add_measured_metric(
-                            check->loader, colon ? colon + 1 : placeholder) == EXPERIMENT_NONE;
+    if (check->failed)
+        return true;
+
+    const int probe = loader_add_measured_metric(check->loader, colon ? colon + 1 : placeholder);
+    check->failed = probe == EXPERIMENT_NONE;
+    if (!check->failed)
+        check->probes |= UINT64_C(1) << probe;
     return true;
 }
 
@@ -239,7 +243,8 @@ bool loader_read_headline_and_detail(struct experiment_loader *loader, int tab,
         text->headline.in[language] = loader_copy_string(loader, source, bytes);
         text->detail.in[language] = source + bytes + strspn(source + bytes, " ");
     }
-    text->quotes_metrics = check.has_metric;
+    text->quotes_metrics = check.probes != 0;
+    text->quoted_probes = check.probes;
     return !check.failed;
 }
 

@@ -11,7 +11,8 @@
 #include "lab/app/explore/explore.h"
 #include "lab/course/experiment/trouble.h"
 
-#define FIXES_VERDICT_COLUMNS 11
+#define FIXES_RESULT_COLUMNS       14 /* "✓ back in 10 s" */
+#define FIXES_SHORT_RESULT_COLUMNS 6  /* "✓ 10 s" */
 
 /* --- The position (position.c) ---------------------------------------------------------------- */
 
@@ -70,10 +71,10 @@ bool fixes_make_caption(struct explore_caption *caption, const struct model *mod
 void fixes_append_heading(struct text *to, const struct explore *explore, enum language language);
 void fixes_append_verdict(struct text *to, const struct experiment *experiment,
                           const struct experiment_result *result, enum language language);
-const char *fixes_get_verdict_mark(const struct experiment *experiment,
-                                   const struct experiment_result *result);
-unsigned fixes_get_verdict_style(const struct experiment *experiment,
-                                 const struct experiment_result *result);
+/* Appends the verdict for the screen: styled, and in the longest form that fits. */
+void fixes_append_result(struct text *to, const struct experiment *experiment,
+                         const struct experiment_result *result, int columns,
+                         enum language language);
 void fixes_append_plain_choices(struct text *to, const struct explore *explore,
                                 enum language language);
 

@@ -36,20 +36,20 @@ static bool has_red_cost(const struct experiment *experiment,
     return false;
 }
 
-const char *fixes_get_verdict_mark(const struct experiment *experiment,
-                                   const struct experiment_result *result)
+static const char *fixes_get_verdict_mark(const struct experiment *experiment,
+                                          const struct experiment_result *result)
 {
     if (result->fix.verdict != FIX_WORKED)
         return result->fix.verdict < FIX_WORKED ? "" : "×";
     return has_red_cost(experiment, result) ? "!" : "✓";
 }
 
-unsigned fixes_get_verdict_style(const struct experiment *experiment,
-                                 const struct experiment_result *result)
+static unsigned fixes_get_verdict_style(const struct experiment *experiment,
+                                        const struct experiment_result *result)
 {
     if (result->fix.verdict != FIX_WORKED)
         return result->fix.verdict < FIX_WORKED ? STYLE_MUTED : STYLE_BAD;
-    return has_red_cost(experiment, result) ? STYLE_WARN | STYLE_BOLD : STYLE_GOOD | STYLE_BOLD;
+    return has_red_cost(experiment, result) ? STYLE_WARN : STYLE_GOOD;
 }
 
 void fixes_append_verdict(struct text *to, const struct experiment *experiment,
@@ -58,6 +58,29 @@ void fixes_append_verdict(struct text *to, const struct experiment *experiment,
     text_add(to, fixes_get_verdict_mark(experiment, result));
     TEXT_TEMPLATE(to, fix_verdict_texts[result->fix.verdict].cell.in[language],
                   GROUPED(result->fix.recovery_ns / SECOND_NS));
+}
+
+void fixes_append_result(struct text *to, const struct experiment *experiment,
+                         const struct experiment_result *result, int columns,
+                         enum language language)
+{
+    /* A failed fix is not "still down", because a service may also be in trouble by being slow. */
+    static const struct words forms[][2] = {
+        [FIX_ABSENT] = {{{"", ""}}, {{"", ""}}},
+        [FIX_PENDING] = {{{"...", "..."}}, {{"...", "..."}}},
+        [FIX_SKIPPED] = {{{"skipped", "미적용"}}, {{"-", "-"}}},
+        [FIX_WORKED] = {{{" back in {0} s", " {0}초 뒤 복구"}}, {{" {0} s", " {0}초"}}},
+        [FIX_FAILED] = {{{" not fixed", " 복구 안 됨"}}, {{"", ""}}},
+        [FIX_RELAPSED] = {{{" failed again", " 재발"}}, {{"", " 재발"}}},
+        [FIX_UNPROVEN] = {{{" too late", " 너무 늦음"}}, {{" late", " 늦음"}}}};
+    const char *mark = fixes_get_verdict_mark(experiment, result);
+    char words[2][EXPLORE_LABEL_BYTES] = {"", ""};
+    for (int i = 0; i < 2; i++)
+        TEXT_TEMPLATE(&TEXT(words[i]), forms[result->fix.verdict][i].in[language],
+                      GROUPED(result->fix.recovery_ns / SECOND_NS));
+
+    text_printf(to, UI_STYLED("%s%s"), UI_LETTER(fixes_get_verdict_style(experiment, result)), mark,
+                UI_FIT(columns - ui_width(mark), words[0], words[1]));
 }
 
 void fixes_append_heading(struct text *to, const struct explore *explore, enum language language)

@@ -265,7 +265,9 @@ static bool came_from_tradeoffs(const struct model *model)
 
 static enum listing tradeoffs_key_listing(const struct model *model)
 {
-    if (fixes_are_listed(explore_get_state(model)))
+    const struct explore *explore = explore_get_state(model);
+    if (fixes_are_listed(explore) || explore_shows_tour(explore) ||
+        explore_get_next_step(explore).kind == EXPLORE_SHOW_TRADEOFFS)
         return IN_HELP;
     return came_from_tradeoffs(model) ? IN_HELP : ON_LINE;
 }
