@@ -68,15 +68,24 @@ void explore_restart_clock(struct explore *explore)
     play_to_pause(explore, pause_ns);
 }
 
+static uint64_t resolve_pause_ns(const struct explore *explore, uint64_t pause_ns)
+{
+    const struct experiment_run *run = &explore->player.rows[0]->run;
+    if (pause_ns != PLAYER_PAUSE_WHEN_SETTLED)
+        return pause_ns;
+    if (run->next_fault == run->plan.fault_count && run->result.ended_early_ns)
+        return run->result.ended_early_ns;
+    return plan_get_end_ns(explore->experiment, &run->plan);
+}
+
 static bool is_clock_past(const struct explore *explore, uint64_t pause_ns)
 {
-    const struct live_row *row = explore->player.rows[0];
-    if (pause_ns != PLAYER_PAUSE_WHEN_SETTLED)
-        return explore->player.clock_ns > pause_ns;
-    uint64_t ended_ns =
-        row->run.next_fault == row->run.plan.fault_count ? row->run.result.ended_early_ns : 0;
-    return explore->player.clock_ns >
-           (ended_ns ? ended_ns : plan_get_end_ns(explore->experiment, &row->run.plan));
+    return explore->player.clock_ns > resolve_pause_ns(explore, pause_ns);
+}
+
+uint64_t explore_find_story_end_ns(const struct explore *explore)
+{
+    return resolve_pause_ns(explore, choose_pause_ns(explore));
 }
 
 /* Returns whether the plan at most adds faults that the clock has not passed. */

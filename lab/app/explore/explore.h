@@ -227,6 +227,8 @@ void explore_enter_scene(struct model *model, struct explore_step step);
 /* --- The clock (clock.c) ---------------------------------------------------------------------- */
 
 void explore_restart_clock(struct explore *explore);
+/* Returns when the clock of a tour or an outage pauses, or TIME_NEVER in free play. */
+uint64_t explore_find_story_end_ns(const struct explore *explore);
 /* Continues or restarts the clock, after the rows of a new position have been requested. */
 void explore_follow_position(struct explore *explore, const struct explore_position *previous,
                              bool was_clip, bool keeps_clock);

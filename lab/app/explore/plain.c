@@ -35,7 +35,7 @@ static void append_chart_figures(struct text *to, const struct explore *explore,
         struct text text = TEXT(styled);
         text_printf(&text, "%s: ", charts[i].label.in[language]);
         const struct panel_run run = live_row_make_run(row);
-        panel_append_figure(&text, &charts[i], &run, EXPLORE_LABEL_BYTES, language);
+        panel_describe_chart(&text, &charts[i], &run, language);
         ui_unstyled(line, sizeof line, styled);
         text_printf(to, "%s\n", line);
     }

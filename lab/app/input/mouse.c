@@ -140,8 +140,6 @@ static void click_page(struct model *model, const struct actions *actions, struc
         open_row(model, spot.value);
     else if (spot.kind == SPOT_ITEM && model->screen->item_clicked && !model_asks_line(model))
         model->screen->item_clicked(model, spot.value);
-    else if (spot.kind == SPOT_CHART)
-        model->chart_shift = spot.value;
     else if (spot.kind == SPOT_TIME && timeline_can_seek(model))
         model->screen->seek(model, (uint32_t)spot.value * (uint64_t)MS_NS);
     else

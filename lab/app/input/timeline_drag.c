@@ -41,6 +41,12 @@ static void begin_drag(struct model *model, const struct canvas *canvas, const s
     for (int column = 0; column < DRAG_MAX_COLUMNS; column++) {
         struct spot spot = canvas_spot_at(canvas, key->row, column);
         if (spot.kind == SPOT_TIME) {
+            /* Each card repeats the times, and a drag stays on the card where it began. */
+            const bool starts_card = (uint32_t)spot.value < time_ms;
+            if (starts_card && column > key->column)
+                break;
+            if (starts_card)
+                drag->first_column = column;
             time_ms = (uint32_t)spot.value;
             drag->last_column = column;
             if (column < drag->first_column)

@@ -1,9 +1,6 @@
-/* Defines the charts, and turns a sample into a value, a style and a figure. */
-#include "lab/app/numbers/figures.h"
+/* Defines the charts, and turns a sample into a value and a style. */
 #include "lab/app/panel/series.h"
 #include "lab/tui/ui/diagram.h"
-
-#define SLOW_FACTOR 2 /* Above this multiple of its baseline, a latency is amber. */
 
 /* --- Charts ----------------------------------------------------------------------------------- */
 
@@ -13,13 +10,12 @@ static bool has_data_to_lose(const struct look *snapshot)
          component < snapshot->parts + snapshot->part_count; component++)
         if ((part_is_user(component) && component->writes) || component->kept.acked > 0)
             return true;
-    return snapshot->status.values[STATUS_LOST] > 0 ||
-           snapshot->status.lost_unit == STATUS_DELIVERIES;
+    return snapshot->status.values[STATUS_LOST] > 0;
 }
 
 struct panel_chart panel_make_status_chart(const struct look *snapshot, enum status_field field)
 {
-    enum { WRONG = STATUS_FIELDS, DELIVERED };
+    enum { WRONG = STATUS_FIELDS, MISSED, DELIVERED };
     static const struct panel_chart charts[] = {
         [STATUS_LOST] = {PANEL_SPIKES, STATUS_LOST, UNIT_COUNT, .counts_loss = true,
                          .label = {{"Data lost", "데이터 유실"}},
@@ -31,18 +27,22 @@ struct panel_chart panel_make_status_chart(const struct look *snapshot, enum sta
                             .label = {{"Latency p99", "지연 시간 p99"}},
                             .short_label = {{"p99", "지연 p99"}}},
         [STATUS_THROUGHPUT] = {PANEL_LEVEL, STATUS_THROUGHPUT, UNIT_PER_SECOND, SENSE_BENEFIT,
-                               METRIC_THROUGHPUT, .label = {{"Requests served", "처리한 요청"}},
-                               .short_label = {{"Served", "처리량"}}},
+                               METRIC_THROUGHPUT, .label = {{"Throughput", "처리량"}}},
         [STATUS_CAPACITY] = {PANEL_LEVEL, STATUS_CAPACITY, UNIT_PERCENT,
                              .label = {{"Utilization", "사용률"}},
                              .short_label = {{"Used", "사용률"}}},
         [WRONG] = {PANEL_SPIKES, STATUS_LOST, UNIT_COUNT, .label = {{"Wrong data", "정합성 오류"}},
                    .short_label = {{"Wrong", "오류"}}},
+        [MISSED] = {PANEL_SPIKES, STATUS_LOST, UNIT_COUNT, .counts_loss = true,
+                    .label = {{"Missed deliveries", "전달 누락"}},
+                    .short_label = {{"Missed", "누락"}}},
         [DELIVERED] = {PANEL_LEVEL, STATUS_THROUGHPUT, UNIT_PER_SECOND, SENSE_BENEFIT,
                        METRIC_THROUGHPUT, .label = {{"Deliveries", "메시지 전달"}},
                        .short_label = {{"Deliveries", "전달"}}}};
     if (snapshot && field == STATUS_LOST && status_is_wrong(&snapshot->status))
         return charts[WRONG];
+    if (snapshot && field == STATUS_LOST && snapshot->status.lost_unit == STATUS_DELIVERIES)
+        return charts[MISSED];
     if (snapshot && field == STATUS_LOST && !has_data_to_lose(snapshot))
         return charts[STATUS_FAILURES];
     if (snapshot && field == STATUS_THROUGHPUT && look_user(snapshot) && look_user(snapshot)->stays)
@@ -181,9 +181,9 @@ static enum style choose_point_style(const struct panel_chart *chart,
         (chart->shape == PANEL_LEVEL && chart->sense == SENSE_HARM && !limit))
         return value > 0 ? STYLE_BAD : STYLE_FLOW;
     if (chart->shape == PANEL_LATENCY) {
-        bool is_slow =
-            limit ? value > limit
-                  : value >= (int64_t)SECOND_NS || (baseline && value / SLOW_FACTOR > baseline);
+        bool is_slow = limit ? value > limit
+                             : value >= (int64_t)SECOND_NS ||
+                                   (baseline && value / PANEL_SLOW_FACTOR > baseline);
         return is_slow ? STYLE_WARN : STYLE_FLOW;
     }
     if (value == 0 && sample->is_down && chart->sense != SENSE_HARM)
@@ -218,74 +218,4 @@ int64_t panel_find_baseline(const struct panel_chart *chart, const struct panel_
         }
     }
     return value == UI_NO_VALUE || value == UI_NO_RESPONSE ? 0 : value;
-}
-
-/* --- Figures ---------------------------------------------------------------------------------- */
-
-void panel_append_amount(struct text *to, const struct panel_chart *chart, int64_t number,
-                         enum language language)
-{
-    struct value value = {.unit = chart->unit == UNIT_PER_SECOND ? UNIT_COUNT : chart->unit,
-                          .number = number};
-    figures_add_metric(to, chart->metric_flags, value, language);
-}
-
-static const char *describe_absent_value(const struct panel_sample *sample, int64_t value,
-                                         enum language language)
-{
-    if (sample->is_hidden)
-        return UI_HIDDEN;
-    if (value == UI_NO_VALUE)
-        return UI_MUTED("-");
-    if (sample->response == STATUS_ONLY_ERRORS)
-        return tr(language, UI_BAD_BOLD("only errors"), UI_BAD_BOLD("모두 에러"));
-    return tr(language, UI_BAD_BOLD("no response"), UI_BAD_BOLD("응답 없음"));
-}
-
-void panel_append_figure(struct text *to, const struct panel_chart *chart,
-                         const struct panel_run *run, int columns, enum language language)
-{
-    /* Each has a long and a short form, in which {0} is the figure and {1} what it is compared
-     * with. */
-    enum { PLAIN, TOTAL, CURRENT, CHANGED, RATE, RATE_SHARE, SHARE };
-    static const struct words forms[][2] = {
-        [PLAIN] = {{{"{0}", "{0}"}}, {{"{0}", "{0}"}}},
-        [TOTAL] = {{{"{0} in total", "누적 {0}건"}}, {{"{0}", "{0}건"}}},
-        [CURRENT] = {{{"{0} now", "현재 {0}"}}, {{"{0}", "{0}"}}},
-        [CHANGED] = {{{"{0}, was {1}", "{0} (이전 {1})"}}, {{"{0}", "{0}"}}},
-        [RATE] = {{{"{0} a second", "초당 {0}건"}}, {{"{0}/s", "{0}/s"}}},
-        [RATE_SHARE] = {{{"{0} of {1} a second", "초당 {1}건 중 {0}건"}},
-                        {{"{0} of {1}/s", "초당 {0}건"}}},
-        [SHARE] = {{{"{0} of {1}", "{0} / {1}"}}, {{"{0}", "{0}"}}}};
-    const struct panel_sample present = run->read(run, chart, run->count - 1);
-    int64_t baseline = panel_find_baseline(chart, run);
-    const struct panel_point point = panel_make_point(chart, &present, baseline);
-    int64_t value = point.value, total = point.limit;
-    enum style style = point.style;
-    char amount[64] = "", styled[80] = "", other[64] = "",
-         candidates[2][PANEL_LABEL_BYTES] = {"", ""};
-    int form = total ? SHARE : PLAIN;
-    if (value == UI_NO_VALUE || value == UI_NO_RESPONSE) {
-        text_add(to, describe_absent_value(&present, value, language));
-        return;
-    }
-    if (chart->shape == PANEL_SPIKES)
-        form = TOTAL;
-    else if (chart->shape == PANEL_LATENCY)
-        form = baseline && value / SLOW_FACTOR > baseline ? CHANGED : CURRENT;
-    else if (chart->unit == UNIT_PER_SECOND)
-        form =
-            total && value <= total ? RATE_SHARE : RATE; /* A draining backlog exceeds the load. */
-    else if (chart->unit == UNIT_PERCENT)
-        form = PLAIN;
-    panel_append_amount(&TEXT(amount), chart, value, language);
-    panel_append_amount(&TEXT(other), chart, form == CHANGED ? baseline : total, language);
-    text_printf(&TEXT(styled), UI_STYLED("%s"),
-                UI_LETTER(style == STYLE_FLOW ? STYLE_STRONG : style | STYLE_BOLD), amount);
-    for (int i = 0; i < 2; i++)
-        TEXT_TEMPLATE(&TEXT(candidates[i]), forms[form][i].in[language], styled, other);
-    const char *fitting = UI_FIT(columns, candidates[0], candidates[1]);
-    text_add(to, fitting[0] ? fitting : styled);
-    if (!fitting[0] && form == RATE_SHARE)
-        text_add(to, "/s");
 }

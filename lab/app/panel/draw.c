@@ -1,189 +1,200 @@
-/* Lays out the panel, and writes each chart's name and present figure. */
+/* Lays out the panel's cards, and writes each card's title and figure. */
 #include "lab/app/panel/series.h"
 
-#define NARROW_PANEL_COLUMNS 64 /* In a narrower panel, names and figures go above the bars. */
-#define WIDE_PANEL_COLUMNS   100
-#define CLOCK_COLUMNS        10
-#define STATE_COLUMNS        12
-#define MAX_NAME_COLUMNS     24
-#define SHORT_FIGURE_COLUMNS 18
-#define LONG_FIGURE_COLUMNS  24
-#define MIN_PLOT_ROWS        2
-#define FIGURE_SPACING       2
+#define MIN_CARD_COLUMNS    24 /* Narrower cards do not stand side by side. */
+#define MIN_PANEL_COLUMNS   16
+#define ROOMY_PANEL_COLUMNS 100
+#define CARD_FIGURE_COLUMNS 9 /* A title that leaves less room has its figure on a second line. */
+#define CARD_AXIS_ROWS      2 /* The markers are above a plot, and the times below it. */
+#define MIN_PLOT_ROWS       2
+#define NEXT_CARD_HINT      " " UI_YOU("›")
 
-static int measure_chart_names(const struct panel *panel)
-{
-    int width = 0;
-    for (int i = 0; i < panel->chart_count; i++)
-        width = ui_max(width, ui_width(panel->charts[i].label.in[panel->language]));
-    return width;
-}
+/* The geometry that all cards of a panel share. */
+struct card_grid {
+    int count, columns, gap, padding;
+    int top_edge, heading_rows, plot_rows, bottom_edge;
+};
 
-static bool needs_chart_headings(const struct panel *panel, struct rect area)
+static int get_story_chart(const struct panel *panel)
 {
-    return area.columns < NARROW_PANEL_COLUMNS || panel->is_still ||
-           measure_chart_names(panel) > MAX_NAME_COLUMNS;
-}
-
-void panel_place_plot(struct panel *panel, struct rect area, int left, int right)
-{
-    if (panel->chart_count && !needs_chart_headings(panel, area)) {
-        left = ui_max(left, measure_chart_names(panel) + 1);
-        right = ui_max(right, area.columns < WIDE_PANEL_COLUMNS ? SHORT_FIGURE_COLUMNS
-                                                                : LONG_FIGURE_COLUMNS);
-    } else if (area.columns >= NARROW_PANEL_COLUMNS && !panel->is_still) {
-        right = ui_max(right, STATE_COLUMNS);
-    }
-    left = ui_min(ui_max(left, CLOCK_COLUMNS), area.columns / 2);
-    panel->plot_column = area.column + left;
-    panel->plot_columns = ui_max(1, ui_min(area.columns - left - right, PANEL_MAX_COLUMNS));
+    if (panel->story_chart == PANEL_WORST_CHART)
+        return panel_find_worst_chart(panel);
+    return panel->story_chart;
 }
 
 int panel_get_main_chart(const struct panel *panel)
 {
-    return panel->chart_count ? (panel->story_chart + panel->chart_shift) % panel->chart_count : 0;
+    if (panel->chart_count < 2)
+        return 0;
+    return (get_story_chart(panel) + panel->chart_shift) % panel->chart_count;
 }
 
-static struct spot make_chart_spot(const struct panel *panel, int index)
-{
-    return (struct spot){SPOT_CHART,
-                         (index + panel->chart_count - panel->story_chart) % panel->chart_count};
-}
-
-static const char *choose_chart_name(const struct panel_chart *chart, int columns,
+static const char *choose_card_title(const struct panel_chart *chart, int columns,
                                      enum language language)
 {
-    const char *name = chart->label.in[language], *shorter = chart->short_label.in[language];
-    return ui_width(name) > columns && shorter ? shorter : name;
+    if (ui_width(chart->label.in[language]) > columns && chart->short_label.in[language])
+        return chart->short_label.in[language];
+    return chart->label.in[language];
 }
 
-/* Lists the charts other than `drawn`, which is -1 if there is no room for any. */
-static void draw_figure_line(struct canvas *canvas, struct rect line, const struct panel *panel,
-                             int drawn)
+/* --- Layout ----------------------------------------------------------------------------------- */
+
+/* The grid depends on the titles but not on the figures, so that the cards never move in a run. */
+static struct card_grid divide_card_columns(const struct panel *panel, const struct canvas *canvas,
+                                            int columns)
 {
-    const char *hint = tr(panel->language, UI_YOU("C") " next chart", UI_YOU("C") " 다음 차트");
-    int column = line.column, end = line.column + line.columns;
-    int remaining = panel->chart_count - (drawn >= 0);
-    bool is_narrow = line.columns < NARROW_PANEL_COLUMNS;
-    if (drawn >= 0 && !is_narrow) {
-        end = ui_right(canvas, line.row, end, STYLE_MUTED, hint);
-        canvas_spot(canvas, line.row, end, 1, ui_width(hint), spot_key("C"));
-        end -= FIGURE_SPACING;
-    }
-    for (int i = 0; i < panel->chart_count; i++) {
-        if (i == drawn)
-            continue;
-        int room = (end - column + FIGURE_SPACING) / ui_max(1, remaining--) - FIGURE_SPACING;
-        const char *name =
-            choose_chart_name(&panel->charts[i], room - STATE_COLUMNS, panel->language);
-        char figure[PANEL_LABEL_BYTES] = "";
-        panel_append_figure(&TEXT(figure), &panel->charts[i], panel->runs,
-                            room - ui_width(name) - 1, panel->language);
-        int width = ui_width(name) + 1 + ui_width(figure);
-        if (column + width > end)
-            continue;
-        ui_printf(canvas, line.row, column, 0, STYLE_MUTED, "%s %s", name, figure);
-        if (drawn >= 0)
-            canvas_spot(canvas, line.row, column, 1, width, make_chart_spot(panel, i));
-        column += width + FIGURE_SPACING + !is_narrow;
-    }
+    const bool is_roomy = columns >= ROOMY_PANEL_COLUMNS;
+    struct card_grid grid = {.count = panel->chart_count,
+                             .gap = 1 + 2 * is_roomy,
+                             .padding = 1 + is_roomy,
+                             .top_edge = canvas->flat,
+                             .heading_rows = 1};
+    if (canvas->phone || columns < grid.count * (MIN_CARD_COLUMNS + grid.gap))
+        grid.count = 1;
+    grid.columns = (columns + grid.gap) / grid.count - grid.gap;
+
+    const int room = grid.columns - 2 * grid.padding - CARD_FIGURE_COLUMNS;
+    for (int i = 0; i < panel->chart_count; i++)
+        if (ui_width(choose_card_title(&panel->charts[i], room, panel->language)) > room)
+            grid.heading_rows = 2;
+    return grid;
 }
 
-static void draw_named_chart(struct canvas *canvas, struct rect area, const struct panel *panel,
-                             int index)
+/* Half a row of padding above and below the cards is added as their plots grow. */
+static void divide_card_rows(struct card_grid *grid, int rows)
+{
+    grid->heading_rows = ui_min(grid->heading_rows, rows);
+    const int spare = rows - grid->heading_rows - CARD_AXIS_ROWS;
+    if (spare - grid->top_edge < MIN_PLOT_ROWS) {
+        grid->top_edge = rows > grid->heading_rows;
+        grid->bottom_edge = rows > grid->heading_rows + 1;
+        return;
+    }
+
+    grid->top_edge |= spare > PANEL_LOW_PLOT_ROWS;
+    grid->bottom_edge = spare > PANEL_FULL_PLOT_ROWS + 1;
+    grid->plot_rows = spare - grid->top_edge - grid->bottom_edge;
+}
+
+int panel_count_rows(const struct panel *panel, const struct canvas *canvas, int columns,
+                     int plot_rows)
+{
+    if (!panel->chart_count)
+        return PANEL_AXIS_ROWS;
+
+    const struct card_grid grid = divide_card_columns(panel, canvas, columns);
+    const int rows = 1 + (grid.top_edge || plot_rows > PANEL_LOW_PLOT_ROWS) + grid.heading_rows;
+    if (!plot_rows)
+        return rows;
+    return rows + CARD_AXIS_ROWS + plot_rows + (plot_rows > PANEL_FULL_PLOT_ROWS);
+}
+
+/* --- Drawing ---------------------------------------------------------------------------------- */
+
+static void fill_chart_card(struct canvas *canvas, struct rect card, const struct card_grid *grid)
+{
+    if (canvas->flat) {
+        if (grid->top_edge)
+            ui_repeat(canvas, card.row - 1, card.column, card.columns, STYLE_LINE, "─");
+        return;
+    }
+
+    canvas_fill(canvas, card.row, card.column, card.rows, card.columns, STYLE_SURFACE);
+    if (grid->top_edge && !canvas->ascii)
+        ui_repeat(canvas, card.row - 1, card.column, card.columns, STYLE_SURFACE, "▄");
+    if (grid->bottom_edge && !canvas->ascii)
+        ui_repeat(canvas, card.row + card.rows, card.column, card.columns, STYLE_SURFACE, "▀");
+}
+
+static void draw_card_heading(struct canvas *canvas, struct rect area, const struct panel *panel,
+                              const struct panel_chart *chart, const char *hint)
+{
+    const int end = area.column + area.columns;
+    const char *title =
+        choose_card_title(chart, area.columns - CARD_FIGURE_COLUMNS, panel->language);
+    int room = area.columns;
+    if (area.rows == 1)
+        room -= ui_width(title) + ui_width(hint) + 2;
+
+    char figure[PANEL_LABEL_BYTES] = "";
+    if (panel->run_count && panel->is_still)
+        panel_append_worst_value(&TEXT(figure), panel, chart);
+    else if (panel->run_count)
+        panel_append_figure(&TEXT(figure), chart, panel->runs, room, panel->language);
+    if (panel->is_still && ui_width(figure) > room) /* The author's title matters more. */
+        figure[0] = 0;
+
+    int title_end = ui_right(canvas, area.row + area.rows - 1, end, STYLE_MUTED,
+                             UI_FIT(area.columns - 4, figure)) -
+                    1;
+    if (area.rows > 1)
+        title_end = end;
+    title_end = ui_text_ellipsis(canvas, area.row, area.column, title_end - ui_width(hint),
+                                 STYLE_STRONG, title);
+    ui_text(canvas, area.row, title_end, 0, STYLE_TEXT, hint);
+}
+
+static void draw_chart_card(struct canvas *canvas, struct rect card, const struct card_grid *grid,
+                            const struct panel *panel, int index)
 {
     const struct panel_chart *chart = &panel->charts[index];
-    bool has_heading = needs_chart_headings(panel, area);
-    int row = has_heading ? area.row : area.row + area.rows - 1, end = area.column + area.columns;
-    int name_end = panel->plot_column - 1,
-        column = panel->plot_column + panel->plot_columns + FIGURE_SPACING;
-    char figure[PANEL_LABEL_BYTES] = "";
-    if (has_heading)
-        column = area.column + ui_width(chart->label.in[panel->language]) + FIGURE_SPACING;
-    if (!panel->is_still)
-        panel_append_figure(&TEXT(figure), chart, panel->runs, end - column, panel->language);
-    if (has_heading) {
-        if (!chart->short_label.in[panel->language] && column + ui_width(figure) > end)
-            figure[0] = 0; /* An author's heading has no shorter form. */
-        column = ui_max(area.column + area.columns / 3, end - ui_width(figure));
-        name_end = column - (figure[0] != 0);
+    const bool has_next = grid->count < panel->chart_count;
+    struct rect bars = {card.row, card.column + grid->padding, grid->heading_rows,
+                        card.columns - 2 * grid->padding};
+    fill_chart_card(canvas, card, grid);
+    draw_card_heading(canvas, bars, panel, chart, has_next ? NEXT_CARD_HINT : "");
+
+    if (grid->plot_rows) {
+        bars.row += grid->heading_rows + 1;
+        bars.rows = grid->plot_rows;
+        bars = panel_draw_plot(canvas, bars, panel, chart);
+        panel_draw_markers(canvas, (struct rect){bars.row - 1, bars.column, 1, bars.columns},
+                           panel);
+        panel_draw_times(canvas, (struct rect){bars.row + bars.rows, bars.column, 1, bars.columns},
+                         panel);
     }
-    ui_text_ellipsis(canvas, row, area.column, name_end, STYLE_TEXT,
-                     choose_chart_name(chart, name_end - area.column, panel->language));
-    ui_text(canvas, row, column, 0, STYLE_MUTED, UI_FIT(end - column, figure));
-    panel_draw_plot(
-        canvas,
-        (struct rect){area.row + has_heading, area.column, area.rows - has_heading, area.columns},
-        panel, chart);
+
+    panel_mark_times(canvas, card, bars, panel);
+    /* A finger needs a larger target than the title's row. */
+    if (has_next)
+        canvas_spot(canvas, card.row - grid->top_edge, card.column,
+                    grid->top_edge + ui_min(card.rows, grid->heading_rows + 1), card.columns,
+                    spot_key("C"));
 }
 
-/* The rows that cannot be divided evenly go to the first charts. */
-static void draw_all_charts(struct canvas *canvas, struct rect area, const struct panel *panel)
+void panel_draw_cards(struct canvas *canvas, struct rect area, const struct panel *panel)
 {
-    int end = area.row + area.rows;
-    int gap =
-        (area.rows + 1) / panel->chart_count > PANEL_CHART_ROWS + needs_chart_headings(panel, area);
-    for (int i = 0; i < panel->chart_count; i++) {
-        int remaining = panel->chart_count - i;
-        area.rows = (end - area.row + gap + remaining - 1) / remaining - gap;
-        draw_named_chart(canvas, area, panel, i);
-        area.row += area.rows + gap;
-    }
-}
-
-static void mark_panel_times(struct canvas *canvas, int row, int rows, const struct panel *panel)
-{
-    uint64_t span_ns = panel->window.end_ns - panel->window.start_ns;
-    for (int i = 0; i < panel->plot_columns; i++) {
-        /* The last column reaches the end of the run. */
-        uint64_t time_ns =
-            panel->window.start_ns + span_ns * (uint64_t)(i + (i + 1 == panel->plot_columns)) /
-                                         (uint64_t)panel->plot_columns;
-        canvas_spot(canvas, row, panel->plot_column + i, rows, 1,
-                    (struct spot){SPOT_TIME, (int32_t)((time_ns + MS_NS - 1) / MS_NS)});
-    }
-}
-
-static void draw_placed_panel(struct canvas *canvas, struct rect area, const struct panel *panel)
-{
-    int count = panel->chart_count, heading = needs_chart_headings(panel, area), drawn = -1;
-    struct rect charts = {area.row + 1, area.column, area.rows - PANEL_AXIS_ROWS, area.columns};
-    bool shows_all =
-        charts.rows >= count * (heading + (count > 1 ? PANEL_CHART_ROWS : MIN_PLOT_ROWS));
-    bool has_figures = count && !shows_all && area.rows != PANEL_AXIS_ROWS;
-    struct rect line = {area.row + area.rows - 1, area.column, 1, area.columns};
-    charts.rows -= has_figures;
-    if (!shows_all && charts.rows >= heading + MIN_PLOT_ROWS)
-        drawn = panel_get_main_chart(panel);
-    if (panel->run_count && has_figures)
-        draw_figure_line(canvas, line, panel, drawn);
-    if (area.rows < PANEL_AXIS_ROWS)
+    if (area.rows < 1 || area.columns < MIN_PANEL_COLUMNS || !panel->chart_count)
         return;
-    if (panel->run_count && count && shows_all)
-        draw_all_charts(canvas, charts, panel);
-    else if (panel->run_count && drawn >= 0)
-        draw_named_chart(canvas, charts, panel, drawn);
-    else
-        charts.rows = 0;
-    line.row -= has_figures;
-    panel_draw_axis(canvas, line, panel);
-    line.row -= charts.rows + 1;
-    panel_draw_events(canvas, line, panel);
-    if (panel->is_still)
+
+    struct card_grid grid = divide_card_columns(panel, canvas, area.columns);
+    divide_card_rows(&grid, area.rows);
+    struct rect card = {area.row + grid.top_edge, area.column, grid.heading_rows, grid.columns};
+    if (grid.plot_rows)
+        card.rows += CARD_AXIS_ROWS + grid.plot_rows;
+
+    if (grid.count == 1) {
+        draw_chart_card(canvas, card, &grid, panel, panel_get_main_chart(panel));
         return;
-    mark_panel_times(canvas, line.row, charts.rows + PANEL_AXIS_ROWS, panel);
-    /* A finger needs a larger target than a line of figures. */
-    if (drawn >= 0)
-        canvas_spot(canvas, charts.row, area.column, charts.rows, panel->plot_column - area.column,
-                    make_chart_spot(panel, drawn + 1));
+    }
+    for (int i = 0; i < grid.count; i++, card.column += card.columns + grid.gap) {
+        card.columns = grid.columns + (i < (area.columns + grid.gap) % grid.count);
+        draw_chart_card(canvas, card, &grid, panel, i);
+    }
 }
 
 void panel_draw(struct canvas *canvas, struct rect area, const struct panel *panel)
 {
-    struct panel placed = *panel;
-    if (area.rows < 1 || area.columns < CLOCK_COLUMNS)
+    if (area.rows < 1 || area.columns < MIN_PANEL_COLUMNS)
         return;
-    if (!placed.plot_columns)
-        panel_place_plot(&placed, area, 0, 0);
-    draw_placed_panel(canvas, area, &placed);
+
+    if (area.rows > 1) {
+        panel_draw_event_line(canvas, (struct rect){area.row, area.column, 1, area.columns}, panel);
+        area.row++;
+        area.rows--;
+    }
+    if (panel->chart_count)
+        panel_draw_cards(canvas, area, panel);
+    else
+        panel_draw_axis(canvas, (struct rect){area.row, area.column, 1, area.columns}, panel);
 }

@@ -1,5 +1,5 @@
 /*
- * The live panel: a run's events, charts, time axis and clock, as every screen shows them.
+ * The live panel: a line with a run's events and clock, above a card for each of its charts.
  *
  * It keeps no state. For each frame, a screen describes its runs in a `struct panel`.
  */
@@ -10,13 +10,14 @@
 #include "lab/session/snapshot/status.h"
 #include "lab/tui/ui/chart.h"
 
-#define PANEL_CHARTS       4
-#define PANEL_RUNS         16
-#define PANEL_MAX_COLUMNS  256
-#define PANEL_LABEL_BYTES  160
-#define PANEL_AXIS_ROWS    2 /* The events above the charts, and the times below them. */
-#define PANEL_CHART_ROWS   4 /* Several charts are drawn only if each gets this many rows. */
-#define PANEL_COMPACT_ROWS (PANEL_AXIS_ROWS + PANEL_CHART_ROWS + 1) /* One chart, and figures. */
+#define PANEL_CHARTS         3
+#define PANEL_RUNS           16
+#define PANEL_MAX_COLUMNS    256
+#define PANEL_LABEL_BYTES    160
+#define PANEL_AXIS_ROWS      2 /* A panel without charts has the events and a time axis. */
+#define PANEL_LOW_PLOT_ROWS  3
+#define PANEL_FULL_PLOT_ROWS 5
+#define PANEL_WORST_CHART    (-1)
 
 /* --- Charts and runs (charts.c) --------------------------------------------------------------- */
 
@@ -35,6 +36,7 @@ struct panel_chart {
     int id; /* The run's `read` function may identify its metric by this. */
     bool counts_loss;
     struct words label, short_label;
+    const char *noun;        /* What a total counts, as an English plural. May be NULL. */
     const char *limit_label; /* If it is set, the limit is drawn however far away it is. */
 };
 
@@ -71,13 +73,13 @@ struct panel_sample panel_read_status_sample(const struct panel_run *run,
 /* Returns whether throughput is below the offered load. `history` may be NULL. */
 bool panel_is_underserving(const struct system_status *status,
                            const struct status_history *history);
-/* Appends the chart's present figure with its styles, in the longest form that fits. */
-void panel_append_figure(struct text *to, const struct panel_chart *chart,
-                         const struct panel_run *run, int columns, enum language language);
+/* Appends the present figure with its baseline or limit, for output that has no plots. */
+void panel_describe_chart(struct text *to, const struct panel_chart *chart,
+                          const struct panel_run *run, enum language language);
 
 /* --- The panel (draw.c) ----------------------------------------------------------------------- */
 
-/* Where labels compete for room, the kinds have this order of priority. */
+/* Where markers compete for room, the kinds have this order of priority. */
 enum panel_event_kind { PANEL_FIX, PANEL_FAULT, PANEL_CHANGE, PANEL_REPAIR, PANEL_NOTE };
 
 struct panel_window {
@@ -89,13 +91,14 @@ struct panel {
     struct panel_window window;
     uint64_t now_ns;
     bool is_playing;
-    bool is_still;     /* A finished run is drawn without its clock, playhead and figures. */
+    bool is_still;     /* A finished run is drawn without its clock, and with its worst values. */
     uint64_t speed;    /* In thousandths of real time; 0 hides it. */
     const char *state; /* If it is set, it replaces the speed and "paused". */
+    const char *clock; /* If it is set, it replaces the whole clock. */
 
     struct panel_chart charts[PANEL_CHARTS];
     int chart_count;
-    int story_chart; /* The chart to show if only one fits. */
+    int story_chart; /* The chart to show if only one fits, or PANEL_WORST_CHART. */
     int chart_shift; /* model->chart_shift, by which the learner has changed that choice. */
     struct panel_run runs[PANEL_RUNS]; /* The first is drawn, and all share its scales. */
     int run_count;
@@ -105,8 +108,6 @@ struct panel {
         char label[PANEL_LABEL_BYTES]; /* The panel adds the time. */
     } events[UI_MAX_MARKERS];
     int event_count;
-    /* The columns of the bars. If `plot_columns` is 0, the panel chooses them. */
-    int plot_column, plot_columns;
 };
 
 /* Set the window first, because events outside it are ignored. If the list is full, the event with
@@ -115,30 +116,31 @@ void panel_add_event(struct panel *panel, uint64_t time_ns, enum panel_event_kin
                      const char *label);
 /* Adds a failover or an out-of-memory error. Returns false for any other event. */
 bool panel_add_system_event(struct panel *panel, const struct news *event);
-/* Sets the columns of the bars, with at least `left` and `right` columns beside them. */
-void panel_place_plot(struct panel *panel, struct rect area, int left, int right);
-/* One row gets the figures, and two get the axis. A taller area gets both, then one chart, and
- * then all charts. A click on the bars or the axis is a SPOT_TIME. */
+/* Returns the height with plots of `plot_rows` rows. For 0, the cards are only their titles. */
+int panel_count_rows(const struct panel *panel, const struct canvas *canvas, int columns,
+                     int plot_rows);
+/* Draws the event line and the cards, whose plots take all further rows. A narrow area gets one
+ * card, and a panel without charts gets a time axis. A click on either is a SPOT_TIME. */
 void panel_draw(struct canvas *canvas, struct rect area, const struct panel *panel);
-/* Draws only the clock and the speed, to the left and right of the placed plot. */
-void panel_draw_clock(struct canvas *canvas, struct rect line, const struct panel *panel);
-/* Returns the chart in which the first run was unhealthy for longest, or one with a loss. The plot
- * must have been placed. */
+/* These two parts of panel_draw let the cards of several runs share one event line. */
+void panel_draw_event_line(struct canvas *canvas, struct rect line, const struct panel *panel);
+void panel_draw_cards(struct canvas *canvas, struct rect area, const struct panel *panel);
+/* Draws the clock at the right end of the line, and returns its first column. */
+int panel_draw_clock(struct canvas *canvas, struct rect line, const struct panel *panel);
+/* Returns the chart in which the first run was unhealthy for longest, or one with a loss. */
 int panel_find_worst_chart(const struct panel *panel);
 /* Returns the index of the chart that is shown if only one fits. */
 int panel_get_main_chart(const struct panel *panel);
-/* Draws run i as a one-row chart in `rows[i]`, unless that is negative. The strips have the
- * columns and the scale of the panel, whose plot must have been placed. */
-void panel_draw_strips(struct canvas *canvas, const struct panel *panel,
-                       const struct panel_chart *chart, const int rows[]);
 
 /* --- Time (time.c) ---------------------------------------------------------------------------- */
 
 /* Returns a window for a run without a known end. It is `span_ns` long, and moves or doubles only
  * when `now_ns` reaches its end. Unless `keep_ns` is TIME_NEVER, that time stays in view. */
 struct panel_window panel_choose_window(uint64_t now_ns, uint64_t keep_ns, uint64_t span_ns);
-/* Returns the column of the bars, counted from 0, that is nearest to a time. */
-int panel_find_column(const struct panel *panel, uint64_t time_ns);
+/* Returns the window that a story fills, from a little before its first event to its end. */
+struct panel_window panel_fit_window(uint64_t first_ns, uint64_t end_ns);
+/* Widens the window so that it starts at a round time before `time_ns`. */
+void panel_include_time(struct panel_window *window, uint64_t time_ns);
 /* Returns when to pause, because a fault at `keep_ns` would leave a window of `span_ns`. */
 uint64_t panel_find_pause_ns(uint64_t keep_ns, uint64_t span_ns);
 /* Returns the time to which `<` (-1) or `>` (1) moves the playhead. */

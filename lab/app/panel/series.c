@@ -3,8 +3,9 @@
 
 #include <assert.h>
 
-#define NEAR_LIMIT_FACTOR 4 /* A limit is on the scale once a quarter of it is used. */
-#define LATENCY_HEADROOM  3 /* A normal latency takes at most a third of the height. */
+#define NEAR_LIMIT_FACTOR 4  /* A limit is on the scale once a quarter of it is used. */
+#define LATENCY_HEADROOM  3  /* A normal latency takes at most a third of the height. */
+#define SURVEY_COLUMNS    60 /* The scale and the worst chart do not depend on the screen. */
 
 static int64_t pick_larger(int64_t a, int64_t b)
 {
@@ -66,16 +67,16 @@ static void restore_latency_peak(struct panel_series *series, struct panel_point
 /* Iterates backwards, because a loss colors the writes at risk that had piled up before it, and
  * because data that was missing for a while but came back was never lost. */
 void panel_build_series(struct panel_series *to, const struct panel *panel,
-                        const struct panel_chart *chart, const struct panel_run *run)
+                        const struct panel_chart *chart, const struct panel_run *run, int columns)
 {
-    assert(run->count > 0 && panel->plot_columns > 0 && panel->plot_columns <= PANEL_MAX_COLUMNS);
+    assert(run->count > 0 && columns > 0 && columns <= PANEL_MAX_COLUMNS);
     const struct panel_sample present = run->read(run, chart, run->count - 1);
     struct panel_sample sample = present, next = present;
     int64_t baseline = panel_find_baseline(chart, run);
     struct panel_point peak = {0};
     int peak_column = 0;
     bool was_lost = false;
-    to->count = present.is_hidden ? 0 : panel_find_column(panel, present.time_ns) + 1;
+    to->count = present.is_hidden ? 0 : panel_find_column(panel, columns, present.time_ns) + 1;
     to->is_rate = false;
     for (int i = 0; i < to->count; i++)
         to->points[i] = (struct panel_point){UI_NO_VALUE, 0, STYLE_FLOW};
@@ -83,8 +84,8 @@ void panel_build_series(struct panel_series *to, const struct panel *panel,
         struct panel_sample earlier = read_previous_sample(run, chart, i);
         struct panel_point point =
             panel_make_point(chart, &sample, sample.time_ns > run->baseline_ns ? baseline : 0);
-        int last =
-            ui_min(to->count - 1, panel_find_column(panel, sample.time_ns - (i + 1 < run->count)));
+        int last = ui_min(to->count - 1,
+                          panel_find_column(panel, columns, sample.time_ns - (i + 1 < run->count)));
         if (chart->shape == PANEL_SPIKES) {
             point = (struct panel_point){0, 0, STYLE_FLOW};
             if (sample.value > pick_larger(earlier.value, 0))
@@ -103,7 +104,7 @@ void panel_build_series(struct panel_series *to, const struct panel *panel,
                    (next.lost > sample.lost || (was_lost && point.value <= next.value));
         if (was_lost)
             point.style = STYLE_BAD;
-        for (int column = panel_find_column(panel, earlier.time_ns);
+        for (int column = panel_find_column(panel, columns, earlier.time_ns);
              column <= last && earlier.time_ns <= panel->window.end_ns; column++) {
             if (outranks_point(chart, point, to->points[column]))
                 to->points[column] = point;
@@ -130,21 +131,9 @@ static int64_t round_top_up(int64_t value)
     return value;
 }
 
-int64_t panel_choose_top(const struct panel *panel, const struct panel_chart *chart)
+static int64_t choose_scale_top(const struct panel_chart *chart, int64_t min, int64_t max,
+                                int64_t limit)
 {
-    struct panel_series series;
-    int64_t max = 0, min = INT64_MAX, limit = 0;
-    for (int i = 0; i < panel->run_count; i++) {
-        panel_build_series(&series, panel, chart, &panel->runs[i]);
-        for (const struct panel_point *point = series.points; point < series.points + series.count;
-             point++) {
-            limit = pick_larger(limit, point->limit);
-            if (point->value <= 0 || point->value == UI_NO_RESPONSE)
-                continue;
-            max = pick_larger(max, point->value);
-            min = point->value < min ? point->value : min;
-        }
-    }
     bool is_demand = limit && chart->sense == SENSE_BENEFIT && !chart->limit_label;
     if (is_demand && chart->unit == UNIT_PER_SECOND) /* A draining backlog would dwarf the load. */
         return round_top_up(limit - limit / 50);
@@ -155,13 +144,34 @@ int64_t panel_choose_top(const struct panel *panel, const struct panel_chart *ch
     return max ? round_top_up(max) : 0;
 }
 
+struct panel_scale panel_choose_scale(const struct panel *panel, const struct panel_chart *chart)
+{
+    struct panel_series series;
+    int64_t max = 0, min = INT64_MAX, limit = 0;
+    bool is_rate = chart->unit == UNIT_PER_SECOND;
+
+    for (int i = 0; i < panel->run_count; i++) {
+        panel_build_series(&series, panel, chart, &panel->runs[i], SURVEY_COLUMNS);
+        is_rate |= series.is_rate;
+        for (const struct panel_point *point = series.points; point < series.points + series.count;
+             point++) {
+            limit = pick_larger(limit, point->limit);
+            if (point->value <= 0 || point->value == UI_NO_RESPONSE)
+                continue;
+            max = pick_larger(max, point->value);
+            min = point->value < min ? point->value : min;
+        }
+    }
+    return (struct panel_scale){choose_scale_top(chart, min, max, limit), is_rate};
+}
+
 int panel_find_worst_chart(const struct panel *panel)
 {
     struct panel_series series;
     int worst = ui_max(0, panel->chart_count - 1), max_score = 0;
     for (int i = panel->run_count ? panel->chart_count : 0; i-- > 0;) {
         int score = 0;
-        panel_build_series(&series, panel, &panel->charts[i], panel->runs);
+        panel_build_series(&series, panel, &panel->charts[i], panel->runs, SURVEY_COLUMNS);
         for (int k = 0; k < series.count; k++)
             score +=
                 series.points[k].style != STYLE_FLOW && series.points[k].value != UI_NO_RESPONSE;

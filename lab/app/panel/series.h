@@ -4,6 +4,8 @@
 
 #include "lab/app/panel/panel.h"
 
+#define PANEL_SLOW_FACTOR 2 /* Above this multiple of its baseline, a latency is amber. */
+
 /* Each column up to the playhead holds its worst sample. */
 struct panel_series {
     struct panel_point {
@@ -22,15 +24,36 @@ int64_t panel_find_baseline(const struct panel_chart *chart, const struct panel_
 void panel_append_amount(struct text *to, const struct panel_chart *chart, int64_t number,
                          enum language language);
 
-void panel_build_series(struct panel_series *to, const struct panel *panel,
-                        const struct panel_chart *chart, const struct panel_run *run);
-/* Returns the top of the linear scale that all runs share, or 0 if they have nothing to show. */
-int64_t panel_choose_top(const struct panel *panel, const struct panel_chart *chart);
+/* Appends the present figure of a card with its styles, in the longest form that fits. */
+void panel_append_figure(struct text *to, const struct panel_chart *chart,
+                         const struct panel_run *run, int columns, enum language language);
 
-/* Draws the bars with their lines and labels. The top value may start at `area.column`. */
-void panel_draw_plot(struct canvas *canvas, struct rect area, const struct panel *panel,
-                     const struct panel_chart *chart);
-void panel_draw_events(struct canvas *canvas, struct rect line, const struct panel *panel);
+/* Returns which of a plot's columns, counted from 0, is nearest to a time. */
+int panel_find_column(const struct panel *panel, int columns, uint64_t time_ns);
+void panel_build_series(struct panel_series *to, const struct panel *panel,
+                        const struct panel_chart *chart, const struct panel_run *run, int columns);
+
+/* The linear scale that all runs share. Its top is 0 if they have nothing to show. */
+struct panel_scale {
+    int64_t top;
+    bool is_rate;
+};
+struct panel_scale panel_choose_scale(const struct panel *panel, const struct panel_chart *chart);
+
+/* Draws the scale and the bars, and returns the area of the bars. */
+struct rect panel_draw_plot(struct canvas *canvas, struct rect area, const struct panel *panel,
+                            const struct panel_chart *chart);
+/* Appends the first run's peak, or its lowest value where more is better. */
+void panel_append_worst_value(struct text *to, const struct panel *panel,
+                              const struct panel_chart *chart);
+
+/* The line has the columns of the bars. */
+void panel_draw_markers(struct canvas *canvas, struct rect line, const struct panel *panel);
+/* Draws the window's first and last time, and returns the columns between them. */
+struct rect panel_draw_times(struct canvas *canvas, struct rect line, const struct panel *panel);
+/* Makes a click in `area` move the clock to the time of the nearest column of `bars`. */
+void panel_mark_times(struct canvas *canvas, struct rect area, struct rect bars,
+                      const struct panel *panel);
 void panel_draw_axis(struct canvas *canvas, struct rect line, const struct panel *panel);
 
 #endif

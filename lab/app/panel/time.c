@@ -1,18 +1,21 @@
 /* Chooses the part of a run that the panel shows, and handles its keys. */
 #include <assert.h>
 
-#include "lab/app/panel/panel.h"
+#include "lab/app/panel/series.h"
 #include "sim/engine/minmax.h"
 
-#define KEY_STEP_NS  (5 * SECOND_NS)
-#define WINDOW_PARTS 12 /* A window starts at a multiple of this fraction of its length. */
-#define SHIFT_PERIOD 12 /* Every possible number of charts divides it. */
+#define KEY_STEP_NS   (5 * SECOND_NS)
+#define WINDOW_PARTS  12 /* A window starts at a multiple of this fraction of its length. */
+#define STORY_LEAD_NS (10 * SECOND_NS)
+#define ROUND_TIME_NS (5 * SECOND_NS)
+#define SHIFT_PERIOD  12 /* Every possible number of charts divides it. */
 
 /* A quarter to a third of the window shows the system before the fault. */
 static uint64_t find_window_start_ns(uint64_t keep_ns, uint64_t span_ns)
 {
     uint64_t start_ns = keep_ns - min_u64(keep_ns, span_ns / 4);
-    return start_ns - start_ns % (span_ns / WINDOW_PARTS);
+    start_ns -= start_ns % (span_ns / WINDOW_PARTS);
+    return start_ns - start_ns % SECOND_NS;
 }
 
 struct panel_window panel_choose_window(uint64_t now_ns, uint64_t keep_ns, uint64_t span_ns)
@@ -31,14 +34,30 @@ uint64_t panel_find_pause_ns(uint64_t keep_ns, uint64_t span_ns)
     return keep_ns == TIME_NEVER ? TIME_NEVER : find_window_start_ns(keep_ns, span_ns) + span_ns;
 }
 
-int panel_find_column(const struct panel *panel, uint64_t time_ns)
+void panel_include_time(struct panel_window *window, uint64_t time_ns)
+{
+    window->start_ns = min_u64(window->start_ns, time_ns - time_ns % ROUND_TIME_NS);
+}
+
+struct panel_window panel_fit_window(uint64_t first_ns, uint64_t end_ns)
+{
+    struct panel_window window = {min_u64(first_ns, end_ns), max_u64(end_ns, MS_NS)};
+    const uint64_t lead_ns = max_u64(STORY_LEAD_NS, (window.end_ns - window.start_ns) / 8);
+
+    panel_include_time(&window, window.start_ns - min_u64(window.start_ns, lead_ns));
+    if (end_ns > STORY_LEAD_NS)
+        window.end_ns = (end_ns + SECOND_NS - 1) / SECOND_NS * SECOND_NS;
+    return window;
+}
+
+int panel_find_column(const struct panel *panel, int columns, uint64_t time_ns)
 {
     const struct panel_window *window = &panel->window;
     if (time_ns <= window->start_ns)
         return 0;
     if (time_ns >= window->end_ns)
-        return panel->plot_columns - 1;
-    return (int)((time_ns - window->start_ns) * (uint64_t)panel->plot_columns /
+        return columns - 1;
+    return (int)((time_ns - window->start_ns) * (uint64_t)columns /
                  (window->end_ns - window->start_ns));
 }
 

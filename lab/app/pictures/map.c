@@ -198,6 +198,24 @@ int map_height(struct frame_context *frame, int columns, int max_rows,
     return rows;
 }
 
+static bool map_is_complete(const struct map *map)
+{
+    return map->framed && !map->names_only && !map->hidden_count && !(map->folds & WITHOUT_CLIENTS);
+}
+
+int map_find_complete_height(struct frame_context *frame, int columns, int min_rows, int max_rows,
+                             const struct map_options *options)
+{
+    const size_t used = frame->used;
+    int rows = ui_max(1, ui_min(ui_max(min_rows, 4), max_rows));
+    struct map *map = build_map(frame, columns, rows, options);
+    while (rows < max_rows && !map_is_complete(map))
+        map_layout(map, columns, ++rows);
+
+    frame_context_rewind(frame, used);
+    return map->rows;
+}
+
 void map_show(struct frame_context *frame, struct canvas *canvas, struct rect area,
               const struct map_options *options)
 {

@@ -48,6 +48,9 @@ void map_show(struct frame_context *frame, struct canvas *canvas, struct rect ar
  * changing numbers do not change it. */
 int map_height(struct frame_context *frame, int columns, int max_rows,
                const struct map_options *options);
+/* Returns the height for the lowest limit in the range at which every component has a box. */
+int map_find_complete_height(struct frame_context *frame, int columns, int min_rows, int max_rows,
+                             const struct map_options *options);
 
 extern const struct picture picture_map;
 

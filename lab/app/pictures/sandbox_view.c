@@ -5,14 +5,11 @@
 #include <string.h>
 
 #include "lab/app/model/variants.h"
-#include "lab/app/panel/panel.h"
 #include "lab/app/pictures/picture.h"
 #include "lab/app/pictures/sandbox_spofs.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/tui/ui/picture_regions.h"
 #include "sim/engine/minmax.h"
-
-enum { INHERITED_PICTURE_ROWS = 13, INHERITED_BOXES_ROWS = 9, INHERITED_MIN_ROWS = 6 };
 
 struct sandbox_view {
     struct inherited_picture inherited; /* Its picture is NULL if there is only the diagram. */
@@ -86,19 +83,32 @@ static struct map_options make_diagram_options(const struct map_options *options
     return diagram;
 }
 
-int sandbox_measure_system_height(struct frame_context *frame, int columns, int max_rows,
-                                  const struct map_options *options)
+static struct picture_heights measure_inherited_picture(struct frame_context *frame, int columns)
 {
+    const struct inherited_picture *inherited = &get_sandbox_view(frame->model)->inherited;
+    const struct picture *picture = frame->picture;
+    frame->picture = inherited->picture;
+    frame->exploring = inherited->exploring;
+    const struct picture_heights heights = picture_measure_heights(frame, columns);
+
+    frame->picture = picture;
+    frame->exploring = false;
+    return heights;
+}
+
+struct picture_heights sandbox_measure_system(struct frame_context *frame, int columns,
+                                              int preferred_rows, int max_rows,
+                                              const struct map_options *options)
+{
+    if (is_inherited_picture_shown(frame->model))
+        return measure_inherited_picture(frame, columns);
+
     const struct map_options diagram = make_diagram_options(options);
-    int note_rows = spof_marks_are_enabled(frame->model);
-    const struct picture *picture = get_sandbox_view(frame->model)->inherited.picture;
-    if (!is_inherited_picture_shown(frame->model))
-        return map_height(frame, columns, max_rows - note_rows, &diagram) + note_rows;
-    if (picture->rows || picture->has_time_axis)
-        return ui_min(max_rows, INHERITED_PICTURE_ROWS);
-    /* Boxes shrink to leave room for a chart. */
-    return ui_min(ui_min(max_rows, INHERITED_BOXES_ROWS),
-                  ui_max(INHERITED_MIN_ROWS, max_rows - PANEL_COMPACT_ROWS - 1));
+    const int note_rows = spof_marks_are_enabled(frame->model);
+    const int rows =
+        note_rows + map_find_complete_height(frame, columns, preferred_rows - note_rows,
+                                             max_rows - note_rows, &diagram);
+    return (struct picture_heights){rows, rows};
 }
 
 static bool highlight_box_if_selected(void *user, struct ui_box *box)

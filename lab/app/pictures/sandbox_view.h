@@ -7,6 +7,7 @@
 
 #include "lab/app/model/actions.h"
 #include "lab/app/pictures/map.h"
+#include "lab/app/view/picture.h"
 
 /* A picture, and the members of struct frame_context that make it appear as it did before. */
 struct inherited_picture {
@@ -27,8 +28,10 @@ void sandbox_update_view_after_edit(struct model *model);
 unsigned sandbox_get_recording_flags(const struct model *model); /* For struct screen. */
 
 /* These replace map_height and map_show. */
-int sandbox_measure_system_height(struct frame_context *frame, int columns, int max_rows,
-                                  const struct map_options *options);
+/* The diagram exceeds `preferred_rows` only if it would otherwise omit a component. */
+struct picture_heights sandbox_measure_system(struct frame_context *frame, int columns,
+                                              int preferred_rows, int max_rows,
+                                              const struct map_options *options);
 void sandbox_draw_system(struct frame_context *frame, struct canvas *canvas, struct rect area,
                          const struct map_options *options);
 

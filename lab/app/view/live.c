@@ -122,16 +122,18 @@ struct rect live_header(struct frame_context *frame, struct canvas *canvas,
                         const struct live_header *header)
 {
     const char *clock = live_clock(frame), *note = header->note ? header->note : file_note(frame);
+    if (header->omits_clock)
+        clock = "";
     int available = page_body(canvas).columns - ui_width(clock) - ui_width(note) -
                     ui_max(20, ui_width(header->title) + 3) - (canvas->large ? 15 : 6);
     const char *right =
         header->cost ? cost_label(frame, available) : UI_FIT(available, header->right);
-    return page_header(
-        canvas,
-        &(struct page_header){.title = header->title,
-                              .note = note,
-                              .right = *right ? frame_context_print(frame, "%s    %s", right, clock)
-                                              : clock});
+    if (*right && *clock)
+        right = frame_context_print(frame, "%s    %s", right, clock);
+    else if (*clock)
+        right = clock;
+    return page_header(canvas,
+                       &(struct page_header){.title = header->title, .note = note, .right = right});
 }
 
 /* --- The caption ------------------------------------------------------------------------------ */
@@ -176,6 +178,12 @@ int live_fault_bar_rows(const struct canvas *canvas)
 void live_fault_bar(struct frame_context *frame, struct canvas *canvas, struct rect area,
                     bool primary)
 {
+    live_draw_fault_buttons(frame, canvas, area, primary, FAULT_KEYS);
+}
+
+void live_draw_fault_buttons(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                             bool primary, int max_buttons)
+{
     static const char *const labels[FAULT_KEYS][1 + LANGUAGES] = {
         {"p", "power cut", "전원 차단"},
         {"x", "kill -9", "kill -9"},
@@ -199,21 +207,23 @@ void live_fault_bar(struct frame_context *frame, struct canvas *canvas, struct r
     int row = area.row + (area.rows - 1) / 2;
     int column = ui_badge(canvas, row, area.column, STYLE_YOU, name) + 2;
     int available = area.column + area.columns - column;
-    for (int i = 0; i < FAULT_KEYS; i++) {
+    const bool shows_all = canvas->large && max_buttons == FAULT_KEYS;
+    for (int i = 0; i < FAULT_KEYS && max_buttons > 0; i++) {
         enum fault_key key = priority[i];
         bool applies = fault_key_applies(model, key);
         struct ui_button button = {labels[key][0], labels[key][1 + model->language],
                                    .primary = primary && applies && key == FAULT_KEY_RECOVER,
                                    .disabled = !applies, .padded = area.rows >= 3};
-        if (key == FAULT_KEY_PARTITION && canvas->large && area.columns < 122)
+        if (key == FAULT_KEY_PARTITION && shows_all && area.columns < 122)
             /* All seven buttons must fit. */
             button.label = tr(model->language, button.label, "단절");
         bool is_rare = key == FAULT_KEY_TERMINATE || key == FAULT_KEY_FREEZE;
-        if ((!applies && !canvas->large) || (is_rare && area.columns < 98) ||
+        if ((!applies && !shows_all) || (is_rare && area.columns < 98) ||
             ui_button_width(canvas, &button) > available)
             continue;
         available -= ui_button_width(canvas, &button) + 1;
         buttons[key] = button;
+        max_buttons--;
     }
     for (int i = 0; i < FAULT_KEYS; i++)
         if (buttons[i].key)

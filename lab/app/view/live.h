@@ -24,6 +24,7 @@ struct live_header {
     const char *note;  /* NULL shows the file's name and the branch. */
     const char *right; /* Shown before the clock, if there is room. */
     bool cost;         /* Show the monthly cost in place of `right`. */
+    bool omits_clock;  /* The line above the cards has it. */
 };
 /* Draws the title row with the clock and the speed, and returns page_body. */
 struct rect live_header(struct frame_context *frame, struct canvas *canvas,
@@ -45,6 +46,9 @@ void live_caption(struct canvas *canvas, struct rect *body, const char *headline
 int live_fault_bar_rows(const struct canvas *canvas); /* 3 at 120x40 or larger, otherwise 1. */
 void live_fault_bar(struct frame_context *frame, struct canvas *canvas, struct rect area,
                     bool primary);
+/* Draws the same with only the most useful buttons. */
+void live_draw_fault_buttons(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                             bool primary, int max_buttons);
 
 /* Returns the status of the open system, for status_bar_draw. */
 struct status_bar live_status(const struct frame_context *frame);

@@ -6,6 +6,7 @@
 
 #define LIVE_WINDOW_NS     (60 * SECOND_NS)
 #define SUMMARY_TALL_ROWS  56
+#define SUMMARY_CARD_ROWS  10
 #define ROWS_ABOVE_SUMMARY 35
 
 static const struct state_type inherited_panel_type = {sizeof(struct inherited_panel)};
@@ -126,6 +127,7 @@ void live_panel_make(struct panel *panel, struct frame_context *frame, unsigned 
                             .window = window ? *window : choose_live_window(frame),
                             .now_ns = frame->looks[0]->now_ns,
                             .is_playing = drive_moving(&model->drive),
+                            .story_chart = PANEL_WORST_CHART,
                             .chart_shift = model->chart_shift,
                             .run_count = (int)frame->sides};
     /* Of two variants, the one that has lost more decides what the first chart counts. */
@@ -145,23 +147,17 @@ void live_panel_make(struct panel *panel, struct frame_context *frame, unsigned 
     }
 }
 
-void live_panel_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
+void live_panel_draw_status(const struct frame_context *frame, struct canvas *canvas,
+                            struct rect line, const struct panel *panel)
 {
-    struct panel panel;
     struct status_bar bar = live_status(frame);
-    live_panel_make(&panel, frame, 0, NULL);
     bar.one_row = true;
     bar.omitted_fields = 1U << STATUS_LOST | 1U << STATUS_LATENCY | 1U << STATUS_THROUGHPUT;
-    if (panel.charts->field != STATUS_LOST || !bar.cases->status->values[STATUS_FAILURES])
+    if (panel->charts->field != STATUS_LOST || !bar.cases->status->values[STATUS_FAILURES])
         bar.omitted_fields |= 1U << STATUS_FAILURES;
     if (status_is_wrong(bar.cases->status)) /* The chart does not say what is wrong. */
         bar.omitted_fields &= ~(1U << STATUS_LOST);
-    status_bar_draw(canvas, live_take_last_rows(&area, 1), &bar);
-    if (area.rows == PANEL_AXIS_ROWS) /* The figures matter more than a bare axis. */
-        live_take_rows(&area, 1);
-    panel_place_plot(&panel, area, 0, 0);
-    panel.story_chart = panel_find_worst_chart(&panel);
-    panel_draw(canvas, area, &panel);
+    status_bar_draw(canvas, line, &bar);
 }
 
 int live_summary_rows(const struct canvas *canvas)
@@ -173,8 +169,13 @@ int live_summary_rows(const struct canvas *canvas)
 void live_summary_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
     const struct status_bar bar = live_status(frame);
-    if (area.rows > LIVE_PANEL_FULL_ROWS)
-        live_panel_draw(frame, canvas, area);
-    else
+    if (area.rows < SUMMARY_CARD_ROWS) {
         status_bar_draw(canvas, area, &bar);
+        return;
+    }
+
+    struct panel panel;
+    live_panel_make(&panel, frame, 0, NULL);
+    live_panel_draw_status(frame, canvas, live_take_last_rows(&area, 1), &panel);
+    panel_draw(canvas, area, &panel);
 }

@@ -6,8 +6,7 @@
 #include "lab/app/panel/panel.h"
 #include "lab/app/view/live.h"
 
-#define LIVE_PANEL_CHARTS    (STATUS_PROBES / 2)
-#define LIVE_PANEL_FULL_ROWS (PANEL_AXIS_ROWS + LIVE_PANEL_CHARTS * PANEL_CHART_ROWS)
+#define LIVE_PANEL_CHARTS (STATUS_PROBES / 2)
 
 /* The panel of the screen from which a run came. Its runs are not used. */
 struct inherited_panel {
@@ -25,8 +24,9 @@ const struct inherited_panel *live_panel_get_inherited(const struct model *model
 /* Shows one case, on shared scales. A NULL `window` keeps the latest fault in view. */
 void live_panel_make(struct panel *panel, struct frame_context *frame, unsigned side,
                      const struct panel_window *window);
-/* Draws the panel, above a row with the status fields that have no chart. */
-void live_panel_draw(struct frame_context *frame, struct canvas *canvas, struct rect area);
+/* Draws the status fields for which the panel has no card. */
+void live_panel_draw_status(const struct frame_context *frame, struct canvas *canvas,
+                            struct rect line, const struct panel *panel);
 
 /* These are for a screen that shows the status bar, and the panel only if it is very tall. */
 int live_summary_rows(const struct canvas *canvas);

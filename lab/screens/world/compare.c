@@ -6,7 +6,7 @@
 #include "lab/app/compare/variant_text.h"
 #include "lab/screens/world/panels.h"
 
-enum { MAX_OTHER_VARIANTS = 3, VARIANT_CHART_ROWS = 6 };
+enum { MAX_OTHER_VARIANTS = 3, VARIANT_CHART_ROWS = 7 };
 
 /* Describes how the first watched metric differs, because that metric is what a file's variants
  * are about. Client metrics are skipped, because the costs already cover them. */
@@ -144,17 +144,15 @@ static void draw_variant_panel(struct frame_context *frame, unsigned side, struc
 {
     struct panel panel;
     live_panel_make(&panel, frame, 0, NULL);
-    panel_place_plot(&panel, area, 0, 0);
     int story_chart = panel_find_worst_chart(&panel);
     live_panel_make(&panel, frame, side, NULL);
     panel.story_chart = story_chart;
-    const char *hint = NULL;
-    if (area.rows <= LIVE_PANEL_FULL_ROWS + panel.chart_count) {
-        hint = tr(panel.language, UI_YOU("C") " next chart", UI_YOU("C") " 다음 차트");
-        canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("C"));
-        panel.charts[0] = panel.charts[panel_get_main_chart(&panel)];
-        panel.chart_count = 1;
-    }
+    panel.clock = ""; /* The header has the clock of both variants. */
+
+    const char *hint = tr(panel.language, UI_YOU("C") " next chart", UI_YOU("C") " 다음 차트");
+    panel.charts[0] = panel.charts[panel_get_main_chart(&panel)];
+    panel.chart_count = 1;
+    canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("C"));
     ui_heading(canvas, live_take_rows(&area, 1).row, area.column, area.columns,
                frame->case_names[side], hint);
     panel_draw(canvas, area, &panel);

@@ -107,6 +107,7 @@ static void draw_event_log(const struct model *model, struct canvas *canvas)
     live_status_bar(frame, canvas, &body);
     live_panel_make(&panel, frame, frame->sides - 1, &(struct panel_window){0, end_ns});
     panel.chart_count = 0;
+    panel.clock = ""; /* The header has it. */
     panel_draw(canvas, live_take_rows(&body, PANEL_AXIS_ROWS), &panel);
     live_take_rows(&body, 1);
     ui_heading(canvas, live_take_rows(&body, 1).row, body.column, body.columns,

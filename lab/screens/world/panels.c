@@ -1,4 +1,4 @@
-/* Draws the panels below the sandbox's fault bar: the charts, watched metrics and events. */
+/* Draws the lists below the sandbox's cards: suggestions, watched metrics and events. */
 #include "lab/screens/world/panels.h"
 
 #include <string.h>
@@ -11,11 +11,9 @@
 #include "lab/session/snapshot/metric_name.h"
 #include "sim/engine/trace.h"
 
-#define GAP_COLUMNS       5
-#define MAX_SIDE_COLUMNS  56
-#define FIGURES_ONLY_ROWS 2
-#define EVENT_LIST_ROWS   6
-#define VALUE_COLUMNS     11
+#define GAP_COLUMNS     5
+#define EVENT_LIST_ROWS 3
+#define VALUE_COLUMNS   11
 
 /* --- A lesson's suggestions ------------------------------------------------------------------- */
 
@@ -257,27 +255,19 @@ static int draw_watched_inline(struct frame_context *frame, struct canvas *canva
 
 /* --- Layouts ---------------------------------------------------------------------------------- */
 
-/* Removes the rows that a panel used, and a blank one after them. */
-static void skip_panel(struct rect *area, int rows)
-{
-    live_take_rows(area, rows + (rows > 0));
-}
-
-static int count_list_rows(const struct frame_context *frame)
+int panels_count_compact_rows(const struct frame_context *frame)
 {
     struct panel_row rows[PANEL_MAX];
-    return 1 +
-           ui_max(ui_max((int)panel_suggestions(frame->model, rows), panels_count_watched(frame)),
-                  2);
+    return ui_min((int)panel_suggestions(frame->model, rows), 4) +
+           (panels_count_watched(frame) > 0);
 }
 
-static void draw_sidebar(struct frame_context *frame, struct canvas *canvas, struct rect area)
+int panels_count_full_rows(const struct frame_context *frame)
 {
-    struct rect meters = {area.row, area.column, area.rows / 4, area.columns};
-    skip_panel(&area, live_utilization(frame, canvas, meters));
-    skip_panel(&area, suggestions_draw(frame, canvas, area, true));
-    skip_panel(&area, panels_draw_watched(frame, 0, canvas, area));
-    live_events_draw(frame, canvas, area, true, true);
+    struct panel_row rows[PANEL_MAX];
+    const int longest =
+        ui_max((int)panel_suggestions(frame->model, rows), panels_count_watched(frame));
+    return 2 + ui_max(longest, EVENT_LIST_ROWS);
 }
 
 static void draw_sandbox_lists(struct frame_context *frame, struct canvas *canvas, struct rect area)
@@ -292,45 +282,14 @@ static void draw_sandbox_lists(struct frame_context *frame, struct canvas *canva
     live_events_draw(frame, canvas, right, true, true);
 }
 
-void panels_draw(struct frame_context *frame, struct canvas *canvas, struct rect area, bool tall)
+void panels_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    if (tall) {
-        area.columns -= MAX_SIDE_COLUMNS + GAP_COLUMNS;
-        draw_sidebar(frame, canvas,
-                     (struct rect){area.row, area.column + area.columns + GAP_COLUMNS, area.rows,
-                                   MAX_SIDE_COLUMNS});
-    } else {
-        /* Further events get the rows that neither three charts nor a single one need. */
-        int rows = count_list_rows(frame), spare = area.rows - 1 - LIVE_PANEL_FULL_ROWS;
-        if (spare < rows)
-            spare = area.rows - 1 - PANEL_COMPACT_ROWS;
-        rows = ui_max(rows, ui_min(spare, EVENT_LIST_ROWS));
-        /* Below a large diagram, a flat chart would only crowd the first screen. */
-        if (area.rows < LIVE_PANEL_FULL_ROWS && !has_notable_event(frame) &&
-            !live_panel_get_inherited(frame->model))
-            rows = area.rows - FIGURES_ONLY_ROWS;
-        draw_sandbox_lists(frame, canvas, live_take_rows(&area, rows));
+    if (area.rows >= panels_count_full_rows(frame)) {
+        live_take_rows(&area, 1);
+        draw_sandbox_lists(frame, canvas, area);
+        return;
     }
-    live_panel_draw(frame, canvas, area);
-}
 
-int panels_min_rows(const struct frame_context *frame)
-{
-    return count_list_rows(frame) + PANEL_COMPACT_ROWS + 1;
-}
-
-int panels_compact_rows(const struct frame_context *frame)
-{
-    struct panel_row rows[PANEL_MAX];
-    return ui_min((int)panel_suggestions(frame->model, rows), 4) +
-           (panels_count_watched(frame) > 0);
-}
-
-void panels_draw_compact(struct frame_context *frame, struct canvas *canvas, struct rect area)
-{
     live_take_rows(&area, suggestions_draw(frame, canvas, area, false));
-    struct rect watched = area;
-    watched.rows = area.rows > 2 ? 2 : ui_min(area.rows, 1);
-    live_take_rows(&area, draw_watched_inline(frame, canvas, watched));
-    live_events_draw(frame, canvas, area, false, false);
+    draw_watched_inline(frame, canvas, area);
 }

@@ -4,14 +4,11 @@
 
 #include "lab/app/view/live_panel.h"
 
-/* Draws the live panel, with the metrics and the events above it, or beside it with `tall`. */
-void panels_draw(struct frame_context *frame, struct canvas *canvas, struct rect area, bool tall);
-/* Returns the number of rows in which panels_draw() shows the metrics and one chart. */
-int panels_min_rows(const struct frame_context *frame);
-/* Draws the panels in an area that has no room for headings. */
-void panels_draw_compact(struct frame_context *frame, struct canvas *canvas, struct rect area);
-/* Returns the rows that the compact form should get before the diagram takes the rest. */
-int panels_compact_rows(const struct frame_context *frame);
+/* Draws a lesson's suggestions and the watched metrics. The full height adds headings and events.
+ */
+void panels_draw(struct frame_context *frame, struct canvas *canvas, struct rect area);
+int panels_count_compact_rows(const struct frame_context *frame);
+int panels_count_full_rows(const struct frame_context *frame);
 /* Draws the watched metrics that are not shown elsewhere on the screen, with a heading. Returns
  * the number of rows used. */
 int panels_draw_watched(struct frame_context *frame, unsigned side, struct canvas *canvas,

@@ -66,15 +66,17 @@ bool suggestion_is_offered(const struct model *model)
     return build_suggested_plan(model) != NULL;
 }
 
-void suggestion_draw(const struct model *model, struct canvas *canvas, struct rect *body)
+bool suggestion_draw(const struct model *model, struct canvas *canvas, struct rect *area)
 {
     const char *label = build_suggested_plan(model);
-    if (!label || body->row < 1 || body->rows < 1)
-        return;
-    if (canvas->cells[(body->row - 1) * canvas->columns + body->column].bytes[0] != ' ')
-        live_take_rows(body, 1);
-    ui_button(canvas, body->row - 1, body->column,
-              &(struct ui_button){"Enter", label, .primary = true});
+    if (!label)
+        return false;
+
+    const struct ui_button button = {"Enter", label, .primary = true, .padded = area->rows > 1};
+    const int next = ui_button(canvas, area->row + area->rows / 2, area->column, &button) + 2;
+    area->columns -= next - area->column;
+    area->column = next;
+    return true;
 }
 
 static void run_suggestion(struct model *model)

@@ -1,4 +1,4 @@
-/* Lays out the sandbox: the caption, the diagram, the fault bar, the panels and the status bar. */
+/* Lays out the sandbox: the caption, the diagram, the cards, the lists and the fault buttons. */
 #include "lab/app/clock/drive.h"
 #include "lab/screens/world/suggestion.h"
 #include "lab/app/model/variants.h"
@@ -6,14 +6,14 @@
 #include "lab/app/view/caption.h"
 #include "lab/app/view/chrome.h"
 #include "lab/app/view/fault_report.h"
+#include "lab/app/view/live_layout.h"
 #include "lab/screens/world/panels.h"
 #include "lab/screens/world/screen.h"
 
-#define TALL_ROWS         56
-#define TALL_COLUMNS      160
-#define MIN_EVENT_COLUMNS 48
-#define TALL_PANEL_ROWS   23
-#define MIN_PANEL_ROWS    3 /* A blank row, the figures and the status row. */
+#define TALL_ROWS            56
+#define TALL_COLUMNS         160
+#define SANDBOX_BUTTONS      4
+#define SANDBOX_CAPTION_ROWS 2
 
 static void empty_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
@@ -44,10 +44,11 @@ static void empty_draw(const struct model *model, struct canvas *canvas, struct 
     }
 }
 
-static void caption_draw(struct frame_context *stage, struct canvas *canvas, struct rect *body)
+/* Returns the height, which stays while the detail comes and goes, so the diagram does not jump. */
+static int caption_draw(struct frame_context *stage, struct canvas *canvas, struct rect body)
 {
     const struct model *model = stage->model;
-    int columns = ui_min(body->columns, PAGE_TEXT_COLUMNS);
+    int columns = ui_min(body.columns, PAGE_TEXT_COLUMNS);
     const struct fault_report report = format_fault_report(stage, columns);
     struct system_caption caption = caption_of_system(stage, 0, columns, !report.covers_loss);
     if (model->look.now_ns == 0 && !drive_moving(&model->drive)) {
@@ -55,31 +56,14 @@ static void caption_draw(struct frame_context *stage, struct canvas *canvas, str
         caption.detail = tr(model->language, "Press " UI_YOU("Space") " to start the simulation.",
                             UI_YOU("Space") "를 누르면 시뮬레이션이 시작됩니다.");
     }
-    int row = body->row + 1 + (caption.detail[0] != 0);
-    live_caption(canvas, body, caption.headline, caption.detail);
+    int row = body.row + 1 + (caption.detail[0] != 0);
+    live_caption(canvas, &body, caption.headline, caption.detail);
     if (!report.exists)
-        return;
-    /* The block keeps its height while the detail comes and goes, so the diagram does not jump. */
-    live_take_rows(body, FAULT_REPORT_ROWS - !canvas->large);
-    for (int i = 0; i < FAULT_REPORT_ROWS; i++)
-        ui_text(canvas, row + i, body->column, 0, i ? STYLE_TEXT : STYLE_STRONG, report.lines[i]);
-}
+        return SANDBOX_CAPTION_ROWS;
 
-/* Extends `area` upward into the diagram, as far as the diagram leaves its left side free. */
-static struct rect with_free_corner(const struct canvas *canvas, struct rect area, int top,
-                                    int rows)
-{
-    while (area.rows < rows && area.row > top) {
-        const struct cell *cells = canvas->cells + (area.row - 1) * canvas->columns + area.column;
-        int free = 0;
-        while (free < area.columns && cells[free].bytes[0] == ' ')
-            free++;
-        if (free < MIN_EVENT_COLUMNS)
-            break;
-        area =
-            (struct rect){area.row - 1, area.column, area.rows + 1, free - (free < area.columns)};
-    }
-    return area;
+    for (int i = 0; i < FAULT_REPORT_ROWS; i++)
+        ui_text(canvas, row + i, body.column, 0, i ? STYLE_TEXT : STYLE_STRONG, report.lines[i]);
+    return SANDBOX_CAPTION_ROWS + FAULT_REPORT_ROWS;
 }
 
 /* A power cut then takes down more than the selected component, so the hosts must be visible. */
@@ -93,28 +77,20 @@ static bool has_shared_host(const struct look *look)
     return false;
 }
 
-static int diagram_rows(struct frame_context *stage, const struct canvas *canvas, struct rect area,
-                        bool tall, const struct map_options *options)
+static void draw_sandbox_buttons(struct frame_context *stage, struct canvas *canvas,
+                                 struct rect area)
 {
-    int reserved = panels_compact_rows(stage) + MIN_PANEL_ROWS;
-    if (canvas->large)
-        reserved = tall ? TALL_PANEL_ROWS : panels_min_rows(stage);
-    /* A message takes its rows from the panels, so that the diagram stays where it is. */
-    area.rows += canvas->large ? live_foot_rows(stage->model, canvas) : 0;
-    return sandbox_measure_system_height(stage, area.columns, area.rows - reserved, options);
-}
+    const int end = area.column + area.columns, row = area.row + area.rows / 2;
+    const bool has_suggestion = suggestion_draw(stage->model, canvas, &area);
 
-/* A narrow key line has no room for Tab, so the key stands beside the name that it changes. */
-static void draw_fault_bar(struct frame_context *stage, struct canvas *canvas, struct rect area)
-{
-    if (canvas->columns < CHROME_NARROW_COLUMNS && !canvas->phone && area.rows > 0) {
-        int columns = ui_text(canvas, area.row, area.column, 0, STYLE_YOU | STYLE_BOLD, "Tab") + 1 -
-                      area.column;
-        canvas_spot(canvas, area.row, area.column, 1, columns - 1, spot_key("Tab"));
-        area.column += columns;
-        area.columns -= columns;
+    /* A narrow key line has no room for Tab, so the key stands beside the name that it changes. */
+    if (canvas->columns < CHROME_NARROW_COLUMNS && !canvas->phone) {
+        const int next = ui_text(canvas, row, area.column, 0, STYLE_YOU | STYLE_BOLD, "Tab");
+        canvas_spot(canvas, row, area.column, 1, next - area.column, spot_key("Tab"));
+        area.column = next + 1;
+        area.columns = end - area.column;
     }
-    live_fault_bar(stage, canvas, area, !suggestion_is_offered(stage->model));
+    live_draw_fault_buttons(stage, canvas, area, !has_suggestion, SANDBOX_BUTTONS - has_suggestion);
 }
 
 static void system_draw(struct frame_context *stage, struct canvas *canvas, struct rect body)
@@ -123,25 +99,30 @@ static void system_draw(struct frame_context *stage, struct canvas *canvas, stru
     bool tall = canvas->rows >= TALL_ROWS && canvas->columns >= TALL_COLUMNS;
     const struct map_options options = {.selected = model->selected,
                                         .hosts = tall || has_shared_host(&model->look)};
+    struct panel panel;
+    live_panel_make(&panel, stage, 0, NULL);
+    panel.clock = live_clock(stage);
+
+    /* The diagram adapts to any height, so it is measured against what the other sections leave. */
+    struct live_content content = {.caption_rows = caption_draw(stage, canvas, body),
+                                   .panel = &panel,
+                                   .table_rows = 1 + panels_count_compact_rows(stage),
+                                   .spaced_table_rows = 1 + panels_count_full_rows(stage),
+                                   .has_buttons = true};
     live_take_last_rows(&body, live_foot_rows(model, canvas));
-    caption_draw(stage, canvas, &body);
-    suggestion_draw(model, canvas, &body);
-    int bar_rows = live_fault_bar_rows(canvas);
-    struct rect room = {0, 0, body.rows - bar_rows, body.columns};
-    struct rect diagram = live_take_rows(&body, diagram_rows(stage, canvas, room, tall, &options));
-    sandbox_draw_system(stage, canvas, diagram, &options);
-    if (canvas->large || (!canvas->phone && body.rows > bar_rows + panels_min_rows(stage) + 1)) {
-        draw_fault_bar(stage, canvas, live_take_rows(&body, bar_rows));
-        live_take_rows(&body, !canvas->large || tall);
-        panels_draw(stage, canvas, body, tall);
-        return;
-    }
-    /* The latest events get the rows that a chart does not need. */
-    int rows = body.rows - bar_rows - panels_compact_rows(stage);
-    rows -= ui_max(0, ui_min(rows - PANEL_COMPACT_ROWS, 2));
-    live_panel_draw(stage, canvas, live_take_last_rows(&body, rows));
-    draw_fault_bar(stage, canvas, live_take_last_rows(&body, bar_rows));
-    panels_draw_compact(stage, canvas, with_free_corner(canvas, body, diagram.row, 3));
+    const struct picture_heights heights = sandbox_measure_system(
+        stage, body.columns,
+        live_layout_find_picture_room(canvas, body, &content, PANEL_FULL_PLOT_ROWS),
+        live_layout_find_picture_room(canvas, body, &content, 0), &options);
+    content.compact_picture_rows = heights.compact;
+    content.full_picture_rows = heights.full;
+
+    struct live_layout layout = live_layout_divide(canvas, body, &content);
+    sandbox_draw_system(stage, canvas, layout.areas[LIVE_PICTURE], &options);
+    panel_draw(canvas, layout.areas[LIVE_CARDS], &panel);
+    live_panel_draw_status(stage, canvas, live_take_rows(&layout.areas[LIVE_TABLE], 1), &panel);
+    panels_draw(stage, canvas, layout.areas[LIVE_TABLE]);
+    draw_sandbox_buttons(stage, canvas, layout.areas[LIVE_BUTTONS]);
 }
 
 void view_world(const struct model *model, struct canvas *canvas)
@@ -160,6 +141,7 @@ void view_world(const struct model *model, struct canvas *canvas)
             &stage, tr(model->language, "variant %c only", "변형 %c만 표시"), variant[0]);
         header.right = variant;
     }
+    header.omits_clock = stage.sides == 1 && look_has_process(&model->look);
     struct rect body = live_header(&stage, canvas, &header);
     if (stage.sides > 1)
         compare_draw(&stage, canvas, body);

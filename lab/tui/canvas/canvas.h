@@ -44,7 +44,6 @@ enum spot_kind {
     SPOT_ROW,
     SPOT_TIME, /* in ms */
     SPOT_ITEM, /* The screen's `item_clicked` gets the value. */
-    SPOT_CHART /* The value becomes the model's `chart_shift`. */
 };
 struct spot {
     enum spot_kind kind;

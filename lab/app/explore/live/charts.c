@@ -33,6 +33,8 @@ bool live_chart_choose(struct panel_chart *chart, const struct explore *explore,
             return true;
     if (index == EXPERIMENT_NONE) {
         *chart = panel_make_status_chart(snapshot, fields[slot]);
+        if (snapshot && chart->counts_loss && explore_counts_orders(snapshot))
+            chart->noun = "orders";
         bool has_user = !snapshot;
         for (uint32_t i = 0; snapshot && i < snapshot->part_count; i++)
             has_user |= part_is_user(&snapshot->parts[i]);
@@ -63,7 +65,7 @@ int explore_list_charts(const struct explore *explore, struct panel_chart charts
     return count;
 }
 
-int explore_choose_story_chart(const struct explore *explore, const struct panel *panel)
+static int choose_story_chart(const struct explore *explore, const struct panel *panel)
 {
     const struct experiment_trouble *trouble = fixes_get_trouble(explore);
     struct panel_chart named;
@@ -72,7 +74,7 @@ int explore_choose_story_chart(const struct explore *explore, const struct panel
         for (int i = 0; i < panel->chart_count; i++)
             if (panel->charts[i].field == named.field && panel->charts[i].id == named.id)
                 return i;
-    return panel_find_worst_chart(panel);
+    return PANEL_WORST_CHART;
 }
 
 /* --- Runs ------------------------------------------------------------------------------------- */
@@ -103,19 +105,20 @@ struct panel_run live_row_make_run(const struct live_row *row)
                               .baseline_ns = plan->fault_count ? plan->faults[0].time_ns : 0};
 }
 
-int explore_add_panel_run(struct panel *panel, const struct player *player,
-                          const struct explore_row *row)
+/* Adds a row as a run unless it is one already. Returns false if it has no figures. */
+static bool add_row_run(struct panel *panel, const struct player *player,
+                        const struct explore_row *row)
 {
     for (int i = 0; i < player->row_count; i++) {
         if (&player->rows[i]->shown != row || !player_shows_row(player, player->rows[i]))
             continue;
         for (int run = 0; run < panel->run_count; run++)
             if (panel->runs[run].present == &player->rows[i]->latest)
-                return run;
-        panel->runs[panel->run_count] = live_row_make_run(player->rows[i]);
-        return panel->run_count++;
+                return true;
+        panel->runs[panel->run_count++] = live_row_make_run(player->rows[i]);
+        return true;
     }
-    return -1;
+    return false;
 }
 
 int64_t live_chart_find_max_at_risk(const struct explore *explore)
@@ -175,19 +178,56 @@ static void add_plan_events(struct panel *panel, const struct explore *explore)
 }
 
 /* A replica's sync also takes a snapshot, so snapshots are marked only beside writes at risk. */
+static bool marks_snapshots(const struct explore *explore)
+{
+    struct panel_chart strip;
+    return live_chart_choose(&strip, explore, PLOT_STRIP) && (strip.metric_flags & METRIC_AT_RISK);
+}
+
 static void add_system_events(struct panel *panel, const struct explore *explore)
 {
     const struct trial_snapshot *snapshot = explore->player.snapshot;
-    enum language language = panel->language;
-    struct panel_chart strip;
-    bool marks_snapshots =
-        live_chart_choose(&strip, explore, PLOT_STRIP) && (strip.metric_flags & METRIC_AT_RISK);
+    const bool has_snapshots = marks_snapshots(explore);
     for (uint32_t i = snapshot->event_count; i-- > 0;) {
         const struct news *event = &snapshot->events[i];
         panel_add_system_event(panel, event);
-        if (event->what == TRACE_SNAPSHOTTED && marks_snapshots)
-            panel_add_event(panel, event->time_ns, PANEL_NOTE, tr(language, "Snapshot", "스냅샷"));
+        if (event->what == TRACE_SNAPSHOTTED && has_snapshots)
+            panel_add_event(panel, event->time_ns, PANEL_NOTE,
+                            tr(panel->language, "Snapshot", "스냅샷"));
     }
+}
+
+/* --- The time axis ---------------------------------------------------------------------------- */
+
+/* A loss reaches back to the last snapshot before the fault, so that snapshot stays in view. */
+static void include_last_snapshot(struct panel_window *window, const struct explore *explore)
+{
+    const struct trial_snapshot *snapshot = explore->player.snapshot;
+    const uint64_t fault_ns = plan_get_last_fault_ns(&explore->position.plan);
+    if (!snapshot || !marks_snapshots(explore))
+        return;
+
+    for (uint32_t i = snapshot->event_count; i-- > 0;)
+        if (snapshot->events[i].what == TRACE_SNAPSHOTTED &&
+            snapshot->events[i].time_ns < fault_ns) {
+            panel_include_time(window, snapshot->events[i].time_ns);
+            return;
+        }
+}
+
+/* A story's axis ends where its clock pauses. Free play leaves room for the next fault. */
+static struct panel_window choose_explore_window(const struct explore *explore)
+{
+    const struct player *player = &explore->player;
+    const uint64_t end_ns = explore_find_story_end_ns(explore);
+    struct panel_window window = player_get_window(player, player->shown_ns);
+    if (end_ns != TIME_NEVER && player->shown_ns <= end_ns) {
+        window = panel_fit_window(player_find_story_start_ns(player), end_ns);
+        panel_include_time(&window, player->shown_ns);
+    }
+
+    include_last_snapshot(&window, explore);
+    return window;
 }
 
 void explore_make_panel(struct panel *panel, const struct model *model)
@@ -196,19 +236,20 @@ void explore_make_panel(struct panel *panel, const struct model *model)
     const struct player *player = &explore->player;
     int values[EXPERIMENT_VALUES];
     *panel = (struct panel){.language = model->language,
-                            .window = player_get_window(player, player->shown_ns),
+                            .window = choose_explore_window(explore),
                             .now_ns = player->shown_ns,
                             .is_playing = player->is_playing,
                             .chart_shift = model->chart_shift};
     if (!player->pace.max_step_ns && !player_holds_phase(player))
         panel->speed = (uint64_t)(player->pace.speed * 1000);
     panel->chart_count = explore_list_charts(explore, panel->charts);
-    if (explore_add_panel_run(panel, player, &player->rows[0]->shown) < 0)
+    panel->story_chart = choose_story_chart(explore, panel);
+    if (!add_row_run(panel, player, &player->rows[0]->shown))
         return;
     /* A row whose result the tour withholds would give it away through the scale. */
     for (int i = explore_list_values(explore, values); i-- > 0;)
         if (!explore_hides_result(explore, values[i]))
-            explore_add_panel_run(panel, player, explore_find_value_row(explore, values[i]));
+            add_row_run(panel, player, explore_find_value_row(explore, values[i]));
     add_plan_events(panel, explore);
     add_system_events(panel, explore);
 }

@@ -9,14 +9,9 @@
 bool live_chart_choose(struct panel_chart *chart, const struct explore *explore,
                        enum plot_slot slot);
 int explore_list_charts(const struct explore *explore, struct panel_chart charts[PLOT_CHARTS]);
-/* Returns the chart that the trouble names, or else the worst one of the placed panel. */
-int explore_choose_story_chart(const struct explore *explore, const struct panel *panel);
 struct panel_run live_row_make_run(const struct live_row *row);
-/* The selected row is the first run. The plot is not placed yet. */
+/* The selected row is the first run. */
 void explore_make_panel(struct panel *panel, const struct model *model);
-/* Adds a row as a run unless it is one already. Returns its index, or -1 if it has no figures. */
-int explore_add_panel_run(struct panel *panel, const struct player *player,
-                          const struct explore_row *row);
 /* Returns the maximum number of writes that any row has had at risk, or 0 if the strip does not
  * count them. */
 int64_t live_chart_find_max_at_risk(const struct explore *explore);

@@ -29,9 +29,10 @@
 #define IDLE_SPAN_NS     (60 * SECOND_NS)
 #define RELATED_FAULT_NS (45 * SECOND_NS) /* Such recent faults stay in view too. */
 
-static uint64_t find_story_start_ns(const struct experiment *experiment,
-                                    const struct experiment_plan *plan)
+uint64_t player_find_story_start_ns(const struct player *player)
 {
+    const struct experiment *experiment = player->experiment;
+    const struct experiment_plan *plan = &player->rows[0]->run.plan;
     if (!plan->fault_count)
         return plan_get_warm_up_ns(experiment, plan);
     const struct experiment_fault *first = plan->faults, *latest = first + plan->fault_count - 1;
@@ -47,7 +48,7 @@ static uint64_t find_story_start_ns(const struct experiment *experiment,
 struct panel_window player_get_window(const struct player *player, uint64_t time_ns)
 {
     const struct experiment_plan *plan = &player->rows[0]->run.plan;
-    uint64_t keep_ns = find_story_start_ns(player->experiment, plan);
+    uint64_t keep_ns = player_find_story_start_ns(player);
     uint64_t end_ns = plan_get_end_ns(player->experiment, plan);
     uint64_t span_ns = plan->fault_count || player->has_outcome ? FAULT_SPAN_NS : IDLE_SPAN_NS;
     while (panel_find_pause_ns(keep_ns, span_ns) < end_ns)

@@ -87,7 +87,9 @@ bool player_advance_clock(struct player *player, uint64_t elapsed_ns);
 void player_sweep_to(struct player *player, uint64_t time_ns);
 /* Returns whether the next frame has to wait, so that the learner can read the present phase. */
 bool player_holds_phase(const struct player *player);
-/* Returns the part of the run that the panel shows at this time. */
+/* Returns the time of the first fault that still matters, or else the end of the warm-up. */
+uint64_t player_find_story_start_ns(const struct player *player);
+/* Returns the part of a free run that the panel shows at this time. */
 struct panel_window player_get_window(const struct player *player, uint64_t time_ns);
 /* Returns when a free run pauses because the axis is full, or TIME_NEVER. The pause keeps the
  * latest fault in view, and saves the rest of the run for the next one. */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/numbers/figures.h"
+#include "lab/app/pictures/picture.h"
 #include "lab/app/view/picture.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/steps/frame.h"
@@ -200,9 +201,14 @@ bool lesson_chart_choose_for_watch(struct lesson_chart *to, struct frame_context
             ui_width(label) <= MAX_DESCRIPTION_COLUMNS ? label : metric->name;
         return true;
     }
-    to->chart = panel_make_status_chart(frame->looks[0], STATUS_THROUGHPUT);
+
+    enum status_field field = STATUS_THROUGHPUT;
+    if (flags & METRIC_LATENCY)
+        field = STATUS_LATENCY;
+    to->chart = panel_make_status_chart(frame->looks[0], field);
     to->sides[0].metric = to->sides[1].metric = NULL;
-    return flags & (METRIC_DOWNTIME | METRIC_OUTAGE);
+    return (flags & (METRIC_DOWNTIME | METRIC_OUTAGE)) ||
+           (look_user(frame->looks[0]) && frame->picture != &picture_keys);
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
@@ -264,6 +270,10 @@ void lesson_chart_draw(struct frame_context *frame, struct canvas *canvas, struc
     panel->charts[0] = chart->chart;
     panel->chart_count = 1;
     panel->run_count = (int)frame->sides;
+    panel_draw_event_line(canvas, (struct rect){area.row, area.column, 1, area.columns}, panel);
+    area.row++;
+    area.rows--;
+
     for (unsigned side = 0; side < frame->sides; side++) {
         if (!(side_mask >> side & 1))
             continue;
@@ -271,7 +281,7 @@ void lesson_chart_draw(struct frame_context *frame, struct canvas *canvas, struc
             panel->runs[i] = lesson_chart_make_run(&chart->sides[side ^ i]);
             panel->runs[i].baseline_ns = frame->fault_ns;
         }
-        panel_draw(canvas, is_pair ? case_area(canvas, area, side) : area, panel);
+        panel_draw_cards(canvas, is_pair ? case_area(canvas, area, side) : area, panel);
     }
 }
 

@@ -7,6 +7,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/pictures/map.h"
 #include "lab/app/pictures/picture.h"
+#include "lab/app/view/live_layout.h"
 #include "lab/app/view/picture_modes.h"
 #include "lab/app/view/status_bar.h"
 #include "lab/course/lesson/annotations.h"
@@ -21,7 +22,6 @@
 #define CARD_PADDING           3
 #define OWN_PICTURE_PHONE_ROWS 7
 #define PHONE_CAPTION_ROWS     4
-#define MIN_WATCH_CHART_ROWS   3
 #define PHONE_CUTS             12 /* A phone scrolls instead of making the later cuts of fit_rows(). */
 
 /* The sections of the screen, from top to bottom. */
@@ -95,6 +95,12 @@ static unsigned case_count(const struct frame_context *context)
                : context->sides;
 }
 
+static bool keeps_section_gaps(const struct frame_context *context, const struct canvas *canvas)
+{
+    return flow_of(context->model)->step != STEP_PREDICT && canvas->rows >= LIVE_GAP_ROWS &&
+           !canvas->phone;
+}
+
 static void compute_wanted_rows(int rows[SECTION_TOTAL], struct frame_context *context,
                                 const struct canvas *canvas, const struct frame *frame, int columns)
 {
@@ -121,6 +127,8 @@ static void compute_wanted_rows(int rows[SECTION_TOTAL], struct frame_context *c
     else if (is_guessing && !large && !context->picture->rows && !frame->marks)
         rows[PICTURE] = picture_guess_rows(
             context, canvas, (struct rect){.rows = PICTURE_MAX_ROWS, .columns = columns});
+    if (keeps_section_gaps(context, canvas))
+        rows[CAPTION_GAP] = rows[PICTURE_GAP] = 1;
     rows[TIMELINE_GAP] = 1;
     rows[CARD_BORDER] = rows[CARD_MARGIN] = 2 * large;
     rows[CARD] =
@@ -139,6 +147,7 @@ static void fit_rows(int rows[SECTION_TOTAL], int available, const struct frame_
     int code_rows = context->picture->rows ? rows[PICTURE] : 0;
     int wanted[SECTION_TOTAL];
     memcpy(wanted, rows, sizeof wanted);
+    const int gap = keeps_section_gaps(context, canvas);
     bool optional = frame->optional_caption && canvas->phone;
     const struct {
         enum section_index section;
@@ -147,15 +156,16 @@ static void fit_rows(int rows[SECTION_TOTAL], int available, const struct frame_
     } cuts[] = {{CAPTION, optional && !code_rows ? 0 : rows[CAPTION], true},
                 {CARD_GAP, 0, false},
                 {CARD_MARGIN, 1, false},
-                {PICTURE_GAP, 0, false},
+                {PICTURE_GAP, gap, false},
                 {PICTURE, code_rows ? code_rows : 7, false},
-                {CAPTION_GAP, 0, false},
+                {CAPTION_GAP, gap, false},
                 {CARD_MARGIN, 0, false},
                 {PICTURE, code_rows ? code_rows : picture + 1, false},
-                {TIMELINE_GAP, 0, false},
+                {TIMELINE_GAP, gap, false},
                 {CARD, frame->min_card_rows, true},
                 {TIMELINE, code_rows ? 0 : rows[TIMELINE], true},
                 {CAPTION, optional ? 0 : rows[CAPTION], true},
+                {PICTURE_GAP, rows[TIMELINE] && !code_rows, false},
                 {PICTURE, picture, false},
                 {STATUS, (int)case_count(context), true},
                 {CAPTION, 2 * CAPTION_ROWS, false},
@@ -182,30 +192,43 @@ static void fit_rows(int rows[SECTION_TOTAL], int available, const struct frame_
     rows[CARD_GAP] += available - total_rows(rows);
 }
 
-/* The chart takes only blank rows, so it never shrinks the picture or the guess. */
-static void add_chart_rows(int rows[SECTION_TOTAL], const struct canvas *canvas,
-                           const struct frame *frame)
+/* Moves rows to the chart until it has `wanted` rows, and leaves a section at least `min`. */
+static void give_rows_to_chart(int rows[SECTION_TOTAL], enum section_index section, int min,
+                               int wanted)
 {
+    const int count = ui_max(0, ui_min(rows[section] - min, wanted - rows[TIMELINE]));
+    rows[section] -= count;
+    rows[TIMELINE] += count;
+}
+
+/* Blank rows make the plot tall, but the picture and the status bar give way only to a low plot.
+ * The guess never shrinks. Nothing changes if the plot does not fit. */
+static void add_chart_rows(int rows[SECTION_TOTAL], struct frame_context *context,
+                           const struct canvas *canvas, const struct frame *frame, int columns)
+{
+    const struct panel panel = {context->model->language, .charts = {frame->chart->chart},
+                                .chart_count = 1};
+    const int card_columns = columns / (int)context->sides - 2;
+    const int low = panel_count_rows(&panel, canvas, card_columns, PANEL_LOW_PLOT_ROWS);
+    const int tall = panel_count_rows(&panel, canvas, card_columns, canvas->rows / 5);
+    const int gap = canvas->rows >= LIVE_GAP_ROWS;
+    int left[SECTION_TOTAL], reserved = 0;
     /* A phone's caption varies in height, which must not make the chart come and go. */
-    int reserved = canvas->phone && frame->is_passive ? PHONE_CAPTION_ROWS - rows[CAPTION] : 0;
-    int wanted = ui_min(canvas->rows / 6, MAX_PICTURE_ROWS), taken = 0, left[SECTION_TOTAL];
-    const struct {
-        enum section_index section;
-        int min, until; /* The section shrinks to `min`, until the chart has this many rows. */
-    } donors[] = {{CARD_GAP, ui_max(0, reserved), wanted},
-                  {CARD, frame->card_rows, wanted},
-                  {CARD_MARGIN, 0, wanted},
-                  {TIMELINE_GAP, 0, canvas->large ? wanted : MIN_WATCH_CHART_ROWS},
-                  {PICTURE_GAP, 0, MIN_WATCH_CHART_ROWS}};
+    if (canvas->phone && frame->is_passive)
+        reserved = ui_max(0, PHONE_CAPTION_ROWS - rows[CAPTION]);
+
     memcpy(left, rows, sizeof left);
-    for (size_t i = 0; i < sizeof donors / sizeof *donors; i++) {
-        int *part = &left[donors[i].section];
-        int count = ui_max(0, ui_min(*part - donors[i].min, donors[i].until - taken));
-        *part -= count;
-        taken += count;
-    }
-    left[TIMELINE] += taken;
-    if (taken >= MIN_WATCH_CHART_ROWS)
+    give_rows_to_chart(left, CARD_GAP, reserved, tall);
+    give_rows_to_chart(left, CARD, frame->card_rows, tall);
+    give_rows_to_chart(left, CARD_MARGIN, 0, tall);
+    give_rows_to_chart(left, CAPTION_GAP, gap, low);
+    if (left[TIMELINE] < low)
+        give_rows_to_chart(left, STATUS, 0, left[TIMELINE] + left[STATUS]);
+    give_rows_to_chart(left, TIMELINE_GAP, gap, low);
+    if (!context->picture->rows && !frame->draw_picture)
+        give_rows_to_chart(left, PICTURE, picture_measure_heights(context, columns).compact, low);
+
+    if (left[TIMELINE] >= low)
         memcpy(rows, left, sizeof left);
 }
 
@@ -346,8 +369,8 @@ struct rect frame_draw(struct frame_context *context, struct canvas *canvas, str
     int rows[SECTION_TOTAL];
     compute_wanted_rows(rows, context, canvas, frame, body.columns);
     fit_rows(rows, body.rows - TAP_ROWS * canvas->phone, context, canvas, frame);
-    if (frame->chart && rows[TIMELINE] && (context->sides == 1 || canvas->large))
-        add_chart_rows(rows, canvas, frame);
+    if (frame->chart && rows[TIMELINE] && (context->sides == 1 || !canvas->phone))
+        add_chart_rows(rows, context, canvas, frame, body.columns);
     for (int i = 0, row = body.row; i < SECTION_TOTAL; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     draw_caption(context, canvas, areas[CAPTION],

@@ -99,8 +99,7 @@ void timeline_fill_panel(struct frame_context *frame, struct panel *panel)
 void timeline_clock_draw(struct frame_context *frame, struct canvas *canvas, int row, int end)
 {
     const struct rect line = {row, end - CLOCK_LINE_COLUMNS, 1, CLOCK_LINE_COLUMNS};
-    struct panel panel = {.window.end_ns = flow_timeline_end(frame->model),
-                          .plot_column = line.column + CLOCK_LINE_COLUMNS / 2 - 2};
+    struct panel panel = {.window.end_ns = flow_timeline_end(frame->model)};
     timeline_fill_panel(frame, &panel);
     if (line.column > 2 && canvas_is_blank(canvas, row, line.column - 2))
         panel_draw_clock(canvas, line, &panel);
