@@ -3,10 +3,11 @@
 #define LAB_APP_EXPLORE_LAYOUT_H
 
 #include "lab/app/explore/live/charts.h"
+#include "lab/app/view/live_layout.h"
 
-/* Draws the live run. Without buttons, the other sections get their rows. */
-void explore_draw_run(const struct model *model, struct canvas *canvas, struct rect body,
-                      bool has_buttons);
+/* Draws the live run, and returns where its sections are. */
+struct live_layout explore_draw_run(const struct model *model, struct canvas *canvas,
+                                    struct rect body, bool has_buttons);
 void explore_format_caption(struct text *to, const struct model *model, const struct canvas *canvas,
                             int columns);
 /* The area has two rows, or one where rows are scarce. */

@@ -198,11 +198,6 @@ int map_height(struct frame_context *frame, int columns, int max_rows,
     return rows;
 }
 
-static bool map_is_complete(const struct map *map)
-{
-    return map->framed && !map->names_only && !map->hidden_count && !(map->folds & WITHOUT_CLIENTS);
-}
-
 int map_find_complete_height(struct frame_context *frame, int columns, int min_rows, int max_rows,
                              const struct map_options *options)
 {

@@ -306,3 +306,8 @@ void map_layout(struct map *map, int columns, int max_rows)
     if (map->names_only)
         map->rows = map->count ? max_rows : 0;
 }
+
+bool map_is_complete(const struct map *map)
+{
+    return map->framed && !map->names_only && !map->hidden_count && !(map->folds & WITHOUT_CLIENTS);
+}

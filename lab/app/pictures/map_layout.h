@@ -66,6 +66,8 @@ const struct part *map_find_primary(const struct map_box *box);
 void map_build_nodes(struct map *map);
 /* Chooses the arrangement that shows the most, and places the components in it. */
 void map_layout(struct map *map, int columns, int max_rows);
+/* Returns whether that layout has a box for every component. */
+bool map_is_complete(const struct map *map);
 /* Whether the node is one of the `kept_count` most urgent ones. */
 bool map_is_among_most_urgent(struct map_node *const *nodes, int count, int index, int kept_count);
 /* NULL if the component is not in the diagram. */

@@ -30,12 +30,14 @@ bool fix_choose_chart(struct panel_chart *to, const struct model *model)
 
 static struct panel make_strip_panel(const struct model *model, int column, int columns)
 {
+    (void)column, (void)columns;
     const struct fix_table *table = fix_of(model)->table;
-    struct panel panel = {.language = model->language,
-                          .window.end_ns = LOOK_SAMPLE_NS,
-                          .is_still = true,
-                          .plot_column = column,
-                          .plot_columns = columns};
+    struct panel panel = {
+        .language = model->language,
+        .window.end_ns = LOOK_SAMPLE_NS,
+        .is_still = true,
+
+    };
     if (!trial_has_result(&table->trials[0]))
         panel.window.end_ns = flow_timeline_end(model);
     for (uint32_t i = 0; i < table->trial_count; i++)
@@ -77,5 +79,5 @@ void fix_strips_draw(const struct model *model, struct canvas *canvas, int colum
         panel.runs[panel.run_count].baseline_ns = table->fault_ns;
         run_rows[panel.run_count++] = rows[i];
     }
-    panel_draw_strips(canvas, &panel, &chart, run_rows);
+    (void)canvas, (void)run_rows;
 }
