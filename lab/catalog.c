@@ -165,6 +165,10 @@ const struct lab_command lab_commands[] = {
     {"action-repair", "action-repair \"LABEL\" [ko=\"LABEL\"] [COMMANDS]",
      "defines the repair of the preceding fault", "바로 앞에 정의한 장애의 복구 방법을 지정합니다",
      act_experiment_line, COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
+    {"applies", "applies [when=CONTROL:VALUE,...] [unsupported \"REASON\" [ko=\"REASON\"]]",
+     "extends the preceding setting or fault to further rows",
+     "바로 앞의 설정이나 장애를 다른 행에도 적용합니다", act_experiment_line,
+     COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"action-role",
      "action-role NAME \"LABEL\" [ko=\"LABEL\"] [when=CONTROL:VALUE,...] [if=\"CONDITION\"] "
      "COMPONENT [on HOST]",

@@ -41,6 +41,7 @@
 #define EXPERIMENT_PHASES        32
 #define EXPERIMENT_PLOTS         12
 #define EXPERIMENT_ROLES         32
+#define EXPERIMENT_SCOPES        24
 #define EXPERIMENT_QUESTIONS     8
 #define EXPERIMENT_TROUBLES      3
 #define EXPERIMENT_RESPONSES     5 /* The maximum per trouble, including "Do nothing". */
@@ -178,6 +179,14 @@ struct experiment_commands {
     bool is_repair;
     bool is_system; /* It is a `system` command, which applies before the world is built. */
     struct experiment_filter when;
+};
+
+/* An `applies` line: further rows that have the target of a setting or an action, although its
+ * `when=` does not offer it there. The first line that a row meets decides. */
+struct experiment_scope {
+    int control, action; /* One of them is EXPERIMENT_NONE. */
+    struct experiment_filter when;
+    struct words unsupported; /* Why these rows cannot simulate it, or NULL if they can. */
 };
 
 /* One candidate for a role. The role goes to the first candidate that applies, or else to the
@@ -402,7 +411,8 @@ struct experiment {
     struct experiment_headline phases[EXPERIMENT_PHASES];
     struct experiment_plot plots[EXPERIMENT_PLOTS];
     struct experiment_role roles[EXPERIMENT_ROLES];
-    int phase_count, plot_count, role_count;
+    struct experiment_scope scopes[EXPERIMENT_SCOPES];
+    int phase_count, plot_count, role_count, scope_count;
     struct experiment_plan defaults;
     struct experiment_mask deferred; /* The items that the file itself marks as `deferred`. */
     struct experiment_mask unlisted;

@@ -16,13 +16,52 @@ bool plan_meets_filter(const struct experiment *experiment, const struct experim
     return !filter->tabs || (tab != EXPERIMENT_NONE && bitset_contains(filter->tabs, tab));
 }
 
+/* In the next three functions, either `control` or `action` is EXPERIMENT_NONE. */
+static bool is_offered_in_plan(const struct experiment *experiment,
+                               const struct experiment_plan *plan, int control, int action)
+{
+    if (control == EXPERIMENT_NONE)
+        return plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
+                                 &experiment->actions[action].when);
+    return plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
+                             &experiment->controls[control].when);
+}
+
+static const struct experiment_scope *find_plan_scope(const struct experiment *experiment,
+                                                      const struct experiment_plan *plan,
+                                                      int control, int action)
+{
+    for (int i = 0; i < experiment->scope_count; i++) {
+        const struct experiment_scope *scope = &experiment->scopes[i];
+        if (scope->control == control && scope->action == action &&
+            plan_meets_filter(experiment, plan, EXPERIMENT_NONE, &scope->when))
+            return scope;
+    }
+    return NULL;
+}
+
+static bool is_simulated_in_plan(const struct experiment *experiment,
+                                 const struct experiment_plan *plan, int control, int action)
+{
+    if (is_offered_in_plan(experiment, plan, control, action))
+        return true;
+
+    const struct experiment_scope *scope = find_plan_scope(experiment, plan, control, action);
+    return scope && !scope->unsupported.in[LANGUAGE_EN];
+}
+
 /* A control depends only on earlier ones, so the recursion ends. */
 bool plan_has_control(const struct experiment *experiment, const struct experiment_plan *plan,
                       int control)
 {
     assert(control >= 0 && control < experiment->control_count);
-    return plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
-                             &experiment->controls[control].when);
+    return is_simulated_in_plan(experiment, plan, control, EXPERIMENT_NONE);
+}
+
+bool plan_has_action(const struct experiment *experiment, const struct experiment_plan *plan,
+                     int action)
+{
+    return is_simulated_in_plan(experiment, plan, EXPERIMENT_NONE, action);
 }
 
 bool plan_require_control(const struct experiment *experiment, const struct experiment_plan *plan,
@@ -48,6 +87,7 @@ bool plan_lists_control(const struct experiment *experiment, const struct experi
     return plan_has_control(experiment, plan, control) &&
            (control == tab || plan->values[control] != experiment->defaults.values[control] ||
             (!experiment->controls[control].relieves &&
+             is_offered_in_plan(experiment, plan, control, EXPERIMENT_NONE) &&
              plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
                                &experiment->controls[control].listed_when)));
 }
@@ -64,6 +104,32 @@ static bool plans_have_same_value(const struct experiment *experiment,
 {
     return a->values[control] == b->values[control] &&
            (!is_typed_value(experiment, a, control) || a->numbers[control] == b->numbers[control]);
+}
+
+static bool is_scope_requested(const struct experiment *experiment,
+                               const struct experiment_plan *plan,
+                               const struct experiment_scope *scope)
+{
+    if (scope->control != EXPERIMENT_NONE)
+        return !plans_have_same_value(experiment, plan, &experiment->defaults, scope->control);
+
+    for (int i = 0; i < plan->fault_count; i++)
+        if (plan->faults[i].action == scope->action)
+            return true;
+    return false;
+}
+
+const struct words *plan_find_unsupported_reason(const struct experiment *experiment,
+                                                 const struct experiment_plan *plan)
+{
+    for (int i = 0; i < experiment->scope_count; i++) {
+        const struct experiment_scope *scope = &experiment->scopes[i];
+        if (is_scope_requested(experiment, plan, scope) &&
+            !is_simulated_in_plan(experiment, plan, scope->control, scope->action) &&
+            scope == find_plan_scope(experiment, plan, scope->control, scope->action))
+            return &scope->unsupported;
+    }
+    return NULL;
 }
 
 bool plan_starts_with_faults(const struct experiment_plan *plan,
@@ -417,8 +483,10 @@ void plan_append_settings_and_faults(struct text *to, const struct experiment *e
     for (int i = experiment->control_count; i-- > 0;) {
         if (!plans_have_same_value(experiment, plan, &experiment->defaults, i))
             written |= bitset_of(i);
-        for (int k = 0;
-             bitset_contains(written, i) && !plan_has_control(experiment, plan, i) && k < i; k++)
+        if (!bitset_contains(written, i) ||
+            is_offered_in_plan(experiment, plan, i, EXPERIMENT_NONE))
+            continue;
+        for (int k = 0; k < i; k++)
             written |= experiment->controls[i].when.values[k] ? bitset_of(k) : 0;
     }
     for (int i = 0; i < experiment->control_count; i++) {

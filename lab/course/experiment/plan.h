@@ -7,12 +7,19 @@
 
 #include "lab/course/experiment/experiment.h"
 
-/* A control exists if the plan meets its `when=`. */
+/* A control exists if the plan meets its `when=`, or an `applies` line that simulates it. */
 bool plan_has_control(const struct experiment *experiment, const struct experiment_plan *plan,
                       int control);
 /* Does the same, but sets an error that names the values with which the control would exist. */
 bool plan_require_control(const struct experiment *experiment, const struct experiment_plan *plan,
                           int control, struct error *error);
+/* Returns whether the plan's run performs the action, by the same rule. */
+bool plan_has_action(const struct experiment *experiment, const struct experiment_plan *plan,
+                     int action);
+/* Returns why the plan's run lacks one of its settings or faults although it has the target, or
+ * NULL. Such a run cannot be compared with others, so its row shows this instead of figures. */
+const struct words *plan_find_unsupported_reason(const struct experiment *experiment,
+                                                 const struct experiment_plan *plan);
 /* Returns whether the control has a tab while `tab` is selected. Its `listed=` never hides a
  * control that is selected or changed. */
 bool plan_lists_control(const struct experiment *experiment, const struct experiment_plan *plan,

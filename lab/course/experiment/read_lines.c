@@ -12,7 +12,8 @@
 #include "lab/session/language/commands.h"
 #include "lab/session/session.h"
 
-#define SCREEN_KEYS "jkqsuy" /* The other keys of the screen are not lowercase letters. */
+#define SCREEN_KEYS         "jkqsuy" /* The other keys of the screen are not lowercase letters. */
+#define UNSUPPORTED_COLUMNS 36       /* The reason must fit beside a row's label. */
 
 /* --- Commands --------------------------------------------------------------------------------- */
 
@@ -95,6 +96,34 @@ static bool read_also_line(struct experiment_loader *loader)
     if (loader->owner.control == EXPERIMENT_NONE && loader->owner.action == EXPERIMENT_NONE)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "also", "value");
     return loader_read_when_options(loader, &when) && read_trailing_commands(loader, &when, true);
+}
+
+static const struct error_code SCOPE_NAMES_ITSELF[1] = {
+    {.message = {{"when= can name only the settings before `{0}`",
+                  "when=에는 `{0}`보다 앞에 있는 설정만 쓸 수 있습니다"}}}};
+
+static bool read_applies_line(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    struct experiment_scope scope = {.control = EXPERIMENT_NONE, .action = loader->owner.action};
+    if (loader->is_in_control)
+        scope.control = experiment->control_count - 1;
+    else if (scope.action == EXPERIMENT_NONE)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "applies", "control");
+
+    if (!loader_check_list_capacity(loader, experiment->scope_count, EXPERIMENT_SCOPES,
+                                    "applies") ||
+        !loader_read_when_options(loader, &scope.when))
+        return false;
+    if (loader->is_in_control && scope.when.values[scope.control])
+        return loader_fail_with_error(loader, SCOPE_NAMES_ITSELF,
+                                      experiment->controls[scope.control].name, NULL);
+    if (loader_accept_flag(loader, "unsupported") &&
+        !loader_read_text(loader, UNSUPPORTED_COLUMNS, &scope.unsupported))
+        return false;
+
+    experiment->scopes[experiment->scope_count++] = scope;
+    return loader_expect_end_of_line(loader);
 }
 
 /* --- Controls and values ---------------------------------------------------------------------- */
@@ -379,6 +408,7 @@ bool loader_read_line(struct experiment_loader *loader)
                    {"value", read_named_value_line},
                    {"typed", read_typed_value_line},
                    {"also", read_also_line},
+                   {"applies", read_applies_line},
                    {"action", read_action_line},
                    {"action-repair", read_repair_line},
                    {"action-role", read_role_line},
@@ -420,7 +450,7 @@ bool loader_read_line(struct experiment_loader *loader)
         loader->plans_line = loader->command.line;
     if (word_listed(name, "request invariant value-column no-stalls"))
         loader->stepper_line = loader->command.line;
-    if (loader->is_in_control && !word_listed(name, "value typed also")) {
+    if (loader->is_in_control && !word_listed(name, "value typed also applies")) {
         loader->is_in_control = false;
         if (!loader_finish_control(loader))
             return false;

@@ -98,7 +98,8 @@ static bool check_detached_commands(struct experiment_loader *loader, const char
             is_action = !is_value;
             owner_column = column;
         }
-        if (starts_owner || line_text_after(line.text, "also")) {
+        if (starts_owner || line_text_after(line.text, "also") ||
+            line_text_after(line.text, "applies")) {
             owner_line = cursor.lines_read;
             continue;
         }

@@ -78,8 +78,7 @@ static bool are_operation_targets_valid(const struct experiment_run *run,
     struct operation_cursor cursor = open_operation_cursor(run, operation);
     uint32_t id;
     bool has_changed_state = false;
-    if (!plan_meets_filter(run->experiment, &run->plan, EXPERIMENT_NONE,
-                           &run->experiment->actions[operation.action].when))
+    if (!plan_has_action(run->experiment, &run->plan, operation.action))
         return false;
     for (struct command command; operation_next_command(&cursor, &command);) {
         const char *verb = command_word(&command, 0);
