@@ -147,7 +147,7 @@ static bool is_orphan(const struct removal *removal, uint32_t id)
     if (component->kind == KIND_ALERT)
         return is_being_removed(removal, component_next(world, 0, KIND_MONITOR));
     if (component->kind == KIND_SENTINEL &&
-        is_being_removed(removal, sentinel_ask(world, component->name, 0)))
+        is_being_removed(removal, sentinel_ask(world, id, component->name, 0)))
         return true; /* The master that it promoted is being removed. */
     if (component->kind == KIND_CLIENT && first_remaining(removal, setting_text(world, id, "via")))
         return false;

@@ -336,7 +336,7 @@ static uint32_t client_leads_to(const struct world *world, uint32_t id, uint32_t
         return component_named(world, parameter_text(world, id, CLIENT_TO), i);
     if (i != 0)
         return 0;
-    uint32_t told = sentinel_ask(world, via, client_of(world, id)->route.told);
+    uint32_t told = sentinel_ask(world, id, via, client_of(world, id)->route.told);
     return told != 0 ? told : client_of(world, id)->route.told;
 }
 
@@ -348,7 +348,7 @@ static void client_depends(const struct world *world, uint32_t id, struct depend
         return;
     }
     if (via[0] != 0) {
-        uint32_t master = sentinel_ask(world, via, client_of(world, id)->route.told);
+        uint32_t master = sentinel_ask(world, id, via, client_of(world, id)->route.told);
         dependency_add_replicas(world, on, (struct dependency){.part = master});
         return;
     }

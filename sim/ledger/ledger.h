@@ -83,6 +83,9 @@ struct ledger_keeper {
     /* Returns how many of the scan's writes a crash took from the member although one backup
      * holds them.  This is NULL if the kind has no backups. */
     uint64_t (*count_backed_up)(const struct world *world, uint32_t member, struct loss_scan *scan);
+    /* Returns how many acknowledged writes the store holds, in memory or on disk, beyond the
+     * history that it shares with `peer`.  This is NULL if the kind has no replicas. */
+    uint64_t (*count_unshared)(const struct world *world, uint32_t id, uint32_t peer);
     /* It says at a crash what is gone, not at the next start. */
     bool loses_at_crash;
     /* Other components hold its writes, so these can be missing while the member answers. */
@@ -200,6 +203,8 @@ bool ledger_of(const struct world *world, uint64_t write, struct ledger_life *li
 bool ledger_get_current_write_state(const struct world *world, uint64_t write,
                                     struct ledger_life *life);
 
+/* Returns a phrase such as "the disk was destroyed". */
+const char *ledger_cause_text(enum ledger_cause cause, enum language language);
 /* The table of `report ledger`, for people, in either language. */
 void ledger_report(struct world *world, struct text *text, enum language language);
 bool ledger_reports(const struct world *world, uint32_t client); /* the client has a table there */

@@ -134,7 +134,7 @@ uint32_t ledger_member_reached(const struct world *world, const struct ledger_ac
     return search.found;
 }
 
-static bool is_master(const struct world *world, uint32_t number)
+bool ledger_member_is_master(const struct world *world, uint32_t number)
 {
     const struct ledger_member *member = member_at(world, number);
     return member->answers != 0 &&
@@ -152,7 +152,7 @@ void ledger_left(struct world *world, uint32_t id)
             continue;
         if (ledger_member_reached(world, account) == account->member)
             account->left = 0;
-        else if (is_master(world, account->member))
+        else if (ledger_member_is_master(world, account->member))
             account->left = 1;
     }
 }
@@ -165,7 +165,7 @@ static bool may_defer_to_peer(const struct world *world, const struct ledger_acc
 {
     const struct ledger_member *member = member_at(world, number);
     if (member->answers != 0)
-        return !is_master(world, number);
+        return !ledger_member_is_master(world, number);
     const struct ledger_sums sums = account_sums(world, account, number);
     if (member->down_cause == LOST_RESYNC || (sums.there == 0 && sums.lost[LOST_DISK] != 0))
         return true;
@@ -203,7 +203,7 @@ uint32_t ledger_authority(const struct world *world, const struct ledger_account
     if (reached == 0 || reached == from)
         return member_or_best_replica(world, account, from);
     bool old_primary_wins =
-        account->left != 0 && is_master(world, from) &&
+        account->left != 0 && ledger_member_is_master(world, from) &&
         account_sums(world, account, from).there > account_sums(world, account, reached).there;
     return old_primary_wins ? from : member_or_best_replica(world, account, reached);
 }

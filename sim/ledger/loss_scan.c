@@ -115,6 +115,11 @@ bool loss_scan_needs_causes(const struct loss_scan *scan)
     return scan->causes != NULL;
 }
 
+bool loss_scan_is_for_one_write(const struct loss_scan *scan)
+{
+    return scan->selection->write != 0;
+}
+
 void loss_scan_add_missing_count(struct loss_scan *scan, uint64_t count, enum ledger_cause cause)
 {
     assert(cause < LOST_CAUSES);
@@ -276,6 +281,12 @@ struct ledger_loss ledger_compute_store_loss(const struct world *world, uint32_t
     const struct selection selection = {.authority = ledger_member(world, id)};
     return selection.authority == 0 ? (struct ledger_loss){0}
                                     : compute_selection_loss(world, &selection, NULL);
+}
+
+struct ledger_loss ledger_compute_member_loss(const struct world *world, uint32_t member,
+                                              uint64_t causes[LOST_CAUSES])
+{
+    return compute_selection_loss(world, &(struct selection){.authority = member}, causes);
 }
 
 /* A write is lost when the last disk that held it is destroyed, and otherwise when its store

@@ -21,6 +21,8 @@ uint64_t loss_scan_stored_count(const struct loss_scan *scan);
 /* If this is true, each missing write must be added with its own cause, and only if it is covered.
  * Otherwise, causes are ignored. */
 bool loss_scan_needs_causes(const struct loss_scan *scan);
+/* Such a scan has no stored count. */
+bool loss_scan_is_for_one_write(const struct loss_scan *scan);
 
 /* Counts a write that the member is recorded as having as missing, if the scan covers it. Call
  * it once per write. */

@@ -112,7 +112,7 @@ void call_skip_broker(const struct world *world, const char *names, struct disco
 
 /* --- Queries for reports and screens ---------------------------------------------------------- */
 
-uint32_t call_names_destination(const struct world *world, const char *names,
+uint32_t call_names_destination(const struct world *world, uint32_t id, const char *names,
                                 const struct call_target *target, uint32_t i)
 {
     static const struct call_target empty_target;
@@ -123,7 +123,7 @@ uint32_t call_names_destination(const struct world *world, const char *names,
         return slots_lead_to(world, &target->slots, names, i);
     if (lookup == LOOKUP_DIRECT)
         return component_named(world, names, i);
-    uint32_t master = i == 0 ? sentinel_ask(world, names, target->discovery.told) : 0;
+    uint32_t master = i == 0 ? sentinel_ask(world, id, names, target->discovery.told) : 0;
     return i == 0 && master == 0 ? target->discovery.told : master;
 }
 
@@ -135,15 +135,15 @@ uint16_t dependencies_next_group(const struct dependencies *list)
     return next;
 }
 
-void call_names_add_dependencies(const struct world *world, const char *names,
+void call_names_add_dependencies(const struct world *world, uint32_t id, const char *names,
                                  const struct call_target *target, bool optional,
                                  struct dependencies *list)
 {
     enum call_lookup lookup =
         target != NULL ? target->settings.lookup : call_lookup_of(world, names, LOOKUP_DIRECT);
     struct dependency dependency = {.need = dependencies_next_group(list), .optional = optional};
-    for (uint32_t i = 0; (dependency.part = call_names_destination(world, names, target, i)) != 0;
-         i++) {
+    for (uint32_t i = 0;
+         (dependency.part = call_names_destination(world, id, names, target, i)) != 0; i++) {
         if (lookup == LOOKUP_DIRECT)
             dependency_add(world, list, dependency);
         else
@@ -161,13 +161,14 @@ void call_target_resources(const struct world *world, uint32_t id, uint32_t inde
     uint64_t busy_ns = busy_time_ns(&target->busy, world->now_ns);
     if (!target->settings.is_sql && target->settings.max_connections != UINT32_MAX &&
         (target->connection_count != 0 || busy_ns != 0))
-        resource_add(list, (struct resource){.type = RESOURCE_POOL,
-                                             .used = target->busy.in_use,
-                                             .limit = target->settings.max_connections,
-                                             .busy_ns = busy_ns,
-                                             .has_busy_ns = true,
-                                             .instance = (uint8_t)(RESOURCES_MAX + index),
-                                             .peer = call_target_destination(world, target, 0)});
+        resource_add(list,
+                     (struct resource){.type = RESOURCE_POOL,
+                                       .used = target->busy.in_use,
+                                       .limit = target->settings.max_connections,
+                                       .busy_ns = busy_ns,
+                                       .has_busy_ns = true,
+                                       .instance = (uint8_t)(RESOURCES_MAX + index),
+                                       .peer = call_target_destination(world, id, target, 0)});
 }
 
 uint32_t call_target_first_component(const struct world *world, struct call_target *target)

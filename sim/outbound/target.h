@@ -149,16 +149,16 @@ enum call_lookup call_lookup_of(const struct world *world, const char *names,
                                 enum call_lookup fallback);
 /* Returns the `i`th component (from 0) that calls to these names go to, or 0 after the last.
  * `target` supplies what the process has discovered, and may be NULL. */
-uint32_t call_names_destination(const struct world *world, const char *names,
+uint32_t call_names_destination(const struct world *world, uint32_t id, const char *names,
                                 const struct call_target *target, uint32_t i);
 /* Adds these components as one dependency, or as one dependency per node of a cluster. */
-void call_names_add_dependencies(const struct world *world, const char *names,
+void call_names_add_dependencies(const struct world *world, uint32_t id, const char *names,
                                  const struct call_target *target, bool optional,
                                  struct dependencies *list);
-static inline uint32_t call_target_destination(const struct world *world,
+static inline uint32_t call_target_destination(const struct world *world, uint32_t id,
                                                const struct call_target *target, uint32_t i)
 {
-    return call_names_destination(world, call_target_names(world, target), target, i);
+    return call_names_destination(world, id, call_target_names(world, target), target, i);
 }
 uint16_t dependencies_next_group(const struct dependencies *list);
 /* Lists the target's connection pool if it has ever been used. */

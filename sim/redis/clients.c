@@ -35,6 +35,19 @@ struct store_client *client_find(const struct world *world, uint32_t id, uint32_
     return client_of(world, store_at(world, id), id, connection);
 }
 
+bool store_is_master_of_client(const struct world *world, uint32_t id, uint32_t process)
+{
+    if (component_at(world, id)->kind != KIND_STORE || !store_is_up(world, id) ||
+        !component_kind(world, id)->keeps->takes_writes(world, id))
+        return false;
+
+    const struct store *redis = store_at(world, id);
+    for (uint32_t i = 0; i < redis->clients.count; i++)
+        if (tcp_peer(world, client_at(world, redis, i)->connection, id) == process)
+            return true;
+    return false;
+}
+
 /* --- Accepting and removing clients ----------------------------------------------------------- */
 
 static void client_refuse(struct world *world, uint32_t id, uint32_t connection)

@@ -18,6 +18,8 @@ struct store_client {
 };
 /* Returns NULL if the connection is closed. */
 struct store_client *client_find(const struct world *world, uint32_t id, uint32_t connection);
+/* Returns whether `id` is a running Redis master to which this process has a connection. */
+bool store_is_master_of_client(const struct world *world, uint32_t id, uint32_t process);
 void client_accept(struct world *world, uint32_t id, uint32_t connection);
 void client_remove(struct world *world, uint32_t id, uint32_t connection);
 void clients_clear(struct world *world, uint32_t id);

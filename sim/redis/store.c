@@ -220,7 +220,8 @@ static const struct ledger_keeper store_keeps = {.fate = journal_fate,
                                                  .taker = journal_taker,
                                                  .takes_writes = takes_writes,
                                                  .check = store_check_books,
-                                                 .find_missing = store_find_missing_writes};
+                                                 .find_missing = store_find_missing_writes,
+                                                 .count_unshared = store_count_unshared_writes};
 
 static uint32_t store_copy_of(const struct world *world, uint32_t id)
 {

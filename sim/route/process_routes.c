@@ -135,7 +135,8 @@ uint32_t routes_destination(const struct world *world, uint32_t id, uint32_t *i)
          target++) {
         const struct call_target *call_target = call_target_find(world, id, target->names);
         for (uint32_t k = 0, destination;
-             (destination = call_names_destination(world, target->names, call_target, k)) != 0; k++)
+             (destination = call_names_destination(world, id, target->names, call_target, k)) != 0;
+             k++)
             if ((*i)-- == 0)
                 return destination;
     }
@@ -148,7 +149,7 @@ void routes_add_dependencies(const struct world *world, uint32_t id, struct depe
     route_targets_of(world, id, &targets);
     for (const struct route_target *target = targets.items; target < targets.items + targets.count;
          target++)
-        call_names_add_dependencies(world, target->names,
+        call_names_add_dependencies(world, id, target->names,
                                     call_target_find(world, id, target->names), target->optional,
                                     list);
 }

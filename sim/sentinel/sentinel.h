@@ -57,10 +57,12 @@ bool sentinel_check_names(const struct world *world, const char *names, unsigned
                           struct error *error);
 /* SENTINEL GET-MASTER-ADDR-BY-NAME: how a connection finds the master. */
 extern const struct guide sentinel_guide;
-/* Returns the master that the first running Sentinel names, or 0. `discovered` is the result of the
- * client's last lookup, or 0. It wins if it has a newer epoch, because the first Sentinel may be
- * cut off. This is for the ledger and for screens; a process has to use sentinel_guide. */
-uint32_t sentinel_ask(const struct world *world, const char *names, uint32_t discovered);
+/* Returns the master that the process `client` uses, or 0. That is `discovered`, the result of its
+ * last lookup, while it stays connected to that master or reaches no Sentinel. Otherwise the first
+ * Sentinel that it reaches decides, unless a later one names `discovered` with a newer epoch.
+ * This is for the ledger and for screens; a process has to use sentinel_guide. */
+uint32_t sentinel_ask(const struct world *world, uint32_t client, const char *names,
+                      uint32_t discovered);
 
 /* --------------------------------------------------------------------------------------------- */
 

@@ -2,6 +2,8 @@
  * Lists of sentinels, as clients and servers have them in via=: which of them there are, and how
  * they are asked for the master.
  */
+#include "sim/net/way.h"
+#include "sim/redis/clients.h"
 #include "sim/sentinel/sentinel_state.h"
 
 bool sentinel_check_names(const struct world *world, const char *names, unsigned parameter,
@@ -33,13 +35,24 @@ static uint32_t master_told(const struct message *answer)
 
 const struct guide sentinel_guide = {.ask = ask_for_master, .told = master_told};
 
-uint32_t sentinel_ask(const struct world *world, const char *names, uint32_t discovered)
+static bool can_reach_sentinel(const struct world *world, uint32_t client, uint32_t sentinel)
+{
+    if (!sentinel_answers(world, sentinel))
+        return false;
+
+    const uint32_t from = component_at(world, client)->machine;
+    const uint32_t to = component_at(world, sentinel)->machine;
+    return !way_is_cut(world, from, to) && !way_is_cut(world, to, from);
+}
+
+uint32_t sentinel_ask(const struct world *world, uint32_t client, const char *names,
+                      uint32_t discovered)
 {
     char name[NAME_BYTES];
     uint32_t first = 0;
     while (text_list_next(&names, name, sizeof name)) {
         uint32_t id = component_find(world, name);
-        if (!sentinel_answers(world, id))
+        if (!can_reach_sentinel(world, client, id))
             continue;
         if (sentinel_master(world, id) == discovered &&
             (first == 0 ||
@@ -48,5 +61,8 @@ uint32_t sentinel_ask(const struct world *world, const char *names, uint32_t dis
         if (first == 0)
             first = id;
     }
-    return first != 0 ? sentinel_master(world, first) : 0;
+
+    if (first == 0 || store_is_master_of_client(world, discovered, client))
+        return discovered;
+    return sentinel_master(world, first);
 }

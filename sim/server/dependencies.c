@@ -13,7 +13,8 @@ static uint32_t nth_call_target(const struct world *world, uint32_t id, uint32_t
     for (uint32_t pool = POOL_CALLS; pool < server_of(world, id)->calls_end; pool++) {
         const struct call_target *call = server_target(world, id, pool);
         for (uint32_t k = 0, to;
-             !call->settings.at_start && (to = call_target_destination(world, call, k)) != 0; k++)
+             !call->settings.at_start && (to = call_target_destination(world, id, call, k)) != 0;
+             k++)
             if ((*i)-- == 0)
                 return to;
     }
@@ -79,7 +80,7 @@ uint32_t server_leads_to(const struct world *world, uint32_t id, uint32_t i)
         return to;
     for (uint32_t auxiliary = 0; auxiliary < AUXILIARY_COUNT; auxiliary++) {
         const char *names = auxiliary_dependency(world, id, auxiliary, &target);
-        for (uint32_t k = 0; (to = call_names_destination(world, names, &target, k)) != 0; k++)
+        for (uint32_t k = 0; (to = call_names_destination(world, id, names, &target, k)) != 0; k++)
             if (i-- == 0)
                 return to;
     }
@@ -93,13 +94,13 @@ void server_depends(const struct world *world, uint32_t id, struct dependencies 
     struct call_target target;
     for (uint32_t pool = POOL_CALLS; pool < server_of(world, id)->calls_end; pool++) {
         const struct call_target *call = server_target(world, id, pool);
-        call_names_add_dependencies(world, call_target_names(world, call), call,
+        call_names_add_dependencies(world, id, call_target_names(world, call), call,
                                     call->settings.optional || call->settings.at_start,
                                     dependencies);
     }
     routes_add_dependencies(world, id, dependencies);
     for (uint32_t auxiliary = 0; auxiliary < AUXILIARY_COUNT; auxiliary++)
-        call_names_add_dependencies(world, auxiliary_dependency(world, id, auxiliary, &target),
+        call_names_add_dependencies(world, id, auxiliary_dependency(world, id, auxiliary, &target),
                                     &target, auxiliary == AUXILIARY_CACHE, dependencies);
     /* Selects go to the standbys in round robin, even to one that is unavailable. */
     for (uint32_t i = 0, standby; (standby = pools_standby(world, id, i)) != 0; i++)
@@ -113,7 +114,7 @@ unsigned server_asks(const struct world *world, uint32_t id)
     struct route_targets targets;
     for (uint32_t pool = POOL_CALLS; pool < server_of(world, id)->calls_end; pool++) {
         const struct call_target *call = server_target(world, id, pool);
-        uint32_t to = call_target_destination(world, call, 0);
+        uint32_t to = call_target_destination(world, id, call, 0);
         /* NULL if the target was removed. */
         const struct kind *kind = to != 0 ? component_kind(world, to) : NULL;
         if (kind != NULL && (kind->keeps || call->settings.is_sql) &&
@@ -127,7 +128,7 @@ unsigned server_asks(const struct world *world, uint32_t id)
 bool server_publishes_to(const struct world *world, uint32_t server, uint32_t store)
 {
     const struct call_target *bus = server_target(world, server, POOL_BUS);
-    for (uint32_t i = 0, to; (to = call_target_destination(world, bus, i)) != 0; i++)
+    for (uint32_t i = 0, to; (to = call_target_destination(world, server, bus, i)) != 0; i++)
         if (to == store)
             return true;
     return false;

@@ -46,7 +46,7 @@ static uint32_t call_status(struct probe_request *request, uint32_t id,
     struct probe *probe = request->probe;
     const struct world *world = probe->world;
     uint32_t machine = component_at(world, id)->machine,
-             to = call_target_destination(world, call, 0);
+             to = call_target_destination(world, id, call, 0);
     uint64_t start_ns = probe->elapsed_ns,
              max_wait_ns = probe_timeout_ns(call->settings.timeout_ns);
     enum probe_result result = probe_connect_to_component(probe, machine, &to, max_wait_ns);

@@ -144,8 +144,8 @@ static name_id run_remote_step(struct dry_run *run, const struct route_step *ste
         return NAME_REFUSED;
     if (component_at(world, target)->kind == KIND_KAFKA && !step_option(step, OPTION_CONFIRMS, 0))
         return NAME_NONE; /* The producer only buffers the record. */
-    uint32_t to =
-        call_names_destination(world, is_sql ? table_target(world, target) : names, NULL, 0);
+    uint32_t to = call_names_destination(world, run->server,
+                                         is_sql ? table_target(world, target) : names, NULL, 0);
     const enum probe_result result = probe_connect_to_component(probe, machine, &to, timeout_ns);
     if (result != PROBE_OPEN || to == 0)
         return result == PROBE_TIMED_OUT ? NAME_TIMEOUT : NAME_REFUSED;

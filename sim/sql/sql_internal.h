@@ -187,4 +187,7 @@ void sql_process_create_files(struct world *world,
                               uint32_t id); /* Creates the files unless they exist. */
 void sql_process_lose_files(struct world *world, uint32_t id, enum ledger_cause cause);
 
+/* The `count_unshared` callback of the database's struct ledger_keeper (sql_metrics.c). */
+uint64_t sql_count_unshared_commits(const struct world *world, uint32_t id, uint32_t peer);
+
 #endif

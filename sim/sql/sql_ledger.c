@@ -7,6 +7,7 @@
  */
 #include "sim/sql/backup.h"
 #include "sim/sql/query.h"
+#include "sim/sql/sql_internal.h"
 
 /* An entry is 0, or these bits plus a log position. For a lost write, the number is an index
  * into `losses`. */
@@ -268,4 +269,5 @@ const struct ledger_keeper sql_keeper = {.fate = write_status,
                                          .takes_writes = accepts_writes,
                                          .check = check_consistency,
                                          .count_backed_up = backup_count_restorable_writes,
+                                         .count_unshared = sql_count_unshared_commits,
                                          .loses_at_crash = true};

@@ -55,6 +55,12 @@ static uint32_t log_common_prefix(const struct world *world, const struct sql *a
     return low;
 }
 
+uint64_t sql_count_unshared_commits(const struct world *world, uint32_t id, uint32_t peer)
+{
+    const struct sql *db = sql_of(world, id);
+    return sql_ledger_acked_after(world, db, log_common_prefix(world, db, sql_of(world, peer)));
+}
+
 /* Counts the acknowledged commits after position `surviving` that no surviving replica has. */
 static bool count_at_risk(struct world *world, uint32_t id, uint32_t surviving, bool whole_machine,
                           struct value *value)

@@ -108,7 +108,7 @@ static uint32_t resolve_known_master(const struct world *world, uint32_t id, uin
         uint32_t known =
             endpoint ? lettuce_endpoint_at(world, id, endpoint)->last_peer : target->discovery.told;
         if (target->settings.lookup == LOOKUP_SENTINELS && known &&
-            call_target_destination(world, target, 0) == to)
+            call_target_destination(world, id, target, 0) == to)
             return known;
     }
     return to;

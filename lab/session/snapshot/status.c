@@ -23,7 +23,8 @@ static void take_lost(struct system_status *status, struct world *world)
         writes =
             writes || (kind->keeps && !kind->hands_out && ledger_kept_by(world, id).acked != 0);
     }
-    *lost = (int64_t)ledger_compute_total_loss(world).lost;
+    status->writes = write_totals_compute(world);
+    *lost = (int64_t)status->writes.lost;
     status->lost_unit = messages && !writes ? STATUS_MESSAGES : STATUS_WRITES;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         const struct client *client = client_of(world, id);
@@ -35,6 +36,7 @@ static void take_lost(struct system_status *status, struct world *world)
             *lost = 0; /* A sum of writes and deliveries would have no unit. */
         }
         *lost += missed;
+        status->missed_deliveries += missed;
     }
 }
 

@@ -10,6 +10,7 @@
 #define LAB_SESSION_SNAPSHOT_STATUS_H
 
 #include "sim/engine/resource.h"
+#include "sim/ledger/write_totals.h"
 
 enum status_field {
     STATUS_LOST,       /* acknowledged writes that no longer exist, in total */
@@ -76,7 +77,9 @@ struct system_status {
     int64_t probes[STATUS_PROBES]; /* The values of the history's `probes`. */
     enum status_response response;
     enum status_unit lost_unit;
-    uint32_t busiest; /* the component of CAPACITY; 0 if nothing runs */
+    struct write_totals writes;
+    int64_t missed_deliveries; /* Chat messages that a recipient did not get, in total. */
+    uint32_t busiest;          /* the component of CAPACITY; 0 if nothing runs */
     enum resource_type resource;
     uint8_t peer_kind; /* As in struct status_resource. */
     struct status_owner owner;

@@ -27,5 +27,7 @@ enum ledger_cause store_get_file_loss_cause(const struct world *world, uint32_t 
 
 /* The `find_missing` callback of the Redis server's struct ledger_keeper. */
 void store_find_missing_writes(const struct world *world, uint32_t member, struct loss_scan *scan);
+/* Its `count_unshared` callback. */
+uint64_t store_count_unshared_writes(const struct world *world, uint32_t id, uint32_t peer);
 
 #endif

@@ -152,18 +152,28 @@ static const struct store_loss *recorded_fault_at(const struct missing_search *s
 }
 
 /* As at the restart, the cause is the first fault after which the files lacked the write. */
+static enum ledger_cause find_cause_at(const struct missing_search *search, uint64_t position)
+{
+    const struct store_loss *fault;
+    for (uint32_t i = 0; (fault = recorded_fault_at(search, i)) != NULL; i++)
+        if (fault->from < position)
+            return (enum ledger_cause)fault->cause;
+    return search->file_cause;
+}
+
+static bool has_one_cause_above(const struct missing_search *search, uint64_t position)
+{
+    const struct store_loss *first = recorded_fault_at(search, 0);
+    return first == NULL || first->from <= position;
+}
+
 static void count_write_if_missing(void *user, uint32_t write, uint32_t position)
 {
     const struct missing_search *search = user;
     if (!loss_scan_includes_write(search->scan, write) ||
         (search->others_hold_more && other_node_holds_write(search, write, position)))
         return;
-    const struct store_loss *fault;
-    uint32_t index = 0;
-    while ((fault = recorded_fault_at(search, index)) != NULL && fault->from >= position)
-        index++;
-    loss_scan_add_missing_count(
-        search->scan, 1, fault != NULL ? (enum ledger_cause)fault->cause : search->file_cause);
+    loss_scan_add_missing_count(search->scan, 1, find_cause_at(search, position));
 }
 
 /* The files hold a different history than the process did, so the writes are checked key by key. */
@@ -224,14 +234,26 @@ void store_find_missing_writes(const struct world *world, uint32_t member, struc
     /* Screens call this several times a second, so the common cases avoid a pass over the
      * writes. */
     const uint64_t write_count = loss_scan_stored_count(scan);
-    if (!search.others_hold_more && !loss_scan_needs_causes(scan)) {
+    if (!search.others_hold_more && !loss_scan_is_for_one_write(scan) &&
+        (!loss_scan_needs_causes(scan) || has_one_cause_above(&search, prefix))) {
         if (prefix == 0 || write_count == journal_above(world, id, 0)) {
             loss_scan_add_missing_count(
                 scan, prefix == 0 ? write_count : journal_above(world, id, prefix),
-                search.file_cause);
+                find_cause_at(&search, prefix + 1));
             return;
         }
     }
     journal_visit_above(world, member, prefix,
                         &(struct journal_visitor){count_write_if_missing, &search});
+}
+
+uint64_t store_count_unshared_writes(const struct world *world, uint32_t id, uint32_t peer)
+{
+    const uint64_t unshared = journal_above(world, id, journal_common(world, id, peer));
+    if (unshared == 0 || has_data_in_memory(world, id))
+        return unshared;
+
+    struct pieces files;
+    const uint64_t unsaved = journal_above(world, id, find_restorable_intervals(world, id, &files));
+    return unshared - min_u64(unshared, unsaved);
 }

@@ -25,7 +25,7 @@ bool actuator_has_indicator(const struct world *world, uint32_t id, uint32_t poo
 
 uint32_t actuator_target(const struct world *world, uint32_t id, uint32_t pool)
 {
-    return call_target_destination(world, server_target(world, id, pool), 0);
+    return call_target_destination(world, id, server_target(world, id, pool), 0);
 }
 
 bool actuator_bus_is_down(const struct world *world, uint32_t id)

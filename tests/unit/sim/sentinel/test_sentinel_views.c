@@ -107,16 +107,16 @@ the_first_running_sentinel_names_the_master_unless_the_client_knows_a_newer_one(
     start_sentinel(1, 0, "");
     send_hello(S2, R2, 1);
     say("kill s3");
-    assert_int_equal(sentinel_ask(sim, "nobody,m1,s2,s3", R1->id), 0);
+    assert_int_equal(sentinel_ask(sim, R3->id, "nobody,m1,s2,s3", 0), 0);
     assert_false(sentinel_answers(sim, component_find(sim, "m1")));
-    assert_int_equal(sentinel_ask(sim, "s2,s3,s1", 0), R2->id);
+    assert_int_equal(sentinel_ask(sim, R3->id, "s2,s3,s1", 0), R2->id);
     say("resume s2");
-    assert_int_equal(sentinel_ask(sim, "s2,s1", 0), R1->id);
-    assert_int_equal(sentinel_ask(sim, "s2,s1", R1->id), R1->id);
-    assert_int_equal(sentinel_ask(sim, "s2,s1", R2->id), R2->id);
-    assert_int_equal(sentinel_ask(sim, "s1,s2", R1->id), R2->id);
+    assert_int_equal(sentinel_ask(sim, R3->id, "s2,s1", 0), R1->id);
+    assert_int_equal(sentinel_ask(sim, R3->id, "s2,s1", R1->id), R1->id);
+    assert_int_equal(sentinel_ask(sim, R3->id, "s2,s1", R2->id), R2->id);
+    assert_int_equal(sentinel_ask(sim, R3->id, "s1,s2", R1->id), R2->id);
     say("add sentinel other on m1 watch=r3");
-    assert_int_equal(sentinel_ask(sim, "s2,other", R3->id), R1->id);
+    assert_int_equal(sentinel_ask(sim, R3->id, "s2,other", R3->id), R1->id);
 }
 
 static void a_vote_for_a_removed_sentinel_has_no_name(void **unused)
