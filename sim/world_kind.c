@@ -10,6 +10,7 @@
 #include "sim/server/server.h"
 #include "sim/client/client.h"
 #include "sim/client/downtime.h"
+#include "sim/client/request_facts.h"
 #include "sim/client/traffic_shape.h"
 
 static bool total_of(struct world *world, enum kind_id kind, const char *metric, int64_t *total)
@@ -96,6 +97,13 @@ static bool read_downtime(struct world *world, uint32_t id, struct value *value)
     return metric_result(value, downtime_ns(world));
 }
 
+static bool read_unserved(struct world *world, uint32_t id, struct value *value)
+{
+    const struct request_facts facts = request_facts_compute(world);
+    (void)id;
+    return metric_result(value, (uint64_t)(facts.failed + facts.overdue));
+}
+
 static pricing_function *pricing;
 
 void pricing_set(pricing_function *function)
@@ -154,6 +162,11 @@ static const struct metric metrics[] = {
      "호스트의 월 비용(미국 달러). `report cost`와 같으며, 요금이 없는 호스트가 있으면 값이 "
      "없습니다",
      .sense = SENSE_NEUTRAL},
+    {"unserved", UNIT_COUNT, METRIC_GAUGE, 0, read_unserved,
+     "Requests and deliveries that failed, that a stopped client never sent, or that have been "
+     "waiting for more than a second",
+     "실패했거나, 클라이언트가 멈춰 보내지 못했거나, 1초 넘게 대기 중인 요청과 메시지 전달 수",
+     .sense = SENSE_HARM, .flags = METRIC_OUTAGE},
 };
 
 static void world_event(struct world *world, uint32_t id, const struct event *event)

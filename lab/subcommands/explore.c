@@ -75,6 +75,35 @@ static void write_fix_json(struct json *json, const struct experiment *experimen
         json_null(json, "recovery");
 }
 
+static void write_cause_json(struct json *json, const char *name, struct failure_cause cause,
+                             const char *component)
+{
+    if (cause.reason == REASON_NONE) {
+        json_null(json, name);
+        return;
+    }
+
+    json_open(json, name, '{');
+    json_string(json, "reason", failure_reason_name(cause.reason));
+    json_string(json, "component", component);
+    json_close(json, '}');
+}
+
+static void write_requests_json(struct json *json, const struct experiment_result *result)
+{
+    const struct request_facts *requests = &result->damage.requests;
+    json_open(json, "requests", '{');
+    json_u64(json, "due", (uint64_t)requests->due);
+    json_u64(json, "served", (uint64_t)requests->served);
+    json_u64(json, "failed", (uint64_t)requests->failed);
+    json_u64(json, "waiting", (uint64_t)requests->waiting);
+    json_u64(json, "unsent", (uint64_t)requests->unsent);
+    json_u64(json, "overdue", (uint64_t)requests->overdue);
+    write_cause_json(json, "failure", requests->failure, result->failure_component);
+    write_cause_json(json, "blocker", requests->blocker, result->blocker_component);
+    json_close(json, '}');
+}
+
 static void write_row_json(struct json *json, const struct explore *explore,
                            const struct explore_row *row)
 {
@@ -99,6 +128,7 @@ static void write_row_json(struct json *json, const struct explore *explore,
         written |= UINT64_C(1) << probe;
     }
     json_close(json, '}');
+    write_requests_json(json, &row->result);
     write_faults_json(json, "skipped", experiment, &row->plan, row->result.skipped_faults);
     json_string(json, "script", script);
     json_close(json, '}');

@@ -15,6 +15,7 @@
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"
 #include "sim/machine/machine.h"
+#include "sim/net/failure_cause.h"
 #include "sim/net/http.h"
 #include "sim/net/tls_server.h"
 #include "sim/net/ws.h"
@@ -277,7 +278,8 @@ void front_drop(struct world *world, uint32_t id, uint32_t front); /* the row is
 void front_broken(struct world *world, uint32_t id, uint32_t front, bool reused);
 /* Answers by itself (http), or closes (tcp). */
 void front_fail(struct world *world, uint32_t id, uint32_t front, uint32_t status);
-void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t status, bool closes);
+void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t status, bool closes,
+                  struct failure_cause cause);
 void front_close(struct world *world, uint32_t id, uint32_t front);
 /* Until its next request; `looks`: something may have come on it meanwhile. */
 void front_rest(struct world *world, uint32_t id, uint32_t front, bool looks);

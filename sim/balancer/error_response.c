@@ -3,6 +3,7 @@
  * by closing the connection.
  */
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/blocker.h"
 
 void front_close(struct world *world, uint32_t id, uint32_t front)
 {
@@ -14,7 +15,8 @@ void front_close(struct world *world, uint32_t id, uint32_t front)
     front_drop(world, id, front);
 }
 
-void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t status, bool closes)
+void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t status, bool closes,
+                  struct failure_cause cause)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
@@ -39,6 +41,7 @@ void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t sta
                                .http = {.number = f->request.http.number,
                                         .body_bytes = body,
                                         .status = status,
+                                        .wrote = failure_cause_pack(cause),
                                         .tag = f->request.http.tag}};
     if (f->connection == 0 && !closes &&
         tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &response, false)) {
@@ -55,7 +58,7 @@ void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t sta
 /* HAProxy closes the connection after a response that it generates itself. */
 void front_fail(struct world *world, uint32_t id, uint32_t front, uint32_t status)
 {
-    front_answer(world, id, front, status, true);
+    front_answer(world, id, front, status, true, balancer_explain_error(world, id, front, status));
 }
 
 /* Handles a broken backend connection. If that connection was reused, the client's connection is

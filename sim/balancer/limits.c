@@ -200,7 +200,8 @@ bool limits_pass(struct world *world, uint32_t id, uint32_t front)
     f->refusal = 0;
     /* nginx closes the connection after its own 500, but not after a 503 or 429. */
     if (status != 0)
-        front_answer(world, id, front, status, status == 500 || (f->flags & FRONT_LAST) != 0);
+        front_answer(world, id, front, status, status == 500 || (f->flags & FRONT_LAST) != 0,
+                     (struct failure_cause){REASON_REJECTED, id});
     return status == 0;
 }
 

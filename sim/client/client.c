@@ -175,6 +175,7 @@ static void client_signal(struct world *world, uint32_t id, enum signal signal)
     if (signal == SIGNAL_CONT)
         client_of(world, id)->state = CLIENT_RUNNING;
     process_signal(world, id, signal, &process);
+    unsent_update(world, id);
     outage_seconds_sync_client(world, id);
     client_settle(world, id);
 }
@@ -280,6 +281,7 @@ static void client_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     struct client *c = client_of(world, id);
     mitigations_changed(world, id, parameter);
+    unsent_update(world, id);
     client_cache_request_settings(world, id);
     if (parameter == CLIENT_TO || parameter == CLIENT_VIA)
         ledger_left(world, id);

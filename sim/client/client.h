@@ -26,6 +26,7 @@
 #include "sim/client/outage_seconds.h"
 #include "sim/client/fast_path.h"
 #include "sim/client/identity.h"
+#include "sim/client/unsent.h"
 #include "sim/client/users_state.h"
 #include "sim/kafka/producer.h"
 #include "sim/client/recent.h"
@@ -257,6 +258,7 @@ struct client {
     uint32_t callers;         /* its requests that the pools have */
     struct workload workload;
     event_id eviction; /* The timer of evictInBackground, or 0. */
+    struct unsent_requests unsent;
 };
 
 /* The numbers of its events. */

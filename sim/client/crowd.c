@@ -6,6 +6,7 @@
  * and is the same for all, so the one that has been connecting the longest has the first deadline.
  */
 #include "sim/net/failure.h"
+#include "sim/client/failures.h"
 #include "sim/net/address.h"
 #include "sim/client/crowd.h"
 #include "sim/client/users.h"
@@ -299,6 +300,9 @@ static void member_complains(struct world *world, uint32_t id, uint32_t number, 
     const struct member *m = member_at(world, client_of(world, id), number);
     const struct connector on = {.socket = m->socket, .to = m->to};
     failure_log(world, id, &on, m->state == MEMBER_CONNECTING ? REFUSED_CONNECT : why, NULL);
+    const enum failure_reason reason =
+        why == REFUSED_TIMED_OUT ? REASON_NO_RESPONSE : REASON_CLOSED;
+    failures_record(world, failure_cause_of_connection(world, id, &on, reason));
 }
 
 void crowd_timer(struct world *world, uint32_t id)

@@ -11,6 +11,7 @@
 #ifndef SIM_CLIENT_DOWNTIME_H
 #define SIM_CLIENT_DOWNTIME_H
 
+#include "sim/client/failures.h"
 #include "sim/client/outage_seconds.h"
 
 /* These gaps are never outages. A stall must outlast one TCP retransmission, which takes 200 ms. */
@@ -35,6 +36,7 @@ struct world_outages {
     struct outage_seconds outage_seconds; /* It comes first, for outage_seconds_total. */
     struct request_gaps requests;
     struct connection_gaps connections;
+    struct recent_failures failures;
 };
 
 /* Includes the outage in progress, and never decreases. */

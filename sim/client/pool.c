@@ -394,6 +394,8 @@ static void pool_answered(struct world *world, uint32_t id, uint32_t place,
     enum request_outcome how = speak_outcome(request_at(world, request), answer);
     p->outstanding--;
     p->since_ns = world->now_ns;
+    if (how != REQUEST_ACKED)
+        mitigations_note_cause(world, id, failure_cause_of_refusal(id, p->on.to, how, answer));
     if (how == REQUEST_STATUS)
         c->pools.cures.status = (uint16_t)answer->http.status;
     if (how != REQUEST_ACKED && how != REQUEST_MOVED)
@@ -455,8 +457,11 @@ static void pool_ended(struct world *world, uint32_t id, uint32_t place)
         return;
     }
     pool_turn(world, id);
-    if (p->outstanding != 0 && p->state != PLACE_LEAVING)
+    if (p->outstanding != 0 && p->state != PLACE_LEAVING) {
         failure_log(world, id, &p->on, REFUSED_BROKEN, NULL);
+        mitigations_note_cause(world, id,
+                               failure_cause_of_connection(world, id, &p->on, REASON_CLOSED));
+    }
     if (p->state != PLACE_LEAVING)
         trace(world, id, TRACE_CONNECTION_LOST, p->on.to, 0);
     else if (http_has_streams((enum http_version)p->http))

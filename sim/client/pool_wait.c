@@ -37,6 +37,10 @@ static void abandon_connection_attempt(struct world *world, uint32_t id, uint32_
     bool in_handshake = outcome == REQUEST_BROKEN || outcome == REQUEST_STATUS;
     failure_log(world, id, &place_at(world, c, index)->on,
                 in_handshake ? REFUSED_BROKEN : REFUSED_CONNECT, NULL);
+    const enum failure_reason reason =
+        outcome == REQUEST_TIMED_OUT ? REASON_NO_RESPONSE : REASON_CLOSED;
+    mitigations_note_cause(
+        world, id, failure_cause_of_connection(world, id, &place_at(world, c, index)->on, reason));
     c->connect_failures++;
     pool_turn(world, id);
     trace(world, id, TRACE_CONNECT_FAILED, place_at(world, c, index)->on.to, 0);

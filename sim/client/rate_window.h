@@ -31,4 +31,14 @@ static inline uint64_t rate_window_sum(const struct rate_window *window, uint64_
     return sum;
 }
 
+/* The same, plus the bucket that is still being filled. */
+static inline uint64_t rate_window_sum_with_current(const struct rate_window *window,
+                                                    uint64_t now_ns)
+{
+    uint64_t sum = rate_window_sum(window, now_ns);
+    if (window->newest_bucket == now_ns / RATE_WINDOW_BUCKET_NS)
+        sum += window->counts[window->newest_bucket % RATE_WINDOW_BUCKETS];
+    return sum;
+}
+
 #endif

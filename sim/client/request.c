@@ -5,6 +5,7 @@
  */
 #include "sim/client/client.h"
 
+#include "sim/client/failures.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/client/users.h"
@@ -231,8 +232,10 @@ COLD static void request_end(struct world *world, uint32_t id, uint32_t request,
     if (c->people.count != 0 && r->person != 0)
         people_release(world, id, r->person);
     outage_seconds_ended(world, id, r->due_ns, how == REQUEST_ACKED);
-    if (request_is_refused(how) || how == REQUEST_TIMED_OUT)
+    if (request_is_refused(how) || how == REQUEST_TIMED_OUT) {
         speak_count_failure(world, id, r, how);
+        failures_record_request(world, id, request, how);
+    }
     if (request_is_refused(how))
         c->refused++;
     else if (how == REQUEST_TIMED_OUT)
@@ -421,6 +424,7 @@ COLD void request_time_out(struct world *world, uint32_t id)
         struct request *r = request_at(world, i);
         if (r->attempt_ns + timeout_ns > begun_ns)
             break;
+        failures_note_timeout(world, id, i);
         if (r->state == REQUEST_GATED) {
             arrival_users_done(world, id, request_fail(world, id, i, REQUEST_TIMED_OUT));
         } else if (r->state == REQUEST_CONNECTING) {

@@ -6,6 +6,7 @@
  * whose call has timed out is closed, because a late response could still arrive on it.
  */
 #include "sim/outbound/lettuce_state.h"
+#include "sim/outbound/blocker.h"
 #include "sim/outbound/redisson.h"
 #include "sim/outbound/replica_reads.h"
 #include "sim/ledger/ledger.h"
@@ -263,6 +264,7 @@ bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_re
         attempt_send(world, id, target, c, call);
         return false;
     }
+    mitigations_note_cause(world, id, call_find_blocker(world, id, call));
     if (c->state == ATTEMPT_CONNECTED)
         return call_connection_time_out(world, id, c->transport, result);
     if (c->state == ATTEMPT_IN_POOL) {
@@ -332,6 +334,7 @@ static bool handle_mitigation_action(struct world *world, uint32_t id,
         break;
     case MITIGATION_FAILED:
         c->mitigation = 0;
+        mitigations_note_cause(world, id, failure_cause_of_refusal(id, 0, action->why, NULL));
         return call_finish(world, id, call, action->why, result);
     }
     return false;

@@ -169,6 +169,8 @@ COLD static bool connection_lost(struct world *world, uint32_t id, uint32_t inde
     struct call_connection *connection = call_connection_at(world, id, index);
     enum refusal refusal =
         connection->state == CONNECTION_IS_OPENING ? REFUSED_CONNECT : REFUSED_BROKEN;
+    mitigations_note_cause(
+        world, id, failure_cause_of_connection(world, id, &connection->connector, REASON_CLOSED));
     if (!closed)
         connection->connector.socket = 0;
     if (connection->state == CONNECTION_IS_BUSY && connection->is_redis &&
@@ -193,6 +195,8 @@ COLD static bool handle_error_response(struct world *world, uint32_t id, uint32_
     const struct message *response = &result->response;
     uint32_t call = connection->call;
     enum call_lookup lookup = call_target_at(world, id, connection->target)->settings.lookup;
+    mitigations_note_cause(
+        world, id, failure_cause_of_refusal(id, connection->connector.to, refusal, response));
     if (refusal == REFUSED_STATUS)
         mitigations_of(world, id)->status = (uint16_t)response->http.status;
     if (refusal != REFUSED_MOVED)
@@ -242,7 +246,7 @@ HOT bool handle_call_response(struct world *world, uint32_t id, uint32_t index,
     if (refusal != 0 && (connection->node != 0 || !call_has_flag(c, CALL_HEALTH)))
         return handle_error_response(world, id, index, refusal, result);
     if (is_http)
-        result->write = response->http.wrote;
+        result->write = refusal == 0 ? response->http.wrote : 0;
     else if (c->write != 0)
         result->write = call_record_write_reply(world, id, c, c->write, result);
     call_connection_release(world, id, index, is_http && (response->flags & HTTP_FLAG_CLOSE) != 0);
@@ -302,6 +306,7 @@ static bool handle_discovery_event(struct world *world, uint32_t id, uint32_t in
     uint32_t socket = connection->connector.socket;
     if (!connector_handle_discovery(world, &params, &connection->connector, event)) {
         failure_log(world, id, &connection->connector, REFUSED_CONNECT, NULL);
+        mitigations_note_cause(world, id, (struct failure_cause){REASON_NO_MASTER, id});
         return connection_fail(world, id, index, REFUSED_CONNECT, result);
     }
     if (connection->connector.socket != socket)

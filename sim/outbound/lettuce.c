@@ -3,6 +3,7 @@
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/resp.h"
+#include "sim/outbound/blocker.h"
 
 /* --- Settings --------------------------------------------------------------------------------- */
 
@@ -165,6 +166,7 @@ static void commands_flush(struct world *world, uint32_t id, struct lettuce_endp
 static bool command_fail(struct world *world, uint32_t id, uint32_t call, unsigned refusal,
                          struct call_result *result)
 {
+    mitigations_note_cause(world, id, call_find_blocker(world, id, call));
     lettuce_withdraw(world, id, call);
     return call_finish(world, id, call, refusal, result);
 }
@@ -198,8 +200,11 @@ static bool handle_redis_reply(struct world *world, uint32_t id, struct lettuce_
     result->peer = endpoint->connector.to;
     result->write =
         refusal == 0 && c->write != 0 ? call_record_write_reply(world, id, c, c->write, result) : 0;
-    if (refusal != 0)
+    if (refusal != 0) {
         failure_log(world, id, &endpoint->connector, (enum refusal)refusal, &result->response);
+        mitigations_note_cause(world, id,
+                               failure_cause_of_refusal(id, result->peer, refusal, NULL));
+    }
     return call_complete(world, id, call, refusal, result);
 }
 
@@ -266,8 +271,11 @@ static bool handle_socket_loss(struct world *world, uint32_t id, uint32_t index,
     uint32_t oldest = endpoint->in_flight.first;
     bool fails_oldest = endpoint->was_reset && oldest != 0 &&
                         outgoing_call_at(world, id, oldest)->sequence == endpoint->received;
-    if (fails_oldest)
+    if (fails_oldest) {
+        mitigations_note_cause(
+            world, id, failure_cause_of_peer(world, id, endpoint->connector.to, REASON_CLOSED));
         lettuce_withdraw(world, id, oldest);
+    }
     commands_rebuffer(world, id, endpoint);
     lettuce_disconnect(world, id, index);
     return fails_oldest && call_finish(world, id, oldest, REFUSED_BROKEN, result);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/pool/pool_state.h"
+#include "sim/pool/blocker.h"
 
 #define LOG_LINE_MAX     190u /* Slightly less than the maximum length of a log line. */
 #define ERROR_TEXT_BYTES 768u
@@ -140,6 +141,21 @@ static struct exception exception_of(const struct world *world, uint32_t id, uin
     return e;
 }
 
+static struct failure_cause exception_find_cause(const struct world *world, uint32_t id,
+                                                 const struct exception *exception)
+{
+    switch (exception->failure.kind) {
+    case POOL_FAILURE_NOT_AVAILABLE:
+        return pool_explain_checkout(world, id, exception->pool);
+    case POOL_FAILURE_SQL_ERROR:
+        return failure_cause_of_peer(world, id, exception->database, REASON_ERROR);
+    case POOL_FAILURE_SOCKET_TIMEOUT:
+        return failure_cause_of_peer(world, id, exception->database, REASON_NO_RESPONSE);
+    default:
+        return failure_cause_of_peer(world, id, exception->database, REASON_CLOSED);
+    }
+}
+
 /* Counts the exception. There is one entry per distinct error and pool. */
 static const struct exception *exception_count(struct world *world, uint32_t id,
                                                const struct exception *exception)
@@ -147,6 +163,7 @@ static const struct exception *exception_count(struct world *world, uint32_t id,
     struct pools *pools = pools_of(world, id);
     struct exception *entry = NULL;
     bool is_sql_error = exception->failure.kind == POOL_FAILURE_SQL_ERROR;
+    mitigations_note_cause(world, id, exception_find_cause(world, id, exception));
     pools->timeouts += exception->failure.kind == POOL_FAILURE_NOT_AVAILABLE;
     pools->sql_errors += exception->failure.kind != POOL_FAILURE_NOT_AVAILABLE;
     pools->deadlocks += is_sql_error && (exception->failure.error == SQL_DEADLOCK ||

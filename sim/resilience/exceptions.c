@@ -53,6 +53,20 @@ void gate_log_error(struct world *world, uint32_t id, uint32_t gate, unsigned er
     component_log_often(world, id, line.at);
 }
 
+void mitigations_note_cause(struct world *world, uint32_t id, struct failure_cause cause)
+{
+    mitigations_of(world, id)->cause = cause;
+    mitigations_of(world, id)->cause_ns = world->now_ns;
+}
+
+struct failure_cause mitigations_get_cause(const struct world *world, uint32_t id)
+{
+    const struct mitigations *mitigations = mitigations_of(world, id);
+    if (mitigations->cause_ns != world->now_ns || mitigations->cause.reason == REASON_NONE)
+        return (struct failure_cause){0};
+    return mitigations->cause;
+}
+
 /* --- `report errors` -------------------------------------------------------------------------- */
 
 struct failure {

@@ -19,6 +19,7 @@
 #include "sim/engine/row_list.h"
 #include "sim/engine/trace.h"
 #include "sim/engine/world.h"
+#include "sim/net/failure_cause.h"
 
 /* In the same order as MITIGATION_PARAMETER_ROWS (mitigation_parameters.h). */
 enum mitigation_parameter {
@@ -92,6 +93,8 @@ struct mitigations {
     uint16_t status;    /* Status of the last HTTP error response. */
     uint32_t overruled; /* Bit per enum mitigation_parameter that a later short setting overrode. */
     uint32_t unused;
+    struct failure_cause cause; /* Why the latest attempt failed, at `cause_ns`. */
+    uint64_t cause_ns;
 };
 
 static inline struct mitigations *mitigations_of(const struct world *world, uint32_t id)
@@ -186,5 +189,10 @@ void mitigations_count_failure(struct world *world, uint32_t id, const char *tar
 
 bool mitigation_read_state(struct world *world, uint32_t id, struct value *value);
 bool mitigation_read_open_time(struct world *world, uint32_t id, struct value *value);
+
+/* The code that detects a failure notes its cause, and the code that ends the request at the same
+ * instant reads it. At any other time the cause is empty. */
+void mitigations_note_cause(struct world *world, uint32_t id, struct failure_cause cause);
+struct failure_cause mitigations_get_cause(const struct world *world, uint32_t id);
 
 #endif

@@ -38,7 +38,7 @@ static enum style status_sample_style(const struct status_bar *bar,
     if (field == STATUS_LATENCY)
         return (uint64_t)value >= STATUS_SLOW_NS(goal_ns) ? STYLE_WARN : STYLE_STRONG;
     if (field == STATUS_THROUGHPUT)
-        return panel_is_underserving(status, history) && !status_bar_counts_updates(bar)
+        return status_is_underserving(status, history) && !status_bar_counts_updates(bar)
                    ? STYLE_WARN
                    : STYLE_STRONG;
     if (field != STATUS_CAPACITY)

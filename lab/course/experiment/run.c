@@ -102,8 +102,16 @@ static struct experiment_damage measure_damage(const struct experiment_run *run)
     return (struct experiment_damage){.lost =
                                           status_is_wrong(&status) ? 0 : status.values[STATUS_LOST],
                                       .failed = status.values[STATUS_FAILURES],
+                                      .requests = status.requests,
                                       .downtime_ns = downtime_ns(world),
                                       .is_down = downtime_is_ongoing(world)};
+}
+
+static void name_cause_component(struct text *to, const struct experiment_run *run,
+                                 struct failure_cause cause)
+{
+    if (cause.reason != REASON_NONE)
+        text_add(to, component_at(session_variant(run->session, 0)->world, cause.component)->name);
 }
 
 static void apply_next_fault(struct experiment_run *run)
@@ -292,6 +300,10 @@ void experiment_run_measure_results(struct experiment_run *run)
         return;
     store_measured_metric_values(run, false);
     run->result.damage = measure_damage(run);
+    name_cause_component(&TEXT_CLEARED(run->result.failure_component), run,
+                         run->result.damage.requests.failure);
+    name_cause_component(&TEXT_CLEARED(run->result.blocker_component), run,
+                         run->result.damage.requests.blocker);
     run->result.stall = experiment_run_find_stall(run);
     run->result.growing_probes = 0;
     for (int i = 0; i < experiment->probe_count; i++)

@@ -8,6 +8,7 @@
 
 #include "lab/course/experiment/operation.h"
 #include "lab/search/limit/capacity.h"
+#include "sim/client/request_facts.h"
 
 #define EXPERIMENT_POLL_NS       (50 * MS_NS) /* How often the `until` lines are evaluated. */
 #define EXPERIMENT_TIMED_CLIENTS 16
@@ -15,6 +16,7 @@
 /* The totals of the whole system. */
 struct experiment_damage {
     int64_t lost, failed;
+    struct request_facts requests;
     uint64_t downtime_ns;
     bool is_down;
 };
@@ -54,6 +56,8 @@ struct experiment_result {
     struct plan_operation operations[EXPERIMENT_FAULTS];
     /* The totals now, and just before each fault that was not skipped. */
     struct experiment_damage damage, damage_before[EXPERIMENT_FAULTS];
+    /* The components of the two causes in `damage.requests`, or "". */
+    char failure_component[NAME_BYTES], blocker_component[NAME_BYTES];
     struct fix_judgment fix;
     struct experiment_stall stall; /* It is measured only in a user's experiment. */
     /* For a capacity search, only the next three members are set. */

@@ -236,6 +236,50 @@ static enum status_response response_of(const struct system_status *status,
     return active ? STATUS_WAITING : STATUS_IDLE;
 }
 
+/* Requests that are in flight at either end of the second make a small difference normal. With
+ * random arrivals, it stays within about two standard deviations. */
+static bool status_is_below_load(const struct system_status *status)
+{
+    int64_t missing = status->offered - status->values[STATUS_THROUGHPUT];
+    bool in_flight = status->response == STATUS_RESPONDING && !status->failing &&
+                     missing * missing <= 4 * status->offered &&
+                     status->values[STATUS_LATENCY] < (int64_t)SECOND_NS;
+    return missing > 2 && 10 * missing > status->offered && !in_flight;
+}
+
+/* A short stall delays some responses into the next second, so unless requests fail or are slow,
+ * the shortfall must also have existed a second earlier. */
+bool status_is_underserving(const struct system_status *status,
+                            const struct status_history *history)
+{
+    if (status->response != STATUS_RESPONDING)
+        return status->response > STATUS_RESPONDING && status->offered > 0;
+    if (!status_is_below_load(status))
+        return false;
+    if (status->failing || status->values[STATUS_LATENCY] >= (int64_t)SECOND_NS || !history)
+        return true;
+    uint32_t count =
+        status->now_ns > SECOND_NS ? status_history_until(history, status->now_ns - SECOND_NS) : 0;
+    return count > 0 && status_is_below_load(&history->samples[count - 1]);
+}
+
+/* A stopped client adds nothing to world.downtime, but its users are not served either. */
+static bool status_is_service_down(const struct world *world)
+{
+    bool has_stopped_client = false;
+    if (downtime_is_ongoing(world))
+        return true;
+
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        const struct client *client = client_of(world, id);
+        if (client->unsent.rate != 0)
+            has_stopped_client = true;
+        else if (recent_count(world, &client->recent) != 0)
+            return false;
+    }
+    return has_stopped_client;
+}
+
 void status_take(struct system_status *status, struct world *world,
                  const struct status_history *history)
 {
@@ -258,7 +302,10 @@ void status_take_visiting(struct system_status *status, struct world *world,
 {
     *status = (struct system_status){.now_ns = world->now_ns,
                                      .down_ns = (int64_t)outage_seconds_live_ns(world)};
-    status->is_down = downtime_is_ongoing(world);
+    status->downtime_ns = (int64_t)downtime_ns(world);
+    status->is_down = status_is_service_down(world);
+    status->requests = request_facts_compute(world);
+    status->values[STATUS_FAILURES] = status->sent = status->requests.unsent;
     for (int i = 0; history && history->probes && i < STATUS_PROBES; i++)
         status->probes[i] =
             read_status_probe(world, history->probes->names[i], history->probes->defaults[i]);
@@ -282,6 +329,7 @@ void status_take_visiting(struct system_status *status, struct world *world,
     status->failing =
         known && status->values[STATUS_FAILURES] > window.before->values[STATUS_FAILURES];
     status->response = response_of(status, known ? window.before : NULL, &load);
+    status->is_underserving = status_is_underserving(status, history);
     status_take_capacity(status, world, known && status->now_ns ? window.before : NULL, visitor);
 }
 

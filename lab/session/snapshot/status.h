@@ -9,12 +9,13 @@
 #ifndef LAB_SESSION_SNAPSHOT_STATUS_H
 #define LAB_SESSION_SNAPSHOT_STATUS_H
 
+#include "sim/client/request_facts.h"
 #include "sim/engine/resource.h"
 #include "sim/ledger/write_totals.h"
 
 enum status_field {
     STATUS_LOST,       /* acknowledged writes that no longer exist, in total */
-    STATUS_FAILURES,   /* requests that ended in an error or a timeout, in total */
+    STATUS_FAILURES,   /* requests that failed or that a stopped client never sent, in total */
     STATUS_LATENCY,    /* p99 of the last second's successful requests, in ns */
     STATUS_THROUGHPUT, /* successful requests in the last second */
     STATUS_CAPACITY,   /* utilization of the busiest resource, in whole percent */
@@ -71,9 +72,12 @@ struct system_status {
      * clients' successful requests reached their total of one second ago. Counters that follow
      * those requests use the same time. */
     uint64_t window_start_ns;
-    bool retrying, failing;        /* Clients retried, or requests failed, in the last second. */
-    int64_t down_ns;               /* Downtime (world.dark) without its lag, for a live counter. */
-    bool is_down;                  /* The downtime is growing. */
+    bool retrying, failing; /* Clients retried, or requests failed, in the last second. */
+    int64_t down_ns;        /* Downtime (world.dark) without its lag, for a live counter. */
+    int64_t downtime_ns;    /* The exact downtime (world.downtime), which captions quote. */
+    bool is_down;           /* Requests are due, and none succeeds. */
+    bool is_underserving;   /* Clearly fewer requests succeed than are due. */
+    struct request_facts requests;
     int64_t probes[STATUS_PROBES]; /* The values of the history's `probes`. */
     enum status_response response;
     enum status_unit lost_unit;
@@ -135,6 +139,9 @@ static inline bool status_is_noise(int64_t difference, int64_t increase)
 {
     return 4 * (double)difference * (double)difference <= 9 * (double)increase + 16;
 }
+/* Computes `is_underserving`. `history` may be NULL. */
+bool status_is_underserving(const struct system_status *status,
+                            const struct status_history *history);
 const char *resource_name(enum resource_type type, enum language language);
 /* The same, but a pool says what it connects to, because a server may have several: "Redis pool".
  */

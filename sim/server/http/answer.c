@@ -181,6 +181,17 @@ static bool send_last(struct world *world, uint32_t id, const struct channel *s,
     return true;
 }
 
+/* Only load shedding returns 503 before a thread has begun the request. */
+static uint32_t job_pack_cause(const struct job *job, uint32_t id)
+{
+    if (job->cause != 0)
+        return job->cause;
+
+    bool was_shed = job->status == 503 && !job->worked;
+    return failure_cause_pack(
+        (struct failure_cause){was_shed ? REASON_REJECTED : REASON_ERROR, id});
+}
+
 /* Hands the next piece over; false when the kernel takes no more. */
 COLD static bool answer_piece(struct world *world, uint32_t id, uint32_t channel, uint32_t job)
 {
@@ -203,6 +214,8 @@ COLD static bool answer_piece(struct world *world, uint32_t id, uint32_t channel
                  .wrote = (uint32_t)j->wrote,
                  .tag = j->tag}};
     http_set_failure(&piece, j->failure);
+    if (j->status >= 400)
+        piece.http.wrote = job_pack_cause(j, id);
     if (piece.type == POSITION)
         piece.position.move_ns = j->body;
     if (piece.type == WS_SWITCHED && job_opens_stomp(v, j))

@@ -122,8 +122,10 @@ uint32_t job_run_continue(struct world *world, uint32_t id, uint32_t job)
         j->run = 0;
         if (result.status != 200 || j->type == WS_TEXT)
             j->failure = j->part == 0 ? result.outcome : 0;
-        if (result.status != 200)
+        if (result.status != 200) {
+            j->cause = failure_cause_pack(mitigations_get_cause(world, id));
             return result.status;
+        }
         if (j->part != 0 && v->shorthand.parts[j->part] != 0)
             part_start(world, id, v, j, job);
     } while (j->run != 0);
@@ -218,6 +220,8 @@ static void own_call_ended(struct world *world, uint32_t id, const struct call_r
         actuator_continue(world, id, job);
         return;
     }
+    if (result->why != 0)
+        j->cause = failure_cause_pack(mitigations_get_cause(world, id));
     if (j->stage == STAGE_BUS)
         bus_topic_leave(world, id, job);
     if (result->why != 0)

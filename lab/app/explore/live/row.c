@@ -42,6 +42,14 @@ static int64_t read_plotted_probe(const struct live_row *row, int probe, enum un
     return value.number;
 }
 
+static bool is_throughput_of_load(const struct live_row *row, int index)
+{
+    const struct experiment *experiment = row->run.experiment;
+    const struct experiment_plot *plot = &experiment->plots[index];
+    return plot->probe != EXPERIMENT_NONE && plot->total != EXPERIMENT_NONE &&
+           (metric_name_of(experiment->probes[plot->probe].metric).flags & METRIC_THROUGHPUT);
+}
+
 static struct live_sample make_live_sample(struct live_row *row, const struct system_status *status)
 {
     const struct experiment *experiment = row->run.experiment;
@@ -50,15 +58,19 @@ static struct live_sample make_live_sample(struct live_row *row, const struct sy
     /* At any other time, a short silence is a pause such as an fsync, and not an outage. */
     bool follows_fault =
         past.fault_count && status->now_ns < plan_get_last_fault_ns(&past) + SECOND_NS;
-    struct live_sample sample = {
-        .time_ns = status->now_ns,
-        .downtime_ns = downtime_ns(world),
-        .offered = status->offered,
-        .lost_unit = status->lost_unit,
-        .response = status->response,
-        .is_down = downtime_is_ongoing(world) || (follows_fault && downtime_is_imminent(world)),
-        .is_failing = status->failing,
-        .is_underserving = panel_is_underserving(status, get_row_history(row))};
+    struct live_sample sample = {.time_ns = status->now_ns,
+                                 .downtime_ns = (uint64_t)status->downtime_ns,
+                                 .waiting = status->requests.overdue,
+                                 .offered = status->offered,
+                                 .lost_unit = status->lost_unit,
+                                 .response = status->response,
+                                 .is_down = status->is_down ||
+                                            (follows_fault && downtime_is_imminent(world)),
+                                 .is_failing = status->failing,
+                                 .is_underserving = status->is_underserving};
+    bool is_keeping_up = status->response == STATUS_RESPONDING && !sample.is_down &&
+                         !status->failing && !status->is_underserving &&
+                         status->requests.overdue == 0;
     memcpy(sample.status, status->values, sizeof sample.status);
     for (int i = 0; i < experiment->plot_count; i++) {
         const struct experiment_plot *plot = &experiment->plots[i];
@@ -66,6 +78,9 @@ static struct live_sample make_live_sample(struct live_row *row, const struct sy
         sample.totals[i] = plot->fixed_total
                                ? plot->fixed_total
                                : read_plotted_probe(row, plot->total, &(enum unit){0});
+        /* A configured rate rises at once, but the throughput covers the last second. */
+        if (is_keeping_up && sample.values[i] < sample.totals[i] && is_throughput_of_load(row, i))
+            sample.totals[i] = sample.values[i];
         if (row->units[i] == UNIT_PERCENT && plot->total == EXPERIMENT_NONE)
             sample.totals[i] = (plot->fixed_total ? plot->fixed_total : 100) * (int64_t)PERCENT_ONE;
     }

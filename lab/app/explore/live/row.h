@@ -16,6 +16,7 @@
 struct live_sample {
     uint64_t time_ns, downtime_ns;
     int64_t status[STATUS_FIELDS], offered;
+    int64_t waiting; /* The requests that are overdue. */
     enum status_unit lost_unit;
     enum status_response response;
     bool is_down, is_failing, is_underserving;

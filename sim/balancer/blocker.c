@@ -1,0 +1,55 @@
+/* Finds the backend behind a balancer's error or delay. */
+#include "sim/balancer/blocker.h"
+
+#include "sim/balancer/balancer_state.h"
+
+struct failure_cause balancer_explain_error(const struct world *world, uint32_t id, uint32_t front,
+                                            uint32_t status)
+{
+    const struct balancer *balancer = balancer_of(world, id);
+    const struct front *request = front_at(world, balancer, front);
+    if (status == 400)
+        return (struct failure_cause){REASON_ERROR, id};
+    if (request->state == FRONT_QUEUED)
+        return (struct failure_cause){REASON_REJECTED, id};
+    if (request->server != 0)
+        return failure_cause_of_peer(world, id, balancer->backends[request->server - 1].component,
+                                     status == 504 ? REASON_NO_RESPONSE : REASON_CLOSED);
+
+    /* A backend that runs but has not passed its health checks is not to blame. */
+    struct failure_cause cause = {0};
+    for (uint32_t i = balancer->backend_count; i-- > 0;) {
+        cause = failure_cause_of_peer(world, id, balancer->backends[i].component, REASON_NONE);
+        if (cause.reason == REASON_NONE)
+            break;
+    }
+    if (cause.reason == REASON_NONE)
+        return (struct failure_cause){REASON_NO_BACKEND, id};
+    return cause;
+}
+
+struct failure_cause balancer_find_blocker(const struct world *world, uint32_t id, uint64_t number)
+{
+    const struct balancer *balancer = balancer_of(world, id);
+    for (uint32_t i = 1; number != 0 && i <= balancer->fronts.used; i++) {
+        const struct front *front = front_at(world, balancer, i);
+        if (front->state <= FRONT_IDLE || front->request.http.number != number)
+            continue;
+        if (front->state == FRONT_QUEUED)
+            return (struct failure_cause){REASON_CONNECTION_LIMIT, id};
+        if (front->server == 0)
+            return (struct failure_cause){0};
+        return failure_cause_of_peer(world, id, balancer->backends[front->server - 1].component,
+                                     REASON_NO_RESPONSE);
+    }
+
+    const struct backend *busiest = NULL;
+    for (uint32_t i = 0; i < balancer->backend_count; i++) {
+        const struct backend *backend = &balancer->backends[i];
+        if (backend->up && backend->current > (busiest != NULL ? busiest->current : 0))
+            busiest = backend;
+    }
+    if (busiest == NULL)
+        return (struct failure_cause){0};
+    return failure_cause_of_peer(world, id, busiest->component, REASON_NO_RESPONSE);
+}

@@ -1,0 +1,14 @@
+/* Finds the backend behind a balancer's error or delay. */
+#ifndef SIM_BALANCER_BLOCKER_H
+#define SIM_BALANCER_BLOCKER_H
+
+#include "sim/net/failure_cause.h"
+
+/* Returns why the balancer itself responds to a request with this status. */
+struct failure_cause balancer_explain_error(const struct world *world, uint32_t id, uint32_t front,
+                                            uint32_t status);
+/* Returns what a client's request `number` is waiting for. If the balancer has not received that
+ * request, the result describes the backend with the most requests. */
+struct failure_cause balancer_find_blocker(const struct world *world, uint32_t id, uint64_t number);
+
+#endif

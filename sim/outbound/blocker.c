@@ -1,0 +1,74 @@
+/* Finds what an outgoing call is waiting for. */
+#include "sim/outbound/blocker.h"
+
+#include "sim/outbound/lettuce_state.h"
+#include "sim/pool/blocker.h"
+
+static struct failure_cause call_explain_endpoint(const struct world *world, uint32_t id,
+                                                  const struct lettuce_endpoint *endpoint)
+{
+    if (endpoint->state == ENDPOINT_ACTIVE)
+        return failure_cause_of_peer(world, id, endpoint->connector.to, REASON_NO_RESPONSE);
+
+    uint32_t peer = endpoint->node;
+    if (peer == 0 && endpoint->connector.asks == 0)
+        peer = endpoint->connector.to;
+    if (peer == 0)
+        peer = call_target_destination(world, call_target_at(world, id, endpoint->target), 0);
+
+    const struct failure_cause cause = failure_cause_of_peer(world, id, peer, REASON_NONE);
+    if (cause.reason != REASON_NONE)
+        return cause;
+    return (struct failure_cause){REASON_NO_MASTER, id};
+}
+
+static struct failure_cause call_explain_queue(const struct world *world, uint32_t id,
+                                               const struct outgoing_call *call)
+{
+    uint32_t peer = call->node;
+    if (peer == 0)
+        peer = call_target_destination(world, call_target_at(world, id, call->request.target), 0);
+
+    const struct failure_cause cause = failure_cause_of_peer(world, id, peer, REASON_NONE);
+    if (cause.reason == REASON_NONE && call->state == ATTEMPT_QUEUED)
+        return (struct failure_cause){REASON_POOL, id};
+    return cause;
+}
+
+struct failure_cause call_find_blocker(const struct world *world, uint32_t id, uint32_t call)
+{
+    const struct outgoing_call *pending = outgoing_call_at(world, id, call);
+    switch (pending->state) {
+    case ATTEMPT_CONNECTED:
+        return failure_cause_of_connection(
+            world, id, &call_connection_at(world, id, pending->transport)->connector,
+            REASON_NO_RESPONSE);
+    case ATTEMPT_IN_POOL:
+        return pools_find_blocker(world, id, pending->transport);
+    case ATTEMPT_BUFFERED:
+    case ATTEMPT_IN_FLIGHT:
+        return call_explain_endpoint(world, id, lettuce_endpoint_at(world, id, pending->transport));
+    default:
+        return call_explain_queue(world, id, pending);
+    }
+}
+
+struct failure_cause calls_find_blocker(const struct world *world, uint32_t id, uint64_t number)
+{
+    uint32_t oldest = 0;
+    for (uint32_t i = 1; i <= calls_of(world, id)->calls.used; i++) {
+        const struct outgoing_call *call = outgoing_call_at(world, id, i);
+        if (call->state == 0 || call_has_flag(call, CALL_HEALTH | CALL_SUBSCRIBES))
+            continue;
+        if (call->request.number == number)
+            return call_find_blocker(world, id, i);
+        if (oldest == 0 ||
+            call->request.start_ns < outgoing_call_at(world, id, oldest)->request.start_ns)
+            oldest = i;
+    }
+
+    /* A route's statements use the pool directly. */
+    if (oldest == 0)
+        return pools_find_blocker(world, id, 0);
+    return call_find_blocker(world, id, oldest);
+}

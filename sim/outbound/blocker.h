@@ -1,0 +1,11 @@
+/* Finds what an outgoing call is waiting for. */
+#ifndef SIM_OUTBOUND_BLOCKER_H
+#define SIM_OUTBOUND_BLOCKER_H
+
+#include "sim/net/failure_cause.h"
+
+struct failure_cause call_find_blocker(const struct world *world, uint32_t id, uint32_t call);
+/* The same for the call that serves a client's request `number`, or else for the oldest call. */
+struct failure_cause calls_find_blocker(const struct world *world, uint32_t id, uint64_t number);
+
+#endif

@@ -1,0 +1,15 @@
+/* Finds what a request is waiting for inside a running server. */
+#ifndef SIM_SERVER_BLOCKER_H
+#define SIM_SERVER_BLOCKER_H
+
+#include "sim/net/failure_cause.h"
+
+/* `number` is the client's number for the request, or 0 for a handshake. The cause is empty if
+ * nothing holds the request up. */
+struct failure_cause server_find_blocker(const struct world *world, uint32_t id, uint64_t number);
+/* Counts the requests and messages that wait for a thread. */
+uint64_t server_count_queued(const struct world *world, uint32_t id);
+/* Returns why they wait. */
+struct failure_cause server_explain_queue(const struct world *world, uint32_t id);
+
+#endif
