@@ -14,7 +14,7 @@ static struct failure_cause call_explain_endpoint(const struct world *world, uin
     if (peer == 0 && endpoint->connector.asks == 0)
         peer = endpoint->connector.to;
     if (peer == 0)
-        peer = call_target_destination(world, call_target_at(world, id, endpoint->target), 0);
+        peer = call_target_destination(world, id, call_target_at(world, id, endpoint->target), 0);
 
     const struct failure_cause cause = failure_cause_of_peer(world, id, peer, REASON_NONE);
     if (cause.reason != REASON_NONE)
@@ -27,7 +27,8 @@ static struct failure_cause call_explain_queue(const struct world *world, uint32
 {
     uint32_t peer = call->node;
     if (peer == 0)
-        peer = call_target_destination(world, call_target_at(world, id, call->request.target), 0);
+        peer =
+            call_target_destination(world, id, call_target_at(world, id, call->request.target), 0);
 
     const struct failure_cause cause = failure_cause_of_peer(world, id, peer, REASON_NONE);
     if (cause.reason == REASON_NONE && call->state == ATTEMPT_QUEUED)
