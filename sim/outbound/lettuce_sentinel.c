@@ -168,6 +168,8 @@ static void refresh_apply(struct world *world, uint32_t id, uint32_t index)
     commands->role = ENDPOINT_COMMANDS;
     if (probe == 0)
         commands->state = ENDPOINT_NO_MASTER;
+    else
+        call_target_at(world, id, target)->discovery.told = master;
     sentinels_connect(world, id, target);
 }
 
