@@ -102,6 +102,8 @@ struct ui_node chain_client(struct frame_context *frame, unsigned side, const ch
     node.box.lines[0] =
         frame_context_amount(frame, STYLE_STRONG, acked, "%s acknowledged", "%s건 성공");
     node.box.short_lines[0] = frame_context_amount(frame, STYLE_STRONG, acked, "%s OK", "%s건");
+    if (frame->exploring) /* The cards show the failures and the throughput. */
+        return node;
     if (failed && !snapshot->status.hidden[STATUS_FAILURES])
         node.box.legend = frame_context_amount(frame, STYLE_BAD, failed, "%s failed", "%s건 실패");
     else if (!snapshot->status.hidden[STATUS_THROUGHPUT] && !frame->undecorated)

@@ -457,7 +457,9 @@ static bool count_semi_sync(struct frame_context *frame, unsigned side, struct r
     return true;
 }
 
-const struct picture picture_commits = {
-    .name = "commits", .draw = draw_commits, .count = count_commits};
+const struct picture picture_commits = {.name = "commits",
+                                        .draw = draw_commits,
+                                        .count = count_commits,
+                                        .heights = {.full = 7, .compact = 4}};
 const struct picture picture_semi_sync = {
     .name = "semi-sync", .draw = draw_semi_sync, .count = count_semi_sync, .uses_host_names = true};

@@ -77,7 +77,7 @@ static bool read_consumer_states(const struct frame_context *frame, unsigned sid
 static struct ui_node make_producer_node(struct frame_context *frame,
                                          const struct consumers *consumers)
 {
-    int64_t failed = look_number(consumers->snapshot, consumers->client, "failed");
+    int64_t failed = (int64_t)consumers->snapshot->status.requests.failed;
     struct ui_node node = {.box = {.title = SAY("shop", "쇼핑몰"),
                                    .name = "client",
                                    .component = consumers->client->name},
@@ -86,7 +86,9 @@ static struct ui_node make_producer_node(struct frame_context *frame,
     node.box.lines[0] = frame_context_amount(frame, STYLE_STRONG,
                                              consumers->snapshot->status.values[STATUS_THROUGHPUT],
                                              "%s orders/s", "초당 %s건");
-    node.box.lines[1] = frame_context_amount(frame, STYLE_BAD, failed, "%s failed", "실패 %s건");
+    if (failed > 0)
+        node.box.lines[1] =
+            frame_context_amount(frame, STYLE_BAD, failed, "%s failed", "실패 %s건");
     return node;
 }
 

@@ -387,7 +387,13 @@ static bool count_locks(struct frame_context *frame, unsigned side, struct runni
     return question_asks_for(frame, "dark", METRIC_NOW);
 }
 
-const struct picture picture_refill = {
-    .name = "refill", .draw = draw_refill, .count = chain_count_since};
-const struct picture picture_pool = {.name = "pool", .draw = draw_pool, .count = count_pool};
-const struct picture picture_locks = {.name = "locks", .draw = draw_locks, .count = count_locks};
+const struct picture picture_refill = {.name = "refill",
+                                       .draw = draw_refill,
+                                       .count = chain_count_since,
+                                       .heights = {.full = 7, .compact = 5}};
+const struct picture picture_pool = {
+    .name = "pool", .draw = draw_pool, .count = count_pool, .heights = {.full = 7, .compact = 5}};
+const struct picture picture_locks = {.name = "locks",
+                                      .draw = draw_locks,
+                                      .count = count_locks,
+                                      .heights = {.full = 7, .compact = 5}};

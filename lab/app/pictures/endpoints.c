@@ -49,13 +49,14 @@ struct ui_box endpoint_box(const struct frame_context *frame, unsigned side,
                            const struct part *component, const char *name, const char *title)
 {
     const char *state = frame_context_state(frame, side, component);
-    return (struct ui_box){
-        .title = title,
-        .tag = frame->undecorated ? NULL : frame_context_machine(frame, side, component),
-        .name = name,
-        .component = component ? component->name : NULL,
-        .state = state,
-        .border = state ? STYLE_BAD : STYLE_TEXT};
+    return (struct ui_box){.title = title,
+                           .tag = frame->undecorated || !frame_context_shows_identifiers(frame)
+                                      ? NULL
+                                      : frame_context_machine(frame, side, component),
+                           .name = name,
+                           .component = component ? component->name : NULL,
+                           .state = state,
+                           .border = state ? STYLE_BAD : STYLE_TEXT};
 }
 
 void endpoints_draw_question(struct frame_context *frame, unsigned side, struct canvas *canvas,

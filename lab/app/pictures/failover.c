@@ -14,27 +14,6 @@ enum {
 
 /* --- The boxes -------------------------------------------------------------------------------- */
 
-/* A Redis that is down has no role, so its configuration decides. */
-static bool is_redis_replica(const struct look *snapshot, const struct part *redis)
-{
-    for (uint32_t i = 0; !redis->up && i < snapshot->call_count; i++)
-        if (snapshot->calls[i].copies && snapshot->calls[i].to == redis->id)
-            return true;
-    return redis_has_role(snapshot, redis, "replica");
-}
-
-static const char *get_redis_role_title(const struct frame_context *frame,
-                                        const struct failover *view, const struct part *redis)
-{
-    if (!view->peer)
-        return "Redis";
-    if (is_redis_replica(view->snapshot, redis))
-        return SAY("replica", "레플리카");
-    if (redis != view->master)
-        return SAY("old master", "이전 마스터");
-    return view->has_failed_over ? SAY("new master", "새 마스터") : SAY("master", "마스터");
-}
-
 /* The count of keys includes writes that were never acknowledged, so it is rarely used. */
 static int64_t count_stored_writes(const struct failover *view, const struct part *redis)
 {
@@ -77,7 +56,7 @@ static void add_write_counts_to_box(struct frame_context *frame, const struct fa
 static bool shows_latest_loss(const struct frame_context *frame, const struct failover *view,
                               const struct part *redis)
 {
-    bool is_replica = is_redis_replica(view->snapshot, redis);
+    bool is_replica = failover_is_replica(view->snapshot, redis);
     if (redis == view->fault_target) /* A rebuilt replica is a new host, which has lost nothing. */
         return !view->lost_in_flight &&
                !(is_replica && shape_has_latest_fault_hit_host(frame, redis));
@@ -99,11 +78,10 @@ static void fit_redis_box(struct ui_box *box, int rows)
 static struct ui_box make_redis_box(struct frame_context *frame, const struct failover *view,
                                     const struct part *redis, struct rect area)
 {
-    struct ui_box box =
-        shape_make_component_box(frame, redis,
-                                 UI_FIT(area.columns - 4, get_redis_role_title(frame, view, redis),
-                                        SAY("master", "마스터")));
-    bool is_replica = is_redis_replica(view->snapshot, redis);
+    struct ui_box box = shape_make_component_box(
+        frame, redis,
+        UI_FIT(area.columns - 4, failover_name_role(frame, view, redis), SAY("master", "마스터")));
+    bool is_replica = failover_is_replica(view->snapshot, redis);
     bool is_replaced = redis != view->master && !is_replica && !box.state;
     bool shows_loss = shows_latest_loss(frame, view, redis);
     box.name = redis == view->left ? "master" : "replica";
@@ -149,7 +127,7 @@ static void draw_replication_link(struct frame_context *frame, const struct fail
     bool broken = frame_context_is_dead(frame, 0, view->master) ||
                   frame_context_is_dead(frame, 0, view->peer) ||
                   frame_context_is_cut(frame, 0, view->master, view->peer) ||
-                  is_redis_replica(view->snapshot, view->master);
+                  failover_is_replica(view->snapshot, view->master);
     struct ui_wire wire = {.state = broken ? WIRE_UNUSED : WIRE_FLOWING,
                            .leftward = view->master == view->right,
                            .animation_step = frame->animation_tick};
@@ -173,9 +151,9 @@ static void draw_replication_link(struct frame_context *frame, const struct fail
     } else if (view->right->is_partitioned && view->left->up && view->right->up) {
         wire.state = WIRE_FAILING;
         wire.above = SAY(UI_BAD("split"), UI_BAD("단절"));
-        if (!is_redis_replica(view->snapshot, view->peer))
+        if (!failover_is_replica(view->snapshot, view->peer))
             wire.below = SAY(UI_BAD("2 masters"), UI_BAD("마스터 2대"));
-    } else if (!is_redis_replica(view->snapshot, view->peer)) {
+    } else if (!failover_is_replica(view->snapshot, view->peer)) {
         wire.state = WIRE_NONE;
     } else if (view->is_flushed && !broken && !view->left->stopped_ns) {
         wire.above = UI_FIT(columns, UI_BAD_BOLD("FLUSHALL"), UI_BAD_BOLD("FLUSH"));
@@ -233,7 +211,7 @@ static void add_sentinel_status_to_box(struct frame_context *frame, const struct
                                        .total = timeout_ns,
                                        .style = STYLE_WARN};
         return;
-    } else if (is_redis_replica(view->snapshot, view->master)) {
+    } else if (failover_is_replica(view->snapshot, view->master)) {
         status = SAY(UI_WARN("no master"), UI_WARN("마스터 없음"));
     } else if (view->has_failed_over && view->fault_target != view->master) {
         status = SAY(UI_GOOD("✓ failover done"), UI_GOOD("✓ 페일오버 완료"));

@@ -1,10 +1,8 @@
 /* Reads the state of a Redis failover from a snapshot. See failover_state.h. */
 #include "lab/app/pictures/failover_state.h"
 
+#include "lab/app/pictures/endpoints.h"
 #include "lab/app/pictures/redis.h"
-
-/* A Sentinel has one connection to each Redis for commands, and one for Pub/Sub. */
-enum { SENTINEL_CONNECTIONS = 2 };
 
 static const struct part *get_other_redis(const struct failover *view, const struct part *redis)
 {
@@ -98,22 +96,31 @@ static bool is_client_stalled(const struct failover *view)
 /* An app that keeps its old connection has not moved to the master that the Sentinels name. */
 static const struct part *find_write_target(const struct failover *view)
 {
-    const struct part *addressed = find_addressed_redis(view),
-                      *other = get_other_redis(view, addressed);
-    if (other && view->sentinel && (!addressed->up || addressed->is_unreachable) &&
-        redis_has_role(view->snapshot, other, "master") &&
-        look_number(view->snapshot, view->client, "throughput") > 0 &&
-        look_number(view->snapshot, view->client, "waits") < (int64_t)(SECOND_NS / 10))
-        return other;
-    if (!other || !view->sentinel || !view->has_failed_over || addressed != view->master ||
-        !addressed->up || addressed->paused || redis_has_role(view->snapshot, other, "replica"))
-        return addressed;
-    /* The connections of a dead host's Sentinel stay open, so counting them would mislead. */
-    if (other->is_unreachable || (!other->up && find_writing_app(view) != view->client))
-        return is_client_stalled(view) ? other : addressed;
-    int64_t clients = look_number(view->snapshot, addressed, "connected_clients") -
-                      look_number(view->snapshot, addressed, "connected_replicas");
-    return clients > (int64_t)SENTINEL_CONNECTIONS * view->running ? addressed : other;
+    const struct part *used = look_used_store(view->snapshot, find_writing_app(view));
+    if (used && (used == view->left || used == view->right))
+        return used;
+    return find_addressed_redis(view);
+}
+
+/* A Redis that is down has no role, so its configuration decides. */
+bool failover_is_replica(const struct look *snapshot, const struct part *redis)
+{
+    for (uint32_t i = 0; !redis->up && i < snapshot->call_count; i++)
+        if (snapshot->calls[i].copies && snapshot->calls[i].to == redis->id)
+            return true;
+    return redis_has_role(snapshot, redis, "replica");
+}
+
+const char *failover_name_role(const struct frame_context *frame, const struct failover *view,
+                               const struct part *redis)
+{
+    if (!view->peer)
+        return "Redis";
+    if (failover_is_replica(view->snapshot, redis))
+        return SAY("replica", "레플리카");
+    if (redis != view->master)
+        return SAY("old master", "이전 마스터");
+    return view->has_failed_over ? SAY("new master", "새 마스터") : SAY("master", "마스터");
 }
 
 bool failover_was_flushed(const struct frame_context *frame, unsigned side,
@@ -138,12 +145,12 @@ bool failover_read_state(struct frame_context *frame, struct failover *view)
                       frame_context_is_dead(frame, 0, view->target) ||
                       redis_has_role(snapshot, view->target, "replica") || is_client_stalled(view);
     view->acked = look_number(snapshot, view->client, "acked");
-    view->latest_lost = view->lost = snapshot->status.values[STATUS_LOST];
+    view->latest_lost = view->lost = (int64_t)snapshot->status.writes.lost;
     view->fault_target = view->left;
     view->is_flushed = failover_was_flushed(frame, 0, view->left);
     if (frame->pre_fault[0] && failover_read_roles(frame->pre_fault[0], &before)) {
         if (frame->exploring) /* A lesson's question is about the whole run. */
-            view->latest_lost -= before.snapshot->status.values[STATUS_LOST];
+            view->latest_lost -= (int64_t)before.snapshot->status.writes.lost;
         const struct part *fault_target = find_write_target(&before);
         fault_target = fault_target->up ? fault_target : before.master;
         if (view->right && fault_target->id == view->right->id)
@@ -151,7 +158,7 @@ bool failover_read_state(struct frame_context *frame, struct failover *view)
     }
     if (view->latest_lost == 0 && view->target == view->peer &&
         redis_has_role(snapshot, view->peer, "master"))
-        view->diverged = look_number(snapshot, view->peer, "at_risk_disk");
+        view->diverged = (int64_t)view->peer->own_writes.exclusive;
     /* A link holds less than a second of writes, so a larger loss belongs in a box. */
     bool fits_link =
         view->latest_lost <= (int64_t)(look_setting(snapshot, view->client, "rate") / RATE_ONE);

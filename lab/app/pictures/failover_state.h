@@ -27,6 +27,10 @@ struct failover {
 bool failover_read_roles(const struct look *snapshot, struct failover *view);
 /* The same for the frame's first case, with all other members. */
 bool failover_read_state(struct frame_context *frame, struct failover *view);
+bool failover_is_replica(const struct look *snapshot, const struct part *redis);
+/* Returns "Redis", "master", "replica", "old master" or "new master". */
+const char *failover_name_role(const struct frame_context *frame, const struct failover *view,
+                               const struct part *redis);
 bool failover_was_flushed(const struct frame_context *frame, unsigned side,
                           const struct part *server);
 

@@ -496,5 +496,7 @@ static bool count_fan_out(struct frame_context *frame, unsigned side, struct run
     return true;
 }
 
-const struct picture picture_fan_out = {
-    .name = "fan-out", .draw = draw_fan_out_picture, .count = count_fan_out};
+const struct picture picture_fan_out = {.name = "fan-out",
+                                        .draw = draw_fan_out_picture,
+                                        .count = count_fan_out,
+                                        .heights = {.full = 7, .compact = 5}};

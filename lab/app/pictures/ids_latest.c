@@ -9,6 +9,7 @@
 #include "lab/tui/ui/picture_regions.h"
 
 enum {
+    ID_EXPLORE_COUNT = 10,
     ID_LANE_ROWS = 3, /* A lane in a box has this height. */
     ID_COUNTER_COLUMNS = 18,
     ID_COUNTER_WIRE_COLUMNS = 7,
@@ -84,7 +85,9 @@ static const char *format_id_list_caption(struct frame_context *frame, unsigned 
     if (state && !uses_boxes(frame, side, canvas) && !has_id_counter_row(frame, side, canvas))
         return UI_FIT(columns, frame_context_print(
                                    frame, UI_BAD_BOLD("%s %s"),
-                                   look_part_id(snapshot, snapshot->ids.counter)->name, state));
+                                   frame_context_title(
+                                       frame, side, look_part_id(snapshot, snapshot->ids.counter)),
+                                   state));
     if (frame->unanswered)
         return "";
     if (snapshot->ids.is_snowflake)
@@ -106,7 +109,7 @@ static void draw_shared_id_counter(struct frame_context *frame, unsigned side,
     const int top = lanes->rows[0] - 1;
     const int bottom = lanes->rows[snapshot->ids.source_count - 1] + 2;
     ui_box(canvas, (struct rect){top, 0, bottom - top, ID_COUNTER_COLUMNS},
-           &(struct ui_box){.title = counter->name,
+           &(struct ui_box){.title = frame_context_title(frame, side, counter),
                             .component = counter->name,
                             .state = state,
                             .border = state ? STYLE_BAD : STYLE_TEXT,
@@ -156,8 +159,9 @@ static struct id_lanes draw_database_lanes(struct frame_context *frame, unsigned
         draw_shared_id_counter(frame, side, canvas, &lanes);
     if (!boxed && has_id_counter_row(frame, side, canvas)) {
         const struct part *counter = look_part_id(snapshot, snapshot->ids.counter);
-        const int column = shape_draw_component_label(
-            frame, canvas, (struct rect){1, 0, 1, canvas->columns}, counter, counter->name);
+        const int column =
+            shape_draw_component_label(frame, canvas, (struct rect){1, 0, 1, canvas->columns},
+                                       counter, frame_context_title(frame, side, counter));
         ui_text(canvas, 1, column, 0, STYLE_MUTED,
                 UI_FIT(canvas->columns - column, format_id_counter_value(frame, side)));
     }
@@ -209,6 +213,8 @@ void draw_latest_generated_ids(struct frame_context *frame, unsigned side, struc
     int lane_ends[IDS_MAX_SOURCES] = {end, end, end};
     /* Long IDs in different lanes overlap, so that a narrow list still has several of them. */
     const int max_step = ui_max(ID_MIN_STEP_COLUMNS, (lanes.end - lanes.start) / ID_TARGET_COUNT);
+    /* A few IDs show the pattern, and more of them would compete with the cards. */
+    const int min_step = frame->exploring ? (lanes.end - lanes.start) / ID_EXPLORE_COUNT : 0;
     ui_right(canvas, 0, canvas->columns, STYLE_MUTED,
              format_id_list_caption(frame, side, canvas, canvas->columns - legend_end));
     for (int i = IDS_LATEST - 1; i >= 0 && ids->latest[i].present; i--) {
@@ -227,7 +233,7 @@ void draw_latest_generated_ids(struct frame_context *frame, unsigned side, struc
         starts[id->id_class] = ui_right(canvas, lanes.rows[last - id->source], end,
                                         class_style->style | STYLE_BOLD, text);
         lane_ends[id->source] = starts[id->id_class] - 1;
-        end -= ui_min(ui_width(text) + 1, max_step);
+        end -= ui_max(min_step, ui_min(ui_width(text) + 1, max_step));
     }
     /* A callout area covers the legend and all lanes, because an ID means nothing without its
      * neighbors. */

@@ -112,14 +112,14 @@ static void draw_footer(struct frame_context *frame, unsigned side, struct canva
         SAY(UI_FLOW("●") " shown  " UI_WARN("●") " pending  " UI_BAD("○") " skipped",
             UI_FLOW("●") " 표시됨  " UI_WARN("●") " 대기  " UI_BAD("○") " 건너뜀");
     int row = canvas->rows - 1, room = canvas->columns - column;
-    if (canvas->rows <= 4) {
+    if (canvas->rows <= 4 || frame->exploring) { /* A card shows the delay. */
         ui_text(canvas, row, column, 0, STYLE_MUTED, UI_FIT(room, poll));
     } else {
         if (room >= 47)
             ui_text(canvas, row, column + 29, 0, STYLE_MUTED, UI_FIT(room - 29, poll));
         ui_text(canvas, row, column, 0, STYLE_MUTED, UI_FIT(room >= 47 ? 27 : room, delay));
     }
-    if (room >= 78 && !frame->undecorated)
+    if (room >= (frame->exploring ? 56 : 78) && !frame->undecorated)
         ui_right(canvas, row, canvas->columns, STYLE_MUTED, legend);
 }
 
@@ -212,4 +212,5 @@ static bool count(struct frame_context *frame, unsigned side, struct running_cou
     return true;
 }
 
-const struct picture picture_taxi = {.name = "taxi", .draw = draw_taxi, .count = count};
+const struct picture picture_taxi = {
+    .name = "taxi", .draw = draw_taxi, .count = count, .heights = {.full = 8, .compact = 4}};

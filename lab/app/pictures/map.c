@@ -1,6 +1,7 @@
 /* Draws the system diagram that map_layout.c has arranged. */
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/map_layout.h"
+#include "lab/app/view/picture_modes.h"
 #include "lab/tui/ui/picture_regions.h"
 
 static int name_width(const struct map_node *node)
@@ -234,4 +235,12 @@ static void draw(struct frame_context *frame, unsigned side, struct canvas *canv
     map_show(frame, canvas, ui_whole(canvas), &(struct map_options){.side = side});
 }
 
-const struct picture picture_map = {.name = "map", .draw = draw};
+static struct picture_heights measure_map(struct frame_context *frame, int columns)
+{
+    if (frame->exploring && tiers_can_show_system(frame))
+        return (struct picture_heights){.full = 7, .compact = 5};
+    int rows = map_height(frame, columns, PICTURE_MAX_ROWS, &(struct map_options){0});
+    return (struct picture_heights){.full = rows, .compact = ui_min(rows, 5)};
+}
+
+const struct picture picture_map = {.name = "map", .draw = draw, .measure = measure_map};

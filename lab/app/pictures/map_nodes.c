@@ -96,11 +96,14 @@ static void build_node(const struct map_box *box, const struct map_options *opti
     struct ui_box *to = &node->box;
     const char *label =
         box->frame->label ? box->frame->label(box->frame->model, component->name) : NULL;
-    *to = (struct ui_box){.title = label ? label : component->name,
-                          .component = component->name,
-                          .tag = kind_label(box),
-                          .selected = strcmp(selected, component->name) == 0 ||
-                                      (host && strcmp(selected, host->name) == 0)};
+    *to = (struct ui_box){
+        .title = label ? label : frame_context_title(box->frame, options->side, component),
+        .component = component->name,
+        .tag = kind_label(box),
+        .selected =
+            strcmp(selected, component->name) == 0 || (host && strcmp(selected, host->name) == 0)};
+    if (!label && !frame_context_shows_identifiers(box->frame) && component->kind != KIND_SERVER)
+        to->tag = NULL; /* The job already names the kind. */
     bool is_spof = options->is_spof && options->is_spof(box->frame, component);
     if (is_spof && component->up && !component->paused)
         map_add_line(box, STYLE_WARN, NULL, "SPOF", NULL);

@@ -71,8 +71,9 @@ static void draw_ports(struct frame_context *frame, unsigned side, struct canvas
     enum ui_wire_state healthy_state = sending ? WIRE_FLOWING : WIRE_IDLE;
     nodes[0].box.lines[0] = metric_amount(frame, snapshot, endpoints.client, "connects",
                                           STYLE_STRONG, "%s connected", "연결 %s개");
-    nodes[0].box.lines[1] = metric_amount(frame, snapshot, endpoints.client, "failed", STYLE_BAD,
-                                          "%s failed", "실패 %s건");
+    if (!frame->exploring)
+        nodes[0].box.lines[1] = metric_amount(frame, snapshot, endpoints.client, "failed",
+                                              STYLE_BAD, "%s failed", "실패 %s건");
     if (frame->exploring) {
         describe_app_load(frame, &endpoints, &nodes[0].box);
         exhausted = exhausted && look_number(snapshot, endpoints.client, "throughput") == 0;
@@ -102,7 +103,8 @@ static void draw_ports(struct frame_context *frame, unsigned side, struct canvas
                              true});
 }
 
-const struct picture picture_ports = {.name = "ports", .draw = draw_ports};
+const struct picture picture_ports = {
+    .name = "ports", .draw = draw_ports, .heights = {.full = 6, .compact = 5}};
 
 /* --- TIME_WAIT -------------------------------------------------------------------------------- */
 

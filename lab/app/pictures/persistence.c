@@ -32,8 +32,8 @@ static void read_latest_loss(const struct frame_context *frame, struct persisten
 {
     /* A question is about the whole run, so a lesson keeps showing the total. */
     const struct look *before = frame->exploring ? frame->pre_fault[0] : NULL;
-    const struct part *earlier = before ? look_part(before, view->redis->name) : NULL;
-    int64_t lost = view->writes.gone - (earlier ? (int64_t)earlier->loss.lost : 0);
+
+    int64_t lost = view->writes.gone - (before ? (int64_t)before->status.writes.lost : 0);
     view->in_aftermath = !before || !view->redis->up || view->is_loading || frame->ended ||
                          view->snapshot->now_ns - before->now_ns < AFTERMATH_NS;
     view->lost = view->in_aftermath && lost > 0 ? lost : 0;
@@ -97,13 +97,10 @@ static void add_unsaved_writes_to_box(struct frame_context *frame, struct ui_box
                                  .unit = redis_dot_unit(frame)};
 }
 
-/* Says on the box's second line what the last start loaded, and how long that took. */
+/* Says what the last start loaded, and how long that took. */
 static void add_recovery_to_box(struct frame_context *frame, const struct persistence *view,
                                 struct ui_box *box)
 {
-    if (!view->in_aftermath && view->writes.gone > 0)
-        box->lines[1] = PRINT("%s lost earlier", "이전 유실 %s건",
-                              redis_number(frame, STYLE_MUTED, view->writes.gone));
     bool is_from_earlier_fault = frame->exploring && frame->pre_fault[0] &&
                                  view->redis->stopped_ns < frame->pre_fault[0]->now_ns;
     if (view->restored == 0 || !view->in_aftermath || is_from_earlier_fault)
@@ -114,6 +111,10 @@ static void add_recovery_to_box(struct frame_context *frame, const struct persis
         figures_round_time(0, (struct value){.unit = UNIT_DURATION, .number = load_ns});
     char time[40] = ""; /* It is rounded as in the table. */
     figures_add_result(&TEXT(time), &load_time, frame->model->language);
+    if (frame->exploring) { /* The disk's box has the count. */
+        box->tag = PRINT("loaded in %s", "로드 %s", time);
+        return;
+    }
     box->lines[1] = PRINT("%s loaded from disk in %s", "디스크에서 %s건 로드, %s", count, time);
     box->short_lines[1] = PRINT("%s loaded in %s", "%s건 로드, %s", count, time);
     /* Writes that have not reached the disk were read from the page cache. */
@@ -145,6 +146,47 @@ static void add_saved_writes_to_dots(const struct frame_context *frame,
         dots->capacity = expected;
 }
 
+/* A card counts the whole loss, so the box then only explains its dots. */
+static bool shows_memory_legend(const struct frame_context *frame, const struct persistence *view)
+{
+    return frame->exploring && !frame->unanswered && view->lost > 0 &&
+           view->lost == view->writes.gone;
+}
+
+static const char *format_memory_legend(struct frame_context *frame, const struct persistence *view,
+                                        int columns)
+{
+    const char *lost = SAY(UI_BAD("○ lost"), UI_BAD("○ 유실"));
+    const char *two = lost, *all;
+    if (view->redis->up && !view->is_loading && view->writes.safe > 0)
+        two = PRINT(UI_GOOD("● saved") "  %s", UI_GOOD("● 저장됨") "  %s", lost);
+    all = two;
+    if (view->writes.risk > 0)
+        all = PRINT("%s  " UI_WARN("● not saved"), "%s  " UI_WARN("● 저장 전"), two);
+    return UI_FIT(columns, all, two, lost);
+}
+
+/* A box with a single row shows the loss as a bar between its labels. */
+static void draw_memory_loss_bar(struct frame_context *frame, const struct persistence *view,
+                                 struct canvas *canvas, struct rect area, struct ui_box *box)
+{
+    int64_t restored = view->restored;
+    box->lines[0] = box->short_lines[0] = NULL;
+    box->dots.capacity = 0;
+    struct rect row = ui_box(canvas, area, box);
+
+    int start = row.column;
+    if (restored > 0)
+        start = ui_text(canvas, row.row, start, 0, STYLE_GOOD, SAY("restored", "복구됨")) + 1;
+    int end =
+        ui_right(canvas, row.row, row.column + row.columns, STYLE_BAD, SAY("lost", "유실")) - 1;
+    int64_t survivors = view->redis->up && !view->is_loading ? restored : view->writes.safe;
+    int lost = shape_scale_amount(view->lost, survivors + view->lost, end - start);
+    ui_repeat(canvas, row.row, start, end - start - lost, restored > 0 ? STYLE_GOOD : STYLE_LINE,
+              restored > 0 ? "━" : "╌");
+    ui_repeat(canvas, row.row, end - lost, lost, STYLE_BAD, canvas->flat ? "×" : "━");
+}
+
 static struct ui_box make_memory_box(struct frame_context *frame, const struct persistence *view,
                                      int columns)
 {
@@ -171,6 +213,8 @@ static struct ui_box make_memory_box(struct frame_context *frame, const struct p
     if (view->lost > 0 && view->lost < writes->gone)
         box.lines[0] = PRINT(UI_BAD("%s more lost"), UI_BAD("%s건 추가 유실"),
                              redis_number(frame, STYLE_BAD, view->lost));
+    if (shows_memory_legend(frame, view))
+        box.lines[0] = format_memory_legend(frame, view, columns - 4);
     add_saved_writes_to_dots(frame, view, &box.dots);
     add_recovery_to_box(frame, view, &box);
     if (frame->unanswered) {
@@ -206,15 +250,6 @@ static const char *get_persistence_file_name(const struct frame_context *frame,
                : UI_FIT(columns - 5, "appendonly.aof", "AOF");
 }
 
-/* A crash leaves the file of an unfinished snapshot or rewrite on the disk. */
-static bool has_temp_file(const struct frame_context *frame, const struct persistence *view,
-                          const char *in_progress)
-{
-    return look_number(view->snapshot, view->redis, in_progress) ||
-           (read_metric_before_fault(frame, view->redis, in_progress) &&
-            view->redis->loss.lost > look_part(frame->pre_fault[0], view->redis->name)->loss.lost);
-}
-
 static void add_file_size_to_box(struct frame_context *frame, const struct persistence *view,
                                  struct ui_box *box)
 {
@@ -232,9 +267,6 @@ static void add_file_size_to_box(struct frame_context *frame, const struct persi
         box->lines[1] = PRINT("%s written", "%s 쓰기", box->short_lines[1]);
     } else if (bytes > 0) {
         box->lines[1] = frame_context_print(frame, "%s", size);
-        if (frame->exploring && (has_temp_file(frame, view, "rdb_bgsave_in_progress") ||
-                                 has_temp_file(frame, view, "aof_rewrite_in_progress")))
-            box->lines[2] = SAY("with temp file", "임시 파일 포함");
     }
 }
 
@@ -266,8 +298,8 @@ static struct ui_box make_disk_box(struct frame_context *frame, const struct per
     } else if (view->has_aof && view->writes.acked == 0 &&
                look_number(view->snapshot, view->client, "unacked_kept") > 0) {
         /* The AOF is not empty, but each of its writes timed out before the reply. */
-        box.lines[0] = SAY("none", "성공한 쓰기");
-        box.lines[1] = SAY("acknowledged", "없음");
+        box.lines[0] = SAY("0 acknowledged", "성공 응답 0건");
+        box.short_lines[0] = SAY("0 acked", "성공 0건");
     } else if (redis_has_dataset_on_disk(view->snapshot, view->redis)) {
         box.lines[0] = SAY("older data", "기존 데이터");
         box.short_lines[0] = SAY("0 new", "신규 0건");
@@ -287,21 +319,15 @@ static struct ui_box make_disk_box(struct frame_context *frame, const struct per
 static void draw_writing_client(struct frame_context *frame, const struct persistence *view,
                                 struct canvas *canvas, int columns, struct rect next)
 {
-    struct rect area = shape_center_area(canvas, 0, columns, 5);
+    struct rect area = shape_center_area(canvas, 0, columns, frame->exploring ? 3 : 5);
     struct ui_box box = shape_make_writer_box(frame, view->client, columns);
     struct ui_wire wire = shape_make_request_wire(frame, view->client, view->redis);
     box.lines[2] = frame->exploring ? NULL : shape_format_failures(frame, view->client, false);
-    /* Other writers are not counted here, but they explain the size of the file. */
-    for (uint32_t i = 0; i < view->snapshot->part_count; i++) {
-        const struct part *other = &view->snapshot->parts[i];
-        if (other != view->client && other->kind == KIND_CLIENT &&
-            look_setting(view->snapshot, other, "disposable")) {
-            const char *name =
-                strcmp(other->name, "sessions") == 0 ? SAY("sessions", "세션") : other->name;
-            box.lines[2] = PRINT("also writes %s", "%s도 저장", name);
-            box.short_lines[2] = frame_context_print(frame, "+ %s", name);
-        }
-    }
+    if (area.rows == 3 && box.lines[1]) /* No second row can say what the number counts. */
+        box.lines[0] = UI_FIT(
+            columns - 4,
+            redis_amount(frame, STYLE_STRONG, look_number(view->snapshot, view->client, "acked")),
+            box.lines[0]);
     wire.above = next.column - columns >= 7 ? "SET" : NULL;
     ui_box(canvas, area, &box);
     shape_connect_boxes(canvas, (canvas->rows - 1) / 2, area, next, &wire);
@@ -312,7 +338,9 @@ static void draw_memory_and_disk(struct frame_context *frame, const struct persi
 {
     int columns = canvas->columns, rows = ui_min(canvas->rows, PERSISTENCE_MAX_ROWS);
     bool wide = columns >= PERSISTENCE_WIDE_COLUMNS;
-    int client = !view->client || columns < MEMORY_CLIENT_COLUMNS ? 0 : wide ? 26 : 16;
+    int client = !view->client || columns < MEMORY_CLIENT_COLUMNS ? 0
+                 : wide                                           ? 26
+                                                                  : 16 + 2 * frame->exploring;
     int disk = wide ? 21 : columns >= 50 ? 19 : 13, wires = client ? 2 : 1;
     int memory = ui_min(columns - client - disk - wires * (columns >= 50 ? 4 : 2) - (client > 0),
                         MEMORY_MAX_COLUMNS);
@@ -338,11 +366,16 @@ static void draw_memory_and_disk(struct frame_context *frame, const struct persi
     }
     struct ui_box memory_box = make_memory_box(frame, view, memory_area.columns);
     struct ui_box disk_box = make_disk_box(frame, view, view->writes.safe, disk_area.columns);
-    if (view->writes.safe > 0 && !view->redis->destroyed && !frame->unanswered)
+    if (view->writes.safe > 0 && !view->redis->destroyed && !frame->unanswered && !frame->exploring)
         add_file_size_to_box(frame, view, &disk_box);
     if (client)
         draw_writing_client(frame, view, canvas, client, memory_area);
-    ui_box(canvas, memory_area, &memory_box);
+    if (memory_area.rows == 3 && shows_memory_legend(frame, view))
+        draw_memory_loss_bar(frame, view, canvas, memory_area, &memory_box);
+    else
+        ui_box(canvas, memory_area, &memory_box);
+    if (frame->exploring && disk_area.rows > 3 && !disk_box.lines[1])
+        disk_area = shape_center_area(canvas, disk_area.column, disk_area.columns, 3);
     if (disk_area.rows)
         ui_box(canvas, disk_area, &disk_box);
 }
@@ -458,7 +491,8 @@ static void draw_aof_layers(struct frame_context *frame, const struct persistenc
         return;
     }
     int columns = canvas->columns, middle = (canvas->rows - 1) / 2;
-    int client = view->client && columns >= PERSISTENCE_WIDE_COLUMNS ? 16 : 0;
+    int client =
+        view->client && columns >= PERSISTENCE_WIDE_COLUMNS ? 16 + 2 * frame->exploring : 0;
     int left = client ? client + 5 : 0, buffer = 18, disk = columns >= 108 ? 19 : 16;
     int wire = columns >= 74 ? 7 : 3;
     int cache = ui_min(columns - left - buffer - disk - 2 * wire, MEMORY_MAX_COLUMNS);

@@ -156,8 +156,11 @@ static bool draw_slots_case(struct frame_context *frame, struct canvas *canvas)
     const int pitch = count ? (canvas->columns + 1) / count : 0;
     if (pitch <= RANGE_MIN_COLUMNS || canvas->rows < SLOT_BAR_MIN_ROWS)
         return false;
+    int max_nodes = count == 1 || frame->exploring ? 1 : RANGE_MAX_NODES;
+    for (int i = 0; i < count; i++)
+        max_nodes = ui_max(max_nodes, ranges[i].node_count);
     const int node_rows =
-        ui_min((canvas->rows - 2) / (count == 1 ? ranges->node_count : RANGE_MAX_NODES),
+        ui_min((canvas->rows - 2) / max_nodes,
                pitch > RANGE_BOX_COLUMNS && !frame->unanswered ? RANGE_BOX_ROWS : 2);
     for (int i = 0; i < count; i++) {
         struct rect area = {0, i * pitch, node_rows, pitch - 1};
@@ -174,4 +177,18 @@ static void draw_slots(struct frame_context *frame, unsigned side, struct canvas
     shape_draw_case(frame, side, canvas, draw_slots_case);
 }
 
-const struct picture picture_slots = {.name = "slots", .draw = draw_slots};
+/* Replicas need a second row of boxes. */
+static struct picture_heights measure_slots(struct frame_context *frame, int columns)
+{
+    const struct look *snapshot = frame->looks[0];
+    (void)columns;
+    for (const struct part *node = snapshot->parts; node < snapshot->parts + snapshot->part_count;
+         node++)
+        if (node->kind == KIND_STORE && node->family != node->id)
+            return (struct picture_heights){2 + RANGE_MAX_NODES * RANGE_BOX_ROWS,
+                                            SLOT_BAR_MIN_ROWS};
+    return (struct picture_heights){2 + RANGE_BOX_ROWS, 2 + RANGE_BOX_ROWS};
+}
+
+const struct picture picture_slots = {
+    .name = "slots", .draw = draw_slots, .measure = measure_slots};

@@ -173,7 +173,16 @@ const struct part *frame_context_data_store(const struct frame_context *frame, u
 
 struct writes frame_context_writes(const struct frame_context *frame, unsigned side)
 {
-    return writes_of_all(frame->looks[side]);
+    struct writes writes = writes_of_all(frame->looks[side]);
+    if (!frame->exploring) /* A lesson counts what its scheduled fault puts at risk. */
+        return writes;
+
+    const struct write_totals *totals = &frame->looks[side]->status.writes;
+    writes.acked = (int64_t)totals->acked;
+    writes.safe = (int64_t)totals->safe;
+    writes.risk = (int64_t)totals->at_risk;
+    writes.gone = (int64_t)totals->lost;
+    return writes;
 }
 
 bool frame_context_is_dead(const struct frame_context *frame, unsigned side,

@@ -11,6 +11,7 @@
 #define PROBLEM_SLOW_FSYNC_NS (50 * MS_NS)
 #define PROBLEM_MAX_NAMES     3
 #define PROBLEM_MIN_BACKLOG   20
+#include "lab/session/snapshot/job_name.h"
 
 #define PROBLEM_WORD(en, ko) tr(survey->frame->model->language, en, ko)
 #define PROBLEM_TEXT(en, ko, ...)                                                                  \
@@ -130,26 +131,32 @@ static const char *name_replication_role(const struct problem_survey *survey,
     return PROBLEM_WORD("the master", "마스터");
 }
 
+/* Beside a database, "the replica" would be ambiguous. */
+static bool has_only_redis_stores(const struct look *snapshot)
+{
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (part_keeps(&snapshot->parts[i]) && snapshot->parts[i].kind != KIND_STORE)
+            return false;
+    return true;
+}
+
 static const char *name_in_picture(const struct problem_survey *survey,
                                    const struct part *component)
 {
     const struct part *peer = NULL;
     int peers = count_kind_peers(survey->snapshot, component, &peer);
-    /* A failover makes these two names misleading. */
-    if (explores_picture(survey->frame, "map") && peers == 1 &&
-        word_listed(component->name, "master replica")) {
-        const struct part *replica = strcmp(component->name, "replica") == 0 ? component : peer;
-        if (find_latest_event_ns(survey, replica, TRACE_PROMOTED) >
-            find_latest_event_ns(survey, replica == peer ? component : peer, TRACE_PROMOTED))
-            return replica == peer ? PROBLEM_WORD("the old master", "이전 마스터")
-                                   : PROBLEM_WORD("the promoted replica", "승격된 replica");
-    }
-    if (!survey->frame->exploring || explores_picture(survey->frame, "map slots"))
+    bool is_map = explores_picture(survey->frame, "map");
+    if (!survey->frame->exploring || explores_picture(survey->frame, "slots") ||
+        (is_map && frame_context_shows_identifiers(survey->frame)))
         return component->name;
-    if (!peers && (component->kind == KIND_STORE || component->kind == KIND_MYSQL))
-        return component->kind == KIND_STORE ? "Redis" : "MySQL";
-    if (!peers && component->kind == KIND_RABBITMQ)
-        return "RabbitMQ";
+    if (is_map && peers == 1 && component->kind == KIND_STORE &&
+        component->family == peer->family && has_only_redis_stores(survey->snapshot))
+        return name_replication_role(survey, component, peer);
+    if (is_map || (!peers && (part_keeps(component) || component->kind == KIND_BALANCER))) {
+        struct job_name job =
+            job_name_of(survey->snapshot, component, survey->frame->model->language);
+        return PROBLEM_TEXT(job.takes_article ? "the %s" : "%s", "%s", job.text);
+    }
     if (component->kind == KIND_SERVER && !component->name[1])
         return PROBLEM_TEXT("Server %s", "서버 %s", component->name);
     if (!problems_use_role_names(survey->frame))

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/session/snapshot/look.h"
+#include "sim/client/client.h"
 #include "sim/engine/depend.h"
 #include "sim/net/connector.h"
 #include "sim/net/way.h"
@@ -94,19 +95,26 @@ static uint32_t resolve_standby(const struct look *snapshot, const struct world 
     return component && look_number(snapshot, component, "addresses") > 1 ? standby : id;
 }
 
-/* A server that is cut off from the Sentinels' new master keeps the one that it last learned of. */
+/* An app keeps sending to the master that it last learned of, whichever the Sentinels name now. */
 static uint32_t resolve_known_master(const struct world *world, uint32_t id, uint32_t to)
 {
     const struct component *caller = component_at(world, id);
-    if (caller->kind != KIND_SERVER ||
-        !way_is_cut(world, caller->machine, component_at(world, to)->machine))
+    if (caller->kind == KIND_CLIENT) {
+        uint32_t guide = component_named(world, client_via(world, id), 0);
+        uint32_t known = client_of(world, id)->route.told;
+        if (guide && known && component_at(world, guide)->kind == KIND_SENTINEL)
+            return known;
+    }
+    if (caller->kind != KIND_SERVER)
         return to;
+
     for (uint32_t pool = POOL_CALLS; pool < server_of(world, id)->calls_end; pool++) {
         const struct call_target *target = server_target(world, id, pool);
         uint32_t endpoint =
             lettuce_find(world, id, server_target_index(pool), ENDPOINT_COMMANDS, 0);
-        uint32_t known =
-            endpoint ? lettuce_endpoint_at(world, id, endpoint)->last_peer : target->discovery.told;
+        uint32_t known = target->discovery.told;
+        if (endpoint && lettuce_endpoint_at(world, id, endpoint)->last_peer)
+            known = lettuce_endpoint_at(world, id, endpoint)->last_peer;
         if (target->settings.lookup == LOOKUP_SENTINELS && known &&
             call_target_destination(world, id, target, 0) == to)
             return known;
@@ -171,6 +179,19 @@ void look_take_calls(struct look *look, struct world *world)
         if (look->parts[i].kind == KIND_SERVER)
             add_subscriptions(look, world, id);
     }
+}
+
+const struct part *look_used_store(const struct look *look, const struct part *app)
+{
+    for (const struct look_call *call = look->calls; call < look->calls + look->call_count;
+         call++) {
+        if (call->from != app->id || !call->used || call->subscription)
+            continue;
+        const struct part *callee = look_part_id(look, call->to);
+        if (callee && callee->kind == KIND_STORE)
+            return callee;
+    }
+    return NULL;
 }
 
 const struct part *look_broker(const struct look *look, const struct part *part, unsigned kind)

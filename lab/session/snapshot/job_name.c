@@ -2,6 +2,7 @@
 #include "lab/session/snapshot/job_name.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "sim/engine/text.h"
 
@@ -49,21 +50,17 @@ static enum job_role job_find_role(const struct look *snapshot, const struct par
     return is_original ? JOB_ORIGINAL : JOB_PROMOTED;
 }
 
-/* Returns 0 if the component needs no number. A failover changes no numbers, because they follow
- * the roles with which the components started. */
-static int job_find_number(const struct look *snapshot, const struct part *component)
+/* A failover does not change the answer, because it follows the roles at the start. */
+static bool job_is_shared(const struct look *snapshot, const struct part *component)
 {
-    int count = 0, number = 0;
     for (uint32_t i = 0; i < snapshot->part_count; i++) {
         const struct part *other = &snapshot->parts[i];
-        if (other->kind == component->kind &&
+        if (other->id != component->id && other->kind == component->kind &&
             (catalog[other->kind]->hands_out ||
              (other->family == other->id) == (component->family == component->id)))
-            count++;
-        if (other->id == component->id)
-            number = count;
+            return true;
     }
-    return count > 1 ? number : 0;
+    return false;
 }
 
 /* Returns NULL if the identifier says more than a noun would. */
@@ -71,6 +68,9 @@ static const char *job_find_app_noun(const struct look *snapshot, const struct p
                                      enum language language)
 {
     const struct part *orders = look_part(snapshot, "orders");
+    const struct part *target = look_part_id(snapshot, component->to);
+    if (component == orders && part_is_user(orders) && target && target->kind == KIND_BALANCER)
+        return tr(language, "customers", "고객");
     if (orders && part_is_user(orders) &&
         (component->id == orders->id ||
          (component->id == orders->to && component->machine == orders->machine)))
@@ -79,7 +79,7 @@ static const char *job_find_app_noun(const struct look *snapshot, const struct p
         return tr(language, "users", "사용자");
 
     /* A name such as chat-1 belongs to one instance of a service, which may get more of them. */
-    if (component->kind != KIND_SERVER || job_find_number(snapshot, component) != 0 ||
+    if (component->kind != KIND_SERVER || job_is_shared(snapshot, component) ||
         strpbrk(component->name, "0123456789"))
         return NULL;
     return tr(language, "server", "서버");
@@ -116,11 +116,11 @@ static struct job_name job_name_process(const struct look *snapshot, const struc
     }
 
     enum job_role role = job_find_role(snapshot, component);
-    int number = job_find_number(snapshot, component);
+    bool is_shared = job_is_shared(snapshot, component);
     text_printf(&text, job_role_formats[role].in[language], noun->words.in[language]);
-    if (number != 0)
-        text_printf(&text, " %d", number);
-    name.takes_article = number == 0 && (noun->is_common || role != JOB_ORIGINAL);
+    if (is_shared && strcasecmp(component->name, noun->words.in[LANGUAGE_EN]) != 0)
+        text_printf(&text, " %s", component->name);
+    name.takes_article = !is_shared && (noun->is_common || role != JOB_ORIGINAL);
     return name;
 }
 

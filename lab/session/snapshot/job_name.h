@@ -11,7 +11,7 @@ struct job_name {
     bool takes_article;
 };
 
-/* Several components with the same job are numbered in the order of their creation. A host is
+/* Several components with the same job add their identifiers, as in "Sentinel s1". A host is
  * named after its only service. The result is the identifier wherever the kind does not reveal
  * the job, as with several servers, and it is empty if `component` is NULL. */
 struct job_name job_name_of(const struct look *snapshot, const struct part *component,

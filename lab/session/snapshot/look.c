@@ -168,6 +168,29 @@ static void mark_partitioned_stores(struct look *look, const struct world *world
     }
 }
 
+/* Records the two sides that a network split between a master and its replica would have. */
+static void take_split_sides(struct look *look, const struct world *world)
+{
+    struct part *stores[2], *end = look->parts + look->part_count;
+    unsigned count = 0;
+    for (struct part *part = look->parts; part < end && count < 2; part++)
+        if (part->kind == KIND_STORE)
+            stores[count++] = part;
+    if (count < 2)
+        return;
+
+    for (unsigned i = 0; i < count; i++) {
+        stores[i]->own_writes = write_totals_of_store(world, stores[i]->id);
+        for (struct part *part = look->parts; part < end; part++) {
+            if (!catalog[part->kind]->process)
+                continue;
+            uint32_t link = way_find(world, part->machine, stores[i]->machine);
+            if (!link || !way_at(world, link)->cut)
+                part->reachable_stores |= (uint8_t)(1U << i);
+        }
+    }
+}
+
 void look_take(struct look *look, struct world *world, look_hidden *hidden, void *user)
 {
     look->now_ns = world->now_ns;
@@ -216,6 +239,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
     }
     take_slot_ranges(look, world);
     mark_partitioned_stores(look, world);
+    take_split_sides(look, world);
     look_take_calls(look, world);
     user_view_snapshot(world, &look->crowd);
     history_view_take(world, look->crowd.client, &look->history);

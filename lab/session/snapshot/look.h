@@ -14,7 +14,7 @@
 #include "lab/session/snapshot/waits.h"
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/snapshot/status.h"
-#include "sim/ledger/ledger.h"
+#include "sim/ledger/write_totals.h"
 #include "sim/machine/next_fault.h"
 #include "sim/server/server.h"
 #include "sim/sim.h"
@@ -58,6 +58,8 @@ struct part {
     enum next_fault coming;  /* the scheduled fault that takes it next */
     struct ledger_kept kept; /* the writes for which it answers */
     struct ledger_loss loss; /* How many of them are lost as of now, even while it is down. */
+    struct store_writes own_writes; /* It is filled only for the first two Redis servers. */
+    uint8_t reachable_stores; /* Bits 0 and 1 say whether the network lets it reach those two. */
     /* The utilization of its busiest resource of each type, as in CAPACITY; -1 if it has none. */
     int8_t percent[RESOURCE_TYPES];
     uint32_t max_threads; /* 0 without a thread pool */
@@ -164,6 +166,9 @@ static inline bool part_keeps(const struct part *part)
 bool look_has_process(const struct look *look);
 /* The first user that talks to another part; NULL none. */
 const struct part *look_user(const struct look *look);
+
+/* Returns the first Redis to which the app sends its commands now, or NULL. */
+const struct part *look_used_store(const struct look *look, const struct part *app);
 
 /* The broker of this kind that the part is, consumes from as a worker or calls as a server. */
 const struct part *look_broker(const struct look *look, const struct part *part, unsigned kind);

@@ -15,6 +15,8 @@ bool packet_ladder_draw_first_request(struct frame_context *frame, struct canvas
 /* Draws a chain of up to four tiers that have one or two components each. */
 bool tiers_draw_system(struct frame_context *frame, struct canvas *canvas);
 bool tiers_can_show_system(const struct frame_context *frame); /* It ignores the size. */
+/* Draws two apps that a network split has left with one Redis each. */
+bool split_brain_draw_sides(struct frame_context *frame, struct canvas *canvas);
 /* Draws a client's load on a server that has a thread pool and calls nothing. */
 bool retry_load_draw_against_capacity(struct frame_context *frame, struct canvas *canvas);
 /* Draws the pools of the servers that run the only route. */

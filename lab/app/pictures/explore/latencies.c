@@ -55,5 +55,7 @@ static void draw_latencies(struct frame_context *frame, unsigned side, struct ca
     }
 }
 
-const struct picture picture_latencies = {
-    .name = "latencies", .draw = draw_latencies, .required_records = RECORDS_REQUESTS};
+const struct picture picture_latencies = {.name = "latencies",
+                                          .draw = draw_latencies,
+                                          .required_records = RECORDS_REQUESTS,
+                                          .heights = {.full = 7, .compact = 4}};

@@ -84,6 +84,8 @@ static const char *format_connection_memory(struct frame_context *frame,
         /* The server is slightly ahead of its users, and both counts are on the screen. */
         count = users;
     }
+    if (frame->exploring) /* The users' box has the count. */
+        return PRINT("%.*f KB each", "연결당 %.*f KB", kilobytes < 9.95, kilobytes);
     return frame_context_print(frame, "%s × %.*f KB", frame_context_count(frame, count),
                                kilobytes < 9.95, kilobytes);
 }
@@ -250,6 +252,10 @@ static int collect_limit_meters(struct frame_context *frame, const struct budget
                                       (int)((use.used + PERCENT_ONE / 2) / PERCENT_ONE))
                 : PRINT("%s of %s", "%s / %s", frame_context_count(frame, (int64_t)use.used),
                         frame_context_count(frame, (int64_t)use.limit));
+        if (frame->exploring && kinds[i] == WALL_CONNECTIONS && use.used >= use.limit)
+            value = SAY("reached", "한도 도달");
+        else if (frame->exploring && kinds[i] == WALL_CONNECTIONS)
+            value = frame_context_count(frame, (int64_t)use.limit);
         meters[count++] = (struct ui_meter){.label = labels[i],
                                             .value = value,
                                             .used = (int64_t)use.used,
@@ -388,5 +394,12 @@ static void draw_memory_budget(struct frame_context *frame, unsigned side, struc
     draw_server_memory_box(frame, side, &budget, canvas, server_area);
 }
 
+static struct picture_heights measure_memory_budget(struct frame_context *frame, int columns)
+{
+    (void)frame;
+    int users_row = columns < BUDGET_USERS_COLUMNS;
+    return (struct picture_heights){.full = 5 + users_row, .compact = 4 + users_row};
+}
+
 const struct picture picture_budget = {
-    .name = "budget", .draw = draw_memory_budget, .heights = {.full = 6, .compact = 4}};
+    .name = "budget", .draw = draw_memory_budget, .measure = measure_memory_budget};

@@ -79,7 +79,7 @@ static const char *get_round_trip_glyph(const struct canvas *canvas, const struc
     return line->is_loop && canvas->flat ? "▒" : "●";
 }
 
-/* A narrow row names the step as Spring does, in place of its code. */
+/* A row names the step as Spring does. Its code appears only where the learner can edit it. */
 static void draw_query_row(struct frame_context *frame, struct canvas *canvas, struct rect row,
                            const struct code_line *line, int code_columns)
 {
@@ -88,7 +88,7 @@ static void draw_query_row(struct frame_context *frame, struct canvas *canvas, s
     int column = row.column + 2, room = row.columns - 2 - TRIP_COST_COLUMNS;
     ui_text(canvas, row.row, row.column, 0, get_round_trip_style(line),
             get_round_trip_glyph(canvas, line));
-    if (code_columns <= room) {
+    if (code_columns <= room && (frame_context_shows_identifiers(frame) || !spring || !spring[0])) {
         ui_text(canvas, row.row, column, 0, STYLE_CODE, line->text);
         column += code_columns + 2;
         room -= code_columns + 2;
@@ -126,7 +126,6 @@ static void draw_request_box(struct frame_context *frame, struct canvas *canvas,
     const char *trips = frame_context_count(frame, queries->trips);
     struct ui_frame box = {
         .title = UI_FIT(area.columns - ui_width("╭  ─ 000 round trips ─╮"),
-                        SAY("mean request so far", "지금까지의 요청 평균"),
                         SAY("mean request", "요청 평균")),
         .tag = PRINT(UI_STRONG("%s") " round trips", "왕복 " UI_STRONG("%s") "번", trips)};
     const struct part *server = chain_first(frame->looks[0], KIND_SERVER);

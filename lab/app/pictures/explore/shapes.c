@@ -100,10 +100,17 @@ struct ui_box shape_make_writer_box(struct frame_context *frame, const struct pa
 const char *shape_format_failures(struct frame_context *frame, const struct part *client,
                                   bool in_outage)
 {
+    const struct request_facts *requests = &frame->looks[0]->status.requests;
     int64_t failed = look_number(frame->looks[0], client, "failed");
-    if (frame->unanswered)
+    if (frame->unanswered || (frame->exploring && !in_outage))
         return NULL;
-    if (failed > 0)
+
+    /* The cards and the table have the totals, so Explore shows only the present state. */
+    if (frame->exploring && requests->overdue > 0)
+        return shape_format_waiting(frame, (int64_t)requests->overdue);
+    if (frame->exploring && frame->looks[0]->status.failing)
+        return SAY(UI_BAD("failing"), UI_BAD("실패 중"));
+    if (failed > 0 && !frame->exploring)
         return PRINT(UI_BAD("%s failed"), UI_BAD("실패 %s건"),
                      redis_number(frame, STYLE_BAD, failed));
     return in_outage ? SAY(UI_BAD("no response"), UI_BAD("응답 없음")) : NULL;

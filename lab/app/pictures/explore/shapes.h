@@ -25,7 +25,8 @@ bool shape_has_latest_fault_hit_host(const struct frame_context *frame,
 /* Returns the box of a client that writes, with the count of its acknowledged writes. */
 struct ui_box shape_make_writer_box(struct frame_context *frame, const struct part *client,
                                     int columns);
-/* Returns "900 failed", "no response" while the first requests of an outage wait, or NULL. */
+/* Returns "900 failed", "no response" while the first requests of an outage wait, or NULL.
+ * Explore gets "900 waiting" or "failing" in place of the total, and only during an outage. */
 const char *shape_format_failures(struct frame_context *frame, const struct part *client,
                                   bool in_outage);
 /* Returns the wire of a client's requests.  The client may be NULL. */

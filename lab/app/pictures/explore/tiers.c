@@ -6,205 +6,42 @@
 
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/explore/shapes.h"
+#include "lab/app/pictures/explore/tiers_state.h"
+#include "lab/app/pictures/failover_state.h"
 
 enum {
-    MAX_TIERS = 5,
-    TIER_MEMBERS = 2,
     TIER_MIN_COLUMNS = 12,
-    TIER_MAX_COLUMNS = 21,
+    TIER_BALANCER_COLUMNS = 17,
+    TIER_STORE_COLUMNS = 18,
+    TIER_LIST_COLUMNS = 23,
+    TIER_MAX_EXTRA_COLUMNS = 8,
+    TIER_MAX_WIRE_COLUMNS = 21,
     TIER_MIN_WIRE_COLUMNS = 4,
     TIERS_MIN_ROWS = 4,
     TIERS_MIN_COLUMNS = 34
 };
 
-struct tier_member {
-    const struct part *component;
-    const char *state; /* It is NULL while the component runs. */
-    bool called;       /* Requests are sent to it. */
-    bool ejected;      /* It runs, but the balancer has no backend that passes its checks. */
-    bool is_cut_off;   /* The network drops the requests of one of its callers. */
-    bool is_blocked;   /* It is an app whose own target is stopped or unreachable. */
-    bool succeeds;     /* It runs, and so does a path from it to the last tier. */
-    struct rect area;
-};
-
-struct tier {
-    struct tier_member members[TIER_MEMBERS];
-    int count;
-    /* This is the previous tier, unless the same servers call both that tier and this one. */
-    const struct tier *callers;
-};
-
-struct tiers {
-    const struct look *snapshot;
-    struct tier list[MAX_TIERS];
-    int count, sentinels, live_sentinels;
-};
-
-/* --- The system ------------------------------------------------------------------------------- */
-
-static const struct look_call *find_request_call(const struct look *snapshot,
-                                                 const struct part *from, const struct part *to)
-{
-    for (const struct look_call *call = snapshot->calls;
-         call < snapshot->calls + snapshot->call_count; call++)
-        if (call->from == from->id && call->to == to->id && !call->copies)
-            return call;
-    return NULL;
-}
-
-static bool tiers_contain_component(const struct tiers *tiers, const struct part *component)
-{
-    for (int i = 0; i < tiers->count; i++)
-        for (int k = 0; k < tiers->list[i].count; k++)
-            if (tiers->list[i].members[k].component == component)
-                return true;
-    return false;
-}
-
-/* A standby or a replica belongs to the tier of the component that it can replace. */
-static bool tier_calls_replica_group(const struct look *snapshot, const struct tier *tier,
-                                     uint32_t family)
-{
-    for (const struct part *component = snapshot->parts;
-         component < snapshot->parts + snapshot->part_count; component++)
-        for (int i = 0; component->family == family && i < tier->count; i++)
-            if (find_request_call(snapshot, tier->members[i].component, component))
-                return true;
-    return false;
-}
-
-static bool is_process_without_tier(const struct tiers *tiers, const struct part *component)
-{
-    return catalog[component->kind]->process && component->kind != KIND_SENTINEL &&
-           component->kind != KIND_ENDPOINT && !tiers_contain_component(tiers, component);
-}
-
-/* Adds the next tier that `callers` use. Returns false if there is none. */
-static bool add_called_tier(const struct frame_context *frame, struct tiers *tiers,
-                            const struct tier *callers)
-{
-    const struct look *snapshot = tiers->snapshot;
-    struct tier next = {.callers = callers};
-    for (const struct part *component = snapshot->parts;
-         component < snapshot->parts + snapshot->part_count && next.count < TIER_MEMBERS;
-         component++)
-        if (is_process_without_tier(tiers, component) &&
-            (!next.count || component->kind == next.members[0].component->kind) &&
-            tier_calls_replica_group(snapshot, callers, component->family))
-            next.members[next.count++] = (struct tier_member){
-                .component = component, .state = shape_get_component_state(frame, component)};
-    if (next.count > 0)
-        tiers->list[tiers->count++] = next;
-    return next.count > 0;
-}
-
-/* Returns false unless every process belongs to a tier. */
-static bool group_processes_into_tiers(const struct frame_context *frame, struct tiers *tiers)
-{
-    const struct look *snapshot = frame->looks[0];
-    const struct part *end = snapshot->parts + snapshot->part_count, *client = look_user(snapshot);
-    *tiers = (struct tiers){.snapshot = snapshot,
-                            .list = {{.members = {{.component = client}}, .count = 1}},
-                            .count = 1};
-    if (!client || client->stays || snapshot->omitted_processes)
-        return false;
-    while (tiers->count < MAX_TIERS) {
-        const struct tier *last = &tiers->list[tiers->count - 1];
-        if (add_called_tier(frame, tiers, last))
-            continue;
-        /* A server needs all its dependencies, but a balancer needs only one backend. */
-        if (!last->callers || last->callers->members[0].component->kind != KIND_SERVER ||
-            !add_called_tier(frame, tiers, last->callers))
-            break;
-    }
-    for (const struct part *part = snapshot->parts; part < end; part++) {
-        tiers->sentinels += part->kind == KIND_SENTINEL;
-        tiers->live_sentinels +=
-            part->kind == KIND_SENTINEL && !shape_get_component_state(frame, part);
-        if (is_process_without_tier(tiers, part))
-            return false;
-    }
-    return tiers->count > 1;
-}
-
-/* The drawing says only whether a component serves requests.  That is misleading if two members of
- * a tier have different jobs, or if a caller can do without the tier. */
-static bool are_tiers_redundant(const struct tiers *tiers)
-{
-    for (int i = 1; i < tiers->count; i++) {
-        const struct tier *tier = &tiers->list[i];
-        const struct part *first = tier->members[0].component,
-                          *caller = tier->callers->members[0].component;
-        const struct look_call *call = find_request_call(tiers->snapshot, caller, first);
-        /* Behind a DNS endpoint, the call to the endpoint says whether the tier is needed. */
-        for (const struct part *part = tiers->snapshot->parts;
-             part < tiers->snapshot->parts + tiers->snapshot->part_count; part++)
-            if (part->kind == KIND_ENDPOINT && part->to == first->id)
-                call = find_request_call(tiers->snapshot, caller, part);
-        if (call && (call->optional || call->taken))
-            return false;
-        if (tier->count > 1 && tier->members[1].component->family != first->family &&
-            caller->kind != KIND_BALANCER)
-            return false;
-    }
-    return true;
-}
-
-static bool is_tier_sending_requests(const struct tier *tier)
-{
-    for (int i = 0; i < tier->count; i++)
-        if (tier->members[i].called && !tier->members[i].state)
-            return true;
-    return false;
-}
-
-static void trace_requests_through_tiers(const struct frame_context *frame, struct tiers *tiers)
-{
-    struct tier_member *client = &tiers->list[0].members[0];
-    client->called = frame_context_client_is_active(frame, 0, client->component);
-    for (int i = 1; i < tiers->count; i++)
-        for (int from = 0; from < tiers->list[i].callers->count; from++)
-            for (int to = 0; to < tiers->list[i].count; to++) {
-                struct tier_member *caller =
-                    &tiers->list[tiers->list[i].callers - tiers->list].members[from];
-                struct tier_member *callee = &tiers->list[i].members[to];
-                const struct look_call *call =
-                    find_request_call(tiers->snapshot, caller->component, callee->component);
-                if (!caller->called || caller->state || !call || !call->used)
-                    continue;
-                callee->called |= !call->cut;
-                callee->is_cut_off |= call->cut;
-                caller->is_blocked |=
-                    caller->component->kind == KIND_SERVER && (call->cut || callee->state);
-            }
-    /* A path can be complete and still fail, as with a read-only replica or a stale connection. */
-    bool is_stalled = look_number(tiers->snapshot, client->component, "failed") > 0 &&
-                      look_number(tiers->snapshot, client->component, "throughput") == 0;
-    bool next_succeeds = true;
-    for (int i = tiers->count - 1; i >= 0; i--) {
-        struct tier *tier = &tiers->list[i];
-        bool any_succeeds = false;
-        bool has_no_backend = i > 0 && tier->callers->members[0].component->kind == KIND_BALANCER &&
-                              is_tier_sending_requests(tier->callers) &&
-                              !is_tier_sending_requests(tier);
-        for (int k = 0; k < tier->count; k++) {
-            struct tier_member *member = &tier->members[k];
-            bool rejects_writes = redis_has_role(tiers->snapshot, member->component, "replica") &&
-                                  writes_of_all(tiers->snapshot).acked > 0;
-            member->ejected = has_no_backend && !member->state && !member->is_cut_off;
-            member->succeeds = member->called && !member->state && !member->is_blocked &&
-                               next_succeeds && !is_stalled && !rejects_writes;
-            any_succeeds = any_succeeds || member->succeeds;
-        }
-        next_succeeds = any_succeeds;
-    }
-}
+/* --- The members ------------------------------------------------------------------------------ */
 
 static bool is_tier_down(const struct tier *tier)
 {
     assert(tier->count > 0 && tier->count <= TIER_MEMBERS);
     return tier->members[0].state && tier->members[tier->count - 1].state;
+}
+
+/* The cards count the failures, so the box says only how requests fare now. */
+static const char *describe_tier_users(const struct frame_context *frame,
+                                       const struct tier_member *users)
+{
+    const struct system_status *status = &frame->looks[0]->status;
+    if (status->failing)
+        return users->succeeds ? SAY(UI_WARN("errors"), UI_WARN("에러"))
+                               : SAY(UI_BAD("failing"), UI_BAD("실패 중"));
+    if (!users->called)
+        return SAY("idle", "유휴");
+    if (!users->succeeds || status->requests.overdue > 0)
+        return SAY(UI_WARN("waiting"), UI_WARN("대기 중"));
+    return SAY("served", "정상");
 }
 
 static const char *format_member_status(struct frame_context *frame, const struct tiers *tiers,
@@ -218,6 +55,8 @@ static const char *format_member_status(struct frame_context *frame, const struc
                                         frame_context_offered_load(tiers->snapshot, component));
         return UI_FIT(columns, PRINT("%s/s", "초당 %s건", rate), PRINT("%s/s", "%s건/초", rate));
     }
+    if (tier == tiers->list && frame->exploring)
+        return describe_tier_users(frame, member);
     if (tier == tiers->list) {
         const char *failures =
             shape_format_failures(frame, component, member->called && !member->succeeds);
@@ -235,6 +74,10 @@ static const char *format_member_status(struct frame_context *frame, const struc
     if (member->called && redis_has_role(tiers->snapshot, component, "replica"))
         return UI_FIT(columns, SAY(UI_WARN("read-only"), UI_WARN("읽기 전용")),
                       SAY(UI_WARN("errors"), UI_WARN("에러")));
+    /* A title that names the job already includes the role. */
+    if (!frame_context_shows_identifiers(frame) && !member->ejected &&
+        (part_keeps(component) || !member->called))
+        return part_keeps(component) ? SAY("up", "정상") : SAY("idle", "유휴");
     if (member->called && redis_has_role(tiers->snapshot, component, "master"))
         return SAY("master", "마스터");
     if (redis_has_role(tiers->snapshot, component, "primary"))
@@ -266,7 +109,7 @@ static const char *format_member_status(struct frame_context *frame, const struc
 static enum ui_wire_state get_inbound_wire_state(const struct tier *tier, int index)
 {
     const struct tier_member *member = &tier->members[index];
-    bool path_ends = is_tier_sending_requests(tier->callers) && is_tier_down(tier);
+    bool path_ends = tier_is_sending(tier->callers) && is_tier_down(tier);
     if (member->state)
         return member->called || path_ends ? WIRE_FAILING : WIRE_UNUSED;
     if (member->ejected || (member->is_cut_off && !member->called))
@@ -277,9 +120,18 @@ static enum ui_wire_state get_inbound_wire_state(const struct tier *tier, int in
 static const char *format_member_title(struct frame_context *frame, const struct tiers *tiers,
                                        const struct part *component, int columns)
 {
-    const char *title = component == tiers->list[0].members[0].component
-                            ? shape_get_client_title(frame, component)
-                            : component->name;
+    const char *title = frame_context_title(frame, 0, component);
+    struct failover roles;
+    if (part_is_user(component))
+        title = frame_context_job(frame, 0, component);
+    else if (!frame_context_shows_identifiers(frame) && component->kind == KIND_STORE &&
+             failover_read_roles(tiers->snapshot, &roles) && roles.right &&
+             roles.left->family == roles.right->family)
+        title = failover_name_role(frame, &roles, component);
+
+    if (ui_width(title) > columns && title != component->name && component->kind == KIND_BALANCER)
+        title = component->family == component->id ? SAY("balancer", "밸런서")
+                                                   : SAY("standby", "예비 밸런서");
     if (ui_width(title) > columns)
         title = component->name;
     return ui_width(title) <= columns ? title
@@ -325,37 +177,39 @@ static const char *format_sentinel_count(struct frame_context *frame, const stru
 }
 
 static void draw_tier_boxes(struct frame_context *frame, const struct tiers *tiers,
-                            const struct tier *tier, struct canvas *canvas)
+                            const struct tier *tier, struct canvas *canvas, bool is_framed)
 {
     for (int i = 0; i < tier->count; i++) {
         const struct tier_member *member = &tier->members[i];
         struct rect area = member->area;
         const char *title = format_member_title(frame, tiers, member->component, area.columns - 4);
-        int room = area.columns - (area.rows == 1 ? 3 + ui_width(title) : 4);
+        int room = area.columns - (area.rows == 1 ? 3 + 2 * is_framed + ui_width(title) : 4);
         const char *status = format_member_status(frame, tiers, tier, i, room);
         struct ui_box box = {.title = title,
                              .component = member->component->name,
                              .border = member->state ? STYLE_BAD : STYLE_TEXT,
                              .lines = {status}};
-        if (member->component->kind == KIND_MYSQL)
+        bool needs_product = frame_context_shows_identifiers(frame);
+        if (member->component->kind == KIND_MYSQL && needs_product)
             box.tag = "MySQL";
         if (member->component->kind == KIND_STORE) {
-            box.tag = "Redis";
+            box.tag = needs_product || tier->count > 1 ? "Redis" : NULL;
             if (tiers->sentinels && i == tier->count - 1)
                 box.legend = format_sentinel_count(frame, tiers);
             if (member->component->is_partitioned)
                 box.legend = SAY(UI_BAD("× split"), UI_BAD("× 단절"));
         }
-        if (area.rows == 1)
-            draw_member_label(canvas, member, title, status);
-        else
+        if (area.rows > 1) {
             ui_box(canvas, area, &box);
-    }
-    struct rect upper = tier->members[0].area, lower = tier->members[tier->count - 1].area;
-    if (upper.rows > 1 && lower.row == upper.row + upper.rows - 1) { /* They share a border. */
-        enum style style = tier->members[1].state ? STYLE_BAD : STYLE_LINE;
-        ui_text(canvas, lower.row, lower.column, 0, style, "├");
-        ui_text(canvas, lower.row, lower.column + lower.columns - 1, 0, style, "┤");
+        } else if (is_framed) {
+            ui_text(canvas, area.row, area.column + 2, 0,
+                    member->state ? STYLE_BAD | STYLE_BOLD : STYLE_STRONG, title);
+            ui_right(canvas, area.row, area.column + area.columns - 2, STYLE_MUTED,
+                     UI_FIT(room, status));
+            ui_regions_add(canvas, area, NULL, member->component->name);
+        } else {
+            draw_member_label(canvas, member, title, status);
+        }
     }
 }
 
@@ -372,74 +226,151 @@ static void draw_wire_to_junction(struct canvas *canvas, int row, int from, int 
     }
 }
 
-static void draw_tier_wires(const struct frame_context *frame, const struct tier *tier,
+/* Tiers with the same callers share a column, so that an arrow can lead to each of them. */
+struct tier_column {
+    struct tier *first;
+    int tier_count, member_count, width;
+    struct tier_member *members[MAX_TIERS * TIER_MEMBERS];
+};
+
+static int choose_tier_column_width(const struct tier_column *column)
+{
+    const struct part *component = column->members[0]->component;
+    if (column->tier_count > 1)
+        return TIER_LIST_COLUMNS;
+    if (component->kind == KIND_BALANCER)
+        return TIER_BALANCER_COLUMNS;
+    return part_keeps(component) ? TIER_STORE_COLUMNS : TIER_MIN_COLUMNS;
+}
+
+static int list_tier_columns(struct tiers *tiers, struct tier_column columns[MAX_TIERS])
+{
+    int count = 0;
+    for (struct tier *tier = tiers->list; tier < tiers->list + tiers->count; tier++) {
+        if (count == 0 || tier->callers != tier[-1].callers)
+            columns[count++] = (struct tier_column){.first = tier};
+        struct tier_column *column = &columns[count - 1];
+        column->tier_count++;
+        for (int i = 0; i < tier->count; i++)
+            column->members[column->member_count++] = &tier->members[i];
+        column->width = choose_tier_column_width(column);
+    }
+    return count;
+}
+
+/* Draws the vertical line that joins the callers' wires to those of the column. */
+static void draw_tier_junction(const struct tier_column *column, struct canvas *canvas, int at)
+{
+    /* The second index has bit 0 for a wire on the left, and bit 1 for one on the right. */
+    static const char *const glyphs[][4] = {
+        {"│", "╮", "╭", "┬"}, {"│", "┤", "├", "┼"}, {"│", "╯", "╰", "┴"}};
+    const struct tier *callers = column->first->callers;
+    int first_caller = get_wire_row(&callers->members[0]);
+    int last_caller = get_wire_row(&callers->members[callers->count - 1]);
+    int top = ui_min(first_caller, get_wire_row(column->members[0]));
+    int bottom = ui_max(last_caller, get_wire_row(column->members[column->member_count - 1]));
+
+    for (int row = top; row <= bottom; row++) {
+        unsigned wires = row == first_caller || row == last_caller;
+        for (int i = 0; i < column->member_count; i++)
+            if (get_wire_row(column->members[i]) == row)
+                wires |= 2U;
+        ui_text(canvas, row, at, 0, STYLE_LINE, glyphs[(row > top) + (row == bottom)][wires]);
+    }
+}
+
+static void draw_tier_wires(const struct frame_context *frame, const struct tier_column *column,
                             struct canvas *canvas)
 {
-    const struct tier *callers = tier - 1;
+    const struct tier *callers = column->first->callers;
     int from = callers->members[0].area.column + callers->members[0].area.columns;
-    int to = tier->members[0].area.column, junction = from + (to - from - 1) / 2;
-    bool forks = tier->count > 1, merges = callers->count > 1;
-    const struct tier *pair = forks ? tier : callers;
-    int top = get_wire_row(&pair->members[0]),
-        bottom = get_wire_row(&pair->members[pair->count - 1]);
-    for (int i = 0; i < tier->count; i++) {
-        int start = forks || merges ? junction + 1 : from;
-        ui_wire(canvas, get_wire_row(&tier->members[i]), start, to - start,
-                &(struct ui_wire){.state = get_inbound_wire_state(tier, i),
-                                  .animation_step = frame->animation_tick});
-    }
-    if (!forks && !merges)
+    int to = column->members[0]->area.column, junction = from + (to - from - 1) / 2;
+    bool is_straight = callers->count == 1 && column->member_count == 1 &&
+                       get_wire_row(&callers->members[0]) == get_wire_row(column->members[0]);
+    int start = is_straight ? from : junction + 1;
+    for (const struct tier *tier = column->first; tier < column->first + column->tier_count; tier++)
+        for (int i = 0; i < tier->count; i++)
+            ui_wire(canvas, get_wire_row(&tier->members[i]), start, to - start,
+                    &(struct ui_wire){.state = get_inbound_wire_state(tier, i),
+                                      .animation_step = frame->animation_tick});
+    if (is_straight)
         return;
+
     for (int i = 0; i < callers->count; i++) {
         const struct tier_member *caller = &callers->members[i];
         draw_wire_to_junction(canvas, get_wire_row(caller), from, junction,
                               caller->called && !caller->state, frame->animation_tick);
         /* Beyond the junction, the wire shows the other app's traffic. */
-        if (merges && caller->is_blocked && callers->members[1 - i].succeeds)
+        if (callers->count > 1 && caller->is_blocked && callers->members[1 - i].succeeds)
             ui_text(canvas, get_wire_row(caller), junction - 1, 0, STYLE_BAD | STYLE_BOLD, "×");
     }
-    int middle = get_wire_row(forks ? &callers->members[0] : &tier->members[0]);
-    for (int row = top; row <= bottom; row++) {
-        const char *glyph = row == top      ? !merges ? "╭"
-                                              : forks ? "┬"
-                                                      : "╮"
-                            : row == bottom ? !merges ? "╰"
-                                              : forks ? "┴"
-                                                      : "╯"
-                            : row != middle ? "│"
-                            : forks         ? "┤"
-                                            : "├";
-        ui_text(canvas, row, junction, 0, STYLE_LINE, glyph);
-    }
+    draw_tier_junction(column, canvas, junction);
 }
 
-static void draw_tiers_left_to_right(struct frame_context *frame, struct tiers *tiers,
+/* One or two members get a box each, and more of them become the rows of a list. */
+static void draw_tier_column(struct frame_context *frame, const struct tiers *tiers,
+                             const struct tier_column *column, struct canvas *canvas, int left)
+{
+    int count = column->member_count, middle = (canvas->rows - 1) / 2;
+    int spread = canvas->rows >= 7 ? 2 : 1, rows = canvas->rows >= 5 ? 3 : 1;
+    bool is_framed = count > 2 && count + 2 <= canvas->rows;
+    for (int i = 0; i < count; i++) {
+        struct rect *area = &column->members[i]->area;
+        if (count == 1)
+            *area = shape_center_area(canvas, left, column->width, 3);
+        else if (count == 2)
+            *area = (struct rect){middle + (i ? spread : -spread) - rows / 2, left, rows,
+                                  column->width};
+        else
+            *area = (struct rect){middle - (count - 1) / 2 + i, left, 1, column->width};
+    }
+
+    if (is_framed) {
+        const char *sentinels = tiers->sentinels ? format_sentinel_count(frame, tiers) : NULL;
+        ui_frame(canvas, shape_center_area(canvas, left, column->width, count + 2), 0,
+                 &(struct ui_frame){.tag = sentinels});
+    }
+    for (int i = 0; i < column->tier_count; i++)
+        draw_tier_boxes(frame, tiers, column->first + i, canvas, is_framed);
+    if (count == 2 && rows > 1 && spread == 1) { /* The two boxes share a border. */
+        enum style style = column->members[1]->state ? STYLE_BAD : STYLE_LINE;
+        ui_text(canvas, middle, left, 0, style, "├");
+        ui_text(canvas, middle, left + column->width - 1, 0, style, "┤");
+    }
+    if (column->first->callers)
+        draw_tier_wires(frame, column, canvas);
+}
+
+/* Returns false, and draws nothing, if the columns do not fit. */
+static bool draw_tiers_left_to_right(struct frame_context *frame, struct tiers *tiers,
                                      struct canvas *canvas)
 {
-    assert(tiers->count > 1);
-    int gaps = tiers->count - 1, middle = (canvas->rows - 1) / 2;
-    int wire = canvas->columns >= 100 ? 10 : 5;
-    if (tiers->count == MAX_TIERS)
-        wire = ui_max(wire / 2, TIER_MIN_WIRE_COLUMNS);
-    int width = ui_min((canvas->columns - gaps * wire) / tiers->count, TIER_MAX_COLUMNS);
-    width = ui_max(width, TIER_MIN_COLUMNS);
-    int step = ui_min((canvas->columns - width) / gaps, 2 * TIER_MAX_COLUMNS);
-    int left = (canvas->columns - width - gaps * step) / 2;
-    int spread = canvas->rows >= 7 ? 2 : 1, rows = canvas->rows >= 5 ? 3 : 1;
-    for (int i = 0; i < tiers->count; i++) {
-        struct tier *tier = &tiers->list[i];
-        tier->members[0].area =
-            shape_center_area(canvas, left + i * step, width, canvas->rows >= 5 ? 5 : 3);
-        for (int k = 0; tier->count > 1 && k < tier->count; k++)
-            tier->members[k].area = (struct rect){middle + (k ? spread : -spread) - rows / 2,
-                                                  left + i * step, rows, width};
-        draw_tier_boxes(frame, tiers, tier, canvas);
-        /* A wire would suggest that one dependency calls the other. */
-        if (i > 0 && tier->callers != tier - 1)
-            ui_text(canvas, middle, left + i * step - (step - width + 1) / 2, 0, STYLE_MUTED, "+");
-        else if (i > 0)
-            draw_tier_wires(frame, tier, canvas);
+    struct tier_column columns[MAX_TIERS];
+    int count = list_tier_columns(tiers, columns), gaps = count - 1;
+    int spare = canvas->columns - gaps * TIER_MIN_WIRE_COLUMNS;
+    assert(gaps > 0);
+    for (int i = 0; i < count; i++) {
+        if (columns[i].member_count > canvas->rows)
+            return false;
+        spare -= columns[i].width;
     }
+    for (int i = 0; i < count && spare < 0 && columns[i].tier_count == 1; i++) {
+        spare += columns[i].width - TIER_MIN_COLUMNS;
+        columns[i].width = TIER_MIN_COLUMNS;
+    }
+    if (spare < 0)
+        return false;
+
+    int extra = ui_min((spare + gaps) / (count + gaps), TIER_MAX_EXTRA_COLUMNS);
+    spare -= count * extra;
+    int wire = ui_min(TIER_MIN_WIRE_COLUMNS + spare / gaps, TIER_MAX_WIRE_COLUMNS);
+    int left = (spare - gaps * (wire - TIER_MIN_WIRE_COLUMNS)) / 2;
+    for (int i = 0; i < count; i++) {
+        columns[i].width += extra;
+        draw_tier_column(frame, tiers, &columns[i], canvas, left);
+        left += columns[i].width + wire;
+    }
+    return true;
 }
 
 /* --- From top to bottom ----------------------------------------------------------------------- */
@@ -468,7 +399,7 @@ static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *
             if (state == WIRE_FAILING)
                 ui_text(canvas, row - spaced, column, 0, STYLE_BAD | STYLE_BOLD, "×");
             else if (state == WIRE_FLOWING && tier->callers != tier - 1)
-                ui_text(canvas, row - spaced, column, 0, STYLE_FLOW, "+");
+                ui_text(canvas, row, member->area.column - 1, 0, STYLE_FLOW, "▶");
             else if (state == WIRE_FLOWING)
                 ui_text(canvas, row - spaced, column, 0, STYLE_FLOW, spaced ? "▼" : "▶");
             else if (spaced && i > 0)
@@ -480,20 +411,16 @@ static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *
 bool tiers_can_show_system(const struct frame_context *frame)
 {
     struct tiers tiers;
-    return group_processes_into_tiers(frame, &tiers) && are_tiers_redundant(&tiers);
+    return tiers_read_state(frame, &tiers);
 }
 
 bool tiers_draw_system(struct frame_context *frame, struct canvas *canvas)
 {
     struct tiers tiers;
     if (canvas->rows < TIERS_MIN_ROWS || canvas->columns < TIERS_MIN_COLUMNS ||
-        !group_processes_into_tiers(frame, &tiers) || !are_tiers_redundant(&tiers))
+        !tiers_read_state(frame, &tiers))
         return false;
-    trace_requests_through_tiers(frame, &tiers);
-    if (canvas->columns >=
-        tiers.count * (TIER_MIN_COLUMNS + TIER_MIN_WIRE_COLUMNS) - TIER_MIN_WIRE_COLUMNS)
-        draw_tiers_left_to_right(frame, &tiers, canvas);
-    else
+    if (!split_brain_draw_sides(frame, canvas) && !draw_tiers_left_to_right(frame, &tiers, canvas))
         draw_tiers_top_to_bottom(frame, &tiers, canvas);
     return true;
 }

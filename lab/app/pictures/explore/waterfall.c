@@ -484,4 +484,4 @@ const struct picture picture_waterfall = {.name = "waterfall",
                                           .required_records = RECORDS_WIRE,
                                           .has_time_axis = true,
                                           .count_items = count_handshakes,
-                                          .heights = {.full = 11, .compact = 7}};
+                                          .heights = {.full = 10, .compact = 7}};
