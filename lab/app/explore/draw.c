@@ -100,12 +100,17 @@ struct live_layout explore_draw_run(const struct model *model, struct canvas *ca
     struct picture_heights heights = {.full = 7,
                                       .compact = 4}; /* These last until the first frame. */
     const bool has_picture = explore_prepare_stage_from_snapshot(&frame, model);
-    body = page_center_body(body);
+    const struct rect centered = page_center_body(body);
+    /* Cards gain from a wide screen, but the picture does not. */
+    if (has_buttons && !explore->player.is_clip) {
+        body.column = page_body(canvas).column;
+        body.columns = page_body(canvas).columns;
+    }
 
     explore_format_caption(&TEXT(caption), model, canvas, body.columns);
     content.caption_rows = ui_paragraph_rows(body.columns, caption);
     if (has_picture)
-        heights = picture_measure_heights(&frame, body.columns);
+        heights = picture_measure_heights(&frame, centered.columns);
     content.compact_picture_rows = heights.compact;
     content.full_picture_rows = heights.full;
     if (!explore->player.is_clip) {
@@ -113,7 +118,10 @@ struct live_layout explore_draw_run(const struct model *model, struct canvas *ca
         content.panel = &panel;
     }
 
-    const struct live_layout layout = live_layout_divide(canvas, body, &content);
+    struct live_layout layout = live_layout_divide(canvas, body, &content);
+    layout.areas[LIVE_PICTURE].column = centered.column;
+    layout.areas[LIVE_PICTURE].columns = centered.columns;
+
     ui_paragraph(canvas, layout.areas[LIVE_CAPTION], 0, STYLE_TEXT, caption);
     if (has_picture)
         draw_picture_in_area(&frame, canvas, layout.areas[LIVE_PICTURE]);

@@ -64,6 +64,26 @@ static void restore_latency_peak(struct panel_series *series, struct panel_point
         }
 }
 
+/* Returns where one sample's bars end and the next one's begin. That is at an event between them,
+ * because its effect would otherwise appear to the left of its marker. */
+static uint64_t find_sample_boundary_ns(const struct panel *panel, uint64_t earlier_ns,
+                                        uint64_t later_ns)
+{
+    uint64_t boundary_ns = later_ns;
+    for (int i = 0; i < panel->event_count; i++)
+        if (panel->events[i].time_ns >= earlier_ns && panel->events[i].time_ns < boundary_ns)
+            boundary_ns = panel->events[i].time_ns;
+    return boundary_ns < later_ns ? boundary_ns : earlier_ns;
+}
+
+/* The first second after an outage contains the requests that had waited for it to end. */
+static bool follows_outage(const struct panel_run *run, const struct panel_chart *chart,
+                           uint32_t index, const struct panel_sample *earlier)
+{
+    return index > 0 && index + 1 < run->count &&
+           (earlier->is_down || read_previous_sample(run, chart, index - 1).is_down);
+}
+
 /* Iterates backwards, because a loss colors the writes at risk that had piled up before it, and
  * because data that was missing for a while but came back was never lost. */
 void panel_build_series(struct panel_series *to, const struct panel *panel,
@@ -76,21 +96,25 @@ void panel_build_series(struct panel_series *to, const struct panel *panel,
     struct panel_point peak = {0};
     int peak_column = 0;
     bool was_lost = false;
+    uint64_t until_ns = present.time_ns;
     to->count = present.is_hidden ? 0 : panel_find_column(panel, columns, present.time_ns) + 1;
     to->is_rate = false;
     for (int i = 0; i < to->count; i++)
-        to->points[i] = (struct panel_point){UI_NO_VALUE, 0, STYLE_FLOW};
+        to->points[i] = (struct panel_point){UI_NO_VALUE, .style = STYLE_FLOW};
     for (uint32_t i = run->count; i-- > 0 && sample.time_ns > panel->window.start_ns;) {
         struct panel_sample earlier = read_previous_sample(run, chart, i);
         struct panel_point point =
             panel_make_point(chart, &sample, sample.time_ns > run->baseline_ns ? baseline : 0);
         int last = ui_min(to->count - 1,
-                          panel_find_column(panel, columns, sample.time_ns - (i + 1 < run->count)));
+                          panel_find_column(panel, columns, until_ns - (i + 1 < run->count)));
+        until_ns = find_sample_boundary_ns(panel, earlier.time_ns, sample.time_ns);
+        point.is_transient =
+            chart->shape == PANEL_LATENCY && follows_outage(run, chart, i, &earlier);
         if (chart->shape == PANEL_SPIKES) {
-            point = (struct panel_point){0, 0, STYLE_FLOW};
+            point = (struct panel_point){0, .style = STYLE_FLOW};
             if (sample.value > pick_larger(earlier.value, 0))
-                point =
-                    (struct panel_point){measure_spike(to, chart, run, i, &sample), 0, STYLE_BAD};
+                point = (struct panel_point){measure_spike(to, chart, run, i, &sample),
+                                             .style = STYLE_BAD};
             else
                 earlier.value = sample.value;
         } else if (chart->unit == UNIT_PER_SECOND && sample.time_ns < SECOND_NS &&
@@ -104,7 +128,7 @@ void panel_build_series(struct panel_series *to, const struct panel *panel,
                    (next.lost > sample.lost || (was_lost && point.value <= next.value));
         if (was_lost)
             point.style = STYLE_BAD;
-        for (int column = panel_find_column(panel, columns, earlier.time_ns);
+        for (int column = panel_find_column(panel, columns, until_ns);
              column <= last && earlier.time_ns <= panel->window.end_ns; column++) {
             if (outranks_point(chart, point, to->points[column]))
                 to->points[column] = point;
@@ -156,7 +180,7 @@ struct panel_scale panel_choose_scale(const struct panel *panel, const struct pa
         for (const struct panel_point *point = series.points; point < series.points + series.count;
              point++) {
             limit = pick_larger(limit, point->limit);
-            if (point->value <= 0 || point->value == UI_NO_RESPONSE)
+            if (point->value <= 0 || point->value == UI_NO_RESPONSE || point->is_transient)
                 continue;
             max = pick_larger(max, point->value);
             min = point->value < min ? point->value : min;

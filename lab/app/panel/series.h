@@ -11,6 +11,7 @@ struct panel_series {
     struct panel_point {
         int64_t value, limit; /* The value may be UI_NO_VALUE or UI_NO_RESPONSE. */
         enum style style;
+        bool is_transient; /* It does not raise the scale, which would flatten all other bars. */
     } points[PANEL_MAX_COLUMNS];
     int count;
     bool is_rate; /* The total grew for over a second, so its bars are read per second. */

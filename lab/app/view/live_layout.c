@@ -62,7 +62,7 @@ static struct live_heights find_min_live_heights(const struct canvas *canvas, st
          [LIVE_BUTTONS] = content->has_buttons},
         .spare = body.rows};
     int *rows = heights.rows;
-    if (canvas->phone)
+    if (canvas->phone || canvas->large)
         rows[LIVE_BUTTONS] *= TAP_ROWS;
     for (int i = 0; i < LIVE_SECTIONS; i++) {
         heights.gaps[i] = i > 0 && rows[i] > 0 && canvas->rows >= LIVE_GAP_ROWS;
@@ -102,8 +102,6 @@ static void share_spare_live_rows(struct live_heights *heights, const struct can
                          (content->table_rows + content->spaced_table_rows + 1) / 2);
     const bool has_full_picture =
         grow_live_height(heights, &rows[LIVE_PICTURE], content->full_picture_rows);
-    if (canvas->large && content->has_buttons)
-        grow_live_height(heights, &rows[LIVE_BUTTONS], TAP_ROWS);
     if (!has_plots)
         return;
 

@@ -4,7 +4,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/base/words/verb_words.h"
 
-#define LIVE_WINDOW_NS     (60 * SECOND_NS)
+#define LIVE_WINDOW_NS     (30 * SECOND_NS)
 #define SUMMARY_TALL_ROWS  56
 #define SUMMARY_CARD_ROWS  10
 #define ROWS_ABOVE_SUMMARY 35
@@ -65,9 +65,9 @@ static struct panel_sample read_live_sample(const struct panel_run *run,
 static struct panel_window choose_live_window(const struct frame_context *frame)
 {
     const struct inherited_panel *inherited = live_panel_get_inherited(frame->model);
-    /* At a high speed, one minute would pass too quickly to be read. */
+    /* At a high speed, half a minute would pass too quickly to be read. */
     uint64_t now_ns = frame->looks[0]->now_ns, speed = drive_speed(&frame->model->drive) / 1000;
-    uint64_t span_ns = LIVE_WINDOW_NS * (speed < 5 ? 1 : speed / 2), keep_ns = TIME_NEVER;
+    uint64_t span_ns = LIVE_WINDOW_NS * (speed < 5 ? 1 : speed), keep_ns = TIME_NEVER;
     if (inherited && now_ns >= inherited->in->window.start_ns &&
         now_ns < inherited->in->window.end_ns)
         return inherited->in->window;

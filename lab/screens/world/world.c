@@ -110,10 +110,13 @@ static void system_draw(struct frame_context *stage, struct canvas *canvas, stru
                                    .spaced_table_rows = 1 + panels_count_full_rows(stage),
                                    .has_buttons = true};
     live_take_last_rows(&body, live_foot_rows(model, canvas));
-    const struct picture_heights heights = sandbox_measure_system(
-        stage, body.columns,
-        live_layout_find_picture_room(canvas, body, &content, PANEL_FULL_PLOT_ROWS),
-        live_layout_find_picture_room(canvas, body, &content, 0), &options);
+    int preferred_rows =
+        live_layout_find_picture_room(canvas, body, &content, PANEL_FULL_PLOT_ROWS);
+    if (canvas->large)
+        preferred_rows -= content.spaced_table_rows - content.table_rows;
+    const struct picture_heights heights =
+        sandbox_measure_system(stage, body.columns, preferred_rows,
+                               live_layout_find_picture_room(canvas, body, &content, 0), &options);
     content.compact_picture_rows = heights.compact;
     content.full_picture_rows = heights.full;
 

@@ -184,6 +184,19 @@ static bool marks_snapshots(const struct explore *explore)
     return live_chart_choose(&strip, explore, PLOT_STRIP) && (strip.metric_flags & METRIC_AT_RISK);
 }
 
+/* A background save holds the data from the time of its fork. */
+static uint64_t find_snapshot_time_ns(const struct news *events, uint32_t index)
+{
+    for (uint32_t i = index; i-- > 0;) {
+        if (strcmp(events[i].who, events[index].who) != 0)
+            continue;
+        if (events[i].what == TRACE_FORKED)
+            return events[i].time_ns;
+        break;
+    }
+    return events[index].time_ns;
+}
+
 static void add_system_events(struct panel *panel, const struct explore *explore)
 {
     const struct trial_snapshot *snapshot = explore->player.snapshot;
@@ -192,7 +205,7 @@ static void add_system_events(struct panel *panel, const struct explore *explore
         const struct news *event = &snapshot->events[i];
         panel_add_system_event(panel, event);
         if (event->what == TRACE_SNAPSHOTTED && has_snapshots)
-            panel_add_event(panel, event->time_ns, PANEL_NOTE,
+            panel_add_event(panel, find_snapshot_time_ns(snapshot->events, i), PANEL_NOTE,
                             tr(panel->language, "Snapshot", "스냅샷"));
     }
 }
@@ -210,7 +223,7 @@ static void include_last_snapshot(struct panel_window *window, const struct expl
     for (uint32_t i = snapshot->event_count; i-- > 0;)
         if (snapshot->events[i].what == TRACE_SNAPSHOTTED &&
             snapshot->events[i].time_ns < fault_ns) {
-            panel_include_time(window, snapshot->events[i].time_ns);
+            panel_include_time(window, find_snapshot_time_ns(snapshot->events, i));
             return;
         }
 }

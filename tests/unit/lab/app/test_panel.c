@@ -76,13 +76,12 @@ static int count_rows_with(const char *text)
 
 static void a_still_screen_says_when_and_how_bad(void **state)
 {
-    static const char *const texts[] = {"▼ Slow disk at 20 s",
-                                        "▼ Your fix at 40 s",
-                                        "8 s ╌",
-                                        "peak 7.2 s",
-                                        "low 50/s",
-                                        "─ 10 s ─",
-                                        "─ 50 s ─"};
+    static const char *const texts[] = {"▼ Slow disk at 20 s   ▼ Your fix at 40 s",
+                                        "paused at 60 s",
+                                        "39 in total",
+                                        "8 ms now",
+                                        "200/s now",
+                                        " 8 s "};
     (void)state;
     draw(114, 14);
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
@@ -93,12 +92,13 @@ static void a_still_screen_says_when_and_how_bad(void **state)
 static void all_runs_share_one_scale(void **state)
 {
     (void)state;
-    draw(78, PANEL_COMPACT_ROWS);
-    assert_int_equal(count_rows_with("6,000 ╌"), 1);
+    panel.chart_count = 1;
+    draw(78, 9);
+    assert_int_equal(count_rows_with("6,000"), 1);
     assert_int_equal(count_rows_with("█"), 0);
-    assert_int_equal(count_rows_with(" 39 "), 2);
+    assert_int_equal(count_rows_with(" 39 "), 1);
     panel.runs[0] = panel.runs[1];
-    draw(78, PANEL_COMPACT_ROWS);
+    draw(78, 9);
     assert_int_equal(count_rows_with("█"), 3);
 }
 
@@ -107,18 +107,9 @@ static void a_peak_is_the_same_at_every_width(void **state)
     (void)state;
     panel.charts[0] = panel_make_status_chart(NULL, STATUS_FAILURES);
     for (int columns = 78; columns < 300; columns += 7) {
-        draw(columns, PANEL_COMPACT_ROWS);
-        assert_int_equal(count_rows_with("peak 150/s"), 1);
+        draw(columns, 9);
+        assert_int_equal(count_rows_with("150/s"), 1);
     }
-}
-
-static void a_healthy_flat_chart_has_no_peak(void **state)
-{
-    (void)state;
-    panel.runs[0].count = 30;
-    draw(114, 14);
-    assert_int_equal(count_rows_with("8 ms"), 1);
-    assert_int_equal(count_rows_with("peak"), 0);
 }
 
 static void a_limit_appears_when_it_is_near(void **state)
@@ -126,11 +117,11 @@ static void a_limit_appears_when_it_is_near(void **state)
     (void)state;
     panel.charts[0] = (struct panel_chart){PANEL_LEVEL, STATUS_FIELDS, .unit = UNIT_COUNT};
     panel.run_count = 1;
-    draw(78, PANEL_COMPACT_ROWS);
-    assert_int_equal(count_rows_with("28,232 ─ limit ─"), 1);
+    draw(78, 9);
+    assert_int_equal(count_rows_with("28,232  limit ─"), 1);
     panel.runs[0].count = 10;
-    draw(78, PANEL_COMPACT_ROWS);
-    assert_int_equal(count_rows_with("1,000 ╌"), 1);
+    draw(78, 9);
+    assert_int_equal(count_rows_with("1,000"), 1);
     assert_int_equal(count_rows_with("limit"), 0);
 }
 
@@ -183,7 +174,7 @@ static void an_outage_does_not_hide_the_peak_before_it(void **state)
     for (int columns = 78; columns < 90; columns++) {
         draw(columns, 20);
         assert_true(count_rows_with("××") > 0);
-        assert_int_equal(count_rows_with("7.2 s"), 1);
+        assert_int_equal(count_rows_with(" 8 s "), 1);
     }
 }
 
@@ -194,7 +185,6 @@ int main(void)
         cmocka_unit_test_setup(all_runs_share_one_scale, set_up),
         cmocka_unit_test_setup(a_peak_is_the_same_at_every_width, set_up),
         cmocka_unit_test_setup(an_outage_does_not_hide_the_peak_before_it, set_up),
-        cmocka_unit_test_setup(a_healthy_flat_chart_has_no_peak, set_up),
         cmocka_unit_test_setup(a_limit_appears_when_it_is_near, set_up),
         cmocka_unit_test(the_window_keeps_the_fault_and_stays_still_until_the_pause),
         cmocka_unit_test_setup(nothing_is_cut_or_outside_at_any_size, set_up),

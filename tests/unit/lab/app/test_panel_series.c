@@ -10,7 +10,7 @@ static const char *describe_bars(void)
         [STYLE_FLOW] = "", [STYLE_WARN] = "?", [STYLE_BAD] = "!"};
     struct text text = TEXT_CLEARED(description);
     struct panel_series series = {.is_rate = true};
-    panel_build_series(&series, &panel, panel.charts, panel.runs);
+    panel_build_series(&series, &panel, panel.charts, panel.runs, plot_columns);
     for (int i = 0; i < series.count; i++) {
         int64_t value = series.points[i].value;
         text_add(&text, i ? " " : "");
@@ -33,7 +33,7 @@ static const char *bars(enum chart_name name, const char *samples)
 static int64_t top(enum chart_name name, const char *samples)
 {
     write_panel(name, samples);
-    return panel_choose_top(&panel, panel.charts) / get_written_unit(panel.charts);
+    return panel_choose_scale(&panel, panel.charts).top / get_written_unit(panel.charts);
 }
 
 static const char *figure(enum chart_name name, const char *samples, int columns)
@@ -190,6 +190,8 @@ static void the_scale_ends_at_the_next_round_number(void **state)
     assert_int_equal(top(QUEUE, "0/88"), 0);
     assert_int_equal(top(QUEUE, "9000000000000000000"), 9000000000000000000);
     assert_int_equal(top(LATENCY, "0 12 10 14 0d"), 30);
+    assert_int_equal(top(LATENCY, "10 0d 400 10 10"), 30);
+    assert_int_equal(top(LATENCY, "10 0d 400 400 400"), 400);
     assert_int_equal(top(LATENCY, "999"), 3000);
     assert_int_equal(top(LATENCY, "1000"), 1000);
 }
@@ -211,21 +213,52 @@ static void the_scale_ends_at_a_limit_that_matters(void **state)
 static void a_figure_has_the_longest_form_that_fits(void **state)
 {
     (void)state;
-    assert_string_equal(figure(LOST, "0", 10), UI_STRONG("0") " in total");
+    assert_string_equal(figure(LOST, "0", 10), UI_STRONG("none"));
+    assert_string_equal(figure(LOST, "7", 10), UI_BAD_BOLD("7") " in total");
     assert_string_equal(figure(LOST, "7", 9), UI_BAD_BOLD("7"));
-    assert_string_equal(figure(LOST, "77", 1), UI_BAD_BOLD("77"));
-    assert_string_equal(figure(LATENCY, "5", 30), UI_STRONG("5 ms") " now");
-    assert_string_equal(figure(LATENCY, "5f 10", 30), UI_STRONG("10 ms") " now");
-    assert_string_equal(figure(LATENCY, "5f 11/20", 30), UI_STRONG("11 ms") ", was 5 ms");
-    assert_string_equal(figure(SERVED, "9/9", 15), UI_STRONG("9") " of 9 a second");
-    assert_string_equal(figure(SERVED, "8/9", 14), UI_STRONG("8") " of 9/s");
-    assert_string_equal(figure(SERVED, "8/9", 7), UI_STRONG("8") "/s");
-    assert_string_equal(figure(SERVED, "10/9", 30), UI_STRONG("10") " a second");
-    assert_string_equal(figure(RATE, "0", 9), UI_STRONG("0") "/s");
-    assert_string_equal(figure(USED, "50/100", 30), UI_STRONG("50%"));
-    assert_string_equal(figure(QUEUE, "3/9", 30), UI_STRONG("3") " of 9");
-    assert_string_equal(figure(QUEUE, "3", 30), UI_STRONG("3"));
-    assert_string_equal(figure(QUEUE, "3/-1", 30), UI_STRONG("3"));
+    assert_string_equal(figure(LATENCY, "5f 11/20", 30), UI_STRONG("11 ms") " now");
+    assert_string_equal(figure(LATENCY, "5n", 10), UI_BAD_BOLD("down"));
+    assert_string_equal(figure(SERVED, "8/9", 7), UI_STRONG("8/s") " now");
+    assert_string_equal(figure(USED, "50/100", 6), UI_STRONG("50%"));
+}
+
+static const char *describe(enum chart_name name, const char *samples)
+{
+    write_panel(name, samples);
+    panel_describe_chart(&TEXT_CLEARED(description), panel.charts, panel.runs, LANGUAGE_EN);
+    return description;
+}
+
+static void plain_output_adds_the_baseline_or_the_limit(void **state)
+{
+    (void)state;
+    assert_string_equal(describe(LOST, "0"), UI_STRONG("0") " in total");
+    assert_string_equal(describe(LATENCY, "5f 10"), UI_STRONG("10 ms") " now");
+    assert_string_equal(describe(LATENCY, "5f 11/20"), UI_STRONG("11 ms") ", was 5 ms");
+    assert_string_equal(describe(SERVED, "9/9"), UI_STRONG("9") " of 9 a second");
+    assert_string_equal(describe(SERVED, "10/9"), UI_STRONG("10") " a second");
+    assert_string_equal(describe(USED, "50/100"), UI_STRONG("50%"));
+    assert_string_equal(describe(QUEUE, "3/9"), UI_STRONG("3") " of 9");
+    assert_string_equal(describe(QUEUE, "3/-1"), UI_STRONG("3"));
+}
+
+static void an_effect_starts_at_its_event(void **state)
+{
+    (void)state;
+    assert_bars(SERVED, "9+3000 0d", "9 9 9 0! 0! 0!");
+    panel_add_event(&panel, 5 * SECOND_NS, PANEL_FAULT, "");
+    assert_string_equal(describe_bars(), "9 9 9 9 9 0!");
+}
+
+static void a_story_fills_its_window(void **state)
+{
+    (void)state;
+    struct panel_window window = panel_fit_window(71600 * MS_NS, 77600 * MS_NS);
+    assert_int_equal(window.start_ns, 60 * SECOND_NS);
+    assert_int_equal(window.end_ns, 78 * SECOND_NS);
+    panel_include_time(&window, 46 * SECOND_NS);
+    assert_int_equal(window.start_ns, 45 * SECOND_NS);
+    assert_int_equal(panel_fit_window(SECOND_NS, 300 * MS_NS).end_ns, 300 * MS_NS);
 }
 
 static void a_missing_figure_gives_the_reason(void **state)
@@ -242,17 +275,18 @@ static int find_worst_chart(const char *lost, const char *latency, const char *s
     write_panel(LOST, lost);
     add_chart(LATENCY, latency);
     add_chart(SERVED, served);
+    set_window(0, 60);
     return panel_find_worst_chart(&panel);
 }
 
 static void the_worst_chart_has_a_loss_or_a_clear_lead(void **state)
 {
     (void)state;
-    assert_int_equal(find_worst_chart("0*9", "5*7 1000*2", "9*9"), 2);
-    assert_int_equal(find_worst_chart("0*9", "5*6 1000*3", "9*9"), 1);
+    assert_int_equal(find_worst_chart("0*9", "1000*2 5*7", "9*9"), 2);
+    assert_int_equal(find_worst_chart("0*9", "1000*3 5*6", "9*9"), 1);
     assert_int_equal(find_worst_chart("0*9", "0d*9", "9*9"), 2);
-    assert_int_equal(find_worst_chart("0*9", "5 1000*8", "9*6 1u*3"), 2);
-    assert_int_equal(find_worst_chart("0*9", "1000*9", "9*6 1u*3"), 1);
+    assert_int_equal(find_worst_chart("0*9", "1000*8 5", "1u*3 9*6"), 2);
+    assert_int_equal(find_worst_chart("0*9", "1000*9", "1u*3 9*6"), 1);
     assert_int_equal(find_worst_chart("0 1*8", "1000*9", "1u*9"), 0);
     panel.run_count = 0;
     assert_int_equal(panel_find_worst_chart(&panel), 2);
@@ -274,10 +308,10 @@ static void the_charts_suit_the_system(void **state)
     *store = (struct part){.kind = KIND_STORE, .writes = true};
     *client = (struct part){.kind = KIND_CLIENT};
     assert_string_equal(name_chart(&snapshot, STATUS_LOST), "Failed requests");
-    assert_string_equal(name_chart(&snapshot, STATUS_THROUGHPUT), "Requests served");
+    assert_string_equal(name_chart(&snapshot, STATUS_THROUGHPUT), "Throughput");
     *client = (struct part){.kind = KIND_CLIENT, .writes = true, .to = 1};
     assert_string_equal(name_chart(&snapshot, STATUS_LOST), "Data lost");
-    assert_string_equal(name_chart(&snapshot, STATUS_THROUGHPUT), "Requests served");
+    assert_string_equal(name_chart(&snapshot, STATUS_THROUGHPUT), "Throughput");
     *client = (struct part){.kind = KIND_CLIENT, .stays = true, .to = 1};
     store->kept.acked = 1;
     assert_string_equal(name_chart(&snapshot, STATUS_LOST), "Data lost");
@@ -286,7 +320,7 @@ static void the_charts_suit_the_system(void **state)
     snapshot.status.values[STATUS_LOST] = 1;
     assert_string_equal(name_chart(&snapshot, STATUS_LOST), "Data lost");
     snapshot.status = (struct system_status){.lost_unit = STATUS_DELIVERIES};
-    assert_string_equal(name_chart(&snapshot, STATUS_LOST), "Data lost");
+    assert_string_equal(name_chart(&snapshot, STATUS_LOST), "Missed deliveries");
     snapshot.status.lost_unit = STATUS_DUPLICATES;
     assert_string_equal(name_chart(&snapshot, STATUS_LOST), "Wrong data");
     assert_string_equal(name_chart(&snapshot, STATUS_LATENCY), "Latency p99");
@@ -487,6 +521,9 @@ int main(void)
         cmocka_unit_test(the_scale_ends_at_the_next_round_number),
         cmocka_unit_test(the_scale_ends_at_a_limit_that_matters),
         cmocka_unit_test(a_figure_has_the_longest_form_that_fits),
+        cmocka_unit_test(plain_output_adds_the_baseline_or_the_limit),
+        cmocka_unit_test(an_effect_starts_at_its_event),
+        cmocka_unit_test(a_story_fills_its_window),
         cmocka_unit_test(a_missing_figure_gives_the_reason),
         cmocka_unit_test(the_worst_chart_has_a_loss_or_a_clear_lead),
         cmocka_unit_test(the_charts_suit_the_system),

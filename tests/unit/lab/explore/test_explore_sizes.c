@@ -5,7 +5,7 @@
 #include <ctype.h>
 
 #include "tests/unit/fixtures/dice.h"
-#include "tests/unit/fixtures/explore_fixture.h"
+#include "tests/unit/fixtures/live_screen_checks.h"
 
 #define MAX_WORDS  140
 #define CODE_WORDS 40 /* The stepper also lists the code of two requests. */
@@ -75,6 +75,8 @@ static void assert_no_text_truncated(struct lab *lab)
 static void assert_screen_fits_size(struct lab *lab, int columns, int rows)
 {
     page_resize(lab, columns, rows);
+    if (!explore_get_state(&lab->model)->stepper)
+        assert_live_screen_is_clear(lab);
     page_assert_nothing_cut(lab);
     assert_no_text_truncated(lab);
 }
@@ -85,7 +87,7 @@ static void assert_screen_fits_all_sizes(struct lab *lab)
         lab->model.language = (enum language)language;
         assert_screen_fits_size(lab, PHONE_COLUMNS, PHONE_ROWS);
         assert_screen_fits_size(lab, COLUMNS_NEEDED, ROWS_NEEDED);
-        assert_screen_fits_size(lab, CANVAS_LARGE_COLUMNS, CANVAS_LARGE_ROWS);
+        assert_screen_fits_size(lab, 120, LIVE_GAP_ROWS);
         assert_screen_fits_size(lab, 40 + (int)draw(&rng, 40), 28 + (int)draw(&rng, 25));
         assert_screen_fits_size(lab, 80 + (int)draw(&rng, 130), 23 + (int)draw(&rng, 40));
         assert_screen_fits_size(lab, 120, 40);
