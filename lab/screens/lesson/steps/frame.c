@@ -201,8 +201,8 @@ static void give_rows_to_chart(int rows[SECTION_TOTAL], enum section_index secti
     rows[TIMELINE] += count;
 }
 
-/* Blank rows make the plot tall, but the picture and the status bar give way only to a low plot.
- * The guess never shrinks. Nothing changes if the plot does not fit. */
+/* The chart replaces the status bar. Blank rows make its plot tall, but the picture gives way only
+ * to a low plot, and the guess never shrinks. Nothing changes if the plot does not fit. */
 static void add_chart_rows(int rows[SECTION_TOTAL], struct frame_context *context,
                            const struct canvas *canvas, const struct frame *frame, int columns)
 {
@@ -218,12 +218,12 @@ static void add_chart_rows(int rows[SECTION_TOTAL], struct frame_context *contex
         reserved = ui_max(0, PHONE_CAPTION_ROWS - rows[CAPTION]);
 
     memcpy(left, rows, sizeof left);
+    left[CARD_GAP] += left[STATUS];
+    left[STATUS] = 0;
     give_rows_to_chart(left, CARD_GAP, reserved, tall);
     give_rows_to_chart(left, CARD, frame->card_rows, tall);
     give_rows_to_chart(left, CARD_MARGIN, 0, tall);
     give_rows_to_chart(left, CAPTION_GAP, gap, low);
-    if (left[TIMELINE] < low)
-        give_rows_to_chart(left, STATUS, 0, left[TIMELINE] + left[STATUS]);
     give_rows_to_chart(left, TIMELINE_GAP, gap, low);
     if (!context->picture->rows && !frame->draw_picture)
         give_rows_to_chart(left, PICTURE, picture_measure_heights(context, columns).compact, low);
