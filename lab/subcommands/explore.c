@@ -104,10 +104,11 @@ static void write_requests_json(struct json *json, const struct experiment_resul
     json_close(json, '}');
 }
 
-static void write_row_json(struct json *json, const struct explore *explore,
-                           const struct explore_row *row)
+static void write_row_json(struct json *json, const struct explore *explore, int value)
 {
     const struct experiment *experiment = explore->experiment;
+    const struct explore_row *row = explore_find_value_row(explore, value);
+    const char *unsupported = explore_find_unsupported_reason(explore, value, LANGUAGE_EN);
     char *script = experiment_make_script(experiment, &row->plan, &row->result);
     uint64_t written = 0;
     json_open(json, NULL, '{');
@@ -121,7 +122,7 @@ static void write_row_json(struct json *json, const struct explore *explore,
         if (bitset_contains(written, probe) ||
             (experiment->measures[i].is_of_trouble && !fixes_are_listed(explore)))
             continue;
-        if (bitset_contains(row->result.known_probes, probe))
+        if (!unsupported && bitset_contains(row->result.known_probes, probe))
             json_value(json, experiment->probes[probe].metric, &row->result.values[probe]);
         else
             json_null(json, experiment->probes[probe].metric);
@@ -130,6 +131,8 @@ static void write_row_json(struct json *json, const struct explore *explore,
     json_close(json, '}');
     write_requests_json(json, &row->result);
     write_faults_json(json, "skipped", experiment, &row->plan, row->result.skipped_faults);
+    if (unsupported)
+        json_string(json, "unsupported", unsupported);
     json_string(json, "script", script);
     json_close(json, '}');
     free(script);
@@ -175,7 +178,7 @@ static void write_table_json(const struct explore *explore, const int *values, i
     json_open(&json, "rows", '[');
     for (int i = 0; i < count; i++)
         if (explore_find_value_row(explore, values[i]))
-            write_row_json(&json, explore, explore_find_value_row(explore, values[i]));
+            write_row_json(&json, explore, values[i]);
     json_close(&json, ']');
     json_close(&json, '}');
     putchar('\n');

@@ -4,8 +4,10 @@
 #include "lab/tui/ui/comparison_table.h"
 #include "sim/engine/minmax.h"
 
+#define COUNT_FIGURE_COLUMNS  6  /* "47,537" */
 #define USUAL_FIGURE_COLUMNS  8  /* "1.23 GiB" */
 #define WORDED_FIGURE_COLUMNS 11 /* "about 1.5 s" */
+#define MIN_WAITING_PERCENT   10
 #define TALL_SCREEN_ROWS      30 /* On a taller screen, the tabs have a rule below them. */
 
 struct table_view {
@@ -76,7 +78,10 @@ static void add_value_row(struct table_view *view, int value)
     if (value == explore_get_selected_value(explore))
         view->table.selected = index;
 
-    if (explore_hides_result(explore, value))
+    const char *unsupported = explore_find_unsupported_reason(explore, value, view->language);
+    if (unsupported)
+        text_add(&TEXT(row->note), unsupported);
+    else if (explore_hides_result(explore, value))
         text_add(&TEXT(row->figures[0]), UI_HIDDEN);
     else if (explore_row_has_figures(run))
         view->runs[index] = run;
@@ -140,6 +145,14 @@ static void extend_scale_to_axis_end(struct table_view *view)
     }
 }
 
+static bool counts_failed_requests(const struct experiment *experiment, int measure)
+{
+    const struct metric_name metric =
+        metric_name_of(experiment->probes[experiment->measures[measure].probe].metric);
+    return metric.sense == SENSE_HARM &&
+           (metric.flags & (METRIC_OUTAGE | METRIC_DOWNTIME | METRIC_LATENCY)) == METRIC_OUTAGE;
+}
+
 static void add_measure_column(struct table_view *view, int index)
 {
     const struct experiment *experiment = view->explore->experiment;
@@ -164,7 +177,7 @@ static void add_measure_column(struct table_view *view, int index)
         struct ui_comparison_row *row = &view->rows[i];
         char figure[EXPLORE_LABEL_BYTES] = "";
         if (is_down && !experiment_result_is_replaced(result, measure))
-            text_add(&TEXT(figure), tr(view->language, "still down", "아직 중단"));
+            text_add(&TEXT(figure), tr(view->language, "still down", "중단 지속"));
         else
             explore_append_measure(&TEXT(figure), experiment, view->runs[i], measure,
                                    view->language);
@@ -176,8 +189,8 @@ static void add_measure_column(struct table_view *view, int index)
         row->amount = result->values[measure->probe].number;
         row->bar_style = is_red || metric.sense == SENSE_HARM ? STYLE_BAD : STYLE_FLOW;
     }
-    if (column == 0 && metric.sense == SENSE_HARM &&
-        (metric.flags & (METRIC_DOWNTIME | METRIC_OUTAGE)))
+    if (column == 0 &&
+        ((metric.flags & METRIC_DOWNTIME) || counts_failed_requests(experiment, index)))
         extend_scale_to_axis_end(view);
 }
 
@@ -223,12 +236,50 @@ static void add_setting_columns(struct table_view *view)
     add_skipped_notes(view);
 }
 
+/* A fix that only leaves requests waiting must not look better than one that lets them fail, so a
+ * bar includes both. A few waiting requests change no comparison, and get no column. */
+static void add_request_columns(struct table_view *view)
+{
+    struct ui_comparison *table = &view->table;
+    int64_t max_amount = 0, max_waiting = 0;
+    for (int i = 0; i < table->row_count; i++) {
+        if (!view->runs[i])
+            continue;
+        const struct experiment_damage *damage = &view->runs[i]->result.damage;
+        struct ui_comparison_row *row = &view->rows[i];
+        row->waiting_amount = (int64_t)damage->requests.overdue;
+        row->amount = damage->failed + row->waiting_amount;
+        row->bar_style = STYLE_BAD;
+        text_add(&TEXT(row->figures[0]), GROUPED((uint64_t)damage->failed));
+        if (row->amount > max_amount)
+            max_amount = row->amount;
+        if (row->waiting_amount > max_waiting)
+            max_waiting = row->waiting_amount;
+    }
+    table->figures[table->figure_count++] =
+        (struct ui_comparison_column){tr(view->language, "Failed", "실패"), COUNT_FIGURE_COLUMNS};
+    extend_scale_to_axis_end(view);
+    if (100 * max_waiting <= MIN_WAITING_PERCENT * max_amount)
+        return;
+
+    table->figures[table->figure_count++] = (struct ui_comparison_column){
+        tr(view->language, "Waiting", "대기 중"), COUNT_FIGURE_COLUMNS};
+    for (int i = 0; i < table->row_count; i++) {
+        struct ui_comparison_row *row = &view->rows[i];
+        if (view->runs[i])
+            text_printf(&TEXT(row->figures[1]), row->waiting_amount ? UI_WARN("%s") : "%s",
+                        GROUPED((uint64_t)row->waiting_amount));
+    }
+}
+
 static void add_fix_columns(struct table_view *view, const struct canvas *canvas)
 {
     const struct experiment *experiment = view->explore->experiment;
     const struct experiment_trouble *trouble = fixes_get_trouble(view->explore);
+    add_request_columns(view);
     for (int i = 1; i < trouble->measure_count; i++)
-        add_measure_column(view, trouble->measures[i]);
+        if (!counts_failed_requests(experiment, trouble->measures[i]))
+            add_measure_column(view, trouble->measures[i]);
 
     view->table.verdicts =
         (struct ui_comparison_column){tr(view->language, "Result", "결과"), FIXES_RESULT_COLUMNS};

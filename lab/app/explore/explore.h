@@ -278,6 +278,9 @@ void explore_append_figure(struct text *to, const struct experiment *experiment,
 void explore_append_measure(struct text *to, const struct experiment *experiment,
                             const struct explore_row *row, const struct experiment_measure *measure,
                             enum language language);
+/* Returns why the row of this value has no figures although it runs, or NULL. */
+const char *explore_find_unsupported_reason(const struct explore *explore, int value,
+                                            enum language language);
 /* Appends "skips: Promote the replica", or nothing. */
 void explore_append_skipped_faults(struct text *to, const struct experiment *experiment,
                                    const struct explore_row *row, enum language language);

@@ -20,6 +20,8 @@ static void append_table_cell(struct text *to, const struct explore *explore, in
         explore_append_row_label(&cell, explore, value, language);
     else if (explore_hides_result(explore, value))
         text_add(&cell, "?");
+    else if (explore_find_unsupported_reason(explore, value, language))
+        text_add(&cell, "-");
     else
         explore_append_measure(&cell, experiment, explore_find_value_row(explore, value),
                                &experiment->measures[measure], language);
@@ -35,7 +37,10 @@ static void append_row_note(struct text *to, const struct explore *explore, int 
 {
     const struct explore_row *row = explore_find_value_row(explore, value);
     char note[EXPLORE_TEXT_BYTES] = "";
-    if (row && row->result.error.id)
+    const char *unsupported = explore_find_unsupported_reason(explore, value, language);
+    if (unsupported)
+        lesson_plain(&TEXT(note), unsupported, unsupported + strlen(unsupported));
+    else if (row && row->result.error.id)
         experiment_append_error(&TEXT(note), explore->experiment, &row->result.error, language);
     else if (!explore_hides_result(explore, value))
         explore_append_skipped_faults(&TEXT(note), explore->experiment, row, language);

@@ -145,6 +145,14 @@ void explore_append_table_title(struct text *to, const struct explore *explore,
         text_add(to, explore->experiment->controls[explore->position.tab].label.in[language]);
 }
 
+const char *explore_find_unsupported_reason(const struct explore *explore, int value,
+                                            enum language language)
+{
+    const struct experiment_plan plan = explore_make_row_plan(explore, value);
+    const struct words *reason = plan_find_unsupported_reason(explore->experiment, &plan);
+    return reason ? reason->in[language] : NULL;
+}
+
 void explore_append_skipped_faults(struct text *to, const struct experiment *experiment,
                                    const struct explore_row *row, enum language language)
 {

@@ -41,7 +41,10 @@ static struct comparison_widths comparison_measure_content(const struct ui_compa
     for (int index = 0; index < table->row_count; index++) {
         const struct ui_comparison_row *row = &table->rows[index];
         widths.mark = ui_max(widths.mark, ui_width(row->mark));
-        widths.label = ui_max(widths.label, ui_width(row->label));
+        int label = ui_width(row->label);
+        if (row->max_label_width)
+            label = ui_min(label, row->max_label_width);
+        widths.label = ui_max(widths.label, label);
         widths.verdict = ui_max(widths.verdict, ui_width(row->verdict));
         for (int i = 0; i < table->figure_count; i++)
             widths.figures[i] = ui_max(widths.figures[i], ui_width(row->figures[i]));
@@ -193,6 +196,14 @@ static void comparison_draw_headings(const struct ui_comparison *table,
 }
 
 /* Any amount above zero is visible, however large the scale is. */
+static int comparison_count_cells(int64_t amount, int64_t scale, int columns)
+{
+    if (amount <= 0)
+        return 0;
+    const int halves = (int)(2 * columns * ((double)amount / (double)scale));
+    return ui_max(1, (halves + 1) / 2);
+}
+
 static void comparison_draw_bar(const struct ui_comparison *table, int64_t scale,
                                 struct canvas *canvas, struct rect line, int index)
 {
@@ -204,14 +215,15 @@ static void comparison_draw_bar(const struct ui_comparison *table, int64_t scale
         table->draw_bar(table->user, canvas, line, index);
         return;
     }
-    if (row->amount <= 0)
-        return;
 
-    const int halves = (int)(2 * line.columns * ((double)row->amount / (double)scale));
+    const int cells = comparison_count_cells(row->amount, scale, line.columns);
+    const int solid =
+        comparison_count_cells(row->amount - row->waiting_amount, scale, line.columns);
     enum style style = row->bar_style;
     if (index != table->selected)
         style = soft_styles[style];
-    ui_repeat(canvas, line.row, line.column, ui_max(1, (halves + 1) / 2), style, "━");
+    ui_repeat(canvas, line.row, line.column, solid, style, "━");
+    ui_repeat(canvas, line.row, line.column + solid, cells - solid, STYLE_WARN, "─");
 }
 
 static void comparison_draw_note(const struct ui_comparison_row *row, struct canvas *canvas,
@@ -241,7 +253,9 @@ static void comparison_draw_row(const struct ui_comparison *table,
         mark = row->mark;
 
     /* A long label may use the room that its own figure leaves. */
-    const int limit = ui_min(layout->end, layout->figure_ends[0] - ui_width(row->figures[0]) - 1);
+    int limit = layout->end;
+    if (row->figures[0][0] || row->verdict[0])
+        limit = ui_min(limit, layout->figure_ends[0] - ui_width(row->figures[0]) - 1);
     ui_right(canvas, screen_row, layout->label - 1, STYLE_MUTED, mark);
     const int label_end =
         ui_text_ellipsis(canvas, screen_row, layout->label, limit, style, row->label);

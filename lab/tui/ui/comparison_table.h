@@ -17,13 +17,15 @@
 struct ui_comparison_row {
     char mark[32]; /* If it is empty, the row has a radio button. */
     char label[2 * UI_COMPARISON_BYTES];
+    int max_label_width; /* If it is set, the label widens its column only this far. */
     char figures[UI_COMPARISON_FIGURES][UI_COMPARISON_BYTES];
     char verdict[UI_COMPARISON_BYTES], short_verdict[UI_COMPARISON_BYTES];
     /* The note replaces the bar. In a row without a first figure, it replaces all the columns. */
     char note[UI_COMPARISON_BYTES];
     const char *short_note;
-    int64_t amount;       /* The bar's length, in any unit that all rows share. */
-    enum style bar_style; /* STYLE_FLOW, STYLE_WARN or STYLE_BAD. */
+    int64_t amount;         /* The bar's length, in any unit that all rows share. */
+    int64_t waiting_amount; /* This part of the amount is drawn thinner, and in amber. */
+    enum style bar_style;   /* STYLE_FLOW, STYLE_WARN or STYLE_BAD. */
     struct spot target;
 };
 

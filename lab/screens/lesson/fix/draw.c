@@ -1,37 +1,20 @@
-/* Lays out the Fix screen: the goal, the picture, the verdict, the table and the button. */
+/* Lays out the Fix screen: the goal and verdict, the picture, the cards, the table and the button.
+ */
 #include <string.h>
 
 #include "lab/app/view/code.h"
+#include "lab/app/view/live_layout.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/picture_modes.h"
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/steps/screen.h"
+#include "lab/tui/ui/comparison_table.h"
 
-#define PHONE_PICTURE_ROWS 7
-#define EDITOR_ROWS        16
-#define BADGE_COLUMNS      10 /* " × Fail " and the gap after it. */
-#define LONG_TABLE_ROWS    9  /* A longer table scrolls before the picture loses detail. */
-#define MIN_TABLE_ROWS     4
-
-/* The sections of the screen, from top to bottom. */
-enum fix_section {
-    FIX_TOP_GAP,
-    FIX_GOAL,
-    FIX_CHANGED,
-    FIX_GOAL_GAP,
-    FIX_SCENARIO,
-    FIX_PICTURE,
-    FIX_PICTURE_GAP,
-    FIX_VERDICT,
-    FIX_VERDICT_GAP,
-    FIX_HEADER,
-    FIX_RULE,
-    FIX_ROWS,
-    FIX_ROW_GAPS,
-    FIX_TABLE_GAP,
-    FIX_BUTTON,
-    FIX_SECTION_COUNT
-};
+#define EDITOR_ROWS     16
+#define BADGE_COLUMNS   10 /* " × Fail " and the gap after it. */
+#define LONG_TABLE_ROWS 7  /* A longer table scrolls before the picture loses detail. */
+#define MIN_TABLE_ROWS  5
+#define MIN_CODE_ROWS   8
 
 /* --- The picture ------------------------------------------------------------------------------ */
 
@@ -91,28 +74,21 @@ static struct frame_context *baseline_of(const struct frame_context *frame)
     return is_comparable ? &baseline : NULL;
 }
 
-/* Returns the picture's height, which is the same for every option so that the table below it
- * does not move. */
-static int picture_rows_wanted(struct frame_context *frame, const struct canvas *canvas,
-                               int columns)
+/* The heights suit every option that has run, so that nothing moves with the selection. */
+static struct picture_heights measure_fix_picture(const struct model *model, int columns)
 {
-    static struct frame_context other;
-    const struct fix_table *table = fix_of(frame->model)->table;
-    struct rect area = {0, 0, PHONE_PICTURE_ROWS, columns};
-    int rows = canvas->large ? PICTURE_MAX_ROWS : 0;
-    if (!frame->picture->rows && !canvas->phone)
-        return PICTURE_MAX_ROWS;
-    if (!frame->picture->rows) {
-        load_trial_frame(&other, frame->model, &table->trials[0], frame->variants[0]);
-        return ui_max(picture_compared_rows(&other, NULL, 0, canvas, area),
-                      picture_compared_rows(frame, baseline_of(frame), 0, canvas, area));
+    static struct frame_context frame;
+    const struct fix_table *table = fix_of(model)->table;
+    struct picture_heights max = {0};
+    for (uint32_t i = 0; i < table->trial_count; i++) {
+        const struct trial *trial = &table->trials[i];
+        if (!load_trial_frame(&frame, model, trial, table_shown_variant(table, trial)) && i > 0)
+            continue;
+        const struct picture_heights heights = picture_measure_heights(&frame, columns);
+        max.full = ui_max(max.full, heights.full);
+        max.compact = ui_max(max.compact, heights.compact);
     }
-    for (const struct trial *trial = table->trials; trial < table->trials + table->trial_count;
-         trial++)
-        if (load_trial_frame(&other, frame->model, trial, table_shown_variant(table, trial)) ||
-            trial == table->trials)
-            rows = ui_max(rows, other.picture->rows(&other, columns));
-    return rows;
+    return max;
 }
 
 /* A tap on the picture opens the editor, because a phone has no `e` key. The bottom border of a
@@ -126,14 +102,18 @@ static void fix_picture_draw(struct frame_context *frame, struct canvas *canvas,
         canvas_spot(canvas, area.row, area.column, rows, area.columns, spot_key("e"));
 }
 
+/* With several scenarios, takes the first row of the area for the name of the one that is shown. */
 static void scenario_name_draw(const struct frame_context *frame, struct canvas *canvas,
-                               struct rect line)
+                               struct rect *area)
 {
-    const struct model *model = frame->model;
-    const char *variant = displayed_trial(model)->recordings[frame->variants[0]].variant;
-    if (line.rows)
-        ui_text_ellipsis(canvas, line.row, line.column, line.column + line.columns, STYLE_MUTED,
-                         flow_case(model, variant));
+    const struct trial *trial = displayed_trial(frame->model);
+    if (trial->variant_count < 2 || !area->rows)
+        return;
+
+    ui_text_ellipsis(canvas, area->row, area->column, area->column + area->columns, STYLE_MUTED,
+                     flow_case(frame->model, trial->recordings[frame->variants[0]].variant));
+    area->row++;
+    area->rows--;
 }
 
 /* --- The verdict ------------------------------------------------------------------------------ */
@@ -141,28 +121,26 @@ static void scenario_name_draw(const struct frame_context *frame, struct canvas 
 struct verdict_text {
     const char *badge; /* NULL if the row has no verdict. */
     enum style fill;
-    const char *config; /* The `config` line if the table has no column for it, or else "". */
+    const char *config; /* The `config` line of the option, or "". */
     char sentence[2048];
 };
 
 /* Returns whether the row's label already shows the whole change: a single option, or typed
  * commands that fit into the column. */
 static bool label_shows_whole_change(const struct model *model, const struct change *change,
-                                     const struct table_layout *layout)
+                                     int label_columns)
 {
     if (change->sources)
         return change_option(change) >= 0;
-    return !change->custom[0] ||
-           ui_width(fix_label(model, change).text) <= layout->option_end - layout->option;
+    return !change->custom[0] || ui_width(fix_label(model, change).text) <= label_columns;
 }
 
 static void build_verdict_text(struct verdict_text *verdict, const struct model *model,
-                               const struct trial *trial, const struct table_layout *layout)
+                               const struct trial *trial, int label_columns)
 {
     enum language language = model->language;
-    *verdict = (struct verdict_text){
-        .config = !layout->config ? fix_config_text(model, &trial->change) : "",
-        .fill = STYLE_LINE};
+    *verdict =
+        (struct verdict_text){.config = fix_config_text(model, &trial->change), .fill = STYLE_LINE};
     struct text sentence = TEXT(verdict->sentence);
     if (trial->state == TRIAL_PASSED) {
         verdict->badge = tr(language, "✓ Pass", "✓ 통과");
@@ -182,48 +160,49 @@ static void build_verdict_text(struct verdict_text *verdict, const struct model 
             ui_min((int)trial->search_done + 1, (int)trial->search_total), trial->search_total);
     else if (trial_has_result(trial) || trial->state == TRIAL_REFUSED)
         fix_add_reason(&sentence, model, trial);
-    if (!label_shows_whole_change(model, &trial->change, layout))
+    if (!label_shows_whole_change(model, &trial->change, label_columns))
         text_printf(&sentence, "%s" UI_MUTED("%s"), sentence.used ? "\n" : "",
                     fix_change_list(model, &trial->change).text);
 }
 
 /* Returns the number of rows that the verdict needs, and draws it if `visible` is set. On a
- * phone, the sentence starts below the badge, and so does a `config` line that is too long to fit
- * beside it. */
+ * phone, the text starts below the badge, except for a `config` line that fits beside it. */
 static int verdict_draw(struct canvas *canvas, struct rect area, const struct verdict_text *verdict,
                         bool visible)
 {
-    int badge_columns = ui_max(BADGE_COLUMNS, ui_width(verdict->badge) + 4), row = area.row;
-    int indent = canvas->phone ? 0 : badge_columns;
-    const char *texts[] = {verdict->config, verdict->sentence};
-    if (visible && verdict->badge)
-        ui_badge(canvas, area.row, area.column, verdict->fill, verdict->badge);
-    for (int i = 0; i < 2; i++) {
-        bool fits_beside = i == 0 && ui_width(texts[i]) <= area.columns - badge_columns;
-        int column = fits_beside ? badge_columns : indent;
-        if (!texts[i][0])
-            continue;
-        row += column == 0 && row == area.row;
-        struct rect rest = {row, area.column + column, area.row + area.rows - row,
-                            area.columns - column};
-        if (visible)
-            ui_paragraph(canvas, rest, 0, i == 0 ? STYLE_CODE : STYLE_TEXT, texts[i]);
-        row += ui_paragraph_rows(rest.columns, texts[i]);
+    const int indent = ui_max(BADGE_COLUMNS, ui_width(verdict->badge) + 4);
+    struct rect rest = {area.row, area.column + indent, area.rows, area.columns - indent};
+    const bool is_config_apart = canvas->phone && ui_width(verdict->config) <= rest.columns;
+    char text[2 * sizeof verdict->sentence] = "";
+    if (verdict->config[0] && !is_config_apart)
+        text_printf(&TEXT(text), UI_CODE("%s") "%s%s", verdict->config,
+                    verdict->sentence[0] ? UI_MUTED(" · ") : "", verdict->sentence);
+    else
+        text_add(&TEXT(text), verdict->sentence);
+    if (canvas->phone)
+        rest = (struct rect){area.row + 1, area.column, area.rows - 1, area.columns};
+
+    if (visible && area.rows > 0) {
+        if (verdict->badge)
+            ui_badge(canvas, area.row, area.column, verdict->fill, verdict->badge);
+        if (is_config_apart)
+            ui_text(canvas, area.row, area.column + indent, 0, STYLE_CODE, verdict->config);
+        ui_paragraph(canvas, rest, 0, STYLE_TEXT, text);
     }
-    return ui_max(1, row - area.row);
+    return ui_max(1, canvas->phone + ui_paragraph_rows(rest.columns, text));
 }
 
 /* Returns the height of the tallest verdict, so that the table does not move when the selection
  * changes. */
 static int verdict_rows(const struct model *model, struct canvas *canvas, int columns,
-                        const struct table_layout *layout)
+                        int label_columns)
 {
     const struct fix_table *table = fix_of(model)->table;
     struct verdict_text verdict;
-    int rows = 2;
+    int rows = 1;
     for (uint32_t i = 0; i < table->trial_count; i++) {
         const struct trial *trial = &table->trials[i];
-        build_verdict_text(&verdict, model, trial, layout);
+        build_verdict_text(&verdict, model, trial, label_columns);
         if (!verdict.sentence[0] && change_option(&trial->change) >= 0)
             fix_add_reason(&TEXT(verdict.sentence), model, trial);
         rows =
@@ -233,7 +212,7 @@ static int verdict_rows(const struct model *model, struct canvas *canvas, int co
 }
 
 static void selected_verdict_draw(const struct model *model, struct canvas *canvas,
-                                  struct rect area, const struct table_layout *layout)
+                                  struct rect area, int label_columns)
 {
     struct verdict_text verdict;
     if (fix_of(model)->is_combining) {
@@ -245,7 +224,7 @@ static void selected_verdict_draw(const struct model *model, struct canvas *canv
                                         "함께 적용할 대응책의 번호를 누르세요."));
         return;
     }
-    build_verdict_text(&verdict, model, fix_selected(model), layout);
+    build_verdict_text(&verdict, model, fix_selected(model), label_columns);
     verdict_draw(canvas, area, &verdict, true);
 }
 
@@ -283,7 +262,8 @@ static struct label button_label(const struct model *model, bool phone)
 static void fix_button_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
     struct label label = button_label(model, canvas->phone);
-    struct ui_button button = {"Enter", label.text, .primary = true, .padded = area.rows > 0};
+    struct ui_button button = {"Enter", label.text, .primary = true,
+                               .padded = area.rows == TAP_ROWS};
     struct ui_button leave = {"]", .label = fix_can_leave_early(model) ? fix_get_next_label(model)
                                                                        : NULL};
     if (model->asking)
@@ -291,174 +271,127 @@ static void fix_button_draw(const struct model *model, struct canvas *canvas, st
     if (canvas->phone)
         lesson_phone_buttons(canvas, lesson_phone_row(canvas), button, leave);
     else
-        ui_button(canvas, area.rows ? area.row + 1 : canvas->rows - 1, area.column, &button);
+        ui_button(canvas, area.rows ? area.row + button.padded : canvas->rows - 1, area.column,
+                  &button);
 }
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-static int sum_of_rows(const int rows[FIX_SECTION_COUNT])
+static struct live_layout lay_out_fix(const struct frame_context *frame,
+                                      const struct canvas *canvas, struct rect body,
+                                      int caption_rows, const struct panel *panel)
 {
-    int total = 0;
-    for (int i = 0; i < FIX_SECTION_COUNT; i++)
-        total += rows[i];
-    return total;
-}
+    const int trials = (int)fix_of(frame->model)->table->trial_count;
+    const int scenario_rows = displayed_trial(frame->model)->variant_count > 1;
+    const struct picture_heights picture = measure_fix_picture(frame->model, body.columns);
+    struct live_content content = {
+        .caption_rows = caption_rows,
+        .compact_picture_rows = scenario_rows + picture.compact,
+        .full_picture_rows = scenario_rows + picture.full,
+        .panel = panel,
+        .table_rows = ui_comparison_measure_height(canvas, ui_min(trials, LONG_TABLE_ROWS), false),
+        .spaced_table_rows = ui_comparison_measure_height(canvas, trials, true),
+        .has_buttons = canvas->phone || canvas->rows >= LIVE_GAP_ROWS};
+    struct live_layout layout = live_layout_divide(canvas, body, &content);
 
-static void measure_sections(int rows[FIX_SECTION_COUNT], struct frame_context *frame,
-                             const struct canvas *canvas, int columns)
-{
-    const struct fix_table *table = fix_of(frame->model)->table;
-    bool has_room = canvas->large || canvas->phone;
-    rows[FIX_TOP_GAP] = canvas->phone;
-    rows[FIX_SCENARIO] = displayed_trial(frame->model)->variant_count > 1;
-    rows[FIX_GOAL_GAP] =
-        canvas->large ? ui_max(0, 3 - rows[FIX_GOAL] - rows[FIX_CHANGED] - rows[FIX_SCENARIO]) : 1;
-    rows[FIX_PICTURE] = picture_rows_wanted(frame, canvas, columns);
-    rows[FIX_PICTURE_GAP] = rows[FIX_VERDICT_GAP] = rows[FIX_TABLE_GAP] = 1;
-    rows[FIX_HEADER] = !canvas->phone;
-    rows[FIX_RULE] = has_room;
-    rows[FIX_ROWS] = (int)table->trial_count;
-    rows[FIX_ROW_GAPS] = (canvas->phone ? TAP_ROWS - 1 : canvas->large) * (rows[FIX_ROWS] - 1);
-    rows[FIX_BUTTON] = has_room ? TAP_ROWS : 0;
-}
-
-/* Shrinks the sections in the order of `cuts` until all of them fit. Row gaps are cut all at
- * once, which can free more rows than needed, so any surplus then goes to the sections in
- * `refills`. */
-static void fit_sections(int rows[FIX_SECTION_COUNT], int available, bool is_code, bool phone)
-{
-    int wanted[FIX_SECTION_COUNT];
-    memcpy(wanted, rows, sizeof wanted);
-    const struct {
-        enum fix_section section;
-        int min;
-    } cuts[] = {{FIX_ROW_GAPS, ui_min(rows[FIX_ROW_GAPS], rows[FIX_ROWS] - 1)},
-                {FIX_TOP_GAP, 0},
-                {FIX_PICTURE, is_code || !phone ? rows[FIX_PICTURE] : 5},
-                {FIX_VERDICT_GAP, rows[FIX_ROW_GAPS] ? 0 : 1},
-                {FIX_ROW_GAPS, 0},
-                {FIX_ROWS, LONG_TABLE_ROWS},
-                {FIX_PICTURE, is_code ? rows[FIX_PICTURE] : 5},
-                {FIX_TABLE_GAP, 0},
-                {FIX_VERDICT_GAP, 0},
-                {FIX_GOAL_GAP, 0},
-                {FIX_PICTURE_GAP, 0},
-                {FIX_RULE, 0},
-                {FIX_PICTURE, is_code ? 8 : 4},
-                {FIX_ROWS, MIN_TABLE_ROWS + 1},
-                {FIX_PICTURE, is_code ? 5 : 3},
-                {FIX_ROWS, MIN_TABLE_ROWS - 1},
-                {FIX_CHANGED, 1},
-                {FIX_VERDICT, 2},
-                {FIX_GOAL, 2}};
-    for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
-        int excess = sum_of_rows(rows) - available, *part = &rows[cuts[i].section];
-        if (excess > 0 && *part > cuts[i].min)
-            *part =
-                cuts[i].section == FIX_ROW_GAPS ? cuts[i].min : ui_max(cuts[i].min, *part - excess);
+    /* A long listing scrolls before the table does. */
+    while (frame->picture->rows && content.compact_picture_rows > MIN_CODE_ROWS &&
+           layout.areas[LIVE_TABLE].rows < content.table_rows) {
+        content.compact_picture_rows--;
+        layout = live_layout_divide(canvas, body, &content);
     }
-    static const enum fix_section refills[] = {FIX_VERDICT_GAP, FIX_PICTURE, FIX_TOP_GAP};
-    for (size_t i = 0; i < sizeof refills / sizeof *refills; i++)
-        rows[refills[i]] =
-            ui_min(wanted[refills[i]], rows[refills[i]] + ui_max(0, available - sum_of_rows(rows)));
+    return layout;
 }
 
-/* Returns the area from the top of section `first` to the bottom of section `last`. */
-static struct rect span_of(const struct rect areas[FIX_SECTION_COUNT], enum fix_section first,
-                           enum fix_section last)
+/* Returns the rows from `top` to the bottom of `last`. */
+static struct rect span_down_to(int top, struct rect last)
 {
-    struct rect area = areas[first];
-    area.rows = areas[last].row + areas[last].rows - area.row;
-    return area;
+    return (struct rect){top, last.column, last.row + last.rows - top, last.columns};
 }
 
 /* --- The screen ------------------------------------------------------------------------------- */
 
 /* The editor replaces the picture. Only a large screen has room for the table below it. */
-static void fix_editor_draw(const struct model *model, struct canvas *canvas, struct rect area,
-                            const struct table_layout *layout)
+static void fix_editor_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
     static struct frame_context frame;
     int rows = canvas->large ? ui_min(area.rows, EDITOR_ROWS) : area.rows;
     flow_stage(&frame, model);
     code_editor_card_draw(&frame, canvas, (struct rect){area.row, area.column, rows, area.columns});
-    area.row += rows + 1;
-    area.rows -= rows + 1;
-    if (area.rows < MIN_TABLE_ROWS + 2)
-        return;
-    fix_header_draw(model, canvas, area, layout);
-    ui_rule(canvas, area.row + 1, area.column, area.columns);
-    fix_rows_draw(model, canvas,
-                  (struct rect){area.row + 2, area.column, area.rows - 2, area.columns}, layout, 1);
+
+    area = span_down_to(area.row + rows + 1, area);
+    if (area.rows >= MIN_TABLE_ROWS)
+        fix_draw_table(model, canvas, area);
 }
 
-/* The hints replace the picture. Returns false if they are so long that they also cover the
- * table. */
-static bool hints_draw(const struct model *model, struct canvas *canvas,
-                       const struct rect areas[FIX_SECTION_COUNT])
+/* The hints replace everything between the goal and the table. Returns false if they are so long
+ * that they also cover the table. */
+static bool hints_draw(const struct model *model, struct canvas *canvas, int top,
+                       const struct live_layout *layout)
 {
     char hints[8192] = "";
-    struct rect area = span_of(areas, FIX_SCENARIO, FIX_VERDICT);
+    struct rect area = span_down_to(top, layout->areas[LIVE_CARDS]);
     fix_add_hints(&TEXT(hints), model);
     int padding = canvas->large ? 3 : 1;
     int rows = 2 + ui_paragraph_rows(area.columns - 2 - 2 * padding, hints);
     bool fits = rows <= area.rows;
     if (!fits)
-        area = span_of(areas, FIX_SCENARIO, FIX_TABLE_GAP);
+        area.rows = layout->areas[LIVE_BUTTONS].row - top;
+    area.row += rows < area.rows;
     area.rows = ui_min(area.rows, rows);
+
     area = ui_frame(canvas, area, padding,
                     &(struct ui_frame){.title = tr(model->language, "Hint", "힌트")});
     fix_draw_scrolling_text(model, canvas, area, hints);
     return fits;
 }
 
+/* Draws the goal, and how the system differs from that of the questions. Returns the next row. */
+static int fix_goal_draw(const struct model *model, struct canvas *canvas, struct rect body)
+{
+    char goal[4096] = "";
+    struct text text = TEXT(goal);
+    const char *changed =
+        lesson_get_departures(flow_of(model)->lesson, STEP_VARY, 0, model->language);
+    fix_add_goal(&text, model);
+    if (changed[0])
+        text_printf(&text, "\n" UI_MUTED("%s"), changed);
+
+    body.rows /= 3;
+    return body.row + ui_min(body.rows, ui_paragraph(canvas, body, 0, STYLE_STRONG, goal));
+}
+
 void fix_draw(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context frame;
+    static struct fix_cards cards;
     const struct fix *fix = fix_of(model);
-    struct rect body = lesson_header(model, canvas), areas[FIX_SECTION_COUNT];
-    char goal[4096] = "";
-    int rows[FIX_SECTION_COUNT] = {0};
+    const struct rect body = lesson_header(model, canvas);
     if (!fix->table)
         return;
-    const struct trial *displayed = displayed_trial(model);
-    load_trial_frame(&frame, model, displayed, table_shown_variant(fix->table, displayed));
-    struct table_layout layout = fix_table_layout(model, canvas, body.columns);
-    fix_add_goal(&TEXT(goal), model);
-    rows[FIX_GOAL] = ui_paragraph_rows(body.columns, goal);
-    const char *changed =
-        lesson_get_departures(flow_of(model)->lesson, STEP_VARY, 0, model->language);
-    rows[FIX_CHANGED] = changed[0] ? ui_paragraph_rows(body.columns, changed) : 0;
-    rows[FIX_VERDICT] = verdict_rows(model, canvas, body.columns, &layout);
-    measure_sections(rows, &frame, canvas, body.columns);
-    rows[FIX_TABLE_GAP] += layout.strip_columns && canvas->large; /* It ends with the axis. */
-    fit_sections(rows, body.rows, frame.picture->rows != NULL, canvas->phone);
-    for (int i = 0, row = body.row; i < FIX_SECTION_COUNT; row += rows[i++])
-        areas[i] = (struct rect){row, body.column, rows[i], body.columns};
-    ui_paragraph(canvas, areas[FIX_GOAL], 0, STYLE_STRONG, goal);
-    ui_paragraph(canvas, areas[FIX_CHANGED], 0, STYLE_MUTED, changed);
+    const int goal_end = fix_goal_draw(model, canvas, body);
     if (fix->code_session) {
-        areas[FIX_SCENARIO].rows = body.row + body.rows - areas[FIX_SCENARIO].row;
-        fix_editor_draw(model, canvas, areas[FIX_SCENARIO], &layout);
+        fix_editor_draw(model, canvas, span_down_to(goal_end + canvas->large, body));
         return;
     }
+
+    const struct trial *displayed = displayed_trial(model);
+    load_trial_frame(&frame, model, displayed, table_shown_variant(fix->table, displayed));
+    const struct panel *panel = fix_make_cards(&cards, &frame, displayed) ? &cards.panel : NULL;
+    const int label_columns = fix_measure_labels(model, canvas, body.columns);
+    const int caption_rows =
+        goal_end - body.row + verdict_rows(model, canvas, body.columns, label_columns);
+    struct live_layout layout = lay_out_fix(&frame, canvas, body, caption_rows, panel);
+
     if (!fix->is_hint_open) {
-        scenario_name_draw(&frame, canvas, areas[FIX_SCENARIO]);
-        fix_picture_draw(&frame, canvas, areas[FIX_PICTURE]);
-        selected_verdict_draw(model, canvas, areas[FIX_VERDICT], &layout);
+        selected_verdict_draw(model, canvas, span_down_to(goal_end, layout.areas[LIVE_CAPTION]),
+                              label_columns);
+        scenario_name_draw(&frame, canvas, &layout.areas[LIVE_PICTURE]);
+        fix_picture_draw(&frame, canvas, layout.areas[LIVE_PICTURE]);
+        if (panel)
+            panel_draw(canvas, layout.areas[LIVE_CARDS], panel);
     }
-    if (!fix->is_hint_open || hints_draw(model, canvas, areas)) {
-        if (rows[FIX_HEADER])
-            fix_header_draw(model, canvas, areas[FIX_HEADER], &layout);
-        if (rows[FIX_RULE])
-            ui_rule(canvas, areas[FIX_RULE].row, body.column, body.columns);
-        fix_rows_draw(model, canvas, span_of(areas, FIX_ROWS, FIX_ROW_GAPS), &layout,
-                      1 + rows[FIX_ROW_GAPS] / ui_max(1, rows[FIX_ROWS] - 1));
-        const struct rect axis = areas[FIX_TABLE_GAP];
-        if (layout.strip_columns && axis.rows)
-            fix_axis_draw(model, canvas,
-                          (struct rect){axis.row + axis.rows - 1, body.column + layout.bar, 1,
-                                        layout.strip_columns});
-    }
-    fix_button_draw(model, canvas, areas[FIX_BUTTON]);
+    if (!fix->is_hint_open || hints_draw(model, canvas, goal_end, &layout))
+        fix_draw_table(model, canvas, layout.areas[LIVE_TABLE]);
+    fix_button_draw(model, canvas, layout.areas[LIVE_BUTTONS]);
 }

@@ -136,6 +136,8 @@ bool fix_counts_false_alarms(const struct fix_column *column);
 enum style fix_cell_style(const struct fix_column *column, const struct trial *trial,
                           const struct measurement *measurement);
 struct label fix_heading(const struct model *model, const struct fix_column *column);
+/* Returns the heading with a capital, for the top of a column or a card. */
+struct label fix_title(const struct model *model, const struct fix_column *column);
 /* Formats what a goal requires, such as "under 5 ms". The result is empty for a cost column. */
 struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t index);
 /* These return a change's label ("Circuit breaker") and its short name ("option 1" or "1 + 3"). */
@@ -150,7 +152,6 @@ const char *fix_config_text(const struct model *model, const struct change *chan
  * unit. */
 int64_t fix_amount(const struct fix_column *column, const struct measurement *measurement);
 int64_t fix_goal_amount(const struct fix_column *column, const struct measurement *measurement);
-struct label fix_uppercase(const char *text);
 
 /* Appends the sentence shown beside a row's verdict. A learner's own change has no sentence if
  * it passes. An option shows its `why` text even before it has run. */
@@ -183,34 +184,33 @@ void fix_draw(const struct model *model, struct canvas *canvas);
  * ms". */
 struct label fix_cost(const struct model *model, const struct trial *trial);
 
-/* Where the columns start or end, counted from the table's left edge. An omitted column has 0. */
-struct table_layout {
-    int option, option_end, config, bar, value_end, cost;
-    int strip_columns; /* If it is set, strips of this width replace the bars. */
-};
-struct table_layout fix_table_layout(const struct model *model, const struct canvas *canvas,
-                                     int columns);
-void fix_header_draw(const struct model *model, struct canvas *canvas, struct rect line,
-                     const struct table_layout *layout);
-/* `pitch` is the distance between rows, which is from 1 to TAP_ROWS. */
-void fix_rows_draw(const struct model *model, struct canvas *canvas, struct rect area,
-                   const struct table_layout *layout, int pitch);
+/* Returns the width beyond which the table shortens a label. */
+int fix_measure_labels(const struct model *model, const struct canvas *canvas, int columns);
+void fix_draw_table(const struct model *model, struct canvas *canvas, struct rect area);
 
-/* --- Charts (strips.c) ------------------------------------------------------------------------ */
+/* --- Charts (cards.c) ------------------------------------------------------------------------- */
+
+/* A panel, and what it points to. */
+struct fix_cards {
+    struct panel panel;
+    struct lesson_series series[PANEL_RUNS];
+    struct label goal_title;
+};
 
 /* Chooses what shows the first goal over time. Returns false if its final value says it all. */
 bool fix_choose_chart(struct panel_chart *to, const struct model *model);
-/* Draws the strip of trial i in `rows[i]`, unless that is negative. */
-void fix_strips_draw(const struct model *model, struct canvas *canvas, int column, int columns,
-                     const int rows[PANEL_RUNS]);
-/* Draws the time axis of the strips. */
-void fix_axis_draw(const struct model *model, struct canvas *canvas, struct rect line);
+/* `frame` has the picture of `shown`. Returns false if the lesson needs no cards, because its run
+ * is too short or its picture has a time axis. */
+bool fix_make_cards(struct fix_cards *cards, struct frame_context *frame,
+                    const struct trial *shown);
 
 /* --- Replay (replay.c) ------------------------------------------------------------------------ */
 
 void fix_replay(struct model *model);
 /* Opens the replay one step before or after the moment that the table's picture shows. */
 void fix_step_time(struct model *model, int by);
+/* Opens the replay at this time, if the selected row has a result. */
+void fix_seek(struct model *model, uint64_t time_ns);
 /* Skips to the end of the selected row's replay, and presses the key there. */
 bool fix_press_after_replay(struct model *model, const struct key *key);
 

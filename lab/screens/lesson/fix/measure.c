@@ -72,6 +72,8 @@ void trial_sync(struct trial *trial, const struct fix_table *table, struct sessi
     for (uint32_t i = 0; i < table->column_count; i++)
         if (table->columns[i].metric.form != METRIC_NOW) /* Reading a peak starts tracking it. */
             measure(&table->columns[i], session);
+    if (trial->played_ns && table->column_count && table->columns[0].metric.scope != OWNER_SEARCH)
+        trial->progress = measure(&table->columns[0], session);
 }
 
 static void list_spofs(struct trial *trial, struct session *session)

@@ -98,14 +98,22 @@ static void seek(struct model *model, uint64_t time_ns)
     }
 }
 
+void fix_seek(struct model *model, uint64_t time_ns)
+{
+    if (fix_of(model)->is_combining || !trial_has_result(fix_selected(model)))
+        return;
+
+    fix_replay(model);
+    drive_play(model, false);
+    seek(model, time_ns);
+}
+
 void fix_step_time(struct model *model, int by)
 {
     const struct trial *trial = fix_selected(model);
     const struct trial_snapshot *shown =
         trial->recordings[table_shown_variant(fix_of(model)->table, trial)].snapshot;
-    fix_replay(model);
-    drive_play(model, false);
-    seek(model, panel_step_time(shown ? shown->current.now_ns : 0, by));
+    fix_seek(model, panel_step_time(shown ? shown->current.now_ns : 0, by));
 }
 
 static void play_or_pause(struct model *model)
@@ -179,9 +187,9 @@ static void draw(const struct model *model, struct canvas *canvas)
         chart.sides[0] = (struct lesson_series){
             .status = panel_make_status_run(&model->look.status, &model->look.tracks.status)};
         if (chart.chart.field == STATUS_FIELDS) {
-            chart.sides[0].metric = &fix_selected(model)->strip;
+            chart.sides[0].metric = &fix_selected(model)->chart;
             chart.sides[0].present =
-                look_figure(&model->look, fix_of(model)->table->strip_metric.path);
+                look_figure(&model->look, fix_of(model)->table->chart_metric.path);
         }
         frame.chart = &chart;
     }

@@ -157,7 +157,7 @@ struct fix_table *table_open(const struct lesson *lesson, const char *fault)
     table->freeze_ns = authored_freeze_time(lesson, table->script);
     add_columns(table, text);
     const struct annotation *chart = lesson_annotation(text, ANNOTATION_CHART, STEP_VARY, 0, 0);
-    table->strip_metric = chart ? metric_name_of(chart->text) : table->columns[0].metric;
+    table->chart_metric = chart ? metric_name_of(chart->text) : table->columns[0].metric;
     for (unsigned language = 0; language < LANGUAGES; language++)
         add_placeholders(table, &lesson->text[language]);
     for (uint32_t i = 0; i < FIX_MAX_OPTIONS && lesson_option(text, i, &option); i++) {

@@ -76,11 +76,13 @@ struct trial {
     bool is_playing;    /* The run is paced, so that the learner sees the fault in the picture. */
     uint64_t played_ns; /* The wall-clock time for which the run has played. */
     struct measurement measurements[FIX_MAX_COLUMNS];
+    struct measurement progress; /* The first goal so far, in a row that the learner watches. */
     struct recording recordings[VARIANTS_MAX];
-    /* The row's strip shows its first variant. The worker has the history until the run ends. */
+    /* The history of the shown variant, which the worker has until the run ends. */
     struct trial_worker *worker;
     struct status_history history;
-    struct chart strip;
+    struct chart chart;
+    struct figure chart_figure; /* The latest value, which may lie between two samples. */
     uint32_t variant_count;
     uint32_t shown_variant; /* The first variant that misses a goal, or else the worst one. */
     /* Why the change was rejected or its scenario failed. Otherwise, `id` is NULL. */
@@ -105,7 +107,7 @@ struct fix_table {
     uint32_t option_count;
     struct fix_column columns[FIX_MAX_COLUMNS];
     uint32_t column_count;
-    struct metric_name strip_metric; /* That of the `chart` line, or else of the first goal. */
+    struct metric_name chart_metric; /* That of the `chart` line, or else of the first goal. */
     bool needs_spof_search;          /* A column needs the search for single points of failure. */
     /* Every picture freezes at this time.  With TIME_NEVER, "No change" finds the worst moment of
      * each variant, and the other rows wait for it. */

@@ -99,22 +99,17 @@ enum style fix_cell_style(const struct fix_column *column, const struct trial *t
     return measurement->met && measurement->state == MEASURED ? STYLE_STRONG : STYLE_BAD;
 }
 
-struct label fix_uppercase(const char *text)
+struct label fix_title(const struct model *model, const struct fix_column *column)
 {
     struct label label = {""};
-    bool after_number = false;
-    ui_unstyled(label.text, sizeof label.text, text);
-    for (char *word = label.text; *word; word += *word == ' ') {
-        size_t length = strcspn(word, " ");
-        /* Units, percentiles and settings keep their case: "10 s", "p99", "fsync=no", "kill -9". */
-        bool keeps_case = strcspn(word, "0123456789_=") < length || (after_number && length <= 3) ||
-                          (length > 2 && ascii_is_upper(word[1])) ||
-                          strncmp(word + length, " -", 2) == 0;
-        after_number = ascii_is_digit(word[0]);
-        for (; length > 0; length--, word++)
-            if (!keeps_case && *word >= 'a' && *word <= 'z')
-                *word = (char)(*word - 'a' + 'A');
-    }
+    char *word = label.text;
+    ui_unstyled(word, sizeof label.text, fix_heading(model, column).text);
+
+    /* Percentiles, names and settings keep their case: "p99", "maxThreads", "kill -9". */
+    const size_t length = strcspn(word, " ");
+    if (length && strspn(word, "abcdefghijklmnopqrstuvwxyz") == length &&
+        strncmp(word + length, " -", 2) != 0)
+        word[0] = (char)(word[0] - 'a' + 'A');
     return label;
 }
 

@@ -86,10 +86,11 @@ static void sample(void *user)
     }
     trial_sync(worker->trial, table, worker->run.session);
     struct value value = {0};
-    if (table->strip_metric.scope != OWNER_SEARCH &&
-        session_figure(worker->run.session, table->strip_metric.path, &value))
-        worker->trial->strip.unit = value.unit;
-    chart_sample(&worker->trial->strip, worker->trial->now_ns, value.number);
+    if (table->chart_metric.scope != OWNER_SEARCH &&
+        session_figure(worker->run.session, table->chart_metric.path, &value))
+        worker->trial->chart.unit = value.unit;
+    chart_sample(&worker->trial->chart, worker->trial->now_ns, value.number);
+    worker->trial->chart_figure = (struct figure){.value = value, .known = true};
 }
 
 /* A run that ends before the worst moment, or before any fault, freezes at its end. */
@@ -177,7 +178,7 @@ static bool open_session(struct worker *worker)
                                         .owner = worker,
                                         .on_sample = sample};
     trial->worker = &worker->run;
-    trial->strip = (struct chart){.metric = worker->table->strip_metric, .step_ns = LOOK_SAMPLE_NS};
+    trial->chart = (struct chart){.metric = worker->table->chart_metric, .step_ns = LOOK_SAMPLE_NS};
     struct session_options options = trial_worker_make_options(&worker->run);
     struct error error = {0};
     worker->run.session =
@@ -319,7 +320,9 @@ static bool finish(void *user, void *state)
         worker->trial->state = TRIAL_REFUSED;
     worker->trial->is_playing = false;
     drop_unshown_snapshots(user, worker->trial);
-    status_history_copy(&worker->trial->history, trial_worker_get_history(&worker->run, 0));
+    status_history_copy(
+        &worker->trial->history,
+        trial_worker_get_history(&worker->run, table_shown_variant(user, worker->trial)));
     release(worker);
     return true;
 }

@@ -117,8 +117,7 @@ static void tab_and_clicks_select_a_handshake(void **state)
 {
     (void)state;
     tiny_open(CLIP_SITE, "reuse=off @1s");
-    assert_string_equal(
-        list_keys(), "Enter Down(value) Tab(packets) x R Space(play) Y(copy table) y s(sandbox)");
+    assert_string_equal(list_keys(), "Enter Down(compare) Tab(packets) x R Space(play) Y y s");
     tiny_press("Tab");
     assert_int_equal(tiny.explore->selected, 1);
     tiny_press("Tab Tab");
@@ -273,7 +272,7 @@ static void plus_and_minus_move_between_the_load_levels(void **state)
     (void)state;
     tiny_open(SOLO_SHOP WITH_LOAD);
     assert_string_equal(list_buttons(), "+ More load");
-    assert_string_equal(list_keys(), "Enter x +(load) R Space(pause) ,(rewind, forward) C Y y s");
+    assert_string_equal(list_keys(), "Enter x +(load) R Space(pause) , C Y y s");
     tiny_press("-");
     assert_string_equal(tiny.model->message, "The load has no further level in that direction.");
     tiny_press("= +");
@@ -294,12 +293,7 @@ static void buttons_that_do_not_fit_move_to_the_menu(void **state)
     static const struct {
         int width;
         const char *other, *ending;
-    } cases[] = {{17, "", "0"},
-                 {18, "", "list, M More"},
-                 {1, WITH_SLOW_DISK, "0, d Slow disk"},
-                 {2, WITH_SLOW_DISK, "0, M More"},
-                 {6, WITH_SLOW_DISK, "0, M More"},
-                 {7, WITH_SLOW_DISK, "list, M More"}};
+    } cases[] = {{17, "", "0"}, {18, "", "list, M More"}, {1, WITH_SLOW_DISK, "list, M More"}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char source[1024];
         snprintf(source, sizeof source,
@@ -374,7 +368,8 @@ static void the_choice_of_a_fix_has_no_clock_and_no_faults(void **state)
 {
     (void)state;
     tiny_open(SOLO_SHOP WITH_RATE WITH_CUT WITH_TROUBLE, "x@2s @3s", "rate", .columns = 120);
-    assert_string_equal(list_buttons(), "F Fix it now, r Start cache, n Cut, R Start over");
+    assert_string_equal(list_buttons(), "F Fix it now, r Start cache, M More");
+    assert_string_equal(list_menu(), "F Fix it now, r Start cache, n Cut, R Start over");
     tiny_press("F");
     assert_string_equal(list_buttons(), "u Cancel");
     assert_tabs("");
@@ -384,7 +379,7 @@ static void the_choice_of_a_fix_has_no_clock_and_no_faults(void **state)
     tiny_press("Down Enter Enter");
     assert_plan("x@2s start@3s");
     assert_has(list_menu(), "u Choose again, Space Play, y");
-    assert_string_equal(list_keys(), "Enter Down(choose a fix) R Space(replay) , C Y y u");
+    assert_string_equal(list_keys(), "Enter Down(compare) R Space , C Y y u");
 }
 
 static void a_story_does_not_repeat_its_main_button(void **state)
@@ -403,11 +398,9 @@ static void free_play_lists_the_keys_that_have_an_effect(void **state)
 {
     (void)state;
     tiny_open(SOLO_SHOP WITH_RATE);
-    assert_string_equal(
-        list_keys(),
-        "Enter ->(setting) x R Space(pause) ,(rewind, forward) C Y(copy table) y s(sandbox)");
+    assert_string_equal(list_keys(), "Enter ->(setting) x R Space(pause) , C Y y s");
     tiny_press("-> Space");
-    assert_has(list_keys(), "Enter Down(value) ->(setting) E(type a value) x R Space(play on) ");
+    assert_has(list_keys(), "Enter Down(compare) ->(setting) E(type a value) x R Space(play on) ");
 }
 
 static void a_tour_keeps_the_key_line_short(void **state)
@@ -425,7 +418,7 @@ static void a_tour_keeps_the_key_line_short(void **state)
     tiny_press("x");
     assert_plan("x@3s");
     tiny_press("Enter");
-    assert_string_equal(list_keys(), "Enter Down(value) x +(load) R T Space , C Y y s u");
+    assert_string_equal(list_keys(), "Enter Down(compare) x + R T Space , C Y y s u");
 }
 
 static void free_play_offers_the_tour_unless_it_was_left(void **state)
@@ -436,7 +429,7 @@ static void free_play_offers_the_tour_unless_it_was_left(void **state)
     tiny_press("T T");
     assert_string_equal(list_buttons(), "x Crash");
     explore_go_to_tour_stop(tiny.model, 2);
-    assert_has(list_keys(), "Space(pause) ,(rewind, forward) C Y y s(sandbox)");
+    assert_has(list_keys(), "R T Space , C Y y s");
     tiny_press("R");
     assert_string_equal(list_buttons(), "");
 }

@@ -131,15 +131,14 @@ static void a_fault_after_the_last_request_still_gets_its_caption(void **state)
     close_lab(lab);
 }
 
-static void downtime_that_has_not_ended_is_a_lower_bound(void **state)
+static void downtime_that_has_not_ended_says_so(void **state)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     (void)state;
     assert_true(open_link(lab, "#explore=spof,1@10.5s&compare=balancers"));
     wait_for_result(lab);
-    assert_shows(lab, "30 s+");
+    assert_shows(lab, "still down");
     assert_shows(lab, " about 3 s");
-    assert_hides(lab, "about 3 s+");
     close_lab(lab);
 }
 
@@ -417,7 +416,7 @@ int main(void)
         cmocka_unit_test(a_typed_value_is_checked_and_becomes_a_row),
         cmocka_unit_test(an_unlisted_value_keeps_its_row_after_it_was_selected),
         cmocka_unit_test(a_fault_after_the_last_request_still_gets_its_caption),
-        cmocka_unit_test(downtime_that_has_not_ended_is_a_lower_bound),
+        cmocka_unit_test(downtime_that_has_not_ended_says_so),
         cmocka_unit_test(the_first_tour_compares_three_kinds_of_persistence_in_three_keys),
         cmocka_unit_test(leaving_the_tour_updates_the_headline_and_offers_a_return_button),
         cmocka_unit_test(an_unfinished_lesson_offers_neither_fixes_nor_load_keys),

@@ -127,8 +127,8 @@ static void a_short_terminal_gives_up_gaps_and_then_rows(void **state)
     assert_string_equal(outline(stepper_draw, 24), "YI.Acdefghij.R.C.EPALEBE");
     assert_string_equal(outline(stepper_draw, 23), "YIAcdefghij.R.C.EPALEBE");
     assert_string_equal(outline(stepper_draw, 22), "YIAcdefghij.RC.EPALEBE");
-    assert_string_equal(outline(stepper_draw, 19), "YIAcdefghi.RC.4LEBE");
-    assert_string_equal(outline(stepper_draw, 15), "YIAcdef.RC.4LEE");
+    assert_string_equal(outline(stepper_draw, 19), "YIAcdefghi.RC.ELEBE");
+    assert_string_equal(outline(stepper_draw, 15), "YIAcdef.RC.2LEE");
     fill_five_rows();
     assert_int_equal(tiny_find_row("The search"), tiny_find_row("○ Broken") + 1);
     assert_int_equal(tiny_find_style("The search"), STYLE_WARN);
@@ -153,10 +153,10 @@ static void the_table_stays_beside_the_editor(void **state)
     (void)state;
     race_open(FIVE_ROWS);
     tiny_send_keys("e");
-    assert_int_equal(tiny_find_row("↑↓ 1/5"), 20);
+    assert_int_equal(tiny_find_row("↓3"), 20);
     assert_int_equal(tiny_find_row("Edit the code"), 2);
     page_resize(tiny.lab, 120, 40);
-    assert_int_equal(tiny_find_row("Every possible order"), 22);
+    assert_int_equal(tiny_find_row("Every order"), 22);
     page_resize(tiny.lab, 44, 30);
     assert_int_equal(tiny_find_row("● Plain"), 4);
     assert_int_equal(tiny_find_row("Edit the code"), 6);
@@ -224,14 +224,13 @@ static void dots_move_closer_and_then_stand_for_several_orders(void **state)
 {
     (void)state;
     race_open(RACE_PLAIN);
-    /* In 45 columns, 10 are left for the dots. */
+    /* In 47 columns, 10 are left for the dots. */
     race_set_counts(0, 5, 1, 0);
-    assert_text_has(format(stepper_draw_table, 45, 2), "code  ● ● ● ● ×  ");
+    assert_text_has(format(stepper_draw_table, 47, 2), "5  ● ● ● ● ×  ");
     race_set_counts(0, 10, 1, 0);
-    assert_text_has(format(stepper_draw_table, 45, 2), "code  ●●●●●●●●●×  ");
+    assert_text_has(format(stepper_draw_table, 47, 2), "10  ●●●●●●●●●×  ");
     race_set_counts(0, 16, 8, 0);
-    assert_text_has(format(stepper_draw_table, 45, 2), "code  ●●●●××××  ");
-    assert_text_has(format(stepper_draw_table, 43, 2), "code  ●●●×××  ");
+    assert_text_has(format(stepper_draw_table, 47, 2), "16  ●●●●××××  ");
     assert_text_lacks(format(stepper_draw_table, 42, 2), "×");
     assert_int_equal(tiny_find_style("● ●"), STYLE_GOOD);
     struct order_counts *counts = race_set_counts(0, 50, 0, 0);
@@ -256,20 +255,6 @@ static void a_phone_keeps_its_buttons_at_the_bottom(void **state)
     assert_string_equal(tiny_plan(), "");
     tiny_send_keys("Down Down Down");
     assert_string_equal(outline(stepper_draw, 17), "YnI.Acd.rc..R..T.");
-}
-
-static void the_rows_of_the_table_spread_out_as_far_as_the_screen_allows(void **state)
-{
-    (void)state;
-    race_open(RACE_VERSIONS);
-    assert_string_equal(outline(stepper_draw_table, 7), "EPA....");
-    page_resize(tiny.lab, 120, 40);
-    assert_string_equal(outline(stepper_draw_table, 7), "E.P.A..");
-    assert_string_equal(outline(stepper_draw_table, 4), "EPA.");
-    tiny_send_keys("Down");
-    assert_text_lacks(format(stepper_draw_table, 100, 5), "▄");
-    race_set_counts(0, 6, 0, 1);
-    assert_text_has(format(stepper_draw_table, 100, 3), "...\n");
 }
 
 static void each_button_is_as_wide_as_the_box_of_its_request(void **state)
@@ -309,7 +294,6 @@ int main(void)
         cmocka_unit_test(sql_wraps_before_a_clause_and_leaves_room_for_its_result),
         cmocka_unit_test(dots_move_closer_and_then_stand_for_several_orders),
         cmocka_unit_test(a_phone_keeps_its_buttons_at_the_bottom),
-        cmocka_unit_test(the_rows_of_the_table_spread_out_as_far_as_the_screen_allows),
         cmocka_unit_test(each_button_is_as_wide_as_the_box_of_its_request),
         cmocka_unit_test(only_a_line_with_a_result_or_a_condition_leaves_room_for_it),
     };

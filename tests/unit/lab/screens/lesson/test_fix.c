@@ -18,7 +18,7 @@ static void each_option_runs_alone(void **state)
     (void)state;
     assert_row(lab, "No change", "× ");
     assert_row(lab, "× Fail", "were not on disk when the power failed");
-    assert_row(lab, AOF, "○ ");
+    assert_row(lab, AOF, "?");
     type(lab, "1");
     assert_row(lab, AOF, "✓ ");
     assert_row(lab, AOF, format_lost_count(lab, 1));
@@ -40,7 +40,7 @@ static char *capture_picture(struct lab *lab)
 {
     char rows[8192] = "";
     struct text text = TEXT(rows);
-    for (int row = 6; row < 15; row++)
+    for (int row = 7; row < 14; row++)
         text_printf(&text, "%s\n", page_row(lab, row));
     return strdup(rows);
 }
@@ -56,7 +56,7 @@ static void the_arrows_switch_between_pictures_without_running_again(void **stat
     lab->model.slices = true;
     press(lab, KEY_CODE_DOWN);
     pictures[2] = capture_picture(lab);
-    assert_hides(lab, "Fail"); /* An untried row has no verdict. */
+    assert_hides(lab, "× Fail"); /* An untried row has no verdict. */
     assert_hides(lab, "Pass");
     press(lab, KEY_CODE_UP);
     pictures[3] = capture_picture(lab);
@@ -116,20 +116,13 @@ static void the_packet_picture_shows_the_selected_rows_packets(void **state)
     close_lab(lab);
 }
 
-static void config_lines_appear_in_a_column_or_next_to_the_verdict(void **state)
+static void the_config_line_appears_next_to_the_verdict(void **state)
 {
     (void)state;
     remove_lines("real ");
-    struct lab *lab = open_fix(1, 120, 40);
-    assert_hides(lab, "CONFIG OR CODE");
-    close_lab(lab);
     folder_change_both(&skeleton, "set cache save=\"60 1\"",
                        "real \"appendonly yes\"\nset cache save=\"60 1\"");
-    lab = open_fix(1, 120, 40);
-    assert_shows(lab, "CONFIG OR CODE");
-    assert_row(lab, AOF, "appendonly yes");
-    assert_hides(lab, "set cache"); /* An option without the line has an empty cell. */
-    page_resize(lab, 80, 24);
+    struct lab *lab = open_fix(1, 80, 24);
     assert_hides(lab, "appendonly yes");
     type(lab, "1");
     assert_row(lab, "✓ Pass", "appendonly yes");
@@ -148,30 +141,33 @@ static int count_bar_cells(struct lab *lab, const char *label)
     return cells;
 }
 
-static void the_bars_keep_the_scale_of_no_change(void **state)
+static void the_bars_share_one_scale(void **state)
 {
     struct lab *lab = open_fix(1, 120, 40);
     (void)state;
-    assert_int_equal(count_bar_cells(lab, "No change"), 8);
     submit(lab, ":set orders rate=2000/s");
-    assert_row(lab, "set orders rate=2000/s", "━━━━━━━━━▶");
-    type(lab, "1");
-    assert_int_equal(count_bar_cells(lab, "No change"), 8);
-    assert_int_equal(count_bar_cells(lab, AOF), 1);
+    const int64_t unchanged = table_of(lab)->trials[0].measurements[0].value.number;
+    const int64_t cells = count_bar_cells(lab, "set orders rate=2000/s") * unchanged /
+                          fix_selected(&lab->model)->measurements[0].value.number;
+    assert_true(cells > 1);
+    assert_in_range(count_bar_cells(lab, "No change"), cells, cells + 1);
     close_lab(lab);
 }
 
-static void strips_share_one_scale_and_time_keys_open_the_replay(void **state)
+static void the_chart_gets_a_card_and_clicks_and_time_keys_open_the_replay(void **state)
 {
     (void)state;
     folder_change_both(&skeleton, "price disk",
                        "chart cache.at_risk_power \"At risk\"\nprice disk");
     struct lab *lab = open_fix(1, 120, 40);
-    assert_row(lab, "OPTION", "AT RISK");
-    assert_row(lab, "No change", "▅");
-    submit(lab, ":set orders rate=2000/s");
-    assert_row(lab, "set orders rate=2000/s", "▅");
-    assert_null(strstr(page_row(lab, page_find(lab, "No change").row), "▅"));
+    assert_row(lab, "Data lost", "At risk");
+    assert_row(lab, "Data lost", format_lost_count(lab, 0));
+    type(lab, "1");
+    assert_row(lab, "Data lost", format_lost_count(lab, 1));
+    page_click_on(lab, "█");
+    assert_shows(lab, "Replay: " AOF);
+    press(lab, KEY_CODE_ESCAPE);
+
     const uint64_t shown_ns = selected_row_snapshot(lab)->now_ns;
     type(lab, "<");
     pass_all(lab);
@@ -303,8 +299,8 @@ static void a_typed_change_becomes_a_row(void **state)
     assert_shows(lab, "changes nothing");
     press(lab, KEY_CODE_ESCAPE);
     submit(lab, "1e && set cache appendfsync=no");
-    assert_row(lab, "▌", "× ");
-    assert_row(lab, "▌", "set cache appendonly=yes && set cache");
+    assert_selected_row(lab, "× ");
+    assert_shows(lab, "set cache appendonly=yes && set cache");
     assert_shows(lab, "were not on disk when the power failed");
     submit(lab, ":tell cache CONFIG SET save \"1 1\"");
     assert_row(lab, "tell cache CONFIG", "✓ ");
@@ -319,7 +315,7 @@ static void removing_the_fault_or_the_recovery_does_not_pass(void **state)
     assert_int_equal(fix_selected(&lab->model)->state, TRIAL_FAILED);
     assert_shows(lab, "could not run as planned");
     submit(lab, ":set orders rate=10/s && unschedule 12s");
-    assert_row(lab, "▌", "unknown");
+    assert_selected_row(lab, "unknown");
     assert_int_equal(fix_selected(&lab->model)->state, TRIAL_FAILED);
     close_lab(lab);
 }
@@ -352,7 +348,7 @@ static void a_latency_without_responses_is_not_zero(void **state)
                   "## vary\n\n```lab world\nset redis-1 fsync=1600ms\nrun 10s\n```\n");
     struct lab *lab = open_fix(1, 120, 40);
     submit(lab, ":set cache appendonly=yes appendfsync=always");
-    assert_row(lab, "▌", "no response");
+    assert_selected_row(lab, "no response");
     /* The writes failed, so none was lost. */
     assert_int_equal(selected_row_snapshot(lab)->status.values[STATUS_LOST], 0);
     close_lab(lab);
@@ -476,10 +472,10 @@ static void a_long_table_scrolls_at_every_size(void **state)
         page_resize(lab, sizes[i][0], sizes[i][1]);
         press(lab, KEY_CODE_HOME);
         assert_shows(lab, "No change");
-        assert_shows(lab, lab->canvas.phone ? "↓" : " more");
+        assert_shows(lab, "Option ↓");
         page_assert_nothing_cut(lab);
         press(lab, KEY_CODE_END);
-        assert_row(lab, "▌", MEMORY);
+        assert_selected_row(lab, MEMORY);
         assert_shows(lab, lab->canvas.phone ? "Try this option" : "Try option 28");
         page_assert_nothing_cut(lab);
     }
@@ -497,9 +493,9 @@ int main(void)
         ON_SKELETON(inline_code_in_a_missed_goal_has_no_backticks),
         ON_SKELETON(the_worst_moment_defaults_to_the_one_in_watch),
         ON_SKELETON(the_packet_picture_shows_the_selected_rows_packets),
-        ON_SKELETON(config_lines_appear_in_a_column_or_next_to_the_verdict),
-        ON_SKELETON(the_bars_keep_the_scale_of_no_change),
-        ON_SKELETON(strips_share_one_scale_and_time_keys_open_the_replay),
+        ON_SKELETON(the_config_line_appears_next_to_the_verdict),
+        ON_SKELETON(the_bars_share_one_scale),
+        ON_SKELETON(the_chart_gets_a_card_and_clicks_and_time_keys_open_the_replay),
         cmocka_unit_test(a_time_is_rounded_but_never_onto_its_limit),
         ON_SKELETON(enter_tries_the_next_option_until_one_passes),
         ON_SKELETON(a_pass_shows_the_way_on_while_options_remain),

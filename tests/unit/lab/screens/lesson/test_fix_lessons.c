@@ -5,6 +5,8 @@
  */
 #include <ctype.h>
 
+#include "lab/app/view/live_layout.h"
+#include "lab/app/view/page.h"
 #include "lab/course/lesson/reading.h"
 #include "lab/screens/lesson/plain/lines.h"
 #include "tests/unit/fixtures/fix_fixture.h"
@@ -46,6 +48,10 @@ static void read_screen(struct screen_text *screen, const struct canvas *canvas)
         bool is_word_counted = false;
         canvas_row(canvas, row, line, sizeof line);
         add_packed(&packed, line);
+        /* A card's titles and scales are the same in every lesson, and no author can shorten them.
+         */
+        if (canvas_spot_at(canvas, row, canvas->columns / 2).kind == SPOT_TIME)
+            continue;
         for (const char *at = line; *at; at++) {
             bool is_alphanumeric = (unsigned char)*at < 0x80 && isalnum((unsigned char)*at);
             screen->word_count += is_alphanumeric && !is_word_counted;
@@ -84,6 +90,36 @@ static void check_word_budget(struct lab *lab)
         report_problem(lab, "too many words", GROUPED(screen.word_count));
 }
 
+/* The cards, the table and the button are found by their click targets. */
+static void check_gaps(struct lab *lab)
+{
+    static const struct {
+        enum spot_kind kind;
+        int heading_rows; /* The section has at most this many rows above its first target. */
+        const char *name;
+    } sections[] = {{SPOT_TIME, 2, "cards"}, {SPOT_ROW, 1, "table"}, {SPOT_KEY, 0, "button"}};
+    const struct canvas *canvas = &lab->canvas;
+    const struct rect body = page_center_body(page_body(canvas));
+    int top = body.row;
+    while (!canvas_is_blank(canvas, top, 0))
+        top++;
+
+    /* The first blank row must end the caption, so each section needs another one. */
+    for (size_t i = 0; i < sizeof sections / sizeof *sections; i++) {
+        int row = top;
+        while (row < canvas->rows &&
+               canvas_spot_at(canvas, row, body.column + 1).kind != sections[i].kind)
+            row++;
+        if (row == canvas->rows && sections[i].kind == SPOT_TIME)
+            continue;
+        int gap = row - 1 - sections[i].heading_rows;
+        gap += sections[i].kind == SPOT_TIME && !canvas_is_blank(canvas, gap, 0);
+        if (row == canvas->rows || gap <= top || !canvas_is_blank(canvas, gap, 0))
+            report_problem(lab, "no gap above", sections[i].name);
+        top = row;
+    }
+}
+
 static void check_screen(struct lab *lab)
 {
     static struct screen_text screen;
@@ -100,13 +136,15 @@ static void check_screen(struct lab *lab)
     check_text_visible(lab, &screen, fix_label(model, &trial->change).text);
     if (!lab->canvas.phone)
         check_text_visible(lab, &screen, fix_cost(model, trial).text);
+    if (!lab->canvas.phone && lab->canvas.rows >= LIVE_GAP_ROWS)
+        check_gaps(lab);
     if (lab->canvas.large && model->language == LANGUAGE_EN)
         check_word_budget(lab);
 }
 
 static void check_at_every_size(struct lab *lab)
 {
-    static const int sizes[][2] = {{PHONE_COLUMNS, PHONE_ROWS}, {80, 23}, {120, 40}};
+    static const int sizes[][2] = {{PHONE_COLUMNS, PHONE_ROWS}, {80, 23}, {120, 30}, {120, 40}};
     for (int language = 0; language < LANGUAGES; language++) {
         model_set_language(&lab->model, (enum language) !lab->model.language);
         for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {

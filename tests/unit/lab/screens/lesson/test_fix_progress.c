@@ -46,7 +46,7 @@ static void tried_rows_are_restored_and_stored_commands_still_accumulate(void **
 
     lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
-    assert_row(lab, AOF, "○ ");
+    assert_row(lab, AOF, "?");
     assert_row(lab, RDB, "× ");
     assert_row(lab, "Options 2 + 3", "× ");
     assert_row(lab, "set cache save=\"1 1\"", "✓ ");
@@ -69,10 +69,10 @@ static void a_stored_row_is_never_restored_as_a_different_option(void **state)
     folder_change_both(&skeleton, "set cache save=\"60 1\"", "set cache save=\"1 1\"");
     lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
-    assert_row(lab, "No change", "▌");
-    assert_row(lab, "New option", "○ ");
+    assert_selected_row(lab, "No change");
+    assert_row(lab, "New option", "?");
     assert_row(lab, AOF, "✓ ");
-    assert_row(lab, RDB, "○ ");
+    assert_row(lab, RDB, "?");
     assert_row(lab, MEMORY, "× ");
     assert_int_equal(table_of(lab)->trial_count, 5); /* The combination has lost an option. */
     close_with_progress(lab);
@@ -151,9 +151,9 @@ static void rows_saved_by_a_released_version_map_to_the_same_options(void **stat
     free(file);
     flow_open(&lab->model, lesson_numbered(lab, 1));
     assert_row(lab, "More memory", "× ");
-    assert_row(lab, "Snapshot after 3 s", "○ ");
-    assert_row(lab, "AOF, to disk every second", "○ ");
-    assert_row(lab, "AOF, to disk before each OK", "○ ");
+    assert_row(lab, "Snapshot after 3 s", "?");
+    assert_row(lab, "AOF, to disk every second", "?");
+    assert_row(lab, "AOF, to disk before each OK", "?");
     close_with_progress(lab);
     place_remove(&location);
 }
@@ -172,7 +172,7 @@ static void only_the_typed_rows_of_0_7_0_are_restored(void **state)
     assert_true(progress_save(lab->model.progress, &attempt, NOW));
     flow_open(&lab->model, 0);
     assert_int_equal(flow_of(&lab->model)->step, STEP_VARY);
-    assert_row(lab, RDB, "○ ");
+    assert_row(lab, RDB, "?");
     assert_row(lab, "set cache save=\"1 1\"", "✓ ");
     assert_int_equal(table_of(lab)->trial_count, 5);
     close_with_progress(lab);
@@ -214,7 +214,7 @@ static void a_custom_fix_outlives_the_attempt(void **state)
 
     lab = open_with_progress(&location);
     skip_to_fix(lab, 0);
-    assert_row(lab, RDB, "○ ");
+    assert_row(lab, RDB, "?");
     assert_row(lab, "set cache save=\"1 1\"", "✓ ");
     assert_hides(lab, "cores=2");
     close_with_progress(lab);
@@ -260,7 +260,7 @@ static void plain_mode_combines_options_and_stores_its_rows(void **state)
 
     lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
-    assert_row(lab, AOF, "○ ");
+    assert_row(lab, AOF, "?");
     assert_row(lab, RDB, "× ");
     assert_row(lab, "Options 1 + 2", "✓ ");
     close_with_progress(lab);
