@@ -95,7 +95,12 @@ static struct ui_box make_redis_box(struct frame_context *frame, const struct fa
         box.lines[0] = frame_context_machine(frame, 0, redis);
         return box;
     }
-    if (is_replaced && view->diverged > 0) {
+    const struct write_totals *writes = &view->snapshot->status.writes;
+    if (is_replaced && frame->exploring && writes->stranded_on == redis->id) {
+        /* They count as lost because the app has left, but this copy still exists. */
+        box.short_lines[0] = redis_number(frame, STYLE_BAD, (int64_t)writes->stranded);
+        box.lines[0] = PRINT("%s left here", "여기 남은 %s건", box.short_lines[0]);
+    } else if (is_replaced && view->diverged > 0) {
         box.border = STYLE_WARN;
         box.short_lines[0] = redis_number(frame, STYLE_WARN, view->diverged);
         box.lines[0] = PRINT("%s only here", "여기만 %s건", box.short_lines[0]);
@@ -116,6 +121,14 @@ static struct ui_box make_redis_box(struct frame_context *frame, const struct fa
     else if (redis == view->master && view->has_failed_over)
         box.border = STYLE_GOOD;
     return box;
+}
+
+/* Returns NULL if there is nothing to report. */
+static const char *describe_app_failure(struct frame_context *frame, const struct failover *view)
+{
+    if (view->app_state && frame->exploring)
+        return frame_context_print(frame, UI_BAD_BOLD("%s"), view->app_state);
+    return shape_format_failures(frame, view->client, view->in_outage);
 }
 
 /* Draws the replication link.  Its count goes above it, and what that count means below it. */
@@ -223,7 +236,8 @@ static void add_sentinel_status_to_box(struct frame_context *frame, const struct
 static void draw_sentinel_group(struct frame_context *frame, const struct failover *view,
                                 struct canvas *canvas, struct rect area)
 {
-    const char *title = PRINT("%d Sentinels", "Sentinel %d대", view->sentinels);
+    const char *title = PRINT(view->sentinels == 1 ? "%d Sentinel" : "%d Sentinels",
+                              "Sentinel %d대", view->sentinels);
     if (view->running < view->sentinels)
         title = PRINT("%d/%d Sentinels", "Sentinel %d/%d", view->running, view->sentinels);
     struct ui_box box = {
@@ -299,7 +313,7 @@ static void draw_wide_failover_layout(struct frame_context *frame, const struct 
     int right_column = left.column + left_columns + link;
     struct rect right = {top, right_column, box_rows, columns - right_column};
     struct ui_box box = shape_make_writer_box(frame, view->client, client_columns);
-    const char *failures = shape_format_failures(frame, view->client, view->in_outage);
+    const char *failures = describe_app_failure(frame, view);
     /* A short box has no second row to say what the number counts. */
     if (!wide && client_rows == 3 && !frame->unanswered)
         box.lines[0] = UI_FIT(client_columns - 4, redis_amount(frame, STYLE_STRONG, view->acked),
@@ -340,7 +354,7 @@ static void draw_narrow_failover_layout(struct frame_context *frame, const struc
         draw_sentinel_group(frame, view, canvas, (struct rect){rows - 1, 1, 1, columns - 2});
     if (top == 0)
         return;
-    const char *note = shape_format_failures(frame, view->client, view->in_outage);
+    const char *note = describe_app_failure(frame, view);
     const char *title = UI_FIT(12, shape_get_client_title(frame, view->client), SAY("app", "앱"));
     int column = ui_text(canvas, 0, 1, 0, STYLE_STRONG, title) + 2;
     ui_regions_add(canvas, (struct rect){0, 1, 1, ui_width(title)}, "client", NULL);

@@ -34,7 +34,10 @@ static const struct part *find_current_master(const struct failover *view)
             believed_master = look_part(view->snapshot, name->value.words) == view->right
                                   ? view->right
                                   : view->left;
-        is_suspected = look_number(view->snapshot, view->sentinel, "sdown") != 0;
+        /* A master that the Sentinel cannot reach is left over from before a split. */
+        unsigned other_bit = believed_master == view->left ? 2U : 1U;
+        bool can_promote = view->other_nodes > 0 || (view->sentinel->reachable_stores & other_bit);
+        is_suspected = can_promote && look_number(view->snapshot, view->sentinel, "sdown") != 0;
     }
     const struct part *other = get_other_redis(view, believed_master);
     return is_suspected && redis_has_role(view->snapshot, other, "master") ? other
@@ -141,7 +144,8 @@ bool failover_read_state(struct frame_context *frame, struct failover *view)
     if (!failover_read_roles(snapshot, view))
         return false;
     view->target = find_write_target(view);
-    view->in_outage = view->target->is_unreachable ||
+    view->app_state = frame_context_state(frame, 0, find_writing_app(view));
+    view->in_outage = view->app_state || view->target->is_unreachable ||
                       frame_context_is_dead(frame, 0, view->target) ||
                       redis_has_role(snapshot, view->target, "replica") || is_client_stalled(view);
     view->acked = look_number(snapshot, view->client, "acked");

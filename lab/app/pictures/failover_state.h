@@ -13,6 +13,7 @@ struct failover {
     const struct part *fault_target; /* The app wrote to this one when the latest fault happened. */
     const struct part *sentinel;     /* A running one represents the group. */
     const struct part *clicked_sentinel; /* The first running one, or else the last. */
+    const char *app_state;               /* It is NULL while the app can serve. */
     int sentinels, running;
     int other_nodes, other_nodes_down; /* Further replicas have no box. */
     bool is_flushed;                   /* The first master ran FLUSHALL. */

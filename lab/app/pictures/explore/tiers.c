@@ -70,14 +70,21 @@ static const char *format_member_status(struct frame_context *frame, const struc
         return frame_context_print(frame, UI_BAD_BOLD("%s"),
                                    UI_FIT(columns, member->state, SAY("DOWN", "다운")));
     if (member->succeeds)
-        return SAY(UI_FLOW("serving"), UI_FLOW("처리 중"));
+        return UI_FIT(columns, SAY(UI_FLOW("serving"), UI_FLOW("처리 중")),
+                      SAY(UI_FLOW("up"), UI_FLOW("정상")));
     if (member->called && redis_has_role(tiers->snapshot, component, "replica"))
         return UI_FIT(columns, SAY(UI_WARN("read-only"), UI_WARN("읽기 전용")),
                       SAY(UI_WARN("errors"), UI_WARN("에러")));
     /* A title that names the job already includes the role. */
-    if (!frame_context_shows_identifiers(frame) && !member->ejected &&
-        (part_keeps(component) || !member->called))
-        return part_keeps(component) ? SAY("up", "정상") : SAY("idle", "유휴");
+    if (!frame_context_shows_identifiers(frame) && !member->ejected) {
+        if (index > 0 && !member->called && redis_has_role(tiers->snapshot, component, "master"))
+            return UI_FIT(columns, SAY(UI_WARN("unused"), UI_WARN("미사용")),
+                          SAY(UI_WARN("idle"), UI_WARN("유휴")));
+        if (part_keeps(component))
+            return SAY("up", "정상");
+        if (!member->called)
+            return SAY("idle", "유휴");
+    }
     if (member->called && redis_has_role(tiers->snapshot, component, "master"))
         return SAY("master", "마스터");
     if (redis_has_role(tiers->snapshot, component, "primary"))

@@ -12,8 +12,8 @@ static void compression_takes_ram_from_the_heap(void **unused)
     open_run("budget", browsers, "");
     run_until(2000);
     draw_picture_at_all_sizes();
-    expect_text("1,000 × 90 KB");
-    expect_text("84 MiB");
+    expect_text("90 KB each");
+    expect_text("88 KB each");
     expect_text("off-heap");
     expect_text("RAM left for the heap: 332 MiB");
 }
@@ -25,8 +25,8 @@ static void an_oom_kill_shows_what_filled_the_ram_until_the_restart(void **unuse
     run_until(4000);
     draw_picture_at_all_sizes();
     expect_text("OOM kill");
-    expect_text("× 90 KB");
-    expect_text("× 88 KB");
+    expect_text("90 KB each");
+    expect_text("88 KB each");
     run_until(6000);
     draw_picture_at_all_sizes();
     assert_text_count(0, "OOM kill");

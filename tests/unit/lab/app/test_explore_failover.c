@@ -33,7 +33,8 @@ static void the_app_leaves_a_dead_host_only_with_read_from(void **unused)
     run_until(25000);
     draw_picture_at_all_sizes();
     expect_text("✓ failover done");
-    assert_text_count(2, "no response"); /* Both the app and the old master say so. */
+    expect_text("240 waiting"); /* 20 a second, from the fault until a second ago. */
+    assert_text_count(0, WIRE_TO_NEW_MASTER);
     open_run("sentinels", lettuce, "set shop lettuce.read-from=upstream\nat 12s destroy redis-1");
     run_until(25000);
     draw_picture_at_all_sizes();
@@ -46,7 +47,7 @@ static void the_loss_of_a_split_brain_is_not_drawn_as_in_flight(void **unused)
     open_run("sentinels", lettuce, "at 12s pause master for 3s\nat 18s destroy redis-1");
     run_until(17900);
     draw_picture_at_all_sizes();
-    expect_number("%s orders lost", read_metric("orders.lost"));
+    expect_number("%s only here", read_metric("master.keys") - read_metric("replica.keys"));
     run_until(20000);
     draw_picture_at_all_sizes();
     assert_text_count(0, "in flight");

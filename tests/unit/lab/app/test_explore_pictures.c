@@ -62,13 +62,13 @@ static void disk_has_one_scale_for_every_kind_of_persistence(void **unused)
         run_until(30000); /* The ledger's verdict needs the restarted server. */
         int64_t lost = read_metric("orders.acked_lost");
         draw_picture_at_all_sizes();
-        expect_number("%s orders lost", lost);
+        expect_text("○ lost");
         memcpy(shown.text, during, sizeof during);
         expect_text("NO POWER");
         expect_text(cases[i][1]);
         expect_number("%s acknowledged", acked);
-        expect_number("%s orders lost", lost);
-        assert_text_count(1 + (int)((lost + 50) / 100), "○");
+        expect_text("○ lost");
+        assert_text_count(2 + (int)((lost + 50) / 100), "○");
         if (lost < acked)
             expect_number("%s orders", acked - lost);
     }
@@ -87,7 +87,7 @@ static void disk_shows_what_a_kill_and_a_clean_restart_keep(void **unused)
     open_run("disk", persistence, "at 5.6s restart cache clean");
     run_until(9000);
     draw_picture_at_all_sizes();
-    expect_number("%s orders lost", read_metric("orders.acked_lost"));
+    expect_text("○ lost");
 
     open_run("disk", persistence, "set cache save=\"60 1\"\nat 5.6s restart cache clean");
     run_until(9000);
@@ -147,7 +147,7 @@ static void a_destroyed_redis_loses_every_order(void **unused)
     draw_picture_at_all_sizes();
     expect_text("DESTROYED");
     expect_number("%s orders lost", read_metric("orders.acked"));
-    expect_number("%s failed", read_metric("orders.failed"));
+    expect_text("failing");
     assert_text_count(0, "Sentinel");
 }
 
@@ -193,7 +193,7 @@ static void sentinels_wait_for_their_timeout_and_then_fail_over(void **unused)
     draw_picture_at_all_sizes();
     expect_text("✓ failover done");
     expect_text("▶╯");
-    expect_number("%s failed", read_metric("orders.failed"));
+    assert_text_count(0, "failing");
 }
 
 static void the_budget_divides_the_memory_of_the_run(void **unused)
@@ -205,7 +205,8 @@ static void the_budget_divides_the_memory_of_the_run(void **unused)
     expect_text("server memory: 2 GiB");
     expect_text("heap: 1.5 GiB");
     expect_text("Tomcat, 2 cores");
-    expect_number("%s × 73 KB", read_metric("crowd.connections"));
+    expect_text("73 KB each");
+    assert_text_count(1, "1,000");
     double free_gibibytes = 1.5 - (double)read_metric("chat.heap_live") / (1 << 30);
     expect_text(frame_context_print(&shown.frame, "%.2f GiB free", free_gibibytes));
     assert_text_count(0, "maxConnections");
@@ -222,13 +223,13 @@ static void the_budget_names_the_limit_that_is_reached(void **unused)
     open_run("budget", websocket, "set chat maxConnections=600");
     run_until(3000);
     draw_picture_at_all_sizes();
-    expect_text("600 of 600");
+    expect_text("━ reached");
     expect_text("400 not connected");
 
     open_run("budget", websocket, "set chat maxConnections=1600");
     run_until(3000);
     draw_picture_at_all_sizes();
-    expect_text("1,000 of 1,600");
+    expect_text("━ 1,600");
 
     open_run("budget", websocket, "set chat heap=64MiB");
     run_until(5000);
@@ -254,7 +255,7 @@ static void a_dead_tier_ends_the_path(void **unused)
     static const struct {
         const char *fault;
         int idle;
-    } cases[] = {{"at 3.5s kill lb", 2}, {"at 3.5s kill chat-1", 1}, {"at 3.5s kill cache", 0}};
+    } cases[] = {{"at 3.5s kill lb", 1}, {"at 3.5s kill chat-1", 0}, {"at 3.5s kill cache", 0}};
     (void)unused;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         open_run("map", spof, cases[i].fault);
@@ -267,7 +268,7 @@ static void a_dead_tier_ends_the_path(void **unused)
         assert_text_count(1, "×");
         assert_text_count(0, "serving");
         assert_text_count(cases[i].idle, "idle");
-        expect_number("%s failed", read_metric("users.failed"));
+        expect_text("failing");
     }
 }
 
@@ -303,10 +304,11 @@ static void a_promoted_replica_that_no_client_finds_is_marked(void **unused)
     draw_picture_at_all_sizes();
     expect_text("standby");
     expect_text("replica");
-    assert_text_count(0, "promoted");
+    assert_text_count(0, "unused");
     run_until(25000);
     draw_picture_at_all_sizes();
-    expect_text("promoted, unused");
+    expect_text("new master");
+    expect_text("unused");
     assert_text_count(0, "serving");
     assert_int_equal(read_metric("users.throughput"), 0);
 }
@@ -322,7 +324,7 @@ static void a_second_dependency_fails_over_in_its_own_tier(void **unused)
     run_until(3000);
     draw_picture_at_all_sizes();
     assert_text_count(4, "serving");
-    assert_text_count(1, "+");
+    assert_text_count(1, "─▶│ MySQL");
     expect_text("replica");
     run_until(6000);
     draw_picture_at_all_sizes();

@@ -135,6 +135,11 @@ static void a_split_has_two_sides_with_their_own_orders(void **unused)
     open_state("replication,setup=apps,n@10.5s,3@30s,@36s");
     expect_target("shop-2", "master");
     expect_in_every_form("0 Sentinels");
+
+    /* The death of the new master promotes nothing on the other side. */
+    open_state("replication,setup=apps,n@10.5s,p@30s,@36s");
+    expect_in_every_form("old master");
+    assert_true(strstr(drawing, "old master") < strstr(drawing, "new master"));
 }
 
 static void an_arrow_stays_with_the_connection_that_the_app_uses(void **unused)
@@ -154,6 +159,7 @@ static void every_height_holds_the_story(void **unused)
     static const char *const states[][2] = {
         {"persistence,persistence=aof,p@5.6s,@12s", "lost"},
         {"replication,setup=sentinel,p@10.5s,@30s", "new master"},
+        {"replication,setup=replica,p@10.5s,1@15s,@18s", "STARTING"},
         {"spof,2@6s,@9s", "MySQL"},
         {"websocket,@1s", "connected"},
         {"keep-alive,traffic=load,@2s", "TIME_WAIT"},

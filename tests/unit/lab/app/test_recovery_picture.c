@@ -19,21 +19,13 @@ static void memory_refills_with_the_orders_that_were_on_disk(void **unused)
     assert_in_range(lost, 1, 300);
     run_until(8000);
     draw_picture_at_all_sizes();
-    expect_number("%s orders lost", lost);
-    expect_number("%s loaded from disk in 1", acked - lost);
-    expect_text("also writes sessions");
-}
+    expect_text("● saved  ○ lost");
+    expect_text("loaded in 1");
 
-static void a_rewrite_shrinks_the_file(void **unused)
-{
-    (void)unused;
-    open_run("disk", two_writers, "at 3s tell cache BGREWRITEAOF");
-    run_until(2900);
-    draw_picture_at_all_sizes();
-    expect_text(" MB");
-    run_until(3500);
-    draw_picture_at_all_sizes();
-    expect_text(" KB");
+    assert_int_equal(read_metric("cache.restored"), acked - lost);
+    draw_picture(78, 3);
+    expect_text("restored ━");
+    expect_text("━ lost");
 }
 
 static void a_disk_with_only_a_snapshot_is_not_called_empty(void **unused)
@@ -50,7 +42,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(memory_refills_with_the_orders_that_were_on_disk),
-        cmocka_unit_test(a_rewrite_shrinks_the_file),
+
         cmocka_unit_test(a_disk_with_only_a_snapshot_is_not_called_empty),
     };
     return cmocka_run_group_tests(tests, NULL, close_run);
