@@ -140,22 +140,15 @@ static bool make_result_caption(struct explore_caption *caption, const struct mo
     int latest = headline_find_latest_fault(&row->plan, &row->result);
     const struct experiment_headline *headline =
         find_result_headline(&source, latest != EXPERIMENT_NONE);
-    char keys[EXPERIMENT_FAULTS + 1];
-    headline_list_fault_keys(keys, source.explore->experiment, &row->plan, &row->result);
-    if (headline && fill_caption(caption, source, &headline->text)) {
-        /* A line for any sequence of faults cannot know what the latest one cost. */
-        if (strlen(keys) > 1 && !caption->detail[0])
-            explore_append_fault_cost(&TEXT(caption->detail), source.explore, row, source.language);
+    if (headline && fill_caption(caption, source, &headline->text))
         return true;
-    }
     if (latest == EXPERIMENT_NONE) {
         *caption = (struct explore_caption){0};
         append_first_figure(&TEXT(caption->headline), &source);
         return !row->is_live;
     }
-    explore_report_state(caption, model);
     /* A clip has ended by now, so its result says more than its present state. */
-    if (source.explore->player.is_clip)
+    if (!explore_report_state(caption, model) || source.explore->player.is_clip)
         append_first_figure(&TEXT_CLEARED(caption->headline), &source);
     return true;
 }

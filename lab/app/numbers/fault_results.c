@@ -6,11 +6,6 @@
 
 #include "sim/engine/trace.h"
 
-/* After an impact, a fault's effects end once this much time has passed without another. */
-#define RECOVERED_NS (5 * SECOND_NS)
-/* A fault without any impact is watched for this long, which exceeds the usual timeouts. */
-#define HARMLESS_NS (60 * SECOND_NS)
-
 /* Index 0 is the state before the run, then come the samples, and `last` is the present. */
 struct run_samples {
     const struct look *snapshot;
@@ -42,78 +37,29 @@ static int64_t count_lost_between_samples(const struct system_status *from,
                : to->values[STATUS_LOST] - before;
 }
 
-/* Returns whether deliveries were missed in about the second up to a sample. */
-static bool has_missed_deliveries(const struct run_samples *samples, uint32_t index)
+/* Faults between the same two samples cannot be measured separately. */
+static bool continues_fault_result(const struct run_samples *samples, uint64_t latest_ns,
+                                   uint64_t next_ns)
 {
-    const struct system_status *sample = get_status_sample(samples, index);
-    return sample->lost_unit == STATUS_DELIVERIES &&
-           count_lost_between_samples(get_status_sample(samples, index > 2 ? index - 2 : 0),
-                                      sample) > 0;
+    const struct system_status *before =
+        get_status_sample(samples, find_sample_index_before(samples, next_ns));
+    return before->now_ns <= latest_ns || before->is_down;
 }
 
-static struct fault_result begin_fault_result(const struct run_samples *samples,
-                                              const struct news *fault)
-{
-    uint32_t base = find_sample_index_before(samples, fault->time_ns);
-    return (struct fault_result){.start_ns = fault->time_ns,
-                                 .trace = (enum trace_id)fault->what,
-                                 .lost = has_missed_deliveries(samples, base) ? FAULT_UNKNOWN : 0,
-                                 .failed =
-                                     get_status_sample(samples, base)->failing ? FAULT_UNKNOWN : 0};
-}
-
-static bool sample_shows_fault_impact(const struct run_samples *samples, uint32_t index,
-                                      const struct fault_result *result)
-{
-    const struct system_status *sample = get_status_sample(samples, index);
-    return sample->response > STATUS_RESPONDING ||
-           (sample->failing && result->failed != FAULT_UNKNOWN) ||
-           (result->lost != FAULT_UNKNOWN && has_missed_deliveries(samples, index));
-}
-
-/* A sample describes the second before it, so it must be that much later than the latest fault. */
-static bool next_fault_overlaps_result(const struct run_samples *samples,
-                                       const struct fault_result *result, uint64_t latest_ns,
-                                       uint64_t next_ns)
-{
-    uint32_t before = find_sample_index_before(samples, next_ns);
-    if (get_status_sample(samples, before)->now_ns < latest_ns + SECOND_NS)
-        return true;
-    /* Requests that were stuck in an outage still fail for a moment after the service is back. */
-    bool was_down = false;
-    for (uint32_t i = find_sample_index_before(samples, latest_ns) + 1; i <= before; i++)
-        was_down = was_down || get_status_sample(samples, i)->response > STATUS_RESPONDING;
-    return was_down ? get_status_sample(samples, before)->response > STATUS_RESPONDING
-                    : sample_shows_fault_impact(samples, before, result);
-}
-
-/* Adds up the harm from the first fault to the sample `end`.  `latest_ns` is the last fault. */
 static void finish_fault_result(struct fault_result *result, const struct run_samples *samples,
-                                uint64_t latest_ns, uint32_t end)
+                                uint32_t end)
 {
-    uint32_t base = find_sample_index_before(samples, result->start_ns), index = base;
-    uint64_t impact_end_ns = latest_ns + HARMLESS_NS;
-    while (index < end && get_status_sample(samples, index)->now_ns < impact_end_ns) {
-        int64_t before = get_status_sample(samples, index)->values[STATUS_FAILURES];
-        const struct system_status *sample = get_status_sample(samples, ++index);
-        /* The total falls when a client is removed, so only its growth counts. */
-        if (result->failed != FAULT_UNKNOWN && sample->values[STATUS_FAILURES] > before)
-            result->failed += sample->values[STATUS_FAILURES] - before;
-        if (sample->now_ns >= latest_ns && sample_shows_fault_impact(samples, index, result))
-            impact_end_ns = sample->now_ns + RECOVERED_NS;
-    }
-    const struct system_status *first = get_status_sample(samples, base),
-                               *impact_end = get_status_sample(samples, index);
-    /* A lost write may come to light long after the service is back, as when a partition heals. */
+    const struct system_status *first =
+        get_status_sample(samples, find_sample_index_before(samples, result->start_ns));
     const struct system_status *last = get_status_sample(samples, end);
-    last = last->lost_unit == STATUS_DELIVERIES ? impact_end : last;
     result->lost_unit = last->lost_unit;
-    if (result->lost != FAULT_UNKNOWN)
-        result->lost = count_lost_between_samples(first, last);
-    result->down_ns =
-        impact_end->down_ns > first->down_ns ? impact_end->down_ns - first->down_ns : 0;
-    while (index < end && !result->is_outdated)
-        result->is_outdated = sample_shows_fault_impact(samples, ++index, result);
+    result->lost = count_lost_between_samples(first, last);
+    result->downtime_ns = last->downtime_ns - first->downtime_ns;
+    result->unsent = last->requests.unsent - first->requests.unsent;
+
+    /* The total falls when a client is removed. */
+    if (last->values[STATUS_FAILURES] > first->values[STATUS_FAILURES])
+        result->failed = last->values[STATUS_FAILURES] - first->values[STATUS_FAILURES];
 }
 
 /* One command may cause several events, such as a cut for each link of a partition. */
@@ -156,23 +102,21 @@ int compute_latest_fault_results(struct fault_result results[2], const struct lo
                 results[0].trace = TRACE_DESTROYED;
             continue;
         }
-        if (!latest ||
-            !next_fault_overlaps_result(&samples, results, latest->time_ns, fault->time_ns)) {
+        if (!latest || !continues_fault_result(&samples, latest->time_ns, fault->time_ns)) {
             if (latest) {
-                finish_fault_result(results, &samples, latest->time_ns,
+                finish_fault_result(results, &samples,
                                     find_sample_index_before(&samples, fault->time_ns));
                 results[1] = results[0];
             }
-            results[0] = begin_fault_result(&samples, fault);
+            results[0] = (struct fault_result){.start_ns = fault->time_ns,
+                                               .trace = (enum trace_id)fault->what};
             count = latest ? 2 : 1;
         }
-        if (!fault->typed && is_fix_time(fixes, fault->time_ns))
-            results[0].includes_fix = true;
-        else
+        if (fault->typed || !is_fix_time(fixes, fault->time_ns))
             results[0].fault_count++;
         latest = fault;
     }
     if (latest)
-        finish_fault_result(results, &samples, latest->time_ns, samples.last);
+        finish_fault_result(results, &samples, samples.last);
     return count;
 }

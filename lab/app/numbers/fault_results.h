@@ -1,10 +1,8 @@
-/* Computes what each fault cost, as opposed to the running totals of the status bar. */
+/* Computes how much the totals grew from each fault to the next, without claiming a cause. */
 #ifndef LAB_APP_NUMBERS_FAULT_RESULTS_H
 #define LAB_APP_NUMBERS_FAULT_RESULTS_H
 
 #include "lab/app/model/model.h"
-
-#define FAULT_UNKNOWN (-1) /* The same harm was already under way before the fault. */
 
 #define MAX_FIX_TIMES 32
 
@@ -15,16 +13,13 @@ struct fix_times {
 };
 void fix_times_add(struct fix_times *fixes, uint64_t time_ns);
 
-/* Faults overlap, and share one result, unless the clients were served normally between them. */
+/* A fault during an outage continues the period of the fault before it. */
 struct fault_result {
     uint64_t start_ns;
-    enum trace_id trace; /* The event of the first fault. */
-    unsigned fault_count;
-    bool includes_fix; /* A fix stopped a process, so it shares the cost. */
+    enum trace_id trace;  /* The event of the first fault. */
+    unsigned fault_count; /* It is 0 if only a fix stopped a process. */
     enum status_unit lost_unit;
-    int64_t lost, failed; /* Each may be FAULT_UNKNOWN. */
-    int64_t down_ns;
-    bool is_outdated; /* The system recovered, and has since suffered from something else. */
+    int64_t lost, failed, unsent, downtime_ns;
 };
 
 /* Writes the latest result of a variant to results[0] and the one before it to results[1], and

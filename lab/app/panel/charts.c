@@ -64,41 +64,6 @@ struct panel_chart panel_make_metric_chart(const char *metric, enum unit unit)
 
 /* --- A run from a status history -------------------------------------------------------------- */
 
-/* Requests that are in flight at either end of the second make a small difference normal. With
- * random arrivals, it stays within about two standard deviations. */
-static bool is_below_load(const struct system_status *status)
-{
-    int64_t missing = status->offered - status->values[STATUS_THROUGHPUT];
-    bool in_flight = status->response == STATUS_RESPONDING && !status->failing &&
-                     missing * missing <= 4 * status->offered &&
-                     status->values[STATUS_LATENCY] < (int64_t)SECOND_NS;
-    return missing > 2 && 10 * missing > status->offered && !in_flight;
-}
-
-/* A short stall delays some responses into
- * the next second, so unless requests fail or are slow, the shortfall must also have existed a
- * second earlier. */
-bool panel_is_underserving(const struct system_status *status, const struct status_history *history)
-{
-    if (status->response != STATUS_RESPONDING)
-        return status->response > STATUS_RESPONDING && status->offered > 0;
-    if (!is_below_load(status))
-        return false;
-    if (status->failing || status->values[STATUS_LATENCY] >= (int64_t)SECOND_NS || !history)
-        return true;
-    uint32_t count =
-        status->now_ns > SECOND_NS ? status_history_until(history, status->now_ns - SECOND_NS) : 0;
-    return count > 0 && is_below_load(&history->samples[count - 1]);
-}
-
-static bool has_responded_before(const struct status_history *history, uint32_t index)
-{
-    for (uint32_t i = 0; i < index; i++)
-        if (history->samples[i].response == STATUS_RESPONDING)
-            return true;
-    return false;
-}
-
 struct panel_sample panel_read_status_sample(const struct panel_run *run,
                                              const struct panel_chart *chart, uint32_t index)
 {
@@ -111,22 +76,14 @@ struct panel_sample panel_read_status_sample(const struct panel_run *run,
                                   .offered = status->offered,
                                   .lost = status->values[STATUS_LOST],
                                   .response = status->response,
-                                  .is_down =
-                                      status->response > STATUS_RESPONDING && status->offered > 0};
-    /* The wait for the very first response, such as a slow poll's, is not an outage. */
-    if (sample.is_down && !status->is_down && !status->values[STATUS_FAILURES])
-        sample.is_down = has_responded_before(history, index);
-    /* Users who cannot even connect offer no requests. */
-    sample.is_down |=
-        index > 0 && status->response != STATUS_RESPONDING &&
-        status->values[STATUS_FAILURES] > history->samples[index - 1].values[STATUS_FAILURES];
+                                  .is_down = status->is_down,
+                                  .is_underserving = status->is_underserving};
     if (chart->field == STATUS_FIELDS)
         return sample;
     sample.value = status->values[chart->field];
     sample.is_hidden = present->hidden[chart->field];
     if (chart->field == STATUS_THROUGHPUT) {
         sample.limit = status->offered;
-        sample.is_underserving = panel_is_underserving(status, history);
     } else if (chart->field == STATUS_CAPACITY) {
         sample.value *= (int64_t)PERCENT_ONE;
         sample.limit = 100 * (int64_t)PERCENT_ONE;

@@ -70,9 +70,6 @@ struct panel_run panel_make_status_run(const struct system_status *status,
 /* The `read` function of such a run. */
 struct panel_sample panel_read_status_sample(const struct panel_run *run,
                                              const struct panel_chart *chart, uint32_t index);
-/* Returns whether throughput is below the offered load. `history` may be NULL. */
-bool panel_is_underserving(const struct system_status *status,
-                           const struct status_history *history);
 /* Appends the present figure with its baseline or limit, for output that has no plots. */
 void panel_describe_chart(struct text *to, const struct panel_chart *chart,
                           const struct panel_run *run, enum language language);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/app/diagram/health.h"
+#include "lab/app/view/fact_text.h"
 #include "lab/app/view/findings.h"
 #include "lab/app/view/problems.h"
 #include "lab/app/view/status_bar.h"
@@ -122,9 +123,7 @@ const char *caption_describe_impact(struct frame_context *frame, const struct lo
                         "일부 요청이 응답을 기다리고 있습니다.");
     /* An experiment has no latency goal, and its round trip alone may take 300 ms. */
     if (frame->exploring)
-        return (uint64_t)status->values[STATUS_LATENCY] > SECOND_NS
-                   ? TR("The p99 latency is above 1 s.", "p99 지연 시간이 1초를 넘습니다.")
-                   : NULL;
+        return NULL;
     if ((uint64_t)status->values[STATUS_LATENCY] >= STATUS_DEFAULT_GOAL_NS)
         return TR("The p99 latency is above 200 ms.", "p99 지연 시간이 200 ms를 넘습니다.");
     return NULL;
@@ -207,8 +206,9 @@ static const char *describe_cache_bypass(struct frame_context *frame, const stru
                database->name);
 }
 
-static const char *describe_loss(struct frame_context *frame, const struct system_status *status)
+static const char *describe_loss(struct frame_context *frame, unsigned side)
 {
+    const struct system_status *status = &frame->looks[side]->status;
     if (status->hidden[STATUS_LOST] || !status->values[STATUS_LOST])
         return NULL;
     const char *count = frame_context_count(frame, status->values[STATUS_LOST]);
@@ -216,13 +216,10 @@ static const char *describe_loss(struct frame_context *frame, const struct syste
         return SAY("Wrong data so far: %s%s.", "지금까지의 정합성 오류: %s%s.", count,
                    status_wrong_suffix(status->lost_unit, status->values[STATUS_LOST], false,
                                        frame->model->language));
-    return status->lost_unit == STATUS_WRITES
-               ? SAY("Acknowledged writes lost so far: %s.",
-                     "성공 응답을 받은 쓰기 %s건이 유실되었습니다.", count)
-           : status->lost_unit == STATUS_MESSAGES
-               ? SAY("Acknowledged messages lost so far: %s.",
-                     "성공 응답을 받은 메시지 %s건이 유실되었습니다.", count)
-               : SAY("Deliveries lost so far: %s.", "메시지 전달 %s건이 유실되었습니다.", count);
+    if (status->lost_unit == STATUS_DELIVERIES)
+        return SAY("Deliveries lost so far: %s.", "메시지 전달 %s건이 유실되었습니다.", count);
+    return fact_text_describe_loss(
+        frame, side, status->lost_unit == STATUS_WRITES ? CAPTION_WRITES : CAPTION_MESSAGES);
 }
 
 const char *caption_describe_health(struct frame_context *frame, const struct look *snapshot,
@@ -258,15 +255,33 @@ const char *caption_describe_health(struct frame_context *frame, const struct lo
                : TR("The first requests are in flight.", "첫 요청이 응답을 기다리고 있습니다.");
 }
 
+/* A reader takes the first sentence for the cause of the impact, so the recorded cause replaces a
+ * fault that may be unrelated. A finding already explains a system in which nothing has stopped. */
+static const char *describe_cause_or_fault(struct frame_context *frame, unsigned side,
+                                           bool has_impact, bool has_finding)
+{
+    const struct described_cause cause = fact_text_describe_cause(frame, side);
+    if (!has_impact || !cause.sentence || cause.reason == REASON_NO_RESPONSE)
+        return describe_fault(frame, side);
+
+    bool is_fault = cause.reason == REASON_UNAVAILABLE || cause.reason == REASON_PARTITION;
+    if (!is_fault)
+        return has_finding ? NULL : cause.sentence;
+    if (problems_list_others(frame, side, cause.component, cause.reason).count == 0)
+        return describe_fault(frame, side);
+    return cause.sentence;
+}
+
 /* Lists the sentences by importance, and fills two lines with as many as fit. */
 struct system_caption caption_of_system(struct frame_context *frame, unsigned side, int columns,
                                         bool with_loss)
 {
     const struct look *snapshot = frame->looks[side];
     struct finding finding = finding_most_urgent(frame, side);
-    const char *fault = describe_fault(frame, side),
-               *impact = caption_describe_impact(frame, snapshot, CAPTION_REQUESTS);
+    const char *impact = caption_describe_impact(frame, snapshot, CAPTION_REQUESTS);
     const char *saturation = caption_describe_saturation(frame, side);
+    const char *fault =
+        describe_cause_or_fault(frame, side, impact != NULL, finding.fact || saturation);
     /* The last second's successes say nothing about a fault that is younger than that. */
     bool settled = true;
     for (const struct part *component = snapshot->parts;
@@ -287,7 +302,7 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
             ? NULL
             : caption_describe_health(frame, snapshot, CAPTION_REQUESTS),
         impact || !settled ? NULL : describe_cache_bypass(frame, snapshot),
-        with_loss ? describe_loss(frame, &snapshot->status) : NULL,
+        with_loss ? describe_loss(frame, side) : NULL,
         saturation || fault || finding.fact ? NULL : describe_utilization(frame, side)};
     const char *lines[2] = {"", ""};
     for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++) {

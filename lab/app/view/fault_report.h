@@ -1,12 +1,12 @@
 /*
- * Describes the result of the latest fault and compares it with the result of the previous fault.
+ * States what has happened since the latest fault, beside the same figures for the previous one.
  */
 #ifndef LAB_APP_VIEW_FAULT_REPORT_H
 #define LAB_APP_VIEW_FAULT_REPORT_H
 
 #include "lab/app/view/frame_context.h"
 
-#define FAULT_REPORT_ROWS 2
+#define FAULT_REPORT_ROWS 1
 
 /* Each line fits in `columns`, may be empty, and is valid for the lifetime of the frame. */
 struct fault_report {

@@ -22,6 +22,10 @@ struct problem_survey {
     unsigned side;
     const struct look *snapshot;
     struct problems problems;
+    /* The processes that share this one's kind and problem are listed separately. It may be NULL.
+     */
+    const struct part *culprit;
+    bool lists_culprits;
 };
 
 enum process_problem {
@@ -208,7 +212,7 @@ static enum process_problem classify_process(const struct problem_survey *survey
     if (survey->frame->exploring &&
         find_latest_event_ns(survey, component, TRACE_TERMINATED) > started_ns)
         return PROBLEM_STOPPING;
-    if (look_number(snapshot, component, "recovering") ||
+    if (look_number(snapshot, component, "recovering") || component->is_starting ||
         (component->stopped_ns && started_ns &&
          snapshot->now_ns - started_ns < look_setting(snapshot, component, "startup")))
         return PROBLEM_STARTING;
@@ -276,7 +280,12 @@ static void survey_processes(struct problem_survey *survey, enum process_importa
         enum process_problem problem = classify_process(survey, &snapshot->parts[i]);
         if (snapshot->parts[i].kind == KIND_SENTINEL || problem == PROBLEM_NONE)
             continue;
-        is_due[problem] |= rate_process_importance(survey, &snapshot->parts[i]) == importance;
+        bool is_culprit = survey->culprit && survey->culprit->kind == snapshot->parts[i].kind &&
+                          classify_process(survey, survey->culprit) == problem;
+        if (is_culprit != survey->lists_culprits)
+            continue;
+        is_due[problem] |=
+            is_culprit || rate_process_importance(survey, &snapshot->parts[i]) == importance;
         affected[problem][counts[problem]++ % PROBLEM_MAX_NAMES] = &snapshot->parts[i];
     }
     for (int i = 0; i < PROBLEM_NONE; i++) {
@@ -296,6 +305,15 @@ static void survey_processes(struct problem_survey *survey, enum process_importa
                 PROBLEM_WORD(predicates[i][counts[i] > 1], predicates[i][2]), remaining));
         survey->problems.has_stopped_process = true;
     }
+}
+
+const char *problems_describe_process(struct frame_context *frame, unsigned side,
+                                      const struct part *component)
+{
+    struct problem_survey survey = {frame, side, .snapshot = frame->looks[side],
+                                    .culprit = component, .lists_culprits = true};
+    survey_processes(&survey, IMPORTANCE_CALLED);
+    return survey.problems.sentences[0];
 }
 
 /* One Sentinel that went down with its host is not worth a sentence, unless the majority is lost.
@@ -356,31 +374,15 @@ static const char *describe_replication(const struct problem_survey *survey,
     return NULL;
 }
 
-const char *problems_explain_redis_outage(struct frame_context *frame, unsigned side)
+bool problems_has_successor(struct frame_context *frame, unsigned side, const struct part *store)
 {
-    const struct look *snapshot = frame->looks[side];
-    const struct problem_survey *survey =
-        &(struct problem_survey){frame, side, .snapshot = snapshot};
-    const struct part *master = NULL, *user = look_user(snapshot);
-    for (uint32_t i = 0; explores_picture(frame, "line sentinels") && i < snapshot->part_count;
-         i++) {
-        const struct part *component = &snapshot->parts[i];
-        bool is_ready = classify_process(survey, component) == PROBLEM_NONE;
-        bool is_master =
-            component->kind == KIND_STORE && is_ready && !acts_as_replica(snapshot, component);
-        if ((is_master && master) || (component->kind == KIND_SERVER && !is_ready))
-            return NULL;
-        master = is_master ? component : master;
-    }
-    if (!master || !user || frame_context_is_cut(frame, side, user, master))
-        return NULL;
-    if (!look_setting(snapshot, user, "wait") &&
-        !look_setting(snapshot, master, "min-replicas-to-write"))
-        return PROBLEM_TEXT("The app has not reconnected to %s.",
-                            "앱이 %s에 재접속하지 못했습니다.", name_in_picture(survey, master));
-    return !look_number(snapshot, master, "connected_replicas")
-               ? PROBLEM_WORD("Writes need a replica.", "쓰기에 필요한 레플리카가 없습니다.")
-               : NULL;
+    const struct problem_survey survey = {frame, side, .snapshot = frame->looks[side]};
+    const struct part *peer = NULL;
+    return part_keeps(store) && count_kind_peers(survey.snapshot, store, &peer) == 1 &&
+           classify_process(&survey, peer) == PROBLEM_NONE &&
+           !acts_as_replica(survey.snapshot, peer) &&
+           find_latest_event_ns(&survey, peer, TRACE_PROMOTED) >
+               find_latest_event_ns(&survey, store, TRACE_PROMOTED);
 }
 
 /* --- Networks and disks ----------------------------------------------------------------------- */
@@ -441,15 +443,22 @@ static const char *describe_degradation(const struct problem_survey *survey,
 
 struct problems problems_list(struct frame_context *frame, unsigned side)
 {
+    return problems_list_others(frame, side, NULL, REASON_NONE);
+}
+
+struct problems problems_list_others(struct frame_context *frame, unsigned side,
+                                     const struct part *culprit, enum failure_reason reason)
+{
     const struct look *snapshot = frame->looks[side];
-    struct problem_survey survey = {frame, side, .snapshot = snapshot};
+    struct problem_survey survey = {frame, side, .snapshot = snapshot, .culprit = culprit};
+    survey.problems.has_stopped_process = reason == REASON_UNAVAILABLE;
     survey_processes(&survey, IMPORTANCE_CALLED);
     survey_processes(&survey, IMPORTANCE_IRREPLACEABLE);
-    survey_partitions(&survey);
-    int serious_count = survey.problems.count;
+    if (reason != REASON_PARTITION)
+        survey_partitions(&survey);
     survey_processes(&survey, IMPORTANCE_SPARE);
     survey_sentinels(&survey);
-    survey.problems.starts_with_spare = !serious_count && survey.problems.count;
+
     for (uint32_t i = 0; i < snapshot->part_count; i++) {
         const struct part *component = &snapshot->parts[i];
         if (component->hides)

@@ -10,13 +10,19 @@
 struct problems {
     const char *sentences[PROBLEMS_MAX];
     int count;
-    bool starts_with_spare;   /* The first problem is with a process that gets no requests. */
     bool has_stopped_process; /* A process is down, frozen or not ready yet. */
 };
 
 struct problems problems_list(struct frame_context *frame, unsigned side);
-/* During an outage, says why the app cannot use a Redis master that works, or returns NULL. */
-const char *problems_explain_redis_outage(struct frame_context *frame, unsigned side);
+/* The same without the problem that a sentence about this cause states. `culprit` may be NULL. */
+struct problems problems_list_others(struct frame_context *frame, unsigned side,
+                                     const struct part *culprit, enum failure_reason reason);
+/* Describes a process that is not ready, together with those of its kind that are in the same
+ * state. Returns NULL if it is ready. */
+const char *problems_describe_process(struct frame_context *frame, unsigned side,
+                                      const struct part *component);
+/* Returns whether a store that is ready was promoted in place of this one. */
+bool problems_has_successor(struct frame_context *frame, unsigned side, const struct part *store);
 /* Returns a name such as "chat-1", "Redis" or "the old master". */
 const char *problems_name_component(struct frame_context *frame, unsigned side,
                                     const struct part *component);

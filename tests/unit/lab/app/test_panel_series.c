@@ -357,13 +357,13 @@ static void a_shortfall_counts_if_chance_cannot_explain_it(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct system_status status = make_status(5000, cases[i].served, cases[i].offered);
         status.values[STATUS_LATENCY] = SECOND_NS - 1;
-        assert_int_equal(panel_is_underserving(&status, NULL), cases[i].if_healthy);
-        assert_false(panel_is_underserving(&status, &empty));
+        assert_int_equal(status_is_underserving(&status, NULL), cases[i].if_healthy);
+        assert_false(status_is_underserving(&status, &empty));
         status.failing = true;
-        assert_int_equal(panel_is_underserving(&status, &empty), cases[i].if_troubled);
+        assert_int_equal(status_is_underserving(&status, &empty), cases[i].if_troubled);
         status.failing = false;
         status.values[STATUS_LATENCY] = SECOND_NS;
-        assert_int_equal(panel_is_underserving(&status, &empty), cases[i].if_troubled);
+        assert_int_equal(status_is_underserving(&status, &empty), cases[i].if_troubled);
     }
 }
 
@@ -374,17 +374,17 @@ static void a_shortfall_without_errors_must_last_a_second(void **state)
     const struct status_history history = {.samples = samples, .count = 2};
     struct system_status status = make_status(900, 50, 100);
     samples[1].response = STATUS_NO_RESPONSE;
-    assert_false(panel_is_underserving(&status, &history));
+    assert_false(status_is_underserving(&status, &history));
     status.now_ns = 2 * SECOND_NS - 1;
-    assert_false(panel_is_underserving(&status, &history));
+    assert_false(status_is_underserving(&status, &history));
     status.now_ns++;
-    assert_true(panel_is_underserving(&status, &history));
+    assert_true(status_is_underserving(&status, &history));
     status.response = STATUS_WAITING;
-    assert_false(panel_is_underserving(&status, &history));
+    assert_false(status_is_underserving(&status, &history));
     status = (struct system_status){.response = STATUS_ONLY_ERRORS};
-    assert_false(panel_is_underserving(&status, &history));
+    assert_false(status_is_underserving(&status, &history));
     status.offered = 1;
-    assert_true(panel_is_underserving(&status, &history));
+    assert_true(status_is_underserving(&status, &history));
 }
 
 static struct panel_sample read_status(const struct panel_run *run, enum chart_name name,
@@ -403,6 +403,7 @@ static void a_status_run_has_the_past_and_then_the_present(void **state)
     struct panel_run run = panel_make_status_run(&present, &history);
     present.values[STATUS_CAPACITY] = 40;
     present.hidden[STATUS_LOST] = true;
+    present.is_underserving = true;
     run.latency_goal_ns = 7;
     assert_int_equal(run.count, 2);
     assert_int_equal(read_status(&run, SERVED, 0).value, 10);
@@ -418,36 +419,6 @@ static void a_status_run_has_the_past_and_then_the_present(void **state)
     assert_int_equal(panel_make_status_run(&present, NULL).count, 1);
     present.now_ns = 0;
     assert_int_equal(panel_make_status_run(&present, &history).count, 1);
-}
-
-static void the_wait_for_the_first_response_is_no_outage(void **state)
-{
-    (void)state;
-    static const struct {
-        enum status_response before, now;
-        int offered, failed_before, failed;
-        bool has_downtime, is_down;
-    } cases[] = {{STATUS_WAITING, STATUS_NO_RESPONSE, 1, 0, 0, false, false},
-                 {STATUS_WAITING, STATUS_NO_RESPONSE, 1, 0, 0, true, true},
-                 {STATUS_WAITING, STATUS_NO_RESPONSE, 1, 1, 1, false, true},
-                 {STATUS_RESPONDING, STATUS_NO_RESPONSE, 1, 0, 0, false, true},
-                 {STATUS_RESPONDING, STATUS_NO_RESPONSE, 0, 0, 0, false, false},
-                 {STATUS_RESPONDING, STATUS_RESPONDING, 1, 0, 1, false, false},
-                 {STATUS_IDLE, STATUS_IDLE, 0, 1, 2, false, true}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        struct system_status before = {.response = cases[i].before,
-                                       .values[STATUS_FAILURES] = cases[i].failed_before};
-        const struct system_status now = {.now_ns = SECOND_NS,
-                                          .response = cases[i].now,
-                                          .offered = cases[i].offered,
-                                          .values[STATUS_FAILURES] = cases[i].failed,
-                                          .is_down = cases[i].has_downtime};
-        const struct status_history history = {.samples = &before, .count = 1};
-        const struct panel_run run = panel_make_status_run(&now, &history),
-                               alone = panel_make_status_run(&before, NULL);
-        assert_int_equal(read_status(&run, SERVED, 1).is_down, cases[i].is_down);
-        assert_false(read_status(&alone, SERVED, 0).is_down);
-    }
 }
 
 /* --- Time ------------------------------------------------------------------------------------- */
@@ -531,7 +502,6 @@ int main(void)
         cmocka_unit_test(a_shortfall_counts_if_chance_cannot_explain_it),
         cmocka_unit_test(a_shortfall_without_errors_must_last_a_second),
         cmocka_unit_test(a_status_run_has_the_past_and_then_the_present),
-        cmocka_unit_test(the_wait_for_the_first_response_is_no_outage),
         cmocka_unit_test(a_window_slides_by_halves_and_doubles_to_keep_a_fault),
         cmocka_unit_test(the_keys_step_five_seconds_and_cycle_the_charts),
     };

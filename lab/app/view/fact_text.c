@@ -1,0 +1,200 @@
+/* Words the causes of failed requests and of lost writes. See fact_text.h. */
+#include "lab/app/view/fact_text.h"
+
+#include "lab/app/numbers/figures.h"
+#include "lab/app/view/problems.h"
+#include "lab/course/experiment/run.h"
+
+/* --- Requests --------------------------------------------------------------------------------- */
+
+/* The Korean particles suit any name. The first two sentences are for a fault that has ended. */
+static const struct words fact_reason_formats[FAILURE_REASONS] = {
+    [REASON_UNAVAILABLE] = {{"%s was unavailable.", "조금 전까지 %s에 접속할 수 없었습니다."}},
+    [REASON_PARTITION] = {{"%s was unreachable.", "조금 전까지 %s 쪽 네트워크가 끊겨 있었습니다."}},
+    [REASON_NO_RESPONSE] = {{"Responses from %s are late.", "%s의 응답이 늦어지고 있습니다."}},
+    [REASON_CLOSED] = {{"Connections to %s were closed.", "%s 쪽 커넥션이 끊겼습니다."}},
+    [REASON_ERROR] = {{"%s returns errors.", "%s에서 에러를 반환합니다."}},
+    [REASON_REJECTED] = {{"%s rejects requests above its limit.",
+                          "%s에서 한도를 넘는 요청을 거절합니다."}},
+    [REASON_BREAKER] = {{"The circuit breaker of %s is open.",
+                         "%s의 서킷 브레이커가 열려 있습니다."}},
+    [REASON_NO_PORTS] = {{"%s has run out of ports.", "%s의 포트가 고갈됐습니다."}},
+    [REASON_NO_MASTER] = {{"%s is not connected to a Redis master.",
+                           "%s에서 Redis 마스터에 접속하지 못했습니다."}},
+    [REASON_NO_BACKEND] = {{"No server has passed %s's health checks.",
+                            "%s의 헬스 체크를 통과한 서버가 없습니다."}},
+    [REASON_LOADING] = {{"%s was loading its data.", "조금 전까지 %s에서 데이터를 로딩했습니다."}},
+    [REASON_READ_ONLY] = {{"Writes go to %s, which is read-only.",
+                           "읽기 전용인 %s에 쓰기를 보내고 있습니다."}},
+    [REASON_NO_REPLICA] = {{"No replica confirms %s's writes.",
+                            "%s의 쓰기를 확인해 주는 레플리카가 없습니다."}},
+    [REASON_MAXMEMORY] = {{"%s has reached maxmemory.", "%s의 메모리가 maxmemory에 도달했습니다."}},
+    [REASON_CANNOT_PERSIST] = {{"%s cannot write to its disk.",
+                                "%s에서 디스크에 쓰지 못하고 있습니다."}},
+    [REASON_CLUSTER_DOWN] = {{"%s replies CLUSTERDOWN.", "%s에서 CLUSTERDOWN을 반환합니다."}},
+    [REASON_THREADS] = {{"All threads of %s are busy.", "%s의 스레드가 모두 사용 중입니다."}},
+    [REASON_POOL] = {{"The connection pool of %s is exhausted.", "%s의 커넥션 풀이 고갈됐습니다."}},
+    [REASON_CONNECTION_LIMIT] = {{"%s has reached its connection limit.",
+                                  "%s의 커넥션 수가 한도에 도달했습니다."}},
+    [REASON_HEAP] = {{"%s's heap is full.", "%s의 힙이 가득 찼습니다."}}};
+
+static bool fact_text_is_cut_off(struct frame_context *frame, unsigned side,
+                                 const struct part *component)
+{
+    const struct look *snapshot = frame->looks[side];
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (frame_context_is_cut(frame, side, &snapshot->parts[i], component))
+            return true;
+    return component->is_unreachable;
+}
+
+/* `is_over` tells whether the component has recovered since the cause was recorded. */
+static struct described_cause fact_text_word_cause(struct frame_context *frame, unsigned side,
+                                                   struct failure_cause cause, bool *is_over)
+{
+    enum language language = frame->model->language;
+    const struct part *component = look_part_id(frame->looks[side], cause.component);
+    *is_over = false;
+    if (cause.reason == REASON_NONE || !component || component->hides)
+        return (struct described_cause){0};
+
+    const char *state = problems_describe_process(frame, side, component);
+    if (state)
+        return (struct described_cause){state, REASON_UNAVAILABLE, component};
+
+    const char *format = fact_reason_formats[cause.reason].in[language];
+    if (cause.reason == REASON_PARTITION && fact_text_is_cut_off(frame, side, component))
+        format = tr(language, "A network partition cuts off %s.", "%s 쪽 네트워크가 끊겼습니다.");
+    else
+        *is_over = cause.reason == REASON_UNAVAILABLE || cause.reason == REASON_PARTITION ||
+                   cause.reason == REASON_LOADING;
+
+    const char *sentence =
+        frame_context_print(frame, format, problems_name_component(frame, side, component));
+    return (struct described_cause){problems_capitalize(frame, sentence), cause.reason, component};
+}
+
+struct described_cause fact_text_describe_cause(struct frame_context *frame, unsigned side)
+{
+    const struct system_status *status = &frame->looks[side]->status;
+    if (status->hidden[STATUS_FAILURES] || status->hidden[STATUS_CAPACITY])
+        return (struct described_cause){0};
+
+    bool is_over;
+    const struct described_cause failure =
+        fact_text_word_cause(frame, side, status->requests.failure, &is_over);
+    if (failure.sentence && !is_over)
+        return failure;
+
+    const struct described_cause blocker =
+        fact_text_word_cause(frame, side, status->requests.blocker, &is_over);
+    if (failure.sentence && (!blocker.sentence || blocker.reason == REASON_NO_RESPONSE))
+        return failure;
+    return blocker;
+}
+
+const char *fact_text_format_downtime(struct frame_context *frame, int64_t downtime_ns)
+{
+    struct value value = {.unit = UNIT_DURATION, .number = downtime_ns};
+    char amount[NAME_BYTES] = "";
+    struct text text = TEXT(amount);
+    if (experiment_approximate_value(&value))
+        text_add(&text, tr(frame->model->language, "about ", "약 "));
+    figures_add_metric(&text, 0, value, frame->model->language);
+    return frame_context_print(frame, "%s", amount);
+}
+
+/* --- Writes ----------------------------------------------------------------------------------- */
+
+static const struct words fact_loss_phrases[LOST_CAUSES] = {
+    [LOST_KILL] = {{"in a crash", "프로세스 강제 종료로"}},
+    [LOST_POWER] = {{"in a power cut", "전원 차단으로"}},
+    [LOST_DISK] = {{"with a destroyed disk", "디스크 파괴로"}},
+    [LOST_DAMAGE] = {{"in a corrupted file", "파일 손상으로"}},
+    [LOST_SHUTDOWN] = {{"in a shutdown without a save", "저장 없는 종료로"}},
+    [LOST_COMMAND] = {{"when data was deleted or replaced", "데이터 삭제나 교체로"}},
+    [LOST_EVICTED] = {{"to eviction", "maxmemory 축출로"}},
+    [LOST_DEMOTED] = {{"when a master was demoted", "마스터 강등으로"}},
+    [LOST_BEHIND] = {{"before replication", "복제되기 전에"}},
+    [LOST_RESYNC] = {{"in a resync from an outdated master",
+                      "데이터가 없는 마스터와의 재동기화로"}},
+    [LOST_SOCKET] = {{"with a broken connection", "연결 끊김으로"}},
+    [LOST_LENGTH] = {{"to a full queue", "큐 길이 초과로"}},
+    [LOST_TTL] = {{"to the queue's TTL", "큐의 TTL 만료로"}},
+    [LOST_WORKER] = {{"with a consumer that acked early", "미리 ack한 컨슈머의 종료로"}},
+    [LOST_UNROUTED] = {{"for lack of a matching queue", "라우팅할 큐가 없어"}},
+    [LOST_UNREAD] = {{"in a restart that ignored the AOF", "AOF를 읽지 않은 재시작으로"}},
+    [LOST_LETTER] = {{"while the dead-letter queue was down", "데드 레터 큐의 다운으로"}},
+    [LOST_DROPPED] = {{"to DROP TABLE", "DROP TABLE로"}},
+    [LOST_RESTORE] = {{"in a restore from a backup", "백업 복원으로"}},
+    [LOST_REJECTED] = {{"after failing in the consumer", "컨슈머의 처리 실패로"}}};
+
+static enum ledger_cause fact_text_find_latest_loss(const struct look *snapshot)
+{
+    const struct status_history *history = &snapshot->tracks.status;
+    const struct write_totals *writes = &snapshot->status.writes;
+    for (uint32_t i = status_history_until(history, snapshot->now_ns); i-- > 0;)
+        if (history->samples[i].writes.lost < writes->lost)
+            return write_totals_find_cause(writes, &history->samples[i].writes);
+    return write_totals_find_cause(writes, NULL);
+}
+
+static const char *fact_text_describe_stranded(struct frame_context *frame, unsigned side,
+                                               enum caption_unit unit, const struct part *store)
+{
+    enum language language = frame->model->language;
+    uint64_t count = frame->looks[side]->status.writes.stranded;
+    char sentence[LINE_BYTES] = "";
+    TEXT_TEMPLATE(
+        &TEXT(sentence),
+        tr(language, "{0} lost {1} {2} only on {3}.", "유실된 {1} {0}건은 {3}에만 남아 있습니다."),
+        GROUPED(count), caption_name_unit(unit, (int64_t)count, language),
+        count == 1 ? "remains" : "remain", problems_name_component(frame, side, store));
+    return frame_context_print(frame, "%s", sentence);
+}
+
+const char *fact_text_describe_loss(struct frame_context *frame, unsigned side,
+                                    enum caption_unit unit)
+{
+    const struct look *snapshot = frame->looks[side];
+    const struct write_totals *writes = &snapshot->status.writes;
+    enum language language = frame->model->language;
+    if (snapshot->status.hidden[STATUS_LOST] || writes->lost == 0)
+        return NULL;
+
+    const struct part *store = look_part_id(snapshot, writes->stranded_on);
+    if (writes->stranded != 0 && store)
+        return fact_text_describe_stranded(frame, side, unit, store);
+
+    enum ledger_cause cause = fact_text_find_latest_loss(snapshot);
+    if (cause == LOST_CAUSES)
+        return NULL;
+
+    const char *format = tr(language, "{0} {1} were lost {2}.", "{2} {1} {0}건이 유실됐습니다.");
+    if (writes->lost == 1)
+        format = tr(language, "{0} {1} was lost {2}.", format);
+    else if (writes->losses[cause].count < writes->lost)
+        format = tr(language, "{0} {1} were lost, {3} of them {2}.", "유실된 {1} {0}건 중 {3}건은 {2} 사라졌습니다.");
+
+    char sentence[LINE_BYTES] = "";
+    TEXT_TEMPLATE(&TEXT(sentence), format, GROUPED(writes->lost), caption_name_unit(unit, (int64_t)writes->lost, language),
+                  fact_loss_phrases[cause].in[language], GROUPED(writes->losses[cause].count));
+    return frame_context_print(frame, "%s", sentence);
+}
+
+const char *fact_text_describe_risk(struct frame_context *frame, unsigned side,
+                                    enum caption_unit unit)
+{
+    const struct system_status *status = &frame->looks[side]->status;
+    enum language language = frame->model->language;
+    uint64_t count = status->writes.at_risk;
+    if (status->hidden[STATUS_LOST] || count == 0)
+        return NULL;
+
+    char sentence[LINE_BYTES] = "";
+    TEXT_TEMPLATE(&TEXT(sentence),
+                  tr(language, "{0} {1} {2} at risk.", "{1} {0}건은 유실될 위험이 있습니다."),
+                  GROUPED(count), caption_name_unit(unit, (int64_t)count, language),
+                  count == 1 ? "is" : "are");
+    return frame_context_print(frame, "%s", sentence);
+}
