@@ -2,6 +2,7 @@
 #include "sim/balancer/blocker.h"
 
 #include "sim/balancer/balancer_state.h"
+#include "sim/server/blocker.h"
 
 struct failure_cause balancer_explain_error(const struct world *world, uint32_t id, uint32_t front,
                                             uint32_t status)
@@ -26,6 +27,18 @@ struct failure_cause balancer_explain_error(const struct world *world, uint32_t 
     if (cause.reason == REASON_NONE)
         return (struct failure_cause){REASON_NO_BACKEND, id};
     return cause;
+}
+
+struct failure_cause balancer_explain_failed_checks(const struct world *world, uint32_t id)
+{
+    const struct balancer *balancer = balancer_of(world, id);
+    for (uint32_t i = 0; i < balancer->backend_count; i++) {
+        uint32_t server = balancer->backends[i].component;
+        if (server != 0 && component_at(world, server)->kind == KIND_SERVER &&
+            server_count_queued(world, server) != 0)
+            return server_explain_queue(world, server);
+    }
+    return (struct failure_cause){REASON_NO_BACKEND, id};
 }
 
 struct failure_cause balancer_find_blocker(const struct world *world, uint32_t id, uint64_t number)

@@ -10,5 +10,7 @@ struct failure_cause balancer_explain_error(const struct world *world, uint32_t 
 /* Returns what a client's request `number` is waiting for. If the balancer has not received that
  * request, the result describes the backend with the most requests. */
 struct failure_cause balancer_find_blocker(const struct world *world, uint32_t id, uint64_t number);
+/* Returns why the health checks of a running backend wait in its queue, if they do. */
+struct failure_cause balancer_explain_failed_checks(const struct world *world, uint32_t id);
 
 #endif

@@ -16,6 +16,10 @@
 struct failure_cause failures_follow_wait(const struct world *world, struct failure_cause cause,
                                           uint64_t number)
 {
+    if (cause.reason == REASON_NO_BACKEND &&
+        component_at(world, cause.component)->kind == KIND_BALANCER)
+        return balancer_explain_failed_checks(world, cause.component);
+
     for (int hop = 0; hop < FAILURES_MAX_HOPS && cause.reason == REASON_NO_RESPONSE; hop++) {
         const struct component *peer = component_at(world, cause.component);
         struct failure_cause next = {0};
@@ -96,17 +100,17 @@ struct failure_cause failures_find_blocker(const struct world *world, uint32_t i
 
 /* --- Failed requests -------------------------------------------------------------------------- */
 
-static struct failure_cause failures_follow_timeout(struct world *world, struct failure_cause cause,
-                                                    uint64_t number)
+static struct failure_cause failures_find_origin(struct world *world, struct failure_cause cause,
+                                                 uint64_t number)
 {
     struct recent_failures *failures = &downtime_state(world)->failures;
-    if (cause.reason != REASON_NO_RESPONSE)
+    if (cause.reason != REASON_NO_RESPONSE && cause.reason != REASON_NO_BACKEND)
         return cause;
 
-    if (cause.component != failures->followed_peer ||
+    if (failure_cause_pack(cause) != failures->followed_from ||
         world->now_ns >= failures->followed_until_ns) {
         failures->followed = failures_follow_wait(world, cause, number);
-        failures->followed_peer = cause.component;
+        failures->followed_from = failure_cause_pack(cause);
         failures->followed_until_ns = world->now_ns + FAILURES_BURST_NS;
     }
     return failures->followed;
@@ -133,7 +137,7 @@ static void failures_count(struct world *world, struct failure_cause cause)
 
 COLD void failures_record(struct world *world, struct failure_cause cause)
 {
-    failures_count(world, failures_follow_timeout(world, cause, 0));
+    failures_count(world, failures_find_origin(world, cause, 0));
 }
 
 COLD void failures_note_timeout(struct world *world, uint32_t id, uint32_t request)
@@ -151,7 +155,7 @@ COLD void failures_record_request(struct world *world, uint32_t id, uint32_t req
     else if (cause.reason == REASON_NONE)
         cause = mitigations_get_cause(world, id);
 
-    cause = failures_follow_timeout(world, cause, failures_get_number(request_at(world, request)));
+    cause = failures_find_origin(world, cause, failures_get_number(request_at(world, request)));
     failures_count(world, failures_prefer_own_queue(world, id, cause));
 }
 

@@ -16,7 +16,7 @@ struct recent_failures {
     /* Following a request scans the queues on its path, so a burst of timeouts at the same peer
      * shares one result. */
     struct failure_cause followed;
-    uint64_t followed_peer, followed_until_ns;
+    uint64_t followed_from, followed_until_ns;
 };
 
 /* Records a long-lived connection that has failed. */
@@ -27,7 +27,7 @@ void failures_record_request(struct world *world, uint32_t id, uint32_t request,
 void failures_note_timeout(struct world *world, uint32_t id, uint32_t request);
 struct failure_cause failures_find_most_frequent(const struct world *world);
 
-/* Follows REASON_NO_RESPONSE through balancers and servers, as far as the request has come. */
+/* Follows an unanswered request or health check through balancers and servers. */
 struct failure_cause failures_follow_wait(const struct world *world, struct failure_cause cause,
                                           uint64_t number);
 struct failure_cause failures_find_blocker(const struct world *world, uint32_t id,

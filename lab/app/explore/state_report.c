@@ -79,7 +79,8 @@ static bool has_just_resumed(const struct live_row *row)
 {
     uint32_t count = row->shown_sample_count;
     return count > 2 && !row->latest.is_down && row->latest.response == STATUS_RESPONDING &&
-           (row->samples[count - 2].is_down || row->samples[count - 1].is_down);
+           (row->samples[count - 2].is_down || row->samples[count - 1].is_down ||
+            row->samples[count - 3].downtime_ns < row->latest.downtime_ns);
 }
 
 /* This reads the latency card, so that both mean the same percentile. Returns NULL if it is normal.

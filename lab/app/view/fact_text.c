@@ -5,6 +5,9 @@
 #include "lab/app/view/problems.h"
 #include "lab/course/experiment/run.h"
 
+/* If fewer than one in this many lost writes remain anywhere, their cause matters more. */
+#define FACT_STRANDED_RATIO 10
+
 /* --- Requests --------------------------------------------------------------------------------- */
 
 /* The Korean particles suit any name. The first two sentences are for a fault that has ended. */
@@ -129,6 +132,17 @@ static const struct words fact_loss_phrases[LOST_CAUSES] = {
     [LOST_RESTORE] = {{"in a restore from a backup", "백업 복원으로"}},
     [LOST_REJECTED] = {{"after failing in the consumer", "컨슈머의 처리 실패로"}}};
 
+/* A destroyed host first loses its power, and the ledger records that as the cause. */
+static const char *fact_text_phrase_loss(const struct frame_context *frame, unsigned side,
+                                         enum ledger_cause cause)
+{
+    for (uint32_t i = 0; cause == LOST_POWER && i < frame->event_count; i++)
+        if (frame->events[i].what == TRACE_DESTROYED &&
+            frame_context_has_event(frame, side, &frame->events[i]))
+            return tr(frame->model->language, "in a host failure", "호스트 장애로");
+    return fact_loss_phrases[cause].in[frame->model->language];
+}
+
 static enum ledger_cause fact_text_find_latest_loss(const struct look *snapshot)
 {
     const struct status_history *history = &snapshot->tracks.status;
@@ -143,13 +157,17 @@ static const char *fact_text_describe_stranded(struct frame_context *frame, unsi
                                                enum caption_unit unit, const struct part *store)
 {
     enum language language = frame->model->language;
-    uint64_t count = frame->looks[side]->status.writes.stranded;
+    const struct write_totals *writes = &frame->looks[side]->status.writes;
+    const char *format = tr(language, "Only {3} still has the {0} lost {1}.",
+                            "유실된 {1} {0}건은 {3}에만 남아 있습니다.");
+    if (writes->stranded < writes->lost)
+        format = tr(language, "Of {0} lost {1}, {3} still has {2}.",
+                    "유실된 {1} {0}건 중 {2}건은 {3}에 남아 있습니다.");
+
     char sentence[LINE_BYTES] = "";
-    TEXT_TEMPLATE(
-        &TEXT(sentence),
-        tr(language, "{0} lost {1} {2} only on {3}.", "유실된 {1} {0}건은 {3}에만 남아 있습니다."),
-        GROUPED(count), caption_name_unit(unit, (int64_t)count, language),
-        count == 1 ? "remains" : "remain", problems_name_component(frame, side, store));
+    TEXT_TEMPLATE(&TEXT(sentence), format, GROUPED(writes->lost),
+                  caption_name_unit(unit, (int64_t)writes->lost, language),
+                  GROUPED(writes->stranded), problems_name_component(frame, side, store));
     return frame_context_print(frame, "%s", sentence);
 }
 
@@ -163,7 +181,7 @@ const char *fact_text_describe_loss(struct frame_context *frame, unsigned side,
         return NULL;
 
     const struct part *store = look_part_id(snapshot, writes->stranded_on);
-    if (writes->stranded != 0 && store)
+    if (store && FACT_STRANDED_RATIO * writes->stranded >= writes->lost)
         return fact_text_describe_stranded(frame, side, unit, store);
 
     enum ledger_cause cause = fact_text_find_latest_loss(snapshot);
@@ -174,11 +192,13 @@ const char *fact_text_describe_loss(struct frame_context *frame, unsigned side,
     if (writes->lost == 1)
         format = tr(language, "{0} {1} was lost {2}.", format);
     else if (writes->losses[cause].count < writes->lost)
-        format = tr(language, "{0} {1} were lost, {3} of them {2}.", "유실된 {1} {0}건 중 {3}건은 {2} 사라졌습니다.");
+        format = tr(language, "{0} {1} were lost, {3} of them {2}.",
+                    "유실된 {1} {0}건 중 {3}건은 {2} 사라졌습니다.");
 
     char sentence[LINE_BYTES] = "";
-    TEXT_TEMPLATE(&TEXT(sentence), format, GROUPED(writes->lost), caption_name_unit(unit, (int64_t)writes->lost, language),
-                  fact_loss_phrases[cause].in[language], GROUPED(writes->losses[cause].count));
+    TEXT_TEMPLATE(&TEXT(sentence), format, GROUPED(writes->lost),
+                  caption_name_unit(unit, (int64_t)writes->lost, language),
+                  fact_text_phrase_loss(frame, side, cause), GROUPED(writes->losses[cause].count));
     return frame_context_print(frame, "%s", sentence);
 }
 
@@ -191,10 +211,17 @@ const char *fact_text_describe_risk(struct frame_context *frame, unsigned side,
     if (status->hidden[STATUS_LOST] || count == 0)
         return NULL;
 
+    int stores = 0;
+    for (uint32_t i = 0; i < frame->looks[side]->part_count; i++)
+        stores += part_keeps(&frame->looks[side]->parts[i]);
+    const char *format = tr(language, "{0} {1} {2} at risk without a second copy.",
+                            "{1} {0}건은 한 대에만 있어 유실 위험이 있습니다.");
+    if (stores == 1)
+        format = tr(language, "A power cut would lose {0} {1}.",
+                    "지금 전원이 꺼지면 {1} {0}건이 유실됩니다.");
+
     char sentence[LINE_BYTES] = "";
-    TEXT_TEMPLATE(&TEXT(sentence),
-                  tr(language, "{0} {1} {2} at risk.", "{1} {0}건은 유실될 위험이 있습니다."),
-                  GROUPED(count), caption_name_unit(unit, (int64_t)count, language),
-                  count == 1 ? "is" : "are");
+    TEXT_TEMPLATE(&TEXT(sentence), format, GROUPED(count),
+                  caption_name_unit(unit, (int64_t)count, language), count == 1 ? "is" : "are");
     return frame_context_print(frame, "%s", sentence);
 }

@@ -55,8 +55,8 @@ static const struct glossary_row list_symbols[] = {
 static const struct words status_descriptions[STATUS_FIELDS] = {
     [STATUS_LOST] = {{"Acknowledged writes that no longer exist, in total",
                       "성공 응답을 받았지만 사라진 쓰기 (누적)"}},
-    [STATUS_FAILURES] = {{"Requests that ended in an error or a timeout, in total",
-                          "에러나 타임아웃으로 끝난 요청 (누적)"}},
+    [STATUS_FAILURES] = {{"Errors, timeouts and requests that a stopped app never sent",
+                          "에러, 타임아웃, 앱이 멈춰 보내지 못한 요청 (누적)"}},
     [STATUS_LATENCY] = {{"p99 latency of successful requests in the last second",
                          "최근 1초간 성공한 요청의 99%가 이 시간 안에 완료"}},
     [STATUS_THROUGHPUT] = {{"Successful requests in the last second",

@@ -363,7 +363,8 @@ static const char *describe_replication(const struct problem_survey *survey,
                         : NULL;
     }
     if (!peer->up)
-        return PROBLEM_WORD("The replica is not promoted.", "레플리카는 승격되지 않았습니다.");
+        return PROBLEM_TEXT("%s is not promoted.", "%s의 승격은 일어나지 않았습니다.",
+                            name_in_picture(survey, store));
     if (store->kind == KIND_STORE && is_peer_replica)
         return PROBLEM_WORD("Both Redis servers are replicas.", "두 Redis 모두 레플리카입니다.");
     if (survey->frame->pre_fault[survey->side] &&

@@ -79,7 +79,8 @@ static struct live_sample make_live_sample(struct live_row *row, const struct sy
                                ? plot->fixed_total
                                : read_plotted_probe(row, plot->total, &(enum unit){0});
         /* A configured rate rises at once, but the throughput covers the last second. */
-        if (is_keeping_up && sample.values[i] < sample.totals[i] && is_throughput_of_load(row, i))
+        if (is_keeping_up && sample.values[i] < sample.totals[i] - sample.totals[i] / 50 &&
+            is_throughput_of_load(row, i))
             sample.totals[i] = sample.values[i];
         if (row->units[i] == UNIT_PERCENT && plot->total == EXPERIMENT_NONE)
             sample.totals[i] = (plot->fixed_total ? plot->fixed_total : 100) * (int64_t)PERCENT_ONE;

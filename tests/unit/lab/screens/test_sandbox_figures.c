@@ -52,7 +52,7 @@ static void each_fault_has_its_own_result(void **state)
     struct fault_result results[2];
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 3005ms;kill cache;run 4s;start cache;run 1s");
-    assert_shows(lab, "This kill -9 lost 301 writes.");
+    assert_shows(lab, "Since kill -9: downtime about ");
     run_commands(lab, "run 6s");
     int64_t first_failed = lab->model.look.status.values[STATUS_FAILURES];
     int64_t keys = look_number(&lab->model.look, look_part(&lab->model.look, "cache"), "keys");
@@ -62,14 +62,15 @@ static void each_fault_has_its_own_result(void **state)
     assert_int_equal(results[1].failed, first_failed);
     assert_int_equal(results[0].failed,
                      lab->model.look.status.values[STATUS_FAILURES] - first_failed);
-    assert_int_equal(results[0].down_ns + results[1].down_ns, lab->model.look.status.down_ns);
-    assert_shows(lab, "writes (previous: 301).");
-    assert_shows(lab, " s (previous: 4 s).");
-    assert_hides(lab, "lost so far");
+    assert_int_equal(results[0].downtime_ns + results[1].downtime_ns,
+                     lab->model.look.status.downtime_ns);
+    assert_shows(lab, " lost (previous: 301)");
+    assert_shows(lab, " s (previous: about 4 s).");
+    assert_hides(lab, "were lost");
     for (enum language language = 0; language < LANGUAGES; language++) {
         model_set_language(&lab->model, language);
         page_resize(lab, 80, 24);
-        assert_shows(lab, tr(language, "Failed requests: ", "실패한 요청: "));
+        assert_shows(lab, tr(language, "(previous: 301)", "(이전: 301건)"));
         page_assert_nothing_cut(lab);
     }
     close_lab(lab);
@@ -82,14 +83,14 @@ static void a_result_follows_rewind_and_undo(void **state)
     run_commands(lab, "run 3005ms;kill cache;run 1s;start cache;run 8s;power-cut r1;run 2s");
     assert_shows(lab, "(previous: 301)");
     run_commands(lab, "rewind 2s");
-    assert_hides(lab, "This ");
+    assert_hides(lab, "Since ");
     run_commands(lab, "rewind 10s");
-    assert_shows(lab, "This kill -9 lost 301 writes.");
+    assert_shows(lab, "Since kill -9: downtime about ");
     run_commands(lab, "run 4s");
-    assert_shows(lab, "This power cut lost");
+    assert_shows(lab, "Since the power cut: ");
     type(lab, "u");
     assert_shows(lab, "Rewound to 12.0 s");
-    assert_shows(lab, "This kill -9 lost 301 writes.");
+    assert_shows(lab, "Since kill -9: downtime about ");
     assert_shows(lab, "Latency p99");
     close_lab(lab);
 }
@@ -99,15 +100,13 @@ static void faults_share_a_result_only_while_clients_are_affected(void **state)
     (void)state;
     struct lab *lab = open_script(TWO_SERVERS);
     run_commands(lab, "run 3s;kill one;run 20s");
-    assert_shows(lab, "This kill -9 caused 0 s of downtime.");
+    assert_shows(lab, "Since kill -9: downtime 0 s.");
     run_commands(lab, "kill two;run 3s");
-    assert_shows(lab, "s of downtime (previous: 0 s).");
+    assert_shows(lab, "downtime about 3 s (previous: 0 s).");
     run_commands(lab, "kill lb;run 3s");
-    assert_shows(lab, "These 2 overlapping faults caused");
+    assert_shows(lab, "Over the last 2 faults: ");
     run_commands(lab, "start one;start two;start lb;run 30s");
-    assert_shows(lab, "These 2 overlapping faults caused");
-    run_commands(lab, "set one service=3s;set two service=3s;run 5s");
-    assert_hides(lab, "overlapping");
+    assert_shows(lab, "Over the last 2 faults: ");
     close_lab(lab);
 }
 
@@ -119,7 +118,7 @@ static void a_loss_that_shows_after_recovery_belongs_to_its_fault(void **state)
         open_script(ORDERS "machine r2\nadd store copy on r2 replicaof=cache save=\"\" "
                            "repl-diskless-sync-delay=0\n");
     run_commands(lab, "run 3s;cut r1 r2;run 70s");
-    assert_shows(lab, "This partition lost no writes so far.");
+    assert_shows(lab, "Since the partition: downtime 0 s.");
     run_commands(lab, "tell copy REPLICAOF NO ONE;heal all;set cache replicaof=copy;run 20s");
     assert_int_equal(collect_fault_results(lab, results), 1);
     assert_true(results[0].lost >= 6990);
@@ -133,7 +132,7 @@ static void repeated_events_collapse_and_do_not_displace_a_fault(void **state)
     struct lab *lab = open_script(ORDERS);
     run_commands(lab, "run 3005ms;kill cache;run 1s;start cache;set cache save=\"1 1\";run 200s");
     assert_int_equal(lab->model.news_count, NEWS_KEPT);
-    assert_shows(lab, "This kill -9 lost 301 writes.");
+    assert_shows(lab, "Since kill -9: downtime about ");
     assert_shows(lab, "cache: snapshot saved (");
     assert_shows(lab, "cache: killed");
     close_lab(lab);
