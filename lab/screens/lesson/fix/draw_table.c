@@ -193,5 +193,7 @@ int fix_measure_labels(const struct model *model, const struct canvas *canvas, i
 
 void fix_draw_table(const struct model *model, struct canvas *canvas, struct rect area)
 {
+    if (canvas->phone) /* The longest labels need the screen's margins too. */
+        area = (struct rect){area.row, 0, area.rows, canvas->columns};
     ui_comparison_draw(canvas, area, describe_fix_table(model, canvas->phone));
 }

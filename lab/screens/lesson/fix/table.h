@@ -170,8 +170,8 @@ bool table_accepts(const struct fix_table *table, const struct change *change, s
 /* Returns the scenario at 0 s with the change applied, or NULL.  The caller closes it. */
 struct session *table_build(const struct fix_table *table, const struct change *change);
 void trial_clear(struct trial *trial);
-/* Returns the variant that a row's picture shows: the first one that fails, or else the one that
- * "No change" shows. */
+/* Returns the variant that a row's picture shows: the first one that fails, or else the worst one. Until
+ * there is one, it is the variant that "No change" shows. */
 uint32_t table_shown_variant(const struct fix_table *table, const struct trial *trial);
 
 /* --- Measuring (measure.c) -------------------------------------------------------------------- */

@@ -33,6 +33,9 @@ static bool is_baseline(const struct fix_table *table, const struct trial *trial
 
 uint32_t table_shown_variant(const struct fix_table *table, const struct trial *trial)
 {
+    /* The cards must show the run that the row's figure comes from. */
+    if (trial_has_result(trial) && trial->measurements[0].value.number != 0)
+        return trial->shown_variant;
     for (uint32_t i = 0; trial_has_result(trial) && i < table->column_count; i++)
         if (trial->measurements[i].failing)
             return trial->shown_variant;

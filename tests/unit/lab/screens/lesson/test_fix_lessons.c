@@ -48,9 +48,9 @@ static void read_screen(struct screen_text *screen, const struct canvas *canvas)
         bool is_word_counted = false;
         canvas_row(canvas, row, line, sizeof line);
         add_packed(&packed, line);
-        /* A card's titles and scales are the same in every lesson, and no author can shorten them.
-         */
-        if (canvas_spot_at(canvas, row, canvas->columns / 2).kind == SPOT_TIME)
+        /* The budget is for what authors write, so it omits the cards and their line of events. */
+        if (canvas_spot_at(canvas, row, canvas->columns / 2).kind == SPOT_TIME ||
+            canvas_spot_at(canvas, row + 2, canvas->columns / 2).kind == SPOT_TIME)
             continue;
         for (const char *at = line; *at; at++) {
             bool is_alphanumeric = (unsigned char)*at < 0x80 && isalnum((unsigned char)*at);
