@@ -238,7 +238,7 @@ static void add_setting_columns(struct table_view *view)
 
 /* A fix that only leaves requests waiting must not look better than one that lets them fail, so a
  * bar includes both. A few waiting requests change no comparison, and get no column. */
-static void add_request_columns(struct table_view *view)
+static void add_request_columns(struct table_view *view, bool is_phone)
 {
     struct ui_comparison *table = &view->table;
     int64_t max_amount = 0, max_waiting = 0;
@@ -262,13 +262,19 @@ static void add_request_columns(struct table_view *view)
     if (100 * max_waiting <= MIN_WAITING_PERCENT * max_amount)
         return;
 
-    table->figures[table->figure_count++] = (struct ui_comparison_column){
-        tr(view->language, "Waiting", "대기 중"), COUNT_FIGURE_COLUMNS};
+    if (!is_phone)
+        table->figures[table->figure_count++] = (struct ui_comparison_column){
+            tr(view->language, "Waiting", "대기 중"), COUNT_FIGURE_COLUMNS};
     for (int i = 0; i < table->row_count; i++) {
         struct ui_comparison_row *row = &view->rows[i];
-        if (view->runs[i])
-            text_printf(&TEXT(row->figures[1]), row->waiting_amount ? UI_WARN("%s") : "%s",
-                        GROUPED((uint64_t)row->waiting_amount));
+        const uint64_t waiting = (uint64_t)row->waiting_amount;
+        row->short_note = view->runs[i] ? tr(view->language, "waiting", "대기") : NULL;
+        if (is_phone && waiting)
+            text_printf(&TEXT(row->note),
+                        tr(view->language, "%s more are waiting", "%s건은 대기 중"),
+                        GROUPED(waiting));
+        else if (!is_phone && view->runs[i])
+            text_printf(&TEXT(row->figures[1]), waiting ? UI_WARN("%s") : "%s", GROUPED(waiting));
     }
 }
 
@@ -276,7 +282,7 @@ static void add_fix_columns(struct table_view *view, const struct canvas *canvas
 {
     const struct experiment *experiment = view->explore->experiment;
     const struct experiment_trouble *trouble = fixes_get_trouble(view->explore);
-    add_request_columns(view);
+    add_request_columns(view, canvas->phone);
     for (int i = 1; i < trouble->measure_count; i++)
         if (!counts_failed_requests(experiment, trouble->measures[i]))
             add_measure_column(view, trouble->measures[i]);

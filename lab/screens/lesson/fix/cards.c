@@ -1,5 +1,4 @@
 /* Describes the rows of the Fix table to the live panel, whose cards share one scale. */
-#include "lab/app/view/live_panel.h"
 #include "lab/app/view/picture.h"
 #include "lab/app/pictures/picture.h"
 #include "lab/screens/lesson/fix/fix.h"
@@ -107,6 +106,31 @@ static void add_trial_run(struct fix_cards *cards, const struct fix_table *table
         read_trial_sample, series, .count = series->status.count, .baseline_ns = table->fault_ns};
 }
 
+/* The lesson's timeline merges the events of all scenarios, but the cards show only one. */
+static void replace_events_with_scenario(struct panel *panel, const struct model *model,
+                                         uint32_t variant)
+{
+    static const enum panel_event_kind kinds[] = {[EVENT_CHANGE] = PANEL_CHANGE,
+                                                  [EVENT_FAULT] = PANEL_FAULT,
+                                                  [EVENT_RECOVERY] = PANEL_REPAIR};
+    struct schedule schedule = {0};
+    if (variant < session_variants(model->session))
+        schedule_add_world(&schedule, session_variant(model->session, variant)->world);
+
+    panel->event_count = 0;
+    for (uint32_t i = schedule.count; i-- > 0;) {
+        const struct scheduled_event *event = &schedule.events[i];
+        const char *custom = lesson_event_label(flow_text(model), STEP_VARY, 0, event->time_ns);
+        char label[PANEL_LABEL_BYTES] = "";
+        if (custom)
+            text_add(&TEXT(label), custom);
+        else
+            event_label_add(&TEXT(label), event, model->language);
+        if (label[0])
+            panel_add_event(panel, event->time_ns, kinds[event_kind(event)], label);
+    }
+}
+
 bool fix_make_cards(struct fix_cards *cards, struct frame_context *frame, const struct trial *shown)
 {
     const struct model *model = frame->model;
@@ -121,11 +145,9 @@ bool fix_make_cards(struct fix_cards *cards, struct frame_context *frame, const 
     for (uint32_t i = 0; i < table->trial_count; i++)
         end_ns = max_u64(end_ns, table->trials[i].now_ns);
     *panel = (struct panel){.window.end_ns = end_ns, .chart_shift = model->chart_shift};
-    /* The lesson's schedule covers only one scenario, so several use their recorded events. */
-    if (shown->variant_count > 1)
-        live_panel_make(panel, frame, 0, &(struct panel_window){.end_ns = end_ns});
-    else
-        timeline_fill_panel(frame, panel);
+    timeline_fill_panel(frame, panel);
+    if (session_variants(model->session) > 1)
+        replace_events_with_scenario(panel, model, frame->variants[0]);
     choose_fix_cards(cards, model);
 
     panel->run_count = 0;
@@ -143,9 +165,11 @@ bool fix_make_cards(struct fix_cards *cards, struct frame_context *frame, const 
         char picture[32], now[32];
         ui_format_time(picture, sizeof picture, frame->looks[0]->now_ns, model->language);
         ui_format_time(now, sizeof now, shown->now_ns, model->language);
-        panel->clock = frame_context_print(
-            frame, tr(model->language, "picture at %s · now %s", "그림 %s · 현재 %s"), picture,
-            now);
+        panel->clock =
+            frame_context_print(frame, tr(model->language, "picture at %s", "그림 %s"), picture);
+        if (model->columns >= CANVAS_PHONE_COLUMNS)
+            panel->clock = frame_context_print(
+                frame, tr(model->language, "%s · now %s", "%s · 현재 %s"), panel->clock, now);
     }
     return true;
 }

@@ -127,6 +127,8 @@ static void add_trial_row(struct fix_table_view *view, const struct model *model
     fill_trial_marks(row, model, (uint32_t)index, is_phone);
     if (fix->table->column_count)
         fill_trial_figures(row, model, trial);
+    if (row->figures[1][0])
+        view->table.figures[1].heading = tr(model->language, "Cost", "비용");
     /* A phone has no column for the cost, which may be the only reason why a row fails. */
     if (is_phone && find_failing_goal(fix->table, trial, 0) > 0)
         text_add(&TEXT(row->note), row->figures[1]);
@@ -162,8 +164,7 @@ static void add_goal_columns(struct fix_table_view *view, const struct model *mo
     int width = 0;
     for (uint32_t i = 1; i < trials->column_count; i++)
         width = ui_max(width, ui_width(fix_heading(model, &trials->columns[i]).text));
-    table->figures[table->figure_count++] = (struct ui_comparison_column){
-        tr(model->language, "Cost", "비용"), width + 1 + COST_FIGURE_COLUMNS};
+    table->figures[table->figure_count++].min_width = width + 1 + COST_FIGURE_COLUMNS;
 }
 
 /* The result lasts until the next call. */

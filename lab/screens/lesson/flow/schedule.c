@@ -124,23 +124,26 @@ static uint64_t planned_length(struct schedule *schedule, const char *script)
     return open_ended ? (total_ns > last_ns ? total_ns : last_ns) * 5 / 4 : total_ns;
 }
 
+void schedule_add_world(struct schedule *schedule, const struct world *world)
+{
+    for (uint32_t i = 0; i < world->schedule.count; i++) {
+        struct command command;
+        uint64_t time_ns = 0;
+        const struct command_packed *packed = world_scheduled_at(world, i, &time_ns);
+        if (!packed || time_ns == 0)
+            continue;
+        command_unpack(&command, packed);
+        const struct scheduled_event event = event_of_command(&command, time_ns);
+        insert_event(schedule, &event);
+    }
+}
+
 void schedule_read(struct schedule *schedule, struct session *session,
                    const struct question *questions, uint32_t question_count)
 {
     *schedule = (struct schedule){0};
-    for (uint32_t variant = 0; variant < session_variants(session); variant++) {
-        const struct world *world = session_variant(session, variant)->world;
-        for (uint32_t i = 0; i < world->schedule.count; i++) {
-            struct command command;
-            uint64_t time_ns = 0;
-            const struct command_packed *packed = world_scheduled_at(world, i, &time_ns);
-            if (!packed || time_ns == 0)
-                continue;
-            command_unpack(&command, packed);
-            const struct scheduled_event event = event_of_command(&command, time_ns);
-            insert_event(schedule, &event);
-        }
-    }
+    for (uint32_t variant = 0; variant < session_variants(session); variant++)
+        schedule_add_world(schedule, session_variant(session, variant)->world);
     for (uint32_t i = 0; i < SCHEDULE_MAX_QUESTIONS; i++)
         schedule->question_ns[i] =
             i < question_count ? session_first(session, &questions[i].fault) : TIME_NEVER;

@@ -30,6 +30,8 @@ struct schedule {
 /* Reads the schedule of a session that is built and still at 0 s. */
 void schedule_read(struct schedule *schedule, struct session *session,
                    const struct question *questions, uint32_t question_count);
+/* Adds the events of one of its variants. */
+void schedule_add_world(struct schedule *schedule, const struct world *world);
 struct scheduled_event event_of_command(const struct command *command, uint64_t time_ns);
 
 enum event_kind event_kind(const struct scheduled_event *event);

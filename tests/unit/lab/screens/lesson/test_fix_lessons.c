@@ -361,7 +361,7 @@ static void the_picture_names_its_scenario(void **state)
     (void)state;
     assert_shows(lab, "Power cut");
     type(lab, "3"); /* Without the waits, only the false alarm fails. */
-    assert_shows(lab, "Restart");
+    assert_row(lab, "at 40.5 s", "Restart");
     assert_hides(lab, "Power cut");
     close_lab(lab);
 }
