@@ -282,10 +282,16 @@ static void add_fix_columns(struct table_view *view, const struct canvas *canvas
 {
     const struct experiment *experiment = view->explore->experiment;
     const struct experiment_trouble *trouble = fixes_get_trouble(view->explore);
-    add_request_columns(view, canvas->phone);
+    int costs[EXPERIMENT_VISIBLE_MEASURES], cost_count = 0;
     for (int i = 1; i < trouble->measure_count; i++)
         if (!counts_failed_requests(experiment, trouble->measures[i]))
-            add_measure_column(view, trouble->measures[i]);
+            costs[cost_count++] = trouble->measures[i];
+
+    /* A phone has room for one figure, and only the cost explains a verdict of "!". */
+    if (!canvas->phone || !cost_count)
+        add_request_columns(view, canvas->phone);
+    for (int i = 0; i < cost_count; i++)
+        add_measure_column(view, costs[i]);
 
     view->table.verdicts =
         (struct ui_comparison_column){tr(view->language, "Result", "결과"), FIXES_RESULT_COLUMNS};

@@ -153,7 +153,7 @@ static void the_first_tour_compares_three_kinds_of_persistence_in_three_keys(voi
     assert_hides(lab, "RDB");
     press_and_wait(lab, KEY_CODE_ENTER);
     assert_shows(lab, "all the data is lost");
-    assert_shows(lab, "14,320 orders lost");
+    assert_shows(lab, "14,320");
     assert_hides(lab, "2,119");
     press_and_wait(lab, KEY_CODE_ENTER);
     press_and_wait(lab, KEY_CODE_ENTER);

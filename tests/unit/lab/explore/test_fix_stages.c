@@ -304,28 +304,30 @@ static void a_verdict_has_a_mark_and_a_color(void **state)
 {
     (void)state;
     static const struct {
-        const char *cell;
-        unsigned style;
-    } verdicts[] = {[FIX_ABSENT] = {"", STYLE_MUTED},
-                    [FIX_PENDING] = {"...", STYLE_MUTED},
-                    [FIX_SKIPPED] = {"skipped", STYLE_MUTED},
-                    [FIX_WORKED] = {"✓ in 1 s", STYLE_GOOD | STYLE_BOLD},
-                    [FIX_FAILED] = {"× no", STYLE_BAD},
-                    [FIX_RELAPSED] = {"× briefly", STYLE_BAD},
-                    [FIX_UNPROVEN] = {"× too late", STYLE_BAD}};
+        const char *cell, *on_screen;
+    } verdicts[] = {[FIX_ABSENT] = {"", UI_MUTED("")},
+                    [FIX_PENDING] = {"...", UI_MUTED("...")},
+                    [FIX_SKIPPED] = {"skipped", UI_MUTED("skipped")},
+                    [FIX_WORKED] = {"✓ in 1 s", UI_GOOD("✓ back in 1 s")},
+                    [FIX_FAILED] = {"× no", UI_BAD("× not fixed")},
+                    [FIX_RELAPSED] = {"× briefly", UI_BAD("× failed again")},
+                    [FIX_UNPROVEN] = {"× too late", UI_BAD("× too late")}};
     tiny_open(SHOP TROUBLE COSTS "trouble result fails \"Nobody came.\"\n" START,
               "x@0.5s start@1s @3s", "fixes");
     const struct experiment *experiment = tiny.explore->experiment;
     struct experiment_result result = explore_get_selected_row(tiny.explore)->result;
     assert_caption("After \"Start\", the service recovered in 1 s. | Failed: 5 · Lost: 5");
-    assert_string_equal(fixes_get_verdict_mark(experiment, &result), "!");
-    assert_int_equal(fixes_get_verdict_style(experiment, &result), STYLE_WARN | STYLE_BOLD);
+    fixes_append_result(&TEXT_CLEARED(tiny.text), experiment, &result, FIXES_SHORT_RESULT_COLUMNS,
+                        LANGUAGE_EN);
+    assert_string_equal(tiny.text, UI_WARN("! 1 s"));
     memset(result.conditions, 0, sizeof result.conditions);
     for (size_t i = 0; i < sizeof verdicts / sizeof *verdicts; i++) {
         result.fix.verdict = (enum fix_verdict)i;
         fixes_append_verdict(&TEXT_CLEARED(tiny.text), experiment, &result, LANGUAGE_EN);
         assert_string_equal(tiny.text, verdicts[i].cell);
-        assert_int_equal(fixes_get_verdict_style(experiment, &result), verdicts[i].style);
+        fixes_append_result(&TEXT_CLEARED(tiny.text), experiment, &result, FIXES_RESULT_COLUMNS,
+                            LANGUAGE_EN);
+        assert_string_equal(tiny.text, verdicts[i].on_screen);
     }
     tiny_press("Up");
     assert_caption("Nobody came.");

@@ -39,7 +39,7 @@ static void play_story(void **name)
     press_main_button(lab, "Skip to the result");
     press_main_button(lab, "Fix it now");
     assert_shows(lab, "choose a fix");
-    assert_false(shows(lab, "✓ in") || shows(lab, "! in"));
+    assert_false(shows(lab, "✓ back in") || shows(lab, "! back in"));
     for (int i = 0; i < EXPERIMENT_RESPONSES; i++)
         press(lab, KEY_CODE_DOWN);
     press_main_button(lab, "Try this fix");
@@ -51,7 +51,7 @@ static void play_story(void **name)
         finish_frame(lab);
     }
     /* Only everysec has a lasting cost. */
-    assert_shows(lab, strcmp(*name, "persistence") == 0 ? "! in" : "✓ in");
+    assert_shows(lab, strcmp(*name, "persistence") == 0 ? "! back in" : "✓ back in");
     assert_results_fit(lab);
     press_main_button(lab, "Keep this fix");
     assert_shows(lab, "+ - load");

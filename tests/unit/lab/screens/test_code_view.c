@@ -43,7 +43,7 @@ static void the_coupon_lesson_can_be_fixed_with_keys_alone(void **state)
     press_times(lab, KEY_CODE_DOWN, 5);
     assert_shows(lab, "edit issue move unlock after commit");
     assert_shows(lab, "7 ╰│ commit");
-    assert_row(lab, "Unlock after the commit", "○"); /* The edit equals this option. */
+    assert_row(lab, "Unlock after the commit", "?"); /* The edit equals this option. */
     assert_fits_everywhere(lab);
     press(lab, KEY_CODE_ENTER);
     assert_row(lab, "Unlock after the commit", "×"); /* Each server has its own lock. */
