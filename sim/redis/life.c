@@ -47,6 +47,15 @@ static void note_down(struct world *world, uint32_t id, enum ledger_cause cause)
     loss_add(world, id, from, logged > from ? LOST_UNREAD : cause);
 }
 
+/* A host that is destroyed also loses power, but no fsync would have saved its writes. */
+enum ledger_cause store_get_fault_cause(const struct world *world, uint32_t id,
+                                        const struct store_loss *fault)
+{
+    if (fault->cause == LOST_POWER && file_gone_ns(world, id) == fault->at_ns)
+        return LOST_DISK;
+    return (enum ledger_cause)fault->cause;
+}
+
 enum ledger_cause store_get_file_loss_cause(const struct world *world, uint32_t id)
 {
     const struct store *store = store_at(world, id);
@@ -67,7 +76,8 @@ static void tell_losses(struct world *world, uint32_t id)
     uint64_t end = UINT32_MAX, at_ns = world->now_ns;
     for (uint32_t i = 0; i < store->losses.count; i++) {
         struct store_loss loss = *(struct store_loss *)vector_at(&world->region, &store->losses, i);
-        journal_lose(world, id, loss.from, end, loss.at_ns, (enum ledger_cause)loss.cause);
+        journal_lose(world, id, loss.from, end, loss.at_ns,
+                     store_get_fault_cause(world, id, &loss));
         at_ns = loss.at_ns;
     }
     enum ledger_cause cause = store_get_file_loss_cause(world, id);

@@ -22,6 +22,9 @@ struct pieces {
 uint64_t store_find_restorable_position(const struct world *world, uint32_t id, bool power,
                                         struct pieces *pieces);
 
+struct store_loss;
+enum ledger_cause store_get_fault_cause(const struct world *world, uint32_t id,
+                                        const struct store_loss *fault);
 /* Returns why the files of a stopped Redis server lack a write that they held when it went down. */
 enum ledger_cause store_get_file_loss_cause(const struct world *world, uint32_t id);
 

@@ -157,7 +157,7 @@ static enum ledger_cause find_cause_at(const struct missing_search *search, uint
     const struct store_loss *fault;
     for (uint32_t i = 0; (fault = recorded_fault_at(search, i)) != NULL; i++)
         if (fault->from < position)
-            return (enum ledger_cause)fault->cause;
+            return store_get_fault_cause(search->world, search->id, fault);
     return search->file_cause;
 }
 

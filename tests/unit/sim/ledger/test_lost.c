@@ -65,6 +65,7 @@ static void the_report_names_the_causes_before_the_restart(void **state)
     plain_say(world, "power-cut a");
     assert_report_row(world, total - saved, "acknowledged, then lost");
     assert_report_row(world, saved, "acknowledged, store unavailable");
+    run_more_ms(world, 1);
     plain_say(world, "destroy a");
     assert_report_row(world, total, "acknowledged, then lost");
     assert_report_row(world, total - saved, POWER_CAUSE);

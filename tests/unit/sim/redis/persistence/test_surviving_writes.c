@@ -67,7 +67,7 @@ static void each_fault_loses_the_writes_of_its_stage(void **unused)
     play("power-cut a");
     assert_fates("..pppk");
     assert_values("cache.at_risk:4");
-    play("destroy a");
+    play("until 2100; destroy a");
     assert_fates("ddpppk");
     assert_values("c1.lost:2 c2.lost:3");
 }
