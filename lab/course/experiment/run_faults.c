@@ -224,6 +224,21 @@ static bool was_target_oom_killed(const struct experiment_run *run, const struct
            metric_by_name(world, component_at(world, id)->machine, "oom_kills") > 0;
 }
 
+/* A fault may name one target twice, such as by its role and by its name. */
+static bool is_recovery_included(const struct experiment_run *run, struct plan_operation repair,
+                                 const struct command *recovery)
+{
+    if (!verb_has_flags(command_word(recovery, 0), VERB_STARTS))
+        return false;
+
+    struct operation_cursor cursor = open_operation_cursor(run, repair);
+    for (struct command command; operation_next_command(&cursor, &command);)
+        if (strcmp(command_word(&command, 0), command_word(recovery, 0)) == 0 &&
+            strcmp(command_word(&command, 1), command_word(recovery, 1)) == 0)
+            return true;
+    return false;
+}
+
 /* Without its fault, a repair can only start a process that the kernel has killed. */
 static bool make_repair(const struct experiment_run *run, struct plan_operation fault,
                         bool has_happened, struct plan_operation *repair)
@@ -238,7 +253,8 @@ static bool make_repair(const struct experiment_run *run, struct plan_operation 
     for (struct command recovery; operation_next_command(&cursor, &recovery);) {
         bool is_broken = has_happened ? !is_recovery_scheduled(run, fault, &recovery)
                                       : was_target_oom_killed(run, &recovery);
-        if (is_broken && is_recovery_needed(run, &recovery))
+        if (is_broken && is_recovery_needed(run, &recovery) &&
+            !is_recovery_included(run, *repair, &recovery))
             repair->reversed |= bitset_of(cursor.next_command - 1);
     }
     return repair->reversed != 0;
