@@ -16,7 +16,9 @@ async function openTimeline(tab) {
   const timelines = (await readState(tab)).targets.filter(target => target.isTimeline);
   assert.equal(timelines.length, 1);
   await tab.page.evaluate(() => document.getElementById('room').scrollTo(0, 0));
-  const [{row, column, columns}] = timelines, {left, top, width, height} = await tab.size();
+  const [{row}] = timelines, {left, top, width, height} = await tab.size();
+  // The target also covers the first and the last time, between which the axis lies.
+  const axis = /[─━●]+/.exec((await tab.text()).split('\n')[row]), column = axis.index, columns = axis[0].length;
   return seconds => ({x: left + (column + 0.5 + (columns - 1) * seconds / 10) * width, y: top + (row + 0.5) * height});
 }
 

@@ -44,7 +44,7 @@ export default {
     await tab.command('kill web-1');
     await tab.field(false);
     await tab.command('run 4s');
-    const figures = /\d+ of \d+ a second/.exec(await tab.shows(/■ 7\.0 s +paused/))[0];
+    const figures = /Throughput +[\d,]+\/s/.exec(await tab.shows(/■ 7\.0 s +paused/))[0];
     await tab.command('share');
     await tab.notice('#run=');
     await tab.press('Enter');

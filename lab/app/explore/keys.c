@@ -1,6 +1,7 @@
 /* Handles the keys, buttons and clicks of Explore. */
 #include "lab/app/code/editor.h"
 #include "lab/app/explore/explore.h"
+#include "lab/app/explore/live/charts.h"
 #include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
@@ -489,7 +490,7 @@ static const struct action live_picture_keys[] = {
      .here = has_timeline,
      .group = KEYS_TIME},
     {".", UNLISTED, .step = explore_step_clock, .by = 1, .second = '>', .here = has_timeline},
-    PANEL_KEY_CHART(.here = has_timeline),
+    PANEL_KEY_CHART(.here = explore_has_hidden_cards),
     EXPLORE_KEY_COPY_TABLE(IN_HELP, "copy table", .here = explore_shows_table),
     EXPLORE_KEY_COPY_LINK(IN_HELP, .here = NULL),
     {"s",

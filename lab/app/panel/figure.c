@@ -81,6 +81,12 @@ void panel_append_worst_value(struct text *to, const struct panel *panel,
     const struct panel_point *worst = NULL;
     struct panel_series series;
 
+    /* The bars of a total are its increases, whose peak would be read as the total. */
+    if (chart->shape == PANEL_SPIKES) {
+        panel_append_figure(to, chart, panel->runs, 0, panel->language);
+        return;
+    }
+
     panel_build_series(&series, panel, chart, panel->runs, PANEL_MAX_COLUMNS);
     for (const struct panel_point *point = series.points; point < series.points + series.count;
          point++)
@@ -91,7 +97,7 @@ void panel_append_worst_value(struct text *to, const struct panel *panel,
         return;
 
     static const struct words prefixes[] = {{{"peak ", "최대 "}}, {{"low ", "최저 "}}};
-    const bool is_rate = series.is_rate || chart->unit == UNIT_PER_SECOND;
+    const bool is_rate = chart->unit == UNIT_PER_SECOND;
     text_add(to, prefixes[is_lowest].in[panel->language]);
     append_styled_amount(to, chart, *worst, is_rate ? "/s" : "", panel->language);
 }

@@ -117,9 +117,11 @@ void panel_draw_axis(struct canvas *canvas, struct rect line, const struct panel
     if (panel->run_count)
         draw_axis_outages(canvas, track, panel);
     panel_draw_markers(canvas, track, panel);
-    if (!panel->is_still)
-        canvas_write(canvas, track.row,
-                     track.column + panel_find_column(panel, track.columns, panel->now_ns), 0,
-                     STYLE_STRONG, "●");
+    if (!panel->is_still) {
+        /* The playhead replaces a marker, whose event the line above names. */
+        const int column = track.column + panel_find_column(panel, track.columns, panel->now_ns);
+        canvas_write(canvas, track.row, column, 0, STYLE_TEXT, " ");
+        canvas_write(canvas, track.row, column, 0, STYLE_STRONG, "●");
+    }
     panel_mark_times(canvas, line, track, panel);
 }

@@ -65,7 +65,7 @@ static struct live_heights find_min_live_heights(const struct canvas *canvas, st
     if (canvas->phone || canvas->large)
         rows[LIVE_BUTTONS] *= TAP_ROWS;
     for (int i = 0; i < LIVE_SECTIONS; i++) {
-        heights.gaps[i] = i > 0 && rows[i] > 0 && canvas->rows >= LIVE_GAP_ROWS;
+        heights.gaps[i] = i > 0 && rows[i] > 0 && canvas->rows >= LIVE_GAP_ROWS && !canvas->phone;
         heights.spare -= rows[i] + heights.gaps[i];
     }
 
@@ -91,15 +91,16 @@ static void share_spare_live_rows(struct live_heights *heights, const struct can
     const bool has_plots = grow_live_height(heights, cards, low_rows - is_caption_long);
     grow_live_height(heights, cards, low_rows);
 
+    /* On a phone, the spacing makes a row large enough for a finger, so it precedes the gaps. */
+    if (canvas->phone && !grow_live_height(heights, &rows[LIVE_TABLE], content->spaced_table_rows))
+        grow_live_height(heights, &rows[LIVE_TABLE],
+                         (content->table_rows + content->spaced_table_rows + 1) / 2);
+
     add_live_gap(heights, LIVE_TABLE);
     add_live_gap(heights, LIVE_BUTTONS);
     add_live_gap(heights, LIVE_PICTURE);
     add_live_gap(heights, LIVE_CARDS);
 
-    /* On a phone, the spacing makes a row large enough for a finger. */
-    if (canvas->phone && !grow_live_height(heights, &rows[LIVE_TABLE], content->spaced_table_rows))
-        grow_live_height(heights, &rows[LIVE_TABLE],
-                         (content->table_rows + content->spaced_table_rows + 1) / 2);
     const bool has_full_picture =
         grow_live_height(heights, &rows[LIVE_PICTURE], content->full_picture_rows);
     if (!has_plots)
@@ -110,6 +111,24 @@ static void share_spare_live_rows(struct live_heights *heights, const struct can
         has_full_picture)
         grow_live_height(heights, &rows[LIVE_TABLE], content->spaced_table_rows);
     grow_live_height(heights, cards, ui_min(max_rows, *cards + heights->spare));
+}
+
+static void take_live_message_rows(struct live_heights *heights, const struct canvas *canvas,
+                                   struct rect body, const struct live_content *content)
+{
+    int *rows = heights->rows;
+    heights->spare -= content->message_rows;
+
+    shrink_live_height(heights, &rows[LIVE_CARDS],
+                       count_live_card_rows(canvas, body, content, PANEL_LOW_PLOT_ROWS - 1));
+    shrink_live_height(heights, &rows[LIVE_TABLE], content->table_rows);
+    for (int i = LIVE_BUTTONS; i > LIVE_PICTURE; i--)
+        shrink_live_height(heights, &heights->gaps[i], canvas->rows >= LIVE_GAP_ROWS);
+    shrink_live_height(heights, &rows[LIVE_CARDS], 1);
+    shrink_live_height(heights, &rows[LIVE_TABLE], 1);
+    for (int i = LIVE_BUTTONS; i > LIVE_PICTURE; i--)
+        shrink_live_height(heights, &heights->gaps[i], 0);
+    shrink_live_height(heights, &rows[LIVE_PICTURE], 0);
 }
 
 int live_layout_find_picture_room(const struct canvas *canvas, struct rect body,
@@ -128,6 +147,8 @@ struct live_layout live_layout_divide(const struct canvas *canvas, struct rect b
 {
     struct live_heights heights = find_min_live_heights(canvas, body, content);
     share_spare_live_rows(&heights, canvas, body, content);
+    if (content->message_rows)
+        take_live_message_rows(&heights, canvas, body, content);
     heights.gaps[LIVE_BUTTONS] += ui_max(0, heights.spare);
 
     struct live_layout layout;

@@ -28,6 +28,7 @@ struct live_content {
     const struct panel *panel; /* May be NULL. */
     int table_rows, spaced_table_rows;
     bool has_buttons; /* They get one row, or TAP_ROWS with their padding. */
+    int message_rows; /* These come from the sections below the picture, so that it stays still. */
 };
 
 struct live_layout {

@@ -152,9 +152,10 @@ static void draw_variant_panel(struct frame_context *frame, unsigned side, struc
     const char *hint = tr(panel.language, UI_YOU("C") " next chart", UI_YOU("C") " 다음 차트");
     panel.charts[0] = panel.charts[panel_get_main_chart(&panel)];
     panel.chart_count = 1;
-    canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("C"));
-    ui_heading(canvas, live_take_rows(&area, 1).row, area.column, area.columns,
-               frame->case_names[side], hint);
+    area.rows -= area.rows > VARIANT_CHART_ROWS; /* A blank row separates the card from the list. */
+    const int row = live_take_rows(&area, 1).row;
+    ui_heading(canvas, row, area.column, area.columns, frame->case_names[side], hint);
+    canvas_spot(canvas, row, area.column, 1, area.columns, spot_key("C"));
     panel_draw(canvas, area, &panel);
 }
 

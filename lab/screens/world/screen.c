@@ -25,6 +25,12 @@ static bool has_components(const struct model *model)
     return model->look.part_count > 0;
 }
 
+static bool shows_one_card_per_run(const struct model *model)
+{
+    return has_components(model) &&
+           (model->columns < CANVAS_PHONE_COLUMNS || (twins_exist(model) && !model->twins.large));
+}
+
 static bool is_empty(const struct model *model)
 {
     return !has_components(model);
@@ -108,7 +114,7 @@ static const struct action analysis_keys[] = {
      .second = '&',
      .says = compare_key_label},
     {.also = twins_keys},
-    PANEL_KEY_CHART(.here = has_components),
+    PANEL_KEY_CHART(.here = shows_one_card_per_run),
     {"l", IN_HELP, {"event log, rewind", "이벤트 로그, 되감기"}, .call = open_event_log},
     {"y", ON_LINE, {"share a link", "링크 공유"}, .call = linked_run_copy, .says = share_key_label},
     {0}};

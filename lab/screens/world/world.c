@@ -108,8 +108,8 @@ static void system_draw(struct frame_context *stage, struct canvas *canvas, stru
                                    .panel = &panel,
                                    .table_rows = 1 + panels_count_compact_rows(stage),
                                    .spaced_table_rows = 1 + panels_count_full_rows(stage),
-                                   .has_buttons = true};
-    live_take_last_rows(&body, live_foot_rows(model, canvas));
+                                   .has_buttons = true,
+                                   .message_rows = live_foot_rows(model, canvas)};
     int preferred_rows =
         live_layout_find_picture_room(canvas, body, &content, PANEL_FULL_PLOT_ROWS);
     if (canvas->large)

@@ -65,6 +65,14 @@ int explore_list_charts(const struct explore *explore, struct panel_chart charts
     return count;
 }
 
+bool explore_has_hidden_cards(const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    struct panel_chart charts[PLOT_CHARTS];
+    return model->columns < CANVAS_PHONE_COLUMNS && explore->experiment && !explore->stepper &&
+           explore_list_charts(explore, charts) > 1;
+}
+
 static int choose_story_chart(const struct explore *explore, const struct panel *panel)
 {
     const struct experiment_trouble *trouble = fixes_get_trouble(explore);

@@ -9,6 +9,8 @@
 bool live_chart_choose(struct panel_chart *chart, const struct explore *explore,
                        enum plot_slot slot);
 int explore_list_charts(const struct explore *explore, struct panel_chart charts[PLOT_CHARTS]);
+/* Returns whether the screen has room for only one of several cards. */
+bool explore_has_hidden_cards(const struct model *model);
 struct panel_run live_row_make_run(const struct live_row *row);
 /* The selected row is the first run. */
 void explore_make_panel(struct panel *panel, const struct model *model);

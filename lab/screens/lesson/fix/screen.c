@@ -255,6 +255,12 @@ static bool can_combine(const struct model *model)
     return is_browsing(model) && fix_of(model)->table->option_count > 0;
 }
 
+static bool shows_one_fix_card(const struct model *model)
+{
+    return is_browsing(model) && model->columns < CANVAS_PHONE_COLUMNS &&
+           flow_timeline_end(model) >= LESSON_CHART_MIN_NS;
+}
+
 static bool can_replay(const struct model *model)
 {
     return is_browsing(model) && trial_has_result(fix_selected(model));
@@ -311,6 +317,7 @@ static const struct action table_keys[] = {
     {"Space", UNLISTED, .call = choose_selected},
     {"v", IN_HELP, {"replay", "다시 보기"}, .call = fix_replay, .second = ',', .here = can_replay},
     PANEL_KEYS_TIME(IN_HELP, fix_step_time, .here = can_replay),
+    PANEL_KEY_CHART(.here = shows_one_fix_card),
     {"e", ON_LINE, {"edit the code", "코드 수정"}, .call = fix_open_code, .here = can_edit_code},
     {"e", IN_HELP, {"lab commands", "실험 명령"}, .call = fix_edit_selected, .here = is_browsing},
     {"h", ON_LINE, {"hint", "힌트"}, .call = press_hint},

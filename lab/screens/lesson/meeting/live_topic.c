@@ -318,7 +318,7 @@ static const struct action live_watch_keys[] = {
      .here = can_pause_watch,
      .group = KEYS_TIME},
     PANEL_KEYS_TIME(IN_HELP, step_watched_run, .here = watches_timeline, .group = KEYS_TIME),
-    PANEL_KEY_CHART(.here = watches_timeline),
+    PANEL_KEY_CHART(.here = explore_has_hidden_cards),
     {"r", IF_ROOM, {"replay", "다시 실행"}, .call = explore_replay, .group = KEYS_TIME},
     {"Esc", ON_LINE, {"leave", "나가기"}, .call = keys_home, .group = KEYS_GENERAL},
     {0}};

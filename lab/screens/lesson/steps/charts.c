@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/numbers/figures.h"
+#include "lab/app/numbers/metric_labels.h"
 #include "lab/app/pictures/picture.h"
 #include "lab/app/view/picture.h"
 #include "lab/screens/lesson/flow/flow.h"
@@ -178,6 +179,17 @@ static const struct annotation *find_chart_line(const struct model *model, enum 
     return lesson_annotation(flow_text(model), ANNOTATION_CHART, step, flow_part(model, step), 0);
 }
 
+static const char *choose_watch_title(struct frame_context *frame, const struct chart *metric)
+{
+    char label[PANEL_LABEL_BYTES] = "";
+    const char *description = heading_of(frame, NULL, metric);
+    if (ui_width(description) <= MAX_DESCRIPTION_COLUMNS && strcmp(description, metric->name) != 0)
+        return description;
+    if (append_metric_label(&TEXT(label), frame->looks[0], &metric->metric, frame->model->language))
+        return frame_context_print(frame, "%s", label);
+    return metric->name;
+}
+
 /* Without a `chart` line of its own, Watch takes only the metric of Why's line, because that line's
  * heading and limit may give the answer away. */
 bool lesson_chart_choose_for_watch(struct lesson_chart *to, struct frame_context *frame)
@@ -195,10 +207,7 @@ bool lesson_chart_choose_for_watch(struct lesson_chart *to, struct frame_context
     const bool asks_about_outage = flags & METRIC_DOWNTIME;
     if (choose_watched_chart(to, frame, find_chart_line(model, STEP_EXPLAIN)) &&
         (!asks_about_outage || (to->chart.metric_flags & METRIC_THROUGHPUT))) {
-        const struct chart *metric = to->sides[0].metric;
-        const char *label = heading_of(frame, NULL, metric);
-        to->chart.label.in[model->language] =
-            ui_width(label) <= MAX_DESCRIPTION_COLUMNS ? label : metric->name;
+        to->chart.label.in[model->language] = choose_watch_title(frame, to->sides[0].metric);
         return true;
     }
 

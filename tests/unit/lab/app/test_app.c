@@ -253,7 +253,7 @@ static void a_period_goes_to_the_next_event(void **state)
     type(lab, ".");
     pass_all(lab);
     assert_int_equal(now_ns(lab), 3 * SECOND_NS);
-    assert_shows(lab, "cache: killed");
+    assert_shows(lab, "▼ kill -9 at 3 s");
     assert_shows(lab, "DOWN");
     close_lab(lab);
 }

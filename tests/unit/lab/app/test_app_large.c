@@ -68,10 +68,10 @@ static void the_screen_shows_what_a_fault_changed(void **state)
     (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, 60, 200);
     command(lab, "run 10s");
-    assert_hides(lab, " 0 of 200 a second");
+    assert_hides(lab, " 0/s now");
     command(lab, "kill cache");
     command(lab, "run 3s");
-    assert_shows(lab, " 0 of 200 a second");
+    assert_shows(lab, " 0/s now");
     assert_shows(lab, "DOWN");
     close_lab(lab);
 }
@@ -86,12 +86,12 @@ static void the_history_follows_a_rewind(void **state)
     command(lab, "kill cache");
     command(lab, "run 3s");
     command(lab, "rewind 6s");
-    assert_hides(lab, " 0 of 200 a second");
+    assert_hides(lab, " 0/s now");
     assert_hides(lab, "DOWN");
     struct track acked = find_track(lab, "orders", "acked");
     assert_int_equal(acked.current, 200);
     command(lab, "run 6s");
-    assert_shows(lab, " 0 of 200 a second");
+    assert_shows(lab, " 0/s now");
     command(lab, "rewind 6s");
     command(lab, "pause cache");
     command(lab, "run 3s");

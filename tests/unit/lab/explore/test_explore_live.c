@@ -142,16 +142,14 @@ static void an_outage_is_drawn_as_crosses_that_stop_at_the_playhead(void **state
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
     (void)state;
-    assert_hides(lab, "*before fault");
     type_and_skip(lab, "p");
     assert_shows(lab, "Failover");
     move_clock_to(lab, 20000);
     assert_shows(lab, "×××× ");
     assert_shows(lab, "no response");
-    assert_shows(lab, "0 of 50 a second");
-    assert_shows(lab, "Latency*");
+    assert_shows(lab, " 0/s now");
     assert_hides(lab, "Failover");
-    int playhead = page_find(lab, "×××× ").column + 3, last = page_find(lab, "● Sentinel").row;
+    int playhead = page_find(lab, "×××× ").column + 3, last = page_find(lab, "×××× ").row;
     for (int row = page_find(lab, "Data lost").row; row <= last; row++) {
         const char *cell = lab->canvas.cells[row * lab->canvas.columns + playhead + 1].bytes;
         assert_null(strstr("▁▂▃▅▆▇█×", cell));
@@ -179,15 +177,20 @@ static void ten_idle_minutes_keep_the_fault_in_view_and_allow_the_next(void **st
 
 static void a_key_or_a_click_changes_the_only_chart(void **state)
 {
-    struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 80, 24);
+    struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 40, 36);
     (void)state;
     type_and_skip(lab, "p");
-    int chart_row = page_find(lab, "Data lost").row;
-    assert_true(chart_row < page_find(lab, "next chart").row);
+    int chart_row = page_find(lab, "Data lost ›").row;
     type(lab, "C");
     assert_int_equal(page_find(lab, "Latency p99").row, chart_row);
-    page_click_on(lab, "Data lost");
-    assert_int_equal(page_find(lab, "Data lost").row, chart_row);
+    page_click_on(lab, "Latency p99");
+    assert_int_equal(page_find(lab, "Throughput").row, chart_row);
+
+    type(lab, "?");
+    page_resize(lab, 60, 90);
+    assert_shows(lab, "next chart");
+    page_resize(lab, 80, 90);
+    assert_hides(lab, "next chart");
     close_lab(lab);
 }
 
@@ -204,7 +207,7 @@ static void a_second_fault_reports_only_its_own_loss(void **state)
     text_printf(&TEXT(expected), "After \"Power cut\", %d more orders were lost",
                 (int)(lost->number - first));
     assert_shows(lab, expected);
-    text_printf(&TEXT(expected), "%d in total", (int)lost->number);
+    text_printf(&TEXT(expected), "%d orders  ", (int)lost->number);
     assert_shows(lab, expected);
     close_lab(lab);
 }
@@ -237,7 +240,7 @@ static void a_file_names_or_omits_its_charts(void **state)
     (void)state;
     assert_shows(lab, "Data lost");
     assert_hides(lab, "Latency p99");
-    assert_shows(lab, " of 1,000");
+    assert_shows(lab, " 1,000 ");
     close_lab(lab);
     lab = open_first_frame(
         "machine m\nadd server web on m\nadd client users on m to=web op=http rate=9/s\n"
@@ -275,18 +278,18 @@ static void a_component_offers_its_own_fault_or_repair(void **state)
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
     (void)state;
-    page_click_on(lab, "─ a ─");
+    page_click_on(lab, "─ master ─");
     assert_int_equal(lab->model.overlay, OVERLAY_MENU);
     page_click_on(lab, "p  Destroy the master");
     type_and_skip(lab, "l");
     assert_shows(lab, "r  Less load");
     assert_hides(lab, "l  More load");
-    page_click_on(lab, "─ a ─");
+    page_click_on(lab, "─ old master ─");
     page_click_on(lab, "r  Power on redis-1");
     finish_frame(lab);
     assert_true(look_part(&get_player(lab)->snapshot->current, "redis-1")->up);
     type_and_skip(lab, "r");
-    assert_shows(lab, "50 of 50 a second");
+    assert_shows(lab, " 50/s now");
     assert_shows(lab, "l  More load");
     close_lab(lab);
 }
@@ -349,7 +352,7 @@ static void text_output_shows_phases_and_metrics_at_any_time(void **state)
     assert_command_prints(path, "p@12s --plain",
                           (const char *[]){"12.0 s: Silence.\n", "s: Election.\n", "Replaced after",
                                            "\nData lost: 0 in total\n",
-                                           "Latency p99: ", "Requests served: 50 of 50",
+                                           "Latency p99: ", "Throughput: 50 of 50",
                                            "r  Power on redis-1", "[p@12s rp@42s]", NULL});
     assert_command_prints(path, "p@12s @20s --plain",
                           (const char *[]){"\nSilence.\n", "no response", NULL});

@@ -1,11 +1,12 @@
 /* Plays each core topic's story of "Fix it now" at 80x24, with keys that the screen shows. */
 #include "lab/app/explore/fixes/fixes.h"
-#include "tests/unit/fixtures/explore_fixture.h"
+#include "tests/unit/fixtures/live_screen_checks.h"
 
 static void press_main_button(struct lab *lab, const char *label)
 {
     finish_frame(lab);
     assert_shows(lab, label);
+    assert_live_screen_is_clear(lab);
     page_assert_nothing_cut(lab);
     press(lab, KEY_CODE_ENTER);
     finish_frame(lab);
@@ -14,13 +15,14 @@ static void press_main_button(struct lab *lab, const char *label)
 /* Ends in English at 80x24. */
 static void assert_results_fit(struct lab *lab)
 {
-    static const int sizes[][2] = {{40, 30}, {120, 40}, {80, 24}};
+    static const int sizes[][2] = {{40, 30}, {120, 30}, {120, 40}, {80, 24}};
     const struct explore *explore = explore_get_state(&lab->model);
     const struct experiment_trouble *trouble = fixes_get_trouble(explore);
     for (int language = LANGUAGES - 1; language >= 0; language--) {
         model_set_language(&lab->model, (enum language)language);
         for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
             page_resize(lab, sizes[i][0], sizes[i][1]);
+            assert_live_screen_is_clear(lab);
             page_assert_nothing_cut(lab);
             assert_shows(lab,
                          explore->experiment->measures[trouble->measures[1]].label.in[language]);

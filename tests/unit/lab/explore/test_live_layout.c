@@ -7,7 +7,7 @@ static void a_lower_screen_drops_spacing_plot_rows_the_picture_and_then_the_plot
 {
     const struct panel panel = {.charts = {panel_make_status_chart(NULL, STATUS_LOST)},
                                 .chart_count = 1};
-    const struct live_content content = {2, 4, 8, &panel, 5, 10, true};
+    const struct live_content content = {2, 4, 8, &panel, 5, 10, .has_buttons = true};
     const struct canvas canvas = {.rows = LIVE_GAP_ROWS, .columns = 120};
     static const struct {
         int rows, picture, cards, table;

@@ -5,9 +5,6 @@
 #define SHOP                                                                                       \
     TINY_WORLD TINY_DISK TINY_CRASH                                                                \
         "measure orders.lost \"Lost\" red=\"orders.lost > 0\"\nsettle 1s\n"
-#define WIDE_COLUMN                                                                                \
-    "measure world.downtime \"Time in which no client got a response\"\n"                          \
-    "measure world.dark \"Dark\"\n"
 #define NO_CHARTS "plot lost none\nplot latency none\nplot capacity none\n"
 #define AT_RISK   "strip cache.at_risk_power \"At risk\"\n"
 #define TROUBLE                                                                                    \
@@ -164,10 +161,10 @@ static void a_fix_is_marked_once_it_is_chosen(void **state)
               "x@100ms start@200ms x@300ms @400ms", "fixes");
     assert_string_equal(describe_events(), "fix: Your fix, fault: Crash, fault: Crash");
     assert_int_equal(panel.run_count, 1);
-    panel.plot_columns = 30;
-    assert_int_equal(explore_choose_story_chart(tiny.explore, &panel), 2);
+    assert_int_equal(panel_get_main_chart(&panel), 2);
     tiny.explore->experiment->troubles[0].chart = PLOT_LATENCY;
-    assert_int_equal(explore_choose_story_chart(tiny.explore, &panel), 1);
+    explore_make_panel(&panel, tiny.model);
+    assert_int_equal(panel_get_main_chart(&panel), 1);
     tiny_press("Enter");
     assert_has(describe_events(), "fix: Do nothing, fix: Your fix");
 }
@@ -239,70 +236,13 @@ static void a_trouble_adds_a_button_or_replaces_the_tabs(void **state)
     assert_sheet("live-tabs-trouble");
 }
 
-static bool shows_real_syntax(void)
-{
-    draw_tabs(USUAL, USUAL, 1);
-    sheet_rows = 0;
-    canvas_row(&sheet, 0, tiny.text, sizeof tiny.text);
-    return strstr(tiny.text, "appendonly") != NULL;
-}
-
-static void the_real_syntax_is_omitted_in_a_tour_and_after_edits(void **state)
-{
-    (void)state;
-    tiny_open(TINY_WORLD "control disk \"Disk\"\nvalue none \"None\" real=\"appendonly no\"\nvalue "
-                         "aof \"AOF\"\n" TINY_CRASH TINY_LOST WITH_TOUR,
-              .skips_first_frame = true);
-    for (int i = 3; i > 0; i--) {
-        tiny.explore->position.uses_edits = i & 1;
-        tiny.explore->experiment->controls[0].changes_code = i & 2;
-        assert_int_equal(shows_real_syntax(), i != 3);
-    }
-    explore_go_to_tour_stop(tiny.model, 1);
-    assert_false(shows_real_syntax());
-    tiny_open(TINY_WORLD
-              "control disk \"Disk\"\nvalue none \"None\" real=\"appendonly no\"\n" ONE_ROW
-              "also when=disk:none set cache appendonly=yes\n" TINY_LOST,
-              .skips_first_frame = true);
-    assert_false(shows_real_syntax());
-}
-
 /* --- The table -------------------------------------------------------------------------------- */
 
-static void draw_table(enum size size, int rows)
+static void draw_table(enum size size)
 {
-    const struct rect area = take_area(size, rows);
-    const struct explore_columns columns = explore_lay_out_columns(tiny.model, &sheet, area);
-    explore_draw_table(tiny.model, &sheet, area, &columns);
-}
-
-static void a_table_pads_its_rows_if_there_is_room(void **state)
-{
-    (void)state;
-    tiny_open(SHOP "measure orders.acked \"Orders\" before\n" AT_RISK, "x@1s");
-    tiny_seek(900);
-    draw_table(USUAL, 5);
-    tiny_seek(2000);
-    draw_table(LARGE, 6);
-    draw_table(PHONE, 7);
-    draw_table(PHONE, 5);
-    draw_table(PHONE, 3);
-    tiny_press("Down");
-    draw_table(LARGE, 5);
-    take_area(LARGE, 1);
-    assert_sheet("live-table");
-}
-
-static void a_low_table_scrolls_around_the_selected_row(void **state)
-{
-    (void)state;
-    tiny_open(SHOP SIX_ROWS, .compared = "n", .skips_first_frame = true);
-    draw_table(USUAL, 3);
-    tiny_press("Down Down Down");
-    draw_table(USUAL, 4);
-    tiny_press("Down Down");
-    draw_table(USUAL, 3);
-    assert_sheet("live-table-scrolled");
+    take_area(size, 1);
+    explore_draw_table(tiny.model, &sheet,
+                       take_area(size, explore_count_table_rows(tiny.model, &sheet, false)));
 }
 
 static void a_row_says_why_it_has_no_figures(void **state)
@@ -311,14 +251,14 @@ static void a_row_says_why_it_has_no_figures(void **state)
     tiny_open(SHOP WITH_BROKEN "value old \"An unlisted and very long label\" unlisted\n"
                                "typed 1..9 set orders rate={}/s\n",
               .compared = "build");
-    draw_table(USUAL, 4);
+    draw_table(USUAL);
     explore_choose_value(tiny.model, 2);
     tiny_press("Up Up");
-    draw_table(USUAL, 5);
-    draw_table(LARGE, 5);
-    draw_table(PHONE, 5);
+    draw_table(USUAL);
+    draw_table(LARGE);
+    draw_table(PHONE);
     tiny_open(SHOP, .hidden.measures = 1);
-    draw_table(USUAL, 3);
+    draw_table(USUAL);
     assert_sheet("live-table-states");
 }
 
@@ -326,58 +266,27 @@ static void a_row_marks_a_fault_that_only_it_has_skipped(void **state)
 {
     (void)state;
     tiny_open(SHOP WITH_SPARE, "z@1s r@2s @2s", "spare");
-    draw_table(USUAL, 3);
+    draw_table(USUAL);
     tiny_press("Down");
-    draw_table(USUAL, 3);
-    draw_table(USUAL, 2);
-    draw_table(PHONE, 3);
+    draw_table(USUAL);
+    draw_table(PHONE);
     tiny_open(SHOP WITH_SPARE, "z@100ms @200ms");
-    draw_table(USUAL, 3);
+    draw_table(USUAL);
     assert_sheet("live-table-skipped");
-}
-
-static void wide_columns_take_their_room_from_the_strips(void **state)
-{
-    (void)state;
-    tiny_open(SHOP
-              "measure world.downtime \"Downtime of the shop\"\n"
-              "measure orders.sent \"Sent\" instead if=\"orders.sent > 10\" \"over ten orders\"\n",
-              "x@500ms @1s");
-    draw_table(USUAL, 3);
-    draw_table(PHONE, 3);
-    tiny_seek(1100);
-    draw_table(USUAL, 3);
-    draw_table(LARGE, 3);
-    assert_sheet("live-table-wide");
 }
 
 static void a_table_of_fixes_has_a_title_and_verdicts(void **state)
 {
     (void)state;
     tiny_open(SHOP TROUBLE, .compared = "fixes");
-    draw_table(USUAL, 3);
-    draw_table(PHONE, 3);
+    draw_table(USUAL);
+    draw_table(PHONE);
     tiny_press("Down Enter Enter");
-    draw_table(USUAL, 3);
-    draw_table(PHONE, 3);
-    tiny_press("Enter C");
-    draw_table(USUAL, 2);
+    draw_table(USUAL);
+    draw_table(PHONE);
+    tiny_press("Enter");
+    draw_table(USUAL);
     assert_sheet("live-table-fixes");
-}
-
-static void without_a_timeline_the_rows_have_bars(void **state)
-{
-    (void)state;
-    tiny_open(CLIP_SITE WITH_SPARE, "@350ms");
-    draw_table(USUAL, 3);
-    draw_table(PHONE, 7);
-    tiny_seek(0);
-    draw_table(USUAL, 3);
-    tiny_open(CLIP_SITE WITH_SPARE, "z@100ms @350ms", "spare");
-    draw_table(USUAL, 3);
-    tiny_open(CLIP_SITE WITH_BROKEN, "@350ms", "build");
-    draw_table(USUAL, 3);
-    assert_sheet("live-table-bars");
 }
 
 static void a_bar_is_red_if_its_metric_is_harmful_or_its_figure_is_red(void **state)
@@ -387,115 +296,13 @@ static void a_bar_is_red_if_its_metric_is_harmful_or_its_figure_is_red(void **st
         "measure visitor.failed \"Failed\"\n"
         "measure visitor.sent \"Sent\" red=\"visitor.sent > 0\" blank=\"visitor.acked == 1\"\n";
     tiny_open(source, "x@0s @350ms", .hidden.measures = 5);
-    draw_table(USUAL, 3);
+    draw_table(USUAL);
     tiny_open(source, "@350ms", .hidden.measures = 3);
-    draw_table(USUAL, 3);
+    draw_table(USUAL);
     assert_sheet("live-table-red-bars");
 }
 
-static void a_very_wide_column_leaves_no_room_for_bars(void **state)
-{
-    (void)state;
-    tiny_open(CLIP_SITE WIDE_COLUMN, "@350ms");
-    draw_table(USUAL, 3);
-    tiny_open(SHOP WIDE_COLUMN, "@500ms");
-    draw_table(USUAL, 3);
-    assert_sheet("live-table-crowded");
-}
-
 /* --- Layout ----------------------------------------------------------------------------------- */
-
-/* A row is p (the picture's Redis), c (charts and axis), t (tabs), the index of a value, b (the
- * main button), # (other text) or a dot (empty). */
-static char classify_row(const struct canvas *canvas, int row)
-{
-    char letter = '.';
-    for (int column = 0; column < canvas->columns; column++) {
-        const struct spot spot = canvas_spot_at(canvas, row, column);
-        if (spot.kind == SPOT_TIME)
-            return 'c';
-        if (spot_is(spot, spot_key("Enter")))
-            return 'b';
-        if (spot.kind == SPOT_ITEM && spot.value >= EXPLORE_FIRST_COMPONENT)
-            return 'p';
-        if (spot.kind == SPOT_ITEM && spot.value >= EXPLORE_FIRST_VALUE)
-            return (char)('0' + spot.value - EXPLORE_FIRST_VALUE);
-        if (spot.kind == SPOT_ITEM && spot.value >= EXPLORE_FIRST_TAB)
-            return 't';
-        if (canvas->cells[row * canvas->columns + column].bytes[0] != ' ')
-            letter = '#';
-    }
-    return letter;
-}
-
-/* Adds one line to the sheet, with a letter for each row of a body of this height. */
-static void outline(enum size size, int rows, bool has_buttons)
-{
-    struct canvas canvas;
-    struct text text = TEXT_CLEARED(tiny.text);
-    assert_true(canvas_init(&canvas, rows, (int)size + 2));
-    canvas.large = size == LARGE;
-    explore_draw_run(tiny.model, &canvas, (struct rect){0, 1, rows, (int)size}, has_buttons);
-    text_printf(&text, "%dx%d ", (int)size, rows);
-    for (int row = 0; row < rows; row++)
-        text_add_char(&text, classify_row(&canvas, row));
-    canvas_release(&canvas);
-    ui_text(&sheet, take_area(size, 1).row, 0, 0, STYLE_TEXT, tiny.text);
-}
-
-static void outline_heights(int step)
-{
-    for (int rows = 15; rows < 28; rows += step)
-        outline(USUAL, rows, true);
-    for (int rows = 20; rows < 45; rows += 2 * step)
-        outline(PHONE, rows, true);
-    for (int rows = 28; rows < 58; rows += 2 * step + 1)
-        outline(LARGE, rows, true);
-}
-
-static void sections_give_up_rows_in_a_fixed_order(void **state)
-{
-    (void)state;
-    tiny_open(SHOP);
-    outline_heights(2);
-    outline(USUAL, 48, true);
-    outline(USUAL, 48, false);
-    outline(PHONE, 56, true);
-    assert_sheet("live-layout");
-}
-
-static void fixes_and_clips_have_their_own_layouts(void **state)
-{
-    (void)state;
-    tiny_open(SHOP TROUBLE, .compared = "fixes");
-    outline_heights(6);
-    tiny_open(CLIP_SITE, "@350ms");
-    outline_heights(6);
-    assert_sheet("live-layout-modes");
-}
-
-static void a_tour_reserves_the_rows_of_its_last_stop(void **state)
-{
-    (void)state;
-    tiny_open(SHOP SIX_ROWS
-              "value g \"G\" unlisted\n"
-              "tour start t\ntour stop \"A.\"\ntour button \"B\" x@1s\ntour stop \"C.\"\n"
-              "tour button \"D\" n=b\ntour stop \"E.\"\n",
-              .starts_tour = true, .hidden.values[1] = 4);
-    for (int stop = 0; stop < 3; stop++) {
-        explore_go_to_tour_stop(tiny.model, stop);
-        finish_frame(tiny.lab);
-        outline(USUAL, 30, true);
-    }
-    tiny_open(SHOP "tour start t\ntour stop \"A.\"\ntour button \"B\" disk=aof\ntour stop \"C.\"\n",
-              .starts_tour = true);
-    outline(USUAL, 30, true);
-    tiny_open(SHOP
-              "tour start t x@0s\ntour stop \"A.\"\ntour button \"B\" disk=aof\ntour stop \"C.\"\n",
-              .starts_tour = true);
-    outline(USUAL, 30, true);
-    assert_sheet("live-layout-tour");
-}
 
 static const char *format_caption(int columns, bool is_phone)
 {
@@ -563,20 +370,18 @@ static void the_buttons_make_way_for_a_typed_number(void **state)
 {
     (void)state;
     tiny_open(SHOP WITH_RATE, .compared = "rate");
+    assert_shows(tiny.lab, "Enter  Crash");
     tiny_press("Down");
     assert_true(tiny.model->asking);
-    outline(USUAL, 21, true);
-    sheet_rows = 0;
-    assert_lacks(tiny.text, "b");
+    assert_hides(tiny.lab, "Enter  Crash");
 }
 
 static void the_only_chart_that_fits_is_the_worst_one(void **state)
 {
     (void)state;
     tiny_open(SHOP, "@500ms");
-    const struct rect body = {0, 1, 21, USUAL};
-    assert_int_equal(explore_lay_out_columns(tiny.model, &tiny.lab->canvas, body).panel.story_chart,
-                     2);
+    explore_make_panel(&panel, tiny.model);
+    assert_int_equal(panel_get_main_chart(&panel), 2);
 }
 
 int main(void)
@@ -591,19 +396,10 @@ int main(void)
         cmocka_unit_test(snapshots_are_marked_only_beside_writes_at_risk),
         cmocka_unit_test(tabs_shrink_their_gaps_and_then_scroll),
         cmocka_unit_test(a_trouble_adds_a_button_or_replaces_the_tabs),
-        cmocka_unit_test(the_real_syntax_is_omitted_in_a_tour_and_after_edits),
-        cmocka_unit_test(a_table_pads_its_rows_if_there_is_room),
-        cmocka_unit_test(a_low_table_scrolls_around_the_selected_row),
         cmocka_unit_test(a_row_says_why_it_has_no_figures),
         cmocka_unit_test(a_row_marks_a_fault_that_only_it_has_skipped),
-        cmocka_unit_test(wide_columns_take_their_room_from_the_strips),
         cmocka_unit_test(a_table_of_fixes_has_a_title_and_verdicts),
-        cmocka_unit_test(without_a_timeline_the_rows_have_bars),
         cmocka_unit_test(a_bar_is_red_if_its_metric_is_harmful_or_its_figure_is_red),
-        cmocka_unit_test(a_very_wide_column_leaves_no_room_for_bars),
-        cmocka_unit_test(sections_give_up_rows_in_a_fixed_order),
-        cmocka_unit_test(fixes_and_clips_have_their_own_layouts),
-        cmocka_unit_test(a_tour_reserves_the_rows_of_its_last_stop),
         cmocka_unit_test(the_detail_has_its_own_line_if_the_caption_stays_low),
         cmocka_unit_test(the_charts_fill_a_wide_screen_but_the_picture_is_centered),
         cmocka_unit_test(a_phone_has_one_button_and_a_menu),

@@ -1,5 +1,5 @@
 /* Tests the sandbox: its list of worlds, fault keys, panels, event log and screen sizes. */
-#include "tests/unit/fixtures/page_fixture.h"
+#include "tests/unit/fixtures/section_gaps.h"
 
 #include "lab/app/building/panel.h"
 #include "lab/app/commands/command.h"
@@ -129,15 +129,15 @@ static void events_report_when_requests_fail_and_recover(void **state)
     close_lab(lab);
 }
 
-static void a_saturated_resource_leads_the_list_and_is_an_event(void **state)
+static void a_saturated_resource_is_named_and_is_an_event(void **state)
 {
     (void)state;
     struct lab *lab = open_script(SHOP "set web maxThreads=2 external=100ms\n");
     command(lab, "run 5s");
     assert_shows(lab, "100% web threads");
     assert_shows(lab, "web: threads above 80%");
-    page_resize(lab, 200, 60);
-    assert_non_null(strstr(page_row(lab, page_find(lab, "Utilization").row + 1), "web threads"));
+    page_resize(lab, 80, 24);
+    assert_shows(lab, "100% web threads");
     close_lab(lab);
 }
 
@@ -175,7 +175,7 @@ static void the_event_log_rewinds_and_switches_branches(void **state)
     page_click_on(lab, "b1: the original run");
     assert_int_equal(session_digest(lab->model.session), digest);
     type(lab, "l");
-    page_click(lab, 4, 13); /* The left end of the timeline. */
+    page_click_on(lab, "0 s ─");
     assert_int_equal(now_ns(lab), 0);
     close_lab(lab);
 }
@@ -312,6 +312,11 @@ static void no_text_is_truncated_at_any_size(void **state)
             page_assert_nothing_cut(lab);
             assert_shows(lab, status_label(STATUS_CAPACITY, lab->model.language));
             assert_shows(lab, tr(lab->model.language, "f  more", "f  다른 장애"));
+            if (i < 3 && lab->canvas.rows >= 30 && !lab->canvas.ascii) {
+                const int buttons = page_find(lab, " f  ").row - lab->canvas.large;
+                assert_true(has_section_gaps(lab));
+                assert_true(canvas_is_blank(&lab->canvas, buttons - 1, 0));
+            }
             type(lab, "l");
             page_assert_nothing_cut(lab);
             press(lab, KEY_CODE_ESCAPE);
@@ -320,15 +325,63 @@ static void no_text_is_truncated_at_any_size(void **state)
     close_lab(lab);
 }
 
+static void a_drag_stays_on_the_card_where_it_began(void **state)
+{
+    (void)state;
+    struct lab *lab = open_script(SHOP);
+    command(lab, "run 10s");
+    const int left = page_find(lab, "Failed requests").column + 12;
+    const int right = page_find(lab, "Throughput").column + 12;
+    const struct key title = page_find(lab, "Latency p99");
+    struct key pointer = {
+        .code = KEY_CODE_PRESS, .row = title.row + 2, .column = title.column + 12};
+    assert_in_range(canvas_spot_at(&lab->canvas, pointer.row, left).value, 1, 9999);
+    assert_in_range(canvas_spot_at(&lab->canvas, pointer.row, right).value, 1, 9999);
+    send_key(lab, &pointer);
+
+    pointer.code = KEY_CODE_MOTION;
+    pointer.column = left;
+    send_key(lab, &pointer);
+    update_time(&lab->model, 0);
+    assert_int_equal(now_ns(lab), 0);
+
+    pointer.column = right;
+    send_key(lab, &pointer);
+    update_time(&lab->model, 0);
+    finish_skip(lab);
+    assert_true(now_ns(lab) >= 10 * SECOND_NS);
+    close_lab(lab);
+}
+
+static void a_message_does_not_move_the_diagram(void **state)
+{
+    (void)state;
+    struct lab *lab = open_script(SHOP REPLICA);
+    command(lab, "run 1s");
+    for (int rows = 24; rows <= 44; rows++) {
+        page_resize(lab, 80 + 40 * (rows % 2), rows);
+        lab->model.message[0] = 0;
+        const int top = page_find(lab, "╭").row, bottom = page_find(lab, "╰").row;
+
+        text_add(&TEXT(lab->model.message), "The link was copied.");
+        assert_true(page_find(lab, "f  more").row < page_find(lab, "was copied").row);
+        assert_int_equal(page_find(lab, "╭").row, top);
+        assert_int_equal(page_find(lab, "╰").row, bottom);
+    }
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_message_does_not_move_the_diagram),
+        cmocka_unit_test(a_drag_stays_on_the_card_where_it_began),
         cmocka_unit_test(the_list_previews_a_world_and_one_click_runs_it),
         cmocka_unit_test(an_empty_sandbox_says_what_to_press),
         cmocka_unit_test(each_fault_key_has_its_command_and_its_recovery),
         cmocka_unit_test(a_click_selects_a_component_and_the_next_one_inspects_it),
         cmocka_unit_test(events_report_when_requests_fail_and_recover),
-        cmocka_unit_test(a_saturated_resource_leads_the_list_and_is_an_event),
+        cmocka_unit_test(a_saturated_resource_is_named_and_is_an_event),
         cmocka_unit_test(watched_metrics_are_visible_at_every_size),
         cmocka_unit_test(the_event_log_rewinds_and_switches_branches),
         cmocka_unit_test(the_right_arrow_skips_ahead_and_keeps_playing),

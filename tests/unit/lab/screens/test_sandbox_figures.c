@@ -134,7 +134,7 @@ static void repeated_events_collapse_and_do_not_displace_a_fault(void **state)
     assert_int_equal(lab->model.news_count, NEWS_KEPT);
     assert_shows(lab, "Since kill -9: downtime about ");
     assert_shows(lab, "cache: snapshot saved (");
-    assert_shows(lab, "cache: killed");
+    assert_shows(lab, "▼ kill -9 at 3 s");
     close_lab(lab);
 }
 

@@ -147,22 +147,22 @@ static void an_experiment_keeps_its_charts_through_a_rewind_and_a_comparison(voi
     finish_background_work(lab);
     run_command(lab, "run 8s");
     assert_shows(lab, "Orders served");
-    assert_shows(lab, "200 of 200 a second");
+    assert_shows(lab, "200/s now");
     assert_hides(lab, "400/s");
     uint64_t now_ns = session_now(lab->model.session);
     type(lab, "<");
     finish_background_work(lab);
     assert_int_equal(session_now(lab->model.session), now_ns - 5 * SECOND_NS);
-    assert_shows(lab, "200 of 200 a second");
+    assert_shows(lab, "200/s now");
     type(lab, ">");
     finish_background_work(lab);
     assert_int_equal(session_now(lab->model.session), now_ns);
     type(lab, "b");
     run_command(lab, "run 1s");
     type(lab, "B");
-    assert_shows(lab, "200 of 200");
+    assert_shows(lab, "200/s now");
     assert_true(open_word(&lab->model, "one-redis"));
-    assert_shows(lab, "Requests served");
+    assert_shows(lab, "Throughput");
     close_lab(lab);
 }
 

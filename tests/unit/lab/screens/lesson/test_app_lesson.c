@@ -341,9 +341,8 @@ static void presenting_makes_the_number_larger(void **state)
 {
     (void)state;
     struct lab *lab = watch_after("1", "1");
-    assert_shows(lab, "latency p99");
+    assert_hides(lab, "██    ██");
     type(lab, "P");
-    assert_hides(lab, "latency p99");
     to_its_end(lab);
     assert_shows(lab, "██    ██");
     for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++)

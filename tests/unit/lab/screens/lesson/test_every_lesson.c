@@ -6,7 +6,10 @@
 #include "tests/unit/fixtures/lesson_renaming.h"
 #include "tests/unit/fixtures/number_checks.h"
 #include "tests/unit/fixtures/picture_checks.h"
+#include "tests/unit/fixtures/section_gaps.h"
 #include "tests/unit/fixtures/why_checks.h"
+
+#include "lab/screens/lesson/steps/charts.h"
 
 /* The checks of pictures and of lost writes apply to the lessons up to this one. */
 enum { LAST_LESSON_WITH_PICTURE = 18 };
@@ -128,6 +131,37 @@ static void check_result(struct lab *lab, const struct offscreen *guess_sketch)
     offscreen_release(&result_sketch);
 }
 
+/* Failures are counted, so that one run lists all of them. */
+static unsigned watch_failures;
+
+static void check_watch_layout(struct lab *lab)
+{
+    static const int sizes[][2] = {{120, 30}, {120, 40}};
+    const int columns = lab->canvas.columns, rows = lab->canvas.rows;
+    const enum language original = lab->model.language;
+
+    for (size_t i = 0; i < LANGUAGES * sizeof sizes / sizeof *sizes; i++) {
+        const enum language language = (enum language)(i % LANGUAGES);
+        struct lesson_chart chart;
+        model_set_language(&lab->model, language);
+        page_resize(lab, sizes[i / LANGUAGES][0], sizes[i / LANGUAGES][1]);
+        watch_failures += find_panel_rows(lab).rows && !has_section_gaps(lab);
+        if (!lesson_chart_choose_for_watch(&chart, current_frame(lab)))
+            continue;
+
+        const char *title = chart.chart.label.in[language];
+        if (!shows(lab, title) ||
+            (chart.sides[0].metric && strcmp(title, chart.sides[0].metric->name) == 0)) {
+            print_message("%s at %d rows: the card \"%s\" is missing or has no plain title\n",
+                          flow_of(&lab->model)->lesson->id, lab->canvas.rows, title);
+            print_screen(lab);
+            watch_failures++;
+        }
+    }
+    model_set_language(&lab->model, original);
+    page_resize(lab, columns, rows);
+}
+
 /* Plays the open act from Guess to Why, and appends its result to `description`. */
 static void check_act(struct text *description, struct lab *lab)
 {
@@ -139,6 +173,7 @@ static void check_act(struct text *description, struct lab *lab)
     while (flow_open_question(&lab->model))
         guess_wrong(lab);
     pass(lab, 3 * FRAME_NS);
+    check_watch_layout(lab);
     if (has_picture)
         assert_lesson_numbers_agree(lab);
     to_its_end(lab);
@@ -192,6 +227,7 @@ static void every_lesson_plays_through_and_renaming_changes_no_verdict(void **st
     }
     close_lab(home_lab);
     assert_int_equal(mismatches, 0);
+    assert_int_equal(watch_failures, 0);
     assert_int_equal(first_page_failures, 0);
     assert_true(losses_seen > 0 || !is_lesson_tested(1));
 }
