@@ -341,7 +341,7 @@ static void survey_sentinels(struct problem_survey *survey)
 
 /* --- Replication ------------------------------------------------------------------------------ */
 
-/* Returns NULL if the running store is a sole master, or a replica that receives its writes. */
+/* Returns NULL if the running store is a master, or a replica that receives its writes. */
 static const char *describe_replication(const struct problem_survey *survey,
                                         const struct part *store)
 {
@@ -354,18 +354,14 @@ static const char *describe_replication(const struct problem_survey *survey,
                                   "클러스터가 CLUSTERDOWN 상태입니다.");
     if (count_kind_peers(snapshot, store, &peer) != 1 || peer->hides)
         return NULL;
-    bool is_peer_replica = acts_as_replica(snapshot, peer);
-    if (!acts_as_replica(snapshot, store)) {
-        bool is_split = store->kind == KIND_STORE && !is_peer_replica && peer->up &&
-                        !peer->paused && find_latest_event_ns(survey, store, TRACE_PROMOTED);
-        return is_split ? PROBLEM_WORD("There are two masters (split brain).",
-                                       "마스터가 둘입니다(스플릿 브레인).")
-                        : NULL;
-    }
+    if (!acts_as_replica(snapshot, store))
+        return NULL;
+    if (!peer->up && store->kind == KIND_STORE && problems_use_role_names(survey->frame))
+        return PROBLEM_WORD("The replica is not promoted.", "레플리카는 승격되지 않았습니다.");
     if (!peer->up)
-        return PROBLEM_TEXT("%s is not promoted.", "%s의 승격은 일어나지 않았습니다.",
+        return PROBLEM_TEXT("%s is not promoted.", "%s 승격은 이뤄지지 않았습니다.",
                             name_in_picture(survey, store));
-    if (store->kind == KIND_STORE && is_peer_replica)
+    if (store->kind == KIND_STORE && acts_as_replica(snapshot, peer))
         return PROBLEM_WORD("Both Redis servers are replicas.", "두 Redis 모두 레플리카입니다.");
     if (survey->frame->pre_fault[survey->side] &&
         has_metric_word(snapshot, store, "master_link_status", "down") &&
@@ -375,12 +371,24 @@ static const char *describe_replication(const struct problem_survey *survey,
     return NULL;
 }
 
+static void survey_split_brain(struct problem_survey *survey)
+{
+    const struct look *snapshot = survey->snapshot;
+    for (const struct part *store = snapshot->parts; store < snapshot->parts + snapshot->part_count;
+         store++)
+        if (store->kind == KIND_STORE && store->up && !store->paused && !store->hides &&
+            !acts_as_replica(snapshot, store) &&
+            problems_has_successor(survey->frame, survey->side, store))
+            add_problem_sentence(survey, PROBLEM_WORD("There are two masters (split brain).",
+                                                      "마스터가 둘입니다(스플릿 브레인)."));
+}
+
 bool problems_has_successor(struct frame_context *frame, unsigned side, const struct part *store)
 {
     const struct problem_survey survey = {frame, side, .snapshot = frame->looks[side]};
     const struct part *peer = NULL;
     return part_keeps(store) && count_kind_peers(survey.snapshot, store, &peer) == 1 &&
-           classify_process(&survey, peer) == PROBLEM_NONE &&
+           !peer->hides && classify_process(&survey, peer) == PROBLEM_NONE &&
            !acts_as_replica(survey.snapshot, peer) &&
            find_latest_event_ns(&survey, peer, TRACE_PROMOTED) >
                find_latest_event_ns(&survey, store, TRACE_PROMOTED);
@@ -455,6 +463,7 @@ struct problems problems_list_others(struct frame_context *frame, unsigned side,
     survey.problems.has_stopped_process = reason == REASON_UNAVAILABLE;
     survey_processes(&survey, IMPORTANCE_CALLED);
     survey_processes(&survey, IMPORTANCE_IRREPLACEABLE);
+    survey_split_brain(&survey);
     if (reason != REASON_PARTITION)
         survey_partitions(&survey);
     survey_processes(&survey, IMPORTANCE_SPARE);
