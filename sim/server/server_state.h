@@ -164,8 +164,8 @@ struct job {
     uint8_t worked;        /* 1: a thread has begun it */
     uint32_t in_flight; /* requests under way when it was let in; 0: the limit does not count it */
     uint32_t token;     /* The caller's context (REQUEST_TOKEN), or 0. */
-    uint32_t
-        cause; /* Why it failed (failure_cause_pack), or 0 for an error of the server itself. */
+    /* Why it failed (failure_cause_pack), or 0 for an error of the server itself. */
+    uint32_t cause;
 };
 
 /* An event loop: one turn at a time. */

@@ -185,7 +185,7 @@ static void the_caption_follows_the_balancer(void **state)
     expect("reports 1 of 2 up", true);
     expect("cannot reach", false);
     run("kill two;run 3s");
-    expect("2 components are down. The last to stop was two.", true);
+    expect("two is down. lb still routes requests to two.", true);
     expect("Requests are succeeding.", false);
 }
 

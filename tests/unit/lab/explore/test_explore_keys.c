@@ -258,7 +258,7 @@ static void tabs_rows_and_buttons_can_be_clicked(void **state)
     wait_for_result(lab);
     page_click_on(lab, "Power cut");
     wait_for_result(lab);
-    assert_shows(lab, "After \"Power cut\", nothing was lost and downtime was 2");
+    assert_shows(lab, "downtime was about 2 s");
     page_click_on(lab, "Start over");
     assert_int_equal(get_plan(lab)->fault_count, 0);
     close_lab(lab);

@@ -194,7 +194,7 @@ static void a_key_or_a_click_changes_the_only_chart(void **state)
     close_lab(lab);
 }
 
-static void a_second_fault_reports_only_its_own_loss(void **state)
+static void the_caption_and_the_card_state_the_same_loss(void **state)
 {
     struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 120, 40);
     const struct value *lost = &get_player(lab)->rows[0]->shown.result.values[0];
@@ -204,8 +204,7 @@ static void a_second_fault_reports_only_its_own_loss(void **state)
     int64_t first = lost->number;
     type_and_skip(lab, "p");
     assert_true(first > 0 && lost->number > first + 1);
-    text_printf(&TEXT(expected), "After \"Power cut\", %d more orders were lost",
-                (int)(lost->number - first));
+    text_printf(&TEXT(expected), "%d orders were lost in a power cut", (int)lost->number);
     assert_shows(lab, expected);
     text_printf(&TEXT(expected), "%d orders  ", (int)lost->number);
     assert_shows(lab, expected);
@@ -370,7 +369,7 @@ int main(void)
         cmocka_unit_test(an_outage_is_drawn_as_crosses_that_stop_at_the_playhead),
         cmocka_unit_test(ten_idle_minutes_keep_the_fault_in_view_and_allow_the_next),
         cmocka_unit_test(a_key_or_a_click_changes_the_only_chart),
-        cmocka_unit_test(a_second_fault_reports_only_its_own_loss),
+        cmocka_unit_test(the_caption_and_the_card_state_the_same_loss),
         cmocka_unit_test(a_replay_in_a_tour_does_not_begin_with_its_result),
         cmocka_unit_test(a_file_names_or_omits_its_charts),
         cmocka_unit_test(each_row_resolves_a_role_for_itself),

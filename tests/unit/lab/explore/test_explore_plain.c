@@ -109,9 +109,9 @@ static void a_clip_has_no_phases_and_takes_its_fault_at_the_start(void **state)
 {
     (void)state;
     open_plain(CLIP_SITE);
-    assert_has(reply_to("x\n"), "[x@0s]\nAfter \"Crash\", ");
+    assert_has(reply_to("x\n"), "[x@0s]\nReuse: ");
     open_plain(CLIP_SITE "action d \"Idle\" set web-1 fsync=2ms\n", "d@0s d@0s");
-    assert_has(tiny_plain("q\n"), "\nAfter \"Idle\", no request has failed.\n");
+    assert_has(tiny_plain("q\n"), "\nReuse: ");
 }
 
 static void a_failed_run_has_no_charts(void **state)

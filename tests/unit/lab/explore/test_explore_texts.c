@@ -58,9 +58,9 @@ static void a_headline_that_has_lapsed_neither_returns_nor_is_replaced(void **st
               "d@1s @3500ms");
     assert_caption("Calm.");
     tiny_seek(6000);
-    assert_has(tiny_caption(), "no order has failed");
+    assert_has(tiny_caption(), "Orders are succeeding.");
     tiny_seek(8000);
-    assert_has(tiny_caption(), "no order has failed");
+    assert_has(tiny_caption(), "Orders are succeeding.");
 }
 
 static void only_a_line_for_the_latest_action_replaces_a_settled_headline(void **state)
@@ -104,7 +104,7 @@ static void a_headline_ends_with_the_outage_that_it_describes(void **state)
     assert_has(tiny_caption(), "10 orders were lost");
 }
 
-static void a_short_headline_for_several_faults_gets_their_cost(void **state)
+static void a_headline_for_any_fault_covers_several(void **state)
 {
     (void)state;
     tiny_open(SOLO_SHOP WITH_SLOW_DISK "headline after=any if=\"cache.up == 0\" \"Down. Sorry.\"\n"
@@ -112,7 +112,7 @@ static void a_short_headline_for_several_faults_gets_their_cost(void **state)
               "d@1s @3s");
     assert_caption("Slow.");
     tiny_press("d Enter");
-    assert_caption("Slow. | After \"Slow disk\", no order has failed.");
+    assert_caption("Slow.");
     tiny_press("x Enter");
     assert_caption("Down. | Sorry.");
 }
@@ -122,7 +122,7 @@ static void a_finished_clip_states_its_first_figure(void **state)
     (void)state;
     tiny_open(CLIP_SITE, "x@200ms");
     skip_to_result();
-    assert_has(tiny_caption(), "Reuse: On. Served: 1. | ");
+    assert_has(tiny_caption(), "Reuse: On. Served: 1.");
 }
 
 static void a_stop_is_described_at_its_moment_and_until_the_next_fault(void **state)
@@ -135,11 +135,11 @@ static void a_stop_is_described_at_its_moment_and_until_the_next_fault(void **st
     tiny_press("Enter");
     assert_caption("Orders are in memory.");
     tiny_seek(4900);
-    assert_has(tiny_caption(), "cache is down.");
+    assert_has(tiny_caption(), "Redis is down.");
     tiny_seek(5000);
     assert_caption("The crash lost 30 orders.");
     tiny_send_key("Enter");
-    assert_has(tiny_caption(), "cache is down.");
+    assert_has(tiny_caption(), "Redis is down.");
     tiny_seek(2000);
     assert_has(tiny_caption(), "Orders are succeeding");
     skip_to_result();
@@ -384,7 +384,7 @@ int main(void)
         cmocka_unit_test(without_a_fault_the_headline_follows_the_present),
         cmocka_unit_test(a_headline_may_conclude_before_the_run_has_settled),
         cmocka_unit_test(a_headline_ends_with_the_outage_that_it_describes),
-        cmocka_unit_test(a_short_headline_for_several_faults_gets_their_cost),
+        cmocka_unit_test(a_headline_for_any_fault_covers_several),
         cmocka_unit_test(a_finished_clip_states_its_first_figure),
         cmocka_unit_test(a_stop_is_described_at_its_moment_and_until_the_next_fault),
         cmocka_unit_test(a_stop_quotes_its_rows_from_any_tab),

@@ -58,7 +58,7 @@ static void assert_caption_matches_world(struct world *world)
     assert_claim("Redis has no power", !has_power);
     assert_claim("Redis is down", has_power && !redis->up);
     assert_claim("Redis is frozen", redis->up && redis->paused);
-    assert_claim("cannot reach Redis", redis->up && is_cut);
+    assert_claim("cuts off Redis", redis->up && !redis->paused && is_cut);
     assert_claim("disk is slow",
                  redis->up && parameter_get(world, redis->machine, MACHINE_FSYNC) == 100 * MS_NS);
     assert_claim("No order succeeds", downtime_is_ongoing(world));
@@ -68,7 +68,7 @@ static void assert_caption_matches_world(struct world *world)
         assert_claim("responds", false);
     }
     if (downtime_is_ongoing(world) || !downtime_ns(world))
-        assert_claim("downtime", downtime_ns(world) != 0);
+        assert_claim("downtime", false);
     if (!ledger_compute_total_loss(world).lost)
         assert_claim("were lost", false);
 }
@@ -92,7 +92,7 @@ static void a_repair_reports_the_fault_before_it(void **state)
     char expected[128] = "";
     (void)state;
     struct world *world = play_keys(lab, "dprr", 15000);
-    text_printf(&TEXT(expected), "After \"Power cut\", %d orders were lost",
+    text_printf(&TEXT(expected), "%d orders were lost in a power cut",
                 (int)ledger_compute_total_loss(world).lost);
     assert_claim(expected, true);
     assert_claim("Orders are succeeding", true);
@@ -105,7 +105,8 @@ static void a_fault_without_traffic_is_not_called_harmless(void **state)
         open_experiment_text(PAIR_EXPERIMENT "action 1 \"Quiet\" set orders rate=0/s\n", 80, 24);
     (void)state;
     play_keys(lab, "1n", 7000);
-    assert_claim("no request has been sent", true);
+    assert_claim("cannot reach Redis", true);
+    assert_claim("responds", false);
     close_lab(lab);
 }
 

@@ -81,8 +81,8 @@ static void the_sandbox_keeps_the_tiers_and_does_not_count_a_fix_as_a_fault(void
     const char *changes[] = {"2@5s", "second@15s"};
     struct lab *lab = open_sandbox_from_experiment(
         (struct explore_request){"spof", .arguments = changes, .argument_count = 2});
-    assert_shows(lab, "The outage and your fix");
-    assert_hides(lab, "overlapping");
+    assert_shows(lab, "Since the power cut");
+    assert_hides(lab, "2 faults");
     assert_shows(lab, "d diagram");
     page_assert_nothing_cut(lab);
     type(lab, "d");

@@ -159,8 +159,8 @@ static void no_loss_is_reported_if_no_acknowledged_write_was_lost(void **state)
         assert_true(model_command(&lab->model, "run 9s"));
         pass_all(lab);
         assert_hides(lab, "NO POWER");
-        assert_shows(lab, "This power cut lost ");
-        assert_int_equal(shows(lab, "This power cut lost no writes."), fsync_always);
+        assert_shows(lab, "Since the power cut");
+        assert_int_equal(shows(lab, "lost in a power cut"), !fsync_always);
         close_lab(lab);
     }
 }
