@@ -97,7 +97,7 @@ void stepper_draw_table(const struct model *model, struct canvas *canvas, struct
     struct ui_comparison table = {
         .labels.heading = tr(language, UI_MUTED("Every order"), UI_MUTED("모든 실행 순서")),
         .figures = {{stepper_get_violation_heading(explore, language), RATIO_COLUMNS},
-                    {get_deadlock_heading(language)}},
+                    {get_deadlock_heading(language), 0}},
         .figure_count = 1,
         .verdicts.min_width = ui_width(verdict_get_label(RACE_UNSAFE, language)),
         .rows = orders.rows,

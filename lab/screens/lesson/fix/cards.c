@@ -131,6 +131,16 @@ static void replace_events_with_scenario(struct panel *panel, const struct model
     }
 }
 
+/* An author's chart keeps the whole run, because it may show what builds up before the fault. */
+static void skip_quiet_start(struct panel *panel)
+{
+    uint64_t first_ns = TIME_NEVER;
+    for (int i = 0; i < panel->event_count; i++)
+        first_ns = min_u64(first_ns, panel->events[i].time_ns);
+    if (first_ns != TIME_NEVER && panel->charts[FIX_CAPACITY_CARD].field != STATUS_FIELDS)
+        panel->window = panel_fit_window(first_ns, panel->window.end_ns);
+}
+
 bool fix_make_cards(struct fix_cards *cards, struct frame_context *frame, const struct trial *shown)
 {
     const struct model *model = frame->model;
@@ -149,6 +159,7 @@ bool fix_make_cards(struct fix_cards *cards, struct frame_context *frame, const 
     if (session_variants(model->session) > 1)
         replace_events_with_scenario(panel, model, frame->variants[0]);
     choose_fix_cards(cards, model);
+    skip_quiet_start(panel);
 
     panel->run_count = 0;
     add_trial_run(cards, table, shown);
