@@ -278,20 +278,39 @@ static void add_request_columns(struct table_view *view, bool is_phone)
     }
 }
 
-static void add_fix_columns(struct table_view *view, const struct canvas *canvas)
+/* A slow service may fail no request, so its latency leads instead of the failed requests. */
+static void add_trouble_figures(struct table_view *view, bool is_phone)
 {
     const struct experiment *experiment = view->explore->experiment;
     const struct experiment_trouble *trouble = fixes_get_trouble(view->explore);
-    int costs[EXPERIMENT_VISIBLE_MEASURES], cost_count = 0;
-    for (int i = 1; i < trouble->measure_count; i++)
-        if (!counts_failed_requests(experiment, trouble->measures[i]))
-            costs[cost_count++] = trouble->measures[i];
+    int costs[EXPERIMENT_VISIBLE_MEASURES], cost_count = 0, latency = EXPERIMENT_NONE;
+    for (int i = 1; i < trouble->measure_count; i++) {
+        const int measure = trouble->measures[i];
+        const struct metric_name metric =
+            metric_name_of(experiment->probes[experiment->measures[measure].probe].metric);
+        const bool mirrors_failures =
+            counts_failed_requests(experiment, measure) || strcmp(metric.name, "acked") == 0;
+        if (trouble->chart == PLOT_LATENCY && latency == EXPERIMENT_NONE &&
+            (metric.flags & METRIC_LATENCY))
+            latency = measure;
+        else if (!mirrors_failures)
+            costs[cost_count++] = measure;
+    }
 
     /* A phone has room for one figure, and only the cost explains a verdict of "!". */
-    if (!canvas->phone || !cost_count)
-        add_request_columns(view, canvas->phone);
+    const bool has_lead = !is_phone || !cost_count;
+    if (has_lead && latency != EXPERIMENT_NONE)
+        add_measure_column(view, latency);
+    else if (has_lead)
+        add_request_columns(view, is_phone);
     for (int i = 0; i < cost_count; i++)
         add_measure_column(view, costs[i]);
+}
+
+static void add_fix_columns(struct table_view *view, const struct canvas *canvas)
+{
+    const struct experiment *experiment = view->explore->experiment;
+    add_trouble_figures(view, canvas->phone);
 
     view->table.verdicts =
         (struct ui_comparison_column){tr(view->language, "Result", "결과"), FIXES_RESULT_COLUMNS};

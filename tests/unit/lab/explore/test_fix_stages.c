@@ -148,7 +148,7 @@ static void the_responses_are_compared_and_one_is_kept(void **state)
     tiny_open(FIXABLE_SHOP, .compared = "fixes");
     press_button("Wait and see");
     assert_has(tiny_caption(),
-               "\"Do nothing\" runs beside the other responses for 2 s. | cache is down.");
+               "\"Do nothing\" runs beside the other responses for 2 s. | Redis is down.");
     skip_to_result();
     assert_caption("After \"Do nothing\", the service has not recovered in 2 s.");
     assert_main_button("Continue without a fix");

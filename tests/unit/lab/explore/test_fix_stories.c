@@ -24,8 +24,12 @@ static void assert_results_fit(struct lab *lab)
             page_resize(lab, sizes[i][0], sizes[i][1]);
             assert_live_screen_is_clear(lab);
             page_assert_nothing_cut(lab);
-            assert_shows(lab,
-                         explore->experiment->measures[trouble->measures[1]].label.in[language]);
+            /* Keep-alive's served requests would only mirror the failed ones. */
+            if (strcmp(explore->experiment->name, "keep-alive") == 0)
+                assert_shows(lab, tr(lab->model.language, "Failed", "실패"));
+            else
+                assert_shows(
+                    lab, explore->experiment->measures[trouble->measures[1]].label.in[language]);
             assert_shows(lab,
                          explore->experiment->actions[trouble->responses[0]].label.in[language]);
         }
