@@ -12,7 +12,8 @@ uint32_t account_need(struct world *world, const struct ledger_account *like)
     for (uint32_t i = client->account; i != 0; i = account_at(world, i)->next) {
         const struct ledger_account *account = account_at(world, i);
         if (account->member == like->member && account->group == like->group &&
-            account->served == like->served)
+            account->served == like->served &&
+            (like->served == 0 || account->writer == like->writer))
             return i;
     }
     if (root->accounts.count == RECORD_ACCOUNTS_MOST)
@@ -24,6 +25,7 @@ uint32_t account_need(struct world *world, const struct ledger_account *like)
                                        .member = like->member,
                                        .group = like->group,
                                        .served = like->served,
+                                       .writer = like->writer,
                                        .next = client->account};
     client->account = root->accounts.count;
     return client->account;

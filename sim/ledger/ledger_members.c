@@ -87,13 +87,13 @@ void ledger_service(struct world *world, uint32_t id, bool answers, enum ledger_
 /* A search for the member of a group to which a client would write now. */
 struct search {
     uint32_t group;     /* 0 matches any group. */
-    uint32_t preferred; /* the member that accepted the writes */
+    uint32_t preferred; /* the member that accepted the writes, or that their server uses */
     uint32_t found;
     uint32_t rank;
 };
 
-/* If several members are reachable, prefers one that accepts writes, and then the one that
- * accepted these writes. */
+/* If several members are reachable, prefers one that accepts writes, and then the
+ * preferred one. */
 static void consider_reached_member(const struct world *world, struct search *search, uint32_t id,
                                     uint32_t number)
 {
@@ -130,6 +130,12 @@ uint32_t ledger_member_reached(const struct world *world, const struct ledger_ac
     const struct ledger_client *client =
         vector_at(&world->region, &ledger_root(world)->clients, account->client);
     struct search search = {.group = account->group, .preferred = account->member};
+    /* In a split brain, a user reaches both masters, so the server that made the writes decides. */
+    if (account->served != 0) {
+        const uint32_t used = ledger_member_reached(world, account_at(world, account->writer));
+        if (used != 0)
+            search.preferred = used;
+    }
     search_from(world, &search, client->client, 0);
     return search.found;
 }

@@ -157,12 +157,16 @@ static uint64_t count_writes_at_risk(struct world *world, uint32_t member)
     if (member_at(world, member)->answers == 0)
         return (uint64_t)metric_by_name(world, id, "only_copied");
 
+    /* What Redis has sent to a replica may still be in its own socket buffer. */
+    struct value unsynced = {0};
+    if (!metric_read_by_name(world, id, "at_risk_cut", &unsynced))
+        unsynced.number = metric_by_name(world, id, "at_risk_power");
+
     /* One of two masters will be demoted, and then its disk does not protect its writes. */
-    const uint64_t unsynced = (uint64_t)metric_by_name(world, id, "at_risk_power");
     const uint32_t rival = find_rival_master(world, member);
     if (rival == 0)
-        return unsynced;
-    return max_u64(unsynced, count_unshared_writes(world, member, rival));
+        return (uint64_t)unsynced.number;
+    return max_u64((uint64_t)unsynced.number, count_unshared_writes(world, member, rival));
 }
 
 struct write_totals write_totals_compute(struct world *world)

@@ -11,7 +11,7 @@
 struct write_totals {
     uint64_t acked; /* The sum of the next three. */
     uint64_t safe;
-    /* A power cut would lose them, or only a replica or one of two masters has them. */
+    /* Neither a disk nor a replica has them, or only a replica or one of two masters does. */
     uint64_t at_risk;
     /* No copy survives, or the store that their client uses lacks them. This is `world.lost`. */
     uint64_t lost;

@@ -204,13 +204,19 @@ static int64_t count_replicated_keys(struct world *world)
     return count;
 }
 
-/* The packets of a dead master may still reach its replica, which restores those writes. */
-static int64_t count_late_arrivals(const struct random_state *state, struct world *world)
+/* While the roles stay the same, the last packets of a dead master may still reach its replica,
+ * and a client may move to the other of two masters. */
+static int64_t count_regainable_writes(const struct random_state *state, struct world *world)
 {
+    int masters = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE));)
-        if (store_audit_is_master(world, id))
-            return 0;
-    return count_replicated_keys(world) - state->replicated;
+        masters += store_audit_is_master(world, id);
+
+    if (masters == 0)
+        return count_replicated_keys(world) - state->replicated;
+    if (masters > 1)
+        return (int64_t)state->writes.stranded;
+    return 0;
 }
 
 static void check_write_sums(struct random_state *state)
@@ -231,7 +237,7 @@ static void check_write_sums(struct random_state *state)
 
     /* Where keys repeat, a newer value also makes up for a lost one. */
     const int64_t regained = (int64_t)state->writes.lost - (int64_t)writes.lost;
-    if (regained > 0 && regained > count_late_arrivals(state, world) && roles == state->roles &&
+    if (regained > 0 && regained > count_regainable_writes(state, world) && roles == state->roles &&
         word_listed(state->run.experiment->name, TOPICS_WITH_UNIQUE_KEYS))
         text_printf(&why, "the loss fell by %" PRId64, regained);
 
@@ -240,6 +246,14 @@ static void check_write_sums(struct random_state *state)
     state->writes = writes;
     state->roles = roles;
     state->replicated = count_replicated_keys(world);
+}
+
+static bool does_row_agree_with_card(struct random_state *state)
+{
+    struct value lost;
+    return !session_figure(state->run.session, "orders.lost", &lost) ||
+           !ledger_differs(&TEXT(state->failure), "orders.lost", (uint64_t)lost.number,
+                           state->writes.lost);
 }
 
 /* --- Random states ---------------------------------------------------------------------------- */
@@ -284,7 +298,8 @@ static void play_random_pause(struct random_state *state, int min_steps)
 
     struct system_status status;
     status_take(&status, world_of_run(&state->run), NULL);
-    if (word_listed(state->run.experiment->name, TOPICS_WITH_UNIQUE_KEYS))
+    if (word_listed(state->run.experiment->name, TOPICS_WITH_UNIQUE_KEYS) &&
+        does_row_agree_with_card(state))
         store_audit_check(state->run.session, &status.writes, state->first_recent_write,
                           &TEXT(state->failure));
 }
