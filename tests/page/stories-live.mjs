@@ -46,7 +46,7 @@ class Learner {
     await this.press(`○ ${label}`);
     await this.press('Try this fix');
     await this.skipTo('Keep this fix');
-    assert.match(await this.tab.shows(results), /○ Do nothing.* × /);
+    assert.match(await this.tab.shows(results), /○ Do nothing.* ×/);
   }
 
   async keepFix() {
@@ -70,7 +70,7 @@ async function openChoice({open, profile}, topic, device = {}) {
 export default {
   async 'live: a finger fixes persistence at the second try, repairs the disk and changes the load'(stage) {
     const learner = await openChoice(stage, 'persistence', TALL_PHONE);
-    await learner.tryFix('Restart Redis', /● Restart Redis.* × /);
+    await learner.tryFix('Restart Redis', /● Restart Redis.* ×/);
     await learner.pressSecondary('Choose again');
     await learner.tryFix('Switch to everysec', /● Switch to everysec.*!/);
     await learner.keepFix();
@@ -94,22 +94,22 @@ export default {
 
   async 'live: a finger fixes keep-alive'(stage) {
     const learner = await openChoice(stage, 'keep-alive', TALL_PHONE);
-    await learner.tryFix('Reuse connections', /○ Restart the app.* × [^]*● Reuse connections.*[✓!]/);
+    await learner.tryFix('Reuse connections', /○ Restart the app.* ×[^]*● Reuse connections.*[✓!]/);
     await learner.keepFix();
   },
 
   async 'live: the mouse fixes websocket'(stage) {
     const learner = await openChoice(stage, 'websocket');
-    await learner.tryFix('32 STOMP threads', /○ 400 Tomcat threads.* × [^]*● 32 STOMP threads.*[✓!]/);
+    await learner.tryFix('32 STOMP threads', /○ 400 Tomcat threads.* ×[^]*● 32 STOMP threads.*[✓!]/);
     await learner.keepFix();
   },
 
   async 'live: a finger fixes spof and changes the chart, and a copied link reopens the comparison'(stage) {
     const learner = await openChoice(stage, 'spof', TALL_PHONE), {tab} = learner;
-    await learner.tryFix('Start a second server', /○ Restart the balancer.* × [^]*● Start a second server.*✓/);
+    await learner.tryFix('Start a second server', /○ Restart the balancer.* ×[^]*● Start a second server.*✓/);
     const {text} = await readState(tab);
-    await learner.press('p99');
-    await tab.shows(/^ Latency p99 {2}/m);
+    await learner.press('Throughput ›');
+    await tab.shows(/^ +(?!Throughput)\w.* › {2}/m);
     await learner.pressSecondary('Copy a link');
     const link = await until(() => tab.page.evaluate(() => navigator.clipboard.readText()), () => 'nothing was copied');
     await tab.page.touchscreen.tap(...(await tab.pointOf('Esc close')));

@@ -4,8 +4,7 @@
 #include "lab/app/panel/series.h"
 
 #define ROW_STEPS     8
-#define SCALE_COLUMNS 6 /* Most top values fit, so the bars stay in place when the scale changes.  \
-                         */
+#define SCALE_COLUMNS 6 /* Most top values fit, so a new scale does not move the bars. */
 
 struct plot_view {
     struct canvas *canvas;
@@ -144,6 +143,16 @@ static void label_limit_line(const struct plot_view *view)
     const int line_row = find_value_row(view, limit);
     for (int row = line_row; row >= line_row - 1; row--)
         for (int i = first; i < view->area.columns; i++)
+            if (place_plot_label(view, row, i, STYLE_MUTED, label))
+                return;
+
+    /* Bars hide the line, so an author's label moves above them and states its value. */
+    if (!view->chart->limit_label)
+        return;
+    text_add(&text, "= ");
+    append_plot_value(&text, view, limit);
+    for (int row = line_row - 2; row >= view->area.row; row--)
+        for (int i = 0; i < view->area.columns; i++)
             if (place_plot_label(view, row, i, STYLE_MUTED, label))
                 return;
 }

@@ -317,4 +317,7 @@ void ui_comparison_draw(struct canvas *canvas, struct rect area, const struct ui
     for (int i = 0; i < layout.visible; i++)
         canvas_spot(canvas, area.row + 1 + i * layout.pitch, area.column, layout.pitch,
                     area.columns, table->rows[layout.first + i].target);
+    /* The arrow that scrolls is too small for a finger, so the whole heading does. */
+    if (canvas->phone && layout.first == 0 && layout.visible < table->row_count)
+        canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("Down"));
 }

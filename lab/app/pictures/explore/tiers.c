@@ -213,7 +213,7 @@ static void draw_tier_boxes(struct frame_context *frame, const struct tiers *tie
                     member->state ? STYLE_BAD | STYLE_BOLD : STYLE_STRONG, title);
             ui_right(canvas, area.row, area.column + area.columns - 2, STYLE_MUTED,
                      UI_FIT(room, status));
-            ui_regions_add(canvas, area, NULL, member->component->name);
+            ui_regions_add_box(canvas, area, &box); /* A phone lists only the boxes. */
         } else {
             draw_member_label(canvas, member, title, status);
         }

@@ -228,7 +228,8 @@ static void add_chart_rows(int rows[SECTION_TOTAL], struct frame_context *contex
     if (!context->picture->rows && !frame->draw_picture)
         give_rows_to_chart(left, PICTURE, picture_measure_heights(context, columns).compact, low);
 
-    if (left[TIMELINE] >= low)
+    /* A code listing cannot give way, so the plot below it may be a row lower. */
+    if (left[TIMELINE] >= low - (context->picture->rows != NULL))
         memcpy(rows, left, sizeof left);
 }
 

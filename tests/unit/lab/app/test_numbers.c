@@ -65,7 +65,7 @@ static void a_loss_is_counted_once_after_a_promotion(void **state)
     assert_int_equal(writes.gone, 50);
     assert_int_equal(writes.acked, writes.safe + writes.risk + writes.gone);
     assert_shows(lab, " 50 in total");
-    assert_shows(lab, " lost 50 writes");
+    assert_shows(lab, " 50 writes were lost");
     close_lab(lab);
 }
 

@@ -80,7 +80,8 @@ static void writes_are_lost_only_when_the_master_returns_empty(void **state)
     pass(lab, 7500 * MS_NS);
     pass(lab, 2 * SECOND_NS);
     type(lab, " ");
-    assert_shows(lab, " 0 in total");
+    assert_shows(lab, "Data lost");
+    assert_shows(lab, "  none  ");
     type(lab, " ");
     pass(lab, 6 * SECOND_NS); /* It came back empty, and its replicas followed it. */
     type(lab, " ");

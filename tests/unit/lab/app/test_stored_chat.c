@@ -64,7 +64,8 @@ static void every_figure_counts_duplicates_for_each_phone(void **state)
     assert_int_equal(metric(lab, "send.duplicated"), 1);
     assert_int_equal(times_drawn(lab, "✓  ■  ✓"), 2);
     assert_draws(lab, "2 duplicated");
-    assert_shows(lab, "wrong 2 duplicates");
+    assert_shows(lab, "Duplicates shown");
+    assert_shows(lab, " 2 now");
     close_lab(lab);
 }
 

@@ -272,7 +272,7 @@ static void plus_and_minus_move_between_the_load_levels(void **state)
     (void)state;
     tiny_open(SOLO_SHOP WITH_LOAD);
     assert_string_equal(list_buttons(), "+ More load");
-    assert_string_equal(list_keys(), "Enter x +(load) R Space(pause) , C Y y s");
+    assert_string_equal(list_keys(), "Enter x +(load) R Space(pause) , Y y s");
     tiny_press("-");
     assert_string_equal(tiny.model->message, "The load has no further level in that direction.");
     tiny_press("= +");
@@ -379,7 +379,7 @@ static void the_choice_of_a_fix_has_no_clock_and_no_faults(void **state)
     tiny_press("Down Enter Enter");
     assert_plan("x@2s start@3s");
     assert_has(list_menu(), "u Choose again, Space Play, y");
-    assert_string_equal(list_keys(), "Enter Down(compare) R Space , C Y y u");
+    assert_string_equal(list_keys(), "Enter Down(compare) R Space , Y y u");
 }
 
 static void a_story_does_not_repeat_its_main_button(void **state)
@@ -398,7 +398,7 @@ static void free_play_lists_the_keys_that_have_an_effect(void **state)
 {
     (void)state;
     tiny_open(SOLO_SHOP WITH_RATE);
-    assert_string_equal(list_keys(), "Enter ->(setting) x R Space(pause) , C Y y s");
+    assert_string_equal(list_keys(), "Enter ->(setting) x R Space(pause) , Y y s");
     tiny_press("-> Space");
     assert_has(list_keys(), "Enter Down(compare) ->(setting) E(type a value) x R Space(play on) ");
 }
@@ -408,7 +408,7 @@ static void a_tour_keeps_the_key_line_short(void **state)
     (void)state;
     tiny_open(TINY_SHOP WITH_LOAD WITH_TOUR, .starts_tour = true);
     tiny_press("Down ->");
-    assert_string_equal(list_keys(), "Enter R T Space , C y s");
+    assert_string_equal(list_keys(), "Enter R T Space , y s");
     assert_string_equal(list_buttons(), "T Free play");
     tiny_press("Enter");
     click_component("cache");
@@ -418,7 +418,7 @@ static void a_tour_keeps_the_key_line_short(void **state)
     tiny_press("x");
     assert_plan("x@3s");
     tiny_press("Enter");
-    assert_string_equal(list_keys(), "Enter Down(compare) x + R T Space , C Y y s u");
+    assert_string_equal(list_keys(), "Enter Down(compare) x + R T Space , Y y s u");
 }
 
 static void free_play_offers_the_tour_unless_it_was_left(void **state)
@@ -429,7 +429,7 @@ static void free_play_offers_the_tour_unless_it_was_left(void **state)
     tiny_press("T T");
     assert_string_equal(list_buttons(), "x Crash");
     explore_go_to_tour_stop(tiny.model, 2);
-    assert_has(list_keys(), "R T Space , C Y y s");
+    assert_has(list_keys(), "R T Space , Y y s");
     tiny_press("R");
     assert_string_equal(list_buttons(), "");
 }
@@ -439,7 +439,7 @@ static void a_lesson_offers_the_skip_until_enter_leads_there(void **state)
     (void)state;
     tiny_open(TINY_SHOP WITH_TOUR, .starts_tour = true, .is_in_lesson = true, .columns = 40,
               .rows = 33);
-    assert_string_equal(list_keys(), "Enter ](skip to the question) R Space , C y");
+    assert_string_equal(list_keys(), "Enter ](skip to the question) R Space , y");
     assert_string_equal(list_menu(), "Space Pause, y Copy a link, ] Skip to the question");
     tiny_press("]");
     assert_int_equal(tiny.next_step_count, 1);

@@ -239,7 +239,7 @@ static void a_file_names_or_omits_its_charts(void **state)
     (void)state;
     assert_shows(lab, "Data lost");
     assert_hides(lab, "Latency p99");
-    assert_shows(lab, " 1,000 ");
+    assert_shows(lab, "  1,000");
     close_lab(lab);
     lab = open_first_frame(
         "machine m\nadd server web on m\nadd client users on m to=web op=http rate=9/s\n"

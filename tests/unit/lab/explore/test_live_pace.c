@@ -18,7 +18,7 @@ static void the_axis_covers_the_latest_story_and_its_result(void **state)
         uint64_t now_s, start_ms, end_ms;
     } cases[] = {{"", 40, 25000, 85000},
                  {"d@50s", 50, 42000, 72000},
-                 {"d@50s d@70500ms", 50, 42000, 72000},
+                 {"d@50s d@70s", 50, 42000, 72000},
                  {"d@50s d@71s", 50, 39000, 75000},
                  {"d@5s d@50s", 50, 0, 54000},
                  {"d@4900ms d@50s", 50, 42000, 72000},

@@ -337,16 +337,16 @@ static void a_drag_stays_on_the_card_where_it_began(void **state)
         .code = KEY_CODE_PRESS, .row = title.row + 2, .column = title.column + 12};
     assert_in_range(canvas_spot_at(&lab->canvas, pointer.row, left).value, 1, 9999);
     assert_in_range(canvas_spot_at(&lab->canvas, pointer.row, right).value, 1, 9999);
-    send_key(lab, &pointer);
+    mouse_handle_input(&lab->model, &lab->canvas, &pointer);
 
     pointer.code = KEY_CODE_MOTION;
     pointer.column = left;
-    send_key(lab, &pointer);
+    mouse_handle_input(&lab->model, &lab->canvas, &pointer);
     update_time(&lab->model, 0);
     assert_int_equal(now_ns(lab), 0);
 
     pointer.column = right;
-    send_key(lab, &pointer);
+    mouse_handle_input(&lab->model, &lab->canvas, &pointer);
     update_time(&lab->model, 0);
     finish_skip(lab);
     assert_true(now_ns(lab) >= 10 * SECOND_NS);

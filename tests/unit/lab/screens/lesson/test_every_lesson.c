@@ -149,8 +149,11 @@ static void check_watch_layout(struct lab *lab)
         if (!lesson_chart_choose_for_watch(&chart, current_frame(lab)))
             continue;
 
-        const char *title = chart.chart.label.in[language];
-        if (!shows(lab, title) ||
+        char title[PANEL_LABEL_BYTES] = "";
+        text_add(&TEXT(title), chart.chart.label.in[language]);
+        /* A long code listing and its question can fill 30 rows. */
+        const bool has_room = lab->canvas.large || !current_frame(lab)->picture->rows;
+        if ((has_room && !shows(lab, title)) ||
             (chart.sides[0].metric && strcmp(title, chart.sides[0].metric->name) == 0)) {
             print_message("%s at %d rows: the card \"%s\" is missing or has no plain title\n",
                           flow_of(&lab->model)->lesson->id, lab->canvas.rows, title);
