@@ -10,10 +10,10 @@ static void the_first_tour_looks_the_same_at_each_size(void **state)
     vt_wait_for(vt, "Replay with RDB");
     vt_send(vt, "\r\r"); /* The second one skips to the result. */
     vt_wait_for(vt, "those 2,119 orders");
-    vt_wait_for(vt, "■ 77.6 s");
+    vt_wait_for(vt, "paused at 77.6 s");
     vt_golden(vt, "explore-tour-120x40.en");
     vt_resize(vt, 24, 80);
-    vt_wait_for(vt, "Orders lost  Load time");
+    vt_wait_for(vt, "Try it › Guess");
     vt_golden(vt, "explore-tour.en");
     vt_send(vt, "L");
     vt_resize(vt, 33, 40);

@@ -109,7 +109,7 @@ static void larger_and_too_small(void **state)
 {
     (void)state;
     struct vt *vt = start_world("ko", NULL, (struct vt_options){.rows = 60, .columns = 200});
-    vt_wait_for(vt, "최근 평균");
+    vt_wait_for(vt, "전체 로그");
     vt_resize(vt, 20, 72);
     vt_wait_for(vt, "72x20");
     vt_golden(vt, "lab-small.ko");

@@ -10,12 +10,12 @@
 #define ROUND_TIME_NS (5 * SECOND_NS)
 #define SHIFT_PERIOD  12 /* Every possible number of charts divides it. */
 
-/* A quarter to a third of the window shows the system before the fault. */
+/* At least a quarter of the window shows the system before the fault. */
 static uint64_t find_window_start_ns(uint64_t keep_ns, uint64_t span_ns)
 {
     uint64_t start_ns = keep_ns - min_u64(keep_ns, span_ns / 4);
     start_ns -= start_ns % (span_ns / WINDOW_PARTS);
-    return start_ns - start_ns % SECOND_NS;
+    return start_ns - start_ns % ROUND_TIME_NS;
 }
 
 struct panel_window panel_choose_window(uint64_t now_ns, uint64_t keep_ns, uint64_t span_ns)

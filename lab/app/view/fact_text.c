@@ -158,8 +158,8 @@ static const char *fact_text_describe_stranded(struct frame_context *frame, unsi
 {
     enum language language = frame->model->language;
     const struct write_totals *writes = &frame->looks[side]->status.writes;
-    const char *format = tr(language, "Only {3} still has the {0} lost {1}.",
-                            "유실된 {1} {0}건은 {3}에만 남아 있습니다.");
+    const char *format = tr(language, "A copy of the {0} lost {1} remains on {3}.",
+                            "유실된 {1} {0}건은 {3}에 남아 있습니다.");
     if (writes->stranded < writes->lost)
         format = tr(language, "Of {0} lost {1}, {3} still has {2}.",
                     "유실된 {1} {0}건 중 {2}건은 {3}에 남아 있습니다.");

@@ -97,6 +97,9 @@ static void share_spare_live_rows(struct live_heights *heights, const struct can
                          (content->table_rows + content->spaced_table_rows + 1) / 2);
 
     add_live_gap(heights, LIVE_TABLE);
+    /* One more row becomes the cards' top edge, which separates them from the event line. */
+    if (has_plots && canvas->rows < LIVE_GAP_ROWS && !canvas->flat)
+        grow_live_height(heights, cards, ui_min(max_rows, low_rows + 1));
     add_live_gap(heights, LIVE_BUTTONS);
     add_live_gap(heights, LIVE_PICTURE);
     add_live_gap(heights, LIVE_CARDS);

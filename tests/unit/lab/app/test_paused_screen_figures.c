@@ -85,7 +85,7 @@ static void writes_are_lost_only_when_the_master_returns_empty(void **state)
     type(lab, " ");
     pass(lab, 6 * SECOND_NS); /* It came back empty, and its replicas followed it. */
     type(lab, " ");
-    assert_shows(lab, "801 writes");
+    assert_shows(lab, "801 in total");
     close_lab(lab);
 }
 

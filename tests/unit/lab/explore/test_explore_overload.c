@@ -20,10 +20,10 @@ static void redis_is_drawn_only_if_the_shop_uses_it(void **state)
     (void)state;
     struct lab *lab = run_experiment("cache-dies", "hits=none", NULL);
     assert_shows(lab, "every request");
-    assert_hides(lab, "hit rate");
+    assert_hides(lab, "  hit rate ");
     close_lab(lab);
     lab = run_experiment("cache-dies", "hits=80", NULL);
-    assert_shows(lab, "hit rate");
+    assert_shows(lab, "  hit rate ");
     assert_hides(lab, "every request");
     close_lab(lab);
 }

@@ -17,14 +17,14 @@ static void the_axis_covers_the_latest_story_and_its_result(void **state)
         const char *plan;
         uint64_t now_s, start_ms, end_ms;
     } cases[] = {{"", 40, 25000, 85000},
-                 {"d@50s", 50, 42000, 72000},
-                 {"d@50s d@70s", 50, 42000, 72000},
-                 {"d@50s d@71s", 50, 39000, 75000},
+                 {"d@50s", 50, 40000, 70000},
+                 {"d@50s d@68s", 50, 40000, 70000},
+                 {"d@50s d@71s", 50, 35000, 77000},
                  {"d@5s d@50s", 50, 0, 54000},
-                 {"d@4900ms d@50s", 50, 42000, 72000},
+                 {"d@4900ms d@50s", 50, 40000, 70000},
                  {"d@1s r@50s", 50, 0, 54000},
                  {"x@1s start@50s", 50, 0, 54000},
-                 {"start@50s", 50, 42000, 72000}};
+                 {"start@50s", 50, 40000, 70000}};
     open_player(TINY_SHOP WITH_SLOW_DISK "warm-up 40s\n" WITH_TROUBLE, "");
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         set_plans(cases[i].plan);

@@ -73,7 +73,7 @@ static void emails_are_sent_again(void **state)
     guess(lab, "10");
     run_to(lab, 45000);
     assert_shows(lab, "200 emails/s"); /* Repeated work keeps the worker busy. */
-    assert_true(lab->model.look.status.values[STATUS_CAPACITY] >= 995 * (int64_t)PERCENT_ONE / 10);
+    assert_int_equal(lab->model.look.status.values[STATUS_CAPACITY], 100);
     run_to(lab, 50000);
     assert_counts(lab, " ", metric(lab, "mq.ready") + metric(lab, "mq.unacked"), " queued");
     assert_counts(lab, " ", metric(lab, "orders.done_twice"), " got two");

@@ -10,6 +10,7 @@
 #include "lab/app/diagram/health.h"
 #include "lab/session/snapshot/metric_history.h"
 #include "lab/app/view/picture.h"
+#include "lab/screens/lesson/steps/frame.h"
 
 #define SLICES 12 /* Slices of work between two pauses. */
 
@@ -187,10 +188,16 @@ static void a_goal_reports_the_worst_variant(void **state)
     close_lab(lab);
 }
 
-/* Returns the style of the axis line where it is last drawn up to this time. */
+/* Draws the axis that Watch shows if its card has no room, and returns its style at this time. */
 static enum style track_style(struct lab *lab, int32_t ms)
 {
-    view_render(&lab->model, &lab->canvas);
+    static struct frame_context frame;
+    struct panel panel = {.window.end_ns = flow_timeline_end(&lab->model)};
+    flow_stage(&frame, &lab->model);
+    timeline_fill_panel(&frame, &panel);
+    canvas_clear(&lab->canvas);
+    panel_draw(&lab->canvas, ui_whole(&lab->canvas), &panel);
+
     for (int i = lab->canvas.rows * lab->canvas.columns; i-- > 0;) {
         const struct cell *cell = &lab->canvas.cells[i];
         if (cell->spot_kind == SPOT_TIME && cell->spot_value <= ms && strstr("─━", cell->bytes))
