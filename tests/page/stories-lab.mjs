@@ -5,7 +5,7 @@ import {FIRST_BUTTON, readLesson} from './lessons.mjs';
 
 export const AT_HOME = 'open your compose file';
 export const AT_GUESS = 'Type a number';
-export const AT_FIX = /Fail[^]*× No change/;
+export const AT_FIX = /Fail[^]*No change.* ×/;
 export const AT_GROUP_GUESS = 'Send your guesses to the chat';
 export const AT_AGENDA = 'Start the meeting';
 
@@ -31,7 +31,7 @@ export async function answerAll(tab, {questions}) {
 
 /** Tries the lesson's solution in Fix, and waits until its row has passed. */
 export async function solve(tab, {solution}) {
-  await tab.press(solution.key, `✓ ${solution.label}`);
+  await tab.press(solution.key, new RegExp(`^ +${solution.key} .* ✓`, 'm'));
   await tab.shows(/✓ Pass[^]*Next: (Answer|At work)/);
 }
 

@@ -97,6 +97,9 @@ static void draw_axis_outages(struct canvas *canvas, struct rect line, const str
         int first = panel_find_column(panel, line.columns, earlier.time_ns);
         sample.is_down |=
             earlier.is_down && sample.response != STATUS_RESPONDING && !sample.offered;
+        /* Users who cannot even connect offer no requests, but their failures are counted. */
+        sample.is_down |= i > 0 && sample.response != STATUS_RESPONDING && !sample.offered &&
+                          sample.value > earlier.value;
         if (sample.is_down && !sample.is_hidden && earlier.time_ns < sample.time_ns &&
             sample.time_ns > panel->window.start_ns)
             ui_repeat(canvas, line.row, line.column + first,

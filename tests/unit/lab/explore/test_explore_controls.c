@@ -379,7 +379,7 @@ static void the_choice_of_a_fix_has_no_clock_and_no_faults(void **state)
     tiny_press("Down Enter Enter");
     assert_plan("x@2s start@3s");
     assert_has(list_menu(), "u Choose again, Space Play, y");
-    assert_string_equal(list_keys(), "Enter Down(compare) R Space , Y y u");
+    assert_string_equal(list_keys(), "Enter Down(compare) R Space , C Y y u");
 }
 
 static void a_story_does_not_repeat_its_main_button(void **state)
@@ -439,7 +439,7 @@ static void a_lesson_offers_the_skip_until_enter_leads_there(void **state)
     (void)state;
     tiny_open(TINY_SHOP WITH_TOUR, .starts_tour = true, .is_in_lesson = true, .columns = 40,
               .rows = 33);
-    assert_string_equal(list_keys(), "Enter ](skip to the question) R Space , y");
+    assert_string_equal(list_keys(), "Enter ](skip to the question) R Space , C y");
     assert_string_equal(list_menu(), "Space Pause, y Copy a link, ] Skip to the question");
     tiny_press("]");
     assert_int_equal(tiny.next_step_count, 1);
