@@ -219,7 +219,14 @@ void explore_make_caption(struct explore_caption *caption, const struct model *m
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
     struct caption_source source = {explore, row, EXPERIMENT_NONE, language, false};
     *caption = (struct explore_caption){0};
-    if (row && row->result.error.id) {
+    const struct words *unsupported =
+        plan_find_unsupported_reason(explore->experiment, &explore->position.plan);
+    if (unsupported) {
+        text_printf(&TEXT(caption->headline), "%s.", unsupported->in[language]);
+        text_add(&TEXT(caption->detail),
+                 tr(language, "This row has no result, so select another row or undo the change.",
+                    "이 행은 결과가 없으므로 다른 행을 고르거나 변경을 취소하세요."));
+    } else if (row && row->result.error.id) {
         text_add(&TEXT(caption->headline),
                  tr(language, "This run failed.", "실행에 실패했습니다."));
         experiment_append_error(&TEXT(caption->detail), explore->experiment, &row->result.error,

@@ -123,7 +123,7 @@ struct live_layout explore_draw_run(const struct model *model, struct canvas *ca
     layout.areas[LIVE_PICTURE].columns = centered.columns;
 
     ui_paragraph(canvas, layout.areas[LIVE_CAPTION], 0, STYLE_TEXT, caption);
-    if (has_picture)
+    if (has_picture && !plan_find_unsupported_reason(explore->experiment, &explore->position.plan))
         draw_picture_in_area(&frame, canvas, layout.areas[LIVE_PICTURE]);
     if (content.panel)
         panel_draw(canvas, layout.areas[LIVE_CARDS], &panel);

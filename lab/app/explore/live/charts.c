@@ -265,7 +265,8 @@ void explore_make_panel(struct panel *panel, const struct model *model)
         panel->speed = (uint64_t)(player->pace.speed * 1000);
     panel->chart_count = explore_list_charts(explore, panel->charts);
     panel->story_chart = choose_story_chart(explore, panel);
-    if (!add_row_run(panel, player, &player->rows[0]->shown))
+    if (plan_find_unsupported_reason(explore->experiment, &explore->position.plan) ||
+        !add_row_run(panel, player, &player->rows[0]->shown))
         return;
     /* A row whose result the tour withholds would give it away through the scale. */
     for (int i = explore_list_values(explore, values); i-- > 0;)

@@ -52,10 +52,27 @@ static void every_timed_experiment_opens_with_gaps_and_uncovered_plots(void **st
     globfree(&files);
 }
 
+static void a_selected_row_that_is_not_simulated_shows_only_the_reason(void **state)
+{
+    static const char *const arguments[] = {"setup=apps", "wait=both", "@6s"};
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    (void)state;
+    assert_true(explore_open_from_request(
+        &lab->model,
+        &(struct explore_request){"replication", .arguments = arguments, .argument_count = 3}));
+    finish_frame(lab);
+
+    assert_shows(lab, "WAIT is not simulated with 2 apps.");
+    assert_shows(lab, "Orders served");
+    assert_false(shows(lab, "/s now") || shows(lab, "╭"));
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_lower_screen_drops_spacing_plot_rows_the_picture_and_then_the_plots),
+        cmocka_unit_test(a_selected_row_that_is_not_simulated_shows_only_the_reason),
         cmocka_unit_test(every_timed_experiment_opens_with_gaps_and_uncovered_plots),
     };
     return cmocka_run_group_tests(tests, use_shipped_lessons, NULL);
