@@ -120,6 +120,42 @@ static void add_skipped_notes(struct table_view *view)
     }
 }
 
+/* A fault names a role, which another host has in a row that has failed over. */
+static bool has_other_target(const struct explore *explore, const struct explore_row *run,
+                             int fault)
+{
+    const struct explore_row *selected = explore_get_selected_row(explore);
+    if (!explore_row_has_figures(selected) || fault >= selected->plan.fault_count ||
+        run->plan.faults[fault].action == EXPERIMENT_REPAIR ||
+        bitset_contains(run->result.skipped_faults | selected->result.skipped_faults, fault))
+        return false;
+
+    /* Both use one plan, so that only their roles can make the commands differ. */
+    char own[LINE_BYTES] = "", other[LINE_BYTES] = "";
+    operation_append_commands(&TEXT(own), explore->experiment, &run->plan,
+                              run->result.operations[fault]);
+    operation_append_commands(&TEXT(other), explore->experiment, &run->plan,
+                              selected->result.operations[fault]);
+    return strcmp(own, other) != 0;
+}
+
+static void add_target_notes(struct table_view *view)
+{
+    for (int i = 0; i < view->table.row_count; i++) {
+        const struct explore_row *run = view->runs[i];
+        struct ui_comparison_row *row = &view->rows[i];
+        for (int fault = 0; run && !row->note[0] && fault < run->plan.fault_count; fault++) {
+            if (!has_other_target(view->explore, run, fault))
+                continue;
+            struct text note = TEXT(row->note);
+            row->short_note = tr(view->language, "other target", "대상 다름");
+            text_printf(&note, "%s: ", row->short_note);
+            operation_append_label(&note, view->explore->experiment, &run->plan,
+                                   run->result.operations[fault], view->language);
+        }
+    }
+}
+
 /* --- Columns ---------------------------------------------------------------------------------- */
 
 /* On the scale of the present totals, the longest bar would always be full. This scale is where
@@ -153,6 +189,15 @@ static bool counts_failed_requests(const struct experiment *experiment, int meas
            (metric.flags & (METRIC_OUTAGE | METRIC_DOWNTIME | METRIC_LATENCY)) == METRIC_OUTAGE;
 }
 
+/* The caption and the cards report an outage before it is long enough to count as downtime. */
+static bool is_row_down_now(const struct player *player, const struct explore_row *run)
+{
+    for (int i = 0; i < player->row_count; i++)
+        if (&player->rows[i]->shown == run)
+            return player->rows[i]->latest.is_down;
+    return false;
+}
+
 static void add_measure_column(struct table_view *view, int index)
 {
     const struct experiment *experiment = view->explore->experiment;
@@ -171,7 +216,10 @@ static void add_measure_column(struct table_view *view, int index)
             continue;
         const struct experiment_result *result = &view->runs[i]->result;
         const bool has_value = experiment_result_has_value(result, measure);
-        const bool is_down = has_value && experiment_result_is_still_down(result, measure->probe);
+        const bool is_down =
+            has_value && (experiment_result_is_still_down(result, measure->probe) ||
+                          ((metric.flags & METRIC_DOWNTIME) &&
+                           is_row_down_now(&view->explore->player, view->runs[i])));
         const bool is_red =
             is_down || experiment_result_meets_condition(result, measure->red_condition);
         struct ui_comparison_row *row = &view->rows[i];
@@ -234,6 +282,7 @@ static void add_setting_columns(struct table_view *view)
     if (needed)
         add_measure_column(view, measures[needed]);
     add_skipped_notes(view);
+    add_target_notes(view);
 }
 
 /* A fix that only leaves requests waiting must not look better than one that lets them fail, so a

@@ -125,6 +125,7 @@ enum report_slot {
     SLOT_THIRD_PROBLEM,
     SLOT_HEALTH,
     SLOT_LOSS, /* The caption's detail begins here. */
+    SLOT_CHANCE,
     SLOT_RISK,
     SLOT_DOWNTIME,
     REPORT_SLOTS
@@ -199,10 +200,42 @@ static void report_totals(const char *slots[REPORT_SLOTS], struct frame_context 
             fact_text_format_downtime(frame, status->downtime_ns));
 }
 
+/* Beside a symptom that nothing else explains, a broken spare would read as its cause. */
+static void report_problems(const char *slots[REPORT_SLOTS], const struct problems *problems,
+                            bool omits_spares)
+{
+    int slot = SLOT_PROBLEM;
+    for (int i = 0; i < problems->count && slot <= SLOT_THIRD_PROBLEM; i++)
+        if (!omits_spares || i < problems->first_spare || i >= problems->spare_end)
+            slots[slot++] = problems->sentences[i];
+}
+
+/* Returns NULL unless rows can differ widely for another reason than their settings. */
+static const char *describe_chance(const struct look *snapshot, enum language language)
+{
+    const struct write_loss *losses = snapshot->status.writes.losses;
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        const struct part *component = &snapshot->parts[i];
+        if (look_number(snapshot, component, "configured_loss"))
+            return tr(language, "Packet loss is random, so rows also differ by chance.",
+                      "손실은 무작위이므로 행 간 차이에는 우연도 섞여 있습니다.");
+
+        /* An fsync of over a second shifts the cycle of each row's AOF differently. */
+        const struct part *host = look_part_id(snapshot, component->machine);
+        if (component->kind == KIND_STORE && host &&
+            look_setting(snapshot, component, "appendonly") &&
+            look_setting(snapshot, host, "fsync") > SECOND_NS &&
+            (losses[LOST_KILL].count || losses[LOST_POWER].count))
+            return tr(language, "AOF losses vary with fsync timing.",
+                      "AOF 유실량은 fsync 타이밍에 따라 다릅니다.");
+    }
+    return NULL;
+}
+
 static void report_drop_excess(const char *slots[REPORT_SLOTS])
 {
     static const enum report_slot by_importance[REPORT_SLOTS] = {
-        SLOT_CAUSE, SLOT_IMPACT,         SLOT_LOSS,   SLOT_CAUSE_DETAIL,  SLOT_PROBLEM,
+        SLOT_CAUSE, SLOT_IMPACT,         SLOT_LOSS,   SLOT_CAUSE_DETAIL,  SLOT_PROBLEM, SLOT_CHANCE,
         SLOT_RISK,  SLOT_SECOND_PROBLEM, SLOT_HEALTH, SLOT_THIRD_PROBLEM, SLOT_DOWNTIME};
     int columns = REPORT_COLUMNS;
     for (int i = 0; i < REPORT_SLOTS; i++) {
@@ -226,11 +259,14 @@ bool explore_report_state(struct explore_caption *caption, const struct model *m
     const struct live_row *row = explore->player.rows[0];
     const struct described_cause cause = report_clients(slots, &frame, explore);
     const struct problems problems = problems_list_others(&frame, 0, cause.component, cause.reason);
-    for (int i = 0; i < problems.count && SLOT_PROBLEM + i <= SLOT_THIRD_PROBLEM; i++)
-        slots[SLOT_PROBLEM + i] = problems.sentences[i];
+    report_problems(slots, &problems,
+                    slots[SLOT_IMPACT] && !has_just_resumed(row) &&
+                        (!slots[SLOT_CAUSE] || is_mere_delay(cause)));
     if (!slots[SLOT_IMPACT])
         slots[SLOT_HEALTH] = describe_unharmed_service(&frame, &row->shown, problems.count != 0);
     report_totals(slots, &frame, row);
+    if (explore->player.row_count > 1)
+        slots[SLOT_CHANCE] = describe_chance(frame.looks[0], model->language);
     report_drop_excess(slots);
 
     struct text headline = TEXT(caption->headline), detail = TEXT(caption->detail);

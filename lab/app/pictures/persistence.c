@@ -323,11 +323,12 @@ static void draw_writing_client(struct frame_context *frame, const struct persis
     struct ui_box box = shape_make_writer_box(frame, view->client, columns);
     struct ui_wire wire = shape_make_request_wire(frame, view->client, view->redis);
     box.lines[2] = frame->exploring ? NULL : shape_format_failures(frame, view->client, false);
-    if (area.rows == 3 && box.lines[1]) /* No second row can say what the number counts. */
-        box.lines[0] = UI_FIT(
-            columns - 4,
-            redis_amount(frame, STYLE_STRONG, look_number(view->snapshot, view->client, "acked")),
-            box.lines[0]);
+    if (area.rows == 3 && box.lines[1]) { /* No second row can say what a total would count. */
+        const char *rate = redis_number(frame, STYLE_STRONG,
+                                        frame_context_offered_load(view->snapshot, view->client));
+        box.lines[0] = UI_FIT(columns - 4, PRINT("%s writes/s", "초당 %s건", rate),
+                              frame_context_print(frame, "%s/s", rate));
+    }
     wire.above = next.column - columns >= 7 ? "SET" : NULL;
     ui_box(canvas, area, &box);
     shape_connect_boxes(canvas, (canvas->rows - 1) / 2, area, next, &wire);

@@ -51,6 +51,17 @@ static bool fact_text_is_cut_off(struct frame_context *frame, unsigned side,
     return component->is_unreachable;
 }
 
+/* STOMP handlers have their own pool, which is named if most of the queue waits for it. */
+static const char *fact_text_choose_thread_format(const struct look *snapshot,
+                                                  const struct part *server, enum language language)
+{
+    if (2 * look_number(snapshot, server, "inbound_queued") >
+        look_number(snapshot, server, "queued"))
+        return tr(language, "All STOMP handler threads of %s are busy.",
+                  "%s의 STOMP 핸들러 스레드가 모두 사용 중입니다.");
+    return fact_reason_formats[REASON_THREADS].in[language];
+}
+
 /* `is_over` tells whether the component has recovered since the cause was recorded. */
 static struct described_cause fact_text_word_cause(struct frame_context *frame, unsigned side,
                                                    struct failure_cause cause, bool *is_over)
@@ -68,6 +79,8 @@ static struct described_cause fact_text_word_cause(struct frame_context *frame, 
     const char *format = fact_reason_formats[cause.reason].in[language];
     if (cause.reason == REASON_PARTITION && fact_text_is_cut_off(frame, side, component))
         format = tr(language, "A network partition cuts off %s.", "%s 쪽 네트워크가 끊겼습니다.");
+    else if (cause.reason == REASON_THREADS)
+        format = fact_text_choose_thread_format(frame->looks[side], component, language);
     else
         *is_over = cause.reason == REASON_UNAVAILABLE || cause.reason == REASON_PARTITION ||
                    cause.reason == REASON_LOADING;
@@ -153,6 +166,21 @@ static enum ledger_cause fact_text_find_latest_loss(const struct look *snapshot)
     return write_totals_find_cause(writes, NULL);
 }
 
+/* Returns what this cause had lost before its total last began to rise. */
+static uint32_t fact_text_count_earlier_losses(const struct look *snapshot, enum ledger_cause cause)
+{
+    const struct status_history *history = &snapshot->tracks.status;
+    const uint32_t total = snapshot->status.writes.losses[cause].count;
+    uint32_t later = total;
+    for (uint32_t i = status_history_until(history, snapshot->now_ns); i-- > 0;) {
+        const uint32_t count = history->samples[i].writes.losses[cause].count;
+        if (count < total && count == later)
+            return count;
+        later = count;
+    }
+    return 0;
+}
+
 static const char *fact_text_describe_stranded(struct frame_context *frame, unsigned side,
                                                enum caption_unit unit, const struct part *store)
 {
@@ -188,9 +216,13 @@ const char *fact_text_describe_loss(struct frame_context *frame, unsigned side,
     if (cause == LOST_CAUSES)
         return NULL;
 
+    const uint32_t earlier = fact_text_count_earlier_losses(snapshot, cause);
     const char *format = tr(language, "{0} {1} were lost {2}.", "{2} {1} {0}건이 유실됐습니다.");
     if (writes->lost == 1)
         format = tr(language, "{0} {1} was lost {2}.", format);
+    else if (earlier)
+        format = tr(language, "{0} {1} were lost in all, the latest {3} {2}.",
+                    "{2} {1} {3}건이 더 유실돼 누적 {0}건입니다.");
     else if (writes->losses[cause].count < writes->lost)
         format = tr(language, "{0} {1} were lost, {3} of them {2}.",
                     "유실된 {1} {0}건 중 {3}건은 {2} 사라졌습니다.");
@@ -198,7 +230,8 @@ const char *fact_text_describe_loss(struct frame_context *frame, unsigned side,
     char sentence[LINE_BYTES] = "";
     TEXT_TEMPLATE(&TEXT(sentence), format, GROUPED(writes->lost),
                   caption_name_unit(unit, (int64_t)writes->lost, language),
-                  fact_text_phrase_loss(frame, side, cause), GROUPED(writes->losses[cause].count));
+                  fact_text_phrase_loss(frame, side, cause),
+                  GROUPED(writes->losses[cause].count - earlier));
     return frame_context_print(frame, "%s", sentence);
 }
 
@@ -212,13 +245,22 @@ const char *fact_text_describe_risk(struct frame_context *frame, unsigned side,
         return NULL;
 
     int stores = 0;
-    for (uint32_t i = 0; i < frame->looks[side]->part_count; i++)
-        stores += part_keeps(&frame->looks[side]->parts[i]);
+    bool is_in_memory = false;
+    for (uint32_t i = 0; i < frame->looks[side]->part_count; i++) {
+        const struct part *store = &frame->looks[side]->parts[i];
+        stores += part_keeps(store);
+        is_in_memory |=
+            store->up && look_number(frame->looks[side], store, "at_risk_cut") == (int64_t)count;
+    }
+
     const char *format = tr(language, "{0} {1} {2} at risk without a second copy.",
                             "{1} {0}건은 한 대에만 있어 유실 위험이 있습니다.");
     if (stores == 1)
         format = tr(language, "A power cut would lose {0} {1}.",
                     "지금 전원이 꺼지면 {1} {0}건이 유실됩니다.");
+    else if (is_in_memory)
+        format = tr(language, "{0} {1} {2} only in one host's memory.",
+                    "{1} {0}건은 한 대의 메모리에만 있습니다.");
 
     char sentence[LINE_BYTES] = "";
     TEXT_TEMPLATE(&TEXT(sentence), format, GROUPED(count),

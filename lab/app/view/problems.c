@@ -466,8 +466,10 @@ struct problems problems_list_others(struct frame_context *frame, unsigned side,
     survey_split_brain(&survey);
     if (reason != REASON_PARTITION)
         survey_partitions(&survey);
+    survey.problems.first_spare = survey.problems.count;
     survey_processes(&survey, IMPORTANCE_SPARE);
     survey_sentinels(&survey);
+    survey.problems.spare_end = survey.problems.count;
 
     for (uint32_t i = 0; i < snapshot->part_count; i++) {
         const struct part *component = &snapshot->parts[i];

@@ -10,7 +10,8 @@
 struct problems {
     const char *sentences[PROBLEMS_MAX];
     int count;
-    bool has_stopped_process; /* A process is down, frozen or not ready yet. */
+    int first_spare, spare_end; /* This range is about processes that carry no requests. */
+    bool has_stopped_process;   /* A process is down, frozen or not ready yet. */
 };
 
 struct problems problems_list(struct frame_context *frame, unsigned side);

@@ -54,7 +54,7 @@ static void a_fault_is_called_harmless_after_a_second(void **state)
     tiny_open(SOLO_SHOP "add store spare on redis-1 port=7000\n"
                         "action f \"Spare\" kill spare\n",
               "f@2s @2900ms");
-    assert_has(tiny_caption(), "spare is down. | 29 orders are at risk");
+    assert_has(tiny_caption(), "spare is down. | 29 orders are only in one host's memory.");
     tiny_seek(3000);
     assert_has(tiny_caption(), "spare is down. The service still responds.");
 }
@@ -166,6 +166,49 @@ static void a_higher_load_is_no_shortage(void **state)
     assert_false(sample->is_underserving);
 }
 
+static void a_broken_spare_is_not_named_beside_an_unexplained_slowdown(void **state)
+{
+    (void)state;
+    tiny_open(SITE "add server spare on app-1\n"
+                   "action a \"A\" set web external=50ms && kill spare\n",
+              "a@4s @7s");
+    assert_caption("The service responds, but more slowly.");
+}
+
+static void a_repeated_loss_is_told_apart_from_the_total(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP, "x@1s r@2s x@5s @6s");
+    assert_has(tiny_caption(), "40 orders were lost in all, the latest 30 in a crash.");
+}
+
+static void chance_and_timing_are_named_where_rows_are_compared(void **state)
+{
+    (void)state;
+    tiny_open(TINY_SHOP "link app-1 redis-1 latency=1ms\n"
+                        "action a \"A\" set app-1~redis-1 loss=1%\n",
+              "a@1s @1500ms");
+    assert_has(tiny_caption(), "rows also differ by chance");
+    tiny_open(TINY_SHOP "set redis-1 fsync=1600ms\n"
+                        "action a \"A\" set cache appendfsync=everysec\n"
+                        "action b \"B\" power-cut redis-1\n",
+              "disk=aof a@1s b@8s @8100ms");
+    assert_has(tiny_caption(), "vary with fsync timing");
+}
+
+static void the_full_thread_pool_is_named(void **state)
+{
+    (void)state;
+    tiny_open("machine chat-1\n"
+              "machine app-1\n"
+              "add server chat on chat-1 stack=stomp websocket=yes inbound_threads=1\n"
+              "add client users on app-1 to=chat op=ws connections=4 room=2 send=20/s\n" ONE_ROW
+              "action a \"A\" set chat external=300ms\n"
+              "measure users.connections \"Online\"\n",
+              "a@3s @8s");
+    assert_has(tiny_caption(), "All STOMP handler threads");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -181,6 +224,10 @@ int main(void)
         cmocka_unit_test(a_loss_keeps_its_cause_after_a_later_fault),
         cmocka_unit_test(a_stopped_app_is_an_outage_without_a_downtime_figure),
         cmocka_unit_test(a_higher_load_is_no_shortage),
+        cmocka_unit_test(a_broken_spare_is_not_named_beside_an_unexplained_slowdown),
+        cmocka_unit_test(a_repeated_loss_is_told_apart_from_the_total),
+        cmocka_unit_test(chance_and_timing_are_named_where_rows_are_compared),
+        cmocka_unit_test(the_full_thread_pool_is_named),
     };
     return tiny_run_tests(tests);
 }

@@ -79,12 +79,35 @@ static void a_row_that_cannot_simulate_a_fault_says_why(void **state)
     assert_has(tiny.text, "-   (An AOF cannot freeze)");
 }
 
+static void a_row_whose_fault_hit_another_target_says_so(void **state)
+{
+    (void)state;
+    tiny_open(TINY_SHOP "add store spare on app-1\n"
+                        "action-role victim \"the spare\" when=disk:aof spare\n"
+                        "action-role victim \"Redis\" cache\n"
+                        "action f \"Kill {victim}\" kill {victim}\n",
+              "f@1s @2s");
+    assert_has(find_row(tiny.lab, "○ AOF"), "other target: Kill the spare");
+    tiny_seek(900);
+    assert_lacks(find_row(tiny.lab, "○ AOF"), "other target");
+}
+
+static void a_row_is_down_as_soon_as_the_caption_says_so(void **state)
+{
+    (void)state;
+    tiny_open(TINY_SHOP "measure world.downtime \"Downtime\"\n", "x@2s @2600ms");
+    assert_has(tiny_caption(), "No order succeeds");
+    assert_has(find_row(tiny.lab, "○ AOF"), "still down");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_tour_keeps_its_height_and_shows_only_what_it_needs),
         cmocka_unit_test(an_outages_bars_grow_and_include_waiting_requests),
         cmocka_unit_test(a_row_that_cannot_simulate_a_fault_says_why),
+        cmocka_unit_test(a_row_whose_fault_hit_another_target_says_so),
+        cmocka_unit_test(a_row_is_down_as_soon_as_the_caption_says_so),
     };
     return tiny_run_tests(tests);
 }
