@@ -177,6 +177,13 @@ struct panel_scale panel_choose_scale(const struct panel *panel, const struct pa
     for (int i = 0; i < panel->run_count; i++) {
         panel_build_series(&series, panel, chart, &panel->runs[i], SURVEY_COLUMNS);
         is_rate |= series.is_rate;
+
+        /* A column keeps its lowest rate, which hides a load that has only just risen. */
+        const struct panel_run *run = &panel->runs[i];
+        const struct panel_sample present = run->read(run, chart, run->count - 1);
+        if (series.count && chart->unit == UNIT_PER_SECOND)
+            limit = pick_larger(limit, panel_make_point(chart, &present, 0).limit);
+
         for (const struct panel_point *point = series.points; point < series.points + series.count;
              point++) {
             limit = pick_larger(limit, point->limit);

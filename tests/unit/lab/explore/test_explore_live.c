@@ -204,7 +204,8 @@ static void the_caption_and_the_card_state_the_same_loss(void **state)
     int64_t first = lost->number;
     type_and_skip(lab, "p");
     assert_true(first > 0 && lost->number > first + 1);
-    text_printf(&TEXT(expected), "%d orders were lost in a power cut", (int)lost->number);
+    text_printf(&TEXT(expected), "%d orders were lost in all, the latest %d in a power cut",
+                (int)lost->number, (int)(lost->number - first));
     assert_shows(lab, expected);
     text_printf(&TEXT(expected), "%d orders  ", (int)lost->number);
     assert_shows(lab, expected);
