@@ -13,7 +13,7 @@ static void the_first_tour_looks_the_same_at_each_size(void **state)
     vt_wait_for(vt, "paused at 77.6 s");
     vt_golden(vt, "explore-tour-120x40.en");
     vt_resize(vt, 24, 80);
-    vt_wait_for(vt, "14,827 orders");
+    vt_wait_for(vt, "200 writes/s");
     vt_golden(vt, "explore-tour.en");
     vt_send(vt, "L");
     vt_resize(vt, 33, 40);
