@@ -110,7 +110,8 @@ bool metric_word(struct session *session, const struct command *command, unsigne
                  uint32_t *variant, bool *written, struct metric_ref *metric, struct error *error)
 {
     const char *text = command_word(command, word);
-    struct metric_name parsed = metric_name_of(text);
+    struct metric_name parsed;
+    metric_name_split(&parsed, text);
     size_t prefix_bytes = strlen(parsed.variants);
     *written = text[prefix_bytes] == ':';
     if (*written && !resolve_variant_list(session, text, prefix_bytes, word, variant, error))

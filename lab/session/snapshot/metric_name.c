@@ -19,7 +19,7 @@ static void take_declared_meaning(struct metric_name *to)
     }
 }
 
-bool metric_name_parse(struct metric_name *to, const char *text)
+bool metric_name_split(struct metric_name *to, const char *text)
 {
     size_t prefix = strcspn(text, ":.");
     *to = (struct metric_name){0};
@@ -39,6 +39,13 @@ bool metric_name_parse(struct metric_name *to, const char *text)
     to->scope = strcmp(to->owner, "spof") == 0    ? OWNER_SEARCH
                 : strcmp(to->owner, "world") == 0 ? OWNER_WORLD
                                                   : OWNER_COMPONENT;
+    return true;
+}
+
+bool metric_name_parse(struct metric_name *to, const char *text)
+{
+    if (!metric_name_split(to, text))
+        return false;
     take_declared_meaning(to);
     return true;
 }

@@ -30,6 +30,8 @@ struct metric_name {
 /* Returns false if the text is not [VARIANTS:]OWNER.NAME[.peak|.since]. Even then `variants`,
  * `path` and any `owner` are set, because the text may name a parameter. */
 bool metric_name_parse(struct metric_name *to, const char *text);
+/* Does the same without `sense` and `flags`, whose lookup in every kind takes most of the time. */
+bool metric_name_split(struct metric_name *to, const char *text);
 /* Returns the same parts by value, for a caller that only needs `scope` to see a failure. */
 struct metric_name metric_name_of(const char *text);
 /* Returns whether the name lists this variant or lists none. */
