@@ -97,6 +97,9 @@ bool path_has_seen(const struct model *model, enum path_kind kind, int experimen
 /* Returns false if the lesson has no tour, or no answer, in a built-in experiment. */
 bool path_has_seen_in_lesson(const struct model *model, enum path_kind kind,
                              const struct lesson *lesson);
+/* Stores a solo learner's guess in a built-in experiment. Only the first guess is kept. */
+void path_store_guess(struct model *model, const struct experiment *experiment,
+                      const struct tour_guess *guess, int choice);
 /* Stores a tick, and tells the user if that fails. */
 void path_store_result(struct model *model, const struct saved_result *result);
 void path_restore_seen(struct model *model);

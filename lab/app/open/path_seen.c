@@ -111,6 +111,21 @@ void path_store_result(struct model *model, const struct saved_result *result)
     }
 }
 
+void path_store_guess(struct model *model, const struct experiment *experiment,
+                      const struct tour_guess *guess, int choice)
+{
+    struct saved_result result = {.topic = "tour-guess"};
+    text_add(&TEXT(result.subject), experiment->name);
+    text_add(&TEXT(result.name), guess->name);
+    if (!experiment->is_built_in ||
+        progress_result_find(model->progress, &result, result.words, sizeof result.words))
+        return;
+
+    result.number = choice;
+    text_add(&TEXT(result.words), guess->choices[choice].label.in[LANGUAGE_EN]);
+    path_store_result(model, &result);
+}
+
 void path_mark_seen(struct model *model, enum path_kind kind, const struct experiment *experiment,
                     int item)
 {
