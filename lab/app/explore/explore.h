@@ -35,6 +35,9 @@ struct explore_host {
 /* The stages of "Fix it now", in order. See fixes/fixes.h. */
 enum fix_stage { FIXES_CLOSED, FIXES_STORY, FIXES_CHOOSING, FIXES_COMPARING, FIXES_KEPT };
 
+/* Where the learner is within a tour's stop. See story/story.h. */
+enum story_stage { STORY_AT_STOP, STORY_GUESSING, STORY_ON_DETOUR, STORY_DECIDED };
+
 /* Everything that a key can change. */
 struct explore_position {
     struct experiment_plan plan;
@@ -45,7 +48,9 @@ struct explore_position {
     /* The time at which the position was left, which is restored on returning to it. */
     uint64_t clock_ns;
     enum fix_stage fix_stage;
-    int chosen_response; /* The selected row while the learner chooses a fix. */
+    int chosen_response; /* The learner's fix, or 0 while none is selected. */
+    enum story_stage story_stage;
+    int guess_number; /* The selected choice of the tour's guess, from 1, or 0. */
 
     /* Only the stepper uses these. The edits are kept when another row is selected. */
     char order[ORDER_BYTES];
@@ -90,8 +95,10 @@ struct explore {
     bool is_live;    /* The table follows the clock. Otherwise it is read after `settle`. */
     bool is_preview; /* Only the picture is shown, so the other rows are not computed. */
     bool is_suspended;
-    bool leads_to_path; /* An answer's main button opens the next step of the path. */
-    bool is_on_path;    /* It was opened as a step of a topic. */
+    bool is_printed; /* A command prints the table, so the rows keep the order of the file. */
+    int right_guess_number; /* The right choice, from 1, or 0 until the guess has been judged. */
+    bool leads_to_path;     /* An answer's main button opens the next step of the path. */
+    bool is_on_path;        /* It was opened as a step of a topic. */
     struct tradeoffs_view tradeoffs;
     /* While `experiment` is an included one, this keeps the position in its parent. */
     struct {

@@ -21,7 +21,7 @@
 #define EXPERIMENT_CONTROLS      12
 #define EXPERIMENT_VALUES        8 /* The last value may be a number that the user types. */
 #define EXPERIMENT_ACTIONS       12
-#define EXPERIMENT_MEASURES      16
+#define EXPERIMENT_MEASURES      24
 #define EXPERIMENT_PROBES        64
 #define EXPERIMENT_CONDITIONS    192
 #define EXPERIMENT_HEADLINES     96
@@ -31,9 +31,11 @@
 #define EXPERIMENT_SCENES        16
 #define EXPERIMENT_VIEWS         8
 #define EXPERIMENT_TOURS         6
-#define EXPERIMENT_STOPS         7
+#define EXPERIMENT_STOPS         8
+#define EXPERIMENT_TAKEAWAYS     3
+#define EXPERIMENT_COVERS        12
 #define EXPERIMENT_CHOICES       4
-#define EXPERIMENT_STOP_EXPECTS  4
+#define EXPERIMENT_STOP_EXPECTS  6
 #define EXPERIMENT_COMMAND_LINES 128
 #define EXPERIMENT_REQUESTS      8
 #define EXPERIMENT_COLUMNS       4
@@ -44,7 +46,7 @@
 #define EXPERIMENT_SCOPES        24
 #define EXPERIMENT_QUESTIONS     8
 #define EXPERIMENT_TROUBLES      3
-#define EXPERIMENT_RESPONSES     5 /* The maximum per trouble, including "Do nothing". */
+#define EXPERIMENT_RESPONSES     7 /* The maximum per trouble, including "Do nothing". */
 #define EXPERIMENT_FIX_CAPTIONS  16
 #define EXPERIMENT_FAULTS        24 /* The maximum per run, including repairs. */
 
@@ -313,26 +315,37 @@ struct experiment_trouble {
     } captions[EXPERIMENT_FIX_CAPTIONS];
     int measures[EXPERIMENT_VISIBLE_MEASURES]; /* The first is the verdict. */
     int response_count, caption_count, measure_count;
+    struct experiment_text introduction; /* The story's caption. Its headline may be NULL. */
+    /* The next two members hold indexes into `responses`. */
+    int recommended;                 /* 0 if the file recommends no fix. */
+    int order[EXPERIMENT_RESPONSES]; /* The fixes that the screen lists first. */
+    int order_count;
+    int lead;        /* The index into `measures` of the figure that has the bar, or 0. */
+    bool is_untimed; /* The screen omits the time to recover. */
     uint32_t line;
 };
 
-/* The question that a meeting asks at a stop. See tour.h. */
+/* A question at a stop. A meeting asks a tour's first one, and the path the one with feedback. */
 struct tour_guess {
     const char *name; /* NULL if the stop has no guess. */
     struct words question;
+    struct experiment_text feedback; /* For a wrong guess. Its headline may be NULL. */
     struct tour_choice {
         struct words label;
         struct experiment_guard guard;
+        /* The run of a choice whose changes differ from those of the answer, or NULL. */
+        struct experiment_stop *detour;
     } choices[EXPERIMENT_CHOICES];
     int choice_count;
     int answer_stop; /* The later stop whose run decides it. */
     uint32_t line;
 };
 
-/* A `tour expect METRIC is OPTION:COLUMN` line, whose cell belongs to the first question. */
+/* A `tour expect METRIC is OPTION:COLUMN` line, whose cell belongs to the tour's answer. */
 struct tour_agreement {
     int probe;
     const char *cell;
+    int fix; /* The action of its `fix=`, or EXPERIMENT_NONE. */
     uint32_t line;
 };
 
@@ -359,6 +372,20 @@ struct experiment_stop {
     uint32_t line;
 };
 
+struct tour_takeaway {
+    struct words text;
+    const char *cells; /* The answer's cells that it quotes, separated by commas, or NULL. */
+    const char *given; /* Its numbers that are no results, separated by spaces, or NULL. */
+    uint32_t line;
+};
+
+/* A part of a lesson that a learner may skip after the tour. */
+struct tour_cover {
+    const char *lesson;
+    const char *question; /* NULL stands for the lesson's tour and answer. */
+    uint32_t line;
+};
+
 struct experiment_tour {
     const char *name;
     struct words title;              /* Its name in a list of steps, or NULL. */
@@ -367,6 +394,17 @@ struct experiment_tour {
     struct experiment_mask hidden;   /* Never shown in the tour's lesson. */
     struct experiment_stop stops[EXPERIMENT_STOPS];
     int stop_count;
+    /* After `tour outage` or `tour decide`, the last stop requires a choice. */
+    enum { TOUR_ENDS_FREELY, TOUR_ENDS_IN_OUTAGE, TOUR_ENDS_IN_DECISION } ending;
+    int trouble; /* The trouble of an outage. */
+    /* A decision has a stop for each response. The first response is the baseline. */
+    struct experiment_stop *responses[EXPERIMENT_RESPONSES];
+    int response_count, recommended;
+    const char *answer; /* The name of a question, or NULL. See tour_find_answer(). */
+    uint32_t answer_line;
+    struct tour_takeaway takeaways[EXPERIMENT_TAKEAWAYS];
+    struct tour_cover covers[EXPERIMENT_COVERS];
+    int takeaway_count, cover_count;
     uint32_t line;
 };
 
@@ -442,7 +480,7 @@ struct experiment {
     int warning_count;
     uint64_t length_ns; /* The minimum length of a run. The timeline shows half of it. */
     uint64_t speed;     /* In thousandths of real time. */
-    char **strings;     /* Owns all the strings above. */
+    char **strings;     /* Owns all the strings and separate stops above. */
     uint32_t string_count;
 };
 

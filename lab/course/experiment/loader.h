@@ -54,6 +54,9 @@ bool loader_read_action_commands(struct experiment_loader *loader, int action);
 
 bool loader_read_trouble_line(struct experiment_loader *loader);
 bool loader_read_load_level(struct experiment_loader *loader);
+/* Returns the index of the named response, from `first` on, or fails with EXPERIMENT_NONE. */
+int loader_parse_response(struct experiment_loader *loader,
+                          const struct experiment_trouble *trouble, const char *name, int first);
 /* Checks that the troubles and the load levels are complete. */
 bool loader_finish_named_actions(struct experiment_loader *loader);
 
@@ -84,6 +87,8 @@ bool loader_finish_world(struct experiment_loader *loader, const char *source,
 
 /* Returns a copy that the experiment owns. */
 const char *loader_copy_string(struct experiment_loader *loader, const char *string, size_t bytes);
+struct experiment_stop *loader_copy_stop(struct experiment_loader *loader,
+                                         const struct experiment_stop *stop);
 /* Sets the error at the word that was read last. */
 bool loader_fail_with_error(struct experiment_loader *loader, const struct error_code *id,
                             const char *a, const char *b);
@@ -185,5 +190,17 @@ bool loader_finish_stepper(struct experiment_loader *loader);
 bool loader_read_tour_line(struct experiment_loader *loader);
 /* Checks the last tour, if there is one, and completes its masks. */
 bool loader_finish_tour(struct experiment_loader *loader);
+struct experiment_tour *loader_get_tour(struct experiment_loader *loader);
+struct experiment_stop *loader_get_last_stop(struct experiment_loader *loader); /* May be NULL. */
+/* Reads `moment=TIME` if it comes next, and then the end of the line. */
+bool loader_read_stop_moment(struct experiment_loader *loader, struct experiment_stop *stop);
+
+/* --- A tour's guess and ending (read_story.c) ------------------------------------------------- */
+
+bool loader_read_story_line(struct experiment_loader *loader, const char *verb);
+/* Checks that the last tour's guesses and its decision are complete. */
+bool loader_finish_story(struct experiment_loader *loader);
+/* Checks each `tour answer`, once all questions are known. */
+bool loader_check_tour_answers(struct experiment_loader *loader);
 
 #endif

@@ -157,7 +157,7 @@ static bool validate_parsed_experiment(struct experiment_loader *loader)
         error_set(&loader->error, ERROR_EXPLORE_NOT_IN_RACE, 0, NULL);
         return loader_fail_at_line(loader, loader->plans_line);
     }
-    if (!loader_finish_tradeoffs(loader))
+    if (!loader_finish_tradeoffs(loader) || !loader_check_tour_answers(loader))
         return false;
     if (loader->stepper_line && !loader_finish_stepper(loader))
         return false;

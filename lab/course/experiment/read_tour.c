@@ -4,22 +4,19 @@
 
 #include "lab/course/experiment/loader.h"
 
-#define MIN_GUESS_CHOICES 2
+static const struct error_code TOUR_HAS_ENDED[1] = {
+    {.message = {{"no stop can follow `tour outage` or `tour decide`",
+                  "`tour outage`나 `tour decide` 뒤에는 단계를 더 둘 수 없습니다"}}}};
 
-static const struct error_code GUESS_INCOMPLETE[1] = {
-    {.message = {
-         {"a guess needs at least two `tour choice` lines, and a later stop that answers it",
-          "예측에는 `tour choice` 줄 두 개 이상과 정답이 나오는 다음 단계가 필요합니다"}}}};
-
-static struct experiment_tour *get_last_tour(struct experiment_loader *loader)
+struct experiment_tour *loader_get_tour(struct experiment_loader *loader)
 {
     assert(loader->experiment->tour_count > 0);
     return &loader->experiment->tours[loader->experiment->tour_count - 1];
 }
 
-static struct experiment_stop *get_last_tour_stop(struct experiment_loader *loader)
+struct experiment_stop *loader_get_last_stop(struct experiment_loader *loader)
 {
-    struct experiment_tour *tour = get_last_tour(loader);
+    struct experiment_tour *tour = loader_get_tour(loader);
     return tour->stop_count ? &tour->stops[tour->stop_count - 1] : NULL;
 }
 
@@ -34,7 +31,7 @@ static void reveal_value(struct experiment_stop *stop, int control, int value)
 /* The stop before a button shows the row that the button will choose, but not its result. */
 static void preview_next_value(struct experiment_loader *loader, int control, int old_value)
 {
-    struct experiment_stop *stop = get_last_tour_stop(loader), *next = &loader->next_stop;
+    struct experiment_stop *stop = loader_get_last_stop(loader), *next = &loader->next_stop;
     int value = next->plan.values[control];
     if (plan_has_control(loader->experiment, &stop->plan, control)) {
         if (!bitset_contains(next->revealed.values[control], value)) {
@@ -59,7 +56,7 @@ static bool read_setting_or_fault_change(struct experiment_loader *loader)
     if (!plan_apply_setting_or_fault(loader->experiment, &next->plan, word, &control,
                                      &loader->error))
         return loader_fail_at_last_word(loader);
-    if (control != EXPERIMENT_NONE && get_last_tour_stop(loader))
+    if (control != EXPERIMENT_NONE && loader_get_last_stop(loader))
         preview_next_value(loader, control, before.values[control]);
     for (int i = 0; i < next->plan.fault_count; i++)
         next->revealed.actions |= bitset_of(next->plan.faults[i].action);
@@ -69,7 +66,7 @@ static bool read_setting_or_fault_change(struct experiment_loader *loader)
 /* A hidden value appears only if a button chooses it by name. */
 static void reveal_compared_values(struct experiment_loader *loader)
 {
-    const struct experiment_tour *tour = get_last_tour(loader);
+    const struct experiment_tour *tour = loader_get_tour(loader);
     struct experiment_stop *next = &loader->next_stop;
     for (int i = 0; i < loader->experiment->controls[next->tab].value_count; i++)
         if (!bitset_contains(tour->deferred.values[next->tab] | tour->hidden.values[next->tab], i))
@@ -113,22 +110,14 @@ bool loader_finish_tour(struct experiment_loader *loader)
 {
     if (!loader->experiment->tour_count)
         return true;
-    struct experiment_tour *tour = get_last_tour(loader);
+    struct experiment_tour *tour = loader_get_tour(loader);
     if (!tour->stop_count || loader->has_button) {
         error_set(&loader->error, ERROR_EXPLORE_TOUR_END, 0, tour->name);
         return loader_fail_at_line(loader, tour->line);
     }
-    for (int i = 0; i < tour->stop_count; i++) {
-        const struct tour_guess *guess = &tour->stops[i].guess;
-        if (guess->name &&
-            (guess->choice_count < MIN_GUESS_CHOICES || guess->answer_stop >= tour->stop_count)) {
-            error_set(&loader->error, GUESS_INCOMPLETE, 0, NULL);
-            return loader_fail_at_line(loader, guess->line);
-        }
-    }
     unmask_reached_items(&tour->deferred, &loader->next_stop.revealed);
     unmask_reached_items(&tour->hidden, &loader->next_stop.revealed);
-    return true;
+    return loader_finish_story(loader);
 }
 
 static bool read_tour_start_line(struct experiment_loader *loader)
@@ -161,21 +150,8 @@ static bool read_tour_start_line(struct experiment_loader *loader)
            read_next_stop_changes(loader);
 }
 
-static bool read_tour_stop_line(struct experiment_loader *loader)
+bool loader_read_stop_moment(struct experiment_loader *loader, struct experiment_stop *stop)
 {
-    struct experiment_tour *tour = get_last_tour(loader);
-    if (tour->stop_count && !loader->has_button)
-        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour stop", "tour button");
-    if (!loader_check_list_capacity(loader, tour->stop_count, EXPERIMENT_STOPS, "tour stop"))
-        return false;
-    struct experiment_stop *stop = &tour->stops[tour->stop_count++];
-    *stop = loader->next_stop;
-    stop->line = loader->command.line;
-    loader->has_button = false;
-    loader->next_stop.detail = NULL;
-    if (!loader_read_headline_and_detail(loader, stop->tab, &stop->text) ||
-        !loader_read_tour_stop_options(loader, stop))
-        return false;
     const char *moment = loader_accept_option(loader, "moment");
     if (!moment)
         return loader_expect_end_of_line(loader);
@@ -189,79 +165,84 @@ static bool read_tour_stop_line(struct experiment_loader *loader)
     return loader_expect_end_of_line(loader);
 }
 
+static bool read_tour_stop_line(struct experiment_loader *loader)
+{
+    struct experiment_tour *tour = loader_get_tour(loader);
+    if (tour->stop_count && !loader->has_button)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour stop", "tour button");
+    if (!loader_check_list_capacity(loader, tour->stop_count, EXPERIMENT_STOPS, "tour stop"))
+        return false;
+    struct experiment_stop *stop = &tour->stops[tour->stop_count++];
+    *stop = loader->next_stop;
+    stop->line = loader->command.line;
+    loader->has_button = false;
+    loader->next_stop.detail = NULL;
+    if (!loader_read_headline_and_detail(loader, stop->tab, &stop->text) ||
+        !loader_read_tour_stop_options(loader, stop))
+        return false;
+    return loader_read_stop_moment(loader, stop);
+}
+
 static bool read_tour_button_line(struct experiment_loader *loader)
 {
-    struct experiment_stop *stop = get_last_tour_stop(loader);
-    const char *missing;
+    struct experiment_stop *stop = loader_get_last_stop(loader);
+    if (loader_get_tour(loader)->ending != TOUR_ENDS_FREELY)
+        return loader_fail_with_error(loader, TOUR_HAS_ENDED, NULL, NULL);
     if (!stop || loader->has_button)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour button", "tour stop");
     loader->has_button = true;
     if (!loader_read_label(loader, &stop->button))
         return false;
-    /* In a stepper, the next stop may just set another task without changing anything. */
-    return loader->word < loader->command.count || experiment_is_stepper(loader->experiment)
-               ? read_next_stop_changes(loader)
-               : loader_read_word(loader, &missing);
+
+    /* A stepper's next stop may just set another task, and an outage brings its own changes. */
+    return read_next_stop_changes(loader);
+}
+
+static bool read_agreed_fix(struct experiment_loader *loader, int *fix)
+{
+    const struct experiment *experiment = loader->experiment;
+    const struct experiment_tour *tour = loader_get_tour(loader);
+    const char *name = loader_accept_option(loader, "fix");
+    *fix = EXPERIMENT_NONE;
+    if (!name)
+        return true;
+    if (tour->ending != TOUR_ENDS_IN_OUTAGE)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "fix=", "tour outage");
+
+    const struct experiment_trouble *trouble = &experiment->troubles[tour->trouble];
+    const int response = loader_parse_response(loader, trouble, name, 0);
+    if (response == EXPERIMENT_NONE)
+        return false;
+    *fix = trouble->responses[response];
+    return true;
 }
 
 static bool read_tour_agreement(struct experiment_loader *loader, struct experiment_stop *stop)
 {
     const char *metric = command_word(&loader->command, loader->word++), *cell;
     const int probe = loader_add_measured_metric(loader, metric);
+    int fix;
     if (probe == EXPERIMENT_NONE || !loader_accept_flag(loader, "is") ||
-        !loader_read_word(loader, &cell) ||
+        !loader_read_word(loader, &cell) || !read_agreed_fix(loader, &fix) ||
         !loader_check_list_capacity(loader, stop->agreement_count, EXPERIMENT_STOP_EXPECTS,
                                     "tour expect"))
         return false;
     stop->agreements[stop->agreement_count++] = (struct tour_agreement){
-        probe, loader_copy_string(loader, cell, strlen(cell)), loader->command.line};
+        probe, loader_copy_string(loader, cell, strlen(cell)), fix, loader->command.line};
     return loader_expect_end_of_line(loader);
-}
-
-static bool read_tour_guess_line(struct experiment_loader *loader)
-{
-    struct experiment_stop *stop = get_last_tour_stop(loader);
-    uint64_t presses = 1;
-    if (experiment_is_stepper(loader->experiment))
-        return loader_fail_with_error(loader, ERROR_RACE_UNSUPPORTED, "tour guess", NULL);
-    if (!stop || loader->has_button || stop->guess.name)
-        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour guess", "tour stop");
-    loader->usage = "tour guess NAME \"QUESTION\" [presses=N]";
-    if (!loader_read_name(loader, &stop->guess.name) ||
-        !loader_read_hint(loader, &stop->guess.question))
-        return false;
-    const char *count = loader_accept_option(loader, "presses");
-    if (count && (!value_parse(count, UNIT_COUNT, NULL, &presses, &loader->error) || !presses ||
-                  presses >= EXPERIMENT_STOPS))
-        return loader_fail_with_error(loader, GUESS_INCOMPLETE, NULL, NULL);
-    stop->guess.answer_stop = get_last_tour(loader)->stop_count - 1 + (int)presses;
-    stop->guess.line = loader->command.line;
-    return loader_expect_end_of_line(loader);
-}
-
-static bool read_tour_choice_line(struct experiment_loader *loader)
-{
-    struct experiment_stop *stop = get_last_tour_stop(loader);
-    const char *missing;
-    if (!stop || loader->has_button || !stop->guess.name)
-        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour choice", "tour guess");
-    if (!loader_check_list_capacity(loader, stop->guess.choice_count, EXPERIMENT_CHOICES,
-                                    "tour choice"))
-        return false;
-    struct tour_choice *choice = &stop->guess.choices[stop->guess.choice_count++];
-    loader->usage = "tour choice \"LABEL\" if=\"CONDITION\"...";
-    return loader_read_label(loader, &choice->label) && loader_read_guard(loader, &choice->guard) &&
-           loader_expect_end_of_line(loader) &&
-           (choice->guard.count || loader_read_word(loader, &missing));
 }
 
 static bool read_tour_expect_line(struct experiment_loader *loader)
 {
-    struct experiment_stop *stop = get_last_tour_stop(loader);
+    struct experiment_stop *stop = loader_get_last_stop(loader);
     struct command condition;
     char text[COMMAND_BYTES] = "";
     if (!stop || loader->has_button)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour expect", "tour stop");
+    const struct experiment_tour *tour = loader_get_tour(loader);
+    if (tour->response_count)
+        stop = tour->responses[tour->response_count - 1];
+
     if (strcmp(command_word(&loader->command, loader->word + 1), "is") == 0 &&
         !experiment_is_stepper(loader->experiment))
         return read_tour_agreement(loader, stop);
@@ -275,7 +256,7 @@ static bool read_tour_expect_line(struct experiment_loader *loader)
 
 static bool read_tour_hint_line(struct experiment_loader *loader)
 {
-    struct experiment_stop *stop = get_last_tour_stop(loader);
+    struct experiment_stop *stop = loader_get_last_stop(loader);
     if (!stop || loader->has_button || !stop->is_challenge)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour hint",
                                       "tour stop \"...\" challenge");
@@ -327,16 +308,11 @@ bool loader_read_tour_line(struct experiment_loader *loader)
         return read_tour_button_line(loader);
     if (strcmp(verb, "expect") == 0)
         return read_tour_expect_line(loader);
-    if (strcmp(verb, "guess") == 0)
-        return read_tour_guess_line(loader);
-    if (strcmp(verb, "choice") == 0)
-        return read_tour_choice_line(loader);
     if (strcmp(verb, "hint") == 0)
         return read_tour_hint_line(loader);
     if (strcmp(verb, "later") == 0)
-        return read_hidden_items(loader, &get_last_tour(loader)->deferred);
+        return read_hidden_items(loader, &loader_get_tour(loader)->deferred);
     if (strcmp(verb, "hide") == 0)
-        return read_hidden_items(loader, &get_last_tour(loader)->hidden);
-    return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, verb,
-                                  "start|stop|button|expect|hint|later|hide|guess|choice");
+        return read_hidden_items(loader, &loader_get_tour(loader)->hidden);
+    return loader_read_story_line(loader, verb);
 }

@@ -23,6 +23,9 @@ static const struct error_code TROUBLE_METRIC_FROZEN[1] = {
     {.message = {
          {"`{0}` stops at the first fault, because a measure has `before`; use another metric",
           "`{0}` 지표는 `before` 때문에 첫 장애에서 멈춥니다. 다른 지표를 쓰세요"}}}};
+static const struct error_code TROUBLE_HIDES_RECOMMENDED[1] = {
+    {.message = {{"`trouble order` must list the recommended fix",
+                  "`trouble order`에 권장 대응책이 있어야 합니다"}}}};
 static const struct error_code LOAD_NEEDS_DEFAULT[1] = {
     {.message = {{"mark the load level at which the world starts with `default`",
                   "시나리오가 시작하는 부하 단계에 `default`를 붙이세요"}}}};
@@ -185,6 +188,7 @@ static bool read_trouble_goal(struct experiment_loader *loader, struct experimen
         !read_goal_time(loader, "within", &trouble->window_ns) ||
         !read_goal_time(loader, "for", &trouble->hold_ns))
         return false;
+    trouble->is_untimed = loader_accept_flag(loader, "untimed");
     if (trouble->window_ns % TROUBLE_POLL_NS || trouble->hold_ns % TROUBLE_POLL_NS ||
         trouble->hold_ns >= trouble->window_ns)
         return loader_fail_with_error(loader, TROUBLE_WINDOW, NULL, NULL);
@@ -245,6 +249,74 @@ static bool read_trouble_result(struct experiment_loader *loader,
            loader_expect_end_of_line(loader);
 }
 
+static bool read_trouble_intro(struct experiment_loader *loader, struct experiment_trouble *trouble)
+{
+    return loader_read_headline_and_detail(loader, EXPERIMENT_NONE, &trouble->introduction) &&
+           loader_expect_end_of_line(loader);
+}
+
+int loader_parse_response(struct experiment_loader *loader,
+                          const struct experiment_trouble *trouble, const char *name, int first)
+{
+    char names[sizeof loader->error.arguments[0]] = "";
+    struct text list = TEXT(names);
+    for (int i = first; i < trouble->response_count; i++) {
+        const char *candidate = loader->experiment->actions[trouble->responses[i]].name;
+        if (strcmp(candidate, name) == 0)
+            return i;
+        text_printf(&list, "%s%s", list.used ? "|" : "", candidate);
+    }
+
+    if (list.used)
+        loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, name, names);
+    else
+        loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, name, "trouble fix");
+    return EXPERIMENT_NONE;
+}
+
+static bool read_trouble_recommendation(struct experiment_loader *loader,
+                                        struct experiment_trouble *trouble)
+{
+    const char *name;
+    if (trouble->recommended)
+        return loader_fail_with_error(loader, ERROR_LESSON_TWICE, "trouble recommend", NULL);
+    if (!loader_read_word(loader, &name))
+        return false;
+    trouble->recommended = loader_parse_response(loader, trouble, name, 1);
+    return trouble->recommended != EXPERIMENT_NONE && loader_expect_end_of_line(loader);
+}
+
+static bool read_trouble_order(struct experiment_loader *loader, struct experiment_trouble *trouble)
+{
+    do {
+        const char *name;
+        if (!loader_read_word(loader, &name))
+            return false;
+        const int response = loader_parse_response(loader, trouble, name, 1);
+        if (response == EXPERIMENT_NONE)
+            return false;
+        if (trouble_orders_response(trouble, response))
+            return loader_fail_with_error(loader, ERROR_LESSON_TWICE, name, NULL);
+        trouble->order[trouble->order_count++] = response;
+    } while (loader->word < loader->command.count);
+    return true;
+}
+
+static bool read_trouble_lead(struct experiment_loader *loader, struct experiment_trouble *trouble)
+{
+    const struct experiment *experiment = loader->experiment;
+    const char *metric;
+    if (!loader_read_word(loader, &metric))
+        return false;
+
+    const int probe = experiment_find_measured_metric(experiment, metric);
+    for (trouble->lead = 1; trouble->lead < trouble->measure_count; trouble->lead++)
+        if (experiment->measures[trouble->measures[trouble->lead]].probe == probe)
+            return loader_expect_end_of_line(loader);
+    return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "trouble lead METRIC",
+                                  "trouble measure METRIC");
+}
+
 bool loader_read_trouble_line(struct experiment_loader *loader)
 {
     static const struct {
@@ -254,10 +326,14 @@ bool loader_read_trouble_line(struct experiment_loader *loader)
         {"start", "trouble start NAME \"LABEL\" [when=...] if=\"CONDITION\"...",
          read_trouble_start},
         {"story", "trouble story [SETTING=VALUE]... [KEY@TIME]... @TIME", read_trouble_story},
-        {"goal", "trouble goal served=\"CONDITION\" [if=...] within=TIME for=TIME",
+        {"goal", "trouble goal served=\"CONDITION\" [if=...] within=TIME for=TIME [untimed]",
          read_trouble_goal},
         {"measure", "trouble measure METRIC \"LABEL\" [about] [red=...] [blank=...]",
          read_trouble_measure},
+        {"intro", "trouble intro \"TEXT\"", read_trouble_intro},
+        {"recommend", "trouble recommend FIX", read_trouble_recommendation},
+        {"order", "trouble order FIX...", read_trouble_order},
+        {"lead", "trouble lead METRIC", read_trouble_lead},
         {"chart", "trouble chart lost|latency|capacity", read_trouble_chart},
         {"fix", "trouble fix NAME \"LABEL\" [repairs=KEY,...] COMMANDS", read_trouble_fix},
         {"result", "trouble result works|fails [if=\"CONDITION\"]... \"TEXT\"",
@@ -280,8 +356,9 @@ bool loader_read_trouble_line(struct experiment_loader *loader)
         loader->usage = parsers[i].usage;
         return parsers[i].read(loader, &experiment->troubles[experiment->trouble_count - 1]);
     }
-    return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, verb,
-                                  "start|story|goal|measure|chart|fix|result");
+    return loader_fail_with_error(
+        loader, ERROR_NOT_A_CHOICE, verb,
+        "start|story|goal|measure|chart|fix|result|intro|recommend|order|lead");
 }
 
 static bool validate_trouble(const struct experiment *experiment,
@@ -293,6 +370,9 @@ static bool validate_trouble(const struct experiment *experiment,
         return error_set(error, TROUBLE_INCOMPLETE, 0, trouble->name, "goal");
     if (trouble->response_count < 2)
         return error_set(error, TROUBLE_INCOMPLETE, 0, trouble->name, "fix");
+    if (trouble->order_count && trouble->recommended &&
+        !trouble_orders_response(trouble, trouble->recommended))
+        return error_set(error, TROUBLE_HIDES_RECOMMENDED, 0, NULL);
     /* An action `r` moves the repair to F, which is the key of "Fix it now". */
     if (experiment_find_action(experiment, "r") != EXPERIMENT_NONE ||
         experiment_find_control(experiment, TROUBLE_FIXES_WORD) != EXPERIMENT_NONE)

@@ -13,12 +13,25 @@
 #define LABEL_MAX_WIDTH 40
 #define TEXT_MAX_WIDTH  300
 
-const char *loader_copy_string(struct experiment_loader *loader, const char *string, size_t bytes)
+static void *give_to_experiment(struct experiment *experiment, void *memory)
 {
-    struct experiment *experiment = loader->experiment;
     experiment->strings =
         xrealloc(experiment->strings, (experiment->string_count + 1) * sizeof(char *));
-    return experiment->strings[experiment->string_count++] = xstrndup(string, bytes);
+    return experiment->strings[experiment->string_count++] = memory;
+}
+
+const char *loader_copy_string(struct experiment_loader *loader, const char *string, size_t bytes)
+{
+    return give_to_experiment(loader->experiment, xstrndup(string, bytes));
+}
+
+struct experiment_stop *loader_copy_stop(struct experiment_loader *loader,
+                                         const struct experiment_stop *stop)
+{
+    struct experiment_stop *copy = give_to_experiment(loader->experiment, xcalloc(1, sizeof *copy));
+    *copy = *stop;
+    copy->line = loader->command.line;
+    return copy;
 }
 
 bool loader_fail_at_last_word(struct experiment_loader *loader)

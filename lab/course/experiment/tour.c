@@ -5,7 +5,6 @@
 
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/lesson/lesson.h"
-#include "lab/session/language/script_system.h"
 
 #define AGREED_FIGURE_BYTES 64
 #define AGREED_DIGITS       3 /* No screen shows more digits of a time or a size. */
@@ -13,10 +12,6 @@
 static const struct error_code TOUR_DISAGREES[1] = {
     {.message = {{"this stop shows {0}, but the answer shows {1}",
                   "이 단계의 수치({0})가 답변의 수치({1})와 다릅니다"}}}};
-static const struct error_code TOUR_NEEDS_AGREEMENT[1] = {
-    {.message = {
-         {"a topic's first tour needs a `tour expect METRIC is OPTION:COLUMN` line",
-          "주제의 첫 둘러보기에는 `tour expect METRIC is OPTION:COLUMN` 줄이 필요합니다"}}}};
 static const struct error_code TOUR_NO_RIGHT_CHOICE[1] = {
     {.message = {{"exactly one choice must hold at the stop that answers this guess",
                   "정답이 나오는 단계에서는 선택지가 정확히 하나만 성립해야 합니다"}}}};
@@ -37,11 +32,30 @@ int tour_find_guess_stop(const struct experiment_tour *tour)
     return EXPERIMENT_NONE;
 }
 
+int tour_find_solo_guess_stop(const struct experiment_tour *tour)
+{
+    for (int i = 0; i < tour->stop_count; i++)
+        if (tour->stops[i].guess.feedback.headline.in[LANGUAGE_EN])
+            return i;
+    return EXPERIMENT_NONE;
+}
+
+int tour_find_answer(const struct experiment *experiment, const struct experiment_tour *tour)
+{
+    if (experiment->parent)
+        return questions_find_selected(experiment);
+    for (int i = 0; tour->answer && i < experiment->question_count; i++)
+        if (strcmp(experiment->questions[i].name, tour->answer) == 0)
+            return i;
+    return 0;
+}
+
 int tour_find_right_choice(const struct tour_guess *guess, const struct experiment_result *result)
 {
     int right = EXPERIMENT_NONE;
     for (int i = 0; i < guess->choice_count; i++) {
-        if (!experiment_result_meets_guard(result, &guess->choices[i].guard))
+        if (guess->choices[i].detour ||
+            !experiment_result_meets_guard(result, &guess->choices[i].guard))
             continue;
         if (right != EXPERIMENT_NONE)
             return EXPERIMENT_NONE;
@@ -173,18 +187,6 @@ static bool verify_agreement(const struct experiment *experiment,
 
 /* --- The rules of `outage check` -------------------------------------------------------------- */
 
-/* An experiment that has the name of its system is a core topic. */
-static bool lacks_required_agreement(const struct experiment *experiment,
-                                     const struct experiment_tour *tour)
-{
-    char name[NAME_BYTES];
-    for (int i = 0; i < tour->stop_count; i++)
-        if (tour->stops[i].agreement_count)
-            return false;
-    return experiment->is_built_in && !experiment->parent && tour == experiment->tours &&
-           script_system_get_name(experiment->world, name) && strcmp(name, experiment->name) == 0;
-}
-
 static void compute_shown_result(const struct experiment *experiment,
                                  const struct experiment_stop *stop,
                                  struct experiment_result *result)
@@ -198,8 +200,6 @@ void tour_check_figures(const struct experiment *experiment, const struct experi
 {
     struct experiment_result result;
     struct error error;
-    if (lacks_required_agreement(experiment, tour))
-        handler(user, &(struct error){.id = TOUR_NEEDS_AGREEMENT, .line = tour->line}, NULL);
     for (int i = 0; i < tour->stop_count; i++) {
         const struct experiment_stop *stop = &tour->stops[i];
         for (int k = 0; k < stop->agreement_count; k++) {

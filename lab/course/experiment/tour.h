@@ -9,6 +9,10 @@
 struct experiment_plan tour_make_shown_plan(const struct experiment_stop *stop);
 /* Returns the first stop that has a guess, or EXPERIMENT_NONE. */
 int tour_find_guess_stop(const struct experiment_tour *tour);
+/* Returns the stop whose guess the path asks, or EXPERIMENT_NONE. */
+int tour_find_solo_guess_stop(const struct experiment_tour *tour);
+/* Returns the index of the question on which this tour of the experiment ends. */
+int tour_find_answer(const struct experiment *experiment, const struct experiment_tour *tour);
 /* `result` is that of the guess's `answer_stop`. Returns EXPERIMENT_NONE unless exactly one choice
  * holds. */
 int tour_find_right_choice(const struct tour_guess *guess, const struct experiment_result *result);

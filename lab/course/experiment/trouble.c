@@ -20,6 +20,14 @@ const struct experiment_trouble *trouble_find(const struct experiment *experimen
     return NULL;
 }
 
+bool trouble_orders_response(const struct experiment_trouble *trouble, int response)
+{
+    for (int i = 0; i < trouble->order_count; i++)
+        if (trouble->order[i] == response)
+            return true;
+    return false;
+}
+
 int trouble_find_latest_fix(const struct experiment *experiment, const struct experiment_plan *plan)
 {
     for (int i = plan->fault_count; i-- > 0;)

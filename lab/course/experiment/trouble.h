@@ -28,6 +28,8 @@ const struct experiment_trouble *trouble_find(const struct experiment *experimen
 /* Returns the index of the latest fix among the plan's faults, or EXPERIMENT_NONE. */
 int trouble_find_latest_fix(const struct experiment *experiment,
                             const struct experiment_plan *plan);
+/* Returns whether `trouble order` names the response. */
+bool trouble_orders_response(const struct experiment_trouble *trouble, int response);
 /* Returns the authored caption of a judged response, or NULL. */
 const struct experiment_text *trouble_find_caption(const struct experiment *experiment,
                                                    const struct experiment_result *result);
