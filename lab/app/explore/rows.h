@@ -20,7 +20,8 @@ struct explore_row {
     uint64_t now_ns, end_ns;
     struct experiment_result result;
     uint64_t last_request_ns; /* When the last HTTP request ended, or 0. */
-    bool is_live; /* The result describes `now_ns` of a run that is still in progress. */
+    bool is_live;   /* The result describes `now_ns` of a run that is still in progress. */
+    bool is_urgent; /* The answer waits for this row, so no other row starts before it. */
 };
 
 /* A zeroed struct is empty. */
@@ -31,6 +32,9 @@ struct explore_rows {
     int requested_count;
     uint64_t use_clock;
     struct runner *runner;
+    struct row_archive *archive; /* It outlives these rows, and may be NULL. */
+    uint64_t archive_key;        /* It identifies the experiment in the archive. */
+    uint64_t simulated_events;   /* The events of the finished runs and trials. */
 };
 
 /* Requests these rows, in order, and cancels the runs if a running row is not among them. Plans
@@ -40,6 +44,9 @@ void explore_rows_request(struct explore_rows *rows, const struct experiment *ex
 /* Returns NULL if the row has not been requested. */
 const struct explore_row *explore_rows_find(const struct explore_rows *rows,
                                             const struct experiment_plan *plan);
+/* Makes these requested rows the urgent ones, in place of any others. */
+void explore_rows_prioritize(struct explore_rows *rows, const struct experiment_plan *plans,
+                             int count);
 bool explore_rows_are_pending(const struct explore_rows *rows);
 /* Does a few milliseconds of work, and returns false if all requested rows were done already. */
 bool explore_rows_run_slice(struct explore_rows *rows);

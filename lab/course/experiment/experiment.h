@@ -467,10 +467,11 @@ struct experiment {
     struct tradeoffs *tradeoffs;
     struct experiment *parent; /* The experiment that includes it, or NULL. */
     struct script_fields fields;
-    const char *source; /* The file before its fields were expanded, or NULL without fields. */
-    size_t world_bytes; /* The offset in `source` where the world ends. */
-    uint64_t seed;      /* If nonzero, this replaces the world's seed. */
-    uint64_t moment_ns; /* The time after a fault at which the caption shows its conclusion. */
+    const char *source;    /* The file before its fields were expanded, or NULL without fields. */
+    size_t world_bytes;    /* The offset in `source` where the world ends. */
+    uint64_t content_hash; /* It identifies the text that was read, with its fields expanded. */
+    uint64_t seed;         /* If nonzero, this replaces the world's seed. */
+    uint64_t moment_ns;    /* The time after a fault at which the caption shows its conclusion. */
     uint64_t warm_up_ns, settle_ns; /* The defaults for plans that match no timing line. */
     bool has_no_stalls;
     /* The time of the last scheduled command that each run must cover, or 0. */

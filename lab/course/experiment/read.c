@@ -10,6 +10,7 @@
 #include "lab/session/language/pasted.h"
 #include "lab/session/language/script.h"
 #include "sim/engine/controls.h"
+#include "sim/engine/hash.h"
 #include "sim/engine/minmax.h"
 
 #define DEFAULT_SETTLE_NS (10 * SECOND_NS)
@@ -338,6 +339,7 @@ static bool read_source(struct experiment_loader *loader, const char *source)
     struct experiment *experiment = loader->experiment;
     bool is_lesson_world = loader->world_bytes != SIZE_MAX;
     experiment->world = loader_copy_string(loader, source, strlen(source));
+    experiment->content_hash = hash_add_bytes(HASH_START, source, strlen(source));
     if (read_all_lines(loader, source, (char *)experiment->world) &&
         validate_parsed_experiment(loader) && loader_finish_world(loader, source, is_lesson_world))
         return true;

@@ -16,8 +16,14 @@ static bool parse_cell_or_fail(struct experiment_loader *loader, const char *nam
 {
     if (!tradeoffs_parse_cell(loader->table, name, cell, fact))
         return loader_fail_with_error(loader, ERROR_TRADEOFFS_CELL, name, NULL);
-    loader->table->is_quoted[cell->option][cell->column] = true;
     return true;
+}
+
+static void mark_claim_cells(bool cells[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS],
+                             const struct tradeoffs_claim *claim)
+{
+    cells[claim->left.option][claim->left.column] = true;
+    cells[claim->right.option][claim->right.column] = true;
 }
 
 int loader_parse_cause(struct experiment_loader *loader, const char *name, bool allows_bursts)
@@ -125,9 +131,12 @@ static bool read_claim(struct experiment_loader *loader, struct tradeoffs_claim 
 
 bool loader_read_tradeoffs_claim(struct experiment_loader *loader, struct tradeoffs *table)
 {
-    return loader_check_list_capacity(loader, table->claim_count, TRADEOFFS_CLAIMS,
-                                      "tradeoffs expect") &&
-           read_claim(loader, &table->claims[table->claim_count++]);
+    if (!loader_check_list_capacity(loader, table->claim_count, TRADEOFFS_CLAIMS,
+                                    "tradeoffs expect") ||
+        !read_claim(loader, &table->claims[table->claim_count]))
+        return false;
+    mark_claim_cells(table->is_claimed, &table->claims[table->claim_count++]);
+    return true;
 }
 
 /* The value of an `if=` is read as if it were a line of its own. */
@@ -137,8 +146,10 @@ static bool read_sentence_condition(struct experiment_loader *loader, const char
     struct experiment_loader inner = {
         .experiment = loader->experiment, .table = loader->table, .usage = loader->usage};
     if (language_split(&inner.command, text, loader->command.line, &inner.error) &&
-        inner.command.count && read_claim(&inner, claim) && loader_expect_end_of_line(&inner))
+        inner.command.count && read_claim(&inner, claim) && loader_expect_end_of_line(&inner)) {
+        mark_claim_cells(loader->table->is_quoted, claim);
         return true;
+    }
     if (inner.error.id != ERROR_TRADEOFFS_CELL && inner.error.id != ERROR_NOT_A_CHOICE)
         return loader_fail_with_error(loader, ERROR_TRADEOFFS_CONDITION, text, NULL);
     loader->error = inner.error;
@@ -155,10 +166,13 @@ struct placeholder_check {
 static bool check_cell_placeholder(void *user, const char *placeholder, struct text *to)
 {
     struct placeholder_check *check = user;
+    struct tradeoffs_cell cell = {0};
     (void)to;
     if (check->is_valid)
-        check->is_valid = parse_cell_or_fail(
-            check->loader, placeholder, &(struct tradeoffs_cell){0}, &(enum tradeoffs_fact){0});
+        check->is_valid =
+            parse_cell_or_fail(check->loader, placeholder, &cell, &(enum tradeoffs_fact){0});
+    if (check->is_valid)
+        check->loader->table->is_quoted[cell.option][cell.column] = true;
     return true;
 }
 

@@ -140,17 +140,32 @@ static bool read_tradeoffs_conditions(struct experiment_loader *loader, struct t
     return loader_read_text(loader, TWO_ROWS_WIDTH, &table->conditions);
 }
 
-/* Counts an option or a column. A listed one cannot follow an unlisted one. */
-static bool count_entry(struct experiment_loader *loader, int *count, int *total, bool is_unlisted,
-                        int max_listed, const char *line)
+/* A listed entry moves the unlisted ones, which is possible only until a line refers to a cell. */
+static bool can_list_entry(struct experiment_loader *loader, int count, int total, int max_listed,
+                           const char *line)
 {
-    if (!is_unlisted && *count < *total)
+    const struct tradeoffs *table = loader->table;
+    if (count < total &&
+        (table->recommendation_count || table->sentence_count || table->claim_count))
         return loader_fail_with_error(loader, ERROR_TRADEOFFS_UNLISTED, line, NULL);
-    if (!is_unlisted && !loader_check_list_capacity(loader, *count, max_listed, line))
-        return false;
-    *count += !is_unlisted;
-    ++*total;
-    return true;
+    return loader_check_list_capacity(loader, count, max_listed, line);
+}
+
+/* Makes room for an option or a column at `index`, and records it as the file's latest. */
+static void insert_table_entry(void *entries, size_t entry_bytes, int *order, int total, int index)
+{
+    char *entry = (char *)entries + (size_t)index * entry_bytes;
+    memmove(entry + entry_bytes, entry, (size_t)(total - index) * entry_bytes);
+
+    for (int i = 0; i < total; i++)
+        if (order[i] >= index)
+            order[i]++;
+    order[total] = index;
+}
+
+static struct tradeoffs_option *get_latest_option(struct tradeoffs *table)
+{
+    return &table->options[table->option_order[table->option_total - 1]];
 }
 
 static bool read_tradeoffs_option(struct experiment_loader *loader, struct tradeoffs *table)
@@ -167,23 +182,32 @@ static bool read_tradeoffs_option(struct experiment_loader *loader, struct trade
         return false;
     const bool is_unlisted = loader_accept_flag(loader, "unlisted");
     if (!is_unlisted && loader_accept_flag(loader, "selected")) {
-        table->selected_option = table->option_total;
+        table->selected_option = table->option_count;
         table->has_selected_option = true;
     }
+    option.is_appended = loader_accept_flag(loader, "appended");
     if (!read_settings_without_faults(loader, &option.plan, &option.controls, &option.tab))
         return false;
-    table->options[table->option_total] = option;
-    return count_entry(loader, &table->option_count, &table->option_total, is_unlisted,
-                       TRADEOFFS_LISTED_OPTIONS, "tradeoffs option");
+
+    int index = table->option_total;
+    if (!is_unlisted) {
+        if (!can_list_entry(loader, table->option_count, table->option_total,
+                            TRADEOFFS_LISTED_OPTIONS, "tradeoffs option"))
+            return false;
+        index = table->option_count++;
+    }
+    insert_table_entry(table->options, sizeof option, table->option_order, table->option_total++,
+                       index);
+    table->options[index] = option;
+    return true;
 }
 
 static bool read_tradeoffs_suits(struct experiment_loader *loader, struct tradeoffs *table)
 {
-    if (!table->option_total || table->options[table->option_total - 1].use_case.in[LANGUAGE_EN])
+    if (!table->option_total || get_latest_option(table)->use_case.in[LANGUAGE_EN])
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs suits",
                                       "tradeoffs option");
-    return loader_read_text(loader, ONE_ROW_WIDTH,
-                            &table->options[table->option_total - 1].use_case);
+    return loader_read_text(loader, ONE_ROW_WIDTH, &get_latest_option(table)->use_case);
 }
 
 static bool read_tradeoffs_settings(struct experiment_loader *loader, struct tradeoffs *table)
@@ -194,7 +218,7 @@ static bool read_tradeoffs_settings(struct experiment_loader *loader, struct tra
     if (!table->option_total)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs settings",
                                       "tradeoffs option");
-    struct advice *advice = &table->options[table->option_total - 1].advice;
+    struct advice *advice = &get_latest_option(table)->advice;
     do {
         if (!loader_read_word(loader, &line))
             return false;
@@ -213,7 +237,7 @@ static bool read_tradeoffs_block(struct experiment_loader *loader, struct tradeo
     if (!table->option_total)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs block",
                                       "tradeoffs option");
-    struct advice *advice = &table->options[table->option_total - 1].advice;
+    struct advice *advice = &get_latest_option(table)->advice;
     const char *setting = loader_accept_option(loader, "for");
     if (setting) {
         int control = plan_parse_control_name(loader->experiment, setting, &loader->error);
@@ -222,7 +246,7 @@ static bool read_tradeoffs_block(struct experiment_loader *loader, struct tradeo
         if (!loader->experiment->controls[control].relieves)
             return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER,
                                           "tradeoffs block for=", "control ... relieves=");
-        advice = &table->options[table->option_total - 1].change_advice[control];
+        advice = &get_latest_option(table)->change_advice[control];
     }
     if (!loader_check_list_capacity(loader, advice->count, MAX_OPTION_STEPS, "tradeoffs block") ||
         !loader_read_word(loader, &name))
@@ -243,7 +267,7 @@ static bool read_tradeoffs_see(struct experiment_loader *loader, struct tradeoff
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs see",
                                       "tradeoffs option");
 
-    struct advice *advice = &table->options[table->option_total - 1].advice;
+    struct advice *advice = &get_latest_option(table)->advice;
     if (!loader_read_text(loader, MAX_LINK_WIDTH, &line) || !loader_read_word(loader, &names))
         return false;
 
@@ -337,9 +361,18 @@ static bool read_tradeoffs_column(struct experiment_loader *loader, struct trade
         return false;
     if (column.kind != TRADEOFFS_METRIC && column.plan.fault_count)
         return loader_fail_with_error(loader, ERROR_TRADEOFFS_CAPACITY_FAULT, NULL, NULL);
-    table->columns[table->column_total] = column;
-    return count_entry(loader, &table->column_count, &table->column_total, is_unlisted,
-                       TRADEOFFS_LISTED_COLUMNS, "tradeoffs column");
+
+    int index = table->column_total;
+    if (!is_unlisted) {
+        if (!can_list_entry(loader, table->column_count, table->column_total,
+                            TRADEOFFS_LISTED_COLUMNS, "tradeoffs column"))
+            return false;
+        index = table->column_count++;
+    }
+    insert_table_entry(table->columns, sizeof column, table->column_order, table->column_total++,
+                       index);
+    table->columns[index] = column;
+    return true;
 }
 
 static bool read_tradeoffs_note(struct experiment_loader *loader, struct tradeoffs *table)
@@ -347,7 +380,7 @@ static bool read_tradeoffs_note(struct experiment_loader *loader, struct tradeof
     if (!table->column_total)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs note",
                                       "tradeoffs column");
-    struct tradeoffs_column *column = &table->columns[table->column_total - 1];
+    struct tradeoffs_column *column = &table->columns[table->column_order[table->column_total - 1]];
     if (!loader_check_list_capacity(loader, column->note_count, TRADEOFFS_NOTES, "tradeoffs note"))
         return false;
     struct tradeoffs_note *note = &column->notes[column->note_count++];

@@ -57,6 +57,8 @@ bool tradeoffs_parse_cell(const struct tradeoffs *table, const char *name,
         *fact = TRADEOFFS_SERVERS;
     if (cell->column == EXPERIMENT_NONE && strcmp(colon + 1, "changes") == 0)
         *fact = TRADEOFFS_CHANGES;
+    if (cell->column == EXPERIMENT_NONE && strcmp(colon + 1, "planned") == 0)
+        *fact = TRADEOFFS_PLANNED;
     for (int i = table->column_total; *fact != TRADEOFFS_FIGURE && i-- > 0;)
         if (table->columns[i].kind == TRADEOFFS_CAPACITY)
             cell->column = i;
@@ -176,6 +178,16 @@ bool tradeoffs_get_value(const struct tradeoffs_column *column,
     return true;
 }
 
+uint64_t tradeoffs_get_fact(enum tradeoffs_fact fact, const struct experiment_result *result)
+{
+    assert(fact != TRADEOFFS_FIGURE);
+    if (fact == TRADEOFFS_SERVERS)
+        return capacity_search_count_servers(&result->capacity);
+    if (fact == TRADEOFFS_PLANNED)
+        return capacity_search_get_planned_users(&result->capacity);
+    return (uint64_t)__builtin_popcount(result->tuning.changes);
+}
+
 bool tradeoffs_is_failure(const struct tradeoffs_column *column,
                           const struct experiment_result *result)
 {
@@ -246,10 +258,8 @@ static bool read_claimed_value(const struct tradeoffs_column *column, enum trade
         text_add(found, "-");
         return false;
     }
-    if (fact == TRADEOFFS_SERVERS)
-        value->number = (int64_t)capacity_search_count_servers(&result->capacity);
-    if (fact == TRADEOFFS_CHANGES)
-        value->number = __builtin_popcount(result->tuning.changes);
+    if (fact != TRADEOFFS_FIGURE)
+        value->number = (int64_t)tradeoffs_get_fact(fact, result);
     if (experiment_result_is_still_down(result, column->measure.probe)) {
         value->number = ENDLESS_DOWNTIME_NS;
         text_add(found, "down");

@@ -10,23 +10,24 @@
 #include "lab/course/experiment/run.h"
 
 /* A screen shows at most this many options and columns. */
-#define TRADEOFFS_LISTED_OPTIONS  6
-#define TRADEOFFS_LISTED_COLUMNS  5
-#define TRADEOFFS_OPTIONS         7
-#define TRADEOFFS_COLUMNS         6
-#define TRADEOFFS_CELLS           (TRADEOFFS_OPTIONS * TRADEOFFS_COLUMNS)
-#define TRADEOFFS_SENTENCES       12
-#define TRADEOFFS_RECOMMENDATIONS 12
-#define TRADEOFFS_NOTES           16 /* The maximum per column. */
-#define TRADEOFFS_CLAIMS          48
-#define TRADEOFFS_CAVEATS         8
+#define TRADEOFFS_LISTED_OPTIONS   6
+#define TRADEOFFS_BUILT_IN_OPTIONS 5
+#define TRADEOFFS_LISTED_COLUMNS   5
+#define TRADEOFFS_OPTIONS          8
+#define TRADEOFFS_COLUMNS          8
+#define TRADEOFFS_CELLS            (TRADEOFFS_OPTIONS * TRADEOFFS_COLUMNS)
+#define TRADEOFFS_SENTENCES        12
+#define TRADEOFFS_RECOMMENDATIONS  12
+#define TRADEOFFS_NOTES            16 /* The maximum per column. */
+#define TRADEOFFS_CLAIMS           48
+#define TRADEOFFS_CAVEATS          8
 
 struct tradeoffs_cell {
     int option, column;
 };
 
 /* A sentence can use a cell's figure, or what else the search of a capacity cell has found. */
-enum tradeoffs_fact { TRADEOFFS_FIGURE, TRADEOFFS_SERVERS, TRADEOFFS_CHANGES };
+enum tradeoffs_fact { TRADEOFFS_FIGURE, TRADEOFFS_SERVERS, TRADEOFFS_CHANGES, TRADEOFFS_PLANNED };
 
 struct tradeoffs_option {
     const char *name;
@@ -37,6 +38,7 @@ struct tradeoffs_option {
     struct experiment_plan plan;
     uint32_t controls; /* The set of controls that its line sets. */
     int tab;           /* The last of those controls, or EXPERIMENT_NONE. */
+    bool is_appended;  /* JSON lists it last, so that released options keep their positions. */
     uint32_t line;
 };
 
@@ -114,8 +116,11 @@ struct tradeoffs {
     int option_count, column_count, recommendation_count, sentence_count, claim_count, caveat_count;
     /* These include the `unlisted` ones, which follow the others and appear only in JSON. */
     int option_total, column_total;
+    /* The indexes of all options and columns, in the order of the file. */
+    int option_order[TRADEOFFS_OPTIONS], column_order[TRADEOFFS_COLUMNS];
     /* The cells that a sentence needs, which are computed even if they are unlisted. */
     bool is_quoted[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS];
+    bool is_claimed[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS]; /* An `expect` line needs these. */
     int selected_option;      /* The cursor starts here, until a recommendation names an option. */
     bool has_selected_option; /* Otherwise the cursor only starts on the first one. */
     bool recommends_by_name;  /* A recommendation has `option=`. */
@@ -132,8 +137,8 @@ void tradeoffs_free(struct tradeoffs *table); /* The table may be NULL. */
 /* These return EXPERIMENT_NONE if nothing has the name. */
 int tradeoffs_find_option(const struct tradeoffs *table, const char *name);
 int tradeoffs_find_column(const struct tradeoffs *table, const char *name);
-/* Reads `OPTION:COLUMN`, `OPTION:servers` or `OPTION:changes`, and returns false if the table has
- * no such cell. */
+/* Reads `OPTION:COLUMN`, `OPTION:servers`, `OPTION:changes` or `OPTION:planned`, and returns false
+ * if the table has no such cell. */
 bool tradeoffs_parse_cell(const struct tradeoffs *table, const char *name,
                           struct tradeoffs_cell *cell, enum tradeoffs_fact *fact);
 
@@ -158,6 +163,8 @@ bool tradeoffs_is_rounded_limit(const struct tradeoffs_column *column,
 /* Returns false if the cell has no value. A verdict's value is the number of users. */
 bool tradeoffs_get_value(const struct tradeoffs_column *column,
                          const struct experiment_result *result, struct value *value);
+/* Returns the number that a finished search gives for any fact but TRADEOFFS_FIGURE. */
+uint64_t tradeoffs_get_fact(enum tradeoffs_fact fact, const struct experiment_result *result);
 bool tradeoffs_is_failure(const struct tradeoffs_column *column,
                           const struct experiment_result *result);
 /* Returns whether the cell passes, but without enough headroom. */

@@ -99,6 +99,8 @@ struct capacity_search {
 void capacity_search_record(struct capacity_search *search, const struct capacity_verdict *verdict);
 /* Returns `passed.users`, rounded down to two digits unless a setting makes it exact. */
 uint64_t capacity_search_get_limit(const struct capacity_search *search);
+/* Returns the users to plan for, who leave a third of that limit free. */
+uint64_t capacity_search_get_planned_users(const struct capacity_search *search);
 /* Returns a connection limit at which the server turns users away before it fails. */
 uint64_t capacity_search_get_connection_cap(const struct capacity_search *search);
 /* Returns whether the limit and its cause are known. Otherwise `passed.users` is only a lower

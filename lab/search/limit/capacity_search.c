@@ -94,6 +94,11 @@ uint64_t capacity_search_get_limit(const struct capacity_search *search)
     return max_u64(initial_users, capacity_round_down(search->passed.users));
 }
 
+uint64_t capacity_search_get_planned_users(const struct capacity_search *search)
+{
+    return capacity_round_down(2 * capacity_round_down(search->passed.users) / 3);
+}
+
 /* Returns 0 if nothing is left to try. */
 static uint64_t choose_next_users(const struct capacity_search *search,
                                   const struct capacity_verdict *last)

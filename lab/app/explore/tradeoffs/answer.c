@@ -12,7 +12,9 @@ static const struct explore_row *find_row_with_fact(const struct tradeoffs_repor
                                                     enum tradeoffs_fact fact)
 {
     const struct tradeoffs_figure *figure = &report->figures[cell.option][cell.column];
-    return fact == TRADEOFFS_FIGURE ? figure->row : figure->sized_row;
+    if (fact == TRADEOFFS_SERVERS || fact == TRADEOFFS_CHANGES)
+        return figure->sized_row;
+    return figure->row;
 }
 
 static enum sentence_state evaluate_sentence(const struct tradeoffs_report *report,
@@ -68,13 +70,20 @@ static bool fill_cell_placeholder(void *user, const char *placeholder, struct te
     context->has_pending_cell |= !row;
     if (!row)
         text_add(to, "...");
-    else if (fact == TRADEOFFS_SERVERS)
-        text_add_grouped(to, capacity_search_count_servers(&row->result.capacity));
     else if (fact == TRADEOFFS_CHANGES)
         append_change_labels(to, context->report, row->result.tuning.changes);
+    else if (fact != TRADEOFFS_FIGURE)
+        text_add_grouped(to, tradeoffs_get_fact(fact, &row->result));
     else
         text_add(to, figure->text);
     return true;
+}
+
+bool tradeoffs_fill_text(struct text *to, const struct tradeoffs_report *report, const char *prose)
+{
+    struct cell_context context = {report, false};
+    lesson_prose(to, prose, fill_cell_placeholder, &context);
+    return !context.has_pending_cell;
 }
 
 /* Appends whole sentences up to the first one that quotes a pending cell, and returns false if

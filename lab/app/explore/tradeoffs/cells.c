@@ -22,8 +22,14 @@ static int count_computed_columns(const struct explore *explore)
 
 static bool is_cell_computed(const struct explore *explore, int option, int column)
 {
-    return (option < count_computed_options(explore) && column < count_computed_columns(explore)) ||
-           explore->experiment->tradeoffs->is_quoted[option][column];
+    const struct tradeoffs *table = explore->experiment->tradeoffs;
+    if (option < count_computed_options(explore) && column < count_computed_columns(explore))
+        return true;
+    /* Only the command line verifies the claims, and only with the file's own numbers. */
+    const bool verifies_claims =
+        !explore->is_live && script_fields_are_default(&explore->experiment->fields);
+    return table->is_quoted[option][column] ||
+           (verifies_claims && table->is_claimed[option][column]);
 }
 
 void tradeoffs_request_rows(struct explore *explore)

@@ -66,6 +66,8 @@ const char *tradeoffs_get_cause_label(enum capacity_cause cause, enum language l
 /* Writes `answer`, `advice_bytes` and `recommended_option` from the figures that are known so far.
  */
 void tradeoffs_write_answer(struct tradeoffs_report *report);
+/* Appends the prose with its {OPTION:COLUMN} figures, and returns false if one is still pending. */
+bool tradeoffs_fill_text(struct text *to, const struct tradeoffs_report *report, const char *prose);
 const char *tradeoffs_get_warning_label(enum language language); /* "Watch out:" */
 /* These are the headings above the options' labels, and above their `suits` lines. */
 const char *tradeoffs_get_option_heading(const struct tradeoffs *table, enum language language);

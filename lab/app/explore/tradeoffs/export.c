@@ -146,8 +146,10 @@ struct advice tradeoffs_make_advice(const struct tradeoffs_report *report, int o
     char cap[16] = "";
     bool includes_above =
         report->table->is_cumulative && !experiment_is_tuned(report->experiment, &entry->plan);
-    for (int i = includes_above ? 0 : option; i <= option; i++)
-        add_option_advice(&advice, report->experiment, &report->table->options[i]);
+    for (const int *above = report->table->option_order; includes_above && *above != option;
+         above++)
+        add_option_advice(&advice, report->experiment, &report->table->options[*above]);
+    add_option_advice(&advice, report->experiment, entry);
     for (int i = 0; i < report->experiment->control_count; i++)
         if (bitset_contains(search->tuning.changes, i))
             advice_add_all(&advice, &entry->change_advice[i]);

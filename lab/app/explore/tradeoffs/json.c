@@ -103,9 +103,26 @@ static int find_json_column(const struct tradeoffs_report *report, int position,
     if (!has_scripts)
         return position;
     for (int appended = 0; appended <= 1; appended++)
-        for (int i = 0; i < report->computed_columns; i++)
-            if (report->table->columns[i].is_appended == appended && position-- == 0)
-                return i;
+        for (int i = 0; i < report->table->column_total; i++) {
+            const int index = report->table->column_order[i];
+            if (index < report->computed_columns &&
+                report->table->columns[index].is_appended == appended && position-- == 0)
+                return index;
+        }
+    return 0;
+}
+
+static int find_json_option(const struct tradeoffs_report *report, int position, bool has_scripts)
+{
+    if (!has_scripts)
+        return position;
+    for (int appended = 0; appended <= 1; appended++)
+        for (int i = 0; i < report->table->option_total; i++) {
+            const int index = report->table->option_order[i];
+            if (index < report->computed_options &&
+                report->table->options[index].is_appended == appended && position-- == 0)
+                return index;
+        }
     return 0;
 }
 
@@ -196,7 +213,8 @@ void explore_write_tradeoffs_json(struct json *json, const char *name,
     json_close(json, ']');
     json_open(json, "options", '[');
     for (int i = 0; i < report->computed_options; i++)
-        write_tradeoffs_option_json(json, report, i, has_scripts);
+        write_tradeoffs_option_json(json, report, find_json_option(report, i, has_scripts),
+                                    has_scripts);
     json_close(json, ']');
     json_open(json, "caveats", '[');
     for (int i = 0; i < table->caveat_count; i++)
