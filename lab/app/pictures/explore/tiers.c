@@ -2,14 +2,16 @@
  * Draws `view: map` in Explore, and `view: checks` with a standby balancer. Both show the path of a
  * request through tiers that have one or two components.
  */
+#include "lab/app/pictures/explore/tiers.h"
+
 #include <assert.h>
 
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/explore/shapes.h"
-#include "lab/app/pictures/explore/tiers_state.h"
 #include "lab/app/pictures/failover_state.h"
 
 enum {
+    TIER_MAX_BOXES = 2,
     TIER_MIN_COLUMNS = 12,
     TIER_BALANCER_COLUMNS = 17,
     TIER_STORE_COLUMNS = 18,
@@ -26,7 +28,10 @@ enum {
 static bool is_tier_down(const struct tier *tier)
 {
     assert(tier->count > 0 && tier->count <= TIER_MEMBERS);
-    return tier->members[0].state && tier->members[tier->count - 1].state;
+    for (int i = 0; i < tier->count; i++)
+        if (!tier->members[i].state)
+            return false;
+    return true;
 }
 
 /* The cards count the failures, so the box says only how requests fare now. */
@@ -44,8 +49,8 @@ static const char *describe_tier_users(const struct frame_context *frame,
     return SAY("served", "정상");
 }
 
-static const char *format_member_status(struct frame_context *frame, const struct tiers *tiers,
-                                        const struct tier *tier, int index, int columns)
+const char *tiers_format_member_status(struct frame_context *frame, const struct tiers *tiers,
+                                       const struct tier *tier, int index, int columns)
 {
     assert(index >= 0 && index < tier->count);
     const struct tier_member *member = &tier->members[index];
@@ -113,7 +118,7 @@ static const char *format_member_status(struct frame_context *frame, const struc
 }
 
 /* A balancer stops calling a dead backend, but without another one the path still ends there. */
-static enum ui_wire_state get_inbound_wire_state(const struct tier *tier, int index)
+enum ui_wire_state tier_get_inbound_wire_state(const struct tier *tier, int index)
 {
     const struct tier_member *member = &tier->members[index];
     bool path_ends = tier_is_sending(tier->callers) && is_tier_down(tier);
@@ -124,8 +129,8 @@ static enum ui_wire_state get_inbound_wire_state(const struct tier *tier, int in
     return member->called ? WIRE_FLOWING : WIRE_UNUSED;
 }
 
-static const char *format_member_title(struct frame_context *frame, const struct tiers *tiers,
-                                       const struct part *component, int columns)
+const char *tiers_format_member_title(struct frame_context *frame, const struct tiers *tiers,
+                                      const struct part *component, int columns)
 {
     const char *title = frame_context_title(frame, 0, component);
     struct failover roles;
@@ -189,9 +194,10 @@ static void draw_tier_boxes(struct frame_context *frame, const struct tiers *tie
     for (int i = 0; i < tier->count; i++) {
         const struct tier_member *member = &tier->members[i];
         struct rect area = member->area;
-        const char *title = format_member_title(frame, tiers, member->component, area.columns - 4);
+        const char *title =
+            tiers_format_member_title(frame, tiers, member->component, area.columns - 4);
         int room = area.columns - (area.rows == 1 ? 3 + 2 * is_framed + ui_width(title) : 4);
-        const char *status = format_member_status(frame, tiers, tier, i, room);
+        const char *status = tiers_format_member_status(frame, tiers, tier, i, room);
         struct ui_box box = {.title = title,
                              .component = member->component->name,
                              .border = member->state ? STYLE_BAD : STYLE_TEXT,
@@ -220,9 +226,8 @@ static void draw_tier_boxes(struct frame_context *frame, const struct tiers *tie
     }
 }
 
-/* Draws a wire without an arrowhead, because it ends at a junction. */
-static void draw_wire_to_junction(struct canvas *canvas, int row, int from, int to, bool flowing,
-                                  unsigned beat)
+void tiers_draw_wire_to_junction(struct canvas *canvas, int row, int from, int to, bool flowing,
+                                 unsigned beat)
 {
     for (int column = from; column < to; column++) {
         bool dot = flowing && (column - from) % 4 == (int)((beat + 1) % 4);
@@ -265,25 +270,33 @@ static int list_tier_columns(struct tiers *tiers, struct tier_column columns[MAX
     return count;
 }
 
-/* Draws the vertical line that joins the callers' wires to those of the column. */
-static void draw_tier_junction(const struct tier_column *column, struct canvas *canvas, int at)
+void tiers_draw_junction(struct canvas *canvas, int column, int top, uint32_t left, uint32_t right)
 {
     /* The second index has bit 0 for a wire on the left, and bit 1 for one on the right. */
     static const char *const glyphs[][4] = {
-        {"│", "╮", "╭", "┬"}, {"│", "┤", "├", "┼"}, {"│", "╯", "╰", "┴"}};
-    const struct tier *callers = column->first->callers;
-    int first_caller = get_wire_row(&callers->members[0]);
-    int last_caller = get_wire_row(&callers->members[callers->count - 1]);
-    int top = ui_min(first_caller, get_wire_row(column->members[0]));
-    int bottom = ui_max(last_caller, get_wire_row(column->members[column->member_count - 1]));
-
-    for (int row = top; row <= bottom; row++) {
-        unsigned wires = row == first_caller || row == last_caller;
-        for (int i = 0; i < column->member_count; i++)
-            if (get_wire_row(column->members[i]) == row)
-                wires |= 2U;
-        ui_text(canvas, row, at, 0, STYLE_LINE, glyphs[(row > top) + (row == bottom)][wires]);
+        {"─", "─", "─", "─"}, {"│", "╯", "╰", "┴"}, {"│", "╮", "╭", "┬"}, {"│", "┤", "├", "┼"}};
+    bool has_wire_above = false;
+    for (int row = top; left | right; row++, left >>= 1U, right >>= 1U) {
+        unsigned wires = (left & 1U) | (right & 1U) << 1U;
+        bool has_wire_below = (left | right) > 1;
+        if (!wires && !has_wire_above)
+            continue;
+        ui_text(canvas, row, column, 0, STYLE_LINE,
+                glyphs[has_wire_above + 2 * has_wire_below][wires]);
+        has_wire_above = true;
     }
+}
+
+static void draw_tier_junction(const struct tier_column *column, struct canvas *canvas, int at)
+{
+    const struct tier *callers = column->first->callers;
+    int top = ui_min(get_wire_row(&callers->members[0]), get_wire_row(column->members[0]));
+    uint32_t left = 0, right = 0;
+    for (int i = 0; i < callers->count; i++)
+        left |= 1U << (get_wire_row(&callers->members[i]) - top);
+    for (int i = 0; i < column->member_count; i++)
+        right |= 1U << (get_wire_row(column->members[i]) - top);
+    tiers_draw_junction(canvas, at, top, left, right);
 }
 
 static void draw_tier_wires(const struct frame_context *frame, const struct tier_column *column,
@@ -298,15 +311,15 @@ static void draw_tier_wires(const struct frame_context *frame, const struct tier
     for (const struct tier *tier = column->first; tier < column->first + column->tier_count; tier++)
         for (int i = 0; i < tier->count; i++)
             ui_wire(canvas, get_wire_row(&tier->members[i]), start, to - start,
-                    &(struct ui_wire){.state = get_inbound_wire_state(tier, i),
+                    &(struct ui_wire){.state = tier_get_inbound_wire_state(tier, i),
                                       .animation_step = frame->animation_tick});
     if (is_straight)
         return;
 
     for (int i = 0; i < callers->count; i++) {
         const struct tier_member *caller = &callers->members[i];
-        draw_wire_to_junction(canvas, get_wire_row(caller), from, junction,
-                              caller->called && !caller->state, frame->animation_tick);
+        tiers_draw_wire_to_junction(canvas, get_wire_row(caller), from, junction,
+                                    caller->called && !caller->state, frame->animation_tick);
         /* Beyond the junction, the wire shows the other app's traffic. */
         if (callers->count > 1 && caller->is_blocked && callers->members[1 - i].succeeds)
             ui_text(canvas, get_wire_row(caller), junction - 1, 0, STYLE_BAD | STYLE_BOLD, "×");
@@ -397,11 +410,12 @@ static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *
             struct tier_member *member = &tier->members[k];
             int width = tier->count > 1 ? half - 1 : 2 * half - 1, row = top + (i - first) * step;
             member->area = (struct rect){row, left + k * half + 1, 1, width};
-            const char *title = format_member_title(frame, tiers, member->component, width - 4);
+            const char *title =
+                tiers_format_member_title(frame, tiers, member->component, width - 4);
             draw_member_label(
                 canvas, member, title,
-                format_member_status(frame, tiers, tier, k, width - 3 - ui_width(title)));
-            enum ui_wire_state state = i > 0 ? get_inbound_wire_state(tier, k) : WIRE_UNUSED;
+                tiers_format_member_status(frame, tiers, tier, k, width - 3 - ui_width(title)));
+            enum ui_wire_state state = i > 0 ? tier_get_inbound_wire_state(tier, k) : WIRE_UNUSED;
             int column = spaced ? member->area.column + width / 2 : member->area.column - 1;
             if (state == WIRE_FAILING)
                 ui_text(canvas, row - spaced, column, 0, STYLE_BAD | STYLE_BOLD, "×");
@@ -418,14 +432,14 @@ static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *
 bool tiers_can_show_system(const struct frame_context *frame)
 {
     struct tiers tiers;
-    return tiers_read_state(frame, &tiers);
+    return tiers_read_state(frame, TIER_MAX_BOXES, &tiers);
 }
 
 bool tiers_draw_system(struct frame_context *frame, struct canvas *canvas)
 {
     struct tiers tiers;
     if (canvas->rows < TIERS_MIN_ROWS || canvas->columns < TIERS_MIN_COLUMNS ||
-        !tiers_read_state(frame, &tiers))
+        !tiers_read_state(frame, TIER_MAX_BOXES, &tiers))
         return false;
     if (!split_brain_draw_sides(frame, canvas) && !draw_tiers_left_to_right(frame, &tiers, canvas))
         draw_tiers_top_to_bottom(frame, &tiers, canvas);

@@ -48,7 +48,7 @@ static bool add_called_tier(const struct frame_context *frame, struct tiers *tie
     const struct look *snapshot = tiers->snapshot;
     struct tier next = {.callers = callers};
     for (const struct part *component = snapshot->parts;
-         component < snapshot->parts + snapshot->part_count && next.count < TIER_MEMBERS;
+         component < snapshot->parts + snapshot->part_count && next.count < tiers->max_members;
          component++)
         if (is_process_without_tier(tiers, component) &&
             (!next.count || component->kind == next.members[0].component->kind) &&
@@ -61,13 +61,15 @@ static bool add_called_tier(const struct frame_context *frame, struct tiers *tie
 }
 
 /* Returns false unless every process belongs to a tier. */
-static bool group_processes_into_tiers(const struct frame_context *frame, struct tiers *tiers)
+static bool group_processes_into_tiers(const struct frame_context *frame, int max_members,
+                                       struct tiers *tiers)
 {
     const struct look *snapshot = frame->looks[0];
     const struct part *end = snapshot->parts + snapshot->part_count, *client = look_user(snapshot);
     *tiers = (struct tiers){.snapshot = snapshot,
                             .list = {{.members = {{.component = client}}, .count = 1}},
-                            .count = 1};
+                            .count = 1,
+                            .max_members = max_members};
     if (!client || client->stays || snapshot->omitted_processes)
         return false;
     while (tiers->count < MAX_TIERS) {
@@ -105,9 +107,10 @@ static bool are_tiers_redundant(const struct tiers *tiers)
                 call = find_request_call(tiers->snapshot, caller, part);
         if (call && (call->optional || call->taken))
             return false;
-        if (tier->count > 1 && tier->members[1].component->family != first->family &&
-            caller->kind != KIND_BALANCER)
-            return false;
+        for (int k = 1; k < tier->count; k++)
+            if (tier->members[k].component->family != first->family &&
+                caller->kind != KIND_BALANCER)
+                return false;
     }
     return true;
 }
@@ -172,9 +175,9 @@ static void trace_requests_through_tiers(const struct frame_context *frame, stru
     }
 }
 
-bool tiers_read_state(const struct frame_context *frame, struct tiers *tiers)
+bool tiers_read_state(const struct frame_context *frame, int max_members, struct tiers *tiers)
 {
-    if (!group_processes_into_tiers(frame, tiers) || !are_tiers_redundant(tiers))
+    if (!group_processes_into_tiers(frame, max_members, tiers) || !are_tiers_redundant(tiers))
         return false;
     trace_requests_through_tiers(frame, tiers);
     return true;

@@ -1,11 +1,11 @@
-/* Groups a system into tiers of one or two components, and follows its requests through them. */
+/* Groups a system into tiers of up to three components, and follows its requests through them. */
 #ifndef LAB_APP_PICTURES_EXPLORE_TIERS_STATE_H
 #define LAB_APP_PICTURES_EXPLORE_TIERS_STATE_H
 
 #include "lab/app/view/frame_context.h"
 #include "lab/tui/ui/text.h"
 
-enum { MAX_TIERS = 5, TIER_MEMBERS = 2 };
+enum { MAX_TIERS = 5, TIER_MEMBERS = 3 };
 
 struct tier_member {
     const struct part *component;
@@ -28,11 +28,12 @@ struct tier {
 struct tiers {
     const struct look *snapshot;
     struct tier list[MAX_TIERS];
-    int count, sentinels, live_sentinels;
+    int count, max_members, sentinels, live_sentinels;
 };
 
-/* Reads the frame's first case. Returns false if tiers cannot represent that system. */
-bool tiers_read_state(const struct frame_context *frame, struct tiers *tiers);
+/* Reads the frame's first case. Returns false if tiers of at most `max_members` cannot represent
+ * that system. */
+bool tiers_read_state(const struct frame_context *frame, int max_members, struct tiers *tiers);
 bool tier_is_sending(const struct tier *tier);
 
 #endif

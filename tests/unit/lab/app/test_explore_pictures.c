@@ -335,6 +335,55 @@ static void a_second_dependency_fails_over_in_its_own_tier(void **unused)
     assert_text_count(4, "serving");
 }
 
+static struct rect find_component_area(const struct ui_parts *parts, const char *name)
+{
+    for (int i = 0; i < parts->count; i++)
+        if (parts->list[i].box.component && strcmp(parts->list[i].box.component, name) == 0)
+            return parts->list[i].area;
+    fail_msg("no area is named %s:\n%s", name, shown.text);
+    return (struct rect){0};
+}
+
+static void expect_process_inside_host(const char *process, const char *host)
+{
+    static const int sizes[][2] = {{38, 4}, {38, 12}, {76, 7}, {114, 9}};
+    static struct ui_parts parts;
+    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+        parts.count = 0;
+        shown.parts = &parts;
+        draw_picture(sizes[i][0], sizes[i][1]);
+        shown.parts = NULL;
+
+        struct rect area = find_component_area(&parts, process);
+        assert_true(ui_rect_contains(find_component_area(&parts, host), area.row, area.column));
+        assert_text_count(1, host);
+    }
+}
+
+static void a_host_surrounds_the_processes_that_fail_with_it(void **unused)
+{
+    (void)unused;
+    open_run("hosts", spof,
+             "machine spare-1\nmachine db-1\nadd mysql db on db-1\n"
+             "set chat-1 calls=cache,db calls_op=set,insert\n"
+             "add server chat-2 on app-1 calls=cache,db calls_op=set,insert\n"
+             "add server chat-3 on spare-1 calls=cache,db calls_op=set,insert\n"
+             "set lb to=chat-1,chat-2,chat-3\nat 2.5s power-cut app-1");
+    run_until(2000);
+    expect_process_inside_host("chat-1", "app-1");
+    expect_process_inside_host("chat-2", "app-1");
+    expect_process_inside_host("chat-3", "spare-1");
+    expect_process_inside_host("db", "db-1");
+    draw_picture_at_all_sizes();
+    assert_text_count(3, "▶│ chat-");
+
+    run_until(12000);
+    draw_picture_at_all_sizes();
+    assert_text_count(1, "NO POWER");
+    assert_text_count(1, "▶│ chat-");
+    expect_text("▶│ chat-3");
+}
+
 /* A user's file can name any view for any system. */
 static void every_view_draws_any_system_without_a_question(void **unused)
 {
@@ -380,6 +429,7 @@ int main(void)
         cmocka_unit_test(every_tier_fails_over_to_its_second_member),
         cmocka_unit_test(a_promoted_replica_that_no_client_finds_is_marked),
         cmocka_unit_test(a_second_dependency_fails_over_in_its_own_tier),
+        cmocka_unit_test(a_host_surrounds_the_processes_that_fail_with_it),
         cmocka_unit_test(every_view_draws_any_system_without_a_question),
     };
     return cmocka_run_group_tests(tests, NULL, close_run);
