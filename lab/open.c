@@ -497,7 +497,9 @@ static void restore_tour_stop(struct model *model, const struct address *address
         return;
     struct explore_position position = explore->position;
     position.stop = (int)address->stop - 1;
-    if (!address->explore[0])
+    const bool requires_choice =
+        explore->tour->ending != TOUR_ENDS_FREELY && position.stop + 1 == explore->tour->stop_count;
+    if (!address->explore[0] || requires_choice)
         explore_go_to_tour_stop(model, position.stop);
     else if (plan_equals(explore->experiment, &position.plan,
                          &explore->tour->stops[position.stop].plan))

@@ -216,6 +216,7 @@ static bool compute_and_print_rows(struct explore *explore, const struct explore
                                    enum language language, struct text *why)
 {
     char table[EXPLORE_TABLE_BYTES] = "";
+    explore->is_printed = true;
     /* Nobody chooses here, so all responses run to their results. */
     if (fixes_is_choosing(explore))
         explore->position.plan.moment_ns = 0;

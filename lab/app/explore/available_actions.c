@@ -1,6 +1,6 @@
 /* Decides which settings, rows and faults are visible, and what the main button does. */
 #include "lab/app/explore/tradeoffs/view.h"
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/pictures/picture.h"
 
 bool explore_is_touring(const struct explore *explore)
@@ -15,6 +15,8 @@ bool explore_shows_tour(const struct explore *explore)
     if (position->stop == EXPERIMENT_NONE)
         return false;
 
+    if (story_controls_run(explore))
+        return true;
     const struct experiment_stop *stop = &explore->tour->stops[position->stop];
     return explore_is_touring(explore) || (position->tab == ui_max(0, stop->tab) &&
                                            plan_has_same_faults(&position->plan, &stop->plan));
@@ -24,8 +26,13 @@ const struct experiment_stop *explore_get_tour_stop(const struct explore *explor
 {
     if (explore->position.stop == EXPERIMENT_NONE)
         return NULL;
-    const struct experiment_stop *stop = &explore->tour->stops[explore->position.stop];
-    return plan_equals(explore->experiment, &stop->plan, &explore->position.plan) ? stop : NULL;
+
+    const struct experiment_stop *stop = story_get_stop(explore);
+    struct experiment_plan plan = explore->position.plan;
+    /* Without a clock, the plan of an outage or a decision includes its moment. */
+    if (story_controls_run(explore) && plan.moment_ns == stop->moment_ns)
+        plan.moment_ns = 0;
+    return plan_equals(explore->experiment, &stop->plan, &plan) ? stop : NULL;
 }
 
 /* Returns the items that the tour has revealed so far, or NULL if it no longer limits the
@@ -40,7 +47,7 @@ int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROL
 {
     const struct experiment_mask *revealed = tour_visibility_mask(explore);
     int count = 0;
-    if (explore->position.fix_stage != FIXES_CLOSED)
+    if (explore->position.fix_stage != FIXES_CLOSED || story_controls_run(explore))
         return 0;
     for (int i = 0; i < explore->experiment->control_count; i++)
         if (plan_lists_control(explore->experiment, &explore->position.plan, explore->position.tab,
@@ -61,9 +68,14 @@ uint32_t explore_get_listed_values(const struct explore *explore, int tab)
 
 int explore_get_selected_value(const struct explore *explore)
 {
+    const struct explore_position *position = &explore->position;
+    if (story_awaits_response(explore) && !position->chosen_response)
+        return EXPERIMENT_NONE;
+    if (story_is_at_decision(explore))
+        return explore->tour->responses[position->chosen_response]->plan.values[position->tab];
     if (fixes_get_trouble(explore))
         return fixes_get_selected_response(explore);
-    return explore->position.plan.values[explore->position.tab];
+    return position->plan.values[position->tab];
 }
 
 struct experiment_plan explore_make_row_plan(const struct explore *explore, int value)
@@ -81,6 +93,16 @@ int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VAL
     int tab = explore->position.tab, count = 0;
     if (explore->position.fix_stage != FIXES_CLOSED)
         return fixes_list_values(explore, values);
+    if (story_is_at_decision(explore)) {
+        for (; count < explore->tour->response_count; count++)
+            values[count] = explore->tour->responses[count]->plan.values[tab];
+        return count;
+    }
+    if (story_controls_run(explore) && tab != EXPERIMENT_NONE) {
+        values[0] = explore->position.plan.values[tab];
+        return 1;
+    }
+
     for (int i = 0; tab != EXPERIMENT_NONE && i < explore->experiment->controls[tab].value_count;
          i++)
         if (i == explore->position.plan.values[tab] ||
@@ -115,6 +137,8 @@ bool explore_hides_result(const struct explore *explore, int value)
     int tab = explore->position.tab;
     if (fixes_get_trouble(explore))
         return fixes_is_choosing(explore);
+    if (story_awaits_response(explore))
+        return value != explore->position.plan.values[tab];
     if (!explore_is_touring(explore) || value == explore->position.plan.values[tab])
         return false;
     const struct experiment_stop *stop = &explore->tour->stops[explore->position.stop];
@@ -125,6 +149,7 @@ bool explore_is_action_visible(const struct explore *explore, int action)
 {
     const struct experiment_mask *revealed = tour_visibility_mask(explore);
     return !bitset_contains(explore->hidden.actions, action) && !fixes_are_listed(explore) &&
+           !story_controls_run(explore) &&
            (!revealed || bitset_contains(revealed->actions, action)) &&
            plan_meets_filter(explore->experiment, &explore->position.plan, EXPERIMENT_NONE,
                              &explore->experiment->actions[action].when);
@@ -145,6 +170,13 @@ const struct explore_row *explore_find_row(const struct explore *explore,
 
 const struct explore_row *explore_find_value_row(const struct explore *explore, int value)
 {
+    if (story_is_at_decision(explore) &&
+        value != explore->position.plan.values[explore->position.tab]) {
+        const struct experiment_plan finished =
+            tour_make_shown_plan(explore->tour->responses[story_find_response(explore, value)]);
+        return explore_rows_find(&explore->rows, &finished);
+    }
+
     const struct experiment_plan plan = explore_make_row_plan(explore, value);
     return explore_find_row(explore, &plan);
 }
@@ -178,7 +210,7 @@ int explore_next_in_list(const int *list, int count, int current)
     return EXPERIMENT_NONE;
 }
 
-static struct explore_step choose_step_after_fix(const struct explore *explore)
+struct explore_step explore_choose_step_after_fix(const struct explore *explore)
 {
     if (explore->host->go_next)
         return (struct explore_step){EXPLORE_LEAVE, 0};
@@ -194,7 +226,7 @@ struct explore_step explore_get_next_step(const struct explore *explore)
     const struct explore_position *position = &explore->position;
     int values[EXPERIMENT_VALUES], tabs[EXPERIMENT_CONTROLS];
     struct explore_step step;
-    if (fixes_find_step(explore, &step))
+    if (story_find_step(explore, &step) || fixes_find_step(explore, &step))
         return step;
     if (explore_awaits_result(explore))
         return (struct explore_step){EXPLORE_SKIP_TO_RESULT, 0};
@@ -213,7 +245,7 @@ struct explore_step explore_get_next_step(const struct explore *explore)
     if (explore_has_ended(explore))
         return (struct explore_step){EXPLORE_START_OVER, 0};
     if (position->fix_stage != FIXES_CLOSED)
-        return choose_step_after_fix(explore);
+        return explore_choose_step_after_fix(explore);
     if (!explore->host->go_next && explore_find_scene_step(explore, &step))
         return step;
     for (int i = 0; !position->plan.fault_count && i < experiment->action_count; i++)

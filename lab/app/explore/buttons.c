@@ -1,6 +1,6 @@
 /* Offers the faults and their repairs: as buttons, as keys, and in the menu of a component. */
 #include "lab/app/explore/explore.h"
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/view/page.h"
 
 #define BUTTON_GAP             2
@@ -47,6 +47,7 @@ static bool is_repair_offered(const struct explore *explore, int action)
     const struct available_actions *offers = &explore->player.available;
     /* On a topic's path, "Fix an outage" may cause a fault that the tour hides. */
     return bitset_contains(offers->repairs, action) && !fixes_are_listed(explore) &&
+           !story_controls_run(explore) &&
            (explore->leads_to_path ||
             !bitset_contains(explore->hidden.actions, offers->repair_operations[action].action)) &&
            !explore->player.is_clip && can_add_to_plan(explore, EXPERIMENT_REPAIR);
@@ -154,6 +155,15 @@ bool explore_has_component_menu(const struct explore *explore, uint32_t componen
     return list_component_actions(explore, component, (int[EXPLORE_BUTTONS]){0}) > 0;
 }
 
+static const char *get_undo_label(const struct explore *explore, enum language language)
+{
+    if (!story_is_guessing(explore) && !story_awaits_response(explore))
+        return tr(language, "Choose again", "다시 선택");
+    if (story_controls_run(explore))
+        return tr(language, "Back", "뒤로");
+    return tr(language, "Cancel", "취소");
+}
+
 int explore_list_all_buttons(const struct model *model, uint32_t component,
                              struct ui_button buttons[EXPLORE_BUTTONS])
 {
@@ -164,19 +174,18 @@ int explore_list_all_buttons(const struct model *model, uint32_t component,
     const struct ui_button fix = {.key = "F",
                                   .label = fixes_get_button_label(explore, model->language)};
     const bool has_fix = fix.label && !component && next.kind != EXPLORE_FIX_STEP;
-    if (fixes_are_listed(explore)) {
-        buttons[0] = (struct ui_button){
-            .key = "u",
-            .label = fixes_is_choosing(explore) ? tr(model->language, "Cancel", "취소")
-                                                : tr(model->language, "Choose again", "다시 선택")};
-        return 1;
+    if (story_lists_responses(explore) || story_is_guessing(explore)) {
+        buttons[0] =
+            (struct ui_button){.key = "u", .label = get_undo_label(explore, model->language)};
+        return explore_can_undo(model);
     }
     if (has_fix)
         buttons[count++] = fix;
     if (explore_can_leave_tour(model) && !component)
         buttons[count++] =
             (struct ui_button){.key = "T", .label = tr(model->language, "Free play", "자유 실험")};
-    if (explore_is_touring(explore) && !component) /* A tour stop has no buttons for faults. */
+    /* A tour stop has no buttons for faults. */
+    if ((explore_is_touring(explore) || story_controls_run(explore)) && !component)
         return count;
     for (int i = 0; i < total; i++)
         if (component || explore_get_step_action(explore, next) != actions[i])

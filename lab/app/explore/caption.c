@@ -1,5 +1,5 @@
 /* Chooses the caption: a tour's text, what is happening now, or the latest fault's result. */
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/state_report.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/pictures/picture.h"
@@ -176,9 +176,11 @@ static const struct experiment_stop *find_described_stop(const struct explore *e
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
     if (!stop || !row->is_live)
         return stop;
+    if (story_awaits_response(explore) && !stop->text.quotes_metrics)
+        return stop;
     /* While the tour plays on to its next fault, the previous stop's text is still true. */
     if (row->plan.fault_count < stop->plan.fault_count) {
-        if (stop == explore->tour->stops ||
+        if (story_controls_run(explore) || stop == explore->tour->stops ||
             !plan_equals(explore->experiment, &row->plan, &stop[-1].plan))
             return NULL;
         stop--;
@@ -221,7 +223,9 @@ void explore_make_caption(struct explore_caption *caption, const struct model *m
     *caption = (struct explore_caption){0};
     const struct words *unsupported =
         plan_find_unsupported_reason(explore->experiment, &explore->position.plan);
-    if (unsupported) {
+    if (story_is_guessing(explore)) {
+        text_add(&TEXT(caption->headline), story_find_guess(explore)->question.in[language]);
+    } else if (unsupported) {
         text_printf(&TEXT(caption->headline), "%s.", unsupported->in[language]);
         text_add(&TEXT(caption->detail),
                  tr(language, "This row has no result, so select another row or undo the change.",
@@ -239,6 +243,9 @@ void explore_make_caption(struct explore_caption *caption, const struct model *m
         if (!(stop && fill_caption(caption, source, &stop->text)) &&
             !(has_result_caption(explore, row) && make_result_caption(caption, model, source)))
             explore_make_running_caption(caption, model);
+        if (stop && story_is_at_decision(explore) &&
+            stop == explore->tour->responses[explore->tour->recommended])
+            fixes_mark_best_caption(caption, language);
         if (describe_end_of_run(explore, language))
             text_add(&TEXT_CLEARED(caption->detail), describe_end_of_run(explore, language));
     } else if (stop && !stop->text.quotes_metrics && explore_stop_is_immediate(explore, stop)) {

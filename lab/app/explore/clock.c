@@ -1,7 +1,7 @@
 /* Decides where the clock starts and pauses when the position changes, and moves it for the keys.
  */
 #include "lab/app/explore/explore.h"
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/picture.h"
 #include "sim/engine/minmax.h"
@@ -174,6 +174,8 @@ bool explore_stop_is_immediate(const struct explore *explore, const struct exper
 bool explore_awaits_result(const struct explore *explore)
 {
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
+    if (story_is_at_outage(explore) && explore->position.fix_stage == FIXES_STORY)
+        return !fixes_has_played_story(explore);
     /* A second Enter takes the next step before a skip has finished, except in a tour, whose next
      * stop builds on this result. */
     if (explore->player.is_skipping && !stop)

@@ -1,6 +1,7 @@
 /* Lays out Explore: the caption, the picture, the cards, the table and the buttons. */
 #include "lab/app/explore/layout.h"
 #include "lab/app/explore/stepper/stepper.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/view/live_layout.h"
 #include "lab/app/view/page.h"
@@ -16,6 +17,10 @@ void explore_format_caption(struct text *to, const struct model *model, const st
     bool needs_newline =
         ui_paragraph_rows(columns, caption.headline) + ui_paragraph_rows(columns, caption.detail) <=
         live_layout_get_caption_rows(canvas);
+    if (story_judges_guess(explore_get_state(model))) {
+        story_append_verdict(to, model);
+        text_add(to, canvas->rows >= LIVE_GAP_ROWS && !canvas->phone ? "\n\n" : "\n");
+    }
     text_printf(to, UI_STYLED("%s") "%s%s",
                 UI_LETTER(caption.is_pending ? STYLE_MUTED : STYLE_STRONG), caption.headline,
                 !caption.detail[0] ? ""
@@ -113,7 +118,7 @@ struct live_layout explore_draw_run(const struct model *model, struct canvas *ca
         heights = picture_measure_heights(&frame, centered.columns);
     content.compact_picture_rows = heights.compact;
     content.full_picture_rows = heights.full;
-    if (!explore->player.is_clip) {
+    if (!explore->player.is_clip && !story_is_guessing(explore)) {
         explore_make_panel(&panel, model);
         content.panel = &panel;
     }

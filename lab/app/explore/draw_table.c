@@ -1,6 +1,6 @@
 /* Describes the values of the selected setting, or the fixes, to the comparison table. */
 #include "lab/app/explore/layout.h"
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/tui/ui/comparison_table.h"
 #include "sim/engine/minmax.h"
 
@@ -26,7 +26,7 @@ struct table_view {
 static uint32_t get_stop_values(const struct explore *explore, int stop, int tab)
 {
     uint32_t values = explore->tour->stops[stop].revealed.values[tab];
-    if (stop + 1 == explore->tour->stop_count)
+    if (stop + 1 == explore->tour->stop_count && explore->tour->ending == TOUR_ENDS_FREELY)
         values |= explore_get_listed_values(explore, tab);
     return values & (bitset_of(explore->experiment->controls[tab].value_count) - 1);
 }
@@ -35,8 +35,15 @@ static uint32_t get_stop_values(const struct explore *explore, int stop, int tab
 static int count_reserved_rows(const struct explore *explore)
 {
     int count = explore_list_values(explore, (int[EXPERIMENT_VALUES]){0});
+    if (story_is_guessing(explore))
+        return story_find_guess(explore)->choice_count;
+    if (story_judges_guess(explore))
+        return count; /* The verdict needs the spare rows. */
     if (explore->position.fix_stage == FIXES_STORY)
-        return explore->experiment->troubles[0].response_count;
+        return fixes_list_responses(explore, fixes_get_story_trouble(explore),
+                                    (int[EXPERIMENT_VALUES]){0});
+    if (story_controls_run(explore))
+        return count;
 
     for (int i = 0; explore_shows_tour(explore) && i < explore->tour->stop_count; i++) {
         const struct experiment_stop *stop = &explore->tour->stops[i];
@@ -77,6 +84,10 @@ static void add_value_row(struct table_view *view, int value)
     explore_append_row_label(&TEXT(row->label), explore, value, view->language);
     if (value == explore_get_selected_value(explore))
         view->table.selected = index;
+    if (story_lists_responses(explore) && index == 0)
+        text_add(&TEXT(row->mark), " ");
+    else if (story_lists_responses(explore))
+        text_printf(&TEXT(row->mark), view->table.selected == index ? UI_YOU("%d") : "%d", index);
 
     const char *unsupported = explore_find_unsupported_reason(explore, value, view->language);
     if (unsupported)
@@ -269,7 +280,7 @@ static void add_setting_columns(struct table_view *view)
     int measures[EXPERIMENT_MEASURES], needed = 0, best_rating = 0;
     const int count = explore_list_visible_metrics(explore, explore->position.tab, measures);
     for (int i = 0; i < ui_min(count, EXPERIMENT_VISIBLE_MEASURES); i++) {
-        if (i == 0 || !explore_shows_tour(explore)) {
+        if (i == 0 || !explore_shows_tour(explore) || story_is_at_decision(explore)) {
             add_measure_column(view, measures[i]);
             continue;
         }
@@ -356,10 +367,22 @@ static void add_trouble_figures(struct table_view *view, bool is_phone)
         add_measure_column(view, costs[i]);
 }
 
+static void add_authored_figures(struct table_view *view, const struct experiment_trouble *trouble)
+{
+    add_measure_column(view, trouble->measures[trouble->lead]);
+    for (int i = 1; i < trouble->measure_count; i++)
+        if (i != trouble->lead)
+            add_measure_column(view, trouble->measures[i]);
+}
+
 static void add_fix_columns(struct table_view *view, const struct canvas *canvas)
 {
     const struct experiment *experiment = view->explore->experiment;
-    add_trouble_figures(view, canvas->phone);
+    const struct experiment_trouble *trouble = fixes_get_trouble(view->explore);
+    if (trouble->lead)
+        add_authored_figures(view, trouble);
+    else
+        add_trouble_figures(view, canvas->phone);
 
     view->table.verdicts =
         (struct ui_comparison_column){tr(view->language, "Result", "결과"), FIXES_RESULT_COLUMNS};
@@ -391,6 +414,8 @@ static int count_tab_rows(const struct explore *explore, const struct canvas *ca
 int explore_count_table_rows(const struct model *model, const struct canvas *canvas, bool is_spaced)
 {
     const struct explore *explore = explore_get_state(model);
+    if (story_is_at_outage(explore) && story_judges_guess(explore))
+        return 0;
     return count_tab_rows(explore, canvas) +
            ui_comparison_measure_height(canvas, count_reserved_rows(explore), is_spaced);
 }
@@ -399,6 +424,13 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
 {
     static struct table_view view; /* It is too large for the stack. */
     const struct explore *explore = explore_get_state(model);
+    if (story_is_guessing(explore)) {
+        story_draw_choices(model, canvas, area);
+        return;
+    }
+    /* The stop's setting has nothing to do with the outage, whose responses take its place. */
+    if (story_is_at_outage(explore) && !fixes_are_listed(explore))
+        return;
     if (explore->position.tab == EXPERIMENT_NONE || area.rows < 2)
         return;
     const int tab_rows = ui_min(count_tab_rows(explore, canvas), area.rows - 2);
@@ -422,6 +454,10 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
             explore_append_table_title(&TEXT(view.title), explore, model->language);
         add_setting_columns(&view);
     }
+
+    if (story_awaits_response(explore) && !canvas->phone && story_controls_run(explore))
+        text_add(&TEXT_CLEARED(view.title),
+                 tr(model->language, "What would you do?", "어떻게 대응할까요?"));
 
     ui_comparison_draw(
         canvas, (struct rect){area.row + tab_rows, area.column, area.rows - tab_rows, area.columns},

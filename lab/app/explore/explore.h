@@ -95,10 +95,9 @@ struct explore {
     bool is_live;    /* The table follows the clock. Otherwise it is read after `settle`. */
     bool is_preview; /* Only the picture is shown, so the other rows are not computed. */
     bool is_suspended;
-    bool is_printed; /* A command prints the table, so the rows keep the order of the file. */
-    int right_guess_number; /* The right choice, from 1, or 0 until the guess has been judged. */
-    bool leads_to_path;     /* An answer's main button opens the next step of the path. */
-    bool is_on_path;        /* It was opened as a step of a topic. */
+    bool is_printed;    /* A command prints the table, so the rows keep the order of the file. */
+    bool leads_to_path; /* An answer's main button opens the next step of the path. */
+    bool is_on_path;    /* It was opened as a step of a topic. */
     struct tradeoffs_view tradeoffs;
     /* While `experiment` is an included one, this keeps the position in its parent. */
     struct {
@@ -184,7 +183,8 @@ int explore_list_visible_metrics(const struct explore *explore, int tab,
                                  int measures[EXPERIMENT_MEASURES]);
 /* Returns the set of the setting's values that free play lists. */
 uint32_t explore_get_listed_values(const struct explore *explore, int tab);
-/* A row's value belongs to the selected setting, or else it is a response to a trouble. */
+/* A row's value belongs to the selected setting, or else it is a response to a trouble. The
+ * selected value is EXPERIMENT_NONE until the learner has selected a response. */
 int explore_get_selected_value(const struct explore *explore);
 struct experiment_plan explore_make_row_plan(const struct explore *explore, int value);
 /* Returns whether the action's key works. The action also has a button only if the tab lists it. */
@@ -211,6 +211,7 @@ struct explore_step {
         /* Joining the scene needs only its one fault, which is injected now. */
         EXPLORE_SCENE_FAULT,
         EXPLORE_FIX_STEP,
+        EXPLORE_STORY_STEP,
         EXPLORE_SHOW_TRADEOFFS,
         EXPLORE_SKIP_TO_RESULT,
         EXPLORE_START_OVER,
@@ -220,6 +221,7 @@ struct explore_step {
     int index; /* The index of the action, value, control or scene. */
 };
 struct explore_step explore_get_next_step(const struct explore *explore);
+struct explore_step explore_choose_step_after_fix(const struct explore *explore);
 /* Returns the action that the step triggers now, or EXPERIMENT_NONE. */
 int explore_get_step_action(const struct explore *explore, struct explore_step step);
 /* Returns the entry after `current`, or EXPERIMENT_NONE if that is the last one. */
@@ -316,6 +318,7 @@ const struct action *explore_list_fault_keys(const struct model *model);
 /* The SPOT_ITEM of a tab or a row is one of these plus its control or value. */
 #define EXPLORE_FIRST_TAB       1000
 #define EXPLORE_FIRST_VALUE     2000
+#define EXPLORE_FIRST_CHOICE    2100
 #define EXPLORE_FIRST_OPTION    3000
 #define EXPLORE_FIRST_FIELD     3100
 #define EXPLORE_NEXT_COLUMN     3200

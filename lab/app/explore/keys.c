@@ -2,7 +2,7 @@
 #include "lab/app/code/editor.h"
 #include "lab/app/explore/explore.h"
 #include "lab/app/explore/live/charts.h"
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/explore/shared_keys.h"
@@ -22,7 +22,7 @@ static const struct experiment_value *get_typed_value(const struct explore *expl
 {
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
     const struct experiment_value *last =
-        count && !fixes_get_trouble(explore)
+        count && !fixes_get_trouble(explore) && !story_controls_run(explore)
             ? &explore->experiment->controls[explore->position.tab].values[values[count - 1]]
             : NULL;
     return last && last->is_typed ? last : NULL;
@@ -86,10 +86,10 @@ static void select_value(struct model *model, int value)
     const struct explore *explore = explore_get_state(model);
     const struct explore_position *position = &explore->position;
     bool is_chosen = value == position->plan.values[position->tab];
-    if (fixes_get_trouble(explore))
-        fixes_select_response(model, value);
-    else if (explore->experiment->controls[position->tab].values[value].is_typed &&
-             (is_chosen || position->plan.numbers[position->tab] == EXPERIMENT_NO_NUMBER))
+    if (fixes_get_trouble(explore) || story_controls_run(explore))
+        return;
+    if (explore->experiment->controls[position->tab].values[value].is_typed &&
+        (is_chosen || position->plan.numbers[position->tab] == EXPERIMENT_NO_NUMBER))
         ask_for_number(model);
     else if (!is_chosen)
         explore_choose_value(model, value);
@@ -103,6 +103,11 @@ void explore_select_adjacent_value(struct model *model, int by)
     }
     if (tradeoffs_is_open(explore_get_state(model))) {
         tradeoffs_select_adjacent_option(model, by);
+        return;
+    }
+    if (story_is_guessing(explore_get_state(model)) ||
+        story_lists_responses(explore_get_state(model))) {
+        story_select_adjacent(model, by);
         return;
     }
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore_get_state(model), values);
@@ -124,7 +129,8 @@ void explore_cycle_tab(struct model *model, int by)
 
 static bool has_multiple_setting_values(const struct model *model)
 {
-    return explore_list_values(explore_get_state(model), (int[EXPERIMENT_VALUES]){0}) > 1;
+    return story_is_guessing(explore_get_state(model)) ||
+           explore_list_values(explore_get_state(model), (int[EXPERIMENT_VALUES]){0}) > 1;
 }
 
 static bool has_other_tabs(const struct model *model)
@@ -181,9 +187,18 @@ void explore_click_item(struct model *model, int32_t item)
     for (int i = 0; i < tab_count; i++)
         if (item == EXPLORE_FIRST_TAB + tabs[i])
             explore_select_tab(model, tabs[i]);
-    for (int i = 0; i < value_count; i++)
-        if (item == EXPLORE_FIRST_VALUE + values[i])
+    if (story_is_guessing(explore)) {
+        story_select_number(model, item - EXPLORE_FIRST_CHOICE + 1);
+        return;
+    }
+    for (int i = 0; i < value_count; i++) {
+        if (item != EXPLORE_FIRST_VALUE + values[i])
+            continue;
+        if (story_lists_responses(explore))
+            story_select_number(model, i);
+        else
             select_value(model, values[i]);
+    }
 }
 
 /* Only the stepper's editor has rows of this kind. */
@@ -204,6 +219,9 @@ void explore_press_main_button(struct model *model)
         explore_go_to_tour_stop(model, explore->position.stop + 1);
         if (fixes_are_listed(explore))
             fixes_return_to_choice(model);
+        break;
+    case EXPLORE_STORY_STEP:
+        story_take_step(model, step.index);
         break;
     case EXPLORE_FIX_STEP:
         fixes_take_step(model, step.index);
@@ -251,7 +269,8 @@ void explore_press_main_button(struct model *model)
 
 bool explore_can_start_tour(const struct model *model)
 {
-    return explore_get_state(model)->tour && !explore_is_touring(explore_get_state(model));
+    return explore_get_state(model)->tour && !explore_is_touring(explore_get_state(model)) &&
+           !explore_can_leave_tour(model);
 }
 
 void explore_start_tour(struct model *model)
@@ -264,13 +283,20 @@ void explore_start_tour(struct model *model)
 bool explore_can_leave_tour(const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
-    return explore->leads_to_path && !explore->stepper && explore_is_touring(explore);
+    return explore->leads_to_path && !explore->stepper &&
+           (explore_is_touring(explore) || story_controls_run(explore));
 }
 
 void explore_leave_tour(struct model *model)
 {
-    struct explore_position position = explore_get_state(model)->position;
-    position.paused_stop_number = position.stop + 1;
+    const struct explore *explore = explore_get_state(model);
+    struct explore_position position = explore->position;
+    if (!story_is_finished(explore))
+        position.paused_stop_number = position.stop + 1;
+    if (story_is_at_outage(explore)) {
+        position.plan.fault_count -= fixes_is_choosing(explore);
+        position.fix_stage = FIXES_KEPT;
+    }
     position.stop = EXPERIMENT_NONE;
     explore_choose_row(model, &position);
 }
@@ -342,7 +368,9 @@ static const char *get_row_key_label(const struct model *model, uint32_t max_scr
     const struct explore *explore = explore_get_state(model);
     const char *syntax = explore_get_config_syntax(explore);
     (void)max_scroll;
-    if (fixes_is_choosing(explore))
+    if (story_is_guessing(explore))
+        return tr(model->language, "choose", "선택");
+    if (story_awaits_response(explore))
         return tr(model->language, "choose a fix", "대응책 선택");
     if (model->overlay != OVERLAY_HELP || !syntax)
         return NULL;
@@ -415,7 +443,7 @@ static unsigned list_live_menu_items(const struct model *model, struct action *r
         rows[count++] = explore->player.is_playing
                             ? (struct action){"Space", .words = {"Pause", "일시 정지"}}
                             : (struct action){"Space", .words = {"Play", "재생"}};
-    if (explore_can_undo(model) && !fixes_are_listed(explore))
+    if (explore_can_undo(model) && !story_lists_responses(explore) && !story_is_guessing(explore))
         rows[count++] = (struct action){"u", .words = {"Undo", "되돌리기"}};
     rows[count++] = (struct action){"y", .words = {"Copy a link", "링크 복사"}};
     if (explore_shows_table(model))
@@ -464,6 +492,7 @@ static const struct action live_picture_keys[] = {
      .here = has_picture_items},
     EXPLORE_KEY_SKIP(.here = can_skip_to_question, .listed = skip_key_listing),
     {.also = tradeoffs_entry_keys},
+    {.also = no_keys, .also_listed_by = story_list_keys},
     {.also = no_keys, .also_listed_by = explore_list_fault_keys},
     {"R", IN_HELP, {"start over", "처음부터"}, .call = explore_start_over},
     EXPLORE_KEY_TOUR,

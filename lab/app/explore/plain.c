@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "lab/app/explore/layout.h"
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/picture.h"
@@ -41,6 +41,14 @@ static void append_chart_figures(struct text *to, const struct explore *explore,
     }
 }
 
+static void append_plain_verdict(struct text *to, const struct model *model)
+{
+    char styled[EXPLORE_TEXT_BYTES] = "", line[sizeof styled];
+    story_append_verdict(&TEXT(styled), model);
+    ui_unstyled(line, sizeof line, styled);
+    text_printf(to, "%s\n", line);
+}
+
 static void append_caption_and_table(struct text *to, const struct model *model)
 {
     struct explore_caption caption;
@@ -55,6 +63,12 @@ static void append_caption_and_table(struct text *to, const struct model *model)
     }
     explore_make_caption(&caption, model);
     append_plain_caption(to, &caption);
+    if (story_is_guessing(explore_get_state(model))) {
+        story_append_plain_guess(to, model);
+        return;
+    }
+    if (story_shows_verdict(explore_get_state(model)))
+        append_plain_verdict(to, model);
     append_chart_figures(to, explore_get_state(model), model->language);
     explore_append_table(to, explore_get_state(model), model->language);
 }
@@ -120,7 +134,8 @@ static void print_run_phases(struct model *model)
     struct explore_caption caption, previous = {0};
     uint32_t phase_number = 0;
     player_close(player);
-    if (!explore_row_has_figures(settled) || explore_get_current_picture(explore)->has_time_axis)
+    if (!explore_row_has_figures(settled) || story_is_guessing(explore) ||
+        explore_get_current_picture(explore)->has_time_axis)
         return;
     plan.moment_ns = 0;
     player_set_plans(player, explore->experiment, &plan, 1, 0);
@@ -148,7 +163,8 @@ static void print_run_phases(struct model *model)
 /* EXPERIMENT_REPAIR stands for the latest fault. Returns NULL if it has no repair. */
 static const char *find_plain_repair_key(const struct explore *explore, int action)
 {
-    if (!explore->player.available.repairs || fixes_are_listed(explore))
+    if (!explore->player.available.repairs || fixes_are_listed(explore) ||
+        story_controls_run(explore))
         return NULL;
     return action == EXPERIMENT_REPAIR ? explore->experiment->actions[action].key
                                        : explore_find_repair_key(explore, action);
@@ -174,6 +190,7 @@ static void print_explore_state(struct model *model, bool list_choices)
     struct explore *explore = explore_get_state(model);
     char buffer[TABLE_BYTES] = "", run[LINE_BYTES] = "";
     struct text text = TEXT(buffer);
+    story_open_due_choice(model);
     while (explore_rows_run_slice(&explore->rows))
         continue;
     plan_append_settings_and_faults(&TEXT(run), explore->experiment, &explore->position.plan, ' ');
@@ -347,7 +364,8 @@ static bool run_explore_input_line(struct model *model, const char *line)
         if (!line[0] || strcmp(line, "[") == 0)
             return true;
     }
-    if (fixes_run_plain_line(model, line) || run_repair_or_load_line(model, line))
+    if (fixes_run_plain_line(model, line) || story_run_plain_line(model, line) ||
+        run_repair_or_load_line(model, line))
         return true;
     struct explore_step step = explore_get_next_step(explore);
     int action = experiment_find_action(explore->experiment, line);
@@ -374,6 +392,7 @@ static void leave_live_mode(struct explore *explore)
         return;
     explore->is_live = false;
     explore->position.plan.moment_ns = explore->link_moment_ns;
+    story_update_stage(explore);
     player_close(&explore->player);
     explore_request_rows(explore);
 }
@@ -397,8 +416,9 @@ enum plain_way explore_run_plain_mode(struct model *model)
             explore_print_tradeoffs(model);
             tradeoffs_print_plain_choices(model);
         } else if (changed) {
-            print_explore_state(model, !listed_choices && !explore_is_touring(explore));
-            listed_choices = !explore_is_touring(explore);
+            const bool is_free = !explore_is_touring(explore) && !story_controls_run(explore);
+            print_explore_state(model, !listed_choices && is_free);
+            listed_choices = is_free;
         }
         enum plain_way result = plain_read(model, line, sizeof line, prompt_flags);
         if (result != PLAIN_LINE)

@@ -1,5 +1,5 @@
 /* Writes the table of Explore as text or as Markdown. */
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/base/words/markdown_table.h"
 
@@ -70,8 +70,11 @@ void explore_append_table(struct text *to, const struct explore *explore, enum l
             widths[i] = ui_max(widths[i], canvas_width(cells[line][i]));
         }
     for (int line = 0; line < lines; line++) {
-        bool is_chosen = values[line] == explore_get_selected_value(explore);
-        text_printf(to, "%s %-*s", is_chosen ? "*" : " ", widths[0], cells[line][0]);
+        bool is_chosen = line > 0 && values[line] == explore_get_selected_value(explore);
+        text_add(to, is_chosen ? "* " : "  ");
+        if (story_lists_responses(explore) && !explore->is_printed)
+            text_printf(to, "%s ", line > 1 ? GROUPED((uint64_t)line - 1) : " ");
+        text_printf(to, "%-*s", widths[0], cells[line][0]);
         for (int i = 1; i < columns; i++)
             text_printf(to, "%*s", widths[i] + CELL_GAP, cells[line][i]);
         if (line > 0)

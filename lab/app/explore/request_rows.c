@@ -1,5 +1,5 @@
 /* Decides which runs the present position needs. */
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/picture.h"
 
@@ -56,6 +56,8 @@ void explore_request_rows(struct explore *explore)
             plans[count++] = explore_make_row_plan(explore, values[i]);
         tab = EXPERIMENT_NONE;
     }
+    if (story_is_at_decision(explore) || explore->position.story_stage == STORY_ON_DETOUR)
+        tab = EXPERIMENT_NONE;
     /* A stop's sentence may quote the rows of its setting, whichever tab is selected. */
     if (tab != EXPERIMENT_NONE && stop && stop->tab != EXPERIMENT_NONE)
         count += make_plan_per_value(plans + count, explore, stop->tab,
@@ -70,6 +72,7 @@ void explore_request_rows(struct explore *explore)
                          get_picture_record_flags(explore));
         count = explore->player.is_clip;
     }
+    count += story_list_plans(explore, plans + count);
     explore_rows_request(&explore->rows, explore->experiment, plans, count);
     explore_update_clip_length(explore);
 }

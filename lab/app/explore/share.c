@@ -7,7 +7,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/arguments.h"
 #include "lab/app/explore/explore.h"
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/explore/live/charts.h"
@@ -68,6 +68,9 @@ static bool append_plan_address(struct text *to, const struct explore *explore,
 /* The browser's address has no moment, because it would change with every frame. */
 bool explore_append_url_parameters(struct text *to, const struct explore *explore)
 {
+    /* A detour has no address, so reloading the page returns to the stop of its guess. */
+    if (explore->position.story_stage == STORY_ON_DETOUR)
+        return append_plan_address(to, explore, explore->tour->stops[explore->position.stop].plan);
     return append_plan_address(to, explore, explore->position.plan);
 }
 

@@ -2,7 +2,7 @@
 #include <assert.h>
 
 #include "lab/app/explore/explore.h"
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/picture.h"
@@ -18,7 +18,13 @@ struct explore *explore_get_state(const struct model *model)
 
 static void ensure_visible_tab_selected(struct explore *explore)
 {
+    story_update_stage(explore);
+    if (story_is_at_outage(explore) || story_is_at_decision(explore))
+        return;
     fixes_update_stage(&explore->position, explore->experiment);
+    if (story_controls_run(explore))
+        return;
+
     if (explore->position.fix_stage != FIXES_CLOSED) {
         explore->position.tab = ui_max(explore->position.tab, 0);
         return;
@@ -69,23 +75,36 @@ static void apply_explore_state(struct model *model, const struct explore_positi
                                 bool keeps_clock)
 {
     const struct explore *explore = explore_get_state(model);
-    if (explore->tour && position->stop + 1 == explore->tour->stop_count)
-        path_mark_seen(model, PATH_TOUR, explore->experiment,
-                       (int)(explore->tour - explore->experiment->tours));
     if (explore->stepper)
         apply_state_to_stepper(model, position);
     else
         apply_state_to_rows(model, position, keeps_clock);
+    if (story_is_finished(explore))
+        path_mark_seen(model, PATH_TOUR, explore->experiment,
+                       (int)(explore->tour - explore->experiment->tours));
 }
 
 /* fixes_update_stage() corrects the stage of a stop whose plan does not end with a fix. */
 static struct explore_position get_tour_stop_position(const struct explore *explore, int stop)
 {
     assert(explore->tour && stop >= 0 && stop < explore->tour->stop_count);
+    const bool keeps_guess = stop > tour_find_solo_guess_stop(explore->tour);
     return (struct explore_position){.plan = explore->tour->stops[stop].plan,
                                      .tab = explore->tour->stops[stop].tab,
                                      .stop = stop,
+                                     .guess_number =
+                                         keeps_guess ? explore->position.guess_number : 0,
                                      .fix_stage = FIXES_COMPARING};
+}
+
+static struct explore_position get_position_after_stop(const struct explore *explore)
+{
+    if (!story_is_before_guess(explore))
+        return get_tour_stop_position(explore, explore->position.stop + 1);
+
+    struct explore_position guess = get_tour_stop_position(explore, explore->position.stop);
+    guess.story_stage = STORY_GUESSING;
+    return guess;
 }
 
 static void push_undo_position(struct explore *explore)
@@ -105,9 +124,10 @@ static void move_with_undo(struct model *model, const struct explore_position *p
     struct explore_position next = *position;
     /* Doing by hand what the tour's button would have done counts as pressing it. */
     if (explore_is_touring(explore) && next.stop == explore->position.stop &&
+        next.story_stage == STORY_AT_STOP &&
         !plan_equals(explore->experiment, &next.plan, &explore->tour->stops[next.stop].plan) &&
         plan_equals(explore->experiment, &next.plan, &explore->tour->stops[next.stop + 1].plan))
-        next = get_tour_stop_position(explore, next.stop + 1);
+        next = get_position_after_stop(explore);
     push_undo_position(explore);
     apply_explore_state(model, &next, keeps_clock);
 }
@@ -199,7 +219,8 @@ void explore_undo(struct model *model)
         return;
     const struct explore_position previous = explore->undo[--explore->undo_count];
     bool keeps_clock = plan_has_same_faults(&previous.plan, &explore->position.plan) &&
-                       previous.stop == explore->position.stop;
+                       previous.stop == explore->position.stop &&
+                       explore->position.story_stage != STORY_DECIDED;
     apply_explore_state(model, &previous, true);
     if (explore->is_live && !keeps_clock && !explore->player.is_clip)
         explore_move_clock(explore, previous.clock_ns);
@@ -439,10 +460,16 @@ static bool run_simulation_slice(struct model *model)
         tradeoffs_select_recommended(explore);
         return explore_is_computing(explore);
     }
-    if (explore_rows_run_slice(&explore->rows))
+
+    /* Only a clip needs a finished run before it can play. */
+    const bool plays_first = !explore->player.is_clip && player_has_work(&explore->player);
+    if (!plays_first && explore_rows_run_slice(&explore->rows)) {
         explore_update_clip_length(explore);
-    else
+        model->redraw |= !explore_rows_are_pending(&explore->rows);
+    } else {
         model->redraw |= player_simulate_slice(&explore->player);
+    }
+    story_open_due_choice(model);
     return player_has_work(&explore->player) || explore_rows_are_pending(&explore->rows);
 }
 

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "lab/app/explore/explore.h"
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/numbers/figures.h"
@@ -231,6 +231,9 @@ void explore_append_step_label(struct text *to, const struct explore *explore,
         if (explore->position.plan.fault_count || experiment->scenes[step.index].plan.fault_count)
             text_add(to, tr(language, "Replay: ", "다시 실행: "));
         text_add(to, experiment->scenes[step.index].button.in[language]);
+        break;
+    case EXPLORE_STORY_STEP:
+        text_add(to, story_get_step_label(step.index, language));
         break;
     case EXPLORE_FIX_STEP:
         text_add(to, fixes_get_step_label(step.index, language));

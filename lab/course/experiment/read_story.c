@@ -308,6 +308,8 @@ static bool finish_tour_guess(struct experiment_loader *loader, struct tour_gues
         if (choice->detour && plan_equals(loader->experiment, &choice->detour->plan,
                                           &tour->stops[guess->answer_stop].plan))
             choice->detour = NULL;
+        if (choice->detour)
+            choice->detour->text = guess->feedback;
     }
     return true;
 }

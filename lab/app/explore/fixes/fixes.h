@@ -32,6 +32,13 @@ const struct experiment_trouble *fixes_get_trouble(const struct explore *explore
 uint64_t fixes_get_time_ns(const struct explore *explore);
 int fixes_get_selected_response(const struct explore *explore);
 struct experiment_plan fixes_make_plan(const struct explore *explore, int response);
+/* Returns the trouble of the tour's outage, or else the one whose story the key F plays. */
+const struct experiment_trouble *fixes_get_story_trouble(const struct explore *explore);
+/* Returns whether the stage is FIXES_STORY, and the clock has reached the story's moment. */
+bool fixes_has_played_story(const struct explore *explore);
+/* Lists the trouble's responses in the order of the screen. The first is "Do nothing". */
+int fixes_list_responses(const struct explore *explore, const struct experiment_trouble *trouble,
+                         int responses[EXPERIMENT_VALUES]);
 /* Lists the rows of any stage but FIXES_CLOSED. */
 int fixes_list_values(const struct explore *explore, int values[EXPERIMENT_VALUES]);
 /* These return TIME_NEVER, or the time that the clock cannot pass and at which it pauses. */
@@ -50,6 +57,8 @@ const struct experiment_trouble *fixes_find_offer(const struct explore *explore)
 /* Returns NULL if the key F does nothing now. */
 const char *fixes_get_button_label(const struct explore *explore, enum language language);
 void fixes_press_button(struct model *model);
+/* Lists the responses to the tour's outage, and adds no step to undo. */
+void fixes_open_story_choice(struct model *model);
 /* Returns the load level to which + (1) or - (-1) leads, or EXPERIMENT_NONE. */
 int fixes_find_load_offer(const struct explore *explore, int by);
 /* Returns false if the main button has its usual meaning. */
@@ -68,6 +77,7 @@ bool fixes_run_plain_line(struct model *model, const char *line);
 
 /* The selected row must have figures. Returns false if the usual caption applies. */
 bool fixes_make_caption(struct explore_caption *caption, const struct model *model);
+void fixes_mark_best_caption(struct explore_caption *caption, enum language language);
 void fixes_append_heading(struct text *to, const struct explore *explore, enum language language);
 void fixes_append_verdict(struct text *to, const struct experiment *experiment,
                           const struct experiment_result *result, enum language language);

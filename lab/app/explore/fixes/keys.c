@@ -2,12 +2,13 @@
  * Moves through the stages of "Fix it now". Only opening the choice enters the undo history, so
  * `u` leads from any result to the choice, and from there to the run in trouble.
  */
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 
 enum {
     FIX_STEP_OPEN,
     FIX_STEP_RUN,
     FIX_STEP_WAIT,
+    FIX_STEP_SHOW_BEST,
     FIX_STEP_KEEP,
     FIX_STEP_CONTINUE,
     FIX_STEP_FOLLOW_TOUR
@@ -19,7 +20,7 @@ enum {
 static bool is_free_play(const struct explore *explore)
 {
     return !explore_is_touring(explore) && !fixes_are_listed(explore) &&
-           !(explore->host->go_next && explore->tour);
+           !story_controls_run(explore) && !(explore->host->go_next && explore->tour);
 }
 
 static uint64_t get_figures_time_ns(const struct explore_row *row)
@@ -45,7 +46,8 @@ const char *fixes_get_button_label(const struct explore *explore, enum language 
     /* The story replaces the run, so it is not offered beside the learner's own faults. */
     if (explore->experiment->trouble_count && is_free_play(explore) &&
         explore->position.fix_stage == FIXES_CLOSED &&
-        (!explore->position.plan.fault_count || explore_get_tour_stop(explore)))
+        (!explore->position.plan.fault_count || explore_shows_tour(explore) ||
+         explore_get_tour_stop(explore)))
         return tr(language, "Fix an outage", "장애 대응해 보기");
     return NULL;
 }
@@ -93,11 +95,24 @@ void fixes_press_button(struct model *model)
         stop_clock_for_choice(explore);
 }
 
+void fixes_open_story_choice(struct model *model)
+{
+    struct explore *explore = explore_get_state(model);
+    const struct experiment_trouble *trouble = fixes_get_story_trouble(explore);
+    struct explore_position next = explore->position;
+    next.fix_stage = FIXES_CHOOSING;
+    plan_add_fault(&next.plan, trouble->responses[0], trouble->story.moment_ns);
+
+    explore_replace_position(model, &next);
+    stop_clock_for_choice(explore);
+}
+
 void fixes_return_to_choice(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
     next.plan = fixes_make_plan(explore, 0);
+    next.chosen_response = 0;
     next.plan.moment_ns = explore->is_live ? 0 : fixes_get_time_ns(explore);
     next.fix_stage = FIXES_CHOOSING;
     explore_replace_position(model, &next);
@@ -107,9 +122,11 @@ void fixes_return_to_choice(struct model *model)
 void fixes_select_response(struct model *model, int response)
 {
     struct explore *explore = explore_get_state(model);
-    explore->position.chosen_response = response;
-    if (explore->position.fix_stage != FIXES_COMPARING)
+    if (fixes_is_choosing(explore)) {
+        explore->position.chosen_response = response;
         return;
+    }
+
     struct explore_position next = explore->position;
     next.plan = fixes_make_plan(explore, response);
     explore_replace_position(model, &next);
@@ -153,24 +170,72 @@ bool fixes_undo(struct model *model)
 
 /* --- The main button -------------------------------------------------------------------------- */
 
+/* A row that is still catching up with the clock has no verdict yet. */
+static struct fix_judgment get_response_judgment(const struct explore *explore, int response)
+{
+    const struct explore_row *row = explore_find_value_row(explore, response);
+    if (explore_row_has_figures(row))
+        return row->result.fix;
+    if (row && !row->result.error.id)
+        return (struct fix_judgment){.verdict = FIX_PENDING};
+    return (struct fix_judgment){.verdict = FIX_SKIPPED};
+}
+
+/* The learner's own faults may defeat the recommended fix, and a file need not name one. Any fix
+ * that works then ends the step, and a failed one leads to the fastest. */
+static int find_best_response(const struct explore *explore)
+{
+    const int recommended = fixes_get_trouble(explore)->recommended;
+    int best = fixes_get_selected_response(explore), responses[EXPERIMENT_VALUES];
+    const enum fix_verdict verdict = get_response_judgment(explore, recommended).verdict;
+    if (recommended && (verdict == FIX_WORKED || verdict == FIX_PENDING))
+        return recommended;
+    if (get_response_judgment(explore, best).verdict == FIX_WORKED)
+        return best;
+
+    uint64_t best_ns = TIME_NEVER;
+    for (int i = 0, count = fixes_list_values(explore, responses); i < count; i++) {
+        const struct fix_judgment fix = get_response_judgment(explore, responses[i]);
+        if (fix.verdict == FIX_WORKED && fix.recovery_ns < best_ns) {
+            best = responses[i];
+            best_ns = fix.recovery_ns;
+        }
+    }
+    return best;
+}
+
+static struct explore_step choose_step_after_result(const struct explore *explore)
+{
+    const int selected = fixes_get_selected_response(explore);
+    const bool has_worked = get_response_judgment(explore, selected).verdict == FIX_WORKED;
+    if (explore_is_touring(explore) && explore_get_tour_stop(explore))
+        return (struct explore_step){EXPLORE_NEXT_STOP, 0};
+    if (explore_is_touring(explore))
+        return (struct explore_step){EXPLORE_FIX_STEP, FIX_STEP_FOLLOW_TOUR};
+    if (find_best_response(explore) != selected)
+        return (struct explore_step){EXPLORE_FIX_STEP, FIX_STEP_SHOW_BEST};
+    if (!has_worked && explore->is_live && explore_is_computing(explore))
+        return (struct explore_step){EXPLORE_SKIP_TO_RESULT, 0};
+    if (story_is_at_outage(explore))
+        return explore_choose_step_after_fix(explore);
+    return (struct explore_step){EXPLORE_FIX_STEP,
+                                 selected && has_worked ? FIX_STEP_KEEP : FIX_STEP_CONTINUE};
+}
+
 bool fixes_find_step(const struct explore *explore, struct explore_step *step)
 {
     *step = (struct explore_step){EXPLORE_FIX_STEP, FIX_STEP_OPEN};
     if (!fixes_are_listed(explore))
-        return explore->position.fix_stage == FIXES_STORY && fixes_find_offer(explore) &&
-               (!explore->is_live || explore->player.shown_ns >= fixes_get_pause_ns(explore));
-    const bool is_inaction = fixes_get_selected_response(explore) == 0;
+        return fixes_has_played_story(explore) &&
+               (story_is_at_outage(explore) || fixes_find_offer(explore));
+
     if (fixes_is_choosing(explore))
-        step->index = is_inaction ? FIX_STEP_WAIT : FIX_STEP_RUN;
+        step->index = fixes_get_selected_response(explore) ? FIX_STEP_RUN : FIX_STEP_WAIT;
     else if (explore->is_live && explore->player.shown_ns < fixes_get_end_ns(explore) &&
              explore_awaits_result(explore))
         step->kind = EXPLORE_SKIP_TO_RESULT;
-    else if (!explore_is_touring(explore))
-        step->index = is_inaction ? FIX_STEP_CONTINUE : FIX_STEP_KEEP;
-    else if (explore_get_tour_stop(explore))
-        step->kind = EXPLORE_NEXT_STOP;
     else
-        step->index = FIX_STEP_FOLLOW_TOUR;
+        *step = choose_step_after_result(explore);
     return true;
 }
 
@@ -180,8 +245,9 @@ const char *fixes_get_step_label(int step, enum language language)
         [FIX_STEP_OPEN] = {{"Fix it now", "지금 대응하기"}},
         [FIX_STEP_RUN] = {{"Try this fix", "이 대응책 실행"}},
         [FIX_STEP_WAIT] = {{"Wait and see", "그대로 지켜보기"}},
+        [FIX_STEP_SHOW_BEST] = {{"Show the best fix", "권장 대응책 보기"}},
         [FIX_STEP_KEEP] = {{"Keep this fix", "이 대응책으로 계속"}},
-        [FIX_STEP_CONTINUE] = {{"Continue without a fix", "대응 없이 계속"}},
+        [FIX_STEP_CONTINUE] = {{"Continue from here", "이 상태로 계속"}},
         [FIX_STEP_FOLLOW_TOUR] = {{"See the recommended fix", "권장 대응책 보기"}}};
     return labels[step].in[language];
 }
@@ -190,7 +256,11 @@ void fixes_take_step(struct model *model, int step)
 {
     const struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
-    if (step == FIX_STEP_OPEN) {
+    if (step == FIX_STEP_SHOW_BEST) {
+        fixes_select_response(model, find_best_response(explore));
+    } else if (step == FIX_STEP_OPEN && story_is_at_outage(explore)) {
+        fixes_open_story_choice(model);
+    } else if (step == FIX_STEP_OPEN) {
         fixes_press_button(model);
     } else if (step == FIX_STEP_FOLLOW_TOUR) {
         next.plan = explore->tour->stops[next.stop].plan;
@@ -211,6 +281,8 @@ bool fixes_run_plain_line(struct model *model, const char *line)
     for (int i = 0; fixes_are_listed(explore) && i < trouble->response_count; i++) {
         if (trouble->responses[i] != experiment_find_named_action(explore->experiment, line))
             continue;
+        if (story_is_at_outage(explore) && !explore_find_value_row(explore, i))
+            return false;
         fixes_select_response(model, i);
         play_fix_stage(model, FIXES_COMPARING);
         return true;

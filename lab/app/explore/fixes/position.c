@@ -1,7 +1,7 @@
 /* Derives the responses and their times from Explore's position. See fixes.h. */
 #include <assert.h>
 
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 
 static int get_fix_index(const struct explore *explore)
 {
@@ -42,22 +42,58 @@ struct experiment_plan fixes_make_plan(const struct explore *explore, int respon
     return plan;
 }
 
+const struct experiment_trouble *fixes_get_story_trouble(const struct explore *explore)
+{
+    if (story_is_at_outage(explore))
+        return &explore->experiment->troubles[explore->tour->trouble];
+    return &explore->experiment->troubles[0];
+}
+
+bool fixes_has_played_story(const struct explore *explore)
+{
+    const struct player *player = &explore->player;
+    if (explore->position.fix_stage != FIXES_STORY)
+        return false;
+    if (!explore->is_live || player->limit_ns || player->rows[0]->run.result.error.id)
+        return true;
+    return !player->is_seeking && player->shown_ns >= fixes_get_pause_ns(explore);
+}
+
+static bool is_response_offered(const struct explore *explore,
+                                const struct experiment_trouble *trouble, int response)
+{
+    if (fixes_are_listed(explore) && response == fixes_get_selected_response(explore))
+        return true;
+    return plan_meets_filter(explore->experiment, &explore->position.plan, EXPERIMENT_NONE,
+                             &explore->experiment->actions[trouble->responses[response]].when);
+}
+
+int fixes_list_responses(const struct explore *explore, const struct experiment_trouble *trouble,
+                         int responses[EXPERIMENT_VALUES])
+{
+    const bool is_ordered = trouble->order_count && !explore->is_printed;
+    int count = 0;
+    responses[count++] = 0;
+    for (int i = 0; is_ordered && i < trouble->order_count; i++)
+        if (is_response_offered(explore, trouble, trouble->order[i]))
+            responses[count++] = trouble->order[i];
+    if (is_ordered && story_is_at_outage(explore))
+        return count;
+
+    for (int i = 1; i < trouble->response_count; i++)
+        if (!(is_ordered && trouble_orders_response(trouble, i)) &&
+            is_response_offered(explore, trouble, i))
+            responses[count++] = i;
+    return count;
+}
+
 /* A story omits the other values of its setting, because their rows would give the fix away. */
 int fixes_list_values(const struct explore *explore, int values[EXPERIMENT_VALUES])
 {
-    const struct experiment *experiment = explore->experiment;
-    const struct experiment_trouble *trouble = fixes_get_trouble(explore);
-    const int selected = explore_get_selected_value(explore);
-    int count = 0;
-    if (!trouble || !fixes_are_listed(explore)) {
-        values[0] = selected;
-        return 1;
-    }
-    for (int i = 0; i < trouble->response_count; i++)
-        if (i == selected || plan_meets_filter(experiment, &explore->position.plan, EXPERIMENT_NONE,
-                                               &experiment->actions[trouble->responses[i]].when))
-            values[count++] = i;
-    return count;
+    if (fixes_are_listed(explore))
+        return fixes_list_responses(explore, fixes_get_trouble(explore), values);
+    values[0] = explore_get_selected_value(explore);
+    return 1;
 }
 
 uint64_t fixes_get_end_ns(const struct explore *explore)
@@ -71,7 +107,7 @@ uint64_t fixes_get_end_ns(const struct explore *explore)
 uint64_t fixes_get_pause_ns(const struct explore *explore)
 {
     if (explore->position.fix_stage == FIXES_STORY)
-        return explore->experiment->troubles[0].story.moment_ns;
+        return fixes_get_story_trouble(explore)->story.moment_ns;
     return fixes_get_end_ns(explore);
 }
 

@@ -1,5 +1,5 @@
 /* Writes the captions, verdicts and --plain choices of "Fix it now". See fixes.h. */
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 
 /* In a sentence, {0} is the response, {1} the window and {2} the time to recover, in seconds. */
 static const struct {
@@ -52,10 +52,21 @@ static unsigned fixes_get_verdict_style(const struct experiment *experiment,
     return has_red_cost(experiment, result) ? STYLE_WARN : STYLE_GOOD;
 }
 
+static bool is_fixed_without_time(const struct experiment *experiment,
+                                  const struct experiment_result *result)
+{
+    return result->fix.verdict == FIX_WORKED &&
+           trouble_of_fix(experiment, result->fix.action)->is_untimed;
+}
+
 void fixes_append_verdict(struct text *to, const struct experiment *experiment,
                           const struct experiment_result *result, enum language language)
 {
     text_add(to, fixes_get_verdict_mark(experiment, result));
+    if (is_fixed_without_time(experiment, result)) {
+        text_add(to, tr(language, " yes", " 해결"));
+        return;
+    }
     TEXT_TEMPLATE(to, fix_verdict_texts[result->fix.verdict].cell.in[language],
                   GROUPED(result->fix.recovery_ns / SECOND_NS));
 }
@@ -73,10 +84,15 @@ void fixes_append_result(struct text *to, const struct experiment *experiment,
         [FIX_FAILED] = {{{" not fixed", " 복구 안 됨"}}, {{"", ""}}},
         [FIX_RELAPSED] = {{{" failed again", " 재발"}}, {{"", " 재발"}}},
         [FIX_UNPROVEN] = {{{" too late", " 너무 늦음"}}, {{" late", " 늦음"}}}};
+    static const struct words untimed[2] = {{{" fixed", " 해결"}}, {{"", ""}}};
+    const struct words *form = forms[result->fix.verdict];
+    if (is_fixed_without_time(experiment, result))
+        form = untimed;
+
     const char *mark = fixes_get_verdict_mark(experiment, result);
     char words[2][EXPLORE_LABEL_BYTES] = {"", ""};
     for (int i = 0; i < 2; i++)
-        TEXT_TEMPLATE(&TEXT(words[i]), forms[result->fix.verdict][i].in[language],
+        TEXT_TEMPLATE(&TEXT(words[i]), form[i].in[language],
                       GROUPED(result->fix.recovery_ns / SECOND_NS));
 
     text_printf(to, UI_STYLED("%s%s"), UI_LETTER(fixes_get_verdict_style(experiment, result)), mark,
@@ -105,6 +121,37 @@ static void append_fix_costs(struct text *to, const struct explore *explore, enu
     }
 }
 
+void fixes_mark_best_caption(struct explore_caption *caption, enum language language)
+{
+    char headline[sizeof caption->headline] = "";
+    text_printf(&TEXT(headline), "%s %s", tr(language, "Best fix:", "권장 대응책:"),
+                caption->headline);
+    memcpy(caption->headline, headline, sizeof headline);
+}
+
+/* An introduction describes the story, so it does not fit the learner's own faults. */
+static bool fill_introduction(struct explore_caption *caption, const struct model *model,
+                              const struct experiment_trouble *trouble)
+{
+    const struct explore *explore = explore_get_state(model);
+    const struct experiment_text *text = &trouble->introduction;
+    struct experiment_plan plan = explore->position.plan;
+    if (story_is_at_outage(explore))
+        text = &story_get_stop(explore)->text;
+    plan.moment_ns = fixes_get_pause_ns(explore);
+    plan.fault_count -= fixes_is_choosing(explore);
+    if (!text->headline.in[LANGUAGE_EN] ||
+        !plan_equals(explore->experiment, &plan, &trouble->story))
+        return false;
+
+    const bool is_due =
+        !explore->is_live || !text->quotes_metrics || explore->player.shown_ns == plan.moment_ns;
+    if (is_due && explore_fill_caption(caption, model, text))
+        return true;
+    *caption = (struct explore_caption){0};
+    return false;
+}
+
 bool fixes_make_caption(struct explore_caption *caption, const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
@@ -112,6 +159,8 @@ bool fixes_make_caption(struct explore_caption *caption, const struct model *mod
     const struct explore_row *row = explore_get_selected_row(explore);
     const struct fix_judgment *fix = &row->result.fix;
     const enum language language = model->language;
+    if (explore->position.fix_stage == FIXES_STORY)
+        return fill_introduction(caption, model, fixes_get_story_trouble(explore));
     if (!fixes_are_listed(explore) || row->plan.fault_count < explore->position.plan.fault_count)
         return false;
     if (fix->verdict == FIX_SKIPPED && fix->action == trouble->responses[0]) {
@@ -120,6 +169,8 @@ bool fixes_make_caption(struct explore_caption *caption, const struct model *mod
                     "지금은 이 대응책으로 해결할 문제가 없습니다."));
         return true;
     }
+    if (fixes_is_choosing(explore) && fill_introduction(caption, model, trouble))
+        return true;
     if (fixes_is_choosing(explore)) {
         text_printf(&TEXT(caption->headline),
                     tr(language, "%s. What would you do?", "%s. 어떻게 대응하시겠습니까?"),
@@ -133,8 +184,12 @@ bool fixes_make_caption(struct explore_caption *caption, const struct model *mod
         const struct experiment_stop *stop = explore_get_tour_stop(explore);
         const struct experiment_text *text =
             stop ? &stop->text : trouble_find_caption(explore->experiment, &row->result);
-        if (text && explore_fill_caption(caption, model, text))
+        if (text && explore_fill_caption(caption, model, text)) {
+            if (trouble->recommended && fix->verdict == FIX_WORKED &&
+                fix->action == trouble->responses[trouble->recommended])
+                fixes_mark_best_caption(caption, language);
             return true;
+        }
         append_fix_costs(&TEXT_CLEARED(caption->detail), explore, language);
     } else if (row->is_live) {
         explore_make_running_caption(caption, model);
@@ -161,7 +216,10 @@ void fixes_append_plain_choices(struct text *to, const struct explore *explore,
     const struct experiment_action *actions = explore->experiment->actions;
     const char *button = fixes_get_button_label(explore, language);
     int values[EXPERIMENT_VALUES];
-    int count = fixes_are_listed(explore) ? fixes_list_values(explore, values) : 0;
+    /* A tour offers its responses only by their numbers in the table. */
+    int count = fixes_are_listed(explore) && !story_is_at_outage(explore)
+                    ? fixes_list_values(explore, values)
+                    : 0;
     for (int i = 0; i < count; i++) {
         const struct experiment_action *fix =
             &actions[fixes_get_trouble(explore)->responses[values[i]]];

@@ -1,6 +1,6 @@
 /* Opens the trade-off table, moves its cursor, and opens a cell's run. */
 #include "lab/app/explore/shared_keys.h"
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/tradeoffs/view.h"
 
 #define SCROLL_ROWS 8
@@ -58,6 +58,9 @@ static void open_fitting_question(struct model *model, bool prefers_main)
     if (experiment->parent || explore->host->is_after_questions ||
         explore->tradeoffs.state != TRADEOFFS_CLOSED)
         question = questions_find_selected(experiment);
+    else if (explore->tour && explore->tour->answer &&
+             (explore->is_on_path || explore->position.stop != EXPERIMENT_NONE))
+        question = tour_find_answer(experiment, explore->tour);
     else if (!prefers_main || !experiment->is_built_in)
         question =
             questions_find_matching(experiment, &explore->position.plan, explore->position.tab);

@@ -1,0 +1,111 @@
+/* Derives a story's stage, its stop and its runs from Explore's position. See story.h. */
+#include <assert.h>
+
+#include "lab/app/explore/story/story.h"
+
+static bool is_at_last_stop(const struct explore *explore)
+{
+    return explore->tour && explore->position.stop + 1 == explore->tour->stop_count;
+}
+
+bool story_is_at_outage(const struct explore *explore)
+{
+    return is_at_last_stop(explore) && explore->tour->ending == TOUR_ENDS_IN_OUTAGE;
+}
+
+bool story_is_at_decision(const struct explore *explore)
+{
+    return is_at_last_stop(explore) && explore->tour->ending == TOUR_ENDS_IN_DECISION;
+}
+
+bool story_controls_run(const struct explore *explore)
+{
+    return explore->position.story_stage != STORY_AT_STOP || story_is_at_outage(explore) ||
+           story_is_at_decision(explore);
+}
+
+bool story_lists_responses(const struct explore *explore)
+{
+    return fixes_are_listed(explore) || story_is_at_decision(explore);
+}
+
+bool story_awaits_response(const struct explore *explore)
+{
+    if (story_is_at_decision(explore))
+        return explore->position.story_stage != STORY_DECIDED;
+    return fixes_is_choosing(explore);
+}
+
+bool story_is_finished(const struct explore *explore)
+{
+    if (story_is_at_outage(explore))
+        return explore->position.fix_stage == FIXES_COMPARING;
+    if (story_is_at_decision(explore))
+        return explore->position.story_stage == STORY_DECIDED;
+    return is_at_last_stop(explore);
+}
+
+int story_find_response(const struct explore *explore, int value)
+{
+    for (int i = 0; i < explore->tour->response_count; i++) {
+        const struct experiment_stop *response = explore->tour->responses[i];
+        if (response->plan.values[response->tab] == value)
+            return i;
+    }
+    return EXPERIMENT_NONE;
+}
+
+const struct experiment_stop *story_get_stop(const struct explore *explore)
+{
+    const struct explore_position *position = &explore->position;
+    assert(position->stop != EXPERIMENT_NONE);
+    const struct experiment_stop *stop = &explore->tour->stops[position->stop];
+    if (position->story_stage == STORY_ON_DETOUR)
+        return stop->guess.choices[position->guess_number - 1].detour;
+    if (position->story_stage == STORY_DECIDED)
+        return explore->tour->responses[position->chosen_response];
+    return stop;
+}
+
+struct experiment_plan story_make_plan(const struct explore *explore,
+                                       const struct experiment_stop *stop)
+{
+    if (explore->is_live)
+        return stop->plan;
+    return tour_make_shown_plan(stop);
+}
+
+void story_update_stage(struct explore *explore)
+{
+    struct explore_position *position = &explore->position;
+    if (position->stop == EXPERIMENT_NONE)
+        position->story_stage = STORY_AT_STOP;
+    if (!story_controls_run(explore) || (story_is_at_outage(explore) && fixes_are_listed(explore) &&
+                                         plan_ends_with_fix(explore->experiment, &position->plan)))
+        return;
+
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
+    if (!stop) {
+        position->paused_stop_number = position->stop + 1;
+        position->stop = EXPERIMENT_NONE;
+        position->story_stage = STORY_AT_STOP;
+        position->guess_number = 0;
+    } else if (is_at_last_stop(explore)) {
+        position->plan = story_make_plan(explore, stop);
+        position->tab = stop->tab;
+        position->fix_stage = story_is_at_outage(explore) ? FIXES_STORY : FIXES_CLOSED;
+    }
+}
+
+int story_list_plans(const struct explore *explore, struct experiment_plan *plans)
+{
+    const struct experiment_tour *tour = explore->tour;
+    int count = 0;
+    if (story_is_guessing(explore) || story_judges_guess(explore))
+        plans[count++] = tour_make_shown_plan(&tour->stops[story_find_guess(explore)->answer_stop]);
+
+    /* Responses may settle at very different times, so they cannot share the live clock. */
+    for (int i = 0; story_is_at_decision(explore) && i < tour->response_count; i++)
+        plans[count++] = tour_make_shown_plan(tour->responses[i]);
+    return count;
+}
