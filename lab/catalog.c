@@ -266,7 +266,7 @@ const struct lab_command lab_commands[] = {
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"tour",
      "tour start NAME [CHANGE...] | stop \"TEXT\" | button \"LABEL\" CHANGE... | expect CONDITION "
-     "| hint|guess|choice ... | later|hide NAME...",
+     "| guess|outage|answer ... | later|hide NAME...",
      "defines a guided tour of an experiment", "실험의 둘러보기를 정의합니다", act_experiment_line,
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"made-with", "made-with VERSION [end TIME]", "records the version that saved a shared run",

@@ -170,13 +170,8 @@ const struct explore_row *explore_find_row(const struct explore *explore,
 
 const struct explore_row *explore_find_value_row(const struct explore *explore, int value)
 {
-    if (story_is_at_decision(explore) &&
-        value != explore->position.plan.values[explore->position.tab]) {
-        const struct experiment_plan finished =
-            tour_make_shown_plan(explore->tour->responses[story_find_response(explore, value)]);
-        return explore_rows_find(&explore->rows, &finished);
-    }
-
+    if (story_is_at_decision(explore))
+        return story_find_cell_row(explore, value, 0);
     const struct experiment_plan plan = explore_make_row_plan(explore, value);
     return explore_find_row(explore, &plan);
 }

@@ -205,7 +205,9 @@ static bool is_row_down_now(const struct player *player, const struct explore_ro
 {
     for (int i = 0; i < player->row_count; i++)
         if (&player->rows[i]->shown == run)
-            return player->rows[i]->latest.is_down;
+            return player->rows[i]->latest.is_down ||
+                   player->rows[i]->latest.response == STATUS_NO_RESPONSE ||
+                   player->rows[i]->latest.response == STATUS_ONLY_ERRORS;
     return false;
 }
 
@@ -280,7 +282,7 @@ static void add_setting_columns(struct table_view *view)
     int measures[EXPERIMENT_MEASURES], needed = 0, best_rating = 0;
     const int count = explore_list_visible_metrics(explore, explore->position.tab, measures);
     for (int i = 0; i < ui_min(count, EXPERIMENT_VISIBLE_MEASURES); i++) {
-        if (i == 0 || !explore_shows_tour(explore) || story_is_at_decision(explore)) {
+        if (i == 0 || !explore_shows_tour(explore)) {
             add_measure_column(view, measures[i]);
             continue;
         }
@@ -397,6 +399,27 @@ static void add_fix_columns(struct table_view *view, const struct canvas *canvas
     }
 }
 
+static void add_decision_columns(struct table_view *view, const int *values)
+{
+    const struct tradeoffs *answer = story_get_decision_table(view->explore);
+    view->table.figure_count = answer->column_count;
+    for (int column = 0; column < answer->column_count; column++) {
+        const char *heading = answer->columns[column].measure.label.in[view->language];
+        view->table.figures[column] = (struct ui_comparison_column){heading, ui_width(heading)};
+
+        for (int i = 0; i < view->table.row_count; i++) {
+            char figure[EXPLORE_LABEL_BYTES] = "";
+            const enum style style =
+                story_append_cell(&TEXT(figure), view->explore, values[i], column, view->language);
+            struct text cell = TEXT_CLEARED(view->rows[i].figures[column]);
+            if (explore_hides_result(view->explore, values[i]))
+                text_add(&cell, UI_HIDDEN);
+            else
+                text_printf(&cell, UI_STYLED("%s"), UI_LETTER(style), figure);
+        }
+    }
+}
+
 /* --- The table -------------------------------------------------------------------------------- */
 
 /* On a phone, the row of tabs also has the button "Fix it", so it stays after a fix is kept. */
@@ -452,7 +475,10 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
     } else {
         if (!tab_rows)
             explore_append_table_title(&TEXT(view.title), explore, model->language);
-        add_setting_columns(&view);
+        if (story_is_at_decision(explore))
+            add_decision_columns(&view, values);
+        else
+            add_setting_columns(&view);
     }
 
     if (story_awaits_response(explore) && !canvas->phone && story_controls_run(explore))

@@ -195,7 +195,7 @@ void explore_click_item(struct model *model, int32_t item)
         if (item != EXPLORE_FIRST_VALUE + values[i])
             continue;
         if (story_lists_responses(explore))
-            story_select_number(model, i);
+            story_choose_number(model, i);
         else
             select_value(model, values[i]);
     }

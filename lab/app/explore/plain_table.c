@@ -5,6 +5,26 @@
 
 #define CELL_GAP 3
 
+/* A column is one of the experiment's measures, or in a decision one of the answer's columns. */
+static int list_printed_columns(const struct explore *explore, int columns[EXPERIMENT_MEASURES])
+{
+    if (!story_is_at_decision(explore))
+        return explore_list_visible_metrics(explore, explore->position.tab, columns);
+
+    const int count = story_get_decision_table(explore)->column_count;
+    for (int i = 0; i < count; i++)
+        columns[i] = i;
+    return count;
+}
+
+static const struct experiment_measure *get_printed_measure(const struct explore *explore,
+                                                            int column)
+{
+    if (story_is_at_decision(explore))
+        return &story_get_decision_table(explore)->columns[column].measure;
+    return &explore->experiment->measures[column];
+}
+
 /* Line 0 has the headings, and column 0 the labels. */
 static void append_table_cell(struct text *to, const struct explore *explore, int value,
                               int measure, enum language language)
@@ -15,19 +35,21 @@ static void append_table_cell(struct text *to, const struct explore *explore, in
     if (value == EXPERIMENT_NONE && measure == EXPERIMENT_NONE)
         explore_append_table_title(&cell, explore, language);
     else if (value == EXPERIMENT_NONE)
-        text_add(&cell, experiment->measures[measure].label.in[language]);
+        text_add(&cell, get_printed_measure(explore, measure)->label.in[language]);
     else if (measure == EXPERIMENT_NONE)
         explore_append_row_label(&cell, explore, value, language);
     else if (explore_hides_result(explore, value))
         text_add(&cell, "?");
     else if (explore_find_unsupported_reason(explore, value, language))
         text_add(&cell, "-");
+    else if (story_is_at_decision(explore))
+        story_append_cell(&cell, explore, value, measure, language);
     else
         explore_append_measure(&cell, experiment, explore_find_value_row(explore, value),
                                &experiment->measures[measure], language);
     if (value == EXPERIMENT_NONE && measure != EXPERIMENT_NONE && explore->is_live &&
         explore->player.rows[0]->shown.plan.fault_count &&
-        experiment->probes[experiment->measures[measure].probe].before_fault)
+        experiment->probes[get_printed_measure(explore, measure)->probe].before_fault)
         text_add(&cell, tr(language, " (pre-fault)", "(장애 전)"));
     lesson_plain(to, styled, styled + cell.used);
 }
@@ -59,7 +81,7 @@ void explore_append_table(struct text *to, const struct explore *explore, enum l
     if (explore->stepper || position->tab == EXPERIMENT_NONE)
         return;
     int lines = 1 + explore_list_values(explore, values + 1);
-    int columns = 1 + explore_list_visible_metrics(explore, position->tab, measures + 1);
+    int columns = 1 + list_printed_columns(explore, measures + 1);
     if (values[lines - 1] != EXPERIMENT_NONE && !explore_find_value_row(explore, values[lines - 1]))
         lines--; /* It is a typed value without a number. */
     char cells[1 + EXPERIMENT_VALUES][1 + EXPERIMENT_VISIBLE_MEASURES][EXPLORE_LABEL_BYTES];
@@ -94,8 +116,7 @@ void explore_append_markdown_table(struct text *to, const struct explore *explor
     }
     int lines = 1 + explore_list_values(explore, values + 1);
     struct markdown_table table = {.text = to,
-                                   .numeric_columns = explore_list_visible_metrics(
-                                       explore, explore->position.tab, measures + 1)};
+                                   .numeric_columns = list_printed_columns(explore, measures + 1)};
     for (int line = 0; line < lines; line++) {
         if (line > 0 && !explore_find_value_row(explore, values[line]))
             continue;

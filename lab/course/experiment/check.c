@@ -350,11 +350,11 @@ static void check_tour_stop_expectations(struct experiment_check *check,
 }
 
 static void check_timed_tour_stop(struct experiment_check *check,
-                                  const struct experiment_stop *stop)
+                                  const struct experiment_stop *stop, struct experiment_plan plan)
 {
     struct experiment_run run;
     struct error error = {0};
-    bool ran = run_plan_or_report_error(check, &stop->plan, &run);
+    bool ran = run_plan_or_report_error(check, &plan, &run);
     if (ran && run.result.skipped_faults && !error_set(&error, ERROR_EXPLORE_SKIPPED, 0, NULL))
         report_tour_stop_error(check, stop, &error);
     if (ran)
@@ -419,8 +419,13 @@ static void check_tour_stops(struct experiment_check *check, const struct experi
     for (int i = 0; i < tour->stop_count; i++)
         if (experiment_is_stepper(check->experiment))
             check_stepper_tour_stop(check, tour, &tour->stops[i]);
+        else if (i + 1 == tour->stop_count && tour->ending != TOUR_ENDS_FREELY)
+            check_timed_tour_stop(check, &tour->stops[i], tour_make_shown_plan(&tour->stops[i]));
         else
-            check_timed_tour_stop(check, &tour->stops[i]);
+            check_timed_tour_stop(check, &tour->stops[i], tour->stops[i].plan);
+
+    for (int i = 0; i < tour->response_count; i++)
+        check_timed_tour_stop(check, tour->responses[i], tour_make_shown_plan(tour->responses[i]));
 }
 
 static void report_comparison_mistake(void *check, const struct error *error,

@@ -1,6 +1,9 @@
 /* The rules of `outage check` for troubles, fixes and load levels. See trouble.h. */
 #include "lab/course/experiment/trouble.h"
 
+const struct error_code TROUBLE_RECOMMENDS_FAILURE[1] = {
+    {.message = {{"this response is recommended, but it fails",
+                  "추천 대응책인데 실행해 보면 실패합니다"}}}};
 static const struct error_code TROUBLE_ENDS_BY_ITSELF[1] = {
     {.message = {
          {"the story meets its goal without a fix; make the goal stricter or its window longer",
@@ -29,14 +32,16 @@ static bool has_fix_captions(const struct experiment_trouble *trouble, int actio
 static void check_response_result(const struct experiment *experiment, int action,
                                   struct experiment_result *result)
 {
+    const struct experiment_trouble *trouble = trouble_of_fix(experiment, action);
     const bool is_inaction = experiment->actions[action].is_inaction;
     const bool works = result->fix.verdict == FIX_WORKED;
     if (result->fix.verdict == FIX_SKIPPED)
         error_set(&result->error, is_inaction ? TROUBLE_ABSENT : FIX_CANNOT_RUN, 0, NULL);
     else if (works && is_inaction)
         error_set(&result->error, TROUBLE_ENDS_BY_ITSELF, 0, NULL);
-    else if (has_fix_captions(trouble_of_fix(experiment, action), action) &&
-             !trouble_find_caption(experiment, result))
+    else if (!works && !is_inaction && action == trouble->responses[trouble->recommended])
+        error_set(&result->error, TROUBLE_RECOMMENDS_FAILURE, 0, NULL);
+    else if (has_fix_captions(trouble, action) && !trouble_find_caption(experiment, result))
         error_set(&result->error, FIX_HAS_NO_CAPTION, 0, works ? "works" : "fails");
     result->error.line = experiment->actions[action].line;
     result->error.column = 1;

@@ -2,7 +2,8 @@
 #include <string.h>
 
 #include "lab/course/experiment/loader.h"
-#include "lab/course/experiment/questions.h"
+#include "lab/course/experiment/tour.h"
+#include "lab/course/experiment/tradeoffs.h"
 
 #define MIN_GUESS_CHOICES 2
 
@@ -14,6 +15,11 @@ static const struct error_code DECISION_INCOMPLETE[1] = {
     {.message = {
          {"the first `tour response` must be the `baseline`, and one other must be `recommended`",
           "첫 `tour response`에는 `baseline`을, 나머지 중 하나에는 `recommended`를 붙이세요"}}}};
+static const struct error_code DECISION_NEEDS_TABLE[1] = {
+    {.message = {{"`tour decide` needs an answer in this file, with an option for each response "
+                  "and up to three metric columns",
+                  "`tour decide`를 쓰려면 대응책마다 option이 있고 지표 열이 세 개 이하인 답변이 "
+                  "이 파일에 있어야 합니다"}}}};
 static const struct error_code STORY_TEXT_IS_LITERAL[1] = {
     {.message = {{"this text takes no placeholders, so write the figure itself",
                   "이 문장에는 자리 표시자를 쓸 수 없으므로 수치를 직접 적으세요"}}}};
@@ -167,7 +173,7 @@ static bool read_tour_outage_line(struct experiment_loader *loader)
 static bool read_tour_decide_line(struct experiment_loader *loader)
 {
     struct experiment_stop *stop =
-        add_ending_stop(loader, (struct words){{"Choose a fix", "대응책 고르기"}});
+        add_ending_stop(loader, (struct words){{"Fix it now", "지금 대응하기"}});
     const char *name;
     if (!stop || !loader_read_word(loader, &name))
         return false;
@@ -225,10 +231,14 @@ static bool read_tour_answer_line(struct experiment_loader *loader)
     return loader_read_name(loader, &tour->answer);
 }
 
+/* Joins the values of an option that may be repeated, and returns NULL if it is absent. */
 static const char *copy_takeaway_option(struct experiment_loader *loader, const char *key)
 {
-    const char *value = loader_accept_option(loader, key);
-    return value ? loader_copy_string(loader, value, strlen(value)) : NULL;
+    char values[COMMAND_BYTES] = "";
+    struct text list = TEXT(values);
+    for (const char *value; (value = loader_accept_option(loader, key));)
+        text_printf(&list, "%s%s", list.used ? ", " : "", value);
+    return list.used ? loader_copy_string(loader, values, strlen(values)) : NULL;
 }
 
 static bool read_tour_takeaway_line(struct experiment_loader *loader)
@@ -333,18 +343,33 @@ bool loader_finish_story(struct experiment_loader *loader)
     return true;
 }
 
-/* An included file has one table, which only its parent names. */
+static bool has_table_for_decision(const struct experiment *experiment,
+                                   const struct experiment_tour *tour)
+{
+    const struct tradeoffs *table = experiment->questions[tour_find_answer(experiment, tour)].table;
+    if (!table || table->column_count > EXPERIMENT_VISIBLE_MEASURES)
+        return false;
+    for (int i = 0; i < table->column_count; i++)
+        if (table->columns[i].kind != TRADEOFFS_METRIC)
+            return false;
+    for (int i = 0; i < tour->response_count; i++)
+        if (tour_find_response_option(table, tour->responses[i]) == EXPERIMENT_NONE)
+            return false;
+    return true;
+}
+
 bool loader_check_tour_answers(struct experiment_loader *loader)
 {
     const struct experiment *experiment = loader->experiment;
-    if (experiment->question_count == 1 && !experiment->questions[0].included)
-        return true;
-
     for (int i = 0; i < experiment->tour_count; i++) {
         const struct experiment_tour *tour = &experiment->tours[i];
         if (tour->answer &&
             questions_parse_name(experiment, tour->answer, &loader->error) == EXPERIMENT_NONE)
             return loader_fail_at_line(loader, tour->answer_line);
+        if (tour->ending == TOUR_ENDS_IN_DECISION && !has_table_for_decision(experiment, tour)) {
+            error_set(&loader->error, DECISION_NEEDS_TABLE, 0, NULL);
+            return loader_fail_at_line(loader, tour->stops[tour->stop_count - 1].line);
+        }
     }
     return true;
 }

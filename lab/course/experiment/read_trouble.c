@@ -25,7 +25,7 @@ static const struct error_code TROUBLE_METRIC_FROZEN[1] = {
           "`{0}` 지표는 `before` 때문에 첫 장애에서 멈춥니다. 다른 지표를 쓰세요"}}}};
 static const struct error_code TROUBLE_HIDES_RECOMMENDED[1] = {
     {.message = {{"`trouble order` must list the recommended fix",
-                  "`trouble order`에 권장 대응책이 있어야 합니다"}}}};
+                  "`trouble order`에 추천 대응책이 있어야 합니다"}}}};
 static const struct error_code LOAD_NEEDS_DEFAULT[1] = {
     {.message = {{"mark the load level at which the world starts with `default`",
                   "시나리오가 시작하는 부하 단계에 `default`를 붙이세요"}}}};

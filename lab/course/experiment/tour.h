@@ -1,4 +1,4 @@
-/* Relates a tour's stops to their runs: their guesses, and their agreement with the main answer. */
+/* Relates a tour's stops to their runs: their guesses, and their agreement with its answer. */
 #ifndef LAB_COURSE_EXPERIMENT_TOUR_H
 #define LAB_COURSE_EXPERIMENT_TOUR_H
 
@@ -13,11 +13,16 @@ int tour_find_guess_stop(const struct experiment_tour *tour);
 int tour_find_solo_guess_stop(const struct experiment_tour *tour);
 /* Returns the index of the question on which this tour of the experiment ends. */
 int tour_find_answer(const struct experiment *experiment, const struct experiment_tour *tour);
+/* Returns the option of the answer that has the value of a decision's response. It is
+ * EXPERIMENT_NONE only in a file that the reader rejects. */
+int tour_find_response_option(const struct tradeoffs *table,
+                              const struct experiment_stop *response);
 /* `result` is that of the guess's `answer_stop`. Returns EXPERIMENT_NONE unless exactly one choice
  * holds. */
 int tour_find_right_choice(const struct tour_guess *guess, const struct experiment_result *result);
 
-/* Reports each guess without one right choice, and each figure that differs from its cell. */
+/* Reports each guess without one right choice, and each figure of a stop, a response or a takeaway
+ * that differs from its cell (check_tour.c). */
 void tour_check_figures(const struct experiment *experiment, const struct experiment_tour *tour,
                         experiment_mistake_handler *handler, void *user);
 

@@ -13,7 +13,7 @@
 #define TROUBLE_POLL_NS    SECOND_NS
 #define TROUBLE_FIXES_WORD "fixes" /* It takes the place of a setting after --compare. */
 
-extern const struct error_code TROUBLE_ABSENT[1];
+extern const struct error_code TROUBLE_ABSENT[1], TROUBLE_RECOMMENDS_FAILURE[1];
 
 static inline const struct experiment_trouble *trouble_of_fix(const struct experiment *experiment,
                                                               int action)

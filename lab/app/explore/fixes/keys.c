@@ -245,7 +245,7 @@ const char *fixes_get_step_label(int step, enum language language)
         [FIX_STEP_OPEN] = {{"Fix it now", "지금 대응하기"}},
         [FIX_STEP_RUN] = {{"Try this fix", "이 대응책 실행"}},
         [FIX_STEP_WAIT] = {{"Wait and see", "그대로 지켜보기"}},
-        [FIX_STEP_SHOW_BEST] = {{"Show the best fix", "권장 대응책 보기"}},
+        [FIX_STEP_SHOW_BEST] = {{"Show the best fix", "추천 대응책 보기"}},
         [FIX_STEP_KEEP] = {{"Keep this fix", "이 대응책으로 계속"}},
         [FIX_STEP_CONTINUE] = {{"Continue from here", "이 상태로 계속"}},
         [FIX_STEP_FOLLOW_TOUR] = {{"See the recommended fix", "권장 대응책 보기"}}};

@@ -124,7 +124,7 @@ static void append_fix_costs(struct text *to, const struct explore *explore, enu
 void fixes_mark_best_caption(struct explore_caption *caption, enum language language)
 {
     char headline[sizeof caption->headline] = "";
-    text_printf(&TEXT(headline), "%s %s", tr(language, "Best fix:", "권장 대응책:"),
+    text_printf(&TEXT(headline), "%s %s", tr(language, "Best fix:", "추천 대응책:"),
                 caption->headline);
     memcpy(caption->headline, headline, sizeof headline);
 }

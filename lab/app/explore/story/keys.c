@@ -75,6 +75,14 @@ void story_select_number(struct model *model, int number)
         show_decided_response(model, number);
 }
 
+void story_choose_number(struct model *model, int number)
+{
+    const struct explore *explore = explore_get_state(model);
+    story_select_number(model, number);
+    if (number && number == get_selected_number(explore) && story_awaits_response(explore))
+        explore_press_main_button(model);
+}
+
 void story_select_adjacent(struct model *model, int by)
 {
     const struct explore *explore = explore_get_state(model);
@@ -123,12 +131,12 @@ const char *story_get_step_label(int step, enum language language)
 {
     static const struct words labels[] = {
         [STORY_STEP_ASK] = {{"Make a guess", "예측해 보기"}},
-        [STORY_STEP_FIRST_CHOICE] = {{"Select an answer", "답 선택"}},
+        [STORY_STEP_FIRST_CHOICE] = {{"Choose an answer", "답 선택"}},
         [STORY_STEP_SUBMIT] = {{"Submit and watch", "제출하고 확인"}},
         [STORY_STEP_LEAVE_DETOUR] = {{"Show the right answer", "정답 보기"}},
-        [STORY_STEP_FIRST_RESPONSE] = {{"Select a fix", "대응책 선택"}},
+        [STORY_STEP_FIRST_RESPONSE] = {{"Choose a fix", "대응책 선택"}},
         [STORY_STEP_DECIDE] = {{"Try this fix", "이 대응책 실행"}},
-        [STORY_STEP_SHOW_BEST] = {{"Show the best fix", "권장 대응책 보기"}}};
+        [STORY_STEP_SHOW_BEST] = {{"Show the best fix", "추천 대응책 보기"}}};
     return labels[step].in[language];
 }
 
@@ -233,7 +241,7 @@ bool story_run_plain_line(struct model *model, const char *line)
 
 static bool select_row_for_digit(struct model *model, const struct key *key)
 {
-    story_select_number(model, (int)key->letter - '0');
+    story_choose_number(model, (int)key->letter - '0');
     return true;
 }
 
@@ -249,7 +257,7 @@ const struct action *story_list_keys(const struct model *model)
     if (count)
         *row++ = (struct action){ranges[count],
                                  IN_HELP,
-                                 {"select by number", "번호로 선택"},
+                                 {"choose by number", "번호로 선택"},
                                  .act = select_row_for_digit};
     if (can_step_back(explore))
         *row++ = (struct action){

@@ -45,16 +45,6 @@ bool story_is_finished(const struct explore *explore)
     return is_at_last_stop(explore);
 }
 
-int story_find_response(const struct explore *explore, int value)
-{
-    for (int i = 0; i < explore->tour->response_count; i++) {
-        const struct experiment_stop *response = explore->tour->responses[i];
-        if (response->plan.values[response->tab] == value)
-            return i;
-    }
-    return EXPERIMENT_NONE;
-}
-
 const struct experiment_stop *story_get_stop(const struct explore *explore)
 {
     const struct explore_position *position = &explore->position;
@@ -104,8 +94,11 @@ int story_list_plans(const struct explore *explore, struct experiment_plan *plan
     if (story_is_guessing(explore) || story_judges_guess(explore))
         plans[count++] = tour_make_shown_plan(&tour->stops[story_find_guess(explore)->answer_stop]);
 
-    /* Responses may settle at very different times, so they cannot share the live clock. */
-    for (int i = 0; story_is_at_decision(explore) && i < tour->response_count; i++)
-        plans[count++] = tour_make_shown_plan(tour->responses[i]);
+    if (!story_is_at_decision(explore))
+        return count;
+
+    for (int i = 0; i < tour->response_count; i++)
+        for (int column = 0; column < story_get_decision_table(explore)->column_count; column++)
+            plans[count++] = story_make_cell_plan(explore, i, column);
     return count;
 }

@@ -30,8 +30,6 @@ bool story_awaits_response(const struct explore *explore);
 bool story_is_finished(const struct explore *explore);
 /* Returns the tour's stop or the one that stands in for it. The position must have a stop. */
 const struct experiment_stop *story_get_stop(const struct explore *explore);
-/* Returns the index of the decision's response with this value, or EXPERIMENT_NONE. */
-int story_find_response(const struct explore *explore, int value);
 /* Without a clock, the plan includes the stop's moment. */
 struct experiment_plan story_make_plan(const struct explore *explore,
                                        const struct experiment_stop *stop);
@@ -54,6 +52,17 @@ void story_append_verdict(struct text *to, const struct model *model);
 void story_append_plain_guess(struct text *to, const struct model *model);
 void story_draw_choices(const struct model *model, struct canvas *canvas, struct rect area);
 
+/* --- A decision's table (decision.c) ---------------------------------------------------------- */
+
+const struct tradeoffs *story_get_decision_table(const struct explore *explore);
+struct experiment_plan story_make_cell_plan(const struct explore *explore, int response,
+                                            int column);
+/* `value` is that of a response. The result may be NULL. */
+const struct explore_row *story_find_cell_row(const struct explore *explore, int value, int column);
+/* Appends the cell's figure, and returns its style. */
+enum style story_append_cell(struct text *to, const struct explore *explore, int value, int column,
+                             enum language language);
+
 /* --- Keys (keys.c) ---------------------------------------------------------------------------- */
 
 /* Returns false if the main button has its usual meaning. */
@@ -65,6 +74,8 @@ void story_take_step(struct model *model, int step);
 void story_open_due_choice(struct model *model);
 /* Selects the choice or response with this number, if it exists. The baseline has the number 0. */
 void story_select_number(struct model *model, int number);
+/* Does the same for a digit or a click, which also runs a response. */
+void story_choose_number(struct model *model, int number);
 void story_select_adjacent(struct model *model, int by);
 /* Carries out a line of --plain that is a number or `[`, and else returns false. */
 bool story_run_plain_line(struct model *model, const char *line);
