@@ -28,9 +28,9 @@ install_advice_programs() {
     install_postgresql
     unpack_with_libraries nginx haproxy keepalived sysstat
     # Only Debian's redis.conf is used from redis-server.
-    unpack_packages redis-server prometheus prometheus-alertmanager prometheus-blackbox-exporter
+    unpack_packages redis-server prometheus prometheus-alertmanager prometheus-blackbox-exporter prometheus-redis-exporter
     for program in sbin/{nginx,haproxy,keepalived} lib/postgresql/current/bin/psql \
-        bin/{iostat,prometheus,promtool,amtool,prometheus-blackbox-exporter}; do
+        bin/{iostat,prometheus,promtool,amtool,prometheus-blackbox-exporter,prometheus-redis-exporter}; do
         provide "${program##*/}" 'exec "$servers/debian/usr/'"$program"'" "$@"'
     done
     # Debian's Alertmanager reads its templates from a fixed path, so our copy gets a relative path of the same length.

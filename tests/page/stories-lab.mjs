@@ -32,7 +32,7 @@ export async function answerAll(tab, {questions}) {
 /** Tries the lesson's solution in Fix, and waits until its row has passed. */
 export async function solve(tab, {solution}) {
   await tab.press(solution.key, new RegExp(`^ +${solution.key} .* ✓`, 'm'));
-  await tab.shows(/✓ Pass[^]*Next: (Answer|At work)/);
+  await tab.shows(/✓ Best[^]*Next: (Answer|At work)/);
 }
 
 export default {

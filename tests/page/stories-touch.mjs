@@ -45,8 +45,8 @@ async function playByTouch({open, profile}, {folder, questions, solution}, minOp
     await tapMainButton(index + 1 < questions.length ? 'Next question' : 'Fix it');
   }
   await tab.shows(AT_FIX);
-  await checkMainButton('Try the next option');
-  await tap(tab, opening(solution.label), '✓ Pass', minOptionHeight);
+  await checkMainButton('Choose a fix');
+  await tap(tab, opening(solution.label), '✓ Best', minOptionHeight);
   await tapMainButton((await tab.shows(/Next: A/)).match(/Next: (Answer|At work)/)[0]);
   await tab.waitForState(({address}) => address.includes('step=work'));
   if ((await readState(tab)).experiment) await tapMainButton('Next: At work'); // The lesson's answer comes first.

@@ -220,10 +220,21 @@ bool lesson_option(const struct lesson_text *text, uint32_t index, struct lesson
         const struct annotation *name = annotation_after(text, ANNOTATION_NAME, block);
         option->name = name ? name->text : NULL;
         option->former_hashes = name ? name->detail : NULL;
+        option->is_recommended = annotation_after(text, ANNOTATION_RECOMMENDED, block) != NULL;
+        option->is_unlisted = annotation_after(text, ANNOTATION_UNLISTED, block) != NULL;
         option->line = block->line;
         return true;
     }
     return false;
+}
+
+int lesson_find_recommended_option(const struct lesson_text *text)
+{
+    struct lesson_option option;
+    for (uint32_t i = 0; lesson_option(text, i, &option); i++)
+        if (option.is_recommended && !option.is_unlisted)
+            return (int)i;
+    return -1;
 }
 
 int lesson_find_option_by_name(const struct lesson_text *text, const char *name, size_t length)
@@ -269,4 +280,23 @@ struct code_heading lesson_code_heading(const struct block *code)
         copy_trimmed(TEXT(heading.tag), rest, colon);
     copy_trimmed(TEXT(heading.title), colon ? colon + 1 : rest, rest + strlen(rest));
     return heading;
+}
+
+uint32_t lesson_find_opening_block(const struct lesson_text *text)
+{
+    const struct annotation *line = lesson_annotation(text, ANNOTATION_OPEN_BLOCK, STEP_WORK, 0, 0);
+    if (line)
+        return (uint32_t)(line->text[0] - '1');
+
+    /* A block that is tagged "Broken" shows the bug, so nobody wants to copy it. */
+    uint32_t index = 0;
+    for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++) {
+        const struct block *block = &text->blocks[STEP_WORK][i];
+        if (block->kind != BLOCK_CODE)
+            continue;
+        if (strcmp(lesson_code_heading(block).tag, "Broken") != 0)
+            return index;
+        index++;
+    }
+    return 0;
 }

@@ -26,7 +26,10 @@ enum annotation_kind {
     ANNOTATION_TERM,    /* term "text" "detail" */
     ANNOTATION_CALLOUT, /* callout [CASE:]PART "detail"; the first word is in `text` */
     ANNOTATION_NAME,    /* name text [was=detail] */
-    ANNOTATION_REAL     /* real "text" */
+    ANNOTATION_REAL,    /* real "text" */
+    ANNOTATION_RECOMMENDED, /* recommended */
+    ANNOTATION_UNLISTED,    /* unlisted */
+    ANNOTATION_OPEN_BLOCK   /* open-block text; `text` is the block's number */
 };
 
 #define LESSON_CALLOUTS 2
@@ -116,6 +119,8 @@ struct lesson_option {
     /* The name that scripts and stored progress use, or NULL if the option has no `name` line. */
     const char *name;
     const char *former_hashes; /* The list of its `was=`, or NULL. */
+    bool is_recommended;
+    bool is_unlisted; /* Only its name and stored progress reach it. Such options come last. */
     uint32_t line;
 };
 
@@ -125,6 +130,8 @@ struct lesson_option {
  * this hash in its `was=`. They return -1 if there is none. */
 int lesson_find_option_by_name(const struct lesson_text *text, const char *name, size_t length);
 int lesson_find_option_by_former_hash(const struct lesson_text *text, uint32_t hash);
+/* Returns -1 if the lesson recommends no option. */
+int lesson_find_recommended_option(const struct lesson_text *text);
 bool lesson_option(const struct lesson_text *text, uint32_t index, struct lesson_option *option);
 /* Returns the `real_setting` line of "No change", or NULL. */
 const char *lesson_no_change_real_setting(const struct lesson_text *text);
@@ -141,5 +148,8 @@ struct code_heading {
     char language[32], tag[96], title[256];
 };
 struct code_heading lesson_code_heading(const struct block *code);
+/* Returns the index, among the code blocks, of the one on which At work opens. `text` must be the
+ * English text. */
+uint32_t lesson_find_opening_block(const struct lesson_text *text);
 
 #endif

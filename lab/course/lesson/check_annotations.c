@@ -13,7 +13,8 @@ static const char *const names[] = {
     [ANNOTATION_COLUMN] = "column",      [ANNOTATION_TERM] = "term",
     [ANNOTATION_END] = "timeline-end",   [ANNOTATION_LABEL] = "label",
     [ANNOTATION_CALLOUT] = "callout",    [ANNOTATION_REAL] = "real",
-    [ANNOTATION_NAME] = "name"};
+    [ANNOTATION_NAME] = "name",          [ANNOTATION_RECOMMENDED] = "recommended",
+    [ANNOTATION_UNLISTED] = "unlisted",  [ANNOTATION_OPEN_BLOCK] = "open-block"};
 
 static bool annotations_are_equivalent(const struct annotation *a, const struct annotation *b)
 {
@@ -24,7 +25,8 @@ static bool annotations_are_equivalent(const struct annotation *a, const struct 
         return false;
     if (a->kind == ANNOTATION_NAME)
         return strcmp(a->text, b->text) == 0 && (!a->detail || strcmp(a->detail, b->detail) == 0);
-    if (a->kind == ANNOTATION_CHART || a->kind == ANNOTATION_LABEL || a->kind == ANNOTATION_CALLOUT)
+    if (a->kind == ANNOTATION_CHART || a->kind == ANNOTATION_LABEL ||
+        a->kind == ANNOTATION_CALLOUT || a->kind == ANNOTATION_OPEN_BLOCK)
         return strcmp(a->text, b->text) == 0;
     return !a->text || !a->text[0] == !b->text[0];
 }
@@ -132,10 +134,38 @@ static void check_options_alone(struct check *check)
     }
 }
 
+static void check_unlisted_options(struct check *check)
+{
+    const struct lesson_text *text = check_text(check);
+    struct lesson_option option;
+    bool has_list_ended = false;
+    for (uint32_t i = 0; lesson_option(text, i, &option); i++) {
+        has_list_ended |= option.is_unlisted;
+        if (has_list_ended && (!option.is_unlisted || option.is_recommended))
+            check_fail(check, spot_text(text, option.line, NULL), ERROR_LESSON_UNLISTED, NULL, NULL,
+                       NULL);
+    }
+}
+
+static void check_opening_block(struct check *check)
+{
+    const struct lesson_text *text = check_text(check);
+    const struct annotation *line = lesson_annotation(text, ANNOTATION_OPEN_BLOCK, STEP_WORK, 0, 0);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++)
+        count += text->blocks[STEP_WORK][i].kind == BLOCK_CODE;
+
+    if (line && lesson_find_opening_block(text) >= count)
+        check_fail(check, spot_text(text, line->line, line->text), ERROR_LESSON_OPEN_BLOCK,
+                   line->text, NULL, NULL);
+}
+
 void check_annotations(struct check *check)
 {
     const struct lesson_text *text = check_text(check);
     for (uint32_t i = 0; i < text->annotation_count; i++)
         check_annotation(check, &text->annotations[i]);
+    check_unlisted_options(check);
+    check_opening_block(check);
     check_options_alone(check);
 }

@@ -130,7 +130,7 @@ static void check_word_budgets(struct budget_check budget)
     for (uint32_t part = 0; part < text->part_count[STEP_EXPLAIN]; part++)
         check_first_sentence(budget, STEP_EXPLAIN, part, CAUSE_WORDS);
     check_first_sentence(budget, STEP_VARY, 0, GOAL_WORDS);
-    while (lesson_option(text, options, &option))
+    while (lesson_option(text, options, &option) && !option.is_unlisted)
         options++;
     warn_above(budget, option.line, ERROR_LESSON_OPTIONS, options, OPTIONS_MAX);
 }

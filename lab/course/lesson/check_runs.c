@@ -289,11 +289,11 @@ void check_answers(struct check *check, unsigned seeds)
 
 /* --- goals ------------------------------------------------------------------------------------ */
 
-/* Solvable: what is revealed meets every goal. */
-static void revealed_check(struct check *check, uint32_t line)
+/* Reports each goal that a finished run misses. `session` may be NULL. */
+static void check_goals_are_met(struct check *check, struct session *session, uint32_t line,
+                                const struct error_code *id)
 {
     const struct lesson_text *text = check_text(check);
-    struct session *session = scene_run(check, scene_of(check, STEP_VARY, 0), 0, 0, true);
     for (uint32_t i = 0; session && i < text->goal_count; i++) {
         bool held = false;
         struct value found = {0};
@@ -302,9 +302,49 @@ static void revealed_check(struct check *check, uint32_t line)
         if (session_holds(session, text->goals[i].condition, &held, &found, &error) && held)
             continue;
         value_add_screen(&TEXT(words), &found);
-        check_fail(check, spot_text(text, line, NULL), ERROR_LESSON_REVEAL,
-                   text->goals[i].condition, words, NULL);
+        check_fail(check, spot_text(text, line, NULL), id, text->goals[i].condition, words, NULL);
     }
+}
+
+static void revealed_check(struct check *check, uint32_t line)
+{
+    struct session *session = scene_run(check, scene_of(check, STEP_VARY, 0), 0, 0, true);
+    check_goals_are_met(check, session, line, ERROR_LESSON_REVEAL);
+    session_close(session);
+}
+
+static bool is_revealed_option(const struct lesson_text *text, const struct lesson_option *option)
+{
+    char commands[2 * COMMAND_BYTES] = "";
+    struct text joined = TEXT(commands);
+    const struct block *reveal;
+    for (uint32_t at = 0; (reveal = reveal_of(text, &at)) != NULL;)
+        text_printf(&joined, "%s%s", joined.used ? " && " : "", reveal->words);
+    return strcmp(commands, option->commands) == 0;
+}
+
+/* The recommended option is usually the revealed solution, which needs no second run. */
+static void check_recommended_option(struct check *check)
+{
+    const struct lesson_text *text = check_text(check);
+    const int index = lesson_find_recommended_option(text);
+    struct lesson_option option;
+    if (index < 0 || !lesson_option(text, (uint32_t)index, &option) ||
+        is_revealed_option(text, &option))
+        return;
+    struct session *session = scene_built(check, scene_of(check, STEP_VARY, 0), 0, 0);
+    if (!session)
+        return;
+
+    const struct spot location = spot_text(text, option.line, NULL);
+    struct error error;
+    if (!lesson_apply(session, option.commands, &error))
+        check_fail_error(check, location, &error);
+    else if (session_finish(session, TIME_NEVER) == SESSION_FAILED ||
+             session_state(session) == SESSION_OVER)
+        check_fail_error(check, location, session_error(session));
+    else
+        check_goals_are_met(check, session, option.line, ERROR_LESSON_RECOMMENDED);
     session_close(session);
 }
 
@@ -326,6 +366,7 @@ void check_goals(struct check *check)
     if (met == text->goal_count) /* necessary: with what is taught withheld, they fail */
         check_fail(check, spot_text(text, text->goals[0].line, NULL), ERROR_LESSON_GOAL_HOLDS, NULL,
                    NULL, NULL);
+    check_recommended_option(check);
     if (reveal)
         revealed_check(check, reveal->line);
     else

@@ -248,7 +248,8 @@ static void insert_block_copy(struct lesson_text *text, enum lesson_step step, u
         struct annotation *annotation = &text->annotations[i];
         bool has_block =
             annotation->kind == ANNOTATION_WHY || annotation->kind == ANNOTATION_COLUMN ||
-            annotation->kind == ANNOTATION_NAME ||
+            annotation->kind == ANNOTATION_NAME || annotation->kind == ANNOTATION_RECOMMENDED ||
+            annotation->kind == ANNOTATION_UNLISTED ||
             (annotation->kind == ANNOTATION_REAL && annotation->block != BLOCK_NO_CHANGE);
         if (has_block && annotation->step == step && annotation->block >= index)
             annotation->block++;

@@ -35,6 +35,9 @@ static const struct syntax {
      "name lower-case-name [was=HASH,...]"},
     {"real", ANNOTATION_REAL, IN(STEP_VARY), false, 1, 1, "## vary", "real \"SETTING\""},
     {"why", ANNOTATION_WHY, IN(STEP_VARY), false, 1, 1, "## vary", "why \"SENTENCE\""},
+    {"recommended", ANNOTATION_RECOMMENDED, IN(STEP_VARY), false, 0, 0, "## vary", "recommended"},
+    {"unlisted", ANNOTATION_UNLISTED, IN(STEP_VARY), false, 0, 0, "## vary", "unlisted"},
+    {"open-block", ANNOTATION_OPEN_BLOCK, IN(STEP_WORK), false, 1, 1, "## work", "open-block 1..9"},
     {"column", ANNOTATION_COLUMN, IN(STEP_VARY), false, 1, 1, "## vary", "column \"HEADING\""},
     {"label", ANNOTATION_LABEL, IN(STEP_BRIEF), false, 2, 2, "## brief", "label TABLE \"NAME\""},
     {"term", ANNOTATION_TERM, IN(STEP_WORK), false, 2, 2, "## work", "term \"NAME\" \"MEANING\""},
@@ -116,7 +119,7 @@ static bool is_duplicate(const struct lesson_text *text, const struct annotation
     const struct annotation *old;
     for (uint32_t i = 0; (old = lesson_annotation(text, added->kind, added->step, added->part, i));
          i++)
-        if (old->block == added->block &&
+        if ((old->block == added->block || added->kind == ANNOTATION_RECOMMENDED) &&
             (old->time_ns == added->time_ns || added->kind == ANNOTATION_WORST ||
              added->kind == ANNOTATION_END))
             return added->kind != ANNOTATION_TERM && added->kind != ANNOTATION_LABEL &&
@@ -182,12 +185,22 @@ static bool attach_option_name(struct reading *reader, const struct command *com
            fail_at(reader, command, 1, ERROR_LESSON_TWICE, name, NULL);
 }
 
+static unsigned find_malformed_block_number(const struct command *command)
+{
+    const char *number = command_word(command, 1);
+    if (number[0] < '1' || number[0] > '9' || number[1])
+        return 1;
+    return command->count > 2 ? 2 : 0;
+}
+
 /* Returns the position of the first word that is malformed or missing, or 0 if all are right. */
 static unsigned malformed_word(const struct syntax *syntax, const struct command *command,
                                unsigned first)
 {
     if (syntax->kind == ANNOTATION_NAME)
         return malformed_name_word(command);
+    if (syntax->kind == ANNOTATION_OPEN_BLOCK)
+        return find_malformed_block_number(command);
     const bool starts_with_name = syntax->kind == ANNOTATION_CHART ||
                                   syntax->kind == ANNOTATION_LABEL ||
                                   syntax->kind == ANNOTATION_CALLOUT;
@@ -228,6 +241,9 @@ bool reading_annotation(struct reading *reading, enum lesson_step step,
         return false;
     if (syntax->kind == ANNOTATION_REAL && !find_option(reading->to, &annotation))
         return fail_at(reading, command, 0, ERROR_LESSON_REAL, NULL, NULL);
+    if ((syntax->kind == ANNOTATION_RECOMMENDED || syntax->kind == ANNOTATION_UNLISTED) &&
+        (!find_option(reading->to, &annotation) || annotation.block == BLOCK_NO_CHANGE))
+        return fail_at(reading, command, 0, ERROR_LESSON_OPTION_MARK, syntax->name, NULL);
     if (syntax->kind == ANNOTATION_CALLOUT &&
         lesson_annotation(reading->to, ANNOTATION_CALLOUT, step, reading->part,
                           LESSON_CALLOUTS - 1))

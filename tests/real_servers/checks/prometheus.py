@@ -5,6 +5,7 @@ import time
 from typing import Any
 
 from experiments import parse_seconds
+from redis_server import Redis
 from registry import check
 from web_servers import Backend
 from workspace import LOOPBACK, Workspace, expect, expect_equal, expect_match
@@ -76,6 +77,34 @@ def a_failed_probe_reaches_the_list_of_alerts(workspace: Workspace, block: str, 
     expect_match("FAILED", workspace.shell(block, status=1))
 
 
+@check("14 for: 30s", "14.4")
+def a_queue_rule_ignores_a_burst_and_misses_a_crash(workspace: Workspace, wait: str, down: str) -> None:
+    write_rules(workspace, f"- alert: Backlog\n  expr: queued > 200\n  {wait}\n", down)
+    test_rules(workspace, "Backlog", {"queued": "0 600 1200 1800"}, {30: False, 45: True})
+    test_rules(workspace, "Backlog", {"queued": "0 2000 500 0"}, {15: False, 30: False, 45: False})
+    crash = {"queued": "0 stale", "up": "1 0 0 0"}
+    test_rules(workspace, "Backlog", crash, {45: False})
+    test_rules(workspace, "TargetDown", crash, {30: False, 45: True})
+
+
+@check("14.4", slow=True)
+def only_redis_up_shows_a_dead_redis_behind_its_exporter(workspace: Workspace, rule: str) -> None:
+    redis, port = Redis(workspace), workspace.port()
+    workspace.serve(port, "prometheus-redis-exporter", f"-redis.addr={redis.address}", f"-web.listen-address={LOOPBACK}:{port}")
+    write_rules(workspace, rule)
+    job = {"job_name": "redis", "static_configs": [{"targets": [f"{LOOPBACK}:{port}"]}]}
+    config = {"global": {"scrape_interval": "2s", "evaluation_interval": "1s"}, "rule_files": ["rules.yml"], "scrape_configs": [job]}
+    prometheus = start_prometheus(workspace, json.dumps(config))
+
+    def has_result(query: str) -> bool:
+        reply = workspace.run("curl", "-sS", "--data-urlencode", f"query={query}", f"{prometheus}/api/v1/query")
+        return bool(json.loads(reply)["data"]["result"])
+
+    workspace.wait(lambda: has_result("redis_up == 1 unless on() ALERTS"), "a healthy Redis without an alert")
+    redis.process.kill()
+    workspace.wait(lambda: has_result("up == 1 and redis_up == 0 and on() ALERTS"), "an alert while up is still 1")
+
+
 @check("alarm.lab scrape", lesson="14", slow=True)
 def one_line_sets_the_scrape_and_the_evaluation(workspace: Workspace, rows: dict[str, str]) -> None:
     servers = {}
@@ -96,7 +125,7 @@ def one_line_sets_the_scrape_and_the_evaluation(workspace: Workspace, rows: dict
 
 @check("alarm.lab for", "alarm.lab group", "14 group_wait: 5s", slow=True)
 def for_and_group_wait_each_delay_the_page(workspace: Workspace, durations: dict[str, str], waits: dict[str, str], short_wait: str) -> None:
-    # The solution of the Fix step adds these two values.
+    # An unlisted option of the Fix step has these two values.
     durations, waits = {"15s": "for: 15s", **durations}, {"5s": short_wait, **waits}
     pager = Backend(workspace)
     routes = [{"receiver": wait, "matchers": [f'wait="{wait}"'], **dict([setting.split(": ")])} for wait, setting in waits.items()]

@@ -142,7 +142,10 @@ static void build_verdict_text(struct verdict_text *verdict, const struct model 
     *verdict =
         (struct verdict_text){.config = fix_config_text(model, &trial->change), .fill = STYLE_LINE};
     struct text sentence = TEXT(verdict->sentence);
-    if (trial->state == TRIAL_PASSED) {
+    if (table_recommends(fix_of(model)->table, trial)) {
+        verdict->badge = tr(language, "✓ Best", "✓ 추천");
+        verdict->fill = STYLE_GOOD;
+    } else if (trial->state == TRIAL_PASSED) {
         verdict->badge = tr(language, "✓ Pass", "✓ 통과");
         verdict->fill = STYLE_GOOD;
     } else if (trial->state == TRIAL_FAILED) {
@@ -160,6 +163,10 @@ static void build_verdict_text(struct verdict_text *verdict, const struct model 
             ui_min((int)trial->search_done + 1, (int)trial->search_total), trial->search_total);
     else if (trial_has_result(trial) || trial->state == TRIAL_REFUSED)
         fix_add_reason(&sentence, model, trial);
+    /* A phone's table has no column for the cost, which tells the passing options apart. */
+    if (model->columns < CANVAS_PHONE_COLUMNS && trial->state == TRIAL_PASSED &&
+        fix_cost(model, trial).text[0])
+        text_printf(&sentence, "%s(%s)", sentence.used ? " " : "", fix_cost(model, trial).text);
     if (!label_shows_whole_change(model, &trial->change, label_columns))
         text_printf(&sentence, "%s" UI_MUTED("%s"), sentence.used ? "\n" : "",
                     fix_change_list(model, &trial->change).text);
@@ -230,46 +237,29 @@ static void selected_verdict_draw(const struct model *model, struct canvas *canv
 
 /* --- The button ------------------------------------------------------------------------------- */
 
-static struct label button_label(const struct model *model, bool phone)
+static const char *fix_get_button_label(const struct model *model)
 {
-    const struct fix *fix = fix_of(model);
-    enum language language = model->language;
-    struct next_action move = fix_next_action(model);
-    struct label label = {""};
-    struct text text = TEXT(label.text);
-    if (phone && fix_can_leave_early(model)) /* Two buttons share the row. */
-        text_add(&text, move.kind == NEXT_RUN ? tr(language, "Compare", "더 비교")
-                                              : tr(language, "Skip", "결과 보기"));
-    else if (move.kind == NEXT_RUN && phone) /* The table has no row numbers on a phone. */
-        text_add(&text, move.row == fix->selected
-                            ? tr(language, "Try this option", "이 대응책 실행")
-                            : tr(language, "Try the next option", "다음 대응책 실행"));
-    else if (move.kind == NEXT_RUN)
-        text_printf(&text, tr(language, "Try %s", "%s 실행"),
-                    fix_short_name(model, &fix->table->trials[move.row].change).text);
-    else if (move.kind == NEXT_SKIP_AHEAD)
-        text_add(&text, tr(language, "Skip to the result", "결과 바로 보기"));
-    else if (move.kind == NEXT_COMBINE)
-        text_add(&text, tr(language, "Combine options", "대응책 조합"));
-    else if (move.kind == NEXT_RUN_COMBINATION)
-        text_add(&text, tr(language, "Run them together", "함께 실행"));
-    else
-        text_add(&text, fix_get_next_label(model));
-    return label;
+    static const struct words labels[] = {
+        [FIX_SELECT_FIRST] = {{"Choose a fix", "대응책 선택"}},
+        [FIX_RUN] = {{"Apply this fix", "이 대응책 적용"}},
+        [FIX_SKIP_AHEAD] = {{"Skip to the result", "결과 바로 보기"}},
+        [FIX_RUN_COMBINATION] = {{"Run them together", "함께 실행"}},
+        [FIX_SHOW_BEST] = {{"Show the best fix", "추천 대응책 보기"}}};
+    const enum fix_action action = fix_next_action(model);
+    if (action == FIX_CONTINUE)
+        return fix_get_next_label(model);
+    return labels[action].in[model->language];
 }
 
 /* On a phone, the button is at the bottom. In a small terminal, it shares the key line. */
 static void fix_button_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    struct label label = button_label(model, canvas->phone);
-    struct ui_button button = {"Enter", label.text, .primary = true,
+    struct ui_button button = {"Enter", fix_get_button_label(model), .primary = true,
                                .padded = area.rows == TAP_ROWS};
-    struct ui_button leave = {"]", .label = fix_can_leave_early(model) ? fix_get_next_label(model)
-                                                                       : NULL};
     if (model->asking)
         return;
     if (canvas->phone)
-        lesson_phone_buttons(canvas, lesson_phone_row(canvas), button, leave);
+        lesson_phone_buttons(canvas, lesson_phone_row(canvas), button, (struct ui_button){0});
     else
         ui_button(canvas, area.rows ? area.row + button.padded : canvas->rows - 1, area.column,
                   &button);
@@ -346,16 +336,11 @@ static bool hints_draw(const struct model *model, struct canvas *canvas, int top
     return fits;
 }
 
-/* Draws the goal, and how the system differs from that of the questions. Returns the next row. */
+/* Draws the goal, and returns the next row. */
 static int fix_goal_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
     char goal[4096] = "";
-    struct text text = TEXT(goal);
-    const char *changed =
-        lesson_get_departures(flow_of(model)->lesson, STEP_VARY, 0, model->language);
-    fix_add_goal(&text, model);
-    if (changed[0])
-        text_printf(&text, "\n" UI_MUTED("%s"), changed);
+    fix_add_goal(&TEXT(goal), model);
 
     body.rows /= 3;
     return body.row + ui_min(body.rows, ui_paragraph(canvas, body, 0, STYLE_STRONG, goal));

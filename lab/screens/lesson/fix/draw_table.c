@@ -80,7 +80,7 @@ static void fill_trial_figures(struct ui_comparison_row *row, const struct model
     row->bar_style = measurement->met ? STYLE_FLOW : STYLE_BAD;
 }
 
-/* A phone has no digit keys, so its rows have their verdicts in place of their numbers. */
+/* A phone has no column for the verdicts, so they replace the numbers. */
 static void fill_trial_marks(struct ui_comparison_row *row, const struct model *model,
                              uint32_t index, bool is_phone)
 {
@@ -95,16 +95,19 @@ static void fill_trial_marks(struct ui_comparison_row *row, const struct model *
     const char *verdict = verdicts[trial->state].mark;
     struct text mark = TEXT(row->mark);
     if (verdict && !is_phone) {
-        text_printf(&TEXT(row->verdict), "%s %s", verdict,
-                    verdicts[trial->state].word.in[model->language]);
+        const char *word = verdicts[trial->state].word.in[model->language];
+        if (table_recommends(fix->table, trial))
+            word = tr(model->language, UI_GOOD_BOLD("best"), UI_GOOD_BOLD("추천"));
+        text_printf(&TEXT(row->verdict), "%s %s", verdict, word);
         text_add(&TEXT(row->short_verdict), verdict);
     }
 
-    if (!is_phone && index >= 1 && index <= fix_numbered_rows(model))
+    const bool shows_number = !is_phone || (!verdict && !fix->is_combining);
+    if (shows_number && index >= 1 && index <= fix_numbered_rows(model))
         text_printf(&mark, index == fix->selected ? UI_YOU("%u") : "%u", index);
-    else if (!is_phone)
+    else if (shows_number)
         text_add(&mark, " ");
-    if (fix->is_combining && change_option(&trial->change) >= 0)
+    if (fix->is_combining && index >= 1 && index <= fix->table->option_count)
         text_printf(&mark, "%s%s", mark.used ? " " : "",
                     fix->combination.sources & trial->change.sources ? UI_YOU("■") : "○");
     else if (is_phone && verdict)
@@ -177,7 +180,9 @@ static const struct ui_comparison *describe_fix_table(const struct model *model,
         .verdicts = {tr(model->language, "Result", "결과"), ui_width("✓ pass")},
         .short_verdict_width = !is_phone,
         .rows = view.rows,
-        .selected = fix->code_session ? UI_NO_SELECTION : (int)fix->selected};
+        .selected = (int)fix->selected};
+    if (fix->code_session || fix_next_action(model) == FIX_SELECT_FIRST)
+        view.table.selected = UI_NO_SELECTION;
 
     if (fix->table->column_count)
         add_goal_columns(&view, model, is_phone);

@@ -22,8 +22,8 @@ struct fix {
     uint32_t selected;
     bool is_combining;
     bool leads_to_answer; /* The lesson's answer comes before At work. */
-    /* The selected row was chosen by pressing Enter, not picked by the learner. */
-    bool was_offered;
+    bool has_chosen;      /* The learner has run a fix, so every option gets its result. */
+    bool has_seen_best;
     struct change combination;
     uint32_t hints_shown;
     bool is_hint_open; /* The hints are shown in place of the picture. */
@@ -31,16 +31,16 @@ struct fix {
     struct key key_after_replay;
     uint64_t since_draw_ns;
     struct session
-        *code_session;     /* The selected row's session at 0 s, while its code is being edited. */
-    uint64_t plain_end_ns; /* When the replay of --plain ended, or TIME_NEVER before that. */
+        *code_session;      /* The selected row's session at 0 s, while its code is being edited. */
+    bool is_default_choice; /* In --plain, an empty line selected option 1, and nothing was typed
+                               since. */
+    uint64_t plain_end_ns;  /* When the replay of --plain ended, or TIME_NEVER before that. */
 };
 
 extern const struct screen fix_screen, replay_screen;
 
 /* Returns "Next: Answer" or "Next: At work". */
 const char *fix_get_next_label(const struct model *model);
-/* Returns whether a row has passed, but Enter does not lead to the next step yet. */
-bool fix_can_leave_early(const struct model *model);
 
 static inline struct fix *fix_of(const struct model *model)
 {
@@ -60,11 +60,15 @@ static inline uint64_t fix_hash(uint64_t hash, const char *text)
 
 /* --- What Enter does (screen.c) --------------------------------------------------------------- */
 
-struct next_action {
-    enum { NEXT_RUN, NEXT_SKIP_AHEAD, NEXT_COMBINE, NEXT_RUN_COMBINATION, NEXT_CONTINUE } kind;
-    uint32_t row; /* For NEXT_RUN. */
+enum fix_action {
+    FIX_SELECT_FIRST,
+    FIX_RUN,
+    FIX_SKIP_AHEAD,
+    FIX_RUN_COMBINATION,
+    FIX_SHOW_BEST,
+    FIX_CONTINUE
 };
-struct next_action fix_next_action(const struct model *model);
+enum fix_action fix_next_action(const struct model *model);
 
 /* Selects and runs the row with this change, adding the row first if it is new. */
 void fix_run_change(struct model *model, const struct change *change);
@@ -140,9 +144,8 @@ struct label fix_heading(const struct model *model, const struct fix_column *col
 struct label fix_title(const struct model *model, const struct fix_column *column);
 /* Formats what a goal requires, such as "under 5 ms". The result is empty for a cost column. */
 struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t index);
-/* These return a change's label ("Circuit breaker") and its short name ("option 1" or "1 + 3"). */
+/* Returns a change's label, such as "Circuit breaker" or "Options 1 + 3". */
 struct label fix_label(const struct model *model, const struct change *change);
-struct label fix_short_name(const struct model *model, const struct change *change);
 /* Lists in full the changes that a label abbreviates: "Changes: Circuit breaker + set shop
  * queue=5". */
 struct label fix_change_list(const struct model *model, const struct change *change);

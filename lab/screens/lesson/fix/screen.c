@@ -18,17 +18,30 @@ static void select_row(struct model *model, uint32_t row)
     /* The rest of the old row's playback would not be visible. */
     if (row != fix_of(model)->selected)
         fix_selected(model)->is_playing = false;
+    if (table_recommends(fix_of(model)->table, fix_selected(model)))
+        fix_of(model)->has_seen_best = true;
     fix_of(model)->selected = row;
-    fix_of(model)->was_offered = false;
     fix_of(model)->is_hint_open = false;
     model->scroll = 0;
+}
+
+/* The other options wait for the chosen one, so that they neither slow nor spoil its playback. */
+static void queue_remaining_options(struct model *model)
+{
+    struct fix_table *table = fix_of(model)->table;
+    if (!fix_of(model)->has_chosen || table_is_busy(table) || !table_has_untried_option(table))
+        return;
+
+    for (uint32_t row = 1; row <= table->option_count; row++)
+        table_queue(table, row, false);
+    fix_save_rows(model);
 }
 
 /* Without an event loop there are no frames to spread the work over, so it all runs at once. */
 static void work_unless_sliced(struct model *model)
 {
     while (!model->slices && table_work(fix_of(model)->table))
-        ;
+        queue_remaining_options(model);
     fix_save_custom_changes(model);
 }
 
@@ -36,6 +49,8 @@ static void run_row(struct model *model, uint32_t row)
 {
     select_row(model, row);
     table_queue(fix_of(model)->table, row, model->slices);
+    fix_of(model)->has_chosen |= row > 0;
+    queue_remaining_options(model);
     fix_save_rows(model);
     work_unless_sliced(model);
 }
@@ -54,45 +69,31 @@ void fix_run_change(struct model *model, const struct change *change)
     run_row(model, (uint32_t)row);
 }
 
-struct next_action fix_next_action(const struct model *model)
+enum fix_action fix_next_action(const struct model *model)
 {
     const struct fix *fix = fix_of(model);
     const struct fix_table *table = fix->table;
     const struct trial *selected = fix_selected(model);
     if (fix->is_combining)
-        return (struct next_action){.kind = NEXT_RUN_COMBINATION};
+        return FIX_RUN_COMBINATION;
+    if (fix->selected == 0 && !fix->has_chosen && table_has_untried_option(table))
+        return FIX_SELECT_FIRST;
     if (selected->state == TRIAL_UNTRIED)
-        return (struct next_action){NEXT_RUN, fix->selected};
-    /* The first option may pass. Enter keeps offering the other options, so that a learner who
-     * only presses Enter sees them all. */
-    if (selected->state == TRIAL_PASSED && !fix->was_offered)
-        return (struct next_action){.kind = NEXT_CONTINUE};
+        return FIX_RUN;
     if (trial_is_active(selected) && fix->selected > 0)
-        return (struct next_action){.kind = NEXT_SKIP_AHEAD};
-    bool any_passed = selected->state == TRIAL_PASSED;
-    for (uint32_t i = 1; i < table->trial_count; i++) {
-        uint32_t row = (fix->selected + i) % table->trial_count;
-        if (table->trials[row].state == TRIAL_UNTRIED)
-            return (struct next_action){NEXT_RUN, row};
-        any_passed |= table->trials[row].state == TRIAL_PASSED;
-    }
-    return (struct next_action){.kind = any_passed || table->option_count < 2 ? NEXT_CONTINUE
-                                                                              : NEXT_COMBINE};
+        return FIX_SKIP_AHEAD;
+
+    if (!table->best.sources || table_is_best(table, selected))
+        return FIX_CONTINUE;
+    if (selected->state == TRIAL_PASSED && (fix->has_seen_best || !table->recommended_row))
+        return FIX_CONTINUE;
+    return FIX_SHOW_BEST;
 }
 
 const char *fix_get_next_label(const struct model *model)
 {
     return fix_of(model)->leads_to_answer ? tr(model->language, "Next: Answer", "다음: 답변")
                                           : tr(model->language, "Next: At work", "다음: 실무");
-}
-
-bool fix_can_leave_early(const struct model *model)
-{
-    const struct fix *fix = fix_of(model);
-    for (uint32_t i = 0; fix->table && !fix->is_combining && i < fix->table->trial_count; i++)
-        if (fix->table->trials[i].state == TRIAL_PASSED)
-            return fix_next_action(model).kind != NEXT_CONTINUE;
-    return false;
 }
 
 /* --- Combining -------------------------------------------------------------------------------- */
@@ -130,26 +131,28 @@ static void run_combination(struct model *model)
 
 /* --- Keys ------------------------------------------------------------------------------------- */
 
-static void run_offered_row(struct model *model, uint32_t row)
-{
-    bool was_selected = row == fix_of(model)->selected;
-    run_row(model, row);
-    fix_of(model)->was_offered = !was_selected;
-}
-
 static void press_enter(struct model *model)
 {
-    struct next_action action = fix_next_action(model);
-    if (action.kind == NEXT_RUN)
-        run_offered_row(model, action.row);
-    else if (action.kind == NEXT_SKIP_AHEAD)
+    switch (fix_next_action(model)) {
+    case FIX_SELECT_FIRST:
+        select_row(model, 1);
+        break;
+    case FIX_RUN:
+        run_row(model, fix_of(model)->selected);
+        break;
+    case FIX_SKIP_AHEAD:
         fix_selected(model)->is_playing = false;
-    else if (action.kind == NEXT_COMBINE)
-        begin_combining(model);
-    else if (action.kind == NEXT_RUN_COMBINATION)
+        break;
+    case FIX_RUN_COMBINATION:
         run_combination(model);
-    else
+        break;
+    case FIX_SHOW_BEST:
+        fix_run_change(model, &fix_of(model)->table->best);
+        break;
+    case FIX_CONTINUE:
         flow_next(model);
+        break;
+    }
 }
 
 static void choose_selected(struct model *model)
@@ -269,18 +272,11 @@ static bool can_replay(const struct model *model)
 static const char *digit_key_label(const struct model *model, uint32_t max_scroll)
 {
     (void)max_scroll;
-    return is_combining(model) ? tr(model->language, "add or remove", "넣기/빼기") : NULL;
-}
-
-static const char *fix_leave_key_label(const struct model *model, uint32_t max_scroll)
-{
-    (void)max_scroll;
-    return fix_get_next_label(model);
-}
-
-static enum listing fix_leave_key_listing(const struct model *model)
-{
-    return fix_can_leave_early(model) ? ON_LINE : IN_HELP;
+    if (is_combining(model))
+        return tr(model->language, "add or remove", "넣기/빼기");
+    if (!table_has_untried_option(fix_of(model)->table))
+        return tr(model->language, "compare", "비교");
+    return NULL;
 }
 
 /* The key line shows exactly the digits that have an option, so each option count needs its own
@@ -292,8 +288,8 @@ static enum listing fix_leave_key_listing(const struct model *model)
     }
 #define DIGITS(label, count)                                                                       \
     {                                                                                              \
-        label, ON_LINE, {"try", "실행"}, .act = press_digit, .here = has_##count##_options,        \
-                                         .says = digit_key_label                                   \
+        label, ON_LINE, {"choose", "선택"}, .act = press_digit, .here = has_##count##_options,     \
+                                            .says = digit_key_label                                \
     }
 /* clang-format off */
 HAS_OPTIONS(1) HAS_OPTIONS(2) HAS_OPTIONS(3) HAS_OPTIONS(4) HAS_OPTIONS(5)
@@ -305,12 +301,7 @@ static const struct action digit_keys[] = {
 
 static const struct action table_keys[] = {
     {"Enter", IN_HELP, {"press the violet button", "보라색 버튼 누르기"}, .call = press_enter},
-    {"]",
-     IN_HELP,
-     {"next step", "다음 단계"},
-     .call = flow_next,
-     .says = fix_leave_key_label,
-     .listed = fix_leave_key_listing},
+    {"]", IN_HELP, {"next step", "다음 단계"}, .call = flow_next},
     {.also = digit_keys},
     {.also = select_keys, .line = IN_HELP},
     {"Space", ON_LINE, {"toggle", "선택 전환"}, .call = toggle_selected, .here = is_combining},
@@ -407,7 +398,9 @@ static unsigned plain_options(const struct model *model, struct panel_row rows[P
 {
     struct lesson_option option;
     unsigned count = 0;
-    for (; count < PANEL_MAX && lesson_option(flow_text(model), count, &option); count++) {
+    for (; count < PANEL_MAX && lesson_option(flow_text(model), count, &option) &&
+           !option.is_unlisted;
+         count++) {
         text_add(&TEXT(rows[count].words), option.has_label ? option.label : "");
         text_add(&TEXT(rows[count].line), option.commands);
     }
@@ -438,6 +431,7 @@ static bool work(struct model *model)
     if (!is_working(model) || !table_work(fix_of(model)->table))
         return false;
     model->redraw |= !table_is_busy(fix_of(model)->table);
+    queue_remaining_options(model);
     fix_save_custom_changes(model);
     return true;
 }

@@ -269,7 +269,6 @@ void fix_restore_rows(struct model *model)
     const struct flow *flow = flow_of(model);
     struct fix_table *table = fix_of(model)->table;
     struct change stored = define_stored_change(model);
-    table_solution(table, flow_text(model));
     restore_tried_row(table, &stored);
     for (uint32_t i = 0; i < flow->change_count; i++)
         if (fix_is_record(flow->changes[i]))

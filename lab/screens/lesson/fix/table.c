@@ -162,9 +162,17 @@ struct fix_table *table_open(const struct lesson *lesson, const char *fault)
         add_placeholders(table, &lesson->text[language]);
     for (uint32_t i = 0; i < FIX_MAX_OPTIONS && lesson_option(text, i, &option); i++) {
         append_commands(&table->sources[i], option.commands);
+        if (option.is_unlisted || table->option_count < i)
+            continue;
         table->trials[++table->option_count].change.sources = SOURCE_BIT(i);
+        if (option.is_recommended)
+            table->recommended_row = table->option_count;
     }
     table->trial_count = 1 + table->option_count;
+
+    table->best = table_solution(table, text);
+    if (table->recommended_row)
+        table->best = table->trials[table->recommended_row].change;
     return table;
 }
 
@@ -187,6 +195,14 @@ void table_close(struct fix_table *table)
 
 /* --- Rows ------------------------------------------------------------------------------------- */
 
+bool table_has_untried_option(const struct fix_table *table)
+{
+    for (uint32_t row = 1; row <= table->option_count; row++)
+        if (table->trials[row].state == TRIAL_UNTRIED)
+            return true;
+    return false;
+}
+
 struct change table_define(struct fix_table *table, unsigned source, const char *commands)
 {
     struct change options = {0};
@@ -194,7 +210,7 @@ struct change table_define(struct fix_table *table, unsigned source, const char 
     table->sources[source] = or_abort(strdup(""));
     append_commands(&table->sources[source], commands);
     const char *rest = table->sources[source];
-    for (uint32_t i = 0; i < table->option_count; i++) {
+    for (uint32_t i = 0; i < FIX_MAX_OPTIONS; i++) {
         size_t length = table->sources[i] ? strlen(table->sources[i]) : 0;
         if (!length || strncmp(rest, table->sources[i], length) != 0 ||
             (rest[length] && strncmp(rest + length, " && ", 4) != 0))
@@ -230,6 +246,11 @@ static int find_row(const struct fix_table *table, const struct change *change)
     }
     free(wanted);
     return found;
+}
+
+bool table_is_best(const struct fix_table *table, const struct trial *trial)
+{
+    return find_row(table, &table->best) == trial - table->trials;
 }
 
 static void drop_row(struct fix_table *table, uint32_t row)

@@ -104,7 +104,10 @@ struct fix_table {
     char *script, *path;
     char *fault; /* A command that schedules a fault which the script lacks, or "". */
     char *sources[FIX_SOURCES]; /* Commands joined by `&&`, or NULL. */
-    uint32_t option_count;
+    uint32_t option_count;      /* An unlisted option has a source, but no row until it is used. */
+    uint32_t recommended_row;   /* It is 0 if the lesson recommends no option. */
+    /* The best fix is the recommended option, or else the solution. It is empty without either. */
+    struct change best;
     struct fix_column columns[FIX_MAX_COLUMNS];
     uint32_t column_count;
     struct metric_name chart_metric; /* That of the `chart` line, or else of the first goal. */
@@ -144,6 +147,16 @@ int change_option(const struct change *change);
 /* Returns all commands of a change, joined by `&&`.  The caller frees them. */
 char *table_commands(const struct fix_table *table, const struct change *change);
 
+bool table_has_untried_option(const struct fix_table *table);
+
+bool table_is_best(const struct fix_table *table, const struct trial *trial);
+
+static inline bool table_recommends(const struct fix_table *table, const struct trial *trial)
+{
+    return table->recommended_row && trial == &table->trials[table->recommended_row] &&
+           trial->state == TRIAL_PASSED;
+}
+
 static inline bool trial_is_active(const struct trial *trial)
 {
     return trial->state == TRIAL_QUEUED || trial->state == TRIAL_RUNNING;
@@ -170,8 +183,8 @@ bool table_accepts(const struct fix_table *table, const struct change *change, s
 /* Returns the scenario at 0 s with the change applied, or NULL.  The caller closes it. */
 struct session *table_build(const struct fix_table *table, const struct change *change);
 void trial_clear(struct trial *trial);
-/* Returns the variant that a row's picture shows: the first one that fails, or else the worst one. Until
- * there is one, it is the variant that "No change" shows. */
+/* Returns the variant that a row's picture shows: the first one that fails, or else the worst one.
+ * Until there is one, it is the variant that "No change" shows. */
 uint32_t table_shown_variant(const struct fix_table *table, const struct trial *trial);
 
 /* --- Measuring (measure.c) -------------------------------------------------------------------- */

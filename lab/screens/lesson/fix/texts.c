@@ -198,7 +198,8 @@ static void add_sources(struct text *out, const struct model *model, const struc
             text_add(out, tr(language, "Solution", "모범 답안"));
         else if (i == SOURCE_STORED)
             text_add(out, tr(language, "Your earlier changes", "이전에 적용한 변경"));
-        else if (!use_numbers && lesson_option(flow_text(model), i, &option))
+        else if (lesson_option(flow_text(model), i, &option) &&
+                 (!use_numbers || option.is_unlisted))
             add_without_backticks(out, option.label);
         else
             text_add_u64(out, i + 1);
@@ -219,22 +220,6 @@ struct label fix_label(const struct model *model, const struct change *change)
     else
         text_printf(&text, "%s%s", numbers.text, numbers.text[0] && change->custom[0] ? " + " : "");
     fix_add_custom_label(&text, change->custom, model->language);
-    return label;
-}
-
-struct label fix_short_name(const struct model *model, const struct change *change)
-{
-    enum language language = model->language;
-    struct label label = {""}, numbers = {""};
-    add_sources(&TEXT(numbers.text), model, change, true);
-    if (change->sources == SOURCE_BIT(SOURCE_SOLUTION) && !change->custom[0])
-        PRINT(label, "%s", tr(language, "the solution", "모범 답안"));
-    else if (change->custom[0] || change->sources >= SOURCE_BIT(FIX_MAX_OPTIONS))
-        PRINT(label, "%s", tr(language, "your change", "직접 만든 대응책"));
-    else if (__builtin_popcount(change->sources) == 1)
-        PRINT(label, tr(language, "option %s", "%s번 대응책"), numbers.text);
-    else
-        PRINT(label, tr(language, "combination %s", "%s 조합"), numbers.text);
     return label;
 }
 

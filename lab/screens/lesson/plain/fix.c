@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "lab/base/words/printable.h"
 #include "lab/screens/lesson/fix/fix.h"
@@ -152,6 +153,49 @@ static void print_result(const struct model *model, const struct trial *row)
     }
 }
 
+static void print_row_summary(const struct model *model, const struct trial *row)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    const enum language language = model->language;
+    printf("%s: %s", fix_label(model, &row->change).text,
+           row->state == TRIAL_PASSED ? tr(language, "pass", "통과")
+                                      : tr(language, "fail", "실패"));
+    for (uint32_t i = 0; trial_has_result(row) && i < table->column_count; i++)
+        printf("; %s %s", fix_heading(model, &table->columns[i]).text,
+               fix_cell(&table->columns[i], row, &row->measurements[i], language).text);
+    putchar('\n');
+}
+
+static void print_all_results(const struct model *model)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    printf("\n%s\n", tr(model->language, "All options:", "전체 결과:"));
+    for (uint32_t i = 0; i <= table->option_count; i++) {
+        printf("%s  ", i ? GROUPED(i) : " ");
+        print_row_summary(model, &table->trials[i]);
+    }
+}
+
+/* The best fix follows the result at once, so that a script needs the same input for any choice. */
+static void print_best_fix(struct model *model)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    if (table_recommends(table, fix_selected(model)))
+        puts(tr(model->language, "You chose the best fix.", "추천 대응책을 선택했습니다."));
+    if (fix_next_action(model) != FIX_SHOW_BEST)
+        return;
+
+    char styled[4096] = "", reason[4096];
+    fix_run_change(model, &table->best);
+    if (change_option(&table->best) >= 0)
+        fix_commentary(&TEXT(styled), model, table, fix_selected(model));
+    else
+        text_add(&TEXT(styled), fix_change_list(model, &table->best).text);
+    ui_unstyled(reason, sizeof reason, styled);
+    printf("\n%s: %s\n%s\n", tr(model->language, "Best fix", "추천 대응책"),
+           fix_label(model, &table->best).text, reason);
+}
+
 /* The list of options shows lab commands, so the real settings that they represent are printed
  * first. */
 static void print_config_lines(const struct model *model)
@@ -175,7 +219,7 @@ static void print_option_names(const struct model *model)
         tr(model->language, "Names for `option NAME`: ", "`option NAME`에 쓸 이름: ");
     unsigned printed = 0;
     for (uint32_t i = 0; lesson_option(flow_text(model), i, &option); i++)
-        if (option.name)
+        if (option.name && !option.is_unlisted)
             printf("%s%s (%" PRIu32 ")", printed++ ? ", " : heading, option.name, i + 1);
     if (printed)
         putchar('\n');
@@ -256,7 +300,7 @@ static void choose_named_options(struct model *model, const char *names)
         char name[LINE_BYTES] = "";
         size_t length = strcspn(names, "+ ");
         int option = lesson_find_option_by_name(flow_text(model), names, length);
-        if (option < 0 || (uint32_t)option >= fix_of(model)->table->option_count) {
+        if (option < 0 || option >= FIX_MAX_OPTIONS) {
             text_add_bytes(&TEXT(name), names, length);
             printf(tr(model->language, "There is no option named `%s`.\n",
                       "`%s` 대응책은 없습니다.\n"),
@@ -274,6 +318,7 @@ bool plain_fix_handle_line(struct model *model, const char *line)
 {
     bool is_undo =
         strcmp(line, "0") == 0 || strcmp(line, "undo") == 0 || strcmp(line, "되돌리기") == 0;
+    fix_of(model)->is_default_choice = false;
     if (plain_is_hint(line)) {
         print_hint(model);
     } else if (is_undo || strcmp(line, "9") == 0) {
@@ -298,6 +343,33 @@ bool plain_fix_handle_line(struct model *model, const char *line)
     return true;
 }
 
+static bool needs_choice(const struct model *model)
+{
+    char commands[FIX_STORED_BYTES] = "";
+    fix_add_stored_commands(&TEXT(commands), model, " && ");
+    return !commands[0] && table_has_untried_option(fix_of(model)->table);
+}
+
+static void select_first_option(struct model *model)
+{
+    choose_sources(model, SOURCE_BIT(0));
+    fix_of(model)->is_default_choice = true;
+    puts(tr(model->language,
+            "Option 1 is selected. Press Enter to apply it, or type another number.",
+            "1번 대응책을 선택했습니다. Enter로 적용하거나 다른 번호를 입력하세요."));
+}
+
+static void run_selection(struct model *model)
+{
+    const bool is_first_choice = !fix_of(model)->has_chosen;
+    const struct trial *row = fix_run_stored_commands(model);
+    replay_row(model, row);
+    print_result(model, row);
+    if (is_first_choice)
+        print_all_results(model);
+    print_best_fix(model);
+}
+
 enum plain_way plain_fix(struct model *model)
 {
     plain_heading(model, STEP_VARY);
@@ -305,6 +377,7 @@ enum plain_way plain_fix(struct model *model)
     print_config_lines(model);
     print_option_names(model);
     plain_print_goals(model);
+    print_row_summary(model, &fix_of(model)->table->trials[0]);
     restart(model);
     for (;;) {
         enum language language = model->language;
@@ -316,8 +389,14 @@ enum plain_way plain_fix(struct model *model)
         /* After a rewind, the empty line runs the row again. */
         if (outcome != PLAIN_LINE || session_now(model->session) >= fix_of(model)->plain_end_ns)
             return outcome;
-        const struct trial *row = fix_run_stored_commands(model);
-        replay_row(model, row);
-        print_result(model, row);
+        if (needs_choice(model)) {
+            select_first_option(model);
+            continue;
+        }
+
+        run_selection(model);
+        /* Scripts for earlier releases pass this step with two empty lines. */
+        if (fix_of(model)->is_default_choice && !isatty(fileno(stdin)))
+            return PLAIN_LINE;
     }
 }

@@ -192,7 +192,7 @@ static enum plain_way work(struct model *model)
     plain_heading(model, STEP_WORK);
     if (tradeoffs_is_shown(model))
         explore_print_tradeoffs(model);
-    plain_blocks(model, STEP_WORK);
+    plain_print_work(model);
     printf("\n");
     if (next)
         printf(tr(model->language, "Next: %u %s\n", "다음 강의: %u %s\n"), next->number,

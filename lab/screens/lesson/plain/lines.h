@@ -15,6 +15,9 @@ void plain_append_code(struct text *out, const struct model *model);
 /* Prints what Guess shows above its question: the act's facts, or else the brief, and the code. */
 void plain_print_facts(const struct model *model, bool has_shown_brief);
 void plain_print_goals(const struct model *model);
+/* Prints At work, starting with its recommended block. Users copy from this output, so it folds
+ * nothing. */
+void plain_print_work(const struct model *model);
 void plain_news(const struct model *model);
 void plain_question(const struct model *model); /* Prints the current question with its choices. */
 void plain_verdict(const struct model *model, uint32_t index);

@@ -7,8 +7,10 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/pictures/code.h"
+#include "lab/app/view/code_block.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/screens/lesson/steps/work.h"
 
 void plain_prose(const struct model *model, const char *prose)
 {
@@ -37,6 +39,38 @@ void plain_blocks(const struct model *model, enum lesson_step step)
     }
 }
 
+static void print_work_block(const struct model *model, uint32_t index)
+{
+    const struct block *code = work_block(model, index);
+    const struct code_heading heading = code_heading_of(code, model->language);
+    printf("\n[%u] %s%s%s\n", index + 1, heading.tag, heading.tag[0] ? ": " : "", heading.title);
+    for (uint32_t i = 0; i <= work_count_notes(model, code); i++)
+        plain_prose(model, code[i].words);
+}
+
+void plain_print_work(const struct model *model)
+{
+    const struct lesson_text *text = flow_text(model);
+    const uint32_t opening = work_find_opening_block(model);
+    uint32_t index = 0;
+    for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++) {
+        const struct block *block = &text->blocks[STEP_WORK][i];
+        if (block->kind == BLOCK_ITEM)
+            printf("- ");
+        if (block->kind == BLOCK_ITEM || block->kind == BLOCK_PARAGRAPH)
+            plain_prose(model, block->words);
+        if (block->kind != BLOCK_CODE)
+            continue;
+
+        if (index == 0)
+            print_work_block(model, opening);
+        if (index != opening)
+            print_work_block(model, index);
+        index++;
+        i += work_count_notes(model, block);
+    }
+}
+
 void plain_append_code(struct text *out, const struct model *model)
 {
     static struct frame_context frame; /* It is too large for the stack. */
@@ -44,12 +78,12 @@ void plain_append_code(struct text *out, const struct model *model)
     code_append_routes(out, &frame);
 }
 
-static void print_departures(const struct model *model, enum lesson_step step)
+static void print_departures(const struct model *model)
 {
     if (flow_of(model)->mode == FLOW_REVIEW)
         return;
-    const char *changed = lesson_get_departures(flow_of(model)->lesson, step,
-                                                flow_part(model, step), model->language);
+    const char *changed = lesson_get_departures(flow_of(model)->lesson, STEP_PREDICT,
+                                                flow_part(model, STEP_PREDICT), model->language);
     if (changed[0])
         puts(changed);
 }
@@ -60,7 +94,7 @@ void plain_print_facts(const struct model *model, bool has_shown_brief)
     if (!has_shown_brief && !flow_block(model, STEP_PREDICT, BLOCK_PARAGRAPH, NULL))
         plain_blocks(model, STEP_BRIEF);
     plain_blocks(model, STEP_PREDICT);
-    print_departures(model, STEP_PREDICT);
+    print_departures(model);
     plain_append_code(&TEXT(code), model);
     fputs(code, stdout);
 }
@@ -68,7 +102,6 @@ void plain_print_facts(const struct model *model, bool has_shown_brief)
 void plain_print_goals(const struct model *model)
 {
     const struct lesson_text *text = flow_text(model);
-    print_departures(model, STEP_VARY);
     for (uint32_t i = 0; i < text->goal_count; i++)
         printf("%s: %s\n", tr(model->language, "Goal", "목표"), text->goals[i].words);
 }

@@ -24,6 +24,22 @@ const struct block *work_block(const struct model *model, uint32_t index)
     return NULL;
 }
 
+uint32_t work_find_opening_block(const struct model *model)
+{
+    const uint32_t index = lesson_find_opening_block(&flow_of(model)->lesson->text[LANGUAGE_EN]);
+    return work_block(model, index) ? index : 0;
+}
+
+uint32_t work_count_notes(const struct model *model, const struct block *code)
+{
+    const struct lesson_text *text = flow_text(model);
+    const struct block *end = text->blocks[STEP_WORK] + text->block_count[STEP_WORK];
+    uint32_t count = 0;
+    while (code + 1 + count < end && code[1 + count].kind == BLOCK_PARAGRAPH)
+        count++;
+    return count;
+}
+
 const struct annotation *work_term(const struct model *model, uint32_t index)
 {
     return lesson_annotation(flow_text(model), ANNOTATION_TERM, STEP_WORK, 0, index);
@@ -126,41 +142,24 @@ static void save_page(struct model *model)
         markdown_failed(model, &error);
 }
 
-/* A block that is tagged "Broken" shows the bug, so nobody wants to copy it. The languages have the
- * same blocks, which makes the English tag enough. */
-static uint32_t first_recommended(const struct model *model)
-{
-    const struct lesson_text *text = &flow_of(model)->lesson->text[LANGUAGE_EN];
-    uint32_t index = 0;
-    for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++) {
-        const struct block *block = &text->blocks[STEP_WORK][i];
-        if (block->kind != BLOCK_CODE)
-            continue;
-        if (strcmp(lesson_code_heading(block).tag, "Broken") != 0)
-            return work_block(model, index) ? index : 0;
-        index++;
-    }
-    return 0;
-}
-
 static void open_work(struct model *model, uint64_t which)
 {
     (void)which;
-    work_of(model)->selected = first_recommended(model);
+    work_of(model)->selected = work_find_opening_block(model);
 }
 
 static const struct action keys[] = {
     {"Enter", IN_HELP, {"next lesson or topic", "다음 강의나 주제"}, .call = flow_next},
-    {"1-9", ON_LINE, {"select a block", "블록 선택"}, .act = select_block, .here = has_four_blocks},
+    {"1-9", ON_LINE, {"open a block", "블록 열기"}, .act = select_block, .here = has_four_blocks},
     {"1-9",
      ON_LINE,
-     {"select a block", "블록 선택"},
+     {"open a block", "블록 열기"},
      .act = select_block,
      .here = has_three_blocks,
      .shown = "1-3"},
     {"1-9",
      ON_LINE,
-     {"select a block", "블록 선택"},
+     {"open a block", "블록 열기"},
      .act = select_block,
      .here = has_two_blocks,
      .shown = "1-2"},

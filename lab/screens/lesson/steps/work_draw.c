@@ -1,9 +1,11 @@
 /* Draws At work: a page of blocks, questions and terms that scrolls above the lesson's summary. */
 #include "lab/screens/lesson/steps/work.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/view/page.h"
+#include "lab/base/files/alloc.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
 #include "lab/app/view/scroll_marks.h"
@@ -56,47 +58,6 @@ static uint32_t add_caption(struct column *column)
     return has_intro;
 }
 
-static void add_block(struct column *column, const struct block *block, uint32_t index)
-{
-    const struct work_state *state = screen_state(column->model, &work_screen);
-    struct code_heading heading = code_heading_of(block, column->model->language);
-    bool selected = index == state->selected;
-    int top = column->row;
-    char number[12];
-    snprintf(number, sizeof number, "%u", index + 1);
-    const struct code_block shown = {.number = index + 1,
-                                     .title = heading.title,
-                                     .tag = heading.tag,
-                                     .syntax = heading.language,
-                                     .code = block->words,
-                                     .is_selected = selected,
-                                     .is_padded = column->spacing.padding,
-                                     .select = spot_key(number)};
-    column->row +=
-        code_block_draw(column->canvas, (struct rect){top, column->left, 0, column->columns},
-                        &shown, column->model->language);
-    if (selected) {
-        column->selected_top = top;
-        column->selected_end = column->row;
-    }
-    column->row++;
-}
-
-static void add_blocks(struct column *column, uint32_t first)
-{
-    const struct lesson_text *text = flow_text(column->model);
-    uint32_t index = 0;
-    for (uint32_t i = first; i < text->block_count[STEP_WORK]; i++) {
-        const struct block *block = &text->blocks[STEP_WORK][i];
-        if (block->kind == BLOCK_CODE) {
-            add_block(column, block, index++);
-        } else if (block->kind == BLOCK_PARAGRAPH) {
-            add_prose(column, 0, STYLE_TEXT, block->words);
-            column->row += column->canvas->large;
-        }
-    }
-}
-
 static void add_heading(struct column *column, const char *en, const char *ko)
 {
     int top = column->row;
@@ -105,6 +66,110 @@ static void add_heading(struct column *column, const char *en, const char *ko)
     if (column->row < column->canvas->rows)
         ui_heading(column->canvas, top, column->left, column->columns,
                    tr(column->model->language, en, ko), NULL);
+}
+
+/* Replaces the imports with one comment. The caller frees the result. */
+static char *fold_java_imports(const char *code, enum language language)
+{
+    static const char keyword[] = "import ";
+    const char *comment = tr(language, "// The copy includes the imports.\n",
+                             "// import 문은 복사할 때 포함됩니다.\n");
+    const size_t bytes = strlen(code) + strlen(comment) + 1;
+    struct text folded = {.at = xcalloc(1, bytes), .bytes = bytes};
+
+    while (*code) {
+        size_t length = strcspn(code, "\n");
+        length += code[length] == '\n';
+        if (strncmp(code, keyword, strlen(keyword)) == 0) {
+            text_add(&folded, comment);
+            comment = "";
+        } else {
+            text_add_bytes(&folded, code, length);
+        }
+        code += length;
+    }
+    return folded.at;
+}
+
+static void add_open_block(struct column *column, uint32_t index)
+{
+    const struct model *model = column->model;
+    const struct block *block = work_block(model, index);
+    const struct code_heading heading = code_heading_of(block, model->language);
+    char *folded = NULL;
+    if (strcmp(heading.language, "java") == 0)
+        folded = fold_java_imports(block->words, model->language);
+    const struct code_block shown = {.number = index + 1,
+                                     .title = heading.title,
+                                     .tag = heading.tag,
+                                     .syntax = heading.language,
+                                     .code = folded ? folded : block->words,
+                                     .is_selected = true,
+                                     .is_padded = column->spacing.padding};
+
+    column->selected_top = column->row;
+    column->row += code_block_draw(column->canvas,
+                                   (struct rect){column->row, column->left, 0, column->columns},
+                                   &shown, model->language);
+    column->selected_end = column->row;
+    free(folded);
+
+    for (uint32_t i = 1; i <= work_count_notes(model, block); i++)
+        add_prose(column, 0, STYLE_TEXT, block[i].words);
+    column->row++;
+}
+
+static void add_block_title(struct column *column, uint32_t index)
+{
+    const struct code_heading heading =
+        code_heading_of(work_block(column->model, index), column->model->language);
+    const int top = column->row;
+    char number[12], title[2 * sizeof heading];
+    text_printf(&TEXT(number), "%u", index + 1);
+    text_printf(&TEXT(title), "%s  " UI_MUTED("%s"), heading.title, heading.tag);
+
+    ui_text(column->canvas, top, column->left, 0, STYLE_YOU, number);
+    const int indent = ui_width(number) + 1;
+    column->row +=
+        ui_paragraph(column->canvas,
+                     (struct rect){top, column->left + indent, INT16_MAX, column->columns - indent},
+                     0, STYLE_TEXT, title);
+    if (column->canvas->phone)
+        column->row = ui_max(column->row, top + TAP_ROWS);
+    canvas_spot(column->canvas, top, column->left, column->row - top, column->columns,
+                spot_key(number));
+}
+
+static void add_code_blocks(struct column *column)
+{
+    const struct work_state *state = screen_state(column->model, &work_screen);
+    /* The block is missing if the lesson was reloaded without it. */
+    const uint32_t open = work_block(column->model, state->selected) ? state->selected : 0;
+    add_open_block(column, open);
+    if (!work_block(column->model, 1))
+        return;
+
+    add_heading(column, "Other blocks", "다른 블록");
+    for (uint32_t i = 0; work_block(column->model, i); i++)
+        if (i != open)
+            add_block_title(column, i);
+    column->row += !column->canvas->phone;
+}
+
+static void add_blocks(struct column *column, uint32_t first)
+{
+    const struct lesson_text *text = flow_text(column->model);
+    for (uint32_t i = first; i < text->block_count[STEP_WORK]; i++) {
+        const struct block *block = &text->blocks[STEP_WORK][i];
+        if (block == work_block(column->model, 0))
+            add_code_blocks(column);
+        if (block->kind == BLOCK_CODE) {
+            i += work_count_notes(column->model, block);
+        } else if (block->kind == BLOCK_PARAGRAPH) {
+            add_prose(column, 0, STYLE_TEXT, block->words);
+            column->row += column->canvas->large;
+        }
+    }
 }
 
 /* List items with a question mark are questions for the team, and the others are advice. */

@@ -28,13 +28,12 @@ static void append_without_spaces(struct text *out, const char *text)
             text_add_char(out, *text);
 }
 
-/* Reads the whole page by scrolling one row at a time, and looks for every block in it. */
-static void assert_all_code_visible(struct lab *lab)
+/* Reads the whole page by scrolling one row at a time, and looks for each line of the block. */
+static void assert_block_visible(struct lab *lab, const struct block *block)
 {
     static char page[16384], code[4096];
     struct text page_text = TEXT(page);
     char row[1024];
-    const struct block *block;
     uint32_t max_scroll = view_render(&lab->model, &lab->canvas);
     int top = 3;
     for (lab->model.scroll = 0; lab->model.scroll <= max_scroll; lab->model.scroll++) {
@@ -44,10 +43,43 @@ static void assert_all_code_visible(struct lab *lab)
             append_without_spaces(&page_text, row);
         }
     }
-    for (uint32_t i = 0; (block = work_block(&lab->model, i)) != NULL; i++) {
-        append_without_spaces(&TEXT(code), block->words);
+    char *lines = strdup(block->words);
+    struct text expected = TEXT_CLEARED(code);
+    for (char *rest = lines, *line; (line = strsep(&rest, "\n")) != NULL;) {
+        if (strncmp(line, "import ", strlen("import ")) == 0)
+            text_clear(&expected);
+        else
+            append_without_spaces(&expected, line);
         assert_contains(page, code);
     }
+    free(lines);
+}
+
+static void assert_all_code_visible(struct lab *lab)
+{
+    for (uint32_t i = 0; work_block(&lab->model, i); i++) {
+        type(lab, GROUPED(i + 1));
+        assert_block_visible(lab, work_block(&lab->model, i));
+    }
+}
+
+static void one_block_is_open_and_its_copy_has_the_folded_imports(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    set_size(lab, 120, 80);
+    open_work(lab, lesson_numbered(lab, 9));
+    assert_shows(lab, "class StompThreads");
+    assert_hides(lab, "import org");
+    assert_shows(lab, "2 Turn off WebSocket compression");
+    assert_hides(lab, "It saves memory");
+    type(lab, "y");
+    assert_contains(host.copied, "import org");
+
+    type(lab, "2");
+    assert_shows(lab, "It saves memory");
+    assert_hides(lab, "class StompThreads");
+    close_lab(lab);
 }
 
 static void no_line_of_any_lesson_is_cut(void **state)
@@ -144,8 +176,8 @@ static void the_recommended_code_is_ready_to_be_copied(void **state)
         const struct work_state *work = screen_state(&lab->model, &work_screen);
         open_work(lab, lesson_numbered(lab, 19));
         assert_int_equal(work->selected, 1);
-        open_work(lab, lesson_numbered(lab, 1));
-        assert_int_equal(work->selected, 0);
+        open_work(lab, lesson_numbered(lab, 8));
+        assert_int_equal(work->selected, 3);
         close_lab(lab);
     }
 }
@@ -172,6 +204,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_line_of_any_lesson_is_cut),
+        cmocka_unit_test(one_block_is_open_and_its_copy_has_the_folded_imports),
         cmocka_unit_test(the_recommended_code_is_ready_to_be_copied),
         cmocka_unit_test(a_heading_is_never_the_last_row_of_a_phone),
         cmocka_unit_test(comments_and_values_have_their_colors),

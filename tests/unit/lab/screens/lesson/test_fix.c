@@ -22,7 +22,7 @@ static void each_option_runs_alone(void **state)
     type(lab, "1");
     assert_row(lab, AOF, "✓ ");
     assert_row(lab, AOF, format_lost_count(lab, 1));
-    assert_row(lab, "✓ Pass", "The AOF reaches the disk");
+    assert_row(lab, "✓ Best", "The AOF reaches the disk");
     assert_hides(lab, "{orders");
     assert_row(lab, "No change", format_lost_count(lab, 0));
     assert_hides(lab, "set cache appendonly=yes");
@@ -56,15 +56,14 @@ static void the_arrows_switch_between_pictures_without_running_again(void **stat
     lab->model.slices = true;
     press(lab, KEY_CODE_DOWN);
     pictures[2] = capture_picture(lab);
-    assert_hides(lab, "× Fail"); /* An untried row has no verdict. */
-    assert_hides(lab, "Pass");
+    assert_shows(lab, "× Fail");
     press(lab, KEY_CODE_UP);
     pictures[3] = capture_picture(lab);
     press(lab, KEY_CODE_UP);
     pictures[4] = capture_picture(lab);
     assert_false(update_wants_frames(&lab->model));
     assert_string_not_equal(pictures[1], pictures[0]);
-    assert_string_equal(pictures[2], pictures[0]);
+    assert_string_not_equal(pictures[2], pictures[1]);
     assert_string_equal(pictures[3], pictures[1]);
     assert_string_equal(pictures[4], pictures[0]);
     for (int i = 0; i < 5; i++)
@@ -125,7 +124,7 @@ static void the_config_line_appears_next_to_the_verdict(void **state)
     struct lab *lab = open_fix(1, 80, 24);
     assert_hides(lab, "appendonly yes");
     type(lab, "1");
-    assert_row(lab, "✓ Pass", "appendonly yes");
+    assert_row(lab, "✓ Best", "appendonly yes");
     close_lab(lab);
 }
 
@@ -199,16 +198,18 @@ static void a_time_is_rounded_but_never_onto_its_limit(void **state)
     }
 }
 
-static void enter_tries_the_next_option_until_one_passes(void **state)
+static void enter_only_selects_the_first_option(void **state)
 {
     struct lab *lab = open_fix(1, 80, 24);
     (void)state;
-    type(lab, "2");
-    assert_shows(lab, "Try option 3");
+    assert_shows(lab, "Choose a fix");
     press(lab, KEY_CODE_ENTER);
+    assert_selected_row(lab, AOF);
+    assert_row(lab, AOF, "?");
+
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "✓ Best");
     assert_row(lab, MEMORY, "× ");
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "Next: At work");
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(flow_of(&lab->model)->step, STEP_WORK);
     type(lab, "[");
@@ -216,18 +217,37 @@ static void enter_tries_the_next_option_until_one_passes(void **state)
     close_lab(lab);
 }
 
-static void a_pass_shows_the_way_on_while_options_remain(void **state)
+static void any_other_choice_leads_to_the_best_fix(void **state)
 {
     (void)state;
-    struct lab *lab = open_fix(1, 80, 24);
-    type(lab, "3");
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "Try option 2");
-    assert_shows(lab, "] Next: At work");
-    page_resize(lab, PHONE_COLUMNS, PHONE_ROWS);
+    folder_change_both(&skeleton, "save=\"60 1\"", "save=\"1 1\"");
+    struct lab *lab = open_fix(1, PHONE_COLUMNS, PHONE_ROWS);
+    page_click_on(lab, "2 RDB");
+    assert_shows(lab, "✓ Pass");
+    assert_shows(lab, "Show the best fix");
+    tap(lab, spot_key("Enter"));
+    assert_shows(lab, "The AOF reaches the disk");
+
+    /* From now on, only a failure leads back to the best fix. */
+    type(lab, "2");
     assert_shows(lab, "Next: At work");
-    tap(lab, spot_key("]"));
-    assert_int_equal(flow_of(&lab->model)->step, STEP_WORK);
+    type(lab, "3");
+    assert_shows(lab, "Show the best fix");
+    close_lab(lab);
+}
+
+static void without_a_recommendation_only_a_failure_leads_to_the_solution(void **state)
+{
+    (void)state;
+    remove_lines("recommended");
+    folder_change_both(&skeleton, "reveal set cache appendonly=yes",
+                       "reveal set cache save=\"1 1\"");
+    struct lab *lab = open_fix(1, 80, 24);
+    type(lab, "1");
+    assert_shows(lab, "Next: At work");
+    submit(lab, "2");
+    assert_selected_row(lab, "Solution");
+    assert_shows(lab, "Next: At work");
     close_lab(lab);
 }
 
@@ -240,12 +260,14 @@ static void a_row_plays_its_fault_and_then_needs_no_frames(void **state)
     type(lab, "1");
     page_wait(lab, SECOND_NS);
     assert_shows(lab, "Running");
+    assert_row(lab, MEMORY, "?");
     assert_in_range(selected_row_snapshot(lab)->now_ns, 9 * SECOND_NS, moment_ns - 1);
     page_wait(lab, 3 * SECOND_NS);
-    assert_shows(lab, "✓ Pass");
+    assert_shows(lab, "✓ Best");
     assert_int_equal(selected_row_snapshot(lab)->now_ns, moment_ns);
     assert_false(update_wants_frames(&lab->model));
-    type(lab, "3");
+    assert_row(lab, MEMORY, "× ");
+    submit(lab, ":set redis-1 cores=2");
     type(lab, "q"); /* Leaving frees a run that is under way. */
     assert_null(table_of(lab));
     close_lab(lab);
@@ -476,7 +498,7 @@ static void a_long_table_scrolls_at_every_size(void **state)
         page_assert_nothing_cut(lab);
         press(lab, KEY_CODE_END);
         assert_selected_row(lab, MEMORY);
-        assert_shows(lab, lab->canvas.phone ? "Try this option" : "Try option 28");
+        assert_shows(lab, "Apply this fix");
         page_assert_nothing_cut(lab);
     }
     page_click_on(lab, "Cores: 25!");
@@ -497,8 +519,9 @@ int main(void)
         ON_SKELETON(the_bars_share_one_scale),
         ON_SKELETON(the_chart_gets_a_card_and_clicks_and_time_keys_open_the_replay),
         cmocka_unit_test(a_time_is_rounded_but_never_onto_its_limit),
-        ON_SKELETON(enter_tries_the_next_option_until_one_passes),
-        ON_SKELETON(a_pass_shows_the_way_on_while_options_remain),
+        ON_SKELETON(enter_only_selects_the_first_option),
+        ON_SKELETON(any_other_choice_leads_to_the_best_fix),
+        ON_SKELETON(without_a_recommendation_only_a_failure_leads_to_the_solution),
         ON_SKELETON(a_row_plays_its_fault_and_then_needs_no_frames),
         ON_SKELETON(enter_skips_to_a_result_that_counts_from_the_mark),
         ON_SKELETON(a_refused_option_works_in_a_combination),

@@ -70,8 +70,7 @@ static void check_text_visible(struct lab *lab, const struct screen_text *screen
         report_problem(lab, "cut", plain);
 }
 
-/* The budget is for the screen of a learner who has tried the selected row first.  Each further
- * row adds only its two figures to what was read before. */
+/* The budget is for what authors write, so it omits the figures of the other rows. */
 static void check_word_budget(struct lab *lab)
 {
     static struct screen_text screen;
@@ -302,7 +301,7 @@ static void every_option_runs_and_the_solution_passes(void **state)
         do
             type(lab, "h");
         while (fix_of(&lab->model)->is_hint_open);
-        assert_int_equal(fix_selected(&lab->model)->state, TRIAL_PASSED);
+        assert_true(table_recommends(table_of(lab), fix_selected(&lab->model)));
         check_at_every_size(lab);
         check_plain(lab);
         listed_fixes += check_listed_fixes(lab, &total_listed_fixes);
@@ -359,10 +358,10 @@ static void the_picture_names_its_scenario(void **state)
 {
     struct lab *lab = open_fix(14, 80, 24);
     (void)state;
-    assert_shows(lab, "Power cut");
-    type(lab, "3"); /* Without the waits, only the false alarm fails. */
-    assert_row(lab, "at 40.5 s", "Restart");
-    assert_hides(lab, "Power cut");
+    assert_shows(lab, "Slow database");
+    type(lab, "1"); /* Without a wait, only the false alarm fails. */
+    assert_shows(lab, "Harmless burst");
+    assert_hides(lab, "Slow database");
     close_lab(lab);
 }
 

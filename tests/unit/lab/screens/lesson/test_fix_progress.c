@@ -46,7 +46,7 @@ static void tried_rows_are_restored_and_stored_commands_still_accumulate(void **
 
     lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
-    assert_row(lab, AOF, "?");
+    assert_row(lab, AOF, "✓ ");
     assert_row(lab, RDB, "× ");
     assert_row(lab, "Options 2 + 3", "× ");
     assert_row(lab, "set cache save=\"1 1\"", "✓ ");
@@ -260,7 +260,7 @@ static void plain_mode_combines_options_and_stores_its_rows(void **state)
 
     lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
-    assert_row(lab, AOF, "?");
+    assert_row(lab, AOF, "✓ ");
     assert_row(lab, RDB, "× ");
     assert_row(lab, "Options 1 + 2", "✓ ");
     close_with_progress(lab);
@@ -278,6 +278,35 @@ static void plain_mode_explains_a_refused_option_as_the_screen_does(void **state
     close_lab(lab);
 }
 
+static void plain_mode_needs_a_choice_and_ends_on_the_best_fix(void **state)
+{
+    (void)state;
+    struct lab *lab = open_fix(1, 80, 24);
+    ASSERT_PLAIN_PRINTS(lab, "\n3\n\n\n", "No change: fail", "Option 1 is selected", "Failed.",
+                        "2  " RDB ": fail", "Best fix: " AOF "\nThe AOF reaches the disk",
+                        "Check your own Redis.");
+    close_lab(lab);
+}
+
+static void an_unlisted_option_works_by_name_and_is_restored(void **state)
+{
+    (void)state;
+    struct where location = place_make();
+    struct lab *lab = open_with_progress(&location);
+    skip_to_fix(lab, lesson_numbered(lab, 8));
+    assert_hides(lab, "Retry once");
+    ASSERT_PLAIN_PRINTS(lab, "option retry\n\n", "Passed.\nThe retry succeeds");
+    close_with_progress(lab);
+
+    lab = open_with_progress(&location);
+    flow_open(&lab->model, lesson_numbered(lab, 8));
+    assert_row(lab, "Retry once", "✓ ");
+    assert_row(lab, "15 s idle limit", "100 ms");
+    assert_row(lab, "Never reuse", "200 ms");
+    close_with_progress(lab);
+    place_remove(&location);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -288,6 +317,8 @@ int main(void)
         ON_SKELETON(a_named_option_survives_a_change_to_its_commands),
         ON_SKELETON(only_the_typed_rows_of_0_7_0_are_restored),
         ON_SKELETON(a_custom_fix_outlives_the_attempt),
+        ON_SKELETON(plain_mode_needs_a_choice_and_ends_on_the_best_fix),
+        cmocka_unit_test(an_unlisted_option_works_by_name_and_is_restored),
         ON_SKELETON(plain_mode_prints_the_config_lines),
         ON_SKELETON(plain_mode_combines_options_and_stores_its_rows),
         ON_SKELETON(plain_mode_explains_a_refused_option_as_the_screen_does),

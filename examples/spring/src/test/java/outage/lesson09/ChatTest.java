@@ -105,6 +105,15 @@ class ChatTest {
     }
 
     @Test
+    void aLargerPoolRunsMoreQueriesAtOnce() throws Exception {
+        // real: maximum-pool-size: 32
+        try (var app = tomcat().set("spring.datasource.hikari.maximum-pool-size", 32).start();
+                Users users = new Users(app, USERS)) {
+            expectQueriesAtOnce(users, 32, () -> { });
+        }
+    }
+
+    @Test
     void jdbcBlocksTheEventLoops() throws Exception {
         int cores = Runtime.getRuntime().availableProcessors();
         assertThat(LoopResources.DEFAULT_IO_WORKER_COUNT).isEqualTo(Math.max(4, cores));
