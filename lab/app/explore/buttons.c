@@ -1,4 +1,6 @@
 /* Offers the faults and their repairs: as buttons, as keys, and in the menu of a component. */
+#include <string.h>
+
 #include "lab/app/explore/explore.h"
 #include "lab/app/explore/story/story.h"
 #include "lab/app/view/page.h"
@@ -82,10 +84,28 @@ const char *explore_find_repair_key(const struct explore *explore, int action)
     return NULL;
 }
 
+static bool repairs_have_same_commands(const struct explore *explore, struct plan_operation a,
+                                       struct plan_operation b)
+{
+    char first[COMMAND_BYTES] = "", second[COMMAND_BYTES] = "";
+    operation_append_commands(&TEXT(first), explore->experiment, &explore->position.plan, a);
+    operation_append_commands(&TEXT(second), explore->experiment, &explore->position.plan, b);
+    return strcmp(first, second) == 0;
+}
+
+/* Faults that have the same repair share one button. */
 static bool has_own_repair_button(const struct explore *explore, int action)
 {
+    const struct plan_operation *repairs = explore->player.available.repair_operations;
     const struct plan_operation *latest = find_offered_repair(explore, 0);
-    return latest && latest->action != action && explore_find_repair_key(explore, action);
+    if (!latest || latest->action == action || !explore_find_repair_key(explore, action))
+        return false;
+
+    for (int i = 0; i < action; i++)
+        if (is_repair_offered(explore, i) &&
+            repairs_have_same_commands(explore, repairs[i], repairs[action]))
+            return false;
+    return !repairs_have_same_commands(explore, *latest, repairs[action]);
 }
 
 static bool can_change_load(const struct explore *explore, int by)
