@@ -58,11 +58,11 @@ static void request_log_add_latency(struct request_log *log, uint64_t latency_ns
     log->latencies_ns[log->latency_count++ % REQUEST_LOG_LATENCIES] = latency_ns;
 }
 
-static void find_redis_metric(const struct world *world, uint32_t redis, const char *metric,
-                              struct metric_ref *to)
+static void request_log_find_metric(const struct world *world, uint32_t id, const char *metric,
+                                    struct metric_ref *to)
 {
     char name[2 * NAME_BYTES];
-    text_printf(&TEXT(name), "%s.%s", component_at(world, redis)->name, metric);
+    text_printf(&TEXT(name), "%s.%s", component_at(world, id)->name, metric);
     world_metric(world, name, to, &(struct error){0});
 }
 
@@ -83,8 +83,8 @@ static void detect_expiry(struct request_log *log, struct world *world)
     uint32_t redis = component_next(world, 0, KIND_STORE);
     struct value expired, keys;
     if (redis && redis != log->keys.component) {
-        find_redis_metric(world, redis, "keys", &log->keys);
-        find_redis_metric(world, redis, "expired_keys", &log->expired_keys);
+        request_log_find_metric(world, redis, "keys", &log->keys);
+        request_log_find_metric(world, redis, "expired_keys", &log->expired_keys);
     }
     if (!redis || !world_read(world, log->expired_keys, &expired))
         return;
@@ -94,13 +94,57 @@ static void detect_expiry(struct request_log *log, struct world *world)
     log->expired_count = expired.number;
 }
 
+static void request_log_begin_burst(struct logged_burst *burst, struct world *world,
+                                    const struct record *record)
+{
+    struct metric_ref metric = {0};
+    struct value sent = {0};
+    request_log_find_metric(world, record->who, "sent", &metric);
+    world_read(world, metric, &sent);
+    *burst = (struct logged_burst){.client = record->who,
+                                   .earlier_count = (uint64_t)sent.number,
+                                   .count = record->a,
+                                   .start_ns = record->time_ns,
+                                   .within_ns = record->b};
+}
+
+static void request_log_update_burst(struct logged_burst *burst, const struct record *record)
+{
+    if (!burst->client)
+        burst->client = record->who;
+    if (record->who != burst->client || record->a <= burst->earlier_count ||
+        record->a > burst->earlier_count + REQUEST_LOG_BURST)
+        return;
+
+    struct logged_request *request = &burst->requests[record->a - burst->earlier_count - 1];
+    if (record->what == TRACE_REQUEST_ASKED) {
+        if (!request->is_sent)
+            request->sent_ns = record->time_ns;
+        request->is_sent = true;
+        return;
+    }
+
+    request->has_ended = true;
+    request->end_ns = record->time_ns;
+    if (record->what == TRACE_REQUEST_DONE)
+        request->latency_ns = record->b;
+    else
+        request->refusal = (enum refusal)record->b;
+}
+
 void request_log_add(struct request_log *log, struct world *world, const struct record *record)
 {
     log->has_gap |= world->records != log->record_count + 1;
     log->record_count = world->records;
     log->digest = trace_digest(world);
+    if (record->what == TRACE_RUSH)
+        request_log_begin_burst(&log->burst, world, record);
+    if (record->what == TRACE_REQUEST_ASKED)
+        request_log_update_burst(&log->burst, record);
     if (record->what != TRACE_REQUEST_DONE && record->what != TRACE_REQUEST_FAILED)
         return;
+
+    request_log_update_burst(&log->burst, record);
     enum request_result result = result_of_record(record);
     while (record->time_ns / request_log_bin_ns(log) >= REQUEST_LOG_BINS)
         widen_bins(log);

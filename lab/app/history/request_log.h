@@ -11,6 +11,7 @@
 #include "sim/sim.h"
 
 #define REQUEST_LOG_BINS      2048
+#define REQUEST_LOG_BURST     5
 #define REQUEST_LOG_CLIENTS   4
 #define REQUEST_LOG_EXPIRIES  64
 #define REQUEST_LOG_LATENCIES 256
@@ -32,6 +33,22 @@ struct logged_client {
     uint64_t first_success_ns, last_success_ns, max_latency_ns;
 };
 
+struct logged_request {
+    uint64_t sent_ns; /* When it was first written to a connection. */
+    uint64_t end_ns;
+    uint64_t latency_ns;  /* Only a success has one. */
+    enum refusal refusal; /* It is 0 unless the request failed. */
+    bool is_sent, has_ended;
+};
+
+/* The first requests of the latest `rush`, or of the run if there was none. */
+struct logged_burst {
+    uint32_t client;
+    uint64_t earlier_count;              /* The client's requests before these. */
+    uint64_t count, start_ns, within_ns; /* They are 0 without a rush. */
+    struct logged_request requests[REQUEST_LOG_BURST];
+};
+
 /* A zeroed log is empty. */
 struct request_log {
     uint32_t bins[REQUEST_LOG_BINS][REQUEST_RESULTS]; /* They cover the run from 0 s. */
@@ -39,6 +56,7 @@ struct request_log {
     /* Further clients are counted only in the bins. */
     struct logged_client clients[REQUEST_LOG_CLIENTS];
     int client_count;
+    struct logged_burst burst;
     /* This ring holds the latencies of the latest of `latency_count` successful requests. */
     uint64_t latencies_ns[REQUEST_LOG_LATENCIES];
     uint64_t latency_count, min_latency_ns;

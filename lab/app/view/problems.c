@@ -107,7 +107,8 @@ static bool explores_picture(const struct frame_context *frame, const char *name
 
 bool problems_use_role_names(const struct frame_context *frame)
 {
-    return explores_picture(frame, "line sentinels commits budget ports latencies waterfall taxi");
+    return explores_picture(frame, "line sentinels commits budget ports latencies waterfall "
+                                   "burst latest-burst taxi");
 }
 
 const char *problems_capitalize(struct frame_context *frame, const char *sentence)

@@ -25,6 +25,7 @@ struct ladder_segment {
     /* The type and the flags of its first message that is not part of TLS, or else of its first
      * one.  The type is 0 if the segment has no data, or only data that was already read. */
     uint16_t message_type, message_flags;
+    uint64_t http_requests;  /* The union of ladder_get_request_bit() for its messages. */
     char says[LADDER_WORDS]; /* "GET /", "200 452 B"; "" no data */
 };
 
@@ -44,6 +45,10 @@ bool ladder_listen(struct ladder_record *record, struct world *world);
 /* Hears what was sent up to now, by replay: as far back as it can be had in short time. */
 bool ladder_fill(struct ladder_record *record, struct history *history, const struct world *world);
 void ladder_release(struct ladder_record *record);
+
+/* Returns one bit for the HTTP request that a message is or responds to, or else 0. A client's
+ * requests repeat these bits after 64 requests. */
+uint64_t ladder_get_request_bit(const struct message *message);
 
 /* The i-th oldest. */
 const struct ladder_segment *ladder_at(const struct ladder_record *record, uint32_t i);

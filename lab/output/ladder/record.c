@@ -31,6 +31,13 @@ static bool room_made(struct ladder_record *record)
     return record->segments != NULL;
 }
 
+uint64_t ladder_get_request_bit(const struct message *message)
+{
+    if (message->type < HTTP_REQUEST || message->type > HTTP_BODY)
+        return 0;
+    return UINT64_C(1) << (message->http.number % 64);
+}
+
 /* The messages in it: what the first that begins or ends here is called, and how many more. */
 static void take_messages(struct world *world, struct ladder_segment *segment)
 {
@@ -44,6 +51,7 @@ static void take_messages(struct world *world, struct ladder_segment *segment)
         bool ends = (int32_t)(end - message.begin - message.message.bytes) >= 0;
         segment->begins = segment->begins || begins;
         segment->ends = segment->ends || ends;
+        segment->http_requests |= ladder_get_request_bit(&message.message);
         more += named && begins;
         bool is_payload = message_protocol(&message.message) != PROTOCOL_TLS;
         if (!segment->message_type || (is_payload && !has_payload)) {

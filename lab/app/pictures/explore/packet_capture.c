@@ -3,6 +3,8 @@
 
 #include <assert.h>
 
+#include "lab/app/numbers/figures.h"
+#include "lab/tui/ui/chart.h"
 #include "sim/net/http.h"
 #include "sim/net/protocol.h"
 #include "sim/net/tls.h"
@@ -206,6 +208,32 @@ const char *format_packet_capture_time(struct frame_context *frame, uint64_t tim
         return frame_context_print(frame, "%d.%d ms", (int)ms, (int)(tenths % 10));
     return frame_context_print(
         frame, "%s ms", frame_context_count(frame, (int64_t)(ms >= 1000 ? ms / 10 * 10 : ms)));
+}
+
+uint64_t packet_capture_round_time(uint64_t time_ns)
+{
+    const struct value time = {.unit = UNIT_DURATION, .number = (int64_t)time_ns};
+    return (uint64_t)figures_round_time(0, time).number;
+}
+
+void packet_capture_draw_axis(struct frame_context *frame, struct canvas *canvas, struct rect line,
+                              uint64_t axis_ns)
+{
+    enum { TICK_COLUMNS = 13 };
+    uint64_t ticks = (uint64_t)ui_max(2, line.columns / TICK_COLUMNS);
+    uint64_t step_ns = (uint64_t)ui_round_up((int64_t)(axis_ns / ticks * 19 / 20));
+    if (line.row >= canvas->rows || step_ns < MS_NS / 10)
+        return;
+
+    if (line.row + 1 < canvas->rows)
+        ui_repeat(canvas, line.row++, line.column, line.columns, STYLE_LINE, "─");
+    for (uint64_t time_ns = 0; time_ns <= axis_ns; time_ns += step_ns) {
+        const char *label = format_packet_capture_time(frame, time_ns);
+        int offset = (int)((time_ns * (uint64_t)line.columns + axis_ns / 2) / axis_ns);
+        int column = line.column + ui_max(0, offset - ui_width(label) / 2);
+        shape_write_if_blank(canvas, line.row, ui_min(column, canvas->columns - ui_width(label)),
+                             STYLE_MUTED, label);
+    }
 }
 
 enum style get_request_phase_style(enum request_phase phase)

@@ -42,6 +42,11 @@ void read_captured_requests(const struct frame_context *frame, unsigned side,
 bool is_captured_segment_lost(const struct ladder_segment *segment);
 /* Formats a time with three significant digits at most: "0.5 ms", "1,200 ms". */
 const char *format_packet_capture_time(struct frame_context *frame, uint64_t time_ns);
+/* Rounds a time as the table does, which may show the same figure. */
+uint64_t packet_capture_round_time(uint64_t time_ns);
+/* Draws an axis from 0 to `axis_ns` along `line`. The labels take the next row if there is one. */
+void packet_capture_draw_axis(struct frame_context *frame, struct canvas *canvas, struct rect line,
+                              uint64_t axis_ns);
 enum style get_request_phase_style(enum request_phase phase);
 
 /* Draws one packet as an arrow along `line`, on whose left the client is. */

@@ -1,8 +1,9 @@
-/* `view: budget` shows a server's memory as one bar, which its connections fill. */
+/* `view: budget` shows a server's memory as one bar, which its connections fill. Explore adds the
+ * queue and the threads of a STOMP server. */
 #include <assert.h>
 
 #include "lab/app/numbers/figures.h"
-#include "lab/app/pictures/explore/shapes.h"
+#include "lab/app/pictures/explore/stomp_path.h"
 #include "sim/engine/minmax.h"
 
 enum {
@@ -10,7 +11,8 @@ enum {
     BUDGET_USERS_COLUMNS = 70, /* From this width on, the users have a box. */
     BUDGET_METER_COLUMNS = 20,
     BUDGET_LIMITS = 4,
-    BUDGET_MAX_METERS = BUDGET_LIMITS + 1 /* The connection pool has one too. */
+    BUDGET_BOX_ROWS = 5,
+    BUDGET_MAX_METERS = BUDGET_LIMITS + 3 /* The DB pool, the RAM and the heap may have one too. */
 };
 
 struct budget {
@@ -21,6 +23,7 @@ struct budget {
     const struct part *users, *server, *host;
     int64_t connected, not_connected;
     bool down, out_of_memory, oom_killed, has_traffic, is_stomp;
+    bool has_message_path; /* The queue and the threads are drawn above the memory. */
 };
 
 static bool read_memory_budget(const struct frame_context *frame, unsigned side,
@@ -44,6 +47,7 @@ static bool read_memory_budget(const struct frame_context *frame, unsigned side,
     budget->is_stomp = look_setting(snapshot, budget->server, "stack") == STACK_STOMP;
     budget->has_traffic =
         !budget->users->stays || look_setting(snapshot, budget->users, "send") > 0;
+    budget->has_message_path = frame->exploring && budget->is_stomp && budget->has_traffic;
     budget->connected = look_number(snapshot, budget->users, "connections");
     /* The client also counts an attempt that a dead server is about to refuse. */
     if (!budget->server->up && budget->users->to == budget->server->id)
@@ -132,9 +136,13 @@ static void draw_heap_bar(struct frame_context *frame, const struct budget *budg
         style = STYLE_BAD;
         filled = area.columns;
     }
-    int drawn =
-        draw_used_memory(canvas, area, filled, style,
-                         format_connection_memory(frame, budget, budget->memory->connection_heap));
+    const char *each = format_connection_memory(frame, budget, budget->memory->connection_heap);
+    const int room = ui_max(filled, area.columns - filled) - 2;
+    if (area.rows < 2) /* There is no bracket to name the bar. */
+        each = UI_FIT(room, PRINT("heap: %s", "힙: %s", each), SAY("heap", "힙"));
+    else if (ui_width(each) > room)
+        each = UI_FIT(room, format_memory_size(frame, used));
+    int drawn = draw_used_memory(canvas, area, filled, style, each);
     int free_columns = area.columns - drawn;
     const char *label = "";
     if (budget->oom_killed)
@@ -154,6 +162,16 @@ static void draw_heap_bar(struct frame_context *frame, const struct budget *budg
     draw_memory_bracket(canvas, area, UI_FIT(area.columns - 2, label, SAY(" heap ", " 힙 ")));
 }
 
+/* Returns the part of -Xmx that fits beside everything else on the host. */
+static uint64_t measure_available_heap(const struct budget *budget)
+{
+    const struct wall_use *ram = &budget->limits[WALL_RAM];
+    uint64_t available = budget->memory->heap_resident;
+    if (!budget->oom_killed && ram->used < ram->limit)
+        available += ram->limit - ram->used;
+    return min_u64(available, min_u64(budget->limits[WALL_HEAP].limit, ram->limit));
+}
+
 /* The `size` bytes outside the heap hold the OS, the JVM itself and the buffers of compression. */
 static void draw_native_bar(struct frame_context *frame, const struct budget *budget,
                             struct canvas *canvas, struct rect area, uint64_t size)
@@ -168,26 +186,23 @@ static void draw_native_bar(struct frame_context *frame, const struct budget *bu
     /* The last column always belongs to the system, so that the two used parts never touch. */
     struct rect bar = {area.row, area.column, 1, area.columns - 1};
     int filled = ui_max(scale_to_columns(native, size, bar.columns), 1);
-    const char *label =
-        UI_FIT(ui_max(filled, bar.columns - filled) - 2,
-               format_connection_memory(frame, budget, native), format_memory_size(frame, native));
+    const char *name = SAY("compression", "압축 버퍼");
+    const char *each = format_connection_memory(frame, budget, native);
+    const char *both = frame_context_print(frame, "%s: %s", name, each);
+    const char *label = UI_FIT(filled - 2, both, name);
+    if (!label[0] || !frame->exploring)
+        label = UI_FIT(ui_max(filled, bar.columns - filled) - 2, both, name, SAY("zlib", "압축"));
     int drawn =
         draw_used_memory(canvas, bar, filled, budget->oom_killed ? STYLE_BAD : STYLE_FLOW, label);
-    shape_fill_bar(canvas, area.row, area.column + drawn, area.columns - drawn, &system_style, "");
-    draw_memory_bracket(canvas, area,
-                        UI_FIT(area.columns - 2,
-                               SAY(" off-heap: compression ", " 힙 외: 압축 버퍼 "),
-                               SAY(" off-heap ", " 힙 외 ")));
-}
 
-/* Returns the part of -Xmx that fits beside everything else on the host. */
-static uint64_t measure_available_heap(const struct budget *budget)
-{
-    const struct wall_use *ram = &budget->limits[WALL_RAM];
-    uint64_t available = budget->memory->heap_resident;
-    if (!budget->oom_killed && ram->used < ram->limit)
-        available += ram->limit - ram->used;
-    return min_u64(available, min_u64(budget->limits[WALL_HEAP].limit, ram->limit));
+    const int rest = area.columns - drawn;
+    const bool has_free_ram = measure_available_heap(budget) == budget->limits[WALL_HEAP].limit;
+    label = UI_FIT(rest - 1, "OS, JVM", "OS");
+    if (has_free_ram)
+        label = UI_FIT(rest - 1, SAY("OS, JVM and free", "OS, JVM, 여유"),
+                       SAY("OS, free", "OS, 여유"), SAY("other", "기타"));
+    shape_fill_bar(canvas, area.row, area.column + drawn, rest, &system_style, label);
+    draw_memory_bracket(canvas, area, UI_FIT(area.columns - 2, SAY(" off-heap ", " 힙 외 ")));
 }
 
 static void draw_memory_bar(struct frame_context *frame, const struct budget *budget,
@@ -222,7 +237,7 @@ static bool read_pool_meter(struct frame_context *frame, const struct budget *bu
 /* Collects the other limits that are nearly reached, and those that messages use.  The status bar
  * reports connections from half of their limit on, and an idle server has room to explain that. */
 static int collect_limit_meters(struct frame_context *frame, const struct budget *budget,
-                                struct ui_meter meters[BUDGET_MAX_METERS])
+                                struct ui_meter meters[BUDGET_LIMITS + 1])
 {
     static const enum server_wall kinds[BUDGET_LIMITS] = {WALL_CONNECTIONS, WALL_FILES,
                                                           WALL_THREADS, WALL_CPU};
@@ -242,6 +257,9 @@ static int collect_limit_meters(struct frame_context *frame, const struct budget
         double near_share = kinds[i] == WALL_CONNECTIONS && !budget->has_traffic ? 0.5 : 0.8;
         bool is_near = (double)use.used >= near_share * (double)use.limit;
         if (use.limit == UINT64_MAX || (!is_near && !(serves_messages && budget->has_traffic)))
+            continue;
+        if (kinds[i] == WALL_THREADS && budget->has_message_path &&
+            has_handler_thread_limit(budget->snapshot))
             continue;
         /* An event loop is busy for a moment with every message, which the CPU already shows. */
         if (kinds[i] == WALL_THREADS && budget->snapshot->walls.loops && !use.full)
@@ -329,7 +347,11 @@ static void draw_server_memory_box(struct frame_context *frame, unsigned side,
         if (frame->exploring) /* The chart below shows that the memory is free by now. */
             box.title = SAY("memory at the kill", "종료 직전 메모리");
     }
-    if (budget->is_stomp && budget->has_traffic && !budget->down) {
+    if (frame->exploring && budget->is_stomp && budget->not_connected > 0) {
+        box.legend = PRINT(UI_BAD("%s not connected"), UI_BAD("%s명 연결 안 됨"),
+                           frame_context_count(frame, budget->not_connected));
+    } else if (budget->is_stomp && budget->has_traffic && !budget->down &&
+               !budget->has_message_path) {
         int64_t queued = look_number(budget->snapshot, budget->server, "inbound_queued");
         box.legend = PRINT("STOMP queue: %s waiting", "STOMP 큐: %s건 대기",
                            styled_count(frame, queued, STYLE_WARN));
@@ -346,6 +368,46 @@ static void draw_server_memory_box(struct frame_context *frame, unsigned side,
                           count);
 }
 
+static struct ui_meter make_memory_meter(struct frame_context *frame, const char *label,
+                                         uint64_t used, uint64_t limit)
+{
+    const uint64_t percent = (100 * used + limit / 2) / max_u64(limit, 1);
+    return (struct ui_meter){.label = label,
+                             .value = frame_context_print(frame, "%d%%", (int)percent),
+                             .used = (int64_t)used,
+                             .total = (int64_t)limit};
+}
+
+/* A bar without room for its labels is unreadable, so a low picture has meters instead. */
+static void draw_stomp_budget(struct frame_context *frame, unsigned side,
+                              const struct budget *budget, struct canvas *canvas)
+{
+    const bool has_room = canvas->rows >= STOMP_PATH_ROWS + BUDGET_BOX_ROWS;
+    if (!budget->has_message_path || budget->out_of_memory || budget->oom_killed) {
+        draw_server_memory_box(frame, side, budget, canvas,
+                               shape_center_area(canvas, 0, canvas->columns, BUDGET_BOX_ROWS));
+        return;
+    }
+
+    stomp_path_draw(frame, side, canvas, budget->server);
+    if (has_room) {
+        draw_server_memory_box(frame, side, budget, canvas,
+                               (struct rect){STOMP_PATH_ROWS, 0, BUDGET_BOX_ROWS, canvas->columns});
+        return;
+    }
+
+    const struct wall_use *ram = &budget->limits[WALL_RAM];
+    struct ui_meter meters[BUDGET_MAX_METERS] = {
+        make_memory_meter(frame, "RAM", ram->used, ram->limit),
+        make_memory_meter(frame, SAY("heap", "힙"), budget->memory->heap_live,
+                          budget->limits[WALL_HEAP].limit)};
+    const int count = 2 + collect_limit_meters(frame, budget, meters + 2);
+    const int margin = canvas->columns >= BUDGET_USERS_COLUMNS ? 2 : 0;
+    draw_limit_meters(canvas,
+                      (struct rect){STOMP_PATH_ROWS, margin, 1, canvas->columns - 2 * margin},
+                      meters, count);
+}
+
 static void draw_memory_budget(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct budget budget;
@@ -354,6 +416,11 @@ static void draw_memory_budget(struct frame_context *frame, unsigned side, struc
         picture_walls.draw(frame, side, canvas);
         return;
     }
+    if (frame->exploring && budget.is_stomp && !frame->unanswered) {
+        draw_stomp_budget(frame, side, &budget, canvas);
+        return;
+    }
+
     const char *missing = redis_number(frame, STYLE_BAD, budget.not_connected);
     struct ui_box users = {.title = SAY("users", "사용자"),
                            .name = "users",
@@ -396,7 +463,13 @@ static void draw_memory_budget(struct frame_context *frame, unsigned side, struc
 
 static struct picture_heights measure_memory_budget(struct frame_context *frame, int columns)
 {
-    (void)frame;
+    struct budget budget;
+    if (read_memory_budget(frame, 0, &budget) && budget.has_message_path)
+        return (struct picture_heights){.full = STOMP_PATH_ROWS + BUDGET_BOX_ROWS,
+                                        .compact = STOMP_PATH_ROWS + 1};
+    if (frame->exploring && budget.is_stomp)
+        return (struct picture_heights){.full = BUDGET_BOX_ROWS, .compact = BUDGET_BOX_ROWS};
+
     int users_row = columns < BUDGET_USERS_COLUMNS;
     return (struct picture_heights){.full = 5 + users_row, .compact = 4 + users_row};
 }

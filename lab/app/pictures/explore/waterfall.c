@@ -5,9 +5,7 @@
  */
 #include <assert.h>
 
-#include "lab/app/numbers/figures.h"
-#include "lab/app/pictures/explore/packet_capture.h"
-#include "lab/tui/ui/chart.h"
+#include "lab/app/pictures/explore/burst_phases.h"
 #include "sim/net/http.h"
 
 enum {
@@ -342,11 +340,9 @@ static bool draw_time_mark(struct frame_context *frame, struct canvas *canvas, i
                                 frame_context_print(frame, "%s ↑", label));
 }
 
-/* A total is rounded as in the table, which shows the same figure. */
 static const char *format_total_time(struct frame_context *frame, uint64_t time_ns)
 {
-    const struct value total = {.unit = UNIT_DURATION, .number = (int64_t)time_ns};
-    return format_packet_capture_time(frame, (uint64_t)figures_round_time(0, total).number);
+    return format_packet_capture_time(frame, packet_capture_round_time(time_ns));
 }
 
 /* The marks have the row below the last request, if there is one. */
@@ -376,24 +372,6 @@ static void draw_total_time_labels(struct frame_context *frame, const struct wat
         if (shape_write_if_blank(canvas, row, canvas->columns - ui_width(before), STYLE_MUTED,
                                  before))
             return;
-}
-
-static void draw_time_axis(struct frame_context *frame, const struct waterfall *view,
-                           struct canvas *canvas, int row)
-{
-    enum { TICK_COLUMNS = 13 };
-    uint64_t ticks = (uint64_t)ui_max(2, view->track / TICK_COLUMNS);
-    uint64_t step_ns = (uint64_t)ui_round_up((int64_t)(view->axis_ns / ticks * 19 / 20));
-    if (row >= canvas->rows || step_ns < MS_NS / 10)
-        return;
-    if (row + 1 < canvas->rows)
-        ui_repeat(canvas, row++, view->left, view->track, STYLE_LINE, "─");
-    for (uint64_t time_ns = 0; time_ns <= view->axis_ns; time_ns += step_ns) {
-        const char *label = format_packet_capture_time(frame, time_ns);
-        int column = ui_max(view->left, column_at_time(view, time_ns) - ui_width(label) / 2);
-        shape_write_if_blank(canvas, row, ui_min(column, canvas->columns - ui_width(label)),
-                             STYLE_MUTED, label);
-    }
 }
 
 /* --- The details ------------------------------------------------------------------------------ */
@@ -433,6 +411,13 @@ static int find_selected_request(const struct frame_context *frame, const struct
     return -1;
 }
 
+/* Streams share their connection's packets, so they need the drawing of `view: burst`. */
+static bool waterfall_is_multiplexed(const struct frame_context *frame, unsigned side)
+{
+    struct burst_rows rows;
+    return burst_read_rows(frame, side, &rows) && rows.is_multiplexed;
+}
+
 static void draw_waterfall(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct waterfall view;
@@ -441,6 +426,11 @@ static void draw_waterfall(struct frame_context *frame, unsigned side, struct ca
         picture_stairs.draw(frame, side, canvas);
         return;
     }
+    if (waterfall_is_multiplexed(frame, side)) {
+        picture_burst.draw(frame, side, canvas);
+        return;
+    }
+
     int selected = find_selected_request(frame, &view);
     bool has_headers = frame->detail && strcmp(frame->detail, "headers") == 0;
     int detail_rows = selected >= 0 || has_headers ? WATERFALL_DETAIL_ROWS : 0;
@@ -448,7 +438,9 @@ static void draw_waterfall(struct frame_context *frame, unsigned side, struct ca
     draw_request_rows(frame, &view, canvas, ui_max(0, selected + 1 - rows), rows);
     if (!detail_rows) {
         draw_total_time_labels(frame, &view, canvas, rows);
-        draw_time_axis(frame, &view, canvas, rows + !view.has_pauses);
+        packet_capture_draw_axis(frame, canvas,
+                                 (struct rect){rows + !view.has_pauses, view.left, 1, view.track},
+                                 view.axis_ns);
     }
     draw_phase_legend(frame, &view, canvas, rows);
     if (selected >= 0) {
@@ -471,7 +463,7 @@ static unsigned count_handshakes(const struct frame_context *frame)
     struct endpoints endpoints;
     struct captured_requests requests;
     unsigned count = 0;
-    if (!endpoints_find(frame->looks[0], &endpoints))
+    if (!endpoints_find(frame->looks[0], &endpoints) || waterfall_is_multiplexed(frame, 0))
         return 0;
     read_captured_requests(frame, 0, &endpoints, &requests);
     for (int i = 0; i < requests.count; i++)
@@ -481,7 +473,7 @@ static unsigned count_handshakes(const struct frame_context *frame)
 
 const struct picture picture_waterfall = {.name = "waterfall",
                                           .draw = draw_waterfall,
-                                          .required_records = RECORDS_WIRE,
+                                          .required_records = RECORDS_WIRE | RECORDS_REQUESTS,
                                           .has_time_axis = true,
                                           .count_items = count_handshakes,
                                           .heights = {.full = 10, .compact = 7}};
