@@ -397,7 +397,9 @@ static void draw_window(struct frame_context *frame, unsigned side, struct canva
                                .log = frame->recorded
                                           ? frame->requests
                                           : request_log_of(frame->model, frame->variants[side])};
-    if (frame->unanswered || !plot.log) {
+    /* Without requests and without room for the axis, the plot would be blank. */
+    if (frame->unanswered || !plot.log ||
+        (!plot.log->client_count && canvas->rows < WINDOW_MIN_ROWS)) {
         draw_window_question(frame, side, canvas, &endpoints);
         return;
     }

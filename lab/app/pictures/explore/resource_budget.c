@@ -189,9 +189,14 @@ static void draw_native_bar(struct frame_context *frame, const struct budget *bu
     const char *name = SAY("compression", "압축 버퍼");
     const char *each = format_connection_memory(frame, budget, native);
     const char *both = frame_context_print(frame, "%s: %s", name, each);
-    const char *label = UI_FIT(filled - 2, both, name);
-    if (!label[0] || !frame->exploring)
-        label = UI_FIT(ui_max(filled, bar.columns - filled) - 2, both, name, SAY("zlib", "압축"));
+    const int room = ui_max(filled, bar.columns - filled) - 2;
+    const char *bracket = SAY(" off-heap ", " 힙 외 ");
+    const char *label = UI_FIT(room, both, name, SAY("zlib", "압축"));
+    if (ui_width(both) > room && area.rows > 1) {
+        label = UI_FIT(room, each, format_memory_size(frame, native));
+        bracket =
+            UI_FIT(area.columns - 2, SAY(" off-heap: compression ", " 힙 외: 압축 버퍼 "), bracket);
+    }
     int drawn =
         draw_used_memory(canvas, bar, filled, budget->oom_killed ? STYLE_BAD : STYLE_FLOW, label);
 
@@ -202,7 +207,7 @@ static void draw_native_bar(struct frame_context *frame, const struct budget *bu
         label = UI_FIT(rest - 1, SAY("OS, JVM and free", "OS, JVM, 여유"),
                        SAY("OS, free", "OS, 여유"), SAY("other", "기타"));
     shape_fill_bar(canvas, area.row, area.column + drawn, rest, &system_style, label);
-    draw_memory_bracket(canvas, area, UI_FIT(area.columns - 2, SAY(" off-heap ", " 힙 외 ")));
+    draw_memory_bracket(canvas, area, UI_FIT(area.columns - 2, bracket));
 }
 
 static void draw_memory_bar(struct frame_context *frame, const struct budget *budget,

@@ -50,13 +50,28 @@ static void a_stomp_server_shows_its_handlers_and_their_queue(void **unused)
 {
     (void)unused;
     open_run("budget", browsers,
-             "set chat stack=stomp external=50ms\nset crowd connections=200 send=1/s");
+             "set chat stack=stomp heap=128MiB external=50ms\nset crowd connections=200 send=1/s");
     run_until(3000);
     draw_picture_at_all_sizes();
-    expect_text("handlers");
-    expect_text("4 of 4");
-    expect_text("STOMP queue: ");
-    assert_text_count(0, "STOMP queue: 0");
+    expect_text("compression");
+    expect_text("OS, JVM");
+    assert_true(read_metric("chat.inbound_queued") > 100);
+    assert_int_equal(read_metric("chat.inbound_busy"), 4);
+
+    /* The lowest picture keeps both pools and the queue, on a phone too. */
+    for (int columns = 38; columns <= 78; columns += 40) {
+        draw_picture(columns, 4);
+        expect_text("of 200 busy");
+        expect_number("%s waiting", read_metric("chat.inbound_queued"));
+        expect_text("4 of 4 busy");
+        assert_text_count(0, "connected");
+    }
+    expect_text("RAM");
+    expect_text("heap");
+
+    shown.in_lesson = true;
+    draw_picture(114, 9);
+    expect_number("STOMP queue: %s waiting", read_metric("chat.inbound_queued"));
 }
 
 static void unfinished_handshakes_count_as_sockets_and_not_as_users(void **unused)

@@ -172,6 +172,19 @@ static void a_free_digit_repairs_a_fault_that_can_be_repeated(void **state)
     assert_plan("d@2s 9@2s x@2s r9@2s");
 }
 
+static void faults_with_the_same_repair_share_its_button(void **state)
+{
+    (void)state;
+    tiny_open(SOLO_SHOP "action b \"Big\" set orders value=1KB\n"
+                        "action-repair \"Small\" set orders value=100B\n"
+                        "action g \"Giant\" set orders value=2KB\n"
+                        "action-repair \"Small\" set orders value=100B\n");
+    tiny_press("b g");
+    assert_string_equal(list_menu(), "r Small, x Crash, b Big, g Giant, R Start over");
+    tiny_press("x");
+    assert_string_equal(list_menu(), "r Start cache, 9 Small, b Big, g Giant, R Start over");
+}
+
 static void each_repeatable_fault_takes_the_next_digit(void **state)
 {
     (void)state;
@@ -502,6 +515,7 @@ int main(void)
         cmocka_unit_test(a_fault_hits_every_row),
         cmocka_unit_test(r_repairs_the_latest_fault_and_its_own_key_an_earlier_one),
         cmocka_unit_test(a_free_digit_repairs_a_fault_that_can_be_repeated),
+        cmocka_unit_test(faults_with_the_same_repair_share_its_button),
         cmocka_unit_test(each_repeatable_fault_takes_the_next_digit),
         cmocka_unit_test(a_key_that_repeats_before_the_next_frame_counts_once),
         cmocka_unit_test(a_fault_can_precede_the_first_frame),
