@@ -1,6 +1,7 @@
 /* Lists the types of authored content: lessons, on-call incidents, drills and design briefs. */
 #include "lab/course/brief/brief.h"
 #include "lab/course/experiment/check.h"
+#include "lab/course/experiment/topics.h"
 #include "lab/course/incident/authoring.h"
 #include "lab/course/incident/drill/drill.h"
 #include "lab/course/lesson/authoring.h"
@@ -11,4 +12,5 @@ const struct authored authored[] = {{"incident", SHELF_ON_CALL, incident_is_fold
                                     {"lesson", SHELF_LESSONS, NULL, lesson_check},
                                     {.name = NULL}};
 
-const struct authored_extra authored_experiment = {experiment_check_lesson, experiment_check_file};
+const struct authored_extra authored_experiment = {experiment_check_lesson, experiment_check_file,
+                                                   topics_check};

@@ -375,6 +375,13 @@ static void append_tour_stop(struct text *out, const struct model *model)
         text_printf(out, "&stop=%d", explore->position.stop + 1);
 }
 
+static void append_path_tour(struct text *out, const struct explore *explore)
+{
+    text_add(out, "&step=" PATH_TOUR_STEP);
+    if (explore->tour && explore->tour != explore->experiment->tours)
+        text_printf(out, "&part=%d", (int)(explore->tour - explore->experiment->tours) + 1);
+}
+
 bool location_address_add(struct text *out, const struct model *model)
 {
     const struct flow *flow = flow_of(model);
@@ -393,7 +400,7 @@ bool location_address_add(struct text *out, const struct model *model)
         if (!explore_append_url_parameters(out, explore_get_state(model)))
             return false;
         if (explore_get_state(model)->is_on_path && !tradeoffs_is_shown(model))
-            text_add(out, "&step=" PATH_TOUR_STEP);
+            append_path_tour(out, explore_get_state(model));
         append_tour_stop(out, model);
     } else if (is_solo_lesson(flow)) {
         text_printf(out, "#%u&step=%s", flow->lesson->number, steps[displayed_step(flow)].name);

@@ -323,9 +323,9 @@ static void write_article(struct json *json, const struct model *model)
         text_printf(&TEXT(name), "explore-%s", flow_of(model)->lesson->id);
     else if (flow_active(model) && home_of(model)->topic[flow_lesson_index(model)])
         text_add(&TEXT(name), flow_of(model)->lesson->id);
-    for (uint32_t i = 0; !flow_active(model) && current && i < experiments->count; i++)
-        if (strcmp(experiments->items[i]->name, current->name) == 0)
-            text_printf(&TEXT(name), "explore-%s", current->name);
+    uint32_t story = current ? path_find_story(model, current->name) : PATH_END;
+    if (!flow_active(model) && story != PATH_END)
+        text_printf(&TEXT(name), "explore-%s", experiments->items[story % PATH_KIND_STEPS]->name);
     json_string(json, "article", name);
 }
 

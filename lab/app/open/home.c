@@ -49,6 +49,7 @@ void home_read(struct model *model)
     content_paths_book(places, home->lesson_count, &home->book);
     content_paths_free(places, count);
     home_read_experiments(model);
+    path_read_items(model);
     home->cursor = home_next(model);
 }
 

@@ -7,6 +7,8 @@
 #include "lab/app/model/screens.h"
 #include "lab/app/open/home.h"
 #include "lab/base/paths/content_paths.h"
+#include "lab/course/experiment/questions.h"
+#include "lab/course/experiment/topics.h"
 #include "lab/tui/canvas/canvas.h"
 
 #define MORE_VALUES " ..."
@@ -17,24 +19,41 @@ struct home_experiments *home_get_loaded_experiments(const struct model *model)
     return model_state(model, &type);
 }
 
-static void load_experiments(const struct model *model, bool is_featured)
+static int find_loaded_experiment(const struct home_experiments *experiments, const char *name)
+{
+    for (uint32_t i = 0; i < experiments->searchable_count; i++)
+        if (strcmp(experiments->items[i]->name, name) == 0)
+            return (int)i;
+    return EXPERIMENT_NONE;
+}
+
+static bool is_named_by_topic(const struct topics *topics, const char *name)
+{
+    for (uint32_t i = 0; topics && i < topics->entry_count; i++)
+        if (topics->entries[i].kind <= TOPIC_ANSWER && strcmp(topics->entries[i].name, name) == 0)
+            return true;
+    return false;
+}
+
+static void load_experiments(const struct model *model, bool is_on_home)
 {
     struct home_experiments *experiments = home_get_loaded_experiments(model);
     uint32_t count;
     struct content *files = content_paths_list(SHELF_EXPERIMENTS, &count);
-    uint32_t featured_count = content_paths_order(SHELF_EXPERIMENTS, files, count, NULL);
+    uint32_t topic_count = content_paths_order(SHELF_EXPERIMENTS, files, count, NULL);
     for (uint32_t i = 0; i < count && i < EXPERIMENTS_BUILT_IN_MAX && !files[i].own; i++) {
-        if ((i < featured_count) != is_featured ||
+        char name[LINE_BYTES] = "", error_text[LINE_BYTES] = "";
+        content_short_name(files[i].path, &TEXT(name));
+        if ((i < topic_count || is_named_by_topic(home_of(model)->topics, name)) != is_on_home ||
             experiments->searchable_count == EXPERIMENTS_BUILT_IN_MAX)
             continue;
-        char error_text[LINE_BYTES] = "";
         struct experiment *experiment =
             experiment_open_listed(files[i].path, model->language, &TEXT(error_text));
         if (!experiment)
             continue;
         experiments->built_in_indexes[experiments->searchable_count] = (uint8_t)i;
         experiments->items[experiments->searchable_count++] = experiment;
-        experiments->count += is_featured;
+        experiments->count += i < topic_count;
     }
     content_paths_free(files, count);
 }
@@ -64,13 +83,32 @@ void home_release_experiments(struct model *model)
 
 int home_find_experiment(const struct model *model, const char *name)
 {
-    const struct home_experiments *experiments = home_get_loaded_experiments(model);
     /* The others are loaded only if none of those on home has the name. */
-    for (uint32_t i = 0;
-         i < experiments->count || i < home_get_experiments(model)->searchable_count; i++)
-        if (strcmp(experiments->items[i]->name, name) == 0)
-            return (int)i;
-    return EXPERIMENT_NONE;
+    int index = find_loaded_experiment(home_get_loaded_experiments(model), name);
+    if (index == EXPERIMENT_NONE)
+        index = find_loaded_experiment(home_get_experiments(model), name);
+    return index;
+}
+
+static uint32_t rank_question_owner(const struct model *model, uint32_t experiment)
+{
+    const struct home *home = home_of(model);
+    for (uint32_t i = 0; i < home->lesson_count; i++)
+        if (experiment_is_named_by_lesson(home_get_experiments(model)->items[experiment],
+                                          home->lessons[i]))
+            return experiment;
+    return EXPERIMENTS_BUILT_IN_MAX + experiment;
+}
+
+bool home_is_question_copy(const struct model *model, uint32_t experiment, int question)
+{
+    const struct home_experiments *experiments = home_get_experiments(model);
+    for (uint32_t i = 0; i < experiments->searchable_count; i++)
+        for (int k = 0; i != experiment && k < questions_count(experiments->items[i]); k++)
+            if (topics_is_same_question(experiments->items[experiment], question, experiments->items[i], k) &&
+                rank_question_owner(model, i) < rank_question_owner(model, experiment))
+                return true;
+    return false;
 }
 
 void home_open_experiment(struct model *model, uint32_t index)

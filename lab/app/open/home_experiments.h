@@ -10,7 +10,7 @@ struct home_experiments {
     /* Their indexes in the ordered list of experiment files, which also counts the unreadable
      * ones. */
     uint8_t built_in_indexes[EXPERIMENTS_BUILT_IN_MAX];
-    uint32_t count;            /* The number that the home screen shows. They come first. */
+    uint32_t count;            /* Those that name a topic (struct topics) come first. */
     uint32_t searchable_count; /* The number of items that are loaded. */
     bool has_unloaded;
 };
@@ -25,6 +25,9 @@ void home_release_experiments(struct model *model);
 
 /* Returns an index into `items`, or EXPERIMENT_NONE. */
 int home_find_experiment(const struct model *model, const char *name);
+/* A question that several experiments include is listed only once: under the first that a lesson
+ * uses, or else under the first. Returns true for the others. */
+bool home_is_question_copy(const struct model *model, uint32_t experiment, int question);
 /* `index` is below `searchable_count`. On failure, the model's message has the reason. */
 void home_open_experiment(struct model *model, uint32_t index);
 /* Appends the first setting and as many of its values as fit: "Persistence: None · RDB · AOF". */

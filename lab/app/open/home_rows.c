@@ -71,6 +71,7 @@ void home_select(struct model *model, uint32_t cursor)
     const struct path_topic *topic = path_find_topic(model, cursor, NULL);
     bool lists_only_lessons = home->by_chapter || !home_get_loaded_experiments(model)->count;
     home->cursor = cursor;
+    home->is_in_topic &= path_get_kind(cursor) != PATH_TAKEAWAYS;
     if (!lists_only_lessons || cursor < home->lesson_count || cursor == HOME_MEETING)
         return;
     home->cursor = 0;
@@ -105,7 +106,7 @@ void home_switch_view(struct model *model)
     const struct path_topic *topic = path_find_topic(model, home->cursor, NULL);
     home->by_chapter = !home->by_chapter;
     bool selects_topic = topic && !home->by_chapter && !home->is_in_topic;
-    home_select(model, selects_topic ? path_choose_step(model, topic) : home->cursor);
+    home_select(model, selects_topic ? path_choose_topic_step(model, topic) : home->cursor);
     view.number = home->by_chapter;
     progress_result(model->progress, &view, model->wall_ms ? model->wall_ms() : 0);
 }

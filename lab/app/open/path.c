@@ -5,11 +5,10 @@
 #include <string.h>
 
 #include "lab/app/open/open.h"
+#include "lab/app/open/path_items.h"
 #include "lab/course/experiment/tradeoffs.h"
 
 #define SHORT_STEP_MINUTES 2 /* Tours and answers do not state their length. */
-
-_Static_assert(EXPERIMENTS_BUILT_IN_MAX <= PATH_KIND_STEPS, "each experiment has its steps");
 
 /* --- The kinds of steps ----------------------------------------------------------------------- */
 
@@ -24,26 +23,52 @@ static struct path_step_info describe_lesson_step(const struct model *model, uin
                                    .is_due = home->due[index]};
 }
 
+/* Earlier versions ticked a topic for the first tour of the experiment that names it. */
 static struct path_step_info describe_tour_step(const struct model *model, uint32_t index,
                                                 enum language language)
 {
-    const char *title =
-        home_get_loaded_experiments(model)->items[index]->tours[0].title.in[language];
-    return (struct path_step_info){
-        .title = title ? title : tr(language, "Watch the system run", "시스템 실행해 보기"),
-        .minutes = SHORT_STEP_MINUTES,
-        .is_done = path_has_seen(model, PATH_TOUR, (int)index, 0)};
+    const struct path_item *item = &path_list_items(model)->items[index];
+    struct path_step_info info = {.title = tr(language, "Watch the system run", "시스템 실행해 보기"),
+                                  .minutes = SHORT_STEP_MINUTES,
+                                  .is_done = path_has_seen(model, PATH_TOUR, (int)index, 0)};
+    if (!item->tour)
+        return info;
+
+    if (item->tour->title.in[language])
+        info.title = item->tour->title.in[language];
+    info.is_done |= path_has_seen(model, PATH_TOUR, item->experiment_index,
+                                  (int)(item->tour - item->experiment->tours));
+    return info;
 }
 
 static struct path_step_info describe_answer_step(const struct model *model, uint32_t index,
                                                   enum language language)
 {
-    const char *title = questions_get_table(home_get_loaded_experiments(model)->items[index], 0)
-                            ->title.in[language];
+    const struct path_item *item = &path_list_items(model)->items[index];
+    const struct tradeoffs *table = questions_get_table(item->experiment, item->question);
+    const char *title = table->title.in[language];
+    if (!title && index >= path_list_items(model)->story_count)
+        title = table->question.in[language];
     return (struct path_step_info){
         .title = title ? title : tr(language, "Which option to choose", "무엇을 선택할까"),
         .minutes = SHORT_STEP_MINUTES,
-        .is_done = path_has_seen(model, PATH_ANSWER, (int)index, 0)};
+        .is_done = path_has_seen(model, PATH_ANSWER, item->experiment_index, item->question)};
+}
+
+static struct path_step_info describe_on_call_step(const struct model *model, uint32_t index,
+                                                   enum language language)
+{
+    (void)model;
+    (void)index;
+    return (struct path_step_info){
+        .title = tr(language, "Get paged, and find the cause", "호출을 받고 원인 찾기")};
+}
+
+static struct path_step_info describe_takeaways_step(const struct model *model, uint32_t index,
+                                                     enum language language)
+{
+    return (struct path_step_info){.title = tr(language, "what you learned", "배운 내용"),
+                                   .is_done = describe_answer_step(model, index, language).is_done};
 }
 
 static struct path_step_info describe_drill_step(const struct model *model, uint32_t index,
@@ -61,7 +86,7 @@ static const struct {
     struct path_step_info (*describe)(const struct model *model, uint32_t index,
                                       enum language language);
 } path_kinds[PATH_KINDS] = {
-    [PATH_LESSON] = {{{"Lessons", "강의"}},
+    [PATH_LESSON] = {{{"Lesson", "강의"}},
                      {{"Next lesson", "다음 강의"}},
                      "lesson",
                      describe_lesson_step},
@@ -70,7 +95,10 @@ static const struct {
                      {{"Answer", "답변"}},
                      "experiment",
                      describe_answer_step},
-    [PATH_DRILL] = {{{"Drill", "실습"}}, {{"Drill", "실습"}}, "drill", describe_drill_step}};
+    [PATH_DRILL] = {{{"Drill", "실습"}}, {{"Drill", "실습"}}, "drill", describe_drill_step},
+    [PATH_QUESTION] = {{{"Question", "질문"}}, {{"Next question", "다음 질문"}}, "experiment", describe_answer_step},
+    [PATH_ON_CALL] = {{{"On call", "온콜"}}, {{"On call", "온콜"}}, "calls", describe_on_call_step},
+    [PATH_TAKEAWAYS] = {{{"Finish", "마무리"}}, {{"Finish", "마무리"}}, NULL, describe_takeaways_step}};
 
 struct path_step_info path_describe_step(const struct model *model, uint32_t step,
                                          enum language language)
@@ -84,9 +112,8 @@ struct path_step_info path_describe_step(const struct model *model, uint32_t ste
 
 const struct experiment *path_get_experiment(const struct model *model, uint32_t step)
 {
-    if (path_get_kind(step) != PATH_TOUR && path_get_kind(step) != PATH_ANSWER)
-        return NULL;
-    return home_get_loaded_experiments(model)->items[step % PATH_KIND_STEPS];
+    const struct path_item *item = path_get_item(model, step);
+    return item ? item->experiment : NULL;
 }
 
 const struct drill_listing *path_get_drill(const struct model *model, uint32_t step)
@@ -103,52 +130,69 @@ static bool is_step_done(const struct model *model, uint32_t step)
 
 /* --- Topics ----------------------------------------------------------------------------------- */
 
-static void add_experiment_steps(struct path_topic *topic, const struct model *model,
-                                 uint32_t index)
+static void add_topic_step(struct path_topic *topic, enum path_kind kind, uint32_t index)
 {
-    const struct experiment *experiment = home_get_loaded_experiments(model)->items[index];
-    topic->steps[topic->step_count++] = (uint16_t)path_make_step(PATH_TOUR, index);
-    if (!questions_count(experiment))
-        return;
-    topic->steps[topic->step_count++] = (uint16_t)path_make_step(PATH_ANSWER, index);
-    topic->question = questions_get_table(experiment, 0)->question;
+    if (topic->step_count < PATH_TOPIC_STEPS)
+        topic->steps[topic->step_count++] = (uint16_t)path_make_step(kind, index);
 }
 
-static void add_drill_steps(struct path_topic *topic, const struct model *model, const char *ids)
+static void add_story_steps(struct path_topic *topic, const struct model *model, uint32_t index)
 {
-    char id[LINE_BYTES];
-    while (topic->step_count < PATH_TOPIC_STEPS && text_list_next(&ids, id, sizeof id)) {
-        int index = home_find_drill(model, id);
-        if (index >= 0)
-            topic->steps[topic->step_count++] =
-                (uint16_t)path_make_step(PATH_DRILL, (uint32_t)index);
+    const struct path_item *item = &path_list_items(model)->items[index];
+    add_topic_step(topic, PATH_TOUR, index);
+    if (item->question != EXPERIMENT_NONE) {
+        add_topic_step(topic, PATH_ANSWER, index);
+        topic->question = questions_get_table(item->experiment, item->question)->question;
+        if (item->tour && item->tour->takeaway_count)
+            topic->takeaways = path_make_step(PATH_TAKEAWAYS, index);
+    }
+    topic->required_count = topic->step_count;
+}
+
+static void add_entry_steps(struct path_topic *topic, const struct model *model, uint32_t number,
+                            enum topic_entry_kind kind)
+{
+    const struct topics *topics = home_of(model)->topics;
+    for (uint32_t i = 0; number && i < topics->entry_count; i++) {
+        const struct topic_entry *entry = &topics->entries[i];
+        if (entry->topic != number || entry->kind != kind)
+            continue;
+        if (kind == TOPIC_ON_CALL) {
+            add_topic_step(topic, PATH_ON_CALL, number);
+            return;
+        }
+        int drill = home_find_drill(model, entry->name);
+        if (drill >= 0)
+            add_topic_step(topic, PATH_DRILL, (uint32_t)drill);
     }
 }
 
-/* Returns the number of the first topic that names the experiment, or 0. */
-static uint32_t find_topic_number(const struct topics *topics, const struct experiment *experiment)
-{
-    for (uint32_t i = 0; topics && i < topics->count; i++)
-        if (strcmp(topics->experiments[i], experiment->name) == 0)
-            return i + 1;
-    return 0;
-}
-
-/* `number` is as in home.topic. */
+/* `number` is as in home.topic. Without takeaways, every step is required, and the drills are the
+ * topic's ending. */
 static void add_numbered_topic(struct path *path, const struct model *model, uint32_t number,
                                struct words name)
 {
     const struct home *home = home_of(model);
-    const struct home_experiments *experiments = home_get_loaded_experiments(model);
-    struct path_topic topic = {.name = name};
-    for (uint32_t i = 0; number && !topic.step_count && i < experiments->count; i++)
-        if (find_topic_number(home->topics, experiments->items[i]) == number)
-            add_experiment_steps(&topic, model, i);
+    const struct path_items *list = path_list_items(model);
+    struct path_topic topic = {.name = name, .takeaways = PATH_END};
+    for (uint32_t i = 0; number && i < list->story_count; i++)
+        if (list->items[i].topic == number)
+            add_story_steps(&topic, model, i);
+
+    if (topic.takeaways != PATH_END)
+        add_entry_steps(&topic, model, number, TOPIC_DRILL);
     for (uint32_t i = 0; i < home->lesson_count; i++)
         if (home->topic[i] == number)
-            topic.steps[topic.step_count++] = (uint16_t)path_make_step(PATH_LESSON, i);
-    if (number)
-        add_drill_steps(&topic, model, home->topics->drills[number - 1]);
+            add_topic_step(&topic, PATH_LESSON, i);
+    for (uint32_t i = list->story_count; i < list->count; i++)
+        if (list->items[i].topic == number)
+            add_topic_step(&topic, PATH_QUESTION, i);
+    if (topic.takeaways == PATH_END) {
+        add_entry_steps(&topic, model, number, TOPIC_DRILL);
+        topic.required_count = topic.step_count;
+    }
+    add_entry_steps(&topic, model, number, TOPIC_ON_CALL);
+
     if (topic.step_count)
         path->topics[path->topic_count++] = topic;
 }
@@ -159,15 +203,15 @@ const struct path *path_list_topics(const struct model *model)
     static const struct state_type type = {sizeof(struct path)};
     struct path *path = model_state(model, &type);
     const struct topics *topics = home_of(model)->topics;
-    const struct home_experiments *experiments = home_get_loaded_experiments(model);
+    const struct path_items *list = path_list_items(model);
     path->topic_count = 0;
-    /* An `order` file need not name the experiments, and each is then a topic of its own. */
-    for (uint32_t i = 0; i < experiments->count; i++) {
-        if (find_topic_number(topics, experiments->items[i]))
+    /* An experiment that only an older `experiments/order` lists is a topic of its own. */
+    for (uint32_t i = 0; i < list->story_count; i++) {
+        if (list->items[i].topic)
             continue;
         struct path_topic *topic = &path->topics[path->topic_count++];
-        *topic = (struct path_topic){.name = experiments->items[i]->title};
-        add_experiment_steps(topic, model, i);
+        *topic = (struct path_topic){.name = list->items[i].experiment->title, .takeaways = PATH_END};
+        add_story_steps(topic, model, i);
     }
     for (uint32_t i = 0; topics && i < topics->count; i++)
         add_numbered_topic(
@@ -180,6 +224,8 @@ const struct path *path_list_topics(const struct model *model)
 const struct path_topic *path_find_topic(const struct model *model, uint32_t step, int *position)
 {
     const struct path *path = path_list_topics(model);
+    if (path_get_kind(step) == PATH_TAKEAWAYS)
+        step = path_make_step(PATH_ANSWER, step % PATH_KIND_STEPS);
     for (int i = 0; i < path->topic_count; i++)
         for (int k = 0; k < path->topics[i].step_count; k++) {
             if (path->topics[i].steps[k] != step)
@@ -194,7 +240,7 @@ const struct path_topic *path_find_topic(const struct model *model, uint32_t ste
 int path_count_done(const struct model *model, const struct path_topic *topic)
 {
     int count = 0;
-    for (int i = 0; i < topic->step_count; i++)
+    for (int i = 0; i < topic->required_count; i++)
         count += is_step_done(model, topic->steps[i]);
     return count;
 }
@@ -213,28 +259,78 @@ uint32_t path_choose_step(const struct model *model, const struct path_topic *to
     return topic->steps[chosen];
 }
 
+uint32_t path_choose_topic_step(const struct model *model, const struct path_topic *topic)
+{
+    uint32_t step = path_choose_step(model, topic);
+    struct path_step_info info = path_describe_step(model, step, LANGUAGE_EN);
+    if (topic->takeaways == PATH_END || info.is_started || info.is_due ||
+        path_count_done(model, topic) < topic->required_count)
+        return step;
+    return topic->takeaways;
+}
+
 /* --- The next step ---------------------------------------------------------------------------- */
 
-uint32_t path_find_next(const struct model *model, uint32_t step)
+static uint32_t find_unfinished_step(const struct model *model, uint32_t step)
 {
     const struct path *path = path_list_topics(model);
     bool is_past = step == PATH_END;
     for (int i = 0; i < path->topic_count; i++)
         for (int k = 0; k < path->topics[i].step_count; k++) {
             uint32_t candidate = path->topics[i].steps[k];
-            if (is_past && !is_step_done(model, candidate))
+            if (is_past && path_get_kind(candidate) != PATH_ON_CALL && !is_step_done(model, candidate))
                 return candidate;
             is_past |= candidate == step;
         }
     return PATH_END;
 }
 
+/* The search wraps around, because a learner may start with any topic. An answer that was opened
+ * from search leaves its tour unfinished, so only an earlier topic counts as skipped by that. */
+static uint32_t find_step_after_takeaways(const struct model *model, const struct path_topic *after)
+{
+    const struct path *path = path_list_topics(model);
+    int first = after ? (int)(after - path->topics) + 1 : 0;
+    for (int i = first; i < first + path->topic_count; i++) {
+        const struct path_topic *topic = &path->topics[i % path->topic_count];
+        if (topic->takeaways == PATH_END ||
+            (i >= path->topic_count && is_step_done(model, topic->takeaways)))
+            continue;
+        for (int k = 0; k < topic->required_count; k++)
+            if (!is_step_done(model, topic->steps[k]))
+                return topic->steps[k];
+    }
+
+    uint32_t step = find_unfinished_step(model, PATH_END);
+    while (path_get_kind(step) == PATH_TOUR &&
+           path_find_topic(model, step, NULL)->takeaways != PATH_END)
+        step = find_unfinished_step(model, step);
+    return step;
+}
+
+uint32_t path_find_next(const struct model *model, uint32_t step)
+{
+    int position = 0;
+    const struct path_topic *topic = path_find_topic(model, step, &position);
+    if (step == PATH_END || path_get_kind(step) == PATH_TAKEAWAYS)
+        return find_step_after_takeaways(model, topic);
+    if (!topic || topic->takeaways == PATH_END || position >= topic->required_count)
+        return find_unfinished_step(model, step);
+
+    while (++position < topic->required_count)
+        if (!is_step_done(model, topic->steps[position]))
+            return topic->steps[position];
+    return topic->takeaways;
+}
+
 struct path_link path_make_link(const struct model *model, uint32_t from, uint32_t to)
 {
     static const struct words next_topic = {{"Next topic", "다음 주제"}};
     static const struct words finish = {{"Finish and go home", "마치고 홈으로"}};
-    const struct path_topic *topic = path_find_topic(model, to, NULL);
-    bool changes_topic = topic != path_find_topic(model, from, NULL);
+    int position = 0;
+    const struct path_topic *topic = path_find_topic(model, to, &position);
+    bool changes_topic =
+        topic && topic != path_find_topic(model, from, NULL) && position < topic->required_count;
     struct path_link link = {.step = to, .short_label = &finish};
     if (topic)
         link.short_label = changes_topic ? &next_topic : &path_kinds[to / PATH_KIND_STEPS].button;
@@ -253,14 +349,16 @@ struct path_link path_make_answer_link(const struct model *model,
                                        const struct experiment *experiment)
 {
     const struct home *home = home_of(model);
-    int index =
-        experiment->is_built_in ? home_find_experiment(model, experiment->name) : EXPERIMENT_NONE;
-    if (index == EXPERIMENT_NONE)
+    if (!experiment->is_built_in)
         return (struct path_link){0};
+
     /* Any other answer of a topic leads to its main one, unless that has been seen. */
-    uint32_t tour = path_make_step(PATH_TOUR, (uint32_t)index);
-    if (path_find_topic(model, tour, NULL))
-        return path_make_link(model, tour, path_find_next(model, tour));
+    uint32_t step = path_find_question(model, experiment, questions_find_selected(experiment));
+    if (step == PATH_END)
+        step = path_find_story(model, experiment->name);
+    if (step != PATH_END)
+        return path_make_link(model, step, path_find_next(model, step));
+
     for (uint32_t i = 0; i < home->lesson_count; i++)
         if (experiment_is_named_by_lesson(experiment, home->lessons[i]))
             return path_make_link(model, i, home->done[i] ? path_find_next(model, i) : i);
@@ -270,6 +368,8 @@ struct path_link path_make_answer_link(const struct model *model,
 void path_select(struct model *model, uint32_t step)
 {
     model_home(model);
+    /* The list of chapters has no row that could show the takeaways. */
+    home_of(model)->by_chapter &= path_get_kind(step) != PATH_TAKEAWAYS;
     home_of(model)->is_in_topic &= step != PATH_END;
     home_select(model, step == PATH_END ? home_next(model) : step);
 }
@@ -277,6 +377,6 @@ void path_select(struct model *model, uint32_t step)
 void path_open(struct model *model, uint32_t step)
 {
     path_select(model, step);
-    if (path_get_kind(step) != PATH_KINDS)
+    if (path_get_kind(step) < PATH_TAKEAWAYS)
         screen_enter(model, path_kinds[step / PATH_KIND_STEPS].screen, PATH_ENTRY + step);
 }

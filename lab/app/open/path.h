@@ -2,8 +2,11 @@
  * The learning path: the topics of home, their steps in order, and what the learner has seen.
  *
  * A step is a value of home.cursor. It combines a kind with an index, so that a lesson's step is
- * its index in home.lessons. Tours and answers have the index of a home experiment, and
- * drills have their index in home_drills.
+ * its index in home.lessons. Drills have their index in home_drills, and the other kinds that of
+ * a struct path_item.
+ *
+ * A topic's story is its tour and its answer, and ends on home with the takeaways. Its other steps
+ * are optional, so the path leads through all stories first.
  */
 #ifndef LAB_APP_OPEN_PATH_H
 #define LAB_APP_OPEN_PATH_H
@@ -13,12 +16,21 @@
 #include "lab/app/open/home_experiments.h"
 
 /* A new kind needs a row in `path_kinds`, and a place in path_list_topics(). */
-enum path_kind { PATH_LESSON, PATH_TOUR, PATH_ANSWER, PATH_DRILL, PATH_KINDS };
+enum path_kind {
+    PATH_LESSON,
+    PATH_TOUR,
+    PATH_ANSWER,
+    PATH_DRILL,
+    PATH_QUESTION,  /* A further question, with its tour if it has one. */
+    PATH_ON_CALL,   /* A link, which is never finished. Its index is the topic's number. */
+    PATH_TAKEAWAYS, /* It belongs to a topic, but is not listed among the steps. */
+    PATH_KINDS
+};
 
 #define PATH_KIND_STEPS  HOME_LESSONS /* The number of indexes that each kind has. */
 #define PATH_END         HOME_ALL_QUESTIONS
 #define PATH_TOPICS      (MAX_TOPICS + EXPERIMENTS_BUILT_IN_MAX + 1)
-#define PATH_TOPIC_STEPS (HOME_LESSONS + 2)
+#define PATH_TOPIC_STEPS (HOME_LESSONS + 32)
 #define PATH_TOUR_STEP   "try" /* The `step=` of a tour's address. */
 
 /* The screen of a step receives this plus the step, which tells it that the path has led there. */
@@ -36,11 +48,22 @@ static inline enum path_kind path_get_kind(uint32_t step)
                                                : PATH_KINDS;
 }
 
+/* A story or a further question. Its pointers lead into home's experiments. */
+struct path_item {
+    const struct experiment *experiment;
+    int experiment_index;
+    const struct experiment_tour *tour; /* May be NULL. */
+    int question;                       /* Only a story may have EXPERIMENT_NONE. */
+    uint32_t topic;                     /* As in home.topic. */
+};
+
 struct path_topic {
     struct words name;
     struct words question; /* NULL in a group of lessons. */
     uint16_t steps[PATH_TOPIC_STEPS];
     int step_count;
+    int required_count; /* The steps after these are listed under "Go deeper". */
+    uint32_t takeaways; /* A step, or PATH_END if the topic has none. */
 };
 
 struct path {
@@ -69,14 +92,17 @@ const struct path *path_list_topics(const struct model *model);
 const struct path_topic *path_find_topic(const struct model *model, uint32_t step, int *position);
 struct path_step_info path_describe_step(const struct model *model, uint32_t step,
                                          enum language language);
-/* Returns the experiment of a tour or an answer, and otherwise NULL. */
+/* Returns the experiment of the step's item, or NULL. */
 const struct experiment *path_get_experiment(const struct model *model, uint32_t step);
 /* Returns NULL unless the step is a drill. */
 const struct drill_listing *path_get_drill(const struct model *model, uint32_t step);
+/* Counts only the required steps. */
 int path_count_done(const struct model *model, const struct path_topic *topic);
 /* Returns a started lesson, a due review, the first unfinished step, or else the first step. */
 uint32_t path_choose_step(const struct model *model, const struct path_topic *topic);
-/* Returns the first unfinished step after this one, or PATH_END. The path starts after PATH_END. */
+/* Does the same for the topic's row on home, where a finished story shows its takeaways. */
+uint32_t path_choose_topic_step(const struct model *model, const struct path_topic *topic);
+/* Returns the next unfinished step, the takeaways, or PATH_END. The path starts after PATH_END. */
 uint32_t path_find_next(const struct model *model, uint32_t step);
 
 struct path_link path_make_link(const struct model *model, uint32_t from, uint32_t to);
@@ -86,6 +112,19 @@ struct path_link path_make_answer_link(const struct model *model,
 /* Both leave the open screen. PATH_END leads home, where the first unfinished step is selected. */
 void path_select(struct model *model, uint32_t step);
 void path_open(struct model *model, uint32_t step);
+
+/* --- Stories and further questions (path_items.c) --------------------------------------------- */
+
+void path_read_items(struct model *model); /* Home's topics and experiments must have been read. */
+/* Returns NULL unless the step is part of a story, or a further question. */
+const struct path_item *path_get_item(const struct model *model, uint32_t step);
+/* These return PATH_END if nothing matches. A story is also found by its topic's `was=` name. */
+uint32_t path_find_question(const struct model *model, const struct experiment *experiment,
+                            int question);
+uint32_t path_find_story(const struct model *model, const char *name);
+/* Returns false unless the selected question is a further one whose tour is in another experiment.
+ * Otherwise it opens that tour, which frees the open experiment. */
+bool path_open_question_tour(struct model *model, const struct experiment *experiment);
 
 /* --- Tours and answers that were seen (path_seen.c) ------------------------------------------- */
 
@@ -97,6 +136,9 @@ bool path_has_seen(const struct model *model, enum path_kind kind, int experimen
 /* Returns false if the lesson has no tour, or no answer, in a built-in experiment. */
 bool path_has_seen_in_lesson(const struct model *model, enum path_kind kind,
                              const struct lesson *lesson);
+/* Returns whether a story that the learner has played `covers` this question of a built-in lesson.
+ * An empty name stands for the lesson's tour and answer. */
+bool path_has_covered(const struct model *model, const struct lesson *lesson, const char *question);
 /* Stores a solo learner's guess in a built-in experiment. Only the first guess is kept. */
 void path_store_guess(struct model *model, const struct experiment *experiment,
                       const struct tour_guess *guess, int choice);

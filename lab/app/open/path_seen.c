@@ -1,9 +1,10 @@
 /* Remembers the tours and answers that the learner has seen. See path.h. */
 #include <string.h>
 
-#include "lab/app/open/path.h"
+#include "lab/app/open/path_items.h"
 #include "lab/course/experiment/lesson_names.h"
 #include "lab/course/experiment/questions.h"
+#include "lab/course/experiment/topics.h"
 
 /* Results are stored by name, so they survive a change of a file's order. */
 static const char *const seen_topics[PATH_KINDS] = {
@@ -86,7 +87,16 @@ static uint32_t list_seen_items(const struct model *model, enum path_kind kind, 
 
 bool path_has_seen(const struct model *model, enum path_kind kind, int experiment, int item)
 {
-    return bitset_contains(list_seen_items(model, kind, experiment), item);
+    const struct home_experiments *experiments = home_get_loaded_experiments(model);
+    if (kind != PATH_ANSWER)
+        return bitset_contains(list_seen_items(model, kind, experiment), item);
+
+    for (int i = 0; i < (int)experiments->searchable_count; i++)
+        for (int k = 0; k < questions_count(experiments->items[i]); k++)
+            if (topics_is_same_question(experiments->items[experiment], item, experiments->items[i], k) &&
+                bitset_contains(list_seen_items(model, kind, i), k))
+                return true;
+    return false;
 }
 
 bool path_has_seen_in_lesson(const struct model *model, enum path_kind kind,
@@ -96,7 +106,31 @@ bool path_has_seen_in_lesson(const struct model *model, enum path_kind kind,
     for (int i = 0; i < (int)experiments->searchable_count; i++) {
         uint32_t items = find_lesson_items(experiments->items[i], kind, lesson);
         if (items)
-            return (items & list_seen_items(model, kind, i)) != 0;
+            return path_has_seen(model, kind, i, __builtin_ctz(items)) ||
+                   path_has_covered(model, lesson, "");
+    }
+    return false;
+}
+
+/* A tick that an earlier tour or a lesson has earned does not count here. */
+static bool has_played_item(const struct model *model, const struct path_item *item)
+{
+    return item->tour && bitset_contains(*get_seen_set(model, PATH_TOUR, item->experiment_index),
+                                         (int)(item->tour - item->experiment->tours));
+}
+
+bool path_has_covered(const struct model *model, const struct lesson *lesson, const char *question)
+{
+    const struct path_items *list = path_list_items(model);
+    for (const struct path_item *item = list->items; item < list->items + list->count; item++) {
+        if (!has_played_item(model, item))
+            continue;
+        for (int i = 0; i < item->tour->cover_count; i++) {
+            const struct tour_cover *cover = &item->tour->covers[i];
+            if (topics_names_lesson(cover->lesson, lesson) &&
+                strcmp(cover->question ? cover->question : "", question) == 0)
+                return true;
+        }
     }
     return false;
 }
@@ -134,11 +168,15 @@ void path_mark_seen(struct model *model, enum path_kind kind, const struct exper
     int index = home_find_experiment(model, experiment->name);
     if (index == EXPERIMENT_NONE || bitset_contains(*get_seen_set(model, kind, index), item))
         return;
+
+    uint32_t cursor = home_of(model)->cursor;
+    bool was_open = path_get_item(model, cursor) &&
+                    !path_describe_step(model, cursor, LANGUAGE_EN).is_done;
     const struct saved_result result = make_seen_result(experiment, kind, item);
     path_store_result(model, &result);
     *get_seen_set(model, kind, index) |= bitset_of(item);
-    if (item == 0 && home_of(model)->cursor == path_make_step(kind, (uint32_t)index))
-        home_select(model, path_find_next(model, home_of(model)->cursor));
+    if (was_open && path_describe_step(model, cursor, LANGUAGE_EN).is_done)
+        home_select(model, path_find_next(model, cursor));
 }
 
 /* Each set is read from the progress when it is next needed. */

@@ -32,6 +32,7 @@ struct search_indexes {
     struct bm25_index keywords, prose, answers, scenes;
     uint64_t lesson_masks[EXPERIMENTS_BUILT_IN_MAX]; /* One bit for each lesson that has it. */
     uint64_t answer_masks[BM25_DOCUMENTS];           /* The same for each answer. */
+    bool is_omitted[EXPERIMENTS_BUILT_IN_MAX];       /* The experiment has no documents. */
     uint32_t lesson_count;
 };
 
@@ -80,13 +81,27 @@ static void index_lesson(struct search_indexes *indexes, const struct lesson *le
     corpus_visit_lesson_prose(INTO(language, &indexes->prose, number), lesson);
 }
 
-static void index_experiments(struct search_indexes *indexes,
-                              const struct home_experiments *experiments, enum language language)
+/* Such an experiment only adds a tour to another's questions, so search lists that other one. */
+static bool has_only_question_copies(const struct model *model, uint32_t experiment)
 {
+    int count = questions_count(home_get_experiments(model)->items[experiment]);
+    for (int i = 0; i < count; i++)
+        if (!home_is_question_copy(model, experiment, i))
+            return false;
+    return count > 0;
+}
+
+static void index_experiments(struct search_indexes *indexes, const struct model *model,
+                              enum language language)
+{
+    const struct home_experiments *experiments = home_get_experiments(model);
     for (uint32_t i = 0, answer = 0, scene = 0; i < experiments->searchable_count; i++) {
         const struct experiment *experiment = experiments->items[i];
         uint64_t lessons = indexes->lesson_masks[i];
         uint32_t subject = lessons ? (uint32_t)__builtin_ctzll(lessons) : HOME_LESSONS + i;
+        indexes->is_omitted[i] = !lessons && has_only_question_copies(model, i);
+        if (indexes->is_omitted[i])
+            continue;
         if (!lessons)
             corpus_visit_experiment_keywords(INTO(language, &indexes->keywords, subject),
                                              experiment);
@@ -128,7 +143,7 @@ static const struct search_indexes *get_indexes(struct model *model)
                 indexes->lesson_masks[k] |= UINT64_C(1) << i;
     }
     for (enum language language = 0; language < LANGUAGES; language++)
-        index_experiments(indexes, experiments, language);
+        index_experiments(indexes, model, language);
     bm25_finish(&indexes->keywords);
     bm25_finish(&indexes->prose);
     bm25_finish(&indexes->answers);
@@ -181,7 +196,8 @@ static void rank_lessons(struct ranking *ranking, const struct search_indexes *i
     for (uint32_t lesson = 0; lesson < indexes->lesson_count; lesson++) {
         double best_answer = -1;
         for (uint32_t i = 0, answer = 0; i < experiments->searchable_count; i++)
-            for (int k = 0; k < questions_count(experiments->items[i]); k++, answer++)
+            for (int k = 0; !indexes->is_omitted[i] && k < questions_count(experiments->items[i]);
+                 k++, answer++)
                 if (indexes->lesson_masks[i] >> lesson & 1 && answer < BM25_DOCUMENTS)
                     best_answer = fmax(best_answer, matches->answers[answer].score);
         ranking->lessons[lesson] = score_subject(matches, lesson, best_answer);
@@ -232,6 +248,8 @@ void ranking_compute(struct ranking *ranking, struct model *model, const char *q
     bm25_score(&indexes->scenes, &indexes->keywords, &ranking->query, matches.scenes);
     rank_lessons(ranking, indexes, experiments, &matches);
     for (uint32_t i = 0, answer = 0, scene = 0; i < experiments->searchable_count; i++) {
+        if (indexes->is_omitted[i])
+            continue;
         struct ranked_experiment *ranked = &ranking->experiments[i];
         int answer_count = questions_count(experiments->items[i]);
         int scene_count = 1 + experiments->items[i]->scene_count;

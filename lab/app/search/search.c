@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/open/home.h"
-#include "lab/app/open/home_experiments.h"
+#include "lab/app/open/path.h"
 #include "lab/app/open/world_titles.h"
 #include "lab/base/errors.h"
 #include "lab/base/paths/content_paths.h"
@@ -54,6 +54,7 @@ struct phrases {
 };
 
 struct query {
+    bool names_further_question; /* Its answer precedes the lessons that a bare term lists. */
     struct found *found;
     enum language language;
     const struct topic *topic; /* May be NULL. */
@@ -187,6 +188,8 @@ static void apply_relevance(const struct query *query, struct found_row *row)
     is_on_subject &= row->kind != FOUND_ANSWER || (uint32_t)row->question == best->question;
     if (is_on_subject && row->kind == kind && query->needs_all)
         row->score += SCORE_LISTED;
+    else if (is_on_subject && row->kind == kind && query->names_further_question)
+        row->score += 2 * MAX_PHRASES * SCORE_LISTED;
     row->is_related = query->found->note ||
                       (query->is_question && (!is_on_subject || best->level != RELEVANCE_ANSWERED));
     if (row->is_related)
@@ -228,9 +231,9 @@ static void add_answer(const struct query *query, const struct experiment *exper
 }
 
 /* An experiment has one row, which opens its best scene, and a row for each of its answers. */
-static void search_experiment(const struct query *query, const struct experiment *experiment,
-                              uint32_t index)
+static void search_experiment(const struct query *query, const struct model *model, uint32_t index)
 {
+    const struct experiment *experiment = home_get_experiments(model)->items[index];
     const struct ranked_experiment *ranked = &query->ranking.experiments[index];
     struct found_row row = {.kind = FOUND_EXPERIMENT,
                             .score = convert_score(query, ranked->score),
@@ -239,7 +242,8 @@ static void search_experiment(const struct query *query, const struct experiment
                             .tag = &experiment_tag};
     for (int i = 0; i < questions_count(experiment); i++) {
         unsigned score = convert_score(query, ranked->answers[i]);
-        if (score || index == query->relevance.experiment)
+        if ((score || index == query->relevance.experiment) &&
+            !home_is_question_copy(model, index, i))
             add_answer(query, experiment,
                        (struct found_row){.score = score, .experiment = index, .question = i});
     }
@@ -379,6 +383,16 @@ static void apply_topic(struct relevance *relevance, const struct model *model,
         relevance->level = has_note ? RELEVANCE_RELATED : RELEVANCE_ANSWERED;
 }
 
+/* No lesson teaches the subject of such a question, so its lesson has at most a footnote on it. */
+static bool has_further_tour(const struct model *model, const struct relevance *relevance)
+{
+    if (relevance->question == RELEVANCE_ABSENT)
+        return false;
+    uint32_t step = path_find_question(
+        model, home_get_experiments(model)->items[relevance->experiment], (int)relevance->question);
+    return path_get_kind(step) == PATH_QUESTION && path_get_item(model, step)->tour;
+}
+
 static struct query *judge_query(struct model *model, const char *typed)
 {
     static struct query query; /* It is too large for the page's stack. */
@@ -397,7 +411,10 @@ static struct query *judge_query(struct model *model, const char *typed)
     text_printf(&TEXT(expanded), "%s, %s", typed, has_synonyms ? query.phrases.at[0] : "");
     ranking_compute(&query.ranking, model, expanded);
     query.relevance = relevance_judge(model, &query.ranking, typed);
-    if (query.topic)
+    query.names_further_question = exact && has_further_tour(model, &query.relevance);
+    if (query.names_further_question && has_synonyms)
+        query.relevance.level = RELEVANCE_ANSWERED;
+    else if (query.topic)
         apply_topic(&query.relevance, model, query.topic, exact);
     return &query;
 }
@@ -435,7 +452,7 @@ static struct query *search_course(struct model *model, const char *typed, struc
         if (home_of(model)->lessons[i]->whole)
             search_lesson(query, home_of(model)->lessons[i], i);
     for (uint32_t i = 0; i < home_get_experiments(model)->searchable_count; i++)
-        search_experiment(query, home_get_experiments(model)->items[i], i);
+        search_experiment(query, model, i);
     return query;
 }
 
@@ -488,7 +505,8 @@ void search_list_answers(struct model *model, struct found *found)
     memset(found, 0, sizeof *found);
     for (uint32_t i = 0; i < experiments->searchable_count; i++)
         for (int k = 0; k < questions_count(experiments->items[i]); k++)
-            add_answer(&query, experiments->items[i],
-                       (struct found_row){.experiment = i, .question = k});
+            if (!home_is_question_copy(model, i, k))
+                add_answer(&query, experiments->items[i],
+                           (struct found_row){.experiment = i, .question = k});
     add_excerpts(model, &query);
 }

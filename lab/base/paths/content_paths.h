@@ -34,12 +34,32 @@ struct content {
     uint8_t topic;   /* The index + 1 into the topics of content_paths_order, or 0 for no topic. */
 };
 
-#define MAX_TOPICS 32
+#define MAX_TOPICS        32
+#define MAX_TOPIC_ENTRIES 128
+
+/* A word of an `order` file that is not one of the category's items. */
+struct topic_entry {
+    enum topic_entry_kind {
+        TOPIC_STORY,  /* A topic's first `NAME[:ITEM].explore`. */
+        TOPIC_TOUR,   /* A later one. */
+        TOPIC_ANSWER, /* `NAME[:ITEM].answer` */
+        TOPIC_FORMER, /* `was=NAME` */
+        TOPIC_DRILL,
+        TOPIC_ON_CALL,
+        TOPIC_UNKNOWN
+    } kind;
+    uint32_t topic; /* As in struct content. Only an unknown entry may have none. */
+    uint32_t line;
+    char name[64], item[32];
+};
+
 struct topics {
     char names[MAX_TOPICS][LANGUAGES][64];
-    char experiments[MAX_TOPICS][64]; /* The NAME of a topic's `NAME.explore`, or "". */
-    char drills[MAX_TOPICS][128];     /* The NAME of each `NAME.drill`, separated by commas. */
-    uint32_t count;
+    /* The experiment under whose name a topic is stored and linked: that of its `was=`, or else
+     * that of its story. It is "" for a group of lessons. */
+    char experiments[MAX_TOPICS][64];
+    struct topic_entry entries[MAX_TOPIC_ENTRIES];
+    uint32_t count, entry_count;
 };
 
 #define MAX_CHAPTERS        32
@@ -63,7 +83,8 @@ struct content *content_paths_list(enum shelf category, uint32_t *count);
 /* Sorts such a list by the `order` file in the bundled folder. Each line is `English | Korean:
  * id id ...`, or only ids, which continue the previous topic. Items that the file does not name
  * follow in their original order. `topics` may be NULL; it receives the topics that have at
- * least one item. Returns the number of items that the file names. */
+ * least one item. Experiments follow the topics of the lessons' file. Returns the number of items
+ * that are named. */
 uint32_t content_paths_order(enum shelf category, struct content *items, uint32_t count,
                              struct topics *topics);
 /* Reads the file `book` beside the lessons' `order`. Its lines are `title English | Korean` and

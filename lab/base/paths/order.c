@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/files/alloc.h"
 #include "lab/base/files/input_file.h"
 #include "lab/base/paths/content_paths.h"
 
@@ -34,6 +35,8 @@ struct ordering {
     uint32_t count, placed;
     struct topics *topics;
     char *heading; /* The current topic, until its first item is found. */
+    uint32_t line;
+    bool has_story;
 };
 
 static void copy_name(char *to, size_t bytes, const char *name)
@@ -52,59 +55,119 @@ static const char *korean_name(const char *heading)
     return bar ? bar + 1 : heading;
 }
 
-static void add_topic(struct topics *topics, const char *heading)
+static void start_pending_topic(struct ordering *ordering)
 {
-    if (topics->count == MAX_TOPICS)
+    struct topics *topics = ordering->topics;
+    const char *heading = ordering->heading;
+    ordering->heading = NULL;
+    if (!heading || topics->count == MAX_TOPICS)
         return;
+
     copy_name(topics->names[topics->count][LANGUAGE_EN], sizeof **topics->names, heading);
     copy_name(topics->names[topics->count][LANGUAGE_KO], sizeof **topics->names,
               korean_name(heading));
-    topics->drills[topics->count][0] = 0;
     topics->experiments[topics->count++][0] = 0;
+    ordering->has_story = false;
 }
 
-static void place_next(struct ordering *ordering, const char *id)
+/* The word ends at white space. */
+static struct topic_entry parse_topic_entry(const char *word)
+{
+    static const struct {
+        const char *prefix, *suffix;
+        enum topic_entry_kind kind;
+    } forms[] = {{"", ".explore", TOPIC_TOUR},        {"", ".answer", TOPIC_ANSWER},
+                 {"", ".drill", TOPIC_DRILL},         {"was=", "", TOPIC_FORMER},
+                 {"on-call", ".link", TOPIC_ON_CALL}, {"", "", TOPIC_UNKNOWN}};
+    struct topic_entry entry = {0};
+    size_t length = strcspn(word, " \t");
+    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+        size_t prefix = strlen(forms[i].prefix), suffix = strlen(forms[i].suffix);
+        if (length < prefix + suffix || strncmp(word, forms[i].prefix, prefix) != 0 ||
+            strncmp(word + length - suffix, forms[i].suffix, suffix) != 0)
+            continue;
+        entry.kind = forms[i].kind;
+        word += prefix;
+        length -= prefix + suffix;
+        break;
+    }
+
+    size_t colon = strcspn(word, ":");
+    if (colon < length) {
+        text_add_bytes(&TEXT(entry.item), word + colon + 1, length - colon - 1);
+        length = colon;
+    }
+    text_add_bytes(&TEXT(entry.name), word, length);
+    return entry;
+}
+
+static void add_topic_entry(struct ordering *ordering, const char *word)
+{
+    struct topics *topics = ordering->topics;
+    struct topic_entry entry = parse_topic_entry(word);
+    if (entry.kind != TOPIC_UNKNOWN)
+        start_pending_topic(ordering);
+    entry.topic = ordering->heading ? 0 : topics->count;
+    entry.line = ordering->line;
+    if (!entry.topic)
+        entry.kind = TOPIC_UNKNOWN;
+
+    if (entry.kind == TOPIC_TOUR && !ordering->has_story) {
+        entry.kind = TOPIC_STORY;
+        ordering->has_story = true;
+    }
+    if (entry.kind == TOPIC_FORMER ||
+        (entry.kind == TOPIC_STORY && !topics->experiments[entry.topic - 1][0]))
+        text_add(&TEXT(topics->experiments[entry.topic - 1]), entry.name);
+    if (topics->entry_count < MAX_TOPIC_ENTRIES)
+        topics->entries[topics->entry_count++] = entry;
+}
+
+/* Returns false if no item that is still unplaced has this id. */
+static bool place_next(struct ordering *ordering, const char *id)
 {
     struct content *items = ordering->items;
     uint32_t index = find_bundled_item(items, ordering->placed, ordering->count, id);
-    const char *suffix = strrchr(id, '.');
-    bool is_experiment = index == ordering->count && suffix && strcmp(suffix, ".explore") == 0;
-    if (suffix && strcmp(suffix, ".drill") == 0 && !ordering->heading && ordering->topics->count) {
-        struct text drills = TEXT(ordering->topics->drills[ordering->topics->count - 1]);
-        drills.used = strlen(drills.at);
-        text_printf(&drills, "%s%.*s", drills.used ? "," : "", (int)(suffix - id), id);
-    }
-    if (index == ordering->count && !is_experiment)
-        return;
-    if (ordering->heading)
-        add_topic(ordering->topics, ordering->heading);
-    ordering->heading = NULL;
-    if (is_experiment) {
-        struct topics *topics = ordering->topics;
-        if (topics->count)
-            text_printf(&TEXT(topics->experiments[topics->count - 1]), "%.*s", (int)(suffix - id),
-                        id);
-        return;
-    }
+    if (index == ordering->count)
+        return false;
+
+    start_pending_topic(ordering);
     struct content next = items[index];
     next.topic = (uint8_t)ordering->topics->count;
     memmove(&items[ordering->placed + 1], &items[ordering->placed],
             (index - ordering->placed) * sizeof *items);
     items[ordering->placed++] = next;
+    return true;
+}
+
+/* A heading ends at the last colon outside an entry. An unindented `Heading:NAME.explore` is a
+ * heading, as it was before entries had colons. */
+static char *find_heading_end(char *line)
+{
+    bool is_indented = line[0] == ' ' || line[0] == '\t';
+    char *end = NULL;
+    for (char *colon = strchr(line, ':'); colon; colon = strchr(colon + 1, ':')) {
+        enum topic_entry_kind kind = parse_topic_entry(colon).kind;
+        bool is_in_entry = kind == TOPIC_ANSWER || (kind == TOPIC_TOUR && (end || is_indented));
+        if (!is_in_entry)
+            end = colon;
+    }
+    return end;
 }
 
 static void read_line(struct ordering *ordering, char *line)
 {
     char *rest = NULL;
     line[strcspn(line, "#")] = 0;
-    char *colon = strrchr(line, ':');
+    char *colon = find_heading_end(line);
     if (colon) {
         *colon = 0;
         ordering->heading = line;
         line = colon + 1;
     }
-    for (char *id = strtok_r(line, " \t\r", &rest); id; id = strtok_r(NULL, " \t\r", &rest))
-        place_next(ordering, id);
+    for (char *id = strtok_r(line, " \t", &rest); id; id = strtok_r(NULL, " \t", &rest))
+        if (!place_next(ordering, id))
+            add_topic_entry(ordering, id);
 }
 
 /* Returns NULL if the bundled folder has no such file. The caller frees the text. */
@@ -118,17 +181,39 @@ static char *read_index(enum shelf category, const char *name)
     return input_file_read(path, order_file_max_bytes, &bytes);
 }
 
+static void read_order_file(struct ordering *ordering, enum shelf category)
+{
+    char *order = read_index(category, "order");
+    ordering->topics->count = ordering->topics->entry_count = 0;
+    for (char *rest = order; rest;) {
+        char *line = strsep(&rest, "\n");
+        ordering->line++;
+        while (line)
+            read_line(ordering, strsep(&line, "\r"));
+    }
+    ordering->heading = NULL;
+    free(order);
+}
+
+static void place_topic_experiments(struct ordering *ordering)
+{
+    struct topics *topics = xcalloc(1, sizeof *topics);
+    read_order_file(&(struct ordering){.topics = topics}, SHELF_LESSONS);
+    for (uint32_t i = 0; i < topics->count; i++)
+        place_next(ordering, topics->experiments[i]);
+    free(topics);
+}
+
 uint32_t content_paths_order(enum shelf category, struct content *items, uint32_t count,
                              struct topics *topics)
 {
-    char *order = read_index(category, "order"), *rest = order;
-    struct topics unused;
-    struct ordering ordering = {
-        .items = items, .count = count, .topics = topics ? topics : &unused};
-    ordering.topics->count = 0;
-    while (rest)
-        read_line(&ordering, strsep(&rest, "\r\n"));
-    free(order);
+    struct topics *unused = topics ? NULL : xcalloc(1, sizeof *unused);
+    struct ordering ordering = {.items = items, .count = count, .topics = topics ? topics : unused};
+    /* Only a copy of the data of 0.12.0 or earlier has such a file for its experiments. */
+    read_order_file(&ordering, category);
+    if (category == SHELF_EXPERIMENTS)
+        place_topic_experiments(&ordering);
+    free(unused);
     return ordering.placed;
 }
 

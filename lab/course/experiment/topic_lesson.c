@@ -8,12 +8,19 @@
 
 _Static_assert(EXPERIMENT_CHOICES <= LESSON_CHOICES, "every choice of a guess must fit");
 
-static const struct tour_guess *find_topic_guess(const struct experiment *experiment)
+const struct experiment_tour *topic_lesson_find_tour(const struct experiment *experiment)
 {
-    if (!experiment || !experiment->tour_count || !experiment->question_count)
-        return NULL;
-    int stop = tour_find_guess_stop(experiment->tours);
-    return stop == EXPERIMENT_NONE ? NULL : &experiment->tours->stops[stop].guess;
+    for (int i = 0; experiment && experiment->question_count && i < experiment->tour_count; i++)
+        if (tour_find_guess_stop(&experiment->tours[i]) != EXPERIMENT_NONE)
+            return &experiment->tours[i];
+    return NULL;
+}
+
+int topic_lesson_find_last_stop(const struct experiment_tour *tour)
+{
+    int answer_stop = tour->stops[tour_find_guess_stop(tour)].guess.answer_stop;
+    int last = tour->stop_count - 1;
+    return last - (tour->ending != TOUR_ENDS_FREELY && answer_stop < last);
 }
 
 /* A lesson keeps its questions as they were written, whereas an experiment has parsed them. */
@@ -28,22 +35,24 @@ static char *copy_with_backticks(const char *prose)
 static struct question *make_topic_question(const struct experiment *experiment,
                                             enum language language)
 {
-    const struct tour_guess *guess = find_topic_guess(experiment);
-    const int stop = tour_find_guess_stop(experiment->tours);
+    const struct experiment_tour *tour = topic_lesson_find_tour(experiment);
+    const int stop = tour_find_guess_stop(tour);
+    const struct tour_guess *guess = &tour->stops[stop].guess;
     struct question *question = xcalloc(1, sizeof *question);
     text_add(&TEXT(question->name), guess->name);
     question->form = QUESTION_CHOICE;
     question->words = copy_with_backticks(guess->question.in[language]);
     for (int i = 0; i < guess->choice_count; i++)
         question->choices[i] = copy_with_backticks(guess->choices[i].label.in[language]);
-    question->button = xstrdup(experiment->tours->stops[stop].button.in[language]);
+    question->button = xstrdup(tour->stops[stop].button.in[language]);
     return question;
 }
 
 struct lesson *topic_lesson_make(const struct experiment *experiment, struct words title)
 {
-    if (!find_topic_guess(experiment))
+    if (!topic_lesson_find_tour(experiment))
         return NULL;
+    const int answer = tour_find_answer(experiment, topic_lesson_find_tour(experiment));
     struct lesson *topic = xcalloc(1, sizeof *topic);
     text_add(&TEXT(topic->id), experiment->name);
     topic->whole = true;
@@ -52,7 +61,7 @@ struct lesson *topic_lesson_make(const struct experiment *experiment, struct wor
         text->path = xstrdup(experiment->path);
         text->title = text->front[FRONT_TITLE].words = xstrdup(title.in[language]);
         text->asks = text->front[FRONT_ASKS].words =
-            xstrdup(questions_get_table(experiment, 0)->question.in[language]);
+            xstrdup(questions_get_table(experiment, answer)->question.in[language]);
         text->questions = make_topic_question(experiment, language);
         text->question_count = 1;
         for (int step = 0; step < STEP_COUNT; step++)
@@ -66,7 +75,7 @@ struct experiment *topic_lesson_open_experiment(const struct lesson *topic, enum
     char ignored[1];
     struct experiment *experiment =
         experiment_open_listed(topic->text[language].path, language, &TEXT(ignored));
-    if (find_topic_guess(experiment))
+    if (topic_lesson_find_tour(experiment))
         return experiment;
     experiment_free(experiment);
     return NULL;

@@ -24,6 +24,8 @@ struct authored_extra {
                              void (*report)(void *user, const char *line), void *user);
     uint32_t (*check_file)(const char *path, uint32_t states, enum language language,
                            void (*report)(void *user, const char *line), void *user);
+    uint32_t (*check_topics)(const char *path, enum language language,
+                             void (*report)(void *user, const char *line), void *user);
 };
 extern const struct authored_extra authored_experiment;
 

@@ -68,6 +68,34 @@ static void folder_checked(struct tally *tally, const char *folder)
     note(tally, folder, failed == 0);
 }
 
+/* Writes the real path of the category's bundled `order` file. Returns false if there is none. */
+static bool find_order_file(enum shelf category, char real_path[CONTENT_PATH_BYTES])
+{
+    char folder[CONTENT_PATH_BYTES], path[CONTENT_PATH_BYTES];
+    if (!content_paths_home(category, folder))
+        return false;
+    text_printf(&TEXT(path), "%s/order", folder);
+    return file_type_of(path) == FILE_TYPE_REGULAR && file_real_path(path, real_path);
+}
+
+static bool is_topics_file(const char *path)
+{
+    char bundled[CONTENT_PATH_BYTES], real_path[CONTENT_PATH_BYTES];
+    return find_order_file(SHELF_LESSONS, bundled) && file_real_path(path, real_path) &&
+           strcmp(bundled, real_path) == 0;
+}
+
+/* Data that lists its experiments separately, or has none in its topics, predates the stories. */
+static bool has_story_topics(void)
+{
+    char path[CONTENT_PATH_BYTES];
+    uint32_t count;
+    struct content *files = content_paths_list(SHELF_EXPERIMENTS, &count);
+    uint32_t topic_count = content_paths_order(SHELF_EXPERIMENTS, files, count, NULL);
+    content_paths_free(files, count);
+    return topic_count && !find_order_file(SHELF_EXPERIMENTS, path);
+}
+
 /* A folder is a lesson or an incident; its text stands for it; anything else is a world. */
 static void path_check(struct tally *tally, const char *path)
 {
@@ -75,6 +103,9 @@ static void path_check(struct tally *tally, const char *path)
     bool text = bytes > 3 && strcmp(path + bytes - 3, ".md") == 0;
     if (is_folder(path)) {
         folder_checked(tally, path);
+    } else if (is_topics_file(path)) {
+        note(tally, path,
+             authored_experiment.check_topics(path, tally->language, report_line, NULL) == 0);
     } else if (text) {
         const char *slash = strrchr(path, '/');
         char *folder = slash ? strndup(path, (size_t)(slash - path)) : strdup(".");
@@ -96,6 +127,9 @@ static uint32_t owned_check(struct tally *tally, bool own)
     static const enum shelf order[] = {SHELF_ON_CALL, SHELF_LESSONS, SHELF_WORLDS, SHELF_BRIEFS,
                                        SHELF_EXPERIMENTS};
     uint32_t checked = 0;
+    char topics[CONTENT_PATH_BYTES];
+    if (!own && has_story_topics() && find_order_file(SHELF_LESSONS, topics))
+        path_check(tally, topics);
     for (unsigned i = 0; i <= SHELVES; i++) {
         uint32_t count;
         struct content *places =

@@ -76,6 +76,8 @@ struct experiment *explore_load_experiment(const struct explore_request *request
 {
     struct experiment *root =
         experiment_open_by_name_or_path(request->name, request->is_trusted, tour, language, reason);
+    if (root && request->tour_number && request->tour_number <= (uint32_t)root->tour_count)
+        *tour = &root->tours[request->tour_number - 1];
     struct experiment *experiment =
         root ? apply_request(root, request, position, language, reason) : NULL;
     if (experiment &&
@@ -104,16 +106,21 @@ static void show_experiment_warnings(struct model *model, const struct experimen
     model->overlay = OVERLAY_ANSWER;
 }
 
-/* Until the topic is finished, free play hides what the tour hides in a lesson. */
+static bool has_unfinished_lesson(const struct model *model, const struct path_topic *topic)
+{
+    for (int i = 0; i < topic->step_count; i++)
+        if (path_get_kind(topic->steps[i]) == PATH_LESSON && !home_of(model)->done[topic->steps[i]])
+            return true;
+    return path_count_done(model, topic) < topic->required_count;
+}
+
+/* Until the topic's lessons are finished, free play hides what the tour hides in a lesson. */
 static void hide_later_lessons(struct explore_options *options, const struct model *model,
                                const struct experiment *experiment)
 {
-    int index = home_find_experiment(model, experiment->name);
-    if (index == EXPERIMENT_NONE || !options->tour || experiment->parent)
-        return;
     const struct path_topic *topic =
-        path_find_topic(model, path_make_step(PATH_TOUR, (uint32_t)index), NULL);
-    if (!topic || path_count_done(model, topic) == topic->step_count)
+        path_find_topic(model, path_find_story(model, experiment->name), NULL);
+    if (!options->tour || experiment->parent || (topic && !has_unfinished_lesson(model, topic)))
         return;
     /* A row that answers no lesson is left out only at the tour's stops. */
     struct experiment_mask hidden = options->tour->hidden;
@@ -167,6 +174,7 @@ bool explore_open_from_address(struct model *model, const struct address *addres
     bool opened = explore_open_from_request(
         model, &(struct explore_request){.name = arguments[0],
                                          .arguments = pointers + 1,
+.tour_number = address->part,
                                          .is_on_path = strcmp(address->step, PATH_TOUR_STEP) == 0,
                                          .argument_count = count ? count - 1 : 0,
                                          .compared_setting =
@@ -182,10 +190,18 @@ bool explore_open_from_address(struct model *model, const struct address *addres
 
 static void open_path_step(struct model *model, uint32_t step)
 {
-    const struct explore_request request = {.name = path_get_experiment(model, step)->name,
-                                            .is_on_path = true};
-    if (explore_open_from_request(model, &request) && path_get_kind(step) == PATH_ANSWER)
-        tradeoffs_open_question(model, 0);
+    const struct path_item *item = path_get_item(model, step);
+    struct explore_request request = {.name = item->experiment->name, .is_on_path = true};
+    if (item->tour)
+        request.tour_number = (uint32_t)(item->tour - item->experiment->tours) + 1;
+    if (!explore_open_from_request(model, &request))
+        return;
+
+    /* The file may have lost the question since home read it. */
+    bool opens_answer =
+        path_get_kind(step) == PATH_ANSWER || (path_get_kind(step) == PATH_QUESTION && !item->tour);
+    if (opens_answer && item->question < questions_count(explore_get_state(model)->experiment))
+        tradeoffs_open_question(model, item->question);
 }
 
 static void open_built_in_experiment(struct model *model, uint64_t index)

@@ -14,6 +14,7 @@ struct explore_request {
     /* The question to select before the arguments are read, "" for the default one, or NULL. */
     const char *question;
     bool is_on_path; /* Without arguments, the tour starts. Later lessons' settings are hidden. */
+    uint32_t tour_number; /* The tour to offer, from 1, or 0 for the default one. */
 };
 
 /* Its `open` takes the index of a built-in experiment, or PATH_ENTRY plus a step. */

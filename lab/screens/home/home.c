@@ -6,11 +6,13 @@
 #include "lab/app/view/console.h"
 #include "lab/app/view/lesson_list.h"
 #include "lab/app/view/page.h"
+#include "lab/course/experiment/tour.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/screens/home/preview.h"
 #include "lab/screens/home/screen.h"
 #include "lab/screens/home/labels.h"
+#include "lab/screens/home/takeaways.h"
 #include "lab/screens/home/topics.h"
 
 enum {
@@ -68,15 +70,15 @@ static bool note_placeholder(void *user, const char *placeholder, struct text *t
 }
 
 /* Home computes no rows, so the text ends before a part that quotes their figures. Returns
- * true if the text is complete. */
+ * true if the card replaces the stop, whose text must be complete and which must ask no guess. */
 static bool format_first_stop(struct text *to, const struct model *model)
 {
     uint32_t cursor = home_of(model)->cursor;
-    const struct experiment *experiment = path_get_experiment(model, cursor);
+    const struct path_item *item = path_get_item(model, cursor);
     /* The last stop has no button. */
-    if (path_get_kind(cursor) != PATH_TOUR || experiment->tours[0].stop_count < 2)
+    if (path_get_kind(cursor) != PATH_TOUR || !item->tour || item->tour->stop_count < 2)
         return false;
-    const struct experiment_text *text = &experiment->tours[0].stops[0].text;
+    const struct experiment_text *text = &item->tour->stops[0].text;
     char headline[TEASER_BYTES] = "", detail[TEASER_BYTES] = "";
     bool quotes_figures = false;
     lesson_prose(&TEXT(headline), text->headline.in[model->language], note_placeholder,
@@ -87,7 +89,7 @@ static bool format_first_stop(struct text *to, const struct model *model)
                  &quotes_figures);
     if (!quotes_figures)
         text_printf(to, "%s%s", detail[0] ? " " : "", detail);
-    return !quotes_figures;
+    return !quotes_figures && tour_find_solo_guess_stop(item->tour) != 0;
 }
 
 bool home_shows_tour_stop(const struct model *model)
@@ -127,27 +129,33 @@ static void take_experiment_card(struct card *card, const struct model *model,
                                  const struct canvas *canvas)
 {
     uint32_t cursor = home_of(model)->cursor;
-    const struct experiment *experiment = path_get_experiment(model, cursor);
+    const struct path_item *item = path_get_item(model, cursor);
     const struct path_topic *topic = path_find_topic(model, cursor, NULL);
     enum language language = model->language;
-    const char *question = topic->question.in[language],
-               *label = tr(language, "Try it", "실험 시작");
+    const char *label = tr(language, "Try it", "실험 시작");
     struct text teaser = TEXT(card->teaser);
     card->title = topic->name.in[language];
-    card->leads_with_picture = true;
-    if (path_get_kind(cursor) == PATH_ANSWER) {
-        text_printf(&teaser, UI_STRONG("%s") "\n%s", question,
-                    tr(language, "The answer says what to do, and compares the options.",
-                       "답변은 무엇을 하면 되는지 알려 주고 선택지를 비교합니다."));
-        label = tr(language, "See the answer", "답변 보기");
+    card->leads_with_picture = preview_shows_experiment(model);
+    if (path_get_kind(cursor) != PATH_TOUR) {
+        text_printf(&teaser, UI_STRONG("%s") "\n",
+                    questions_get_table(item->experiment, item->question)->question.in[language]);
+        if (path_get_kind(cursor) == PATH_QUESTION && item->tour) {
+            text_add(&teaser, tr(language, "A short tour leads to the answer.",
+                                 "짧은 실험을 거쳐 답변을 확인합니다."));
+        } else {
+            text_add(&teaser, tr(language, "The answer says what to do, and compares the options.",
+                                 "답변은 무엇을 하면 되는지 알려 주고 선택지를 비교합니다."));
+            label = tr(language, "See the answer", "답변 보기");
+        }
     } else if (format_first_stop(&teaser, model)) {
-        label = experiment->tours[0].stops[0].button.in[language];
+        label = item->tour->stops[0].button.in[language];
     } else if (!teaser.used) {
         text_add(&teaser,
                  tr(language, "Change a setting or cause a fault, and compare the results.",
                     "설정을 바꾸거나 장애를 일으키고, 결과를 비교해 보세요."));
     }
     /* At this size, the list has no room for the questions. */
+    const char *question = topic->question.in[language];
     if (question && !canvas->large && !canvas->phone && path_get_kind(cursor) == PATH_TOUR)
         card->title = UI_FIT(canvas->columns - 8, question, card->title);
     card->buttons[0] = (struct ui_button){"Enter", label, .primary = true};
@@ -166,12 +174,24 @@ static void take_drill_card(struct card *card, const struct model *model,
         (struct ui_button){"Enter", tr(language, "Start the drill", "실습 시작"), .primary = true};
 }
 
+static void take_on_call_card(struct card *card, enum language language)
+{
+    card->title = tr(language, "On call", "온콜");
+    text_add(&TEXT(card->teaser),
+             tr(language,
+                "An alert pages you. Find the cause with real commands, and restore the service.",
+                "알림으로 호출을 받습니다. 실제 명령으로 원인을 찾고 서비스를 복구해 보세요."));
+    card->buttons[0] = (struct ui_button){
+        "Enter", tr(language, "List the incidents", "장애 목록 보기"), .primary = true};
+}
+
 static void take_questions_card(struct card *card, const struct model *model)
 {
     const struct home_experiments *experiments = home_get_experiments(model);
     int count = 0;
     for (uint32_t i = 0; i < experiments->searchable_count; i++)
-        count += questions_count(experiments->items[i]);
+        for (int k = 0; k < questions_count(experiments->items[i]); k++)
+            count += !home_is_question_copy(model, i, k);
     card->title = tr(model->language, "All questions", "모든 질문");
     struct text teaser = TEXT(card->teaser);
     if (path_find_next(model, PATH_END) == PATH_END)
@@ -333,11 +353,40 @@ static void draw_list(const struct model *model, struct canvas *canvas, int top,
     lesson_list_draw(model, canvas, top, end, &list);
 }
 
+/* Returns the row after the card. */
+static int draw_selected_card(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const uint32_t cursor = home_of(model)->cursor;
+    const struct drill_listing *drill = path_get_drill(model, cursor);
+    const bool is_lesson = cursor < home_of(model)->lesson_count;
+    if (takeaways_are_selected(model))
+        return takeaways_draw_card(model, canvas, area);
+
+    struct card card = {.has_picture = drill || is_lesson || preview_shows_experiment(model)};
+    if (drill)
+        take_drill_card(&card, model, drill);
+    else if (path_get_item(model, cursor))
+        take_experiment_card(&card, model, canvas);
+    else if (is_lesson)
+        take_lesson_card(&card, model, cursor);
+    else if (path_get_kind(cursor) == PATH_ON_CALL)
+        take_on_call_card(&card, model->language);
+    else if (cursor == HOME_ALL_QUESTIONS)
+        take_questions_card(&card, model);
+    else
+        take_meeting_card(&card, model);
+
+    if (canvas->phone)
+        return draw_phone_card(model, canvas, &card, area);
+    if (canvas->large && canvas->rows >= TALL_ROWS && card.has_picture)
+        return draw_tall_card(model, canvas, &card, area);
+    return draw_wide_card(model, canvas, &card, area);
+}
+
 void view_home(const struct model *model, struct canvas *canvas)
 {
     const struct home *home = home_of(model);
     struct rect body = home_body(canvas), area = body;
-    struct card card = {0};
     if (canvas->phone && home_is_in_topic(model)) {
         topics_draw_phone_steps(model, canvas);
         return;
@@ -348,27 +397,11 @@ void view_home(const struct model *model, struct canvas *canvas)
                      home->trouble[0] ? home->trouble : model_say(model, WORD_NO_LESSONS));
         return;
     }
-    if (canvas->phone && canvas->rows >= SHORT_PHONE_ROWS)
+    if (canvas->phone && canvas->rows >= SHORT_PHONE_ROWS && !takeaways_are_selected(model))
         area.row += ui_paragraph(canvas, body, 0, STYLE_MUTED,
                                  tr(model->language, "Break it before it breaks at work.",
                                     "장애는 여기서 먼저 겪어 보세요."));
-    const struct experiment *experiment = path_get_experiment(model, home->cursor);
-    const struct drill_listing *drill = path_get_drill(model, home->cursor);
-    if (drill)
-        take_drill_card(&card, model, drill);
-    else if (experiment)
-        take_experiment_card(&card, model, canvas);
-    else if (home->cursor < home->lesson_count)
-        take_lesson_card(&card, model, home->cursor);
-    else if (home->cursor == HOME_ALL_QUESTIONS)
-        take_questions_card(&card, model);
-    else
-        take_meeting_card(&card, model);
-    card.has_picture = path_get_kind(home->cursor) != PATH_KINDS;
-    bool tall = canvas->large && canvas->rows >= TALL_ROWS && card.has_picture;
-    int top = canvas->phone ? draw_phone_card(model, canvas, &card, area)
-              : tall        ? draw_tall_card(model, canvas, &card, area)
-                            : draw_wide_card(model, canvas, &card, area);
+    int top = draw_selected_card(model, canvas, area);
     int end = body.row + body.rows;
     top += !canvas->phone && canvas->rows > SHORT_ROWS;
     if (home->by_chapter)

@@ -7,7 +7,9 @@
 #include "lab/app/open/home.h"
 #include "lab/app/open/path.h"
 #include "lab/app/plain/plain_say.h"
+#include "lab/course/experiment/questions.h"
 #include "lab/screens/home/labels.h"
+#include "lab/screens/home/takeaways.h"
 
 static void print_chapters(const struct home *home, enum language language)
 {
@@ -36,9 +38,12 @@ static void print_chapters(const struct home *home, enum language language)
 /* Appends what the user types to open the step. */
 static void append_step_word(struct text *to, const struct model *model, uint32_t step)
 {
-    const struct experiment *experiment = path_get_experiment(model, step);
-    if (experiment)
-        text_printf(to, "%s%s", experiment->name,
+    const struct path_item *item = path_get_item(model, step);
+    if (path_get_kind(step) == PATH_QUESTION)
+        text_printf(to, "%s %s", item->experiment->name,
+                    questions_get_name(item->experiment, item->question));
+    else if (item)
+        text_printf(to, "%s%s", home_get_loaded_experiments(model)->items[step % PATH_KIND_STEPS]->name,
                     path_get_kind(step) == PATH_ANSWER ? " answer" : "");
     else if (path_get_drill(model, step))
         text_printf(to, "%s drill", path_get_drill(model, step)->id);
@@ -54,6 +59,11 @@ static void print_topic(const struct model *model, const struct path_topic *topi
     for (int i = 0; i < topic->step_count; i++) {
         struct path_step_info step = path_describe_step(model, topic->steps[i], model->language);
         char word[LINE_BYTES] = "";
+        /* The list of incidents has no line mode. */
+        if (path_get_kind(topic->steps[i]) == PATH_ON_CALL)
+            continue;
+        if (i == topic->required_count)
+            puts(tr(model->language, " Go deeper (optional)", " 더 알아보기 (선택)"));
         append_step_word(&TEXT(word), model, topic->steps[i]);
         printf("  %s  ", word);
         if (path_get_kind(topic->steps[i]) != PATH_LESSON)
@@ -64,7 +74,7 @@ static void print_topic(const struct model *model, const struct path_topic *topi
 
 static bool find_experiment_step(const struct model *model, const char *line, uint32_t *step)
 {
-    for (*step = path_make_step(PATH_TOUR, 0); path_get_kind(*step) != PATH_KINDS; ++*step) {
+    for (*step = path_make_step(PATH_TOUR, 0); path_get_kind(*step) < PATH_ON_CALL; ++*step) {
         char word[LINE_BYTES] = "";
         if (!path_find_topic(model, *step, NULL))
             continue;
@@ -79,6 +89,8 @@ static bool find_experiment_step(const struct model *model, const char *line, ui
 static uint32_t find_suggested_step(const struct model *model)
 {
     uint32_t cursor = home_of(model)->cursor;
+    if (takeaways_are_selected(model))
+        return path_find_next(model, cursor);
     if (path_find_topic(model, cursor, NULL) &&
         !path_describe_step(model, cursor, model->language).is_done)
         return cursor;
@@ -90,7 +102,7 @@ static void print_home_menu(const struct model *model)
     const struct home *home = home_of(model);
     const struct path *path = path_list_topics(model);
     uint32_t next = find_suggested_step(model);
-    const struct path_link link = path_make_link(model, next, next);
+    const struct path_link link = path_make_link(model, takeaways_are_selected(model) ? home->cursor : next, next);
     plain_say(model, WORD_PROGRAM);
     if (home->review)
         printf("r  %s %u %s\n", tr(model->language, "Review", "복습"),
@@ -106,6 +118,8 @@ static void print_home_menu(const struct model *model)
                               : tr(model->language, "List by book chapter", "책 목차로 보기"));
     printf("d  %s\n", model_say(model, WORD_BRIEFS));
     printf("s  %s\n", tr(model->language, "Sandbox", "샌드박스"));
+    if (takeaways_are_selected(model))
+        takeaways_print(model);
     if (next != PATH_END)
         printf("Enter: %s\n", link.label[model->language]);
     else if (path->topic_count)

@@ -21,12 +21,21 @@ struct preview *preview_of(const struct model *model)
     return screen_state(model, PLACE_HOME);
 }
 
+/* An answer has no picture of its own, and the takeaways need the whole card. */
+bool preview_shows_experiment(const struct model *model)
+{
+    uint32_t cursor = home_of(model)->cursor;
+    if (path_get_kind(cursor) == PATH_QUESTION)
+        return path_get_item(model, cursor)->tour != NULL;
+    return path_get_kind(cursor) == PATH_TOUR || path_get_kind(cursor) == PATH_ANSWER;
+}
+
 static bool is_visible(const struct model *model)
 {
     return model->screen == PLACE_HOME && model->overlay == OVERLAY_NONE &&
            (home_of(model)->cursor < home_of(model)->lesson_count ||
             path_get_drill(model, home_of(model)->cursor) ||
-            path_get_experiment(model, home_of(model)->cursor)) &&
+            preview_shows_experiment(model)) &&
            !home_shows_only_steps(model) && !update_is_too_small(model);
 }
 
@@ -66,12 +75,13 @@ static void open_lesson_in(struct model *preview_model, const struct lesson *les
         screen_enter(preview_model, "lesson", index);
 }
 
-/* A file may have changed before the second model read its list, so the index may differ. */
-static void open_tour_in(struct model *preview_model, const struct experiment *experiment)
+/* A file may have changed before the second model read its list, so it may lack the step. */
+static void open_tour_in(struct model *preview_model, uint32_t step)
 {
-    int index = home_find_experiment(preview_model, experiment->name);
-    if (index != EXPERIMENT_NONE)
-        path_open(preview_model, path_make_step(PATH_TOUR, (uint32_t)index));
+    if (path_get_kind(step) == PATH_ANSWER)
+        step = path_make_step(PATH_TOUR, step % PATH_KIND_STEPS);
+    if (path_find_topic(preview_model, step, NULL))
+        path_open(preview_model, step);
 }
 
 static void open_selected(struct model *model)
@@ -89,7 +99,7 @@ static void open_selected(struct model *model)
     }
     model_home(preview->model);
     if (path_get_experiment(model, cursor))
-        open_tour_in(preview->model, path_get_experiment(model, cursor));
+        open_tour_in(preview->model, cursor);
     else if (path_get_drill(model, cursor))
         screen_enter(preview->model, "drill", cursor);
     else

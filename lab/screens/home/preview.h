@@ -16,6 +16,7 @@ struct preview {
 };
 
 struct preview *preview_of(const struct model *model);
+bool preview_shows_experiment(const struct model *model);
 bool preview_is_animating(const struct model *model);
 /* Opens the selected row if it has changed, and advances the time. */
 void preview_advance(struct model *model, uint64_t elapsed_ns);

@@ -14,6 +14,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/screens/home/preview.h"
+#include "lab/screens/home/takeaways.h"
 #include "lab/screens/home/topics.h"
 #include "lab/tui/term/host.h"
 
@@ -76,9 +77,30 @@ static bool can_enter_topic(const struct model *model)
     return !home->by_chapter && !home->is_in_topic && path_find_topic(model, home->cursor, NULL);
 }
 
+/* "Go deeper" selects the first optional step that is unfinished, or else the first of them. */
+static uint32_t choose_deeper_step(const struct model *model, const struct path_topic *topic)
+{
+    for (int i = topic->required_count; i < topic->step_count; i++)
+        if (!path_describe_step(model, topic->steps[i], model->language).is_done)
+            return topic->steps[i];
+    return topic->steps[topic->required_count % topic->step_count];
+}
+
 static void toggle_topic_focus(struct model *model)
 {
-    home_of(model)->is_in_topic = !home_of(model)->is_in_topic;
+    struct home *home = home_of(model);
+    const struct path_topic *topic = path_find_topic(model, home->cursor, NULL);
+    home->is_in_topic = !home->is_in_topic;
+    if (takeaways_are_selected(model))
+        home->cursor = choose_deeper_step(model, topic);
+    else if (!home->is_in_topic && path_choose_topic_step(model, topic) == topic->takeaways)
+        home->cursor = topic->takeaways;
+}
+
+static const char *steps_key_label(const struct model *model, uint32_t max_scroll)
+{
+    (void)max_scroll;
+    return takeaways_are_selected(model) ? tr(model->language, "go deeper", "더 알아보기") : NULL;
 }
 
 static bool has_lessons(const struct model *model)
@@ -124,17 +146,28 @@ static void open_selected_tradeoffs(struct model *model)
     path_open(model, find_topic_answer(model));
 }
 
+/* Returns the selected topic's first question that takes the learner's numbers, or NULL. */
+static const struct path_item *find_item_with_fields(const struct model *model)
+{
+    const struct topics_list steps = topics_list_steps(model);
+    for (int i = 0; !home_of(model)->by_chapter && i < steps.count; i++) {
+        const struct path_item *item = path_get_item(model, steps.cursors[i]);
+        if (item && questions_find_with_fields(item->experiment) != EXPERIMENT_NONE)
+            return item;
+    }
+    return NULL;
+}
+
 static bool has_selected_fields(const struct model *model)
 {
-    const struct experiment *experiment = path_get_experiment(model, find_topic_answer(model));
-    return experiment && questions_find_with_fields(experiment) != EXPERIMENT_NONE;
+    return find_item_with_fields(model) != NULL;
 }
 
 static void edit_selected_fields(struct model *model)
 {
-    uint32_t answer = find_topic_answer(model);
-    home_open_experiment(model, answer % PATH_KIND_STEPS);
-    tradeoffs_open_question(model, questions_find_with_fields(path_get_experiment(model, answer)));
+    const struct path_item *item = find_item_with_fields(model);
+    home_open_experiment(model, (uint32_t)item->experiment_index);
+    tradeoffs_open_question(model, questions_find_with_fields(item->experiment));
     if (explore_is_shown(model) && tradeoffs_has_fields(model))
         tradeoffs_edit_field(model, 0);
 }
@@ -162,6 +195,9 @@ static void open_due_review(struct model *model)
 static void open_selected_row(struct model *model)
 {
     const struct home *home = home_of(model);
+    if (takeaways_are_selected(model))
+        home_select(model, path_find_next(model, home->cursor));
+
     if (home->cursor == HOME_ALL_QUESTIONS)
         open_all_questions(model);
     else if (home->cursor == HOME_MEETING)
@@ -200,8 +236,10 @@ static void click_home_item(struct model *model, int32_t item)
     home_select(model, cursor);
     if (item >= TOPICS_PAGE_ITEM)
         return;
-    if (is_topic && (is_on_phone || !was_selected))
-        home->is_in_topic = is_on_phone;
+    if (takeaways_are_selected(model) && was_selected)
+        toggle_topic_focus(model);
+    else if (is_topic && (is_on_phone || !was_selected))
+        home->is_in_topic = is_on_phone && !takeaways_are_selected(model);
     else
         open_selected_row(model);
 }
@@ -319,6 +357,7 @@ static const struct action keys[] = {
      {"its steps", "학습 순서"},
      .call = toggle_topic_focus,
      .here = can_enter_topic,
+.says = steps_key_label,
      .shown = "→"},
     {"<-",
      ON_LINE,

@@ -2,11 +2,11 @@
 #include "lab/screens/home/topics.h"
 
 #include "lab/app/view/page.h"
+#include "lab/screens/home/takeaways.h"
 
 enum {
-    TOPIC_NAME_COLUMNS = 27, /* A small screen lists the topics without their questions. */
-    STEP_PANEL_COLUMNS = 54,
-    STEP_HEADING_COLUMNS = 8,
+    TOPIC_NAME_COLUMNS = 27,
+    STEP_HEADING_COLUMNS = 9,
     MAX_QUESTION_ROWS = 3
 };
 
@@ -14,8 +14,9 @@ _Static_assert(PATH_TOPIC_STEPS <= TOPICS_MAX_ROWS, "a list holds the steps of a
 
 struct topics_row {
     const char *heading, *mark, *title, *detail; /* The heading and the detail may be NULL. */
+    const char *section; /* A line above the row, or NULL. */
     char note[32];
-    int text_rows, rows; /* The second includes the gap below the text. */
+    int text_rows, rows; /* The second includes the section's line and the gap below the text. */
 };
 
 struct topics_layout {
@@ -36,7 +37,7 @@ struct topics_list topics_list_rows(const struct model *model)
         list.cursors[list.count++] = HOME_MEETING;
     for (int i = 0; i < path->topic_count; i++)
         list.cursors[list.count++] =
-            &path->topics[i] == selected ? home->cursor : path_choose_step(model, &path->topics[i]);
+            &path->topics[i] == selected ? home->cursor : path_choose_topic_step(model, &path->topics[i]);
     if (home_get_loaded_experiments(model)->count)
         list.cursors[list.count++] = HOME_ALL_QUESTIONS;
     for (int i = 0; i < list.count; i++)
@@ -60,6 +61,9 @@ static void draw_topics_row(struct canvas *canvas, const struct topics_layout *l
                             int top)
 {
     const struct topics_row *row = &layout->rows[index];
+    if (row->section)
+        ui_text(canvas, top++, layout->area.column + 1, 0, STYLE_MUTED, row->section);
+
     const struct rect area = {top, layout->area.column, row->text_rows, layout->area.columns};
     int column = area.column + 1, end = area.column + area.columns;
     enum style style = index == layout->list.selected ? STYLE_STRONG : STYLE_TEXT;
@@ -78,7 +82,7 @@ static void draw_topics_row(struct canvas *canvas, const struct topics_layout *l
     ui_paragraph(canvas, (struct rect){top + 1, column, area.rows - 1, end - column}, 0,
                  STYLE_MUTED, row->detail);
     canvas_spot(
-        canvas, top, area.column, row->rows, area.columns,
+        canvas, top, area.column, row->rows - (row->section != NULL), area.columns,
         (struct spot){SPOT_ITEM, layout->first_item + (int32_t)layout->list.cursors[index]});
 }
 
@@ -146,34 +150,71 @@ static const char *choose_step_mark(const struct path_step_info *step, bool is_s
     return is_selected ? UI_YOU("▶") : UI_LINE("○");
 }
 
+static struct topics_row make_step_row(const struct model *model, uint32_t cursor)
+{
+    const struct path_step_info step = path_describe_step(model, cursor, model->language);
+    struct topics_row row = {step.heading, choose_step_mark(&step, cursor == home_of(model)->cursor),
+                             step.title, .text_rows = 1, .rows = 1};
+    if (step.is_due)
+        text_add(&TEXT(row.note), tr(model->language, UI_WARN("review due"), UI_WARN("복습할 차례")));
+    else if (step.minutes)
+        text_printf(&TEXT(row.note), tr(model->language, "%u min", "%u분"), step.minutes);
+    return row;
+}
+
+static int count_spare_rows(const struct topics_layout *layout)
+{
+    int spare = layout->area.rows;
+    for (int i = 0; i < layout->list.count; i++)
+        spare -= layout->rows[i].rows;
+    return spare;
+}
+
+/* A blank row precedes "Go deeper" if there is room, and then each further kind of step. */
+static void space_step_rows(struct topics_layout *layout, int required_count)
+{
+    if (!required_count || required_count == layout->list.count || count_spare_rows(layout) < 1)
+        return;
+    layout->rows[required_count - 1].rows++;
+
+    int gaps = 0;
+    for (int i = required_count + 1; i < layout->list.count; i++)
+        gaps += layout->rows[i].heading[0] != 0;
+    if (gaps > count_spare_rows(layout))
+        return;
+    for (int i = required_count + 1; i < layout->list.count; i++)
+        layout->rows[i - 1].rows += layout->rows[i].heading[0] != 0;
+}
+
 static void draw_topic_steps(const struct model *model, struct canvas *canvas, struct rect area)
 {
+    const int required_count = path_find_topic(model, home_of(model)->cursor, NULL)->required_count;
     struct topics_layout layout = {topics_list_steps(model), .area = area,
                                    .first_item = TOPICS_STEP_ITEM,
                                    .has_focus = home_is_in_topic(model)};
     const struct topics_list *list = &layout.list;
     for (int i = 0; i < list->count; i++) {
-        struct path_step_info step = path_describe_step(model, list->cursors[i], model->language);
         struct topics_row *row = &layout.rows[i];
-        bool starts_kind =
-            !i || path_get_kind(list->cursors[i]) != path_get_kind(list->cursors[i - 1]);
-        *row = (struct topics_row){starts_kind ? step.heading : "",
-                                   choose_step_mark(&step, i == list->selected), step.title,
-                                   .text_rows = 1,
-                                   .rows = 1 + (canvas->large && 2 * list->count <= area.rows)};
-        text_printf(&TEXT(row->note), tr(model->language, "%u min", "%u분"), step.minutes);
-        if (step.is_due)
-            text_add(&TEXT_CLEARED(row->note),
-                     tr(model->language, UI_WARN("review due"), UI_WARN("복습할 차례")));
-        if (!canvas->phone)
-            continue;
-        row->heading = NULL;
-        row->detail = path_get_kind(list->cursors[i]) == PATH_LESSON
-                          ? tr(model->language, "Lesson", "강의")
-                          : step.heading;
-        row->text_rows = 2;
-        row->rows = TAP_ROWS;
+        *row = make_step_row(model, list->cursors[i]);
+        if (canvas->phone) {
+            row->detail = row->heading;
+            row->heading = NULL;
+            row->text_rows = 2;
+            row->rows = TAP_ROWS;
+        } else if (i && path_get_kind(list->cursors[i]) == path_get_kind(list->cursors[i - 1])) {
+            row->heading = "";
+        }
+        if (i == required_count) {
+            row->section = tr(model->language, UI_STRONG("Go deeper") " (optional)",
+                              UI_STRONG("더 알아보기") " (선택)");
+            row->rows++;
+        }
     }
+
+    if (takeaways_are_selected(model))
+        layout.list.selected = -1;
+    if (!canvas->phone)
+        space_step_rows(&layout, required_count);
     draw_topics_layout(canvas, &layout, model->language);
 }
 
@@ -213,16 +254,32 @@ static struct topics_row make_topic_row(const struct model *model, uint32_t curs
     struct topics_row row = {.title = topic->name.in[language],
                              .detail = topic->question.in[language]};
     int done = path_count_done(model, topic);
-    struct path_step_info whole = {.is_done = done == topic->step_count};
+    struct path_step_info whole = {.is_done = done == topic->required_count};
     for (int i = 0; i < topic->step_count; i++) {
         struct path_step_info step = path_describe_step(model, topic->steps[i], language);
         whole.is_due |= step.is_due;
         whole.is_started |= !whole.is_done && (step.is_started || step.is_done);
     }
     row.mark = choose_step_mark(&whole, false);
-    if (whole.is_started)
-        text_printf(&TEXT(row.note), "%d/%d", done, topic->step_count);
+    if (whole.is_started && topic->takeaways == PATH_END)
+        text_printf(&TEXT(row.note), "%d/%d", done, topic->required_count);
     return row;
+}
+
+/* The groups of lessons get a heading if there is room, and then the topics get blank rows. */
+static void space_topic_rows(struct topics_layout *layout, const struct model *model)
+{
+    int groups = layout->list.count;
+    while (groups && !layout->rows[groups - 1].detail)
+        groups--;
+    if (!groups || groups == layout->list.count || count_spare_rows(layout) < 2 ||
+        !path_find_topic(model, layout->list.cursors[groups], NULL))
+        return;
+
+    layout->rows[groups].section = tr(model->language, "More lessons", "그 밖의 강의");
+    layout->rows[groups].rows++;
+    for (int i = count_spare_rows(layout) < groups ? groups - 1 : 0; i < groups; i++)
+        layout->rows[i].rows++;
 }
 
 static void draw_topic_rows(const struct model *model, struct canvas *canvas, struct rect area)
@@ -230,41 +287,45 @@ static void draw_topic_rows(const struct model *model, struct canvas *canvas, st
     struct topics_layout layout = {topics_list_rows(model), .area = area,
                                    .first_item = TOPICS_TOPIC_ITEM,
                                    .has_focus = !home_is_in_topic(model)};
-    int spaced_rows = 0;
     for (int i = 0; i < layout.list.count; i++) {
         struct topics_row *row = &layout.rows[i];
         *row = make_topic_row(model, layout.list.cursors[i]);
-        row->text_rows = 1;
-        if (row->detail && (canvas->large || canvas->phone))
+        row->text_rows = row->rows = 1;
+        if (!canvas->phone)
+            continue;
+        if (row->detail)
             row->text_rows +=
                 ui_min(MAX_QUESTION_ROWS, ui_paragraph_rows(area.columns - 3, row->detail));
-        spaced_rows += row->text_rows + (row->text_rows > 1);
+        row->rows = ui_max(TAP_ROWS, row->text_rows + 1);
     }
-    for (struct topics_row *row = layout.rows; row < layout.rows + layout.list.count; row++)
-        row->rows = canvas->phone
-                        ? ui_max(TAP_ROWS, row->text_rows + 1)
-                        : row->text_rows + (row->text_rows > 1 && spaced_rows <= area.rows);
+
+    if (!canvas->phone)
+        space_topic_rows(&layout, model);
     draw_topics_layout(canvas, &layout, model->language);
 }
 
 void topics_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
     if (canvas->phone) {
-        draw_topic_rows(model, canvas, area);
+        /* The takeaways may leave a short phone no room for a topic and the page buttons. */
+        if (!takeaways_are_selected(model) || area.rows >= 2 * TAP_ROWS)
+            draw_topic_rows(model, canvas, area);
         return;
     }
-    int columns = canvas->large ? area.columns - STEP_PANEL_COLUMNS - 1
-                                : ui_max(TOPIC_NAME_COLUMNS, area.columns / 3);
-    draw_topic_rows(
-        model, canvas,
-        (struct rect){area.row + !canvas->large, area.column, area.rows - !canvas->large, columns});
-    if (path_get_kind(home_of(model)->cursor) == PATH_KINDS)
+    int columns = ui_max(TOPIC_NAME_COLUMNS, area.columns / 3);
+    int margin = topics_list_rows(model).count < area.rows;
+    draw_topic_rows(model, canvas,
+                    (struct rect){area.row + margin, area.column, area.rows - margin, columns});
+
+    const struct path_topic *topic = path_find_topic(model, home_of(model)->cursor, NULL);
+    if (!topic)
         return;
     area.column += columns + 1;
     area.columns -= columns + 1;
-    area = ui_frame(
-        canvas, area, 0,
-        &(struct ui_frame){.title = tr(model->language, "In this topic", "이 주제의 학습 순서")});
+    const char *title = tr(model->language, "In this topic", "이 주제의 학습 순서");
+    if (canvas->large && topic->question.in[model->language])
+        title = UI_FIT(area.columns - 6, topic->question.in[model->language], title);
+    area = ui_frame(canvas, area, canvas->large, &(struct ui_frame){.title = title});
     area.row += canvas->large;
     area.rows -= canvas->large;
     draw_topic_steps(model, canvas, area);

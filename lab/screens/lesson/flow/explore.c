@@ -20,6 +20,7 @@ bool flow_has_explore_step(const struct model *model)
 
 static void go_to_guess_step(struct model *model)
 {
+    flow_skip_covered_act(model);
     flow_step(model, STEP_PREDICT);
 }
 

@@ -66,6 +66,29 @@ static bool open_first_scene(struct model *model)
     return false;
 }
 
+/* An act is skipped only if the story has covered all of its questions, and the learner has guessed
+ * none of them. If that leaves nothing to ask, the last act is kept. */
+static uint32_t find_covered_acts(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    uint32_t acts = 0, kept = flow_acts_guessed(model), last = 0;
+    for (uint32_t i = 0; i < flow_question_count(model); i++) {
+        const struct question *question = flow_question_at(model, i);
+        last = UINT32_C(1) << question->part;
+        acts |= last;
+        if (!path_has_covered(model, flow->lesson, question->name))
+            kept |= last;
+    }
+    return acts & ~(kept ? kept : last);
+}
+
+void flow_skip_covered_act(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    if (flow->covered >> flow->act & 1 && flow_act_after(model) != NO_ACT)
+        flow->act = flow_act_after(model);
+}
+
 static void resume_attempt(struct model *model, bool is_on_path)
 {
     struct flow *flow = flow_of(model);
@@ -73,6 +96,10 @@ static void resume_attempt(struct model *model, bool is_on_path)
     flow->is_on_path = is_on_path;
     if (is_on_path && step == STEP_TRY && path_has_seen_in_lesson(model, PATH_TOUR, flow->lesson))
         step = flow->resumed = STEP_PREDICT;
+    if (is_on_path)
+        flow->covered = find_covered_acts(model);
+    if (step == STEP_PREDICT)
+        flow_skip_covered_act(model);
     flow_resume(model, step);
 }
 
@@ -289,10 +316,28 @@ bool flow_has_previous(const struct model *model)
             (flow->step == STEP_PREDICT && flow_has_explore_step(model)));
 }
 
+/* Goes back to the question of a skipped act, if one lies directly before the present step. */
+static bool return_to_covered_act(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    uint32_t act = NO_ACT;
+    if (flow->step == STEP_PREDICT)
+        act = flow_act_before(model);
+    else if (flow->step == STEP_VARY)
+        act = flow_acts(model) - 1;
+    if (act == NO_ACT || !((flow->covered & ~flow_acts_guessed(model)) >> act & 1))
+        return false;
+
+    flow->act = act;
+    flow->ended = false;
+    flow_step(model, STEP_PREDICT);
+    return true;
+}
+
 void flow_previous(struct model *model)
 {
     struct flow *flow = flow_of(model);
-    if (!flow_has_previous(model))
+    if (!flow_has_previous(model) || return_to_covered_act(model))
         return;
     if (flow->is_past_tradeoffs) {
         flow->is_past_tradeoffs = false;

@@ -51,6 +51,8 @@ struct path_link flow_make_next_link(const struct model *model);
 const struct lesson_text *flow_text(const struct model *model); /* In the current language. */
 uint32_t flow_acts(const struct model *model);
 uint32_t flow_acts_guessed(const struct model *model); /* One bit for each act. */
+/* Moves on to the next act if the story has covered the present one. */
+void flow_skip_covered_act(struct model *model);
 uint32_t flow_act_after(const struct model *model);    /* Or NO_ACT. */
 uint32_t flow_act_before(const struct model *model);   /* Or NO_ACT. */
 /* Returns whether a block of this step belongs to the current act or review. */

@@ -36,7 +36,7 @@ uint32_t flow_act_after(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     for (uint32_t act = flow->act + 1; !flow->group && act < flow_acts(model); act++)
-        if (!(flow->played >> act & 1))
+        if (!((flow->played | flow->covered) >> act & 1))
             return act;
     return NO_ACT;
 }
@@ -44,7 +44,7 @@ uint32_t flow_act_after(const struct model *model)
 uint32_t flow_act_before(const struct model *model)
 {
     for (uint32_t act = flow_of(model)->act; !flow_of(model)->group && act-- > 0;)
-        if (flow_acts_guessed(model) >> act & 1)
+        if ((flow_acts_guessed(model) | flow_of(model)->covered) >> act & 1)
             return act;
     return NO_ACT;
 }

@@ -60,12 +60,13 @@ uint64_t meeting_elapsed_ms(const struct model *model)
 /* With the tours, a core topic also plays the stops that follow its result. */
 static struct topic_outline make_core_outline(const struct model *model, const struct lesson *topic)
 {
-    const struct experiment_tour *tour =
-        home_get_experiments(model)->items[home_find_experiment(model, topic->id)]->tours;
+    const struct experiment_tour *tour = topic_lesson_find_tour(
+        home_get_experiments(model)->items[home_find_experiment(model, topic->id)]);
     int answer_stop = tour->stops[tour_find_guess_stop(tour)].guess.answer_stop;
     return (struct topic_outline){.is_read = true,
                                   .has_table = true,
-                                  .tour_stops = (uint32_t)(tour->stop_count - 1 - answer_stop)};
+                                  .tour_stops =
+                                      (uint32_t)(topic_lesson_find_last_stop(tour) - answer_stop)};
 }
 
 const struct topic_outline *meeting_get_open_outline(const struct model *model)

@@ -1,5 +1,5 @@
 /*
- * Plays a core topic's Guess and Watch on its first tour. The flow keeps the guesses as it does for
+ * Plays a core topic's Guess and Watch on its tour. The flow keeps the guesses as it does for
  * a lesson, but Explore runs the system, so the model has no session.
  */
 #include <assert.h>
@@ -87,7 +87,8 @@ static bool open_topic_tour(struct model *model)
             topic->id);
         return false;
     }
-    struct explore_options options = {.host = &live_topic_host, .tour = experiment->tours};
+    struct explore_options options = {.host = &live_topic_host,
+                                      .tour = topic_lesson_find_tour(experiment)};
     explore_hide(&options, &options.tour->hidden);
     explore_open(model, experiment, &options);
     return true;
@@ -161,7 +162,9 @@ static bool has_live_result(const struct model *model)
 
 static bool has_next_tour_stop(const struct model *model)
 {
-    return has_live_result(model) && explore_is_touring(explore_get_state(model));
+    const struct explore *explore = explore_get_state(model);
+    return has_live_result(model) && explore_is_touring(explore) &&
+           explore->position.stop < topic_lesson_find_last_stop(explore->tour);
 }
 
 static bool plays_whole_tour(const struct model *model)

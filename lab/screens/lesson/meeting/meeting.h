@@ -26,7 +26,7 @@
 #define AGENDA_ROWS 8 /* The agenda's card has room for this many lessons and discussions. */
 
 /* A subject is a lesson, with its index in the home list, or a core topic (topic_lesson.h). */
-#define MEETING_TOPICS      8
+#define MEETING_TOPICS      MAX_TOPICS
 #define MEETING_FIRST_TOPIC HOME_LESSONS
 #define MEETING_NO_SUBJECT  (MEETING_FIRST_TOPIC + MEETING_TOPICS)
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "lab/course/experiment/questions.h"
+#include "lab/course/experiment/tour.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 
@@ -15,8 +16,12 @@ const struct meeting_topics *meeting_list_topics(const struct model *model)
     topics->is_read = true;
     for (int i = 0; i < path->topic_count && topics->count < MEETING_TOPICS; i++) {
         const struct path_topic *topic = &path->topics[i];
-        topics->items[topics->count] =
-            topic_lesson_make(path_get_experiment(model, topic->steps[0]), topic->name);
+        if (path_get_kind(topic->steps[0]) != PATH_TOUR)
+            continue;
+        /* Stored meetings and guests' links have the experiment that names the topic. */
+        topics->items[topics->count] = topic_lesson_make(
+            home_get_loaded_experiments(model)->items[topic->steps[0] % PATH_KIND_STEPS],
+            topic->name);
         topics->count += topics->items[topics->count] != NULL;
     }
     return topics;
@@ -93,7 +98,10 @@ struct experiment *meeting_open_answers(const struct lesson *subject, enum langu
     if (!lesson_is_topic(subject))
         return subject ? tradeoffs_open_lesson_experiment(subject, language) : NULL;
     struct experiment *experiment = topic_lesson_open_experiment(subject, language);
-    return experiment ? questions_select(experiment, 0) : NULL;
+    if (!experiment)
+        return NULL;
+    return questions_select(experiment,
+                            tour_find_answer(experiment, topic_lesson_find_tour(experiment)));
 }
 
 /* A meeting plays only one act of a lesson, so that lesson is still to be finished. */
@@ -102,7 +110,7 @@ void meeting_append_next_steps(struct text *to, const struct model *model,
 {
     uint32_t step = meeting_find_subject(model, subject->id);
     if (lesson_is_topic(subject))
-        step = path_make_step(PATH_ANSWER, (uint32_t)home_find_experiment(model, subject->id));
+        step = path_find_story(model, subject->id);
     int position = 0;
     const struct path_topic *topic = path_find_topic(model, step, &position);
     for (; topic && position < topic->step_count; position++) {

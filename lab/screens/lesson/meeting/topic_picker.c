@@ -37,13 +37,23 @@ void topic_picker_draw(const struct model *model, struct canvas *canvas)
     const struct agenda *plan = &meeting_of(model)->plan;
     struct rect area = home_body(canvas);
     const int end = area.column + area.columns - 1;
+    const bool is_padded = canvas->large || canvas->phone;
+    const int bottom = area.row + area.rows - 1 - 2 * is_padded;
     area.row += 1 + ui_paragraph(canvas, area, 0, STYLE_STRONG,
                                  tr(model->language, "Which core topics should the meeting run?",
                                     "모임에서 어떤 핵심 주제를 실험할까요?"));
     area.rows = 2;
-    for (uint32_t i = 0; i < topics->count; i++, area.row += TAP_ROWS) {
+
+    /* A list that scrolls keeps the selection in its middle, so that a tap can reach each row. */
+    const int count = (int)topics->count;
+    const int pitch = TAP_ROWS - (!canvas->phone && count * TAP_ROWS > bottom - area.row);
+    const int visible = ui_min(count, ui_max(1, (bottom - area.row) / pitch));
+    const int first =
+        ui_max(0, ui_min((int)meeting_of(model)->picked_topic - visible / 2, count - visible));
+    ui_scrollbar(canvas, area.row, end + 1, visible * pitch, first, visible, count);
+    for (int i = first; i < first + visible; i++, area.row += pitch) {
         const struct lesson_text *text = &topics->items[i]->text[model->language];
-        const int distance = (int)i - (int)meeting_of(model)->picked_topic;
+        const int distance = i - (int)meeting_of(model)->picked_topic;
         const bool is_planned = agenda_position(plan, topics->items[i]->id) < plan->lesson_count;
         if (!distance)
             ui_selection(canvas, area);
@@ -53,9 +63,10 @@ void topic_picker_draw(const struct model *model, struct canvas *canvas)
                          text->title);
         ui_text_ellipsis(canvas, area.row + 1, area.column + TOPIC_INDENT, end, STYLE_MUTED,
                          text->asks);
-        canvas_spot(canvas, area.row, area.column, TAP_ROWS, area.columns, spot_row(distance));
+        canvas_spot(canvas, area.row, area.column, pitch, area.columns, spot_row(distance));
     }
-    const bool is_padded = canvas->large || canvas->phone;
+
+    area.row += pitch < TAP_ROWS && area.row < bottom;
     ui_button(canvas, area.row + is_padded, area.column,
               &(struct ui_button){"Enter", tr(model->language, "Done", "완료"), .primary = true,
                                   .padded = is_padded});
