@@ -379,7 +379,7 @@ static void append_path_tour(struct text *out, const struct explore *explore)
 {
     text_add(out, "&step=" PATH_TOUR_STEP);
     if (explore->tour && explore->tour != explore->experiment->tours)
-        text_printf(out, "&part=%d", (int)(explore->tour - explore->experiment->tours) + 1);
+        text_printf(out, "&tour=%s", explore->tour->name);
 }
 
 bool location_address_add(struct text *out, const struct model *model)

@@ -136,6 +136,24 @@ static void write_without_styles(struct json *json, const char *key, const char 
     json_string(json, key, buffer);
 }
 
+static void write_tour_position(struct json *json, const struct explore *explore,
+                                enum language language)
+{
+    const struct experiment_tour *tour = explore->tour;
+    const int stop = explore->position.stop;
+    if (!tour || stop == EXPERIMENT_NONE)
+        return;
+
+    json_open(json, "tour", '{');
+    json_number(json, "stop", stop + 1);
+    write_without_styles(json, "button", stop ? tour->stops[stop - 1].button.in[language] : "");
+    json_open(json, "takeaways", '[');
+    for (int i = 0; i < tour->takeaway_count; i++)
+        write_without_styles(json, NULL, tour->takeaways[i].text.in[language]);
+    json_close(json, ']');
+    json_close(json, '}');
+}
+
 /* Returns the keyboard that a phone needs for the field that this target opens, or NULL. */
 static const char *get_target_input_mode(const struct model *model, struct spot spot)
 {
@@ -282,6 +300,7 @@ static void write_experiment(struct json *json, const struct model *model)
     json_bool(json, "awaitsResult", explore_awaits_result(explore));
     json_bool(json, "hasPicture", explore->player.snapshot || explore->stepper);
     json_bool(json, "isComputing", explore_is_computing(explore));
+    write_tour_position(json, explore, model->language);
     write_shown_tradeoffs(json, explore, model->language);
     json_close(json, '}');
 }

@@ -31,6 +31,7 @@
  * @property {string} headline
  * @property {string} detail The sentence below the headline, or ''.
  * @property {string} button The label of the main button.
+ * @property {{stop: number, button: string, takeaways: string[]}} [tour] The stop counts from 1, and `button` has led to it.
  * @property {boolean} isTouring The tour has another stop.
  * @property {boolean} awaitsResult The main button skips to the result of the run.
  * @property {boolean} hasPicture The picture shows the present settings, and no longer the previous run.

@@ -6,9 +6,9 @@ import {mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {fileURLToPath} from 'node:url';
 import {isMainThread, parentPort, Worker, workerData} from 'node:worker_threads';
-import {playTour, readExperimentNames} from './experiment.js';
+import {playTour} from './experiment.js';
 import {documentOf, indexPage, renderExperimentPage, lessonPage, sitemap, withAbsoluteImages} from './html.js';
-import {fillAnswers, fillPlaceholders, readLessons, readTopics} from './lesson.js';
+import {fillAnswers, fillPlaceholders, readLessons, readStories, readTopics} from './lesson.js';
 import {compile, Program} from './program.js';
 import {captureScreen, openAddress, SIZE} from './screen.js';
 import {LANGUAGES} from './words.js';
@@ -40,7 +40,7 @@ async function buildLanguage({folder, module, language, site}) {
   const captures = {[join(target, 'index.png')]: (await captureScreen(home)).styled};
   /** @type {import('./experiment.js').Experiment[]} */
   const experiments = [];
-  for (const name of readExperimentNames(LESSONS)) experiments.push(await playTour(program, language, name));
+  for (const story of readStories(LESSONS)) experiments.push(await playTour(program, language, story));
   for (const {id, capture} of experiments) captures[join(target, `${id}.png`)] = capture;
   for (const lesson of lessons) {
     const transcript = await playFirstAct(program, lesson);

@@ -1,22 +1,16 @@
 // Plays an experiment's tour in the program, so that its static page has the sentences and figures of a real run.
-import {readFileSync} from 'node:fs';
-import {join} from 'node:path';
 import {captureScreen, openAddress} from './screen.js';
 
 /**
  * @typedef {import('./words.js').Language} Language
  * @typedef {{button: string, address: string, text: string}} Stop `button` leads to it, and is '' for the first stop.
- * @typedef {{id: string, name: string, language: Language, title: string, stops: Stop[], capture: string,
+ * @typedef {{id: string, name: string, language: Language, title: string, address: string, stops: Stop[], takeaways: string[], capture: string,
  *            questions: (import('../main/state.js').Tradeoffs & {address: string})[]}} Experiment
  */
 
 /** A replay reaches its fault in 1 s, and shows the result 3 s later. A run without a fault has no result. */
 const STOP_MS = 5000;
-
-/** Reads `lessons/experiments/order`. @param {string} folder */
-export function readExperimentNames(folder) {
-  return readFileSync(join(folder, 'experiments', 'order'), 'utf8').replace(/#.*/g, '').split(/\s+/).filter(Boolean);
-}
+const MAX_PRESSES = 30;
 
 /** @param {import('./program.js').Screen} screen */
 function playToResult(screen) {
@@ -40,24 +34,28 @@ function computeQuestions(screen, name) {
   return tables.sort((a, b) => questions.indexOf(a.name) - questions.indexOf(b.name));
 }
 
-/** @param {import('./program.js').Program} program @param {Language} language @param {string} name @returns {Promise<Experiment>} */
-export async function playTour(program, language, name) {
-  const screen = await openAddress(program, language, `#explore=${name}&step=try`);
+/**
+ * @param {import('./program.js').Program} program @param {Language} language @param {{name: string, address: string}} story
+ * @returns {Promise<Experiment>}
+ */
+export async function playTour(program, language, {name, address: start}) {
+  const screen = await openAddress(program, language, start);
   /** @type {Stop[]} */
   const stops = [];
-  for (let button = ''; ; screen.type('\r')) {
+  for (let presses = 0; presses < MAX_PRESSES; presses++, screen.type('\r')) {
     playToResult(screen);
     const {address, title, experiment} = screen.state;
-    if (!address || !experiment) throw new Error(`#explore=${name} does not open`);
-    // The choice of a fix is not a stop. From there, Enter leads to the fix that the tour recommends.
-    if (experiment.isTouring && !address.includes('&stop=')) continue;
-    const {headline, detail} = experiment;
-    stops.push({button, address, text: `${headline} ${detail}`.trim()});
-    if (!experiment.isTouring) {
-      const {styled} = await captureScreen(screen);
-      // Lessons have some of the same names, such as keep-alive.
-      return {id: `explore-${name}`, name, language, title, stops, capture: styled, questions: computeQuestions(screen, name)};
-    }
-    button = experiment.button;
+    if (!address || !experiment?.tour) throw new Error(`${start} does not open a tour`);
+
+    // A guess takes several presses at one stop.
+    const {headline, detail, tour: {stop, button, takeaways}} = experiment;
+    if (stop > stops.length) stops.push({button, address, text: `${headline} ${detail}`.trim()});
+    if (experiment.isTouring) continue;
+
+    const {styled} = await captureScreen(screen);
+    const questions = computeQuestions(await openAddress(program, language, `#explore=${name}&step=try`), name);
+    // Lessons have some of the same names, such as keep-alive.
+    return {id: `explore-${name}`, name, language, title, address: start, stops, takeaways, capture: styled, questions};
   }
+  throw new Error(`${start} does not reach its last stop`);
 }

@@ -1,6 +1,6 @@
 // The HTML of the static pages, and the sitemap. All pages are in lessons/LANGUAGE/, two folders below the app.
 import {readFileSync} from 'node:fs';
-import {markdown, plainText} from './lesson.js';
+import {findStory, markdown, plainText} from './lesson.js';
 import {LANGUAGES, WORDS} from './words.js';
 
 /**
@@ -151,20 +151,21 @@ ${warning && `<p class="warning">${escape(warning)}</p>\n`}<ul class="note">${ca
 const getTopicLessons = (lessons, topic) => topic.ids.flatMap(id => lessons.filter(lesson => lesson.id === id));
 
 /** The page follows the topic's path. @param {Experiment} experiment @param {Lesson[]} lessons @param {Topic[]} topics @returns {Page} */
-export function renderExperimentPage({id, name, language, title, stops, questions}, lessons, topics) {
+export function renderExperimentPage({id, name, language, title, address: start, stops, takeaways, questions}, lessons, topics) {
   const words = WORDS[language], image = `${id}.png`, [main, ...others] = questions;
   const items = stops.map(({button, address, text}) =>
     `<li><a href="${linkToLab(address, language)}">${escape(button || words.startTour)}</a><br>${escape(text)}</li>\n`);
-  const related = topics.filter(({ids}) => ids.includes(`${name}.explore`)).flatMap(topic => getTopicLessons(lessons, topic));
+  const related = topics.filter(topic => findStory(topic)?.name === name).flatMap(topic => getTopicLessons(lessons, topic));
   const sections = [
     [words.tryIt, `<ol class="tour">\n${items.join('')}</ol>\n<img src="${escape(image)}" width="1200" height="630" alt="${words.screen}">`],
     [words.mainAnswer, renderTradeoffs(main, language) + renderNote(words.tradeoffsLegend)],
+    [words.takeaways, takeaways.length && `<ol>${takeaways.map(text => `<li>${escape(text)}</li>`).join('')}</ol>`],
     [words.topicLessons, related.length && renderList(related)],
     [words.otherAnswers, others.map(tradeoffs => renderTradeoffs(tradeoffs, language)).join('\n')],
   ];
   const body = `<h1>${escape(title)}</h1>
 <p>${escape(main.question)}</p>
-<a class="start" href="${linkToLab(`#explore=${name}&step=try`, language)}">${words.openExperiment}</a>
+<a class="start" href="${linkToLab(start, language)}">${words.openExperiment}</a>
 <p class="note">${words.startNote}</p>
 ${sections.filter(([, html]) => html).map(([heading, html]) => `<h2>${heading}</h2>\n${html}`).join('\n')}`;
   return {name: `${id}.html`, language, title, description: `${main.question} ${main.answer}`, image, body};
@@ -174,7 +175,7 @@ ${sections.filter(([, html]) => html).map(([heading, html]) => `<h2>${heading}</
 export function indexPage(lessons, topics, experiments) {
   const [{language}] = lessons, words = WORDS[language];
   const groups = topics.map(topic => {
-    const openings = experiments.filter(({name}) => topic.ids.includes(`${name}.explore`))
+    const openings = experiments.filter(({name}) => findStory(topic)?.name === name)
       .map(({id, questions}) => ({id, title: `${words.tryIt} · ${words.mainAnswer}`, asks: questions[0].question}));
     return {name: topic[language], members: [...openings, ...getTopicLessons(lessons, topic)]};
   });

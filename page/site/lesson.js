@@ -96,6 +96,18 @@ export function readTopics(folder) {
   return topics;
 }
 
+/** A topic's page has the name of its `was=` experiment, or else that of its story. A group has no story. @param {Topic} topic */
+export function findStory({ids}) {
+  const entry = ids.find(id => id.endsWith('.explore'));
+  if (!entry) return undefined;
+  const [experiment, tour] = entry.slice(0, -'.explore'.length).split(':');
+  const name = ids.find(id => id.startsWith('was='))?.slice('was='.length) ?? experiment;
+  return {name, address: `#explore=${experiment}&step=try${tour ? `&tour=${tour}` : ''}`};
+}
+
+/** @param {string} folder */
+export const readStories = folder => readTopics(folder).flatMap(topic => findStory(topic) ?? []);
+
 /** Returns the inline tokens that contain a placeholder. @param {Lesson} lesson */
 function unfilled({facts, questions, explanation}) {
   const tokens = [...facts, ...questions.flatMap(({text, choices}) => [...text, ...choices.flat()]), ...explanation];

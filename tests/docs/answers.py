@@ -41,13 +41,26 @@ def make_anchor(heading: str) -> str:
     return re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
 
 
+def list_topic_experiments() -> list[str]:
+    """A topic has the name of its `was=` experiment, or else that of its story."""
+    topics = re.split(r"\n(?=\S)", re.sub(r"#.*", "", (ROOT / "lessons/order").read_text()))
+    names = [re.findall(r"was=(\S+)", topic) + re.findall(r"\s([\w-]+)(?::[\w-]+)?\.explore", topic) for topic in topics]
+    return [found[0] for found in names if found]
+
+
 def print_pages(outage: str, language: str) -> dict[str, str]:
     """The short page has the first question of each main experiment, and links to all the others."""
-    core = [line for line in (EXPERIMENTS / "order").read_text().splitlines() if line and not line.startswith("#")]
+    core = list_topic_experiments()
     others = sorted(path.stem for path in EXPERIMENTS.glob("*.lab") if path.stem not in core)
+    # Of the experiments that include one question, the one with the most questions lists it.
+    others.sort(key=lambda name: -len(list_questions(EXPERIMENTS / f"{name}.lab")))
+    listed = set()
     short, full, links = "", "", ""
     for name in core + others:
         for index, (question, wording) in enumerate(list_questions(EXPERIMENTS / f"{name}.lab")):
+            if wording["en"] in listed:
+                continue
+            listed.add(wording["en"])
             if name not in core:
                 links += f"- {wording[language]} `outage explore {name} --question {question}`\n"
                 continue

@@ -62,7 +62,8 @@ class Pages(RoundTrip):
                      "options": [{"label": text(), "suits": text(), "cells": [cell]}]}
         given = {"site": f"https://example.com/{text()}/", "code": text(trimmed=True), "answers": [text()], "changed": text(),
                  "topic": {"en": text(), "ids": ["tour.explore", "own"]},
-                 "experiment": {"id": text(), "name": "tour", "language": "en", "title": text(), "stops": [stop], "questions": [tradeoffs]}}
+                 "experiment": {"id": text(), "name": "tour", "language": "en", "title": text(), "stops": [stop],
+                                "address": f"#{text()}", "takeaways": [text()], "questions": [tradeoffs]}}
         with tempfile.TemporaryDirectory() as folder:
             Path(folder, "1-own").mkdir()
             Path(folder, "1-own/world.lab").touch()

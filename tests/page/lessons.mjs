@@ -1,6 +1,8 @@
 // Reads the shipped lessons, so that no story quotes their wording.
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
+import {fileURLToPath} from 'node:url';
+import {readStories} from '../../page/site/lesson.js';
 
 /** The measured answers, by the question's name. They change with the simulation and not with the wording. */
 const ANSWERS = {restarted: 0, unsaved: 42_000, issued: 200};
@@ -55,3 +57,5 @@ export const FIRST_LESSON = readLesson('01-plug');
 /** On a first start, home's card has this button. */
 export const FIRST_BUTTON = /^tour button "([^"]*)"/m.exec(readLessonFile('experiments/persistence.lab'))[1];
 export const FIRST_TOPIC = /^([^#|\n]+?) *\|/m.exec(readLessonFile('order'))[1];
+/** Each topic's name, and the address of its story. */
+export const STORIES = readStories(fileURLToPath(new URL('../../lessons', import.meta.url)));

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import {loadavg} from 'node:os';
 import {DESKTOP, launch, serve, Tab} from './browser.mjs';
+import {STORIES} from './lessons.mjs';
 
 const ROUNDS = 3;
 const MOVE_TARGET_MS = 100, TABLE_TARGET_MS = 500, LARGE_TABLE_TARGET_MS = 3000;
-const EXPERIMENTS = ['persistence', 'replication', 'keep-alive', 'websocket', 'spof'];
 
 /** From each address, one key selects the next setting, and a second key changes its value at once. No row of that table is cached. */
 const CHANGES = [
@@ -126,10 +126,10 @@ export async function measureExplore(folder, minutes) {
   const url = await serve(folder, (response, bytes, name) => response.end(name === 'worker.js' ? `(${instrumentWorker})();\n${bytes}` : bytes));
   const browser = await launch();
   console.log(`Until the trade-off table is complete, as the median (range) of ${ROUNDS} visits:`);
-  for (const name of EXPERIMENTS) await reportTradeoffs(browser, url, name);
+  for (const {name} of STORIES) await reportTradeoffs(browser, url, name);
   console.log(`After a changed setting, as the median (range) of ${ROUNDS} visits:`);
   for (const change of CHANGES) await reportChange(browser, url, change);
   console.log('WebAssembly memory, which never shrinks, when an experiment is kept running:');
-  for (const name of EXPERIMENTS) await reportMemory(browser, url, name, minutes);
+  for (const {name} of STORIES) await reportMemory(browser, url, name, minutes);
   await browser.close();
 }

@@ -4,15 +4,13 @@
 // The word `topics` plays each core topic's tour and then its answer, in one instance.
 // The flag caps the memory at 256 MiB. It is a benchmark, because it takes minutes.
 import assert from 'node:assert/strict';
-import {fileURLToPath} from 'node:url';
-import {readExperimentNames} from '../../page/site/experiment.js';
 import {compile, Program} from '../../page/site/program.js';
+import {STORIES} from './lessons.mjs';
 
 const LESSONS = 30, MAX_KEYS = 200, MAX_PAUSES = 10, FIX_OPTIONS = '12345678';
 const TABLES = ['persistence', 'persistence,question=size,data=8GB,writes=3000,ram=12GiB', 'replication', 'keep-alive',
   'websocket', 'websocket,question=chat,online=30000,ram=8GiB', 'spof'];
 const LIVE_RUNS = ['persistence,p@42.6s', 'replication,p@20.5s', 'keep-alive,traffic=steady,l@10s', 'websocket,x@10s', 'spof,2@10.5s'];
-const TOPICS = readExperimentNames(fileURLToPath(new URL('../../lessons', import.meta.url)));
 const [folder, ...chosen] = process.argv.slice(2);
 const program = await Program.load(folder, await compile(folder));
 const failures = [];
@@ -79,5 +77,5 @@ const lessons = chosen.length ? chosen.filter(word => !['live', 'tables', 'topic
 for (const lesson of lessons) await report(`#${lesson}`, playLesson);
 for (const run of chosen.length && !chosen.includes('live') ? [] : LIVE_RUNS) await report(`#explore=${run}`, playToEnd);
 for (const name of chosen.length && !chosen.includes('tables') ? [] : TABLES) await report(`#explore=${name}&step=tradeoffs`, completeTable);
-for (const name of chosen.length && !chosen.includes('topics') ? [] : TOPICS) await report(`#explore=${name}&step=try`, playTopic);
+for (const {address} of chosen.length && !chosen.includes('topics') ? [] : STORIES) await report(address, playTopic);
 assert.deepEqual(failures, []);

@@ -55,9 +55,9 @@ async function compareThreeRuns(tab, losses) {
 
 async function playKoreanQuestion(tab) {
   const height = await tab.evaluate(measureRow);
-  await press(tab, 'L', '답변 보기');
-  await press(tab, 'Enter', '다음 강의');
-  await press(tab, 'Enter', opening(KOREAN_LESSON.questions[0].text));
+  await press(tab, 'L', '예측해 보기');
+  await tab.evaluate(() => void (location.hash = '#1&step=guess'));
+  await shows(tab, opening(KOREAN_LESSON.questions[0].text));
   await tab.press('0');
   await press(tab, 'Enter', '해설 보기');
   assert.ok(await tab.evaluate(() => [...document.fonts].some(font => font.family.includes('Hangul') && font.status === 'loaded')));

@@ -6,28 +6,26 @@ import {AT_GUESS} from './stories-lab.mjs';
 import {clickWords, tapWords} from './touch.mjs';
 
 export default {
-  async 'path: the mouse follows Try it, Answer and a lesson, Back retraces them, and the ticks are stored'({open, native}) {
+  async 'path: the mouse follows a story to its takeaways and goes deeper, and the ticks are stored'({open, native}) {
     const [tab, losses] = await Promise.all([open(), readFirstTourLosses(native)]);
     for (const [index, button] of ['Enter', 'Replay with RDB', 'Replay with the AOF'].entries()) {
       await clickWords(tab, button);
       await tab.shows(losses[index]);
     }
-    await clickWords(tab, 'See the answer');
-    await clickWords(tab, 'Next lesson');
-    await tab.shows(AT_GUESS); // The lesson skips the tour that has just been played.
-    await tab.isAt('#1&step=guess');
-    await tab.page.goBack();
-    await tab.waitForState(({address}) => address.endsWith('step=tradeoffs'));
-    await tab.page.goBack();
-    await tab.waitForState(({address}) => address.includes('step=try&stop=4'));
-    await tab.page.goBack();
-    await tab.waitForState(({screen}) => screen === 'home');
+    for (const button of ['Make a guess', 'Choose an answer', 'Submit and watch', 'Fix it now', 'Switch to everysec', 'See the answer', 'Finish'])
+      await clickWords(tab, button);
+    await tab.shows(/what you learned[^]*Next topic/);
+    await clickWords(tab, 'Go deeper');
+    await tab.shows('Start the drill');
     await tab.stored();
     await tab.page.reload();
-    await tab.shows(/Try it +✓[^]*Answer +✓/);
-    await clickWords(tab, 'HTTP keep-alive');
-    await clickWords(tab, 'Reuse a connection');
-    await tab.page.waitForURL(/#explore=keep-alive.*step=try/);
+    await clickWords(tab, FIRST_TOPIC);
+    await tab.shows(/what you learned[^]*Try it +✓[^]*Answer +✓/);
+    await clickWords(tab, FIRST_LESSON.title);
+    await tab.shows(AT_GUESS); // The lesson skips the tour that the story has covered.
+    await tab.isAt('#1&step=guess');
+    await tab.page.goBack();
+    await tab.waitForState(({screen}) => screen === 'home');
   },
 
   async 'path: a phone starts at the first topic, and a finger opens its steps, its answer and a run'({open, profile}) {

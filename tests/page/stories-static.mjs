@@ -3,11 +3,10 @@ import assert from 'node:assert/strict';
 import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {PHONE} from './browser.mjs';
-import {FIRST_LESSON, FIRST_TOPIC, readLesson, wrapped} from './lessons.mjs';
+import {FIRST_LESSON, FIRST_TOPIC, readLesson, STORIES, wrapped} from './lessons.mjs';
 
 const AXE = readFileSync(new URL('../../page/node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).filter(name => /^\d/.test(name)).map(name => name.replace(/^\d+-/, ''));
-const EXPERIMENTS = ['persistence', 'replication', 'keep-alive', 'websocket', 'spof'];
 const CODE_LESSONS = ['coupons', 'redis-lock', 'idempotency', 'stale-cache', 'outbox', 'n-plus-one'];
 const SMALL_PHONE = {...PHONE, viewport: {width: 360, height: 640}};
 // At 1.6 Mbit/s this takes 0.07 s, and it fits into TCP's initial congestion window.
@@ -51,11 +50,11 @@ export default {
   async 'static: every experiment has a page with its tour and a preview image, and a stop opens in the lab'({folder, open}) {
     for (const language of ['en', 'ko']) {
       const read = name => readFileSync(join(folder, 'lessons', language, name));
-      for (const name of EXPERIMENTS) {
+      for (const {name, address} of STORIES) {
         const id = `explore-${name}`, html = String(read(`${id}.html`)), image = read(`${id}.png`), where = `${language}/${id}`;
         assert.ok(Buffer.byteLength(html) <= MAX_PAGE_BYTES + TABLE_BYTES * html.match(/<table/g).length, where);
         assert.doesNotMatch(withoutStyle(html), /<script|\{\S+\}|`|undefined|Running\.\.\.|실행 중\.\.\./, where);
-        assert.ok(html.includes(`href="../../#explore=${name}&amp;step=try&amp;lang=${language}"`), where);
+        assert.ok(html.includes(`href="../../${address.replaceAll('&', '&amp;')}&amp;lang=${language}"`), where);
         assert.match(html, new RegExp(`property="og:image" content="[^"]*lessons/${where}.png"`));
         assert.deepEqual([image.readUInt32BE(16), image.readUInt32BE(20)], [1200, 630], where);
         assert.ok(String(read('index.html')).includes(`href="${id}.html"`), where);
@@ -123,7 +122,7 @@ export default {
     await home.press('Shift+Tab');
     assert.match(await home.page.getAttribute('#controls :focus', 'aria-label'), /help/);
     await getButton(/HTTP keep-alive/).press('Enter');
-    await home.shows('Reuse a connection');
+    await home.shows('What is the Keep-Alive header');
     await getButton(/^Answer /).press('Enter');
     await getButton(/^Off, 5 requests in a row: .*\d/).waitFor();
     await assertAccessible(home.page);

@@ -75,6 +75,8 @@ static void parse_address_parameter(const char *at, const char *end, struct addr
         address->question = (uint32_t)strtoul(parameter + 9, NULL, 10);
     } else if (strncmp(parameter, "round=", 6) == 0) {
         address->round = (uint32_t)strtoul(parameter + 6, NULL, 10);
+    } else if (strncmp(parameter, "tour=", 5) == 0) {
+        snprintf(address->tour, sizeof address->tour, "%.31s", parameter + 5);
     } else if (strncmp(parameter, "stop=", 5) == 0) {
         address->stop = (uint32_t)strtoul(parameter + 5, NULL, 10);
     } else if (strcmp(parameter, "embed") == 0) {

@@ -28,6 +28,7 @@ struct address {
     char step[12], list[12];
     uint32_t part, question, round; /* They count from 1, and are 0 if absent. */
     uint32_t stop; /* `stop=` of the Explore tour, counted from 1, or 0 if absent. */
+    char tour[32]; /* `tour=` names a tour other than the first, or is "". */
     bool embed;
     bool language_told;
     enum language language;

@@ -76,8 +76,8 @@ struct experiment *explore_load_experiment(const struct explore_request *request
 {
     struct experiment *root =
         experiment_open_by_name_or_path(request->name, request->is_trusted, tour, language, reason);
-    if (root && request->tour_number && request->tour_number <= (uint32_t)root->tour_count)
-        *tour = &root->tours[request->tour_number - 1];
+    if (root && request->tour && experiment_find_tour(root, request->tour))
+        *tour = experiment_find_tour(root, request->tour);
     struct experiment *experiment =
         root ? apply_request(root, request, position, language, reason) : NULL;
     if (experiment &&
@@ -174,7 +174,7 @@ bool explore_open_from_address(struct model *model, const struct address *addres
     bool opened = explore_open_from_request(
         model, &(struct explore_request){.name = arguments[0],
                                          .arguments = pointers + 1,
-.tour_number = address->part,
+                                         .tour = address->tour,
                                          .is_on_path = strcmp(address->step, PATH_TOUR_STEP) == 0,
                                          .argument_count = count ? count - 1 : 0,
                                          .compared_setting =
@@ -193,7 +193,7 @@ static void open_path_step(struct model *model, uint32_t step)
     const struct path_item *item = path_get_item(model, step);
     struct explore_request request = {.name = item->experiment->name, .is_on_path = true};
     if (item->tour)
-        request.tour_number = (uint32_t)(item->tour - item->experiment->tours) + 1;
+        request.tour = item->tour->name;
     if (!explore_open_from_request(model, &request))
         return;
 

@@ -13,8 +13,8 @@ struct explore_request {
     const char *compared_setting; /* The setting to select, or NULL. */
     /* The question to select before the arguments are read, "" for the default one, or NULL. */
     const char *question;
-    bool is_on_path; /* Without arguments, the tour starts. Later lessons' settings are hidden. */
-    uint32_t tour_number; /* The tour to offer, from 1, or 0 for the default one. */
+    bool is_on_path;  /* Without arguments, the tour starts. Later lessons' settings are hidden. */
+    const char *tour; /* The tour to offer. NULL or an unknown name selects the default one. */
 };
 
 /* Its `open` takes the index of a built-in experiment, or PATH_ENTRY plus a step. */
