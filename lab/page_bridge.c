@@ -145,7 +145,7 @@ static void write_tour_position(struct json *json, const struct explore *explore
         return;
 
     json_open(json, "tour", '{');
-    json_number(json, "stop", stop + 1);
+    json_u64(json, "stop", (uint64_t)stop + 1);
     write_without_styles(json, "button", stop ? tour->stops[stop - 1].button.in[language] : "");
     json_open(json, "takeaways", '[');
     for (int i = 0; i < tour->takeaway_count; i++)
