@@ -41,12 +41,11 @@ class Learner {
   }
 
   /** Runs all responses, and checks the table of their results. */
-  async tryFix(label, results) {
-    await this.tab.shows('The clock waits');
-    await this.press(`○ ${label}`);
-    await this.press('Try this fix');
-    await this.skipTo('Keep this fix');
-    assert.match(await this.tab.shows(results), /○ Do nothing.* ×/);
+  async tryFix(label, results, nextButton = 'Keep this fix') {
+    const [row] = (await this.tab.shows('Choose a fix')).match(new RegExp(`\\d ${label}`));
+    await this.press(row);
+    await this.skipTo(nextButton);
+    for (const result of [/Do nothing.* ×/, ...results]) await this.tab.shows(result);
   }
 
   async keepFix() {
@@ -70,9 +69,9 @@ async function openChoice({open, profile}, topic, device = {}) {
 export default {
   async 'live: a finger fixes persistence at the second try, repairs the disk and changes the load'(stage) {
     const learner = await openChoice(stage, 'persistence', TALL_PHONE);
-    await learner.tryFix('Restart Redis', /● Restart Redis.* ×/);
+    await learner.tryFix('Restart Redis', [/\d Restart Redis.* ×/], 'Show the best fix');
     await learner.pressSecondary('Choose again');
-    await learner.tryFix('Switch to everysec', /● Switch to everysec.*!/);
+    await learner.tryFix('Switch to everysec', [/\d Switch to everysec.*!/]);
     await learner.keepFix();
     await learner.pressSecondary('More load');
     await learner.waitForAddress(/everysec@35s,high@/);
@@ -84,7 +83,7 @@ export default {
 
   async 'live: the mouse fixes replication, and boots the old master in its menu'(stage) {
     const learner = await openChoice(stage, 'replication');
-    await learner.tryFix('Promote the replica', /○ Boot the old master.*![^]*● Promote the replica.*✓/);
+    await learner.tryFix('Promote the replica', [/\d Boot the old master.*!/, /\d Promote the replica.*✓/]);
     await learner.keepFix();
     await learner.press('─ old master');
     await learner.tab.shows('─ Menu');
@@ -94,19 +93,19 @@ export default {
 
   async 'live: a finger fixes keep-alive'(stage) {
     const learner = await openChoice(stage, 'keep-alive', TALL_PHONE);
-    await learner.tryFix('Reuse connections', /○ Restart the app.* ×[^]*● Reuse connections.*[✓!]/);
+    await learner.tryFix('Reuse connections', [/\d Restart the app.* ×/, /\d Reuse connections.*[✓!]/]);
     await learner.keepFix();
   },
 
   async 'live: the mouse fixes websocket'(stage) {
     const learner = await openChoice(stage, 'websocket');
-    await learner.tryFix('32 STOMP threads', /○ 400 Tomcat threads.* ×[^]*● 32 STOMP threads.*[✓!]/);
+    await learner.tryFix('32 STOMP threads', [/\d 400 Tomcat threads.* ×/, /\d 32 STOMP threads.*[✓!]/]);
     await learner.keepFix();
   },
 
   async 'live: a finger fixes spof and changes the chart, and a copied link reopens the comparison'(stage) {
     const learner = await openChoice(stage, 'spof', TALL_PHONE), {tab} = learner;
-    await learner.tryFix('Start a second server', /○ Restart the balancer.* ×[^]*● Start a second server.*✓/);
+    await learner.tryFix('Start a second server', [/\d Restart the balancer.* ×/, /\d Start a second server.*✓/]);
     const {text} = await readState(tab);
     await learner.press('Throughput ›');
     await tab.shows(/^ +(?!Throughput)\w.* › {2}/m);

@@ -129,13 +129,12 @@ static void clicks_alone_choose_compare_and_keep_a_fix(void **unused)
             assert_target(lab, spot_key("F"));
         click_label(lab, "Fix it");
         const uint64_t time_ns = explore->player.shown_ns;
-        click_label(lab, "More threads");
         type(lab, " >p+");
         page_wait(lab, 3 * SECOND_NS);
         assert_int_equal(explore->player.shown_ns, time_ns);
         assert_int_equal(explore->position.plan.fault_count, 2);
         assert_hides(lab, "✓ in");
-        click_label(lab, "Try this fix");
+        click_label(lab, "More threads");
         page_wait(lab, 30 * SECOND_NS);
         assert_int_equal(explore->player.shown_ns, time_ns + 14 * SECOND_NS);
         assert_shows(lab, "The pool is large enough.");
@@ -160,9 +159,10 @@ static void a_tour_continues_with_its_own_fix_after_a_mistake(void **unused)
         80, 24);
     (void)unused;
     type_and_finish(lab, "T");
-    for (const char *const *label = (const char *[]){"Skip to", "Respond", "Wait and see",
-                                                     "Skip to", "See the recommended fix",
-                                                     "Solved.", "Grow", "Skip to", "Grown.", NULL};
+    for (const char *const *label =
+             (const char *[]){"Skip to", "Respond", "Choose a fix", "Try this fix", "Skip to",
+                              "See the recommended fix", "Solved.", "Grow", "Skip to", "Grown.",
+                              NULL};
          *label; label++)
         click_label(lab, *label);
     close_lab(lab);

@@ -298,7 +298,7 @@ static void a_tour_button_with_a_fix_opens_the_choice(void **state)
     skip_to_result();
     press_button("Fix it");
     assert_plan("x@2s nothing@3s");
-    assert_main_button("Wait and see");
+    assert_main_button("Choose a fix");
     assert_true(explore_shows_table(tiny.model));
 }
 

@@ -127,7 +127,7 @@ static void the_clock_waits_for_the_choice(void **state)
         "Redis is down. What would you do? | The clock waits while you choose a response below.");
     assert_string_equal(get_heading(), "Fixes at 0.7 s");
     assert_string_equal(list_choices(), "  nothing  Do nothing\n  start  Start\n  u  Undo\n");
-    assert_main_button("Wait and see");
+    assert_main_button("Choose a fix");
     tiny_press("Down");
     assert_plan("x@0.2s nothing@0.7s");
     tiny_seek(900);
@@ -146,13 +146,12 @@ static void the_responses_are_compared_and_one_is_kept(void **state)
     (void)state;
     int values[EXPERIMENT_VALUES] = {0};
     tiny_open(FIXABLE_SHOP, .compared = "fixes");
-    press_button("Wait and see");
+    tiny_press("1 Up");
     assert_has(tiny_caption(),
                "\"Do nothing\" runs beside the other responses for 2 s. | Redis is down.");
     skip_to_result();
     assert_caption("After \"Do nothing\", the service has not recovered in 2 s.");
-    assert_main_button("Continue without a fix");
-    tiny_press("Down");
+    press_button("Show the best fix");
     assert_caption("After \"Start\", the service recovered in 1 s.");
     press_button("Keep this fix");
     assert_clock("3000 playing");
@@ -177,7 +176,7 @@ static void a_tour_continues_with_its_own_fix(void **state)
     tiny_open(FIXABLE_SHOP FIX_TOUR, .starts_tour = true);
     skip_to_result();
     press_button("Respond");
-    press_button("Wait and see");
+    tiny_press("1 Up");
     skip_to_result();
     press_button("See the recommended fix");
     assert_caption("It is back.");

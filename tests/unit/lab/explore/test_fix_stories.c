@@ -51,11 +51,9 @@ static void play_story(void **name)
     press_main_button(lab, "Try this fix");
     press_main_button(lab, "Skip to the result");
     assert_true(explore_find_value_row(explore, 0)->result.fix.verdict > FIX_WORKED);
-    while (explore_get_selected_row(explore)->result.fix.verdict != FIX_WORKED) {
-        assert_true(fixes_get_selected_response(explore) > 0);
-        press(lab, KEY_CODE_UP);
-        finish_frame(lab);
-    }
+    if (shows(lab, "Show the best fix"))
+        press_main_button(lab, "Show the best fix");
+    assert_int_equal(fixes_get_selected_response(explore), fixes_get_trouble(explore)->recommended);
     /* Only everysec has a lasting cost. */
     assert_shows(lab, strcmp(*name, "persistence") == 0 ? "! back in" : "✓ back in");
     assert_results_fit(lab);
