@@ -386,13 +386,13 @@ static void the_choice_of_a_fix_has_no_clock_and_no_faults(void **state)
     tiny_press("F");
     assert_string_equal(list_buttons(), "u Cancel");
     assert_tabs("");
-    assert_string_equal(list_keys(), "Enter Down(choose a fix) R Y y s u");
+    assert_string_equal(list_keys(), "Enter Down(choose a fix) 1 R Y y s u");
     page_resize(tiny.lab, 40, 33);
     assert_string_equal(list_menu(), "u Cancel, y Copy a link, Y Copy the table");
     tiny_press("Down Enter Enter");
     assert_plan("x@2s start@3s");
     assert_has(list_menu(), "u Choose again, Space Play, y");
-    assert_string_equal(list_keys(), "Enter Down(compare) R Space , C Y y u");
+    assert_string_equal(list_keys(), "Enter Down(compare) 1 R Space , C Y y u");
 }
 
 static void a_story_does_not_repeat_its_main_button(void **state)
@@ -431,7 +431,7 @@ static void a_tour_keeps_the_key_line_short(void **state)
     tiny_press("x");
     assert_plan("x@3s");
     tiny_press("Enter");
-    assert_string_equal(list_keys(), "Enter Down(compare) x + R T Space , Y y s u");
+    assert_string_equal(list_keys(), "Enter Down(compare) [ x + R T Space , Y y s u");
 }
 
 static void free_play_offers_the_tour_unless_it_was_left(void **state)

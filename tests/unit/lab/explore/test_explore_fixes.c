@@ -95,7 +95,7 @@ static void each_response_shares_the_past_and_equals_a_plain_run(void **unused)
         assert_in_range(count, 4, 256);
         memcpy(past, explore->player.rows[0]->samples, count * sizeof *past);
         type_and_finish(lab, "F");
-        fixes_select_response(&lab->model, (int)(seed % 4));
+        fixes_select_response(&lab->model, 1 + (int)(seed % 3));
         press(lab, KEY_CODE_ENTER);
         click_label(lab, "Skip to the result");
         for (int i = 0; i < 4; i++) {

@@ -50,19 +50,30 @@ static void an_outages_bars_grow_and_include_waiting_requests(void **state)
     struct lab *lab = open_experiment("replication", LANGUAGE_EN, 120, 40);
     (void)state;
     type(lab, "F");
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < 4; i++) {
         press(lab, KEY_CODE_ENTER);
         finish_frame(lab);
     }
-    const int early_cells = count_bar_cells(lab, "● Do nothing");
+    const int early_cells = count_bar_cells(lab, "  Do nothing");
     press(lab, KEY_CODE_ENTER);
     finish_frame(lab);
 
     /* The restart serves no more orders, but lets them wait instead of failing. */
-    const int cells = count_bar_cells(lab, "● Do nothing");
+    const int cells = count_bar_cells(lab, "  Do nothing");
     assert_in_range(early_cells, 1, cells / 2);
-    assert_int_equal(count_bar_cells(lab, "○ Restart the app"), cells);
+    assert_int_equal(count_bar_cells(lab, "3 Restart the app"), cells);
     assert_has(find_row(lab, "Result"), "Waiting");
+    close_lab(lab);
+}
+
+static void a_second_outage_is_down_before_it_counts_as_downtime(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    (void)state;
+    assert_true(open_link(lab, "#explore=spof,servers=two,balancers=two,caches=fixed,"
+                               "databases=failover,high@8.6s,5@10.6s,1@26.9s,4@30s,@31.2s"));
+    finish_frame(lab);
+    assert_has(find_row(lab, "● Two"), "still down");
     close_lab(lab);
 }
 
@@ -105,6 +116,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_tour_keeps_its_height_and_shows_only_what_it_needs),
         cmocka_unit_test(an_outages_bars_grow_and_include_waiting_requests),
+        cmocka_unit_test(a_second_outage_is_down_before_it_counts_as_downtime),
         cmocka_unit_test(a_row_that_cannot_simulate_a_fault_says_why),
         cmocka_unit_test(a_row_whose_fault_hit_another_target_says_so),
         cmocka_unit_test(a_row_is_down_as_soon_as_the_caption_says_so),

@@ -284,7 +284,7 @@ static void a_row_without_figures_has_no_verdict(void **state)
 {
     (void)state;
     tiny_open(SOLO_SHOP WITH_TROUBLE, "x@2s start@3s fixes", .skips_first_frame = true);
-    assert_has(tiny_table(), "* Start Redis            -\n");
+    assert_has(tiny_table(), "* 1 Start Redis            -\n");
 }
 
 static void an_ongoing_outage_is_marked_in_a_live_and_in_a_printed_table(void **state)
@@ -363,13 +363,13 @@ static void the_table_of_fixes_hides_its_verdicts_until_one_is_chosen(void **sta
                         "trouble fix role \"Start {who}\" start {who}\n",
               "fixes");
     assert_has(tiny_caption(), "Redis is down");
-    assert_table("  Fixes at 3 s       Recovered\n"
-                 "* Do nothing                 ?\n"
-                 "  Start Redis                ?\n"
-                 "  Start the master           ?\n");
+    assert_table("    Fixes at 3 s       Recovered\n"
+                 "    Do nothing                 ?\n"
+                 "  1 Start Redis                ?\n"
+                 "  2 Start the master           ?\n");
     tiny_press("Down Enter Enter");
-    assert_has(tiny_table(), "  Do nothing              × no\n"
-                             "* Start Redis         ✓ in 1 s\n");
+    assert_has(tiny_table(), "    Do nothing              × no\n"
+                             "* 1 Start Redis         ✓ in 1 s\n");
 }
 
 int main(void)

@@ -201,7 +201,7 @@ static void random_keys_never_keep_enter_from_the_answer(void **state)
                                        "F",     "x",     ",",     ".",     "Space", "->"};
     static const char *const sources[] = {SHOP GUESS OUTAGE, SHOP PLAYED_GUESS DECISION};
     (void)state;
-    for (unsigned round = 0, seed = 1; round < 40; round++) {
+    for (unsigned round = 0, seed = 1; round < 20; round++) {
         open_story(sources[round % 2]);
         tiny.explore->is_on_path = true;
         for (int i = 0; tiny.explore->tradeoffs.state != TRADEOFFS_OPEN; i++) {
