@@ -79,17 +79,21 @@ const struct path_item *path_get_item(const struct model *model, uint32_t step)
     return &path_list_items(model)->items[step % PATH_KIND_STEPS];
 }
 
+/* If several items share the question, that of the given experiment is preferred. */
 uint32_t path_find_question(const struct model *model, const struct experiment *experiment,
                             int question)
 {
     const struct path_items *list = path_list_items(model);
+    uint32_t step = PATH_END;
     for (uint32_t i = 0; experiment->is_built_in && i < list->count; i++) {
         const struct path_item *item = &list->items[i];
-        if (item->question != EXPERIMENT_NONE &&
-            topics_is_same_question(item->experiment, item->question, experiment, question))
-            return path_make_step(i < list->story_count ? PATH_ANSWER : PATH_QUESTION, i);
+        if (item->question == EXPERIMENT_NONE ||
+            !topics_is_same_question(item->experiment, item->question, experiment, question))
+            continue;
+        if (step == PATH_END || strcmp(item->experiment->name, experiment->name) == 0)
+            step = path_make_step(i < list->story_count ? PATH_ANSWER : PATH_QUESTION, i);
     }
-    return PATH_END;
+    return step;
 }
 
 uint32_t path_find_story(const struct model *model, const char *name)

@@ -7,7 +7,7 @@
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/search/cues.h"
 #include "lab/app/search/ranking.h"
-#include "lab/course/experiment/questions.h"
+#include "lab/course/experiment/tradeoffs.h"
 #include "sim/engine/ascii.h"
 
 /* These were tuned on tests/search/relevance.tsv. A word's weight is its IDF, from 0 to about 4. */
@@ -248,6 +248,24 @@ static bool relevance_asks_definition(const struct cue_text *text)
     return cues_match(text, "$meaning") || (what_is && !(advice & (what_is << 1 | what_is >> 1)));
 }
 
+/* An answer's own question needs no cue, so search finds a new topic without one. */
+static bool relevance_pick_verbatim(struct relevance *result, const struct model *model,
+                                    const char *question, enum language language)
+{
+    const struct home_experiments *experiments = home_get_experiments(model);
+    for (uint32_t i = 0; i < experiments->searchable_count; i++)
+        for (int k = 0; k < questions_count(experiments->items[i]); k++) {
+            const struct tradeoffs *table = questions_get_table(experiments->items[i], k);
+            if (strcmp(table->question.in[language], question) != 0 ||
+                home_is_question_copy(model, i, k))
+                continue;
+            result->experiment = i;
+            result->question = (uint32_t)k;
+            return true;
+        }
+    return false;
+}
+
 struct relevance relevance_judge(struct model *model, const struct ranking *ranking,
                                  const char *question)
 {
@@ -271,7 +289,8 @@ struct relevance relevance_judge(struct model *model, const struct ranking *rank
     /* A short question ranks low, but it may consist of nothing but its subject. */
     bool is_covered = odds > 0 || (has_cue && coverage.share >= COVERAGE_COMPLETE);
     is_covered &= cue_words || result.lesson != RELEVANCE_ABSENT;
-    if (is_covered && !is_untaught)
+    if (relevance_pick_verbatim(&result, model, question, ranking->language) ||
+        (is_covered && !is_untaught))
         result.level = RELEVANCE_ANSWERED;
     else if (cue_words || (is_ranked && coverage.share >= COVERAGE_RELATED))
         result.level = RELEVANCE_RELATED;

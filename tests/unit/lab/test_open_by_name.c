@@ -59,8 +59,7 @@ static void every_listed_name_opens_its_item(void **state)
         model_home(&lab->model);
     }
     char **files = folder_names(OUTAGE_SOURCE_DIR "/lessons/experiments", &count);
-    assert_int_equal(experiments,
-                     count - 3); /* The others are `order`, `questions` and `skeleton`. */
+    assert_int_equal(experiments, count - 2); /* The others are `questions` and `skeleton`. */
     assert_true(experiments <= EXPERIMENTS_BUILT_IN_MAX);
     folder_names_free(files, count);
     close_lab(lab);

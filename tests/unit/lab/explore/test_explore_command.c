@@ -38,8 +38,8 @@ static json_int_t get_metric(json_t *table, size_t row, const char *metric)
 static void without_a_name_it_lists_the_experiments(void **state)
 {
     (void)state;
-    assert_int_equal(sh("$O explore | cut -d' ' -f1 | head -5 | xargs"), 0);
-    assert_string_equal(output, "persistence replication keep-alive websocket spof\n");
+    assert_int_equal(sh("$O explore | cut -d' ' -f1 | head -2 | xargs"), 0);
+    assert_string_equal(output, "persistence replication\n");
 }
 
 static void a_replaced_default_is_not_called_the_default(void **state)

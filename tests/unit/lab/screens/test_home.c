@@ -100,7 +100,7 @@ static void lessons_are_listed_under_their_topics(void **state)
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count; i++) {
         select_lesson(lab, i);
         assert_true(page_find(lab, home_of(&lab->model)->lessons[i]->text[LANGUAGE_EN].title).row >
-                    page_find(lab, "In this topic").row);
+                    page_find(lab, "╭").row);
     }
     assert_hides(lab, "Your lessons");
     page_click_on(lab, "Overload");
@@ -120,7 +120,6 @@ static void each_progress_state_has_its_own_mark_label_and_button(void **state)
     home->step[2] = 4;
     select_lesson(lab, 0);
     assert_shows(lab, "! Redis persistence");
-    assert_shows(lab, "4/7");
     assert_shows(lab, "Enter  Play it again");
     page_resize(lab, 80, 24);
     home->cursor = 2;

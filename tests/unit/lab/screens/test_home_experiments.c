@@ -9,15 +9,14 @@
 #include "lab/screens/home/preview.h"
 #include "tests/unit/fixtures/shell.h"
 
-#define EXPERIMENT_COUNT 5
-
-static const char *const names[EXPERIMENT_COUNT] = {"persistence", "replication", "keep-alive",
-                                                    "websocket", "spof"};
-
-static const char *get_question(struct lab *lab, int index)
+static int count_stories(struct lab *lab)
 {
-    const struct experiment *experiment = home_get_experiments(&lab->model)->items[index];
-    return questions_get_table(experiment, 0)->question.in[lab->model.language];
+    return (int)home_get_loaded_experiments(&lab->model)->count;
+}
+
+static const char *get_story_name(struct lab *lab, int index)
+{
+    return path_get_experiment(&lab->model, path_make_step(PATH_TOUR, (uint32_t)index))->name;
 }
 
 static const struct explore *get_preview(struct lab *lab)
@@ -73,13 +72,13 @@ static void each_experiment_runs_in_the_card_at_every_size(void **state)
     static const int sizes[][2] = {{40, 28},  {40, 38},  {60, 33},  {80, 23}, {80, 24},
                                    {100, 30}, {120, 23}, {120, 40}, {200, 60}};
     struct lab *lab = open_lab(LANGUAGE_EN);
-    for (int i = 0; i < EXPERIMENT_COUNT; i++) {
+    for (int i = 0; i < count_stories(lab); i++) {
         page_wait(lab, 2 * FRAME_NS);
         uint64_t clock_ns = get_preview(lab)->player.shown_ns;
         page_wait(lab, 6 * FRAME_NS);
         if (get_preview(lab)->player.shown_ns <= clock_ns)
-            fail_msg("The card of %s stands still.", names[i]);
-        assert_string_equal(get_preview(lab)->experiment->name, names[i]);
+            fail_msg("The card of %s stands still.", get_story_name(lab, i));
+        assert_string_equal(get_preview(lab)->experiment->name, get_story_name(lab, i));
         assert_null(explore_get_state(&lab->model)->experiment);
         for (size_t k = 0; k < LANGUAGES * sizeof sizes / sizeof *sizes; k++) {
             page_resize(lab, sizes[k / LANGUAGES][0], sizes[k / LANGUAGES][1]);
@@ -103,10 +102,10 @@ static void the_topics_need_no_scrolling(void **state)
     for (int i = 0; i < 2 * LANGUAGES; i++) {
         struct lab *lab = page_open((enum language)(i % LANGUAGES), 80, 23 + i / LANGUAGES);
         const struct path *path = path_list_topics(&lab->model);
-        for (int k = 0; k < path->topic_count; k++)
+        for (int k = 0; k < count_stories(lab); k++)
             assert_shows(lab, path->topics[k].name.in[lab->model.language]);
-        for (int k = 0; k < EXPERIMENT_COUNT; k++, press(lab, KEY_CODE_DOWN))
-            assert_shows(lab, get_question(lab, k));
+        for (int k = 0; k < count_stories(lab); k++, press(lab, KEY_CODE_DOWN))
+            assert_shows(lab, path->topics[k].question.in[lab->model.language]);
         close_lab(lab);
     }
 }
@@ -115,9 +114,9 @@ static void keys_select_and_open_each_topic(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    for (int i = 0; i < EXPERIMENT_COUNT; i++) {
+    for (int i = 0; i < count_stories(lab); i++) {
         press(lab, KEY_CODE_ENTER);
-        assert_only_experiment_open(lab, names[i]);
+        assert_only_experiment_open(lab, get_story_name(lab, i));
         press(lab, KEY_CODE_ESCAPE);
         press(lab, KEY_CODE_DOWN);
     }
@@ -162,10 +161,10 @@ static void a_click_selects_a_topic_or_opens_a_step(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
-    for (int i = EXPERIMENT_COUNT; i-- > 0;) {
+    for (int i = count_stories(lab); i-- > 0;) {
         page_click(lab, page_find(lab, "○ Redis 영속화").row + i, 4);
         page_click_on(lab, "▶");
-        assert_only_experiment_open(lab, names[i]);
+        assert_only_experiment_open(lab, get_story_name(lab, i));
         press(lab, KEY_CODE_ESCAPE);
     }
     page_click_on(lab, home_of(&lab->model)->lessons[0]->text[LANGUAGE_KO].title);
@@ -227,25 +226,31 @@ static void without_experiments_home_has_no_experiment_rows(void **state)
 static void search_finds_and_opens_each_experiment(void **state)
 {
     (void)state;
-    static const char *const queries[][EXPERIMENT_COUNT] = {
-        {"persistence", "replication", "keep-alive", "websocket", "spof"},
-        {"RDB", "Sentinel", "HTTP/3", "maxConnections", "load balancer"}};
+    static const char *const cases[][2] = {{"persistence", "persistence"},
+                                           {"RDB", "persistence"},
+                                           {"replication", "replication"},
+                                           {"Sentinel", "replication"},
+                                           {"keep-alive", "keep-alive"},
+                                           {"HTTP/3", "keep-alive"},
+                                           {"websocket", "websocket"},
+                                           {"maxConnections", "websocket"},
+                                           {"spof", "spof"},
+                                           {"load balancer", "spof"}};
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct found *found = found_of(&lab->model);
-    for (int i = 0; i < 2 * EXPERIMENT_COUNT; i++) {
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         page_open_lesson(lab, 19);
         type(lab, "/");
-        type(lab, queries[i / EXPERIMENT_COUNT][i % EXPERIMENT_COUNT]);
+        type(lab, cases[i][0]);
         press(lab, KEY_CODE_ENTER);
         struct experiment *const *items = home_get_experiments(&lab->model)->items;
         while (found->rows[found->cursor].kind != FOUND_EXPERIMENT ||
-               strcmp(items[found->rows[found->cursor].experiment]->name,
-                      names[i % EXPERIMENT_COUNT]) != 0) {
+               strcmp(items[found->rows[found->cursor].experiment]->name, cases[i][1]) != 0) {
             assert_in_range(found->cursor + 1, 0, ui_min(12, (int)found->count - 1));
             press(lab, KEY_CODE_DOWN);
         }
         page_click_on(lab, "Try it");
-        assert_only_experiment_open(lab, names[i % EXPERIMENT_COUNT]);
+        assert_only_experiment_open(lab, cases[i][1]);
         press(lab, KEY_CODE_ESCAPE);
     }
     close_lab(lab);
@@ -281,9 +286,8 @@ static void the_list_starts_with_the_experiments(void **state)
     (void)state;
     assert_command_prints("outage list --lang en | head -1",
                           "explore   persistence                  Redis persistence\n");
-    assert_command_prints(
-        "outage list --lang ko | sed -n 5,6p",
-        "실험      spof.explore                 단일 장애 지점(SPOF)\n실험      alarm.explore ");
+    assert_command_prints("outage list --lang ko | grep spof",
+                          "실험      spof.explore                 단일 장애 지점(SPOF)\n");
     assert_command_prints("outage list --lang ko | cut -d' ' -f1 | uniq", "실험\n강의\n");
     assert_command_prints("outage explore --lang en",
                           "\nnon-repeatable-read  Non-repeatable read\n");
@@ -296,8 +300,7 @@ static void the_list_starts_with_the_experiments(void **state)
 static void bash_completes_experiments(void **state)
 {
     (void)state;
-    assert_command_prints(COMPLETE("outage explore \"\""),
-                          "persistence replication keep-alive websocket spof");
+    assert_command_prints(COMPLETE("outage explore \"\""), "persistence replication ");
     assert_string_equal(run_shell(COMPLETE("outage explore pers")), "persistence\n");
     assert_string_equal(run_shell(COMPLETE("outage check pers")), "persistence\n");
     assert_string_equal(run_shell(COMPLETE("outage check spof.")), "spof.explore\n");

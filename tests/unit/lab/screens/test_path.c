@@ -10,24 +10,27 @@
 #include "lab/page_bridge.h"
 #include "lab/screens/lesson/flow/save.h"
 
-#define CORE_TOPICS      5
-#define MAX_TOUR_PRESSES 6
-
-/* Returns the number of the tour's buttons that were pressed. */
-static int finish_tour(struct lab *lab)
+/* test_topic_stories plays the stories in real time, so this skips to each result. */
+static void reach_answer(struct lab *lab)
 {
-    const struct explore *explore = explore_get_state(&lab->model);
-    for (int i = 0; explore_is_touring(explore) || explore_awaits_result(explore); i++) {
-        assert_true(i <= 2 * EXPERIMENT_STOPS);
-        /* Only an introduction may be read before its requests have finished. */
-        if (explore->is_live && explore->player.is_clip && explore->position.stop > 0)
-            assert_false(explore_stop_is_immediate(explore, explore_get_tour_stop(explore)));
-        bool skips = explore_get_next_step(explore).kind == EXPLORE_SKIP_TO_RESULT;
+    for (int i = 0; !tradeoffs_is_shown(&lab->model); i++) {
+        assert_true(i <= 4 * EXPERIMENT_STOPS);
+        bool skips =
+            explore_get_next_step(explore_get_state(&lab->model)).kind == EXPLORE_SKIP_TO_RESULT;
         press(lab, KEY_CODE_ENTER);
         if (skips) /* A tour goes on only once it has shown its result. */
             page_wait(lab, FRAME_NS);
     }
-    return explore->position.stop;
+}
+
+static void mark_stories_played(struct lab *lab)
+{
+    for (uint32_t i = 0; i < home_get_loaded_experiments(&lab->model)->count; i++) {
+        const struct path_item *item = path_get_item(&lab->model, path_make_step(PATH_TOUR, i));
+        path_mark_seen(&lab->model, PATH_TOUR, item->experiment,
+                       (int)(item->tour - item->experiment->tours));
+        path_mark_seen(&lab->model, PATH_ANSWER, item->experiment, item->question);
+    }
 }
 
 static bool is_done(struct lab *lab, enum path_kind kind, uint32_t index)
@@ -70,36 +73,33 @@ static void play_step(struct lab *lab, uint32_t step, struct text *shown)
         return;
     }
     assert_string_equal(explore->experiment->name, path_get_experiment(model, step)->name);
-    if (path_get_kind(step) == PATH_TOUR) {
-        assert_ptr_equal(explore->tour, explore->experiment->tours);
-        assert_in_range(finish_tour(lab), 1, MAX_TOUR_PRESSES);
-    } else {
-        assert_true(tradeoffs_is_shown(model));
-        assert_int_equal(explore->tradeoffs.question, 0);
-    }
+    assert_int_equal(tradeoffs_is_shown(model), path_get_item(model, step)->tour == NULL);
+    reach_answer(lab);
+    assert_int_equal(explore->tradeoffs.question, path_get_item(model, step)->question);
 }
 
-static void enter_visits_every_step_once_and_names_the_next(void **state)
+static void after_the_stories_enter_visits_every_step_once_and_names_the_next(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct path *path = path_list_topics(&lab->model);
-    static const char *const buttons[] = {[PATH_ANSWER] = "Enter  See the answer",
-                                          [PATH_LESSON] = "Enter  Next lesson",
-                                          [PATH_DRILL] = "Enter  Drill"};
+    static const char *const buttons[PATH_KINDS] = {[PATH_QUESTION] = "Enter  Next question",
+                                                    [PATH_LESSON] = "Enter  Next lesson",
+                                                    [PATH_DRILL] = "Enter  Drill"};
     char names[16384] = "";
     struct text shown = TEXT(names);
+    mark_stories_played(lab);
     for (int i = 0; i < path->topic_count; i++) {
         const struct path_topic *topic = &path->topics[i];
-        assert_int_equal(path_get_kind(topic->steps[0]), i < CORE_TOPICS ? PATH_TOUR : PATH_LESSON);
-        assert_shows(lab, topic->name.in[LANGUAGE_EN]);
         for (int k = 0; k < topic->step_count; k++) {
-            if (k)
-                assert_shows(lab, buttons[path_get_kind(topic->steps[k])]);
+            const char *button = buttons[path_get_kind(topic->steps[k])];
+            if (!button)
+                continue;
+            assert_shows(lab, k ? button : topic->name.in[LANGUAGE_EN]);
             press(lab, KEY_CODE_ENTER);
             play_step(lab, topic->steps[k], &shown);
+            assert_true(path_describe_step(&lab->model, topic->steps[k], LANGUAGE_EN).is_done);
         }
-        assert_int_equal(path_count_done(&lab->model, topic), topic->step_count);
     }
     page_click_on(lab, "Finish and go home");
     assert_shows(lab, "You have finished every topic.");
@@ -128,10 +128,8 @@ static void a_lesson_skips_what_was_seen_only_on_the_path(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct flow *flow = flow_of(&lab->model);
-    press(lab, KEY_CODE_ENTER);
-    finish_tour(lab);
-    press(lab, KEY_CODE_ENTER);
-    press(lab, KEY_CODE_ENTER);
+    mark_stories_played(lab);
+    page_click_on(lab, "Redis restarts");
     assert_int_equal(flow->step, STEP_PREDICT);
     type(lab, "[");
     assert_int_equal(flow->step, STEP_TRY);
@@ -147,6 +145,108 @@ static void a_lesson_skips_what_was_seen_only_on_the_path(void **state)
     close_lab(lab);
 }
 
+static void assert_asks(struct lab *lab, const char *question)
+{
+    assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
+    assert_string_equal(flow_question(&lab->model)->name, question);
+}
+
+/* The keep-alive story covers the first and the last of this lesson's three questions. */
+static void a_covered_question_is_skipped_but_stays_within_reach(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const uint32_t lesson = lesson_numbered(lab, 8);
+    path_open(&lab->model, lesson);
+    type(lab, "]");
+    assert_asks(lab, "later");
+
+    mark_stories_played(lab);
+    path_open(&lab->model, lesson);
+    assert_asks(lab, "concurrent");
+    assert_int_equal(flow_act_after(&lab->model), NO_ACT);
+    type(lab, "[");
+    assert_asks(lab, "later");
+    flow_resume(&lab->model, STEP_VARY);
+    type(lab, "[");
+    assert_asks(lab, "crossed");
+
+    open_lesson_at_guess(lab, lesson);
+    assert_asks(lab, "later");
+    close_lab(lab);
+}
+
+static void go_deeper_selects_the_first_optional_step(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, PHONE_ROWS);
+    const struct path *path = path_list_topics(&lab->model);
+    mark_stories_played(lab);
+    for (const struct path_topic *topic = path->topics; topic->takeaways != PATH_END; topic++) {
+        path_select(&lab->model, topic->takeaways);
+        page_assert_nothing_cut(lab);
+        if (topic->required_count == topic->step_count)
+            continue;
+        tap(lab, spot_key("->"));
+        assert_int_equal(home_of(&lab->model)->cursor, topic->steps[topic->required_count]);
+        tap(lab, spot_key("Esc"));
+        assert_int_equal(home_of(&lab->model)->cursor, topic->takeaways);
+    }
+    close_lab(lab);
+}
+
+static void search_opens_a_further_question_before_any_footnote(void **state)
+{
+    (void)state;
+    static const char *const cases[][2] = {{"HTTP/2", "multiplexing"},
+                                           {"QUIC", "multiplexing"},
+                                           {"멀티플렉싱", "multiplexing"},
+                                           {"connection server", "connection-servers"},
+                                           {"커넥션 서버", "connection-servers"},
+                                           {"Kafka or RabbitMQ for chat", "brokers"}};
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        model_home(&lab->model);
+        type(lab, "/");
+        field_set(&lab->model.field, cases[i][0]);
+        press(lab, KEY_CODE_ENTER);
+        press(lab, KEY_CODE_ENTER);
+        if (!tradeoffs_is_shown(&lab->model))
+            fail_msg("`%s` opens no answer", cases[i][0]);
+        type(lab, "[");
+        assert_string_equal(explore_get_state(&lab->model)->experiment->name, cases[i][1]);
+        assert_shows(lab, "step 1 of");
+    }
+    close_lab(lab);
+}
+
+/* These are the records that 0.12.0 wrote, before the topics had their present stories. */
+static void released_ticks_survive_but_cover_no_question(void **state)
+{
+    (void)state;
+    static const struct saved_result ticks[] = {{"seen-tour", "persistence", .name = "plug"},
+                                                {"seen-answer", "persistence", .name = "loss"},
+                                                {"seen-tour", "replication", .name = "failover"},
+                                                {"seen-answer", "replication", .name = "failover"},
+                                                {"seen-tour", "spof", .name = "spof"},
+                                                {"seen-answer", "spof", .name = "main"}};
+    struct where place = place_make();
+    struct progress *progress = open_good(&place);
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (size_t i = 0; i < sizeof ticks / sizeof *ticks; i++)
+        assert_true(progress_result(progress, &ticks[i], NOW));
+    save_open(&lab->model, progress, NULL);
+    assert_shows(lab, "✓ Redis persistence");
+    assert_shows(lab, "✓ Redis replication");
+    assert_shows(lab, "✓ Single points");
+    assert_int_equal(home_of(&lab->model)->cursor, path_find_story(&lab->model, "keep-alive"));
+    assert_false(path_has_covered(
+        &lab->model, home_of(&lab->model)->lessons[lesson_numbered(lab, 4)], "survivors"));
+    close_lab(lab);
+    progress_close(progress);
+    place_remove(&place);
+}
+
 static void a_released_link_ends_on_the_main_answer_and_leads_on(void **state)
 {
     (void)state;
@@ -158,12 +258,12 @@ static void a_released_link_ends_on_the_main_answer_and_leads_on(void **state)
             press(lab, KEY_CODE_ENTER);
         }
         assert_int_equal(explore_get_state(&lab->model)->tradeoffs.question, 0);
-        assert_shows(lab, "Enter  Next lesson");
+        assert_shows(lab, "Enter  Finish");
         if (!round) /* Watching a figure's run is a detour, and not a loop. */
             press(lab, KEY_CODE_RIGHT);
         press(lab, KEY_CODE_ENTER);
     }
-    assert_int_equal(flow_of(&lab->model)->lesson->number, 7);
+    assert_shows(lab, "HTTP keep-alive: what you learned");
     close_lab(lab);
 }
 
@@ -200,20 +300,22 @@ static void ticks_are_stored_and_exported(void **state)
     uint32_t added;
     save_open(&lab->model, first, NULL);
     press(lab, KEY_CODE_ENTER);
-    finish_tour(lab);
-    press(lab, KEY_CODE_ENTER);
+    reach_answer(lab);
     close_lab(lab);
     char *text = text_of(first);
+    assert_non_null(strstr(text, "topic=\"tour-guess\" subject=\"persistence\""));
     assert_true(progress_import(second, text, strlen(text), &added, LANGUAGE_EN, &TEXT(error)));
     const struct saved_attempt finished = attempt_of("12-spof", NOW);
     assert_true(progress_save(second, &finished, NOW) && progress_done(second, &finished, NOW));
     lab = open_lab(LANGUAGE_EN);
     save_open(&lab->model, second, NULL);
-    for (uint32_t i = 0; i < CORE_TOPICS; i++) {
-        assert_int_equal(is_done(lab, PATH_TOUR, i), i == 0 || i == 4);
-        assert_int_equal(is_done(lab, PATH_ANSWER, i), i == 0 || i == 4);
+    for (uint32_t i = 0; i < home_get_loaded_experiments(&lab->model)->count; i++) {
+        bool is_ticked =
+            i == 0 || path_make_step(PATH_TOUR, i) == path_find_story(&lab->model, "spof");
+        assert_int_equal(is_done(lab, PATH_TOUR, i), is_ticked);
+        assert_int_equal(is_done(lab, PATH_ANSWER, i), is_ticked);
     }
-    assert_int_equal(home_of(&lab->model)->cursor, lesson_numbered(lab, 1));
+    assert_int_equal(home_of(&lab->model)->cursor, path_make_step(PATH_TOUR, 1));
     close_lab(lab);
     free(text);
     progress_close(first);
@@ -243,9 +345,9 @@ static void each_step_has_an_address(void **state)
     page_click_on(lab, "Redis persistence");
     assert_address_leads_back(lab, "#list=topic&part=1");
     tap(lab, spot_key("Enter"));
-    assert_address_leads_back(lab, "&step=try&stop=1");
+    assert_address_leads_back(lab, "&step=try&tour=story&stop=1");
     tap(lab, spot_key("Enter"));
-    assert_address_leads_back(lab, "&step=try&stop=2");
+    assert_address_leads_back(lab, "&step=try&tour=story&stop=2");
     tap(lab, spot_key("]"));
     assert_address_leads_back(lab, "&step=tradeoffs");
     close_lab(lab);
@@ -256,11 +358,11 @@ static void empty_lines_follow_the_path_in_plain_mode(void **state)
     (void)state;
     static char output[32768];
     const char *rest = output;
-    shell_run("yes '' | head -8 | OUTAGE_PROGRESS= \"$OUTAGE_PROGRAM\" --plain --lang en", output,
+    shell_run("yes '' | head -15 | OUTAGE_PROGRESS= \"$OUTAGE_PROGRAM\" --plain --lang en", output,
               sizeof output);
     for (const char *const *text =
              (const char *[]){"Enter: Try it", "Enter: Cut the power", "Enter: See the answer",
-                              "Enter: Next lesson", "Guess", NULL};
+                              "Enter: Finish", "what you learned\n- ", "Enter: Next topic", NULL};
          *text; text++) {
         rest = strstr(rest, *text);
         if (!rest)
@@ -271,9 +373,13 @@ static void empty_lines_follow_the_path_in_plain_mode(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(enter_visits_every_step_once_and_names_the_next),
+        cmocka_unit_test(after_the_stories_enter_visits_every_step_once_and_names_the_next),
         cmocka_unit_test(free_play_hides_later_lessons_and_returns_to_its_stop),
         cmocka_unit_test(a_lesson_skips_what_was_seen_only_on_the_path),
+        cmocka_unit_test(a_covered_question_is_skipped_but_stays_within_reach),
+        cmocka_unit_test(go_deeper_selects_the_first_optional_step),
+        cmocka_unit_test(search_opens_a_further_question_before_any_footnote),
+        cmocka_unit_test(released_ticks_survive_but_cover_no_question),
         cmocka_unit_test(a_released_link_ends_on_the_main_answer_and_leads_on),
         cmocka_unit_test(a_tick_that_cannot_be_stored_is_reported),
         cmocka_unit_test(ticks_are_stored_and_exported),

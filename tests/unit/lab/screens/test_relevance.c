@@ -101,7 +101,6 @@ static void a_study_groups_questions_are_all_judged_correctly(void **state)
     assert_int_equal(mismatches, 0);
 }
 
-/* This also fails if a new or renamed question has no row in subjects.def. */
 static void every_answer_is_found_by_its_own_question(void **state)
 {
     struct lab *lab = *state;
@@ -111,6 +110,8 @@ static void every_answer_is_found_by_its_own_question(void **state)
         const struct experiment *experiment = experiments->items[i];
         for (int k = 0; k < questions_count(experiment); k++) {
             char id[128];
+            if (home_is_question_copy(&lab->model, i, k))
+                continue;
             text_printf(&TEXT(id), "%s/%s", experiment->name, questions_get_name(experiment, k));
             for (int language = 0; language < LANGUAGES; language++)
                 mismatches += !is_judged_as(

@@ -8,9 +8,6 @@
 #include "lab/app/input/paste.h"
 #include "lab/course/experiment/tour.h"
 #include "lab/screens/lesson/meeting/guest.h"
-#include "lab/session/language/script_system.h"
-
-#define CORE_TOPICS 5
 
 static struct lab *begin_live_meeting(const struct where *place, const char *ids)
 {
@@ -70,17 +67,16 @@ static void describe_shown_stop(struct text *to, const struct lab *lab)
 
 static void assert_topic_agrees(struct lab *learner, uint32_t index)
 {
-    char system[NAME_BYTES];
     char watched[CONCLUSION_BYTES];
     char toured[CONCLUSION_BYTES];
     const struct experiment *experiment = home_get_experiments(&learner->model)->items[index];
-    const struct experiment_tour *tour = experiment->tours;
-    assert_true(script_system_get_name(experiment->world, system));
-    assert_string_equal(system, experiment->name);
-    assert_int_not_equal(tour_find_guess_stop(tour), EXPERIMENT_NONE);
+    const struct experiment_tour *tour = topic_lesson_find_tour(experiment);
+    assert_non_null(tour);
     assert_non_null(questions_get_table(experiment, 0)->definition.in[LANGUAGE_KO]);
     const int answer_stop = tour->stops[tour_find_guess_stop(tour)].guess.answer_stop;
-    path_open(&learner->model, path_make_step(PATH_TOUR, index));
+    assert_true(explore_open_from_request(
+        &learner->model, &(struct explore_request){
+                             .name = experiment->name, .tour = tour->name, .is_on_path = true}));
     explore_go_to_tour_stop(&learner->model, answer_stop);
     wait_for_result(learner);
     describe_shown_stop(&TEXT(toured), learner);
@@ -103,8 +99,7 @@ static void the_tour_the_meeting_and_the_answer_agree(void **state)
 {
     (void)state;
     struct lab *learner = open_lab(LANGUAGE_EN);
-    assert_int_equal(home_get_experiments(&learner->model)->count, CORE_TOPICS);
-    for (uint32_t i = 0; i < CORE_TOPICS; i++)
+    for (uint32_t i = 0; i < home_get_experiments(&learner->model)->count; i++)
         assert_topic_agrees(learner, i);
     close_lab(learner);
 }

@@ -1,0 +1,236 @@
+/* Plays the story of every topic in lessons/order, and adds a topic without any code. */
+#include "tests/unit/fixtures/live_screen_checks.h"
+#include "tests/unit/fixtures/phone_fixture.h"
+#include "tests/unit/fixtures/shell.h"
+
+#include "lab/app/explore/story/story.h"
+#include "lab/app/explore/tradeoffs/view.h"
+#include "lab/screens/lesson/meeting/meeting.h"
+
+#define MAX_PRESSES      15
+#define STORY_PHONE_ROWS 36
+
+static void assert_screen_is_whole(struct lab *lab)
+{
+    static const int sizes[][2] = {{120, 40}, {120, 30}, {80, 24}};
+    const bool is_phone = lab->canvas.columns == PHONE_COLUMNS;
+    for (int i = 0; i < LANGUAGES * (is_phone ? 1 : 3); i++) {
+        if (!is_phone)
+            page_resize(lab, sizes[i / LANGUAGES][0], sizes[i / LANGUAGES][1]);
+        model_set_language(&lab->model, i % LANGUAGES ? LANGUAGE_EN : LANGUAGE_KO);
+        if (explore_is_shown(&lab->model) && !tradeoffs_is_shown(&lab->model))
+            assert_live_screen_is_clear(lab);
+        page_assert_nothing_cut(lab);
+    }
+}
+
+/* Returns the first row of a choice that has no selection yet, or else the main button. */
+static struct spot find_next_target(struct lab *lab)
+{
+    const struct explore *explore = explore_get_state(&lab->model);
+    int values[EXPERIMENT_VALUES];
+    if (!explore_is_shown(&lab->model) || tradeoffs_is_shown(&lab->model))
+        return spot_key("Enter");
+    if (story_is_guessing(explore) && !explore->position.guess_number)
+        return (struct spot){SPOT_ITEM, EXPLORE_FIRST_CHOICE};
+    if (story_awaits_response(explore) && explore_list_values(explore, values) > 1)
+        return (struct spot){SPOT_ITEM, EXPLORE_FIRST_VALUE + values[1]};
+    return spot_key("Enter");
+}
+
+/* A table's row spans the screen, so it may be lower than a button. */
+static void tap_next_target(struct lab *lab)
+{
+    const struct spot target = find_next_target(lab);
+    for (int row = 0; target.kind == SPOT_ITEM && row < lab->canvas.rows; row++)
+        if (spot_is(canvas_spot_at(&lab->canvas, row, PHONE_COLUMNS / 2), target)) {
+            page_click(lab, row, PHONE_COLUMNS / 2);
+            return;
+        }
+    tap(lab, target);
+}
+
+/* The answers' own tests compute their tables, so the story does not wait for one. */
+static void play_story(struct lab *lab, const struct path_topic *topic)
+{
+    const struct explore *explore = explore_get_state(&lab->model);
+    bool has_guessed = false, has_chosen = false;
+    int presses = 0;
+    do {
+        if (++presses > MAX_PRESSES)
+            fail_msg("%s takes more than %d presses", topic->name.in[LANGUAGE_EN], MAX_PRESSES);
+        if (lab->canvas.columns == PHONE_COLUMNS)
+            tap_next_target(lab);
+        else
+            press(lab, KEY_CODE_ENTER);
+
+        if (explore_is_shown(&lab->model) && !tradeoffs_is_shown(&lab->model)) {
+            wait_for_result(lab);
+            while (explore_get_next_step(explore).kind == EXPLORE_SKIP_TO_RESULT &&
+                   update_wants_frames(&lab->model))
+                page_wait(lab, FRAME_NS);
+            has_guessed |= story_is_guessing(explore);
+            has_chosen |= story_awaits_response(explore);
+        }
+        assert_screen_is_whole(lab);
+    } while (lab->model.screen != PLACE_HOME);
+
+    print_message("%s: %d presses\n", topic->name.in[LANGUAGE_EN], presses);
+    assert_true(has_guessed && has_chosen);
+    assert_int_equal(home_of(&lab->model)->cursor, topic->takeaways);
+    assert_int_equal(path_count_done(&lab->model, topic), topic->required_count);
+    assert_shows(lab, "hat you learned");
+}
+
+static void play_all_stories(int columns, int rows)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, columns, rows);
+    const struct path *path = path_list_topics(&lab->model);
+    assert_screen_is_whole(lab);
+    for (int i = 0; i < path->topic_count; i++)
+        if (path_get_kind(path->topics[i].steps[0]) == PATH_TOUR)
+            play_story(lab, &path->topics[i]);
+
+    assert_hides(lab, "Next topic");
+    press(lab, KEY_CODE_ENTER);
+    assert_int_equal(home_of(&lab->model)->cursor,
+                     path->topics[0].steps[path->topics[0].required_count]);
+    close_lab(lab);
+}
+
+static void enter_reaches_the_takeaways_of_each_topic(void **state)
+{
+    (void)state;
+    play_all_stories(80, 24);
+}
+
+static void a_finger_reaches_the_takeaways_of_each_topic(void **state)
+{
+    (void)state;
+    play_all_stories(PHONE_COLUMNS, STORY_PHONE_ROWS);
+}
+
+static void three_presses_compare_no_persistence_rdb_and_the_aof(void **state)
+{
+    (void)state;
+    static const char *const losses[] = {"all the data is lost", "2,119", "Only 119"};
+    struct lab *lab = page_open(LANGUAGE_EN, 200, 40);
+    for (size_t i = 0; i < sizeof losses / sizeof *losses; i++) {
+        press(lab, KEY_CODE_ENTER);
+        wait_for_result(lab);
+        assert_shows(lab, losses[i]);
+    }
+    assert_shows(lab, "None");
+    assert_shows(lab, "2,119");
+    close_lab(lab);
+}
+
+/* --- A topic as content ----------------------------------------------------------------------- */
+
+static char output[8192], data_copy[64];
+
+static int copy_data(void **state)
+{
+    (void)state;
+    text_add(&TEXT(data_copy), "/tmp/outage-topics-XXXXXX");
+    assert_non_null(mkdtemp(data_copy));
+    assert_int_equal(setenv("OUTAGE_DATA", data_copy, 1), 0);
+    return shell_run("cd \"$OUTAGE_SOURCE\" && cp -r lessons on-call worlds \"$OUTAGE_DATA\"",
+                     output, sizeof output);
+}
+
+static int remove_data(void **state)
+{
+    char command[128];
+    text_printf(&TEXT(command), "rm -r %s", data_copy);
+    return use_shipped_lessons(state) || shell_run(command, output, sizeof output);
+}
+
+static int check_topics_after(const char *change)
+{
+    char command[1024];
+    text_printf(&TEXT(command),
+                "cd \"$OUTAGE_DATA/lessons\" && %s && \"$OUTAGE_PROGRAM\" --lang en check ./order",
+                change);
+    return shell_run(command, output, sizeof output);
+}
+
+static void a_new_topic_appears_on_home_and_in_meetings(void **state)
+{
+    (void)state;
+    assert_int_equal(check_topics_after("cp experiments/persistence.lab experiments/extra.lab && "
+                                        "echo 'One more: extra:story.explore' >> order"),
+                     0);
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    page_click_on(lab, "One more");
+    play_story(lab, path_find_topic(&lab->model, home_of(&lab->model)->cursor, NULL));
+    assert_shows(lab, "One more: what you learned");
+
+    type(lab, "gc");
+    for (uint32_t i = 0; i < meeting_list_topics(&lab->model)->count; i++)
+        press(lab, KEY_CODE_DOWN);
+    type(lab, " ");
+    assert_shows(lab, "[x] One more");
+    assert_shows(lab, "Enter  Done");
+    assert_int_equal(meeting_list_topics(&lab->model)->count,
+                     home_get_loaded_experiments(&lab->model)->count);
+    close_lab(lab);
+}
+
+static void the_checker_names_what_a_topic_lacks(void **state)
+{
+    (void)state;
+    static const char *const errors[] = {"Draft: the topic lacks: a title",
+                                         "lacks: a `tour guess` with `tour feedback`",
+                                         "lacks: `tour outage` or `tour decide`",
+                                         "lacks: `tour expect",
+                                         "lacks: `tour answer`",
+                                         "lacks: three `tour takeaway` lines",
+                                         "entry: clocks:typo",
+                                         "entry: no-drill",
+                                         "entry: no-lesson",
+                                         "no lesson or question: plug:typo",
+                                         "leads to this question: unlisted:main"};
+    assert_int_equal(check_topics_after(
+                         "cp experiments/taxi.lab experiments/unlisted.lab && "
+                         "echo 'tour covers plug:typo' >> experiments/clocks.lab && "
+                         "echo 'Draft: clocks.explore clocks:typo.answer no-drill.drill no-lesson'"
+                         " >> order"),
+                     1);
+    for (size_t i = 0; i < sizeof errors / sizeof *errors; i++)
+        if (!strstr(output, errors[i]))
+            fail_msg("`%s` is missing from:\n%s", errors[i], output);
+}
+
+static void the_order_files_of_0_12_keep_their_topics(void **state)
+{
+    (void)state;
+    check_topics_after("printf 'spof\\npersistence\\n' > experiments/order && "
+                       "printf 'Redis:persistence.explore plug aof.drill\\nlog\\n' > order");
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct path_topic *topics = path_list_topics(&lab->model)->topics;
+    static const enum path_kind kinds[] = {PATH_TOUR, PATH_ANSWER, PATH_LESSON, PATH_LESSON,
+                                           PATH_DRILL};
+    assert_string_equal(path_get_experiment(&lab->model, topics[0].steps[0])->name, "spof");
+    assert_string_equal(topics[1].name.in[LANGUAGE_EN], "Redis");
+    uint32_t step = topics[1].steps[0];
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds;
+         i++, step = path_find_next(&lab->model, step))
+        assert_int_equal(path_get_kind(step), kinds[i]);
+    close_lab(lab);
+}
+
+#define copied_data_test(test) cmocka_unit_test_setup_teardown(test, copy_data, remove_data)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(three_presses_compare_no_persistence_rdb_and_the_aof),
+        cmocka_unit_test(enter_reaches_the_takeaways_of_each_topic),
+        cmocka_unit_test(a_finger_reaches_the_takeaways_of_each_topic),
+        copied_data_test(a_new_topic_appears_on_home_and_in_meetings),
+        copied_data_test(the_checker_names_what_a_topic_lacks),
+        copied_data_test(the_order_files_of_0_12_keep_their_topics),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
