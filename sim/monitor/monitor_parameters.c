@@ -112,6 +112,14 @@ static bool read_downtime_at_page(struct world *world, uint32_t id, struct value
     return alert->pages != 0 && metric_result(value, alert->downtime_at_page_ns);
 }
 
+static bool read_silent_time(struct world *world, uint32_t id, struct value *value)
+{
+    const struct alert *alert = alert_of(world, id);
+    if (alert->pages == 0)
+        return metric_result(value, world->now_ns);
+    return metric_result(value, alert->first_page_ns);
+}
+
 static bool read_compared_value(struct world *world, uint32_t id, struct value *value)
 {
     return alert_compared_value(world, id, &value->number);
@@ -138,5 +146,9 @@ const struct metric alert_metrics[] = {
     {"downtime_at_page", UNIT_DURATION, METRIC_GAUGE, 0, read_downtime_at_page,
      "Downtime (world.downtime) that had passed before the first page",
      "첫 호출 전까지 누적된 다운타임(world.downtime)", .sense = SENSE_NEUTRAL},
+    {"silent_time", UNIT_DURATION, METRIC_COUNTER, 0, read_silent_time,
+     "Time that has passed before the first page. With .since, it is the delay from the mark",
+     "첫 호출 전까지 지난 시간. .since를 붙이면 mark부터 호출까지 걸린 시간입니다",
+     .sense = SENSE_NEUTRAL},
 };
 const unsigned alert_metric_count = sizeof alert_metrics / sizeof *alert_metrics;
