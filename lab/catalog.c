@@ -186,7 +186,7 @@ const struct lab_command lab_commands[] = {
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"plot",
      "plot lost|latency|capacity none|METRIC \"LABEL\" [ko=\"LABEL\"] [of=METRIC|COUNT] "
-     "[when=CONTROL:VALUE,...]",
+     "[threshold=METRIC|COUNT] [when=CONTROL:VALUE,...]",
      "chooses one of the three charts of an experiment", "실험의 세 차트에 그릴 지표를 지정합니다",
      act_experiment_line, COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"phase",

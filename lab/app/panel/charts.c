@@ -128,7 +128,8 @@ static enum style choose_point_style(const struct panel_chart *chart,
                                      int64_t baseline)
 {
     int64_t value = point.value, limit = point.limit;
-    if (chart->limit_label && value != UI_NO_VALUE && value != UI_NO_RESPONSE) {
+    if ((chart->limit_label || chart->has_threshold) && value != UI_NO_VALUE &&
+        value != UI_NO_RESPONSE) {
         bool is_beyond = chart->sense == SENSE_BENEFIT ? value < limit : value > limit;
         return is_beyond ? STYLE_WARN : STYLE_FLOW;
     }

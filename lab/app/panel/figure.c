@@ -123,6 +123,8 @@ void panel_describe_chart(struct text *to, const struct panel_chart *chart,
         reference = baseline;
         if (baseline && point.value / PANEL_SLOW_FACTOR > baseline)
             form = tr(language, "{0}, was {1}", "{0} (이전 {1})");
+    } else if (chart->has_threshold) {
+        form = tr(language, "{0}, threshold {1}", "{0} (임계치 {1})");
     } else if (chart->unit == UNIT_PER_SECOND) {
         form = tr(language, "{0} a second", "초당 {0}건");
         if (point.limit && point.value <= point.limit) /* A draining backlog exceeds the load. */

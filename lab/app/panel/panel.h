@@ -38,6 +38,7 @@ struct panel_chart {
     struct words label, short_label;
     const char *noun;        /* What a total counts, as an English plural. May be NULL. */
     const char *limit_label; /* If it is set, the limit is drawn however far away it is. */
+    bool has_threshold;      /* The same, for a limit that is an alert's threshold. */
 };
 
 /* A sample describes the time since the previous one. */

@@ -104,7 +104,8 @@ static void label_crosses(const struct plot_view *view)
 static bool has_limit_line(const struct plot_view *view, int64_t limit)
 {
     return limit && limit <= view->scale.top &&
-           (view->chart->sense != SENSE_BENEFIT || view->chart->limit_label);
+           (view->chart->sense != SENSE_BENEFIT || view->chart->limit_label ||
+            view->chart->has_threshold);
 }
 
 static void draw_limit_steps(const struct plot_view *view)
@@ -157,6 +158,36 @@ static void label_limit_line(const struct plot_view *view)
                 return;
 }
 
+/* Values are meant to cross a threshold, so its line continues in front of the bars that fill its
+ * row. A legend names it, because those bars leave no room on the line itself. */
+static void draw_threshold(const struct plot_view *view)
+{
+    const int64_t threshold = view->series.points[view->series.count - 1].limit;
+    if (!has_limit_line(view, threshold))
+        return;
+
+    const int line_row = find_value_row(view, threshold);
+    for (int i = 0; i < view->area.columns; i++) {
+        const struct panel_point *point = &view->series.points[i];
+        const int column = view->area.column + i;
+        if (i >= view->series.count || point->value <= threshold) {
+            canvas_write(view->canvas, line_row, column, 0, STYLE_TEXT, "╌");
+        } else if (!view->canvas->flat && find_value_row(view, point->value) < line_row) {
+            canvas_fill(view->canvas, line_row, column, 1, 1, point->style);
+            canvas_write(view->canvas, line_row, column, 0, STYLE_BASE, "╌");
+        }
+    }
+
+    char label[PANEL_LABEL_BYTES] = "";
+    struct text text = TEXT(label);
+    text_printf(&text, "╌╌ %s ", tr(view->language, "threshold", "임계치"));
+    append_plot_value(&text, view, threshold);
+    for (int row = view->area.row; row < view->area.row + view->area.rows; row++)
+        for (int i = 0; i < view->area.columns; i++)
+            if (place_plot_label(view, row, i, STYLE_TEXT, label))
+                return;
+}
+
 /* --- The plot --------------------------------------------------------------------------------- */
 
 /* An author's label names the limit, so the scale states its value. */
@@ -199,6 +230,9 @@ struct rect panel_draw_plot(struct canvas *canvas, struct rect area, const struc
     draw_limit_steps(&view);
     draw_plot_bars(&view);
     label_crosses(&view);
-    label_limit_line(&view);
+    if (chart->has_threshold)
+        draw_threshold(&view);
+    else
+        label_limit_line(&view);
     return view.area;
 }

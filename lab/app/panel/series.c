@@ -161,7 +161,8 @@ static int64_t choose_scale_top(const struct panel_chart *chart, int64_t min, in
     bool is_demand = limit && chart->sense == SENSE_BENEFIT && !chart->limit_label;
     if (is_demand && chart->unit == UNIT_PER_SECOND) /* A draining backlog would dwarf the load. */
         return round_top_up(limit - limit / 50);
-    if (limit >= max && (is_demand || chart->limit_label || max >= limit / NEAR_LIMIT_FACTOR))
+    if (limit >= max && (is_demand || chart->limit_label || chart->has_threshold ||
+                         max >= limit / NEAR_LIMIT_FACTOR))
         return limit;
     if (chart->shape == PANEL_LATENCY && min < (int64_t)SECOND_NS)
         max = pick_larger(max, LATENCY_HEADROOM * min);

@@ -209,6 +209,7 @@ struct experiment_plot {
     int probe;           /* EXPERIMENT_NONE omits the chart. */
     int total;           /* The probe of its `of=`, or EXPERIMENT_NONE. */
     int64_t fixed_total; /* An `of=` that is a count, or 0. */
+    bool is_threshold;   /* The total is a `threshold=`, which values may exceed. */
     struct words label;
     struct experiment_filter when;
 };

@@ -70,7 +70,10 @@ static bool read_plot_metric_and_label(struct experiment_loader *loader,
     plot->probe = loader_add_measured_metric(loader, metric);
     if (plot->probe == EXPERIMENT_NONE || !loader_read_label(loader, &plot->label))
         return false;
-    const char *total = loader_accept_option(loader, "of");
+    const char *total = loader_accept_option(loader, "threshold");
+    plot->is_threshold = total != NULL;
+    if (!total)
+        total = loader_accept_option(loader, "of");
     if (!total)
         return true;
     if (value_parse(total, UNIT_COUNT, NULL, &count, &(struct error){0}) && count <= INT64_MAX) {

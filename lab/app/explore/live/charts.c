@@ -49,6 +49,7 @@ bool live_chart_choose(struct panel_chart *chart, const struct explore *explore,
         unit = explore->player.rows[i]->units[index];
     *chart = panel_make_metric_chart(explore->experiment->probes[plot->probe].metric, unit);
     chart->id = index;
+    chart->has_threshold = plot->is_threshold;
     chart->label = chart->short_label = plot->label;
     if (slot == PLOT_LOST)
         chart->shape = PANEL_SPIKES;

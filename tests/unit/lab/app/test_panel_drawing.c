@@ -87,6 +87,31 @@ static void a_limit_is_a_labeled_line(void **state)
     assert_golden_canvas(&canvas, "panel-limits");
 }
 
+static void a_threshold_stays_visible_when_values_cross_it(void **state)
+{
+    (void)state;
+    open_canvas(70, 9);
+    write_panel(QUEUE, "0/200*20 3000*20");
+    panel.charts[0].has_threshold = true;
+    draw_plot();
+    assert_non_null(strstr(read_row(0), "threshold 200"));
+    const struct cell *line = &canvas.cells[2 * canvas.columns + 8];
+    for (int i = 0; i < plot_columns; i++) {
+        assert_string_equal(line[i].bytes, "╌");
+        assert_int_equal(line[i].background == STYLE_WARN, i >= 20);
+    }
+
+    /* Without backgrounds, the line would make a hole in the bars. */
+    canvas.flat = true;
+    draw_plot();
+    assert_non_null(strstr(read_row(5), "╌█"));
+
+    write_panel(QUEUE, "1/2000*40");
+    panel.charts[0].has_threshold = true;
+    draw_plot();
+    assert_non_null(strstr(read_row(6), "2,000 ╌"));
+}
+
 /* --- Events ----------------------------------------------------------------------------------- */
 
 static void clear_panel(int start_s, int end_s)
@@ -269,6 +294,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_outage_and_a_shortfall_are_labeled),
         cmocka_unit_test(a_limit_is_a_labeled_line),
+        cmocka_unit_test(a_threshold_stays_visible_when_values_cross_it),
         cmocka_unit_test(the_line_names_the_latest_fault_and_then_the_nearest_events),
         cmocka_unit_test(markers_of_one_column_keep_their_order),
         cmocka_unit_test(a_full_list_drops_the_least_important_event),
