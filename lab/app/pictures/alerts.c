@@ -156,10 +156,25 @@ static struct ui_node monitor_node(struct frame_context *frame, unsigned side,
     return node;
 }
 
+/* The foremost alert also shows how much of its `for` has passed. */
+static const char *describe_rule_state(struct frame_context *frame, const struct look *snapshot,
+                                       const struct alert_rule_snapshot *rule)
+{
+    const struct alert_snapshot *alert = &snapshot->waits.alert;
+    const char *state = format_alert_state(false, rule->state);
+    if (rule->state != ALERT_PENDING || strcmp(rule->name, alert->name) != 0)
+        return state;
+
+    const uint64_t waited_ns = snapshot->now_ns - alert->view.active_since_ns;
+    return frame_context_print(frame, chain_tr(frame, "%s %d/%d s", "%s %d/%d초"), state,
+                               (int)(waited_ns / SECOND_NS), (int)(alert->for_ns / SECOND_NS));
+}
+
 /* The most urgent alerts come first, so that a short box leaves out the inactive ones. */
-static void list_alerts(struct frame_context *frame, const struct look_waits *waits,
+static void list_alerts(struct frame_context *frame, const struct look *snapshot,
                         struct ui_box *box)
 {
+    const struct look_waits *waits = &snapshot->waits;
     _Static_assert(WAITS_RULES <= UI_BOX_LINES, "each rule has a line");
     int count = 0;
     box->lines[2] = NULL;
@@ -174,10 +189,10 @@ static void list_alerts(struct frame_context *frame, const struct look_waits *wa
             const char *name =
                 frame_context_print(frame, UI_STYLED("%s"), UI_LETTER(style), rule->name);
             box->short_lines[count] = name;
-            box->lines[count++] = frame->unanswered
-                                      ? name
-                                      : frame_context_print(frame, UI_TEXT("%s") " %s", rule->name,
-                                                            format_alert_state(false, rule->state));
+            box->lines[count++] =
+                frame->unanswered ? name
+                                  : frame_context_print(frame, UI_TEXT("%s") " %s", rule->name,
+                                                        describe_rule_state(frame, snapshot, rule));
         }
 }
 
@@ -227,9 +242,12 @@ static void draw_resolved(struct frame_context *frame, unsigned side, struct can
             states);
     }
     if (monitoring.snapshot->waits.rule_count > 1) {
-        list_alerts(frame, &monitoring.snapshot->waits, &nodes[1].box);
+        list_alerts(frame, monitoring.snapshot, &nodes[1].box);
         show_server_load(frame, side, monitoring.target, &nodes[0]);
         nodes[2].drop_order = nodes[0].drop_order + 1;
+        /* A narrow screen has no room for the phone's box. */
+        if (canvas->phone && frame->exploring && monitoring.last)
+            nodes[1].box.legend = chain_tr(frame, UI_BAD_BOLD("paged you"), UI_BAD_BOLD("호출함"));
     } else if (states) { /* The history has the values. */
         nodes[1].box.lines[1] = NULL;
     } else if (area.rows <= 4) { /* The rule has no row, so it must not widen the box. */

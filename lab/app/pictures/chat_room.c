@@ -110,12 +110,8 @@ static void insert_broker(struct frame_context *frame, unsigned side, const stru
     if (lost) /* The message is still shown after Redis has restarted. */
         nodes[leftward].box.legend = SAY("sent during outage", "장애 중에 보낸 메시지");
     nodes[2] = nodes[1];
-    nodes[1] = (struct ui_node){
-        .box = endpoint_box(frame, side, broker, "broker", kafka ? "Kafka" : "Redis"),
-        .columns = 20};
-    nodes[1].box.lines[0] = kafka ? SAY("topic", "토픽") : "Pub/Sub";
+    nodes[1] = (struct ui_node){.box = make_chat_broker_box(frame, side, broker), .columns = 20};
     nodes[1].box.short_lines[0] = "";
-    nodes[1].box.tag = frame->exploring ? NULL : nodes[1].box.tag;
     const struct look *snapshot = frame->looks[side];
     /* A broker that has never stopped is not the cause of missed deliveries.  In Explore, other
      * faults may have added to them. */
@@ -158,8 +154,7 @@ static void draw_chat_room(struct frame_context *frame, unsigned side, struct ca
     int count = find_chat_servers(snapshot, servers), origin = -1;
     const struct part *sender =
         count && look_setting(snapshot, servers[0], "bus") ? servers[0] : NULL;
-    const struct part *kafka = look_broker(snapshot, sender, KIND_KAFKA);
-    const struct part *broker = kafka ? kafka : look_broker(snapshot, sender, KIND_STORE);
+    const struct part *broker = find_chat_broker(snapshot, sender);
     if (count && room->member_count && snapshot->history.database) {
         phones_history_draw(frame, side, canvas, broker);
         return;

@@ -175,11 +175,8 @@ static void draw_broker(const struct grid *grid, struct canvas *canvas, int row,
                         const struct part *broker)
 {
     struct frame_context *frame = grid->frame;
-    bool kafka = broker->kind == KIND_KAFKA;
-    struct ui_box box =
-        endpoint_box(frame, grid->side, broker, "broker", kafka ? "Kafka" : "Redis");
+    struct ui_box box = make_chat_broker_box(frame, grid->side, broker);
     box.tag = NULL;
-    box.lines[0] = kafka ? SAY("topic", "토픽") : "Pub/Sub";
     ui_box(canvas, (struct rect){row, 0, 3 * grid->group_count, BROKER_COLUMNS}, &box);
     for (int i = 0; i < grid->group_count; i++) {
         const struct part *server = grid->groups[i].server;
@@ -295,8 +292,10 @@ static void rows_draw(struct grid *grid, struct canvas *canvas, const struct par
         draw_marks(grid, canvas, (struct rect){row, .rows = 1}, group, runs);
     }
     if (grid->frame->exploring && broker && row + 1 < canvas->rows)
-        shape_draw_component_label(grid->frame, canvas, (struct rect){row++, 0, 1, canvas->columns},
-                                   broker, broker->kind == KIND_KAFKA ? "Kafka" : "Redis Pub/Sub");
+        shape_draw_component_label(
+            grid->frame, canvas, (struct rect){row++, 0, 1, canvas->columns}, broker,
+            broker->kind == KIND_STORE ? "Redis Pub/Sub"
+                                       : frame_context_job(grid->frame, grid->side, broker));
     draw_totals(grid, canvas, row, 0);
 }
 

@@ -167,3 +167,30 @@ int find_chat_servers(const struct look *snapshot, const struct part *servers[MA
     }
     return count;
 }
+
+const struct part *find_chat_broker(const struct look *snapshot, const struct part *server)
+{
+    static const enum kind_id kinds[] = {KIND_KAFKA, KIND_RABBITMQ, KIND_STORE};
+    const struct part *broker = NULL;
+    for (size_t i = 0; !broker && i < sizeof kinds / sizeof *kinds; i++)
+        broker = look_broker(snapshot, server, kinds[i]);
+    return broker;
+}
+
+struct ui_box make_chat_broker_box(const struct frame_context *frame, unsigned side,
+                                   const struct part *broker)
+{
+    struct ui_box box = endpoint_box(frame, side, broker, "broker", "Redis");
+    box.lines[0] = "Pub/Sub";
+    if (broker->kind == KIND_KAFKA) {
+        box.title = "Kafka";
+        box.lines[0] = SAY("topic", "토픽");
+    } else if (broker->kind == KIND_RABBITMQ) {
+        box.title = "RabbitMQ";
+        box.lines[0] = SAY("queues", "큐");
+    }
+
+    if (frame->exploring)
+        box.tag = NULL;
+    return box;
+}

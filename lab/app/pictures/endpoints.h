@@ -72,5 +72,9 @@ static inline bool has_handler_thread_limit(const struct look *snapshot)
 #define MAX_CHAT_SERVERS 4
 /* Finds the servers that accept WebSockets.  Returns 0 if there are more than MAX_CHAT_SERVERS. */
 int find_chat_servers(const struct look *snapshot, const struct part *servers[MAX_CHAT_SERVERS]);
+/* Returns the Kafka, RabbitMQ or Redis that the server uses, or NULL.  The server may be NULL. */
+const struct part *find_chat_broker(const struct look *snapshot, const struct part *server);
+struct ui_box make_chat_broker_box(const struct frame_context *frame, unsigned side,
+                                   const struct part *broker);
 
 #endif

@@ -95,6 +95,21 @@ static void several_alerts_are_listed_with_the_firing_one_first(void **unused)
     assert_non_null(strstr(strstr(shown.text, "always firing"), "down inactive"));
 }
 
+static void a_pending_alert_counts_towards_its_page(void **unused)
+{
+    (void)unused;
+    open_run("resolved", monitored, "alert never \"shop.requests < 0\"\nat 10.5s kill shop");
+    run_until(30000);
+    draw_picture_at_all_sizes();
+    assert_int_equal(read_metric("down.silent_time"), 30 * SECOND_NS);
+
+    /* The drawing still shows 30 s, and the page must come when its count is complete. */
+    run_until(60000);
+    const int64_t page_ns = read_metric("down.first_page");
+    expect_number("down pending %s/30 s", 59 - page_ns / (int64_t)SECOND_NS);
+    assert_int_equal(read_metric("down.silent_time"), page_ns);
+}
+
 /* Counts the round trips of a loop. The dots of the wires and the legend have other colors. */
 static int count_amber_dots(void)
 {
@@ -142,6 +157,7 @@ int main(void)
         cmocka_unit_test(each_consumer_group_reads_the_whole_topic),
         cmocka_unit_test(the_history_shows_a_reset_timer_and_the_page),
         cmocka_unit_test(several_alerts_are_listed_with_the_firing_one_first),
+        cmocka_unit_test(a_pending_alert_counts_towards_its_page),
         cmocka_unit_test(each_query_of_a_request_is_a_dot),
         cmocka_unit_test(a_route_that_writes_keeps_its_listing)};
     return cmocka_run_group_tests(tests, NULL, close_run);
