@@ -159,7 +159,7 @@ static void label_limit_line(const struct plot_view *view)
 }
 
 /* Values are meant to cross a threshold, so its line continues in front of the bars that fill its
- * row. A legend names it, because those bars leave no room on the line itself. */
+ * row. Its name is beside the line, and the scale states its value. */
 static void draw_threshold(const struct plot_view *view)
 {
     const int64_t threshold = view->series.points[view->series.count - 1].limit;
@@ -178,12 +178,9 @@ static void draw_threshold(const struct plot_view *view)
         }
     }
 
-    char label[PANEL_LABEL_BYTES] = "";
-    struct text text = TEXT(label);
-    text_printf(&text, "╌╌ %s ", tr(view->language, "threshold", "임계치"));
-    append_plot_value(&text, view, threshold);
-    for (int row = view->area.row; row < view->area.row + view->area.rows; row++)
-        for (int i = 0; i < view->area.columns; i++)
+    const char *label = tr(view->language, "threshold", "임계치");
+    for (int row = line_row - 1; row <= line_row + 1; row += 2)
+        for (int i = 0; row <= find_value_row(view, 0) && i < view->area.columns; i++)
             if (place_plot_label(view, row, i, STYLE_TEXT, label))
                 return;
 }
@@ -196,7 +193,7 @@ static void draw_plot_scale(const struct plot_view *view, const char *top, int c
     const int64_t limit = view->series.points[view->series.count - 1].limit;
     const int end = view->area.column - 1;
     int limit_row = view->area.row;
-    if (view->chart->limit_label && has_limit_line(view, limit))
+    if ((view->chart->limit_label || view->chart->has_threshold) && has_limit_line(view, limit))
         limit_row = find_value_row(view, limit);
 
     ui_right(view->canvas, view->area.row, end, STYLE_MUTED, UI_FIT(columns, top));

@@ -94,7 +94,8 @@ static void a_threshold_stays_visible_when_values_cross_it(void **state)
     write_panel(QUEUE, "0/200*20 3000*20");
     panel.charts[0].has_threshold = true;
     draw_plot();
-    assert_non_null(strstr(read_row(0), "threshold 200"));
+    assert_non_null(strstr(read_row(1), "threshold"));
+    assert_non_null(strstr(read_row(2), " 200 ╌"));
     const struct cell *line = &canvas.cells[2 * canvas.columns + 8];
     for (int i = 0; i < plot_columns; i++) {
         assert_string_equal(line[i].bytes, "╌");
