@@ -68,6 +68,11 @@
       <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.redisson</groupId>
       <artifactId>redisson</artifactId>
       <version>${redisson.version}</version>
@@ -222,6 +227,8 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <useManifestOnlyJar>false</useManifestOnlyJar>
           <runOrder>alphabetical</runOrder>
+          <!-- Only the pasted alert needs this registry, which would replace the one that the examples read. -->
+          <classpathDependencyExcludes>io.micrometer:micrometer-registry-prometheus</classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>

@@ -53,6 +53,7 @@ class Deployment:
         self.network = Network(workspace)
         self.hosts = {machine.name: Host(self.network) for machine in script.of_kind("machine")}
         self.addresses = {name: self.hosts[component.host].address for name, component in script.components.items()}
+        self._separate_servers()
         self.processes: dict[str, Process] = {}
         self.client = next(client for client in script.of_kind("client") if client.settings.get("op", "http") == "http")
         self.is_cluster = any(words[0] == "cluster" for _, words in script.commands)
@@ -67,6 +68,15 @@ class Deployment:
                 self._start_keepalived(balancer)
         for sentinel in script.of_kind("sentinel"):
             self._wait_for_discovery(sentinel)
+
+    def _separate_servers(self) -> None:
+        """All servers use the same port, so each further server on a host gets an address of its own."""
+        occupied = set()
+        for server in self.script.of_kind("server"):
+            if server.host in occupied:
+                self.addresses[server.name] = self.network.new_address()
+                self.hosts[server.host].ip(f"address add {self.addresses[server.name]}/24 dev eth0")
+            occupied.add(server.host)
 
     def _start(self, component: Component, *command: object) -> Process:
         self.processes[component.name] = self.hosts[component.host].start(*command)

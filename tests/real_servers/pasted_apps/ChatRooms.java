@@ -30,7 +30,7 @@ public class ChatRooms {
     volatile BiConsumer<String, String> publisher;
 
     private final ApplicationContext context;
-    private final long writeMillis;
+    private volatile long writeMillis;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CompletableFuture<String> scheduledThread = new CompletableFuture<>();
 
@@ -44,6 +44,11 @@ public class ChatRooms {
     void save(@DestinationVariable String room, Line line) throws InterruptedException {
         Thread.sleep(writeMillis);
         publisher.accept(room, line.text());
+    }
+
+    @GetMapping("/write-millis")
+    void setWriteMillis(long millis) {
+        writeMillis = millis;
     }
 
     /** Keeps its thread until the shutdown has begun, which must then wait for it. */

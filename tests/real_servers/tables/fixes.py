@@ -33,7 +33,11 @@ def respond_to_slow_disk(run: Crash, script: Script) -> tuple[float, int]:
     if has_restart(script):
         run.redis.process.stop()
         run.redis.start()
-    run.redis.call(f"CONFIG SET appendfsync {script.components['cache'].settings['appendfsync']}")
+    for name in ("appendfsync", "appendonly"):
+        setting = f"{name} {script.components['cache'].settings[name]}"
+        run.redis.call(f"CONFIG SET {setting}")
+        # The config file changes too, or a restart would load the AOF that was turned off.
+        run.config.append(setting)
 
     async def write(start: float) -> dict[str, float]:
         orders, _ = await asyncio.gather(*(send_writes(run.redis.port, script.components[name], start, WRITE_S) for name in ("orders", "sessions")))
@@ -45,9 +49,8 @@ def respond_to_slow_disk(run: Crash, script: Script) -> tuple[float, int]:
     return statistics.median(run.order_latencies_ms.values()), run.count_lost_orders()
 
 
-@comparison("persistence")
-def fixes_for_a_slow_disk(workspace: Workspace, table: Table) -> list[Measured]:
-    scripts = fix_scripts(table, "persistence=aof", "fsync=always", "d@25s", "@35s")
+def compare_slow_disk(workspace: Workspace, table: Table, fault: str) -> list[Measured]:
+    scripts = fix_scripts(table, "persistence=aof", "fsync=always", fault, "@35s")
     real, lab = {}, {}
     for name, text in scripts.items():
         with Workspace(workspace) as run:
@@ -56,6 +59,16 @@ def fixes_for_a_slow_disk(workspace: Workspace, table: Table) -> list[Measured]:
     return [Measured("latency", {name: real[name][0] for name in real}, "ms", noise=5,
                      lab={name: lab[name]["orders.last_latency_p50"] / 1e6 for name in lab}),
             Measured("orders at risk", {name: real[name][1] for name in real}, lab={name: lab[name]["cache.at_risk_power"] for name in lab})]
+
+
+@comparison("persistence")
+def fixes_for_a_slow_disk(workspace: Workspace, table: Table) -> list[Measured]:
+    return compare_slow_disk(workspace, table, "d@25s")
+
+
+@comparison("persistence")
+def story_of_the_slow_disk(workspace: Workspace, table: Table) -> list[Measured]:
+    return compare_slow_disk(workspace, table, "e@25s")
 
 
 def count_served_calls(workspace: Workspace, script: Script, fix_s: float) -> int:

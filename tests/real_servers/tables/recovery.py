@@ -111,3 +111,9 @@ def split_brain_loses_one_side(workspace: Workspace, table: Table) -> list[Measu
 @comparison("spof")
 def fixes_for_a_dead_chat_server(workspace: Workspace, table: Table) -> list[Measured]:
     return compare_runs(workspace, table, fix_scripts(table), "users")[:1]
+
+
+@comparison("spof")
+def story_of_the_shared_host(workspace: Workspace, table: Table) -> list[Measured]:
+    scripts = fix_scripts(Table(table.program, "redundancy"))
+    return compare_runs(workspace, table, {name: scripts[name] for name in ("second", "restart")}, "users")[:1]
