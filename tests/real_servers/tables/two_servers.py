@@ -11,21 +11,31 @@ from pasted_checks.second_server import JARS as BUS_JARS
 from pasted_java import SpringApp, code_of, compile_java, read_app
 from redis_server import Redis
 from spring_programs import JDBC_JARS
-from tradeoff_table import Measured, Table, comparison
+from tradeoff_table import Measured, Table, comparison, unmeasured
 from workspace import LOOPBACK, Workspace, expect, expect_match
 
 JARS = f"{BUS_JARS}|{JDBC_JARS}"
+RESPONSES = ("nothing", "aof", "fetch")
+# The lab's servers drop a message that they cannot publish. By default, Lettuce buffers it until it has reconnected.
+NO_BUFFER = """import io.lettuce.core.ClientOptions;
+@org.springframework.stereotype.Component
+class NoBuffer implements org.springframework.boot.autoconfigure.data.redis.LettuceClientOptionsBuilderCustomizer {
+    public void customize(ClientOptions.Builder options) { options.disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS); }
+}"""
+KNOWN_BUFFER_MISSES = ("redis differs by more than 20%",)
+
+unmeasured("two-servers", "delivered", "it follows from where the users connect; the pasted checks send messages between two servers")
 
 
 class StoredChat:
-    def __init__(self, workspace: Workspace, program: Path) -> None:
+    def __init__(self, workspace: Workspace, program: Path, *sources: str) -> None:
         self.workspace = workspace
         steps = read_blocks(program, "stomp-simple-broker", "chat-redis", "chat-catch-up", "chat-gap")
         self.redis, mysql = Redis(workspace, "appendonly yes"), MySql(workspace, "--innodb-flush-log-at-trx-commit=0", "--sync-binlog=0")
         [self.sql] = mysql.sessions(workspace, 1)
         self.sql.run("".join(code_of(steps, "sql")))
 
-        classes = compile_java(workspace, [read_app("StoredChat"), *code_of(steps, "java")], JARS)
+        classes = compile_java(workspace, [read_app("StoredChat"), *sources, *code_of(steps, "java")], JARS)
         properties = (f"spring.datasource.url=jdbc:mysql://{LOOPBACK}:{mysql.port}/{self.sql.value('SELECT DATABASE()')}?sslMode=DISABLED\n"
                       f"spring.datasource.username=root\nspring.data.redis.url=redis://{self.redis.address}")
         self.servers = [SpringApp(workspace, classes, JARS, properties) for _ in range(2)]
@@ -64,8 +74,17 @@ class StoredChat:
         expect(all(b"message-" not in file.read_bytes() for file in self.redis.data.glob("appendonlydir/*")), "the AOF contains a published message")
 
 
-@comparison("two-servers")
+@comparison("two-servers", question="rooms")
 def story_of_the_missing_messages(workspace: Workspace, table: Table) -> list[Measured]:
-    scripts, chat = fix_scripts(table), StoredChat(workspace, table.program)
-    real = {name: chat.count_missed(Script(scripts[name])) for name in ("nothing", "aof", "fetch")}
-    return [Measured("missed deliveries", real, lab={name: run_script(table, scripts[name])["users.missed"] for name in real})]
+    scripts, chat = fix_scripts(table), StoredChat(workspace, table.program, NO_BUFFER)
+    real = {name: chat.count_missed(Script(scripts[name])) for name in RESPONSES}
+    lab = {name: run_script(table, scripts[name])["users.missed"] for name in RESPONSES}
+    return [Measured("missed deliveries", real, lab=lab, note="Lettuce rejects commands while it is disconnected")]
+
+
+@comparison("two-servers", question="rooms")
+def redis_restarts_with_default_lettuce(workspace: Workspace, table: Table) -> list[Measured]:
+    """Only a buffered message that overtakes a server's new subscription is lost. That is a race, so the rows are not ranked."""
+    chat = StoredChat(workspace, table.program)
+    real = {option: chat.count_missed(Script(table.cell(option, "missed").script)) for option in ("redis", "fetch")}
+    return [Measured("missed", real, close=True, ranked=False, known_misses=KNOWN_BUFFER_MISSES)]
