@@ -1,5 +1,6 @@
 """Runs a cell's script in the lab, for a comparison that changes its scale or needs other metrics than the cell's."""
 import json
+import re
 import subprocess
 
 from tradeoff_table import Table
@@ -23,4 +24,6 @@ def explore_scripts(table: Table, *arguments: str) -> dict[str, str]:
 
 def fix_scripts(table: Table, *arguments: str) -> dict[str, str]:
     """Returns the script of each response of Fix it now. `arguments` are the settings, the faults and the time of the choice."""
-    return explore_scripts(table, *arguments, "--compare", "fixes")
+    scripts = explore_scripts(table, *arguments, "--compare", "fixes")
+    # Doing nothing is called nothing-2 in an experiment's second trouble.
+    return {re.sub(r"^nothing-\d+$", "nothing", name): script for name, script in scripts.items()}

@@ -128,7 +128,7 @@ def message_rate(answer: Answer) -> float:
 
 def usable_share(answer: Answer) -> float:
     """Returns how much of a limit the warning lets a server use."""
-    shares = {"leave a third free": 2 / 3, "below half of its limit": 1 / 2}
+    shares = {"stay a third below": 2 / 3, "below half of its limit": 1 / 2}
     return shares[expect_match("|".join(shares), answer.warning)[0]]
 
 
@@ -177,9 +177,9 @@ def the_stomp_threads_carry_the_tables_load(workspace: Workspace, lab: Lab) -> N
 
 
 @pasted("websocket", "stomp-threads", quick=False)
-def a_spare_chat_server_takes_over_as_the_warning_says(workspace: Workspace, lab: Lab) -> None:
+def a_spare_chat_server_takes_over_as_the_notes_say(workspace: Workspace, lab: Lab) -> None:
     answer = lab.answer("websocket", "chat")
-    expect_match("join .* Redis Pub/Sub", answer.warning)
+    expect_match("join .* Redis Pub/Sub", "\n".join(answer.json["caveats"]))
     classes = compile_chat(workspace, answer.steps(), read_app("RedisBridge"), jars=REDIS_JARS)
     properties = f"bean=scheduler\nredis=redis://{Redis(workspace).address}"
     first, spare = (start_chat(workspace, answer, classes, answer.steps(), properties, REDIS_JARS) for _ in range(2))

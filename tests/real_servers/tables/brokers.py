@@ -6,6 +6,7 @@ from tradeoff_table import Measured, Table, comparison, unmeasured
 from workspace import SERVERS, Workspace, expect_match
 
 unmeasured("second-server", "server", "it depends on how soon the phones reconnect, and not on the broker")
+unmeasured("second-server", "broker", "the table two-servers measures the same blocks during a Redis restart", "stored")
 # Spring AMQP's listener reconnects every 5 s, so the end of an outage varies by that much.
 RECONNECT_S = 5
 
@@ -13,7 +14,7 @@ RECONNECT_S = 5
 @comparison("second-server", question="broker")
 def broker_crashes(workspace: Workspace, table: Table) -> list[Measured]:
     missed, delays, downtimes = {}, [], []
-    for option in table.options:
+    for option in ("redis", "rabbitmq", "kafka"):
         script = Script(table.cell(option, "broker").script)
         (crash_s, _), (start_s, _) = script.faults()
         users = script.components["users"].settings

@@ -43,7 +43,7 @@ def count_further_failures(server: SpringApp, block: str, script: Script) -> int
 
 @comparison("keep-alive")
 def story_of_the_idle_timeout(workspace: Workspace, table: Table) -> list[Measured]:
-    scripts, names = fix_scripts(Table(table.program, "idle-timeout")), ("nothing", "longer", "idle")
+    scripts, names = fix_scripts(table, "keepalive=on", "close=timeout", "@65s"), ("nothing", "longer", "idle")
     server, block = start_caller(workspace), read_blocks(table.program, "http-idle-limit")[0].code
     with ThreadPoolExecutor(len(names)) as pool:
         real = dict(zip(names, pool.map(lambda name: count_further_failures(server, block, Script(scripts[name])), names)))

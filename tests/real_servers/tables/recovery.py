@@ -98,6 +98,12 @@ def fixes_for_a_dead_master(workspace: Workspace, table: Table) -> list[Measured
 
 
 @comparison("replication")
+def story_of_the_dead_master(workspace: Workspace, table: Table) -> list[Measured]:
+    scripts = fix_scripts(Table(table.program, "master-failure"))
+    return compare_runs(workspace, table, {name: scripts[name] for name in ("promote", "boot")}, "orders")
+
+
+@comparison("replication")
 def fixes_for_a_destroyed_master(workspace: Workspace, table: Table) -> list[Measured]:
     return compare_runs(workspace, table, fix_scripts(table, "setup=replica", "p@12s", "@17s"), "orders")
 

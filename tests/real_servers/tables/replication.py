@@ -1,5 +1,6 @@
 """The tables of Sentinel, on real Redis servers, Sentinels and Lettuce."""
-from deployment import Outcome, run_column
+from cell_script import Script
+from deployment import Deployment, Outcome, run_column
 from tradeoff_table import Measured, Table, comparison, unmeasured
 from workspace import Workspace, expect
 
@@ -9,7 +10,8 @@ ORDERS_PER_S = 50
 
 unmeasured("replication", "cost", "it comes from a price list")
 for setup in ("single", "replica"):
-    unmeasured("replication", "lost", "lost orders are counted on the final master, and this run ends without one", setup)
+    for column in ("lost", "lag"):
+        unmeasured("replication", column, "lost orders are counted on the final master, and this run ends without one", setup)
 
 
 def compare_downtime(column: str, outcomes: dict[str, Outcome], noise_s: float = NOISE_S) -> Measured:
@@ -25,6 +27,13 @@ def compare_loss(column: str, outcomes: dict[str, Outcome]) -> Measured:
 def setups_with_a_dead_master(workspace: Workspace, table: Table) -> list[Measured]:
     outcomes = run_column(workspace, table, "host")
     return [compare_downtime("host", outcomes), compare_loss("lost", {"sentinel": outcomes["sentinel"]})]
+
+
+@comparison("replication", question="failover")
+def story_of_the_lagging_replica(workspace: Workspace, table: Table) -> list[Measured]:
+    lost = Deployment(workspace, Script(table.cell("sentinel", "lag").script)).run().lost
+    expect(lost is not None, "the run ended without a master")
+    return [Measured("lag", {"sentinel": lost or 0}, close=True)]
 
 
 @comparison("replication")
