@@ -209,6 +209,10 @@ class Deployment:
         expect(len(masters) <= 1, "the run ended with two masters")
         return len(acknowledged - set(self._redis_cli(masters[0], "KEYS", "*").split())) if masters else None
 
+    def _start_clock(self) -> float:
+        """Returns the time of time.monotonic() that stands for the start of the script's load."""
+        return time.monotonic()
+
     def run(self) -> Outcome:
         settings = CLIENT_DEFAULTS | self.client.settings
         # The load must keep its schedule when hundreds of Tomcat's threads wake up at once.
@@ -216,7 +220,7 @@ class Deployment:
         load = self._start(self.client, *program, self.addresses[settings["to"]], HTTP_PORT,
                            quantity(settings["rate"]), settings["connections"], quantity(settings["timeout"]), self.script.length_s + 10)
         self.workspace.wait_for_output(load, "^ok")
-        start = time.monotonic() - quantity(settings["start"])
+        start = self._start_clock() - quantity(settings["start"])
         faults = self.script.faults()
         self.workspace.sleep(start + (faults[0][0] if faults else 0) - time.monotonic())
         for sentinel in self.script.of_kind("sentinel"):

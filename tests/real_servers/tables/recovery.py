@@ -1,5 +1,6 @@
 """Fix it now for replication and SPOF, and the split brain, on real Redis, Sentinel, HAProxy, Tomcat and Lettuce."""
 import shlex
+import time
 from concurrent.futures import Future, ThreadPoolExecutor
 
 from cell_script import Component, Script, quantity
@@ -67,11 +68,17 @@ class OperatedDeployment(Deployment):
         self._redis_cli(store, "SAVE")
         self._redis_cli(store, "CONFIG", "SET", "save", store.settings["save"])
 
+    def _start_clock(self) -> float:
+        # A `save` rule counts whole seconds from the last snapshot, and in the lab from the start of the load.
+        stores = [store for store in self.script.of_kind("store") if store.settings.get("save")]
+        if not stores:
+            return super()._start_clock()
+
+        for store in stores:
+            self._save(store)
+        return int(self._redis_cli(stores[0], "LASTSAVE")) - time.time() + time.monotonic()
+
     def run(self) -> Outcome:
-        # A `save` rule counts from the last snapshot, and in the lab from the start of the load.
-        for store in self.script.of_kind("store"):
-            if store.settings.get("save"):
-                self._save(store)
         self._boots: list[Future[None]] = []
         with ThreadPoolExecutor() as self._pool:
             outcome = super().run()
