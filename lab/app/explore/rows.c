@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "lab/app/background/worker.h"
+#include "lab/app/explore/row_archive.h"
 #include "lab/base/files/memory.h"
 
 #define MAX_WORKERS 4 /* Each one keeps a world in memory. */
@@ -31,14 +32,25 @@ static void record_request_end_time(void *user, const struct record *record)
 
 /* --- The runner's callbacks ------------------------------------------------------------------- */
 
+static bool has_pending_urgent_row(const struct explore_rows *rows)
+{
+    for (int i = 0; i < rows->requested_count; i++)
+        if (rows->requested[i]->is_urgent && rows->requested[i]->state != EXPLORE_ROW_DONE)
+            return true;
+    return false;
+}
+
 /* The searches take turns, so that all verdicts come before any limit. */
 static bool start_next_queued_row(void *table, void *state, uint64_t index)
 {
     struct explore_rows *rows = table;
     struct explore_row *next = NULL;
+    const bool is_urgent_only = has_pending_urgent_row(rows);
     (void)index;
     for (int i = 0; i < rows->requested_count; i++) {
         struct explore_row *row = rows->requested[i];
+        if (is_urgent_only && !row->is_urgent)
+            continue;
         if (row->state == EXPLORE_ROW_QUEUED &&
             (!next || row->result.capacity.trial_count < next->result.capacity.trial_count))
             next = row;
@@ -99,7 +111,7 @@ static void release_row_worker(void *state)
 static bool store_row_result(void *table, void *state)
 {
     struct row_worker *worker = state;
-    (void)table;
+    struct explore_rows *rows = table;
     assert(worker->row->state == EXPLORE_ROW_RUNNING);
     struct explore_row *row = worker->row;
     if (row->plan.searches_capacity) {
@@ -112,6 +124,10 @@ static bool store_row_result(void *table, void *state)
             row->end_ns = row->result.ended_early_ns;
         row->state = EXPLORE_ROW_DONE;
     }
+
+    if (worker->run.session)
+        rows->simulated_events += session_events(worker->run.session);
+    row_archive_store(rows, row);
     release_row_worker(worker);
     return true;
 }
@@ -140,7 +156,11 @@ static struct explore_row *find_or_add_cached_row(struct explore_rows *rows,
         *row = (struct explore_row){.plan = *plan,
                                     .state = EXPLORE_ROW_QUEUED,
                                     .end_ns = plan_get_end_ns(rows->experiment, plan)};
+        const struct explore_row *archived = row_archive_find(rows, plan);
+        if (archived)
+            *row = *archived;
     }
+    row->is_urgent = false;
     row->last_use = ++rows->use_clock;
     return row;
 }
@@ -170,12 +190,25 @@ void explore_rows_request(struct explore_rows *rows, const struct experiment *ex
     assert(count <= EXPLORE_REQUESTED_ROWS &&
            (!rows->experiment || rows->experiment == experiment));
     rows->experiment = experiment;
+    if (count && rows->archive && !rows->archive_key)
+        rows->archive_key = row_archive_make_key(experiment);
     if (!can_keep_runs(rows, plans, count))
         trials_cancel_runs(&rows->runner);
     rows->requested_count = 0;
     for (int i = 0; i < count; i++)
         if (plan_has_all_typed_numbers(experiment, &plans[i]))
             rows->requested[rows->requested_count++] = find_or_add_cached_row(rows, &plans[i]);
+}
+
+void explore_rows_prioritize(struct explore_rows *rows, const struct experiment_plan *plans,
+                             int count)
+{
+    for (int i = 0; i < rows->requested_count; i++) {
+        struct explore_row *row = rows->requested[i];
+        row->is_urgent = false;
+        for (int k = 0; k < count; k++)
+            row->is_urgent |= plan_equals(rows->experiment, &row->plan, &plans[k]);
+    }
 }
 
 bool explore_rows_are_pending(const struct explore_rows *rows)
@@ -202,6 +235,8 @@ bool explore_rows_run_slice(struct explore_rows *rows)
 
 void explore_rows_clear(struct explore_rows *rows)
 {
+    struct row_archive *archive = rows->archive;
     trials_cancel_runs(&rows->runner);
     memset(rows, 0, sizeof *rows);
+    rows->archive = archive;
 }

@@ -3,6 +3,7 @@
 
 #include "lab/app/explore/explore.h"
 #include "lab/app/explore/story/story.h"
+#include "lab/app/explore/row_archive.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/picture.h"
@@ -248,6 +249,18 @@ void explore_close(struct model *model)
     memset(explore, 0, sizeof *explore);
 }
 
+static struct row_archive *get_row_archive(const struct model *model)
+{
+    static const struct state_type type = {sizeof(struct row_archive)};
+    return model_state(model, &type);
+}
+
+static void release_explore(struct model *model)
+{
+    explore_close(model);
+    row_archive_clear(get_row_archive(model));
+}
+
 /* A link pauses where its figures were read, which is after `settle` unless it names a moment. */
 static void start_live_run(struct explore *explore)
 {
@@ -283,6 +296,7 @@ void explore_open(struct model *model, struct experiment *experiment,
     explore_close(model);
     model->chart_shift = 0;
     explore->experiment = experiment;
+    explore->rows.archive = get_row_archive(model);
     explore->host = options->host;
     explore->tour = options->tour;
     explore->hidden = options->hidden;
@@ -378,6 +392,8 @@ bool explore_set_fields(struct explore *explore, const struct script_fields *fie
     bool is_set = experiment_set_fields(explore->experiment, fields, language, error_text);
     restore_runs(explore);
     explore->tradeoffs.is_option_chosen = false;
+    if (tradeoffs_is_open(explore))
+        tradeoffs_select_recommended(explore);
     return is_set;
 }
 
@@ -457,6 +473,7 @@ static bool run_simulation_slice(struct model *model)
     }
     if (tradeoffs_is_open(explore)) {
         model->redraw |= explore_rows_run_slice(&explore->rows);
+        tradeoffs_prioritize_rows(explore);
         tradeoffs_select_recommended(explore);
         return explore_is_computing(explore);
     }
@@ -474,7 +491,7 @@ static bool run_simulation_slice(struct model *model)
 }
 
 const struct listener explore_listener = {.left = explore_close,
-                                          .released = explore_close,
+                                          .released = release_explore,
                                           .closed = close_unless_suspended,
                                           .moves = needs_animation_frames,
                                           .tick = forget_closed_menu,

@@ -261,10 +261,13 @@ static uint64_t hash_run_schedule(uint64_t hash, const struct experiment_run *ru
     return hash;
 }
 
-/* Summarizes what the option's runs are given. Returns 0 if one of its systems cannot be built. */
+/* Summarizes what the option's runs are given. Returns 0 if that is unknown. */
 static uint64_t hash_option_settings(const struct experiment *experiment, int option)
 {
     uint64_t hash = HASH_START;
+    /* A tuned option starts like another one, and gets its settings only from its search. */
+    if (experiment_is_tuned(experiment, &experiment->tradeoffs->options[option].plan))
+        return 0;
     for (int column = 0; hash && column < experiment->tradeoffs->column_count; column++) {
         const struct experiment_plan plan =
             tradeoffs_make_plan(experiment->tradeoffs, (struct tradeoffs_cell){option, column});

@@ -46,6 +46,7 @@ enum capacity_cause {
 
 struct capacity_verdict {
     uint64_t users, room_size;
+    uint64_t crash_users; /* The server crashed with at most this many users, or this is 0. */
     enum capacity_outcome outcome;
     /* The busiest resource, or the one that will run out first if the server keeps up. */
     enum capacity_cause cause;
@@ -121,6 +122,8 @@ bool capacity_search_is_tight(const struct capacity_search *search);
 /* Returns whether the limit is at least one room. Otherwise the trials had a smaller room than the
  * users have, so they do not show how many servers would suffice. */
 bool capacity_search_holds_room(const struct capacity_search *search);
+/* Returns whether the remaining trials can no longer change the number of servers. */
+bool capacity_search_knows_servers(const struct capacity_search *search);
 /* Returns how many such servers hold those users with headroom. */
 uint64_t capacity_search_count_servers(const struct capacity_search *search);
 

@@ -62,6 +62,20 @@ bool capacity_search_has_headroom(const struct capacity_search *search)
            search->passed.users >= capacity_add_headroom(search->initial.users, 1);
 }
 
+bool capacity_search_knows_servers(const struct capacity_search *search)
+{
+    if (search->is_done || capacity_search_has_headroom(search))
+        return true;
+    if (!search->passed.users || !search->failed.users || !capacity_search_holds_room(search))
+        return false;
+
+    uint64_t max_limit = search->failed.users - 1;
+    if (search->failed.crash_users)
+        max_limit = min_u64(max_limit, search->failed.crash_users);
+    return capacity_count_servers(search->initial.users, max_limit) ==
+           capacity_search_count_servers(search);
+}
+
 bool capacity_search_has_verdict(const struct capacity_search *search)
 {
     uint64_t needed = capacity_add_headroom(search->initial.users, 1);

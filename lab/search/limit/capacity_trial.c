@@ -153,6 +153,10 @@ static bool judge_memory(struct capacity_trial *trial)
     if (!is_killed && !metric_by_name(world, trial->server, "heap_exhausted"))
         return false;
     trial->verdict.utilization[cause] = 1; /* An allocation has failed, so nothing was left. */
+    /* Users keep connecting between two checks. */
+    trial->verdict.crash_users =
+        trial->max_connected + 1 +
+        parameter_get(world, trial->client, CLIENT_CONNECT_RATE) / (RATE_PERIOD / CHECK_NS);
     return conclude_trial(trial, CAPACITY_OUT_OF_MEMORY, cause,
                           (double)trial->max_connected * max_use[cause]);
 }

@@ -44,6 +44,23 @@ void tradeoffs_request_rows(struct explore *explore)
                 plans[count++] =
                     tradeoffs_make_plan(table, (struct tradeoffs_cell){option, column});
     explore_rows_request(&explore->rows, explore->experiment, plans, count);
+    if (explore->is_live)
+        tradeoffs_prioritize_rows(explore);
+}
+
+void tradeoffs_prioritize_rows(struct explore *explore)
+{
+    struct experiment_plan plans[TRADEOFFS_CELLS];
+    struct tradeoffs_report report;
+    int count = 0;
+    tradeoffs_make_report(&report, explore, LANGUAGE_EN);
+
+    for (int option = 0; option < report.table->option_total; option++)
+        for (int column = 0; column < report.table->column_total; column++)
+            if (report.is_awaited[option][column])
+                plans[count++] =
+                    tradeoffs_make_plan(report.table, (struct tradeoffs_cell){option, column});
+    explore_rows_prioritize(&explore->rows, plans, count);
 }
 
 /* --- One cell --------------------------------------------------------------------------------- */
@@ -100,12 +117,11 @@ static void describe_capacity(struct tradeoffs_figure *figure,
         figure->note = tradeoffs_get_cause_label(tradeoffs_get_cause(column, result), language);
 }
 
-/* A tuned row's verdict may name several servers, whose number is known only when the search ends.
- */
+/* A tuned row's verdict may name several servers, so it waits for their number. */
 static bool has_early_verdict(const struct experiment_result *result)
 {
     if (result->tuning.phase == CAPACITY_TUNED)
-        return capacity_search_has_headroom(&result->capacity);
+        return capacity_search_knows_servers(&result->capacity);
     return capacity_search_has_verdict(&result->capacity);
 }
 
@@ -156,7 +172,7 @@ static void describe_tradeoffs_cell(struct tradeoffs_report *report,
         return;
     if (column->kind == TRADEOFFS_CAPACITY)
         describe_capacity(figure, column, &row->result, report->language);
-    if (row->state == EXPLORE_ROW_DONE || capacity_search_has_headroom(&row->result.capacity))
+    if (row->state == EXPLORE_ROW_DONE || capacity_search_knows_servers(&row->result.capacity))
         figure->sized_row = row;
     if (row->state != EXPLORE_ROW_DONE &&
         (column->kind != TRADEOFFS_VERDICT || !has_early_verdict(&row->result)))
@@ -211,8 +227,10 @@ static void mark_best_figures(struct tradeoffs_report *report, int index)
         }
     }
     double margin = (best_score < 0 ? -best_score : best_score) * TIE_PERCENT / 100;
-    for (int i = 0; best && i < report->table->option_count; i++) {
+    for (int i = 0; best && i < report->computed_options; i++) {
         struct tradeoffs_figure *figure = &report->figures[i][index];
+        if (!figure->row)
+            continue;
         /* Figures that are rounded to the same text look equal, so they rank equally. */
         if (score_tradeoffs_figure(figure, column, &score) &&
             (score <= best_score + margin || strcmp(figure->text, best->text) == 0))
@@ -300,14 +318,17 @@ void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore
                                         (struct tradeoffs_cell){option, column});
         mark_best_figures(report, column);
     }
-    for (int option = 0; option < table->option_count; option++)
+    for (int option = 0; option < report->computed_options; option++)
         mark_good_figures(report, option);
     describe_conditions(report);
-    if (report->error.id)
+    tradeoffs_write_labels(report);
+    if (report->error.id) {
         experiment_append_error(&TEXT(report->answer), explore->experiment, &report->error,
                                 language);
-    else
+        report->prose_bytes = strlen(report->answer);
+    } else {
         tradeoffs_write_answer(report);
+    }
 }
 
 void tradeoffs_append_marked_figure(struct text *to, const struct tradeoffs_figure *figure)

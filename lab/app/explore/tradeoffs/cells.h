@@ -35,6 +35,11 @@ struct tradeoffs_report {
     char answer[2 * EXPLORE_TEXT_BYTES]; /* After an error, it is that error instead. */
     /* The length of the answer's first sentence, if that is a recommendation. */
     size_t advice_bytes;
+    size_t prose_bytes; /* The length of the answer without its closing remark on estimates. */
+    /* The pending cells that the recommendation waits for. */
+    bool is_awaited[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS];
+    /* The labels of the listed options. A tuned one names its changes, once they are chosen. */
+    char labels[TRADEOFFS_LISTED_OPTIONS][2 * EXPLORE_LABEL_BYTES];
     /* This is EXPERIMENT_NONE while the answer is pending, and if it recommends no option. */
     int recommended_option;
     char conditions[EXPLORE_TEXT_BYTES]; /* The fields, the `conditions` line and `departures`. */
@@ -48,6 +53,8 @@ struct tradeoffs_report {
 
 /* Queues the run of each cell for computation, in place of the rows of the live table. */
 void tradeoffs_request_rows(struct explore *explore);
+/* Lets the cells that the recommendation still waits for run before all others. */
+void tradeoffs_prioritize_rows(struct explore *explore);
 void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore *explore,
                            enum language language);
 /* Returns the plan that Explore plays for the cell, with the changes that its search has chosen. */
@@ -63,14 +70,20 @@ const char *tradeoffs_get_cause_label(enum capacity_cause cause, enum language l
 
 /* --- The sentences (answer.c) ----------------------------------------------------------------- */
 
-/* Writes `answer`, `advice_bytes` and `recommended_option` from the figures that are known so far.
- */
+void tradeoffs_write_labels(struct tradeoffs_report *report);
+/* Writes the answer, the awaited cells and the recommended option from the known figures. */
 void tradeoffs_write_answer(struct tradeoffs_report *report);
 /* Appends the prose with its {OPTION:COLUMN} figures, and returns false if one is still pending. */
 bool tradeoffs_fill_text(struct text *to, const struct tradeoffs_report *report, const char *prose);
+/* Returns the result of the option's search, which is empty until it has chosen its changes. */
+const struct experiment_result *tradeoffs_find_search_result(const struct tradeoffs_report *report,
+                                                             int option);
+/* Returns whether each row includes the one above it, which a tuned row does not. */
+bool tradeoffs_has_cumulative_rows(const struct tradeoffs_report *report);
+const char *tradeoffs_get_estimate_remark(enum language language);
 const char *tradeoffs_get_warning_label(enum language language); /* "Watch out:" */
 /* These are the headings above the options' labels, and above their `suits` lines. */
-const char *tradeoffs_get_option_heading(const struct tradeoffs *table, enum language language);
+const char *tradeoffs_get_option_heading(const struct tradeoffs_report *report);
 const char *tradeoffs_get_use_case_heading(const struct tradeoffs *table, enum language language);
 
 /* --- Text and Markdown (export.c) ------------------------------------------------------------- */

@@ -48,6 +48,55 @@ struct spot tradeoffs_get_cell_spot(struct tradeoffs_cell cell)
                          EXPLORE_FIRST_CELL + cell.option * TRADEOFFS_COLUMNS + cell.column};
 }
 
+/* --- The recommended and the selected option -------------------------------------------------- */
+
+static const char *get_recommended_tag(enum language language)
+{
+    return tr(language, "Recommended", "권장");
+}
+
+/* The rows of a cumulative table have remarks instead of use cases. */
+static const char *get_recommended_heading(const struct tradeoffs_report *report)
+{
+    if (report->table->is_cumulative)
+        return get_recommended_tag(report->language);
+    return tr(report->language, "Recommended for", "권장 대상");
+}
+
+void tradeoffs_draw_tag(struct tradeoffs_drawing *drawing, int row, int column, int end)
+{
+    const char *tag = get_recommended_tag(drawing->report.language);
+    drawing->has_tag = column + ui_width(tag) <= end;
+    if (drawing->has_tag)
+        ui_text(drawing->canvas, row, column, 0, STYLE_GOOD, tag);
+}
+
+int tradeoffs_draw_option_note(const struct tradeoffs_drawing *drawing, int row)
+{
+    const struct tradeoffs_report *report = &drawing->report;
+    const int option = drawing->view->cursor.option;
+    struct canvas *canvas = drawing->canvas;
+    char note[EXPLORE_TEXT_BYTES] = "";
+    struct text text = TEXT(note);
+
+    if (option == report->recommended_option && !drawing->has_tag)
+        text_printf(&text, UI_GOOD("%s:"), get_recommended_heading(report));
+    else
+        text_printf(&text, UI_MUTED("%s:"),
+                    tradeoffs_get_use_case_heading(report->table, report->language));
+    text_printf(&text, " %s", report->table->options[option].use_case.in[report->language]);
+
+    bool is_estimated = false;
+    for (int i = 0; i < report->table->column_count; i++)
+        is_estimated |= report->figures[option][i].is_estimated;
+    if (is_estimated)
+        text_printf(&text, "\n" UI_MUTED("%s"), tradeoffs_get_estimate_remark(report->language));
+
+    return row + ui_paragraph(canvas,
+                              (struct rect){row, 1, canvas->rows - row, canvas->columns - 1}, 0,
+                              STYLE_TEXT, note);
+}
+
 /* --- The screen ------------------------------------------------------------------------------- */
 
 /* Returns the row after the paragraph. */
@@ -64,7 +113,8 @@ static int draw_question_and_answer(const struct tradeoffs_drawing *drawing)
     struct canvas *canvas = drawing->canvas;
     bool has_recommendation = report->table->recommendation_count > 0;
     char answer[sizeof report->answer + 8] = "";
-    text_printf(&TEXT(answer), UI_STRONG("%.*s") "%s", (int)report->advice_bytes, report->answer,
+    text_printf(&TEXT(answer), UI_STRONG("%.*s") "%.*s", (int)report->advice_bytes, report->answer,
+                (int)(report->prose_bytes - report->advice_bytes),
                 report->answer + report->advice_bytes);
     int top = draw_tradeoffs_paragraph(canvas, 0, has_recommendation ? STYLE_TEXT : STYLE_STRONG,
                                        report->table->question.in[report->language]) +
@@ -84,12 +134,9 @@ static int draw_tradeoffs_content(struct tradeoffs_drawing *drawing)
     bool has_fields = report->experiment->fields.count > 0;
     int row = draw_question_and_answer(drawing) + (!drawing->is_compact || !has_fields);
     if (has_fields)
-        row = tradeoffs_draw_fields(drawing, row) +
-              (!drawing->is_compact || !(conditions || report->departures[0]));
+        row = tradeoffs_draw_fields(drawing, row) + (!drawing->is_compact || !conditions);
     if (conditions)
         row = draw_tradeoffs_paragraph(canvas, row, STYLE_MUTED, conditions);
-    if (report->departures[0])
-        row = draw_tradeoffs_paragraph(canvas, row, STYLE_MUTED, report->departures);
     drawing->top = row + (canvas->large && !drawing->is_compact);
     int end = canvas->phone ? 0 : tradeoffs_draw_grid(drawing);
     return ui_min(end ? end : tradeoffs_draw_list(drawing), canvas->rows);
@@ -196,7 +243,7 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
     }
     while (rows > body.rows && !drawing.is_compact) {
         canvas_release(&content);
-        drawing.is_compact = drawing.is_dense || !canvas->large;
+        drawing.is_compact = drawing.is_dense;
         drawing.is_dense = true;
         rows = draw_into_part(&drawing, canvas, body.columns);
     }

@@ -3,10 +3,9 @@
 
 #include "lab/app/explore/tradeoffs/view.h"
 
-#define HEADING_ROWS         3
-#define MIN_FIGURE_WIDTH     8 /* It keeps most columns in place while their figures arrive. */
-#define MAX_COLUMN_GAP       5
-#define EXPANDED_OPTION_ROWS 2 /* These rows hold the label and the option's use case. */
+#define HEADING_ROWS     3
+#define MIN_FIGURE_WIDTH 8 /* It keeps most columns in place while their figures arrive. */
+#define MAX_COLUMN_GAP   5
 
 struct grid_heading {
     char lines[HEADING_ROWS][EXPLORE_LABEL_BYTES];
@@ -18,7 +17,6 @@ struct tradeoffs_grid {
     int starts[TRADEOFFS_COLUMNS], ends[TRADEOFFS_COLUMNS]; /* A start includes the gap. */
     int cause_widths[TRADEOFFS_COLUMNS]; /* A capacity is followed by its cause. */
     int heading_rows;
-    bool is_expanded; /* Every option has a second row, with its use case and its notes. */
 };
 
 /* --- Layout ----------------------------------------------------------------------------------- */
@@ -78,41 +76,17 @@ static void fit_grid_column(struct tradeoffs_grid *grid, const struct tradeoffs_
         width++;
     for (int i = 0; i < report->table->option_count; i++)
         width = ui_max(width, tradeoffs_measure_figure(&report->figures[i][index]));
-    for (int i = 0; grid->is_expanded && i < column->note_count; i++)
-        if (!column->notes[i].replaces_value)
-            width = ui_max(width, ui_width(column->notes[i].text.in[report->language]));
     heading->width = width;
     grid->heading_rows = ui_max(grid->heading_rows, heading->count);
 }
 
-static bool has_notes_below_figures(const struct tradeoffs_column *column)
-{
-    for (int i = 0; i < column->note_count; i++)
-        if (!column->notes[i].replaces_value)
-            return true;
-    return false;
-}
-
-/* An option's use case may extend under the figures, up to the first column that has notes. */
-static bool use_cases_fit(const struct tradeoffs_grid *grid, const struct tradeoffs_report *report)
-{
-    const struct tradeoffs *table = report->table;
-    for (int column = 0; column < table->column_count; column++)
-        for (int i = 0; has_notes_below_figures(&table->columns[column]) && i < table->option_count;
-             i++)
-            if (1 + ui_width(table->options[i].use_case.in[report->language]) + 2 >
-                grid->ends[column] - grid->headings[column].width)
-                return false;
-    return true;
-}
-
 static bool lay_out_grid(struct tradeoffs_grid *grid, const struct tradeoffs_drawing *drawing,
-                         bool is_expanded, int max_heading_rows)
+                         int max_heading_rows)
 {
     const struct tradeoffs_report *report = &drawing->report;
     const struct tradeoffs *table = report->table;
     int label_end = 0;
-    *grid = (struct tradeoffs_grid){.is_expanded = is_expanded};
+    *grid = (struct tradeoffs_grid){0};
     for (int i = 0; i < table->option_count; i++)
         label_end = ui_max(label_end, 1 + ui_width(table->options[i].label.in[report->language]));
     for (int i = 0; i < table->column_count; i++)
@@ -123,7 +97,7 @@ static bool lay_out_grid(struct tradeoffs_grid *grid, const struct tradeoffs_dra
             grid->ends[i] = end;
             grid->starts[i] = end -= grid->headings[i].width + gap;
         }
-        if (end >= label_end && (!is_expanded || use_cases_fit(grid, report)))
+        if (end >= label_end)
             return true;
     }
     return false;
@@ -136,13 +110,9 @@ static void draw_grid_headings(const struct tradeoffs_drawing *drawing,
 {
     int end = drawing->top + grid->heading_rows;
     const struct tradeoffs *table = drawing->report.table;
-    const enum language language = drawing->report.language;
-    if (grid->is_expanded || table->is_cumulative)
+    if (tradeoffs_has_cumulative_rows(&drawing->report))
         ui_text(drawing->canvas, end - 1, 1, 0, STYLE_MUTED,
-                UI_FIT(grid->starts[0],
-                       table->is_cumulative
-                           ? tradeoffs_get_option_heading(table, language)
-                           : tr(language, "Option, and what it suits", "선택지와 적합한 경우")));
+                UI_FIT(grid->starts[0], tradeoffs_get_option_heading(&drawing->report)));
     for (int column = 0; column < table->column_count; column++) {
         const struct grid_heading *heading = &grid->headings[column];
         for (int i = 0; i < heading->count; i++) {
@@ -168,35 +138,44 @@ static void draw_grid_cell(const struct tradeoffs_drawing *drawing,
     tradeoffs_draw_figure(drawing, cell, row, end, column->kind == TRADEOFFS_METRIC);
     if (figure->note && column->kind == TRADEOFFS_CAPACITY)
         ui_printf(drawing->canvas, row, end + 1, 0, STYLE_MUTED, "(%s)", figure->note);
-    else if (grid->is_expanded)
-        ui_right(drawing->canvas, row + 1, end, STYLE_MUTED, figure->note);
 }
 
-static void draw_grid_option(struct tradeoffs_drawing *drawing, const struct tradeoffs_grid *grid,
-                             int index, int row)
+static bool has_spaced_rows(const struct tradeoffs_drawing *drawing)
+{
+    return drawing->canvas->large && !drawing->is_dense;
+}
+
+/* A label that names several changes goes above its figures, so that the columns stay in place.
+ * Returns the row after the option. */
+static int draw_grid_option(struct tradeoffs_drawing *drawing, const struct tradeoffs_grid *grid,
+                            int index, int row)
 {
     const struct tradeoffs_report *report = &drawing->report;
-    const struct tradeoffs_option *option = &report->table->options[index];
+    const char *label = report->labels[index];
     struct canvas *canvas = drawing->canvas;
-    bool is_selected = index == drawing->view->cursor.option;
-    int rows = 1 + grid->is_expanded;
-    if (is_selected) {
+    const bool is_selected = index == drawing->view->cursor.option;
+    const int label_end = grid->ends[0] - grid->headings[0].width - TRADEOFFS_BRACKET_COLUMNS;
+    const bool is_long = 1 + ui_width(label) > label_end;
+    const int rows = 1 + (is_long ? ui_paragraph_rows(canvas->columns - 1, label) : 0);
+    const int figure_row = row + rows - 1;
+
+    if (is_selected)
         ui_fill_panel(canvas, (struct rect){row, 0, rows, canvas->columns}, STYLE_SURFACE,
-                      grid->is_expanded && !drawing->is_dense);
-        drawing->cursor_end = row + rows;
-    }
-    ui_text(canvas, row, 1, 0, is_selected || grid->is_expanded ? STYLE_STRONG : STYLE_TEXT,
-            option->label.in[report->language]);
-    if (grid->is_expanded)
-        ui_text(canvas, row + 1, 1, 0, STYLE_MUTED, option->use_case.in[report->language]);
+                      has_spaced_rows(drawing));
+    ui_paragraph(canvas, (struct rect){row, 1, rows, canvas->columns - 1}, 0,
+                 is_selected ? STYLE_STRONG : STYLE_TEXT, label);
+    if (index == report->recommended_option)
+        tradeoffs_draw_tag(drawing, figure_row, 3 + (is_long ? 0 : ui_width(label)), label_end);
+
     for (int i = 0; i < report->table->column_count; i++)
-        draw_grid_cell(drawing, grid, (struct tradeoffs_cell){index, i}, row);
+        draw_grid_cell(drawing, grid, (struct tradeoffs_cell){index, i}, figure_row);
     canvas_spot(canvas, row, 0, rows, canvas->columns,
                 (struct spot){SPOT_ITEM, EXPLORE_FIRST_OPTION + index});
     for (int i = 0; i < report->table->column_count; i++)
-        canvas_spot(canvas, row, grid->starts[i] + TRADEOFFS_BRACKET_COLUMNS, rows,
+        canvas_spot(canvas, figure_row, grid->starts[i] + TRADEOFFS_BRACKET_COLUMNS, 1,
                     grid->ends[i] - grid->starts[i],
                     tradeoffs_get_cell_spot((struct tradeoffs_cell){index, i}));
+    return row + rows;
 }
 
 /* Draws the selected option's use case, and the note of the selected figure. */
@@ -207,14 +186,13 @@ static int draw_grid_footer(const struct tradeoffs_drawing *drawing, int row)
     const struct tradeoffs_figure *figure = &report->figures[cursor.option][cursor.column];
     struct canvas *canvas = drawing->canvas;
     char footer[EXPLORE_TEXT_BYTES] = "";
-    struct text text = TEXT(footer);
-    text_printf(&text, UI_MUTED("%s:") " %s",
-                tradeoffs_get_use_case_heading(report->table, report->language),
-                report->table->options[cursor.option].use_case.in[report->language]);
-    if (figure->note && report->table->columns[cursor.column].kind == TRADEOFFS_METRIC)
-        text_printf(&text, "\n" UI_MUTED("%s:") " %s (%s)",
-                    report->table->columns[cursor.column].measure.label.in[report->language],
-                    figure->text, figure->note);
+    row = tradeoffs_draw_option_note(drawing, row);
+    if (!figure->note || report->table->columns[cursor.column].kind != TRADEOFFS_METRIC)
+        return row;
+
+    text_printf(&TEXT(footer), UI_MUTED("%s:") " %s (%s)",
+                report->table->columns[cursor.column].measure.label.in[report->language],
+                figure->text, figure->note);
     return row + ui_paragraph(canvas,
                               (struct rect){row, 1, canvas->rows - row, canvas->columns - 1}, 0,
                               STYLE_TEXT, footer);
@@ -223,19 +201,12 @@ static int draw_grid_footer(const struct tradeoffs_drawing *drawing, int row)
 int tradeoffs_draw_grid(struct tradeoffs_drawing *drawing)
 {
     struct tradeoffs_grid grid;
-    if (!(drawing->canvas->large && lay_out_grid(&grid, drawing, true, 2)) &&
-        !lay_out_grid(&grid, drawing, false, 2) &&
-        !lay_out_grid(&grid, drawing, false, HEADING_ROWS))
+    if (!lay_out_grid(&grid, drawing, 2) && !lay_out_grid(&grid, drawing, HEADING_ROWS))
         return 0;
-    const int gap = grid.is_expanded && !drawing->is_dense;
+
     int row = drawing->top + grid.heading_rows + 1;
     draw_grid_headings(drawing, &grid);
-    for (int i = 0; i < drawing->report.table->option_count; i++) {
-        draw_grid_option(drawing, &grid, i, row + gap);
-        row += gap + (grid.is_expanded ? EXPANDED_OPTION_ROWS : 1);
-    }
-    if (grid.is_expanded)
-        return row + gap;
-    bool has_blank_row = !drawing->is_compact && !drawing->report.table->warning.in[LANGUAGE_EN];
-    return drawing->cursor_end = draw_grid_footer(drawing, row + has_blank_row);
+    for (int i = 0; i < drawing->report.table->option_count; i++)
+        row = draw_grid_option(drawing, &grid, i, row + has_spaced_rows(drawing));
+    return drawing->cursor_end = draw_grid_footer(drawing, row + !drawing->is_dense);
 }

@@ -39,20 +39,23 @@ static int draw_list_option(struct tradeoffs_drawing *drawing, int index, int to
     const struct tradeoffs_report *report = &drawing->report;
     const struct tradeoffs_cell cell = {index, drawing->view->cursor.column};
     const struct tradeoffs_figure *figure = &report->figures[index][cell.column];
-    const char *label = report->table->options[index].label.in[report->language];
+    const char *label = report->labels[index];
+    const char *note = figure->note;
     struct canvas *canvas = drawing->canvas;
     const int end = canvas->columns - 1;
     bool is_selected = index == drawing->view->cursor.option;
+    /* The cause of a limit is a part of its figure, so every row keeps it. */
+    if (!is_selected && report->table->columns[cell.column].kind == TRADEOFFS_METRIC)
+        note = NULL;
+
     bool shares_row = LIST_INDENT + ui_width(label) + 2 + tradeoffs_measure_figure(figure) <= end;
     int label_rows = ui_paragraph_rows(ui_max(TAP_COLUMNS, end - LIST_INDENT), label);
     int figure_row = shares_row ? top : top + label_rows;
     int note_row =
-        shares_row ||
-                LIST_INDENT + ui_width(figure->note) + 2 + tradeoffs_measure_figure(figure) > end
+        shares_row || LIST_INDENT + ui_width(note) + 2 + tradeoffs_measure_figure(figure) > end
             ? figure_row + 1
             : figure_row;
-    int rows =
-        ui_max(canvas->phone ? MIN_TAP_ROWS : 1, (figure->note ? note_row : figure_row) + 1 - top);
+    int rows = ui_max(canvas->phone ? MIN_TAP_ROWS : 1, (note ? note_row : figure_row) + 1 - top);
     if (is_selected) {
         ui_fill_panel(canvas, (struct rect){top, 0, rows, canvas->columns}, STYLE_SURFACE, false);
         drawing->cursor_end = top + rows;
@@ -60,10 +63,14 @@ static int draw_list_option(struct tradeoffs_drawing *drawing, int index, int to
     ui_text(canvas, top, 1, 0, STYLE_MUTED, is_selected ? UI_YOU("●") : "○");
     draw_list_text(canvas, top, LIST_INDENT, end, is_selected ? STYLE_STRONG : STYLE_TEXT, label);
     tradeoffs_draw_figure(drawing, cell, figure_row, end, false);
-    if (figure->note)
+    if (note)
         ui_right(canvas, note_row,
                  note_row == figure_row ? end - tradeoffs_measure_figure(figure) - 2 : end,
-                 STYLE_MUTED, UI_FIT(end, figure->note));
+                 STYLE_MUTED, UI_FIT(end, note));
+    if (index == report->recommended_option && rows > label_rows)
+        tradeoffs_draw_tag(drawing, top + label_rows, LIST_INDENT,
+                           end - ui_width(note) - 2 -
+                               (shares_row ? 0 : tradeoffs_measure_figure(figure) + 2));
     canvas_spot(canvas, top, 0, rows, canvas->columns,
                 (struct spot){SPOT_ITEM, EXPLORE_FIRST_OPTION + index});
     return top + rows;
@@ -72,13 +79,8 @@ static int draw_list_option(struct tradeoffs_drawing *drawing, int index, int to
 int tradeoffs_draw_list(struct tradeoffs_drawing *drawing)
 {
     const struct tradeoffs_report *report = &drawing->report;
-    char use_case[EXPLORE_TEXT_BYTES] = "";
     int row = draw_column_heading(drawing);
     for (int i = 0; i < report->table->option_count; i++)
         row = draw_list_option(drawing, i, row);
-    text_printf(&TEXT(use_case), UI_MUTED("%s:") " %s",
-                tradeoffs_get_use_case_heading(report->table, report->language),
-                report->table->options[drawing->view->cursor.option].use_case.in[report->language]);
-    return row +
-           draw_list_text(drawing->canvas, row, 1, drawing->canvas->columns, STYLE_TEXT, use_case);
+    return tradeoffs_draw_option_note(drawing, row);
 }

@@ -19,8 +19,7 @@ static void append_exported_cell(struct text *to, const struct tradeoffs_report 
     const struct tradeoffs *table = report->table;
     enum language language = report->language;
     if (column < 0) {
-        text_add(to, row < 0 ? tradeoffs_get_option_heading(table, language)
-                             : table->options[row].label.in[language]);
+        text_add(to, row < 0 ? tradeoffs_get_option_heading(report) : report->labels[row]);
     } else if (column == table->column_count) {
         text_add(to, row < 0 ? tradeoffs_get_use_case_heading(table, language)
                              : table->options[row].use_case.in[language]);
@@ -68,7 +67,7 @@ void tradeoffs_append_text(struct text *to, const struct tradeoffs_report *repor
                     : tr(language, "What each option suits:", "선택지별 적합한 경우:"));
     for (int i = 0; i < table->option_count; i++) {
         text_add(to, "  ");
-        append_without_markup(to, table->options[i].label.in[language], ": ");
+        append_without_markup(to, report->labels[i], ": ");
         append_without_markup(to, table->options[i].use_case.in[language], "\n");
     }
     text_table_end(&rows);
@@ -126,23 +125,11 @@ static void add_option_advice(struct advice *to, const struct experiment *experi
     }
 }
 
-/* Returns the result of the option's search, which is empty until it has chosen its changes. */
-static const struct experiment_result *find_search_result(const struct tradeoffs_report *report,
-                                                          int option)
-{
-    static const struct experiment_result pending;
-    for (int i = 0; i < report->table->column_total; i++)
-        if (report->table->columns[i].kind != TRADEOFFS_METRIC &&
-            report->figures[option][i].sized_row)
-            return &report->figures[option][i].sized_row->result;
-    return &pending;
-}
-
 struct advice tradeoffs_make_advice(const struct tradeoffs_report *report, int option)
 {
     struct advice advice = {0};
     const struct tradeoffs_option *entry = &report->table->options[option];
-    const struct experiment_result *search = find_search_result(report, option);
+    const struct experiment_result *search = tradeoffs_find_search_result(report, option);
     char cap[16] = "";
     bool includes_above =
         report->table->is_cumulative && !experiment_is_tuned(report->experiment, &entry->plan);
@@ -176,8 +163,7 @@ void tradeoffs_write_settings(FILE *file, const struct tradeoffs_report *report,
 {
     struct advice advice = tradeoffs_make_advice(report, option);
     char label[EXPLORE_TEXT_BYTES] = "";
-    markdown_escape(&TEXT(label), report->table->options[option].label.in[report->language],
-                    MARKDOWN_BACKTICKS);
+    markdown_escape(&TEXT(label), report->labels[option], MARKDOWN_BACKTICKS);
     if (advice.count)
         fprintf(file, tr(report->language, "\nSettings for \"%s\":\n", "\n\"%s\" 설정:\n"), label);
     advice_write_markdown(file, &advice, report->language);
@@ -189,7 +175,7 @@ void tradeoffs_append_settings(struct text *to, const struct tradeoffs_report *r
     const struct tradeoffs_option *entry = &report->table->options[option];
     const char *caution = tradeoffs_get_option_caution(report, option);
     struct advice advice = tradeoffs_make_advice(report, option);
-    append_without_markup(to, entry->label.in[report->language], ": ");
+    append_without_markup(to, report->labels[option], ": ");
     append_without_markup(to, entry->use_case.in[report->language], "\n");
     if (caution && advice.count)
         text_printf(to, "%s\n", caution);

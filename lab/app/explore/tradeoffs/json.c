@@ -130,10 +130,12 @@ static void write_tradeoffs_option_json(struct json *json, const struct tradeoff
                                         int index, bool has_scripts)
 {
     const struct tradeoffs_option *option = &report->table->options[index];
+    const bool is_listed = index < report->table->option_count;
     json_open(json, NULL, '{');
     json_string(json, "name", option->name);
-    json_bool(json, "listed", index < report->table->option_count);
-    write_prose_json(json, "label", option->label.in[report->language]);
+    json_bool(json, "listed", is_listed);
+    write_prose_json(json, "label",
+                     is_listed ? report->labels[index] : option->label.in[report->language]);
     write_prose_json(json, "suits", option->use_case.in[report->language]);
     /* The web page gets the table with every frame, and does not use its settings. */
     if (has_scripts) {

@@ -2,6 +2,7 @@
 #include "lab/app/explore/shared_keys.h"
 #include "lab/app/explore/story/story.h"
 #include "lab/app/explore/tradeoffs/view.h"
+#include "lab/course/experiment/tour.h"
 
 #define SCROLL_ROWS 8
 
@@ -139,6 +140,68 @@ static void watch_selected_cell(struct model *model)
     model->scroll = 0;
     explore_move_to_position(model, &position);
     explore_replay(model);
+}
+
+/* An answer that was opened by name has only an untouched run behind it. */
+static bool has_played_run(const struct explore *explore)
+{
+    const struct experiment *root = experiment_get_root(explore->experiment);
+    const struct explore_position *position = &explore->parent_view.position;
+    uint64_t clock_ns = position->clock_ns;
+    if (explore->experiment == root) {
+        position = &explore->position;
+        clock_ns = explore->player.shown_ns;
+    }
+    return clock_ns || position->stop != EXPERIMENT_NONE ||
+           !plan_equals(root, &position->plan, &root->defaults);
+}
+
+/* Returns whether the run behind the table is about the open question. */
+static bool has_fitting_run(const struct explore *explore)
+{
+    const struct experiment *root = experiment_get_root(explore->experiment);
+    const struct explore_position *position = &explore->parent_view.position;
+    const struct experiment_tour *tour = explore->parent_view.tour;
+    const int question = explore->tradeoffs.question;
+    if (explore->experiment == root)
+        return true;
+    if (tour && tour_find_answer(root, tour) == question)
+        return true;
+    /* A setting that the learner has never seen does not make a run fit a further question. */
+    return (question == 0 || has_played_run(explore)) &&
+           questions_find_matching(root, &position->plan, position->tab) == question;
+}
+
+static bool open_tour_of_question(struct model *model)
+{
+    struct explore *explore = explore_get_state(model);
+    const struct experiment *root = experiment_get_root(explore->experiment);
+    for (int i = 0; i < root->tour_count; i++) {
+        const struct experiment_tour *tour = &root->tours[i];
+        if (!tour->answer || tour_find_answer(root, tour) != explore->tradeoffs.question)
+            continue;
+
+        tradeoffs_close(model);
+        explore->tour = tour;
+        explore->position.stop = EXPERIMENT_NONE;
+        explore_go_to_tour_stop(model, 0);
+        explore->undo_count = 0; /* The earlier positions may be stops of another tour. */
+        return true;
+    }
+    return explore->leads_to_path && path_open_question_tour(model, explore->experiment);
+}
+
+void tradeoffs_open_run(struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    const bool is_fitting = has_fitting_run(explore);
+    if (!(is_fitting && has_played_run(explore)) && open_tour_of_question(model))
+        return;
+
+    if (is_fitting)
+        tradeoffs_close(model);
+    else
+        watch_selected_cell(model);
 }
 
 bool tradeoffs_shows_watched_cell(const struct explore *explore)
@@ -328,7 +391,11 @@ const struct action tradeoffs_keys[] = {
      {"another answer", "다른 답변"},
      .call = tradeoffs_open_next_question,
      .here = tradeoffs_has_next_question},
-    {"[", IF_ROOM, {"Try it", "실험으로"}, .call = tradeoffs_close, .here = can_return_to_explore},
+    {"[",
+     IF_ROOM,
+     {"Try it", "실험으로"},
+     .call = tradeoffs_open_run,
+     .here = can_return_to_explore},
     {"]",
      IN_HELP,
      {"next page", "다음 페이지"},

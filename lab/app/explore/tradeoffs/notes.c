@@ -32,8 +32,7 @@ static void notes_page_show_option(struct notes_page *page, int option)
 {
     const struct tradeoffs *table = page->report.table;
     const enum language language = page->report.language;
-    text_printf(&TEXT(page->heading), UI_STRONG("%s:") " %s",
-                table->options[option].label.in[language],
+    text_printf(&TEXT(page->heading), UI_STRONG("%s:") " %s", page->report.labels[option],
                 table->options[option].use_case.in[language]);
 
     if (page->advice.count)

@@ -87,6 +87,10 @@ enum tradeoffs_reply tradeoffs_run_plain_line(struct model *model, const char *l
         print_settings_and_notes(model);
         return TRADEOFFS_HANDLED;
     }
+    if (strcmp(line, "[") == 0 && !explore_has_next_step(model)) {
+        tradeoffs_open_run(model);
+        return TRADEOFFS_CHANGED;
+    }
     if (strcmp(line, "]") == 0 && tradeoffs_has_next_question(model)) {
         tradeoffs_open_next_question(model);
         return TRADEOFFS_CHANGED;

@@ -35,6 +35,9 @@ void tradeoffs_open_next_question(struct model *model);
 /* Moves the cursor to the recommended option, unless the learner has chosen one. */
 void tradeoffs_select_recommended(struct explore *explore);
 void tradeoffs_close(struct model *model);
+/* Leaves the table for a run of its question: the run that led to it, a tour that ends on it, or
+ * else the selected cell. That tour may belong to another experiment. */
+void tradeoffs_open_run(struct model *model);
 void tradeoffs_select_adjacent_option(struct model *model, int by);
 void tradeoffs_click_item(struct model *model, int32_t item);
 unsigned tradeoffs_list_menu_items(const struct model *model, struct action rows[MENU_ROWS_MAX]);
@@ -79,8 +82,9 @@ struct tradeoffs_drawing {
     struct canvas *canvas;  /* It is as wide as the body, and taller than any table. */
     const char *typed_text; /* The text of the field that is being edited, or NULL. */
     int top;                /* The table's first row. */
-    bool is_dense;          /* There is no blank row between the options. */
+    bool is_dense;          /* There is no blank row within the table or above its note. */
     bool is_compact;        /* The screen has no rows to spare. */
+    bool has_tag;           /* The recommended row had room for its tag. */
     int cursor_end;         /* The row after the selected option. */
 };
 
@@ -89,6 +93,12 @@ struct tradeoffs_drawing {
 int tradeoffs_draw_grid(struct tradeoffs_drawing *drawing);
 int tradeoffs_draw_list(struct tradeoffs_drawing *drawing);
 int tradeoffs_draw_fields(const struct tradeoffs_drawing *drawing, int row);
+
+/* Draws the selected option's use case, which also says that the option is recommended unless its
+ * row has a tag. */
+int tradeoffs_draw_option_note(const struct tradeoffs_drawing *drawing, int row);
+/* Tags the recommended option's row, if the tag fits between these columns. */
+void tradeoffs_draw_tag(struct tradeoffs_drawing *drawing, int row, int column, int end);
 
 /* The cursor takes this many columns on each side of a figure. */
 #define TRADEOFFS_BRACKET_COLUMNS 2

@@ -60,7 +60,7 @@ static void append_selected_option(struct text *to, const struct model *model)
     int option = explore->tradeoffs.cursor.option;
     struct tradeoffs_report report;
     tradeoffs_make_report(&report, explore, model->language);
-    recap_append_prose(to, report.table->options[option].label.in[model->language]);
+    recap_append_prose(to, report.labels[option]);
     for (int i = 0; i < report.table->column_count; i++)
         if (report.figures[option][i].row)
             text_printf(to, "; %s: %s", report.table->columns[i].measure.label.in[model->language],

@@ -47,12 +47,12 @@ static void append_conclusion_cells(struct text *out, const struct tradeoffs_rep
 {
     const struct tradeoffs *table = report->table;
     enum language language = report->language;
-    append_conclusion_cell(out, tradeoffs_get_option_heading(table, language));
+    append_conclusion_cell(out, tradeoffs_get_option_heading(report));
     for (int column = 0; column < table->column_count; column++)
         append_conclusion_cell(out, table->columns[column].measure.label.in[language]);
     append_conclusion_cell(out, tradeoffs_get_use_case_heading(table, language));
     for (int row = 0; row < table->option_count; row++) {
-        append_conclusion_cell(out, table->options[row].label.in[language]);
+        append_conclusion_cell(out, report->labels[row]);
         for (int column = 0; column < table->column_count; column++) {
             const struct tradeoffs_figure *value = &report->figures[row][column];
             char cell[EXPLORE_TEXT_BYTES];
@@ -72,9 +72,7 @@ static void describe_settings(struct conclusion *out, const struct tradeoffs_rep
     if (report->recommended_option == EXPERIMENT_NONE)
         return;
     struct advice advice = tradeoffs_make_advice(report, report->recommended_option);
-    recap_append_prose(
-        &TEXT(label),
-        report->table->options[report->recommended_option].label.in[report->language]);
+    recap_append_prose(&TEXT(label), report->labels[report->recommended_option]);
     conclusion_set_settings(out, label, &advice, report->language);
     advice_release(&advice);
 }

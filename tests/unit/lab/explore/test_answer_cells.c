@@ -176,11 +176,11 @@ static void a_recommendation_arrives_sentence_by_sentence(void **state)
     assert_int_equal(answer_make_report()->advice_bytes, 0);
     assert_int_equal(answer_make_report()->recommended_option, EXPERIMENT_NONE);
     answer_set_cell(2, 0, 0);
-    assert_string_equal(get_answer(), "Use AOF.");
+    assert_string_equal(get_answer(), "Use AOF. Simulating...");
     assert_int_equal(answer_make_report()->recommended_option, 2);
     answer_set_cell(2, 1, 30);
     assert_string_equal(get_answer(), "Use AOF. It acks 30. Measure it.");
-    assert_int_equal(answer_make_report()->advice_bytes, strlen("Use AOF."));
+    assert_int_equal(answer_make_report()->advice_bytes, strlen("Use AOF. Simulating..."));
     answer_set_cell(1, 0, 5);
     assert_string_equal(get_answer(), "Use AOF. It acks 30. RDB acks .... Measure it.");
     answer_set_cell(0, 0, 0);
@@ -224,7 +224,7 @@ static void a_search_shows_its_verdict_before_its_limit(void **state)
         const char *verdicts, *limit;
     } cases[] = {{0, 0, false, "... | ...", "| ..."},
                  {1000, 0, false, "... | ...", "| 1,000+ (measuring)"},
-                 {1000, 1400, false, "! tight | ...", "| 1,000+ (measuring)"},
+                 {1000, 1400, false, "! tight | ! needs 2 servers", "| 1,000+ (measuring)"},
                  {1500, 0, false, "✓ keeps up | ✓ keeps up", "| 1,500+ (measuring)"},
                  {1500, 0, true, "✓ keeps up | ✓ keeps up", "| 1,500+"},
                  {1400, 1500, true, "! tight | ! needs 2 servers", "| 1,400 (CPU)"},
@@ -239,6 +239,18 @@ static void a_search_shows_its_verdict_before_its_limit(void **state)
     }
 }
 
+static void servers_are_named_once_no_trial_can_change_their_number(void **state)
+{
+    (void)state;
+    answer_open(ANSWER_CHAT);
+    struct capacity_search *search = &answer_set_search(1, 500, 1000, false)->capacity;
+    assert_string_equal(get_answer(), "Simulating...");
+    search->failed.crash_users = 750;
+    assert_string_equal(get_answer(), "Simulating...");
+    search->failed.crash_users = 749;
+    assert_text_has(get_answer(), "Run 3 ");
+}
+
 static void a_sentence_names_the_servers_and_the_changes(void **state)
 {
     (void)state;
@@ -247,9 +259,9 @@ static void a_sentence_names_the_servers_and_the_changes(void **state)
     assert_string_equal(format_column(1), "~500 (CPU) | ...");
     assert_string_equal(get_answer(), "Simulating...");
     struct experiment_result *result = answer_set_search(1, 1500, 0, false);
-    assert_string_equal(get_answer(), "Run 1 with the default settings.");
+    assert_string_equal(get_answer(), "Run 1 with the default settings. Simulating...");
     result->tuning.changes = bitset_of(2);
-    assert_string_equal(get_answer(), "Run 1 with a heap.");
+    assert_string_equal(get_answer(), "Run 1 with a heap. Simulating...");
     result->tuning.changes |= bitset_of(1) | bitset_of(3);
     answer_set_search(1, 750, 760, true);
     assert_string_equal(get_answer(), "Run 2 with a pool, a heap and a cap. Each holds 750. Limits "
@@ -273,6 +285,7 @@ int main(void)
         cmocka_unit_test(a_recommendation_arrives_sentence_by_sentence),
         cmocka_unit_test(the_selected_option_is_recommended_unless_a_sentence_names_one),
         cmocka_unit_test(a_search_shows_its_verdict_before_its_limit),
+        cmocka_unit_test(servers_are_named_once_no_trial_can_change_their_number),
         cmocka_unit_test(a_sentence_names_the_servers_and_the_changes),
     };
     return tiny_run_tests(tests);

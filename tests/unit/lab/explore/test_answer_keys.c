@@ -203,8 +203,8 @@ static void an_answer_leads_along_the_path_until_a_figure_is_selected(void **sta
     tiny_send_keys("Up ]");
     assert_false(get_view()->has_cursor);
     tiny_send_keys("[");
-    assert_null(tiny.explore->experiment->parent);
-    tiny_send_keys("]");
+    assert_true(tradeoffs_shows_watched_cell(tiny.explore));
+    tiny_send_keys("] ]");
     page_resize(tiny.lab, 44, 30);
     page_click_on(tiny.lab, "No disk");
     assert_true(get_view()->has_cursor);

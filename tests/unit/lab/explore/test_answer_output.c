@@ -193,6 +193,41 @@ static void json_keeps_released_columns_in_place_and_adds_scripts(void **state)
     assert_text_has(tiny.text, "print orders.lost");
 }
 
+static void json_keeps_an_unlisted_row_at_its_position(void **state)
+{
+    (void)state;
+    answer_open(ANSWER_OPTIONS "tradeoffs cumulative\n"
+                               "tradeoffs option new \"New\" appended disk=aof\n"
+                               "tradeoffs suits \"Some\"\n"
+                               "tradeoffs option old \"Old\" unlisted disk=aof\n"
+                               "tradeoffs suits \"Nobody\"\n"
+                               "tradeoffs settings \"inherited yes\"\n"
+                               "tradeoffs option last \"Last\" selected disk=aof\n"
+                               "tradeoffs suits \"All\"\n"
+                               "tradeoffs column gone orders.lost \"Gone\" unlisted x@2s\n"
+                               "tradeoffs column lost orders.lost \"Lost\" x@2s\n" ANSWER_SENTENCE);
+    answer_set_column(0, 2, 1, 0);
+    assert_shows(tiny.lab, "Note: All");
+    assert_hides(tiny.lab, "Old");
+    assert_hides(tiny.lab, "Gone");
+
+    tiny.explore->tradeoffs.computes_unlisted = true;
+    const char *rest = format_json(true);
+    const char *const parts[] = {"recommended: last",
+                                 "{name: gone,",
+                                 "{name: lost,",
+                                 "{name: aof,",
+                                 "{name: old,listed: false,label: Old,suits: Nobody",
+                                 "best: true,good: true",
+                                 "{name: last,",
+                                 "inherited yes",
+                                 "{name: new,"};
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+        assert_text_has(rest, parts[i]);
+        rest = strstr(rest, parts[i]);
+    }
+}
+
 static void json_has_the_trial_that_decided_a_capacity(void **state)
 {
     (void)state;
@@ -316,6 +351,7 @@ int main(void)
         cmocka_unit_test(a_tuned_option_has_only_the_blocks_of_its_changes),
         cmocka_unit_test(json_has_every_part_of_the_table),
         cmocka_unit_test(json_keeps_released_columns_in_place_and_adds_scripts),
+        cmocka_unit_test(json_keeps_an_unlisted_row_at_its_position),
         cmocka_unit_test(json_has_the_trial_that_decided_a_capacity),
         cmocka_unit_test(a_built_in_cell_has_an_address),
         cmocka_unit_test(claims_apply_only_to_the_default_numbers),

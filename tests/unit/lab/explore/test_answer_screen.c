@@ -42,11 +42,13 @@ static void a_terminal_shows_the_use_case_and_the_note_of_the_cursor(void **stat
     tiny_assert_screen("answer-typing-80x24-ko");
 }
 
-static void a_large_screen_shows_all_use_cases_and_notes(void **state)
+static void a_large_screen_shows_only_the_selected_use_case(void **state)
 {
     (void)state;
     answer_open(ANSWER_FIELDS ANSWER_FULL, .columns = 120, .rows = 40);
     answer_fill();
+    assert_shows(tiny.lab, "Suits: Orders");
+    assert_hides(tiny.lab, "Caches");
     tiny_assert_screen("answer-120x40");
 }
 
@@ -62,6 +64,8 @@ static void a_capacity_has_its_cause_and_no_cursor(void **state)
     tiny_assert_screen("answer-capacity-80x24");
     assert_int_equal(tiny_find_column("Your load"), column);
     page_resize(tiny.lab, 90, 24);
+    assert_hides(tiny.lab, "Each row adds to the last");
+    answer_open(ANSWER_BARE "tradeoffs cumulative\n");
     assert_shows(tiny.lab, "Each row adds to the last");
 }
 
@@ -129,23 +133,16 @@ static void a_column_is_as_wide_as_its_longest_word_or_figure(void **state)
     assert_int_equal(tiny_find_column("! 5"), column - 9);
 }
 
-static void a_use_case_never_runs_into_a_note(void **state)
+static void the_note_names_the_recommendation_if_its_row_has_no_room(void **state)
 {
     (void)state;
-    answer_open(ANSWER_BARE, .columns = 120, .rows = 40);
+    answer_open(ANSWER_FULL);
     answer_fill();
-    assert_int_equal(tiny_find_row("It depends."), tiny_find_row("Which disk?") + 1);
-    /* The gap between the columns can shrink by 3, and 2 columns stay free. */
-    const int room = tiny_find_column("every order") - tiny_find_column("Caches") + 3 - 2;
-    get_table()->options[0].use_case.in[0] = make_word(room);
-    assert_shows(tiny.lab, "w  every order");
-    get_table()->options[0].use_case.in[0] = make_word(room + 1);
-    assert_shows(tiny.lab, "Suits: w");
-    get_table()->options[0].use_case.in[0] = make_word(room + 10);
-    get_table()->columns[0].notes[0].replaces_value = true;
-    get_table()->columns[0].notes[0].text.in[0] = make_word(100);
-    answer_set_cell(0, 0, 1);
-    assert_shows(tiny.lab, "Option, and what it suits");
+    assert_shows(tiny.lab, "AOF  Recommended");
+    get_table()->options[2].label.in[0] = make_word(50);
+    assert_shows(tiny.lab, "Recommended for: Orders");
+    tiny_send_keys("Up");
+    assert_shows(tiny.lab, "Suits: Sessions");
 }
 
 static void a_short_terminal_gives_up_blank_rows_before_it_scrolls(void **state)
@@ -153,8 +150,9 @@ static void a_short_terminal_gives_up_blank_rows_before_it_scrolls(void **state)
     (void)state;
     answer_open(ANSWER_FIELDS ANSWER_FULL);
     answer_fill();
-    assert_string_equal(outline_body(21), "WU...U1.OLt.NRAS.W.E.");
-    assert_string_equal(outline_body(20), "WU...U1.OLt.NRAS.W.E");
+    assert_string_equal(outline_body(22), "WU...U1.OLt.NRA.S.W.E.");
+    assert_string_equal(outline_body(21), "WU...U1.OLt.NRA.S.W.E");
+    assert_string_equal(outline_body(20), "WU...U1.OLt.NRA.S.WE");
     assert_string_equal(outline_body(19), "WU...U1.OLt.NRAS.WE");
     assert_string_equal(outline_body(18), "WU..U1OLt.NRAS.W.E");
     assert_string_equal(outline_body(17), "WU..U1OLt.NRAS.WE");
@@ -174,14 +172,14 @@ static void a_large_screen_first_gives_up_the_rows_between_options(void **state)
     (void)state;
     answer_open(ANSWER_FULL, .columns = 120, .rows = 40);
     answer_fill();
-    assert_string_equal(outline_body(26), "W.U..O.LO..NC.RS.AO..W.E..");
-    assert_string_equal(outline_body(22), "W.U..O.LO.NCRSAO.W.E..");
-    assert_string_equal(outline_body(20), "WU..OLO.NCRSAO.W.E..");
+    assert_string_equal(outline_body(24), "W.U..O.Lt..N.R.A.S.W.E..");
+    assert_string_equal(outline_body(20), "W.U..O.Lt.NRAS.W.E..");
+    assert_string_equal(outline_body(18), "WU..OLt.NRAS.W.E..");
     tiny_send_keys("Down");
-    assert_string_equal(outline_body(18), "..OLO.NCRSAO.W.E..");
+    assert_string_equal(outline_body(16), "..OLt.NRAS.W.E..");
 }
 
-static void departures_follow_the_conditions(void **state)
+static void departures_appear_only_in_the_notes(void **state)
 {
     (void)state;
     answer_open(ANSWER_FIELDS ANSWER_BARE);
@@ -189,9 +187,9 @@ static void departures_follow_the_conditions(void **state)
     free(get_table()->departures[0]);
     get_table()->departures[0] = strdup("Changed: no replica");
     assert_text_has(answer_make_report()->conditions, "One crash · Changed: no replica");
-    assert_int_equal(tiny_find_row("Changed"), tiny_find_row("One crash") + 1);
-    get_table()->conditions.in[0] = NULL;
-    assert_string_equal(outline_body(13), "WIU1CLt.NRASE");
+    assert_hides(tiny.lab, "Changed");
+    tiny_send_keys("i");
+    assert_shows(tiny.lab, "no replica");
 }
 
 static void fields_move_closer_and_then_wrap(void **state)
@@ -295,16 +293,16 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_terminal_shows_the_use_case_and_the_note_of_the_cursor),
-        cmocka_unit_test(a_large_screen_shows_all_use_cases_and_notes),
+        cmocka_unit_test(a_large_screen_shows_only_the_selected_use_case),
         cmocka_unit_test(a_capacity_has_its_cause_and_no_cursor),
         cmocka_unit_test(a_phone_shows_one_column_at_a_time),
         cmocka_unit_test(a_long_label_moves_the_figure_and_the_note_down),
         cmocka_unit_test(a_crowded_grid_wraps_its_headings_and_then_becomes_a_list),
         cmocka_unit_test(a_column_is_as_wide_as_its_longest_word_or_figure),
-        cmocka_unit_test(a_use_case_never_runs_into_a_note),
+        cmocka_unit_test(the_note_names_the_recommendation_if_its_row_has_no_room),
         cmocka_unit_test(a_short_terminal_gives_up_blank_rows_before_it_scrolls),
         cmocka_unit_test(a_large_screen_first_gives_up_the_rows_between_options),
-        cmocka_unit_test(departures_follow_the_conditions),
+        cmocka_unit_test(departures_appear_only_in_the_notes),
         cmocka_unit_test(fields_move_closer_and_then_wrap),
         cmocka_unit_test(a_phone_scrolls_with_a_button_or_with_the_cursor),
         cmocka_unit_test(a_terminal_scrolls_a_long_answer),

@@ -271,6 +271,7 @@ static void an_included_question_starts_afresh_and_its_parent_is_restored(void *
     assert_int_equal(tiny.explore->undo_count, 0);
     assert_int_equal(tiny.explore->selected, 0);
     assert_int_equal(tiny.explore->visited_values[0], 0);
+    tiny_press("]");
     tiny_press("[");
     assert_plan("disk=aof load=high x@1s");
     assert_tabs("disk load(Low *High)");
@@ -286,7 +287,7 @@ static void a_link_to_an_included_question_leaves_the_tour_to_its_parent(void **
     assert_null(tiny.explore->tour);
     tiny.explore->is_on_path = true;
     press_button("See the answer");
-    tiny_press("[");
+    tradeoffs_close(tiny.model);
     assert_non_null(tiny.explore->tour);
     assert_int_equal(tiny.explore->position.stop, EXPERIMENT_NONE);
     assert_clock("2000 playing");

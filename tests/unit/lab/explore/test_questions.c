@@ -152,12 +152,14 @@ static void an_included_question_carries_its_numbers_and_returns_to_its_parent(v
     assert_address(lab, "#explore=persistence,question=size,data=100MB,persistence=both");
     press(lab, KEY_CODE_ESCAPE);
     type(lab, "[");
+    assert_address(lab, "#explore=persistence,question=size,data=100MB,persistence=both");
+    type(lab, "]][");
     assert_address(lab, "#explore=persistence,persistence=aof");
     type(lab, "]]");
     assert_shows(lab, "100 MB");
     assert_true(open_link(lab, "#explore=persistence,question=size,ram=1GiB&step=tradeoffs"));
     finish_frame(lab);
-    assert_shows(lab, "RAM이 4 GiB인 서버를 쓰세요");
+    assert_shows(lab, "RAM이 4 GiB인 서버가 필요합니다");
     assert_false(open_link(lab, "#explore=persistence,question=size,ram=1TB&step=tradeoffs"));
     assert_false(open_link(lab, "#explore=persistence,question=cost"));
     close_lab(lab);
@@ -191,14 +193,126 @@ static struct lab *open_chat_answer(const char *numbers)
     return lab;
 }
 
+static void assert_answer_has(struct lab *lab, const char *text)
+{
+    struct tradeoffs_report report;
+    tradeoffs_make_report(&report, explore_get_state(&lab->model), LANGUAGE_EN);
+    if (!strstr(report.answer, text))
+        fail_msg("\"%s\" lacks \"%s\"", report.answer, text);
+}
+
+/* These are the costliest of the typical numbers. The event budget keeps them within 3 CPU seconds.
+ */
+static void a_large_chat_gets_its_recommendation_before_the_other_cells(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    const struct explore *explore = explore_get_state(&lab->model);
+    struct tradeoffs_report report;
+    (void)state;
+    assert_true(open_link(lab, "#explore=websocket,question=chat,online=60000,every=300s,write=5ms,"
+                               "room=2&step=tradeoffs"));
+    do {
+        assert_true(update_work(&lab->model));
+        tradeoffs_make_report(&report, explore, LANGUAGE_EN);
+        if (explore->rows.simulated_events > 500000)
+            assert_answer_has(lab, "Plan for about 5,400 users");
+    } while (report.recommended_option == EXPERIMENT_NONE);
+
+    assert_answer_has(lab, "you need 5 servers");
+    assert_in_range(explore->rows.simulated_events, 1, 6500000);
+    assert_string_equal(report.figures[tradeoffs_find_option(report.table, "pool")][0].text, "...");
+    close_lab(lab);
+}
+
+/* Opens the first answer, returns the events that it has simulated, and closes Explore. */
+static uint64_t count_answer_events(struct lab *lab, const char *source, uint64_t seed,
+                                    const char *rate)
+{
+    static const struct explore_host host;
+    struct explore *explore = explore_get_state(&lab->model);
+    char error[LINE_BYTES] = "";
+    struct experiment *experiment =
+        experiment_parse("two.lab", source, SIZE_MAX, LANGUAGE_EN, &TEXT(error));
+    assert_non_null(experiment);
+    experiment->seed = seed;
+
+    explore_open(&lab->model, experiment, &(struct explore_options){.host = &host});
+    type(lab, "]");
+    enter_number(lab, rate);
+    finish_frame(lab);
+    assert_shows(lab, "Keep ten threads.");
+
+    const uint64_t events = explore->rows.simulated_events;
+    explore_close(&lab->model);
+    return events;
+}
+
+static void an_answer_runs_again_only_for_other_content_numbers_or_seeds(void **state)
+{
+    struct lab *lab = open_two_questions(80, 24);
+    (void)state;
+    for (int visit = 0; visit < 2; visit++) {
+        const bool is_new = visit == 0;
+        assert_int_equal(count_answer_events(lab, TWO_QUESTIONS, 0, "20") > 0, is_new);
+        assert_int_equal(count_answer_events(lab, TWO_QUESTIONS, 0, "30") > 0, is_new);
+        assert_int_equal(count_answer_events(lab, TWO_QUESTIONS, 2, "20") > 0, is_new);
+        assert_int_equal(count_answer_events(lab, TWO_QUESTIONS "warm-up 1s\n", 0, "20") > 0,
+                         is_new);
+    }
+    close_lab(lab);
+}
+
+static void an_answer_is_complete_at_once_after_a_visit_to_home(void **state)
+{
+    static const char link[] =
+        "#explore=persistence,question=size,data=10MB,writes=5&step=tradeoffs";
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    const struct explore *explore = explore_get_state(&lab->model);
+    (void)state;
+    assert_true(open_link(lab, link));
+    finish_frame(lab);
+    assert_true(explore->rows.simulated_events > 0);
+    press(lab, KEY_CODE_ESCAPE);
+    assert_false(tradeoffs_is_shown(&lab->model));
+
+    assert_true(open_link(lab, link));
+    assert_false(explore_is_computing(explore));
+    assert_int_equal(explore->rows.simulated_events, 0);
+    assert_answer_has(lab, "a restart takes about");
+    close_lab(lab);
+}
+
+static void the_bracket_opens_the_questions_tour_or_else_its_selected_row(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    const struct explore *explore = explore_get_state(&lab->model);
+    (void)state;
+    assert_true(open_link(lab, "#explore=replication,question=failover&step=tradeoffs"));
+    type(lab, "[");
+    assert_non_null(explore->tour->answer);
+    assert_string_equal(explore->tour->answer, "failover");
+    assert_int_equal(explore->position.stop, 0);
+
+    assert_true(open_link(lab, "#explore=keep-alive,question=protocol&step=tradeoffs"));
+    type(lab, "[");
+    assert_string_equal(explore->experiment->name, "multiplexing");
+    assert_true(explore_is_touring(explore));
+
+    assert_true(open_link(lab, "#explore=replication,question=backup&step=tradeoffs"));
+    type(lab, "[");
+    assert_true(tradeoffs_shows_watched_cell(explore));
+    close_lab(lab);
+}
+
 /* The search first tries a larger broker cache against the busy CPU, and has to drop it again. */
 static void a_large_room_gets_only_the_change_that_helps(void **state)
 {
     struct lab *lab = open_chat_answer("online=300,every=5s,write=5ms,room=300");
     (void)state;
-    assert_shows(lab, "one server with compression off is enough");
+    assert_answer_has(lab, "one server with compression off is enough");
+    assert_shows(lab, "+ compression off");
     assert_shows(lab, "~260 (bursts)");
-    assert_shows(lab, "sample.");
+    assert_answer_has(lab, "sample.");
     type(lab, "i");
     assert_hides(lab, "ChannelRegistration");
     assert_shows(lab, "jakarta.servlet");
@@ -215,7 +329,7 @@ static void a_tight_server_is_not_enough(void **state)
     struct lab *lab = open_chat_answer("online=3000,cores=1,ram=1GiB,every=60s,write=5ms,room=2");
     (void)state;
     assert_shows(lab, "! tight");
-    assert_shows(lab, "2 servers with 448 MiB of heap and compression off");
+    assert_answer_has(lab, "2 servers with 448 MiB of heap and compression off");
     assert_hides(lab, "~");
     close_lab(lab);
 }
@@ -224,7 +338,7 @@ static void a_room_that_exceeds_a_server_gets_no_server_count(void **state)
 {
     struct lab *lab = open_chat_answer("online=500,cores=1,every=1s,room=500");
     (void)state;
-    assert_shows(lab, "Use smaller rooms");
+    assert_answer_has(lab, "Use smaller rooms");
     assert_hides(lab, "× needs");
     close_lab(lab);
 }
@@ -256,6 +370,10 @@ int main(void)
         cmocka_unit_test(an_included_question_carries_its_numbers_and_returns_to_its_parent),
         cmocka_unit_test(chat_verdicts_come_before_the_limits),
         cmocka_unit_test(a_large_room_gets_only_the_change_that_helps),
+        cmocka_unit_test(a_large_chat_gets_its_recommendation_before_the_other_cells),
+        cmocka_unit_test(an_answer_runs_again_only_for_other_content_numbers_or_seeds),
+        cmocka_unit_test(an_answer_is_complete_at_once_after_a_visit_to_home),
+        cmocka_unit_test(the_bracket_opens_the_questions_tour_or_else_its_selected_row),
         cmocka_unit_test(a_tight_server_is_not_enough),
         cmocka_unit_test(a_room_that_exceeds_a_server_gets_no_server_count),
         cmocka_unit_test(released_links_open_the_released_table),

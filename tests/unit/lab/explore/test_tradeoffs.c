@@ -53,7 +53,7 @@ static void keys_work_while_the_cells_are_pending(void **state)
     (void)state;
     type(lab, "]");
     assert_shows(lab, "With ten threads, ... requests fail.");
-    assert_shows(lab, "Suits: A slow API");
+    assert_shows(lab, "Recommended for: A slow API");
     press(lab, KEY_CODE_UP);
     assert_shows(lab, "Suits: A fast API");
     type(lab, "Y");
@@ -103,10 +103,11 @@ static void a_phone_shows_one_column_for_all_options(void **state)
     assert_hides(lab, "limit: threads");
     assert_shows(lab, "× 137");
     page_click_on(lab, "Failed with a slow API");
-    assert_shows(lab, "limit: threads");
+    assert_hides(lab, "limit: threads");
     assert_shows(lab, "over 1,154");
-    page_click_on(lab, "Served in a surge");
     page_click_on(lab, "Ten threads");
+    assert_shows(lab, "limit: threads");
+    page_click_on(lab, "Served in a surge");
     page_click_on(lab, "Watch this run");
     assert_int_equal(get_explore(lab)->position.plan.faults[0].action, 1);
     close_lab(lab);
