@@ -8,7 +8,7 @@
 #include "lab/app/open/path_items.h"
 #include "lab/course/experiment/tradeoffs.h"
 
-#define SHORT_STEP_MINUTES 2 /* Tours and answers do not state their length. */
+#define QUESTION_MINUTES 2 /* A further question does not state its length. */
 
 /* --- The kinds of steps ----------------------------------------------------------------------- */
 
@@ -28,8 +28,8 @@ static struct path_step_info describe_tour_step(const struct model *model, uint3
                                                 enum language language)
 {
     const struct path_item *item = &path_list_items(model)->items[index];
-    struct path_step_info info = {.title = tr(language, "Watch the system run", "시스템 실행해 보기"),
-                                  .minutes = SHORT_STEP_MINUTES,
+    struct path_step_info info = {.title =
+                                      tr(language, "Watch the system run", "시스템 실행해 보기"),
                                   .is_done = path_has_seen(model, PATH_TOUR, (int)index, 0)};
     if (!item->tour)
         return info;
@@ -47,11 +47,12 @@ static struct path_step_info describe_answer_step(const struct model *model, uin
     const struct path_item *item = &path_list_items(model)->items[index];
     const struct tradeoffs *table = questions_get_table(item->experiment, item->question);
     const char *title = table->title.in[language];
-    if (!title && index >= path_list_items(model)->story_count)
+    const bool is_further = index >= path_list_items(model)->story_count;
+    if (!title && is_further)
         title = table->question.in[language];
     return (struct path_step_info){
         .title = title ? title : tr(language, "Which option to choose", "무엇을 선택할까"),
-        .minutes = SHORT_STEP_MINUTES,
+        .minutes = is_further ? QUESTION_MINUTES : 0,
         .is_done = path_has_seen(model, PATH_ANSWER, item->experiment_index, item->question)};
 }
 
@@ -96,9 +97,13 @@ static const struct {
                      "experiment",
                      describe_answer_step},
     [PATH_DRILL] = {{{"Drill", "실습"}}, {{"Drill", "실습"}}, "drill", describe_drill_step},
-    [PATH_QUESTION] = {{{"Question", "질문"}}, {{"Next question", "다음 질문"}}, "experiment", describe_answer_step},
+    [PATH_QUESTION] = {{{"Question", "질문"}},
+                       {{"Next question", "다음 질문"}},
+                       "experiment",
+                       describe_answer_step},
     [PATH_ON_CALL] = {{{"On call", "온콜"}}, {{"On call", "온콜"}}, "calls", describe_on_call_step},
-    [PATH_TAKEAWAYS] = {{{"Finish", "마무리"}}, {{"Finish", "마무리"}}, NULL, describe_takeaways_step}};
+    [PATH_TAKEAWAYS] = {
+        {{"Finish", "마무리"}}, {{"Finish", "마무리"}}, NULL, describe_takeaways_step}};
 
 struct path_step_info path_describe_step(const struct model *model, uint32_t step,
                                          enum language language)
@@ -210,7 +215,8 @@ const struct path *path_list_topics(const struct model *model)
         if (list->items[i].topic)
             continue;
         struct path_topic *topic = &path->topics[path->topic_count++];
-        *topic = (struct path_topic){.name = list->items[i].experiment->title, .takeaways = PATH_END};
+        *topic =
+            (struct path_topic){.name = list->items[i].experiment->title, .takeaways = PATH_END};
         add_story_steps(topic, model, i);
     }
     for (uint32_t i = 0; topics && i < topics->count; i++)
@@ -278,7 +284,8 @@ static uint32_t find_unfinished_step(const struct model *model, uint32_t step)
     for (int i = 0; i < path->topic_count; i++)
         for (int k = 0; k < path->topics[i].step_count; k++) {
             uint32_t candidate = path->topics[i].steps[k];
-            if (is_past && path_get_kind(candidate) != PATH_ON_CALL && !is_step_done(model, candidate))
+            if (is_past && path_get_kind(candidate) != PATH_ON_CALL &&
+                !is_step_done(model, candidate))
                 return candidate;
             is_past |= candidate == step;
         }

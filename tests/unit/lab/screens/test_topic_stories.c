@@ -50,6 +50,18 @@ static void tap_next_target(struct lab *lab)
     tap(lab, target);
 }
 
+/* A learner would wait here, so this counts as no press. */
+static void skip_animation(struct lab *lab)
+{
+    struct explore *explore = explore_get_state(&lab->model);
+    page_wait(lab, FRAME_NS);
+    for (int i = 0; explore_get_next_step(explore).kind == EXPLORE_SKIP_TO_RESULT; i++) {
+        assert_true(i < 3);
+        explore_press_main_button(&lab->model);
+        page_wait(lab, 2 * FRAME_NS);
+    }
+}
+
 /* The answers' own tests compute their tables, so the story does not wait for one. */
 static void play_story(struct lab *lab, const struct path_topic *topic)
 {
@@ -65,10 +77,7 @@ static void play_story(struct lab *lab, const struct path_topic *topic)
             press(lab, KEY_CODE_ENTER);
 
         if (explore_is_shown(&lab->model) && !tradeoffs_is_shown(&lab->model)) {
-            wait_for_result(lab);
-            while (explore_get_next_step(explore).kind == EXPLORE_SKIP_TO_RESULT &&
-                   update_wants_frames(&lab->model))
-                page_wait(lab, FRAME_NS);
+            skip_animation(lab);
             has_guessed |= story_is_guessing(explore);
             has_chosen |= story_awaits_response(explore);
         }
@@ -117,12 +126,30 @@ static void three_presses_compare_no_persistence_rdb_and_the_aof(void **state)
     struct lab *lab = page_open(LANGUAGE_EN, 200, 40);
     for (size_t i = 0; i < sizeof losses / sizeof *losses; i++) {
         press(lab, KEY_CODE_ENTER);
-        wait_for_result(lab);
+        skip_animation(lab);
         assert_shows(lab, losses[i]);
     }
     assert_shows(lab, "None");
     assert_shows(lab, "2,119");
     close_lab(lab);
+}
+
+static void home_shows_the_whole_title_of_each_step(void **state)
+{
+    (void)state;
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        struct lab *lab = open_lab(language);
+        for (uint32_t step = 0; path_get_kind(step) < PATH_TAKEAWAYS; step++) {
+            if (!path_find_topic(&lab->model, step, NULL))
+                continue;
+            char row[LINE_BYTES];
+            text_printf(&TEXT(row), "▶ %s", path_describe_step(&lab->model, step, language).title);
+            path_select(&lab->model, step);
+            assert_shows(lab, row);
+            page_assert_nothing_cut(lab);
+        }
+        close_lab(lab);
+    }
 }
 
 /* --- A topic as content ----------------------------------------------------------------------- */
@@ -228,6 +255,7 @@ int main(void)
         cmocka_unit_test(three_presses_compare_no_persistence_rdb_and_the_aof),
         cmocka_unit_test(enter_reaches_the_takeaways_of_each_topic),
         cmocka_unit_test(a_finger_reaches_the_takeaways_of_each_topic),
+        cmocka_unit_test(home_shows_the_whole_title_of_each_step),
         copied_data_test(a_new_topic_appears_on_home_and_in_meetings),
         copied_data_test(the_checker_names_what_a_topic_lacks),
         copied_data_test(the_order_files_of_0_12_keep_their_topics),
