@@ -48,6 +48,8 @@ static struct path_step_info describe_answer_step(const struct model *model, uin
     const struct tradeoffs *table = questions_get_table(item->experiment, item->question);
     const char *title = table->title.in[language];
     const bool is_further = index >= path_list_items(model)->story_count;
+    if (!title && is_further && item->tour)
+        title = item->tour->title.in[language];
     if (!title && is_further)
         title = table->question.in[language];
     return (struct path_step_info){

@@ -475,11 +475,17 @@ static void note_missing_answer(const struct query *query, struct found *found)
         found->note = notes[query->relevance.level].in[query->language];
 }
 
+/* A bare term is searched with its synonyms, which must not lead past its answer to a note. */
 static void add_excerpts(const struct model *model, const struct query *query)
 {
-    for (uint32_t i = 0; i < query->found->count; i++)
-        if (query->found->rows[i].kind <= FOUND_ANSWER)
-            excerpt_fill_row(&query->found->rows[i], model, &query->ranking);
+    static struct ranking no_words;
+    for (uint32_t i = 0; i < query->found->count; i++) {
+        struct found_row *row = &query->found->rows[i];
+        if (row->kind == FOUND_ANSWER && query->names_further_question)
+            excerpt_fill_row(row, model, &no_words);
+        else if (row->kind <= FOUND_ANSWER)
+            excerpt_fill_row(row, model, &query->ranking);
+    }
 }
 
 bool search(struct model *model, const char *typed, struct found *found)

@@ -278,7 +278,8 @@ static void plain_home_opens_an_experiment_by_name(void **state)
     assert_command_prints("outage --plain --lang en </dev/null", "\n  spof answer  Answer: ");
     assert_command_prints("outage --plain --lang ko </dev/null", "persistence  실험: ");
     assert_command_prints("echo '?' | outage --plain --lang en", "try the topic with this name");
-    assert_command_prints("printf 'spof\\ny\\n' | outage --plain --lang en", "#explore=spof");
+    assert_command_prints("printf 'persistence\\ny\\n' | outage --plain --lang en",
+                          "#explore=persistence");
 }
 
 static void the_list_starts_with_the_experiments(void **state)

@@ -190,10 +190,11 @@ static void a_new_topic_appears_on_home_and_in_meetings(void **state)
                      0);
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     page_click_on(lab, "One more");
-    play_story(lab, path_find_topic(&lab->model, home_of(&lab->model)->cursor, NULL));
+    type(lab, "]");
+    press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "One more: what you learned");
 
-    type(lab, "gc");
+    type(lab, "gc "); /* The agenda is full, so the first topic makes room. */
     for (uint32_t i = 0; i < meeting_list_topics(&lab->model)->count; i++)
         press(lab, KEY_CODE_DOWN);
     type(lab, " ");

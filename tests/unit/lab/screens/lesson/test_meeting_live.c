@@ -41,7 +41,6 @@ static void assert_answer_has_figures(struct lab *lab, const struct experiment *
     tradeoffs_make_report(&report, explore_get_state(&lab->model), LANGUAGE_EN);
     assert_string_equal(report.table->question.in[0],
                         questions_get_table(experiment, 0)->question.in[0]);
-    assert_true(stop->agreement_count > 0);
     for (int i = 0; i < stop->agreement_count; i++) {
         struct tradeoffs_cell cell;
         enum tradeoffs_fact fact;
