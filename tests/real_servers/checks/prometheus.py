@@ -77,14 +77,15 @@ def a_failed_probe_reaches_the_list_of_alerts(workspace: Workspace, block: str, 
     expect_match("FAILED", workspace.shell(block, status=1))
 
 
-@check("14 for: 30s", "14.4")
-def a_queue_rule_ignores_a_burst_and_misses_a_crash(workspace: Workspace, wait: str, down: str) -> None:
-    write_rules(workspace, f"- alert: Backlog\n  expr: queued > 200\n  {wait}\n", down)
+@check("14 for: 30s", "14 expr: up == 0", "14.4")
+def a_queue_rule_ignores_a_burst_and_misses_a_crash(workspace: Workspace, wait: str, baseline: str, down: str) -> None:
+    write_rules(workspace, f"- alert: Backlog\n  expr: queued > 200\n  {wait}\n", f"- alert: Down\n  {baseline}\n  {wait}\n", down)
     test_rules(workspace, "Backlog", {"queued": "0 600 1200 1800"}, {30: False, 45: True})
     test_rules(workspace, "Backlog", {"queued": "0 2000 500 0"}, {15: False, 30: False, 45: False})
     crash = {"queued": "0 stale", "up": "1 0 0 0"}
     test_rules(workspace, "Backlog", crash, {45: False})
-    test_rules(workspace, "TargetDown", crash, {30: False, 45: True})
+    for alert in ("Down", "TargetDown"):
+        test_rules(workspace, alert, crash, {30: False, 45: True})
 
 
 @check("14.4", slow=True)

@@ -369,6 +369,16 @@ static void an_edited_lesson_with_a_fix_step_still_passes_the_check(void **state
 #define AUTHORED_0_8_0 "\"$OUTAGE_SOURCE\"/tests/released/authored-0.8.0/"
 
 /* The input picks two suggestions of `## try`, and later reruns the act with `own` values. */
+/* Removes the text from `start` up to the keys of Fix. */
+static void remove_fix_summary(char *output, const char *start)
+{
+    char *from = strstr(output, start);
+    assert_non_null(from);
+    const char *keys = strstr(from, "\nh  ");
+    assert_non_null(keys);
+    memmove(from, keys, strlen(keys) + 1);
+}
+
 static void a_lesson_with_try_and_own_values_plays_as_it_did(void **state)
 {
     (void)state;
@@ -395,8 +405,13 @@ static void a_lesson_with_try_and_own_values_plays_as_it_did(void **state)
                  AUTHORED_0_8_0 "lessons/101-sessions --plain --lang %s <" AUTHORED_0_8_0
                                 "plain-input.txt",
                  languages[i]);
+        /* 0.8.0 printed only the chosen row's result. */
+        char *output = strdup(outage(&place, line, 0));
+        remove_fix_summary(output, i ? "\n변경 없음: 실패" : "\nNo change: fail");
+        remove_fix_summary(output, i ? "\n\n전체 결과:" : "\n\nAll options:");
         /* The first word is the lesson's number, which depends on the built-in lessons. */
-        assert_string_equal(strchr(outage(&place, line, 0), ' '), strchr(wanted, ' '));
+        assert_string_equal(strchr(output, ' '), strchr(wanted, ' '));
+        free(output);
         place_remove(&place);
     }
 }

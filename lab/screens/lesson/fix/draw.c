@@ -241,7 +241,7 @@ static const char *fix_get_button_label(const struct model *model)
 {
     static const struct words labels[] = {
         [FIX_SELECT_FIRST] = {{"Choose a fix", "대응책 선택"}},
-        [FIX_RUN] = {{"Apply this fix", "이 대응책 적용"}},
+        [FIX_RUN] = {{"Try this fix", "이 대응책 실행"}},
         [FIX_SKIP_AHEAD] = {{"Skip to the result", "결과 바로 보기"}},
         [FIX_RUN_COMBINATION] = {{"Run them together", "함께 실행"}},
         [FIX_SHOW_BEST] = {{"Show the best fix", "추천 대응책 보기"}}};

@@ -55,7 +55,7 @@ static void fix_keeps_its_rows_across_a_visit_to_why(void **state)
     assert_shows(lab, "40,000");
     type(lab, "]");
     assert_true(trial_has_result(&table_of(lab)->trials[1]));
-    assert_int_equal(table_of(lab)->trials[2].state, TRIAL_UNTRIED);
+    assert_shows(lab, "Show the best fix");
     close_lab(lab);
 }
 

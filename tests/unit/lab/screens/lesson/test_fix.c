@@ -498,7 +498,7 @@ static void a_long_table_scrolls_at_every_size(void **state)
         page_assert_nothing_cut(lab);
         press(lab, KEY_CODE_END);
         assert_selected_row(lab, MEMORY);
-        assert_shows(lab, "Apply this fix");
+        assert_shows(lab, "Try this fix");
         page_assert_nothing_cut(lab);
     }
     page_click_on(lab, "Cores: 25!");

@@ -42,17 +42,16 @@ static void why_shows_the_lines_that_its_callout_describes(void **state)
     close_lab(lab);
 }
 
-static void fix_shows_the_commit_and_enter_leads_through_all_options_to_the_table(void **state)
+static void fix_shows_the_commit_and_enter_leads_through_the_best_fix_to_the_table(void **state)
 {
     struct lab *lab = page_open(LANGUAGE_KO, 80, 24);
     (void)state;
     skip_to_fix(lab, lesson_numbered(lab, 19));
     assert_shows(lab, "unlock coupon");
     assert_shows(lab, "commit");
-    for (uint32_t option = 1; option <= table_of(lab)->option_count; option++) {
-        press(lab, KEY_CODE_ENTER);
-        assert_true(trial_has_result(&table_of(lab)->trials[option]));
-    }
+    type(lab, "1");
+    press(lab, KEY_CODE_ENTER);
+    assert_selected_row(lab, "✓ 추천");
     press(lab, KEY_CODE_ENTER);
     assert_true(tradeoffs_is_shown(&lab->model));
     assert_shows(lab, "초과 발급");
@@ -64,7 +63,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_the_why_step_shows_the_cause_and_both_steps_show_sql),
         cmocka_unit_test(why_shows_the_lines_that_its_callout_describes),
-        cmocka_unit_test(fix_shows_the_commit_and_enter_leads_through_all_options_to_the_table),
+        cmocka_unit_test(fix_shows_the_commit_and_enter_leads_through_the_best_fix_to_the_table),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
