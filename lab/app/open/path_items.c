@@ -110,10 +110,11 @@ bool path_open_question_tour(struct model *model, const struct experiment *exper
 {
     uint32_t step = path_find_question(model, experiment, questions_find_selected(experiment));
     const struct path_item *item = path_get_item(model, step);
-    if (path_get_kind(step) != PATH_QUESTION || !item->tour ||
-        strcmp(item->experiment->name, experiment->name) == 0)
+    if (step == PATH_END || !item->tour || strcmp(item->experiment->name, experiment->name) == 0)
         return false;
 
+    if (path_get_kind(step) == PATH_ANSWER)
+        step = path_find_story(model, item->experiment->name);
     path_open(model, step);
     return true;
 }

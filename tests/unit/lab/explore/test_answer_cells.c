@@ -180,7 +180,7 @@ static void a_recommendation_arrives_sentence_by_sentence(void **state)
     assert_int_equal(answer_make_report()->recommended_option, 2);
     answer_set_cell(2, 1, 30);
     assert_string_equal(get_answer(), "Use AOF. It acks 30. Measure it.");
-    assert_int_equal(answer_make_report()->advice_bytes, strlen("Use AOF. Simulating..."));
+    assert_int_equal(answer_make_report()->advice_bytes, strlen("Use AOF."));
     answer_set_cell(1, 0, 5);
     assert_string_equal(get_answer(), "Use AOF. It acks 30. RDB acks .... Measure it.");
     answer_set_cell(0, 0, 0);
