@@ -405,7 +405,7 @@ static void add_decision_columns(struct table_view *view, const int *values)
     view->table.figure_count = answer->column_count;
     for (int column = 0; column < answer->column_count; column++) {
         const char *heading = answer->columns[column].measure.label.in[view->language];
-        view->table.figures[column] = (struct ui_comparison_column){heading, ui_width(heading)};
+        view->table.figures[column] = (struct ui_comparison_column){heading, COUNT_FIGURE_COLUMNS};
 
         for (int i = 0; i < view->table.row_count; i++) {
             char figure[EXPLORE_LABEL_BYTES] = "";
@@ -417,6 +417,25 @@ static void add_decision_columns(struct table_view *view, const int *values)
             else
                 text_printf(&cell, UI_STYLED("%s"), UI_LETTER(style), figure);
         }
+    }
+}
+
+/* A response cannot be judged without its cost. If a phone has no room for that column, the cost
+ * takes the place of the bar below each label. */
+static void move_cost_below_labels(struct table_view *view, const struct canvas *canvas,
+                                   struct rect area)
+{
+    struct ui_comparison narrow = view->table;
+    narrow.figure_count = 1;
+    if (view->table.figure_count < 2 || area.rows <= 2 * view->table.row_count ||
+        ui_comparison_measure_labels(canvas, area.columns, &narrow) !=
+            ui_comparison_measure_labels(canvas, area.columns, &view->table))
+        return;
+
+    for (int i = 0; i < view->table.row_count; i++) {
+        struct ui_comparison_row *row = &view->rows[i];
+        if (view->runs[i] && !row->note[0])
+            text_printf(&TEXT(row->note), "%s %s", view->table.figures[1].heading, row->figures[1]);
     }
 }
 
@@ -481,6 +500,8 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
             add_setting_columns(&view);
     }
 
+    if (canvas->phone && story_lists_responses(explore))
+        move_cost_below_labels(&view, canvas, area);
     if (story_awaits_response(explore) && !canvas->phone && story_controls_run(explore))
         text_add(&TEXT_CLEARED(view.title),
                  tr(model->language, "What would you do?", "어떻게 대응할까요?"));

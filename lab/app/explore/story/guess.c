@@ -71,9 +71,10 @@ void story_append_verdict(struct text *to, const struct model *model)
         return;
     }
 
-    text_printf(to, UI_WARN("× %s") " %s   " UI_GOOD("✓ %s") " %s",
+    text_printf(to, UI_WARN("× %s") " %s%s" UI_GOOD("✓ %s") " %s",
                 tr(language, "Your guess:", "내 예측:"), chosen->label.in[language],
-                tr(language, "Answer:", "정답:"), guess->choices[right].label.in[language]);
+                explore_is_phone_sized(model) ? "\n" : "   ", tr(language, "Answer:", "정답:"),
+                guess->choices[right].label.in[language]);
     /* A detour has already shown the feedback as its caption. */
     if (chosen->detour)
         return;
