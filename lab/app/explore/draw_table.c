@@ -458,6 +458,10 @@ int explore_count_table_rows(const struct model *model, const struct canvas *can
     const struct explore *explore = explore_get_state(model);
     if (story_is_at_outage(explore) && story_judges_guess(explore))
         return 0;
+    /* On a short phone, the plot gives way to each response's second line. */
+    if (canvas->phone && !is_spaced && story_controls_run(explore) &&
+        story_lists_responses(explore))
+        return 1 + 2 * count_reserved_rows(explore);
     return count_tab_rows(explore, canvas) +
            ui_comparison_measure_height(canvas, count_reserved_rows(explore), is_spaced);
 }
