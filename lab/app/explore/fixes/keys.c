@@ -44,10 +44,10 @@ const char *fixes_get_button_label(const struct explore *explore, enum language 
     if (fixes_find_offer(explore))
         return fixes_get_step_label(FIX_STEP_OPEN, language);
     /* The story replaces the run, so it is not offered beside the learner's own faults. */
+    const bool is_untouched =
+        explore->position.fix_stage == FIXES_CLOSED && !explore->position.plan.fault_count;
     if (explore->experiment->trouble_count && is_free_play(explore) &&
-        explore->position.fix_stage == FIXES_CLOSED &&
-        (!explore->position.plan.fault_count || explore_shows_tour(explore) ||
-         explore_get_tour_stop(explore)))
+        (is_untouched || explore_get_tour_stop(explore)))
         return tr(language, "Fix an outage", "장애 대응해 보기");
     return NULL;
 }

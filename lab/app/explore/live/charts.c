@@ -151,12 +151,14 @@ int64_t live_chart_find_max_at_risk(const struct explore *explore)
 /* --- Events ----------------------------------------------------------------------------------- */
 
 static const char *get_fix_event_label(const struct explore *explore,
-                                       const struct experiment_action *fix, enum language language)
+                                       const struct experiment_action *fix, bool is_latest,
+                                       enum language language)
 {
     const int chosen = explore->position.chosen_response;
     if (fix->is_inaction)
         return fix->label.in[language];
-    if (fixes_are_listed(explore) && chosen && chosen != fixes_get_selected_response(explore))
+    if (is_latest && fixes_are_listed(explore) && chosen &&
+        chosen != fixes_get_selected_response(explore))
         return tr(language, "This fix", "이 대응책");
     return tr(language, "Your fix", "내 대응책");
 }
@@ -184,7 +186,9 @@ static void add_plan_events(struct panel *panel, const struct explore *explore)
             if (fixes_is_choosing(explore) && i + 1 == explore->position.plan.fault_count)
                 continue;
             kind = PANEL_FIX;
-            text_add(&text, get_fix_event_label(explore, action, panel->language));
+            text_add(&text, get_fix_event_label(explore, action,
+                                                i + 1 == explore->position.plan.fault_count,
+                                                panel->language));
         } else {
             operation_append_label(&text, experiment, &row->plan, row->result.operations[i],
                                    panel->language);

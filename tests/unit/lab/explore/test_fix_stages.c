@@ -180,7 +180,8 @@ static void a_tour_continues_with_its_own_fix(void **state)
     skip_to_result();
     press_button("See the recommended fix");
     assert_caption("It is back.");
-    assert_main_button("Slow it");
+    press_button("Slow it");
+    assert_has(list_choices(), "F  Fix an outage");
 }
 
 static void keeping_a_fix_leaves_the_last_stop(void **state)
