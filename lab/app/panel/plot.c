@@ -178,11 +178,13 @@ static void draw_threshold(const struct plot_view *view)
         }
     }
 
+    /* The right end comes first, because on the left the name would be next to another value. */
     const char *label = tr(view->language, "threshold", "임계치");
-    for (int row = line_row - 1; row <= line_row + 1; row += 2)
-        for (int i = 0; row <= find_value_row(view, 0) && i < view->area.columns; i++)
-            if (place_plot_label(view, row, i, STYLE_TEXT, label))
-                return;
+    const int right = view->area.columns - ui_width(label);
+    for (int row = line_row - 1; row <= ui_min(line_row + 1, find_value_row(view, 0)); row += 2)
+        if (place_plot_label(view, row, right, STYLE_TEXT, label) ||
+            place_plot_label(view, row, 0, STYLE_TEXT, label))
+            return;
 }
 
 /* --- The plot --------------------------------------------------------------------------------- */

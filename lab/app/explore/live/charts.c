@@ -83,6 +83,10 @@ static int choose_story_chart(const struct explore *explore, const struct panel 
         for (int i = 0; i < panel->chart_count; i++)
             if (panel->charts[i].field == named.field && panel->charts[i].id == named.id)
                 return i;
+
+    for (int i = 0; i < panel->chart_count; i++)
+        if (panel->charts[i].has_threshold)
+            return i;
     return PANEL_WORST_CHART;
 }
 
