@@ -77,9 +77,9 @@ static void burst_draw_bars(struct frame_context *frame, struct burst_view *view
             continue;
 
         const struct bar_style *style = &burst_bars[phase].style;
-        const char *label =
-            UI_FIT(columns, frame_context_translate(frame, &burst_bars[phase].label),
-                   frame_context_translate(frame, &burst_bars[phase].short_label));
+        const char *label = frame_context_translate(frame, &burst_bars[phase].label);
+        if (ui_width(label) + 2 > columns)
+            label = UI_FIT(columns, frame_context_translate(frame, &burst_bars[phase].short_label));
         if (phase == BURST_SENT && row->request->refusal)
             style = &burst_bars[BURST_LOST].style;
         shape_fill_bar(canvas, index, column, columns, style, label);

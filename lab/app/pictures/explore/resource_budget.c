@@ -141,14 +141,16 @@ static void draw_heap_bar(struct frame_context *frame, const struct budget *budg
     if (area.rows < 2) /* There is no bracket to name the bar. */
         each = UI_FIT(room, PRINT("heap: %s", "힙: %s", each), SAY("heap", "힙"));
     else if (ui_width(each) > room)
-        each = UI_FIT(room, format_memory_size(frame, used));
+        each = UI_FIT(room, PRINT("%s used", "%s 사용", format_memory_size(frame, used)));
     int drawn = draw_used_memory(canvas, area, filled, style, each);
     int free_columns = area.columns - drawn;
+    /* Two labels on one background need a gap, or they read as one phrase. */
+    const int gap = drawn > filled ? 6 : 1;
     const char *label = "";
     if (budget->oom_killed)
         label = UI_FIT(free_columns - 1, SAY("garbage", "가비지"));
     else if (budget->server->up)
-        label = UI_FIT(free_columns - 1,
+        label = UI_FIT(free_columns - gap,
                        PRINT("%s free", "여유 %s", format_memory_size(frame, size - used)),
                        SAY("free", "여유"));
     shape_fill_bar(canvas, area.row, area.column + drawn, free_columns,

@@ -50,7 +50,7 @@ static void stomp_path_read_stages(struct frame_context *frame, const struct loo
     }
 }
 
-/* The queue has no limit, so it is a pile of dots and not a meter. */
+/* The queue has no limit, so its dots grow until they fill the row. */
 static void stomp_path_draw_stage(struct canvas *canvas, struct rect area, struct ui_meter stage,
                                   const char *state)
 {
@@ -67,9 +67,9 @@ static void stomp_path_draw_stage(struct canvas *canvas, struct rect area, struc
     ui_right(canvas, area.row, area.column + area.columns,
              stage.style == STYLE_WARN ? STYLE_WARN | STYLE_BOLD : STYLE_TEXT, stage.value);
     area.columns -= ui_width(stage.value) + 1;
-    shape_draw_pile(canvas, area,
-                    &(struct shape_pile){
-                        .count = stage.used, .style = stage.style, .scale = STOMP_PATH_BACKLOG});
+    const int64_t dots = (stage.used + STOMP_PATH_BACKLOG - 1) / STOMP_PATH_BACKLOG;
+    for (int i = 0; i < dots && 2 * i < area.columns; i++)
+        ui_text(canvas, area.row, area.column + area.columns - 1 - (2 * i), 0, stage.style, "●");
 }
 
 void stomp_path_draw(struct frame_context *frame, unsigned side, struct canvas *canvas,
