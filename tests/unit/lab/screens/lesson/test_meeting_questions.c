@@ -363,7 +363,7 @@ static void a_table_is_finished_after_a_restart(void **state)
     lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "gry");
     run_until_idle(lab);
-    assert_contains(host.copied, "Answer: You need not send it");
+    assert_contains(host.copied, "Answer: The Keep-Alive header says");
     kill_lab(lab);
     page = write_summary(&location, "late.md");
     assert_contains(page, "**Answer** ");
