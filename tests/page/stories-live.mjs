@@ -99,7 +99,7 @@ export default {
 
   async 'live: the mouse fixes websocket'(stage) {
     const learner = await openChoice(stage, 'websocket');
-    await learner.tryFix('32 STOMP threads', [/\d 400 Tomcat threads.* ×/, /\d 32 STOMP threads.*[✓!]/]);
+    await learner.tryFix('Use 32 STOMP threads', [/\d Use 400 Tomcat threads.* ×/, /\d Use 32 STOMP threads.*[✓!]/]);
     await learner.keepFix();
   },
 
