@@ -262,7 +262,10 @@ static void append_quoted_numbers(struct text *to, const char *text)
             bytes = strspn(text, PROSE_DIGITS ".,");
             while (strchr(".,", text[bytes - 1]))
                 bytes--;
-            text_add_bytes(to, text, bytes);
+            /* A comma would split the number in a list. */
+            for (size_t i = 0; i < bytes; i++)
+                if (text[i] != ',')
+                    text_add_bytes(to, text + i, 1);
             text_add(to, " ");
         }
         text += bytes;
