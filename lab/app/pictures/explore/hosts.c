@@ -327,17 +327,34 @@ static void hosts_draw_row(struct frame_context *frame, const struct tiers *tier
     }
 }
 
+/* Tiers without spares can share a row, which keeps their frames in a low preview. */
+static int hosts_count_tiers_per_row(const struct hosted_system *system, int rows)
+{
+    const int frames = rows / HOST_FRAME_ROWS;
+    if (frames >= system->count || 2 * frames < system->count)
+        return 1;
+
+    for (int i = 0; i < system->count; i++)
+        if (system->list[i].tier->count > 1)
+            return 1;
+    return 2;
+}
+
 static void hosts_draw_top_to_bottom(struct frame_context *frame,
                                      const struct hosted_system *system, struct canvas *canvas)
 {
-    struct rect area = {.rows = 1, .columns = ui_min(canvas->columns, HOSTS_MAX_STACK_COLUMNS)};
-    if (canvas->rows >= system->count * HOST_FRAME_ROWS)
+    const int across = hosts_count_tiers_per_row(system, canvas->rows);
+    const int down = (system->count + across - 1) / across;
+    struct rect area = {.rows = 1,
+                        .columns = ui_min(canvas->columns, HOSTS_MAX_STACK_COLUMNS) / across};
+    if (canvas->rows >= down * HOST_FRAME_ROWS)
         area.rows = HOST_FRAME_ROWS;
-    area.row = (canvas->rows - system->count * area.rows) / 2;
-    area.column = (canvas->columns - area.columns) / 2;
 
-    for (int i = 0; i < system->count; i++, area.row += area.rows)
+    for (int i = 0; i < system->count; i++) {
+        area.row = (canvas->rows - down * area.rows) / 2 + i / across * area.rows;
+        area.column = (canvas->columns - across * area.columns) / 2 + i % across * area.columns;
         hosts_draw_row(frame, &system->tiers, &system->list[i], canvas, area);
+    }
 }
 
 /* --- The picture ------------------------------------------------------------------------------ */
