@@ -177,12 +177,39 @@ static void visit_each_setting_value(struct experiment_check *check,
     }
 }
 
+static bool has_invalid_metric_or_condition(const struct experiment_check *check)
+{
+    for (int i = 0; i < check->experiment->probe_count; i++)
+        if (!check->valid_probes[i])
+            return true;
+    for (int i = 0; i < check->experiment->condition_count; i++)
+        if (!check->valid_conditions[i])
+            return true;
+    return false;
+}
+
+/* A trouble may measure a component that only an action of its story adds. */
+static void record_definitions_of_stories(struct experiment_check *check)
+{
+    const struct experiment *experiment = check->experiment;
+    for (int i = 0; i < experiment->trouble_count && has_invalid_metric_or_condition(check); i++) {
+        const struct experiment_plan *story = &experiment->troubles[i].story;
+        struct experiment_run run;
+        if (experiment_run_open(&run, experiment, story, (struct session_options){0})) {
+            experiment_run_advance_to_end(&run, 0);
+            record_valid_definitions(check, &run);
+        }
+        session_close(run.session);
+    }
+}
+
 static void check_all_values_build(struct experiment_check *check)
 {
     const struct experiment *experiment = check->experiment;
     visit_each_setting_value(check, check_plan_builds);
     if (check->count)
         return;
+    record_definitions_of_stories(check);
     for (int i = 0; i < experiment->probe_count; i++)
         if (!check->valid_probes[i])
             report_mistake(check, &check->probe_errors[i], NULL);

@@ -49,8 +49,8 @@ def respond_to_slow_disk(run: Crash, script: Script) -> tuple[float, int]:
     return statistics.median(run.order_latencies_ms.values()), run.count_lost_orders()
 
 
-def compare_slow_disk(workspace: Workspace, table: Table, fault: str) -> list[Measured]:
-    scripts = fix_scripts(table, "persistence=aof", "fsync=always", fault, "@35s")
+def compare_slow_disk(workspace: Workspace, table: Table, *faults: str) -> list[Measured]:
+    scripts = fix_scripts(table, "persistence=aof", "fsync=always", *faults, "@35s")
     real, lab = {}, {}
     for name, text in scripts.items():
         with Workspace(workspace) as run:
@@ -68,7 +68,7 @@ def fixes_for_a_slow_disk(workspace: Workspace, table: Table) -> list[Measured]:
 
 @comparison("persistence")
 def story_of_the_slow_disk(workspace: Workspace, table: Table) -> list[Measured]:
-    return compare_slow_disk(workspace, table, "e@25s")
+    return compare_slow_disk(workspace, table, "e@20s", "d@25s")
 
 
 def count_served_calls(workspace: Workspace, script: Script, fix_s: float) -> int:
