@@ -50,7 +50,7 @@ struct spot tradeoffs_get_cell_spot(struct tradeoffs_cell cell)
 
 /* --- The recommended and the selected option -------------------------------------------------- */
 
-static const char *get_recommended_tag(enum language language)
+const char *tradeoffs_get_tag(enum language language)
 {
     return tr(language, "Recommended", "권장");
 }
@@ -59,13 +59,13 @@ static const char *get_recommended_tag(enum language language)
 static const char *get_recommended_heading(const struct tradeoffs_report *report)
 {
     if (report->table->is_cumulative)
-        return get_recommended_tag(report->language);
+        return tradeoffs_get_tag(report->language);
     return tr(report->language, "Recommended for", "권장 대상");
 }
 
 void tradeoffs_draw_tag(struct tradeoffs_drawing *drawing, int row, int column, int end)
 {
-    const char *tag = get_recommended_tag(drawing->report.language);
+    const char *tag = tradeoffs_get_tag(drawing->report.language);
     drawing->has_tag = column + ui_width(tag) <= end;
     if (drawing->has_tag)
         ui_text(drawing->canvas, row, column, 0, STYLE_GOOD, tag);

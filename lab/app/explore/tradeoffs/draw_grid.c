@@ -80,6 +80,22 @@ static void fit_grid_column(struct tradeoffs_grid *grid, const struct tradeoffs_
     grid->heading_rows = ui_max(grid->heading_rows, heading->count);
 }
 
+static bool place_grid_columns(struct tradeoffs_grid *grid, const struct tradeoffs_drawing *drawing,
+                               int label_end)
+{
+    const struct tradeoffs *table = drawing->report.table;
+    for (int gap = MAX_COLUMN_GAP; gap >= TRADEOFFS_BRACKET_COLUMNS; gap--) {
+        int end = drawing->canvas->columns - TRADEOFFS_BRACKET_COLUMNS;
+        for (int i = table->column_count; i-- > 0;) {
+            grid->ends[i] = end;
+            grid->starts[i] = end -= grid->headings[i].width + gap;
+        }
+        if (end >= label_end)
+            return true;
+    }
+    return false;
+}
+
 static bool lay_out_grid(struct tradeoffs_grid *grid, const struct tradeoffs_drawing *drawing,
                          int max_heading_rows)
 {
@@ -91,16 +107,15 @@ static bool lay_out_grid(struct tradeoffs_grid *grid, const struct tradeoffs_dra
         label_end = ui_max(label_end, 1 + ui_width(table->options[i].label.in[report->language]));
     for (int i = 0; i < table->column_count; i++)
         fit_grid_column(grid, report, i, max_heading_rows);
-    for (int gap = MAX_COLUMN_GAP; gap >= TRADEOFFS_BRACKET_COLUMNS; gap--) {
-        int end = drawing->canvas->columns - TRADEOFFS_BRACKET_COLUMNS;
-        for (int i = table->column_count; i-- > 0;) {
-            grid->ends[i] = end;
-            grid->starts[i] = end -= grid->headings[i].width + gap;
-        }
-        if (end >= label_end)
+
+    /* The columns move closer if that makes room for the tag of the usual recommendation. */
+    if (table->has_selected_option) {
+        const char *label = table->options[table->selected_option].label.in[report->language];
+        const int tag_end = 1 + ui_width(label) + 2 + ui_width(tradeoffs_get_tag(report->language));
+        if (place_grid_columns(grid, drawing, ui_max(label_end, tag_end)))
             return true;
     }
-    return false;
+    return place_grid_columns(grid, drawing, label_end);
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */

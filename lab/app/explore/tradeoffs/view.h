@@ -97,6 +97,7 @@ int tradeoffs_draw_fields(const struct tradeoffs_drawing *drawing, int row);
 /* Draws the selected option's use case, which also says that the option is recommended unless its
  * row has a tag. */
 int tradeoffs_draw_option_note(const struct tradeoffs_drawing *drawing, int row);
+const char *tradeoffs_get_tag(enum language language); /* "Recommended" */
 /* Tags the recommended option's row, if the tag fits between these columns. */
 void tradeoffs_draw_tag(struct tradeoffs_drawing *drawing, int row, int column, int end);
 

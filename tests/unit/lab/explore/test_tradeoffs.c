@@ -53,7 +53,7 @@ static void keys_work_while_the_cells_are_pending(void **state)
     (void)state;
     type(lab, "]");
     assert_shows(lab, "With ten threads, ... requests fail.");
-    assert_shows(lab, "Recommended for: A slow API");
+    assert_shows(lab, "Suits: A slow API");
     press(lab, KEY_CODE_UP);
     assert_shows(lab, "Suits: A fast API");
     type(lab, "Y");
