@@ -66,8 +66,14 @@ static void the_buttons_lead_through_a_lesson(void **state)
     vt_click_on(vt, "Enter  Cut the power");
     vt_click_on(vt, "Enter  Replay with RDB");
     vt_click_on(vt, "Enter  Replay with the AOF");
-    vt_click_on(vt, "See the answer");
-    vt_click_on(vt, "Next lesson");
+    vt_click_on(vt, "Make a guess");
+    vt_click_on(vt, "Choose an answer");
+    vt_click_on(vt, "Submit and watch");
+    vt_click_on(vt, "Fix it now");
+    vt_click_on(vt, "Save once a second");
+    vt_click_on(vt, "Enter  See the answer");
+    vt_click_on(vt, "Enter  Finish");
+    vt_click_on(vt, "Redis restarts and data loss");
     vt_wait_for(vt, "Type a number");
     vt_click_on(vt, "Enter  Pull the plug");
     vt_send(vt, "\r");

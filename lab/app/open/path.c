@@ -294,8 +294,8 @@ static uint32_t find_unfinished_step(const struct model *model, uint32_t step)
     return PATH_END;
 }
 
-/* The search wraps around, because a learner may start with any topic. An answer that was opened
- * from search leaves its tour unfinished, so only an earlier topic counts as skipped by that. */
+/* The search wraps around, because a learner may start with any topic. It does not return to an
+ * earlier topic whose answer has been seen, because the learner chose to skip that tour. */
 static uint32_t find_step_after_takeaways(const struct model *model, const struct path_topic *after)
 {
     const struct path *path = path_list_topics(model);

@@ -61,7 +61,7 @@ static void read_topic_content(struct topics_checker *checker)
     uint32_t count;
     struct content *files = content_paths_list(SHELF_LESSONS, &count);
     uint32_t listed_count = content_paths_order(SHELF_LESSONS, files, count, &checker->topics);
-    checker->lessons = (struct lesson **)xcalloc(listed_count + 1, sizeof *checker->lessons);
+    checker->lessons = (struct lesson **)xcalloc(listed_count + 1, sizeof(struct lesson *));
     for (uint32_t i = 0; i < listed_count; i++) {
         struct lesson *lesson = lesson_open(files[i].path, checker->language, &TEXT_CLEARED(why));
         if (!report_unless_read(checker, lesson, why))
