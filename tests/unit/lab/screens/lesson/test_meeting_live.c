@@ -78,6 +78,10 @@ static void assert_topic_agrees(struct lab *learner, uint32_t index)
                              .name = experiment->name, .tour = tour->name, .is_on_path = true}));
     explore_go_to_tour_stop(&learner->model, answer_stop);
     wait_for_result(learner);
+    /* A stop without a fault shows its text before its clock pauses. */
+    while (!explore_get_state(&learner->model)->player.is_auto_paused &&
+           update_wants_frames(&learner->model))
+        page_wait(learner, FRAME_NS);
     describe_shown_stop(&TEXT(toured), learner);
     model_home(&learner->model);
 
