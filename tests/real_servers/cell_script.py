@@ -52,7 +52,7 @@ class Script:
 
     def faults(self) -> list[tuple[float, list[str]]]:
         """Returns the times and the words of the commands that follow the first `run`, in the order of time."""
-        later = [(time_s, words) for time_s, words in self.commands if time_s and words[0] not in ("run", "print")]
+        later = [(time_s, words) for time_s, words in self.commands if time_s and words[0] not in ("run", "print", "mark")]
         timed = [(time_s + quantity(words[1]), words[2:]) if words[0] == "after" else (time_s, words) for time_s, words in later]
         return sorted(timed, key=lambda fault: fault[0])
 

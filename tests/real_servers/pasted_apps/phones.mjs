@@ -72,7 +72,8 @@ for (let number = 0; number < count; number++) {
   phones[number % phones.length].say(`message-${number}`);
 }
 
-await sleep(3000);
+// Messages that still wait in a server's queue are late, not missed.
+for (let stored = 0; stored < count; await sleep(3000)) stored = await (await fetch(`${plan.servers[0]}/stored`)).json();
 const delivered = phones.flatMap(phone => [...phone.shown]).filter(text => text.startsWith('message-')).length;
 console.log(`missed ${count * plan.roomSize - delivered}`);
 process.exit(0);

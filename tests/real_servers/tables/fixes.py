@@ -115,7 +115,7 @@ def measure_final_delay_s(workspace: Workspace, script: Script) -> float:
         from_s = script.first("restart")[0] + quantity(settings["startup"])
     chat.users.connect(int(crowd["people"]) // CHAT_SCALE)
     chat.users.pump(40, "save")
-    write_s = CHAT_SCALE * quantity(script.first("select")[1][-1].removeprefix("time="))
+    write_s = CHAT_SCALE * quantity(script.first("route")[1][-1].rpartition("time=")[2])
     chat.delay_writes(write_s)
     saves, nanos = chat.server.gauge("saves"), chat.server.gauge("save-nanos")
     chat.users.chat(chat.users.count, 1 / quantity(crowd["send"]), script.length_s - from_s)

@@ -6,12 +6,12 @@ from cell_script import Script, quantity
 from chat_monitoring import QUEUE, Monitoring, compile_monitored_chat, start_monitored_chat
 from stomp_users import StompUsers
 from tradeoff_table import DOWN, Measured, Table, comparison, unmeasured
-from workspace import Workspace, expect, expect_equal
+from workspace import Failure, Workspace, expect_equal
 
 RULES = ("queue", "high", "wait", "long")
 # The queue depends only on the rate of the messages. A few users in rooms of one send them all, which needs little CPU.
 SESSIONS = 50
-WARM_UP_MESSAGES = 5000
+WARM_UP_MESSAGES = 2000
 # Prometheus chooses the phase of each rule group itself, and Alertmanager needs a moment to send the page.
 PAGE_NOISE_S = 6
 
@@ -38,7 +38,7 @@ class MonitoredChat:
         """Returns the seconds from the fault to the page of each rule that paged."""
         people = int(script.components["crowd"].settings["people"])
         send = next(word for _, words in script.commands for word in words if word.startswith("send="))
-        self._delay_writes(script.first("select")[1][-1])
+        self._delay_writes(script.first("route")[1][-1])
 
         def chat_until(time_s: float) -> None:
             self.users.chat(SESSIONS, SESSIONS / people / quantity(send.removeprefix("send=")), start + time_s - time.monotonic())
@@ -53,7 +53,7 @@ class MonitoredChat:
                 case ["edit", "message", "replace", "select", query]:
                     self._delay_writes(query)
                 case _:
-                    expect(fault[0] == "mark", f"the fault `{' '.join(fault)}` has no real counterpart")
+                    raise Failure(f"the fault `{' '.join(fault)}` has no real counterpart")
         chat_until(script.length_s + PAGE_NOISE_S)
 
         expect_equal(self.monitors["wait"].query("min_over_time(up[10m])"), [1], "the lowest value of `up`")
