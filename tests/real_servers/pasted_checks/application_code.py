@@ -96,7 +96,7 @@ def check_limiters(shop: SpringApp, redis: Redis) -> None:
     redis.call("CONFIG SET min-replicas-to-write 0")
 
 
-@pasted("cache-dies coupon-locks missed-messages news-feed rate-limit ten-connections unique-ids", *(name.split()[2] for name in FILES),
+@pasted("cache-dies coupon-locks missed-messages news-feed rate-limit ten-connections two-servers unique-ids", *(name.split()[2] for name in FILES),
         "coupon-row-lock", "coupon-version", "coupon-atomic-update", "chat-gap", "chat-resend", "chat-unique-id", "feed-read", "feed-push",
         "jpa-open-in-view", "id-uuid4")
 def the_pasted_code_works_in_one_shop(workspace: Workspace, lab: Lab) -> None:

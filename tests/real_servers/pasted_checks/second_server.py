@@ -64,7 +64,7 @@ def simple_broker(lab: Lab) -> str:
     return lab.answer("second-server").steps("one")[0].code
 
 
-@pasted("second-server", "haproxy-sticky")
+@pasted("second-server two-servers", "haproxy-sticky")
 def sticky_sessions_until_a_server_stops(workspace: Workspace, lab: Lab) -> None:
     backends = {name: Backend(workspace, name) for name in "ab"}
     code = lab.answer("second-server").steps("sticky")[0].code
@@ -90,7 +90,7 @@ def each_broker_compiles(workspace: Workspace, lab: Lab) -> None:
     compile_java(workspace, sources)
 
 
-@pasted("second-server", "stomp-simple-broker", "chat-redis", quick=False)
+@pasted("second-server two-servers", "stomp-simple-broker", "chat-redis", quick=False)
 def two_chat_servers_share_a_room(workspace: Workspace, lab: Lab) -> None:
     steps = lab.answer("second-server").steps()
     classes = compile_java(workspace, [CHAT, simple_broker(lab), *code_of(steps, "java")], JARS)
