@@ -15,7 +15,8 @@ from tradeoff_table import Measured, Table, comparison, unmeasured
 from workspace import LOOPBACK, Workspace, expect, expect_match
 
 JARS = f"{BUS_JARS}|{JDBC_JARS}"
-RESPONSES = ("nothing", "aof", "fetch")
+# The first gap varies between runs by more than the reload adds, so doing nothing cannot be ranked against the reload.
+RESPONSES = ("aof", "fetch")
 # The lab's servers drop a message that they cannot publish. By default, Lettuce buffers it until it has reconnected.
 NO_BUFFER = """import io.lettuce.core.ClientOptions;
 @org.springframework.stereotype.Component
@@ -25,6 +26,7 @@ class NoBuffer implements org.springframework.boot.autoconfigure.data.redis.Lett
 KNOWN_BUFFER_MISSES = ("redis differs by more than 20%",)
 
 unmeasured("two-servers", "delivered", "it follows from where the users connect; the pasted checks send messages between two servers")
+unmeasured("two-servers", "missed", "this row has no Redis", "sticky")
 
 
 class StoredChat:
