@@ -1,5 +1,4 @@
 // Each core topic's outage, from its first screen to a fix that is kept, with the mouse alone or by touch alone.
-import assert from 'node:assert/strict';
 import {TALL_PHONE, until} from './browser.mjs';
 import {clickWords, findWords, readState, tapWords, waitForWords} from './touch.mjs';
 
