@@ -105,7 +105,8 @@ bool home_is_question_copy(const struct model *model, uint32_t experiment, int q
     const struct home_experiments *experiments = home_get_experiments(model);
     for (uint32_t i = 0; i < experiments->searchable_count; i++)
         for (int k = 0; i != experiment && k < questions_count(experiments->items[i]); k++)
-            if (topics_is_same_question(experiments->items[experiment], question, experiments->items[i], k) &&
+            if (topics_is_same_question(experiments->items[experiment], question,
+                                        experiments->items[i], k) &&
                 rank_question_owner(model, i) < rank_question_owner(model, experiment))
                 return true;
     return false;

@@ -93,7 +93,8 @@ bool path_has_seen(const struct model *model, enum path_kind kind, int experimen
 
     for (int i = 0; i < (int)experiments->searchable_count; i++)
         for (int k = 0; k < questions_count(experiments->items[i]); k++)
-            if (topics_is_same_question(experiments->items[experiment], item, experiments->items[i], k) &&
+            if (topics_is_same_question(experiments->items[experiment], item, experiments->items[i],
+                                        k) &&
                 bitset_contains(list_seen_items(model, kind, i), k))
                 return true;
     return false;
@@ -170,8 +171,8 @@ void path_mark_seen(struct model *model, enum path_kind kind, const struct exper
         return;
 
     uint32_t cursor = home_of(model)->cursor;
-    bool was_open = path_get_item(model, cursor) &&
-                    !path_describe_step(model, cursor, LANGUAGE_EN).is_done;
+    bool was_open =
+        path_get_item(model, cursor) && !path_describe_step(model, cursor, LANGUAGE_EN).is_done;
     const struct saved_result result = make_seen_result(experiment, kind, item);
     path_store_result(model, &result);
     *get_seen_set(model, kind, index) |= bitset_of(item);

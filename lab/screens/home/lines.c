@@ -43,7 +43,8 @@ static void append_step_word(struct text *to, const struct model *model, uint32_
         text_printf(to, "%s %s", item->experiment->name,
                     questions_get_name(item->experiment, item->question));
     else if (item)
-        text_printf(to, "%s%s", home_get_loaded_experiments(model)->items[step % PATH_KIND_STEPS]->name,
+        text_printf(to, "%s%s",
+                    home_get_loaded_experiments(model)->items[step % PATH_KIND_STEPS]->name,
                     path_get_kind(step) == PATH_ANSWER ? " answer" : "");
     else if (path_get_drill(model, step))
         text_printf(to, "%s drill", path_get_drill(model, step)->id);
@@ -102,7 +103,8 @@ static void print_home_menu(const struct model *model)
     const struct home *home = home_of(model);
     const struct path *path = path_list_topics(model);
     uint32_t next = find_suggested_step(model);
-    const struct path_link link = path_make_link(model, takeaways_are_selected(model) ? home->cursor : next, next);
+    const struct path_link link =
+        path_make_link(model, takeaways_are_selected(model) ? home->cursor : next, next);
     plain_say(model, WORD_PROGRAM);
     if (home->review)
         printf("r  %s %u %s\n", tr(model->language, "Review", "복습"),

@@ -34,8 +34,7 @@ static bool is_visible(const struct model *model)
 {
     return model->screen == PLACE_HOME && model->overlay == OVERLAY_NONE &&
            (home_of(model)->cursor < home_of(model)->lesson_count ||
-            path_get_drill(model, home_of(model)->cursor) ||
-            preview_shows_experiment(model)) &&
+            path_get_drill(model, home_of(model)->cursor) || preview_shows_experiment(model)) &&
            !home_shows_only_steps(model) && !update_is_too_small(model);
 }
 

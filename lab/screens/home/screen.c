@@ -357,7 +357,7 @@ static const struct action keys[] = {
      {"its steps", "학습 순서"},
      .call = toggle_topic_focus,
      .here = can_enter_topic,
-.says = steps_key_label,
+     .says = steps_key_label,
      .shown = "→"},
     {"<-",
      ON_LINE,

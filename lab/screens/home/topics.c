@@ -4,17 +4,13 @@
 #include "lab/app/view/page.h"
 #include "lab/screens/home/takeaways.h"
 
-enum {
-    TOPIC_NAME_COLUMNS = 27,
-    STEP_HEADING_COLUMNS = 9,
-    MAX_QUESTION_ROWS = 3
-};
+enum { TOPIC_NAME_COLUMNS = 27, STEP_HEADING_COLUMNS = 9, MAX_QUESTION_ROWS = 3 };
 
 _Static_assert(PATH_TOPIC_STEPS <= TOPICS_MAX_ROWS, "a list holds the steps of any topic");
 
 struct topics_row {
     const char *heading, *mark, *title, *detail; /* The heading and the detail may be NULL. */
-    const char *section; /* A line above the row, or NULL. */
+    const char *section;                         /* A line above the row, or NULL. */
     char note[32];
     int text_rows, rows; /* The second includes the section's line and the gap below the text. */
 };
@@ -36,8 +32,9 @@ struct topics_list topics_list_rows(const struct model *model)
     if (home->half_done)
         list.cursors[list.count++] = HOME_MEETING;
     for (int i = 0; i < path->topic_count; i++)
-        list.cursors[list.count++] =
-            &path->topics[i] == selected ? home->cursor : path_choose_topic_step(model, &path->topics[i]);
+        list.cursors[list.count++] = &path->topics[i] == selected
+                                         ? home->cursor
+                                         : path_choose_topic_step(model, &path->topics[i]);
     if (home_get_loaded_experiments(model)->count)
         list.cursors[list.count++] = HOME_ALL_QUESTIONS;
     for (int i = 0; i < list.count; i++)
@@ -153,10 +150,12 @@ static const char *choose_step_mark(const struct path_step_info *step, bool is_s
 static struct topics_row make_step_row(const struct model *model, uint32_t cursor)
 {
     const struct path_step_info step = path_describe_step(model, cursor, model->language);
-    struct topics_row row = {step.heading, choose_step_mark(&step, cursor == home_of(model)->cursor),
-                             step.title, .text_rows = 1, .rows = 1};
+    struct topics_row row = {step.heading,
+                             choose_step_mark(&step, cursor == home_of(model)->cursor), step.title,
+                             .text_rows = 1, .rows = 1};
     if (step.is_due)
-        text_add(&TEXT(row.note), tr(model->language, UI_WARN("review due"), UI_WARN("복습할 차례")));
+        text_add(&TEXT(row.note),
+                 tr(model->language, UI_WARN("review due"), UI_WARN("복습할 차례")));
     else if (step.minutes)
         text_printf(&TEXT(row.note), tr(model->language, "%u min", "%u분"), step.minutes);
     return row;

@@ -53,8 +53,8 @@ uint32_t flow_acts(const struct model *model);
 uint32_t flow_acts_guessed(const struct model *model); /* One bit for each act. */
 /* Moves on to the next act if the story has covered the present one. */
 void flow_skip_covered_act(struct model *model);
-uint32_t flow_act_after(const struct model *model);    /* Or NO_ACT. */
-uint32_t flow_act_before(const struct model *model);   /* Or NO_ACT. */
+uint32_t flow_act_after(const struct model *model);  /* Or NO_ACT. */
+uint32_t flow_act_before(const struct model *model); /* Or NO_ACT. */
 /* Returns whether a block of this step belongs to the current act or review. */
 bool flow_shows(const struct model *model, enum lesson_step step, const struct block *block);
 /* Returns the act's next block of this kind after `after` (NULL: the first one), or NULL. */

@@ -77,7 +77,7 @@ struct flow {
     char try_command[LINE_BYTES]; /* In --plain, the command that switched from Explore to Try. */
     bool explore_is_broken; /* The experiment cannot be read, so the lesson starts at Guess. */
     uint32_t act;
-    uint32_t played; /* One bit for each act that a meeting has played already. */
+    uint32_t played;  /* One bit for each act that a meeting has played already. */
     uint32_t covered; /* The same for the acts whose answers the learner's story has shown. */
 
     /* The open script belongs to this step and part. STEP_BRIEF stands for world.lab. */
