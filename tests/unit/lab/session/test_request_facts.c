@@ -109,7 +109,7 @@ static void the_totals_match_an_independent_count(void **state)
     static const char *const stories[][7] = {
         {ORDERS, "kill orders", "set orders rate=300/s", "start orders", "pause orders",
          "resume orders"},
-        {ORDERS " retry=3", "kill cache", "start cache", "cut a b", "heal a b"},
+        {(ORDERS " retry=3"), "kill cache", "start cache", "cut a b", "heal a b"},
         {WEB "; set users rate=max think=1s", "kill web", "kill users", "start users"},
         {CHAT, "pause chat", "kill chat", "start chat"}};
     for (size_t i = 0; i < sizeof stories / sizeof *stories; i++) {
