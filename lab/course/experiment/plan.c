@@ -87,7 +87,8 @@ bool plan_lists_control(const struct experiment *experiment, const struct experi
     return plan_has_control(experiment, plan, control) &&
            (control == tab || plan->values[control] != experiment->defaults.values[control] ||
             (!experiment->controls[control].relieves &&
-             is_offered_in_plan(experiment, plan, control, EXPERIMENT_NONE) &&
+             plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
+                               &experiment->controls[control].when) &&
              plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
                                &experiment->controls[control].listed_when)));
 }
