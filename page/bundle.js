@@ -5,6 +5,7 @@ import {join} from 'node:path';
 import {argv} from 'node:process';
 import {gzipSync} from 'node:zlib';
 import {build} from 'esbuild';
+import {encodeBase85} from './base85.js';
 
 const folder = argv[2];
 
@@ -38,7 +39,7 @@ function packArticles() {
   return toDataUrl('application/gzip', gzipSync(JSON.stringify(pages), {level: 9}));
 }
 
-const worker = await bundle('worker.js', {'EMBEDDED_PROGRAM': read('outage.xz').toString('base64'), 'import.meta.url': 'file:///'});
+const worker = await bundle('worker.js', {'EMBEDDED_PROGRAM': encodeBase85(read('outage.xz')), 'import.meta.url': 'file:///'});
 const script = await bundle('main/page.js', {EMBEDDED: {worker, fontUrl: toDataUrl('font/woff2', read('hangul.woff2')), articlesUrl: packArticles()}});
 const licenses = Buffer.concat([read('licenses.txt'), Buffer.from('\n\n==== Outage Hangul ====\n\n'), read('hangul-license.txt')]);
 // The policy names no host, so the browser itself keeps the file off the network.

@@ -20,6 +20,6 @@ export default [
   {files: ['page/main/*.js', 'page/opened-as-file.js'], languageOptions: {globals: globals.browser}},
   {files: ['page/worker.js'], languageOptions: {sourceType: 'script', globals: globals.worker}},
   {files: ['page/service-worker.js'], languageOptions: {sourceType: 'script', globals: globals.serviceworker}},
-  {files: ['page/bundle.js', 'page/shorten.js', 'page/split-program.js', 'page/version.js', 'page/site/*.js'], languageOptions: {globals: globals.node}},
+  {files: ['page/base85.js', 'page/bundle.js', 'page/shorten.js', 'page/split-program.js', 'page/version.js', 'page/site/*.js'], languageOptions: {globals: globals.node}},
   {files: ['tests/page/*.mjs'], languageOptions: {globals: {...globals.node, ...globals.browser}}},
 ];

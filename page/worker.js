@@ -208,10 +208,12 @@ function request(text) {
 // --- the start ---
 
 /* global EMBEDDED_PROGRAM */
-function fetchProgram() {
-  // @ts-expect-error page/bundle.js defines it for outage.html, in base64.
-  const text = typeof EMBEDDED_PROGRAM === 'string' ? atob(EMBEDDED_PROGRAM) : '';
-  return text ? new Response(new Uint8Array(text.length).map((_, at) => text.charCodeAt(at))) : fetch(PROGRAM);
+async function fetchProgram() {
+  // @ts-expect-error page/bundle.js defines it for outage.html, in Base85.
+  const text = typeof EMBEDDED_PROGRAM === 'string' ? EMBEDDED_PROGRAM : '';
+  if (!text) return fetch(PROGRAM);
+  const { decodeBase85 } = await import('./base85.js');
+  return new Response(decodeBase85(text));
 }
 
 /** Emscripten hides a refused growth, after which the program may have to abort. @param {WebAssembly.Instance} instance */
