@@ -88,8 +88,9 @@ static void an_answer_states_only_what_neither_its_rows_nor_its_fields_show(void
     struct lab *lab = open_experiment("shop", LANGUAGE_KO, 80, 24);
     assert_true(open_link(lab, "#explore=shop,question=loss&step=tradeoffs"));
     finish_frame(lab);
-    assert_shows(lab, "바뀐 조건: 초당 주문 50건");
     assert_shows(lab, "약 2초");
+    type(lab, "i");
+    assert_shows(lab, "바뀐 조건: 초당 주문 50건");
     close_lab(lab);
     sh("$O explore shop p@2.5s --compare --lang en");
     assert_printed("all data");
