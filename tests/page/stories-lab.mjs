@@ -5,7 +5,8 @@ import {FIRST_BUTTON, readLesson} from './lessons.mjs';
 
 export const AT_HOME = 'open your compose file';
 export const AT_GUESS = 'Type a number';
-export const AT_FIX = /Fail[^]*No change.* ×/;
+/** A phone draws the mark before the label. */
+export const AT_FIX = /Fail[^]*(No change.* ×|× No change)/;
 export const AT_GROUP_GUESS = 'Send your guesses to the chat';
 export const AT_AGENDA = 'Start the meeting';
 

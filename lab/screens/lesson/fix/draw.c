@@ -15,6 +15,7 @@
 #define LONG_TABLE_ROWS 7  /* A longer table scrolls before the picture loses detail. */
 #define MIN_TABLE_ROWS  5
 #define MIN_CODE_ROWS   8
+#define MIN_TOUCH_ROWS  2
 
 /* --- The picture ------------------------------------------------------------------------------ */
 
@@ -289,6 +290,14 @@ static struct live_layout lay_out_fix(const struct frame_context *frame,
            layout.areas[LIVE_TABLE].rows < content.table_rows) {
         content.compact_picture_rows--;
         layout = live_layout_divide(canvas, body, &content);
+    }
+
+    /* A finger cannot hit a single row, so a phone drops the plot if that makes room for two. */
+    content.table_rows = 1 + MIN_TOUCH_ROWS * trials;
+    if (canvas->phone && layout.areas[LIVE_TABLE].rows < content.table_rows) {
+        const struct live_layout spaced = live_layout_divide(canvas, body, &content);
+        if (spaced.areas[LIVE_TABLE].rows >= content.table_rows)
+            return spaced;
     }
     return layout;
 }
