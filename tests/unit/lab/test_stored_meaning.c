@@ -140,8 +140,9 @@ static void the_chat_server_keeps_the_json_fields_of_the_echo_server(void **stat
     struct where place = place_make();
     run_outage(&place, "explore websocket @1s --json | tr -d ' \\n'");
     assert_contains(
-        output, "\"settings\":{\"setup\":\"defaults\",\"tuning\":\"none\","
-                "\"users\":null,\"stack\":null,\"limit\":null,\"memory\":null,\"activity\":null}");
+        output,
+        "\"settings\":{\"setup\":\"defaults\",\"tuning\":\"none\",\"behavior\":\"chatting\","
+        "\"users\":null,\"stack\":null,\"limit\":null,\"memory\":null,\"activity\":null}");
     assert_contains(output, "\"world.cost\":408");
     place_remove(&place);
 }

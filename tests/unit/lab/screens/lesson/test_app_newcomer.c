@@ -10,6 +10,8 @@ static void enter_leads_through_a_lesson(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
+    press(lab, KEY_CODE_RIGHT);
+    type(lab, "jjjj"); /* The story, its answer and two drills precede the first lesson. */
     for (int i = 0; i < 30 && flow_of(&lab->model)->step < STEP_VARY; i++) {
         press(lab, KEY_CODE_ENTER);
         pass_all(lab);
@@ -18,6 +20,8 @@ static void enter_leads_through_a_lesson(void **state)
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(flow_of(&lab->model)->step, STEP_VARY);
     type(lab, "]");
+    assert_shows(lab, "Next: At work"); /* The story was skipped, so its answer comes first. */
+    press(lab, KEY_CODE_ENTER);
     press(lab, KEY_CODE_ENTER);
     assert_true(home_of(&lab->model)->done[0]);
     assert_ptr_equal(flow_of(&lab->model)->lesson, home_of(&lab->model)->lessons[1]);
