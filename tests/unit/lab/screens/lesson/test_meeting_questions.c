@@ -75,8 +75,8 @@ static void assert_summary_has_answers(const struct where *location)
     assert_int_equal(count_occurrences(page, "**설정** "), MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- 결과: **"), MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- 다음에 공부할 것: "), MEETING_LESSONS);
-    assert_contains(page, "Spring 기본 설정으로는 약 3,500명이 한계");
-    assert_contains(page, "HTTP/1.1, 2, 3은 기본으로 연결을 재사용합니다");
+    assert_contains(page, "Spring 기본 설정은 3,500명이 한계");
+    assert_contains(page, "HTTP/1.1은 기본으로 연결을 재사용하므로");
     assert_contains(page, "Tomcat과 별도의 풀");
     assert_int_equal(count_occurrences(page, "\n| --- |"), MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- 예측("), 3 * MEETING_LESSONS);
