@@ -60,16 +60,20 @@ export default {
         assert.ok(String(read('index.html')).includes(`href="${id}.html"`), where);
       }
       const stops = /<ol class="tour">[^]*?<\/ol>/.exec(read('explore-websocket.html'))[0].split('<li>').slice(1);
+      // The last stop is the outage, whose address names its run instead of a number.
+      assert.match(stops.pop(), /compare=fixes&amp;step=try&amp;tour=story/);
       stops.forEach((stop, index) => assert.ok(stop.includes(`stop=${index + 1}`), stop));
       assert.ok(String(read('plug.html')).includes('href="explore-persistence.html"'));
       assert.match(String(read('plug.html')), /<p class="note">(Changed|바뀐 조건): /);
     }
-    const tab = await open('lessons/ko/explore-persistence.html'), stop = tab.page.locator('.tour li').nth(2);
-    const [, sentences] = (await stop.innerText()).split('\n');
-    await stop.locator('a').click();
-    await tab.page.waitForSelector('.xterm');
-    await tab.waitForState(({text}) => text.startsWith(sentences));
-    tab.troubles = tab.troubles.filter(trouble => !trouble.startsWith(new URL('.', tab.page.url()).href));
+    for (const index of [2, -1]) {
+      const tab = await open('lessons/ko/explore-persistence.html'), stop = tab.page.locator('.tour li').nth(index);
+      const [, sentences] = (await stop.innerText()).split('\n');
+      await stop.locator('a').click();
+      await tab.page.waitForSelector('.xterm');
+      await tab.waitForState(({text}) => text.startsWith(sentences));
+      tab.troubles = tab.troubles.filter(trouble => !trouble.startsWith(new URL('.', tab.page.url()).href));
+    }
   },
 
   async 'static: a page hides the measured answer, and starts the lesson in its own language'({open, profile}) {
