@@ -289,7 +289,8 @@ void explore_make_panel(struct panel *panel, const struct model *model)
         return;
     /* A row whose result the tour withholds would give it away through the scale. */
     for (int i = explore_list_values(explore, values); i-- > 0;)
-        if (!explore_hides_result(explore, values[i]))
+        if (!explore_hides_result(explore, values[i]) &&
+            !explore_find_unsupported_reason(explore, values[i], model->language))
             add_row_run(panel, player, explore_find_value_row(explore, values[i]));
     add_plan_events(panel, explore);
     add_system_events(panel, explore);
