@@ -11,6 +11,7 @@ static void the_first_tour_looks_the_same_at_each_size(void **state)
     vt_send(vt, "\r\r"); /* The second one skips to the result. */
     vt_wait_for(vt, "those 2,119 orders");
     vt_wait_for(vt, "paused at 77.6 s");
+    vt_wait_for(vt, "all data"); /* The other row may finish after the selected one. */
     vt_golden(vt, "explore-tour-120x40.en");
     vt_resize(vt, 24, 80);
     vt_wait_for(vt, "200 writes/s");

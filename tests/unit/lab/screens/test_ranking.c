@@ -132,7 +132,7 @@ static void the_preview_is_the_sentence_that_matched(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(search(&lab->model, "does a replica repeat a mistaken delete", &found));
-    assert_contains(found.rows[0].words, "it repeats a mistaken delete");
+    assert_contains(found.rows[0].words, "a replica repeats a mistaken delete");
     for (uint32_t i = 0; i < found.count && found.rows[i].kind <= FOUND_ANSWER; i++)
         assert_null(strchr(found.rows[i].words, '{'));
     close_lab(lab);
