@@ -12,7 +12,7 @@ export default {
       await clickWords(tab, button);
       await tab.shows(losses[index]);
     }
-    for (const button of ['Make a guess', 'Choose an answer', 'Submit and watch', 'Fix it now', 'Save once a second', 'See the answer', 'Finish'])
+    for (const button of ['Make a guess', 'Choose an answer', 'Submit and watch', 'Fix it now', 'Flush AOF every second', 'See the answer', 'Finish'])
       await clickWords(tab, button);
     await tab.shows(/what you learned[^]*Next topic/);
     await clickWords(tab, 'Go deeper');

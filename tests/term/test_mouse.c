@@ -70,7 +70,7 @@ static void the_buttons_lead_through_a_lesson(void **state)
     vt_click_on(vt, "Choose an answer");
     vt_click_on(vt, "Submit and watch");
     vt_click_on(vt, "Fix it now");
-    vt_click_on(vt, "Save once a second");
+    vt_click_on(vt, "Flush AOF every second");
     vt_click_on(vt, "Enter  See the answer");
     vt_click_on(vt, "Enter  Finish");
     vt_click_on(vt, "Redis restarts and data loss");
