@@ -12,7 +12,7 @@ enum {
     HOSTS_ROWS = 7, /* Two hosts fit above each other, with a wire between them. */
     HOSTS_MIDDLE_ROW = HOSTS_ROWS / 2,
     HOST_FRAME_ROWS = 3,
-    HOST_SERVER_COLUMNS = 13,
+    HOST_SERVER_COLUMNS = 14, /* The border must fit "NO POWER" in both languages. */
     HOST_BALANCER_COLUMNS = 17,
     HOST_STORE_COLUMNS = 18,
     HOST_MAX_EXTRA_COLUMNS = 3,
