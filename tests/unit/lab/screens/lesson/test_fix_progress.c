@@ -293,9 +293,17 @@ static void an_unlisted_option_works_by_name_and_is_restored(void **state)
     (void)state;
     struct where location = place_make();
     struct lab *lab = open_with_progress(&location);
+    skip_to_fix(lab, lesson_numbered(lab, 9));
+    assert_hides(lab, "Limit connections");
+    ASSERT_PLAIN_PRINTS(lab, "option max-connections\n\n", "The connected users are served");
+    close_with_progress(lab);
+
+    lab = open_with_progress(&location);
+    flow_open(&lab->model, lesson_numbered(lab, 9));
+    assert_row(lab, "Limit connections", "× ");
+
     skip_to_fix(lab, lesson_numbered(lab, 8));
-    assert_hides(lab, "Retry once");
-    ASSERT_PLAIN_PRINTS(lab, "option retry\n\n", "Passed.\nThe retry succeeds");
+    ASSERT_PLAIN_PRINTS(lab, "3\n\n", "Passed.\nThe retry succeeds");
     close_with_progress(lab);
 
     lab = open_with_progress(&location);
