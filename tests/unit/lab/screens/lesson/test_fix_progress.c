@@ -300,6 +300,7 @@ static void an_unlisted_option_works_by_name_and_is_restored(void **state)
 
     lab = open_with_progress(&location);
     flow_open(&lab->model, lesson_numbered(lab, 9));
+    type(lab, "7");
     assert_row(lab, "Limit connections", "× ");
 
     skip_to_fix(lab, lesson_numbered(lab, 8));
