@@ -47,7 +47,8 @@ static void add_write_counts_to_box(struct frame_context *frame, const struct fa
                 : PRINT(UI_BAD("%s lost"), UI_BAD("%s 유실"), redis_amount(frame, STYLE_BAD, lost));
         if (view->is_flushed)
             box->lines[line] = PRINT(UI_BAD("%s deleted"), UI_BAD("%s건 삭제"), number);
-        else if (frame->exploring && lost == view->lost) /* A card has this figure. */
+        /* A card has this figure, but below another count the bare word would seem to label it. */
+        else if (frame->exploring && lost == view->lost && line == 0)
             box->lines[line] = box->short_lines[line] = SAY(UI_BAD("○ lost"), UI_BAD("○ 유실"));
     }
     box->dots = (struct ui_dots){
