@@ -49,9 +49,20 @@ enum balancer_parameter {
     BALANCER_KEEPALIVE,
     BALANCER_CLOSE,
     BALANCER_KEEPALIVE_REQUESTS,
+    BALANCER_PROGRAM,
+    BALANCER_DOWN,
+    BALANCER_SERVER_MAX_FAILS,
+    BALANCER_SERVER_FAIL_TIMEOUT,
+    BALANCER_KEEPALIVE_CONNECTIONS,
+    BALANCER_CLIENT_KEEPALIVE_TIMEOUT, /* UINT64_MAX: the program's default */
+    BALANCER_NOFILE,
+    BALANCER_WORKER_RLIMIT_NOFILE,    /* 0: as nofile */
+    BALANCER_WORKER_SHUTDOWN_TIMEOUT, /* 0: off */
+    BALANCER_PROXY_BUFFERING,
     BALANCER_PARAMETERS
 };
 
+enum balancer_program { BALANCER_AUTO, BALANCER_HAPROXY, BALANCER_NGINX };
 enum balancer_policy {
     BALANCER_ROUNDROBIN,
     BALANCER_LEASTCONN,
@@ -74,6 +85,18 @@ struct balancer_workers {
     bool scarce;          /* idle connections are closed to make room */
 };
 struct balancer_workers balancer_workers_of(const struct world *world, uint32_t id);
+
+/* Accepts any component, whether it is running or not. */
+bool balancer_is_nginx(const struct world *world, uint32_t id);
+/* Returns how many files one worker may open, or UINT64_MAX. */
+uint64_t balancer_file_limit(const struct world *world, uint32_t id);
+
+/* Replaces the workers of a running nginx with new ones, which read the running parameters. The old
+ * workers finish their requests and WebSockets with the old timeouts. */
+void balancer_reload(struct world *world, uint32_t id);
+uint32_t balancer_reloads(const struct world *world, uint32_t id); /* since the process started */
+/* Counts the workers that are shutting down but still have connections. */
+uint32_t balancer_old_workers(const struct world *world, uint32_t id);
 
 /* It is a metric of a balancer, about limits of which none is set: no monitor scrapes it. */
 bool balancer_metric_is_off(const struct world *world, uint32_t id, const struct metric *row);

@@ -216,6 +216,57 @@ const struct parameter balancer_parameters[] = {
          "Requests after which a backend connection is closed. nginx has 1000, and HAProxy no "
          "limit",
          "백엔드 커넥션 하나로 보내는 최대 요청 수. nginx는 1000이고 HAProxy는 제한이 없습니다"},
+    [BALANCER_PROGRAM] =
+        {"program", UNIT_CHOICE, 0, 0, "auto", "auto|haproxy|nginx", false,
+         "The program to simulate. auto means nginx if max_fails, proxy_next_upstream or "
+         "worker_connections is set, and HAProxy otherwise",
+         "시뮬레이션할 프로그램. auto는 max_fails, proxy_next_upstream, worker_connections 중 "
+         "하나라도 설정하면 nginx, 그렇지 않으면 HAProxy입니다"},
+    [BALANCER_DOWN] =
+        {"down", UNIT_TEXT, 0, 0, "", NULL, true,
+         "Backends in to= that receive no new requests, like `down` on nginx's server line",
+         "to=의 백엔드 중 새 요청을 받지 않는 서버. nginx의 server 줄에 붙이는 `down`에 "
+         "해당합니다"},
+    [BALANCER_SERVER_MAX_FAILS] =
+        {"server_max_fails", UNIT_TEXT, 0, 0, "", NULL, true,
+         "Overrides max_fails for each backend in the order of to=, e.g. 3,0",
+         "to= 순서대로 지정하는 백엔드별 max_fails(예: 3,0)"},
+    [BALANCER_SERVER_FAIL_TIMEOUT] =
+        {"server_fail_timeout", UNIT_TEXT, 0, 0, "", NULL, true,
+         "Overrides fail_timeout for each backend in the order of to=, e.g. 10s,30s",
+         "to= 순서대로 지정하는 백엔드별 fail_timeout(예: 10s,30s)"},
+    [BALANCER_KEEPALIVE_CONNECTIONS] =
+        {"keepalive_connections", UNIT_COUNT, 1, 1000000000, "unlimited", "unlimited=max", true,
+         "Maximum idle backend connections per worker, like nginx's `keepalive 16`. Beyond it, the "
+         "least recently used connection is closed",
+         "워커당 유지하는 유휴 백엔드 커넥션의 최대 개수(nginx의 `keepalive 16`). 초과하면 가장 "
+         "오래 사용하지 않은 커넥션을 닫습니다"},
+    [BALANCER_CLIENT_KEEPALIVE_TIMEOUT] =
+        {"client_keepalive_timeout", UNIT_DURATION, 0, YEAR_NS, "auto", "auto=max", true,
+         "How long a client connection may be idle after a response. 0s closes it at once. auto "
+         "means 75s for nginx, and no limit for HAProxy",
+         "응답 후 클라이언트 커넥션의 유휴 타임아웃. 0s이면 즉시 닫습니다. auto는 nginx에서 "
+         "75s이고 HAProxy에서는 제한이 없습니다"},
+    [BALANCER_NOFILE] = {"nofile", UNIT_COUNT, 16, 1073741816, "unlimited", "unlimited=max", true,
+                         "Open file limit that each worker inherits. A request or WebSocket uses "
+                         "two files. systemd defaults to 1024",
+                         "각 워커가 상속받는 파일 디스크립터 한도. 요청이나 WebSocket마다 두 개를 "
+                         "사용합니다. systemd의 기본값은 1024입니다"},
+    [BALANCER_WORKER_RLIMIT_NOFILE] =
+        {"worker_rlimit_nofile", UNIT_COUNT, 0, 1073741816, "0", "off=0", true,
+         "Open file limit that nginx sets for each worker in place of nofile",
+         "nginx가 nofile 대신 각 워커에 적용하는 파일 디스크립터 한도"},
+    [BALANCER_WORKER_SHUTDOWN_TIMEOUT] =
+        {"worker_shutdown_timeout", UNIT_DURATION, 0, YEAR_NS, "0s", "off=0", true,
+         "How long nginx's old workers keep their requests and WebSockets after `tell NAME "
+         "reload`. If set to off, there is no limit",
+         "`tell NAME reload` 후 nginx의 이전 워커가 요청과 WebSocket을 유지하는 시간. off이면 "
+         "제한이 없습니다"},
+    [BALANCER_PROXY_BUFFERING] =
+        {"proxy_buffering", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
+         "Whether nginx buffers up to 1 GiB of a response, so that a slow client does not hold up "
+         "the backend",
+         "느린 클라이언트가 백엔드를 점유하지 않도록 nginx가 응답을 1 GiB까지 버퍼링할지 여부"},
     RESTART_PARAMETER_ROWS(BALANCER_PARAMETERS),
 };
 _Static_assert(sizeof balancer_parameters / sizeof balancer_parameters[0] ==

@@ -128,6 +128,27 @@ bool nginx_check(const struct world *world, const uint64_t *values, struct error
     return true;
 }
 
+bool balancer_is_nginx(const struct world *world, uint32_t id)
+{
+    if (component_at(world, id)->kind != KIND_BALANCER)
+        return false;
+    const uint64_t program = parameter_get(world, id, BALANCER_PROGRAM);
+    if (program != BALANCER_AUTO)
+        return program == BALANCER_NGINX;
+    return parameter_get(world, id, BALANCER_MAX_FAILS) != 0 ||
+           parameter_text(world, id, BALANCER_SERVER_MAX_FAILS)[0] != 0 ||
+           parameter_text(world, id, BALANCER_NEXT_UPSTREAM)[0] != 0 ||
+           parameter_get(world, id, BALANCER_WORKER_CONNECTIONS) != UINT64_MAX;
+}
+
+uint64_t balancer_file_limit(const struct world *world, uint32_t id)
+{
+    const uint64_t limit = parameter_get(world, id, BALANCER_WORKER_RLIMIT_NOFILE);
+    if (limit != 0)
+        return limit;
+    return parameter_get(world, id, BALANCER_NOFILE);
+}
+
 void nginx_load_settings(struct world *world, uint32_t id)
 {
     struct balancer *b = balancer_of(world, id);
