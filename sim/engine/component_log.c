@@ -1,5 +1,5 @@
 /* Keeps each component's log in a ring buffer of lines, and folds repeated lines. */
-#include "sim/engine/world.h"
+#include "sim/engine/component_log.h"
 
 #include <string.h>
 
@@ -8,12 +8,20 @@
 #define LOG_REPEAT_SEARCH_LINES 8u /* how many recent lines are searched for a repeat */
 
 struct log_entry {
-    uint64_t time_ns, last_ns, repeats;
+    uint64_t time_ns, last_ns;
+    uint32_t repeats;
+    ref console_text;
     char text[LOG_BYTES];
 };
 struct log_ring {
     uint64_t count;
     struct log_entry lines[COMPONENT_LOG_LINES];
+    /* Inside the entries, these would be padded, and the ring would exceed 16 KiB. */
+    uint32_t pids[COMPONENT_LOG_LINES];
+    struct {
+        uint8_t severity, source;
+        char role;
+    } tags[COMPONENT_LOG_LINES];
 };
 
 static struct log_ring *ring_of(const struct world *world, uint32_t id)
@@ -22,7 +30,12 @@ static struct log_ring *ring_of(const struct world *world, uint32_t id)
     return log == 0 ? NULL : arena_at(&world->region, log);
 }
 
-void component_log(struct world *world, uint32_t id, const char *line)
+static uint32_t log_writer_pid(const struct world *world, uint32_t id, struct log_facts facts)
+{
+    return facts.pid != 0 ? facts.pid : component_pid(world, id);
+}
+
+void component_log_with(struct world *world, uint32_t id, struct log_facts facts, const char *line)
 {
     struct component *component = component_at(world, id);
     if (component->log == 0)
@@ -30,32 +43,70 @@ void component_log(struct world *world, uint32_t id, const char *line)
     struct log_ring *ring = ring_of(world, id);
     if (ring == NULL)
         return;
-    struct log_entry *entry = &ring->lines[ring->count++ % COMPONENT_LOG_LINES];
+
+    const uint64_t slot = ring->count++ % COMPONENT_LOG_LINES;
+    struct log_entry *entry = &ring->lines[slot];
+    string_give(world, entry->console_text);
     *entry = (struct log_entry){.time_ns = world->now_ns, .last_ns = world->now_ns};
     text_add(&TEXT(entry->text), line);
+    if (facts.console_text != NULL)
+        entry->console_text = string_take(world, facts.console_text);
+
+    ring->pids[slot] = log_writer_pid(world, id, facts);
+    ring->tags[slot].severity = (uint8_t)facts.severity;
+    ring->tags[slot].source = (uint8_t)facts.source;
+    ring->tags[slot].role = facts.role;
 }
 
-void component_log_often(struct world *world, uint32_t id, const char *line)
+void component_log_often_with(struct world *world, uint32_t id, struct log_facts facts,
+                              const char *line)
 {
     struct log_ring *ring = ring_of(world, id);
     uint64_t count = ring == NULL ? 0 : ring->count;
     for (uint64_t i = 1; i <= LOG_REPEAT_SEARCH_LINES && i <= count; i++) {
         struct log_entry *entry = &ring->lines[(count - i) % COMPONENT_LOG_LINES];
         if (entry->last_ns + LOG_REPEAT_WINDOW_NS < world->now_ns ||
+            ring->pids[(count - i) % COMPONENT_LOG_LINES] != log_writer_pid(world, id, facts) ||
             strncmp(entry->text, line, LOG_BYTES - 1) != 0)
             continue;
         entry->repeats++;
         entry->last_ns = world->now_ns;
         return;
     }
-    component_log(world, id, line);
+    component_log_with(world, id, facts, line);
+}
+
+void component_log_at(struct world *world, uint32_t id, enum log_severity severity,
+                      const char *line)
+{
+    component_log_with(world, id, (struct log_facts){.severity = severity}, line);
+}
+
+void component_log(struct world *world, uint32_t id, const char *line)
+{
+    component_log_at(world, id, SEVERITY_INFO, line);
+}
+
+void component_log_often_at(struct world *world, uint32_t id, enum log_severity severity,
+                            const char *line)
+{
+    component_log_often_with(world, id, (struct log_facts){.severity = severity}, line);
+}
+
+void component_log_often(struct world *world, uint32_t id, const char *line)
+{
+    component_log_often_at(world, id, SEVERITY_INFO, line);
 }
 
 void component_log_forget(struct world *world, uint32_t id)
 {
     struct component *component = component_at(world, id);
-    if (component->log != 0)
-        arena_give(&world->region, component->log, sizeof(struct log_ring));
+    if (component->log == 0)
+        return;
+
+    for (unsigned i = 0; i < COMPONENT_LOG_LINES; i++)
+        string_give(world, ring_of(world, id)->lines[i].console_text);
+    arena_give(&world->region, component->log, sizeof(struct log_ring));
     component->log = 0;
 }
 
@@ -71,6 +122,23 @@ bool component_log_line(const struct world *world, uint32_t id, uint32_t i, stru
         &ring->lines[(ring->count - stored_count + i) % COMPONENT_LOG_LINES];
     *line = (struct log_line){entry->time_ns, entry->repeats, entry->last_ns, entry->text};
     return true;
+}
+
+struct log_facts component_log_facts(const struct world *world, uint32_t id, uint32_t index)
+{
+    const struct log_ring *ring = ring_of(world, id);
+    const uint64_t oldest = ring->count < COMPONENT_LOG_LINES ? 0 : ring->count;
+    const uint64_t slot = (oldest + index) % COMPONENT_LOG_LINES;
+    const struct log_entry *entry = &ring->lines[slot];
+
+    struct log_facts facts = {.severity = (enum log_severity)ring->tags[slot].severity,
+                              .source = (enum log_source)ring->tags[slot].source,
+                              .pid = ring->pids[slot],
+                              .role = ring->tags[slot].role,
+                              .console_text = entry->text};
+    if (entry->console_text != 0)
+        facts.console_text = string_at(world, entry->console_text);
+    return facts;
 }
 
 void component_log_add(const struct world *world, uint32_t id, struct text *text, unsigned last)
