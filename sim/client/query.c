@@ -10,6 +10,8 @@
 
 #include <string.h>
 
+#include "sim/engine/component_log.h"
+
 #define POOLED_CONNECT_NS (10 * SECOND_NS)
 
 bool query_op(uint64_t op)
@@ -142,6 +144,6 @@ void query_give_up(struct world *world, uint32_t id, uint32_t request)
     if (request_at(world, request)->place != 0)
         pools_abandon(world, id, request_at(world, request)->place, keeps_running);
     c->callers--;
-    component_log_often(world, id, "java.util.concurrent.TimeoutException");
+    component_log_often_at(world, id, SEVERITY_ERROR, "java.util.concurrent.TimeoutException");
     arrival_users_done(world, id, request_fail(world, id, request, REQUEST_TIMED_OUT));
 }

@@ -1,6 +1,7 @@
 /* Implements the restart policies and backoff delays of systemd, Docker and Kubernetes. */
 #include <string.h>
 
+#include "sim/engine/component_log.h"
 #include "sim/engine/ready.h"
 #include "sim/engine/restart_job.h"
 
@@ -290,6 +291,17 @@ static void log_supervisor_message(struct world *world, uint32_t id, const char 
     component_log(world, id, line);
 }
 
+/* The journal names the unit itself, because a packaged unit is not named after its component. */
+static void log_systemd_message(struct world *world, uint32_t id, enum log_severity severity,
+                                const char *message)
+{
+    char line[240];
+    text_printf(&TEXT(line), "systemd[1]: %s.service: %s", component_at(world, id)->name, message);
+    const struct log_facts facts = {
+        .severity = severity, .source = LOG_SOURCE_SYSTEMD, .pid = 1, .console_text = message};
+    component_log_with(world, id, facts, line);
+}
+
 void restart_power_off(struct world *world, uint32_t id)
 {
     restart_of(world, id)->was_stopped = restart_of(world, id)->manual_action == MANUAL_STOP;
@@ -414,8 +426,6 @@ static void handle_deadline(struct world *world, const struct payload *payload)
 void restart_due(struct world *world, const struct event *event)
 {
     static const char *const log_templates[] = {
-        [SUPERVISOR_SYSTEMD] =
-            "systemd[1]: @.service: Scheduled restart job, restart counter is at #.",
         [SUPERVISOR_DOCKER] = "dockerd: restarting container @ after ~, restartCount=#",
         [SUPERVISOR_KUBERNETES] = "kubelet: Started container @"};
     uint32_t id = event->payload.u32[0];
@@ -433,13 +443,19 @@ void restart_due(struct world *world, const struct event *event)
         !component_at(world, component_at(world, id)->machine)->up)
         return;
     if (start_limit_is_hit(world, id)) {
-        log_supervisor_message(world, id,
-                               "systemd[1]: @.service: Start request repeated too quickly.");
+        log_systemd_message(world, id, SEVERITY_WARN, "Start request repeated too quickly.");
         return;
     }
     restart->count++;
     restart->consecutive_restarts++;
     restart->is_automatic = 1;
-    log_supervisor_message(world, id, log_templates[setting(world, id, RESTART_SUPERVISOR)]);
+    if (setting(world, id, RESTART_SUPERVISOR) == SUPERVISOR_SYSTEMD) {
+        char message[80];
+        text_printf(&TEXT(message), "Scheduled restart job, restart counter is at %u.",
+                    (unsigned)restart->consecutive_restarts);
+        log_systemd_message(world, id, SEVERITY_INFO, message);
+    } else {
+        log_supervisor_message(world, id, log_templates[setting(world, id, RESTART_SUPERVISOR)]);
+    }
     component_signal(world, id, SIGNAL_START);
 }

@@ -1,5 +1,6 @@
 /* The buffer of Kafka's producer, and the batches that it sends. */
 #include "sim/kafka/batches.h"
+#include "sim/engine/component_log.h"
 #include "sim/kafka/broker.h"
 #include "sim/net/bus_message.h"
 
@@ -371,9 +372,9 @@ void producer_expire(const struct sender *s, uint32_t index)
     struct producer_record *record = record_at(world, p, index);
     struct partition_queue *partition_queue =
         record->partition == 0 ? NULL : partition_queue_at(world, p, record->partition);
-    component_log_often(world, s->id,
-                        "org.apache.kafka.common.errors.TimeoutException: Expiring 1 "
-                        "record(s): delivery.timeout.ms has passed since batch creation");
+    component_log_often_at(world, s->id, SEVERITY_ERROR,
+                           "org.apache.kafka.common.errors.TimeoutException: Expiring 1 "
+                           "record(s): delivery.timeout.ms has passed since batch creation");
     if (record->batch != 0) {
         sequences_on_expired(partition_queue, batch_at(world, p, record->batch));
         complete_batch(s, record->batch, (struct producer_result){.error = PRODUCER_EXPIRED});

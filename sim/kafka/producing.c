@@ -4,6 +4,7 @@
  */
 #include "sim/kafka/producing.h"
 
+#include "sim/engine/component_log.h"
 #include "sim/kafka/view.h"
 
 #define OVERHEAD_BYTES 21u /* maximum size of a record's own fields */
@@ -17,9 +18,11 @@ bool producing_config_is_valid(uint64_t delivery_ns, uint64_t linger_ns)
 
 void producing_log_invalid_config(struct world *world, uint32_t id)
 {
-    component_log_often(
-        world, id, "org.apache.kafka.common.KafkaException: Failed to construct kafka producer");
-    component_log_often(world, id, "Caused by: org.apache.kafka.common.config." PRODUCING_UNFIT);
+    component_log_often_at(
+        world, id, SEVERITY_ERROR,
+        "org.apache.kafka.common.KafkaException: Failed to construct kafka producer");
+    component_log_often_at(world, id, SEVERITY_ERROR,
+                           "Caused by: org.apache.kafka.common.config." PRODUCING_UNFIT);
 }
 
 const char *producer_error_text(enum producer_error error)
@@ -80,13 +83,14 @@ bool producing_check_record_size(struct world *world, uint32_t id, uint64_t key,
         text_add(&text, "the total memory buffer you have configured with the buffer.memory "
                         "configuration.");
     }
-    component_log_often(world, id, line);
+    component_log_often_at(world, id, SEVERITY_ERROR, line);
     return false;
 }
 
 void producing_log_rejected_record(struct world *world, uint32_t id)
 {
-    component_log_often(world, id, producer_error_text(PRODUCER_MESSAGE_TOO_LARGE));
+    component_log_often_at(world, id, SEVERITY_ERROR,
+                           producer_error_text(PRODUCER_MESSAGE_TOO_LARGE));
 }
 
 void producing_log_blocked_send(struct world *world, uint32_t id, bool has_metadata,
@@ -100,5 +104,5 @@ void producing_log_blocked_send(struct world *world, uint32_t id, bool has_metad
                     : "BufferExhaustedException: Failed to allocate 16384 bytes within the "
                       "configured max blocking time %llu ms.",
                 (unsigned long long)(max_block_ns / MS_NS));
-    component_log_often(world, id, line.at);
+    component_log_often_at(world, id, SEVERITY_ERROR, line.at);
 }

@@ -23,6 +23,8 @@
 
 #include <string.h>
 
+#include "sim/engine/component_log.h"
+
 #define OPERATION_BYTES  (1024 * 1024ull)
 #define DISK_BLOCK_BYTES 4096u
 
@@ -298,8 +300,8 @@ void disk_due(struct world *world, uint32_t machine)
     const bool last = failed || disk->operation_last;
 
     if (failed)
-        component_log_often(
-            world, machine,
+        component_log_often_at(
+            world, machine, SEVERITY_ERROR,
             request.type == DISK_READ
                 ? "I/O error, dev vda, op 0x0:(READ) flags 0x0 phys_seg 1 prio class 2"
                 : "I/O error, dev vda, op 0x1:(WRITE) flags 0x800 phys_seg 1 prio class 2");

@@ -227,11 +227,11 @@ static void kernel_killed(struct world *world, uint32_t machine, const struct te
 {
     const uint64_t kib = (victim->bytes + victim->shared) >> 10;
     uint32_t pid = victim->pid != 0 ? victim->pid : component_pid(world, victim->component);
-    log_printf(world, machine,
-               "%s: Killed process %u (%s) total-vm:%" PRIu64 "kB, anon-rss:%" PRIu64
-               "kB, file-rss:0kB, shmem-rss:0kB, UID:0 oom_score_adj:0",
-               cgroup != 0 ? "Memory cgroup out of memory" : "Out of memory", pid,
-               component_program(world, victim->component), kib, kib);
+    log_printf_at(world, machine, SEVERITY_ERROR,
+                  "%s: Killed process %u (%s) total-vm:%" PRIu64 "kB, anon-rss:%" PRIu64
+                  "kB, file-rss:0kB, shmem-rss:0kB, UID:0 oom_score_adj:0",
+                  cgroup != 0 ? "Memory cgroup out of memory" : "Out of memory", pid,
+                  component_program(world, victim->component), kib, kib);
 }
 
 /* Out of the sums before its kind is told, so that nothing in there kills it twice.  False: there

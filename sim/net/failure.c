@@ -1,6 +1,7 @@
 /* Formats an app's log lines for failed requests. */
 #include "sim/net/failure.h"
 
+#include "sim/engine/component_log.h"
 #include "sim/net/http.h"
 #include "sim/net/protocol.h"
 
@@ -101,10 +102,10 @@ void failure_log(struct world *world, uint32_t id, const struct connector *conne
                                                      : "Connection closed by server ");
         append_host_and_port(world, connector->to, &text);
     }
-    component_log_often(world, id, line);
+    component_log_often_at(world, id, SEVERITY_ERROR, line);
 }
 
 void failure_log_pool(struct world *world, uint32_t id)
 {
-    component_log_often(world, id, "No connection available.");
+    component_log_often_at(world, id, SEVERITY_ERROR, "No connection available.");
 }

@@ -6,6 +6,7 @@
  * whose call has timed out is closed, because a late response could still arrive on it.
  */
 #include "sim/outbound/lettuce_state.h"
+#include "sim/engine/component_log.h"
 #include "sim/outbound/blocker.h"
 #include "sim/outbound/redisson.h"
 #include "sim/outbound/replica_reads.h"
@@ -269,20 +270,20 @@ bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_re
         return call_connection_time_out(world, id, c->transport, result);
     if (c->state == ATTEMPT_IN_POOL) {
         pools_abandon(world, id, c->transport, false);
-        component_log_often(world, id,
-                            "java.util.concurrent.TimeoutException: the database did not answer "
-                            "within calls_timeout");
+        component_log_often_at(world, id, SEVERITY_ERROR,
+                               "java.util.concurrent.TimeoutException: the database did not answer "
+                               "within calls_timeout");
     } else if (c->state == ATTEMPT_QUEUED) {
         failure_log_pool(world, id);
         call_cluster_on_timeout(world, id, c->request.target);
     } else if (c->state == ATTEMPT_ORPHANED) {
-        component_log_often(
-            world, id,
+        component_log_often_at(
+            world, id, SEVERITY_ERROR,
             "org.redisson.client.RedisResponseTimeoutException: Redis server response timeout");
     } else if (c->state >= ATTEMPT_BUFFERED) {
         lettuce_withdraw(world, id, call); /* TRUTH lettuce.timed-out */
-        component_log_often(world, id,
-                            "io.lettuce.core.RedisCommandTimeoutException: Command timed out");
+        component_log_often_at(world, id, SEVERITY_ERROR,
+                               "io.lettuce.core.RedisCommandTimeoutException: Command timed out");
     }
     return call_finish(world, id, call, REFUSED_TIMED_OUT, result);
 }

@@ -1,5 +1,6 @@
 /* Applies Lettuce's settings, and sends commands and matches replies on its shared connections. */
 #include "sim/outbound/lettuce_state.h"
+#include "sim/engine/component_log.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/resp.h"
@@ -115,7 +116,7 @@ void lettuce_submit(struct world *world, uint32_t id, uint32_t call)
     const char *rejection = find_rejection(lettuce_of(world, id), endpoint);
     if (rejection != NULL) {
         /* A closed endpoint fails the call after this function returns. */
-        component_log_often(world, id, rejection);
+        component_log_often_at(world, id, SEVERITY_ERROR, rejection);
         if ((index = lettuce_create(world, id, c->request.target, ENDPOINT_COMMANDS, 0)) == 0)
             return;
         lettuce_close(world, id, index, REFUSED_CONNECT);

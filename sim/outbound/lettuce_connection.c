@@ -1,6 +1,7 @@
 /* Connects a Lettuce endpoint, and reconnects it like Lettuce's ConnectionWatchdog. */
 #include <assert.h>
 
+#include "sim/engine/component_log.h"
 #include "sim/outbound/lettuce_state.h"
 #include "sim/net/failure.h"
 #include "sim/net/resp.h"
@@ -179,8 +180,8 @@ void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
     if (endpoint->last_peer == 0 && endpoint->role != ENDPOINT_SENTINEL_EVENTS) {
         /* TRUTH lettuce.first-connect: nothing is buffered before the first connection. */
         if (endpoint_has_commands(endpoint))
-            component_log_often(world, id,
-                                "RedisConnectionFailureException: Unable to connect to Redis");
+            component_log_often_at(world, id, SEVERITY_ERROR,
+                                   "RedisConnectionFailureException: Unable to connect to Redis");
         lettuce_fail_first_connect(world, id, index);
         return;
     }

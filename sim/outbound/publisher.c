@@ -6,6 +6,7 @@
  */
 #include "sim/outbound/publisher.h"
 
+#include "sim/engine/component_log.h"
 #include "sim/kafka/producer.h"
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
@@ -192,8 +193,8 @@ static void amqp_handle_disconnect(const struct publisher_context *c, unsigned r
           p->connection.to, 0);
     publications_fail(c, &p->sent, REFUSED_BROKEN);
     if (p->is_open || ++p->failures >= names_count(name_text(world, p->brokers))) {
-        component_log_often(
-            world, c->sender.id,
+        component_log_often_at(
+            world, c->sender.id, SEVERITY_ERROR,
             p->is_open ? "com.rabbitmq.client.ShutdownSignalException: connection error"
             : refusal == REFUSED_TIMED_OUT ? "org.springframework.amqp.AmqpIOException: "
                                              "java.net.SocketTimeoutException: Connect timed out"

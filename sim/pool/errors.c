@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "sim/engine/component_log.h"
 #include "sim/pool/pool_state.h"
 #include "sim/pool/blocker.h"
 
@@ -32,16 +33,17 @@ static void log_lines(struct world *world, uint32_t id, const char *message)
             for (bytes = LOG_LINE_MAX; bytes > 1 && message[bytes] != ' ';)
                 bytes--;
         text_add_bytes(&line, message, bytes);
-        component_log_often(world, id, line.at);
+        component_log_often_at(world, id, SEVERITY_ERROR, line.at);
         message += bytes + (message[bytes] != 0);
     }
 }
 
-void pool_log_message(struct world *world, uint32_t id, uint32_t pool, const char *message)
+void pool_log_message(struct world *world, uint32_t id, uint32_t pool, enum log_severity severity,
+                      const char *message)
 {
     struct text text = TEXT((char[ERROR_TEXT_BYTES]){0});
     text_printf(&text, "HikariPool-%u - %s", pool != 0 ? pool : 1, message);
-    component_log_often(world, id, text.at);
+    component_log_often_at(world, id, severity, text.at);
 }
 
 /* Expands `template`, where {0} is the connection formatted the way Java prints an object. */
@@ -66,7 +68,7 @@ void pool_log_broken(struct world *world, uint32_t id, uint32_t connection,
     format_connection_message(
         &text, conn, "Connection {0} marked as broken because of SQLSTATE({1}), ErrorCode({2})",
         exception_state(failure), has_error_code ? exception_code(failure) : "0");
-    pool_log_message(world, id, conn->pool, text.at);
+    pool_log_message(world, id, conn->pool, SEVERITY_WARN, text.at);
 }
 
 void pool_log_invalid(struct world *world, uint32_t id, uint32_t connection)
@@ -81,7 +83,7 @@ void pool_log_invalid(struct world *world, uint32_t id, uint32_t connection)
         "Failed to validate connection {0} ({1}). Possibly consider using a shorter "
         "maxLifetime value.",
         reasons[conn->dialect], NULL);
-    pool_log_message(world, id, conn->pool, text.at);
+    pool_log_message(world, id, conn->pool, SEVERITY_WARN, text.at);
 }
 
 void pool_log_leak(struct world *world, uint32_t id, uint32_t connection, bool returned)
@@ -94,7 +96,7 @@ void pool_log_leak(struct world *world, uint32_t id, uint32_t connection, bool r
                  : "Connection leak detection triggered for {0} on thread main, stack trace "
                    "follows",
         NULL, NULL);
-    component_log_often(world, id, text.at);
+    component_log_often_at(world, id, returned ? SEVERITY_INFO : SEVERITY_WARN, text.at);
 }
 
 static void exception_log(struct world *world, uint32_t id, const struct exception *e,

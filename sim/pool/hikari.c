@@ -27,7 +27,7 @@ void hikari_begin(struct world *world, uint32_t id, uint32_t pool)
     p->housekeeper_ran_ns = world->now_ns;
     pool_timer_set(world, id, &p->housekeeper_timer, TIMER_HOUSEKEEPER, pool,
                    HOUSEKEEPING_DELAY_NS);
-    pool_log_message(world, id, pool, "Starting...");
+    pool_log_message(world, id, pool, SEVERITY_INFO, "Starting...");
 }
 
 void hikari_request_connection(struct sql_pool *pool)
@@ -68,7 +68,7 @@ void hikari_on_add_finished(struct world *world, uint32_t id, uint32_t pool, boo
                    succeeded ? PAUSE_AFTER_ADD_NS : p->backoff_ns);
     if (succeeded) {
         if (p->started == 0)
-            pool_log_message(world, id, pool, "Start completed.");
+            pool_log_message(world, id, pool, SEVERITY_INFO, "Start completed.");
         p->started = 1;
         p->pending_adds--;
         p->backoff_ns = FIRST_BACKOFF_NS;
@@ -141,7 +141,7 @@ static void log_starvation(struct world *world, uint32_t id, uint32_t pool, uint
         delta_ns %= units[i].ns;
     }
     text_add(&text, ").");
-    pool_log_message(world, id, pool, text.at);
+    pool_log_message(world, id, pool, SEVERITY_WARN, text.at);
 }
 
 void hikari_run_housekeeper(struct world *world, uint32_t id, uint32_t pool)

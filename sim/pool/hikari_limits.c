@@ -68,7 +68,7 @@ static bool apply_validated_setting(struct world *world, uint32_t id, uint32_t p
 {
     bool changed = limit->ms != value.ms;
     if (value.warning != NULL && (changed || limit->configured_ms != configured_ms))
-        pool_log_message(world, id, pool, value.warning);
+        pool_log_message(world, id, pool, SEVERITY_WARN, value.warning);
     *limit = (struct pool_limit){value.ms, configured_ms};
     return changed;
 }

@@ -3,6 +3,7 @@
 #define SIM_POOL_POOL_STATE_H
 
 #include "sim/engine/busy_time.h"
+#include "sim/engine/component_log.h"
 #include "sim/pool/lease.h"
 #include "sim/pool/view.h"
 
@@ -277,7 +278,8 @@ void pool_log_broken(struct world *world, uint32_t id, uint32_t connection,
                      struct pool_failure failure);
 void pool_log_invalid(struct world *world, uint32_t id, uint32_t connection);
 void pool_log_leak(struct world *world, uint32_t id, uint32_t connection, bool returned);
-void pool_log_message(struct world *world, uint32_t id, uint32_t pool, const char *message);
+void pool_log_message(struct world *world, uint32_t id, uint32_t pool, enum log_severity severity,
+                      const char *message);
 
 /* --- exceptions.c: error messages ------------------------------------------------------------- */
 

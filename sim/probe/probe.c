@@ -1,6 +1,7 @@
 /* The kubelet's probe workers, one for each probe of a component. */
 #include "sim/probe/probe.h"
 
+#include "sim/engine/component_log.h"
 #include "sim/engine/ready.h"
 #include "sim/kubernetes/fleet.h"
 #include "sim/machine/log.h"
@@ -204,7 +205,7 @@ static void log_probe_failure(struct world *world, uint32_t id, enum probe_type 
             text_add_char(&text, *reason);
     if (status != 0)
         text_add_u64(&text, status);
-    component_log_often(world, id, line);
+    component_log_often_at(world, id, SEVERITY_WARN, line);
 }
 
 static void kill_unhealthy_container(struct world *world, uint32_t id, enum probe_type type)

@@ -8,10 +8,10 @@
 #include <string.h>
 
 #include "sim/engine/ascii.h"
-#include "sim/machine/log.h"
 #include "sim/redis/config.h"
 #include "sim/redis/persistence/data_files.h"
 #include "sim/redis/replication/repl.h"
+#include "sim/redis/server_log.h"
 
 #define CONFIG_FILE_BYTES 2048u
 
@@ -304,7 +304,7 @@ enum file_error config_rewrite(struct world *world, uint32_t id)
 {
     enum file_error error = check_disk_space(world, id);
     if (error != FILE_OK) {
-        log_printf(world, id, "CONFIG REWRITE failed: %s", file_strerror(error));
+        redis_log_warning(world, id, "CONFIG REWRITE failed: %s", file_strerror(error));
         return error;
     }
     if (store_at(world, id)->config_text == 0) {
@@ -315,7 +315,7 @@ enum file_error config_rewrite(struct world *world, uint32_t id)
     for (unsigned i = 0; i < STORE_PARAMETERS; i++)
         config_keep(world, id, i);
     config_file_rewrite(world, id, NULL);
-    component_log(world, id, "CONFIG REWRITE executed with success.");
+    redis_log_warning(world, id, "CONFIG REWRITE executed with success.");
     return FILE_OK;
 }
 

@@ -3,6 +3,8 @@
  */
 #include "sim/redis/commands/tracking.h"
 
+#include "sim/redis/server_log.h"
+
 #define CRON_NS        (100 * MS_NS)
 #define CRON_DRIFT_NS  MS_NS
 #define CRONS_A_SECOND 10u
@@ -24,14 +26,14 @@ static void start_what_is_due(struct world *world, uint32_t id)
     struct store *store = store_at(world, id);
     uint64_t seconds, changes, growth;
     if (save_rule_met(world, id, &seconds, &changes) && may_try(world, store)) {
-        log_printf(world, id, "%" PRIu64 " changes in %" PRIu64 " seconds. Saving...", changes,
-                   seconds);
+        redis_log_notice(world, id, "%" PRIu64 " changes in %" PRIu64 " seconds. Saving...",
+                         changes, seconds);
         rdb_background(world, id);
     }
     if (!child_active(world, id) && rewrite_due(world, id, &growth) &&
         !rewrite_limited(world, id)) {
-        log_printf(world, id, "Starting automatic rewriting of AOF on %" PRIu64 "%% growth",
-                   growth);
+        redis_log_notice(world, id, "Starting automatic rewriting of AOF on %" PRIu64 "%% growth",
+                         growth);
         store->wants |= WANT_REWRITE;
     }
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/redis/key_use.h"
+#include "sim/redis/server_log.h"
 
 #define EVICT_NS     500000u /* maxmemory-eviction-tenacity 10: so long at a time */
 #define EVICT_KEY_NS 2500u   /* to find the key and free it */
@@ -220,10 +221,11 @@ void evict_lowered(struct world *world, uint32_t id)
     if (most == 0 || !store_is_up(world, id) || store_at(world, id)->loading != LOADING_NO)
         return;
     if (used_memory(world, id) > most)
-        component_log(world, id,
-                      "WARNING: the new maxmemory value set via CONFIG SET is smaller than the "
-                      "current memory usage. This will result in key eviction and/or the inability "
-                      "to accept new write commands depending on the maxmemory-policy.");
+        redis_log_warning(
+            world, id,
+            "WARNING: the new maxmemory value set via CONFIG SET is smaller than the "
+            "current memory usage. This will result in key eviction and/or the inability "
+            "to accept new write commands depending on the maxmemory-policy.");
     store_at(world, id)->wants |= WANT_EVICT;
     loop_next(world, id);
 }

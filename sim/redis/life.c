@@ -5,6 +5,7 @@
 #include "sim/net/process.h"
 #include "sim/redis/persistence/at_risk.h"
 #include "sim/redis/persistence/data_files.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 #define FIRST_CRON_NS MS_NS /* aeCreateTimeEvent(server.el, 1, serverCron, ...) */
@@ -112,7 +113,8 @@ static void life_start(struct world *world, uint32_t id)
         life_exit(world, id, 1);
         return;
     }
-    log_printf(world, id, "Redis version=7.0.15, bits=64, pid=%u, just started", store->pid);
+    redis_log_child(world, id, store->pid, SEVERITY_WARN,
+                    "Redis version=7.0.15, bits=64, pid=%u, just started", store->pid);
     store->term = store->exiting = store->exit_save = 0;
     aof_reset(world, id);
     store->dirty = store->dirty_before = 0;
@@ -189,7 +191,7 @@ void life_ready(struct world *world, uint32_t id)
         dataset_create(world, id);
     overwrites_start(world, id);
     trace(world, id, TRACE_READY, store->load_ns, store->keys.keys);
-    component_log(world, id, "Ready to accept connections");
+    redis_log_notice(world, id, "Ready to accept connections");
     store->cron_loops = 0;
     repl_start(world, id);
     drop_expired(world, id);
@@ -234,7 +236,7 @@ void life_exit(struct world *world, uint32_t id, uint64_t status)
 {
     note_down(world, id, LOST_SHUTDOWN);
     if (status == 0)
-        component_log(world, id, "Redis is now ready to exit, bye bye...");
+        redis_log_warning(world, id, "Redis is now ready to exit, bye bye...");
     component_exit(world, id, status);
     process_gone(world, id, LOST_SHUTDOWN);
 }
@@ -243,9 +245,9 @@ bool life_panicked(struct world *world, uint32_t id)
 {
     if ((store_at(world, id)->wants & WANT_PANIC) == 0)
         return false;
-    component_log(world, id, "=== REDIS BUG REPORT START: Cut & paste starting from here ===");
-    component_log(world, id,
-                  "Guru Meditation: Replica was unable to write command to disk. #server.c");
+    redis_log_warning(world, id, "=== REDIS BUG REPORT START: Cut & paste starting from here ===");
+    redis_log_warning(world, id,
+                      "Guru Meditation: Replica was unable to write command to disk. #server.c");
     life_exit(world, id, 134); /* SIGABRT */
     return true;
 }
@@ -253,9 +255,9 @@ bool life_panicked(struct world *world, uint32_t id)
 static void cannot_exit(struct world *world, uint32_t id, const char *why)
 {
     struct store *store = store_at(world, id);
-    component_log(world, id, why);
-    component_log(world, id,
-                  "Errors trying to shut down the server. Check the logs for more information.");
+    redis_log_warning(world, id, "%s", why);
+    redis_log_warning(
+        world, id, "Errors trying to shut down the server. Check the logs for more information.");
     store->exiting = 0;
     shutdown_failed(world, id);
     loop_release(world, id);
@@ -266,7 +268,7 @@ static void cannot_exit(struct world *world, uint32_t id, const char *why)
 static void cannot_save(struct world *world, uint32_t id)
 {
     if ((store_at(world, id)->exit_how & SHUTDOWN_FORCE) != 0) {
-        component_log(world, id, "Error trying to save the DB. Exit anyway.");
+        redis_log_warning(world, id, "Error trying to save the DB. Exit anyway.");
         life_exit(world, id, 0);
     } else {
         cannot_exit(world, id, "Error trying to save the DB, can't exit.");
@@ -278,14 +280,14 @@ static void shutdown_finish(struct world *world, uint32_t id, unsigned how)
 {
     struct store *store = store_at(world, id);
     if (child_saves(world, id)) {
-        component_log(world, id, "There is a child saving an .rdb. Killing it!");
+        redis_log_warning(world, id, "There is a child saving an .rdb. Killing it!");
         child_kill(world, id);
     } else if (store->children[0].type == CHILD_AOF && store->aof.state == AOF_WAIT_REWRITE &&
                (how & SHUTDOWN_FORCE) == 0) {
         cannot_exit(world, id, "Writing initial AOF, can't exit.");
         return;
     } else if (store->children[0].type == CHILD_AOF) {
-        component_log(world, id, "There is a child rewriting the AOF. Killing it!");
+        redis_log_warning(world, id, "There is a child rewriting the AOF. Killing it!");
         child_kill(world, id);
     }
     store->exiting = 1;
@@ -296,7 +298,7 @@ static void shutdown_finish(struct world *world, uint32_t id, unsigned how)
         life_log_synced(world, id);
         return;
     }
-    component_log(world, id, "Calling fsync() on the AOF file.");
+    redis_log_notice(world, id, "Calling fsync() on the AOF file.");
     if (!aof_flush(world, id, true))
         return;
     store->busy = BUSY_EXIT;
@@ -309,12 +311,12 @@ void life_shutdown(struct world *world, uint32_t id, unsigned how)
     uint64_t timeout_ns = parameter_get(world, id, STORE_SHUTDOWN_TIMEOUT) * SECOND_NS;
     if (store->exiting != 0 || store->repl.shutdown_until_ns != 0)
         return;
-    component_log(world, id, "User requested shutdown...");
+    redis_log_warning(world, id, "User requested shutdown...");
     if ((how & SHUTDOWN_NOW) != 0 || timeout_ns == 0 || repl_caught_up(world, id)) {
         shutdown_finish(world, id, how);
         return;
     }
-    component_log(world, id, "Waiting for replicas before shutting down.");
+    redis_log_notice(world, id, "Waiting for replicas before shutting down.");
     store->exit_how = how;
     store->repl.shutdown_until_ns = world->now_ns + timeout_ns;
     store->repl.get_ack = 1;
@@ -331,7 +333,7 @@ bool life_shutdown_abort(struct world *world, uint32_t id)
     store->repl.shutdown_until_ns = 0;
     store->term = 0;
     store->wants &= ~(uint32_t)WANT_EXIT;
-    component_log(world, id, "Shutdown manually aborted.");
+    redis_log_notice(world, id, "Shutdown manually aborted.");
     shutdown_failed(world, id);
     if (waits)
         loop_release(world, id);
@@ -346,9 +348,10 @@ void life_shutdown_check(struct world *world, uint32_t id)
         (!all && world->now_ns < store->repl.shutdown_until_ns))
         return;
     store->repl.shutdown_until_ns = 0;
-    component_log(world, id,
-                  all ? "All replicas are in sync when shutting down."
-                      : "Lagging replicas: shutting down without them.");
+    if (all)
+        redis_log_notice(world, id, "All replicas are in sync when shutting down.");
+    else
+        redis_log_warning(world, id, "Lagging replicas: shutting down without them.");
     shutdown_finish(world, id, store->exit_how);
 }
 
@@ -360,7 +363,7 @@ void life_log_synced(struct world *world, uint32_t id)
         life_exit(world, id, 0);
         return;
     }
-    component_log(world, id, "Saving the final RDB snapshot before exiting.");
+    redis_log_notice(world, id, "Saving the final RDB snapshot before exiting.");
     if (!rdb_save_begin(world, id)) {
         cannot_save(world, id);
         return;
@@ -396,7 +399,7 @@ void life_signal(struct world *world, uint32_t id, enum signal signal)
     case SIGNAL_TERM:
         if (!component_at(world, id)->up)
             break;
-        component_log(world, id, "Received SIGTERM scheduling shutdown...");
+        redis_log_warning(world, id, "Received SIGTERM scheduling shutdown...");
         if (store->loading)
             life_exit(world, id, 0);
         else

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/redis/config.h"
+#include "sim/redis/server_log.h"
 
 /* Reads the next word. An overlong word is truncated, and is not a valid number or class. */
 static bool next_limit_word(const char **input, char word[24])
@@ -120,8 +121,40 @@ static struct output_limit replica_output_limit(const struct world *world, uint3
     return limit;
 }
 
-/* Redis prints the client's entire CLIENT LIST line, but the simulated log only has room for
- * these fields. */
+#define CLIENT_CLOSED_SUFFIX " scheduled to be closed ASAP for overcoming of output buffer limits."
+
+/* Appends the fields of CLIENT LIST that follow addr=. File descriptors are not simulated. */
+static void append_closed_client(struct text *text, const struct world *world, uint32_t id,
+                                 uint32_t connection, uint64_t output_bytes)
+{
+    const struct store_client *client = client_find(world, id, connection);
+    const struct replica *replica = repl_replica_of(world, id, connection);
+    const bool is_subscriber = pubsub_is_subscriber(world, id, connection);
+    const bool is_syncing = replica != NULL && replica->state != REPLICA_ONLINE;
+    const uint64_t age_s = client != NULL ? clock_s(world) - client->connected_s : 0;
+    const char *flags = "N", *command = "get";
+    if (replica != NULL) {
+        flags = "S";
+        command = is_syncing ? "psync" : "replconf";
+    } else if (is_subscriber) {
+        flags = "P";
+        command = "psubscribe";
+    }
+
+    text_add(text, " laddr=");
+    text_add_ip(text, tcp_address(world, component_at(world, id)->machine));
+    text_printf(text, ":%u fd=8 name= age=%" PRIu64 " idle=%" PRIu64 " flags=%s db=0 sub=0 psub=%u",
+                component_port(world, id), age_s, is_syncing ? age_s : 0, flags,
+                (unsigned)is_subscriber);
+    text_printf(text,
+                " ssub=0 multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=1024 rbp=0 obl=0 "
+                "oll=%" PRIu64 " omem=%" PRIu64 " tot-mem=%" PRIu64
+                " events=%s cmd=%s user=default redir=-1 resp=2",
+                (output_bytes + 20503) / 20504, output_bytes, output_bytes + 1800,
+                is_syncing ? "r" : "rw", command);
+}
+
+/* Redis prints the client's entire CLIENT LIST line, but the screens have room for four fields. */
 void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uint64_t output_bytes)
 {
     const struct store_client *client = client_find(world, id, connection);
@@ -133,12 +166,20 @@ void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uin
         text_add_ip(&text, tcp_address(world, component_at(world, peer)->machine));
         text_printf(&text, ":%u", tcp_port(world, connection, peer));
     }
+
+    struct text full = TEXT((char[640]){0});
+    text_add(&full, line);
+    append_closed_client(&full, world, id, connection, output_bytes);
+    text_add(&full, CLIENT_CLOSED_SUFFIX);
+    struct log_facts facts = redis_log_facts(world, id, SEVERITY_WARN);
+    facts.console_text = full.at;
+
     text_add(&text, repl_replica_of(world, id, connection) != NULL ? " flags=S"
                     : pubsub_is_subscriber(world, id, connection)  ? " flags=P"
                                                                    : " flags=N");
     text_printf(&text, " omem=%" PRIu64, output_bytes);
-    text_add(&text, " scheduled to be closed ASAP for overcoming of output buffer limits.");
-    component_log(world, id, line);
+    text_add(&text, CLIENT_CLOSED_SUFFIX);
+    component_log_with(world, id, facts, line);
 }
 
 void repl_limit_check(struct world *world, uint32_t id)

@@ -1,6 +1,7 @@
 /* Formats and counts the exceptions that callers get, using the messages of the real libraries. */
 #include <string.h>
 
+#include "sim/engine/component_log.h"
 #include "sim/kafka/producing.h"
 #include "sim/resilience/gate.h"
 
@@ -50,7 +51,7 @@ void gate_log_error(struct world *world, uint32_t id, uint32_t gate, unsigned er
 {
     struct text line = TEXT((char[192]){0});
     append_exception_message(&line, gate_at(world, id, gate), error);
-    component_log_often(world, id, line.at);
+    component_log_often_at(world, id, SEVERITY_ERROR, line.at);
 }
 
 void mitigations_note_cause(struct world *world, uint32_t id, struct failure_cause cause)

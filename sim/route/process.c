@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "sim/engine/component_log.h"
 #include "sim/engine/hot.h"
 #include "sim/machine/machine.h"
 #include "sim/route/interpreter.h"
@@ -131,7 +132,8 @@ COLD static void continue_scheduled_run(struct world *world, uint32_t id)
         return;
     runs_of(world, id)->scheduled_run = 0;
     if (result.refusal != 0)
-        component_log_often(world, id, "Unexpected error occurred in scheduled task");
+        component_log_often_at(world, id, SEVERITY_ERROR,
+                               "Unexpected error occurred in scheduled task");
     arm_schedule_timer(world, id);
 }
 

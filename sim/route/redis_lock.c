@@ -7,6 +7,7 @@
  */
 #include "sim/route/redis_lock.h"
 
+#include "sim/engine/component_log.h"
 #include "sim/net/redis_string.h"
 #include "sim/net/resp_answer.h"
 #include "sim/redis/versions.h"
@@ -353,7 +354,7 @@ static void log_lost_lock(struct world *world, const struct run *run, const stru
     text_add(&text, "java.lang.IllegalMonitorStateException: attempt to unlock lock, not locked by "
                     "current thread: ");
     run_item_append(&text, world, item_of(run, step));
-    component_log_often(world, run->process, line);
+    component_log_often_at(world, run->process, SEVERITY_ERROR, line);
     trace(world, run->process, TRACE_LOCK_LOST, run->origin.route, run->origin.request);
 }
 

@@ -6,6 +6,7 @@
  * replicas as INFO last reported, also after a release, and fails only if none of them confirms.
  */
 #include "sim/outbound/redisson.h"
+#include "sim/engine/component_log.h"
 #include "sim/route/redis_lock.h"
 
 #define WAIT_TIMEOUT_MS    1000u /* slavesSyncTimeout */
@@ -24,8 +25,8 @@ static uint64_t replicas_option(const struct world *world, const struct run *run
 
 static void log_unconfirmed(struct world *world, const struct run *run)
 {
-    component_log_often(world, run->process,
-                        "java.lang.IllegalStateException: None of slaves were synced");
+    component_log_often_at(world, run->process, SEVERITY_ERROR,
+                           "java.lang.IllegalStateException: None of slaves were synced");
 }
 
 static void retry_or_fail(struct world *world, struct run *run, const struct route_step *step)

@@ -8,6 +8,7 @@
  */
 #include <string.h>
 
+#include "sim/engine/component_log.h"
 #include "sim/engine/hot.h"
 #include "sim/ledger/ledger.h"
 #include "sim/route/interpreter.h"
@@ -343,9 +344,9 @@ static void sql_timeout(struct world *world, struct run *run, const struct route
 {
     const struct run_session *session = &run->sessions[run->phase];
     (void)step;
-    component_log_often(world, run->process,
-                        "java.util.concurrent.TimeoutException: the database did not answer "
-                        "within the step's timeout");
+    component_log_often_at(world, run->process, SEVERITY_ERROR,
+                           "java.util.concurrent.TimeoutException: the database did not answer "
+                           "within the step's timeout");
     if (session->mitigation_call == 0 && table_exists(world, session->table))
         mitigations_count_failure(world, run->process, table_target(world, session->table),
                                   REFUSED_TIMED_OUT, false);

@@ -70,8 +70,8 @@ static void run_failover(struct sentinel_query *query)
     } else if (failover_select(query->world, query->id) == NULL) {
         reply_error(query->reply, "NOGOODSLAVE No suitable replica to promote");
     } else {
-        log_printf(query->world, query->id, "Executing user requested FAILOVER of '%s'",
-                   sentinel_word(query, 2));
+        log_printf_at(query->world, query->id, SEVERITY_WARN,
+                      "Executing user requested FAILOVER of '%s'", sentinel_word(query, 2));
         failover_start(query->world, query->id);
         sentinel->master.flags |= SRI_FORCE_FAILOVER;
         reply_status(query->reply, "OK");
@@ -110,8 +110,8 @@ static void run_set(struct sentinel_query *query)
         setting_put(query->world, query->id, (unsigned)place, number);
         char more[80];
         text_printf(&TEXT(more), " %s %s", option.at, value.at);
-        sentinel_say(query->world, query->id, "+set", &sentinel_at(query->world, query->id)->master,
-                     more);
+        sentinel_say(query->world, query->id, SEVERITY_WARN, "+set",
+                     &sentinel_at(query->world, query->id)->master, more);
     }
     reply_status(query->reply, "OK");
 }

@@ -6,6 +6,8 @@
  */
 #include "sim/sentinel/sentinel_state.h"
 
+#include "sim/engine/component_log.h"
+
 #define SLAVEOF_BYTES 230u /* MULTI, SLAVEOF, CONFIG REWRITE, CLIENT KILL twice, EXEC */
 
 static struct instance *slave_of(const struct world *world, uint32_t id, uint32_t component)
@@ -50,7 +52,7 @@ void failover_start(struct world *world, uint32_t id)
     vote_enter_epoch(world, id, sentinel->epoch + 1);
     sentinel->failover_epoch = sentinel->epoch;
     enter(world, id, FAILOVER_WAIT_START);
-    sentinel_say(world, id, "+try-failover", &sentinel->master, "");
+    sentinel_say(world, id, SEVERITY_WARN, "+try-failover", &sentinel->master, "");
     trace(world, id, TRACE_TRY_FAILOVER, sentinel->master.component, sentinel->epoch);
     sentinel->failover_start = mstime(world) + stream_below(&sentinel->draws, MAX_DESYNC);
 }
@@ -64,7 +66,8 @@ bool failover_start_if_needed(struct world *world, uint32_t id)
         return false;
     if (start != 0 && (now < start || now - start < wait)) {
         if (sentinel->delay_logged != start)
-            component_log(world, id, "Next failover delay: I will not start a failover yet");
+            component_log_at(world, id, SEVERITY_WARN,
+                             "Next failover delay: I will not start a failover yet");
         sentinel->delay_logged = start;
         return false;
     }
@@ -76,7 +79,7 @@ static void failover_abort(struct world *world, uint32_t id, const char *why)
 {
     struct sentinel *sentinel = sentinel_at(world, id);
     struct instance *promoted = slave_of(world, id, sentinel->promoted);
-    sentinel_say(world, id, why, &sentinel->master, "");
+    sentinel_say(world, id, SEVERITY_WARN, why, &sentinel->master, "");
     trace(world, id, TRACE_FAILOVER_ABORTED, sentinel->master.component, sentinel->epoch);
     if (promoted != NULL)
         promoted->flags &= ~(uint32_t)SRI_PROMOTED;
@@ -98,10 +101,10 @@ static void wait_start(struct world *world, uint32_t id)
             failover_abort(world, id, "-failover-abort-not-elected");
         return;
     }
-    sentinel_say(world, id, "+elected-leader", &sentinel->master, "");
+    sentinel_say(world, id, SEVERITY_WARN, "+elected-leader", &sentinel->master, "");
     trace(world, id, TRACE_ELECTED, sentinel->master.component, sentinel->epoch);
     enter(world, id, FAILOVER_SELECT_SLAVE);
-    sentinel_say(world, id, "+failover-state-select-slave", &sentinel->master, "");
+    sentinel_say(world, id, SEVERITY_WARN, "+failover-state-select-slave", &sentinel->master, "");
 }
 
 static bool may_be_promoted(const struct world *world, uint32_t id, const struct instance *slave)
@@ -146,12 +149,12 @@ static void select_slave(struct world *world, uint32_t id)
         failover_abort(world, id, "-failover-abort-no-good-slave");
         return;
     }
-    sentinel_say(world, id, "+selected-slave", slave, "");
+    sentinel_say(world, id, SEVERITY_WARN, "+selected-slave", slave, "");
     trace(world, id, TRACE_SELECTED, slave->component, slave->offset);
     slave->flags |= SRI_PROMOTED;
     sentinel->promoted = slave->component;
     enter(world, id, FAILOVER_SEND_NO_ONE);
-    sentinel_say(world, id, "+failover-state-send-slaveof-noone", slave, "");
+    sentinel_say(world, id, SEVERITY_NOTICE, "+failover-state-send-slaveof-noone", slave, "");
 }
 
 static bool too_long(const struct world *world, uint32_t id)
@@ -172,7 +175,7 @@ static void send_no_one(struct world *world, uint32_t id)
     }
     if (!failover_send_slaveof(world, id, slave, 0))
         return;
-    sentinel_say(world, id, "+failover-state-wait-promotion", slave, "");
+    sentinel_say(world, id, SEVERITY_NOTICE, "+failover-state-wait-promotion", slave, "");
     enter(world, id, FAILOVER_WAIT_PROMOTION);
 }
 
@@ -182,8 +185,8 @@ void failover_promoted(struct world *world, uint32_t id, struct instance *slave)
     sentinel->config_epoch = sentinel->failover_epoch;
     enter(world, id, FAILOVER_RECONF_SLAVES);
     sentinel_conf_flush(world, id);
-    sentinel_say(world, id, "+promoted-slave", slave, "");
-    sentinel_say(world, id, "+failover-state-reconf-slaves", &sentinel->master, "");
+    sentinel_say(world, id, SEVERITY_WARN, "+promoted-slave", slave, "");
+    sentinel_say(world, id, SEVERITY_WARN, "+failover-state-reconf-slaves", &sentinel->master, "");
     trace(world, id, TRACE_PROMOTED_SLAVE, slave->component, sentinel->epoch);
     watch_force_hello(world, id);
 }
@@ -198,7 +201,7 @@ static void reconf_rest(struct world *world, uint32_t id)
         if ((slave->flags & (SRI_PROMOTED | SRI_RECONF_DONE | SRI_RECONF_SENT)) != 0 ||
             !failover_send_slaveof(world, id, slave, sentinel->promoted))
             continue;
-        sentinel_say(world, id, "+slave-reconf-sent-be", slave, "");
+        sentinel_say(world, id, SEVERITY_NOTICE, "+slave-reconf-sent-be", slave, "");
         slave->flags |= SRI_RECONF_SENT;
     }
 }
@@ -219,8 +222,8 @@ static void detect_end(struct world *world, uint32_t id)
     if (left > 0 && !timeout)
         return;
     if (timeout)
-        sentinel_say(world, id, "+failover-end-for-timeout", &sentinel->master, "");
-    sentinel_say(world, id, "+failover-end", &sentinel->master, "");
+        sentinel_say(world, id, SEVERITY_WARN, "+failover-end-for-timeout", &sentinel->master, "");
+    sentinel_say(world, id, SEVERITY_WARN, "+failover-end", &sentinel->master, "");
     trace(world, id, TRACE_FAILOVER_END, sentinel->promoted, sentinel->epoch);
     enter(world, id, FAILOVER_UPDATE_CONFIG);
     if (timeout)
@@ -240,7 +243,7 @@ static void reconf_next(struct world *world, uint32_t id)
             continue;
         if ((slave->flags & SRI_RECONF_SENT) != 0 &&
             mstime(world) - slave->reconf_sent > RECONF_TIMEOUT) {
-            sentinel_say(world, id, "-slave-reconf-sent-timeout", slave, "");
+            sentinel_say(world, id, SEVERITY_NOTICE, "-slave-reconf-sent-timeout", slave, "");
             slave->flags = (slave->flags & ~(uint32_t)SRI_RECONF_SENT) | SRI_RECONF_DONE;
         }
         if ((slave->flags & (SRI_RECONF_SENT | SRI_RECONF_INPROG)) != 0 ||
@@ -248,7 +251,7 @@ static void reconf_next(struct world *world, uint32_t id)
             continue;
         slave->flags |= SRI_RECONF_SENT;
         slave->reconf_sent = mstime(world);
-        sentinel_say(world, id, "+slave-reconf-sent", slave, "");
+        sentinel_say(world, id, SEVERITY_NOTICE, "+slave-reconf-sent", slave, "");
         running++;
     }
     detect_end(world, id);
@@ -312,7 +315,8 @@ void failover_switch(struct world *world, uint32_t id, uint32_t master)
     sentinel->master = instance_of(world, master, SRI_MASTER);
     sentinel->master.leader_epoch = leader_epoch;
     for (uint32_t i = 0; i < sentinel->slaves.count; i++)
-        sentinel_say(world, id, "+slave", instance_at(world, &sentinel->slaves, i), "");
+        sentinel_say(world, id, SEVERITY_NOTICE, "+slave", instance_at(world, &sentinel->slaves, i),
+                     "");
     sentinel->promoted = 0;
     sentinel->failover_start = 0; /* it may be done again at once */
     sentinel->failovers++;
@@ -346,6 +350,6 @@ void failover_reset(struct world *world, uint32_t id)
     sentinel->master = instance_of(world, sentinel->master.component, SRI_MASTER);
     sentinel->master.leader_epoch = leader_epoch;
     sentinel->master.info_refresh = info_refresh;
-    sentinel_say(world, id, "+reset-master", &sentinel->master, "");
+    sentinel_say(world, id, SEVERITY_WARN, "+reset-master", &sentinel->master, "");
     view_note(world, id);
 }

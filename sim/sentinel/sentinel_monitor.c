@@ -52,14 +52,14 @@ void monitor_announce(struct world *world, uint32_t id)
 {
     char detail[40];
     text_printf(&TEXT(detail), " quorum %" PRIu64, parameter_get(world, id, SENTINEL_QUORUM));
-    sentinel_say(world, id, "+monitor", &sentinel_at(world, id)->master, detail);
+    sentinel_say(world, id, SEVERITY_WARN, "+monitor", &sentinel_at(world, id)->master, detail);
 }
 
 void monitor_remove(struct sentinel_query *query)
 {
     struct world *world = query->world;
     struct sentinel *sentinel = sentinel_at(world, query->id);
-    sentinel_say(world, query->id, "-monitor", &sentinel->master, "");
+    sentinel_say(world, query->id, SEVERITY_WARN, "-monitor", &sentinel->master, "");
     monitor_set_master(world, query->id, "", 0, "");
     view_end(world, query->id);
     reply_status(query->reply, "OK");

@@ -7,6 +7,7 @@
 #define SIM_SENTINEL_SENTINEL_STATE_H
 
 #include "sim/machine/machine.h"
+#include "sim/engine/component_log.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/resp.h"
 #include "sim/sentinel/sentinel.h"
@@ -143,7 +144,7 @@ uint32_t sentinel_with(const struct world *world, uint64_t myid); /* 0: there is
 /* Its belief of the master has changed, perhaps. */
 void view_note(struct world *world, uint32_t id);
 void view_end(struct world *world, uint32_t id); /* its process is gone: it believes nothing */
-void sentinel_say(struct world *world, uint32_t id, const char *event,
+void sentinel_say(struct world *world, uint32_t id, enum log_severity severity, const char *event,
                   const struct instance *instance, const char *more);
 /* An event that is about no instance. */
 void sentinel_say_words(struct world *world, uint32_t id, const char *event, const char *words);

@@ -44,8 +44,8 @@ void vote_heard(struct world *world, uint32_t id, struct instance *from,
         from->flags &= ~(uint32_t)SRI_MASTER_DOWN;
     if (answer->vote.leader != 0) {
         if (from->leader_epoch != answer->vote.epoch)
-            log_printf(world, id, "%s voted for %s %" PRIu64, REPL_ID(from->runid),
-                       REPL_ID(answer->vote.leader), answer->vote.epoch);
+            log_printf_at(world, id, SEVERITY_WARN, "%s voted for %s %" PRIu64,
+                          REPL_ID(from->runid), REPL_ID(answer->vote.leader), answer->vote.epoch);
         from->leader = answer->vote.leader;
         from->leader_epoch = answer->vote.epoch;
     }

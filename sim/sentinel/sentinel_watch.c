@@ -61,7 +61,7 @@ void sentinel_say_switch(struct world *world, uint32_t id, uint32_t from, uint32
         if (is_app)
             callers_publish(world, id, "+switch-master", &line, 0);
         else
-            log_printf(world, id, "+switch-master %s", words);
+            log_printf_at(world, id, SEVERITY_WARN, "+switch-master %s", words);
     }
 }
 
@@ -78,12 +78,12 @@ static void event_publish(struct world *world, uint32_t id, const char *event,
                                                                      : 0);
 }
 
-void sentinel_say(struct world *world, uint32_t id, const char *event,
+void sentinel_say(struct world *world, uint32_t id, enum log_severity severity, const char *event,
                   const struct instance *instance, const char *more)
 {
     char words[300];
     instance_describe(&TEXT(words), world, id, instance, false);
-    log_printf(world, id, "%s %s%s", event, words, more);
+    log_printf_at(world, id, severity, "%s %s%s", event, words, more);
     event_publish(world, id, event, instance, more);
 }
 
@@ -91,7 +91,7 @@ void sentinel_say_words(struct world *world, uint32_t id, const char *event, con
 {
     char buffer[150];
     struct text line = TEXT(buffer);
-    log_printf(world, id, "%s %s", event, words);
+    log_printf_at(world, id, SEVERITY_WARN, "%s %s", event, words);
     text_add(&line, words);
     callers_publish(world, id, event, &line, 0);
 }
@@ -242,7 +242,7 @@ void watch_down(struct world *world, uint32_t id, struct instance *instance)
                                     now - instance->role_time > after + 2 * INFO_PERIOD);
     if (down == ((instance->flags & SRI_S_DOWN) != 0))
         return;
-    sentinel_say(world, id, down ? "+sdown" : "-sdown", instance, "");
+    sentinel_say(world, id, SEVERITY_WARN, down ? "+sdown" : "-sdown", instance, "");
     trace(world, id, down ? TRACE_SDOWN : TRACE_SDOWN_ENDED, instance->component, 0);
     if (down)
         instance->s_down_since = now;
@@ -262,7 +262,7 @@ void watch_odown(struct world *world, uint32_t id)
         return;
     char detail[56];
     text_printf(&TEXT(detail), " #quorum %" PRIu64 "/%" PRIu64, votes, quorum);
-    sentinel_say(world, id, down ? "+odown" : "-odown", master, down ? detail : "");
+    sentinel_say(world, id, SEVERITY_WARN, down ? "+odown" : "-odown", master, down ? detail : "");
     trace(world, id, down ? TRACE_ODOWN : TRACE_ODOWN_ENDED, master->component,
           votes << 32 | quorum);
     if (down)
@@ -286,7 +286,7 @@ static void slave_found(struct world *world, uint32_t id, uint32_t component)
         return;
     *slave = instance_of(world, component, SRI_SLAVE);
     sentinel_conf_flush(world, id);
-    sentinel_say(world, id, "+slave", slave, "");
+    sentinel_say(world, id, SEVERITY_NOTICE, "+slave", slave, "");
 }
 
 static void role_heard(struct world *world, uint32_t id, struct instance *instance, uint32_t role)
@@ -320,7 +320,7 @@ static void claims_master(struct world *world, uint32_t id, struct instance *sla
     } else if ((slave->flags & SRI_PROMOTED) == 0 && failover_master_sane(world, id) &&
                not_down_for(world, slave, wait) && mstime(world) - slave->role_time > wait &&
                failover_send_slaveof(world, id, slave, sentinel->master.component)) {
-        sentinel_say(world, id, "+convert-to-slave", slave, "");
+        sentinel_say(world, id, SEVERITY_NOTICE, "+convert-to-slave", slave, "");
         trace(world, id, TRACE_CONVERTED, slave->component, sentinel->master.component);
     }
 }
@@ -330,11 +330,11 @@ static void reconf_heard(struct world *world, uint32_t id, struct instance *slav
     const struct sentinel *sentinel = sentinel_at(world, id);
     if ((slave->flags & SRI_RECONF_SENT) != 0 && slave->of == sentinel->promoted) {
         slave->flags = (slave->flags & ~(uint32_t)SRI_RECONF_SENT) | SRI_RECONF_INPROG;
-        sentinel_say(world, id, "+slave-reconf-inprog", slave, "");
+        sentinel_say(world, id, SEVERITY_NOTICE, "+slave-reconf-inprog", slave, "");
     }
     if ((slave->flags & SRI_RECONF_INPROG) != 0 && slave->of_up != 0) {
         slave->flags = (slave->flags & ~(uint32_t)SRI_RECONF_INPROG) | SRI_RECONF_DONE;
-        sentinel_say(world, id, "+slave-reconf-done", slave, "");
+        sentinel_say(world, id, SEVERITY_NOTICE, "+slave-reconf-done", slave, "");
     }
 }
 
@@ -346,7 +346,7 @@ static void follows_another(struct world *world, uint32_t id, struct instance *s
         !not_down_for(world, slave, wait) || mstime(world) - slave->conf_change <= wait)
         return;
     if (failover_send_slaveof(world, id, slave, sentinel->master.component))
-        sentinel_say(world, id, "+fix-slave-config", slave, "");
+        sentinel_say(world, id, SEVERITY_NOTICE, "+fix-slave-config", slave, "");
 }
 
 static void act_on_info(struct world *world, uint32_t id, struct instance *instance)
@@ -367,7 +367,7 @@ static void head_heard(struct world *world, uint32_t id, struct instance *instan
     bool slave = (head->info.state & RESP_INFO_IS_SLAVE) != 0;
     uint32_t of = head->info.master;
     if (instance->runid != 0 && instance->runid != head->info.runid)
-        sentinel_say(world, id, "+reboot", instance, "");
+        sentinel_say(world, id, SEVERITY_NOTICE, "+reboot", instance, "");
     instance->runid = head->info.runid;
     instance->link_down_time =
         head->info.link_down_s == UINT32_MAX ? -1000 : head->info.link_down_s * 1000ll;
@@ -406,7 +406,7 @@ static struct instance *replaced(struct world *world, uint32_t id, uint32_t comp
         struct instance *other = instance_at(world, &sentinel->sentinels, i);
         if (other->component != component)
             continue;
-        sentinel_say(world, id, "+sentinel-invalid-addr", other, "");
+        sentinel_say(world, id, SEVERITY_NOTICE, "+sentinel-invalid-addr", other, "");
         instance_close(world, id, other);
         return other;
     }
@@ -430,7 +430,7 @@ static struct instance *sentinel_known(struct world *world, uint32_t id, uint32_
     *other = instance_of(world, component, SRI_SENTINEL);
     other->runid = runid;
     sentinel_conf_flush(world, id);
-    sentinel_say(world, id, "+sentinel", other, "");
+    sentinel_say(world, id, SEVERITY_NOTICE, "+sentinel", other, "");
     return other;
 }
 
@@ -458,6 +458,6 @@ void watch_hello(struct world *world, uint32_t id, const struct message *hello)
     sentinel->config_epoch = config_epoch;
     if (master == sentinel->master.component)
         return;
-    sentinel_say(world, id, "+config-update-from", other, "");
+    sentinel_say(world, id, SEVERITY_WARN, "+config-update-from", other, "");
     failover_switch(world, id, master);
 }

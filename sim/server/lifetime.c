@@ -13,6 +13,8 @@
  */
 #include "sim/server/server_state.h"
 
+#include "sim/engine/component_log.h"
+
 /* --- Startup ---------------------------------------------------------------------------------- */
 
 static void lifetime_listen(struct world *world, uint32_t id)
@@ -171,7 +173,7 @@ void lifetime_aborts(struct world *world, uint32_t id)
 void lifetime_asked(struct world *world, uint32_t id, bool well)
 {
     if (!well) {
-        component_log(world, id, "Application run failed");
+        component_log_at(world, id, SEVERITY_ERROR, "Application run failed");
         schedule_server_exit(world, id, 1);
     } else if (component_at(world, id)->life > 1) {
         lifetime_listens_anew(world, id);

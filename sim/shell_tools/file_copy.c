@@ -3,6 +3,7 @@
  * writeback then takes the disk's time.
  */
 #include "sim/redis/store_state.h"
+#include "sim/redis/server_log.h"
 #include "sim/shell_tools/file_change.h"
 
 static bool change_is(const struct file_change *change, const char *tool)
@@ -311,8 +312,8 @@ static bool download_snapshot(const struct shell_run *run, uint32_t id,
     const uint64_t bytes = rdb_file_bytes(world, id);
     struct file *copy = file_at(world, to->entry.id);
     uint64_t written;
-    log_printf(world, id, "Starting BGSAVE for SYNC with target: %s",
-               is_diskless ? "replicas sockets" : "disk");
+    redis_log_notice(world, id, "Starting BGSAVE for SYNC with target: %s",
+                     is_diskless ? "replicas sockets" : "disk");
     if (!(is_diskless ? child_fork(world, id, CHILD_SOCKET, bytes) : rdb_background(world, id))) {
         text_add(run->text,
                  "SYNC with master failed: -ERR BGSAVE failed, replication can't continue\n");

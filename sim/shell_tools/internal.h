@@ -71,6 +71,8 @@ bool shell_parse_number(const char *word, uint64_t max_value, uint64_t *number);
 bool shell_parse_seconds(const char *word, uint64_t *time_ns);
 /* Returns whether the word is in a space-separated list, ignoring case. */
 bool shell_is_one_of(const char *word, const char *list);
+/* Returns whether `words` contains any of the alternatives in `list`, such as "a|b c". */
+bool shell_contains_any(const char *words, const char *list);
 
 /* --- columns.c -------------------------------------------------------------------------------- */
 
@@ -154,9 +156,6 @@ static inline uint64_t shell_memory_tenths(const struct shell_run *run,
 /* Appends a component's whole log file and returns its size. `text` may be NULL. */
 uint64_t shell_append_log(const struct world *world, uint32_t id, struct text *text,
                           uint64_t *modified_ns);
-uint32_t shell_pid_at(const struct world *world, uint32_t id, uint64_t time_ns);
-/* Returns whether `text` contains any of the alternatives in `list`, such as "a|b c". */
-bool shell_contains_any(const char *words, const char *list);
 void shell_append_boot_journal(const struct shell_run *run, uint64_t since_ns);
 
 /* --- system_files.c --------------------------------------------------------------------------- */

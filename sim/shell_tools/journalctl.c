@@ -1,6 +1,8 @@
 /* Implements the journal and journalctl of systemd 252. */
 #include "sim/shell_tools/services.h"
 
+#include "sim/engine/component_log.h"
+
 #define JOURNAL_LINES 200u
 
 /* Pseudo line numbers for systemd's messages about a unit's last start and exit. */
@@ -58,16 +60,16 @@ static void append_journal_entry(const struct shell_run *run, struct entry entry
         append_systemd_message(run->text, world, entry.id, entry.line);
         return;
     }
-    const char *suffix = strstr(line.words, ".service: ");
-    if (suffix != NULL && strncmp(line.words, "systemd[1]: ", 12) == 0) {
-        SAY(run->text, "systemd[1]: {}{}\n", W(service_unit_name(world, entry.id)), W(suffix));
+    const struct log_facts facts = component_log_facts(world, entry.id, entry.line);
+    if (facts.source == LOG_SOURCE_SYSTEMD) {
+        SAY(run->text, "systemd[1]: {}.service: {}\n", W(service_unit_name(world, entry.id)),
+            W(facts.console_text));
         return;
     }
     if (entry.id == run->machine)
         text_add(run->text, "kernel: ");
-    else if (strncmp(line.words, "systemd[1]: ", 12) != 0)
-        SAY(run->text, "{}[{}]: ", W(component_program(world, entry.id)),
-            N(shell_pid_at(world, entry.id, entry.time_ns)));
+    else
+        SAY(run->text, "{}[{}]: ", W(component_program(world, entry.id)), N(facts.pid));
     if (entry.is_repeat && line.again > 1)
         SAY(run->text, "message repeated {} times: [ {}]\n", N(line.again), W(line.words));
     else
@@ -86,6 +88,18 @@ static size_t insert_journal_entry(struct entry *newest, size_t count, uint64_t 
     return count + (count < max_lines);
 }
 
+static bool is_in_journal(const struct shell_run *run, struct entry entry,
+                          struct journal_filter filter)
+{
+    const struct log_facts facts = component_log_facts(run->world, entry.id, entry.line);
+    if (entry.id == run->machine || facts.source == LOG_SOURCE_SYSTEMD)
+        return !filter.warnings_only || facts.severity >= SEVERITY_WARN;
+
+    /* nginx writes to error.log, and only its configuration errors also go to standard error. */
+    return !filter.warnings_only &&
+           (facts.source != LOG_SOURCE_NGINX || facts.severity == SEVERITY_EMERG);
+}
+
 size_t shell_append_journal(const struct shell_run *run, uint32_t unit, uint64_t max_lines,
                             struct journal_filter journal_filter)
 {
@@ -99,8 +113,7 @@ size_t shell_append_journal(const struct shell_run *run, uint32_t unit, uint64_t
         for (uint32_t i = 0; component_log_line(run->world, id, i / 2, &line); i++) {
             const struct entry entry = {i % 2 ? line.last_ns : line.time_ns, id, i / 2, i % 2};
             if ((entry.is_repeat && line.again == 0) || entry.time_ns < journal_filter.since_ns ||
-                (journal_filter.warnings_only && id != run->machine &&
-                 !strstr(line.words, ".service: Start request")))
+                !is_in_journal(run, entry, journal_filter))
                 continue;
             count = insert_journal_entry(newest, count, max_lines, entry);
         }

@@ -1,6 +1,8 @@
 /* Implements the tools for the kernel log: dmesg of util-linux 2.38, and journalctl -k. */
 #include "sim/shell_tools/internal.h"
 
+#include "sim/engine/component_log.h"
+
 enum level { ERR = 3, WARN, NOTICE, INFO, LEVELS = 8 };
 static const char *const level_names[LEVELS] = {"emerg", "alert",  "crit", "err",
                                                 "warn",  "notice", "info", "debug"};
@@ -120,9 +122,7 @@ bool shell_dmesg(const struct shell_run *run)
     for (uint32_t i = 0; component_log_line(run->world, run->machine, i, &line); i++) {
         if (line.time_ns < boot_ns)
             continue;
-        level = shell_contains_any(line.words, "Out of memory|error|blocked for more")   ? ERR
-                : shell_contains_any(line.words, "SYN flooding|oom-kill:|out of memory") ? INFO
-                                                                                         : WARN;
+        level = (enum level)(INFO - (int)component_log_facts(run->world, run->machine, i).severity);
         append_dmesg_line(run, &options, line.time_ns, level, line.words);
         SAY(&TEXT(message), "{} callbacks suppressed", N(line.again));
         if (line.again != 0)

@@ -80,3 +80,16 @@ bool shell_is_one_of(const char *word, const char *list)
             return true;
     return false;
 }
+
+bool shell_contains_any(const char *words, const char *list)
+{
+    while (*list != 0) {
+        char alternative[48];
+        text_add_bytes(&TEXT(alternative), list, strcspn(list, "|"));
+        if (strstr(words, alternative) != NULL)
+            return true;
+        list += strcspn(list, "|");
+        list += *list == '|';
+    }
+    return false;
+}

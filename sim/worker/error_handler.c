@@ -7,6 +7,7 @@
  */
 #include <assert.h>
 
+#include "sim/engine/component_log.h"
 #include "sim/kafka/shared.h"
 #include "sim/ledger/ledger.h"
 #include "sim/kafka/producing.h"
@@ -121,7 +122,7 @@ static void recover_record(struct world *world, uint32_t id, uint32_t task)
                 ", maxAttempts=%" PRIu64 "} exhausted for topic-%u@%" PRIu64,
                 (uint64_t)(parameter_get(world, id, WORKER_FAILURE_BACKOFF) / MS_NS), failures,
                 failures - 1, t->connection - 1, t->tag);
-    component_log_often(world, id, line.at);
+    component_log_often_at(world, id, SEVERITY_ERROR, line.at);
     skip_record(world, id, task);
 }
 

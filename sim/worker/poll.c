@@ -9,6 +9,7 @@
  * - batch: after all records of a poll are processed.
  */
 #include "sim/net/payload.h"
+#include "sim/engine/component_log.h"
 #include "sim/worker/worker.h"
 
 static struct reader *reader_of(const struct world *world, uint32_t id)
@@ -262,9 +263,9 @@ void poll_on_commit_response(struct world *world, uint32_t id, enum kafka_error 
         return;
     /* commitSync() throws CommitFailedException before the work begins, so the worker drops the
      * records and rejoins.  Repeating the commit could never succeed. */
-    component_log_often(world, id,
-                        "CommitFailedException: Offset commit cannot be completed since the "
-                        "consumer is not part of an active group");
+    component_log_often_at(world, id, SEVERITY_ERROR,
+                           "CommitFailedException: Offset commit cannot be completed since the "
+                           "consumer is not part of an active group");
     tasks_discard(world, id);
     reader_rejoin(world, id);
 }

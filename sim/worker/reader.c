@@ -7,6 +7,7 @@
  * consumes until all of them have rejoined (kafka.rebalance.1).
  */
 #include "sim/engine/hot.h"
+#include "sim/engine/component_log.h"
 #include "sim/kafka/broker.h"
 #include "sim/worker/worker.h"
 
@@ -54,9 +55,9 @@ static void reader_throw_exception(struct world *world, uint32_t id, const char 
     if (reader->generation != 0)
         reader_send_to_coordinator(world, id, &leave, false);
     reader->generation = 0;
-    component_log_often(world, id, line);
+    component_log_often_at(world, id, SEVERITY_ERROR, line);
     if (cause != NULL)
-        component_log_often(world, id, cause);
+        component_log_often_at(world, id, SEVERITY_ERROR, cause);
     reader->stage = READER_UNJOINED;
     reader->join_ns = world->now_ns + parameter_get(world, id, WORKER_RECOVERY);
 }
@@ -295,7 +296,8 @@ static void reader_send_heartbeat(struct world *world, uint32_t id)
         return;
     }
     trace(world, id, TRACE_GROUP_LEFT, 0, 0);
-    component_log(world, id, "consumer poll timeout has expired: max.poll.interval.ms");
+    component_log_at(world, id, SEVERITY_WARN,
+                     "consumer poll timeout has expired: max.poll.interval.ms");
     reader_leave(world, id);
     reader->must_join = 1;
     reader->heartbeat_ns =

@@ -13,6 +13,7 @@
  */
 #include "sim/net/tcp/tcp_inside.h"
 
+#include "sim/engine/component_log.h"
 #include "sim/machine/machine.h"
 #include "sim/net/way.h"
 
@@ -142,7 +143,7 @@ void tcp_time_wait_begin(struct world *world, uint32_t index, unsigned e)
         return;
     }
     tcp_add(world, index, e, TCP_TIME_WAIT_OVERFLOWS);
-    component_log_often(world, machine, "TCP: time wait bucket table overflow");
+    component_log_often_at(world, machine, SEVERITY_WARN, "TCP: time wait bucket table overflow");
     tcp_end_gone(world, index, e);
 }
 

@@ -4,6 +4,8 @@
  */
 #include "sim/redis/store_state.h"
 
+#include "sim/redis/server_log.h"
+
 #define CRON_RUNS_PER_SECOND 10u
 #define PING_SAMPLE_SIZE     5u
 #define ORPHANED_FOR_MS      5000u
@@ -105,7 +107,7 @@ static void migrate_to_orphaned_master(struct world *world, uint32_t id)
         count_healthy_replicas(world, cluster, master_index) != max_replicas ||
         !is_migration_candidate(world, cluster, max_replicas))
         return;
-    component_log(world, id, "Migrating to orphaned master");
+    redis_log_warning(world, id, "Migrating to orphaned master");
     cluster_set_master(world, id, target);
 }
 
@@ -133,7 +135,7 @@ void cluster_cron(struct world *world, uint32_t id)
     for (uint32_t row = 2; row <= cluster->nodes.count; row++)
         changed = check_node_timeout(world, id, row) || changed;
     if (cluster->manual.deadline_ms != 0 && cluster->manual.deadline_ms < cluster_ms(world)) {
-        component_log(world, id, "Manual failover timed out.");
+        redis_log_warning(world, id, "Manual failover timed out.");
         manual_failover_reset(world, id);
     }
     if (node_is(self, NODE_REPLICA)) {

@@ -8,6 +8,8 @@
  */
 #include "sim/redis/store_state.h"
 
+#include "sim/redis/server_log.h"
+
 #define ELECTION_DELAY_MIN_MS      500u /* Gives the failure time to propagate to all nodes. */
 #define ELECTION_JITTER_MS         500u
 #define ELECTION_DELAY_PER_RANK_MS 1000u
@@ -93,8 +95,9 @@ static void schedule_cluster_election(struct world *world, uint32_t id)
     cluster->election = (struct cluster_election){.start_ms = now + delay, .rank = rank};
     if (cluster->manual.deadline_ms != 0)
         cluster->todo |= TODO_ELECTION;
-    log_printf(world, id, "Start of election delayed for %" PRIu64 " milliseconds (rank #%u).",
-               delay, rank);
+    redis_log_warning(world, id,
+                      "Start of election delayed for %" PRIu64 " milliseconds (rank #%u).", delay,
+                      rank);
     bus_broadcast_pong(world, id, true);
 }
 
@@ -109,8 +112,9 @@ static void update_replica_rank(struct world *world, uint32_t id)
     uint64_t added_delay = (rank - election->rank) * ELECTION_DELAY_PER_RANK_MS;
     election->start_ms += added_delay;
     election->rank = rank;
-    log_printf(world, id, "Replica rank updated to #%u, added %" PRIu64 " milliseconds of delay.",
-               rank, added_delay);
+    redis_log_warning(world, id,
+                      "Replica rank updated to #%u, added %" PRIu64 " milliseconds of delay.", rank,
+                      added_delay);
 }
 
 void cluster_replace_master(struct world *world, uint32_t id)
@@ -142,18 +146,18 @@ void cluster_bump_config_epoch(struct world *world, uint32_t id)
     if (self->config_epoch != 0 && self->config_epoch == newest)
         return;
     self->config_epoch = ++cluster->epoch;
-    log_printf(world, id, "New configEpoch set to %" PRIu64, self->config_epoch);
+    redis_log_warning(world, id, "New configEpoch set to %" PRIu64, self->config_epoch);
 }
 
 static void handle_election_won(struct world *world, uint32_t id)
 {
     struct cluster *cluster = cluster_of(world, id);
     struct cluster_node *self = node_self(world, cluster);
-    component_log(world, id, "Failover election won: I'm the new master.");
+    redis_log_warning(world, id, "Failover election won: I'm the new master.");
     if (self->config_epoch < cluster->election.epoch)
         self->config_epoch = cluster->election.epoch;
-    log_printf(world, id, "configEpoch set to %" PRIu64 " after successful failover",
-               self->config_epoch);
+    redis_log_warning(world, id, "configEpoch set to %" PRIu64 " after successful failover",
+                      self->config_epoch);
     cluster_replace_master(world, id);
 }
 
@@ -176,8 +180,8 @@ void election_step(struct world *world, uint32_t id)
         return;
     if (election->epoch == 0) {
         election->epoch = ++cluster->epoch;
-        log_printf(world, id, "Starting a failover election for epoch %" PRIu64 ".",
-                   election->epoch);
+        redis_log_warning(world, id, "Starting a failover election for epoch %" PRIu64 ".",
+                          election->epoch);
         bus_request_votes(world, id);
     } else if (election->votes >= cluster->size / 2 + 1) {
         handle_election_won(world, id);
@@ -230,11 +234,12 @@ void election_vote(struct world *world, uint32_t id, uint32_t sender,
         return;
     const char *reason = vote_denial_reason(world, id, sender, request);
     if (reason != NULL) {
-        log_printf(world, id, "Failover auth denied to %s%s", REPL_ID(request->name), reason);
+        redis_log_warning(world, id, "Failover auth denied to %s%s", REPL_ID(request->name),
+                          reason);
         return;
     }
-    log_printf(world, id, "Failover auth granted to %s for epoch %" PRIu64, REPL_ID(request->name),
-               cluster->epoch);
+    redis_log_warning(world, id, "Failover auth granted to %s for epoch %" PRIu64,
+                      REPL_ID(request->name), cluster->epoch);
     cluster->vote_epoch = cluster->epoch;
     node_at(world, cluster, node_at(world, cluster, sender)->master_index)->voted_ms =
         cluster_ms(world);

@@ -6,6 +6,8 @@
  */
 #include "sim/redis/store_state.h"
 
+#include "sim/redis/server_log.h"
+
 #define REPORT_VALIDITY_FACTOR 2u /* Both are multiples of cluster-node-timeout. */
 #define FAIL_UNDO_FACTOR       2u
 
@@ -69,7 +71,7 @@ static void log_about_cluster_node(struct world *world, uint32_t id, const char 
                                    uint32_t subject, const char *suffix)
 {
     uint64_t name = node_at(world, cluster_of(world, id), subject)->name;
-    log_printf(world, id, "%s%s%s", prefix, REPL_ID(name), suffix);
+    redis_log_notice(world, id, "%s%s%s", prefix, REPL_ID(name), suffix);
 }
 
 void set_node_fail_flag(struct world *world, uint32_t id, uint32_t subject)

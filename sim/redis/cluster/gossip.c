@@ -4,6 +4,7 @@
  */
 #include "sim/net/payload.h"
 #include "sim/net/bus_message.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 #define MAX_CLOCK_SKEW_MS 500u /* How far another node's clock may be ahead. */
@@ -143,8 +144,9 @@ static void process_fail_message(struct world *world, uint32_t id, uint32_t send
     uint32_t subject = cluster_find_node(world, cluster, header->subject);
     if (subject <= 1 || node_is(node_at(world, cluster, subject), NODE_FAIL))
         return;
-    log_printf(world, id, "FAIL message received from %s about %s",
-               REPL_ID(node_at(world, cluster, sender_index)->name), REPL_ID(header->subject));
+    redis_log_notice(world, id, "FAIL message received from %s about %s",
+                     REPL_ID(node_at(world, cluster, sender_index)->name),
+                     REPL_ID(header->subject));
     set_node_fail_flag(world, id, subject);
 }
 

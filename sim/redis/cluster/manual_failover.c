@@ -8,6 +8,8 @@
  */
 #include "sim/redis/store_state.h"
 
+#include "sim/redis/server_log.h"
+
 #define MANUAL_FAILOVER_TIMEOUT_MS 5000u
 
 void manual_failover_reset(struct world *world, uint32_t id)
@@ -42,15 +44,15 @@ bool manual_failover_begin(struct world *world, uint32_t id, enum manual_failove
     cluster->manual.deadline_ms = cluster_ms(world) + MANUAL_FAILOVER_TIMEOUT_MS;
     switch (mode) {
     case MANUAL_DEFAULT:
-        component_log(world, id, "Manual failover user request accepted.");
+        redis_log_warning(world, id, "Manual failover user request accepted.");
         bus_send(world, id, self->master_index, BUS_MFSTART);
         break;
     case MANUAL_FORCE:
-        component_log(world, id, "Forced failover user request accepted.");
+        redis_log_warning(world, id, "Forced failover user request accepted.");
         cluster->manual.ready = 1;
         break;
     case MANUAL_TAKEOVER:
-        component_log(world, id, "Taking over the master (user request).");
+        redis_log_warning(world, id, "Taking over the master (user request).");
         cluster_bump_config_epoch(world, id);
         cluster_replace_master(world, id);
         return true;
@@ -67,7 +69,7 @@ void manual_failover_handle_request(struct world *world, uint32_t id, uint32_t s
     manual_failover_reset(world, id);
     cluster->manual.deadline_ms = cluster_ms(world) + MANUAL_FAILOVER_TIMEOUT_MS;
     cluster->manual.replica = sender;
-    component_log(world, id, "Manual failover requested by a replica.");
+    redis_log_warning(world, id, "Manual failover requested by a replica.");
     bus_ping(world, id, sender); /* The PING carries the master's final replication offset. */
 }
 
@@ -98,5 +100,6 @@ void manual_failover_step(struct world *world, uint32_t id)
         return;
     }
     manual->ready = 1;
-    component_log(world, id, "All master replication stream processed, manual failover can start.");
+    redis_log_warning(world, id,
+                      "All master replication stream processed, manual failover can start.");
 }

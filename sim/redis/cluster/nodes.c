@@ -1,6 +1,8 @@
 /* Manages a cluster node's table of known nodes, which nodes.conf preserves across restarts. */
 #include "sim/redis/store_state.h"
 
+#include "sim/redis/server_log.h"
+
 struct cluster *cluster_of(const struct world *world, uint32_t id)
 {
     const struct store *redis = store_at(world, id);
@@ -61,8 +63,8 @@ void cluster_reset(struct world *world, uint32_t id, bool hard)
     }
     if (hard) {
         node_self(world, cluster)->name = stream_next(&cluster->random) | 1;
-        log_printf(world, id, "Node hard reset, now I'm %s",
-                   REPL_ID(node_self(world, cluster)->name));
+        redis_log_notice(world, id, "Node hard reset, now I'm %s",
+                         REPL_ID(node_self(world, cluster)->name));
     }
     reset_node_table(world, id, cluster);
     manual_failover_reset(world, id);

@@ -4,6 +4,8 @@
  */
 #include "sim/redis/store_state.h"
 
+#include "sim/redis/server_log.h"
+
 #define REJOIN_DELAY_MIN_MS 500u
 #define REJOIN_DELAY_MAX_MS 5000u
 /* A starting master waits this long for configuration updates before it serves. */
@@ -89,14 +91,14 @@ void slots_handle_claim(struct world *world, uint32_t id, uint32_t sender, uint6
     uint32_t grandmaster =
         self->master_index != 0 ? node_at(world, cluster, self->master_index)->master_index : 0;
     if (lost_slots && node_at(world, cluster, master)->slot_count == 0) {
-        component_log(world, id,
-                      "Configuration change detected. Reconfiguring myself as a replica of the "
-                      "node that has my slots");
+        redis_log_warning(world, id,
+                          "Configuration change detected. Reconfiguring myself as a replica of the "
+                          "node that has my slots");
         cluster_set_master(world, id, sender);
     } else if (grandmaster > 1) {
-        component_log(world, id,
-                      "I'm a sub-replica! Reconfiguring myself as a replica of its "
-                      "master");
+        redis_log_warning(world, id,
+                          "I'm a sub-replica! Reconfiguring myself as a replica of its "
+                          "master");
         cluster_set_master(world, id, grandmaster);
     }
 }
@@ -177,6 +179,7 @@ void cluster_update_state(struct world *world, uint32_t id)
                                                         REJOIN_DELAY_MAX_MS))
         return;
     cluster->ok = ok;
-    component_log(world, id, ok ? "Cluster state changed: ok" : "Cluster state changed: fail");
+    redis_log_warning(world, id, "%s",
+                      ok ? "Cluster state changed: ok" : "Cluster state changed: fail");
     trace(world, id, ok ? TRACE_CLUSTER_OK : TRACE_CLUSTER_DOWN, 0, 0);
 }

@@ -7,6 +7,7 @@
 #include "sim/net/payload.h"
 #include "sim/redis/object/sorted.h"
 #include "sim/redis/commands/tracking.h"
+#include "sim/redis/server_log.h"
 
 static struct visitors *client_registry_of(const struct world *world, uint32_t id)
 {
@@ -205,7 +206,7 @@ static void log_tell_reply(struct world *world, uint32_t id, const struct blocke
     text_add(&text, " after ");
     text_add_fixed(&text, (int64_t)((world->now_ns - blocked->blocked_ns) / (MS_NS / 10)), 1);
     text_add(&text, " ms");
-    component_log(world, id, line);
+    redis_log_notice(world, id, "%s", line);
 }
 
 /* Sends the reply and releases the connection. Its later commands run only after all other

@@ -6,6 +6,7 @@
 
 #include "sim/redis/commands/unsupported.h"
 #include "sim/redis/commands/scripts.h"
+#include "sim/redis/server_log.h"
 
 #define START_NS       2000u
 #define INSTRUCTION_NS 7u
@@ -196,8 +197,10 @@ static void host_log(void *user, int level, struct script_bytes line)
     char message[160] = "";
     for (uint32_t i = 0; i < line.bytes && i + 1 < sizeof message; i++)
         message[i] = (char)((unsigned char)line.at[i] < ' ' ? ' ' : line.at[i]);
-    if (level >= LOG_NOTICE)
-        component_log(run->query->world, run->query->id, message);
+    if (level == LOG_NOTICE)
+        redis_log_notice(run->query->world, run->query->id, "%s", message);
+    else if (level > LOG_NOTICE)
+        redis_log_warning(run->query->world, run->query->id, "%s", message);
 }
 
 static void host_set_repl(void *user, unsigned repl)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/redis/commands/scripts.h"
+#include "sim/redis/server_log.h"
 
 #define SPIN_NS (5 * MS_NS) /* The interval between checks of the clock and the connections. */
 
@@ -81,10 +82,11 @@ bool stuck_spins(struct world *world, uint32_t id)
         return false;
     }
     if (redis->tools.stuck == STUCK_SILENT) {
-        log_printf(world, id,
-                   "Slow script detected: still in execution after %" PRIu64
-                   " milliseconds. You can try killing the script using the SCRIPT KILL command.",
-                   ms);
+        redis_log_warning(
+            world, id,
+            "Slow script detected: still in execution after %" PRIu64
+            " milliseconds. You can try killing the script using the SCRIPT KILL command.",
+            ms);
         redis->tools.stuck = SCRIPT_STUCK_BUSY;
         redis->busy = BUSY_TURN;          /* The loop iteration sends the replies. */
         waiting_resume_paused(world, id); /* Resume the waiting `tell` commands. */
@@ -129,7 +131,7 @@ void stuck_ends(struct world *world, uint32_t id)
     *stuck_script_of(world, id) = (struct stuck_script){0};
     redis->tools.stuck = STUCK_NO;
     redis->asked = stuck.context;
-    component_log(world, id, "Lua script killed by user with SCRIPT KILL.");
+    redis_log_warning(world, id, "Lua script killed by user with SCRIPT KILL.");
     text_add_u64(&TEXT(line), stuck.line);
     reply_error_of(
         &reply, "ERR Script killed by user with SCRIPT KILL... script: {0}, on @user_script:{1}.",

@@ -4,6 +4,7 @@
  * flushAppendOnlyFile and beforeSleep of Redis 7.0 (aof.c, server.c); TRUTH redis.aof-*.
  */
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 #define POSTPONE_S  2u  /* so many whole seconds a write is put off behind a running fsync */
@@ -92,14 +93,14 @@ static void log_short_write(struct world *world, uint32_t id, uint64_t written)
         return;
     aof->error_log_s = clock_s(world) + 1;
     if (aof->error_full == 0)
-        component_log(world, id, "Error writing to the AOF file: Input/output error");
+        redis_log_warning(world, id, "Error writing to the AOF file: Input/output error");
     else if (written == 0)
-        component_log(world, id, "Error writing to the AOF file: No space left on device");
+        redis_log_warning(world, id, "Error writing to the AOF file: No space left on device");
     else
-        log_printf(world, id,
-                   "Short write while writing to the AOF file: (nwritten=%" PRIu64
-                   ", expected=%" PRIu64 ")",
-                   written, aof->buffer_bytes);
+        redis_log_warning(world, id,
+                          "Short write while writing to the AOF file: (nwritten=%" PRIu64
+                          ", expected=%" PRIu64 ")",
+                          written, aof->buffer_bytes);
 }
 
 /* False: the process exited. */
@@ -110,9 +111,10 @@ static COLD bool write_failed(struct world *world, uint32_t id, uint64_t written
     log_short_write(world, id, written);
     file_truncate(world, aof->file, file_at(world, aof->file)->length - written);
     if (parameter_get(world, id, STORE_APPENDFSYNC) == FSYNC_ALWAYS) {
-        component_log(world, id,
-                      "Can't recover from AOF write error when the AOF fsync policy is 'always'. "
-                      "Exiting...");
+        redis_log_warning(
+            world, id,
+            "Can't recover from AOF write error when the AOF fsync policy is 'always'. "
+            "Exiting...");
         life_exit(world, id, 1);
         return false;
     }
@@ -133,7 +135,7 @@ static bool buffer_write(struct world *world, uint32_t id)
     if (error != FILE_OK)
         return write_failed(world, id, written, error == FILE_FULL);
     if (aof->write_error != 0) {
-        component_log(world, id, "AOF write error looks solved, Redis can write again.");
+        redis_log_warning(world, id, "AOF write error looks solved, Redis can write again.");
         aof->write_error = 0;
     }
     store->bytes_written += written;
@@ -180,9 +182,9 @@ static COLD bool put_off(struct world *world, uint32_t id)
     if (clock_s(world) + 1 - aof->postponed_s < POSTPONE_S)
         return true;
     aof->delayed++;
-    component_log(world, id,
-                  "Asynchronous AOF fsync is taking too long (disk is busy?). Writing the AOF "
-                  "buffer without waiting for fsync to complete, this may slow down Redis.");
+    redis_log_notice(world, id,
+                     "Asynchronous AOF fsync is taking too long (disk is busy?). Writing the AOF "
+                     "buffer without waiting for fsync to complete, this may slow down Redis.");
     return false;
 }
 
@@ -286,9 +288,10 @@ void aof_turn_synced(struct world *world, uint32_t id, const struct event *event
 {
     struct aof *aof = &store_at(world, id)->aof;
     if (event->payload.u64[2] != FILE_OK) {
-        component_log(world, id,
-                      "Can't persist AOF for fsync error when the AOF fsync policy is 'always': "
-                      "Input/output error. Exiting...");
+        redis_log_warning(
+            world, id,
+            "Can't persist AOF for fsync error when the AOF fsync policy is 'always': "
+            "Input/output error. Exiting...");
         life_exit(world, id, 1);
         return;
     }
@@ -306,7 +309,7 @@ void aof_bio_done(struct world *world, uint32_t id, const struct event *event)
     if (!has_failed)
         note_fsync(world, id, event);
     else if (aof->bio_error == 0)
-        component_log(world, id, "Fail to fsync the AOF file: Input/output error");
+        redis_log_warning(world, id, "Fail to fsync the AOF file: Input/output error");
     aof->bio_error = has_failed;
 }
 

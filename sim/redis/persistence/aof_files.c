@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 struct label aof_base_name(uint64_t sequence, uint64_t type)
@@ -48,9 +49,9 @@ uint32_t manifest_file(const struct world *world, uint32_t id)
 
 void manifest_log_error(struct world *world, uint32_t id, enum file_error error)
 {
-    log_printf(world, id,
-               "Error trying to write the temporary AOF manifest file " MANIFEST_TEMP ": %s",
-               file_strerror(error));
+    redis_log_warning(world, id,
+                      "Error trying to write the temporary AOF manifest file " MANIFEST_TEMP ": %s",
+                      file_strerror(error));
 }
 
 bool manifest_write(struct world *world, uint32_t id, const uint64_t mark[4], uint8_t what)

@@ -5,6 +5,7 @@
  * before (TRUTH redis.orphan-child.1; rdb.c, childinfo.c).
  */
 #include "sim/redis/persistence/data_files.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 #define PIECE_NS       (20 * MS_NS) /* what it does between two looks at the clock */
@@ -99,9 +100,11 @@ static void child_fail(struct world *world, uint32_t id, unsigned which, const c
 {
     struct child *child = &store_at(world, id)->children[which];
     if (child->type == CHILD_RDB)
-        log_printf(world, id, "Write error saving DB on disk(%s): %s", operation, why);
+        redis_log_child(world, id, child->pid, SEVERITY_WARN,
+                        "Write error saving DB on disk(%s): %s", operation, why);
     else
-        log_printf(world, id, "Write error writing append only file on disk: %s", why);
+        redis_log_child(world, id, child->pid, SEVERITY_WARN,
+                        "Write error writing append only file on disk: %s", why);
     file_remove(world, child->file);
     child_finish(world, id, which, CHILD_FAILED);
 }
@@ -113,7 +116,8 @@ static bool child_report(struct world *world, uint32_t id, unsigned which)
     child->reported_ns = world->now_ns;
     if (child->orphan == 0)
         return true;
-    component_log(world, id, "Child failed reporting info to parent, exiting. Broken pipe");
+    redis_log_child(world, id, child->pid, SEVERITY_WARN,
+                    "Child failed reporting info to parent, exiting. Broken pipe");
     return false;
 }
 
@@ -149,8 +153,8 @@ void child_unblock(struct world *world, uint32_t id)
     if (child->type != CHILD_SOCKET || child->end != CHILD_RUNS)
         return;
     if (!child_has_readers(world, id)) {
-        component_log(world, id,
-                      "Diskless rdb transfer, last replica dropped, killing fork child.");
+        redis_log_warning(world, id,
+                          "Diskless rdb transfer, last replica dropped, killing fork child.");
         child_kill(world, id);
     } else if (child->blocked != 0 && repl_pipe_clear(world, id)) {
         child->blocked = 0;
@@ -197,7 +201,7 @@ static void child_done(struct world *world, uint32_t id, unsigned which)
     struct text text = TEXT(name);
     if (child->type == CHILD_RDB) {
         file_rename(world, child->file, "dump.rdb");
-        component_log(world, id, "DB saved on disk");
+        redis_log_child(world, id, child->pid, SEVERITY_NOTICE, "DB saved on disk");
         trace(world, id, TRACE_SNAPSHOTTED, child->position, 0);
     } else {
         file_name(&text, child, true);
@@ -286,10 +290,11 @@ bool child_fork(struct world *world, uint32_t id, enum child_type type, uint64_t
         type != CHILD_AOF || parameter_get(world, id, STORE_AOF_USE_RDB_PREAMBLE) != 0;
     child->cpu_ns = rdb_save_cost_ns(world, id, child->keys, bytes, is_rdb);
     if (!memory_fork(world, id, child->pid, EVENT_CHILD_KILLED)) {
-        component_log(world, id,
-                      type == CHILD_AOF ? "Can't rewrite append only file in background: fork: "
-                                          "Cannot allocate memory"
-                                        : "Can't save in background: fork: Cannot allocate memory");
+        redis_log_warning(world, id, "%s",
+                          type == CHILD_AOF
+                              ? "Can't rewrite append only file in background: fork: "
+                                "Cannot allocate memory"
+                              : "Can't save in background: fork: Cannot allocate memory");
         *child = (struct child){0};
         return false;
     }

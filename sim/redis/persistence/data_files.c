@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 /* --- Paths ------------------------------------------------------------------------------------ */
@@ -180,10 +181,10 @@ bool store_check_temp_file(struct world *world, uint32_t id, const char *name)
     if (store_may_use_directory(world, id, DATA_DIRECTORY, FILE_WRITE))
         return true;
     store_append_directory(&TEXT(directory), world, id);
-    log_printf(world, id,
-               "Failed opening the temp RDB file %s (in server root dir %s) for saving: "
-               "Permission denied",
-               name, directory);
+    redis_log_warning(world, id,
+                      "Failed opening the temp RDB file %s (in server root dir %s) for saving: "
+                      "Permission denied",
+                      name, directory);
     return false;
 }
 

@@ -8,6 +8,7 @@
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/key_use.h"
 #include "sim/redis/persistence/data_files.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 #define LOAD_KEY_NS        550u
@@ -85,7 +86,7 @@ static void replay(struct world *world, uint32_t id)
 
 static void fail_start(struct world *world, uint32_t id, const char *reason)
 {
-    component_log(world, id, reason);
+    redis_log_warning(world, id, "%s", reason);
     trace(world, id, TRACE_REFUSED_START, 0, 0);
     life_exit(world, id, 1);
 }
@@ -97,10 +98,11 @@ static void cut_tail(struct world *world, uint32_t id)
     if (file == 0)
         return;
     const char *name = file_at(world, file)->name;
-    log_printf(world, id, "!!! Warning: short read while loading the AOF file %s!!!", name);
-    log_printf(world, id, "!!! Truncating the AOF %s at offset %" PRIu64 " !!!", name,
-               store->load.truncate_to);
-    log_printf(world, id, "AOF %s loaded anyway because aof-load-truncated is enabled", name);
+    redis_log_warning(world, id, "!!! Warning: short read while loading the AOF file %s!!!", name);
+    redis_log_warning(world, id, "!!! Truncating the AOF %s at offset %" PRIu64 " !!!", name,
+                      store->load.truncate_to);
+    redis_log_warning(world, id, "AOF %s loaded anyway because aof-load-truncated is enabled",
+                      name);
     file_truncate(world, file, store->load.truncate_to);
 }
 
@@ -139,9 +141,9 @@ static void load_done(struct world *world, uint32_t id)
     bool log = parameter_get(world, id, STORE_APPENDONLY) != 0;
     if (store->load.files.count > 0) {
         uint64_t took_ms = (world->now_ns - store->load.started_ns) / MS_NS;
-        log_printf(world, id, "Done loading, keys loaded: %" PRIu64 ".", store->keys.keys);
-        log_printf(world, id, "DB loaded from %s: %" PRIu64 ".%03" PRIu64 " seconds",
-                   log ? "append only file" : "disk", took_ms / 1000, took_ms % 1000);
+        redis_log_notice(world, id, "Done loading, keys loaded: %" PRIu64 ".", store->keys.keys);
+        redis_log_notice(world, id, "DB loaded from %s: %" PRIu64 ".%03" PRIu64 " seconds",
+                         log ? "append only file" : "disk", took_ms / 1000, took_ms % 1000);
     }
     bool waits;
     if (!aof_make_files(world, id, &waits)) {

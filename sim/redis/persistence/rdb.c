@@ -6,6 +6,7 @@
 #include "sim/engine/minmax.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/persistence/data_files.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 #define RDB_NAME        "dump.rdb"
@@ -135,7 +136,7 @@ bool rdb_background(struct world *world, uint32_t id)
         trace(world, id, TRACE_SNAPSHOT_FAILED, 0, 0);
         return false;
     }
-    log_printf(world, id, "Background saving started by pid %u", store->children[0].pid);
+    redis_log_notice(world, id, "Background saving started by pid %u", store->children[0].pid);
     return true;
 }
 
@@ -144,16 +145,16 @@ void rdb_background_done(struct world *world, uint32_t id, struct child *child)
     struct store *store = store_at(world, id);
     store->bgsave_seconds = clock_s(world) - child->started_ns / SECOND_NS;
     if (child->end == CHILD_DONE) {
-        component_log(world, id, "Background saving terminated with success");
+        redis_log_notice(world, id, "Background saving terminated with success");
         store->dirty -= store->dirty_before;
         store->lastsave_s = clock_s(world);
         store->bgsave_failed = 0;
         store->rdb_saves++;
         return;
     }
-    component_log(world, id,
-                  child->end == CHILD_KILLED ? "Background saving terminated by signal 9"
-                                             : "Background saving error");
+    redis_log_warning(world, id, "%s",
+                      child->end == CHILD_KILLED ? "Background saving terminated by signal 9"
+                                                 : "Background saving error");
     store->bgsave_failed = 1;
     trace(world, id, TRACE_SNAPSHOT_FAILED, 0, 0);
 }
@@ -178,8 +179,8 @@ bool rdb_save_begin(struct world *world, uint32_t id)
     enum file_error error = file_append(world, file, bytes, &written);
     store->bytes_written += written;
     if (error != FILE_OK) {
-        log_printf(world, id, "Write error saving DB on disk(rdbSaveRio): %s",
-                   file_strerror(error));
+        redis_log_warning(world, id, "Write error saving DB on disk(rdbSaveRio): %s",
+                          file_strerror(error));
         file_remove(world, file);
         trace(world, id, TRACE_SNAPSHOT_FAILED, 0, 0);
         return false;
@@ -217,7 +218,7 @@ void rdb_save_synced(struct world *world, uint32_t id, bool good)
     slowlog_saved(world, id);
     if (good) {
         file_rename(world, store->save_file, RDB_NAME);
-        component_log(world, id, "DB saved on disk");
+        redis_log_notice(world, id, "DB saved on disk");
         store->dirty -= store->save_dirty;
         /* A BGSAVE that began meanwhile must not subtract the same changes again. */
         store->dirty_before -= min_u64(store->dirty_before, store->save_dirty);
@@ -226,7 +227,7 @@ void rdb_save_synced(struct world *world, uint32_t id, bool good)
         store->rdb_saves++;
         trace(world, id, TRACE_SNAPSHOTTED, store->save_position, 0);
     } else {
-        component_log(world, id, "Write error saving DB on disk(fsync): Input/output error");
+        redis_log_warning(world, id, "Write error saving DB on disk(fsync): Input/output error");
         file_remove(world, store->save_file);
         trace(world, id, TRACE_SNAPSHOT_FAILED, 0, 0);
     }

@@ -6,6 +6,7 @@
 
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/persistence/data_files.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 #define TEMP_INCR       "temp-appendonly.aof.incr"
@@ -30,10 +31,11 @@ bool rewrite_limited(struct world *world, uint32_t id)
         const uint64_t doublings = aof->failures - LIMIT_FAILURES;
         const unsigned minutes = doublings > 5 ? LIMIT_MINUTES : 1u << doublings;
         aof->retry_s = clock_s(world) + minutes * 60;
-        log_printf(world, id,
-                   "Background AOF rewrite has repeatedly failed and triggered the limit, will "
-                   "retry in %u minutes",
-                   minutes);
+        redis_log_warning(
+            world, id,
+            "Background AOF rewrite has repeatedly failed and triggered the limit, will "
+            "retry in %u minutes",
+            minutes);
     }
     if (clock_s(world) < aof->retry_s)
         return true;
@@ -95,8 +97,8 @@ bool aof_check_directory(struct world *world, uint32_t id)
     if (store_may_use_directory(world, id, AOF_DIRECTORY, FILE_WRITE))
         return true;
     const struct label next = aof_incr_name(store->manifest[MANIFEST_LAST] + 1);
-    log_printf(world, id, "Can't open the append-only file %s: Permission denied",
-               store->aof.state == AOF_ON ? next.string : TEMP_INCR);
+    redis_log_warning(world, id, "Can't open the append-only file %s: Permission denied",
+                      store->aof.state == AOF_ON ? next.string : TEMP_INCR);
     return false;
 }
 
@@ -194,8 +196,8 @@ void rewrite_opened(struct world *world, uint32_t id)
     if (child_fork(world, id, CHILD_AOF, rewrite_base_bytes(world, id))) {
         store->rewrite_scheduled = 0;
         store->aof.rewrite_started_ns = world->now_ns;
-        log_printf(world, id, "Background append only file rewriting started by pid %u",
-                   store->children[0].pid);
+        redis_log_notice(world, id, "Background append only file rewriting started by pid %u",
+                         store->children[0].pid);
     } else {
         rewrite_failed(world, id);
     }
@@ -210,13 +212,14 @@ void rewrite_child_done(struct world *world, uint32_t id, struct child *child)
     struct aof *aof = &store->aof;
     store->rewrite_seconds = clock_s(world) - aof->rewrite_started_ns / SECOND_NS;
     if (child->end != CHILD_DONE) {
-        component_log(world, id,
-                      child->end == CHILD_KILLED ? "Background AOF rewrite terminated by signal 9"
-                                                 : "Background AOF rewrite terminated with error");
+        redis_log_warning(world, id, "%s",
+                          child->end == CHILD_KILLED
+                              ? "Background AOF rewrite terminated by signal 9"
+                              : "Background AOF rewrite terminated with error");
         rewrite_failed(world, id);
         return;
     }
-    component_log(world, id, "Background AOF rewrite terminated with success");
+    redis_log_notice(world, id, "Background AOF rewrite terminated with success");
     bool rdb = parameter_get(world, id, STORE_AOF_USE_RDB_PREAMBLE) != 0;
     uint64_t mark[4] = {0};
     memcpy(mark, manifest_mark_of(world, id), sizeof mark);
@@ -271,7 +274,7 @@ void rewrite_switched(struct world *world, uint32_t id)
     }
     aof->rewrite_status = 0;
     aof->failures = aof->retry_s = 0;
-    component_log(world, id, "Background AOF rewrite finished successfully");
+    redis_log_notice(world, id, "Background AOF rewrite finished successfully");
     trace(world, id, TRACE_REWRITTEN, base->mark[SNAPSHOT_POSITION], 0);
     loop_next(world, id);
 }
@@ -281,7 +284,7 @@ void rewrite_fsync_failed(struct world *world, uint32_t id, bool has_new_base)
     struct store *store = store_at(world, id);
     store->busy = BUSY_NO;
     store->aof.rewrite_status = 1;
-    component_log(world, id, MANIFEST_FSYNC_ERROR);
+    redis_log_warning(world, id, "%s", MANIFEST_FSYNC_ERROR);
     if (has_new_base) {
         const uint32_t manifest = file_find(world, id, MANIFEST_TEMP);
         if (manifest != 0)
@@ -307,15 +310,16 @@ void aof_start(struct world *world, uint32_t id)
     aof->state = AOF_WAIT_REWRITE;
     aof->bio_error = 0;
     if (store->children[0].type == CHILD_AOF) {
-        component_log(world, id,
-                      "AOF was enabled but there is already an AOF rewriting in background. "
-                      "Stopping background AOF and starting a rewrite now.");
+        redis_log_warning(world, id,
+                          "AOF was enabled but there is already an AOF rewriting in background. "
+                          "Stopping background AOF and starting a rewrite now.");
         child_kill(world, id);
     } else if (child_active(world, id)) {
         store->rewrite_scheduled = 1;
-        component_log(world, id,
-                      "AOF was enabled but there is already another background operation. An AOF "
-                      "background was scheduled to start when possible.");
+        redis_log_warning(
+            world, id,
+            "AOF was enabled but there is already another background operation. An AOF "
+            "background was scheduled to start when possible.");
         return;
     }
     store->wants |= WANT_REWRITE;
@@ -387,9 +391,9 @@ static void adopt_single_aof(struct world *world, uint32_t id)
     text.used -= strlen(AOF_NAME);
     text_add(&text, AOF_DIRECTORY "/" AOF_NAME);
     data_file_link(world, file, path);
-    component_log(world, id,
-                  "Successfully migrated an old-style AOF file (" AOF_NAME
-                  ") into the AOF directory (" AOF_DIRECTORY ").");
+    redis_log_notice(world, id,
+                     "Successfully migrated an old-style AOF file (" AOF_NAME
+                     ") into the AOF directory (" AOF_DIRECTORY ").");
 }
 
 void aof_read_manifest(struct world *world, uint32_t id)
@@ -426,9 +430,9 @@ bool aof_make_files(struct world *world, uint32_t id, bool *waits)
         if (base == 0)
             return false;
         file_at(world, base)->mark[SNAPSHOT_BYTES] = rdb ? RDB_EMPTY_BYTES : 0;
-        component_log(world, id,
-                      rdb ? "Creating AOF base file appendonly.aof.1.base.rdb on server start"
-                          : "Creating AOF base file appendonly.aof.1.base.aof on server start");
+        redis_log_notice(world, id, "%s",
+                         rdb ? "Creating AOF base file appendonly.aof.1.base.rdb on server start"
+                             : "Creating AOF base file appendonly.aof.1.base.aof on server start");
     }
     if (component_at(world, id)->life == 1)
         return manifest_make(world, id, mark);

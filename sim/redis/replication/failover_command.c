@@ -8,6 +8,7 @@
  */
 #include "sim/engine/minmax.h"
 #include "sim/redis/commands/query.h"
+#include "sim/redis/server_log.h"
 
 #define MAX_TIMEOUT_MS 1000000000000u /* A much longer one would overflow the clock. */
 
@@ -22,8 +23,8 @@ static void log_failover_progress(struct world *world, uint32_t id, const char *
                                   const char *reason)
 {
     uint32_t target = failover_of(world, id)->target;
-    log_printf(world, id, "FAILOVER to %s%s%s",
-               target != 0 ? REPL_ADDRESS(world, target) : "any replica", message, reason);
+    redis_log_notice(world, id, "FAILOVER to %s%s%s",
+                     target != 0 ? REPL_ADDRESS(world, target) : "any replica", message, reason);
 }
 
 static void end_failover(struct world *world, uint32_t id)
@@ -80,8 +81,8 @@ void takeover_check(struct world *world, uint32_t id)
     if (target == 0)
         return;
     failover->target = target;
-    log_printf(world, id, "Failover target %s is synced, failing over.",
-               REPL_ADDRESS(world, target));
+    redis_log_notice(world, id, "Failover target %s is synced, failing over.",
+                     REPL_ADDRESS(world, target));
     switch_roles(world, id);
 }
 
@@ -98,7 +99,7 @@ void takeover_answered(struct world *world, uint32_t id, bool accepted)
 bool takeover_asked(struct world *world, uint32_t id, uint64_t replid)
 {
     struct repl *repl = &store_at(world, id)->repl;
-    log_printf(world, id, "Failover request received for replid %s.", REPL_ID(replid));
+    redis_log_warning(world, id, "Failover request received for replid %s.", REPL_ID(replid));
     if (repl->master == 0 || repl->replid != replid)
         return false;
     repl->asked = 1;
@@ -202,7 +203,7 @@ void redis_failover(struct query *query)
                                 .target = target,
                                 .force = options.force,
                                 .until_ns = timeout_ns == 0 ? 0 : world->now_ns + timeout_ns};
-    log_printf(world, query->id, "FAILOVER requested to %s.",
-               target != 0 ? REPL_ADDRESS(world, target) : "any replica");
+    redis_log_notice(world, query->id, "FAILOVER requested to %s.",
+                     target != 0 ? REPL_ADDRESS(world, target) : "any replica");
     reply_status(query->reply, "OK");
 }

@@ -8,6 +8,7 @@
 #include "sim/net/bus_message.h"
 #include "sim/net/failure.h"
 #include "sim/net/protocol.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 #define PSYNC_LATER "Master is currently unable to PSYNC but should be in the future"
@@ -23,7 +24,7 @@ static void open_link(struct world *world, uint32_t id)
     repl->heard_s = clock_s(world);
     /* A replica of itself refuses its own PSYNC, because it has no link to a master. */
     if (repl->master == id) {
-        component_log(world, id, PSYNC_LATER);
+        redis_log_notice(world, id, "%s", PSYNC_LATER);
         return;
     }
     repl->state = LINK_CONNECTING;
@@ -36,8 +37,8 @@ static void open_link(struct world *world, uint32_t id)
 
 void repl_connect(struct world *world, uint32_t id)
 {
-    log_printf(world, id, "Connecting to MASTER %s",
-               REPL_ADDRESS(world, repl_of(world, id)->master));
+    redis_log_notice(world, id, "Connecting to MASTER %s",
+                     REPL_ADDRESS(world, repl_of(world, id)->master));
     open_link(world, id);
 }
 
@@ -75,7 +76,7 @@ void repl_link_close(struct world *world, uint32_t id)
     }
     repl_transfer_forget(world, id);
     if (repl->state == LINK_CONNECTED) {
-        component_log(world, id, "Connection with master lost.");
+        redis_log_warning(world, id, "Connection with master lost.");
         trace(world, id, TRACE_LINK_LOST, repl->master, 0);
         repl->cached = 1;
         repl->cached_id = repl->replid;
@@ -90,7 +91,8 @@ void repl_reconnect(struct world *world, uint32_t id)
     const struct repl *repl = repl_of(world, id);
     const char *suffix = repl->state == LINK_CONNECTED ? "" : " after failure";
     repl_link_close(world, id);
-    log_printf(world, id, "Reconnecting to MASTER %s%s", REPL_ADDRESS(world, repl->master), suffix);
+    redis_log_notice(world, id, "Reconnecting to MASTER %s%s", REPL_ADDRESS(world, repl->master),
+                     suffix);
     open_link(world, id);
 }
 
@@ -100,7 +102,7 @@ static void handle_disconnect(struct world *world, uint32_t id, const char *reas
     case LINK_SYNCING: /* The snapshot is complete, so Redis loads it before it notices. */
         break;
     case LINK_TRANSFER:
-        log_printf(world, id, "I/O error trying to sync with MASTER: %s", reason);
+        redis_log_warning(world, id, "I/O error trying to sync with MASTER: %s", reason);
         repl_reconnect(world, id);
         break;
     case LINK_CONNECTED: /* A second later, the backlog may no longer have its offset. */
@@ -116,9 +118,10 @@ static void handle_disconnect(struct world *world, uint32_t id, const char *reas
 static void repl_log_connect_error(struct world *world, uint32_t id, enum tcp_failure failure)
 {
     if (failure == TCP_NO_PORT)
-        log_printf(world, id, "Unable to connect to MASTER: %s", failure_strerror(failure));
+        redis_log_warning(world, id, "Unable to connect to MASTER: %s", failure_strerror(failure));
     else
-        log_printf(world, id, "Error condition on socket for SYNC: %s", failure_strerror(failure));
+        redis_log_warning(world, id, "Error condition on socket for SYNC: %s",
+                          failure_strerror(failure));
 }
 
 void repl_link_socket(struct world *world, uint32_t id, enum socket_event what)
@@ -127,7 +130,7 @@ void repl_link_socket(struct world *world, uint32_t id, enum socket_event what)
     uint32_t link = repl->link;
     switch (what) {
     case SOCKET_CONNECTED:
-        component_log(world, id, "Non blocking connect for SYNC fired the event.");
+        redis_log_notice(world, id, "Non blocking connect for SYNC fired the event.");
         repl->heard_s = clock_s(world);
         repl->state = LINK_PING;
         ask(world, id, RESP_PING, 0, 0);
@@ -162,9 +165,10 @@ static void psync_ask(struct world *world, uint32_t id)
 {
     struct repl *repl = repl_of(world, id);
     repl->state = LINK_PSYNC;
-    component_log(world, id,
-                  repl->cached != 0 ? "Trying a partial resynchronization."
-                                    : "Partial resynchronization not possible (no cached master)");
+    redis_log_notice(world, id, "%s",
+                     repl->cached != 0
+                         ? "Trying a partial resynchronization."
+                         : "Partial resynchronization not possible (no cached master)");
     ask(world, id, RESP_PSYNC, repl->cached != 0 ? repl->cached_id : 0,
         repl->cached != 0 ? repl->cached_offset : UINT64_MAX);
 }
@@ -174,13 +178,13 @@ static void handshake_heard(struct world *world, uint32_t id, const struct messa
 {
     struct repl *repl = repl_of(world, id);
     if (message->type != RESP_OK) {
-        log_printf(world, id, "Error reply to PING from master: '%s'",
-                   message_row_of(message)->wire);
+        redis_log_warning(world, id, "Error reply to PING from master: '%s'",
+                          message_row_of(message)->wire);
         repl_link_close(world, id);
         return;
     }
     if (repl->state == LINK_PING) {
-        component_log(world, id, "Master replied to PING, replication can continue...");
+        redis_log_notice(world, id, "Master replied to PING, replication can continue...");
         repl->state = LINK_REPLCONF;
         repl->oks = 2;
         ask(world, id, RESP_REPLCONF, 0, 0);
@@ -194,7 +198,7 @@ static void handshake_heard(struct world *world, uint32_t id, const struct messa
 static void continued(struct world *world, uint32_t id, uint64_t replid)
 {
     struct repl *repl = repl_of(world, id);
-    component_log(world, id, "Successful partial resynchronization with master.");
+    redis_log_notice(world, id, "Successful partial resynchronization with master.");
     if (replid != repl->cached_id) {
         repl->replid2 = repl->cached_id;
         repl->second_offset = repl->offset;
@@ -217,7 +221,7 @@ static void psync_heard(struct world *world, uint32_t id, const struct message *
         takeover_answered(world, id, true);
         break;
     case RESP_FULLRESYNC:
-        component_log(world, id, "Full resync from master");
+        redis_log_notice(world, id, "Full resync from master");
         if (!repl_transfer_begin(world, id, message))
             repl_link_close(world, id);
         takeover_answered(world, id, true);
@@ -225,7 +229,7 @@ static void psync_heard(struct world *world, uint32_t id, const struct message *
     case RESP_NEWLINE:
         break;
     default:
-        component_log(world, id, PSYNC_LATER);
+        redis_log_notice(world, id, "%s", PSYNC_LATER);
         repl_link_close(world, id);
         takeover_answered(world, id, false);
         break;

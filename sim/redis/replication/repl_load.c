@@ -7,6 +7,7 @@
 #include "sim/redis/key_use.h"
 #include "sim/redis/lazyfree.h"
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 #define FSYNC_BYTES (8ull << 20) /* REPL_MAX_WRITTEN_BEFORE_FSYNC */
@@ -41,18 +42,18 @@ static void head_heard(struct world *world, uint32_t id, const struct message *h
     transfer->bytes = head->snapshot.bytes;
     transfer->mark = head->flags;
     if (transfer->mark != 0)
-        component_log(
+        redis_log_notice(
             world, id,
             "MASTER <-> REPLICA sync: receiving streamed RDB from master with EOF to disk");
     else
-        log_printf(world, id,
-                   "MASTER <-> REPLICA sync: receiving %" PRIu64 " bytes from master to disk",
-                   transfer->bytes);
+        redis_log_notice(world, id,
+                         "MASTER <-> REPLICA sync: receiving %" PRIu64 " bytes from master to disk",
+                         transfer->bytes);
 }
 
 static void abandon(struct world *world, uint32_t id, const char *why)
 {
-    component_log(world, id, why);
+    redis_log_warning(world, id, "%s", why);
     repl_link_close(world, id);
 }
 
@@ -130,7 +131,7 @@ void repl_sync_synced(struct world *world, uint32_t id, bool good)
     file_at(world, file)->mark[SNAPSHOT_REPLID] = transfer->replid;
     file_at(world, file)->mark[SNAPSHOT_OFFSET] = transfer->offset;
     file_rename(world, file, "dump.rdb");
-    component_log(world, id, "MASTER <-> REPLICA sync: Flushing old data");
+    redis_log_notice(world, id, "MASTER <-> REPLICA sync: Flushing old data");
     transfer->load_begun = 1;
     transfer->newline_s = clock_s(world);
     const bool is_lazy = parameter_get(world, id, STORE_REPLICA_LAZY_FLUSH) != 0;
@@ -151,7 +152,7 @@ void repl_sync_flushed(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     const struct transfer *transfer = &store->repl.transfer;
-    component_log(world, id, "MASTER <-> REPLICA sync: Loading DB in memory");
+    redis_log_notice(world, id, "MASTER <-> REPLICA sync: Loading DB in memory");
     store->loading = LOADING_FILES;
     loop_answer_waiting(world, id);
     const struct load_work work = {.keys = transfer->keys,
@@ -206,7 +207,7 @@ void repl_sync_loaded(struct world *world, uint32_t id)
     ledger_service(world, id, true, LOST_CAUSES);
     if (!footprint_follow(world, id) || component_at(world, id)->life != life)
         return;
-    component_log(world, id, "MASTER <-> REPLICA sync: Finished with success");
+    redis_log_notice(world, id, "MASTER <-> REPLICA sync: Finished with success");
     repl->transfer = (struct transfer){0};
     repl->replid = transfer.replid;
     repl->offset = transfer.offset;

@@ -7,6 +7,7 @@
  */
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/commands/query.h"
+#include "sim/redis/server_log.h"
 
 #define PING_BYTES    14u
 #define BACKLOG_TTL_S 3600u /* repl-backlog-ttl */
@@ -26,9 +27,9 @@ static void shift_id(struct world *world, uint32_t id)
     repl->replid2 = repl->replid;
     repl->second_offset = repl->offset;
     repl->replid = repl_new_id(world, id);
-    log_printf(world, id,
-               "Setting secondary replication ID to %s, valid up to offset: %" PRIu64 ".",
-               REPL_ID(repl->replid2), repl->offset + 1);
+    redis_log_warning(world, id,
+                      "Setting secondary replication ID to %s, valid up to offset: %" PRIu64 ".",
+                      REPL_ID(repl->replid2), repl->offset + 1);
 }
 
 static void become_master(struct world *world, uint32_t id)
@@ -42,9 +43,9 @@ static void become_master(struct world *world, uint32_t id)
     repl_drop_all(world, id);
     repl->selected = 0;
     repl->none_since_s = clock_s(world);
-    component_log(world, id,
-                  repl->asked != 0 ? "MASTER MODE enabled (failover request)"
-                                   : "MASTER MODE enabled (user request)");
+    redis_log_notice(world, id, "%s",
+                     repl->asked != 0 ? "MASTER MODE enabled (failover request)"
+                                      : "MASTER MODE enabled (user request)");
     trace(world, id, TRACE_PROMOTED, 0, repl->offset);
 }
 
@@ -71,7 +72,7 @@ static void become_replica(struct world *world, uint32_t id, uint32_t master)
         repl->cached_offset = repl->offset;
     }
     repl_join(world, id, master);
-    component_log(world, id, "REPLICAOF enabled (user request)");
+    redis_log_notice(world, id, "REPLICAOF enabled (user request)");
     trace(world, id, TRACE_REPLICA_OF, master, repl->offset);
     repl_connect(world, id);
 }
@@ -183,12 +184,13 @@ static void link_timeouts(struct world *world, uint32_t id)
     if (repl->master == 0 || repl->state == LINK_SYNCING || repl->state == LINK_CONNECT ||
         clock_s(world) - repl->heard_s <= timeout_s)
         return;
-    component_log(world, id,
-                  repl->state == LINK_CONNECTED ? "MASTER timeout: no data nor PING received..."
-                  : repl->state == LINK_TRANSFER
-                      ? "Timeout receiving bulk data from MASTER... If the problem persists try to "
-                        "set the 'repl-timeout' parameter in redis.conf to a larger value."
-                      : "Timeout connecting to the MASTER...");
+    redis_log_warning(
+        world, id, "%s",
+        repl->state == LINK_CONNECTED ? "MASTER timeout: no data nor PING received..."
+        : repl->state == LINK_TRANSFER
+            ? "Timeout receiving bulk data from MASTER... If the problem persists try to "
+              "set the 'repl-timeout' parameter in redis.conf to a larger value."
+            : "Timeout connecting to the MASTER...");
     repl_reconnect(world, id);
 }
 
@@ -218,8 +220,8 @@ static void replica_timeouts(struct world *world, uint32_t id)
                      clock_s(world) + 1 - replica->stuck_s > timeout_s;
         if (!late && !stuck)
             continue;
-        log_printf(world, id, "Disconnecting timedout replica (%s sync): %s",
-                   online ? "streaming" : "full", REPL_ADDRESS(world, replica->component));
+        redis_log_warning(world, id, "Disconnecting timedout replica (%s sync): %s",
+                          online ? "streaming" : "full", REPL_ADDRESS(world, replica->component));
         repl_replica_drop(world, id, replica->connection);
         i--;
     }
@@ -247,9 +249,9 @@ void repl_cron(struct world *world, uint32_t id)
         repl->replid2 = 0;
         repl->second_offset = UINT64_MAX;
         repl_backlog_close(world, id);
-        log_printf(world, id,
-                   "Replication backlog freed after %u seconds without connected replicas.",
-                   BACKLOG_TTL_S);
+        redis_log_notice(world, id,
+                         "Replication backlog freed after %u seconds without connected replicas.",
+                         BACKLOG_TTL_S);
     }
     repl_start_pending(world, id);
     repl_count_good(world, id);

@@ -5,6 +5,7 @@
  * 7.0 (replication.c); TRUTH redis.resync.*, redis.repl-online-window.1.
  */
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/server_log.h"
 #include "sim/redis/store_state.h"
 
 #define CHUNK_BYTES 16384u /* PROTO_IOBUF_LEN */
@@ -40,8 +41,8 @@ void repl_replica_closed(struct world *world, uint32_t id, uint32_t connection)
     struct replica *replica = repl_replica_of(world, id, connection);
     if (replica == NULL)
         return;
-    log_printf(world, id, "Connection with replica %s lost.",
-               REPL_ADDRESS(world, replica->component));
+    redis_log_warning(world, id, "Connection with replica %s lost.",
+                      REPL_ADDRESS(world, replica->component));
     trace(world, id, TRACE_REPLICA_LOST, replica->component, 0);
     struct replica *last = replica_at(world, repl, repl->replicas.count - 1);
     for (; replica < last; replica++)
@@ -116,8 +117,8 @@ static bool try_partial(struct world *world, uint32_t id, uint32_t connection,
     replica->item = item;
     replica->pending = repl->offset - request->sync.offset;
     repl->partial_ok++;
-    log_printf(world, id, "Partial resynchronization request from %s accepted.",
-               REPL_ADDRESS(world, replica->component));
+    redis_log_notice(world, id, "Partial resynchronization request from %s accepted.",
+                     REPL_ADDRESS(world, replica->component));
     trace(world, id, TRACE_RESYNC_PARTIAL, replica->component, replica->pending);
     repl_count_good(world, id);
     return true;
@@ -129,20 +130,23 @@ static void log_full_resync_reason(struct world *world, uint32_t id, uint32_t re
 {
     const struct repl *repl = repl_of(world, id);
     if (replid == 0)
-        log_printf(world, id, "Full resync requested by replica %s", REPL_ADDRESS(world, replica));
+        redis_log_notice(world, id, "Full resync requested by replica %s",
+                         REPL_ADDRESS(world, replica));
     else if (same_history(repl, replid, offset))
-        log_printf(world, id,
-                   "Unable to partial resync with replica %s for lack of backlog (Replica request "
-                   "was: %" PRIu64 ").",
-                   REPL_ADDRESS(world, replica), offset + 1);
+        redis_log_notice(
+            world, id,
+            "Unable to partial resync with replica %s for lack of backlog (Replica request "
+            "was: %" PRIu64 ").",
+            REPL_ADDRESS(world, replica), offset + 1);
     else if (replid == repl->replid2)
-        log_printf(
+        redis_log_notice(
             world, id,
             "Partial resynchronization not accepted: Requested offset for second ID was %" PRIu64
             ", but I can reply up to %" PRIu64,
             offset + 1, repl->second_offset + 1);
     else
-        component_log(world, id, "Partial resynchronization not accepted: Replication ID mismatch");
+        redis_log_notice(world, id,
+                         "Partial resynchronization not accepted: Replication ID mismatch");
 }
 
 /* A snapshot that is under way may do for one more: what changed since is kept for another. */
@@ -191,9 +195,9 @@ static void start_sync(struct world *world, uint32_t id)
 {
     struct repl *repl = repl_of(world, id);
     bool disk = parameter_get(world, id, STORE_REPL_DISKLESS_SYNC) == 0;
-    component_log(world, id,
-                  disk ? "Starting BGSAVE for SYNC with target: disk"
-                       : "Starting BGSAVE for SYNC with target: replicas sockets");
+    redis_log_notice(world, id, "%s",
+                     disk ? "Starting BGSAVE for SYNC with target: disk"
+                          : "Starting BGSAVE for SYNC with target: replicas sockets");
     bool good = disk ? rdb_background(world, id)
                      : child_fork(world, id, CHILD_SOCKET, rdb_file_bytes(world, id) + MARK_BYTES);
     for (uint32_t i = 0; i < repl->replicas.count; i++) {
@@ -227,8 +231,8 @@ struct message repl_psync(struct world *world, uint32_t id, uint32_t connection,
         return answer_of(RESP_NOMASTERLINK, 0, 0);
     if (repl->master != 0 && repl->state != LINK_CONNECTED)
         return answer_of(RESP_NOMASTERLINK, 0, 0);
-    log_printf(world, id, "Replica %s asks for synchronization",
-               REPL_ADDRESS(world, tcp_peer(world, connection, id)));
+    redis_log_notice(world, id, "Replica %s asks for synchronization",
+                     REPL_ADDRESS(world, tcp_peer(world, connection, id)));
     if (try_partial(world, id, connection, request))
         return answer_of(RESP_CONTINUE, repl->replid, 0);
     repl->partial_err += request->sync.replid != 0;
@@ -278,8 +282,8 @@ static void put_online(struct world *world, uint32_t id, struct replica *replica
 {
     replica->state = REPLICA_ONLINE;
     replica->ack_s = clock_s(world);
-    log_printf(world, id, "Synchronization with replica %s succeeded",
-               REPL_ADDRESS(world, replica->component));
+    redis_log_notice(world, id, "Synchronization with replica %s succeeded",
+                     REPL_ADDRESS(world, replica->component));
     trace(world, id, TRACE_REPLICA_ONLINE, replica->component, 0);
     repl_count_good(world, id);
 }
@@ -321,7 +325,7 @@ void repl_child_done(struct world *world, uint32_t id, bool disk, bool good, uin
         if (replica->state != REPLICA_WAIT_END || (replica->disk != 0) != disk)
             continue;
         if (!good || (disk && file == 0)) {
-            component_log(world, id, "SYNC failed. BGSAVE child returned an error");
+            redis_log_warning(world, id, "SYNC failed. BGSAVE child returned an error");
             repl_replica_drop(world, id, replica->connection);
             i--;
         } else if (disk) {

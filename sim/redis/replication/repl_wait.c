@@ -6,6 +6,8 @@
  */
 #include "sim/redis/store_state.h"
 
+#include "sim/redis/server_log.h"
+
 static struct waiter *waiter_at(const struct world *world, const struct repl *repl, uint32_t i)
 {
     return vector_at(&world->region, &repl->waiters, i);
@@ -91,7 +93,7 @@ static void waiter_log(struct world *world, uint32_t id, const struct waiter *wa
     text_add(&text, " after ");
     text_add_fixed(&text, (int64_t)((world->now_ns - waiter->asked_ns) / (MS_NS / 10)), 1);
     text_add(&text, " ms");
-    component_log(world, id, line);
+    redis_log_notice(world, id, "%s", line);
 }
 
 static void waiter_remove(struct world *world, struct repl *repl, uint32_t i)

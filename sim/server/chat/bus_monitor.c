@@ -3,6 +3,7 @@
  * +switch-master channel (as go-redis uses it). TCP keepalive is in bus_open.
  */
 #include "sim/net/payload.h"
+#include "sim/engine/component_log.h"
 #include "sim/net/redis_string.h"
 #include "sim/net/resp.h"
 #include "sim/server/server_state.h"
@@ -44,8 +45,8 @@ static bool check_heartbeat(struct world *world, uint32_t id, struct exchange_li
         bus_monitor_arm(world, id, exchange_heartbeat_due(link));
         return true;
     }
-    component_log_often(world, id,
-                        "com.rabbitmq.client.MissedHeartbeatException: Heartbeat missing");
+    component_log_often_at(world, id, SEVERITY_ERROR,
+                           "com.rabbitmq.client.MissedHeartbeatException: Heartbeat missing");
     tcp_close(world, link->connector.socket, id);
     return false;
 }

@@ -8,6 +8,8 @@
  */
 #include "sim/server/server_state.h"
 
+#include "sim/engine/component_log.h"
+
 #define FILES_OWN 8u /* standard streams, listener, epoll, log */
 
 static void turn_away(struct world *world, uint32_t id)
@@ -28,7 +30,7 @@ static bool is_below_limits(struct world *world, uint32_t id)
         return true;
     }
     if (v->files_full == 0)
-        component_log(world, id, "accept() failed (24: Too many open files)");
+        component_log_at(world, id, SEVERITY_ERROR, "accept() failed (24: Too many open files)");
     v->files_full = 1;
     turn_away(world, id);
     return false;

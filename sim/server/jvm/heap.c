@@ -8,6 +8,7 @@
  * costs a full collection.  Node's V8 aborts the process instead.
  */
 #include "sim/engine/minmax.h"
+#include "sim/engine/component_log.h"
 #include "sim/server/server_state.h"
 
 #define SHARE_CLOCK 10u /* how much slower the clock of the meter of pauses runs */
@@ -157,14 +158,14 @@ static void out_of_memory(struct world *world, uint32_t id)
         return;
     heap->out = 1;
     if (parameter_get(world, id, SERVER_STACK) == STACK_NODE) {
-        component_log(world, id,
-                      "FATAL ERROR: Reached heap limit Allocation failed - JavaScript "
-                      "heap out of memory");
+        component_log_at(world, id, SEVERITY_ERROR,
+                         "FATAL ERROR: Reached heap limit Allocation failed - JavaScript "
+                         "heap out of memory");
         trace(world, id, TRACE_HEAP_LIMIT, heap_live(heap), 0);
         lifetime_aborts(world, id);
         return;
     }
-    component_log(world, id, "java.lang.OutOfMemoryError: Java heap space");
+    component_log_at(world, id, SEVERITY_ERROR, "java.lang.OutOfMemoryError: Java heap space");
     trace(world, id, TRACE_HEAP_FULL, heap_live(heap), 0);
 }
 
