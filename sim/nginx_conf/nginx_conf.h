@@ -67,6 +67,7 @@ struct nginx_conf {
     struct nginx_directive *directives;
     uint32_t count;
     struct nginx_problem error;
+    bool is_partial; /* Lenient reading found a fragment, or missed an included file. */
 
     /* The remaining fields are private. */
     const struct nginx_directive *open_block;
@@ -119,6 +120,7 @@ struct nginx_forwarded_header {
 struct nginx_forwarded {
     struct nginx_forwarded_header host, upgrade, connection, origin;
     bool is_http_1_1;
+    bool is_uncertain; /* A value depends on something that only lenient reading accepts. */
 };
 
 /* Returns the port of a server block's first `listen`, which is 80 by default. */
@@ -130,12 +132,15 @@ const struct nginx_directive *nginx_conf_select_server(const struct nginx_conf *
 const struct nginx_directive *nginx_conf_select_location(const struct nginx_conf *conf,
                                                          const struct nginx_directive *server,
                                                          const char *path);
+/* Whether the selected location responds with 301, as a proxied /chat/ does for /chat. */
+bool nginx_location_redirects(const struct nginx_directive *location, const char *path);
 /* Returns the proxy_pass that handles a request, or NULL if nginx does not proxy it. */
 const struct nginx_directive *nginx_conf_select_pass(const struct nginx_conf *conf,
                                                      const struct nginx_request *request);
 /* Computes what a proxy_pass sends to the backend. */
 void nginx_conf_forward(const struct nginx_conf *conf, const struct nginx_directive *pass,
                         const struct nginx_request *request, struct nginx_forwarded *forwarded);
+bool nginx_header_has_token(const struct nginx_forwarded_header *header, const char *token);
 
 /* --- Effective settings ----------------------------------------------------------------------- */
 
@@ -175,6 +180,12 @@ struct nginx_server {
  * no target and no servers. */
 void nginx_conf_settings(const struct nginx_conf *conf, const struct nginx_directive *pass,
                          struct nginx_settings *settings);
+/* Finds a directive of the same module, such as fastcgi_read_timeout for "read_timeout". */
+const struct nginx_directive *nginx_conf_find_for_pass(const struct nginx_conf *conf,
+                                                       const struct nginx_directive *pass,
+                                                       const char *suffix);
+/* Returns the policy= that simulates a directive of an upstream block, or NULL. */
+const char *nginx_directive_policy(const struct nginx_directive *directive);
 /* Advances a zeroed `server` through the target's servers.  Returns false after the last one. */
 bool nginx_conf_next_server(const struct nginx_conf *conf, const struct nginx_settings *settings,
                             struct nginx_server *server);

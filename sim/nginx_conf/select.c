@@ -1,0 +1,144 @@
+/* Selects the server block and the location that handle a request. */
+#include <string.h>
+
+#include "sim/nginx_conf/reader.h"
+
+/* A server with a higher rank wins.  A wildcard's length is added to its rank. */
+enum server_rank {
+    SERVER_NOT_LISTENING,
+    SERVER_LISTENING,
+    SERVER_IS_DEFAULT,
+    SERVER_TRAILING_WILDCARD,
+    SERVER_LEADING_WILDCARD = 2 * NGINX_NAME,
+    SERVER_EXACT_NAME = 4 * NGINX_NAME
+};
+
+uint32_t nginx_conf_port(const struct nginx_conf *conf, const struct nginx_directive *server)
+{
+    struct nginx_address address;
+    nginx_parse_listen(nginx_directive_word(nginx_conf_next(conf, server, NULL, "listen"), 1),
+                       &address);
+    return address.port;
+}
+
+static size_t rank_by_port(const struct nginx_conf *conf, const struct nginx_directive *server,
+                           uint32_t port)
+{
+    const struct nginx_directive *listen = nginx_conf_next(conf, server, NULL, "listen");
+    size_t rank = SERVER_NOT_LISTENING;
+    if (!listen && port == 80)
+        return SERVER_LISTENING;
+
+    for (; listen; listen = nginx_conf_next(conf, server, listen, "listen")) {
+        struct nginx_address address;
+        /* Simulated clients use IPv4. */
+        if (nginx_parse_listen(nginx_directive_word(listen, 1), &address) || address.port != port ||
+            address.host[0] == '[')
+            continue;
+        if (nginx_is_default_listen(listen))
+            return SERVER_IS_DEFAULT;
+        rank = SERVER_LISTENING;
+    }
+    return rank;
+}
+
+static size_t rank_by_name(const char *name, const char *host)
+{
+    if (nginx_same_name(name + (name[0] == '.'), host))
+        return SERVER_EXACT_NAME;
+
+    name += name[0] == '*';
+    const size_t bytes = strlen(name), host_bytes = strlen(host);
+    if (bytes == 0 || bytes > host_bytes)
+        return SERVER_LISTENING;
+    if (name[0] == '.' && nginx_same_name(name, host + host_bytes - bytes))
+        return SERVER_LEADING_WILDCARD + bytes;
+    if (name[bytes - 1] == '*' && strncmp(name, host, bytes - 1) == 0)
+        return SERVER_TRAILING_WILDCARD + bytes;
+    return SERVER_LISTENING;
+}
+
+const struct nginx_directive *nginx_conf_select_server(const struct nginx_conf *conf,
+                                                       const struct nginx_request *request)
+{
+    const struct nginx_directive *http = nginx_conf_next(conf, NULL, NULL, "http");
+    const struct nginx_directive *server = NULL, *best = NULL;
+    size_t best_rank = SERVER_NOT_LISTENING;
+    char host[NGINX_NAME];
+    nginx_request_host(request, &TEXT_CLEARED(host));
+
+    while ((server = nginx_conf_next(conf, http, server, "server"))) {
+        size_t rank = rank_by_port(conf, server, request->port);
+        if (rank == SERVER_NOT_LISTENING)
+            continue;
+        const struct nginx_directive *names = NULL;
+        while ((names = nginx_conf_next(conf, server, names, "server_name")))
+            for (uint32_t i = 1; i < names->count; i++)
+                if (rank_by_name(names->words[i], host) > rank)
+                    rank = rank_by_name(names->words[i], host);
+        if (rank > best_rank) {
+            best = server;
+            best_rank = rank;
+        }
+    }
+    return best;
+}
+
+const struct nginx_directive *nginx_conf_select_location(const struct nginx_conf *conf,
+                                                         const struct nginx_directive *server,
+                                                         const char *path)
+{
+    const size_t path_bytes = strcspn(path, "?");
+    const struct nginx_directive *location = NULL, *best = NULL, *redirect = NULL;
+    size_t best_bytes = 0;
+    while ((location = nginx_conf_next(conf, server, location, "location"))) {
+        const char *prefix;
+        const enum nginx_match match = nginx_parse_location(location, &prefix);
+        const size_t bytes = strlen(prefix);
+        if (match != NGINX_EXACT && match != NGINX_PREFIX)
+            continue;
+        if (bytes == path_bytes + 1 && prefix[path_bytes] == '/' &&
+            strncmp(path, prefix, path_bytes) == 0 &&
+            nginx_conf_next(conf, location, NULL, "proxy_pass"))
+            redirect = location;
+        if (bytes > path_bytes || strncmp(path, prefix, bytes) != 0)
+            continue;
+        if (match == NGINX_EXACT && bytes == path_bytes)
+            return location;
+        if (match == NGINX_PREFIX && (!best || bytes > best_bytes)) {
+            best = location;
+            best_bytes = bytes;
+        }
+    }
+
+    if (redirect && best_bytes < path_bytes)
+        return redirect;
+    if (!best)
+        return NULL;
+    const struct nginx_directive *nested = nginx_conf_select_location(conf, best, path);
+    return nested ? nested : best;
+}
+
+bool nginx_location_redirects(const struct nginx_directive *location, const char *path)
+{
+    const char *prefix;
+    nginx_parse_location(location, &prefix);
+    return strlen(prefix) > strcspn(path, "?");
+}
+
+const struct nginx_directive *nginx_conf_select_pass(const struct nginx_conf *conf,
+                                                     const struct nginx_request *request)
+{
+    const struct nginx_directive *server = nginx_conf_select_server(conf, request);
+    if (!server)
+        return NULL;
+    const struct nginx_directive *location =
+        nginx_conf_select_location(conf, server, request->path);
+    if (!location || nginx_location_redirects(location, request->path))
+        return NULL;
+
+    /* try_files runs before the proxy, and no request names a file on the simulated host. */
+    if (nginx_conf_find(conf, location, "try_files"))
+        return NULL;
+    return nginx_conf_find(conf, location, "proxy_pass");
+}
