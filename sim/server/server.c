@@ -451,6 +451,7 @@ const struct kind server_kind = {
     .process = true,
     .buildable = true,
     .ports = {80},
+    .port_parameter = SERVER_PORT + 1,
     .parameter_count = SERVER_PARAMETERS + RESTART_PARAMETERS,
     .metric_count = &server_metric_count,
     .parameters = server_parameters,

@@ -377,6 +377,9 @@ const struct parameter server_parameters[] = {
          "holds one for send_timeout. auto starts two per core (stack=stomp)",
          "메시지를 클라이언트에 쓰는 clientOutboundChannel의 스레드 수. 수신을 멈춘 클라이언트는 "
          "send_timeout 동안 스레드 하나를 점유합니다. auto이면 코어당 2개입니다(stack=stomp)"},
+    [SERVER_PORT] = {"port", UNIT_COUNT, 1, UINT16_MAX, "80", NULL, false,
+                     "TCP port to listen on (Spring Boot's server.port)",
+                     "리스닝 포트(Spring Boot의 server.port)"},
     [SERVER_SEND_TIME_LIMIT] = {"send_time_limit", UNIT_DURATION, MS_NS, YEAR_NS, "10s", NULL, true,
                                 "A message closes its recipient's session if an earlier write has "
                                 "blocked for longer than this (stack=stomp)",

@@ -78,8 +78,10 @@ struct shell {
     char directory[128];     /* The working directory on that host. "" means /root. */
     uint32_t remote_machine; /* The host of an `ssh HOST 'cd ...'` earlier in this line, or 0. */
     char remote_directory[128];
-    bool allows_lists; /* The owner calls shell_next. Otherwise ;, && and || are rejected. */
-    bool allows_sleep; /* The owner lets delay_ns elapse. Otherwise sleep is rejected. */
+    uint32_t
+        file_limits[2]; /* The soft and hard `ulimit -n` of this login, or 0 for the default. */
+    bool allows_lists;  /* The owner calls shell_next. Otherwise ;, && and || are rejected. */
+    bool allows_sleep;  /* The owner lets delay_ns elapse. Otherwise sleep is rejected. */
     bool rejects_lab_commands; /* Only what a real host has is accepted or suggested. */
     /* Callback for `history`, or NULL. Returns the next typed line from *cursor and advances
      * *cursor, or returns NULL at the end. */
