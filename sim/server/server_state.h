@@ -238,6 +238,7 @@ struct server {
     uint16_t settling;
     event_id timer; /* for the one that idles the longest */
     uint64_t timer_ns;
+    uint64_t poller_woke_ns, poller_scanned_ns; /* Tomcat's check for idle connections */
     event_id life_event;  /* lifetime.c: it has started, or its time to end is over */
     uint16_t ready;       /* It has started to listen. */
     uint16_t draining;    /* 1: SIGTERM came, and it finishes what it has */

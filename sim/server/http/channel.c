@@ -12,13 +12,36 @@
 #define FIRST_REQUEST_NS     (60 * SECOND_NS)
 #define TOMCAT_HTTP1_IDLE_NS (60 * SECOND_NS)
 #define TOMCAT_HTTP2_IDLE_NS (20 * SECOND_NS) /* Http2Protocol's keepAliveTimeout */
+#define TOMCAT_POLL_NS       SECOND_NS        /* selectorTimeout and timeoutInterval */
 
 /* --- the idle ------------------------------------------------------------------------------- */
+
+/* Tomcat's poller looks for expired connections after a second without events, or at the first
+ * event that comes a second after its last scan (NioEndpoint.Poller.timeout).  A quiet server thus
+ * closes on the second, and a busy one up to about a second late. */
+static uint64_t poller_last_scan(const struct server *v, uint64_t now_ns)
+{
+    const uint64_t quiet_ns = now_ns - v->poller_woke_ns;
+    if (quiet_ns < TOMCAT_POLL_NS)
+        return v->poller_scanned_ns;
+    return now_ns - quiet_ns % TOMCAT_POLL_NS;
+}
+
+static void poller_wake(struct server *v, uint64_t now_ns)
+{
+    if (now_ns - v->poller_scanned_ns >= TOMCAT_POLL_NS) {
+        v->poller_scanned_ns = poller_last_scan(v, now_ns);
+        if (now_ns - v->poller_scanned_ns >= TOMCAT_POLL_NS)
+            v->poller_scanned_ns = now_ns;
+    }
+    v->poller_woke_ns = now_ns;
+}
 
 void channel_busy(struct world *world, uint32_t id, uint32_t channel)
 {
     struct server *v = server_of(world, id);
     struct channel *s = channel_at(world, v, channel);
+    poller_wake(v, world->now_ns);
     if ((s->flags & CHANNEL_IDLE) == 0)
         return;
     row_list_take_out(channel_links(world, v),
@@ -33,6 +56,7 @@ void channel_idle(struct world *world, uint32_t id, uint32_t channel)
     struct channel *s = channel_at(world, v, channel);
     if ((s->flags & CHANNEL_IDLE) != 0)
         channel_busy(world, id, channel);
+    poller_wake(v, world->now_ns);
     s->since_ns = world->now_ns;
     const bool has_streams = (s->flags & CHANNEL_STREAMS) != 0;
     s->flags = (uint16_t)(s->flags | CHANNEL_IDLE | (has_streams ? CHANNEL_IDLE_STREAMS : 0));
@@ -58,7 +82,18 @@ static uint64_t idle_deadline(struct world *world, uint32_t id, const struct row
         return TIME_NEVER;
     const struct channel *s = channel_at(world, server_of(world, id), list->first);
     const uint64_t limit_ns = idle_limit(world, id, s);
-    return limit_ns == TIME_NEVER ? TIME_NEVER : s->since_ns + limit_ns;
+    if (limit_ns == TIME_NEVER)
+        return TIME_NEVER;
+    const uint64_t expiry_ns = s->since_ns + limit_ns;
+    if (expiry_ns > world->now_ns ||
+        !server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)))
+        return expiry_ns;
+
+    const struct server *v = server_of(world, id);
+    const uint64_t scanned_ns = poller_last_scan(v, world->now_ns);
+    if (expiry_ns <= scanned_ns)
+        return expiry_ns;
+    return max_u64(scanned_ns, v->poller_woke_ns) + TOMCAT_POLL_NS;
 }
 
 COLD void idle_arm(struct world *world, uint32_t id)
