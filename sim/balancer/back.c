@@ -19,6 +19,7 @@ COLD static uint32_t back_open(struct world *world, uint32_t id, uint32_t front,
     struct back *k = back_at(world, b, back);
     *k = (struct back){
         .front = front, .server = server, .state = BACK_CONNECTS, .since_ns = world->now_ns};
+    b->open_backs++;
     k->socket = connector_connect(world, id, b->backends[server - 1].component);
     if (k->socket != 0)
         tcp_set_cookie(world, k->socket, id, (uint64_t)SOCKET_BACK << 32 | back);
@@ -37,6 +38,7 @@ uint32_t back_take(struct world *world, uint32_t id, uint32_t front)
                         : idle_take(idle_links(world, b), &b->backends[server - 1].idle);
     if (back != 0) {
         struct back *k = back_at(world, b, back);
+        b->idle_backs--;
         k->front = front;
         k->state = BACK_BUSY;
         k->flags = (uint16_t)(k->flags | BACK_REUSED);
@@ -106,6 +108,8 @@ COLD void back_drop(struct world *world, uint32_t id, uint32_t back, bool abort)
 {
     struct balancer *b = balancer_of(world, id);
     struct back *k = back_at(world, b, back);
+    b->open_backs -= (k->flags & BACK_OLD) == 0;
+    b->idle_backs -= k->state == BACK_IDLE;
     if (k->state == BACK_IDLE)
         idle_forget(idle_links(world, b), &b->backends[k->server - 1].idle, back);
     else
@@ -123,13 +127,48 @@ COLD void back_drop(struct world *world, uint32_t id, uint32_t back, bool abort)
         rows_give(&world->region, &b->backs, sizeof *k, back);
 }
 
+void back_retire_all(struct world *world, uint32_t id)
+{
+    struct balancer *b = balancer_of(world, id);
+    for (uint32_t back = 1; back <= b->backs.used; back++) {
+        struct back *k = back_at(world, b, back);
+        if (k->state == BACK_IDLE)
+            back_drop(world, id, back, false);
+        else if (k->state != BACK_FREE)
+            k->flags = (uint16_t)(k->flags | BACK_OLD);
+    }
+    b->open_backs = 0;
+}
+
+static uint32_t back_find_oldest_idle(const struct world *world, const struct balancer *b)
+{
+    uint32_t oldest = 0;
+    for (uint32_t i = 0; i < b->backend_count; i++)
+        for (uint32_t back = b->backends[i].idle; back != 0; back = back_at(world, b, back)->idle)
+            if (oldest == 0 ||
+                back_at(world, b, back)->since_ns <= back_at(world, b, oldest)->since_ns)
+                oldest = back;
+    return oldest;
+}
+
+/* nginx's pool is shared by all servers of an upstream, and limits only the idle connections. */
+COLD static void back_trim_pool(struct world *world, uint32_t id)
+{
+    const struct balancer *b = balancer_of(world, id);
+    const uint64_t max_idle = parameter_get(world, id, BALANCER_KEEPALIVE_CONNECTIONS) *
+                              parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    while (b->idle_backs > max_idle)
+        back_drop(world, id, back_find_oldest_idle(world, b), false);
+}
+
 void back_rest(struct world *world, uint32_t id, uint32_t back)
 {
     struct balancer *b = balancer_of(world, id);
     struct back *k = back_at(world, b, back);
     const uint64_t max_requests = parameter_get(world, id, BALANCER_KEEPALIVE_REQUESTS);
     k->requests++;
-    if ((k->flags & BACK_ENDED) != 0 || parameter_get(world, id, BALANCER_KEEPALIVE) == 0 ||
+    if ((k->flags & (BACK_ENDED | BACK_OLD)) != 0 ||
+        parameter_get(world, id, BALANCER_KEEPALIVE) == 0 ||
         (max_requests != 0 && k->requests >= max_requests)) {
         back_drop(world, id, back, false);
         return;
@@ -142,6 +181,8 @@ void back_rest(struct world *world, uint32_t id, uint32_t back)
     k->state = BACK_IDLE;
     k->since_ns = world->now_ns;
     idle_put(idle_links(world, b), &backend->idle, back);
+    if (++b->idle_backs > parameter_get(world, id, BALANCER_KEEPALIVE_CONNECTIONS))
+        back_trim_pool(world, id);
     if (b->idle_timer == 0 && idle_limit(world, id) != 0)
         idle_arm(world, id);
 }

@@ -3,7 +3,8 @@
  *
  * roundrobin gives each server its turns evenly by weight: of 3 and 1, a a a b (HAProxy's fwrr;
  * TRUTH net.lb.algorithms); leastconn takes who has the least under way; cookie stays with the
- * server that answered first.  The policies that hash the address are in hashing.c.
+ * server that answered first.  The policies that hash the address are in hashing.c, and
+ * nginx's round robin is in peers.c.
  */
 #include <string.h>
 
@@ -105,6 +106,7 @@ void backends_read(struct world *world, uint32_t id)
 {
     if (backend_list_names_fleet(world, parameter_text(world, id, BALANCER_TO))) {
         backends_sync_instances(world, id);
+        peers_load_settings(world, id);
         ring_update(world, id);
         return;
     }
@@ -118,6 +120,8 @@ void backends_read(struct world *world, uint32_t id)
         if (place == 0 && component != 0 && b->backend_count < BACKENDS_MAX) {
             backend_add(world, id, b->backend_count, component);
             place = b->backend_count;
+        } else if (place == 0 && component != 0) {
+            place = backends_find_or_add_slot(world, id, component);
         }
         if (place == 0)
             continue;
@@ -128,6 +132,7 @@ void backends_read(struct world *world, uint32_t id)
         if (!named[i]) /* what it has under way is finished; its place stays */
             health_drop(world, id, i);
     weights_read(world, id);
+    peers_load_settings(world, id);
     ring_update(world, id);
 }
 
@@ -143,59 +148,11 @@ uint32_t backend_find(const struct world *world, const struct balancer *b, const
 /* Its admin lets it have requests. */
 static bool backend_offered(const struct backend *backend)
 {
-    return backend->component != 0 && backend->admin == BACKEND_READY && backend->weight != 0;
+    return backend->component != 0 && backend->admin == BACKEND_READY && backend->weight != 0 &&
+           !backend->is_listed_down;
 }
 
 /* --- who is well ---------------------------------------------------------------------------- */
-
-/* nginx: after max_fails failures nothing goes there for fail_timeout, then one request to see.
- * The only server is never passed over. */
-static bool backend_rests(const struct world *world, uint32_t id, const struct backend *backend)
-{
-    uint64_t most = parameter_get(world, id, BALANCER_MAX_FAILS);
-    if (most == 0 || backend->fails < most)
-        return false;
-    const struct balancer *b = balancer_of(world, id);
-    unsigned others = 0;
-    for (uint32_t i = 0; i < b->backend_count; i++)
-        others += b->backends[i].component != 0 && &b->backends[i] != backend;
-    uint64_t last_ns =
-        backend->tried_ns > backend->failed_ns ? backend->tried_ns : backend->failed_ns;
-    return others != 0 &&
-           world->now_ns - last_ns <= parameter_get(world, id, BALANCER_FAIL_TIMEOUT);
-}
-
-void backend_failed(struct world *world, uint32_t id, uint32_t server)
-{
-    struct backend *backend = &balancer_of(world, id)->backends[server - 1];
-    uint64_t most = parameter_get(world, id, BALANCER_MAX_FAILS);
-    if (most == 0 || backend->component == 0)
-        return;
-    backend->fails++;
-    backend->failed_ns = world->now_ns;
-    if (backend->fails >= most && backend_rests(world, id, backend))
-        trace(world, id, TRACE_BACKEND_RESTS, backend->component, backend->fails);
-}
-
-/* A failure is forgotten by the first good answer that was asked for after fail_timeout. */
-void backend_passed(struct world *world, uint32_t id, uint32_t server)
-{
-    struct backend *backend = &balancer_of(world, id)->backends[server - 1];
-    if (backend->tried_ns <= backend->failed_ns)
-        return;
-    if (backend->fails != 0 && balancer_of(world, id)->nginx.next != 0)
-        backend_join(balancer_of(world, id), backend);
-    backend->fails = 0;
-}
-
-static void backend_tried(const struct world *world, uint32_t id, struct backend *backend)
-{
-    uint64_t rest_ns = parameter_get(world, id, BALANCER_FAIL_TIMEOUT);
-    uint64_t last_ns =
-        backend->tried_ns > backend->failed_ns ? backend->tried_ns : backend->failed_ns;
-    if (backend->fails != 0 && world->now_ns - last_ns > rest_ns)
-        backend->tried_ns = world->now_ns;
-}
 
 bool backends_rest(const struct world *world, uint32_t id)
 {
@@ -204,7 +161,7 @@ bool backends_rest(const struct world *world, uint32_t id)
     for (uint32_t i = 0; i < b->backend_count; i++) {
         const struct backend *backend = &b->backends[i];
         if (backend_offered(backend) && backend->up)
-            rests = rests || backend_rests(world, id, backend);
+            rests = rests || peer_is_disabled(world, id, backend);
     }
     return rests;
 }
@@ -220,7 +177,7 @@ static bool backends_panic(const struct world *world, uint32_t id)
     for (uint32_t i = 0; i < b->backend_count; i++) {
         const struct backend *backend = &b->backends[i];
         all += backend->component != 0;
-        well += backend->component != 0 && backend->up && !backend_rests(world, id, backend);
+        well += backend->component != 0 && backend->up && !peer_is_disabled(world, id, backend);
     }
     return well * 100 * PERCENT_ONE < threshold * all;
 }
@@ -228,7 +185,7 @@ static bool backends_panic(const struct world *world, uint32_t id)
 static bool backend_ready(const struct world *world, uint32_t id, const struct backend *backend)
 {
     return backend_offered(backend) && !component_is_unready(world, backend->component) &&
-           ((backend->up && !backend_rests(world, id, backend)) || backends_panic(world, id));
+           ((backend->up && !peer_is_disabled(world, id, backend)) || backends_panic(world, id));
 }
 
 /* A backup server waits for all others to be out, and for the backup servers before it. */
@@ -253,14 +210,15 @@ COLD bool backend_usable(const struct world *world, uint32_t id, const struct ba
 bool backend_out(const struct world *world, uint32_t id, const struct backend *backend)
 {
     return backend->component == 0 || !backend->up || backend->admin == BACKEND_MAINT ||
-           backend_rests(world, id, backend) || component_is_unready(world, backend->component);
+           backend->is_listed_down || peer_is_disabled(world, id, backend) ||
+           component_is_unready(world, backend->component);
 }
 
 uint32_t backends_active(const struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
     bool panic = backends_panic(world, id);
-    bool nginx = parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
+    bool nginx = b->nginx.is_active;
     uint32_t count = 0;
     for (uint32_t i = 0; i < b->backend_count; i++) {
         const struct backend *backend = &b->backends[i];
@@ -290,7 +248,7 @@ uint64_t backends_up(const struct balancer *b)
     uint64_t count = 0;
     for (uint32_t i = 0; i < b->backend_count; i++)
         count += b->backends[i].component != 0 && b->backends[i].up &&
-                 b->backends[i].admin == BACKEND_READY;
+                 b->backends[i].admin == BACKEND_READY && !b->backends[i].is_listed_down;
     return count;
 }
 
@@ -331,6 +289,20 @@ static inline bool is_plainly_usable(const struct world *world, const struct bac
            !component_is_unready(world, backend->component);
 }
 
+bool backend_is_candidate(const struct world *world, uint32_t id, const struct front *front,
+                          uint32_t index)
+{
+    const struct backend *backend = &balancer_of(world, id)->backends[index];
+    return !has_refused(front, index) && !backend_full(backend) &&
+           backend_ready(world, id, backend);
+}
+
+static bool backends_use_smooth_round_robin(const struct world *world, uint32_t id)
+{
+    return balancer_of(world, id)->nginx.is_active &&
+           parameter_get(world, id, BALANCER_POLICY) == BALANCER_ROUNDROBIN;
+}
+
 static uint32_t pick_best(const struct world *world, uint32_t id, uint64_t policy, uint32_t but)
 {
     const struct balancer *b = balancer_of(world, id);
@@ -365,7 +337,7 @@ COLD static uint32_t pick_backup(const struct world *world, uint32_t id, const s
     uint32_t best = 0;
     for (uint32_t i = 0; i < b->backend_count; i++) {
         const struct backend *one = &b->backends[i];
-        if (has_refused(front, i) || backend_full(one) || !backend_ready(world, id, one))
+        if (!backend_is_candidate(world, id, front, i))
             continue;
         if (!one->backup)
             return 0;
@@ -382,8 +354,8 @@ COLD static uint32_t pick_cookie(const struct world *world, uint32_t id, const s
     if (place == 0 || place > b->backend_count)
         return 0;
     const struct backend *backend = &b->backends[place - 1];
-    bool well = backend->up && !backend_rests(world, id, backend);
-    return backend->component != 0 && backend->admin != BACKEND_MAINT &&
+    bool well = backend->up && !peer_is_disabled(world, id, backend);
+    return backend->component != 0 && backend->admin != BACKEND_MAINT && !backend->is_listed_down &&
                    !component_is_unready(world, backend->component) &&
                    (well || backends_panic(world, id))
                ? place
@@ -401,7 +373,9 @@ uint32_t backend_pick(const struct world *world, uint32_t id, struct front *fron
         place = pick_hash(world, id, front);
     else if (policy == BALANCER_CONSISTENT)
         place = pick_consistent(world, id, front, but);
-    if (place == 0 && but != 0 && parameter_get(world, id, BALANCER_MAX_FAILS) != 0)
+    else if (backends_use_smooth_round_robin(world, id))
+        place = peers_pick(world, id, front, but);
+    if (place == 0 && but != 0 && balancer_of(world, id)->nginx.is_active)
         place = pick_backup(world, id, front);
     return place != 0 || policy == BALANCER_SOURCE ? place : pick_turn(world, id, policy, but);
 }
@@ -417,6 +391,9 @@ bool backends_untried(const struct world *world, uint32_t id, const struct front
 
 uint32_t backend_pick_untried(const struct world *world, uint32_t id, struct front *front)
 {
+    if (backends_use_smooth_round_robin(world, id))
+        return peers_pick(world, id, front, 0);
+
     const struct balancer *b = balancer_of(world, id);
     uint64_t policy = parameter_get(world, id, BALANCER_POLICY);
     uint32_t place = policy == BALANCER_HASH         ? pick_hash(world, id, front)
@@ -425,18 +402,20 @@ uint32_t backend_pick_untried(const struct world *world, uint32_t id, struct fro
     const struct backend *best = NULL;
     for (uint32_t i = 0; place == 0 && i < b->backend_count; i++) {
         const struct backend *one = &b->backends[i];
-        if (!has_refused(front, i) && !backend_full(one) && backend_ready(world, id, one) &&
+        if (backend_is_candidate(world, id, front, i) &&
             (!best || (one->backup != best->backup ? best->backup : better(one, best, policy))))
             best = one;
     }
     return best ? (uint32_t)(best - b->backends) + 1 : place;
 }
 
-void backend_take(struct world *world, uint32_t id, uint32_t place, bool is_sticky)
+void backend_take(struct world *world, uint32_t id, const struct front *front, bool is_sticky)
 {
     struct balancer *b = balancer_of(world, id);
-    struct backend *backend = &b->backends[place - 1];
-    backend_tried(world, id, backend);
+    struct backend *backend = &b->backends[front->server - 1];
+    if (backends_use_smooth_round_robin(world, id))
+        peers_advance(world, id, front);
+    peer_note_attempt(world, backend);
     backend->total++;
     if (is_sticky)
         return;

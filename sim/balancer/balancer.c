@@ -91,7 +91,7 @@ static bool balancer_check(struct world *world, uint32_t id, const uint64_t *val
     if (page[0] != '/' && page[0] != 0 && strcmp(page, "no") != 0)
         return error_set(error, ERROR_BAD_VALUE, BALANCER_HTTPCHK, page, "path", "httpchk=/health");
     return backends_check(world, values, error) && standby_check(world, id, values, error) &&
-           nginx_check(world, values, error);
+           nginx_check(world, values, error) && peers_check(world, values, error);
 }
 
 static void balancer_start(struct world *world, uint32_t id)
@@ -108,7 +108,8 @@ static void balancer_gone(struct world *world, uint32_t id)
 {
     struct balancer *b = balancer_of(world, id);
     for (uint32_t i = 1; i <= b->fronts.used; i++) {
-        const struct front *f = front_at(world, b, i);
+        struct front *f = front_at(world, b, i);
+        response_buffer_clear(world, f);
         if (f->timer != 0)
             world_cancel(world, f->timer);
         payload_drop(world, &f->request);
@@ -116,6 +117,8 @@ static void balancer_gone(struct world *world, uint32_t id)
     world_cancel_timer(world, &b->idle_timer);
     b->idle_late = 0;
     vector_clear(&world->region, &b->ring);
+    b->open_backs = b->idle_backs = 0;
+    reload_reset(world, id);
     limits_reset(world, id);
     health_end(world, id);
     cpu_cancel_all(world, id);
@@ -133,8 +136,10 @@ static uint64_t balancer_payloads(const struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
     uint64_t count = 0;
-    for (uint32_t i = 1; i <= b->fronts.used; i++)
+    for (uint32_t i = 1; i <= b->fronts.used; i++) {
         count += front_at(world, b, i)->request.payload != 0;
+        count += response_buffer_count_payloads(world, front_at(world, b, i));
+    }
     return count;
 }
 
@@ -150,14 +155,26 @@ static void balancer_thaw(struct world *world, uint32_t id)
             front_timer(world, id, i);
     if (b->idle_late != 0)
         back_time_out(world, id);
+    reload_expire_workers(world, id);
+}
+
+static const struct process balancer_process = {
+    .start = balancer_start, .gone = balancer_gone, .thaw = balancer_thaw};
+
+void balancer_exit(struct world *world, uint32_t id)
+{
+    process_signal(world, id, SIGNAL_TERM, &balancer_process);
+    standby_track(world, id);
 }
 
 static void balancer_signal(struct world *world, uint32_t id, enum signal signal)
 {
-    static const struct process process = {
-        .start = balancer_start, .gone = balancer_gone, .thaw = balancer_thaw};
     balancer_of(world, id)->may_accept = 1; /* it heard of no connection while it was paused */
-    process_signal(world, id, signal, &process);
+    /* Worlds without program= may rely on starting a balancer right after they stop it. */
+    if (signal == SIGNAL_TERM && parameter_get(world, id, BALANCER_PROGRAM) == BALANCER_NGINX)
+        reload_stop_gracefully(world, id);
+    else
+        process_signal(world, id, signal, &balancer_process);
     if (signal == SIGNAL_POWER)
         standby_power_off(world, id);
     else
@@ -177,6 +194,10 @@ static void balancer_event(struct world *world, uint32_t id, const struct event 
         break;
     case BALANCER_EVENT_COST:
         front_costed(world, id, row);
+        break;
+    case BALANCER_EVENT_SHUTDOWN:
+        balancer_of(world, id)->nginx.shutdown_timer = 0;
+        reload_expire_workers(world, id);
         break;
     case BALANCER_EVENT_IDLE:
         back_time_out(world, id);
@@ -251,8 +272,9 @@ static void balancer_changed(struct world *world, uint32_t id, unsigned paramete
         return;
     if (parameter == BALANCER_TO || parameter == BALANCER_WEIGHTS || parameter == BALANCER_BACKUP)
         backends_read(world, id);
-    if (parameter >= BALANCER_LIMIT_REQ && parameter <= BALANCER_WORKER_PROCESSES)
-        nginx_load_settings(world, id);
+    else
+        peers_load_settings(world, id);
+    nginx_load_settings(world, id);
     if (parameter == BALANCER_CHECK)
         health_changed(world, id);
     if (parameter == BALANCER_KEEPALIVE_TIMEOUT || parameter == BALANCER_TIMEOUT_SERVER)
@@ -337,7 +359,7 @@ const struct kind balancer_kind = {
     .changed = balancer_changed,
     .tell = balancer_tell,
     .tells = "show stat|show servers state|show info|disable server|enable server|set server|"
-             "set maxconn",
+             "set maxconn|reload",
     .removed = balancer_removed,
     .leads_to = backends_lead_to,
     .payloads = balancer_payloads,

@@ -1,5 +1,5 @@
 /*
- * `tell BALANCER WORDS`: HAProxy's runtime API, as far as it is about servers.
+ * `tell BALANCER WORDS`: HAProxy's runtime API, as far as it is about servers, and nginx's reload.
  */
 #include <string.h>
 
@@ -10,7 +10,7 @@
 
 static const char *status_of(const struct backend *backend)
 {
-    if (backend->admin == BACKEND_MAINT)
+    if (backend->admin == BACKEND_MAINT || backend->is_listed_down)
         return "MAINT";
     if (backend->admin == BACKEND_DRAIN)
         return "DRAIN";
@@ -223,6 +223,12 @@ bool balancer_tell(struct world *world, uint32_t id, const struct command *words
     bool server = text_same_key(second, "server");
     if (!component_at(world, id)->up)
         return error_set(error, ERROR_NOT_UP, 0, component_at(world, id)->name);
+    if (text_same_key(first, "reload") && words->count == 1 && balancer_is_nginx(world, id)) {
+        if (component_at(world, id)->paused)
+            return error_set(error, ERROR_IS_PAUSED, 0, component_at(world, id)->name);
+        balancer_reload(world, id);
+        return true;
+    }
     if (balancer_shows(world, id, words, answer))
         return true;
     if (text_same_key(first, "set") && text_same_key(second, "maxconn"))

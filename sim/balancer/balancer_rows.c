@@ -55,11 +55,12 @@ const struct parameter balancer_parameters[] = {
     [BALANCER_TIMEOUT_CONNECT] = {"timeout_connect", UNIT_DURATION, MS_NS, YEAR_NS, "1s", NULL,
                                   true, "Timeout for connecting to a backend",
                                   "백엔드 연결 타임아웃"},
-    [BALANCER_TIMEOUT_SERVER] = {"timeout_server", UNIT_DURATION, 0, YEAR_NS, "0s", "off=0", true,
-                                 "Backend response timeout, after which the client gets a 504. It "
-                                 "also applies to idle WebSocket and mode=tcp connections",
-                                 "백엔드 응답 타임아웃. 초과하면 504를 반환합니다. 유휴 "
-                                 "WebSocket과 mode=tcp 커넥션에도 적용됩니다"},
+    [BALANCER_TIMEOUT_SERVER] =
+        {"timeout_server", UNIT_DURATION, 0, YEAR_NS, "0s", "off=0", true,
+         "Longest pause between two reads from a backend. Before the response header, the client "
+         "then gets a 504. It also applies to idle WebSocket and mode=tcp connections",
+         "백엔드의 다음 데이터를 기다리는 최대 시간. 응답 헤더를 받기 전에 초과하면 504를 "
+         "반환합니다. 유휴 WebSocket과 mode=tcp 커넥션에도 적용됩니다"},
     [BALANCER_MAXCONN] =
         {"maxconn", UNIT_COUNT, 1, 10000000, "100000", NULL, true,
          "Maximum client connections. Further connections wait in the accept queue",
@@ -219,9 +220,12 @@ const struct parameter balancer_parameters[] = {
     [BALANCER_PROGRAM] =
         {"program", UNIT_CHOICE, 0, 0, "auto", "auto|haproxy|nginx", false,
          "The program to simulate. auto means nginx if max_fails, proxy_next_upstream or "
-         "worker_connections is set, and HAProxy otherwise",
+         "worker_connections is set, and HAProxy otherwise. With nginx, proxy_next_upstream "
+         "defaults to \"error timeout\", and `stop` waits up to 5 s for active connections",
          "시뮬레이션할 프로그램. auto는 max_fails, proxy_next_upstream, worker_connections 중 "
-         "하나라도 설정하면 nginx, 그렇지 않으면 HAProxy입니다"},
+         "하나라도 설정하면 nginx, 그렇지 않으면 HAProxy입니다. nginx로 지정하면 "
+         "proxy_next_upstream의 기본값이 \"error timeout\"이 되고, `stop`이 사용 중인 커넥션을 "
+         "최대 5초 기다립니다"},
     [BALANCER_DOWN] =
         {"down", UNIT_TEXT, 0, 0, "", NULL, true,
          "Backends in to= that receive no new requests, like `down` on nginx's server line",
@@ -279,7 +283,7 @@ static bool read_backends_up(struct world *world, uint32_t id, struct value *val
     value->number = (int64_t)backends_up(b);
     for (const struct backend *one = b->backends; one < b->backends + b->backend_count; one++)
         value->number -= one->component != 0 && one->up && one->admin == BACKEND_READY &&
-                         component_is_unready(world, one->component);
+                         !one->is_listed_down && component_is_unready(world, one->component);
     return true;
 }
 

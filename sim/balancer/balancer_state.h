@@ -29,10 +29,11 @@ enum front_state {
     FRONT_CHOOSES, /* a server is to be chosen for it, at once or when its timer fires */
     FRONT_QUEUED,  /* its server, or each of them, has as many as it may (maxconn) */
     FRONT_CONNECTS,
-    FRONT_WAITS,  /* before it is tried again at the same server, which counts it */
-    FRONT_ASKED,  /* http: the server has the request */
-    FRONT_TUNNEL, /* tcp, or http after a 101: bytes go both ways until an end closes */
-    FRONT_DELAYED /* by limit_req */
+    FRONT_WAITS,   /* before it is tried again at the same server, which counts it */
+    FRONT_ASKED,   /* http: the server has the request */
+    FRONT_TUNNEL,  /* tcp, or http after a 101: bytes go both ways until an end closes */
+    FRONT_DELAYED, /* by limit_req */
+    FRONT_FLUSHES  /* The server has finished, and the rest of its response is in the buffer. */
 };
 #define FRONT_NOTED   1u
 #define FRONT_ENDED   2u   /* the client closed */
@@ -48,6 +49,7 @@ enum front_state {
 #define FRONT_UPSTREAM 1024u /* its request holds one of worker_connections */
 #define FRONT_COUNTED  2048u /* by limit_conn */
 #define FRONT_OWN_KEY  4096u /* the limits know it by its address */
+#define FRONT_KEPT     8192u /* The connection was kept alive after a response. */
 
 struct front {
     uint32_t noted; /* the next that is noted; of a free row the next free */
@@ -65,8 +67,10 @@ struct front {
     uint64_t refused[BACKENDS_MAX / 64]; /* a bit for each server that did not take the request */
     uint32_t idle[2];                    /* FRONT_REUSABLE: its neighbours */
     uint32_t refusal;                    /* the status that a limit has for its request; 0: none */
-    uint32_t unused;
-    uint64_t due_ns; /* limit_req lets its request go then; 0: at once */
+    uint32_t old_workers; /* Its row in nginx.old_workers, or 0 if the current workers have it. */
+    uint32_t streams;     /* Those that are open on this HTTP/2 connection. */
+    ref buffer;           /* The part of the response that the client cannot take yet, or 0. */
+    uint64_t due_ns;      /* limit_req lets its request go then; 0: at once */
     struct message request;
 };
 
@@ -74,6 +78,7 @@ enum back_state { BACK_FREE, BACK_CONNECTS, BACK_IDLE, BACK_BUSY };
 #define BACK_NOTED  1u
 #define BACK_ENDED  2u /* the server closed */
 #define BACK_REUSED 4u /* it has brought an answer before */
+#define BACK_OLD    8u /* It belongs to a worker that is shutting down. */
 
 struct back {
     uint32_t noted;
@@ -126,6 +131,10 @@ struct backend {
     uint64_t maxconn;      /* requests at once (tcp: connections); 0: as many as come */
     uint32_t ring_weight;  /* the weight with which it is on the hash ring */
     uint32_t ring_id;      /* HAProxy's server id, which decides its points on the ring */
+    uint64_t max_fails, fail_timeout_ns;
+    int64_t current_weight;  /* nginx's round robin picks the highest. */
+    uint32_t weight_penalty; /* The weight minus nginx's effective_weight. */
+    uint32_t is_listed_down; /* 1: down= names it */
 };
 
 /* Of a balancer with standby=: what the two of them know of each other.  The standby's half
@@ -155,6 +164,7 @@ struct balancer {
     uint16_t settling;
     uint16_t may_accept; /* 0: no connection waits */
     struct rows fronts, backs;
+    uint32_t open_backs, idle_backs;           /* Those of the current workers. */
     struct row_list noted_fronts, noted_backs; /* balancer_settle looks at them */
     event_id idle_timer;                       /* of the back that has been idle the longest */
     uint64_t idle_late;                        /* 1: it fired while the process was paused */
@@ -174,6 +184,7 @@ enum balancer_event {
     BALANCER_EVENT_SILENCE, /* u32[0]: who has not said so */
     BALANCER_EVENT_IDLE,    /* of a connection to a server */
     BALANCER_EVENT_SCRIPT,
+    BALANCER_EVENT_SHUTDOWN, /* of old workers */
 };
 
 /* Cookies of sockets: what the connection is, and its row. */
@@ -205,6 +216,7 @@ static inline bool balancer_is_tcp(const struct world *world, uint32_t id)
 /* --- balancer.c ----------------------------------------------------------------------------- */
 
 void balancer_settle(struct world *world, uint32_t id);
+void balancer_exit(struct world *world, uint32_t id);
 void front_note(struct world *world, uint32_t id, uint32_t front);
 void back_note(struct world *world, uint32_t id, uint32_t back);
 
@@ -222,9 +234,12 @@ uint32_t backend_pick(const struct world *world, uint32_t id, struct front *fron
  * who gets it, 0 nobody. */
 bool backends_untried(const struct world *world, uint32_t id, const struct front *front);
 uint32_t backend_pick_untried(const struct world *world, uint32_t id, struct front *front);
-/* Counts a request for the backend with this index + 1.  A sticky request bypasses the round robin,
- * so it does not use up the backend's turn. */
-void backend_take(struct world *world, uint32_t id, uint32_t place, bool is_sticky);
+/* Counts a request for its chosen backend.  A sticky request bypasses the round robin, so it does
+ * not use up the backend's turn. */
+void backend_take(struct world *world, uint32_t id, const struct front *front, bool is_sticky);
+/* Whether the backend could take this request, and has not failed it yet. */
+bool backend_is_candidate(const struct world *world, uint32_t id, const struct front *front,
+                          uint32_t index);
 /* It takes turns from here on, and makes none good. */
 void backend_join(const struct balancer *b, struct backend *backend);
 bool backend_usable(const struct world *world, uint32_t id, const struct backend *backend);
@@ -235,14 +250,44 @@ uint64_t backends_up(const struct balancer *b);
 uint32_t backends_active(const struct world *world, uint32_t id);
 bool backend_full(const struct backend *backend); /* it has as many as its maxconn lets it */
 bool backends_have_room(const struct world *world, uint32_t id); /* one that may get a request */
-/* A request (tcp: a connection) went well, or the server did not take or answer it (nginx
- * max_fails). */
-void backend_passed(struct world *world, uint32_t id, uint32_t server);
-void backend_failed(struct world *world, uint32_t id, uint32_t server);
 /* Some are up, but requests that failed keep them all out: nginx's "no live upstreams". */
 bool backends_rest(const struct world *world, uint32_t id);
 /* The usable ones: number `i` from 0 on, 0 when there is no more. */
 uint32_t backends_lead_to(const struct world *world, uint32_t id, uint32_t i);
+
+/* --- peers.c: nginx's state of each backend --------------------------------------------------- */
+
+bool peers_check(const struct world *world, const uint64_t *values, struct error *error);
+void peers_load_settings(struct world *world, uint32_t id);
+void peers_reset(struct balancer *b);
+bool peers_is_single(const struct balancer *b);
+bool peer_is_disabled(const struct world *world, uint32_t id, const struct backend *backend);
+void peer_note_attempt(const struct world *world, struct backend *backend);
+/* These record how the request's attempt at its server has ended. */
+void peer_note_success(struct world *world, uint32_t id, const struct front *front);
+void peer_note_failure(struct world *world, uint32_t id, const struct front *front);
+/* Returns the index + 1 of the round robin's next backend other than `avoid`, or 0. */
+uint32_t peers_pick(const struct world *world, uint32_t id, const struct front *front,
+                    uint32_t avoid);
+void peers_advance(struct world *world, uint32_t id, const struct front *front);
+
+/* --- response_buffer.c: proxy_buffering ------------------------------------------------------- */
+
+bool response_buffer_has_room(const struct world *world, uint32_t id, const struct front *front);
+void response_buffer_push(struct world *world, struct front *front, const struct message *piece);
+/* The buffer must exist.  It is freed with its last piece. */
+struct message response_buffer_pop(struct world *world, struct front *front);
+void response_buffer_clear(struct world *world, struct front *front);
+uint64_t response_buffer_count_payloads(const struct world *world, const struct front *front);
+
+/* --- timeouts.c ------------------------------------------------------------------------------- */
+
+/* Returns the timeouts of the workers that serve this client. */
+struct proxy_timeouts timeouts_load(struct world *world, uint32_t id, const struct front *front);
+/* Restarts the wait for the server's next bytes, or in a tunnel for bytes from either side. */
+void timeouts_await_data(struct world *world, uint32_t id, uint32_t front);
+/* Starts the wait for the next request on an idle client connection. */
+void timeouts_await_request(struct world *world, uint32_t id, uint32_t front);
 
 /* --- hashing.c: a pick returns the backend's index + 1, or 0 if there is none ------------------
  */
@@ -273,6 +318,8 @@ void front_socket(struct world *world, uint32_t id, uint32_t front, uint32_t con
                   enum socket_event what);
 void front_timer(struct world *world, uint32_t id, uint32_t front);
 void front_costed(struct world *world, uint32_t id, uint32_t front);
+/* Gives up the request's server, timer and position in the queue. */
+void front_abandon_request(struct world *world, uint32_t id, uint32_t front);
 void front_drop(struct world *world, uint32_t id, uint32_t front); /* the row is given back */
 /* The server ended the connection before its answer was whole; reused: it had answered on it. */
 void front_broken(struct world *world, uint32_t id, uint32_t front, bool reused);
@@ -306,6 +353,7 @@ void stream_begin(struct world *world, uint32_t id, uint32_t front, const struct
 bool stream_send(struct world *world, uint32_t id, const struct front *f,
                  const struct message *piece);
 void stream_reset(struct world *world, uint32_t id, const struct front *f);
+void streams_note_end(struct world *world, uint32_t id, uint32_t front); /* of one of them */
 void streams_drop(struct world *world, uint32_t id, uint32_t front); /* the connection is gone */
 void streams_note(struct world *world, uint32_t id, uint32_t front); /* it takes more */
 
@@ -318,15 +366,14 @@ void back_socket(struct world *world, uint32_t id, uint32_t back, uint32_t conne
                  enum socket_event what);
 void back_rest(struct world *world, uint32_t id, uint32_t back); /* its request is answered */
 void back_drop(struct world *world, uint32_t id, uint32_t back, bool abort);
+void back_retire_all(struct world *world, uint32_t id);   /* None of them is reused any more. */
 void back_time_out(struct world *world, uint32_t id);     /* closes those that idle for too long */
 void back_idle_changed(struct world *world, uint32_t id); /* how long they may is another time */
 
 /* --- relay.c: what goes through ------------------------------------------------------------- */
 
 void relay_answer(struct world *world, uint32_t id, uint32_t back); /* http */
-/* `timeout tunnel` counts in a tunnel, without it `timeout server`; what passes either way begins
- * it anew. */
-void relay_patience(struct world *world, uint32_t id, uint32_t front);
+void relay_flush(struct world *world, uint32_t id, uint32_t front); /* sends what is buffered */
 void relay_tunnel(struct world *world, uint32_t id, uint32_t front);
 void relay_end(struct world *world, uint32_t id, uint32_t front); /* a tunnel: closes both sides */
 

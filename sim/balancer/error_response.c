@@ -45,6 +45,7 @@ void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t sta
                                         .tag = f->request.http.tag}};
     if (f->connection == 0 && !closes &&
         tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &response, false)) {
+        front_abandon_request(world, id, front);
         front_rest(world, id, front, true);
         return;
     }
@@ -55,10 +56,15 @@ void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t sta
     front_drop(world, id, front);
 }
 
-/* HAProxy closes the connection after a response that it generates itself. */
+/* HAProxy closes the connection after a response that it generates itself, whereas nginx keeps
+ * it after a 502, 503 or 504. */
 void front_fail(struct world *world, uint32_t id, uint32_t front, uint32_t status)
 {
-    front_answer(world, id, front, status, true, balancer_explain_error(world, id, front, status));
+    const struct balancer *b = balancer_of(world, id);
+    const bool closes =
+        !b->nginx.is_active || status < 502 || (front_at(world, b, front)->flags & FRONT_LAST) != 0;
+    front_answer(world, id, front, status, closes,
+                 balancer_explain_error(world, id, front, status));
 }
 
 /* Handles a broken backend connection. If that connection was reused, the client's connection is
@@ -77,7 +83,7 @@ void front_broken(struct world *world, uint32_t id, uint32_t front, bool reused)
         next_after_failure(world, id, front, FAILURE_CLOSED, reused);
         return;
     }
-    backend_failed(world, id, f->server);
+    peer_note_failure(world, id, f);
     if (reused && (f->flags & FRONT_BEGUN) == 0)
         front_close(world, id, front);
     else

@@ -17,6 +17,7 @@
 #include "sim/balancer/balancer_state.h"
 #include "sim/net/address.h"
 #include "sim/net/payload.h"
+#include "sim/net/tcp/tcp_tell.h"
 
 #define RETRY_WAIT_NS SECOND_NS /* at most; HAProxy: min(timeout connect, 1 s) */
 
@@ -43,6 +44,9 @@ COLD bool front_accept(struct world *world, uint32_t id)
     struct balancer *b = balancer_of(world, id);
     if (b->connections >= parameter_get(world, id, BALANCER_MAXCONN))
         return false;
+    if (b->nginx.max_files != 0 && tcp_can_accept(world, id) &&
+        !workers_check_files(world, id, "accept4() failed (24: Too many open files)"))
+        return false;
     uint32_t socket = tcp_accept(world, id);
     b->may_accept = socket != 0;
     if (socket == 0)
@@ -62,8 +66,11 @@ COLD bool front_accept(struct world *world, uint32_t id)
     tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
     b->connections++;
     workers_idle(world, id, front, true);
+    timeouts_load(world, id, f);
     if (balancer_is_tcp(world, id))
         front_note(world, id, front);
+    else
+        timeouts_await_request(world, id, front);
     return true;
 }
 
@@ -77,24 +84,39 @@ static void let_go(struct world *world, uint32_t id, struct front *f)
         back_drop(world, id, back, true);
 }
 
-COLD void front_drop(struct world *world, uint32_t id, uint32_t front)
+COLD void front_abandon_request(struct world *world, uint32_t id, uint32_t front)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
+    /* nginx counts every attempt that ends without a failure as a success. */
+    if (f->server != 0 && (f->back != 0 || f->state == FRONT_ASKED || f->state == FRONT_TUNNEL))
+        peer_note_success(world, id, f);
     let_go(world, id, f);
-    limits_leave(world, id, front);
-    workers_idle(world, id, front, false);
-    payload_drop(world, &f->request);
-    f->request.payload = 0;
+    response_buffer_clear(world, f);
     b->queued -= f->state == FRONT_QUEUED;
     if (f->state == FRONT_WAITS) {
         b->backends[f->server - 1].current--;
         front_queue_moves(world, id);
     }
+}
+
+COLD void front_drop(struct world *world, uint32_t id, uint32_t front)
+{
+    struct balancer *b = balancer_of(world, id);
+    struct front *f = front_at(world, b, front);
+    front_abandon_request(world, id, front);
+    limits_leave(world, id, front);
+    workers_idle(world, id, front, false);
+    payload_drop(world, &f->request);
+    f->request.payload = 0;
     b->connections -= f->connection == 0;
+    f->socket = 0;
     if ((f->flags & FRONT_STREAMS) != 0)
         streams_drop(world, id, front);
-    f->socket = 0;
+    if (f->connection != 0)
+        streams_note_end(world, id, f->connection);
+    if (f->old_workers != 0)
+        reload_release_front(world, id, front);
     if ((f->flags & FRONT_NOTED) != 0 || f->state == FRONT_COSTS)
         f->state = FRONT_FREE; /* given back when it is looked at */
     else
@@ -106,6 +128,8 @@ void front_rest(struct world *world, uint32_t id, uint32_t front, bool looks)
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     f->state = FRONT_IDLE;
+    f->flags = (uint16_t)(f->flags | FRONT_KEPT);
+    timeouts_await_request(world, id, front);
     if ((f->flags & (FRONT_COUNTED | FRONT_UPSTREAM)) != 0)
         limits_leave(world, id, front);
     if (b->nginx.room != 0)
@@ -167,8 +191,15 @@ void front_queue_leaves(struct world *world, uint32_t id, uint32_t server)
 
 void front_connect(struct world *world, uint32_t id, uint32_t front)
 {
-    struct front *f = front_at(world, balancer_of(world, id), front);
+    const struct balancer *b = balancer_of(world, id);
+    struct front *f = front_at(world, b, front);
     f->state = FRONT_CONNECTS;
+    if (b->nginx.max_files != 0 && b->backends[f->server - 1].idle == 0 &&
+        !workers_check_files(
+            world, id, "socket() failed (24: Too many open files) while connecting to upstream")) {
+        front_answer(world, id, front, 500, true, (struct failure_cause){REASON_REJECTED, id});
+        return;
+    }
     f->back = back_take(world, id, front);
 }
 
@@ -191,7 +222,7 @@ static void front_choose(struct world *world, uint32_t id, uint32_t front, uint3
         return;
     }
     b->redispatched += but != 0 && server != but;
-    backend_take(world, id, server, (f->flags & FRONT_STUCK) != 0);
+    backend_take(world, id, f, (f->flags & FRONT_STUCK) != 0);
     front_connect(world, id, front);
 }
 
@@ -207,7 +238,7 @@ COLD static void front_dequeue(struct world *world, uint32_t id, uint32_t front)
     if (f->server == 0) {
         front_choose(world, id, front, 0);
     } else {
-        backend_take(world, id, f->server, (f->flags & FRONT_STUCK) != 0);
+        backend_take(world, id, f, (f->flags & FRONT_STUCK) != 0);
         front_connect(world, id, front);
     }
     front_queue_moves(world, id);
@@ -228,13 +259,12 @@ COLD static void front_add_close_header(struct message *request)
 void front_connected(struct world *world, uint32_t id, uint32_t front)
 {
     struct front *f = front_at(world, balancer_of(world, id), front);
-    uint64_t patience_ns = parameter_get(world, id, BALANCER_TIMEOUT_SERVER);
     const struct back *back = back_at(world, balancer_of(world, id), f->back);
     front_timer_stop(world, f);
     if (balancer_is_tcp(world, id)) {
         f->state = FRONT_TUNNEL;
-        backend_passed(world, id, f->server);
-        relay_patience(world, id, front);
+        peer_note_success(world, id, f);
+        timeouts_await_data(world, id, front);
         front_note(world, id, front);
         return;
     }
@@ -243,8 +273,7 @@ void front_connected(struct world *world, uint32_t id, uint32_t front)
         parameter_get(world, id, BALANCER_CLOSE) == BALANCER_CLOSE_BY_SERVER)
         front_add_close_header(&f->request);
     tcp_send(world, back->socket, id, &f->request);
-    if (patience_ns != 0)
-        front_timer_start(world, id, front, patience_ns);
+    timeouts_await_data(world, id, front);
 }
 
 /* Its wait is over, or there was none. */
@@ -271,10 +300,10 @@ COLD void front_refused(struct world *world, uint32_t id, uint32_t front, bool w
         next_after_failure(world, id, front, waits ? FAILURE_REFUSED : FAILURE_NO_PORT, false);
         return;
     }
-    backend_failed(world, id, f->server);
+    peer_note_failure(world, id, f);
     f->refused[(f->server - 1) / 64] |= UINT64_C(1) << (f->server - 1) % 64;
     bool others = backends_active(world, id) > 1;
-    bool nginx = parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
+    bool nginx = b->nginx.is_active;
     if (f->tries == 0 || (nginx && !others)) { /* nginx asks no server twice */
         front_fail(world, id, front, nginx ? 502 : 503);
         return;
@@ -303,7 +332,9 @@ COLD void front_timer(struct world *world, uint32_t id, uint32_t front)
         return;
     }
     f->flags = (uint16_t)(f->flags & ~FRONT_FIRED);
-    if (f->state == FRONT_QUEUED) {
+    if (f->state == FRONT_IDLE) {
+        front_close(world, id, front);
+    } else if (f->state == FRONT_QUEUED) {
         front_fail(world, id, front, 503);
     } else if (f->state == FRONT_DELAYED) {
         front_costed(world, id, front);
@@ -320,7 +351,7 @@ COLD void front_timer(struct world *world, uint32_t id, uint32_t front)
         back_drop(world, id, back, true);
         front_refused(world, id, front, false);
     } else if (f->state == FRONT_ASKED) {
-        backend_failed(world, id, f->server);
+        peer_note_failure(world, id, f);
         front_fail(world, id, front, 504);
     } else if (f->state == FRONT_TUNNEL) {
         relay_end(world, id, front);
@@ -336,6 +367,7 @@ void front_begin(struct world *world, uint32_t id, uint32_t front)
     uint64_t cost_ns = parameter_get(world, id, BALANCER_COST);
     struct payload payload = {.u32 = {front}};
     b->requests++;
+    front_timer_stop(world, f);
     f->tries = next_retries(world, id);
     f->server = 0;
     memset(f->refused, 0, sizeof f->refused);
@@ -405,7 +437,7 @@ static void front_message(struct world *world, uint32_t id, uint32_t front,
         front_fail(world, id, front, 400);
         return;
     }
-    if (!http_persists(message))
+    if (!http_persists(message) || parameter_get(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT) == 0)
         f->flags = (uint16_t)(f->flags | FRONT_LAST);
     front_begin(world, id, front);
 }
@@ -450,6 +482,9 @@ void front_settle(struct world *world, uint32_t id, uint32_t front)
     case FRONT_ASKED:
         if (f->back != 0)
             back_note(world, id, f->back);
+        return;
+    case FRONT_FLUSHES:
+        relay_flush(world, id, front);
         return;
     case FRONT_TUNNEL:
         relay_tunnel(world, id, front);

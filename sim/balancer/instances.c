@@ -9,7 +9,7 @@
 
 /* Finds or adds the backend slot of an instance. Instances come and go, so slots that are no
  * longer referenced are reused. Returns the index plus 1, or 0 if all slots are taken. */
-static uint32_t find_or_add_instance_slot(struct world *world, uint32_t id, uint32_t component)
+uint32_t backends_find_or_add_slot(struct world *world, uint32_t id, uint32_t component)
 {
     const struct balancer *b = balancer_of(world, id);
     uint32_t slot = 0;
@@ -51,7 +51,7 @@ void backends_sync_instances(struct world *world, uint32_t id)
         if (text_list_next(&weights, weight_text, sizeof weight_text))
             value_parse(weight_text, UNIT_COUNT, NULL, &weight, &error);
         while ((instance = fleet_next_listed(world, first, &cursor)) != 0) {
-            uint32_t slot = find_or_add_instance_slot(world, id, instance);
+            uint32_t slot = backends_find_or_add_slot(world, id, instance);
             if (slot == 0)
                 continue;
             struct backend *backend = &b->backends[slot - 1];

@@ -3,9 +3,9 @@
  * cures.nginx.*).
  *
  * No server is tried twice. A POST that was already sent is retried only with non_idempotent,
- * because the server may have processed it. Errors and timeouts always count toward max_fails. An
- * HTTP status counts only if the directive lists it, and 403 and 404 never count. The last server's
- * response is forwarded unchanged.
+ * because the server may have processed it. Errors and timeouts before the response header count
+ * toward max_fails. An HTTP status counts only if the directive lists it, and 403 and 404 never
+ * count. The last server's response is forwarded unchanged.
  */
 #include "sim/balancer/balancer_state.h"
 
@@ -16,6 +16,10 @@ uint32_t next_retries(const struct world *world, uint32_t id)
     if (balancer_of(world, id)->nginx.next != 0 &&
         !parameter_is_written(world, id, BALANCER_RETRIES))
         retries = BACKENDS_MAX;
+    /* nginx has no `retries`, so a reload derives them from the servers that it has now. */
+    if (balancer_of(world, id)->nginx.reloads != 0 &&
+        retries + 1 < balancer_of(world, id)->backend_count)
+        retries = balancer_of(world, id)->backend_count - 1;
     return (uint32_t)(tries != 0 && tries - 1 < retries ? tries - 1 : retries);
 }
 
@@ -47,11 +51,16 @@ static bool upstream_retry_is_allowed(const struct balancer *b, const struct fro
     return (b->nginx.next & needed) == needed && (f->flags & FRONT_BEGUN) == 0;
 }
 
+static void next_mark_tried(struct front *f)
+{
+    f->refused[(f->server - 1) / 64] |= UINT64_C(1) << (f->server - 1) % 64;
+}
+
 /* Marks the current server as tried. If a retry and an untried server remain, uses up the retry
  * and returns true. */
 static bool consume_upstream_try(const struct world *world, uint32_t id, struct front *f)
 {
-    f->refused[(f->server - 1) / 64] |= UINT64_C(1) << (f->server - 1) % 64;
+    next_mark_tried(f);
     if (f->tries == 0 || !backends_untried(world, id, f))
         return false;
     f->tries--;
@@ -71,7 +80,7 @@ static void try_next_upstream(struct world *world, uint32_t id, uint32_t front)
     b->retries++;
     b->redispatched += server != f->server;
     f->server = server;
-    backend_take(world, id, server, false);
+    backend_take(world, id, f, false);
     front_connect(world, id, front);
 }
 
@@ -94,13 +103,22 @@ void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum n
     bool timed_out = failure == FAILURE_UNREACHED || failure == FAILURE_SILENT;
     bool sent = failure == FAILURE_SILENT || failure == FAILURE_CLOSED;
     bool allowed = upstream_retry_is_allowed(b, f, timed_out ? NEXT_TIMEOUT : NEXT_ERROR, sent);
-    /* A failure on a reused connection does not count against the server or use up a retry. */
+
+    const char *message = log_messages[failure];
+    if ((f->flags & FRONT_BEGUN) != 0 && timed_out)
+        message = "upstream timed out (110: Connection timed out) while reading upstream";
+    else if ((f->flags & FRONT_BEGUN) != 0)
+        message = "upstream prematurely closed connection while reading upstream";
+    log_upstream_failure(world, id, f, message);
+    peer_note_failure(world, id, f);
+
+    /* A failure on a reused connection uses up no retry, so a single server is tried again. */
     if (allowed && reused) {
+        if (!peers_is_single(b))
+            next_mark_tried(f);
         try_next_upstream(world, id, front);
         return;
     }
-    log_upstream_failure(world, id, f, log_messages[failure]);
-    backend_failed(world, id, f->server);
     if (allowed && consume_upstream_try(world, id, f))
         try_next_upstream(world, id, front);
     else
@@ -125,7 +143,7 @@ bool next_after_status(struct world *world, uint32_t id, uint32_t front, uint32_
         !consume_upstream_try(world, id, f))
         return false;
     if (status != 403 && status != 404)
-        backend_failed(world, id, f->server);
+        peer_note_failure(world, id, f);
     f->back = 0;
     back_drop(world, id, back, false);
     try_next_upstream(world, id, front);

@@ -6,6 +6,7 @@
 #define SIM_BALANCER_NGINX_H
 
 #include "sim/engine/row_list.h"
+#include "sim/engine/rows.h"
 #include "sim/engine/world.h"
 
 #define ONE_REQUEST 1000u /* nginx counts requests in thousandths. */
@@ -41,6 +42,19 @@ enum next_failure {
     FAILURE_NO_PORT
 };
 
+/* 0 means no limit. */
+struct proxy_timeouts {
+    uint64_t read_ns, tunnel_ns;
+};
+
+/* The workers that one reload has replaced. They exit with their last client. */
+struct old_workers {
+    uint32_t processes;
+    uint32_t fronts; /* 0 in a free row */
+    uint64_t deadline_ns;
+    struct proxy_timeouts timeouts;
+};
+
 struct nginx {
     uint64_t rate_limited, delayed, dropped;
     struct limit_req limit_req;
@@ -51,8 +65,15 @@ struct nginx {
     uint32_t next; /* enum next_case */
     ref keys;      /* hash table of the per-key state of the limits */
     uint32_t key_slots, key_count;
-    uint32_t limits; /* 1 if limit_req, limit_conn or worker_connections is set */
-    uint32_t unused;
+    uint32_t limits;                /* 1 if limit_req, limit_conn or worker_connections is set */
+    uint32_t is_active;             /* balancer_is_nginx, cached */
+    uint64_t max_files;             /* of all workers together, or 0 for no limit */
+    struct proxy_timeouts timeouts; /* The last ones that the current workers used. */
+    struct rows old_workers;
+    uint64_t old_connections; /* Client connections that the old workers hold. */
+    event_id shutdown_timer;
+    uint32_t reloads;
+    uint32_t is_stopping;
 };
 
 /* --- nginx_directives.c ----------------------------------------------------------------------- */
@@ -80,6 +101,17 @@ void limits_reset(struct world *world, uint32_t id); /* Called when the process 
  * still no room. */
 bool workers_make_room(struct world *world, uint32_t id);
 void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle);
+/* Returns false, and logs `failure`, if the workers have reached max_files, which must be set. */
+bool workers_check_files(struct world *world, uint32_t id, const char *failure);
+
+/* --- reload.c --------------------------------------------------------------------------------- */
+
+struct old_workers *reload_workers_at(const struct world *world, uint32_t id, uint32_t row);
+void reload_release_front(struct world *world, uint32_t id, uint32_t front); /* of an old worker */
+/* Stops listening, and exits when the last client is done or systemd's timeout has passed. */
+void reload_stop_gracefully(struct world *world, uint32_t id);
+void reload_expire_workers(struct world *world, uint32_t id);
+void reload_reset(struct world *world, uint32_t id); /* Call it before limits_reset. */
 
 /* --- next_upstream.c -------------------------------------------------------------------------- */
 

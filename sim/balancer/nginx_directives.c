@@ -157,6 +157,14 @@ void nginx_load_settings(struct world *world, uint32_t id)
              previous_max = n->room;
     limit_req_parse(parameter_text(world, id, BALANCER_LIMIT_REQ), &n->limit_req);
     next_upstream_parse(parameter_text(world, id, BALANCER_NEXT_UPSTREAM), &n->next);
+    if (n->next == 0 && parameter_get(world, id, BALANCER_PROGRAM) == BALANCER_NGINX)
+        n->next = NEXT_CONFIGURED | NEXT_ERROR | NEXT_TIMEOUT;
+    n->is_active = balancer_is_nginx(world, id);
+
+    n->max_files = 0;
+    if (balancer_file_limit(world, id) != UINT64_MAX)
+        n->max_files =
+            balancer_file_limit(world, id) * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
     n->room = per_worker == UINT64_MAX
                   ? 0
                   : per_worker * parameter_get(world, id, BALANCER_WORKER_PROCESSES);

@@ -4,13 +4,9 @@
  */
 #include "sim/balancer/balancer_state.h"
 
-static void answer_over(struct world *world, uint32_t id, uint32_t front, uint32_t back)
+static void answer_over(struct world *world, uint32_t id, uint32_t front)
 {
     struct front *f = front_at(world, balancer_of(world, id), front);
-    front_timer_stop(world, f);
-    f->back = 0;
-    backend_passed(world, id, f->server);
-    back_rest(world, id, back);
     if (f->connection != 0) { /* a stream ends with its answer */
         front_drop(world, id, front);
         return;
@@ -44,22 +40,34 @@ static bool pass_on(struct world *world, uint32_t id, const struct front *f, str
                                     : tls_side_send(world, f->socket, id, tls, piece, closes);
 }
 
-void relay_patience(struct world *world, uint32_t id, uint32_t front)
+COLD void relay_flush(struct world *world, uint32_t id, uint32_t front)
 {
-    uint64_t patience_ns = parameter_get(world, id, BALANCER_TIMEOUT_TUNNEL);
-    if (patience_ns == 0)
-        patience_ns = parameter_get(world, id, BALANCER_TIMEOUT_SERVER);
-    if (patience_ns != 0)
-        front_timer_start(world, id, front, patience_ns);
-    else
-        front_timer_stop(world, front_at(world, balancer_of(world, id), front));
+    struct front *f = front_at(world, balancer_of(world, id), front);
+    while (f->buffer != 0 && tcp_writable(world, f->socket, id)) {
+        struct message piece = response_buffer_pop(world, f);
+        pass_on(world, id, f, &piece, (piece.flags & HTTP_FLAG_LAST) != 0);
+    }
+    if (f->buffer == 0 && f->state == FRONT_FLUSHES)
+        answer_over(world, id, front);
+}
+
+static void relay_release_server(struct world *world, uint32_t id, uint32_t front, uint32_t back)
+{
+    struct front *f = front_at(world, balancer_of(world, id), front);
+    front_timer_stop(world, f);
+    f->back = 0;
+    f->state = FRONT_FLUSHES;
+    peer_note_success(world, id, f);
+    back_rest(world, id, back);
+    if (f->buffer == 0)
+        answer_over(world, id, front);
 }
 
 /* After a 101 the two belong to each other for life, as with mode=tcp (HAProxy's tunnel). */
 COLD static void switched(struct world *world, uint32_t id, uint32_t front)
 {
     front_at(world, balancer_of(world, id), front)->state = FRONT_TUNNEL;
-    relay_patience(world, id, front);
+    timeouts_await_data(world, id, front);
     front_note(world, id, front);
 }
 
@@ -71,8 +79,15 @@ void relay_answer(struct world *world, uint32_t id, uint32_t back)
         struct back *k = back_at(world, b, back);
         uint32_t front = k->front;
         struct front *f = front_at(world, b, front);
-        if (!tcp_writable(world, f->socket, id))
+        if (f->buffer != 0)
+            relay_flush(world, id, front);
+        const bool is_blocked = !tcp_writable(world, f->socket, id);
+        if (is_blocked && !response_buffer_has_room(world, id, f)) {
+            if (tcp_waiting(world, k->socket, id) != 0)
+                front_timer_stop(world, f); /* The server is not to blame for this pause. */
             return;
+        }
+
         if (!tcp_receive(world, k->socket, id, &piece))
             break;
         if (b->nginx.next != 0 && piece.type == HTTP_RESPONSE &&
@@ -84,15 +99,20 @@ void relay_answer(struct world *world, uint32_t id, uint32_t back)
         if (piece.type == HTTP_RESPONSE)
             b->responses_5xx += piece.http.status >= 500;
         f->flags = (uint16_t)(f->flags | FRONT_BEGUN);
-        pass_on(world, id, f, &piece, last);
+        if (is_blocked)
+            response_buffer_push(world, f, &piece);
+        else
+            pass_on(world, id, f, &piece, last);
+
         if (piece.type == WS_SWITCHED) {
             switched(world, id, front);
             return;
         }
         if (last) {
-            answer_over(world, id, front, back);
+            relay_release_server(world, id, front, back);
             return;
         }
+        timeouts_await_data(world, id, front);
     }
     struct back *k = back_at(world, b, back);
     if ((k->flags & BACK_ENDED) != 0) { /* it closed before its answer was whole */
@@ -142,7 +162,7 @@ COLD void relay_tunnel(struct world *world, uint32_t id, uint32_t front)
     bool client_over = (f->flags & FRONT_ENDED) != 0 && !to_server;
     bool server_over = (k->flags & BACK_ENDED) != 0 && !to_client;
     if (passed)
-        relay_patience(world, id, front);
+        timeouts_await_data(world, id, front);
     if (client_over && server_over) {
         relay_end(world, id, front);
     } else if (client_over) {

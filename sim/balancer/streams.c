@@ -36,7 +36,9 @@ void stream_begin(struct world *world, uint32_t id, uint32_t front, const struct
     uint32_t stream = rows_take(&world->region, &b->fronts, sizeof(struct front));
     if (stream == 0)
         return; /* The region is full, so the simulation stops. */
-    const struct front *connection = front_at(world, b, front);
+    struct front *connection = front_at(world, b, front);
+    connection->streams++;
+    front_timer_stop(world, connection);
     struct front *f = front_at(world, b, stream);
     *f = (struct front){.socket = connection->socket,
                         .state = FRONT_IDLE,
@@ -82,6 +84,14 @@ void stream_reset(struct world *world, uint32_t id, const struct front *f)
     tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &reset, false);
 }
 
+void streams_note_end(struct world *world, uint32_t id, uint32_t front)
+{
+    struct front *connection = front_at(world, balancer_of(world, id), front);
+    connection->flags = (uint16_t)(connection->flags | FRONT_KEPT);
+    if (--connection->streams == 0 && connection->socket != 0)
+        timeouts_await_request(world, id, front);
+}
+
 void streams_drop(struct world *world, uint32_t id, uint32_t front)
 {
     const struct balancer *b = balancer_of(world, id);
@@ -97,7 +107,8 @@ void streams_note(struct world *world, uint32_t id, uint32_t front)
     const struct balancer *b = balancer_of(world, id);
     for (uint32_t i = 1; i <= b->fronts.used; i++) {
         const struct front *f = front_at(world, b, i);
-        if (f->connection == front && f->socket != 0 && f->state == FRONT_ASKED)
+        if (f->connection == front && f->socket != 0 &&
+            (f->state == FRONT_ASKED || f->state == FRONT_FLUSHES))
             front_note(world, id, i);
     }
 }

@@ -11,16 +11,19 @@
 
 #define WORKER_RESERVED_CONNECTIONS                                                                \
     2u /* the listening socket and the channel to the master process */
-#define SCARCE_DIVISOR  16u
-#define DRAIN_DIVISOR   8u
-#define DRAIN_COUNT_MAX 32u
+/* The standard streams, two logs, the listening socket, the channel, epoll and an eventfd. */
+#define WORKER_RESERVED_FILES 9u
+#define SCARCE_DIVISOR        16u
+#define DRAIN_DIVISOR         8u
+#define DRAIN_COUNT_MAX       32u
 
 void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     bool was_idle = (f->flags & FRONT_REUSABLE) != 0;
-    if (was_idle == idle || (idle && (b->nginx.room == 0 || balancer_is_tcp(world, id))))
+    if (was_idle == idle ||
+        (idle && (b->nginx.room == 0 || f->old_workers != 0 || balancer_is_tcp(world, id))))
         return;
     struct row_links links = ROW_LINKS(struct front, idle, front_at(world, b, 1));
     f->flags = (uint16_t)(f->flags ^ FRONT_REUSABLE);
@@ -38,7 +41,8 @@ struct balancer_workers balancer_workers_of(const struct world *world, uint32_t 
     const struct balancer *b = balancer_of(world, id);
     uint64_t reserved =
         WORKER_RESERVED_CONNECTIONS * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
-    uint64_t used = reserved + b->connections + b->nginx.upstreams, limit = b->nginx.room;
+    uint64_t used = reserved + b->connections - b->nginx.old_connections + b->nginx.upstreams;
+    uint64_t limit = b->nginx.room;
     return (struct balancer_workers){used, limit, used + limit / SCARCE_DIVISOR >= limit};
 }
 
@@ -72,4 +76,15 @@ bool workers_make_room(struct world *world, uint32_t id)
     if (workers.used >= workers.limit)
         report_connection_shortage(world, id, "");
     return workers.used < workers.limit;
+}
+
+bool workers_check_files(struct world *world, uint32_t id, const char *failure)
+{
+    const struct balancer *b = balancer_of(world, id);
+    const uint64_t reserved =
+        WORKER_RESERVED_FILES * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    if (reserved + b->connections - b->nginx.old_connections + b->open_backs < b->nginx.max_files)
+        return true;
+    component_log_often(world, id, failure);
+    return false;
 }

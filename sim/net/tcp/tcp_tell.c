@@ -199,3 +199,8 @@ bool tcp_accept_queue_is_full(const struct world *world, uint32_t component)
 {
     return tcp_accept_queue(world, component) > tcp_backlog(world, component);
 }
+
+bool tcp_can_accept(const struct world *world, uint32_t component)
+{
+    return tcp_accept_queue(world, component) != 0;
+}

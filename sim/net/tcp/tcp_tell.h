@@ -34,5 +34,6 @@ void tcp_nstat_add(const struct world *world, uint32_t machine, struct text *tex
 bool tcp_listens_at(const struct world *world, uint32_t component, uint64_t port);
 /* The component must be listening. */
 bool tcp_accept_queue_is_full(const struct world *world, uint32_t component);
+bool tcp_can_accept(const struct world *world, uint32_t component); /* A connection is waiting. */
 
 #endif

@@ -1,0 +1,47 @@
+/* Decides how long a balancer waits for a server's data and for a client's next request. */
+#include "sim/balancer/balancer_state.h"
+
+#define NGINX_KEEPALIVE_TIMEOUT_NS     (75 * SECOND_NS)
+#define NGINX_CLIENT_HEADER_TIMEOUT_NS (60 * SECOND_NS)
+
+struct proxy_timeouts timeouts_load(struct world *world, uint32_t id, const struct front *front)
+{
+    if (front->old_workers != 0)
+        return reload_workers_at(world, id, front->old_workers)->timeouts;
+
+    /* A reload needs this copy, because the parameters already have their new values by then. */
+    struct proxy_timeouts *timeouts = &balancer_of(world, id)->nginx.timeouts;
+    timeouts->read_ns = parameter_get(world, id, BALANCER_TIMEOUT_SERVER);
+    timeouts->tunnel_ns = parameter_get(world, id, BALANCER_TIMEOUT_TUNNEL);
+    return *timeouts;
+}
+
+void timeouts_await_data(struct world *world, uint32_t id, uint32_t front)
+{
+    struct front *f = front_at(world, balancer_of(world, id), front);
+    const struct proxy_timeouts timeouts = timeouts_load(world, id, f);
+    if (f->state == FRONT_TUNNEL && timeouts.tunnel_ns != 0)
+        front_timer_start(world, id, front, timeouts.tunnel_ns);
+    else if (timeouts.read_ns != 0)
+        front_timer_start(world, id, front, timeouts.read_ns);
+    else
+        front_timer_stop(world, f);
+}
+
+void timeouts_await_request(struct world *world, uint32_t id, uint32_t front)
+{
+    const struct balancer *b = balancer_of(world, id);
+    const struct front *f = front_at(world, b, front);
+    const uint64_t timeout_ns = parameter_get(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT);
+
+    if ((f->flags & FRONT_KEPT) == 0) {
+        if (b->nginx.is_active)
+            front_timer_start(world, id, front, NGINX_CLIENT_HEADER_TIMEOUT_NS);
+    } else if (f->old_workers != 0) {
+        front_timer_start(world, id, front, 0);
+    } else if (timeout_ns != UINT64_MAX) {
+        front_timer_start(world, id, front, timeout_ns);
+    } else if (b->nginx.is_active) {
+        front_timer_start(world, id, front, NGINX_KEEPALIVE_TIMEOUT_NS);
+    }
+}
