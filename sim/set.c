@@ -1,7 +1,8 @@
-/* The verbs that change what is there: set remove tell. */
+/* The verbs that change what is there: set remove tell file. */
 #include <string.h>
 
 #include "sim/engine/need.h"
+#include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/tools.h"
 #include "sim/net/link.h"
 #include "sim/net/pair.h"
@@ -192,5 +193,28 @@ bool act_tell(struct world *world, const struct command *command, struct text *a
         return true;
     }
     error->word = (uint16_t)(error->word + 2);
+    return false;
+}
+
+bool act_file(struct world *world, const struct command *command, struct text *answer,
+              struct error *error)
+{
+    (void)answer;
+    if (!need_count(command, 3, COMMAND_WORDS, "file HOST PATH \"LINE\" ...", error))
+        return false;
+    const uint32_t machine = need_machine(world, command, 1, error);
+    if (!machine)
+        return false;
+
+    char contents[COMMAND_BYTES];
+    struct text text = TEXT_CLEARED(contents);
+    for (unsigned i = 3; i < command->count; i++) {
+        config_files_unescape(&text, command_word(command, i));
+        text_add_char(&text, '\n');
+    }
+
+    if (config_files_save(world, machine, command_word(command, 2), &text, error))
+        return true;
+    error->word = 2;
     return false;
 }

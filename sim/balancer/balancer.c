@@ -7,6 +7,7 @@
 
 #include "sim/engine/depend.h"
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/nginx_files.h"
 #include "sim/kubernetes/fleet.h"
 #include "sim/net/payload.h"
 
@@ -96,6 +97,8 @@ static bool balancer_check(struct world *world, uint32_t id, const uint64_t *val
 
 static void balancer_start(struct world *world, uint32_t id)
 {
+    if (!nginx_files_start(world, id))
+        return;
     nginx_load_settings(world, id);
     backends_read(world, id);
     tcp_listen(world, id, BACKLOG);
@@ -121,6 +124,7 @@ static void balancer_gone(struct world *world, uint32_t id)
     reload_reset(world, id);
     limits_reset(world, id);
     health_end(world, id);
+    nginx_files_unload(world, id);
     cpu_cancel_all(world, id);
     rows_clear(&world->region, &b->fronts, sizeof(struct front));
     rows_clear(&world->region, &b->backs, sizeof(struct back));
@@ -275,6 +279,8 @@ static void balancer_changed(struct world *world, uint32_t id, unsigned paramete
     else
         peers_load_settings(world, id);
     nginx_load_settings(world, id);
+    if (parameter >= BALANCER_WS_UPGRADE && parameter <= BALANCER_LOCATIONS)
+        nginx_files_unload(world, id);
     if (parameter == BALANCER_CHECK)
         health_changed(world, id);
     if (parameter == BALANCER_KEEPALIVE_TIMEOUT || parameter == BALANCER_TIMEOUT_SERVER)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/nginx_files.h"
 
 #define FRONTEND_NAME "front" /* of the only one there is */
 #define BACKEND_NAME  "back"
@@ -226,8 +227,7 @@ bool balancer_tell(struct world *world, uint32_t id, const struct command *words
     if (text_same_key(first, "reload") && words->count == 1 && balancer_is_nginx(world, id)) {
         if (component_at(world, id)->paused)
             return error_set(error, ERROR_IS_PAUSED, 0, component_at(world, id)->name);
-        balancer_reload(world, id);
-        return true;
+        return nginx_files_reload(world, id, answer) || error_exit(error, 1);
     }
     if (balancer_shows(world, id, words, answer))
         return true;

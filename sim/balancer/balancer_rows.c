@@ -271,6 +271,30 @@ const struct parameter balancer_parameters[] = {
          "Whether nginx buffers up to 1 GiB of a response, so that a slow client does not hold up "
          "the backend",
          "느린 클라이언트가 백엔드를 점유하지 않도록 nginx가 응답을 1 GiB까지 버퍼링할지 여부"},
+    [BALANCER_WS_UPGRADE] = {"ws_upgrade", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
+                             "Forwards the Upgrade header of a WebSocket handshake. Without it, "
+                             "the backend returns 400",
+                             "WebSocket 핸드셰이크의 Upgrade 헤더를 전달합니다. 전달하지 않으면 "
+                             "백엔드가 400을 반환합니다"},
+    [BALANCER_WS_CONNECTION] =
+        {"ws_connection", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
+         "Sends Connection: upgrade in a WebSocket handshake. Without it, the backend returns 400",
+         "WebSocket 핸드셰이크에 Connection: upgrade를 붙입니다. 붙이지 않으면 백엔드가 400을 "
+         "반환합니다"},
+    [BALANCER_WS_HOST] =
+        {"ws_host", UNIT_CHOICE, 0, 0, "client", "client|other|invalid", true,
+         "Host header of a forwarded handshake. other, such as the upstream's name, gets 403 "
+         "unless the server has allowed_origins=any. invalid, such as a repeated header, gets 400",
+         "핸드셰이크를 전달할 때의 Host 헤더. other(upstream 이름 등)는 서버가 "
+         "allowed_origins=any가 아니면 403을, invalid(헤더 중복 등)는 400을 받습니다"},
+    [BALANCER_HTTP_HOST] = {"http_host", UNIT_CHOICE, 0, 0, "client", "client|other|invalid", true,
+                            "Host header of other forwarded requests. invalid gets 400",
+                            "일반 요청을 전달할 때의 Host 헤더. invalid는 400을 받습니다"},
+    [BALANCER_LOCATIONS] = {"locations", UNIT_CHOICE, 0, 0, "all", "all|http|ws|none", true,
+                            "Whether ordinary requests (http) and WebSocket handshakes (ws) have a "
+                            "location with proxy_pass. The rest get 404",
+                            "일반 요청(http)과 WebSocket 핸드셰이크(ws) 중 proxy_pass가 있는 "
+                            "location으로 가는 요청. 나머지는 404를 받습니다"},
     RESTART_PARAMETER_ROWS(BALANCER_PARAMETERS),
 };
 _Static_assert(sizeof balancer_parameters / sizeof balancer_parameters[0] ==

@@ -169,6 +169,8 @@ struct balancer {
     event_id idle_timer;                       /* of the back that has been idle the longest */
     uint64_t idle_late;                        /* 1: it fired while the process was paused */
     struct stand_by stand_by;
+    ref loaded_conf; /* The configuration that nginx read from its files, or 0. */
+    uint32_t unused;
     struct vector ring; /* policy=consistent: sorted uint64_t, hash << 32 | backend index */
     uint64_t ring_is_nginx;
     struct nginx nginx;

@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/forwarding.h"
 #include "sim/net/address.h"
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp_tell.h"
@@ -389,6 +390,11 @@ void front_costed(struct world *world, uint32_t id, uint32_t front)
         return;
     }
     f->state = FRONT_CHOOSES;
+    if (!balancer_is_tcp(world, id) && !forwarding_rewrite_message(world, id, &f->request)) {
+        front_answer(world, id, front, 404, (f->flags & FRONT_LAST) != 0,
+                     (struct failure_cause){REASON_ERROR, id});
+        return;
+    }
     if ((f->due_ns == 0 && f->refusal == 0) || limits_pass(world, id, front))
         front_choose(world, id, front, 0);
 }

@@ -399,6 +399,15 @@ const struct parameter server_parameters[] = {
         {"deflate_cost", UNIT_DURATION, 0, YEAR_NS, "0us", NULL, true,
          "CPU time to compress a delivery for a connection with permessage-deflate",
          "permessage-deflate 커넥션에 보낼 메시지 하나를 압축하는 CPU 시간"},
+    [SERVER_ALLOWED_ORIGINS] = {"allowed_origins", UNIT_CHOICE, 0, 0, "same", "same|any", true,
+                                "With same, a WebSocket handshake gets 403 if its Origin differs "
+                                "from its Host, as in Spring. any is setAllowedOrigins(\"*\")",
+                                "same이면 Spring처럼 Origin과 Host가 다른 WebSocket 핸드셰이크에 "
+                                "403을 반환합니다. any는 setAllowedOrigins(\"*\")에 해당합니다"},
+    [SERVER_WS_PATH] =
+        {"ws_path", UNIT_TEXT, 0, 0, "/ws", NULL, true,
+         "Path of the WebSocket endpoint, for curl and for nginx's locations",
+         "WebSocket 엔드포인트의 경로. curl 요청과 nginx의 location 선택에 쓰입니다"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

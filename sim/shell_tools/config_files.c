@@ -2,10 +2,20 @@
  */
 #include "sim/shell_tools/config_files.h"
 
+#include "sim/balancer/nginx_package.h"
 #include "sim/redis/config_file.h"
 #include "sim/redis/store.h"
 #include "sim/sentinel/sentinel_conf.h"
-#include "sim/shell_tools/internal.h"
+#include "sim/shell_tools/file_change.h"
+
+_Static_assert(TEXT_FILE_BYTES_MAX < CONFIG_TEXT_BYTES, "one buffer holds either kind of file");
+
+static const struct error_code config_not_writable = {
+    .message = {{"`{0}` cannot be written; use /root, /tmp, or /etc/nginx after adding an nginx",
+                 "`{0}`: 쓸 수 없는 경로입니다. /root, /tmp 또는 nginx를 추가한 호스트의 "
+                 "/etc/nginx를 사용하세요"}}};
+static const struct error_code config_write_failed = {
+    .message = {{"cannot write `{0}`: {1}", "`{0}` 파일을 쓸 수 없습니다: {1}"}}};
 
 const char *config_files_path(const struct world *world, uint32_t id)
 {
@@ -33,6 +43,107 @@ uint64_t config_files_read(const struct world *world, uint32_t id, struct text *
                                                        : sentinel_conf_read(world, id, text);
 }
 
+/* A new file elsewhere, such as /etc/sysctl.conf, would seem to have an effect that it lacks. */
+static bool config_files_may_create(struct file_tree tree, const struct tree_entry *entry)
+{
+    const struct tree_entry parent = file_tree_find(tree, entry->path, "..");
+    if (entry->source != TREE_NONE || !tree_entry_is_directory(&parent))
+        return false;
+    return file_tree_contains(NGINX_DIRECTORY, parent.path) ||
+           file_tree_contains("/root", parent.path) || file_tree_contains("/tmp", parent.path);
+}
+
+enum config_access config_files_open(const struct world *world, uint32_t machine, const char *path,
+                                     struct text *text)
+{
+    const uint32_t id = config_files_find(world, machine, path);
+    if (id != 0) {
+        config_files_read(world, id, text);
+        return CONFIG_FILE_EXISTS;
+    }
+
+    const struct file_tree tree = {world, machine};
+    const struct tree_entry entry = file_tree_find(tree, "/root", path);
+    if (entry.attributes.format == DATA_TEXT) {
+        nginx_package_read(world, machine, entry.path, text);
+        return CONFIG_FILE_EXISTS;
+    }
+    return config_files_may_create(tree, &entry) ? CONFIG_FILE_NEW : CONFIG_FILE_FIXED;
+}
+
+static bool config_files_save_redis(struct world *world, uint32_t id, const struct text *text,
+                                    struct error *error)
+{
+    char old[CONFIG_TEXT_BYTES];
+    config_files_read(world, id, &TEXT_CLEARED(old));
+    if (text->cut || (text->used > CONFIG_EDIT_BYTES_MAX && text->used > strlen(old)))
+        return error_set(error, ERROR_CONFIG_TOO_LARGE, 0, GROUPED(CONFIG_EDIT_BYTES_MAX));
+
+    struct config_check check = {0};
+    bool is_redis = component_at(world, id)->kind == KIND_STORE;
+    if (is_redis)
+        config_file_write(world, id, text->at, &check);
+    else
+        sentinel_conf_write(world, id, text->at, &check);
+    if (check.refused[0] != '\0')
+        return error_set(error, is_redis ? ERROR_REDIS_CONF_LINE : ERROR_SENTINEL_CONF_LINE, 0,
+                         check.refused);
+    return true;
+}
+
+/* A refused command must change nothing, so the disk must first have room for all that follows. */
+static enum file_error config_files_write_text(struct world *world, uint32_t machine,
+                                               const char *path, const char *contents)
+{
+    enum file_error error = disk_check_write(world, machine, UINT64_C(3) * TEXT_FILE_BYTES_MAX);
+    if (error == FILE_OK && file_tree_contains(NGINX_DIRECTORY, path))
+        error = nginx_package_store(world, machine);
+    if (error != FILE_OK)
+        return error;
+
+    uint32_t file = file_find_path(world, machine, path);
+    if (file == 0)
+        file = text_file_create(world, machine, path, DATA_TEXT);
+    return file == 0 ? FILE_FULL : text_file_write(world, file, contents);
+}
+
+bool config_files_save(struct world *world, uint32_t machine, const char *path,
+                       const struct text *text, struct error *error)
+{
+    const uint32_t id = config_files_find(world, machine, path);
+    if (id != 0)
+        return config_files_save_redis(world, id, text, error);
+
+    const struct file_tree tree = {world, machine};
+    const struct tree_entry entry = file_tree_find(tree, "/root", path);
+    if (entry.attributes.format != DATA_TEXT && !config_files_may_create(tree, &entry))
+        return error_set(error, &config_not_writable, 0, path);
+    if (text->cut || text->used > TEXT_FILE_BYTES_MAX)
+        return error_set(error, ERROR_CONFIG_TOO_LARGE, 0, GROUPED(TEXT_FILE_BYTES_MAX));
+    if (strlen(entry.path) > FILE_TREE_PATH_MAX ||
+        (entry.source == TREE_NONE && file_change_count_user_files(tree) >= FILE_TREE_COPIES_MAX))
+        return error_set(error, ERROR_PATH_LIMIT, 0, GROUPED(FILE_TREE_COPIES_MAX),
+                         GROUPED(FILE_TREE_PATH_MAX));
+
+    const enum file_error failure = config_files_write_text(world, machine, entry.path, text->at);
+    return failure == FILE_OK ||
+           error_set(error, &config_write_failed, 0, path, file_strerror(failure));
+}
+
+void config_files_unescape(struct text *text, const char *word)
+{
+    for (const char *at = word; *at != '\0'; at++) {
+        const bool is_escape = at[0] == '\\' && strspn(at + 1, "nt\\") != 0;
+        at += is_escape;
+        if (is_escape && *at == 'n')
+            text_add_char(text, '\n');
+        else if (is_escape && *at == 't')
+            text_add_char(text, '\t');
+        else
+            text_add_char(text, *at);
+    }
+}
+
 static const char *edit_skip_lines(const char *at, uint64_t count)
 {
     for (; *at != '\0' && count != 0; at++)
@@ -40,38 +151,23 @@ static const char *edit_skip_lines(const char *at, uint64_t count)
     return at;
 }
 
-/* `edit FILE LINE COUNT TEXT` replaces COUNT lines from LINE on. In TEXT, \n ends a line and \\ is
- * a backslash. */
+/* `edit FILE LINE COUNT TEXT` replaces COUNT lines from LINE on. */
 bool shell_edit(const struct shell_run *run)
 {
     char old[CONFIG_TEXT_BYTES], edited[CONFIG_TEXT_BYTES];
     struct text text = TEXT_CLEARED(edited);
-    struct config_check check = {0};
     const char *path = command_word(run->words, 1);
-    uint32_t id = config_files_find(run->world, run->machine, path);
     uint64_t line = 0, count = 0;
-    if (run->words->count != 5 || id == 0 ||
+    if (run->words->count != 5 ||
+        config_files_open(run->world, run->machine, path, &TEXT_CLEARED(old)) ==
+            CONFIG_FILE_FIXED ||
         !shell_parse_number(command_word(run->words, 2), UINT32_MAX, &line) || line == 0 ||
         !shell_parse_number(command_word(run->words, 3), UINT32_MAX, &count))
         return false;
-    config_files_read(run->world, id, &TEXT_CLEARED(old));
+
     const char *first = edit_skip_lines(old, line - 1);
     text_add_bytes(&text, old, (size_t)(first - old));
-    for (const char *at = command_word(run->words, 4); *at != '\0'; at++) {
-        bool is_escape = at[0] == '\\' && (at[1] == 'n' || at[1] == '\\');
-        at += is_escape;
-        text_add_char(&text, (char)(is_escape && *at == 'n' ? '\n' : *at));
-    }
+    config_files_unescape(&text, command_word(run->words, 4));
     text_add(&text, edit_skip_lines(first, count));
-    if (text.cut || (text.used > CONFIG_EDIT_BYTES_MAX && text.used > strlen(old)))
-        return error_set(run->error, ERROR_CONFIG_TOO_LARGE, 0, GROUPED(CONFIG_EDIT_BYTES_MAX));
-    bool is_redis = component_at(run->world, id)->kind == KIND_STORE;
-    if (is_redis)
-        config_file_write(run->world, id, edited, &check);
-    else
-        sentinel_conf_write(run->world, id, edited, &check);
-    if (check.refused[0] != '\0')
-        return error_set(run->error, is_redis ? ERROR_REDIS_CONF_LINE : ERROR_SENTINEL_CONF_LINE, 0,
-                         check.refused);
-    return true;
+    return config_files_save(run->world, run->machine, path, &text, run->error);
 }

@@ -1,5 +1,4 @@
-/* The configuration files of a machine that can be read and edited: redis.conf and sentinel.conf.
- */
+/* The files of a machine that can be edited: redis.conf, sentinel.conf and text files. */
 #ifndef SIM_SHELL_TOOLS_CONFIG_FILES_H
 #define SIM_SHELL_TOOLS_CONFIG_FILES_H
 
@@ -11,5 +10,15 @@ const char *config_files_path(const struct world *world, uint32_t id);
 uint32_t config_files_find(const struct world *world, uint32_t machine, const char *path);
 /* Appends the component's file, and returns when it was last modified. */
 uint64_t config_files_read(const struct world *world, uint32_t id, struct text *text);
+
+enum config_access { CONFIG_FILE_FIXED, CONFIG_FILE_NEW, CONFIG_FILE_EXISTS };
+/* Returns whether an absolute path can be edited, and appends the file if it exists. */
+enum config_access config_files_open(const struct world *world, uint32_t machine, const char *path,
+                                     struct text *text);
+/* Replaces or creates a file.  A text that was cut is refused as too large. */
+bool config_files_save(struct world *world, uint32_t machine, const char *path,
+                       const struct text *text, struct error *error);
+/* Appends a command's word, in which \n ends a line, \t is a tab and \\ is a backslash. */
+void config_files_unescape(struct text *text, const char *word);
 
 #endif

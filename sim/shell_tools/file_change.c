@@ -1,6 +1,13 @@
 /* Implements rm, mkdir, chown and chmod, and the checks that they share with the copying tools. */
 #include "sim/shell_tools/file_change.h"
 
+#include "sim/balancer/nginx_package.h"
+
+static const struct error_code nginx_directory_fixed = {
+    .message = {
+        {"removing or moving nginx's directory itself is not simulated; use `{0}/*`",
+         "nginx 디렉터리 자체의 삭제와 이동은 지원하지 않습니다. `{0}/*` 형식을 사용하세요"}}};
+
 /* --- Shared checks ---------------------------------------------------------------------------- */
 
 bool file_change_run(const struct shell_run *run, const char *letters, unsigned min_operands,
@@ -61,6 +68,10 @@ struct file_operand file_change_find(struct file_change *change, uint32_t machin
         store_keep_directories(world, id);
     if (strlen(name) >= sizeof file.name)
         file_change_refuse(change, ERROR_PATH_LIMIT, name);
+    file_tree_resolve(&TEXT(file.entry.path), directory, name);
+    if (!change->is_dry_run && (file_tree_contains(NGINX_DIRECTORY, file.entry.path) ||
+                                str_equals(file.entry.path, "/etc")))
+        nginx_package_store(world, machine);
     file.entry = file_tree_find(file.tree, directory, name);
     text_add(&TEXT(file.name), name);
     return file;
@@ -96,7 +107,8 @@ bool file_change_check_data(struct file_change *change, const struct file_operan
     const struct tree_entry *entry = &file->entry;
     if (change->run->error->id != ERROR_NONE)
         return false;
-    if ((entry->source == TREE_IMPLIED && change->is_dry_run) ||
+    if (((entry->source == TREE_IMPLIED || entry->source == TREE_GENERATED) &&
+         change->is_dry_run) ||
         (entry->source == TREE_DISK && entry->attributes.format != DATA_OTHER))
         return true;
     if (entry->source == TREE_NODES && change->is_dry_run) {
@@ -116,6 +128,8 @@ bool file_change_check_removable(struct file_change *change, const struct file_o
     const struct tree_entry *entry = &file->entry;
     if (!file_change_check_data(change, file))
         return false;
+    if (str_equals(entry->path, NGINX_DIRECTORY))
+        return file_change_refuse(change, &nginx_directory_fixed, entry->path);
     for (uint32_t id = 0; (id = store_next_on_machine(world, file->tree.machine, id)) != 0;) {
         char directory[FILE_PATH_BYTES];
         store_append_directory(&TEXT(directory), world, id);
@@ -169,8 +183,7 @@ bool file_change_check_target(struct file_change *change, const struct file_oper
            file_change_check_removable(change, target);
 }
 
-/* Counts the files that shell commands have created or changed. */
-static uint32_t count_user_files(struct file_tree tree)
+uint32_t file_change_count_user_files(struct file_tree tree)
 {
     uint32_t count = 0;
     for (uint32_t id = 0; (id = file_next(tree.world, tree.machine, id)) != 0;) {
@@ -193,7 +206,7 @@ bool file_change_open(struct file_change *change, struct file_operand *target,
         return file_change_refuse(change, ERROR_PATH_FORMAT, tree_entry_name(entry));
     if (entry->source != TREE_NONE)
         return true;
-    if (count_user_files(target->tree) + change->planned_files >= FILE_TREE_COPIES_MAX)
+    if (file_change_count_user_files(target->tree) + change->planned_files >= FILE_TREE_COPIES_MAX)
         return file_change_refuse(change, ERROR_PATH_LIMIT, entry->path);
     if (change->is_dry_run) {
         change->planned_files++;

@@ -57,6 +57,8 @@ const char *file_change_parent_error(const struct file_change *change,
 /* Refuses the command and returns false unless a file of this format may be put there. */
 bool file_change_check_target(struct file_change *change, const struct file_operand *target,
                               enum data_format format);
+/* Counts the files that shell commands have created or changed. */
+uint32_t file_change_count_user_files(struct file_tree tree);
 /* Checks the target, and creates it for the user unless it exists or this is the dry run. */
 bool file_change_open(struct file_change *change, struct file_operand *target,
                       enum data_format format, unsigned mode);

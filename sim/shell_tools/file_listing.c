@@ -52,6 +52,8 @@ static uint64_t listed_file_measure(struct listed_file *file, const struct shell
         reader.text = &text;
         if (entry->source == TREE_CONFIG)
             file->modified_ns = config_files_read(run->world, entry->id, &text);
+        else if (entry->source == TREE_GENERATED)
+            config_files_open(run->world, run->machine, entry->path, &text);
         else if (entry->source == TREE_NODES)
             cluster_append_nodes_file(&text, run->world, entry->id);
         else

@@ -1,6 +1,7 @@
 /* Enumerates the directory tree of a simulated machine. See file_tree.h. */
 #include "sim/shell_tools/file_tree.h"
 
+#include "sim/balancer/nginx_package.h"
 #include "sim/redis/cluster_view.h"
 #include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/internal.h"
@@ -156,11 +157,21 @@ static void walk_processes(const struct tree_walk *walk)
     walk_emit(walk, "/etc/redis", TREE_DEBIAN, 0, packaged);
 }
 
+static void walk_nginx_package(const struct tree_walk *walk)
+{
+    if (!nginx_package_is_generated(walk->tree.world, walk->tree.machine))
+        return;
+    for (const struct nginx_package_file *row = nginx_package_files; row->path != NULL; row++)
+        walk_emit(walk, row->path, TREE_GENERATED, 0,
+                  text_file_attributes(row->generate ? DATA_TEXT : DATA_FOLDER));
+}
+
 void file_tree_visit(struct file_tree tree, const char *directory, tree_visitor *visit, void *user)
 {
     const struct tree_walk walk = {tree, directory, visit, user};
     walk_debian(&walk);
     walk_processes(&walk);
+    walk_nginx_package(&walk);
     for (uint32_t file = 0; (file = file_next(tree.world, tree.machine, file)) != 0;) {
         char path[FILE_PATH_BYTES];
         if (file_at(tree.world, file)->unlinked != 0)

@@ -17,7 +17,8 @@ enum tree_source {
     TREE_CONFIG,
     TREE_NODES,
     TREE_IMPLIED,
-    TREE_DISK
+    TREE_DISK,
+    TREE_GENERATED /* An entry of /etc/nginx that is not stored yet. */
 };
 struct tree_entry {
     char path[FILE_PATH_BYTES];

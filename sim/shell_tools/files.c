@@ -46,6 +46,12 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
         real_file_write(run->world, entry.id, 0, append_exported_bytes, run->text);
         return FILE_FOUND;
     }
+    if (entry.attributes.format == DATA_TEXT) {
+        config_files_open(run->world, run->machine, entry.path, run->text);
+        return FILE_FOUND;
+    }
+    if (entry.source == TREE_NONE && file_tree_contains("/etc/nginx", entry.path))
+        return FILE_MISSING;
     if (entry.source == TREE_NODES) {
         cluster_append_nodes_file(run->text, run->world, entry.id);
         return FILE_FOUND;

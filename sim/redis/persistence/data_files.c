@@ -68,15 +68,6 @@ void file_append_path(struct text *text, const struct world *world, uint32_t fil
     }
 }
 
-uint32_t file_find_path(const struct world *world, uint32_t machine, const char *path)
-{
-    for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)
-        if (file_at(world, file)->path != 0 &&
-            strcmp(string_at(world, file_at(world, file)->path), path) == 0)
-            return file;
-    return 0;
-}
-
 /* What a path means to Redis. */
 struct data_path {
     uint32_t redis;          /* The server whose directory contains it, or 0. */

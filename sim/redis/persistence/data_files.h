@@ -8,21 +8,13 @@
 #ifndef SIM_REDIS_PERSISTENCE_DATA_FILES_H
 #define SIM_REDIS_PERSISTENCE_DATA_FILES_H
 
-#include "sim/machine/machine.h"
+#include "sim/machine/text_file.h"
 
 #define FILE_PATH_BYTES 160
 /* These are the `name` of each of Redis's directories. */
 #define DATA_DIRECTORY "."
 #define AOF_DIRECTORY  "appendonlydir"
 
-enum data_format {
-    DATA_OTHER, /* The file belongs to another program, so it can only be listed. */
-    DATA_FOLDER,
-    DATA_RDB,
-    DATA_AOF_BASE,
-    DATA_AOF_INCR,
-    DATA_MANIFEST
-};
 #define REDIS_DIRECTORY_ATTRIBUTES                                                                 \
     ((struct file_attributes){DATA_FOLDER, 0, 0750, FILE_USER_REDIS, FILE_USER_REDIS})
 
@@ -35,8 +27,6 @@ bool store_has_aof_files(const struct world *world, uint32_t id);
 void store_keep_directories(struct world *world, uint32_t id);
 
 void file_append_path(struct text *text, const struct world *world, uint32_t file);
-/* Finds a file that stores this path, or returns 0. */
-uint32_t file_find_path(const struct world *world, uint32_t machine, const char *path);
 struct file_attributes data_file_attributes(const struct world *world, uint32_t file);
 /* Returns false if Redis would open this path and expect another format. */
 bool data_path_accepts(const struct world *world, uint32_t machine, const char *path,

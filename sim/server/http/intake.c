@@ -3,6 +3,7 @@
  * is rejected.
  */
 #include "sim/net/bus_message.h"
+#include "sim/net/handshake.h"
 #include "sim/server/server_state.h"
 
 static void job_init_from_request(struct world *world, uint32_t id, struct job *j,
@@ -105,6 +106,10 @@ void work_request(struct world *world, uint32_t id, uint32_t channel, const stru
         }
     } else {
         job_init_from_request(world, id, j, connection, request);
+    }
+    if (!is_frame && (request->flags & HEAD_INVALID_HOST) != 0) {
+        answer_begin(world, id, job, 400);
+        return;
     }
     if (!is_frame && work_is_full(world, id, connection)) {
         reject_queue_full(world, id, job);

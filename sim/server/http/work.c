@@ -8,6 +8,7 @@
  */
 #include "sim/net/bus_message.h"
 #include "sim/net/resp.h"
+#include "sim/server/http/handshake.h"
 #include "sim/server/server_state.h"
 
 /* --- loops ---------------------------------------------------------------------------------- */
@@ -164,7 +165,6 @@ COLD static void job_finish(struct world *world, uint32_t id, uint32_t job, uint
         bus_message_fails(world, j->post, MISSED_BUS);
     if (j->type != WS_TEXT && status == 200)
         status = injected_fault_status(world, id);
-    bool upgrades = parameter_get(world, id, SERVER_WEBSOCKET) != 0;
     if (j->type == WS_TEXT && j->post != 0)
         message_over(world, id, job, status);
     else if (j->type == WS_TEXT && status == 200)
@@ -172,7 +172,7 @@ COLD static void job_finish(struct world *world, uint32_t id, uint32_t job, uint
     else if (j->type == WS_TEXT)
         fanout_fail(world, id, job);
     else if (j->type == WS_UPGRADE && status == 200)
-        answer_begin(world, id, job, upgrades ? 101 : 400);
+        answer_begin(world, id, job, handshake_judge(world, id, j->flags).status);
     else if (status != 200 || !position_parks(world, id, job))
         answer_begin(world, id, job, status);
 }

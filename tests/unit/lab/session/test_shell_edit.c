@@ -1,30 +1,9 @@
 /* Tests editing redis.conf and sentinel.conf. The expected messages are those of Redis 7.0.15. */
-#include "tests/unit/fixtures/store_fixture.h"
-
-#include "lab/session/language/shell/shell.h"
+#include "tests/unit/fixtures/shell_typing.h"
 
 #define CONF     " /etc/redis/redis.conf"
 #define SENTINEL " /etc/redis/sentinel.conf"
 #define MONITOR  "sentinel monitor m 10.0.0.1 6379 2\\n"
-
-/* Types a line on host a. Its output must contain `expected`, or must not if that starts with !. */
-static void edit_type(struct world *world, const char *line, const char *expected)
-{
-    static char output[32768];
-    struct text text = TEXT_CLEARED(output);
-    struct shell shell = {.host = "a"};
-    struct command command;
-    struct error error;
-    shell_translate(&shell, world, line, LANGUAGE_EN);
-    text_add(&text, shell.output);
-    if (shell.action == SHELL_EXECUTE && (!language_split(&command, shell.line, 0, &error) ||
-                                          !world_command(world, &command, &text, &error)))
-        error_add(&text, &error, LANGUAGE_EN);
-    bool is_absent = *expected == '!';
-    if (*expected ? (strstr(output, expected + is_absent) == NULL) != is_absent : *output != 0)
-        fail_msg("`%s` does not match `%s`:\n%s", line, expected, output);
-    run_more_ms(world, 300);
-}
 
 static struct world *edit_world(void)
 {

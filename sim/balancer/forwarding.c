@@ -1,0 +1,181 @@
+/* See forwarding.h. */
+#include "sim/balancer/forwarding.h"
+
+#include <string.h>
+
+#include "sim/balancer/balancer_state.h"
+#include "sim/nginx_conf/nginx_conf.h"
+
+#define BROWSER_HOST "site.example"
+#define HEAD_HEADERS 4
+
+static const struct request_head browser_request = {.host = BROWSER_HOST,
+                                                    .connection = "keep-alive"};
+static const struct request_head browser_handshake = {.host = BROWSER_HOST,
+                                                      .origin = "http://" BROWSER_HOST,
+                                                      .upgrade = "websocket",
+                                                      .connection = "Upgrade"};
+
+/* --- By the configuration --------------------------------------------------------------------- */
+
+static struct nginx_request forwarding_request(const char *path, const struct request_head *head,
+                                               struct nginx_header headers[HEAD_HEADERS])
+{
+    const struct nginx_header all[HEAD_HEADERS] = {{"Host", head->host},
+                                                   {"Origin", head->origin},
+                                                   {"Upgrade", head->upgrade},
+                                                   {"Connection", head->connection}};
+    struct nginx_request request = {.path = path, .headers = headers, .port = 80};
+    for (unsigned i = 0; i < HEAD_HEADERS; i++)
+        if (all[i].value[0] != 0)
+            headers[request.header_count++] = all[i];
+    return request;
+}
+
+static const struct nginx_directive *forwarding_find_pass(const struct nginx_conf *conf,
+                                                          const char *path,
+                                                          const struct request_head *head)
+{
+    struct nginx_header headers[HEAD_HEADERS];
+    const struct nginx_request request = forwarding_request(path, head, headers);
+    return nginx_conf_select_pass(conf, &request);
+}
+
+const struct nginx_directive *forwarding_select_pass(const struct nginx_conf *conf,
+                                                     const char *path)
+{
+    return forwarding_find_pass(conf, path, &browser_request);
+}
+
+static struct request_head forwarding_evaluate(const struct nginx_conf *conf,
+                                               const struct nginx_directive *pass, const char *path,
+                                               const struct request_head *head)
+{
+    if (pass == NULL)
+        return *head;
+
+    struct nginx_header headers[HEAD_HEADERS];
+    const struct nginx_request request = forwarding_request(path, head, headers);
+    struct nginx_forwarded sent;
+    nginx_conf_forward(conf, pass, &request, &sent);
+
+    /* Spring reads only the first of several Upgrade lines. */
+    if (sent.upgrade.count > 1)
+        sent.upgrade.value[strcspn(sent.upgrade.value, ",")] = 0;
+
+    struct request_head result = {0};
+    text_add(&TEXT(result.host), sent.host.value);
+    text_add(&TEXT(result.origin), sent.origin.value);
+    text_add(&TEXT(result.upgrade), sent.upgrade.value);
+    text_add(&TEXT(result.connection), sent.connection.value);
+    /* Tomcat also rejects an underscore, which an upstream's name may have. */
+    result.has_invalid_host = head->has_invalid_host || sent.host.count > 1 ||
+                              (sent.host.count == 0 && sent.is_http_1_1) ||
+                              strchr(result.host, '_') != NULL;
+    return result;
+}
+
+static enum forwarded_host forwarding_classify_host(const struct request_head *head)
+{
+    if (head->has_invalid_host)
+        return FORWARDED_HOST_INVALID;
+    if ((request_head_flags(head) & HEAD_CROSS_ORIGIN) != 0)
+        return FORWARDED_HOST_OTHER;
+    return FORWARDED_HOST_CLIENT;
+}
+
+struct forwarding forwarding_of_conf(const struct nginx_conf *conf,
+                                     const struct nginx_directive *http_pass,
+                                     const struct nginx_directive *ws_pass, const char *ws_path)
+{
+    const struct request_head handshake =
+        forwarding_evaluate(conf, ws_pass, ws_path, &browser_handshake);
+    const uint16_t flags = request_head_flags(&handshake);
+
+    /* An ordinary request has no Origin, so its Host is compared with that of the page. */
+    struct request_head request = forwarding_evaluate(conf, http_pass, "/", &browser_request);
+    text_add(&TEXT(request.origin), browser_handshake.origin);
+
+    struct forwarding result = {.ws_upgrade = (flags & HEAD_NO_UPGRADE) == 0,
+                                .ws_connection = (flags & HEAD_NO_CONNECTION) == 0,
+                                .ws_host = forwarding_classify_host(&handshake),
+                                .http_host = forwarding_classify_host(&request)};
+    if (ws_pass == NULL)
+        result.locations |= LOCATION_NO_WS;
+    if (http_pass == NULL)
+        result.locations |= LOCATION_NO_HTTP;
+    return result;
+}
+
+static bool forwarding_rewrite_by_conf(const char *loaded, const char *path,
+                                       struct request_head *head)
+{
+    uint64_t storage[NGINX_STORAGE_BYTES / sizeof(uint64_t)];
+    struct nginx_conf conf = {.storage = storage, .storage_bytes = sizeof storage};
+    nginx_conf_add_file(&conf, "", loaded, strlen(loaded));
+    if (!nginx_conf_check(&conf))
+        return false;
+
+    const struct nginx_directive *pass = forwarding_find_pass(&conf, path, head);
+    *head = forwarding_evaluate(&conf, pass, path, head);
+    return pass != NULL;
+}
+
+/* --- By the parameters ------------------------------------------------------------------------ */
+
+const char *forwarding_ws_path(const struct world *world, uint32_t id)
+{
+    const char *names = parameter_text(world, id, BALANCER_TO);
+    char name[NAME_BYTES];
+    while (text_list_next(&names, name, sizeof name)) {
+        const uint32_t server = component_find(world, name);
+        if (server != 0)
+            return parameter_text_by_name(world, server, "ws_path");
+    }
+    return "/ws";
+}
+
+bool forwarding_rewrite_message(const struct world *world, uint32_t id, struct message *request)
+{
+    const uint64_t missing = parameter_get(world, id, BALANCER_LOCATIONS);
+    if (request->type != WS_UPGRADE) {
+        if (parameter_get(world, id, BALANCER_HTTP_HOST) == FORWARDED_HOST_INVALID)
+            request->flags |= HEAD_INVALID_HOST;
+        return (missing & LOCATION_NO_HTTP) == 0;
+    }
+
+    static const uint16_t host_flags[] = {
+        [FORWARDED_HOST_OTHER] = HEAD_CROSS_ORIGIN, [FORWARDED_HOST_INVALID] = HEAD_INVALID_HOST};
+    request->flags |= host_flags[parameter_get(world, id, BALANCER_WS_HOST)];
+    if (parameter_get(world, id, BALANCER_WS_UPGRADE) == 0)
+        request->flags |= HEAD_NO_UPGRADE;
+    if (parameter_get(world, id, BALANCER_WS_CONNECTION) == 0)
+        request->flags |= HEAD_NO_CONNECTION;
+    return (missing & LOCATION_NO_WS) == 0;
+}
+
+bool forwarding_rewrite_head(const struct world *world, uint32_t id, const char *path,
+                             struct request_head *head)
+{
+    const ref loaded = balancer_of(world, id)->loaded_conf;
+    if (balancer_is_tcp(world, id))
+        return true;
+    if (loaded != 0)
+        return forwarding_rewrite_by_conf(string_at(world, loaded), path, head);
+
+    const char *ws_path = forwarding_ws_path(world, id);
+    struct message request = {.type = HTTP_REQUEST};
+    if (strncmp(path, ws_path, strlen(ws_path)) == 0)
+        request.type = WS_UPGRADE;
+    const bool has_location = forwarding_rewrite_message(world, id, &request);
+
+    if ((request.flags & HEAD_INVALID_HOST) != 0)
+        head->has_invalid_host = true;
+    if ((request.flags & HEAD_CROSS_ORIGIN) != 0)
+        text_add(&TEXT(head->host), "app");
+    if ((request.flags & HEAD_NO_UPGRADE) != 0)
+        head->upgrade[0] = 0;
+    if ((request.flags & HEAD_NO_CONNECTION) != 0)
+        text_add(&TEXT(head->connection), "close");
+    return has_location;
+}

@@ -1,0 +1,20 @@
+/*
+ * Reads /etc/nginx for `nginx -t`, a start and a reload.  A function that returns false has changed
+ * no setting, and appends "MESSAGE in FILE:LINE" to `message`.
+ */
+#ifndef SIM_BALANCER_NGINX_FILES_H
+#define SIM_BALANCER_NGINX_FILES_H
+
+#include "sim/engine/world.h"
+
+bool nginx_files_test(const struct world *world, uint32_t id, struct text *message);
+/* Appends each file of a valid configuration, as `nginx -T` does. */
+void nginx_files_dump(const struct world *world, uint32_t id, struct text *text);
+/* Loads the files into a starting balancer.  If they are invalid, it logs why and exits. */
+bool nginx_files_start(struct world *world, uint32_t id);
+/* Loads the files into a running nginx, and replaces its workers.  It logs an error too. */
+bool nginx_files_reload(struct world *world, uint32_t id, struct text *message);
+/* Frees the loaded configuration, so that the parameters alone decide what is forwarded. */
+void nginx_files_unload(struct world *world, uint32_t id);
+
+#endif

@@ -1,0 +1,43 @@
+/*
+ * Text files on a machine's disk.  Any text can be saved, and a program checks it when it reads it.
+ *
+ * A text file is an ordinary file that has a path and keeps its bytes, so the file tools need no
+ * special case for it.  Saving is atomic and durable, like an editor's fsync and rename.
+ */
+#ifndef SIM_MACHINE_TEXT_FILE_H
+#define SIM_MACHINE_TEXT_FILE_H
+
+#include "sim/machine/machine.h"
+
+#define TEXT_FILE_BYTES_MAX 8000u
+
+/* The values of `format` in struct file_attributes. */
+enum data_format {
+    DATA_OTHER, /* The file belongs to another program, so it can only be listed. */
+    DATA_FOLDER,
+    DATA_RDB,
+    DATA_AOF_BASE,
+    DATA_AOF_INCR,
+    DATA_MANIFEST,
+    DATA_TEXT
+};
+
+/* Returns the attributes with which root creates a text file or a directory. */
+static inline struct file_attributes text_file_attributes(enum data_format format)
+{
+    return (struct file_attributes){.format = (uint16_t)format,
+                                    .mode = format == DATA_FOLDER ? 0755 : 0644};
+}
+
+/* Finds a file that stores this path, or returns 0. */
+uint32_t file_find_path(const struct world *world, uint32_t machine, const char *path);
+/* Creates an empty text file or directory for root at a free path.  Returns 0 if the world is
+ * full. */
+uint32_t text_file_create(struct world *world, uint32_t machine, const char *path,
+                          enum data_format format);
+/* Returns the contents, which may lack a final NUL, and sets *bytes to their length. */
+const char *text_file_contents(const struct world *world, uint32_t file, size_t *bytes);
+/* Replaces the contents with at most TEXT_FILE_BYTES_MAX bytes.  An error changes nothing. */
+enum file_error text_file_write(struct world *world, uint32_t file, const char *contents);
+
+#endif

@@ -1,0 +1,53 @@
+/* Compares a request's headers as Tomcat and Spring do.  See handshake.h. */
+#include "sim/net/handshake.h"
+
+#include <string.h>
+
+#include "sim/engine/text.h"
+
+/* Spring's AbstractHandshakeHandler accepts only these two spellings. */
+static bool head_lists_upgrade(const char *connection)
+{
+    char token[16];
+    while (text_list_next(&connection, token, sizeof token))
+        if (strcmp(token, "upgrade") == 0 || strcmp(token, "Upgrade") == 0)
+            return true;
+    return false;
+}
+
+static void head_append_with_port(struct text *text, const char *authority)
+{
+    text_add(text, authority);
+    if (strchr(authority, ':') == NULL)
+        text_add(text, ":80");
+}
+
+/* WebUtils.isSameOrigin compares the scheme, the host and the port. */
+static bool head_is_same_origin(const struct request_head *head)
+{
+    static const char scheme[] = "http://";
+    if (head->origin[0] == 0)
+        return true;
+    if (strncmp(head->origin, scheme, strlen(scheme)) != 0)
+        return false;
+
+    char origin[sizeof head->origin + 4];
+    char host[sizeof head->host + 4];
+    head_append_with_port(&TEXT(origin), head->origin + strlen(scheme));
+    head_append_with_port(&TEXT(host), head->host);
+    return strcmp(origin, host) == 0;
+}
+
+uint16_t request_head_flags(const struct request_head *head)
+{
+    uint16_t flags = 0;
+    if (head->has_invalid_host)
+        flags |= HEAD_INVALID_HOST;
+    if (!text_same_key(head->upgrade, "websocket"))
+        flags |= HEAD_NO_UPGRADE;
+    if (!head_lists_upgrade(head->connection))
+        flags |= HEAD_NO_CONNECTION;
+    if (!head_is_same_origin(head))
+        flags |= HEAD_CROSS_ORIGIN;
+    return flags;
+}

@@ -1,0 +1,45 @@
+/* See handshake.h. */
+#include "sim/server/http/handshake.h"
+
+#include <string.h>
+
+#include "sim/server/server_state.h"
+
+/* Tomcat's page also has a style sheet. */
+static const char tomcat_bad_request[] =
+    "<!doctype html><html lang=\"en\"><head><title>HTTP Status 400 – Bad Request</title></head>"
+    "<body><h1>HTTP Status 400 – Bad Request</h1></body></html>";
+
+/* Tomcat parses the request, OriginHandshakeInterceptor runs next, and the handler runs last. */
+struct handshake_verdict handshake_judge(const struct world *world, uint32_t id, uint16_t flags)
+{
+    if ((flags & HEAD_INVALID_HOST) != 0)
+        return (struct handshake_verdict){400, tomcat_bad_request};
+    if (parameter_get(world, id, SERVER_WEBSOCKET) == 0)
+        return (struct handshake_verdict){400, ""};
+    if ((flags & HEAD_CROSS_ORIGIN) != 0 &&
+        parameter_get(world, id, SERVER_ALLOWED_ORIGINS) == ORIGINS_SAME)
+        return (struct handshake_verdict){403, ""};
+    if ((flags & HEAD_NO_UPGRADE) != 0)
+        return (struct handshake_verdict){400, "Can \"Upgrade\" only to \"WebSocket\"."};
+    if ((flags & HEAD_NO_CONNECTION) != 0)
+        return (struct handshake_verdict){400, "\"Connection\" must be \"upgrade\"."};
+    return (struct handshake_verdict){101, ""};
+}
+
+static bool handshake_is_endpoint(const struct world *world, uint32_t id, const char *path)
+{
+    const char *endpoint = parameter_text(world, id, SERVER_WS_PATH);
+    const size_t bytes = strcspn(path, "?");
+    return parameter_get(world, id, SERVER_WEBSOCKET) != 0 && strlen(endpoint) == bytes &&
+           strncmp(path, endpoint, bytes) == 0;
+}
+
+struct handshake_verdict handshake_judge_head(const struct world *world, uint32_t id,
+                                              const char *path, const struct request_head *head)
+{
+    const uint16_t flags = request_head_flags(head);
+    if ((flags & HEAD_INVALID_HOST) == 0 && !handshake_is_endpoint(world, id, path))
+        return (struct handshake_verdict){0, ""};
+    return handshake_judge(world, id, flags);
+}
