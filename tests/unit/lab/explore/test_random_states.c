@@ -35,7 +35,7 @@ static const char *const other_topics[] = {
     "rate-limit",      "retry-storm",     "second-server", "slots",     "taxi",
     "ten-connections", "unique-ids"};
 #define TOPICS_WITH_UNIQUE_KEYS "replication persistence spof commit"
-/* The audit of requests cannot count the requests of a `rush`, or repeated deliveries. */
+/* The audit of requests cannot count a `rush` that is still under way, or repeated deliveries. */
 #define TOPICS_WITHOUT_REQUEST_AUDIT "coupon-locks rate-limit missed-messages"
 
 struct random_state {
