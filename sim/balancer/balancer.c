@@ -5,6 +5,7 @@
  */
 #include <string.h>
 
+#include "sim/balancer/access_log.h"
 #include "sim/engine/depend.h"
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/nginx_files.h"
@@ -293,6 +294,7 @@ static void balancer_removed(struct world *world, uint32_t id)
 {
     balancer_gone(world, id);
     standby_removed(world, id);
+    access_log_free(world, id);
 }
 
 /* The tables' rows are balancer_rows.c. */

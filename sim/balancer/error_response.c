@@ -3,6 +3,7 @@
  * by closing the connection.
  */
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/access_log.h"
 #include "sim/balancer/blocker.h"
 
 void front_close(struct world *world, uint32_t id, uint32_t front)
@@ -34,6 +35,7 @@ void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t sta
     }
     b->responses_5xx += status >= 500;
     uint64_t body = http_error_body_bytes(status);
+    access_log_record(world, id, f, status, body);
     struct message response = {.bytes =
                                    (uint32_t)http_response_bytes(HTTP_1_1, status, body, !closes),
                                .type = HTTP_RESPONSE,

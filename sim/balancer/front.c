@@ -14,6 +14,7 @@
  */
 #include <string.h>
 
+#include "sim/balancer/access_log.h"
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/forwarding.h"
 #include "sim/net/address.h"
@@ -46,7 +47,8 @@ COLD bool front_accept(struct world *world, uint32_t id)
     if (b->connections >= parameter_get(world, id, BALANCER_MAXCONN))
         return false;
     if (b->nginx.max_files != 0 && tcp_can_accept(world, id) &&
-        !workers_check_files(world, id, "accept4() failed (24: Too many open files)"))
+        !workers_check_files(world, id, SEVERITY_CRIT,
+                             "accept4() failed (24: Too many open files)"))
         return false;
     uint32_t socket = tcp_accept(world, id);
     b->may_accept = socket != 0;
@@ -105,6 +107,9 @@ COLD void front_drop(struct world *world, uint32_t id, uint32_t front)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
+    /* nginx logs a WebSocket when it ends. The bytes of its frames are not counted. */
+    if (f->state == FRONT_TUNNEL && f->request.type == WS_UPGRADE)
+        access_log_record(world, id, f, 101, 0);
     front_abandon_request(world, id, front);
     limits_leave(world, id, front);
     workers_idle(world, id, front, false);
@@ -197,7 +202,8 @@ void front_connect(struct world *world, uint32_t id, uint32_t front)
     f->state = FRONT_CONNECTS;
     if (b->nginx.max_files != 0 && b->backends[f->server - 1].idle == 0 &&
         !workers_check_files(
-            world, id, "socket() failed (24: Too many open files) while connecting to upstream")) {
+            world, id, SEVERITY_ALERT,
+            "socket() failed (24: Too many open files) while connecting to upstream")) {
         front_answer(world, id, front, 500, true, (struct failure_cause){REASON_REJECTED, id});
         return;
     }

@@ -101,15 +101,18 @@ void limits_reset(struct world *world, uint32_t id)
 {
     struct nginx *n = &balancer_of(world, id)->nginx;
     limit_keys_free(world, n->keys, n->key_slots);
-    *n = (struct nginx){
-        .rate_limited = n->rate_limited, .delayed = n->delayed, .dropped = n->dropped};
+    *n = (struct nginx){.rate_limited = n->rate_limited,
+                        .delayed = n->delayed,
+                        .dropped = n->dropped,
+                        .access_log = n->access_log};
 }
 
 /* --- limit_req and limit_conn ----------------------------------------------------------------- */
 
 /* If `excess_suffix` is NULL, the log line omits the excess. */
-static void limit_log(struct world *world, uint32_t id, const struct front *f, const char *action,
-                      uint64_t excess, const char *excess_suffix)
+static void limit_log(struct world *world, uint32_t id, const struct front *f,
+                      enum log_severity severity, const char *action, uint64_t excess,
+                      const char *excess_suffix)
 {
     const char *zone = balancer_of(world, id)->nginx.limit_req.zone;
     char message[160];
@@ -121,7 +124,7 @@ static void limit_log(struct world *world, uint32_t id, const struct front *f, c
     text_printf(&text, " by zone \"%s\", client: ",
                 excess_suffix != NULL && zone[0] != 0 ? zone : component_at(world, id)->name);
     text_add_ip(&text, (uint32_t)f->address);
-    component_log_often(world, id, message);
+    nginx_log_error(world, id, severity, message);
 }
 
 static void limit_requests(struct world *world, uint32_t id, struct front *f)
@@ -135,7 +138,7 @@ static void limit_requests(struct world *world, uint32_t id, struct front *f)
     if (excess > limit->burst) {
         n->rate_limited++;
         f->refusal = (uint32_t)parameter_get(world, id, BALANCER_LIMIT_REQ_STATUS);
-        limit_log(world, id, f, "limiting requests", excess, "");
+        limit_log(world, id, f, SEVERITY_ERROR, "limiting requests", excess, "");
         return;
     }
     key->excess = excess;
@@ -146,7 +149,7 @@ static void limit_requests(struct world *world, uint32_t id, struct front *f)
         return;
     n->delayed++;
     f->due_ns = world->now_ns + wait_ms * MS_NS;
-    limit_log(world, id, f, "delaying request", excess, ",");
+    limit_log(world, id, f, SEVERITY_WARN, "delaying request", excess, ",");
 }
 
 /* Applies limit_conn, then reserves one of worker_connections for the upstream connection. */
@@ -158,7 +161,7 @@ static void limit_connections(struct world *world, uint32_t id, struct front *f)
     if (key != NULL && key->in_progress >= max_connections) {
         n->rate_limited++;
         f->refusal = (uint32_t)parameter_get(world, id, BALANCER_LIMIT_CONN_STATUS);
-        limit_log(world, id, f, "limiting connections", 0, NULL);
+        limit_log(world, id, f, SEVERITY_ERROR, "limiting connections", 0, NULL);
         return;
     }
     if (key != NULL) {

@@ -23,21 +23,44 @@ uint32_t next_retries(const struct world *world, uint32_t id)
     return (uint32_t)(tries != 0 && tries - 1 < retries ? tries - 1 : retries);
 }
 
-static void log_upstream_failure(struct world *world, uint32_t id, const struct front *f,
-                                 const char *reason)
+void next_log_failure(struct world *world, uint32_t id, const struct front *f,
+                      enum next_failure failure)
 {
+    static const char *const log_messages[] = {
+        [FAILURE_REFUSED] =
+            "connect() failed (111: Connection refused) while connecting to upstream",
+        [FAILURE_UNREACHED] =
+            "upstream timed out (110: Connection timed out) while connecting to upstream",
+        [FAILURE_SILENT] = ("upstream timed out (110: Connection timed out) while reading response "
+                            "header from upstream"),
+        [FAILURE_CLOSED] =
+            "upstream prematurely closed connection while reading response header from upstream",
+        [FAILURE_NO_PORT] =
+            "connect() failed (99: Cannot assign requested address) while connecting to upstream"};
+    const char *reason = log_messages[failure];
+    if ((f->flags & FRONT_BEGUN) != 0 && failure == FAILURE_SILENT)
+        reason = "upstream timed out (110: Connection timed out) while reading upstream";
+    else if ((f->flags & FRONT_BEGUN) != 0)
+        reason = "upstream prematurely closed connection while reading upstream";
+
     uint32_t server = balancer_of(world, id)->backends[f->server - 1].component;
     char message[200];
     struct text text = TEXT(message);
     text_add(&text, reason);
     if (server != 0)
         text_printf(&text, ", upstream: \"%s\"", component_at(world, server)->name);
-    component_log_often(world, id, message);
+    nginx_log_error(world, id, failure == FAILURE_NO_PORT ? SEVERITY_CRIT : SEVERITY_ERROR,
+                    message);
+}
+
+void next_log_no_live_upstreams(struct world *world, uint32_t id)
+{
+    nginx_log_error(world, id, SEVERITY_ERROR, "no live upstreams while connecting to upstream");
 }
 
 void next_no_live_upstreams(struct world *world, uint32_t id, uint32_t front)
 {
-    component_log_often(world, id, "no live upstreams while connecting to upstream");
+    next_log_no_live_upstreams(world, id);
     front_at(world, balancer_of(world, id), front)->server = 0;
     front_fail(world, id, front, 502);
 }
@@ -67,6 +90,17 @@ static bool consume_upstream_try(const struct world *world, uint32_t id, struct 
     return true;
 }
 
+bool next_take_retry(const struct world *world, uint32_t id, struct front *f, uint32_t retry_case,
+                     bool sent)
+{
+    const struct balancer *b = balancer_of(world, id);
+    /* Without proxy_next_upstream, `retries` repeats only a failed connect. */
+    bool allowed = !sent;
+    if (b->nginx.next != 0)
+        allowed = retry_case != 0 && upstream_retry_is_allowed(b, f, retry_case, sent);
+    return allowed && consume_upstream_try(world, id, f);
+}
+
 static void try_next_upstream(struct world *world, uint32_t id, uint32_t front)
 {
     struct balancer *b = balancer_of(world, id);
@@ -87,29 +121,13 @@ static void try_next_upstream(struct world *world, uint32_t id, uint32_t front)
 void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum next_failure failure,
                         bool reused)
 {
-    static const char *const log_messages[] = {
-        [FAILURE_REFUSED] =
-            "connect() failed (111: Connection refused) while connecting to upstream",
-        [FAILURE_UNREACHED] =
-            "upstream timed out (110: Connection timed out) while connecting to upstream",
-        [FAILURE_SILENT] = ("upstream timed out (110: Connection timed out) while reading response "
-                            "header from upstream"),
-        [FAILURE_CLOSED] =
-            "upstream prematurely closed connection while reading response header from upstream",
-        [FAILURE_NO_PORT] =
-            "connect() failed (99: Cannot assign requested address) while connecting to upstream"};
     const struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     bool timed_out = failure == FAILURE_UNREACHED || failure == FAILURE_SILENT;
     bool sent = failure == FAILURE_SILENT || failure == FAILURE_CLOSED;
     bool allowed = upstream_retry_is_allowed(b, f, timed_out ? NEXT_TIMEOUT : NEXT_ERROR, sent);
 
-    const char *message = log_messages[failure];
-    if ((f->flags & FRONT_BEGUN) != 0 && timed_out)
-        message = "upstream timed out (110: Connection timed out) while reading upstream";
-    else if ((f->flags & FRONT_BEGUN) != 0)
-        message = "upstream prematurely closed connection while reading upstream";
-    log_upstream_failure(world, id, f, message);
+    next_log_failure(world, id, f, failure);
     peer_note_failure(world, id, f);
 
     /* A failure on a reused connection uses up no retry, so a single server is tried again. */
@@ -125,7 +143,7 @@ void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum n
         front_fail(world, id, front, timed_out ? 504 : 502);
 }
 
-static uint32_t next_case_for_status(uint32_t status)
+uint32_t next_case_for_status(uint32_t status)
 {
     static const uint16_t statuses[] = {500, 502, 503, 504, 403, 404, 429};
     for (unsigned i = 0; i < sizeof statuses / sizeof *statuses; i++)
@@ -139,8 +157,7 @@ bool next_after_status(struct world *world, uint32_t id, uint32_t front, uint32_
     const struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     uint32_t retry_case = next_case_for_status(status), back = f->back;
-    if (retry_case == 0 || !upstream_retry_is_allowed(b, f, retry_case, true) ||
-        !consume_upstream_try(world, id, f))
+    if (!next_take_retry(world, id, f, retry_case, true))
         return false;
     if (status != 403 && status != 404)
         peer_note_failure(world, id, f);

@@ -6,6 +6,7 @@
 #define SIM_BALANCER_NGINX_H
 
 #include "sim/engine/row_list.h"
+#include "sim/engine/component_log.h"
 #include "sim/engine/rows.h"
 #include "sim/engine/world.h"
 
@@ -74,6 +75,8 @@ struct nginx {
     event_id shutdown_timer;
     uint32_t reloads;
     uint32_t is_stopping;
+    ref access_log; /* It outlives the process (access_log.h). */
+    uint32_t unused;
 };
 
 /* --- nginx_directives.c ----------------------------------------------------------------------- */
@@ -102,7 +105,20 @@ void limits_reset(struct world *world, uint32_t id); /* Called when the process 
 bool workers_make_room(struct world *world, uint32_t id);
 void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle);
 /* Returns false, and logs `failure`, if the workers have reached max_files, which must be set. */
-bool workers_check_files(struct world *world, uint32_t id, const char *failure);
+bool workers_check_files(struct world *world, uint32_t id, enum log_severity severity,
+                         const char *failure);
+
+/* These return how many more the workers can open, or UINT64_MAX. An idle connection counts as
+ * free, because nginx closes it to make room. */
+uint64_t workers_free_connections(const struct world *world, uint32_t id);
+uint64_t workers_free_files(const struct world *world, uint32_t id);
+
+#define NGINX_WORKER_PIDS 300u /* The workers' PIDs wrap around within their component's range. */
+/* The indexes after those of the current workers refer to older workers, newest first. */
+uint32_t nginx_worker_pid(const struct world *world, uint32_t id, uint32_t index);
+/* Writes a worker's line to error.log, and folds repeats. */
+void nginx_log_error(struct world *world, uint32_t id, enum log_severity severity,
+                     const char *message);
 
 /* --- reload.c --------------------------------------------------------------------------------- */
 
@@ -125,5 +141,15 @@ void next_no_live_upstreams(struct world *world, uint32_t id,
                             uint32_t front); /* Responds with 502. */
 /* Returns the number of retries that a new request gets. */
 uint32_t next_retries(const struct world *world, uint32_t id);
+
+/* The console's curl follows the same rules with a request of its own. */
+struct front;
+uint32_t next_case_for_status(uint32_t status);
+/* Returns true, and uses up a try, if the request goes on to another server. */
+bool next_take_retry(const struct world *world, uint32_t id, struct front *f, uint32_t retry_case,
+                     bool sent);
+void next_log_failure(struct world *world, uint32_t id, const struct front *f,
+                      enum next_failure failure);
+void next_log_no_live_upstreams(struct world *world, uint32_t id);
 
 #endif

@@ -4,6 +4,8 @@
  */
 #include "sim/balancer/balancer_state.h"
 
+#include "sim/balancer/access_log.h"
+
 static void answer_over(struct world *world, uint32_t id, uint32_t front)
 {
     struct front *f = front_at(world, balancer_of(world, id), front);
@@ -98,6 +100,8 @@ void relay_answer(struct world *world, uint32_t id, uint32_t back)
             k->flags = (uint16_t)(k->flags | BACK_ENDED);
         if (piece.type == HTTP_RESPONSE)
             b->responses_5xx += piece.http.status >= 500;
+        if (b->nginx.is_active && piece.type == HTTP_RESPONSE)
+            access_log_record(world, id, f, piece.http.status, piece.http.body_bytes);
         f->flags = (uint16_t)(f->flags | FRONT_BEGUN);
         if (is_blocked)
             response_buffer_push(world, f, &piece);

@@ -46,12 +46,13 @@ struct balancer_workers balancer_workers_of(const struct world *world, uint32_t 
     return (struct balancer_workers){used, limit, used + limit / SCARCE_DIVISOR >= limit};
 }
 
-static void report_connection_shortage(struct world *world, uint32_t id, const char *suffix)
+static void report_connection_shortage(struct world *world, uint32_t id, enum log_severity severity,
+                                       const char *suffix)
 {
     char message[96];
     text_printf(&TEXT(message), "%" PRIu64 " worker_connections are not enough%s",
                 parameter_get(world, id, BALANCER_WORKER_CONNECTIONS), suffix);
-    component_log_often(world, id, message);
+    nginx_log_error(world, id, severity, message);
     balancer_of(world, id)->nginx.dropped++;
 }
 
@@ -61,7 +62,7 @@ static void drain_idle_connections(struct world *world, uint32_t id)
     uint32_t count = b->nginx.idle_count / DRAIN_DIVISOR;
     count = count == 0 ? 1 : count < DRAIN_COUNT_MAX ? count : DRAIN_COUNT_MAX;
     for (; count > 0 && b->nginx.idle.first != 0; count--) {
-        report_connection_shortage(world, id, ", reusing connections");
+        report_connection_shortage(world, id, SEVERITY_WARN, ", reusing connections");
         front_close(world, id, b->nginx.idle.first);
     }
 }
@@ -74,17 +75,53 @@ bool workers_make_room(struct world *world, uint32_t id)
         drain_idle_connections(world, id);
     struct balancer_workers workers = balancer_workers_of(world, id);
     if (workers.used >= workers.limit)
-        report_connection_shortage(world, id, "");
+        report_connection_shortage(world, id, SEVERITY_ALERT, "");
     return workers.used < workers.limit;
 }
 
-bool workers_check_files(struct world *world, uint32_t id, const char *failure)
+uint64_t workers_free_files(const struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
     const uint64_t reserved =
         WORKER_RESERVED_FILES * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
-    if (reserved + b->connections - b->nginx.old_connections + b->open_backs < b->nginx.max_files)
+    const uint64_t used = reserved + b->connections - b->nginx.old_connections + b->open_backs;
+    if (b->nginx.max_files == 0)
+        return UINT64_MAX;
+    return used < b->nginx.max_files ? b->nginx.max_files - used : 0;
+}
+
+bool workers_check_files(struct world *world, uint32_t id, enum log_severity severity,
+                         const char *failure)
+{
+    if (workers_free_files(world, id) != 0)
         return true;
-    component_log_often(world, id, failure);
+    nginx_log_error(world, id, severity, failure);
     return false;
+}
+
+uint64_t workers_free_connections(const struct world *world, uint32_t id)
+{
+    const struct balancer_workers workers = balancer_workers_of(world, id);
+    const uint64_t busy = workers.used - balancer_of(world, id)->nginx.idle_count;
+    if (workers.limit == 0)
+        return UINT64_MAX;
+    return busy < workers.limit ? workers.limit - busy : 0;
+}
+
+uint32_t nginx_worker_pid(const struct world *world, uint32_t id, uint32_t index)
+{
+    const uint32_t count = (uint32_t)parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    const uint32_t first = balancer_reloads(world, id) * count;
+    const uint32_t forks = index < count ? first + index : first + count - 1 - index;
+    /* The first hundred PIDs are left for the masters of later starts. */
+    return component_pid(world, id) + 100 + forks % NGINX_WORKER_PIDS;
+}
+
+void nginx_log_error(struct world *world, uint32_t id, enum log_severity severity,
+                     const char *message)
+{
+    struct log_facts facts = {.severity = severity, .source = LOG_SOURCE_NGINX};
+    if (balancer_is_nginx(world, id))
+        facts.pid = nginx_worker_pid(world, id, 0);
+    component_log_often_with(world, id, facts, message);
 }

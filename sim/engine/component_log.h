@@ -17,8 +17,10 @@ enum log_severity {
 
 enum log_source {
     LOG_SOURCE_PROCESS,
-    LOG_SOURCE_NGINX,  /* The line has the format of nginx's error.log. */
-    LOG_SOURCE_SYSTEMD /* The line appears in the journal, but not in the log file. */
+    LOG_SOURCE_NGINX, /* The line has the format of nginx's error.log. */
+    /* These lines appear in the journal, but not in the log file. */
+    LOG_SOURCE_SYSTEMD, /* The journal puts the unit's name before the line. */
+    LOG_SOURCE_SYSTEMD_JOB
 };
 
 struct log_facts {

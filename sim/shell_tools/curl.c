@@ -1,4 +1,4 @@
-/* Implements curl 7.88, with the error pages of HAProxy 2.6. */
+/* Implements curl 7.88. */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/net/http.h"
@@ -6,15 +6,30 @@
 
 #define CONNECT_TIMEOUT_NS (300 * SECOND_NS)
 
+struct curl_connection {
+    char host[NAME_BYTES];
+    uint64_t port, requests;
+    uint32_t listener; /* This is 0 once the connection is closed. */
+    unsigned number;
+};
+
+/* The connections of one command, which later URLs reuse. */
+struct curl_cache {
+    struct curl_connection connections[COMMAND_WORDS];
+    unsigned count;
+};
+
 struct transfer {
-    struct shell_options options;
+    const struct shell_options *options;
+    struct curl_connection *connection;
+    bool discards_body, is_interrupted;
+    uint64_t new_connections, body_bytes;
     char host[NAME_BYTES], authority[NAME_BYTES + 8];
     const char *path;
     uint64_t port, max_time_ns, connect_timeout_ns, connected_ns;
     bool secure;
     struct probe probe;
     uint32_t status;
-    name_id outcome;
 };
 
 static bool parse_url(const char *url, struct transfer *transfer)
@@ -33,7 +48,16 @@ static bool parse_url(const char *url, struct transfer *transfer)
 
 static bool curl_has_option(const struct transfer *transfer, unsigned char letter)
 {
-    return transfer->options.values[letter] != NULL;
+    return transfer->options->values[letter] != NULL;
+}
+
+/* Returns one value of a repeated option, or NULL after the last. */
+static const char *curl_option_at(const struct shell_options *options, char letter, unsigned index)
+{
+    for (unsigned i = 0; i < options->argument_count; i++)
+        if (options->arguments[i].letter == letter && index-- == 0)
+            return options->arguments[i].value;
+    return NULL;
 }
 
 static void curl_print_error(const struct shell_run *run, const struct transfer *transfer,
@@ -41,7 +65,8 @@ static void curl_print_error(const struct shell_run *run, const struct transfer 
 {
     run->error->exit_status = (uint8_t)code;
     if (curl_has_option(transfer, 'v'))
-        SAY(run->text, "* {}\n* Closing connection 0\n", W(message));
+        SAY(run->text, "* {}\n* Closing connection {}\n", W(message),
+            N(transfer->connection->number));
     if (!curl_has_option(transfer, 's') || curl_has_option(transfer, 'S'))
         SAY(run->text, "curl: ({}) {}\n", N(code), W(message));
 }
@@ -61,9 +86,13 @@ static uint32_t curl_connect(const struct shell_run *run, struct transfer *trans
         return 0;
     }
     /* In the simulator, TLS and plain HTTP share one port. */
-    enum probe_result result = probe_connect(&transfer->probe, run->machine, &host,
-                                             transfer->port == 443 ? 80 : transfer->port,
-                                             transfer->connect_timeout_ns, &id);
+    enum probe_result result =
+        probe_connect(&transfer->probe, run->machine, &host,
+                      transfer->port == 443 && !(host.component != 0 &&
+                                                 component_port(run->world, host.component) == 443)
+                          ? 80
+                          : transfer->port,
+                      transfer->connect_timeout_ns, &id);
     if (result == PROBE_OPEN && id != 0 && transfer->port == 443 &&
         component_at(run->world, id)->kind == KIND_SERVER &&
         parameter_get(run->world, id, SERVER_TLS) == 0)
@@ -71,10 +100,10 @@ static uint32_t curl_connect(const struct shell_run *run, struct transfer *trans
     *simulated = result != PROBE_OPEN || id != 0;
     if (curl_has_option(transfer, 'v') && *simulated)
         SAY(run->text,
-            result == PROBE_OPEN ? "*   Trying {a}:{}...\n* Connected to {} ({a}) port {} (#0)\n"
+            result == PROBE_OPEN ? "*   Trying {a}:{}...\n* Connected to {} ({a}) port {} (#{})\n"
                                  : "*   Trying {a}:{}...\n",
             N(host.address), N(transfer->port), W(transfer->host), N(host.address),
-            N(transfer->port));
+            N(transfer->port), N(transfer->connection->number));
     if (result == PROBE_OPEN)
         return id;
     if (transfer->probe.elapsed_ns >= transfer->connect_timeout_ns) {
@@ -91,63 +120,79 @@ static uint32_t curl_connect(const struct shell_run *run, struct transfer *trans
     return 0;
 }
 
-/* Prints the response. Simulated responses have no content, so the body shows the status.
- * `from_balancer` selects HAProxy's error page. */
-static void curl_print_response(const struct shell_run *run, const struct transfer *transfer,
-                                bool from_balancer)
+static void curl_print_lines(struct text *text, const char *prefix, const char *lines)
 {
-    static const struct page {
-        uint32_t status;
-        const char *reason, *sentence;
-    } pages[] = {{200, "OK", ""},
-                 {400, "Bad Request", ""},
-                 {401, "Unauthorized", ""},
-                 {404, "Not Found", ""},
-                 {500, "Internal Server Error", ""},
-                 {502, "Bad Gateway", "The server returned an invalid or incomplete response."},
-                 {503, "Service Unavailable", "No server is available to handle this request."},
-                 {504, "Gateway Time-out", "The server didn't respond in time."},
-                 {0, "", ""}};
-    const struct page *page = pages;
-    char buffer[200];
-    struct text body = TEXT(buffer);
-    while (page->status != 0 && page->status != transfer->status)
-        page++;
-    bool json = !from_balancer && strstr(transfer->path, "/actuator/health") != NULL &&
-                (transfer->status == 200 || transfer->status == 503);
-    if (json)
-        text_add(&body,
-                 transfer->status == 200 ? "{\"status\":\"UP\"}\n" : "{\"status\":\"DOWN\"}\n");
-    else
-        SAY(&body, from_balancer ? "<html><body><h1>{} {}</h1>\n{}\n</body></html>\n" : "{3} {}\n",
-            N(transfer->status), W(page->reason), W(page->sentence));
-    if (transfer->outcome > NAME_OK)
-        text_printf(&body, "%s\n", name_text(run->world, transfer->outcome));
-    for (unsigned i = !curl_has_option(transfer, 'v'); i < 2; i++) {
-        const char *prefix = i == 0 ? "< " : "";
-        if (i == 1 && ((!curl_has_option(transfer, 'i') && !curl_has_option(transfer, 'I')) ||
-                       curl_has_option(transfer, 'o')))
-            break;
-        SAY(run->text, "{}HTTP/1.1 {} {}\n{}content-length: {}\n", W(prefix), N(transfer->status),
-            W(page->reason), W(prefix), N(body.used));
-        if (from_balancer)
-            SAY(run->text, "{}cache-control: no-cache\n", W(prefix));
-        SAY(run->text, "{}content-type: {}\n{}\n", W(prefix),
-            W(from_balancer ? "text/html"
-              : json        ? "application/vnd.spring-boot.actuator.v3+json"
-                            : "text/plain"),
-            W(prefix));
+    while (*lines != 0) {
+        text_printf(text, "%s%.*s\n", prefix, (int)strcspn(lines, "\r\n"), lines);
+        lines += strcspn(lines, "\n");
+        lines += *lines == '\n';
     }
+}
+
+static void curl_print_response(const struct shell_run *run, struct transfer *transfer,
+                                const struct http_page *page)
+{
+    const bool is_head = curl_has_option(transfer, 'I');
+    if (curl_has_option(transfer, 'v'))
+        curl_print_lines(run->text, "< ", page->headers);
+    if ((is_head || curl_has_option(transfer, 'i')) && !transfer->discards_body)
+        text_add(run->text, page->headers);
     if (curl_has_option(transfer, 'f') && transfer->status >= 400) {
-        text_clear(&body);
-        SAY(&body, "The requested URL returned error: {}", N(transfer->status));
-        curl_print_error(run, transfer, 22, buffer);
+        char message[64];
+        SAY(&TEXT(message), "The requested URL returned error: {}", N(transfer->status));
+        curl_print_error(run, transfer, 22, message);
+        transfer->connection->listener = 0;
         return;
     }
-    text_add(run->text,
-             curl_has_option(transfer, 'I') || curl_has_option(transfer, 'o') ? "" : buffer);
-    if (curl_has_option(transfer, 'v'))
-        SAY(run->text, "* Connection #0 to host {} left intact\n", W(transfer->host));
+
+    if (!is_head)
+        transfer->body_bytes = strlen(page->body);
+    if (!is_head && !transfer->discards_body)
+        curl_print_lines(run->text, "", page->body);
+    if (!curl_has_option(transfer, 'v') || transfer->status == 101)
+        return;
+    if (page->keeps_connection)
+        SAY(run->text, "* Connection #{} to host {} left intact\n", N(transfer->connection->number),
+            W(transfer->host));
+    else
+        SAY(run->text, "* Closing connection {}\n", N(transfer->connection->number));
+}
+
+/* Returns the value that -H gives a header, or `fallback`. An empty value removes the header. */
+static const char *curl_header(const struct transfer *transfer, const char *name,
+                               const char *fallback)
+{
+    const char *header;
+    for (unsigned i = 0; (header = curl_option_at(transfer->options, 'H', i)) != NULL; i++) {
+        char key[32];
+        const size_t bytes = strcspn(header, ":");
+        text_add_bytes(&TEXT(key), header, bytes);
+        if (header[bytes] == ':' && text_same_key(key, name))
+            return header + bytes + 1 + strspn(header + bytes + 1, " ");
+    }
+    return fallback;
+}
+
+static void curl_print_request(struct text *text, const struct transfer *transfer,
+                               const struct probe_request *request)
+{
+    SAY(text, "> {} {} HTTP/1.1\n", W(request->method), W(request->path));
+    if (!request->head.has_invalid_host)
+        SAY(text, "> Host: {}\n", W(request->head.host));
+    if (curl_header(transfer, "User-Agent", NULL) == NULL)
+        text_add(text, "> User-Agent: curl/7.88.1\n");
+    if (curl_header(transfer, "Accept", NULL) == NULL)
+        text_add(text, "> Accept: */*\n");
+
+    const char *header;
+    for (unsigned i = 0; (header = curl_option_at(transfer->options, 'H', i)) != NULL; i++) {
+        char key[32];
+        const size_t bytes = strcspn(header, ":");
+        text_add_bytes(&TEXT(key), header, bytes);
+        if (header[bytes + strspn(header + bytes, ": ")] != 0 && !text_same_key(key, "Host"))
+            SAY(text, "> {}\n", W(header));
+    }
+    text_add(text, "> \n");
 }
 
 /* The path /issue requests the route `issue`. Any other path gets the server's own route. */
@@ -159,40 +204,76 @@ static uint32_t route_of_path(const struct world *world, const char *path)
     return id != 0 && component_at(world, id)->kind == KIND_ROUTE ? id : 0;
 }
 
-static void curl_send_request(const struct shell_run *run, struct transfer *transfer, uint32_t id)
+static struct probe_request curl_build_request(struct transfer *transfer)
 {
-    char buffer[200];
-    struct text message = TEXT(buffer);
-    transfer->connected_ns = transfer->probe.elapsed_ns;
-    if (curl_has_option(transfer, 'v'))
-        SAY(run->text,
-            "> {} {} HTTP/1.1\n> Host: {}\n> User-Agent: curl/7.88.1\n> Accept: */*\n> \n",
-            W(curl_has_option(transfer, 'I') ? "HEAD" : "GET"), W(transfer->path),
-            W(transfer->authority));
     struct probe_request request = {.probe = &transfer->probe,
-                                    .route = route_of_path(run->world, transfer->path)};
+                                    .route = route_of_path(transfer->probe.world, transfer->path),
+                                    .method = "GET",
+                                    .path = transfer->path,
+                                    .deadline_ns = transfer->max_time_ns,
+                                    .earlier_requests = transfer->connection->requests++};
+    if (curl_has_option(transfer, 'X'))
+        request.method = transfer->options->values['X'];
+    else if (curl_has_option(transfer, 'I'))
+        request.method = "HEAD";
+    else if (curl_has_option(transfer, 'd'))
+        request.method = "POST";
+
     if (request.route == 0 && strstr(transfer->path, "health") != NULL)
         request.flags = http_path_flags(transfer->path);
     else
         request.is_unknown_path = request.route == 0 && strcspn(transfer->path + 1, "?") != 0;
-    struct probe_response response = probe_http_request(&request, run->machine, id);
-    if (response.status == STATUS_SILENT && transfer->max_time_ns == TIME_NEVER) {
-        text_add(run->text, "^C\n"); /* The real curl would wait forever. */
-        transfer->options.values['w'] = NULL;
-    } else if (response.status == STATUS_SILENT ||
-               transfer->probe.elapsed_ns >= transfer->max_time_ns) {
-        transfer->probe.elapsed_ns = transfer->max_time_ns;
-        SAY(&message, "Operation timed out after {} milliseconds with 0 bytes received",
-            N(transfer->max_time_ns / MS_NS));
-        curl_print_error(run, transfer, 28, buffer);
-    } else if (response.status == STATUS_CLOSED) {
-        curl_print_error(run, transfer, 52, "Empty reply from server");
-    } else {
-        transfer->status = response.status;
-        transfer->outcome = response.outcome;
-        curl_print_response(run, transfer,
-                            component_at(run->world, response.responder)->kind == KIND_BALANCER);
+
+    text_add(&TEXT(request.head.host), curl_header(transfer, "Host", transfer->authority));
+    text_add(&TEXT(request.head.origin), curl_header(transfer, "Origin", ""));
+    text_add(&TEXT(request.head.upgrade), curl_header(transfer, "Upgrade", ""));
+    text_add(&TEXT(request.head.connection), curl_header(transfer, "Connection", ""));
+    request.head.has_invalid_host = request.head.host[0] == 0;
+    return request;
+}
+
+/* Waits for data that never arrives. Without -m, the user has to interrupt curl. */
+static void curl_time_out(const struct shell_run *run, struct transfer *transfer)
+{
+    char message[96];
+    if (transfer->max_time_ns == TIME_NEVER) {
+        text_add(run->text, "^C\n");
+        transfer->is_interrupted = true;
+        return;
     }
+
+    transfer->probe.elapsed_ns = transfer->max_time_ns;
+    SAY(&TEXT(message), "Operation timed out after {} milliseconds with 0 bytes received",
+        N(transfer->max_time_ns / MS_NS));
+    curl_print_error(run, transfer, 28, message);
+}
+
+static void curl_send_request(const struct shell_run *run, struct transfer *transfer, uint32_t id)
+{
+    struct probe_request request = curl_build_request(transfer);
+    transfer->connected_ns = transfer->probe.elapsed_ns;
+    transfer->connection->listener = 0;
+    if (curl_has_option(transfer, 'v'))
+        curl_print_request(run->text, transfer, &request);
+
+    const struct probe_response response = probe_http_request(&request, run->machine, id);
+    if (response.status == STATUS_SILENT || transfer->probe.elapsed_ns >= transfer->max_time_ns) {
+        curl_time_out(run, transfer);
+        return;
+    }
+    if (response.status == STATUS_CLOSED) {
+        curl_print_error(run, transfer, 52, "Empty reply from server");
+        return;
+    }
+
+    struct http_page page;
+    http_page_render(&page, &request, id, response);
+    transfer->status = response.status;
+    if (page.keeps_connection)
+        transfer->connection->listener = id;
+    curl_print_response(run, transfer, &page);
+    if (response.status == 101)
+        curl_time_out(run, transfer);
 }
 
 /* Serves the Prometheus pages that contain no metrics. Metrics are read with `print`. Returns
@@ -215,57 +296,114 @@ static bool curl_request_prometheus(const struct shell_run *run, struct transfer
     if (curl_has_option(transfer, 'i') || curl_has_option(transfer, 'I'))
         SAY(run->text, "HTTP/1.1 {}\nContent-Length: {}\n\n",
             W(home ? "302 Found\nLocation: /graph" : "200 OK"), N(strlen(body)));
-    text_add(run->text,
-             curl_has_option(transfer, 'I') || curl_has_option(transfer, 'o') ? "" : body);
+    text_add(run->text, curl_has_option(transfer, 'I') || transfer->discards_body ? "" : body);
     return true;
 }
 
 /* Prints the format of -w (--write-out). */
 static void append_write_out(struct text *text, const struct transfer *transfer, const char *format)
 {
-    static const char *const names[] = {"%{http_code}", "%{time_total}", "%{time_connect}", "\\n"};
-    static const char *const formats[] = {"{03}", "{.6}", "{.6}", "\n"};
-    const uint64_t values[] = {transfer->status, transfer->probe.elapsed_ns / US_NS,
-                               transfer->connected_ns / US_NS, 0};
+    const struct {
+        const char *name, *format;
+        uint64_t value;
+    } rows[] = {{"%{http_code}", "{03}", transfer->status},
+                {"%{response_code}", "{03}", transfer->status},
+                {"%{time_total}", "{.6}", transfer->probe.elapsed_ns / US_NS},
+                {"%{time_connect}", "{.6}", transfer->connected_ns / US_NS},
+                {"%{num_connects}", "{}", transfer->new_connections},
+                {"%{size_download}", "{}", transfer->body_bytes},
+                {"%{remote_port}", "{}", transfer->port},
+                {"\\n", "\n", 0}};
+    const size_t count = sizeof rows / sizeof *rows;
+
     while (*format != 0) {
         size_t i = 0;
-        while (i < 4 && strncmp(format, names[i], strlen(names[i])) != 0)
+        while (i < count && strncmp(format, rows[i].name, strlen(rows[i].name)) != 0)
             i++;
-        if (i < 4)
-            SAY(text, formats[i], N(values[i]));
-        else
-            text_add_char(text, *format);
-        format += i < 4 ? strlen(names[i]) : 1;
+        if (i == count) {
+            text_add_char(text, *format++);
+            continue;
+        }
+        SAY(text, rows[i].format, N(rows[i].value));
+        format += strlen(rows[i].name);
     }
-    if (text->used != 0 && text->at[text->used - 1] != '\n')
-        text_add_char(text, '\n');
+}
+
+/* Returns an open connection to the URL's host, or else a new entry of the cache. */
+static struct curl_connection *curl_find_connection(struct curl_cache *cache,
+                                                    const struct transfer *transfer)
+{
+    struct curl_connection *connection = cache->connections;
+    for (; connection < cache->connections + cache->count; connection++)
+        if (connection->listener != 0 && connection->port == transfer->port &&
+            str_equals(connection->host, transfer->host))
+            return connection;
+
+    *connection = (struct curl_connection){.port = transfer->port, .number = cache->count++};
+    text_add(&TEXT(connection->host), transfer->host);
+    return connection;
+}
+
+/* Requests one URL. Returns false if the program at that address is not simulated. */
+static bool curl_transfer(const struct shell_run *run, struct transfer *transfer)
+{
+    bool simulated = true;
+    uint32_t id = transfer->connection->listener;
+    run->error->exit_status = 0;
+    if (id == 0) {
+        id = curl_connect(run, transfer, &simulated);
+        transfer->new_connections = id != 0;
+    } else if (curl_has_option(transfer, 'v')) {
+        SAY(run->text, "* Re-using existing connection #{} with host {}\n",
+            N(transfer->connection->number), W(transfer->host));
+    }
+
+    if (id != 0 && component_at(run->world, id)->kind == KIND_MONITOR)
+        simulated = curl_request_prometheus(run, transfer, id);
+    else if (id != 0)
+        curl_send_request(run, transfer, id);
+
+    if (curl_has_option(transfer, 'w') && simulated && !transfer->is_interrupted)
+        append_write_out(run->text, transfer, transfer->options->values['w']);
+    return simulated;
 }
 
 bool shell_curl(const struct shell_run *run)
 {
-    struct transfer transfer = {.max_time_ns = TIME_NEVER,
-                                .connect_timeout_ns = CONNECT_TIMEOUT_NS,
-                                .probe = probe_begin(run)};
-    bool simulated = true;
+    struct shell_options options;
+    struct transfer common = {.options = &options,
+                              .max_time_ns = TIME_NEVER,
+                              .connect_timeout_ns = CONNECT_TIMEOUT_NS,
+                              .probe = probe_begin(run)};
     if (!shell_parse_options(
-            run->words, "viIsSfkL4m:w:o:H:T:",
+            run->words, "viIsSfkLN4m:w:o:H:T:X:d:",
             "verbose=v include=i head=I silent=s show-error=S fail=f insecure=k "
-            "location=L max-time=m write-out=w output=o header=H connect-timeout=T",
-            &transfer.options) ||
-        transfer.options.operand_count != 1 ||
-        !parse_url(transfer.options.operands[0], &transfer) ||
-        !shell_parse_seconds(transfer.options.values['m'], &transfer.max_time_ns) ||
-        !shell_parse_seconds(transfer.options.values['T'], &transfer.connect_timeout_ns))
+            "location=L max-time=m write-out=w output=o header=H connect-timeout=T "
+            "request=X data=d no-buffer=N",
+            &options) ||
+        options.operand_count == 0 ||
+        !shell_parse_seconds(options.values['m'], &common.max_time_ns) ||
+        !shell_parse_seconds(options.values['T'], &common.connect_timeout_ns))
         return false;
-    transfer.connect_timeout_ns = transfer.max_time_ns < transfer.connect_timeout_ns
-                                      ? transfer.max_time_ns
-                                      : transfer.connect_timeout_ns;
-    uint32_t id = curl_connect(run, &transfer, &simulated);
-    if (id != 0 && component_at(run->world, id)->kind == KIND_MONITOR)
-        simulated = curl_request_prometheus(run, &transfer, id);
-    else if (id != 0)
-        curl_send_request(run, &transfer, id);
-    if (curl_has_option(&transfer, 'w') && simulated)
-        append_write_out(run->text, &transfer, transfer.options.values['w']);
-    return simulated;
+    if (common.max_time_ns < common.connect_timeout_ns)
+        common.connect_timeout_ns = common.max_time_ns;
+
+    struct curl_cache cache = {0};
+    for (unsigned i = 0; i < options.operand_count; i++) {
+        struct transfer transfer = common;
+        const char *output = curl_option_at(&options, 'o', i); /* Each -o applies to one URL. */
+        transfer.discards_body = output != NULL && !str_equals(output, "-");
+        if (!parse_url(options.operands[i], &transfer))
+            return false;
+        transfer.connection = curl_find_connection(&cache, &transfer);
+        if (!curl_transfer(run, &transfer))
+            return false;
+        if (transfer.is_interrupted)
+            break;
+        common.probe.random = transfer.probe.random;
+    }
+
+    if (run->text->used != 0 && run->text->at[run->text->used - 1] != '\n')
+        text_add_char(run->text, '\n');
+    return true;
 }

@@ -43,6 +43,8 @@ static uint64_t listed_file_measure(struct listed_file *file, const struct shell
     if (entry->source == TREE_DISK) {
         file->bytes = file_at(run->world, entry->id)->length;
         file->modified_ns = file_at(run->world, entry->id)->modified_ns;
+    } else if (entry->source == TREE_ACCESS_LOG) {
+        file->bytes = shell_append_access_log(run->world, entry->id, NULL, &file->modified_ns);
     } else if (entry->source == TREE_LOG) {
         file->bytes = shell_append_log(run->world, entry->id, NULL, &file->modified_ns);
     } else if (!tree_entry_is_directory(entry)) {

@@ -5,6 +5,7 @@
 #include "sim/redis/cluster_view.h"
 #include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/internal.h"
+#include "sim/shell_tools/services.h"
 
 #define GROUP_UTMP FILE_USERS
 
@@ -134,6 +135,13 @@ static void walk_processes(const struct tree_walk *walk)
             text_printf(&TEXT(path), "/var/log/redis/redis-%s.log",
                         is_store ? "server" : "sentinel");
             walk_emit(walk, path, TREE_LOG, id, packaged);
+        } else if (component_at(world, id)->kind == KIND_BALANCER &&
+                   id == service_find_nginx(world, walk->tree.machine)) {
+            const struct file_attributes log = {.mode = 0640};
+            walk_emit(walk, "/var/log/nginx", TREE_DEBIAN, 0,
+                      (struct file_attributes){.format = DATA_FOLDER, .mode = 0755});
+            walk_emit(walk, "/var/log/nginx/access.log", TREE_ACCESS_LOG, id, log);
+            walk_emit(walk, "/var/log/nginx/error.log", TREE_LOG, id, log);
         } else {
             text_printf(&TEXT(path), "/var/log/%s.log", component_at(world, id)->name);
             walk_emit(walk, path, TREE_LOG, id, (struct file_attributes){.mode = 0644});

@@ -14,6 +14,7 @@ enum tree_source {
     TREE_NONE,
     TREE_DEBIAN,
     TREE_LOG,
+    TREE_ACCESS_LOG,
     TREE_CONFIG,
     TREE_NODES,
     TREE_IMPLIED,

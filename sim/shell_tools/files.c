@@ -1,6 +1,7 @@
 /* Implements cat, tail and grep. Each component's log is /var/log/NAME.log. */
 #include "sim/shell_tools/internal.h"
 
+#include "sim/balancer/balancer.h"
 #include "sim/redis/cluster_view.h"
 #include "sim/redis/real_files.h"
 #include "sim/shell_tools/config_files.h"
@@ -23,8 +24,12 @@ uint32_t shell_find_service(const struct world *world, uint32_t machine, const c
         return is_process_on_machine(world, id, machine) ? id : 0;
     while ((id = component_next(world, id, KIND_NONE)) != 0) {
         unsigned kind = component_at(world, id)->kind;
-        if (is_process_on_machine(world, id, machine) && packages[kind] &&
-            strncmp(bare, packages[kind], strlen(packages[kind])) == 0 &&
+        /* Released scripts call every balancer haproxy, so nginx has both names. */
+        const char *package = packages[kind];
+        if (balancer_is_nginx(world, id) && str_equals(bare, "nginx"))
+            package = "nginx";
+        if (is_process_on_machine(world, id, machine) && package &&
+            strncmp(bare, package, strlen(package)) == 0 &&
             (kind == KIND_SENTINEL) == (strstr(bare, "sentinel") != NULL))
             return id;
     }
@@ -60,9 +65,15 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
         file_tree_contains("/var/log/apt", entry.path) ||
         file_tree_contains("/var/log/journal", entry.path))
         return FILE_NOT_SIMULATED;
-    uint32_t id = strstr(base, ".log") ? shell_find_service(run->world, run->machine, base) : 0;
+    uint64_t modified_ns;
+    if (entry.source == TREE_ACCESS_LOG) {
+        shell_append_access_log(run->world, entry.id, run->text, &modified_ns);
+        return FILE_FOUND;
+    }
+    uint32_t id = entry.source == TREE_LOG ? entry.id : 0;
+    if (id == 0 && strstr(base, ".log") != NULL)
+        id = shell_find_service(run->world, run->machine, base);
     if (id != 0) {
-        uint64_t modified_ns;
         shell_append_log(run->world, id, run->text, &modified_ns);
         return FILE_FOUND;
     }

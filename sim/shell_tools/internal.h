@@ -9,6 +9,7 @@
 
 #include "sim/engine/names.h"
 #include "sim/machine/machine.h"
+#include "sim/net/handshake.h"
 #include "sim/net/tcp/tcp.h"
 
 #define MIB (1ull << 20)
@@ -58,6 +59,12 @@ struct shell_options {
     const char *values[128]; /* Indexed by letter: the value, "" for a flag, or NULL if absent. */
     const char *operands[COMMAND_WORDS];
     unsigned operand_count;
+    /* Every option that has a value, in order, because some may be repeated. */
+    struct shell_argument {
+        char letter;
+        const char *value;
+    } arguments[COMMAND_WORDS];
+    unsigned argument_count;
 };
 
 /* Parses options like getopt_long(3). `letters` looks like "vm:", and `long_options` like
@@ -126,6 +133,7 @@ struct process {
     uint64_t cpu_tenths;
     uint64_t lifetime_cpu_tenths; /* The same over the process's lifetime, as ps shows it. */
     bool has_terminal;
+    const char *app_name; /* pgrep also finds an app by its component's name. May be NULL. */
 };
 struct process_order {
     enum { BY_PID, BY_CPU, BY_LIFETIME_CPU, BY_MEMORY, BY_TIME, BY_START } key;
@@ -138,6 +146,9 @@ bool shell_process_next(const struct shell_run *run, uint32_t *cursor, struct pr
 bool shell_process_after(const struct shell_run *run, struct process_order order,
                          struct process *last);
 void shell_component_process(const struct world *world, uint32_t id, struct process *process);
+/* Describes one of nginx's workers, the current ones first. Returns false after the last. */
+bool shell_worker_process(const struct world *world, uint32_t id, uint32_t index,
+                          struct process *process);
 /* Returns the pid of the user's sshd. */
 uint32_t shell_login_pid(const struct world *world, uint32_t machine);
 uint64_t shell_resident_bytes(const struct world *world, uint32_t id);
@@ -156,6 +167,10 @@ static inline uint64_t shell_memory_tenths(const struct shell_run *run,
 /* Appends a component's whole log file and returns its size. `text` may be NULL. */
 uint64_t shell_append_log(const struct world *world, uint32_t id, struct text *text,
                           uint64_t *modified_ns);
+uint64_t shell_append_access_log(const struct world *world, uint32_t id, struct text *text,
+                                 uint64_t *modified_ns);
+struct log_facts;
+void shell_append_nginx_prefix(struct text *text, uint64_t time_ns, const struct log_facts *facts);
 void shell_append_boot_journal(const struct shell_run *run, uint64_t since_ns);
 
 /* --- system_files.c --------------------------------------------------------------------------- */
@@ -232,6 +247,11 @@ struct probe_request {
     uint32_t route; /* 0 for the server's own route. */
     unsigned hops;
     bool is_unknown_path;
+    const char *method, *path;
+    struct request_head head;
+    uint64_t deadline_ns;       /* The client gives up when the probe's time reaches this. */
+    uint64_t earlier_requests;  /* The client's connection has already carried this many. */
+    const char *handshake_body; /* The server sets this if the headers decided its response. */
 };
 /* Returns the response to a request on a connection from a machine to a component. */
 struct probe_response probe_http_request(struct probe_request *request, uint32_t from, uint32_t id);
@@ -245,5 +265,22 @@ bool probe_times_out(struct probe *probe, bool no_response, uint64_t start_ns,
 uint64_t probe_timeout_ns(uint64_t setting_ns); /* Returns TIME_NEVER for a setting of 0. */
 /* Returns the response of a route on this server (route.c). */
 struct probe_response probe_route(struct probe_request *request, uint32_t server, uint32_t route);
+/* Returns the response of nginx, and writes its logs (nginx_request.c). */
+struct probe_response probe_nginx_request(struct probe_request *request, uint32_t from,
+                                          uint32_t id);
+
+/* --- http_page.c ------------------------------------------------------------------------------ */
+
+#define HTTP_PAGE_BYTES 320
+struct http_page {
+    char headers[HTTP_PAGE_BYTES], body[HTTP_PAGE_BYTES];
+    bool keeps_connection;
+};
+/* Returns the content type, or NULL if the response has none. */
+const char *http_page_append_body(struct text *body, const struct probe_request *request,
+                                  struct probe_response response);
+/* Renders the response for a client that is connected to the component `id`. */
+void http_page_render(struct http_page *page, const struct probe_request *request, uint32_t id,
+                      struct probe_response response);
 
 #endif

@@ -2,6 +2,7 @@
 #include "sim/shell_tools/services.h"
 
 #include "sim/engine/component_log.h"
+#include "sim/shell_tools/programs.h"
 
 #define JOURNAL_LINES 200u
 
@@ -68,8 +69,12 @@ static void append_journal_entry(const struct shell_run *run, struct entry entry
     }
     if (entry.id == run->machine)
         text_add(run->text, "kernel: ");
+    else if (facts.source == LOG_SOURCE_SYSTEMD_JOB)
+        text_add(run->text, "systemd[1]: ");
     else
-        SAY(run->text, "{}[{}]: ", W(component_program(world, entry.id)), N(facts.pid));
+        SAY(run->text, "{}[{}]: ", W(shell_program_name(world, entry.id)), N(facts.pid));
+    if (facts.source == LOG_SOURCE_NGINX)
+        shell_append_nginx_prefix(run->text, entry.time_ns, &facts);
     if (entry.is_repeat && line.again > 1)
         SAY(run->text, "message repeated {} times: [ {}]\n", N(line.again), W(line.words));
     else
@@ -92,7 +97,7 @@ static bool is_in_journal(const struct shell_run *run, struct entry entry,
                           struct journal_filter filter)
 {
     const struct log_facts facts = component_log_facts(run->world, entry.id, entry.line);
-    if (entry.id == run->machine || facts.source == LOG_SOURCE_SYSTEMD)
+    if (entry.id == run->machine || facts.source >= LOG_SOURCE_SYSTEMD)
         return !filter.warnings_only || facts.severity >= SEVERITY_WARN;
 
     /* nginx writes to error.log, and only its configuration errors also go to standard error. */

@@ -1,9 +1,13 @@
 /* Renders a component's log file, with the prefix that the real program writes before each line. */
 #include "sim/shell_tools/internal.h"
 
+#include "sim/balancer/access_log.h"
 #include "sim/balancer/balancer.h"
+#include "sim/balancer/forwarding.h"
 #include "sim/engine/component_log.h"
-#include "sim/server/server.h"
+#include "sim/net/http.h"
+#include "sim/net/ws.h"
+#include "sim/shell_tools/programs.h"
 
 /* A line of the log file. */
 struct written {
@@ -39,14 +43,18 @@ static void append_redis_log_prefix(struct text *text, unsigned kind, struct wri
 static void append_app_log_prefix(const struct world *world, uint32_t id, struct text *text,
                                   struct written line)
 {
-    uint64_t stack = component_at(world, id)->kind == KIND_SERVER
-                         ? parameter_get(world, id, SERVER_STACK)
-                         : STACK_CUSTOM;
     shell_append_date(text, "%Y-%m-%dT%H:%M:%S", line.time_ns);
     SAY(text, ".{03}Z {5} ", N(line.time_ns / MS_NS % 1000),
         W(severity_names[line.facts.severity].logback));
-    if (server_stack_is_tomcat(stack) || stack == STACK_NETTY || stack == STACK_WEBFLUX)
+    if (shell_is_java_app(world, id))
         SAY(text, "{} --- [{}] ", N(line.facts.pid), W(component_at(world, id)->name));
+}
+
+void shell_append_nginx_prefix(struct text *text, uint64_t time_ns, const struct log_facts *facts)
+{
+    shell_append_date(text, "%Y/%m/%d %H:%M:%S", time_ns);
+    SAY(text, " [{}] {}#{}: ", W(severity_names[facts->severity].nginx), N(facts->pid),
+        N(facts->pid));
 }
 
 /* HAProxy logs through rsyslog, but the features that only nginx has keep their format. */
@@ -55,8 +63,7 @@ static void append_balancer_log_prefix(const struct world *world, uint32_t id, s
 {
     uint32_t pid = line.facts.pid;
     if (line.facts.source == LOG_SOURCE_NGINX || balancer_is_nginx(world, id)) {
-        shell_append_date(text, "%Y/%m/%d %H:%M:%S", line.time_ns);
-        SAY(text, " [{}] {}#{}: ", W(severity_names[line.facts.severity].nginx), N(pid), N(pid));
+        shell_append_nginx_prefix(text, line.time_ns, &line.facts);
         return;
     }
     shell_append_date(text, "%Y-%m-%dT%H:%M:%S", line.time_ns);
@@ -100,7 +107,7 @@ static size_t collect_log_lines(const struct world *world, uint32_t id, struct w
     size_t count = 0;
     for (uint32_t i = 0; component_log_line(world, id, i, &line); i++) {
         const struct log_facts facts = component_log_facts(world, id, i);
-        if (facts.source == LOG_SOURCE_SYSTEMD)
+        if (facts.source >= LOG_SOURCE_SYSTEMD)
             continue;
         const struct written occurrences[] = {
             {line.time_ns, 0, facts}, {line.last_ns, line.again > 1 ? line.again : 0, facts}};
@@ -135,5 +142,51 @@ uint64_t shell_append_log(const struct world *world, uint32_t id, struct text *t
             text_add(text, buffer);
     }
     *modified_ns = count != 0 ? lines[count - 1].time_ns : component_at(world, id)->began_ns;
+    return bytes;
+}
+
+static void append_access_request(struct text *text, const struct world *world, uint32_t id,
+                                  const struct access_entry *entry)
+{
+    static const char *const versions[HTTP_VERSIONS] = {"1.1", "1.0", "2.0", "3.0"};
+    if (entry->curl_request != 0) {
+        text_add(text, string_at(world, entry->curl_request));
+        return;
+    }
+    if (entry->type == WS_UPGRADE) {
+        text_printf(text, "GET %s HTTP/1.1", forwarding_ws_path(world, id));
+        return;
+    }
+
+    const char *path = "";
+    if ((entry->flags & HTTP_FLAG_HEALTH) != 0)
+        path = "health";
+    else if (entry->route != 0 && entry->route != HTTP_ROUTE_NONE &&
+             component_at(world, entry->route)->kind == KIND_ROUTE)
+        path = component_at(world, entry->route)->name;
+    text_printf(text, "%s /%s HTTP/%s", (entry->flags & HTTP_FLAG_POST) != 0 ? "POST" : "GET", path,
+                versions[entry->flags & HTTP_VERSION_BITS]);
+}
+
+/* The lines have nginx's `combined` format. */
+uint64_t shell_append_access_log(const struct world *world, uint32_t id, struct text *text,
+                                 uint64_t *modified_ns)
+{
+    const struct access_entry *entry;
+    uint64_t bytes = 0;
+    *modified_ns = component_at(world, id)->began_ns;
+    for (uint32_t i = 0; (entry = access_log_entry(world, id, i)) != NULL; i++) {
+        struct text line = TEXT((char[400]){0});
+        text_add_ip(&line, entry->address);
+        shell_append_date(&line, " - - [%d/%b/%Y:%H:%M:%S +0000] \"", entry->time_ns);
+        append_access_request(&line, world, id, entry);
+        SAY(&line, "\" {} {} \"-\" \"{}\"\n", N(entry->status), N(entry->body_bytes),
+            W(entry->curl_request != 0 ? "curl/7.88.1" : "-"));
+
+        bytes += line.used;
+        *modified_ns = entry->time_ns;
+        if (text != NULL)
+            text_add(text, line.at);
+    }
     return bytes;
 }

@@ -32,6 +32,9 @@ bool shell_parse_options(const struct command *args, const char *letters, const 
             options->values[(unsigned char)letter] = spec[1] != ':' ? ""
                                                      : *at != 0     ? at
                                                                     : command_word(args, ++i);
+            if (spec[1] == ':')
+                options->arguments[options->argument_count++] =
+                    (struct shell_argument){letter, options->values[(unsigned char)letter]};
             if (spec[1] == ':' || is_long)
                 break;
         }

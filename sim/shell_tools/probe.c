@@ -136,17 +136,22 @@ static uint32_t listener_at(const struct world *world, const struct shell_host *
 {
     if (host->component != 0 && probe_listens(world, host->component, port))
         return host->component;
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (is_process_on_machine(world, id, host->machine) && probe_listens(world, id, port)) {
-            /* Two components of one kind on a machine both have the port, and a name refers only
-             * to its own component. */
-            bool is_sibling =
-                host->component != 0 &&
-                component_at(world, id)->kind == component_at(world, host->component)->kind &&
-                component_port(world, host->component) == port;
-            return is_sibling ? 0 : id;
-        }
-    return 0;
+
+    /* Components on one machine may have the same port, so a name refers only to its own. */
+    if (host->component != 0 && component_port(world, host->component) == port)
+        return 0;
+
+    /* A host's address leads to its proxy rather than to an app that has the same port. */
+    uint32_t found = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        if (!is_process_on_machine(world, id, host->machine) || !probe_listens(world, id, port))
+            continue;
+        if (component_at(world, id)->kind == KIND_BALANCER)
+            return id;
+        if (found == 0)
+            found = id;
+    }
+    return found;
 }
 
 enum probe_result probe_connect(struct probe *probe, uint32_t from, const struct shell_host *host,

@@ -4,7 +4,10 @@
  */
 #include "sim/shell_tools/internal.h"
 
+#include "sim/balancer/balancer.h"
+#include "sim/balancer/nginx.h"
 #include "sim/machine/cpu_use.h"
+#include "sim/shell_tools/programs.h"
 
 /* The daemons use no CPU time and have fixed sizes. */
 static const struct process daemons[] = {
@@ -47,6 +50,7 @@ uint64_t shell_fixed_memory(const struct world *world, uint32_t machine)
     return bytes;
 }
 
+/* Describes a component as one process that has all of its CPU time and memory. */
 void shell_component_process(const struct world *world, uint32_t id, struct process *process)
 {
     const struct component *service = component_at(world, id);
@@ -55,23 +59,69 @@ void shell_component_process(const struct world *world, uint32_t id, struct proc
     *process = (struct process){
         .pid = component_pid(world, id),
         .parent = 1,
-        .user = service->kind == KIND_STORE || service->kind == KIND_SENTINEL ? "redis"
-                : service->kind == KIND_POSTGRES                              ? "postgres"
-                : service->kind == KIND_BALANCER                              ? "haproxy"
-                                                                              : "root",
+        .user = service->kind == KIND_STORE || service->kind == KIND_SENTINEL     ? "redis"
+                : service->kind == KIND_POSTGRES                                  ? "postgres"
+                : service->kind == KIND_BALANCER && !balancer_is_nginx(world, id) ? "haproxy"
+                                                                                  : "root",
         .state = service->paused     ? "Tl"
                  : cpu_tenths >= 500 ? "Rl"
                                      : "Sl",
-        .name = component_program(world, id),
+        .name = shell_program_name(world, id),
         .virtual_kib = shell_resident_bytes(world, id) >> 10,
         .resident_kib = shell_resident_bytes(world, id) >> 10,
         .started_ns = service->restart.started_ns,
         .cpu_ns = service->cpu_ns,
         .cpu_tenths = cpu_tenths,
         .lifetime_cpu_tenths = uptime_ms == 0 ? 0 : service->cpu_ns / US_NS / uptime_ms};
-    SAY(&TEXT(process->command_line),
-        service->kind == KIND_STORE || service->kind == KIND_SENTINEL ? "{} *:{}" : "{}",
-        W(process->name), N(component_port(world, id)));
+    shell_append_command_line(&TEXT(process->command_line), world, id);
+    if (service->kind == KIND_SERVER)
+        process->app_name = service->name;
+}
+
+#define NGINX_MASTER_KIB 1560u /* This was measured on nginx 1.22.1. */
+#define PROCESS_INDEX_BITS                                                                         \
+    9u /* A cursor holds a component and the index of one of its processes. */
+
+/* The simulator accounts for nginx as a whole, so the current workers show equal shares. */
+bool shell_worker_process(const struct world *world, uint32_t id, uint32_t index,
+                          struct process *process)
+{
+    if (!balancer_is_nginx(world, id) || index >= NGINX_WORKER_PIDS)
+        return false;
+    const uint32_t current = (uint32_t)parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    const uint32_t total = current + balancer_old_workers(world, id);
+    if (index >= total)
+        return false;
+
+    shell_component_process(world, id, process);
+    process->parent = process->pid;
+    process->pid = nginx_worker_pid(world, id, index);
+    process->user = "www-data";
+    process->state = component_at(world, id)->paused ? "T" : "S";
+    if (process->resident_kib > NGINX_MASTER_KIB)
+        process->resident_kib = (process->resident_kib - NGINX_MASTER_KIB) / total;
+    process->cpu_ns /= current;
+    process->cpu_tenths /= current;
+    process->lifetime_cpu_tenths /= current;
+
+    struct text title = TEXT(process->command_line);
+    text_add(&title, "nginx: worker process");
+    if (index >= current) {
+        text_add(&title, " is shutting down");
+        process->cpu_ns = process->cpu_tenths = process->lifetime_cpu_tenths = 0;
+    }
+    return true;
+}
+
+static void describe_main_process(const struct world *world, uint32_t id, struct process *process)
+{
+    shell_component_process(world, id, process);
+    if (!balancer_is_nginx(world, id))
+        return;
+
+    process->state = component_at(world, id)->paused ? "Ts" : "Ss";
+    process->resident_kib = NGINX_MASTER_KIB;
+    process->cpu_ns = process->cpu_tenths = process->lifetime_cpu_tenths = 0;
 }
 
 /* The login's pids lie between those of the last component and of the next one to be added. */
@@ -116,12 +166,18 @@ bool shell_process_next(const struct shell_run *run, uint32_t *cursor, struct pr
         login_process(run, (*cursor)++ - DAEMON_COUNT, process);
         return true;
     }
-    uint32_t id = *cursor - DAEMON_COUNT - LOGIN_PROCESS_COUNT;
+
+    uint32_t id = *cursor >> PROCESS_INDEX_BITS;
+    if (id != 0 &&
+        shell_worker_process(run->world, id, *cursor % (1u << PROCESS_INDEX_BITS), process)) {
+        ++*cursor;
+        return true;
+    }
     while ((id = component_next(run->world, id, KIND_NONE)) != 0)
         if (is_process_on_machine(run->world, id, run->machine) &&
             component_at(run->world, id)->up) {
-            shell_component_process(run->world, id, process);
-            *cursor = id + DAEMON_COUNT + LOGIN_PROCESS_COUNT;
+            describe_main_process(run->world, id, process);
+            *cursor = id << PROCESS_INDEX_BITS;
             return true;
         }
     return false;

@@ -72,6 +72,8 @@ bool shell_pgrep(const struct shell_run *run)
     for (struct process process = {0};
          shell_process_after(run, (struct process_order){0}, &process);) {
         const char *name = options.values['f'] ? process.command_line : process.name;
+        if (process.app_name != NULL && !shell_contains_any(name, options.operands[0]))
+            name = process.app_name;
         if (str_equals(process.state, "R+") /* pgrep itself */ ||
             !(options.values['x'] ? str_equals(name, options.operands[0])
                                   : shell_contains_any(name, options.operands[0])))

@@ -10,6 +10,7 @@
 #include "sim/redis/cluster_view.h"
 #include "sim/route/mix.h"
 #include "sim/route/process_routes.h"
+#include "sim/server/http/handshake.h"
 #include "sim/server/server_state.h"
 #include "sim/shell_tools/redis.h"
 
@@ -144,8 +145,6 @@ static uint32_t server_status(struct probe_request *request, uint32_t id)
     const struct last_answer *last = &server->last_answer;
     bool is_recent = last->status != 0 && world->now_ns - last->at_ns < RECENT_NS;
     uint64_t start_ns = probe->elapsed_ns;
-    if (admission_status(world, id) != 200)
-        return admission_status(world, id);
     if (request->flags != 0 && server->queued > 0 && !is_recent)
         return STATUS_SILENT;
     if (request->flags != 0)
@@ -186,10 +185,8 @@ static struct probe_response balancer_response(struct probe_request *request, ui
                 probe, machine, &to,
                 probe_timeout_ns(parameter_get(world, id, BALANCER_TIMEOUT_CONNECT))) == PROBE_OPEN;
     }
-    if (!open || to == 0) {
-        bool nginx = parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
-        return (struct probe_response){tcp ? STATUS_CLOSED : nginx ? 502 : 503, id, NAME_NONE};
-    }
+    if (!open || to == 0)
+        return (struct probe_response){tcp ? STATUS_CLOSED : 503, id, NAME_NONE};
     uint64_t start_ns = probe->elapsed_ns;
     struct probe_response response = probe_http_request(request, machine, to);
     if (probe_times_out(probe, response.status == STATUS_SILENT, start_ns,
@@ -207,6 +204,41 @@ static bool has_only_routes(const struct world *world, uint32_t id)
     return routes_served(world, id, routes) != 0 && parameter_text(world, id, calls)[0] == 0;
 }
 
+static struct probe_response app_response(struct probe_request *request, uint32_t id)
+{
+    const struct world *world = request->probe->world;
+    if (admission_status(world, id) != 200)
+        return (struct probe_response){admission_status(world, id), id, NAME_NONE};
+
+    const struct handshake_verdict verdict =
+        handshake_judge_head(world, id, request->path, &request->head);
+    if (verdict.status != 0 &&
+        (request->route == 0 || request->head.upgrade[0] != 0 || request->head.has_invalid_host)) {
+        request->handshake_body = verdict.body;
+        return (struct probe_response){verdict.status, id, NAME_NONE};
+    }
+    if (request->is_unknown_path && has_only_routes(world, id))
+        return (struct probe_response){404, id, NAME_NONE};
+
+    /* The server's own calls pass on neither the path nor the headers. */
+    struct probe_request inner = {.probe = request->probe,
+                                  .flags = request->flags,
+                                  .route = request->route,
+                                  .hops = request->hops,
+                                  .method = "GET",
+                                  .path = "/",
+                                  .head.host = "localhost",
+                                  .deadline_ns = TIME_NEVER};
+    const uint32_t route = request->route != 0 ? request->route : route_mix_of(world, id).routes[0];
+    struct probe_response response = {.responder = id, .outcome = NAME_NONE};
+    if (request->flags == 0 && route != 0)
+        response = route_response(&inner, id, route);
+    else
+        response.status = server_status(&inner, id);
+    request->hops = inner.hops;
+    return response;
+}
+
 struct probe_response probe_http_request(struct probe_request *request, uint32_t from, uint32_t id)
 {
     const struct component *target = component_at(request->probe->world, id);
@@ -217,18 +249,11 @@ struct probe_response probe_http_request(struct probe_request *request, uint32_t
     request->probe->elapsed_ns += rtt_ns;
     if (target->paused || request->hops++ >= PROBE_HOPS_MAX)
         return (struct probe_response){STATUS_SILENT, id, NAME_NONE};
+    if (balancer_is_nginx(request->probe->world, id) && !balancer_is_tcp(request->probe->world, id))
+        return probe_nginx_request(request, from, id);
     if (target->kind == KIND_BALANCER)
         return balancer_response(request, from, id);
-    if (target->kind == KIND_SERVER && request->flags == 0 &&
-        admission_status(request->probe->world, id) == 200) {
-        if (request->is_unknown_path && has_only_routes(request->probe->world, id))
-            return (struct probe_response){404, id, NAME_NONE};
-        request->is_unknown_path = false; /* The server's own calls do not pass the path on. */
-        uint32_t route = request->route != 0 ? request->route
-                                             : route_mix_of(request->probe->world, id).routes[0];
-        if (route != 0)
-            return route_response(request, id, route);
-    }
-    return (struct probe_response){
-        target->kind == KIND_SERVER ? server_status(request, id) : STATUS_CLOSED, id, NAME_NONE};
+    if (target->kind == KIND_SERVER)
+        return app_response(request, id);
+    return (struct probe_response){STATUS_CLOSED, id, NAME_NONE};
 }

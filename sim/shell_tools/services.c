@@ -1,25 +1,47 @@
 /* Implements the units and systemctl of systemd 252. */
 #include "sim/shell_tools/services.h"
 
+#include "sim/balancer/balancer.h"
+#include "sim/balancer/nginx_files.h"
+#include "sim/engine/component_log.h"
 #include "sim/redis/store_state.h"
+#include "sim/shell_tools/programs.h"
 
 /* A machine's first Redis and first Sentinel have the units of Debian's packages. */
 static bool is_packaged(const struct world *world, uint32_t id)
 {
     const struct component *service = component_at(world, id);
     return (service->kind == KIND_STORE || service->kind == KIND_SENTINEL) &&
-           shell_find_service(world, service->machine, component_program(world, id)) == id;
+           shell_find_service(world, service->machine, shell_program_name(world, id)) == id;
+}
+
+static bool is_packaged_nginx(const struct world *world, uint32_t id)
+{
+    return balancer_is_nginx(world, id) &&
+           service_find_nginx(world, component_at(world, id)->machine) == id;
+}
+
+uint32_t service_find_nginx(const struct world *world, uint32_t machine)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
+        if (component_at(world, id)->machine == machine && balancer_is_nginx(world, id))
+            return id;
+    return 0;
 }
 
 const char *service_unit_name(const struct world *world, uint32_t id)
 {
-    return is_packaged(world, id) ? component_program(world, id) : component_at(world, id)->name;
+    if (is_packaged_nginx(world, id))
+        return "nginx";
+    return is_packaged(world, id) ? shell_program_name(world, id) : component_at(world, id)->name;
 }
 
 /* Debian's aliases work even if a component on another host has the same name. */
 uint32_t service_find_unit(const struct shell_run *run, const char *name)
 {
     uint32_t id = shell_find_service(run->world, run->machine, name);
+    if (id == 0 && shell_is_one_of(name, "nginx nginx.service"))
+        return service_find_nginx(run->world, run->machine);
     if (id == 0 && shell_is_one_of(name, "redis redis.service"))
         return shell_find_service(run->world, run->machine, "redis-server");
     if (id == 0 && shell_is_one_of(name, "sentinel sentinel.service"))
@@ -28,20 +50,34 @@ uint32_t service_find_unit(const struct shell_run *run, const char *name)
 }
 
 #define REDIS_DESCRIPTION "Advanced key-value store"
+#define NGINX_DESCRIPTION "A high performance web server and a reverse proxy server"
+#define NGINX_COMMAND     "/usr/sbin/nginx -g 'daemon on; master_process on;'"
 
 const char *service_description_suffix(const struct world *world, uint32_t id)
 {
+    if (is_packaged_nginx(world, id))
+        return " - " NGINX_DESCRIPTION;
     return is_packaged(world, id) ? " - " REDIS_DESCRIPTION : "";
 }
 
 static void append_exec_start(struct text *text, const struct world *world, uint32_t id)
 {
+    if (balancer_is_nginx(world, id)) {
+        text_add(text, "ExecStart=" NGINX_COMMAND);
+        return;
+    }
+    if (component_at(world, id)->kind == KIND_SERVER) {
+        text_add(text, "ExecStart=/usr/bin/");
+        shell_append_command_line(text, world, id);
+        return;
+    }
+
     const char *file = component_at(world, id)->kind == KIND_STORE
                            ? parameter_text(world, id, STORE_CONFIG_FILE)
                            : "";
     if (component_at(world, id)->kind == KIND_SENTINEL)
         file = "/etc/redis/sentinel.conf";
-    SAY(text, "ExecStart=/usr/bin/{}{}{}", W(component_program(world, id)), W(*file ? " " : ""),
+    SAY(text, "ExecStart=/usr/bin/{}{}{}", W(shell_program_name(world, id)), W(*file ? " " : ""),
         W(file));
     text_add(text, is_packaged(world, id) ? " --supervised systemd --daemonize no" : "");
 }
@@ -129,11 +165,17 @@ static void append_running_status(const struct shell_run *run, uint32_t id)
           : power == 1 ? "M"
                        : "K"));
     append_timespan(run->text, "        CPU:", process.cpu_ns);
-    SAY(run->text,
-        strchr(process.command_line, ' ')
-            ? "     CGroup: /system.slice/{}.service\n             └─{} \"{}\"\n"
-            : "     CGroup: /system.slice/{}.service\n             └─{} {}\n",
-        W(service_unit_name(run->world, id)), N(process.pid), W(process.command_line));
+
+    /* systemd quotes a title that the process has set, because the title is a single argument. */
+    const bool has_title = process.app_name == NULL && strchr(process.command_line, ' ') != NULL;
+    SAY(run->text, "     CGroup: /system.slice/{}.service\n", W(service_unit_name(run->world, id)));
+    bool has_next = true;
+    for (uint32_t i = 0; has_next; i++) {
+        const struct process listed = process;
+        has_next = shell_worker_process(run->world, id, i, &process);
+        SAY(run->text, has_title ? "             {}─{} \"{}\"\n" : "             {}─{} {}\n",
+            W(has_next ? "├" : "└"), N(listed.pid), W(listed.command_line));
+    }
 }
 
 /* Follows print_status_info of systemctl-show.c. */
@@ -148,7 +190,8 @@ static void append_unit_status(const struct shell_run *run, uint32_t id)
         "     Loaded: loaded (/{}/systemd/system/{}.service; enabled; preset: enabled)\n"
         "     Active: {}{}",
         W(states[state].symbol), W(service_unit_name(world, id)),
-        W(service_description_suffix(world, id)), W(is_packaged(world, id) ? "lib" : "etc"),
+        W(service_description_suffix(world, id)),
+        W(is_packaged(world, id) || is_packaged_nginx(world, id) ? "lib" : "etc"),
         W(service_unit_name(world, id)), W(states[state].active), W(states[state].detail));
     if (service->life == 0) { /* The service has never run. */
         text_add_char(run->text, '\n');
@@ -163,6 +206,8 @@ static void append_unit_status(const struct shell_run *run, uint32_t id)
             "       Docs: http://redis.io/documentation,\n"
             "             man:{}(1)\n",
             W(service_unit_name(world, id)));
+    if (is_packaged_nginx(world, id))
+        text_add(run->text, "       Docs: man:nginx(8)\n");
     if (service->up) {
         append_running_status(run, id);
     } else {
@@ -197,6 +242,11 @@ static void append_unit_file(const struct shell_run *run, uint32_t id)
             "Documentation=http://redis.io/documentation, man:{}(1)\n\n"
             "[Service]\nType=notify\n",
             W(service_unit_name(world, id)), W(service_unit_name(world, id)));
+    else if (is_packaged_nginx(world, id))
+        text_add(run->text, "# /lib/systemd/system/nginx.service\n[Unit]\n"
+                            "Description=" NGINX_DESCRIPTION "\nDocumentation=man:nginx(8)\n\n"
+                            "[Service]\nType=forking\nPIDFile=/run/nginx.pid\n"
+                            "ExecReload=" NGINX_COMMAND " -s reload\nTimeoutStopSec=5\n");
     else
         SAY(run->text, "# /etc/systemd/system/{}.service\n[Service]\n",
             W(service_unit_name(world, id)));
@@ -241,7 +291,7 @@ static void append_machine_status(const struct shell_run *run)
             running--;
             SAY(run->text, "             {}─{}.service\n             {} └─{} {}\n",
                 W(running ? "├" : "└"), W(service_unit_name(world, id)), W(running ? "│" : " "),
-                N(component_pid(world, id)), W(component_program(world, id)));
+                N(component_pid(world, id)), W(shell_program_name(world, id)));
         }
 }
 
@@ -282,6 +332,36 @@ static uint8_t unit_query_status(const struct world *world, const char *verb, ui
     return state == SERVICE_RUNNING ? 0 : 3;
 }
 
+/* Runs the unit's ExecReload. Its errors appear only in the journal and in error.log. */
+static bool service_reload(const struct shell_run *run, const char *name)
+{
+    const uint32_t id = service_find_unit(run, name);
+    if (id == 0 || !balancer_is_nginx(run->world, id))
+        return false;
+    const char *unit = service_unit_name(run->world, id);
+    if (!component_at(run->world, id)->up) {
+        text_printf(run->text, "%s.service is not active, cannot reload.\n", unit);
+        return error_exit(run->error, 1);
+    }
+
+    char line[400] = "";
+    const bool has_reloaded = nginx_files_reload(run->world, id, &TEXT(line));
+    struct log_facts facts = {.source = LOG_SOURCE_SYSTEMD_JOB, .pid = 1};
+    if (!has_reloaded) {
+        facts.severity = SEVERITY_ERROR;
+        text_printf(
+            run->text,
+            "Job for %s.service failed.\n"
+            "See \"systemctl status %s.service\" and \"journalctl -xeu %s.service\" for details.\n",
+            unit, unit, unit);
+        run->error->exit_status = 1;
+    }
+    text_printf(&TEXT(line), "%s %s.service%s.", has_reloaded ? "Reloaded" : "Reload failed for",
+                unit, service_description_suffix(run->world, id));
+    component_log_with(run->world, id, facts, line);
+    return true;
+}
+
 bool shell_systemctl(const struct shell_run *run)
 {
     struct shell_options options;
@@ -305,6 +385,8 @@ bool shell_systemctl(const struct shell_run *run)
         SAY(&TEXT(line), "{} {}", W(verb), W(id ? component_at(run->world, id)->name : "NAME"));
         return error_set(run->error, ERROR_TOOL_ONLY_LOOKS, 0, line);
     }
+    if (str_equals(verb, "reload"))
+        return options.operand_count == 2 && service_reload(run, options.operands[1]);
     if (!shell_is_one_of(verb, "status cat is-active is-failed is-enabled"))
         return false;
     for (unsigned i = 1; i < options.operand_count; i++) {

@@ -6,6 +6,8 @@
 
 const char *service_unit_name(const struct world *world, uint32_t id);
 uint32_t service_find_unit(const struct shell_run *run, const char *name);
+/* Returns the machine's first nginx, which has the unit and paths of Debian's package, or 0. */
+uint32_t service_find_nginx(const struct world *world, uint32_t machine);
 /* Returns the description suffix that systemd prints after a unit's name. */
 const char *service_description_suffix(const struct world *world, uint32_t id);
 

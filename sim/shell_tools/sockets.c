@@ -4,8 +4,11 @@
  */
 #include "sim/shell_tools/internal.h"
 
+#include "sim/balancer/balancer.h"
+#include "sim/balancer/nginx.h"
 #include "sim/net/tcp/tcp_tell.h"
 #include "sim/net/way.h"
+#include "sim/shell_tools/programs.h"
 
 struct socket_visitor {
     const struct world *world;
@@ -81,11 +84,14 @@ static const char *owner_name(const struct world *world, const struct ss_row *ro
 {
     return is_sshd_socket(world, row)       ? "sshd"
            : is_exporter_socket(world, row) ? "node_exporter"
-                                            : component_program(world, row->owner);
+                                            : shell_program_name(world, row->owner);
 }
 
 static uint32_t owner_pid(const struct world *world, const struct ss_row *row)
 {
+    if (balancer_is_nginx(world, row->owner) && !is_exporter_socket(world, row) &&
+        !str_equals(row->words[SS_STATE], "LISTEN"))
+        return nginx_worker_pid(world, row->owner, 0);
     return is_login(world, row)             ? shell_login_pid(world, row->owner)
            : is_sshd_socket(world, row)     ? SSHD_PID
            : is_exporter_socket(world, row) ? EXPORTER_PID
@@ -144,6 +150,7 @@ static const struct ss_row ss_header = {
     {"State", "Recv-Q", "Send-Q", "Local Address:", "Port", "Peer Address:", "Port"}, 0};
 
 struct ss_table {
+    char required[SS_COLUMNS][24]; /* A listed row has these values. "" matches any value. */
     const struct world *world;
     struct text *text;
     bool show_processes;
@@ -154,9 +161,56 @@ struct ss_table {
     unsigned first_column;     /* First column. A filter for one state omits the State column. */
 };
 
+static bool ss_is_listed(const struct ss_table *table, const struct ss_row *row)
+{
+    for (unsigned c = 0; c < SS_COLUMNS && row != &ss_header; c++)
+        if (table->required[c][0] != 0 && !str_equals(table->required[c], row->words[c]))
+            return false;
+    return true;
+}
+
+/* Parses `state NAME`, `src|dst [ADDRESS][:PORT]` and `sport|dport = :PORT`, which must all hold.
+ */
+static bool ss_parse_filter(const struct shell_options *options, struct ss_table *table,
+                            struct text *state)
+{
+    char expression[200], key[24], value[24];
+    struct text text = TEXT_CLEARED(expression);
+    for (unsigned i = 0; i < options->operand_count; i++)
+        text_printf(&text, "%s ", options->operands[i]);
+
+    for (const char *rest = expression; text_list_next(&rest, key, sizeof key);) {
+        if (shell_is_one_of(key, "( ) and"))
+            continue;
+        do {
+            if (!text_list_next(&rest, value, sizeof value))
+                return false;
+        } while (shell_is_one_of(value, "= == eq"));
+        if (str_equals(key, "state") && state->used == 0) {
+            text_add(state, value);
+            continue;
+        }
+        if (!shell_is_one_of(key, "src dst sport dport") ||
+            value[strspn(value, "0123456789.:")] != 0)
+            return false;
+
+        const bool is_local = key[0] == 's';
+        const size_t address_bytes = shell_is_one_of(key, "src dst") ? strcspn(value, ":") : 0;
+        const char *port = value + address_bytes + (value[address_bytes] == ':');
+        if (address_bytes != 0)
+            text_printf(&TEXT(table->required[is_local ? SS_LOCAL : SS_PEER]),
+                        "%.*s:", (int)address_bytes, value);
+        if (*port != 0)
+            text_add(&TEXT(table->required[is_local ? SS_LOCAL_PORT : SS_PEER_PORT]), port);
+    }
+    return !text.cut;
+}
+
 static void ss_measure_row(void *user, const struct ss_row *row)
 {
     struct ss_table *table = user;
+    if (!ss_is_listed(table, row))
+        return;
     for (unsigned c = 0; c < SS_COLUMNS; c++)
         if (strlen(row->words[c]) > table->width[c])
             table->width[c] = strlen(row->words[c]);
@@ -165,6 +219,8 @@ static void ss_measure_row(void *user, const struct ss_row *row)
 static void ss_print_row(void *user, const struct ss_row *row)
 {
     struct ss_table *table = user;
+    if (!ss_is_listed(table, row))
+        return;
     for (unsigned c = table->first_column; c < SS_COLUMNS; c++) {
         size_t padding = table->width[c] - strlen(row->words[c]);
         bool align_right = c == SS_LOCAL || c == SS_PEER;
@@ -197,30 +253,33 @@ static void ss_count_row(void *user, const struct ss_row *row)
 bool shell_ss(const struct shell_run *run)
 {
     struct shell_options options;
-    if (!shell_parse_options(run->words, "santulp4", "", &options))
+    if (!shell_parse_options(run->words, "santulp4H", "", &options))
         return false;
-    bool has_state_filter = options.operand_count == 2 && str_equals(options.operands[0], "state");
-    if (!has_state_filter && options.operand_count != 0)
+
+    char state[24] = "";
+    struct ss_table table = {.world = run->world,
+                             .text = run->text,
+                             .show_processes = options.values['p'] != NULL,
+                             .next_fd = options.values['l'] ? 6 : 8,
+                             .next_exporter_fd = 3};
+    if (!ss_parse_filter(&options, &table, &TEXT(state)))
         return false;
+    const bool has_state_filter = state[0] != 0;
     if (!has_state_filter && options.values['s']) {
         uint64_t listeners = 0;
         for_each_socket(run, "listening", ss_count_row, &listeners);
         tcp_ss_summary_add(run->world, run->machine, listeners, run->text);
         return true;
     }
-    const char *filter = has_state_filter      ? options.operands[1]
+    const char *filter = has_state_filter      ? state
                          : options.values['a'] ? NULL
                          : options.values['l'] ? "listening"
                                                : "established";
-    struct ss_table table = {.world = run->world,
-                             .text = run->text,
-                             .show_processes = options.values['p'] != NULL,
-                             .next_fd = options.values['l'] ? 6 : 8,
-                             .next_exporter_fd = 3,
-                             .first_column = has_state_filter ? SS_RECV : SS_STATE};
+    table.first_column = has_state_filter ? SS_RECV : SS_STATE;
     ss_measure_row(&table, &ss_header);
     for_each_socket(run, filter, ss_measure_row, &table);
-    ss_print_row(&table, &ss_header);
+    if (!options.values['H'])
+        ss_print_row(&table, &ss_header);
     for_each_socket(run, filter, ss_print_row, &table);
     return true;
 }

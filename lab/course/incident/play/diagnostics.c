@@ -335,6 +335,11 @@ static bool append_unreachable_error(struct oncall *oncall, const struct diagnos
 /* Spring Boot's default port is closed here, which would look like a server that is down. */
 static void diagnostic_explain_port(struct oncall *oncall, const struct command *command)
 {
+    const struct world *world = oncall_world(oncall);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (component_port(world, id) != 80)
+            return;
+
     bool has_port = false;
     for (unsigned i = 3; i < command->count; i++)
         has_port = has_port || strstr(command_word(command, i), "8080");

@@ -1,6 +1,7 @@
 /* Implements watch, sleep, history, true, false and pidof. */
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/internal.h"
+#include "sim/shell_tools/programs.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -12,7 +13,9 @@ void job_append_pids(const struct job *job, const char *name, bool is_exact, str
     const char *separator = "";
     for (uint32_t id = 0; (id = component_next(job->world, id, KIND_NONE)) != 0;) {
         const struct component *component = component_at(job->world, id);
-        const char *program = component_program(job->world, id);
+        const char *program = shell_program_name(job->world, id);
+        if (component->kind == KIND_SERVER && !strstr(program, name))
+            program = component->name;
         if (!component_kind(job->world, id)->process || component->machine != job->machine ||
             !component->up || (is_exact ? strcmp(program, name) != 0 : !strstr(program, name)))
             continue;

@@ -38,6 +38,12 @@ void job_append_date(const struct job *job, const char *format, struct text *tex
     }
 }
 
+void shell_reset_environment(struct shell *shell)
+{
+    shell->directory[0] = 0;
+    shell->file_limits[0] = shell->file_limits[1] = 0;
+}
+
 const char *job_directory(const struct job *job)
 {
     const struct shell *shell = job->shell;
@@ -107,12 +113,57 @@ bool basic_is_known(const char *program)
                        "if do done then fi");
 }
 
+/* The limit belongs to the login shell, so it never reaches a service that systemd starts. */
+static void run_ulimit(struct job *job)
+{
+    static const uint32_t defaults[2] = {1024, 1048576}; /* The hard limit is also fs.nr_open. */
+    const char *option = job_word(job, 1), *value = job_word(job, 2);
+    if (!word_listed(option, "-n -Sn -Hn") || job->words.count > 3) {
+        job_suggest(job, "ulimit", "ulimit -n|-Sn|-Hn [NUMBER]");
+        return;
+    }
+
+    const bool is_login = strcmp(job->shell->host, job_name(job, job->machine)) == 0;
+    uint32_t limits[2], number = UINT32_MAX;
+    for (unsigned i = 0; i < 2; i++)
+        limits[i] =
+            is_login && job->shell->file_limits[i] != 0 ? job->shell->file_limits[i] : defaults[i];
+    if (!*value) {
+        char output[16];
+        text_add_u64(&TEXT(output), limits[option[1] == 'H']);
+        job_print(job, "{0}", output, NULL);
+        job->shell->failed = false;
+        return;
+    }
+    if (strcmp(value, "unlimited") != 0 && !word_parse_number(value, &number)) {
+        job_print(job, "bash: ulimit: {0}: invalid number", value, NULL);
+        return;
+    }
+
+    if (option[1] != 'H')
+        limits[0] = number;
+    if (option[1] != 'S')
+        limits[1] = number;
+    if (limits[0] > limits[1] || limits[1] > defaults[1]) {
+        job_print(job, "bash: ulimit: open files: cannot modify limit: {0}",
+                  limits[0] > limits[1] ? "Invalid argument" : "Operation not permitted", NULL);
+        return;
+    }
+    if (is_login)
+        memcpy(job->shell->file_limits, limits, sizeof limits);
+    job_print(job, "", NULL, NULL);
+}
+
 void run_basic(struct job *job)
 {
     char output[1024];
     struct text text = TEXT_CLEARED(output);
     if (strcmp(job_word(job, 0), "cd") == 0) {
         run_cd(job);
+        return;
+    }
+    if (strcmp(job_word(job, 0), "ulimit") == 0) {
+        run_ulimit(job);
         return;
     }
     if (append_basic_output(&text, job)) {

@@ -6,7 +6,9 @@
 
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/paths.h"
+#include "sim/balancer/balancer.h"
 #include "sim/redis/cluster_view.h"
+#include "sim/shell_tools/programs.h"
 
 struct shell_completion {
     const struct shell *shell;
@@ -141,8 +143,9 @@ static void offer_units(struct shell_completion *completion)
     for (uint32_t id = 0; machine && (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct component *service = component_at(world, id);
         if (service->machine == machine &&
-            (service->kind == KIND_STORE || service->kind == KIND_SENTINEL))
-            offer_if_prefix(completion, component_program(world, id), "");
+            (service->kind == KIND_STORE || service->kind == KIND_SENTINEL ||
+             balancer_is_nginx(world, id)))
+            offer_if_prefix(completion, shell_program_name(world, id), "");
     }
     if (!completion->shell->rejects_lab_commands)
         offer_hosts(completion, "");

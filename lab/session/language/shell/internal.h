@@ -184,8 +184,16 @@ void run_containers(struct job *job);
 /* Returns the running process with this PID on the job's machine, or 0. */
 uint32_t job_find_process(const struct job *job, const char *pid);
 
+/* --- docker_ps.c ------------------------------------------------------------------------------ */
+
+void run_docker_ps(struct job *job);
+/* Returns the name of the container whose ID starts with the word, or else the word. */
+const char *docker_resolve_id(const struct job *job, const char *word);
+
 /* --- basics.c --------------------------------------------------------------------------------- */
 
+/* Forgets the directory and the limits when a login begins or ends. */
+void shell_reset_environment(struct shell *shell);
 const char *job_directory(const struct job *job);
 /* Gives ls and du the current directory if they have no path. */
 void job_add_default_path(struct job *job);

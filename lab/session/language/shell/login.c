@@ -32,7 +32,7 @@ void shell_login(struct shell *shell, const char *host)
     snprintf(name, sizeof name, "%s", host);
     memcpy(shell->home, name, sizeof name);
     memcpy(shell->host, name, sizeof name);
-    shell->directory[0] = 0;
+    shell_reset_environment(shell);
     shell_interrupt(shell);
 }
 
@@ -41,7 +41,8 @@ void shell_complete_login(struct shell *shell, struct text *text, enum language 
     if (!shell->login[0])
         return;
     memcpy(shell->host, shell->login, sizeof shell->host);
-    shell->login[0] = shell->directory[0] = 0;
+    shell->login[0] = 0;
+    shell_reset_environment(shell);
     prepend_banner(text, shell->host, language);
     append_program_list(text, language);
     text_add(text, tr(language, ". `exit` logs out.\n", ". 로그아웃하려면 exit를 입력하세요.\n"));

@@ -8,10 +8,12 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "sim/balancer/balancer.h"
 #include "sim/engine/restart_job.h"
 #include "sim/kubernetes/fleet.h"
 #include "sim/reachability.h"
 #include "sim/redis/store_state.h"
+#include "sim/shell_tools/programs.h"
 
 #define UNIT_TIMEOUT_NS (90 * SECOND_NS) /* systemd's default for starting and stopping. */
 
@@ -28,10 +30,17 @@ static bool is_unit_of(const struct job *job, uint32_t id, const char *unit)
         {"store", "redis"},         {"sentinel", "sentinel"}, {"rabbitmq", "rabbitmq-server"},
         {"postgres", "postgresql"}, {"mariadb", "mysql"},     {"server", "nginx"}};
     const char *kind = component_kind(job->world, id)->name;
+    /* A server stands for nginx only where no real one runs. */
+    if (strcmp(unit, "nginx") == 0)
+        for (uint32_t other = 0; (other = component_next(job->world, other, KIND_BALANCER)) != 0;)
+            if (is_local_process(job, other) && balancer_is_nginx(job->world, other))
+                return balancer_is_nginx(job->world, id);
+
     for (size_t i = 0; i < sizeof units / sizeof *units; i++)
         if (strcmp(kind, units[i][0]) == 0 && strcmp(unit, units[i][1]) == 0)
             return true;
-    return strcmp(unit, component_program(job->world, id)) == 0 || strcmp(unit, kind) == 0;
+    return strcmp(unit, shell_program_name(job->world, id)) == 0 ||
+           strcmp(unit, component_program(job->world, id)) == 0 || strcmp(unit, kind) == 0;
 }
 
 /* Finds a component by name, or the only one that runs this program. Returns 0 if there is none
@@ -189,7 +198,7 @@ static void interrupt_unit_job(struct job *job)
         job,
         tr(job->language, "^C\n(systemctl was still waiting. See `journalctl -u {0}`)",
            "^C\n(systemctl이 끝나지 않아 중단했습니다. `journalctl -u {0}` 명령으로 확인하세요)"),
-        component_program(job->world, job->subject), NULL);
+        shell_program_name(job->world, job->subject), NULL);
     job->shell->rest[0] = 0;
 }
 
@@ -210,13 +219,14 @@ static void finish_unit_start(struct job *job)
     const struct component *service = component_at(job->world, job->subject);
     if (!unit_start_has_ended(job->world, job->subject))
         interrupt_unit_job(job);
-    else if (is_redis_unit(job->world, job->subject) &&
+    else if ((is_redis_unit(job->world, job->subject) ||
+              balancer_is_nginx(job->world, job->subject)) &&
              (!service->up || service->restart.consecutive_restarts))
         job_print(
             job,
             "Job for {0}.service failed because the control process exited with error code.\n"
             "See \"systemctl status {0}.service\" and \"journalctl -xeu {0}.service\" for details.",
-            component_program(job->world, job->subject), NULL);
+            shell_program_name(job->world, job->subject), NULL);
     else
         job_print(job, "", NULL, NULL);
 }
@@ -235,12 +245,23 @@ static void run_unit_job(struct job *job, const char *verb, uint32_t id)
     job->shell->step.is_optional = true;
 }
 
+static bool is_nginx_unit(const struct job *job, const char *unit)
+{
+    bool is_ambiguous;
+    const uint32_t id = unit_find(job, unit, &is_ambiguous);
+    return id != 0 && balancer_is_nginx(job->world, id);
+}
+
 void run_systemctl(struct job *job)
 {
     unsigned at = 1;
     const char *verb = next_operand(job, &at), *unit = next_operand(job, &at);
     if (strcmp(verb, "enable") == 0 && job_has_word(job, "--now"))
         verb = "start";
+    if (strcmp(verb, "reload") == 0 && is_nginx_unit(job, unit)) {
+        run_unit_query(job, unit);
+        return;
+    }
     if (word_listed(verb, "daemon-reload reset-failed")) {
         job_print(job, "", NULL,
                   NULL); /* Unit files never change, and a manual start has no limit. */
@@ -449,16 +470,14 @@ void run_containers(struct job *job)
                     "systemctl status|start|stop redis-server, redis-cli -h HOST");
         return;
     }
-    if (docker && job->machine && strcmp(verb, "ps") == 0 && !has_containers(job)) {
-        job_print(job, "CONTAINER ID   IMAGE     COMMAND   CREATED   STATUS    PORTS     NAMES",
-                  NULL, NULL);
-        job->shell->failed = false;
+    if (docker && strcmp(verb, "ps") == 0) {
+        run_docker_ps(job);
         return;
     }
     if (!word_listed(verb, docker ? "logs restart start stop kill" : "logs restart")) {
         job_reject(job, "Components run as processes, not containers. Supported commands: {0}",
                    "구성 요소는 컨테이너가 아닌 프로세스로 실행됩니다. 지원하는 명령: {0}",
-                   docker ? "docker logs|restart|start|stop|kill NAME, ssh HOST ps aux"
+                   docker ? "docker logs|restart|start|stop|kill NAME, docker ps"
                           : "kubectl logs NAME, kubectl rollout restart NAME, ssh HOST ps aux",
                    NULL);
         return;
@@ -469,6 +488,8 @@ void run_containers(struct job *job)
     }
     if (!docker)
         job->machine = 0; /* kubectl reaches every component from anywhere. */
+    else
+        name = docker_resolve_id(job, name);
     uint32_t id = require_unit(job, name,
                                docker ? "Error response from daemon: No such container: {0}"
                                       : "Error from server (NotFound): pods \"{0}\" not found",

@@ -126,7 +126,7 @@ static void run_ssh(struct job *job, unsigned hops)
         remote_run(job, hops);
     } else if (job->shell->home[0]) {
         snprintf(job->shell->host, NAME_BYTES, "%s", job_name(job, job->machine));
-        job->shell->directory[0] = 0;
+        shell_reset_environment(job->shell);
         job_print(job, "", NULL, NULL);
     } else {
         snprintf(job->shell->login, NAME_BYTES, "%s", job_name(job, job->machine));
@@ -411,7 +411,7 @@ void job_lose_connection(struct job *job)
     if (job->machine != component_find(job->world, shell->host))
         return;
     text_add(&TEXT(shell->host), strcmp(shell->host, shell->home) != 0 ? shell->home : "");
-    shell->directory[0] = 0;
+    shell_reset_environment(shell);
 }
 
 static void log_out(struct job *job)
@@ -425,7 +425,7 @@ static void log_out(struct job *job)
     }
     job_print(job, "logout\nConnection to {0} closed.", shell->host, NULL);
     memcpy(shell->host, shell->home, sizeof shell->host);
-    shell->directory[0] = 0;
+    shell_reset_environment(shell);
     shell->failed = false;
 }
 
@@ -474,7 +474,7 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
         shell->host[0] = 0;
     }
     if (!job.machine && !shell->allows_lists)
-        shell->directory[0] = 0;
+        shell_reset_environment(shell);
     shell->action = SHELL_EXECUTE;
     shell->output[0] = shell->login[0] = 0;
     shell->failed = shell->is_stderr = false;

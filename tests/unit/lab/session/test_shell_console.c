@@ -228,12 +228,92 @@ static void tab_completes_the_last_command(void **state)
     session_close(console.session);
 }
 
+static const char nginx_and_app[] =
+    "machine redis-1\n"
+    "add server app on redis-1 stack=stomp port=8080 keepalive_timeout=5s startup=0s "
+    "restart=always restart_by=docker\n"
+    "add balancer lb on redis-1 to=app program=nginx check=no max_fails=1 timeout_server=1min\n";
+
+#define CURL_STATUS  "curl -s -o /dev/null -w '%{http_code}' "
+#define CURL_UPGRADE CURL_STATUS "-m 1 -H 'Upgrade: websocket' -H 'Connection: Upgrade' "
+
+/* The pages, titles and log formats were recorded from Debian's nginx 1.22.1 and curl 7.88.1. */
+static void nginx_has_its_own_processes_pages_and_logs(void **state)
+{
+    static const char *const rows[][2] = {
+        {"ps aux | grep www-data", "www-data *nginx: worker process\n"},
+        {"pgrep -a java", "* java -jar app.jar\n"},
+        {"ss -Hltnp sport = :8080 | grep -c java", "1\n"},
+        {"ss -Hltn sport = :80 | wc -l", "1\n"},
+        {"docker ps | grep java", "*8080/tcp   app\n"},
+        {"docker kill app; sleep 1", "*"},
+        {"docker ps -a | grep -c 'Exited (137)'", "1\n"},
+        {"docker ps -q | wc -l", "1\n"},
+        {"curl -I localhost", "HTTP/1.1 502 Bad Gateway\nServer: nginx/1.22.1\n*Content-Length: "
+                              "157\nConnection: keep-alive\n\n"},
+        {"curl -X POST localhost/orders", "<html>\n<head><title>502 Bad Gateway</title>*"},
+        {"tail -1 /var/log/nginx/access.log",
+         "*\"POST /orders HTTP/1.1\" 502 157 \"-\" \"curl/7.88.1\"\n"},
+        {"grep -c 'error. .*111: Connection refused' /var/log/nginx/error.log", "2\n"},
+        {"journalctl -u nginx | grep -c refused", "0\n"},
+        {"service nginx reload && journalctl -u nginx | grep -c Reloaded", "1\n"},
+        {"echo 'bogus on;' >> /etc/nginx/nginx.conf", "*"},
+        {"systemctl reload nginx || systemctl is-active nginx",
+         "Job for nginx.service failed.*\nactive\n"},
+        {"journalctl -u nginx | grep -c 'emerg.*unknown directive'", "1\n"},
+        {"systemctl restart nginx", "*-xeu nginx.service\" for details.\n"},
+        {"systemctl reload nginx", "nginx.service is not active, cannot reload.\n"},
+        {"ulimit -n; ulimit -n 4096; ulimit -n", "1024\n4096\n"},
+        {"ulimit -Sn 5000", "*Invalid argument\n"}};
+    (void)state;
+    ASSERT_DIALOGUE(nginx_and_app, rows);
+}
+
+static void curl_sends_its_headers_and_reuses_connections(void **state)
+{
+    static const char *const rows[][2] = {
+        {"curl -s -o /dev/null -o /dev/null -w '%{num_connects}' lb lb", "10\n"},
+        {"curl -s -H 'Connection: close' -o /dev/null -o /dev/null -w '%{num_connects}' lb lb",
+         "11\n"},
+        {"curl -i -H 'Connection: keep-alive' app:8080 | grep Keep", "Keep-Alive: timeout=5\n"},
+        {"curl -i app:8080 | grep -c Keep", "0\n"},
+        {"curl localhost:8080/actuator/health", "{\"status\":\"UP\"}\n"},
+        {"curl lb/ws", "Can \"Upgrade\" only to \"WebSocket\".\n"},
+        {CURL_UPGRADE "-H 'Origin: http://lb' lb/ws", "101\n"},
+        {CURL_UPGRADE "-H 'Origin: http://other' lb/ws", "403\n"},
+        {CURL_STATUS "-H 'Host:' lb", "400\n"}};
+    static const char *const same_port[][2] = {{CURL_STATUS "lb", "502\n"}};
+    (void)state;
+    ASSERT_DIALOGUE(nginx_and_app, rows);
+    ASSERT_DIALOGUE("machine redis-1\nadd server app on redis-1\n"
+                    "add balancer lb on redis-1 to=app check=no max_fails=1\nat 1s kill app\n",
+                    same_port);
+}
+
+static void log_prefixes_do_not_depend_on_the_message(void **state)
+{
+    static const char *const rows[][2] = {
+        {"redis-cli EVAL \"redis.log(redis.LOG_NOTICE, 'Error: Connecting to MASTER')\" 0", "*"},
+        {"tail -1 /var/log/redis/redis-server.log | awk '{print $6}' | grep -c '#'", "0\n"},
+        {"tail -1 /var/log/redis/redis-server.log | grep -c ':M .*Error'", "1\n"},
+        {"redis-cli CONFIG REWRITE; tail -1 /var/log/redis/redis-server.log",
+         "* # CONFIG REWRITE executed with success.\n"},
+        {"redis-cli BGSAVE; sleep 1; redis-cli SAVE; sleep 1", "*"},
+        {"grep -c ':C .*DB saved' /var/log/redis/redis-server.log", "1\n"},
+        {"grep -c ':M .*DB saved' /var/log/redis/redis-server.log", "1\n"}};
+    (void)state;
+    ASSERT_DIALOGUE(three_hosts, rows);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_redis_prompt_follows_its_connection),
         cmocka_unit_test(a_question_holds_the_line_and_c_follows_moved),
         cmocka_unit_test(tab_completes_the_last_command),
+        cmocka_unit_test(nginx_has_its_own_processes_pages_and_logs),
+        cmocka_unit_test(curl_sends_its_headers_and_reuses_connections),
+        cmocka_unit_test(log_prefixes_do_not_depend_on_the_message),
         cmocka_unit_test(expansions_match_bash_within_their_limits),
         cmocka_unit_test(systemctl_blocks_and_statuses_do_not_depend_on_text)};
     return cmocka_run_group_tests(tests, NULL, NULL);

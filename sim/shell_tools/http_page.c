@@ -1,0 +1,137 @@
+/* Renders the headers and body of a predicted response, as nginx, HAProxy or an app sends them. */
+#include "sim/shell_tools/internal.h"
+
+#include "sim/balancer/balancer.h"
+#include "sim/server/server.h"
+
+struct status_text {
+    uint32_t status;
+    const char *reason, *haproxy_sentence;
+};
+
+static const struct status_text *page_find_status(uint32_t status)
+{
+    static const struct status_text rows[] = {
+        {101, "Switching Protocols", ""},
+        {200, "OK", ""},
+        {400, "Bad Request", ""},
+        {401, "Unauthorized", ""},
+        {403, "Forbidden", ""},
+        {404, "Not Found", ""},
+        {500, "Internal Server Error", ""},
+        {502, "Bad Gateway", "The server returned an invalid or incomplete response."},
+        {503, "Service Unavailable", "No server is available to handle this request."},
+        {504, "Gateway Time-out", "The server didn't respond in time."},
+        {0, "", ""}};
+    const struct status_text *row = rows;
+    while (row->status != 0 && row->status != status)
+        row++;
+    return row;
+}
+
+/* An app's responses have no simulated content, so their body shows the status. */
+const char *http_page_append_body(struct text *body, const struct probe_request *request,
+                                  struct probe_response response)
+{
+    const struct world *world = request->probe->world;
+    const struct status_text *row = page_find_status(response.status);
+    if (balancer_is_nginx(world, response.responder)) {
+        text_printf(body,
+                    "<html>\r\n<head><title>%u %s</title></head>\r\n<body>\r\n"
+                    "<center><h1>%u %s</h1></center>\r\n"
+                    "<hr><center>nginx/1.22.1</center>\r\n</body>\r\n</html>\r\n",
+                    response.status, row->reason, response.status, row->reason);
+        return "text/html";
+    }
+    if (component_at(world, response.responder)->kind == KIND_BALANCER) {
+        text_printf(body, "<html><body><h1>%u %s</h1>\n%s\n</body></html>\n", response.status,
+                    row->reason, row->haproxy_sentence);
+        return "text/html";
+    }
+
+    if (request->handshake_body != NULL) {
+        text_add(body, request->handshake_body);
+        return NULL;
+    }
+    if (strstr(request->path, "/actuator/health") != NULL &&
+        (response.status == 200 || response.status == 503)) {
+        text_printf(body, "{\"status\":\"%s\"}\n", response.status == 200 ? "UP" : "DOWN");
+        return "application/vnd.spring-boot.actuator.v3+json";
+    }
+
+    text_printf(body, "%u %s\n", response.status, row->reason);
+    if (response.outcome > NAME_OK)
+        text_printf(body, "%s\n", name_text(world, response.outcome));
+    return "text/plain";
+}
+
+static bool page_keeps_connection(const struct world *world, uint32_t id, const char *connection,
+                                  struct probe_response response)
+{
+    if (text_same_key(connection, "close") || response.status == 101)
+        return false;
+    if (component_at(world, id)->kind == KIND_BALANCER) {
+        const bool is_own_error =
+            response.responder == id &&
+            (!balancer_is_nginx(world, id) || response.status == 400 || response.status == 500);
+        return !is_own_error && parameter_get(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT) != 0;
+    }
+
+    /* Tomcat closes after these statuses (statusDropsConnection in Http11Processor). */
+    if (server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)) &&
+        (response.status == 400 || response.status == 500 || response.status == 503))
+        return false;
+    return parameter_get(world, id, SERVER_KEEPALIVE_TIMEOUT) != 0;
+}
+
+/* Tomcat reveals its idle timeout only to a client that sends `Connection: keep-alive`. */
+static void page_append_keep_alive(struct text *headers, const struct world *world, uint32_t id,
+                                   const char *connection)
+{
+    const uint64_t timeout_ns = parameter_get(world, id, SERVER_KEEPALIVE_TIMEOUT);
+    if (server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)) &&
+        text_same_key(connection, "keep-alive") && timeout_ns != TIME_NEVER)
+        SAY(headers, "Keep-Alive: timeout={}\nConnection: keep-alive\n", N(timeout_ns / SECOND_NS));
+}
+
+void http_page_render(struct http_page *page, const struct probe_request *request, uint32_t id,
+                      struct probe_response response)
+{
+    const struct world *world = request->probe->world;
+    const bool is_nginx = balancer_is_nginx(world, id),
+               is_app = component_at(world, id)->kind == KIND_SERVER;
+    struct text headers = TEXT_CLEARED(page->headers), body = TEXT_CLEARED(page->body);
+    const char *type = http_page_append_body(&body, request, response);
+    page->keeps_connection = page_keeps_connection(world, id, request->head.connection, response) &&
+                             (!is_app || request->earlier_requests + 1 <
+                                             parameter_get(world, id, SERVER_KEEPALIVE_REQUESTS));
+
+    text_printf(&headers, "HTTP/1.1 %u %s\n", response.status,
+                page_find_status(response.status)->reason);
+    if (is_nginx)
+        shell_append_date(&headers, "Server: nginx/1.22.1\nDate: %a, %d %b %Y %H:%M:%S GMT\n",
+                          world->now_ns);
+    if (response.status == 101) {
+        text_add(&headers, "Connection: upgrade\nUpgrade: websocket\n\n");
+        return;
+    }
+
+    if (is_nginx) {
+        if (type != NULL)
+            text_printf(&headers, "Content-Type: %s\n", type);
+        SAY(&headers, "Content-Length: {}\nConnection: {}\n\n", N(body.used),
+            W(page->keeps_connection ? "keep-alive" : "close"));
+        return;
+    }
+
+    SAY(&headers, "content-length: {}\n", N(body.used));
+    if (component_at(world, response.responder)->kind == KIND_BALANCER)
+        text_add(&headers, "cache-control: no-cache\n");
+    if (type != NULL)
+        text_printf(&headers, "content-type: %s\n", type);
+    if (is_app && page->keeps_connection)
+        page_append_keep_alive(&headers, world, id, request->head.connection);
+    else if (is_app)
+        text_add(&headers, "Connection: close\n");
+    text_add_char(&headers, '\n');
+}

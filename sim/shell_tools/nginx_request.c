@@ -1,0 +1,105 @@
+/* Predicts what nginx does with a request. Only its logs change, so max_fails counts nothing. */
+#include "sim/shell_tools/internal.h"
+
+#include "sim/balancer/access_log.h"
+#include "sim/balancer/balancer_state.h"
+#include "sim/balancer/forwarding.h"
+
+/* Sends the request to one server. Returns false and sets *failure if no response arrives. */
+static bool probe_try_upstream(struct probe_request *request, uint32_t id, uint32_t server,
+                               struct probe_response *response, enum next_failure *failure)
+{
+    struct probe *probe = request->probe;
+    const uint32_t machine = component_at(probe->world, id)->machine;
+    const enum probe_result result = probe_connect_to_component(
+        probe, machine, &server,
+        probe_timeout_ns(parameter_get(probe->world, id, BALANCER_TIMEOUT_CONNECT)));
+    if (result != PROBE_OPEN || server == 0) {
+        *failure = result == PROBE_TIMED_OUT ? FAILURE_UNREACHED : FAILURE_REFUSED;
+        return false;
+    }
+
+    const uint64_t start_ns = probe->elapsed_ns;
+    *response = probe_http_request(request, machine, server);
+    if (probe_times_out(
+            probe, response->status == STATUS_SILENT, start_ns,
+            probe_timeout_ns(parameter_get(probe->world, id, BALANCER_TIMEOUT_SERVER)))) {
+        *failure = FAILURE_SILENT;
+        return false;
+    }
+    *failure = FAILURE_CLOSED;
+    return response->status != STATUS_CLOSED;
+}
+
+static struct probe_response probe_upstreams(struct probe_request *request, uint32_t from,
+                                             uint32_t id)
+{
+    struct world *world = request->probe->world;
+    const struct balancer *balancer = balancer_of(world, id);
+    struct front front = {.address = tcp_address(world, from),
+                          .tries = next_retries(world, id),
+                          .request.type = HTTP_REQUEST};
+    if (shell_is_one_of(request->method, "POST PATCH LOCK"))
+        front.request.flags = HTTP_FLAG_POST;
+
+    for (front.server = backend_pick(world, id, &front, 0); front.server != 0;
+         front.server = backend_pick_untried(world, id, &front)) {
+        struct probe_response response = {0};
+        enum next_failure failure;
+        const bool has_response = probe_try_upstream(
+            request, id, balancer->backends[front.server - 1].component, &response, &failure);
+        if (request->probe->elapsed_ns >= request->deadline_ns)
+            return (struct probe_response){STATUS_SILENT, id, NAME_NONE};
+
+        uint32_t retry_case = next_case_for_status(response.status);
+        if (!has_response) {
+            const bool timed_out = failure == FAILURE_UNREACHED || failure == FAILURE_SILENT;
+            next_log_failure(world, id, &front, failure);
+            retry_case = timed_out ? NEXT_TIMEOUT : NEXT_ERROR;
+            response = (struct probe_response){timed_out ? 504 : 502, id, NAME_NONE};
+        }
+
+        const bool was_sent = failure == FAILURE_SILENT || failure == FAILURE_CLOSED;
+        if (!next_take_retry(world, id, &front, retry_case, was_sent))
+            return response;
+    }
+
+    next_log_no_live_upstreams(world, id);
+    return (struct probe_response){502, id, NAME_NONE};
+}
+
+struct probe_response probe_nginx_request(struct probe_request *request, uint32_t from, uint32_t id)
+{
+    struct world *world = request->probe->world;
+    /* A request needs one connection and one file for its client, and as many for its upstream. */
+    const uint64_t files = workers_free_files(world, id),
+                   connections = workers_free_connections(world, id);
+    if (files == 0)
+        return (struct probe_response){STATUS_SILENT, id, NAME_NONE};
+    if (connections == 0)
+        return (struct probe_response){STATUS_CLOSED, id, NAME_NONE};
+
+    const struct request_head received = request->head;
+    struct probe_response response = {404, id, NAME_NONE};
+    if (received.has_invalid_host)
+        response.status = 400;
+    else if (files == 1 || connections == 1)
+        response.status = 500;
+    else if (forwarding_rewrite_head(world, id, request->path, &request->head))
+        response = probe_upstreams(request, from, id);
+    request->head = received;
+
+    /* nginx logs 499 if the client gives up before the response. */
+    struct access_entry entry = {.address = tcp_address(world, from), .status = 499};
+    if (response.status != STATUS_SILENT) {
+        struct text body = TEXT((char[HTTP_PAGE_BYTES]){0});
+        if (!str_equals(request->method, "HEAD"))
+            http_page_append_body(&body, request, response);
+        entry.status = response.status;
+        entry.body_bytes = body.used;
+    }
+    char line[120];
+    text_printf(&TEXT(line), "%.*s %.*s HTTP/1.1", 16, request->method, 90, request->path);
+    access_log_record_curl(world, id, entry, line);
+    return response;
+}

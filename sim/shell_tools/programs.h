@@ -1,0 +1,12 @@
+/* Names the real program that a component stands for. */
+#ifndef SIM_SHELL_TOOLS_PROGRAMS_H
+#define SIM_SHELL_TOOLS_PROGRAMS_H
+
+#include "sim/engine/world.h"
+
+/* Returns the process name, such as nginx or java. A custom app has its component's name. */
+const char *shell_program_name(const struct world *world, uint32_t id);
+void shell_append_command_line(struct text *text, const struct world *world, uint32_t id);
+bool shell_is_java_app(const struct world *world, uint32_t id);
+
+#endif
