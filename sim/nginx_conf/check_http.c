@@ -347,16 +347,6 @@ static bool may_have_other_variables(const struct nginx_conf *conf)
     return conf->is_partial;
 }
 
-/* Whether the simulation reads the directive's value, so that its variables must be supported. */
-static bool is_evaluated(const struct nginx_directive *directive)
-{
-    char header[NGINX_NAME];
-    text_add_lower(&TEXT_CLEARED(header), nginx_directive_word(directive, 1));
-    if (nginx_directive_is(directive, "proxy_set_header"))
-        return nginx_list_has("host upgrade connection origin", header);
-    return nginx_directive_is(directive, "map") || nginx_directive_is(directive->parent, "map");
-}
-
 static bool check_word_variables(struct nginx_conf *conf, const struct nginx_directive *directive,
                                  const char *at)
 {
@@ -369,7 +359,7 @@ static bool check_word_variables(struct nginx_conf *conf, const struct nginx_dir
             return nginx_report(
                 conf, (struct nginx_problem){.kind = NGINX_UNKNOWN, .directive = directive},
                 "unknown \"%s\" variable", name);
-        if (is_evaluated(directive))
+        if (nginx_directive_is_evaluated(directive))
             return nginx_report_unsupported(conf, directive, name, "variable");
     }
     return true;

@@ -223,6 +223,15 @@ void nginx_conf_forward(const struct nginx_conf *conf, const struct nginx_direct
     forwarded->is_uncertain = evaluation.is_uncertain;
 }
 
+bool nginx_directive_is_evaluated(const struct nginx_directive *directive)
+{
+    char header[NGINX_NAME];
+    text_add_lower(&TEXT_CLEARED(header), nginx_directive_word(directive, 1));
+    if (nginx_directive_is(directive, "proxy_set_header"))
+        return nginx_list_has("host upgrade connection origin", header);
+    return nginx_directive_is(directive, "map") || nginx_directive_is(directive->parent, "map");
+}
+
 bool nginx_header_has_token(const struct nginx_forwarded_header *header, const char *token)
 {
     char word[NGINX_NAME];

@@ -28,6 +28,7 @@ struct nginx_directive {
     uint32_t last_line;  /* The line of the ; or {, which nginx's messages name. */
     uint32_t close_line; /* The line of the }, or 0. */
     bool is_block;
+    bool is_missing; /* This `include` found no file. */
 };
 
 enum nginx_problem_kind {
@@ -37,7 +38,6 @@ enum nginx_problem_kind {
     NGINX_UNKNOWN,     /* Debian's nginx has no such directive or variable. */
     NGINX_UNSUPPORTED, /* Real nginx has this feature, but the lab does not. */
     NGINX_TOO_DEEP,
-    NGINX_TOO_MANY_FILES,
     NGINX_TOO_LARGE
 };
 
@@ -47,6 +47,7 @@ struct nginx_problem {
     const char *file; /* NULL if nginx names no position. */
     uint32_t line;
     const struct nginx_directive *directive; /* May be NULL. */
+    size_t limit;    /* For NGINX_TOO_DEEP and NGINX_TOO_LARGE, the limit that was exceeded. */
     char unexpected; /* For NGINX_UNEXPECTED, the character, or 0 for the end of the file. */
 };
 
@@ -137,6 +138,8 @@ bool nginx_location_redirects(const struct nginx_directive *location, const char
 /* Returns the proxy_pass that handles a request, or NULL if nginx does not proxy it. */
 const struct nginx_directive *nginx_conf_select_pass(const struct nginx_conf *conf,
                                                      const struct nginx_request *request);
+/* Whether the directive's value can affect a `struct nginx_forwarded`. */
+bool nginx_directive_is_evaluated(const struct nginx_directive *directive);
 /* Computes what a proxy_pass sends to the backend. */
 void nginx_conf_forward(const struct nginx_conf *conf, const struct nginx_directive *pass,
                         const struct nginx_request *request, struct nginx_forwarded *forwarded);
@@ -151,12 +154,13 @@ struct nginx_settings {
     uint64_t worker_processes; /* 0 means `auto`. */
     uint64_t worker_connections;
     uint64_t worker_rlimit_nofile; /* 0 if it is not set. */
+    uint64_t worker_shutdown_ns;   /* 0 means no limit. */
     uint64_t client_keepalive_ns;  /* keepalive_timeout outside the upstream block. */
 
     const struct nginx_directive *pass;
     const struct nginx_directive *upstream; /* NULL if the target is a host. */
     char target[NGINX_NAME];                /* The upstream's name, HOST or HOST:PORT. */
-    bool is_stream;
+    bool is_stream, is_buffered;
     uint64_t connect_ns, read_ns, send_ns;
     char next_upstream[NGINX_NAME]; /* The arguments, such as "error timeout". */
     uint64_t next_upstream_tries;   /* 0 means no limit. */

@@ -105,7 +105,7 @@ static const struct {
          "userid_domain userid_expires userid_flags userid_mark userid_name userid_p3p "
          "userid_path userid_service valid_referers variables_hash_bucket_size "
          "variables_hash_max_size worker_aio_requests worker_cpu_affinity worker_priority "
-         "worker_rlimit_core worker_shutdown_timeout working_directory xslt_stylesheet zone "},
+         "worker_rlimit_core working_directory xslt_stylesheet zone "},
 };
 
 static const char fixed_variables[] =
@@ -118,7 +118,7 @@ static const char fixed_variables[] =
     "nginx_version pid pipe proxy_add_x_forwarded_for proxy_internal_body_length "
     "proxy_internal_chunked proxy_protocol_addr proxy_protocol_port "
     "proxy_protocol_server_addr proxy_protocol_server_port query_string realip_remote_addr "
-    "realip_remote_port realpath_root regex remote_addr remote_port remote_user request "
+    "realip_remote_port realpath_root remote_addr remote_port remote_user request "
     "request_body request_body_file request_completion request_filename request_id "
     "request_length request_method request_time request_uri scheme secure_link "
     "secure_link_expires sent_http_cache_control sent_http_connection "

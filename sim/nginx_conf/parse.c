@@ -24,7 +24,9 @@ static struct nginx_problem problem_here(const struct nginx_parser *parser,
 static bool report_limit(const struct nginx_parser *parser, enum nginx_problem_kind kind,
                          size_t limit, const char *unit)
 {
-    return nginx_report(parser->conf, problem_here(parser, kind),
+    struct nginx_problem problem = problem_here(parser, kind);
+    problem.limit = limit;
+    return nginx_report(parser->conf, problem,
                         "the configuration exceeds the simulated nginx's limit of %zu %s", limit,
                         unit);
 }
@@ -45,7 +47,7 @@ static char *alloc_word_bytes(const struct nginx_parser *parser, size_t bytes)
     struct nginx_conf *conf = parser->conf;
     if ((conf->count + 1) * sizeof *conf->directives + conf->word_bytes + bytes >
         conf->storage_bytes) {
-        report_limit(parser, NGINX_TOO_LARGE, conf->storage_bytes >> 10, "KiB of memory");
+        report_limit(parser, NGINX_TOO_LARGE, conf->storage_bytes, "bytes of memory");
         return NULL;
     }
     conf->word_bytes += bytes;
@@ -163,16 +165,16 @@ static struct nginx_directive *parse_directive(struct nginx_parser *parser)
     return &conf->directives[conf->count++];
 }
 
-static void include_files(struct nginx_conf *conf, const struct nginx_directive *include)
+static void include_files(struct nginx_conf *conf, struct nginx_directive *include)
 {
     const char *pattern = include->words[1];
     conf->depth++;
-    const bool is_found = conf->include && conf->include(conf, pattern);
+    include->is_missing = !conf->include || !conf->include(conf, pattern);
     conf->depth--;
 
-    if (!is_found && conf->warn)
+    if (include->is_missing && conf->warn)
         conf->is_partial = true;
-    else if (!is_found && !strpbrk(pattern, "*?["))
+    else if (include->is_missing && !strpbrk(pattern, "*?["))
         NGINX_REFUSE(conf, include, "open() \"%s%s\" failed (2: No such file or directory)",
                      pattern[0] == '/' ? "" : "/etc/nginx/", pattern);
 }
@@ -235,8 +237,8 @@ void nginx_conf_add_file(struct nginx_conf *conf, const char *path, const char *
 
     conf->text_bytes += bytes;
     if (++conf->file_count > NGINX_MAX_FILES)
-        report_limit(&parser, NGINX_TOO_MANY_FILES, NGINX_MAX_FILES, "files");
+        report_limit(&parser, NGINX_TOO_LARGE, NGINX_MAX_FILES, "files");
     if (conf->text_bytes > NGINX_MAX_TEXT_BYTES)
-        report_limit(&parser, NGINX_TOO_LARGE, NGINX_MAX_TEXT_BYTES >> 20, "MiB of text");
+        report_limit(&parser, NGINX_TOO_LARGE, NGINX_MAX_TEXT_BYTES, "bytes of text");
     parse_directives(&parser, NULL);
 }

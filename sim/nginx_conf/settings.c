@@ -39,6 +39,8 @@ static void read_worker_settings(const struct nginx_conf *conf, struct nginx_set
         settings->worker_processes = number_or_default(processes, 1);
     settings->worker_connections =
         number_or_default(nginx_conf_next(conf, events, NULL, "worker_connections"), 512);
+    settings->worker_shutdown_ns =
+        time_or_default(nginx_conf_next(conf, NULL, NULL, "worker_shutdown_timeout"), 0);
     settings->worker_rlimit_nofile =
         number_or_default(nginx_conf_next(conf, NULL, NULL, "worker_rlimit_nofile"), 0);
 }
@@ -131,6 +133,8 @@ void nginx_conf_settings(const struct nginx_conf *conf, const struct nginx_direc
     *settings = (struct nginx_settings){
         .pass = pass,
         .is_stream = nginx_is_in_stream(pass),
+        .is_buffered = !nginx_same_name(
+            nginx_directive_word(nginx_conf_find_for_pass(conf, pass, "buffering"), 1), "off"),
         .client_keepalive_ns =
             time_or_default(nginx_conf_find(conf, block, "keepalive_timeout"), 75),
         .connect_ns = time_or_default(nginx_conf_find_for_pass(conf, pass, "connect_timeout"), 60),

@@ -1,7 +1,4 @@
-/*
- * Parses nginx's configuration syntax: directives that end in a semicolon, blocks in braces, and
- * `include` (ngx_conf_file.c).
- */
+/* Supplies the imported files to nginx's reader, and reports its errors and warnings. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,178 +6,140 @@
 #include "lab/base/files/alloc.h"
 #include "lab/import/formats/nginx/nginx.h"
 #include "lab/session/language/text_file.h"
+#include "sim/engine/ascii.h"
+#include "sim/nginx_conf/values.h"
 
-#define MAX_NGINX_DEPTH      32u /* The maximum nesting of blocks and included files. */
-#define MAX_NGINX_DIRECTIVES 50000u
-#define MAX_NGINX_INCLUDES   5000u
+#define NGINX_IMPORT_STORAGE_BYTES (16u << 20)
 
-struct reader {
-    struct nginx_file *file;
-    const char *at, *path;
-    uint32_t line;
-};
-
-static void parse_nginx_text(struct nginx_file *file, const char *path, const char *text,
-                             uint32_t depth);
-
-static bool report_nginx_error(const struct reader *reader, const struct error_code *id,
-                               const char *argument)
-{
-    if (reader->file->import->error_count == 0)
-        import_reject(reader->file->import, reader->line, id, argument);
-    return false;
-}
-
-static void step(struct reader *reader)
-{
-    reader->line += *reader->at++ == '\n';
-}
-
-static void blanks_skip(struct reader *reader)
-{
-    while (*reader->at && strchr(" \t\r\n#", *reader->at))
-        if (*reader->at == '#')
-            reader->at += strcspn(reader->at, "\n");
-        else
-            step(reader);
-}
-
-/* Reads a word, which the caller frees. The brace in ${name} is part of the word. */
-static char *word_read(struct reader *reader)
-{
-    char quote = 0;
-    if (*reader->at == '"' || *reader->at == '\'')
-        quote = *reader->at++;
-    const char *begin = reader->at;
-    while (*reader->at && (quote ? *reader->at != quote : !strchr(" \t\r\n;{", *reader->at))) {
-        if ((reader->at[0] == '\\' && reader->at[1]) ||
-            (reader->at[0] == '$' && reader->at[1] == '{'))
-            step(reader);
-        step(reader);
-    }
-    char *word = xstrndup(begin, (size_t)(reader->at - begin));
-    reader->at += quote && *reader->at;
-    return word;
-}
-
-/* Skips a block of Lua code, up to its closing brace. */
-static void skip_lua_block(struct reader *reader)
-{
-    for (unsigned open = 1; *reader->at && open > 0; step(reader))
-        open = open + (*reader->at == '{') - (*reader->at == '}');
-}
-
-static void parse_nginx_includes(struct nginx_file *file, const char *pattern, uint32_t line,
-                                 uint32_t depth)
+static void add_included_file(struct nginx_file *file, const char *name, const char *path)
 {
     struct import *import = file->import;
+    struct error error;
+    size_t bytes;
+    char *text = text_file_read(path, &bytes, &error);
+    import->file = path;
+    import_file_read(import, path);
+
+    if (!text) {
+        import_report_error(import, 1, 1, &error);
+    } else if (import_validate_text(import, text, bytes)) {
+        char *expanded = NULL;
+        if (file->environment && import_has(name, ".template|.tmpl|.tpl"))
+            expanded = variables_expand(file->environment, text);
+        nginx_file_parse(file, path, expanded ? expanded : text);
+        free(expanded);
+    }
+    free(text);
+}
+
+bool nginx_file_include(struct nginx_file *file, const char *pattern)
+{
     struct variables files = {0};
-    const char *outer = import->file;
-    unsigned skipped_links = import->skipped_links; /* A skipped symbolic link gets its own note. */
-    if (!file->find(file->user, pattern, &files) && line > 0 &&
-        import->skipped_links == skipped_links &&
-        !import_has(pattern, "mime.types|_params|fastcgi.conf|modules"))
+    const char *outer = file->import->file;
+    const bool is_found = file->find(file->user, pattern, &files);
+    for (uint32_t i = 0; i < files.count; i++)
+        if (file->import->error_count == 0 && file->conf.error.kind == NGINX_VALID)
+            add_included_file(file, files.rows[i].name, files.rows[i].value);
+
+    file->import->file = outer;
+    variables_free(&files);
+    return is_found;
+}
+
+static bool include_imported_files(struct nginx_conf *conf, const char *pattern)
+{
+    struct nginx_file *file = conf->user;
+    const uint32_t line = conf->directives[conf->count - 1].line;
+    const unsigned skipped_links = file->import->skipped_links;
+    if (nginx_file_include(file, pattern))
+        return true;
+
+    /* Projects rarely copy the files of nginx's package, where only this line matters. */
+    if (nginx_list_has("proxy_params /etc/nginx/proxy_params", pattern)) {
+        nginx_file_parse(file, pattern, "proxy_set_header Host $http_host;");
+        return true;
+    }
+    if (import_has(pattern, "mime.types|fastcgi.conf|cgi_params|uwsgi_params|modules"))
+        return true;
+
+    /* A skipped symbolic link has its own note. */
+    if (file->import->skipped_links == skipped_links)
         plan_skip_line_tr(
             file->plan, line, pattern,
             "the file was not found in the same folder, so its settings were not imported",
             "같은 폴더에 파일이 없어 해당 설정을 가져오지 못했습니다");
-    for (uint32_t i = 0; i < files.count && import->error_count == 0; i++) {
-        struct error error;
-        size_t bytes;
-        char *text = text_file_read(files.rows[i].value, &bytes, &error);
-        bool is_template =
-            file->environment && import_has(files.rows[i].name, ".template|.tmpl|.tpl");
-        import->file = files.rows[i].value;
-        import_file_read(import, import->file);
-        if (!text)
-            import_report_error(import, 1, 1, &error);
-        if (++file->includes > MAX_NGINX_INCLUDES)
-            import_reject(import, 1, ERROR_IMPORT_MANY, "5000");
-        if (text && import_validate_text(import, text, bytes)) {
-            char *expanded = is_template ? variables_expand(file->environment, text) : NULL;
-            parse_nginx_text(file, files.rows[i].value, expanded ? expanded : text, depth);
-            free(expanded);
-        }
-        import->file = outer;
-        free(text);
+    return false;
+}
+
+static void note_nginx_refusal(void *user, const struct nginx_problem *problem)
+{
+    const struct nginx_file *file = user;
+    struct import *import = file->import;
+    struct source_line source = {problem->file, problem->line};
+    if (!source.file) {
+        const struct nginx_directive *directive =
+            problem->directive ? problem->directive : file->conf.directives;
+        source = (struct source_line){directive->file, directive->line};
     }
-    variables_free(&files);
+
+    /* The message quotes the user's words, and must stay within one comment of the world. */
+    char message[sizeof problem->message];
+    memcpy(message, problem->message, sizeof message);
+    for (char *at = message; *at; at++)
+        if (ascii_is_control(*at))
+            *at = ' ';
+
+    const char *format = tr(import->language, "%s:%u: nginx 1.22 would refuse to start: %s.",
+                            "%s:%u: nginx 1.22는 이 설정으로 시작하지 못합니다: %s.");
+    if (problem->kind == NGINX_UNKNOWN)
+        format = tr(import->language,
+                    "%s:%u: nginx 1.22 without extra modules would refuse to start: %s.",
+                    "%s:%u: 추가 모듈이 없는 nginx 1.22는 이 설정으로 시작하지 못합니다: %s.");
+    import_note(import, format, import_short_path(import, source.file), source.line, message);
 }
 
-static bool block_read(struct reader *reader, uint32_t depth, bool is_nested);
-
-static bool read_directive(struct reader *reader, uint32_t depth)
+void nginx_file_init(struct nginx_file *file, struct import *import, struct plan *plan)
 {
-    struct nginx_file *file = reader->file;
-    if (file->count == MAX_NGINX_DIRECTIVES)
-        return report_nginx_error(reader, ERROR_IMPORT_MANY, "50000");
-    uint32_t directive_index = file->count;
-    file->directives = plan_grow_array(file->directives, file->count++, sizeof *file->directives);
-    struct nginx_directive *directive = &file->directives[directive_index];
-    *directive = (struct nginx_directive){
-        .file = reader->path, .line = reader->line, .end = directive_index + 1};
-    for (; *reader->at && !strchr(";{}", *reader->at); blanks_skip(reader)) {
-        directive->words = (char **)plan_grow_array((void *)directive->words, directive->count,
-                                                    sizeof *directive->words);
-        directive->words[directive->count++] = word_read(reader);
-    }
-    char end[2] = {*reader->at, 0};
-    if (directive->count == 0 || !end[0] || end[0] == '}')
-        return report_nginx_error(
-            reader, ERROR_NGINX_UNEXPECTED,
-            end[0] ? end : tr(file->import->language, "end of the file", "파일 끝"));
-    reader->at++;
-    directive->is_block = end[0] == '{';
-    if (!directive->is_block && directive->count == 2 &&
-        strcmp(directive->words[0], "include") == 0)
-        parse_nginx_includes(file, directive->words[1], directive->line, depth + 1);
-    else if (directive->is_block && strstr(directive->words[0], "_by_lua"))
-        skip_lua_block(reader);
-    else if (directive->is_block && block_read(reader, depth + 1, true))
-        file->directives[directive_index].end = file->count;
-    return file->import->error_count == 0;
-}
-
-static bool block_read(struct reader *reader, uint32_t depth, bool is_nested)
-{
-    if (depth > MAX_NGINX_DEPTH)
-        return report_nginx_error(reader, ERROR_NGINX_DEEP, "32");
-    for (blanks_skip(reader); *reader->at && (*reader->at != '}' || !is_nested);
-         blanks_skip(reader))
-        if (!read_directive(reader, depth))
-            return false;
-    if (is_nested && !*reader->at)
-        return report_nginx_error(reader, ERROR_NGINX_UNEXPECTED,
-                                  tr(reader->file->import->language, "end of the file", "파일 끝"));
-    reader->at += is_nested;
-    return true;
-}
-
-static void parse_nginx_text(struct nginx_file *file, const char *path, const char *text,
-                             uint32_t depth)
-{
-    variables_add(&file->paths, path, "");
-    block_read(&(struct reader){file, text, file->paths.rows[file->paths.count - 1].name, 1}, depth,
-               false);
+    *file = (struct nginx_file){.import = import, .plan = plan};
+    file->conf = (struct nginx_conf){.storage_bytes = NGINX_IMPORT_STORAGE_BYTES,
+                                     .include = include_imported_files,
+                                     .warn = note_nginx_refusal,
+                                     .user = file};
 }
 
 void nginx_file_parse(struct nginx_file *file, const char *path, const char *text)
 {
-    parse_nginx_text(file, path, text, 0);
+    if (!file->conf.storage)
+        file->conf.storage = xmalloc(file->conf.storage_bytes);
+    nginx_conf_add_file(&file->conf, path, text, strlen(text));
 }
 
-void nginx_file_include(struct nginx_file *file, const char *pattern)
+void nginx_file_check(struct nginx_file *file)
 {
-    parse_nginx_includes(file, pattern, 0, 0);
+    struct import *import = file->import;
+    if (import->error_count > 0 || nginx_conf_check(&file->conf))
+        return;
+
+    const struct nginx_problem *error = &file->conf.error;
+    const char *outer = import->file, unexpected[2] = {error->unexpected};
+    char limit[24];
+    text_add_u64(&TEXT(limit), error->limit);
+    if (error->file)
+        import->file = error->file;
+
+    if (error->kind == NGINX_TOO_DEEP)
+        import_reject(import, error->line, ERROR_NGINX_DEEP, limit);
+    else if (error->kind == NGINX_TOO_LARGE)
+        import_reject(import, error->line, ERROR_IMPORT_MANY, limit);
+    else if (unexpected[0])
+        import_reject(import, error->line, ERROR_NGINX_UNEXPECTED, unexpected);
+    else
+        import_reject(import, error->line, ERROR_NGINX_UNEXPECTED,
+                      tr(import->language, "end of the file", "파일 끝"));
+    import->file = outer;
 }
 
 void nginx_file_free(struct nginx_file *file)
 {
-    for (uint32_t i = 0; i < file->count; i++) {
-        for (uint32_t j = 0; j < file->directives[i].count; j++)
-            free(file->directives[i].words[j]);
-        free((void *)file->directives[i].words);
-    }
-    free(file->directives);
-    variables_free(&file->paths);
+    free(file->conf.storage);
 }

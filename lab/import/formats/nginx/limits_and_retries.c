@@ -4,15 +4,15 @@
 
 #include "lab/import/formats/nginx/nginx.h"
 #include "sim/balancer/nginx.h"
+#include "sim/engine/minmax.h"
+#include "sim/nginx_conf/values.h"
 
 #define ARGUMENTS_BYTES 200
 
 static void skip_unsupported_limit(const struct nginx_site *site,
                                    const struct nginx_directive *directive)
 {
-    nginx_skip_directive(site, directive, directive->words[0],
-                         "the simulated load balancer does not support this value",
-                         "로드 밸런서가 지원하지 않는 값입니다");
+    nginx_skip_value(site, directive, directive->words[0]);
 }
 
 /* Returns the rest of the first argument that starts with `prefix`, or NULL. */
@@ -41,8 +41,8 @@ static const struct nginx_directive *find_zone(const struct nginx_site *site,
                                                const struct nginx_directive *limit,
                                                const char *kind, const char *name)
 {
-    for (uint32_t i = 0; name != NULL && i < site->file.count; i++) {
-        const struct nginx_directive *candidate = &site->file.directives[i];
+    for (uint32_t i = 0; name != NULL && i < site->file.conf.count; i++) {
+        const struct nginx_directive *candidate = &site->file.conf.directives[i];
         const char *zone =
             strcmp(candidate->words[0], kind) == 0 ? word_after(candidate, "zone=") : NULL;
         if (!zone || strcspn(zone, ":") != strlen(name) || strncmp(zone, name, strlen(name)) != 0)
@@ -87,11 +87,37 @@ static const struct nginx_directive *write_limit_req(FILE *to, const struct ngin
     return zone;
 }
 
-static void write_nginx_limits(FILE *to, const struct nginx_site *site,
-                               const struct nginx_limits *limits)
+static const struct nginx_directive *find_first_limit(const struct nginx_site *site,
+                                                      const struct nginx_directive *block,
+                                                      const char *name)
 {
-    const struct nginx_directive *requests = write_limit_req(to, site, limits->limit_req);
-    const struct nginx_directive *directive = limits->limit_conn, *zone = NULL;
+    const struct nginx_directive *first = nginx_conf_find(&site->file.conf, block, name),
+                                 *other = first;
+    while (other && (other = nginx_conf_next(&site->file.conf, other->parent, other, name)))
+        nginx_skip_directive(site, other, name, "only the first limit of this type is used",
+                             "같은 종류의 제한은 첫 번째만 적용합니다");
+    return first;
+}
+
+static void write_limit_status(FILE *to, const struct nginx_site *site,
+                               const struct nginx_directive *block, const char *name)
+{
+    const struct nginx_directive *directive = nginx_conf_find(&site->file.conf, block, name);
+    const char *value = nginx_directive_word(directive, 1);
+    uint64_t status;
+    if (nginx_parse_number(value, &status) && status >= 400 && status <= 599)
+        plan_write_setting(to, name, status, UNIT_COUNT);
+    else if (directive)
+        nginx_skip_value(site, directive, value);
+}
+
+static void write_nginx_limits(FILE *to, const struct nginx_site *site,
+                               const struct nginx_directive *block)
+{
+    const struct nginx_directive *requests =
+        write_limit_req(to, site, find_first_limit(site, block, "limit_req"));
+    const struct nginx_directive *directive = find_first_limit(site, block, "limit_conn"),
+                                 *zone = NULL;
     uint64_t max_connections =
         directive && directive->count == 3 ? strtoull(directive->words[2], NULL, 10) : 0;
     if (directive && (max_connections == 0 || max_connections > UINT16_MAX))
@@ -107,36 +133,50 @@ static void write_nginx_limits(FILE *to, const struct nginx_site *site,
         plan_write_setting(to, "limit_conn", max_connections, UNIT_COUNT);
     if (is_by_address(requests ? requests : zone))
         fputs(" limit_key=binary_remote_addr", to);
-    if (limits->req_status != 0)
-        plan_write_setting(to, "limit_req_status", limits->req_status, UNIT_COUNT);
-    if (limits->conn_status != 0)
-        plan_write_setting(to, "limit_conn_status", limits->conn_status, UNIT_COUNT);
+    write_limit_status(to, site, block, "limit_req_status");
+    write_limit_status(to, site, block, "limit_conn_status");
 }
 
 static void write_next_upstream(FILE *to, const struct nginx_site *site,
-                                const struct nginx_limits *limits)
+                                const struct nginx_settings *settings)
 {
-    char arguments[ARGUMENTS_BYTES];
-    struct text text = TEXT_CLEARED(arguments);
-    uint32_t cases = 0;
-    bool fits = limits->next_upstream && append_arguments(&text, limits->next_upstream) &&
-                next_upstream_parse(arguments, &cases) && cases != 0;
-    if (limits->next_upstream && !fits)
-        skip_unsupported_limit(site, limits->next_upstream);
-    fprintf(to, " proxy_next_upstream=\"%s\"", fits ? arguments : "error timeout");
-    if (limits->tries != 0)
-        plan_write_setting(to, "proxy_next_upstream_tries", limits->tries, UNIT_COUNT);
+    const char *arguments = settings->next_upstream;
+    uint32_t cases;
+    if (!next_upstream_parse(arguments, &cases) || cases == 0) {
+        skip_unsupported_limit(
+            site, nginx_conf_find_for_pass(&site->file.conf, settings->pass, "next_upstream"));
+        arguments = "error timeout";
+    }
+    fprintf(to, " proxy_next_upstream=\"%s\"", arguments);
+    if (settings->next_upstream_tries != 0)
+        plan_write_setting(to, "proxy_next_upstream_tries",
+                           min_u64(settings->next_upstream_tries, NGINX_MAX_TRIES), UNIT_COUNT);
+}
+
+static void write_worker_limits(FILE *to, const struct nginx_settings *settings)
+{
+    /* For `auto`, the host is assumed to have two cores. */
+    const uint64_t processes = settings->worker_processes ? settings->worker_processes : 2;
+    plan_write_setting(to, "worker_connections",
+                       min_u64(max_u64(settings->worker_connections, 4), NGINX_MAX_CONNECTIONS),
+                       UNIT_COUNT);
+    if (processes > 1)
+        plan_write_setting(to, "worker_processes", min_u64(processes, NGINX_MAX_WORKERS),
+                           UNIT_COUNT);
+    if (settings->worker_rlimit_nofile != 0)
+        plan_write_setting(to, "worker_rlimit_nofile",
+                           min_u64(settings->worker_rlimit_nofile, NGINX_MAX_COUNT), UNIT_COUNT);
+    if (settings->worker_shutdown_ns != 0)
+        plan_write_setting(to, "worker_shutdown_timeout", settings->worker_shutdown_ns,
+                           UNIT_DURATION);
 }
 
 void nginx_write_limits_and_retries(FILE *to, const struct nginx_site *site,
                                     const struct nginx_route *route)
 {
     /* In `stream`, only a failed connect is retried, which retries= already covers. */
-    if (!route->tcp)
-        write_next_upstream(to, site, &route->limits);
-    write_nginx_limits(to, site, &route->limits);
-    plan_write_setting(to, "worker_connections", site->connections > 4 ? site->connections : 4,
-                       UNIT_COUNT);
-    if (site->processes > 1)
-        plan_write_setting(to, "worker_processes", site->processes, UNIT_COUNT);
+    if (!route->settings.is_stream)
+        write_next_upstream(to, site, &route->settings);
+    write_nginx_limits(to, site, route->settings.pass->parent);
+    write_worker_limits(to, &route->settings);
 }

@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/engine/minmax.h"
+
 #define NGINX_MAX_BACKENDS 16u
 
 /* The backends of one balancer. */
@@ -52,7 +54,7 @@ static void add_nginx_backend(const struct nginx_builder *builder, const struct 
 static void write_nginx_backends(FILE *to, const struct backends *backends)
 {
     bool weighted = false;
-    unsigned backups = 0;
+    unsigned backups = 0, down = 0;
     for (uint32_t i = 0; i < backends->count; i++) {
         fprintf(to, "%s%s", i > 0 ? "," : " to=", backends->names[i]);
         weighted = weighted || backends->servers[i]->weight != 1;
@@ -64,43 +66,73 @@ static void write_nginx_backends(FILE *to, const struct backends *backends)
             fprintf(to, "%s%s", backups++ ? "," : " backup=", backends->names[i]);
     if (backups > 1)
         fputs(" allbackups=yes", to);
+    for (uint32_t i = 0; i < backends->count; i++)
+        if (backends->servers[i]->down)
+            fprintf(to, "%s%s", down++ ? "," : " down=", backends->names[i]);
 }
 
-/* A simulated balancer uses the first server's failure settings for all servers. */
-static void write_failure_settings(FILE *to, const struct nginx_site *site,
-                                   const struct backends *backends)
+static void write_failure_settings(FILE *to, const struct backends *backends)
 {
     const struct nginx_server *first = backends->servers[0];
-    for (uint32_t i = 1; i < backends->count; i++)
-        if (backends->servers[i]->max_fails != first->max_fails ||
-            backends->servers[i]->fail_timeout_ns != first->fail_timeout_ns)
-            nginx_skip_directive(site, backends->servers[i]->directive, "max_fails fail_timeout",
-                                 "all servers of a load balancer use the first server's values",
-                                 "로드 밸런서의 모든 서버에 첫 번째 서버의 값을 적용합니다");
     plan_write_setting(to, "max_fails", first->max_fails, UNIT_COUNT);
     if (first->fail_timeout_ns != 10 * SECOND_NS)
         plan_write_setting(to, "fail_timeout", first->fail_timeout_ns, UNIT_DURATION);
+
+    bool counts_differ = false, timeouts_differ = false;
+    for (uint32_t i = 1; i < backends->count; i++) {
+        counts_differ |= backends->servers[i]->max_fails != first->max_fails;
+        timeouts_differ |= backends->servers[i]->fail_timeout_ns != first->fail_timeout_ns;
+    }
+    for (uint32_t i = 0; counts_differ && i < backends->count; i++)
+        fprintf(to, "%s%u",
+                i > 0 ? "," : " server_max_fails=", (unsigned)backends->servers[i]->max_fails);
+    for (uint32_t i = 0; timeouts_differ && i < backends->count; i++) {
+        char timeout[40];
+        value_add_exact(&TEXT(timeout), backends->servers[i]->fail_timeout_ns, UNIT_DURATION, NULL);
+        fprintf(to, "%s%s", i > 0 ? "," : " server_fail_timeout=", timeout);
+    }
 }
 
-static void write_nginx_settings(FILE *to, const struct nginx_site *site,
+static void write_stream_retries(FILE *to, const struct nginx_settings *settings, uint64_t tries)
+{
+    if (strcmp(settings->next_upstream, "off") == 0)
+        tries = 1;
+    else if (settings->next_upstream_tries != 0)
+        tries = min_u64(tries, settings->next_upstream_tries);
+    plan_write_setting(to, "retries", tries - 1, UNIT_COUNT);
+}
+
+static void write_nginx_settings(FILE *to, const struct nginx_builder *builder,
                                  const struct nginx_route *route, const struct backends *backends)
 {
-    uint64_t tries =
-        route->tries > 0 && route->tries < backends->count ? route->tries : backends->count;
-    if (route->tcp)
+    const struct nginx_site *site = builder->site;
+    const struct nginx_settings *settings = &route->settings;
+    if (settings->is_stream)
         fputs(" mode=tcp", to);
-    if (route->policy)
-        fprintf(to, " policy=%s", route->policy);
+    if (settings->policy)
+        fprintf(to, " policy=%s", settings->policy);
     fputs(" check=no", to);
-    write_failure_settings(to, site, backends);
-    plan_write_setting(to, "retries", tries - 1, UNIT_COUNT);
-    plan_write_setting(to, "timeout_connect", route->connect_ns > MS_NS ? route->connect_ns : MS_NS,
-                       UNIT_DURATION);
-    plan_write_setting(to, "timeout_server", route->read_ns, UNIT_DURATION);
-    if (route->tunnel_ns != 0 && route->tunnel_ns != route->read_ns)
-        plan_write_setting(to, "timeout_tunnel", route->tunnel_ns, UNIT_DURATION);
-    nginx_write_keepalive(to, site, route);
+    write_failure_settings(to, backends);
+    if (settings->is_stream)
+        write_stream_retries(to, settings, backends->count);
+
+    struct nginx_settings tunnel;
+    nginx_conf_settings(&site->file.conf,
+                        nginx_site_handshake(site, route, builder->app.ws_path).pass, &tunnel);
+    plan_write_setting(to, "timeout_connect", max_u64(settings->connect_ns, MS_NS), UNIT_DURATION);
+    plan_write_setting(to, "timeout_server", settings->read_ns, UNIT_DURATION);
+    if (tunnel.read_ns != 0 && tunnel.read_ns != settings->read_ns)
+        plan_write_setting(to, "timeout_tunnel", tunnel.read_ns, UNIT_DURATION);
+    nginx_note_overridden_locations(site, route, tunnel.read_ns);
+
+    nginx_write_keepalive(to, route);
     nginx_write_limits_and_retries(to, site, route);
+    if (settings->client_keepalive_ns != 75 * SECOND_NS)
+        plan_write_setting(to, "client_keepalive_timeout", settings->client_keepalive_ns,
+                           UNIT_DURATION);
+    if (!settings->is_buffered)
+        fputs(" proxy_buffering=no", to);
+    nginx_write_headers(to, site, route, &builder->app);
 }
 
 static void write_nginx_admin_commands(FILE *to, const struct nginx_site *site, const char *name,
@@ -108,8 +140,6 @@ static void write_nginx_admin_commands(FILE *to, const struct nginx_site *site, 
 {
     for (uint32_t i = 0; i < backends->count; i++) {
         const struct nginx_server *server = backends->servers[i];
-        if (server->down)
-            fprintf(to, "tell %s disable server %s\n", name, backends->names[i]);
         if (server->max_conns == 0)
             continue;
         fprintf(to, "tell %s set maxconn server %s %u\n", name, backends->names[i],
@@ -131,6 +161,7 @@ static void balancer_make(struct nginx_builder *builder, const struct nginx_rout
     FILE *to = site->file.import->world;
     struct backends backends = {0};
     char name[PLAN_NAME_BYTES], qualified_name[2 * PLAN_NAME_BYTES];
+    builder->app = (struct nginx_app){0};
     for (uint32_t i = 0; i < route->count; i++)
         add_nginx_backend(builder, route, &site->servers[route->first + i], &backends);
     if (backends.count == 0)
@@ -140,7 +171,7 @@ static void balancer_make(struct nginx_builder *builder, const struct nginx_rout
         is_same = strcmp(backends.names[i], first->names[i]) == 0;
     if (is_same) {
         nginx_skip_directive(
-            site, route->directive, route->name,
+            site, route->settings.pass, route->settings.target,
             "the model merges this location with the first, whose settings it uses",
             "모델에서는 첫 location과 합치고 그 설정을 적용했습니다");
         return;
@@ -149,7 +180,7 @@ static void balancer_make(struct nginx_builder *builder, const struct nginx_rout
         *first = backends;
     snprintf(name, sizeof name, "%s", builder->name);
     snprintf(qualified_name, sizeof qualified_name, "%.15s-%.*s", builder->name,
-             (int)strcspn(route->name, ":") % PLAN_NAME_BYTES, route->name);
+             (int)strcspn(route->settings.target, ":") % PLAN_NAME_BYTES, route->settings.target);
     if (builder->entry_point_count == 0)
         builder->write_host(builder->user, builder->host);
     else
@@ -157,11 +188,11 @@ static void balancer_make(struct nginx_builder *builder, const struct nginx_rout
     nginx_keepalive_explain(to, site, route, name);
     fprintf(to, "add balancer %s on %s", name, builder->host);
     write_nginx_backends(to, &backends);
-    write_nginx_settings(to, site, route, &backends);
+    write_nginx_settings(to, builder, route, &backends);
     fputc('\n', to);
     write_nginx_admin_commands(to, site, name, &backends);
     if (builder->entry_point_count < NGINX_MAX_ENTRY_POINTS) {
-        builder->tcp[builder->entry_point_count] = route->tcp;
+        builder->tcp[builder->entry_point_count] = route->settings.is_stream;
         memcpy(builder->entry_points[builder->entry_point_count++], name, sizeof name);
     }
 }
@@ -172,7 +203,7 @@ void nginx_build(struct nginx_builder *builder)
     /* The route for / comes first, so that it gets nginx's own name. */
     for (int root = 1; root >= 0; root--)
         for (uint32_t i = 0; i < builder->site->route_count; i++)
-            if (builder->site->routes[i].is_root == root)
+            if (builder->site->locations[builder->site->routes[i].location].is_root == root)
                 balancer_make(builder, &builder->site->routes[i], &first);
 }
 
@@ -257,9 +288,9 @@ static uint32_t create_server(void *user, const struct nginx_route *route,
         return 1;
     }
     bool nameless = (address[0] | 32) < 'a' || import_has_word(address, "localhost|unix");
-    const char *base_name = !nameless                    ? address
-                            : strpbrk(route->name, ":.") ? "server"
-                                                         : route->name;
+    const char *base_name = !nameless                               ? address
+                            : strpbrk(route->settings.target, ":.") ? "server"
+                                                                    : route->settings.target;
     snprintf(host, sizeof host, "%.*s", (int)strcspn(base_name, ":."), base_name);
     plan_name(standalone->plan, names[0], host, "server");
     snprintf(host, sizeof host, "%.26s-host", names[0]);

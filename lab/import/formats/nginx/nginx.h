@@ -1,25 +1,20 @@
-/* The parsed configuration of nginx, limited to what the simulated load balancer supports. */
+/* Imports nginx's configuration, which sim/nginx_conf reads, as load balancers. */
 #ifndef LAB_IMPORT_NGINX_H
 #define LAB_IMPORT_NGINX_H
 
 #include "lab/import/common/expand.h"
 #include "lab/import/common/plan.h"
+#include "sim/nginx_conf/nginx_conf.h"
 
-#define NGINX_NAME             128
 #define NGINX_MAX_ENTRY_POINTS 9u /* The maximum number of balancers that clients connect to. */
 
-/* --- file.c: syntax --------------------------------------------------------------------------- */
+/* The balancer's parameters accept no larger values. */
+#define NGINX_MAX_TRIES       1000u
+#define NGINX_MAX_WORKERS     1024u
+#define NGINX_MAX_CONNECTIONS 10000000u
+#define NGINX_MAX_COUNT       1000000000u
 
-/* All directives are in one list, in the order in which nginx reads them, with included files
- * expanded in place. */
-struct nginx_directive {
-    char **words; /* The name, followed by the arguments. */
-    uint32_t count;
-    uint32_t end; /* The index after the last directive in its block. */
-    bool is_block;
-    const char *file;
-    uint32_t line;
-};
+/* --- file.c: files ---------------------------------------------------------------------------- */
 
 struct nginx_file {
     struct import *import;
@@ -29,61 +24,41 @@ struct nginx_file {
     bool (*find)(void *user, const char *pattern, struct variables *files);
     void *user;
     const struct variables *environment; /* The variables for NAME.template files. May be NULL. */
-    struct nginx_directive *directives;
-    uint32_t count, includes;
-    struct variables paths; /* Owns the file names. */
+    struct nginx_conf conf;
 };
 
-/* These add the directives of a text, or of all files that match a pattern. Both report errors
- * for what nginx would reject. */
+void nginx_file_init(struct nginx_file *file, struct import *import, struct plan *plan);
+/* These add the directives of a text, or of all files that match a pattern. */
 void nginx_file_parse(struct nginx_file *file, const char *path, const char *text);
-void nginx_file_include(struct nginx_file *file, const char *pattern);
+bool nginx_file_include(struct nginx_file *file, const char *pattern); /* Returns as `find` does. */
+/* Reports broken syntax as an error, and adds a note for anything else that nginx would refuse. */
+void nginx_file_check(struct nginx_file *file);
 void nginx_file_free(struct nginx_file *file);
 
-/* --- site.c: semantics ------------------------------------------------------------------------ */
+/* --- site.c: routes --------------------------------------------------------------------------- */
 
-struct nginx_server {
-    char address[NGINX_NAME]; /* HOST or HOST:PORT. */
-    const struct nginx_directive *directive;
-    uint64_t weight, max_fails, fail_timeout_ns, max_conns;
-    bool backup, down;
-};
-
-/* The limit and retry directives that apply to a `proxy_pass`. Each is NULL if it is not set. */
-struct nginx_limits {
-    const struct nginx_directive *next_upstream, *limit_req, *limit_conn;
-    uint64_t tries, req_status, conn_status; /* 0 if not set. */
-};
-
-/* The directives of a location that affect connection reuse.  Each is NULL unless it is set. */
-struct nginx_reuse {
-    const struct nginx_directive *http_version, *connection_header, *fastcgi_keep_conn;
-};
-
-/* An upstream, with the settings of a `proxy_pass` that uses it. */
+/* An upstream, with the settings of one `proxy_pass` that uses it. */
 struct nginx_route {
-    char name[NGINX_NAME];
-    const struct nginx_directive *directive;
-    uint32_t first, count;                             /* A range of the site's servers. */
-    const char *policy;                                /* NULL means round robin. */
-    uint64_t connect_ns, read_ns, tries, keepalive_ns; /* The last two are 0 if not set. */
-    uint64_t tunnel_ns;          /* The read timeout of its WebSocket location, or 0. */
-    uint64_t keepalive_requests; /* From the upstream block. */
-    bool is_websocket; /* `directive` is in a location that passes the Upgrade header on. */
-    struct nginx_limits limits;
-    struct nginx_reuse reuse;
-    const struct nginx_directive *keepalive; /* NULL unless the upstream block sets it. */
-    bool has_upstream_block, has_websocket_location;
-    bool tcp, is_root; /* The route is in `stream`; the route is for `location /`. */
+    struct nginx_settings settings;
+    uint32_t first, count; /* A range of the site's servers. */
+    uint32_t location;     /* The index of the location that has these settings. */
+};
+
+/* A block with a `proxy_pass` or a similar directive. */
+struct nginx_location {
+    const struct nginx_directive *pass;
+    uint32_t route;
+    bool is_root;      /* It is `location /`. */
+    bool is_websocket; /* It forwards the Upgrade header. */
 };
 
 struct nginx_site {
     struct nginx_file file;
     struct nginx_server *servers;
     struct nginx_route *routes;
-    uint32_t server_count, route_count;
-    uint64_t processes, connections; /* worker_processes and worker_connections. */
-    bool has_default_keepalive;      /* The version is nginx 1.29.7 or later. */
+    struct nginx_location *locations;
+    uint32_t server_count, route_count, location_count;
+    uint32_t pass_count; /* This includes the locations that were skipped. */
     bool is_version_known;
 };
 
@@ -93,6 +68,33 @@ void nginx_site_close(struct nginx_site *site); /* Accepts NULL. */
 /* Records that a directive is skipped, at its line in its own file. */
 void nginx_skip_directive(const struct nginx_site *site, const struct nginx_directive *directive,
                           const char *name, const char *en, const char *ko);
+void nginx_skip_value(const struct nginx_site *site, const struct nginx_directive *directive,
+                      const char *value);
+/* Records the settings that the route's balancer takes from another location. */
+void nginx_note_overridden_locations(const struct nginx_site *site, const struct nginx_route *route,
+                                     uint64_t tunnel_ns);
+
+/* --- headers.c: forwarded headers ------------------------------------------------------------- */
+
+/* What the other imported files say about a route's backends. */
+struct nginx_app {
+    char ws_path[NGINX_NAME]; /* The path of a handshake, or "" if it is unknown. */
+    bool is_spring;
+};
+
+struct nginx_handshake {
+    const struct nginx_directive *pass;
+    bool has_upgrade, has_connection; /* The backend receives these headers with valid values. */
+    bool is_uncertain; /* The files do not decide, so the import lets handshakes through. */
+};
+
+struct nginx_handshake nginx_pass_handshake(const struct nginx_conf *conf,
+                                            const struct nginx_directive *pass);
+/* Finds the location that takes WebSockets to a route's servers.  `path` is "" if it is unknown. */
+struct nginx_handshake nginx_site_handshake(const struct nginx_site *site,
+                                            const struct nginx_route *route, const char *path);
+void nginx_write_headers(FILE *to, const struct nginx_site *site, const struct nginx_route *route,
+                         const struct nginx_app *app);
 
 /* --- limits_and_retries.c: limits and retries ------------------------------------------------- */
 
@@ -103,14 +105,10 @@ void nginx_write_limits_and_retries(FILE *to, const struct nginx_site *site,
 
 /* Reads the version from the tag of a container image. */
 void nginx_version_read(struct nginx_site *site, const char *image);
-/* Whether a location with these directives would treat connections as the route does. */
-bool nginx_keepalive_matches(const struct nginx_site *site, const struct nginx_route *route,
-                             const struct nginx_reuse *reuse);
 /* Writes a comment with the reason if the balancer does not reuse connections. */
 void nginx_keepalive_explain(FILE *to, const struct nginx_site *site,
                              const struct nginx_route *route, const char *balancer);
-void nginx_write_keepalive(FILE *to, const struct nginx_site *site,
-                           const struct nginx_route *route);
+void nginx_write_keepalive(FILE *to, const struct nginx_route *route);
 
 /* --- nginx.c: balancers ----------------------------------------------------------------------- */
 
@@ -125,6 +123,7 @@ struct nginx_builder {
     /* Writes the line for nginx's host. It is called at most once. */
     void (*write_host)(void *user, char name[PLAN_NAME_BYTES]);
     void *user;
+    struct nginx_app app; /* `list_components` may fill this in for the current route. */
     char host[PLAN_NAME_BYTES];
     char entry_points[NGINX_MAX_ENTRY_POINTS][PLAN_NAME_BYTES];
     bool tcp[NGINX_MAX_ENTRY_POINTS];

@@ -505,10 +505,10 @@ static void report_unreachable_upstream(const struct compose *compose,
                                         const struct compose_service *nginx,
                                         const struct nginx_server *server)
 {
-    const struct nginx_file *file = &nginx->nginx->file;
+    const struct nginx_conf *conf = &nginx->nginx->file.conf;
     const struct address address = address_parse(server->address);
     bool is_own_port = false, may_be_upstream = false;
-    for (const struct nginx_directive *at = file->directives; at < file->directives + file->count;
+    for (const struct nginx_directive *at = conf->directives; at < conf->directives + conf->count;
          at++) {
         const char *value = at->count > 1 ? at->words[1] : "", *colon = strrchr(value, ':');
         if (strcmp(at->words[0], "listen") == 0)

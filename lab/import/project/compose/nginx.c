@@ -10,6 +10,7 @@ struct container {
     struct compose *compose;
     struct compose_service *service;
     const char *workload; /* The workload of a client of the first balancer. */
+    struct nginx_app *app;
 };
 
 /* The official image fills in templates/NAME.template and writes it to conf.d/NAME. */
@@ -39,11 +40,11 @@ static void include_nginx_config_files(struct nginx_file *file,
     char config_path[256];
     if (option && sscanf(option + 9, ASCII_SCAN_WORD(255), config_path) == 1)
         nginx_file_include(file, config_path);
-    for (size_t i = 0; i < sizeof main_files / sizeof *main_files && file->count == 0; i++)
+    for (size_t i = 0; i < sizeof main_files / sizeof *main_files && file->conf.count == 0; i++)
         nginx_file_include(file, main_files[i]);
-    for (size_t i = 0; i < sizeof site_files / sizeof *site_files && file->count == 0; i++)
+    for (size_t i = 0; i < sizeof site_files / sizeof *site_files && file->conf.count == 0; i++)
         nginx_file_include(file, site_files[i]);
-    for (uint32_t i = 0; i < service->mount_count && file->count == 0;
+    for (uint32_t i = 0; i < service->mount_count && file->conf.count == 0;
          i++) /* The service may run envsubst on its own template. */
         if (import_has(service->mounts[i].target, ".template|.tmpl|.tpl"))
             nginx_file_include(file, service->mounts[i].target);
@@ -54,7 +55,7 @@ void compose_nginx_read(struct compose *compose, struct compose_service *service
     if (!import_has(service->program, "nginx|openresty"))
         return;
     struct nginx_site *site = nginx_site_open(compose->import, compose->plan);
-    struct container container = {compose, service, NULL};
+    struct container container = {.compose = compose, .service = service};
     struct variables environment = service->environment;
     environment.keep_unknown = true;
     site->file.find = files_find;
@@ -65,7 +66,7 @@ void compose_nginx_read(struct compose *compose, struct compose_service *service
     site->file.environment = NULL;
     nginx_version_read(site, service->base[0] ? service->base : service->image);
     nginx_site_read(site);
-    if (site->file.count > 0)
+    if (site->file.conf.count > 0)
         service->nginx = site;
     else
         nginx_site_close(site);
@@ -82,7 +83,7 @@ static uint32_t find_nginx_backends(void *user, const struct nginx_route *route,
     if (found < 0)
         return 0;
     struct compose_service *service = &container->compose->services[found];
-    bool is_redis = service->type == PART_STORE && route->tcp;
+    bool is_redis = service->type == PART_STORE && route->settings.is_stream;
     bool web = service->type == PART_SERVER || service->type == PART_STAND_IN ||
                (service->type == PART_BALANCER && !service->is_balancer);
     if (!is_redis && !(web && service->workload))
@@ -90,6 +91,7 @@ static uint32_t find_nginx_backends(void *user, const struct nginx_route *route,
     uint32_t count = service->component_count < capacity ? service->component_count : capacity;
     memcpy(names, service->names, (size_t)count * PLAN_NAME_BYTES);
     service->is_called = service->behind_balancer = true;
+    container->app->is_spring |= service->spring != NULL;
     if (!container->workload && count > 0)
         container->workload = is_redis ? "op=get" : "op=http";
     return count;
@@ -104,7 +106,7 @@ static void machine_make(void *user, char name[PLAN_NAME_BYTES])
 
 bool compose_nginx_make(struct compose *compose, struct compose_service *service, const char *name)
 {
-    struct container container = {compose, service, NULL};
+    struct container container = {.compose = compose, .service = service};
     struct nginx_builder builder = {.site = service->nginx,
                                     .name = name,
                                     .list_components = find_nginx_backends,
@@ -112,6 +114,7 @@ bool compose_nginx_make(struct compose *compose, struct compose_service *service
                                     .user = &container};
     if (!service->nginx)
         return false;
+    container.app = &builder.app;
     nginx_build(&builder);
     for (uint32_t i = 1; i < builder.entry_point_count; i++)
         if (builder.tcp[i] == builder.tcp[0])
@@ -120,11 +123,11 @@ bool compose_nginx_make(struct compose *compose, struct compose_service *service
     for (uint32_t i = service->nginx->route_count; i-- > 0;) {
         const struct nginx_route *route = &service->nginx->routes[i];
         import_fact(compose->import, "timeout_server", NULL,
-                    (struct source_line){route->directive->file, route->directive->line},
+                    (struct source_line){route->settings.pass->file, route->settings.pass->line},
                     tr(compose->import->language, "this route's proxy_read_timeout is %u s",
                        "이 라우트의 proxy_read_timeout은 %u초"),
-                    (unsigned)(route->read_ns / SECOND_NS))
-            ->number = (uint32_t)(route->read_ns / SECOND_NS);
+                    (unsigned)(route->settings.read_ns / SECOND_NS))
+            ->number = (uint32_t)(route->settings.read_ns / SECOND_NS);
     }
     return builder.entry_point_count > 0;
 }
