@@ -28,7 +28,7 @@ void bus_connect(struct world *world, uint32_t id, uint32_t node_index)
 {
     static const struct tcp_options options = {.nodelay = true, .port = BUS_PORT};
     struct cluster_node *node = node_at(world, cluster_of(world, id), node_index);
-    if (node->component == 0)
+    if (node->component == 0 || node_is(node, NODE_NOADDR))
         return;
     const struct component *peer = component_at(world, node->component);
     bool is_known_address = peer->kind == KIND_STORE && peer->machine == node->machine;
@@ -86,7 +86,7 @@ static struct bus_header *write_bus_header(struct world *world, uint32_t id,
 
 static bool may_gossip(const struct cluster_node *node, uint64_t message_number)
 {
-    return !node_is(node, NODE_PFAIL | NODE_HANDSHAKE) &&
+    return !node_is(node, NODE_PFAIL | NODE_HANDSHAKE | NODE_NOADDR) &&
            (node->link != 0 || node->slot_count != 0) &&
            node->last_gossip_message != message_number;
 }
@@ -109,7 +109,8 @@ static uint32_t choose_gossip_nodes(struct world *world, struct cluster *cluster
         chosen[count++] = node_index;
     }
     for (uint32_t row = 2; row <= node_count && count < max_count; row++)
-        if (node_is(node_at(world, cluster, row), NODE_PFAIL))
+        if (node_is(node_at(world, cluster, row), NODE_PFAIL) &&
+            !node_is(node_at(world, cluster, row), NODE_NOADDR))
             chosen[count++] = row;
     return count;
 }

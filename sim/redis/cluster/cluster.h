@@ -38,6 +38,7 @@ enum node_flag {
     NODE_PFAIL = 4,      /* This node gets no reply from the node. */
     NODE_FAIL = 8,       /* A majority of masters gets no reply from the node. */
     NODE_HANDSHAKE = 32, /* The node has not replied yet, so its ID is a random one. */
+    NODE_NOADDR = 64,    /* Another ID replied at its address, so nothing monitors it. */
     NODE_MEET = 128,     /* The first message to the node is a MEET. */
     NODE_HAD_REPLICAS = 256,
     NODE_NO_FAILOVER = 512

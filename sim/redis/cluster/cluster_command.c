@@ -27,9 +27,10 @@ static void append_cluster_node_flags(struct text *text, const struct cluster_no
     static const struct {
         unsigned flag;
         const char *name;
-    } flag_names[] = {{NODE_MASTER, "master,"},       {NODE_REPLICA, "slave,"},
-                      {NODE_PFAIL, "fail?,"},         {NODE_FAIL, "fail,"},
-                      {NODE_HANDSHAKE, "handshake,"}, {NODE_NO_FAILOVER, "nofailover,"}};
+    } flag_names[] = {{NODE_MASTER, "master,"},         {NODE_REPLICA, "slave,"},
+                      {NODE_PFAIL, "fail?,"},           {NODE_FAIL, "fail,"},
+                      {NODE_HANDSHAKE, "handshake,"},   {NODE_NOADDR, "noaddr,"},
+                      {NODE_NO_FAILOVER, "nofailover,"}};
     text_add(text, is_self ? "myself," : "");
     for (unsigned i = 0; i < sizeof flag_names / sizeof flag_names[0]; i++)
         text_add(text, node_is(node, flag_names[i].flag) ? flag_names[i].name : "");
@@ -71,6 +72,8 @@ static void append_cluster_nodes_line(const struct query *query, const struct cl
         text_add_ip(text, node->handshake_address.ip);
         text_printf(text, ":%u@%u ", node->handshake_address.port,
                     node->handshake_address.bus_port);
+    } else if (node_is(node, NODE_NOADDR)) {
+        text_add(text, ":0@0 ");
     } else {
         uint16_t port = query_ip_add(text, query, node->component);
         text_printf(text, ":%u@%u ", port, port + BUS_PORT_OFFSET);
@@ -171,6 +174,14 @@ void redis_cluster_reset(struct query *query)
     const struct cluster *cluster = cluster_require_enabled(query);
     if (cluster == NULL)
         return;
+    if (query->count > 3) {
+        reply_subcommand_syntax_error(query);
+        return;
+    }
+    if (query->count == 3 && !query_is(query, 2, "HARD") && !query_is(query, 2, "SOFT")) {
+        reply_error(query->reply, "ERR syntax error");
+        return;
+    }
     if (node_is(node_self(query->world, cluster), NODE_MASTER) && query_keys(query)->keys != 0) {
         reply_error(query->reply,
                     "ERR CLUSTER RESET can't be called with master nodes containing keys");

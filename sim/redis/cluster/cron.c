@@ -35,7 +35,7 @@ static bool check_node_timeout(struct world *world, uint32_t id, uint32_t node_i
     struct cluster_node *node = node_at(world, cluster, node_index);
     uint64_t now = cluster_ms(world), timeout = cluster_node_timeout_ms(world, id);
     uint64_t ping_age = now - node->ping_sent, data_age = now - node->data_received;
-    if (node_is(node, NODE_HANDSHAKE))
+    if (node_is(node, NODE_HANDSHAKE | NODE_NOADDR))
         return false;
     if (node->link != 0 && now - node->link_created_ms > timeout && node->ping_sent != 0 &&
         ping_age > timeout / 2 && data_age > timeout / 2)

@@ -39,6 +39,20 @@ static void record_pong_received(struct world *world, uint32_t id, uint32_t send
     }
 }
 
+/* Forgets the address of a link's node if another ID replies there. Returns true if it did. */
+static bool drop_mismatched_address(struct world *world, uint32_t id, uint32_t connection,
+                                    const struct bus_header *pong)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    uint32_t node_index = bus_find_link(world, cluster, connection);
+    if (node_index == 0 || node_at(world, cluster, node_index)->name == pong->name)
+        return false;
+
+    node_at(world, cluster, node_index)->flags |= NODE_NOADDR;
+    bus_close_link(world, id, node_index);
+    return true;
+}
+
 static void update_sender_role(struct world *world, struct cluster *cluster, uint32_t sender_index,
                                const struct bus_header *header)
 {
@@ -180,6 +194,9 @@ void bus_handle_message(struct world *world, uint32_t id, uint32_t connection,
         node_at(world, cluster, sender_index)->data_received = cluster_ms(world);
         update_epochs_from_header(world, id, sender_index, header);
     }
+    if (message->type == BUS_PONG && connection != 0 &&
+        drop_mismatched_address(world, id, connection, header))
+        return;
     if (message->type == BUS_MEET && sender_index == 0)
         cluster_handshake_start(world, id, header->component,
                                 cluster_address_of(world, header->component), false);

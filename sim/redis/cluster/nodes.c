@@ -66,7 +66,15 @@ void cluster_reset(struct world *world, uint32_t id, bool hard)
         redis_log_notice(world, id, "Node hard reset, now I'm %s",
                          REPL_ID(node_self(world, cluster)->name));
     }
+
+    const uint64_t epoch = cluster->epoch, vote_epoch = cluster->vote_epoch;
+    const uint64_t config_epoch = node_self(world, cluster)->config_epoch;
     reset_node_table(world, id, cluster);
+    if (!hard && cluster->nodes.count != 0) {
+        cluster->epoch = epoch;
+        cluster->vote_epoch = vote_epoch;
+        node_self(world, cluster)->config_epoch = config_epoch;
+    }
     manual_failover_reset(world, id);
 }
 

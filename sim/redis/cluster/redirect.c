@@ -19,6 +19,12 @@ uint32_t cluster_query_slot(const struct query *query)
     return slot;
 }
 
+static bool slot_owner_has_address(const struct world *world, uint32_t id, uint32_t slot)
+{
+    const struct cluster *cluster = cluster_of(world, id);
+    return !node_is(node_at(world, cluster, cluster->owner[slot]), NODE_NOADDR);
+}
+
 /* Replies with an error such as "MOVED 12182 10.0.0.3:6379". */
 static void reply_moved_error(struct query *query, uint32_t slot, uint32_t target)
 {
@@ -27,7 +33,10 @@ static void reply_moved_error(struct query *query, uint32_t slot, uint32_t targe
     text_add(&text, "MOVED ");
     text_add_u64(&text, slot);
     text_add_char(&text, ' ');
-    query_append_address(&text, query, target);
+    if (slot_owner_has_address(query->world, query->id, slot))
+        query_append_address(&text, query, target);
+    else
+        text_add(&text, ":0");
     reply_error(query->reply, message);
 }
 
@@ -100,5 +109,5 @@ uint32_t cluster_redirect_target(const struct world *world, uint32_t id, const s
             ? check_shard_channel_slot(world, id, *slot, &target)
             : cluster_check_slot(world, id, *slot, (command->flags & COMMAND_WRITES) == 0,
                                  cluster_of(world, id)->read_only != 0, &target);
-    return type == RESP_MOVED ? target : 0;
+    return type == RESP_MOVED && slot_owner_has_address(world, id, *slot) ? target : 0;
 }

@@ -89,6 +89,9 @@ static void append_failed_peers(struct text_table *table, const struct world *wo
             text_printf(cell, "%s%s %s", failed++ == 0 ? "" : ", ",
                         component_at(world, node->component)->name,
                         node_is(node, NODE_FAIL) ? "fail" : "fail?");
+        else if (node_is(node, NODE_NOADDR))
+            text_printf(cell, "%s%s noaddr", failed++ == 0 ? "" : ", ",
+                        component_at(world, node->component)->name);
     }
     if (failed == 0)
         text_add(cell, tr(table->language, "all healthy", "모두 정상"));

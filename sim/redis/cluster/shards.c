@@ -52,7 +52,7 @@ static void reply_node(struct query *query, const struct cluster_node *node, uin
     char ip[24] = "";
     struct text text = TEXT(ip);
     (void)node_index;
-    uint16_t port = query_ip_add(&text, query, node->component);
+    uint16_t port = node_is(node, NODE_NOADDR) ? 0 : query_ip_add(&text, query, node->component);
     reply_array(query->reply, 4);
     reply_words(query->reply, ip);
     reply_integer(query->reply, port);
@@ -97,12 +97,14 @@ static void reply_member(struct query *query, const struct cluster_node *node, u
         node_index == 1 ? store_at(query->world, query->id)->repl.offset : node->offset;
     char ip[24] = "";
     struct text text = TEXT(ip);
-    uint16_t port = query_ip_add(&text, query, node->component);
-    reply_map(reply, 7);
+    uint16_t port = node_is(node, NODE_NOADDR) ? 0 : query_ip_add(&text, query, node->component);
+    reply_map(reply, 6U + (port != 0));
     reply_words(reply, "id");
     reply_node_id(reply, node);
-    reply_words(reply, "port");
-    reply_integer(reply, port);
+    if (port != 0) {
+        reply_words(reply, "port");
+        reply_integer(reply, port);
+    }
     reply_words(reply, "ip");
     reply_words(reply, ip);
     reply_words(reply, "endpoint");

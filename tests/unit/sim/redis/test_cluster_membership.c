@@ -28,6 +28,8 @@ static void wrong_arguments_get_redis_errors(void **unused)
         {"tell n1 CLUSTER MEET redis-2 6379", NULL, "Invalid node address specified: redis-2:6379"},
         {"tell n1 CLUSTER MEET 10.0.0.2 60000", NULL, "ERR Invalid node address specified"},
         {"tell n1 CLUSTER MEET 10.0.0.2 x", NULL, "ERR Invalid TCP base port specified: x"},
+        {"tell n4 CLUSTER RESET bogus", NULL, "ERR syntax error"},
+        {"tell n4 CLUSTER RESET SOFT HARD", NULL, "wrong number of arguments"},
         {"tell n1 CLUSTER FORGET redis-2", NULL, "ERR Unknown node redis-2"},
         {"tell n1 CLUSTER FORGET", "n1", "can't forget myself"},
         {"tell n4 CLUSTER FORGET", "n1", "ERR Can't forget my master!"},
@@ -129,10 +131,26 @@ static void replicas_avoid_the_host_of_their_master(void **unused)
     plain_close(world);
 }
 
+static void only_a_hard_reset_changes_the_epoch_and_loses_the_address(void **unused)
+{
+    (void)unused;
+    struct world *world = cluster_world(1, "cluster-node-timeout=2s");
+    plain_say(world, "tell n3 CLUSTER RESET");
+    expect_output(world, "tell n3 CLUSTER INFO", "", "cluster_my_epoch:3");
+    plain_say(world, "tell n3 CLUSTER RESET HARD");
+    expect_output(world, "tell n3 CLUSTER INFO", "", "cluster_current_epoch:0");
+    plain_run_ms(world, 15000);
+    expect_output(world, "tell n1 CLUSTER NODES", "", " :0@0 master,noaddr ");
+    expect_output(world, "tell n1 CLUSTER INFO", "", "cluster_state:ok");
+    expect_output(world, "tell n1 GET foo", "", "MOVED 12182 :0");
+    plain_close(world);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(wrong_arguments_get_redis_errors),
+        cmocka_unit_test(only_a_hard_reset_changes_the_epoch_and_loses_the_address),
         cmocka_unit_test(useless_handshakes_are_dropped),
         cmocka_unit_test(a_forgotten_master_returns_after_the_ban),
         cmocka_unit_test(a_deleted_replica_can_join_again),
