@@ -237,6 +237,19 @@ static void parse_haproxy_server_timeout(struct haproxy_reader *reader)
                            &reader->proxy->server_timeout_ns);
 }
 
+static void parse_haproxy_client_timeout(struct haproxy_reader *reader)
+{
+    /* A value that cannot be read, such as an unset variable, must not reject the whole file. */
+    struct error error;
+    uint64_t timeout_ns;
+    const char *value = command_word(reader->command, reader->command->count > 2 ? 2 : 1);
+    if (haproxy_parse_time(value, &timeout_ns, &error) && timeout_ns <= INT32_MAX * MS_NS)
+        reader->proxy->client_timeout_ns = timeout_ns;
+    else
+        haproxy_skip_line(reader, "timeout client", "the value is not a valid timeout",
+                          "올바른 타임아웃 값이 아닙니다");
+}
+
 static void parse_haproxy_tunnel_timeout(struct haproxy_reader *reader)
 {
     haproxy_parse_duration(reader, 2, "timeout_tunnel", &reader->proxy->tunnel_timeout_ns);
@@ -280,6 +293,8 @@ static const struct {
                           {"contimeout", parse_haproxy_connect_timeout},
                           {"timeout server", parse_haproxy_server_timeout},
                           {"srvtimeout", parse_haproxy_server_timeout},
+                          {"timeout client", parse_haproxy_client_timeout},
+                          {"clitimeout", parse_haproxy_client_timeout},
                           {"timeout tunnel", parse_haproxy_tunnel_timeout},
                           {"option allbackups", parse_haproxy_allbackups},
                           {"server", haproxy_parse_server},
@@ -404,6 +419,7 @@ static void begin_proxy(struct haproxy_reader *reader, enum haproxy_section sect
     const struct haproxy_proxy *defaults =
         resets_defaults || section == SECTION_GLOBAL ? NULL : defaults_of(reader);
     struct haproxy_proxy proxy = {.connect_timeout_ns = HAPROXY_UNSET,
+                                  .client_timeout_ns = HAPROXY_UNSET,
                                   .server_timeout_ns = HAPROXY_UNSET,
                                   .tunnel_timeout_ns = HAPROXY_UNSET,
                                   .retries = HAPROXY_UNSET,

@@ -197,6 +197,19 @@ static void write_ring_settings(struct maker *builder, const struct haproxy_prox
             has_all_ids ? "fixed" : "position");
 }
 
+/* Without `timeout tunnel`, the shorter of the client's and the server's timeouts closes an idle
+ * tunnel. A timeout of 0 is infinite. */
+static uint64_t haproxy_tunnel_timeout_ns(const struct haproxy_proxy *frontend,
+                                          const struct haproxy_proxy *backend)
+{
+    const uint64_t client_ns = frontend->client_timeout_ns, server_ns = backend->server_timeout_ns;
+    const bool is_set =
+        backend->tunnel_timeout_ns != HAPROXY_UNSET && backend->tunnel_timeout_ns != 0;
+    if (!is_set && client_ns != 0 && (server_ns == 0 || client_ns < server_ns))
+        return client_ns;
+    return backend->tunnel_timeout_ns;
+}
+
 static void write_balancer_settings(struct maker *builder, const struct haproxy_proxy *frontend,
                                     const struct haproxy_proxy *backend, bool serves_redis)
 {
@@ -219,7 +232,7 @@ static void write_balancer_settings(struct maker *builder, const struct haproxy_
              backend->connect_timeout_ns == HAPROXY_UNSET ? 180 * SECOND_NS
                                                           : backend->connect_timeout_ns);
     add_time(to, "timeout_server", backend->server_timeout_ns);
-    add_time(to, "timeout_tunnel", backend->tunnel_timeout_ns);
+    add_time(to, "timeout_tunnel", haproxy_tunnel_timeout_ns(frontend, backend));
     add_count(to, "maxconn", maxconn);
     if (!backend->tcp && !serves_redis)
         /* This corresponds to pool-purge-delay. */
