@@ -167,6 +167,19 @@ static bool quantile_value(const struct promql_query *query, const struct node *
 
 /* --- Selectors -------------------------------------------------------------------------------- */
 
+static bool selector_lists_name(const struct expression *expression,
+                                const struct selector *selector, const char *name)
+{
+    const char *at = expression->source + selector->listed.at, *end = at + selector->listed.bytes;
+    while (at < end) {
+        size_t bytes = strcspn(at, "|'\"");
+        if (bytes == strlen(name) && memcmp(at, name, bytes) == 0)
+            return true;
+        at += bytes + 1;
+    }
+    return false;
+}
+
 /* Finds the series for a row's labels. Returns false if the selector does not match it. */
 static bool selector_series(const struct promql_query *query, const struct selector *selector,
                             struct labels labels, struct series_name *series)
@@ -175,6 +188,8 @@ static bool selector_series(const struct promql_query *query, const struct selec
     if (labels.target == 0 || (selector->component.bytes && labels.target != selector->target))
         return false;
     const char *name = samples_target_name(query->world, query->samples, labels.target);
+    if (selector->listed.at != 0 && !selector_lists_name(expression, selector, name))
+        return false;
     for (unsigned i = 0; i < selector->excluded_count; i++)
         if (strcmp(SOURCE_SPAN_COPY(expression, selector->excluded[i]), name) == 0)
             return false;

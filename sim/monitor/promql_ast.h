@@ -23,6 +23,7 @@ struct selector {
     struct source_span component;              /* the component's name, or empty to select all */
     struct source_span metric;                 /* the metric's name, without the component */
     struct source_span excluded[EXCLUDED_MAX]; /* name!="..." */
+    struct source_span listed;                 /* name=~"a|b"; `at` is 0 without such a matcher */
     uint8_t excluded_count;
     uint8_t bucket;    /* le="...", or 0 for all buckets */
     bool is_histogram; /* The metric has buckets. */

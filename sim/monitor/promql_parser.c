@@ -80,7 +80,24 @@ static bool read_bucket(struct reader *reader, struct selector *selector, struct
     return false;
 }
 
-/* Parses one label matcher: name="cache", name!="cache" or le="0.5". */
+/* Parses =~"a|b". A list of names is the only supported regular expression. */
+static bool read_name_list(struct reader *reader, struct selector *selector)
+{
+    const char *at = reader_peek(reader);
+    if (selector->listed.at != 0 || at[0] != '=' || (at[2] != '"' && at[2] != '\''))
+        return false;
+
+    uint32_t end = 3;
+    while (is_letter(at[end]) || ascii_is_digit(at[end]) || at[end] == '-' || at[end] == '|')
+        end++;
+    if (at[end] != at[2])
+        return false;
+    selector->listed = (struct source_span){(uint16_t)(reader->at + 3), (uint16_t)(end - 3)};
+    reader->at += end + 1;
+    return true;
+}
+
+/* Parses one label matcher: name="cache", name=~"a|b", name!="cache" or le="0.5". */
 static bool read_matcher(struct reader *reader, struct selector *selector)
 {
     struct source_span label = reader_token_span(reader);
@@ -93,6 +110,8 @@ static bool read_matcher(struct reader *reader, struct selector *selector)
     bool is_negated = at[0] == '!' && at[1] == '=';
     struct source_span operator_span = {(uint16_t)reader->at, 2};
     if ((at[0] == '=' || at[0] == '!') && at[1] == '~') {
+        if (!is_le && read_name_list(reader, selector))
+            return true;
         reader_fail(reader, ERROR_PROMQL_NOT_BUILT, operator_span, NULL);
         return false;
     }

@@ -58,6 +58,11 @@ static void selector_write(const struct writer *writer, const struct selector *s
     if (selector->metric_index[kind] != SERIES_UP &&
         selector->metric_index[kind] >= kind_metric_count(catalog[kind]))
         label_write(writer, "outcome=", SOURCE_SPAN_COPY(expression, selector->metric), &any);
+    if (selector->listed.at != 0)
+        label_write(
+            writer, "name=~",
+            source_span_copy(expression, selector->listed, (char[PROMQL_BYTES]){0}, PROMQL_BYTES),
+            &any);
     for (unsigned i = 0; i < selector->excluded_count; i++)
         label_write(writer, "name!=", SOURCE_SPAN_COPY(expression, selector->excluded[i]), &any);
     if (selector->bucket)
