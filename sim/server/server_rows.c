@@ -408,6 +408,11 @@ const struct parameter server_parameters[] = {
         {"ws_path", UNIT_TEXT, 0, 0, "/ws", NULL, true,
          "Path of the WebSocket endpoint, for curl and for nginx's locations",
          "WebSocket 엔드포인트의 경로. curl 요청과 nginx의 location 선택에 쓰입니다"},
+    [SERVER_PUBLISH_CHAT] = {"publish_chat", UNIT_BOOLEAN, 0, 1, "yes", NULL, false,
+                             "Sends chat messages to publish=. With no, only HTTP requests publish "
+                             "there, and the chat uses bus= or stays on this server",
+                             "채팅 메시지도 publish=로 발행합니다. no이면 HTTP 요청만 발행하고, "
+                             "채팅은 bus=를 쓰거나 이 서버 안에서만 전달합니다"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

@@ -13,7 +13,9 @@ static bool is_set(const struct world *world, uint32_t id, enum server_parameter
 
 const char *bus_names(const struct world *world, uint32_t id)
 {
-    return parameter_text(world, id, is_set(world, id, SERVER_BUS) ? SERVER_BUS : SERVER_PUBLISH);
+    if (is_set(world, id, SERVER_BUS) || parameter_get(world, id, SERVER_PUBLISH_CHAT) == 0)
+        return parameter_text(world, id, SERVER_BUS);
+    return parameter_text(world, id, SERVER_PUBLISH);
 }
 
 const char *bus_sentinel_names(const struct world *world, const char *names)
@@ -65,7 +67,8 @@ bool bus_check(struct world *world, uint32_t id, const uint64_t *values, struct 
     bool has_bus = string_at(world, (ref)values[SERVER_BUS])[0] != 0;
     bool has_subscribe = string_at(world, (ref)values[SERVER_SUBSCRIBE])[0] != 0;
     uint16_t conflicting = has_subscribe ? SERVER_SUBSCRIBE : SERVER_PUBLISH;
-    if (has_bus && string_at(world, (ref)values[conflicting])[0] != 0)
+    if (has_bus && (has_subscribe || values[SERVER_PUBLISH_CHAT] != 0) &&
+        string_at(world, (ref)values[conflicting])[0] != 0)
         return error_set(error, ERROR_BUS_TWICE, conflicting, server_parameters[conflicting].name);
     return check_bus_names(world, id, values, SERVER_BUS, error) &&
            check_bus_names(world, id, values, SERVER_SUBSCRIBE, error) &&
