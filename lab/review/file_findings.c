@@ -128,17 +128,117 @@ static void background_finding_add(struct review *review, const struct fact *fac
                      facts_find(&review->facts, fact->component, FACT_TIMEOUT, fact->target));
 }
 
+static void no_upgrade_finding_add(struct review *review, const struct fact *fact)
+{
+    struct review_finding *finding = finding_add(review, FINDING_NO_UPGRADE, fact->component);
+    const char *proxy = review_label(review, fact->component);
+    text_printf(&TEXT(finding->title),
+                TR("%s does not forward WebSocket upgrades", "%s: WebSocket 업그레이드 헤더 누락"),
+                proxy);
+    finding_cite(finding, fact);
+    if (finding->is_question)
+        text_add(&TEXT(finding->question),
+                 TR("Do WebSocket handshakes use this location as it is written?",
+                    "WebSocket 핸드셰이크가 이 location의 설정대로 전달됩니까?"));
+
+    struct text consequence = TEXT(finding->consequence);
+    text_add(&consequence,
+             TR("Without the Upgrade and Connection headers, the app responds to every handshake "
+                "with 400.",
+                "Upgrade와 Connection 헤더가 없으면 앱이 모든 핸드셰이크에 400으로 응답합니다."));
+    if (fact->number != 0) {
+        finding->severity = SEVERITY_MEDIUM;
+        text_add(&consequence, TR(" SockJS clients fall back to HTTP.",
+                                  " SockJS 클라이언트는 HTTP 전송으로 폴백합니다."));
+    }
+    finding_add_fix(finding,
+                    "proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; "
+                    "proxy_set_header Connection \"upgrade\"; proxy_set_header Host $http_host;",
+                    TR("Each line appears once in the location of the WebSocket endpoint.",
+                       "WebSocket 엔드포인트의 location에 각 줄이 한 번씩 있어야 합니다."),
+                    TR("A location that sets any header inherits none, so repeat the others there.",
+                       "헤더를 하나라도 설정한 location은 상위 헤더를 상속하지 않으므로 나머지도 "
+                       "다시 적어야 합니다."))
+        ->is_recommended = true;
+}
+
+static void no_chat_bus_finding_add(struct review *review, const struct fact *fact)
+{
+    struct review_finding *finding = finding_add(review, FINDING_NO_CHAT_BUS, fact->component);
+    text_printf(&TEXT(finding->title),
+                TR("Chat messages on %s miss the other instances",
+                   "%s: 다른 인스턴스에 전달되지 않는 채팅 메시지"),
+                review_label(review, fact->component));
+    finding_cite(finding, fact);
+    if (finding->is_question)
+        text_add(&TEXT(finding->question),
+                 TR("Does every instance with users receive every chat message?",
+                    "사용자가 접속한 모든 인스턴스가 모든 채팅 메시지를 받습니까?"));
+
+    text_add(&TEXT(finding->consequence),
+             TR("A simple broker delivers only to its own instance's users, so without a bus the "
+                "others miss the message, and no error is logged.",
+                "심플 브로커는 같은 인스턴스의 사용자에게만 전달하므로, 버스가 없으면 다른 "
+                "사용자는 메시지를 받지 못하고 에러도 남지 않습니다."));
+    finding_add_fix(
+        finding,
+        TR("Send chat messages through Redis Pub/Sub", "채팅 메시지를 Redis Pub/Sub으로 전달"),
+        TR("Every instance subscribes, and passes the messages to its own users.",
+           "모든 인스턴스가 구독하고, 받은 메시지를 자신의 사용자에게 전달해야 합니다."),
+        TR("An instance misses the messages that are published while it is disconnected.",
+           "구독이 끊긴 동안 발행된 메시지는 받지 못합니다."))
+        ->is_recommended = true;
+}
+
+static void exporter_up_finding_add(struct review *review, const struct fact *fact)
+{
+    struct review_finding *finding = finding_add(review, FINDING_EXPORTER_UP, fact->component);
+    text_printf(
+        &TEXT(finding->title),
+        TR("up == 0 does not fire when %s dies", "%s: 다운되어도 발생하지 않는 up == 0 알림"),
+        review_label(review, fact->component));
+    finding_cite(finding, fact);
+    if (finding->is_question)
+        text_printf(&TEXT(finding->question),
+                    TR("Does a rule file that was not read check %s?",
+                       "읽지 못한 규칙 파일에 %s 알림이 있습니까?"),
+                    fact->target);
+
+    char change[REVIEW_TEXT_BYTES];
+    text_printf(
+        &TEXT(finding->consequence),
+        TR("Prometheus scrapes the exporter, which keeps responding. Therefore up stays 1, and "
+           "only %s becomes 0.",
+           "Prometheus가 수집하는 익스포터는 계속 응답하므로 up은 1로 남고 %s만 0이 됩니다."),
+        fact->target);
+    text_printf(&TEXT(change), TR("Add an alert on %s == 0", "%s == 0 알림 추가"), fact->target);
+    finding_add_fix(finding, change,
+                    TR("The alert on up stays, because it detects a dead exporter.",
+                       "익스포터 다운을 감지하는 up 알림은 그대로 둡니다."),
+                    TR("It also fires if the exporter's address or password is wrong.",
+                       "익스포터에 설정한 주소나 비밀번호가 틀려도 알림이 발생합니다."))
+        ->is_recommended = true;
+}
+
 void file_findings_collect(struct review *review)
 {
+    static const struct {
+        const char *key;
+        void (*add)(struct review *, const struct fact *);
+        bool can_be_question;
+    } collectors[] = {{FACT_NO_EFFECT, no_effect_finding_add, false},
+                      {FACT_NO_VOLUME, no_volume_finding_add, false},
+                      {FACT_EMPTY_DIR, empty_dir_finding_add, false},
+                      {FACT_BACKGROUND_CALL, background_finding_add, false},
+                      {FACT_NO_UPGRADE, no_upgrade_finding_add, true},
+                      {FACT_NO_CHAT_BUS, no_chat_bus_finding_add, true},
+                      {FACT_EXPORTER_UP, exporter_up_finding_add, true}};
     for (uint32_t i = 0; i < review->facts.count; i++) {
         const struct fact *fact = &review->facts.rows[i];
-        void (*add)(struct review *, const struct fact *) =
-            strcmp(fact->key, FACT_NO_EFFECT) == 0         ? no_effect_finding_add
-            : strcmp(fact->key, FACT_NO_VOLUME) == 0       ? no_volume_finding_add
-            : strcmp(fact->key, FACT_EMPTY_DIR) == 0       ? empty_dir_finding_add
-            : strcmp(fact->key, FACT_BACKGROUND_CALL) == 0 ? background_finding_add
-                                                           : NULL;
-        if (add && fact->basis != BASIS_UNKNOWN && !is_repeated(&review->facts, fact))
-            add(review, fact);
+        for (size_t j = 0; j < sizeof collectors / sizeof *collectors; j++)
+            if (strcmp(fact->key, collectors[j].key) == 0 &&
+                (fact->basis != BASIS_UNKNOWN || collectors[j].can_be_question) &&
+                !is_repeated(&review->facts, fact))
+                collectors[j].add(review, fact);
     }
 }

@@ -8,6 +8,9 @@ static const struct {
     const char *name, *lesson;
     enum review_severity severity;
 } finding_kinds[FINDING_KINDS] = {
+    [FINDING_NO_UPGRADE] = {"no-upgrade-header", "taxi", SEVERITY_HIGH},
+    [FINDING_NO_CHAT_BUS] = {"no-chat-bus", "second-server", SEVERITY_HIGH},
+    [FINDING_EXPORTER_UP] = {"exporter-up", "alarm", SEVERITY_MEDIUM},
     [FINDING_HTTP_IN_TRANSACTION] = {"http-in-transaction", "ten-connections", SEVERITY_HIGH},
     [FINDING_SEND_IN_TRANSACTION] = {"send-in-transaction", "outbox", SEVERITY_HIGH},
     [FINDING_NO_EFFECT] = {"setting-without-effect", NULL, SEVERITY_MEDIUM},
@@ -28,12 +31,13 @@ const char *finding_kind_name(enum finding_kind kind)
 
 const char *review_scope(enum language language)
 {
-    return tr(language,
-              "This review checks timeouts, Redis persistence and single points of failure. It "
-              "finds no other kind of problem, and misses calls that a @Transactional method makes "
-              "through another bean.",
-              "이 검토는 타임아웃, Redis 영속화, 단일 장애 지점을 확인합니다. 다른 종류의 문제와 "
-              "@Transactional에서 다른 빈을 거치는 호출은 찾지 못합니다.");
+    return tr(
+        language,
+        "This review checks timeouts, Redis persistence, single points of failure and three chat "
+        "and alert mistakes. It misses other problems, and calls that a @Transactional method "
+        "makes through another bean.",
+        "이 검토는 타임아웃, Redis 영속화, 단일 장애 지점, 채팅과 알림의 실수 세 가지를 "
+        "확인합니다. 다른 종류의 문제와 @Transactional에서 다른 빈을 거치는 호출은 찾지 못합니다.");
 }
 
 struct review_finding *finding_add(struct review *review, enum finding_kind kind,

@@ -78,6 +78,9 @@ enum review_severity {
 
 /* Among findings of the same severity, the earlier kind comes first. */
 enum finding_kind {
+    FINDING_NO_UPGRADE,
+    FINDING_NO_CHAT_BUS,
+    FINDING_EXPORTER_UP,
     FINDING_HTTP_IN_TRANSACTION,
     FINDING_SEND_IN_TRANSACTION,
     FINDING_NO_EFFECT,

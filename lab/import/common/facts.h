@@ -72,6 +72,16 @@ struct source_line {
 #define FACT_JOB_QUEUE                                                                             \
     "job-queue" /* The location is a worker that takes its jobs from this Redis. */
 
+/* --- Chats and alerts. Each is an unknown fact if the files do not decide it. --- */
+
+/* The location is a proxy_pass that breaks the target's WebSocket handshake. The number is 1 if
+ * SockJS can fall back to HTTP. */
+#define FACT_NO_UPGRADE  "no-upgrade"
+#define FACT_NO_CHAT_BUS "no-chat-bus" /* Several instances each have their own simple broker. */
+/* The location is an alert on the `up` of this component's exporter, and the target is the metric
+ * that no rule uses, such as redis_up. */
+#define FACT_EXPORTER_UP "exporter-up"
+
 /* --- Spring's properties. --- */
 
 /* The text is the release, such as "3.3", and the number is 100 * major + minor. */

@@ -226,6 +226,27 @@ static const struct backend *backend_of_driver(const struct compose_service *ser
     return NULL;
 }
 
+/* If nothing names the database behind a placeholder, this reports that it is left out. */
+static const struct backend *backend_of_datasource(struct compose *compose,
+                                                   const struct compose_service *service,
+                                                   const struct property *url, const char *value)
+{
+    const struct backend *backend = backend_of_driver(service);
+    if (backend || (value[0] && !strchr(value, '$')))
+        return backend;
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        if (compose_is_sql(&compose->services[i]) && compose_uses(service, i))
+            return NULL;
+
+    import_note(compose->import,
+                TR("The database of %s is unknown, because %s has an unresolved placeholder. Set "
+                   "the variable or spring.datasource.driver-class-name to import it.",
+                   "%s의 DB를 알 수 없습니다. %s의 플레이스홀더에 값이 없으므로 해당 변수나 "
+                   "spring.datasource.driver-class-name을 설정하세요."),
+                service->name, url->name);
+    return NULL;
+}
+
 static void follow_property(struct compose *compose, struct compose_service *service,
                             const struct property *property)
 {
@@ -247,7 +268,7 @@ static void follow_property(struct compose *compose, struct compose_service *ser
     backend = backend || !is_bound ? backend : backend_of_key(key);
     if (!backend && is_bound && import_has(key, "datasource|r2dbc") && ends_with(key, "url") &&
         !import_has(value, ":h2:|:hsqldb:"))
-        backend = backend_of_driver(service);
+        backend = backend_of_datasource(compose, service, property, value);
     if (backend && (!uses_kind(compose, service, backend) || strstr(key, "datasource"))) {
         connect_backend(compose, service, backend, value,
                         import_has(key, "read|slave|replica|secondary"), property->source);

@@ -8,6 +8,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/words/secrets.h"
 #include "lab/cli/batch.h"
+#include "lab/import/project/spring/chat.h"
 #include "lab/import/project/spring/applications.h"
 #include "lab/import/project/compose/backends.h"
 #include "lab/import/project/compose/world.h"
@@ -400,6 +401,7 @@ static void generate_components(struct compose *compose)
         compose_write_standbys(compose, i);
         compose_consumer_assume(compose, i);
         compose_addresses_check(compose, &compose->services[i]);
+        spring_chat_check_instances(compose, &compose->services[i]);
     }
     if (compose->monitor)
         compose_alerts_make(compose, compose->monitor);

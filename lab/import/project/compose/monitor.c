@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
-#include "lab/import/project/compose/world.h"
+#include "lab/import/project/compose/scrape_jobs.h"
 #include "sim/monitor/promql.h"
 #include "sim/engine/ascii.h"
 
@@ -136,45 +136,17 @@ static void write_prometheus_settings(struct compose *compose,
     config_close(&config);
 }
 
-/* Appends the components that a scrape target refers to. An exporter represents the service that
- * it monitors. */
-static void append_target_components(const struct compose *compose, const char *target,
-                                     struct text *components)
-{
-    int found = compose_find(compose, target, strcspn(target, ":"));
-    const struct compose_service *service = found >= 0 ? &compose->services[found] : NULL;
-    if (service && service->type == PART_BESIDE && service->use_count == 1 &&
-        import_has(service->program, "exporter"))
-        service = &compose->services[service->uses[0].service];
-    for (uint32_t i = 0; service && i < service->component_count; i++) {
-        text_add(components, components->used > 0 ? "," : "");
-        text_add(components, service->names[i]);
-    }
-}
-
-static void read_jobs(const struct config *config, struct variables *jobs)
+static void report_unsimulated_job_keys(const struct config *config)
 {
     const struct yaml *yaml = config->yaml;
     for (yaml_value job = yaml_first(yaml, yaml_at(yaml, yaml_root(yaml), "scrape_configs")); job;
-         job = yaml_next(yaml, job)) {
-        const char *name = yaml_text(yaml, yaml_at(yaml, job, "job_name"));
-        char targets[1024];
-        struct text components = TEXT_CLEARED(targets);
+         job = yaml_next(yaml, job))
         report_unsimulated_keys(
             config, job, "job_name|static_configs|scrape_interval|scrape_timeout|metrics_path");
-        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, job, "static_configs")); i;
-             i = yaml_next(yaml, i))
-            for (yaml_value j = yaml_first(yaml, yaml_at(yaml, i, "targets")); j;
-                 j = yaml_next(yaml, j))
-                append_target_components(config->compose,
-                                         yaml_text(yaml, j) ? yaml_text(yaml, j) : "", &components);
-        if (name)
-            variables_add(jobs, name, targets);
-    }
 }
 
 static void import_rule_files(const struct config *config, const struct compose_service *service,
-                              yaml_value value, const struct variables *jobs)
+                              yaml_value value, struct scrape_jobs *jobs)
 {
     struct compose *compose = config->compose;
     const char *file_pattern = yaml_text(config->yaml, value);
@@ -185,6 +157,7 @@ static void import_rule_files(const struct config *config, const struct compose_
     snprintf(pattern, sizeof pattern, "%s%s", file_pattern[0] == '/' ? "" : config->folder,
              file_pattern + (strncmp(file_pattern, "./", 2) == 0 ? 2 : 0));
     compose_mounted_all(service, pattern, &files);
+    jobs->has_unread_rules |= files.count == 0;
     if (files.count == 0)
         compose_report_skipped(compose, yaml_line(config->yaml, value), file_pattern,
                                "the file is not mounted, so its alerts were not imported",
@@ -192,6 +165,7 @@ static void import_rule_files(const struct config *config, const struct compose_
     for (uint32_t i = 0; i < files.count; i++) {
         char *text = compose_config_read(compose, service, files.rows[i].value);
         compose->import->file = files.rows[i].value;
+        jobs->has_unread_rules |= !text;
         if (text)
             compose_rules_make(compose, text, jobs);
         compose->import->file = config->path;
@@ -203,18 +177,21 @@ static void import_rule_files(const struct config *config, const struct compose_
 void compose_alerts_make(struct compose *compose, const struct compose_service *service)
 {
     struct config config;
-    struct variables jobs = {0};
     if (compose->import->error_count > 0)
         return;
     config_open(&config, compose, service, prometheus_paths);
     if (config.yaml) {
-        read_jobs(&config, &jobs);
-        for (yaml_value i = yaml_first(config.yaml,
-                                       yaml_at(config.yaml, yaml_root(config.yaml), "rule_files"));
-             i; i = yaml_next(config.yaml, i))
-            import_rule_files(&config, service, i, &jobs);
+        struct scrape_jobs jobs = {.compose = compose, .yaml = config.yaml};
+        yaml_value file =
+            yaml_first(config.yaml, yaml_at(config.yaml, yaml_root(config.yaml), "rule_files"));
+        report_unsimulated_job_keys(&config);
+        if (file)
+            scrape_jobs_read(&jobs);
+        for (; file; file = yaml_next(config.yaml, file))
+            import_rule_files(&config, service, file, &jobs);
+        scrape_jobs_check_exporters(&jobs);
+        scrape_jobs_release(&jobs);
     }
-    variables_free(&jobs);
     config_close(&config);
 }
 

@@ -5,109 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/import/project/compose/world.h"
+#include "lab/import/project/compose/scrape_jobs.h"
 #include "lab/session/session.h"
 #include "sim/monitor/promql.h"
 
-static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_:";
-
-static const struct {
-    const char *metric, *name;
-} exported[] = {
-#define EXPORTED(kind, metric, name, labels) {metric, name},
-#include "lab/output/export/exporters.def"
-};
-
-/* Returns true if an exporter's `up` metric, such as redis_up, describes this service. */
-static bool is_up_metric_of(const char *name, const struct compose_service *service)
-{
-    if (strcmp(name, "redis_up") == 0)
-        return service->type == PART_STORE;
-    if (strcmp(name, "mysql_up") == 0)
-        return service->type == PART_MYSQL || service->type == PART_MARIADB;
-    return strcmp(name, "pg_up") == 0 && service->type == PART_POSTGRES;
-}
-
-/* Resolves {job="shop"} or {instance="shop:8080"} to component names. Returns false for any
- * other selector or if no component matches. */
-static bool resolve_labels(const struct compose *compose, const char *labels,
-                           const struct variables *jobs, struct text *components)
-{
-    char label[32], value[128], end = 0;
-    if (sscanf(labels, "{ %31[a-z_] = %*[\"']%127[^\"']%*[\"'] %c", label, value, &end) != 3 ||
-        end != '}')
-        return false;
-    int found =
-        strcmp(label, "instance") == 0 ? compose_find(compose, value, strcspn(value, ":")) : -1;
-    const char *job = strcmp(label, "job") == 0 ? variables_find(jobs, value) : NULL;
-    text_add(components, job ? job
-                         : found >= 0 && compose->services[found].component_count > 0
-                             ? compose->services[found].names[0]
-                             : "");
-    return components->used > 0;
-}
-
-/* Appends a selector: `a.up` for one component, `(a.up or b.up)` for several, and the metric of
- * all components if `components` is empty. */
-static void append_selector(struct text *to, const char *metric, const char *components)
-{
-    char component[PLAN_NAME_BYTES];
-    bool several = strchr(components, ',') != NULL, up = strcmp(metric, "up") == 0;
-    if (!components[0])
-        text_printf(to, "%s%s", up ? "" : "*.", metric);
-    text_add(to, several ? "(" : "");
-    for (unsigned i = 0; text_list_next(&components, component, sizeof component); i++) {
-        text_add(to, i > 0 ? " or " : "");
-        TEXT_TEMPLATE(to, "{0}.{1}", component, metric);
-    }
-    text_add(to, several ? ")" : "");
-}
-
-/* Appends the word at `at`, translating a metric to the simulator's name. Returns the rest of
- * the text, or NULL if the word's labels match no component. */
-static const char *append_translated_word(const struct compose *compose, const char *at,
-                                          const struct variables *jobs, struct text *to)
-{
-    char name[128], buffer[1024];
-    struct text components = TEXT_CLEARED(buffer);
-    const char *end = at + strspn(at, letters), *metric = NULL;
-    snprintf(name, sizeof name, "%.*s", (int)(end - at), at);
-    if (*end == '{' && !resolve_labels(compose, end, jobs, &components))
-        return NULL;
-    for (uint32_t i = 0; i < compose->service_count; i++)
-        for (uint32_t j = 0; j < compose->services[i].component_count &&
-                             is_up_metric_of(name, &compose->services[i]);
-             j++) {
-            metric = "up";
-            if (*end != '{')
-                TEXT_TEMPLATE(&components, "{0}{1}", components.used > 0 ? "," : "",
-                              compose->services[i].names[j]);
-        }
-    for (size_t i = 0; i < sizeof exported / sizeof *exported && !metric; i++)
-        metric = strcmp(exported[i].name, name) == 0 ? exported[i].metric : NULL;
-    if (metric || strcmp(name, "up") == 0)
-        append_selector(to, metric ? metric : name, buffer);
-    else
-        text_add(to, strcmp(name, "instance") == 0 ? "name" : name);
-    return *end == '{' ? strchr(end, '}') + 1 : end;
-}
-
-static bool append_expression(const struct compose *compose, const char *at,
-                              const struct variables *jobs, struct text *to)
-{
-    while (at && *at) {
-        if (strchr(letters, *at)) {
-            at = append_translated_word(compose, at, jobs, to);
-            continue;
-        }
-        if (strchr("\"\\#", *at))
-            return false;
-        if ((unsigned char)*at > ' ' || at[strspn(at, " \t\r\n")])
-            text_add_bytes(to, (unsigned char)*at < ' ' ? " " : at, 1);
-        at++;
-    }
-    return at && !to->cut;
-}
+#define TR(en, ko) tr(compose->import->language, en, ko)
 
 /* Converts an alert name such as ShopDown to shop-down. */
 static void make_alert_name(struct plan *plan, char name[PLAN_NAME_BYTES], const char *from)
@@ -122,11 +24,34 @@ static void make_alert_name(struct plan *plan, char name[PLAN_NAME_BYTES], const
     plan_name(plan, name, buffer, "alert");
 }
 
-static bool create_alert(struct compose *compose, const struct yaml *yaml, yaml_value rule,
-                         const struct variables *jobs, struct session *trial)
+static void report_alert_limits(const struct compose *compose, const char *name,
+                                const struct rule_translation *translation)
 {
-    const char *expr = yaml_text(yaml, yaml_at(yaml, rule, "expr")),
-               *wait = yaml_text(yaml, yaml_at(yaml, rule, "for"));
+    if (translation->has_empty_selector)
+        fprintf(
+            compose->world,
+            TR("# %s: no scrape target has one of this rule's series, so that selector is empty\n",
+               "# %s: 이 규칙의 시계열을 제공하는 수집 대상이 없어 셀렉터의 결과가 비어 "
+               "있습니다.\n"),
+            name);
+    if (translation->uses_spring)
+        import_assume(compose->import, "%s",
+                      TR("Spring's metrics are one series for each instance, without URIs or "
+                         "memory pools, and errors include 4xx responses.",
+                         "Spring 지표는 URI나 메모리 풀의 구분 없이 인스턴스마다 시계열 하나이며, "
+                         "errors에는 4xx 응답도 포함됩니다."));
+    if (translation->uses_buckets)
+        import_assume(compose->import, "%s",
+                      TR("Latency alerts need percentiles-histogram in the app, and use coarser "
+                         "buckets here.",
+                         "지연 시간 알림에는 앱의 percentiles-histogram 설정이 필요하며, 모델의 "
+                         "버킷은 실제보다 간격이 넓습니다."));
+}
+
+static bool create_alert(struct compose *compose, const struct yaml *yaml, yaml_value rule,
+                         struct rule_translation *translation, struct session *trial)
+{
+    const char *wait = yaml_text(yaml, yaml_at(yaml, rule, "for"));
     const char *severity =
         yaml_text(yaml, yaml_at(yaml, yaml_at(yaml, rule, "labels"), "severity"));
     uint64_t wait_ns = wait ? promql_parse_duration(wait, strlen(wait)) : 0;
@@ -135,7 +60,7 @@ static bool create_alert(struct compose *compose, const struct yaml *yaml, yaml_
     struct error error;
     make_alert_name(compose->plan, name, yaml_text(yaml, yaml_at(yaml, rule, "alert")));
     TEXT_TEMPLATE(&text, "alert {0} \"", name);
-    if (!expr || !append_expression(compose, expr, jobs, &text))
+    if (!trial || !translation->expression || !rule_expression_translate(translation, &text))
         return false;
     text_add(&text, wait_ns > 0 ? "\" for=" : "\"");
     if (wait_ns > 0)
@@ -143,8 +68,9 @@ static bool create_alert(struct compose *compose, const struct yaml *yaml, yaml_
     text_add(&text, severity && import_has(severity, "warn|info|ticket|low|none")
                         ? " severity=ticket"
                         : "");
-    if (text.cut || !trial || !session_line(trial, line, &error))
+    if (text.cut || !session_line(trial, line, &error))
         return false;
+    report_alert_limits(compose, name, translation);
     fprintf(compose->world, "%s\n", line);
     return true;
 }
@@ -164,7 +90,37 @@ static struct session *open_trial_session(const struct compose *compose)
     return NULL;
 }
 
-void compose_rules_make(struct compose *compose, const char *text, const struct variables *jobs)
+static void import_alert_rule(struct scrape_jobs *jobs, const struct yaml *yaml, yaml_value rule,
+                              struct session *trial)
+{
+    struct compose *compose = jobs->compose;
+    const char *name = yaml_text(yaml, yaml_at(yaml, rule, "alert"));
+    const uint32_t line = yaml_line(yaml, rule);
+    const yaml_value expression = yaml_at(yaml, rule, "expr");
+    struct rule_translation translation = {.jobs = jobs,
+                                           .world = trial ? session_variant(trial, 0)->world : NULL,
+                                           .expression = yaml_text(yaml, expression),
+                                           .line = expression ? yaml_line(yaml, expression) : line};
+
+    if (!name) {
+        compose_report_skipped(compose, line, "record", "recording rules are not simulated",
+                               "recording rule은 시뮬레이션하지 않습니다");
+    } else if (create_alert(compose, yaml, rule, &translation, trial)) {
+        if (yaml_at(yaml, rule, "keep_firing_for"))
+            compose_report_skipped(compose, line, "keep_firing_for", "not simulated",
+                                   "시뮬레이션하지 않음");
+    } else if (translation.is_undecided) {
+        compose_report_skipped(compose, line, name,
+                               "the files do not show which targets have this rule's series",
+                               "이 규칙의 시계열이 어느 타깃에 있는지 파일만으로는 알 수 없습니다");
+    } else {
+        compose_report_skipped(compose, line, name,
+                               "this rule uses a metric, label or function that is not simulated",
+                               "지원하지 않는 지표, 레이블 또는 함수를 사용하는 규칙입니다");
+    }
+}
+
+void compose_rules_make(struct compose *compose, const char *text, struct scrape_jobs *jobs)
 {
     struct yaml *yaml = yaml_open(compose->import, text);
     if (!yaml)
@@ -177,21 +133,8 @@ void compose_rules_make(struct compose *compose, const char *text, const struct 
                                    "interval", "all alerts use evaluation_interval",
                                    "모든 알림에 evaluation_interval을 적용합니다");
         for (yaml_value rule = yaml_first(yaml, yaml_at(yaml, group, "rules")); rule;
-             rule = yaml_next(yaml, rule)) {
-            const char *name = yaml_text(yaml, yaml_at(yaml, rule, "alert"));
-            if (!name)
-                compose_report_skipped(compose, yaml_line(yaml, rule), "record",
-                                       "recording rules are not simulated",
-                                       "recording rule은 시뮬레이션하지 않습니다");
-            else if (!create_alert(compose, yaml, rule, jobs, trial))
-                compose_report_skipped(
-                    compose, yaml_line(yaml, rule), name,
-                    "this rule uses a metric, label or function that is not simulated",
-                    "지원하지 않는 지표, 레이블 또는 함수를 사용하는 규칙입니다");
-            else if (yaml_at(yaml, rule, "keep_firing_for"))
-                compose_report_skipped(compose, yaml_line(yaml, rule), "keep_firing_for",
-                                       "not simulated", "시뮬레이션하지 않음");
-        }
+             rule = yaml_next(yaml, rule))
+            import_alert_rule(jobs, yaml, rule, trial);
     }
     session_close(trial);
     yaml_close(yaml);

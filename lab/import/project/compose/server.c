@@ -3,6 +3,7 @@
  */
 #include "lab/import/project/compose/backends.h"
 #include "lab/import/project/source/evidence.h"
+#include "lab/import/project/spring/chat.h"
 #include "lab/import/project/spring/clients.h"
 #include "lab/import/project/spring/timeouts.h"
 
@@ -488,6 +489,9 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
     spring_client_import(compose, service, &settings, calls.cache);
     spring_client_import(compose, service, &settings, calls.sessions);
     spring_broker_import(compose, service, &settings, calls.queue, calls.count > 0);
+    const int bus = spring_chat_import(compose, service, &settings);
+    if (calls.queue >= 0 && spring_chat_is_enabled(service))
+        component_settings_try(&settings, "publish_chat", "no");
     write_server_assumptions(compose, service, &calls, name);
     compose_component_begin(compose, service, catalog[settings.kind]->name, name);
     if (service->is_worker && calls.queue >= 0) {
@@ -499,6 +503,7 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
     write_backend_parameter(compose, service, "cache", calls.cache);
     write_backend_parameter(compose, service, "sessions", calls.sessions);
     write_backend_parameter(compose, service, "publish", service->is_worker ? -1 : calls.queue);
+    write_backend_parameter(compose, service, "bus", bus);
     write_call_timeouts(compose, service, &calls);
     compose_blocking_reads_record(compose, service);
     if (service->mix[0]) /* A request that names no route uses the first one. */

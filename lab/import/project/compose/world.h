@@ -84,9 +84,6 @@ bool compose_haproxy_make(struct compose *compose, struct compose_service *servi
 void compose_write_monitor_settings(struct compose *compose, const struct compose_service *service);
 /* Writes the alerts from the monitor's rule files. Call it after all components are generated. */
 void compose_alerts_make(struct compose *compose, const struct compose_service *service);
-/* Writes the alerts of one rule file. `jobs` maps each scrape job to a comma-separated list of
- * components. Defined in rules.c. */
-void compose_rules_make(struct compose *compose, const char *text, const struct variables *jobs);
 /* Adds the Service and the autoscaler of a Deployment. */
 void compose_pods_make(struct compose *compose, struct compose_service *service);
 /* Adds a balancer with the service's own name in front of its replicas. */

@@ -59,6 +59,16 @@ static const struct {
      MARKER_ANYWHERE},
     {"WebApplicationType.NONE", FEATURE_NO_WEB, MARKER_ANYWHERE},
     {"@EnableWebSocketMessageBroker", FEATURE_STOMP, MARKER_ANYWHERE},
+    {"@EnableWebSocket @ServerEndpoint WebSocketHandlerAdapter", FEATURE_WEBSOCKET,
+     MARKER_ANYWHERE},
+    {".withSockJS(", FEATURE_SOCKJS, MARKER_ANYWHERE},
+    {"enableSimpleBroker(", FEATURE_SIMPLE_BROKER, MARKER_ANYWHERE},
+    {"enableStompBrokerRelay(", FEATURE_BROKER_RELAY, MARKER_ANYWHERE},
+    {"addMessageListener( setMessageListeners( .listenTo RTopic", FEATURE_REDIS_LISTENER,
+     MARKER_ANYWHERE},
+    {"@KafkaListener @RabbitListener @JmsListener @SqsListener MessageListenerContainer "
+     "StreamBridge HazelcastInstance ChangeStream",
+     FEATURE_OTHER_LISTENER, MARKER_ANYWHERE},
     {"@EnableAsync", FEATURE_ASYNC, MARKER_ANYWHERE},
     {"MongoRepository MongoTemplate", FEATURE_MONGO, MARKER_USED},
     {"@RestController @Controller RouterFunction RouteLocator WebSocketHandler @GrpcService @Path(",
@@ -216,6 +226,52 @@ static void thread_pools_read(struct mentions *mentions, const struct source_fil
     pool_mention_add(mentions, file, FEATURE_STOMP_OUTBOUND, call, &pool);
 }
 
+/* Records a WebSocket endpoint, with its path if that is a literal among the call's arguments. */
+static void chat_endpoint_read(struct mentions *mentions, const struct source_file *file,
+                               const char *call)
+{
+    const char *at = strstr(file->code, call);
+    struct mention *mention = mention_add(mentions, file, FEATURE_CHAT_ENDPOINT, at);
+    if (!mention)
+        return;
+
+    at += strlen(call);
+    for (int depth = 1; *at && depth > 0; at++) {
+        const char *text = file->text + (at - file->code);
+        if (depth == 1 && strncmp(text, "\"/", 2) == 0) {
+            sscanf(text + 1, "%63[A-Za-z0-9/_.-]", mention->target);
+            return;
+        }
+        if (*at == '+')
+            return;
+        depth += (*at == '(') - (*at == ')');
+    }
+}
+
+static void chat_features_read(struct mentions *mentions, const struct source_file *file)
+{
+    const char *code = file->code;
+    if (strstr(code, "StompEndpointRegistry") || strstr(code, "WebSocketHandlerRegistry")) {
+        chat_endpoint_read(mentions, file, "addEndpoint(");
+        chat_endpoint_read(mentions, file, "addHandler(");
+        mention_add(mentions, file, FEATURE_ALLOWED_ORIGINS, strstr(code, "setAllowedOrigin"));
+    }
+    /* Only Spring's own endpoints check the origin. */
+    chat_endpoint_read(mentions, file, "@ServerEndpoint(");
+    mention_add(mentions, file, FEATURE_ALLOWED_ORIGINS, strstr(code, "@ServerEndpoint("));
+
+    const char *sender = find_token_text(
+        file, "SimpMessagingTemplate SimpMessageSendingOperations WebSocketSession");
+    if (!sender)
+        return;
+    mention_add(mentions, file, FEATURE_KAFKA_TO_USERS, strstr(code, "@KafkaListener"));
+    mention_add(mentions, file, FEATURE_RABBIT_TO_USERS, strstr(code, "@RabbitListener"));
+    /* A MessageListenerAdapter calls a plain class, which only its name identifies. */
+    if (find_token_text(file, "MessageListener addMessageListener listenTo* RTopic") ||
+        import_has(path_base(file->path), "subscriber|redissub"))
+        mention_add(mentions, file, FEATURE_REDIS_TO_USERS, sender);
+}
+
 void features_read(struct mentions *mentions, struct source_index *index, uint32_t module,
                    const char *path, FILE *http_lines)
 {
@@ -247,6 +303,7 @@ void features_read(struct mentions *mentions, struct source_index *index, uint32
     if (http_client)
         http_client_read(mentions, &file, http_lines);
     thread_pools_read(mentions, &file);
+    chat_features_read(mentions, &file);
     calls_read(mentions, index, module, &file, http_client);
     source_close(&file);
 }

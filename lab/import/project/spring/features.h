@@ -61,6 +61,17 @@ enum spring_feature {
     FEATURE_STOMP_INBOUND, /* The code configures the thread pool of this channel. */
     FEATURE_STOMP_OUTBOUND,
     FEATURE_EXECUTOR_BEAN,
+    FEATURE_WEBSOCKET, /* The app accepts WebSockets without STOMP. */
+    FEATURE_CHAT_ENDPOINT,
+    FEATURE_ALLOWED_ORIGINS,
+    FEATURE_SOCKJS,
+    FEATURE_SIMPLE_BROKER,
+    FEATURE_BROKER_RELAY,
+    FEATURE_REDIS_LISTENER,
+    FEATURE_OTHER_LISTENER,
+    FEATURE_REDIS_TO_USERS, /* One file both listens to this broker and sends to WebSocket users. */
+    FEATURE_KAFKA_TO_USERS,
+    FEATURE_RABBIT_TO_USERS,
     FEATURE_COUNT
 };
 
@@ -68,7 +79,7 @@ struct mention {
     enum spring_feature feature;
     struct source_line source;
     char *profile;           /* The condition of the @Profile around it, or "". */
-    char target[64];         /* The service that a @FeignClient names, or "". */
+    char target[64];         /* A @FeignClient's service, an endpoint's path, or "". */
     struct source_pool pool; /* Set for a STOMP channel and an executor bean. */
     bool is_managed;         /* It is a builder that Spring Boot has configured. */
     bool has_timeout,

@@ -216,6 +216,15 @@ static void stack_import(struct compose *compose, const struct compose_service *
     spring_stomp_pools_import(service, settings);
 }
 
+static void server_port_import(const struct compose_service *service,
+                               struct component_settings *settings)
+{
+    char port[PROPERTY_VALUE_BYTES];
+    if (!spring_value(service, "server.port", port)[0] ||
+        !component_settings_try(settings, "port", port))
+        component_settings_try(settings, "port", "8080");
+}
+
 static void spring_settings_import(struct compose *compose, const struct compose_service *service,
                                    struct component_settings *settings,
                                    const struct runtime_needs *needs)
@@ -260,6 +269,7 @@ static void spring_settings_import(struct compose *compose, const struct compose
                             TR("the app may not run on Tomcat", "Tomcat이 아닐 수 있음"));
     if (has_virtual_threads && !is_reactive && !service->is_worker)
         virtual_threads_apply(compose, service, settings, virtual_threads);
+    server_port_import(service, settings);
     source_transaction_facts_add(compose, service);
     circuit_breaker_suggest(compose, service, compose->import->component);
 }

@@ -243,7 +243,7 @@ static void rules_are_translated_to_the_simulators_metric_names(void **unused)
         0);
     assert_line("alert gone \"cache.up == 0\"");
     assert_line("alert full \"rate(cache.evicted_keys[5m]) > 0\" severity=ticket");
-    assert_line("alert any \"*.connected_clients > 9\"");
+    assert_line("alert any \"cache.connected_clients > 9\"");
     assert_output_has(
         "#     6  Own                          this rule uses a metric, label or function that is "
         "not "
