@@ -86,13 +86,11 @@ static uint32_t curl_connect(const struct shell_run *run, struct transfer *trans
         return 0;
     }
     /* In the simulator, TLS and plain HTTP share one port. */
-    enum probe_result result =
-        probe_connect(&transfer->probe, run->machine, &host,
-                      transfer->port == 443 && !(host.component != 0 &&
-                                                 component_port(run->world, host.component) == 443)
-                          ? 80
-                          : transfer->port,
-                      transfer->connect_timeout_ns, &id);
+    uint64_t port = transfer->port;
+    if (port == 443 && (host.component == 0 || component_port(run->world, host.component) != 443))
+        port = 80;
+    enum probe_result result = probe_connect(&transfer->probe, run->machine, &host, port,
+                                             transfer->connect_timeout_ns, &id);
     if (result == PROBE_OPEN && id != 0 && transfer->port == 443 &&
         component_at(run->world, id)->kind == KIND_SERVER &&
         parameter_get(run->world, id, SERVER_TLS) == 0)

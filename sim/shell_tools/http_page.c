@@ -71,10 +71,10 @@ static bool page_keeps_connection(const struct world *world, uint32_t id, const 
     if (text_same_key(connection, "close") || response.status == 101)
         return false;
     if (component_at(world, id)->kind == KIND_BALANCER) {
-        const bool is_own_error =
-            response.responder == id &&
-            (!balancer_is_nginx(world, id) || response.status == 400 || response.status == 500);
-        return !is_own_error && parameter_get(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT) != 0;
+        /* nginx closes after two of its own errors (ngx_http_special_response_handler). */
+        const bool is_fatal =
+            response.responder == id && (response.status == 400 || response.status == 500);
+        return !is_fatal && parameter_get(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT) != 0;
     }
 
     /* Tomcat closes after these statuses (statusDropsConnection in Http11Processor). */

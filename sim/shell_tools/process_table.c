@@ -113,6 +113,19 @@ bool shell_worker_process(const struct world *world, uint32_t id, uint32_t index
     return true;
 }
 
+bool shell_is_worker_pid(const struct world *world, uint32_t machine, uint32_t pid)
+{
+    struct process worker;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;) {
+        if (!is_process_on_machine(world, id, machine) || !component_at(world, id)->up)
+            continue;
+        for (uint32_t i = 0; shell_worker_process(world, id, i, &worker); i++)
+            if (worker.pid == pid)
+                return true;
+    }
+    return false;
+}
+
 static void describe_main_process(const struct world *world, uint32_t id, struct process *process)
 {
     shell_component_process(world, id, process);

@@ -9,4 +9,7 @@ const char *shell_program_name(const struct world *world, uint32_t id);
 void shell_append_command_line(struct text *text, const struct world *world, uint32_t id);
 bool shell_is_java_app(const struct world *world, uint32_t id);
 
+/* Returns whether a worker of a running nginx on the machine has this PID. */
+bool shell_is_worker_pid(const struct world *world, uint32_t machine, uint32_t pid);
+
 #endif

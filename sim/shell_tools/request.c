@@ -212,6 +212,7 @@ static struct probe_response app_response(struct probe_request *request, uint32_
 
     const struct handshake_verdict verdict =
         handshake_judge_head(world, id, request->path, &request->head);
+    /* A route may have the endpoint's name, and then it still gets the plain requests. */
     if (verdict.status != 0 &&
         (request->route == 0 || request->head.upgrade[0] != 0 || request->head.has_invalid_host)) {
         request->handshake_body = verdict.body;

@@ -87,8 +87,8 @@ static bool docker_next_row(const struct job *job, bool lists_all, uint32_t *id,
     const struct world *world = job->world;
     while ((*id = component_next(world, *id, KIND_NONE)) != 0) {
         const struct component *service = component_at(world, *id);
-        if (!component_kind(world, *id)->process || service->machine != job->machine ||
-            *id == job->machine)
+        if (!component_kind(world, *id)->process || *id == service->machine ||
+            (job->machine != 0 && service->machine != job->machine))
             continue;
         if (!lists_all && !service->up && !restart_is_waiting(world, *id))
             continue;
@@ -135,10 +135,6 @@ static void docker_append_table(struct text *text, const struct job *job, bool l
 void run_docker_ps(struct job *job)
 {
     bool lists_all = false, is_quiet = false;
-    if (!job->machine) {
-        run_tool(job);
-        return;
-    }
     for (unsigned i = 1; i < job->words.count; i++) {
         const char *word = job_word(job, i);
         lists_all |= word_listed(word, "-a --all -aq -qa");

@@ -385,6 +385,8 @@ void run_kill(struct job *job)
         run_tool(job);
     } else if ((id = job_find_process(job, target)) != 0) {
         signal_send(job, verb, id);
+    } else if (shell_is_worker_pid(job->world, job->machine, number)) {
+        job_suggest(job, "kill WORKER", "systemctl reload|restart|stop nginx");
     } else {
         job_print(job, "bash: kill: ({0}) - No such process", target, NULL);
     }
