@@ -288,6 +288,8 @@ uint64_t response_buffer_count_payloads(const struct world *world, const struct 
 struct proxy_timeouts timeouts_load(struct world *world, uint32_t id, const struct front *front);
 /* Restarts the wait for the server's next bytes, or in a tunnel for bytes from either side. */
 void timeouts_await_data(struct world *world, uint32_t id, uint32_t front);
+/* Extends an expired wait, and returns true, if the server has sent part of a message meanwhile. */
+bool timeouts_extend_read(struct world *world, uint32_t id, uint32_t front);
 /* Starts the wait for the next request on an idle client connection. */
 void timeouts_await_request(struct world *world, uint32_t id, uint32_t front);
 

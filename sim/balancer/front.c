@@ -339,6 +339,9 @@ COLD void front_timer(struct world *world, uint32_t id, uint32_t front)
         return;
     }
     f->flags = (uint16_t)(f->flags & ~FRONT_FIRED);
+    if (f->state == FRONT_ASKED && timeouts_extend_read(world, id, front))
+        return;
+
     if (f->state == FRONT_IDLE) {
         front_close(world, id, front);
     } else if (f->state == FRONT_QUEUED) {

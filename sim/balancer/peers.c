@@ -6,8 +6,8 @@
 #include "sim/engine/minmax.h"
 #include "sim/kubernetes/fleet.h"
 
-static bool peers_check_list(const struct world *world, const uint64_t *values,
-                             enum balancer_parameter parameter, enum unit unit, struct error *error)
+static bool peers_check_list(const struct world *world, const uint64_t *values, uint16_t parameter,
+                             enum unit unit, struct error *error)
 {
     const char *list = string_at(world, (ref)values[parameter]);
     char item[NAME_BYTES];

@@ -1,5 +1,6 @@
 /* Decides how long a balancer waits for a server's data and for a client's next request. */
 #include "sim/balancer/balancer_state.h"
+#include "sim/net/tcp/tcp_tell.h"
 
 #define NGINX_KEEPALIVE_TIMEOUT_NS     (75 * SECOND_NS)
 #define NGINX_CLIENT_HEADER_TIMEOUT_NS (60 * SECOND_NS)
@@ -26,6 +27,19 @@ void timeouts_await_data(struct world *world, uint32_t id, uint32_t front)
         front_timer_start(world, id, front, timeouts.read_ns);
     else
         front_timer_stop(world, f);
+}
+
+bool timeouts_extend_read(struct world *world, uint32_t id, uint32_t front)
+{
+    const struct balancer *b = balancer_of(world, id);
+    const struct front *f = front_at(world, b, front);
+    const uint64_t timeout_ns = timeouts_load(world, id, f).read_ns;
+    const uint64_t silence_ns = tcp_silence_ns(world, back_at(world, b, f->back)->socket, id);
+    /* The silence is only known to the millisecond. */
+    if (silence_ns >= timeout_ns || timeout_ns - silence_ns <= MS_NS)
+        return false;
+    front_timer_start(world, id, front, timeout_ns - silence_ns);
+    return true;
 }
 
 void timeouts_await_request(struct world *world, uint32_t id, uint32_t front)

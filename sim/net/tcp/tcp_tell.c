@@ -204,3 +204,11 @@ bool tcp_can_accept(const struct world *world, uint32_t component)
 {
     return tcp_accept_queue(world, component) != 0;
 }
+
+uint64_t tcp_silence_ns(const struct world *world, uint32_t connection, uint32_t component)
+{
+    const unsigned end = tcp_resolve_socket(world, &connection, component);
+    if (end == 2)
+        return TIME_NEVER;
+    return since_ns(world, tcp_at(world, connection)->ends[end].received_ms);
+}

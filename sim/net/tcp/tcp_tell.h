@@ -35,5 +35,7 @@ bool tcp_listens_at(const struct world *world, uint32_t component, uint64_t port
 /* The component must be listening. */
 bool tcp_accept_queue_is_full(const struct world *world, uint32_t component);
 bool tcp_can_accept(const struct world *world, uint32_t component); /* A connection is waiting. */
+/* Returns how long ago the component last received data, even part of a message, in whole ms. */
+uint64_t tcp_silence_ns(const struct world *world, uint32_t connection, uint32_t component);
 
 #endif

@@ -1,6 +1,7 @@
 /* Tests a balancer with nginx's limits and its rule for trying the next server. */
 #include <stdlib.h>
 
+#include "sim/balancer/balancer.h"
 #include "tests/unit/fixtures/balancer_fixture.h"
 
 static bool log_has(struct world *world, const char *text)
@@ -167,6 +168,90 @@ static void idle_connections_make_room_for_new_ones(void **unused)
     plain_close(world);
 }
 
+/* The expected orders are those of nginx 1.22.1. In the last two, server a refuses connections. */
+static void the_round_robin_has_the_order_of_nginx(void **unused)
+{
+    static const struct {
+        const char *settings, *order;
+    } cases[] = {
+        {"program=nginx check=no weights=5,1,2", "acaabacaacaabacaacaa"},
+        {"program=nginx check=no weights=3,1,2", "cbcccbcccbcccbcccbcc"},
+        {"program=nginx check=no weights=6,1,2 server_max_fails=3", "cbcccbccbccbccbccbcc"},
+    };
+    (void)unused;
+    for (unsigned i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct world *world = balanced(cases[i].settings, "rate=0/s");
+        if (i > 0)
+            plain_say(world, "kill a");
+        for (const char *server = cases[i].order; *server != 0; server++) {
+            char metric[] = "?.requests";
+            metric[0] = *server;
+            const int64_t before = plain_metric(world, metric);
+            plain_say(world, "rush users 1 within 1ms");
+            run_more_ms(world, 200);
+            same(world, metric, before + 1);
+        }
+        plain_close(world);
+    }
+}
+
+static void reloads_and_faults_leak_no_connection(void **unused)
+{
+    static const char *const commands[] = {"tell lb reload",
+                                           "tell lb reload",
+                                           "tell lb reload",
+                                           "restart lb clean",
+                                           "restart lb",
+                                           "pause lb for 300ms",
+                                           "restart a after 400ms",
+                                           "pause b for 1s",
+                                           "restart users",
+                                           "restart streams",
+                                           "restart chat",
+                                           "set lb down=a",
+                                           "set lb down=b",
+                                           "set lb to=a,b",
+                                           "set lb to=c,b,a",
+                                           "set lb worker_shutdown_timeout=200ms",
+                                           "set lb nofile=24",
+                                           "set lb nofile=100",
+                                           "set lb keepalive_connections=1",
+                                           "set lb client_keepalive_timeout=50ms",
+                                           "set lb proxy_buffering=no",
+                                           "set c response=6MB",
+                                           "set c response=1KB"};
+    (void)unused;
+    for (uint64_t seed = 1; seed <= 8; seed++) {
+        struct stream random = stream_of(seed, "lb", "commands");
+        struct world *world =
+            balanced("program=nginx check=no max_fails=1 fail_timeout=1s timeout_server=700ms "
+                     "timeout_tunnel=1min worker_connections=40",
+                     "rate=10/s connections=5 timeout=2s");
+        const uint32_t id = component_find(world, "lb");
+        plain_say(world, "link users-1 edge-1 bandwidth=50Mbit");
+        plain_say(world, "set a websocket=yes");
+        plain_say(world, "add client streams on users-1 to=lb op=http http=2 tls=1.3 rate=10/s");
+        plain_say(world, "add client chat on users-1 to=lb op=ws people=5");
+
+        for (unsigned step = 0; step < 60; step++) {
+            plain_try(world, commands[stream_below(&random, sizeof commands / sizeof *commands)]);
+            run_more_ms(world, stream_below(&random, 400));
+            plain_check(world);
+        }
+
+        plain_try(world, "kill users");
+        plain_try(world, "kill streams");
+        plain_try(world, "kill chat");
+        run_more_ms(world, 200000);
+        same(world, "lb.up", 1);
+        same(world, "lb.connections", 0);
+        same(world, "lb.most_connections", 0);
+        assert_int_equal(balancer_old_workers(world, id), 0);
+        assert_int_equal(balancer_workers_of(world, id).used, 2);
+        plain_close(world);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -176,6 +261,8 @@ int main(void)
         cmocka_unit_test(a_client_that_times_out_frees_its_slot),
         cmocka_unit_test(the_next_server_is_tried_as_configured),
         cmocka_unit_test(idle_connections_make_room_for_new_ones),
+        cmocka_unit_test(the_round_robin_has_the_order_of_nginx),
+        cmocka_unit_test(reloads_and_faults_leak_no_connection),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
