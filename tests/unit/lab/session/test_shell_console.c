@@ -261,10 +261,11 @@ static void nginx_has_its_own_processes_pages_and_logs(void **state)
         {"systemctl reload nginx || systemctl is-active nginx",
          "Job for nginx.service failed.*\nactive\n"},
         {"journalctl -u nginx | grep -c 'emerg.*unknown directive'", "1\n"},
-        {"systemctl restart nginx", "*-xeu nginx.service\" for details.\n"},
+        {"systemctl restart nginx", "*-xeu nginx.service\" for details."},
         {"systemctl reload nginx", "nginx.service is not active, cannot reload.\n"},
-        {"ulimit -n; ulimit -n 4096; ulimit -n", "1024\n4096\n"},
-        {"ulimit -Sn 5000", "*Invalid argument\n"}};
+        {"ulimit -n", "1024"},
+        {"ulimit -n 4096; ulimit -n", "4096"},
+        {"ulimit -Sn 5000", "*Invalid argument"}};
     (void)state;
     ASSERT_DIALOGUE(nginx_and_app, rows);
 }
