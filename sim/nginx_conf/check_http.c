@@ -204,6 +204,8 @@ static bool check_upstream_has_primary(struct nginx_conf *conf,
 bool nginx_check_proxy_pass(struct nginx_conf *conf, const struct nginx_directive *directive)
 {
     const char *url = directive->words[1], *path;
+    if (!nginx_check_variable_syntax(conf, directive))
+        return false;
     if (strchr(url, '$') || nginx_name_equals("https://", url, 8) || strstr(url, "://unix:"))
         return nginx_report_unsupported(conf, directive, url, "URL");
     if (!nginx_name_equals("http://", url, 7))
@@ -247,8 +249,10 @@ bool nginx_check_proxy_redirect(struct nginx_conf *conf, const struct nginx_dire
         nginx_conf_next(conf, directive->parent, NULL, "proxy_redirect");
     if (first != directive && (is_redirect_off(first) || is_redirect_off(directive)))
         return NGINX_REFUSE(conf, directive, "\"proxy_redirect\" directive is duplicate");
+    if (directive->words[1][0] == '~')
+        return nginx_report_unsupported(conf, directive, directive->words[1], "regular expression");
     if (directive->count == 3 || is_redirect_off(directive))
-        return true;
+        return nginx_check_variable_syntax(conf, directive);
     if (strcmp(directive->words[1], "default") != 0)
         return NGINX_REFUSE(conf, directive, "invalid parameter \"%s\"", directive->words[1]);
 
@@ -286,9 +290,24 @@ bool nginx_check_variable_syntax(struct nginx_conf *conf, const struct nginx_dir
     return true;
 }
 
+/* nginx never looks at the http block's headers unless a server inherits them. */
+static bool is_header_compiled(const struct nginx_conf *conf, const struct nginx_directive *header)
+{
+    const struct nginx_directive *server = NULL;
+    if (!nginx_directive_is(header->parent, "http"))
+        return true;
+    while ((server = nginx_conf_next(conf, header->parent, server, "server")))
+        if (!nginx_conf_next(conf, server, NULL, "proxy_set_header"))
+            return true;
+    return false;
+}
+
 /* nginx compiles the headers when the http block ends, so it names that line. */
 static bool check_header_syntax(struct nginx_conf *conf, const struct nginx_directive *directive)
 {
+    if (!is_header_compiled(conf, directive))
+        return true;
+
     struct nginx_problem problem = nginx_problem_at(NGINX_INVALID, directive);
     const struct nginx_directive *http = nginx_conf_next(conf, NULL, NULL, "http");
     if (http) {
@@ -369,7 +388,8 @@ static void check_variables_exist(struct nginx_conf *conf, const struct nginx_di
 {
     if (nginx_directive_is(directive, "map") || nginx_directive_is(directive->parent, "map"))
         check_word_variables(conf, directive, nginx_directive_word(directive, 1));
-    else if (nginx_directive_is(directive, "proxy_set_header"))
+    else if (nginx_directive_is(directive, "proxy_set_header") &&
+             is_header_compiled(conf, directive))
         check_word_variables(conf, directive, nginx_directive_word(directive, 2));
     else if (nginx_list_has("proxy_cache_bypass proxy_redirect root index try_files",
                             directive->words[0]))

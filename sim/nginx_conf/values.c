@@ -149,16 +149,20 @@ const char *nginx_parse_listen(const char *text, struct nginx_address *address)
     return error;
 }
 
-/* The resolver also accepts short forms such as 127.1, whose last number fills the other bytes. */
+/* nginx reads an empty part of a full address as 0.  The resolver also accepts short forms such as
+ * 127.1, whose last number fills the other bytes. */
 bool nginx_is_numeric_host(const char *host)
 {
+    bool has_empty_part = false;
     if (host[0] == '[')
         return true;
-    for (unsigned i = 0; i < 4 && ascii_is_digit(*host); i++) {
+
+    for (unsigned i = 0; i < 4; i++) {
         uint64_t number;
+        has_empty_part |= !ascii_is_digit(*host);
         host = read_leading_digits(host, &number);
         if (host && !*host)
-            return number <= UINT32_MAX >> (8 * i);
+            return number <= UINT32_MAX >> (8 * i) && (i == 3 || !has_empty_part);
         if (!host || number > UINT8_MAX || *host++ != '.')
             break;
     }

@@ -71,10 +71,23 @@ static bool include_imported_files(struct nginx_conf *conf, const char *pattern)
     return false;
 }
 
+/* A placeholder such as ${PORT} is replaced before nginx reads the file. */
+static bool has_placeholder(const struct nginx_directive *directive)
+{
+    for (uint32_t i = 0; directive && i < directive->count; i++)
+        for (const char *at = directive->words[i]; (at = strchr(at, '$')); at++)
+            if (ascii_is_upper(at[1 + (at[1] == '{')]))
+                return true;
+    return false;
+}
+
 static void note_nginx_refusal(void *user, const struct nginx_problem *problem)
 {
     const struct nginx_file *file = user;
     struct import *import = file->import;
+    if (has_placeholder(problem->directive))
+        return;
+
     struct source_line source = {problem->file, problem->line};
     if (!source.file) {
         const struct nginx_directive *directive =
@@ -88,6 +101,13 @@ static void note_nginx_refusal(void *user, const struct nginx_problem *problem)
     for (char *at = message; *at; at++)
         if (ascii_is_control(*at))
             *at = ' ';
+
+    /* A URL's password and a map's keys may be secrets. */
+    char *quoted = strstr(message, " \"");
+    const bool is_in_map =
+        problem->directive && nginx_directive_is(problem->directive->parent, "map");
+    if (quoted && (is_in_map || strchr(quoted, '@')))
+        *quoted = 0;
 
     const char *format = tr(import->language, "%s:%u: nginx 1.22 would refuse to start: %s.",
                             "%s:%u: nginx 1.22는 이 설정으로 시작하지 못합니다: %s.");

@@ -1,0 +1,37 @@
+/* Preloaded into `nginx -t`, so that a damaged configuration opens no port and sends no DNS query.
+ */
+#include <arpa/inet.h>
+#include <netdb.h>
+#include <sys/socket.h>
+
+int bind(int fd, const struct sockaddr *addr, socklen_t len)
+{
+    (void)fd;
+    (void)addr;
+    (void)len;
+    return 0;
+}
+
+int listen(int fd, int n)
+{
+    (void)fd;
+    (void)n;
+    return 0;
+}
+
+int getaddrinfo(const char *name, const char *service, const struct addrinfo *req,
+                struct addrinfo **pai)
+{
+    static struct sockaddr_in address = {.sin_family = AF_INET};
+    static struct addrinfo result = {
+        .ai_family = AF_INET, .ai_addrlen = sizeof address, .ai_addr = (struct sockaddr *)&address};
+    (void)service;
+    (void)req;
+    *pai = &result;
+    return inet_aton(name, &address.sin_addr) ? 0 : EAI_NONAME;
+}
+
+void freeaddrinfo(struct addrinfo *ai)
+{
+    (void)ai;
+}
