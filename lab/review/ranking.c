@@ -34,8 +34,8 @@ const char *review_scope(enum language language)
     return tr(
         language,
         "This review checks timeouts, Redis persistence, single points of failure and three chat "
-        "and alert mistakes. It misses other problems, and calls that a @Transactional method "
-        "makes through another bean.",
+        "and alert mistakes. It misses other problems, and calls that @Transactional code makes "
+        "through another bean.",
         "이 검토는 타임아웃, Redis 영속화, 단일 장애 지점, 채팅과 알림의 실수 세 가지를 "
         "확인합니다. 다른 종류의 문제와 @Transactional에서 다른 빈을 거치는 호출은 찾지 못합니다.");
 }

@@ -106,6 +106,13 @@ class Chats(unittest.TestCase):
                 ("", 2, ["high"]), ("", 1, []), (REDIS, 2, []), (KAFKA, 2, ["question"])):
             self.assertEqual(verdicts(chat(STOMP + source, replicas), "no-chat-bus"), expected)
 
+    def test_the_endpoints_location_must_forward_upgrades(self) -> None:
+        overridden = f"{UPGRADE} location / {{ {PASS} proxy_set_header X-Id 1; }}"
+        for site, expected in (
+                (SITE, []), (SITE.replace("/talk", "/ws"), ["high"]), (overridden, ["high"]),
+                (f"location / {{ {PASS} include unread.conf; }}", ["question"])):
+            self.assertEqual(verdicts(chat(STOMP, 1, site), "no-upgrade-header"), expected)
+
     def test_the_shorter_haproxy_timeout_closes_a_tunnel(self) -> None:
         for extra, expected in (("", "9s"), ("timeout tunnel 1h", "1h")):
             text = (f"listen edge\n bind :80\n timeout client 9s\n timeout server 5m\n {extra}\n"

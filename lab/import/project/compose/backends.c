@@ -226,7 +226,7 @@ static const struct backend *backend_of_driver(const struct compose_service *ser
     return NULL;
 }
 
-/* If nothing names the database behind a placeholder, this reports that it is left out. */
+/* If nothing names the database behind a placeholder, this reports that it is unknown. */
 static const struct backend *backend_of_datasource(struct compose *compose,
                                                    const struct compose_service *service,
                                                    const struct property *url, const char *value)

@@ -4,6 +4,7 @@
 
 #include "lab/import/project/compose/world.h"
 #include "lab/import/formats/nginx/nginx.h"
+#include "lab/import/project/spring/chat.h"
 #include "sim/engine/ascii.h"
 
 struct container {
@@ -74,6 +75,29 @@ void compose_nginx_read(struct compose *compose, struct compose_service *service
         environment.rows[i].is_consumed = true; /* Any variable may be used by the templates. */
 }
 
+/* Records FACT_NO_UPGRADE if the route breaks the handshakes of this chat. */
+static void check_chat_handshake(const struct container *container, const struct nginx_route *route,
+                                 const struct compose_service *chat)
+{
+    struct import *import = container->compose->import;
+    const struct nginx_site *site = container->service->nginx;
+    const struct nginx_handshake handshake =
+        nginx_site_handshake(site, route, container->app->ws_path);
+    if (handshake.has_upgrade && handshake.has_connection)
+        return;
+
+    struct fact *fact =
+        import_fact(import, FACT_NO_UPGRADE, chat->address,
+                    (struct source_line){handshake.pass->file, handshake.pass->line},
+                    tr(import->language, "no proxy_set_header here forwards %s",
+                       "이 위치에 %s 헤더를 전달하는 proxy_set_header 없음"),
+                    handshake.has_upgrade ? "Connection: upgrade" : "Upgrade");
+    fact->number = spring_feature(chat, FEATURE_SOCKJS).file != NULL;
+    /* If nginx proxies only some paths, browsers may connect to the app's own port. */
+    if (handshake.is_uncertain || (chat->published && !site->locations[route->location].is_root))
+        fact->basis = BASIS_UNKNOWN;
+}
+
 static uint32_t find_nginx_backends(void *user, const struct nginx_route *route,
                                     const struct nginx_server *server,
                                     char (*names)[PLAN_NAME_BYTES], uint32_t capacity)
@@ -92,6 +116,10 @@ static uint32_t find_nginx_backends(void *user, const struct nginx_route *route,
     memcpy(names, service->names, (size_t)count * PLAN_NAME_BYTES);
     service->is_called = service->behind_balancer = true;
     container->app->is_spring |= service->spring != NULL;
+    if (spring_chat_is_enabled(service)) {
+        spring_chat_append_path(service, &TEXT_CLEARED(container->app->ws_path));
+        check_chat_handshake(container, route, service);
+    }
     if (!container->workload && count > 0)
         container->workload = is_redis ? "op=get" : "op=http";
     return count;
