@@ -63,7 +63,8 @@ static struct request_head forwarding_evaluate(const struct nginx_conf *conf,
     if (sent.upgrade.count > 1)
         sent.upgrade.value[strcspn(sent.upgrade.value, ",")] = 0;
 
-    struct request_head result = {0};
+    struct request_head result = {.lacks_key = head->lacks_key,
+                                  .lacks_version = head->lacks_version};
     text_add(&TEXT(result.host), sent.host.value);
     text_add(&TEXT(result.origin), sent.origin.value);
     text_add(&TEXT(result.upgrade), sent.upgrade.value);

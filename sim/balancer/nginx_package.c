@@ -53,11 +53,14 @@ static void package_append_timeout(struct text *text, const char *directive, uin
 static void package_generate_main(struct text *text, const struct world *world, uint32_t id)
 {
     const uint64_t connections = package_limit(world, id, BALANCER_WORKER_CONNECTIONS);
+    const uint64_t shutdown_ns = parameter_get(world, id, BALANCER_WORKER_SHUTDOWN_TIMEOUT);
     const uint64_t files = parameter_get(world, id, BALANCER_WORKER_RLIMIT_NOFILE);
     text_printf(text, "user www-data;\nworker_processes %" PRIu64 ";\n",
                 parameter_get(world, id, BALANCER_WORKER_PROCESSES));
     if (files != 0)
         text_printf(text, "worker_rlimit_nofile %" PRIu64 ";\n", files);
+    if (shutdown_ns != 0)
+        package_append_time(text, "worker_shutdown_timeout ", shutdown_ns, ";\n");
 
     text_printf(text,
                 "pid /run/nginx.pid;\n"

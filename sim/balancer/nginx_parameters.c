@@ -216,11 +216,7 @@ static void site_put_upstream(struct world *world, uint32_t id, const struct ngi
     site_put(world, id, BALANCER_KEEPALIVE_REQUESTS, max_u64(settings->keepalive_requests, 1));
     site_put(world, id, BALANCER_TIMEOUT_CONNECT, settings->connect_ns);
     site_put(world, id, BALANCER_TIMEOUT_SERVER, max_u64(settings->read_ns, 1));
-
-    const struct nginx_directive *buffering =
-        nginx_conf_find(conf, settings->pass->parent, "proxy_buffering");
-    site_put(world, id, BALANCER_PROXY_BUFFERING,
-             !text_same_key(nginx_directive_word(buffering, 1), "off"));
+    site_put(world, id, BALANCER_PROXY_BUFFERING, settings->is_buffered);
 }
 
 void nginx_parameters_apply(struct world *world, uint32_t id, const struct nginx_conf *conf)
@@ -234,6 +230,7 @@ void nginx_parameters_apply(struct world *world, uint32_t id, const struct nginx
     site_put(world, id, BALANCER_WORKER_PROCESSES, workers);
     site_put(world, id, BALANCER_WORKER_CONNECTIONS, site.http.worker_connections);
     site_put(world, id, BALANCER_WORKER_RLIMIT_NOFILE, site.http.worker_rlimit_nofile);
+    site_put(world, id, BALANCER_WORKER_SHUTDOWN_TIMEOUT, site.http.worker_shutdown_ns);
     site_put(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT, site.http.client_keepalive_ns);
 
     site_put(world, id, BALANCER_WS_UPGRADE, site.forwarding.ws_upgrade);

@@ -21,6 +21,7 @@
 struct request_head {
     char host[128], origin[128], upgrade[64], connection[64];
     bool has_invalid_host; /* Host is repeated or malformed, or an HTTP/1.1 request lacks it. */
+    bool lacks_key, lacks_version; /* Sec-WebSocket-Key, and Sec-WebSocket-Version: 13. */
 };
 
 /* Returns the HEAD_ flags that the request has as a handshake. */

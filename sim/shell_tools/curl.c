@@ -226,6 +226,9 @@ static struct probe_request curl_build_request(struct transfer *transfer)
     text_add(&TEXT(request.head.origin), curl_header(transfer, "Origin", ""));
     text_add(&TEXT(request.head.upgrade), curl_header(transfer, "Upgrade", ""));
     text_add(&TEXT(request.head.connection), curl_header(transfer, "Connection", ""));
+    request.head.lacks_key = curl_header(transfer, "Sec-WebSocket-Key", "")[0] == 0;
+    request.head.lacks_version =
+        !str_equals(curl_header(transfer, "Sec-WebSocket-Version", ""), "13");
     request.head.has_invalid_host = request.head.host[0] == 0;
     return request;
 }

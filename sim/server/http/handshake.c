@@ -41,5 +41,12 @@ struct handshake_verdict handshake_judge_head(const struct world *world, uint32_
     const uint16_t flags = request_head_flags(head);
     if ((flags & HEAD_INVALID_HOST) == 0 && !handshake_is_endpoint(world, id, path))
         return (struct handshake_verdict){0, ""};
-    return handshake_judge(world, id, flags);
+
+    /* Only curl can omit these headers, which Spring checks last. */
+    struct handshake_verdict verdict = handshake_judge(world, id, flags);
+    if (verdict.status == 101 && head->lacks_key)
+        verdict.status = 400;
+    if (verdict.status == 101 && head->lacks_version)
+        verdict.status = 426;
+    return verdict;
 }

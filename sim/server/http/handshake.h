@@ -8,7 +8,7 @@
 enum allowed_origins { ORIGINS_SAME, ORIGINS_ANY };
 
 struct handshake_verdict {
-    uint32_t status; /* 101, 400 or 403, or 0 for an ordinary request. */
+    uint32_t status; /* 101, 400, 403 or 426, or 0 for an ordinary request. */
     const char *body;
 };
 

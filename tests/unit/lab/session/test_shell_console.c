@@ -234,8 +234,10 @@ static const char nginx_and_app[] =
     "restart=always restart_by=docker\n"
     "add balancer lb on redis-1 to=app program=nginx check=no max_fails=1 timeout_server=1min\n";
 
-#define CURL_STATUS  "curl -s -o /dev/null -w '%{http_code}' "
-#define CURL_UPGRADE CURL_STATUS "-m 1 -H 'Upgrade: websocket' -H 'Connection: Upgrade' "
+#define CURL_STATUS "curl -s -o /dev/null -w '%{http_code}' "
+#define CURL_UPGRADE                                                                               \
+    CURL_STATUS "-m 1 -H 'Upgrade: websocket' -H 'Connection: Upgrade' "                           \
+                "-H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==' "
 
 /* The pages, titles and log formats were recorded from Debian's nginx 1.22.1 and curl 7.88.1. */
 static void nginx_has_its_own_processes_pages_and_logs(void **state)
