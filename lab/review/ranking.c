@@ -34,7 +34,7 @@ const char *review_scope(enum language language)
     return tr(
         language,
         "This review checks timeouts, Redis persistence, single points of failure and three chat "
-        "and alert mistakes. It misses other problems, and calls that @Transactional code makes "
+        "and alert mistakes. It finds no other kind of problem, and misses @Transactional calls "
         "through another bean.",
         "이 검토는 타임아웃, Redis 영속화, 단일 장애 지점, 채팅과 알림의 실수 세 가지를 "
         "확인합니다. 다른 종류의 문제와 @Transactional에서 다른 빈을 거치는 호출은 찾지 못합니다.");
