@@ -125,12 +125,15 @@ struct nginx_handshake nginx_site_handshake(const struct nginx_site *site,
 {
     const struct nginx_directive *pass = route->settings.pass;
     enum handshake_rank best = HANDSHAKE_ELSEWHERE;
+    bool is_best_own = true; /* The route's own location wins a tie. */
     for (uint32_t i = 0; i < site->location_count && !route->settings.is_stream; i++) {
         const struct nginx_location *location = &site->locations[i];
         if (!routes_share_server(site, route, &site->routes[location->route]))
             continue;
         const enum handshake_rank rank = rank_for_handshake(&site->file.conf, location, path);
-        if (rank > best) {
+        const bool is_own = &site->routes[location->route] == route;
+        if (rank > best || (rank == best && is_own && !is_best_own)) {
+            is_best_own = is_own;
             best = rank;
             pass = location->pass;
         }

@@ -123,16 +123,16 @@ static void nginx_uses_the_values_from_its_config_file(void **unused)
 {
     (void)unused;
     static const char values[] =
-        " to=a,b weights=3,1 policy=hash check=no max_fails=5 fail_timeout=30s retries=1 "
+        " to=a,b weights=3,1 policy=hash check=no max_fails=5 fail_timeout=30s "
+        "server_max_fails=5,1 server_fail_timeout=30s,10s "
         "timeout_connect=5s timeout_server=5min keepalive=no proxy_next_upstream=\"error timeout\" "
-        "worker_connections=512";
+        "worker_connections=512 http_host=other ws_host=other ws_upgrade=no ws_connection=no";
     import_sample("09-nginx/nginx.conf");
     assert_output_has(values);
-    assert_output_has("worker_connections=512\n");
+    assert_output_has("ws_connection=no\n");
     import_sample("09-nginx/docker-compose.yml");
     assert_output_has(values);
-    assert_output_has("worker_connections=512 restart_by=docker\n");
-    assert_output_has("#     6  max_fails fail_timeout ");
+    assert_output_has("ws_connection=no restart_by=docker\n");
     assert_run_passes("run 2s\nexpect visitors.failed == 0\n");
 }
 
@@ -142,7 +142,7 @@ static void nginx_keeps_its_limits(void **unused)
     import_sample("nginx-limits.conf");
     assert_output_has(" proxy_next_upstream=\"error timeout http_500\" proxy_next_upstream_tries=2 "
                       "limit_req=\"rate=30r/s zone=api burst=20 nodelay\" limit_conn=10 "
-                      "limit_key=binary_remote_addr limit_req_status=429 worker_connections=512\n");
+                      "limit_key=binary_remote_addr limit_req_status=429 worker_connections=512 ");
     assert_output_has("only the first limit of this type is used");
     assert_output_has("the settings of another location");
     assert_run_passes("run 2s\nexpect visitors.acked <= 81\nexpect nginx.rate_limited > 200\n");
@@ -152,15 +152,14 @@ static void nginx_follows_includes_and_its_dockerfile(void **unused)
 {
     (void)unused;
     import_sample("edge/compose.yaml");
-    assert_output_has(
-        "add balancer edge on edge-host to=one,two,spare backup=spare policy=leastconn check=no "
-        "max_fails=3 retries=2 ");
-    assert_line("tell edge disable server two");
-    assert_line("add balancer edge-api on edge-host to=api check=no max_fails=1 retries=0 "
+    assert_output_has("add balancer edge on edge-host to=one,two,spare backup=spare down=two "
+                      "policy=leastconn check=no "
+                      "max_fails=3 ");
+    assert_line("add balancer edge-api on edge-host to=api check=no max_fails=1 "
                 "timeout_connect=1min timeout_server=5s keepalive=no close=balancer "
                 "proxy_next_upstream=\"error timeout\" "
                 "worker_connections=1024 worker_processes=2 restart_by=docker");
-    assert_output_has("add balancer inner on inner-host to=api check=no max_fails=1 retries=0 "
+    assert_output_has("add balancer inner on inner-host to=api check=no max_fails=1 "
                       "timeout_connect=500ms ");
     assert_output_has(" to=edge-api op=http");
     assert_output_lacks(" to=one op=http");
@@ -171,6 +170,45 @@ static void nginx_follows_includes_and_its_dockerfile(void **unused)
         "300\nexpect two.requests == 0\n");
     import_sample("edge/nginx.conf");
     assert_output_has("add balancer nginx on nginx-1 to=one,two,spare backup=spare ");
+}
+
+static void nginx_warns_about_what_the_real_one_refuses(void **unused)
+{
+    (void)unused;
+    assert_int_equal(import_as("one.conf",
+                               "location / {\nproxy_pass http://a;\nkeepalive 8;\n}\n"
+                               "location /b { proxy_pass http://a; proxy_read_timout 1h; }\n",
+                               ""),
+                     0);
+    assert_output_has("one.conf:3: nginx 1.22 would refuse to start: \"keepalive\" directive is "
+                      "not allowed here");
+    assert_output_has("unknown directive \"proxy_read_timout\"");
+
+    assert_int_equal(import_as("one.conf",
+                               "server {\nlisten 443 ssl; listen ${PORT}; access_log a main;\n"
+                               "location ~ a { proxy_pass http://a; proxy_set_header A $b; } }\n",
+                               ""),
+                     0);
+    assert_output_lacks("would refuse");
+}
+
+static void nginx_forwards_the_headers_of_its_websocket_location(void **unused)
+{
+#define UPGRADE "proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;"
+    static const char *const cases[][2] = {
+        {UPGRADE "include proxy_params;\nlocation / { proxy_pass http://a; }", "=512\n"},
+        {UPGRADE "\nlocation / { proxy_pass http://a; include proxy_params; }",
+         "=512 ws_upgrade=no ws_connection=no\n"},
+        {"include proxy_params;\nlocation / { proxy_pass http://a; }\n"
+         "location /ws { proxy_pass http://a;" UPGRADE "}",
+         "=512 ws_host=other\n"},
+        {"location / { proxy_pass http://a; include absent.conf; }", "Assumed: ws_upgrade="},
+    };
+    (void)unused;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_int_equal(import_as("one.conf", cases[i][0], ""), 0);
+        assert_output_has(cases[i][1]);
+    }
 }
 
 static void invalid_nginx_lines_are_reported_with_their_position(void **unused)
@@ -278,10 +316,10 @@ static void a_spring_service_has_its_pool_cache_and_database(void **unused)
         "redis_client=lettuce port=8080 heap=256MiB restart=on-failure restart_by=docker "
         "MaximumRetryCount=3");
     assert_output_has(
-        "add balancer proxy on proxy-host to=app-1,app-2 check=no max_fails=1 retries=1 "
+        "add balancer proxy on proxy-host to=app-1,app-2 check=no max_fails=1 "
         "timeout_connect=1min timeout_server=90s keepalive=no proxy_next_upstream=\"error "
         "timeout\" "
-        "worker_connections=512 restart_by=docker\n");
+        "worker_connections=512 ");
     assert_output_has("flyway                       a one-off job");
     assert_output_has("shared_buffers               not simulated");
     assert_output_has("app: window ");
@@ -425,6 +463,8 @@ int main(void)
         cmocka_unit_test(nginx_uses_the_values_from_its_config_file),
         cmocka_unit_test(nginx_keeps_its_limits),
         cmocka_unit_test(nginx_follows_includes_and_its_dockerfile),
+        cmocka_unit_test(nginx_warns_about_what_the_real_one_refuses),
+        cmocka_unit_test(nginx_forwards_the_headers_of_its_websocket_location),
         cmocka_unit_test(invalid_nginx_lines_are_reported_with_their_position),
         cmocka_unit_test(kafka_keeps_its_settings),
         cmocka_unit_test(a_config_server_is_called_at_startup),
