@@ -277,9 +277,11 @@ static void check_events(struct nginx_conf *conf)
     }
 
     const struct nginx_directive *limit = nginx_conf_next(conf, events, NULL, "worker_connections");
-    const uint32_t sockets = nginx_count_listening_sockets(conf);
     uint64_t connections;
-    if (nginx_parse_number(nginx_directive_word(limit, 1), &connections) && connections <= sockets)
+    if (!nginx_parse_number(nginx_directive_word(limit, 1), &connections))
+        return;
+    const uint32_t sockets = nginx_count_listening_sockets(conf);
+    if (connections <= sockets)
         nginx_report(conf, problem, "%u worker_connections are not enough for %u listening sockets",
                      (unsigned)connections, sockets);
 }
@@ -287,7 +289,10 @@ static void check_events(struct nginx_conf *conf)
 bool nginx_conf_check(struct nginx_conf *conf)
 {
     const struct nginx_problem parse_error = conf->error;
-    if (conf->warn && (parse_error.kind != NGINX_VALID || conf->count > NGINX_MAX_CHECKED))
+    /* Some checks compare all pairs of directives, so a huge import gets no warnings. */
+    const bool is_huge =
+        conf->count > NGINX_MAX_CHECKED || conf->word_bytes > 2 * NGINX_STORAGE_BYTES;
+    if (conf->warn && (parse_error.kind != NGINX_VALID || is_huge))
         return parse_error.kind == NGINX_VALID;
 
     if (conf->warn && !nginx_conf_next(conf, NULL, NULL, "http") &&

@@ -23,10 +23,11 @@ struct nginx_directive {
     const char *file;
     const struct nginx_directive *parent; /* NULL at the top level. */
     uint32_t count;
-    uint32_t end;        /* The index after the last directive in its block. */
-    uint32_t line;       /* The line of the name. */
-    uint32_t last_line;  /* The line of the ; or {, which nginx's messages name. */
-    uint32_t close_line; /* The line of the }, or 0. */
+    uint32_t end;            /* The index after the last directive in its block. */
+    uint32_t line;           /* The line of the name. */
+    uint32_t last_line;      /* The line of the ; or {, which nginx's messages name. */
+    uint32_t close_line;     /* The line of the }, or 0. */
+    uint32_t next_in_bucket; /* This is private. */
     bool is_block;
     bool is_missing; /* This `include` found no file. */
 };
@@ -74,6 +75,10 @@ struct nginx_conf {
     const struct nginx_directive *open_block;
     size_t word_bytes, text_bytes;
     uint32_t depth, file_count, warning_count;
+    /* The directives whose names have the same hash form a list.  A link is an index plus 1. */
+    struct nginx_bucket {
+        uint32_t first, last;
+    } buckets[251];
 };
 
 /* --- Reading ---------------------------------------------------------------------------------- */

@@ -161,8 +161,9 @@ static struct nginx_directive *parse_directive(struct nginx_parser *parser)
         return NULL;
     for (uint32_t i = directive.count; i-- > 0; word += strlen(word) + 1)
         directive.words[i] = word;
-    conf->directives[conf->count] = directive;
-    return &conf->directives[conf->count++];
+    conf->directives[conf->count++] = directive;
+    nginx_conf_index_last(conf);
+    return &conf->directives[conf->count - 1];
 }
 
 static void include_files(struct nginx_conf *conf, struct nginx_directive *include)

@@ -16,6 +16,8 @@ bool nginx_report_unsupported(struct nginx_conf *conf, const struct nginx_direct
 struct nginx_problem nginx_problem_at(enum nginx_problem_kind kind,
                                       const struct nginx_directive *directive);
 
+/* Adds the last directive to the index of names. */
+void nginx_conf_index_last(struct nginx_conf *conf);
 /* Like nginx_conf_next, but searches all blocks. */
 const struct nginx_directive *nginx_conf_next_anywhere(const struct nginx_conf *conf,
                                                        const struct nginx_directive *previous,

@@ -1,7 +1,10 @@
 /* Looks up directives in a parsed configuration. */
 #include <string.h>
 
+#include "sim/engine/hash.h"
 #include "sim/nginx_conf/reader.h"
+
+#define NGINX_MAX_SCANNED 32u /* A longer block is searched through the index of names. */
 
 bool nginx_directive_is(const struct nginx_directive *directive, const char *name)
 {
@@ -11,6 +14,35 @@ bool nginx_directive_is(const struct nginx_directive *directive, const char *nam
 const char *nginx_directive_word(const struct nginx_directive *directive, uint32_t index)
 {
     return directive && index < directive->count ? directive->words[index] : "";
+}
+
+static size_t bucket_of_name(const struct nginx_conf *conf, const char *name)
+{
+    return (size_t)(hash_add_bytes(HASH_START, name, strlen(name)) %
+                    (sizeof conf->buckets / sizeof *conf->buckets));
+}
+
+void nginx_conf_index_last(struct nginx_conf *conf)
+{
+    const char *name = conf->directives[conf->count - 1].words[0];
+    struct nginx_bucket *bucket = &conf->buckets[bucket_of_name(conf, name)];
+    if (bucket->last != 0)
+        conf->directives[bucket->last - 1].next_in_bucket = conf->count;
+    else
+        bucket->first = conf->count;
+    bucket->last = conf->count;
+}
+
+static const struct nginx_directive *next_with_name(const struct nginx_conf *conf,
+                                                    const struct nginx_directive *previous,
+                                                    const char *name)
+{
+    uint32_t link =
+        previous ? previous->next_in_bucket : conf->buckets[bucket_of_name(conf, name)].first;
+    for (; link != 0; link = conf->directives[link - 1].next_in_bucket)
+        if (nginx_directive_is(&conf->directives[link - 1], name))
+            return &conf->directives[link - 1];
+    return NULL;
 }
 
 const struct nginx_directive *nginx_conf_next(const struct nginx_conf *conf,
@@ -26,6 +58,14 @@ const struct nginx_directive *nginx_conf_next(const struct nginx_conf *conf,
     if (previous)
         i = previous->end;
 
+    if (name && end - i > NGINX_MAX_SCANNED && (!previous || nginx_directive_is(previous, name))) {
+        const struct nginx_directive *found = previous;
+        while ((found = next_with_name(conf, found, name)) && found < conf->directives + end)
+            if (found->parent == block)
+                return found;
+        return NULL;
+    }
+
     for (; i < end; i = conf->directives[i].end)
         if (!name || nginx_directive_is(&conf->directives[i], name))
             return &conf->directives[i];
@@ -36,13 +76,10 @@ const struct nginx_directive *nginx_conf_next_anywhere(const struct nginx_conf *
                                                        const struct nginx_directive *previous,
                                                        const char *name)
 {
-    for (uint32_t i = previous ? (uint32_t)(previous - conf->directives) + 1 : 0; i < conf->count;
-         i++) {
-        const struct nginx_directive *directive = &conf->directives[i];
-        if (nginx_directive_is(directive, name) && !nginx_directive_is(directive->parent, "map"))
-            return directive;
-    }
-    return NULL;
+    const struct nginx_directive *found = next_with_name(conf, previous, name);
+    while (found && nginx_directive_is(found->parent, "map"))
+        found = next_with_name(conf, found, name);
+    return found;
 }
 
 const struct nginx_directive *nginx_conf_find(const struct nginx_conf *conf,
