@@ -300,7 +300,10 @@ static uint32_t create_server(void *user, const struct nginx_route *route,
         plan_name(standalone->plan, machine, host, "host");
         fprintf(standalone->import->world, "machine %s\n", machine);
     }
-    fprintf(standalone->import->world, "add server %s on %s\n", names[0], machine);
+    fprintf(standalone->import->world, "add server %s on %s", names[0], machine);
+    if (server->port != 80)
+        fprintf(standalone->import->world, " port=%u", server->port);
+    fputc('\n', standalone->import->world);
     variables_add(&standalone->components, address, names[0]);
     return 1;
 }

@@ -136,6 +136,14 @@ static void nginx_uses_the_values_from_its_config_file(void **unused)
     assert_run_passes("run 2s\nexpect visitors.failed == 0\n");
 }
 
+static void nginx_backends_keep_their_ports(void **unused)
+{
+    (void)unused;
+    assert_int_equal(
+        import_as("one.conf", "location / { proxy_pass http://127.0.0.1:8080; }\n", ""), 0);
+    assert_output_has(" on nginx-1 port=8080\n");
+}
+
 static void nginx_keeps_its_limits(void **unused)
 {
     (void)unused;
@@ -461,6 +469,7 @@ int main(void)
         cmocka_unit_test(a_redis_cluster_has_one_client),
         cmocka_unit_test(idle_websockets_stay_open_for_timeout_tunnel),
         cmocka_unit_test(nginx_uses_the_values_from_its_config_file),
+        cmocka_unit_test(nginx_backends_keep_their_ports),
         cmocka_unit_test(nginx_keeps_its_limits),
         cmocka_unit_test(nginx_follows_includes_and_its_dockerfile),
         cmocka_unit_test(nginx_warns_about_what_the_real_one_refuses),
