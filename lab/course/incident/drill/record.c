@@ -40,29 +40,51 @@ void drill_write_variants(struct json *json, const struct drill *drill)
     json_close(json, ']');
 }
 
-static void drill_write_servers(struct json *json, const struct drill *drill)
+static const struct drill_recorded_kind {
+    uint32_t kind;
+    const char *member;
+    bool has_metrics_when_down;
+    const char *metrics[7]; /* NULL ends the list. */
+} drill_recorded_kinds[] = {
+    {KIND_STORE, "servers", false, {"role", "keys"}},
+    {KIND_SERVER, "apps", true, {"requests", "accepted"}},
+    {KIND_CLIENT,
+     "clients",
+     true,
+     {"acked", "failed", "done_twice", "connections", "connected_max", "disconnects"}},
+};
+
+static void drill_write_components(struct json *json, const struct drill *drill,
+                                   const struct drill_recorded_kind *recorded)
 {
-    static const char *const metrics[] = {"role", "keys"};
     const struct world *world = drill_world(drill);
-    json_open(json, "servers", '[');
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
-        const struct component *server = component_at(world, id);
+    json_open(json, recorded->member, '[');
+    for (uint32_t id = 0; (id = component_next(world, id, recorded->kind)) != 0;) {
+        const struct component *component = component_at(world, id);
         json_open(json, NULL, '{');
-        json_string(json, "name", server->name);
-        json_string(json, "host", component_at(world, server->machine)->name);
-        json_bool(json, "up", server->up);
-        for (size_t i = 0; i < sizeof metrics / sizeof *metrics; i++) {
+        json_string(json, "name", component->name);
+        json_string(json, "host", component_at(world, component->machine)->name);
+        json_bool(json, "up", component->up);
+
+        const bool has_metrics = component->up || recorded->has_metrics_when_down;
+        for (const char *const *metric = recorded->metrics; *metric; metric++) {
             char name[2 * NAME_BYTES];
             struct value value;
-            text_printf(&TEXT(name), "%s.%s", server->name, metrics[i]);
-            if (server->up && session_figure(drill_session(drill), name, &value))
-                json_value(json, metrics[i], &value);
+            text_printf(&TEXT(name), "%s.%s", component->name, *metric);
+            if (has_metrics && session_figure(drill_session(drill), name, &value))
+                json_value(json, *metric, &value);
             else
-                json_null(json, metrics[i]);
+                json_null(json, *metric);
         }
         json_close(json, '}');
     }
     json_close(json, ']');
+}
+
+static void drill_write_servers(struct json *json, const struct drill *drill)
+{
+    for (size_t i = 0; i < sizeof drill_recorded_kinds / sizeof *drill_recorded_kinds; i++)
+        drill_write_components(json, drill, &drill_recorded_kinds[i]);
 }
 
 static void drill_write_output(struct json *json, const struct oncall *console, uint32_t first)
