@@ -4,6 +4,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/open/path.h"
 #include "lab/app/view/advice_page.h"
+#include "lab/app/view/console.h"
 #include "lab/app/view/markdown_file.h"
 #include "lab/app/view/page.h"
 
@@ -16,12 +17,30 @@ static struct path_link drill_result_make_link(const struct model *model)
     return path_make_link(model, step, path_find_next(model, step));
 }
 
+/* Draws the totals and the remarks, and returns the number of rows. */
+static int drill_result_draw_report(const struct model *model, struct canvas *canvas,
+                                    struct rect area)
+{
+    const struct drill *drill = drill_view_of(model)->drill;
+    char report[CONSOLE_TEXT_BYTES];
+    struct text text = TEXT_CLEARED(report);
+    drill_append_totals(drill, &text);
+    drill_append_remarks(drill, &text);
+    if (!text.used)
+        return 0;
+
+    console_style_code(report);
+    area.rows = ui_min(area.rows / 3, 6);
+    return ui_min(area.rows, ui_paragraph(canvas, area, 0, STYLE_STRONG, report));
+}
+
 /* The scroll hint and the buttons stand below the area that this returns. */
 static struct rect drill_result_draw_heading(const struct model *model, struct canvas *canvas)
 {
     struct rect body = drill_screen_draw_header(model, canvas);
     const int end = body.row + body.rows - 2 - (canvas->large || canvas->phone) - canvas->large;
-    body.row += drill_screen_draw_caption(model, canvas, body) + 1;
+    body.row += drill_screen_draw_caption(model, canvas, body);
+    body.row += drill_result_draw_report(model, canvas, body) + 1;
     body.rows = end - body.row;
     return body;
 }

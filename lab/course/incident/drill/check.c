@@ -138,8 +138,9 @@ static void drill_check_variant(struct check *check, struct drill *drill,
     drill_finish(drill);
     for (unsigned i = 2; i < variant->words->count; i++) {
         const char *claim = drill_word(variant, i);
-        bool holds = i == 2 ? (drill_verdict(drill) == DRILL_PASSED) == variant->has_option
-                            : drill_has_seen(drill, claim);
+        bool holds = i == 2
+                         ? (drill_verdict(drill) == DRILL_PASSED) == variant->has_option
+                         : drill_has_seen(drill, claim) || strcmp(drill->advice.name, claim) == 0;
         if (!holds)
             check_fail(check, drill_spot(drill, variant), ERROR_DRILL_UNMET, claim,
                        drill->advice.name, variant->name);

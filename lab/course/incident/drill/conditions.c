@@ -44,6 +44,17 @@ static bool drill_read_saved(struct drill_evaluation *run, const char *name, str
     return false;
 }
 
+static bool drill_read_total(struct drill_evaluation *run, const char *name, struct value *value)
+{
+    const enum drill_total total = drill_find_total(name);
+    if (total == DRILL_TOTALS)
+        return error_set(&run->error, ERROR_NOT_A_CHOICE, 0, name, "acked|lost|failed|downtime");
+
+    value->unit = drill_total_types[total].unit;
+    value->number = drill_get_total(run->drill, total);
+    return true;
+}
+
 /* Returns false if there is no value now, and also sets the error if there can never be one. */
 static bool drill_read_value(struct drill_evaluation *run, const char *name, struct value *value)
 {
@@ -55,6 +66,8 @@ static bool drill_read_value(struct drill_evaluation *run, const char *name, str
     *value = (struct value){.unit = UNIT_TEXT};
     if (member && strcmp(subject, "saved") == 0)
         return drill_read_saved(run, member, value);
+    if (member && run->drill->traffic && strcmp(subject, "traffic") == 0)
+        return drill_read_total(run, member, value);
     uint32_t id = component_find(world, subject);
     if (!id &&
         (!subject[0] || strchr(subject, '?') || drill_action_names(run->drill, "add", 2, subject)))
@@ -203,6 +216,8 @@ static bool drill_evaluate_name(struct drill_evaluation *run, const struct drill
     const struct drill *drill = run->drill;
     if (strcmp(name, "busy") == 0)
         return drill->is_working;
+    if (drill->traffic && strcmp(name, "excess") == 0)
+        return drill_find_excess(drill) != NULL;
     if (strncmp(name, "done.", 5) == 0) {
         for (const struct drill_rule *other = drill->rules; other->kind; other++)
             if ((other->kind == DRILL_STEP || other->kind == DRILL_EVENT ||
@@ -275,10 +290,25 @@ bool drill_validate_text(const struct drill *drill, const char *text, struct err
     return !error->id;
 }
 
+static bool drill_validate_clients(const struct drill *drill, struct error *error)
+{
+    const struct world *world = drill_world(drill);
+    for (uint16_t i = 1; i < drill->traffic->words->count; i++) {
+        const char *name = drill_word(drill->traffic, i);
+        const uint32_t id = component_find(world, name);
+        const bool is_client = id && component_at(world, id)->kind == KIND_CLIENT;
+        if (!is_client && !drill_action_names(drill, "add", 2, name))
+            return error_set(error, ERROR_DRILL_UNDEFINED, i, name, "add client");
+    }
+    return true;
+}
+
 bool drill_validate_rule(const struct drill *drill, const struct drill_rule *rule,
                          struct error *error)
 {
     struct drill_evaluation run = {.drill = drill, .is_validating = true};
+    if (rule->kind == DRILL_TRAFFIC)
+        return drill_validate_clients(drill, error);
     for (uint16_t i = 0; i < rule->words->count; i++)
         if (!drill_validate_text(drill, drill_word(rule, i), error)) {
             error->word = i;

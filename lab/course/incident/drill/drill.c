@@ -89,6 +89,7 @@ static void drill_log_in(struct drill *drill)
     drill->hinted = "";
     for (uint32_t i = 0; i < text->block_count[DRILL_SECTION_SERVICE]; i++)
         transcript_add(drill->console, ONCALL_STATUS, text->blocks[DRILL_SECTION_SERVICE][i].words);
+    drill_restart_totals(drill);
     drill->login_ns = drill_now(drill) + DRILL_TICK_NS;
     drill_tick(drill);
     drill_advance_until_ready(drill);
@@ -155,7 +156,7 @@ static void drill_abort(struct drill *drill)
     drill->event = NULL;
     drill->is_action_started = false;
     drill->progress.verdict = DRILL_FAILED;
-    drill->progress.failure = drill->rules;
+    drill->progress.failure = "stuck";
     drill_refresh(drill);
 }
 

@@ -95,6 +95,10 @@ void drill_caption(const struct drill *drill, struct drill_caption *caption);
 
 enum drill_verdict { DRILL_UNTESTED, DRILL_PASSED, DRILL_FAILED };
 enum drill_verdict drill_verdict(const struct drill *drill);
+/* Appends the lost writes, failed requests and downtime, if the drill measures its traffic. */
+void drill_append_totals(const struct drill *drill, struct text *to);
+/* Appends a line for each fragile setting with which the drill was passed. */
+void drill_append_remarks(const struct drill *drill, struct text *to);
 /* Returns the runbook in the console's language. The caller releases it. */
 struct advice drill_make_runbook(const struct drill *drill);
 

@@ -88,6 +88,8 @@ static void drill_run_action(struct drill *drill, const struct drill_rule *rule)
     else if (ok && drill_is_remember_action(rule))
         ok = drill_remember(&drill->progress, drill_word(rule, rule->action + 1),
                             command_word(&command, 2));
+    else if (ok && strcmp(verb, "measure") == 0)
+        drill_restart_totals(drill);
     else if (ok && !drill_is_wait_action(rule))
         ok = session_command(drill_session(drill), &command, &error);
     struct drill_action_record *record = drill_record_action(drill);
@@ -122,6 +124,8 @@ void drill_continue_event(struct drill *drill)
     drill_leave_dead_host(drill);
     /* A rewind drops the commands of its own instant, so a checkpoint must come a tick later. */
     if (drill->is_action_started || drill->progress.acted_ns == drill_now(drill))
+        return;
+    if (drill->event->kind == DRILL_TEST && drill_continue_probe(drill))
         return;
     drill->progress.done[drill->event - drill->rules] = true;
     if (drill->event->kind == DRILL_TEST)

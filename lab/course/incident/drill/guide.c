@@ -84,12 +84,10 @@ static struct drill_advice drill_choose_advice(struct drill *drill)
         return (struct drill_advice){drill->event->name, "", "", false};
     if (drill_verdict(drill) == DRILL_PASSED)
         return (struct drill_advice){"passed", "", "", false};
-    const struct drill_rule *rule = drill->progress.failure;
+    if (drill->progress.failure)
+        return (struct drill_advice){drill->progress.failure, "", "undo", true};
+    const struct drill_rule *rule = drill_first_holding(drill, DRILL_MISTAKE);
     if (rule) {
-        drill->seen[rule - drill->rules] = true;
-        return (struct drill_advice){rule->name, "", "undo", true};
-    }
-    if ((rule = drill_first_holding(drill, DRILL_MISTAKE))) {
         drill->seen[rule - drill->rules] = true;
         return drill_advice_of(rule);
     }
@@ -146,29 +144,14 @@ void drill_refresh(struct drill *drill)
         drill->advice = drill_stuck;
 }
 
-void drill_decide_verdict(struct drill *drill)
-{
-    drill->progress.verdict = DRILL_PASSED;
-    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++)
-        if (rule->kind == DRILL_GOAL && !drill_holds(drill, rule)) {
-            const struct drill_rule *mistake = drill_first_holding(drill, DRILL_MISTAKE);
-            drill->progress.verdict = DRILL_FAILED;
-            drill->progress.failure = mistake ? mistake : rule;
-            return;
-        }
-}
-
-enum drill_verdict drill_verdict(const struct drill *drill)
-{
-    return drill->progress.verdict;
-}
-
 void drill_caption(const struct drill *drill, struct drill_caption *caption)
 {
     *caption =
         (struct drill_caption){.name = drill->advice.name, .is_mistake = drill->advice.is_mistake};
     struct text text = TEXT(caption->headline);
     drill_item_add(drill, &text, DRILL_SECTION_CAPTIONS, caption->name);
+    if (!text.used)
+        text_add(&text, drill_get_default_caption(drill, caption->name));
     if (!text.used && drill->has_failed_here && !drill_current_step(drill))
         text_add(&text, DRILL_TR(drill,
                                  "This state has failed the test. Fix the cause, or take back "

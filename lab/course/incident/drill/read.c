@@ -19,11 +19,14 @@ static const struct drill_syntax {
 } drill_syntaxes[DRILL_SHELL] = {
     [DRILL_DEFINE] = {"define", "define NAME CONDITION", NULL, 3, 2, DRILL_END},
     [DRILL_BUSY] = {"busy", "busy CONDITION", NULL, 2, 1, DRILL_END},
+    [DRILL_TRAFFIC] = {"traffic", "traffic CLIENT...", NULL, 2, 0, DRILL_END},
+    [DRILL_ALLOW] = {"allow", "allow lost|failed|downtime VALUE", NULL, 3, 0, DRILL_END},
     [DRILL_STEP] = {"step", "step NAME [once] CONDITION", "once", 3, 2, DRILL_END},
     [DRILL_CASE] = {"case", "case NAME [CONDITION]", NULL, 2, 2, DRILL_STEP},
     [DRILL_EVENT] = {"event", "event NAME [anytime|pause] [CONDITION]", "anytime", 2, 2, DRILL_END},
     [DRILL_TEST] = {"test", "test", NULL, 1, 0, DRILL_END},
     [DRILL_GOAL] = {"goal", "goal NAME CONDITION", NULL, 3, 2, DRILL_END},
+    [DRILL_REMARK] = {"remark", "remark NAME CONDITION", NULL, 3, 2, DRILL_END},
     [DRILL_MISTAKE] = {"mistake", "mistake NAME CONDITION", NULL, 3, 2, DRILL_END},
     [DRILL_VARIANT] = {"variant", "variant NAME passes|fails [MISTAKE...]", "passes", 3, 0,
                        DRILL_END},
@@ -49,6 +52,8 @@ static bool drill_add_rule(struct drill_parser *parser, struct drill_rule rule)
     rule.words = xmalloc((size_t)command_packed_bytes(command->count, command->used));
     command_pack(rule.words, command);
     rule.name = drill_word(&rule, rule.kind != DRILL_TEST);
+    if (rule.kind == DRILL_TRAFFIC)
+        drill->traffic = &drill->rules[drill->rule_count];
     drill->rules[drill->rule_count++] = rule;
     return true;
 }
@@ -59,8 +64,34 @@ static bool drill_is_name_taken(const struct drill *drill, enum drill_rule_kind 
     if (kind == DRILL_STEP || kind == DRILL_EVENT)
         return drill_find_rule(drill, DRILL_STEP, name) ||
                drill_find_rule(drill, DRILL_EVENT, name);
-    return (kind == DRILL_DEFINE || kind == DRILL_VARIANT || kind == DRILL_TEST) &&
+    return (kind == DRILL_DEFINE || kind == DRILL_ALLOW || kind == DRILL_VARIANT ||
+            kind == DRILL_TEST) &&
            drill_find_rule(drill, kind, name);
+}
+
+static bool drill_check_traffic(struct drill_parser *parser)
+{
+    if (parser->drill->traffic)
+        return error_set(&parser->error, ERROR_LESSON_TWICE, 0, "traffic");
+    if (parser->command.count > DRILL_CLIENTS_MAX + 1)
+        return error_set(&parser->error, ERROR_LESSON_MOST, 0, "traffic",
+                         GROUPED(DRILL_CLIENTS_MAX));
+    return true;
+}
+
+static bool drill_check_limit(struct drill_parser *parser)
+{
+    const struct command *command = &parser->command;
+    const char *name = command_word(command, 1);
+    const enum drill_total total = drill_find_total(name);
+    if (!parser->drill->traffic)
+        return error_set(&parser->error, ERROR_DRILL_PLACE, 0, "allow", "traffic");
+    if (total == DRILL_ACKED || total == DRILL_TOTALS)
+        return error_set(&parser->error, ERROR_NOT_A_CHOICE, 1, name, "lost|failed|downtime");
+
+    return command_word(command, 2)[0] == '{' ||
+           need_value(command, 2, drill_total_types[total].unit, NULL, &(uint64_t){0},
+                      &parser->error);
 }
 
 static bool drill_read_keyword(struct drill_parser *parser, enum drill_rule_kind kind)
@@ -73,7 +104,7 @@ static bool drill_read_keyword(struct drill_parser *parser, enum drill_rule_kind
     struct drill_rule rule = {.kind = kind,
                               .has_option = syntax->option && strcmp(option, syntax->option) == 0};
     rule.pauses = kind == DRILL_EVENT && strcmp(option, "pause") == 0;
-    bool is_open_ended = syntax->condition || kind == DRILL_VARIANT;
+    bool is_open_ended = syntax->condition || kind == DRILL_VARIANT || kind == DRILL_TRAFFIC;
     if (!need_count(command, syntax->min_words + (kind == DRILL_STEP && rule.has_option),
                     is_open_ended ? COMMAND_WORDS : syntax->min_words, syntax->usage, error))
         return false;
@@ -86,6 +117,10 @@ static bool drill_read_keyword(struct drill_parser *parser, enum drill_rule_kind
         return error_set(error, ERROR_NOT_A_CHOICE, 2, option, "passes|fails");
     if (kind == DRILL_STEP && drill_step_count(parser->drill) > DRILL_STEPS_MAX)
         return error_set(error, ERROR_LESSON_MOST, 0, "step", GROUPED(DRILL_STEPS_MAX));
+    if (kind == DRILL_TRAFFIC && !drill_check_traffic(parser))
+        return false;
+    if (kind == DRILL_ALLOW && !drill_check_limit(parser))
+        return false;
     if (syntax->condition) {
         rule.condition = syntax->condition + (rule.has_option || rule.pauses);
         rule.condition_end = command->count;
@@ -123,7 +158,8 @@ static bool drill_read_action(struct drill_parser *parser)
     struct drill_rule rule = {.kind = DRILL_ACTION};
     if (parser->drill->rule_count && parser->parent != DRILL_EVENT && parser->parent != DRILL_TEST)
         return error_set(error, ERROR_NOT_A_CHOICE, 0, command_word(command, 0),
-                         "define|busy|step|case|event|test|goal|mistake|variant|expect|sign|$");
+                         "define|busy|traffic|allow|step|case|event|test|goal|remark|mistake|"
+                         "variant|expect|sign|$");
     if (strcmp(command_word(command, 0), "if") == 0) {
         rule.condition = rule.condition_end = 1;
         while (rule.condition_end < command->count &&
@@ -142,6 +178,8 @@ static bool drill_read_action(struct drill_parser *parser)
         ok = need_count(command, at + 2, at + 2, "login HOST", error);
     else if (strcmp(verb, "remember") == 0)
         ok = need_count(command, at + 3, at + 3, "remember NAME VALUE", error);
+    else if (strcmp(verb, "measure") == 0)
+        ok = need_count(command, at + 1, at + 1, "measure", error);
     else /* Like a scheduled command, an action must not rewind or fork the run. */
         ok = command_check(command, at, !word_listed(verb, "after every"), error);
     return ok && drill_add_rule(parser, rule);

@@ -110,6 +110,19 @@ static void drill_write_time(struct json *json, const char *name, const struct d
     fprintf(json->file, ",\"%s\":%" PRIu64 ".%" PRIu64, name, tenths / 10, tenths % 10);
 }
 
+static void drill_write_traffic(struct json *json, const struct drill *drill)
+{
+    if (!drill->traffic)
+        return;
+
+    json_open(json, "traffic", '{');
+    for (enum drill_total total = 0; total < DRILL_DOWNTIME; total++)
+        json_u64(json, drill_total_types[total].name, (uint64_t)drill_get_total(drill, total));
+    const uint64_t ms = (uint64_t)drill_get_total(drill, DRILL_DOWNTIME) / MS_NS;
+    fprintf(json->file, ",\"downtime\":%" PRIu64 ".%03" PRIu64, ms / 1000, ms % 1000);
+    json_close(json, '}');
+}
+
 void drill_record_line(struct json *json, struct drill *drill, const char *line)
 {
     uint32_t first_entry = oncall_entry_count(drill->console), first_action = drill->record_count;
@@ -129,6 +142,7 @@ void drill_record_line(struct json *json, struct drill *drill, const char *line)
     json_bool(json, "builtin", !drill->line.uses_shell);
     json_string(json, "state", drill->advice.name);
     drill_write_servers(json, drill);
+    drill_write_traffic(json, drill);
     json_close(json, '}');
     for (uint32_t i = first_action; i < drill->record_count; i++) {
         const struct drill_action_record *record = &drill->records[i];
@@ -154,6 +168,12 @@ void drill_write_result(struct json *json, const struct drill *drill)
     }
     json_close(json, ']');
     json_string(json, "verdict", drill_verdict(drill) == DRILL_PASSED ? "passed" : "failed");
+    drill_write_traffic(json, drill);
+    json_open(json, "remarks", '[');
+    for (uint32_t i = 0; i < drill->rule_count; i++)
+        if (drill->rules[i].kind == DRILL_REMARK && drill->progress.done[i])
+            json_string(json, NULL, drill->rules[i].name);
+    json_close(json, ']');
     text_add_hex(&TEXT(digest), session_digest(drill_session(drill)), 16);
     json_string(json, "digest", digest);
     if (drill_verdict(drill) != DRILL_PASSED)

@@ -13,7 +13,8 @@
 #define DRILL_WAIT_MAX_NS (600 * SECOND_NS)
 #define DRILL_RULES_MAX   1024
 #define DRILL_STEPS_MAX   6
-#define DRILL_SAVED_MAX   4
+#define DRILL_SAVED_MAX   8
+#define DRILL_CLIENTS_MAX 8
 #define DRILL_UNDO_MAX    200
 
 enum drill_section {
@@ -31,11 +32,14 @@ enum drill_rule_kind {
     DRILL_END,
     DRILL_DEFINE,
     DRILL_BUSY,
+    DRILL_TRAFFIC,
+    DRILL_ALLOW,
     DRILL_STEP,
     DRILL_CASE,
     DRILL_EVENT,
     DRILL_TEST,
     DRILL_GOAL,
+    DRILL_REMARK,
     DRILL_MISTAKE,
     DRILL_VARIANT,
     DRILL_EXPECT,
@@ -61,9 +65,24 @@ static inline const char *drill_word(const struct drill_rule *rule, unsigned ind
     return command_packed_word(rule->words, index);
 }
 
+enum drill_total { DRILL_ACKED, DRILL_LOST, DRILL_ERRORS, DRILL_DOWNTIME, DRILL_TOTALS };
+struct drill_total_type {
+    const char *name;
+    enum unit unit;
+    const char *excess_caption;
+    struct words label;
+};
+extern const struct drill_total_type drill_total_types[DRILL_TOTALS];
+
+/* The seconds after the test, in which the service must work. The counts are from their start. */
+struct drill_probe {
+    uint64_t end_ns;
+    int64_t failed, acked[DRILL_CLIENTS_MAX];
+};
+
 /* What `undo` restores, apart from the world and the shell. */
 struct drill_progress {
-    bool done[DRILL_RULES_MAX]; /* The ticked steps and the finished events, by rule. */
+    bool done[DRILL_RULES_MAX]; /* The ticked steps, finished events and remarks made, by rule. */
     uint32_t frozen;            /* The steps before this rule no longer change. */
     struct {
         const char *name;
@@ -71,7 +90,9 @@ struct drill_progress {
     } saved[DRILL_SAVED_MAX];
     uint64_t acted_ns; /* The time of the last command or action. */
     enum drill_verdict verdict;
-    const struct drill_rule *failure; /* The mistake or the goal that explains a failed verdict. */
+    const char *failure; /* The name of the caption that explains a failed verdict. */
+    int64_t baselines[DRILL_TOTALS], final_totals[DRILL_TOTALS];
+    struct drill_probe probe;
 };
 
 struct drill_checkpoint {
@@ -124,6 +145,7 @@ struct drill {
     struct oncall *console;
     struct drill_rule *rules; /* The first is `login`, and the last is DRILL_END. */
     uint32_t rule_count;
+    const struct drill_rule *traffic; /* NULL if only the goals decide the verdict. */
 
     struct drill_progress progress;
     struct drill_checkpoint *checkpoints[DRILL_UNDO_MAX];
@@ -184,8 +206,21 @@ bool drill_validate_text(const struct drill *drill, const char *text, struct err
 void drill_refresh(struct drill *drill); /* Ticks the steps and chooses the advice. */
 bool drill_in_progress(const struct drill *drill);
 bool drill_advises(const struct drill *drill, const char *command);
-void drill_decide_verdict(struct drill *drill);
 void drill_show_hint(struct drill *drill);
+
+/* --- traffic.c, verdict.c --------------------------------------------------------------------- */
+
+enum drill_total drill_find_total(const char *name); /* Returns DRILL_TOTALS for an unknown name. */
+/* A total stops changing at the verdict. Downtime is in nanoseconds. */
+int64_t drill_get_total(const struct drill *drill, enum drill_total total);
+void drill_restart_totals(struct drill *drill); /* Lost writes keep counting. */
+/* Returns the caption's name for the first total above its limit, or NULL. */
+const char *drill_find_excess(const struct drill *drill);
+/* Starts the probe if necessary, and returns whether it needs more time. */
+bool drill_continue_probe(struct drill *drill);
+bool drill_probe_has_passed(const struct drill *drill);
+void drill_decide_verdict(struct drill *drill);
+const char *drill_get_default_caption(const struct drill *drill, const char *name); /* Or "". */
 
 /* --- events.c --------------------------------------------------------------------------------- */
 
