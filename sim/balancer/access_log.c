@@ -2,11 +2,33 @@
 #include "sim/balancer/access_log.h"
 
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/forwarding.h"
 
 struct access_ring {
     uint64_t count;
     struct access_entry entries[ACCESS_LOG_ENTRIES];
 };
+
+struct logged_request access_log_describe(const struct world *world, uint32_t id, uint16_t type,
+                                          uint16_t flags, uint32_t route)
+{
+    static const char *const versions[HTTP_VERSIONS] = {"1.1", "1.0", "2.0", "3.0"};
+    struct logged_request request = {.method = "GET", .version = "1.1", .path = "/"};
+    if (type == WS_UPGRADE)
+        text_add(&TEXT(request.path), forwarding_ws_path(world, id));
+    if (type != HTTP_REQUEST)
+        return request;
+
+    request.version = versions[flags & HTTP_VERSION_BITS];
+    if ((flags & HTTP_FLAG_POST) != 0)
+        request.method = "POST";
+    if ((flags & HTTP_FLAG_HEALTH) != 0)
+        text_add(&TEXT(request.path), "/health");
+    else if (route != 0 && route != HTTP_ROUTE_NONE &&
+             component_at(world, route)->kind == KIND_ROUTE)
+        text_printf(&TEXT(request.path), "/%s", component_at(world, route)->name);
+    return request;
+}
 
 static struct access_entry *access_log_append(struct world *world, uint32_t id,
                                               struct access_entry entry)

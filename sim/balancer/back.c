@@ -2,6 +2,7 @@
  * Connections to the servers: made when none waits, kept for the next request, closed when the
  * server closes.
  */
+#include "sim/balancer/addresses.h"
 #include "sim/balancer/balancer_state.h"
 #include "sim/net/connector.h"
 
@@ -20,11 +21,17 @@ COLD static uint32_t back_open(struct world *world, uint32_t id, uint32_t front,
     *k = (struct back){
         .front = front, .server = server, .state = BACK_CONNECTS, .since_ns = world->now_ns};
     b->open_backs++;
-    k->socket = connector_connect(world, id, b->backends[server - 1].component);
+    b->connection_serial++;
+
+    uint64_t timeout_ns = parameter_get(world, id, BALANCER_TIMEOUT_CONNECT);
+    if (b->backends[server - 1].port != 0)
+        k->socket = addresses_connect(world, id, &b->backends[server - 1], &timeout_ns);
+    else
+        k->socket = connector_connect(world, id, b->backends[server - 1].component);
     if (k->socket != 0)
         tcp_set_cookie(world, k->socket, id, (uint64_t)SOCKET_BACK << 32 | back);
     b->backends[server - 1].current++;
-    front_timer_start(world, id, front, parameter_get(world, id, BALANCER_TIMEOUT_CONNECT));
+    front_timer_start(world, id, front, timeout_ns);
     return back;
 }
 
@@ -194,15 +201,17 @@ COLD static void back_lost(struct world *world, uint32_t id, uint32_t back, bool
     struct back *k = back_at(world, b, back);
     uint32_t front = k->front;
     bool reused = (k->flags & BACK_REUSED) != 0;
-    bool asked = tcp_failure(world, k->socket) != TCP_NO_PORT;
+    const enum tcp_failure failure = tcp_failure(world, k->socket);
     k->socket = 0;
     back_drop(world, id, back, false);
     if (front == 0)
         return;
     struct front *f = front_at(world, b, front);
     f->back = 0;
-    if (connecting)
-        front_refused(world, id, front, asked);
+    if (connecting && failure == TCP_NO_ROUTE && b->nginx.next != 0)
+        next_after_failure(world, id, front, FAILURE_NO_ROUTE, false);
+    else if (connecting)
+        front_refused(world, id, front, failure != TCP_NO_PORT);
     else
         front_broken(world, id, front, reused);
 }

@@ -25,7 +25,7 @@ uint32_t backend_views_fill(const struct world *world, uint32_t balancer, struct
     uint32_t count = 0;
     for (uint32_t i = 0; i < b->backend_count && count < max_rows; i++) {
         const struct backend *backend = &b->backends[i];
-        if (backend->component == 0)
+        if (backend->component == 0 || backend->port != 0)
             continue;
         rows[count] = (struct backend_view){
             .balancer = balancer,

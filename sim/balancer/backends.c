@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "sim/engine/ready.h"
+#include "sim/balancer/addresses.h"
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/instances.h"
 #include "sim/net/connector.h"
@@ -30,16 +31,26 @@ static bool too_many(struct error *error)
     return error_set(error, ERROR_BALANCER_MANY, BALANCER_TO, most);
 }
 
-bool backends_check(struct world *world, const uint64_t *values, struct error *error)
+/* A `set` must accept the addresses that nginx's files have put into to=. */
+static bool backends_has_address(const struct world *world, uint32_t id, const char *item)
+{
+    uint32_t address;
+    uint16_t port;
+    return addresses_parse(item, &address, &port) && id != 0 &&
+           component_at(world, id)->life != 0 &&
+           list_has(parameter_text(world, id, BALANCER_TO), item);
+}
+
+bool backends_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
 {
     const char *list = string_at(world, (ref)values[BALANCER_TO]);
     char word[NAME_BYTES];
     unsigned count = 0;
     while (text_list_next(&list, word, sizeof word)) {
         uint32_t component = component_find(world, word);
-        if (component == 0)
+        if (component == 0 && !backends_has_address(world, id, word))
             return error_set(error, ERROR_NOTHING_NAMED, BALANCER_TO, word);
-        if (!known_kind(world, component, values[BALANCER_MODE]))
+        if (component != 0 && !known_kind(world, component, values[BALANCER_MODE]))
             return error_set(error, ERROR_BALANCER_KIND, BALANCER_TO, word,
                              component_kind(world, component)->name);
         if (++count > BACKENDS_MAX)
@@ -106,6 +117,7 @@ void backends_read(struct world *world, uint32_t id)
 {
     if (backend_list_names_fleet(world, parameter_text(world, id, BALANCER_TO))) {
         backends_sync_instances(world, id);
+        addresses_sync(world, id);
         peers_load_settings(world, id);
         ring_update(world, id);
         return;
@@ -131,6 +143,7 @@ void backends_read(struct world *world, uint32_t id)
     for (uint32_t i = 0; i < b->backend_count; i++)
         if (!named[i]) /* what it has under way is finished; its place stays */
             health_drop(world, id, i);
+    addresses_sync(world, id);
     weights_read(world, id);
     peers_load_settings(world, id);
     ring_update(world, id);
@@ -139,10 +152,10 @@ void backends_read(struct world *world, uint32_t id)
 uint32_t backend_find(const struct world *world, const struct balancer *b, const char *name)
 {
     for (uint32_t i = 0; i < b->backend_count; i++)
-        if (b->backends[i].component != 0 &&
+        if (b->backends[i].component != 0 && b->backends[i].port == 0 &&
             strcmp(component_at(world, b->backends[i].component)->name, name) == 0)
             return i + 1;
-    return 0;
+    return addresses_find(b, name);
 }
 
 /* Its admin lets it have requests. */
@@ -256,7 +269,8 @@ COLD uint32_t backends_lead_to(const struct world *world, uint32_t id, uint32_t 
 {
     const struct balancer *b = balancer_of(world, id);
     for (uint32_t place = 0; place < b->backend_count; place++)
-        if (backend_usable(world, id, &b->backends[place]) && i-- == 0)
+        if (b->backends[place].port == 0 && backend_usable(world, id, &b->backends[place]) &&
+            i-- == 0)
             return b->backends[place].component;
     return 0;
 }

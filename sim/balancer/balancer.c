@@ -15,6 +15,8 @@
 #include "sim/net/process.h"
 #include "sim/engine/resource.h"
 
+#define NGINX_STOP_TIMEOUT_NS (5 * SECOND_NS) /* Debian's nginx.service: --retry QUIT/5 */
+
 #define BACKLOG                                                                                    \
     4096u /* HAProxy listens with the frontend's maxconn, the kernel cuts it to somaxconn */
 
@@ -92,7 +94,7 @@ static bool balancer_check(struct world *world, uint32_t id, const uint64_t *val
     const char *page = string_at(world, (ref)values[BALANCER_HTTPCHK]);
     if (page[0] != '/' && page[0] != 0 && strcmp(page, "no") != 0)
         return error_set(error, ERROR_BAD_VALUE, BALANCER_HTTPCHK, page, "path", "httpchk=/health");
-    return backends_check(world, values, error) && standby_check(world, id, values, error) &&
+    return backends_check(world, id, values, error) && standby_check(world, id, values, error) &&
            nginx_check(world, values, error) && peers_check(world, values, error);
 }
 
@@ -130,7 +132,7 @@ static void balancer_gone(struct world *world, uint32_t id)
     rows_clear(&world->region, &b->fronts, sizeof(struct front));
     rows_clear(&world->region, &b->backs, sizeof(struct back));
     b->noted_fronts = b->noted_backs = (struct row_list){0, 0};
-    b->connections = b->position = b->picks = b->queued = 0;
+    b->connections = b->position = b->picks = b->queued = b->connection_serial = 0;
     for (uint32_t i = 0; i < b->backend_count; i++)
         b->backends[i] = (struct backend){0};
     b->backend_count = 0;
@@ -177,7 +179,7 @@ static void balancer_signal(struct world *world, uint32_t id, enum signal signal
     balancer_of(world, id)->may_accept = 1; /* it heard of no connection while it was paused */
     /* Worlds without program= may rely on starting a balancer right after they stop it. */
     if (signal == SIGNAL_TERM && parameter_get(world, id, BALANCER_PROGRAM) == BALANCER_NGINX)
-        reload_stop_gracefully(world, id);
+        reload_stop_gracefully(world, id, world->now_ns + NGINX_STOP_TIMEOUT_NS);
     else
         process_signal(world, id, signal, &balancer_process);
     if (signal == SIGNAL_POWER)

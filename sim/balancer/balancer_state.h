@@ -71,6 +71,7 @@ struct front {
     uint32_t streams;     /* Those that are open on this HTTP/2 connection. */
     ref buffer;           /* The part of the response that the client cannot take yet, or 0. */
     uint64_t due_ns;      /* limit_req lets its request go then; 0: at once */
+    uint64_t serial;      /* The number of its connection in error.log. */
     struct message request;
 };
 
@@ -135,6 +136,10 @@ struct backend {
     int64_t current_weight;  /* nginx's round robin picks the highest. */
     uint32_t weight_penalty; /* The weight minus nginx's effective_weight. */
     uint32_t is_listed_down; /* 1: down= names it */
+    /* These are set only if to= lists the backend by its address (addresses.h). */
+    uint32_t address;
+    uint16_t port;
+    uint16_t has_no_host;
 };
 
 /* Of a balancer with standby=: what the two of them know of each other.  The standby's half
@@ -170,7 +175,9 @@ struct balancer {
     uint64_t idle_late;                        /* 1: it fired while the process was paused */
     struct stand_by stand_by;
     ref loaded_conf; /* The configuration that nginx read from its files, or 0. */
-    uint32_t unused;
+    uint32_t has_failed_start;
+    char server_name[64], upstream_name[64]; /* These come from loaded_conf, for error.log. */
+    uint64_t connection_serial;
     struct vector ring; /* policy=consistent: sorted uint64_t, hash << 32 | backend index */
     uint64_t ring_is_nginx;
     struct nginx nginx;
@@ -226,7 +233,7 @@ void back_note(struct world *world, uint32_t id, uint32_t back);
 
 /* Reads to=, weights= and backup=; who was there stays as it is. */
 void backends_read(struct world *world, uint32_t id);
-bool backends_check(struct world *world, const uint64_t *values, struct error *error);
+bool backends_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
 uint32_t backend_find(const struct world *world, const struct balancer *b, const char *name);
 /* place + 1 of who should get it; `but`: place + 1 that had its chance, avoided by those who take
  * turns.  A server that the cookie or the address names may be full; 0: nobody has room, or nobody
@@ -340,13 +347,21 @@ void front_connect(struct world *world, uint32_t id, uint32_t front); /* to its 
 void front_connected(struct world *world, uint32_t id, uint32_t front);
 void front_refused(struct world *world, uint32_t id, uint32_t front, bool waits);
 void front_timer_stop(struct world *world, struct front *f);
+void front_timer_start(struct world *world, uint32_t id, uint32_t front, uint64_t delay_ns);
+
+void front_begin(struct world *world, uint32_t id, uint32_t front); /* its request is there */
+
+/* Sends the request to a server other than `but`, queues it, or fails it. */
+void front_choose(struct world *world, uint32_t id, uint32_t front, uint32_t but);
+
+/* --- queue.c ---------------------------------------------------------------------------------- */
+
+void front_queue(struct world *world, uint32_t id, uint32_t front, uint32_t server);
+void front_dequeue(struct world *world, uint32_t id, uint32_t front);
 void front_queue_moves(struct world *world, uint32_t id); /* a server has room */
 /* The server, place + 1, was taken out or drains: with redispatch=yes those who wait for it go
  * elsewhere (HAProxy pendconn_redistribute). */
 void front_queue_leaves(struct world *world, uint32_t id, uint32_t server);
-void front_timer_start(struct world *world, uint32_t id, uint32_t front, uint64_t delay_ns);
-
-void front_begin(struct world *world, uint32_t id, uint32_t front); /* its request is there */
 
 /* --- streams.c: HTTP/2 ------------------------------------------------------------------------ */
 

@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "sim/balancer/access_log.h"
+#include "sim/balancer/addresses.h"
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/forwarding.h"
 #include "sim/net/address.h"
@@ -68,6 +69,7 @@ COLD bool front_accept(struct world *world, uint32_t id)
     tcp_set_cookie(world, socket, id, (uint64_t)SOCKET_FRONT << 32 | front);
     tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
     b->connections++;
+    f->serial = ++b->connection_serial;
     workers_idle(world, id, front, true);
     timeouts_load(world, id, f);
     if (balancer_is_tcp(world, id))
@@ -146,55 +148,6 @@ void front_rest(struct world *world, uint32_t id, uint32_t front, bool looks)
 
 /* --- who takes it --------------------------------------------------------------------------- */
 
-/* HAProxy's queue: as long as `timeout queue`, which is `timeout connect` where it is not given.
- * server: the one that its cookie or its address names; 0: any. */
-COLD static void front_queue(struct world *world, uint32_t id, uint32_t front, uint32_t server)
-{
-    struct balancer *b = balancer_of(world, id);
-    struct front *f = front_at(world, b, front);
-    f->state = FRONT_QUEUED;
-    f->server = server;
-    f->turn = ++b->queue_turn;
-    b->queued++;
-    front_timer_start(world, id, front, parameter_get(world, id, BALANCER_TIMEOUT_CONNECT));
-}
-
-static bool front_may_go(const struct world *world, uint32_t id, const struct front *f)
-{
-    return f->server == 0 ? backends_have_room(world, id)
-                          : !backend_full(&balancer_of(world, id)->backends[f->server - 1]);
-}
-
-COLD void front_queue_moves(struct world *world, uint32_t id)
-{
-    const struct balancer *b = balancer_of(world, id);
-    uint32_t next = 0;
-    for (uint32_t i = 1; b->queued != 0 && i <= b->fronts.used; i++) {
-        const struct front *f = front_at(world, b, i);
-        if (f->state == FRONT_QUEUED && (f->flags & FRONT_NOTED) == 0 &&
-            (next == 0 || f->turn < front_at(world, b, next)->turn) && front_may_go(world, id, f))
-            next = i;
-    }
-    if (next != 0)
-        front_note(world, id, next);
-}
-
-void front_queue_leaves(struct world *world, uint32_t id, uint32_t server)
-{
-    struct balancer *b = balancer_of(world, id);
-    if (b->queued == 0 || parameter_get(world, id, BALANCER_REDISPATCH) == 0)
-        return;
-    for (uint32_t i = 1; i <= b->fronts.used; i++) {
-        struct front *f = front_at(world, b, i);
-        if (f->state != FRONT_QUEUED || f->server != server)
-            continue;
-        front_timer_stop(world, f);
-        b->queued--;
-        f->state = FRONT_CHOOSES;
-        front_note(world, id, i);
-    }
-}
-
 void front_connect(struct world *world, uint32_t id, uint32_t front)
 {
     const struct balancer *b = balancer_of(world, id);
@@ -210,7 +163,7 @@ void front_connect(struct world *world, uint32_t id, uint32_t front)
     f->back = back_take(world, id, front);
 }
 
-static void front_choose(struct world *world, uint32_t id, uint32_t front, uint32_t but)
+void front_choose(struct world *world, uint32_t id, uint32_t front, uint32_t but)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
@@ -231,24 +184,6 @@ static void front_choose(struct world *world, uint32_t id, uint32_t front, uint3
     b->redispatched += but != 0 && server != but;
     backend_take(world, id, f, (f->flags & FRONT_STUCK) != 0);
     front_connect(world, id, front);
-}
-
-COLD static void front_dequeue(struct world *world, uint32_t id, uint32_t front)
-{
-    struct balancer *b = balancer_of(world, id);
-    struct front *f = front_at(world, b, front);
-    if (!front_may_go(world, id, f))
-        return;
-    front_timer_stop(world, f);
-    b->queued--;
-    f->state = FRONT_CHOOSES;
-    if (f->server == 0) {
-        front_choose(world, id, front, 0);
-    } else {
-        backend_take(world, id, f, (f->flags & FRONT_STUCK) != 0);
-        front_connect(world, id, front);
-    }
-    front_queue_moves(world, id);
 }
 
 /* Adds Connection: close, unless the request already ends its connection or opens a WebSocket. */
@@ -350,9 +285,11 @@ COLD void front_timer(struct world *world, uint32_t id, uint32_t front)
         front_costed(world, id, front);
     } else if (balancer_of(world, id)->nginx.next != 0 &&
                (f->state == FRONT_CONNECTS || f->state == FRONT_ASKED)) {
+        enum next_failure failure = FAILURE_SILENT;
+        if (f->state == FRONT_CONNECTS)
+            failure = addresses_timeout_failure(world, id, f->server);
         let_go(world, id, f);
-        next_after_failure(world, id, front,
-                           f->state == FRONT_ASKED ? FAILURE_SILENT : FAILURE_UNREACHED, false);
+        next_after_failure(world, id, front, failure, false);
     } else if (f->state == FRONT_WAITS || f->state == FRONT_CHOOSES) {
         front_again(world, id, front);
     } else if (f->state == FRONT_CONNECTS) {
@@ -472,6 +409,8 @@ void front_settle(struct world *world, uint32_t id, uint32_t front)
     struct front *f = front_at(world, b, front);
     struct message message;
     if (is_given_up(world, id, f)) {
+        if ((f->flags & FRONT_BEGUN) == 0)
+            access_log_record(world, id, f, 499, 0);
         front_close(world, id, front);
         return;
     }

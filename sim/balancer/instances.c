@@ -14,7 +14,7 @@ uint32_t backends_find_or_add_slot(struct world *world, uint32_t id, uint32_t co
     const struct balancer *b = balancer_of(world, id);
     uint32_t slot = 0;
     for (uint32_t i = 0; i < b->backend_count; i++)
-        if (b->backends[i].component == component)
+        if (b->backends[i].component == component && b->backends[i].port == 0)
             return i + 1;
     while (slot < b->backend_count &&
            (b->backends[slot].component != 0 || b->backends[slot].current != 0 ||
@@ -64,6 +64,6 @@ void backends_sync_instances(struct world *world, uint32_t id)
         }
     }
     for (uint32_t i = 0; i < b->backend_count; i++)
-        if (!is_listed[i] && b->backends[i].component != 0)
+        if (!is_listed[i] && b->backends[i].component != 0 && b->backends[i].port == 0)
             health_drop(world, id, i);
 }

@@ -8,6 +8,7 @@
  * count. The last server's response is forwarded unchanged.
  */
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/error_log.h"
 
 uint32_t next_retries(const struct world *world, uint32_t id)
 {
@@ -23,45 +24,11 @@ uint32_t next_retries(const struct world *world, uint32_t id)
     return (uint32_t)(tries != 0 && tries - 1 < retries ? tries - 1 : retries);
 }
 
-void next_log_failure(struct world *world, uint32_t id, const struct front *f,
-                      enum next_failure failure)
-{
-    static const char *const log_messages[] = {
-        [FAILURE_REFUSED] =
-            "connect() failed (111: Connection refused) while connecting to upstream",
-        [FAILURE_UNREACHED] =
-            "upstream timed out (110: Connection timed out) while connecting to upstream",
-        [FAILURE_SILENT] = ("upstream timed out (110: Connection timed out) while reading response "
-                            "header from upstream"),
-        [FAILURE_CLOSED] =
-            "upstream prematurely closed connection while reading response header from upstream",
-        [FAILURE_NO_PORT] =
-            "connect() failed (99: Cannot assign requested address) while connecting to upstream"};
-    const char *reason = log_messages[failure];
-    if ((f->flags & FRONT_BEGUN) != 0 && failure == FAILURE_SILENT)
-        reason = "upstream timed out (110: Connection timed out) while reading upstream";
-    else if ((f->flags & FRONT_BEGUN) != 0)
-        reason = "upstream prematurely closed connection while reading upstream";
-
-    uint32_t server = balancer_of(world, id)->backends[f->server - 1].component;
-    char message[200];
-    struct text text = TEXT(message);
-    text_add(&text, reason);
-    if (server != 0)
-        text_printf(&text, ", upstream: \"%s\"", component_at(world, server)->name);
-    nginx_log_error(world, id, failure == FAILURE_NO_PORT ? SEVERITY_CRIT : SEVERITY_ERROR,
-                    message);
-}
-
-void next_log_no_live_upstreams(struct world *world, uint32_t id)
-{
-    nginx_log_error(world, id, SEVERITY_ERROR, "no live upstreams while connecting to upstream");
-}
-
 void next_no_live_upstreams(struct world *world, uint32_t id, uint32_t front)
 {
-    next_log_no_live_upstreams(world, id);
-    front_at(world, balancer_of(world, id), front)->server = 0;
+    struct front *f = front_at(world, balancer_of(world, id), front);
+    f->server = 0;
+    error_log_no_live_upstreams(world, id, f, NULL);
     front_fail(world, id, front, 502);
 }
 
@@ -127,7 +94,7 @@ void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum n
     bool sent = failure == FAILURE_SILENT || failure == FAILURE_CLOSED;
     bool allowed = upstream_retry_is_allowed(b, f, timed_out ? NEXT_TIMEOUT : NEXT_ERROR, sent);
 
-    next_log_failure(world, id, f, failure);
+    error_log_failure(world, id, f, NULL, failure);
     peer_note_failure(world, id, f);
 
     /* A failure on a reused connection uses up no retry, so a single server is tried again. */

@@ -40,7 +40,8 @@ enum next_failure {
     FAILURE_UNREACHED,
     FAILURE_SILENT,
     FAILURE_CLOSED,
-    FAILURE_NO_PORT
+    FAILURE_NO_PORT,
+    FAILURE_NO_ROUTE
 };
 
 /* 0 means no limit. */
@@ -124,8 +125,8 @@ void nginx_log_error(struct world *world, uint32_t id, enum log_severity severit
 
 struct old_workers *reload_workers_at(const struct world *world, uint32_t id, uint32_t row);
 void reload_release_front(struct world *world, uint32_t id, uint32_t front); /* of an old worker */
-/* Stops listening, and exits when the last client is done or systemd's timeout has passed. */
-void reload_stop_gracefully(struct world *world, uint32_t id);
+/* Stops listening, and exits when the last client is done or the deadline has passed. */
+void reload_stop_gracefully(struct world *world, uint32_t id, uint64_t deadline_ns);
 void reload_expire_workers(struct world *world, uint32_t id);
 void reload_reset(struct world *world, uint32_t id); /* Call it before limits_reset. */
 
@@ -148,8 +149,5 @@ uint32_t next_case_for_status(uint32_t status);
 /* Returns true, and uses up a try, if the request goes on to another server. */
 bool next_take_retry(const struct world *world, uint32_t id, struct front *f, uint32_t retry_case,
                      bool sent);
-void next_log_failure(struct world *world, uint32_t id, const struct front *f,
-                      enum next_failure failure);
-void next_log_no_live_upstreams(struct world *world, uint32_t id);
 
 #endif

@@ -246,14 +246,23 @@ static bool files_load(struct world *world, uint32_t id, struct text *message)
 bool nginx_files_start(struct world *world, uint32_t id)
 {
     char ignored[1];
-    if (files_load(world, id, &TEXT(ignored)))
+    const bool is_valid = files_load(world, id, &TEXT(ignored));
+    balancer_of(world, id)->has_failed_start = !is_valid;
+    if (is_valid)
         return true;
     component_exit(world, id, 1);
     return false;
 }
 
+bool nginx_files_failed_start(const struct world *world, uint32_t id)
+{
+    return balancer_is_nginx(world, id) && balancer_of(world, id)->has_failed_start;
+}
+
 bool nginx_files_reload(struct world *world, uint32_t id, struct text *message)
 {
+    if (balancer_of(world, id)->nginx.is_stopping)
+        return true;
     if (!files_load(world, id, message))
         return false;
     balancer_reload(world, id);

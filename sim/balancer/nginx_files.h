@@ -12,6 +12,8 @@ bool nginx_files_test(const struct world *world, uint32_t id, struct text *messa
 void nginx_files_dump(const struct world *world, uint32_t id, struct text *text);
 /* Loads the files into a starting balancer.  If they are invalid, it logs why and exits. */
 bool nginx_files_start(struct world *world, uint32_t id);
+/* Returns whether the component is an nginx whose last start ended that way. */
+bool nginx_files_failed_start(const struct world *world, uint32_t id);
 /* Loads the files into a running nginx, and replaces its workers.  It logs an error too. */
 bool nginx_files_reload(struct world *world, uint32_t id, struct text *message);
 /* Frees the loaded configuration, so that the parameters alone decide what is forwarded. */

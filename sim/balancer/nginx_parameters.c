@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "sim/balancer/addresses.h"
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/forwarding.h"
 #include "sim/balancer/nginx_package.h"
@@ -11,6 +12,8 @@
 #include "sim/nginx_conf/nginx_conf.h"
 
 #define UPSTREAM_WEIGHT_MAX 256u
+#define SERVER_LIST_BYTES   (BACKENDS_MAX * NAME_BYTES)
+#define SSH_PORT            22u
 
 /* A class of requests without a location takes the settings of the other class. */
 struct proxied_site {
@@ -35,7 +38,8 @@ uint32_t nginx_parameters_find_machine(const struct world *world, uint32_t from,
     const uint32_t named = component_find(world, host);
     if (named != 0)
         return component_at(world, named)->machine;
-    if (strcmp(host, "localhost") == 0 || strcmp(host, "127.0.0.1") == 0)
+    if (strcmp(host, "localhost") == 0 || strncmp(host, "127.", 4) == 0 ||
+        strcmp(host, "0.0.0.0") == 0)
         return from;
 
     for (uint32_t machine = 0; (machine = component_next(world, machine, KIND_MACHINE)) != 0;) {
@@ -76,25 +80,62 @@ static bool site_refuse(struct nginx_conf *conf, const struct nginx_directive *d
     return false;
 }
 
-/* Fills a zeroed list with the servers of a proxy_pass. */
+static bool site_port_is_taken(const struct world *world, uint32_t machine, uint32_t port)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (component_at(world, id)->machine == machine && component_port(world, id) == port)
+            return true;
+    return port == SSH_PORT || port == TCP_EXPORTER_PORT;
+}
+
+/* Appends the line's item to a list for to=.  Returns what is unsupported, or NULL. */
+static const char *site_append_server(struct text *list, const struct world *world, uint32_t from,
+                                      const struct nginx_server *line)
+{
+    const uint32_t machine = nginx_parameters_find_machine(world, from, line->host);
+    const uint32_t server = nginx_parameters_find_server(world, from, line->host, line->port);
+    if (list->used != 0)
+        text_add_char(list, ',');
+    if (server != 0 && !list_has(list->at, component_at(world, server)->name)) {
+        text_add(list, component_at(world, server)->name);
+        return NULL;
+    }
+    if (server == 0 && machine != 0 && site_port_is_taken(world, machine, line->port))
+        return "proxying to a program that is not an app";
+
+    char item[NGINX_NAME + 8];
+    uint32_t address;
+    uint16_t port;
+    text_printf(&TEXT(item), "%s:%u", line->host, line->port);
+    if (!addresses_parse(item, &address, &port)) {
+        if (machine == 0)
+            return "an upstream server without an IPv4 address";
+        address = tcp_address(world, machine);
+    }
+
+    struct text text = TEXT(item);
+    text_add_ip(&text, address);
+    text_printf(&text, ":%u", line->port);
+    if (list_has(list->at, item))
+        return "listing this address again";
+    text_add(list, item);
+    return NULL;
+}
+
 static bool site_check_servers(const struct world *world, uint32_t id, struct nginx_conf *conf,
-                               const struct nginx_directive *pass, uint32_t servers[BACKENDS_MAX])
+                               const struct nginx_directive *pass, struct text *list)
 {
     struct nginx_settings settings;
     nginx_conf_settings(conf, pass, &settings);
 
     unsigned count = 0;
     for (struct nginx_server line = {0}; nginx_conf_next_server(conf, &settings, &line);) {
-        const uint32_t server = nginx_parameters_find_server(
-            world, component_at(world, id)->machine, line.host, line.port);
-        if (server == 0)
-            return site_refuse(conf, line.directive, "an address and port that no app uses");
-        if (count == BACKENDS_MAX || line.weight > UPSTREAM_WEIGHT_MAX)
+        if (count++ == BACKENDS_MAX || line.weight > UPSTREAM_WEIGHT_MAX)
             return site_refuse(conf, line.directive, "more than 128 servers or a weight above 256");
-        for (unsigned i = 0; i < count; i++)
-            if (servers[i] == server)
-                return site_refuse(conf, line.directive, "listing a server twice");
-        servers[count++] = server;
+        const char *unsupported =
+            site_append_server(list, world, component_at(world, id)->machine, &line);
+        if (unsupported != NULL)
+            return site_refuse(conf, line.directive, unsupported);
     }
     return true;
 }
@@ -104,18 +145,18 @@ bool nginx_parameters_check(const struct world *world, uint32_t id, struct nginx
     if (nginx_conf_select_server(conf, &(struct nginx_request){.path = "/", .port = 80}) == NULL)
         return site_refuse(conf, NULL, "a configuration without a server on port 80");
 
-    uint32_t previous[BACKENDS_MAX] = {0};
+    char previous[SERVER_LIST_BYTES] = "";
     for (uint32_t i = 0; i < conf->count; i++) {
         const struct nginx_directive *pass = &conf->directives[i];
         if (!nginx_directive_is(pass, "proxy_pass"))
             continue;
 
-        uint32_t servers[BACKENDS_MAX] = {0};
-        if (!site_check_servers(world, id, conf, pass, servers))
+        char servers[SERVER_LIST_BYTES];
+        if (!site_check_servers(world, id, conf, pass, &TEXT_CLEARED(servers)))
             return false;
-        if (previous[0] != 0 && memcmp(previous, servers, sizeof servers) != 0)
+        if (previous[0] != 0 && strcmp(previous, servers) != 0)
             return site_refuse(conf, pass, "locations with different upstream servers");
-        memcpy(previous, servers, sizeof servers);
+        text_add(&TEXT(previous), servers);
     }
     return true;
 }
@@ -168,17 +209,21 @@ static void site_append_item(struct text *list, unsigned parameter, const struct
 static void site_put_servers(struct world *world, uint32_t id, const struct nginx_conf *conf,
                              const struct nginx_settings *settings)
 {
-    static const unsigned lists[] = {
-        BALANCER_TO,   BALANCER_WEIGHTS,          BALANCER_BACKUP,
-        BALANCER_DOWN, BALANCER_SERVER_MAX_FAILS, BALANCER_SERVER_FAIL_TIMEOUT};
-    const uint32_t machine = component_at(world, id)->machine;
+    static const unsigned lists[] = {BALANCER_WEIGHTS, BALANCER_BACKUP, BALANCER_DOWN,
+                                     BALANCER_SERVER_MAX_FAILS, BALANCER_SERVER_FAIL_TIMEOUT};
+    char items[SERVER_LIST_BYTES];
+    struct text list = TEXT_CLEARED(items);
+    for (struct nginx_server line = {0}; nginx_conf_next_server(conf, settings, &line);)
+        site_append_server(&list, world, component_at(world, id)->machine, &line);
+    site_put_text(world, id, BALANCER_TO, items);
+
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
-        char items[BACKENDS_MAX * NAME_BYTES];
-        struct text list = TEXT_CLEARED(items);
+        const char *names = parameter_text(world, id, BALANCER_TO);
+        text_clear(&list);
         for (struct nginx_server line = {0}; nginx_conf_next_server(conf, settings, &line);) {
-            const uint32_t server =
-                nginx_parameters_find_server(world, machine, line.host, line.port);
-            site_append_item(&list, lists[i], &line, component_at(world, server)->name);
+            char name[NAME_BYTES];
+            text_list_next(&names, name, sizeof name);
+            site_append_item(&list, lists[i], &line, name);
         }
         site_put_text(world, id, lists[i], items);
     }
@@ -198,10 +243,9 @@ static void site_put_policy(struct world *world, uint32_t id, const char *name)
         site_put(world, id, BALANCER_POLICY, policy);
 }
 
-static void site_put_upstream(struct world *world, uint32_t id, const struct nginx_conf *conf,
+static void site_put_upstream(struct world *world, uint32_t id,
                               const struct nginx_settings *settings)
 {
-    site_put_servers(world, id, conf, settings);
     site_put_policy(world, id, settings->policy);
     site_put_text(world, id, BALANCER_NEXT_UPSTREAM, settings->next_upstream);
     site_put(world, id, BALANCER_NEXT_TRIES, settings->next_upstream_tries);
@@ -219,10 +263,30 @@ static void site_put_upstream(struct world *world, uint32_t id, const struct ngi
     site_put(world, id, BALANCER_PROXY_BUFFERING, settings->is_buffered);
 }
 
+static void site_put_names(struct balancer *balancer, const struct nginx_conf *conf,
+                           const struct nginx_settings *settings)
+{
+    const struct nginx_directive *name = NULL;
+    if (settings->pass != NULL)
+        name = nginx_conf_find(conf, settings->pass->parent, "server_name");
+    text_add(&TEXT_CLEARED(balancer->server_name), nginx_directive_word(name, 1));
+    text_add(&TEXT_CLEARED(balancer->upstream_name), settings->target);
+}
+
 void nginx_parameters_apply(struct world *world, uint32_t id, const struct nginx_conf *conf)
 {
+    /* The servers come first, because they decide the path of a handshake.  Every proxy_pass has
+     * the same ones. */
     struct proxied_site site;
+    for (uint32_t i = 0; i < conf->count; i++) {
+        if (!nginx_directive_is(&conf->directives[i], "proxy_pass"))
+            continue;
+        nginx_conf_settings(conf, &conf->directives[i], &site.http);
+        site_put_servers(world, id, conf, &site.http);
+        break;
+    }
     proxied_site_read(&site, conf, forwarding_ws_path(world, id));
+    site_put_names(balancer_of(world, id), conf, &site.http);
 
     uint64_t workers = site.http.worker_processes;
     if (workers == 0)
@@ -240,7 +304,8 @@ void nginx_parameters_apply(struct world *world, uint32_t id, const struct nginx
     site_put(world, id, BALANCER_LOCATIONS, site.forwarding.locations);
 
     if (site.http.pass != NULL) {
-        site_put_upstream(world, id, conf, &site.http);
+        site_put_servers(world, id, conf, &site.http);
+        site_put_upstream(world, id, &site.http);
         site_put(world, id, BALANCER_TIMEOUT_TUNNEL, max_u64(site.handshake.read_ns, 1));
     }
 }

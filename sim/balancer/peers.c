@@ -2,6 +2,7 @@
  * Keeps nginx's state of each backend: the options of its server line, its passive health check and
  * its weight in the smooth round robin (ngx_http_upstream_round_robin.c).
  */
+#include "sim/balancer/addresses.h"
 #include "sim/balancer/balancer_state.h"
 #include "sim/engine/minmax.h"
 #include "sim/kubernetes/fleet.h"
@@ -43,6 +44,20 @@ static uint64_t peers_next_value(const char **list, enum unit unit, uint64_t fal
     return fallback;
 }
 
+static void peer_set_options(struct balancer *b, uint32_t server, bool is_down, uint64_t max_fails,
+                             uint64_t fail_timeout_ns)
+{
+    if (server == 0)
+        return;
+
+    struct backend *backend = &b->backends[server - 1];
+    if (backend->is_listed_down && !is_down)
+        backend_join(b, backend);
+    backend->is_listed_down = is_down;
+    backend->max_fails = max_fails;
+    backend->fail_timeout_ns = fail_timeout_ns;
+}
+
 void peers_load_settings(struct world *world, uint32_t id)
 {
     struct balancer *b = balancer_of(world, id);
@@ -60,17 +75,10 @@ void peers_load_settings(struct world *world, uint32_t id)
         const uint32_t first = component_find(world, name);
         uint32_t instance, cursor = 0;
 
-        while ((instance = fleet_next_listed(world, first, &cursor)) != 0) {
-            const uint32_t server = backend_find(world, b, component_at(world, instance)->name);
-            if (server == 0)
-                continue;
-            struct backend *backend = &b->backends[server - 1];
-            if (backend->is_listed_down && !is_down)
-                backend_join(b, backend);
-            backend->is_listed_down = is_down;
-            backend->max_fails = max_fails;
-            backend->fail_timeout_ns = timeout_ns;
-        }
+        peer_set_options(b, addresses_find(b, name), is_down, max_fails, timeout_ns);
+        while ((instance = fleet_next_listed(world, first, &cursor)) != 0)
+            peer_set_options(b, backend_find(world, b, component_at(world, instance)->name),
+                             is_down, max_fails, timeout_ns);
     }
 }
 

@@ -8,8 +8,6 @@
 #include "sim/balancer/balancer_state.h"
 #include "sim/engine/minmax.h"
 
-#define NGINX_STOP_TIMEOUT_NS (5 * SECOND_NS) /* Debian's nginx.service: --retry QUIT/5 */
-
 struct old_workers *reload_workers_at(const struct world *world, uint32_t id, uint32_t row)
 {
     return rows_at(&world->region, &balancer_of(world, id)->nginx.old_workers,
@@ -115,10 +113,10 @@ void reload_expire_workers(struct world *world, uint32_t id)
         reload_arm_timer(world, id);
 }
 
-void reload_stop_gracefully(struct world *world, uint32_t id)
+void reload_stop_gracefully(struct world *world, uint32_t id, uint64_t deadline_ns)
 {
     struct nginx *n = &balancer_of(world, id)->nginx;
-    if (!component_at(world, id)->up || n->is_stopping)
+    if (!component_at(world, id)->up)
         return;
 
     n->is_stopping = 1;
@@ -126,7 +124,7 @@ void reload_stop_gracefully(struct world *world, uint32_t id)
     reload_retire_workers(world, id);
     for (uint32_t row = 1; row <= n->old_workers.used; row++) {
         struct old_workers *workers = reload_workers_at(world, id, row);
-        workers->deadline_ns = min_u64(workers->deadline_ns, world->now_ns + NGINX_STOP_TIMEOUT_NS);
+        workers->deadline_ns = min_u64(workers->deadline_ns, deadline_ns);
     }
     reload_expire_workers(world, id);
 }

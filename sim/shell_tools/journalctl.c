@@ -1,6 +1,7 @@
 /* Implements the journal and journalctl of systemd 252. */
 #include "sim/shell_tools/services.h"
 
+#include "sim/balancer/nginx_files.h"
 #include "sim/engine/component_log.h"
 #include "sim/shell_tools/programs.h"
 
@@ -28,12 +29,29 @@ static bool has_failed(const struct component *service)
     return !service->restart.manual_action && service->restart.exited != 1;
 }
 
+/* nginx's unit tests the files in ExecStartPre, so an invalid one never starts a main process. */
+static void append_failed_start(struct text *text, const struct world *world, uint32_t id,
+                                uint32_t line)
+{
+    const char *unit = service_unit_name(world, id);
+    if (line == LINE_STARTED)
+        SAY(text, "systemd[1]: {}.service: Control process exited, code=exited, status=1/FAILURE\n",
+            W(unit));
+    else if (line == LINE_EXITED)
+        SAY(text, "systemd[1]: {}.service: Failed with result 'exit-code'.\n", W(unit));
+    else
+        SAY(text, "systemd[1]: Failed to start {}.service{}.\n", W(unit),
+            W(service_description_suffix(world, id)));
+}
+
 static void append_systemd_message(struct text *text, const struct world *world, uint32_t id,
                                    uint32_t line)
 {
     const struct component *service = component_at(world, id);
     unsigned exited = service->restart.exited;
-    if (line == LINE_STARTED)
+    if (nginx_files_failed_start(world, id))
+        append_failed_start(text, world, id, line);
+    else if (line == LINE_STARTED)
         SAY(text, "systemd[1]: Started {}.service{}.\n", W(service_unit_name(world, id)),
             W(service_description_suffix(world, id)));
     else if (!has_failed(service))

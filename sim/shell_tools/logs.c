@@ -3,10 +3,7 @@
 
 #include "sim/balancer/access_log.h"
 #include "sim/balancer/balancer.h"
-#include "sim/balancer/forwarding.h"
 #include "sim/engine/component_log.h"
-#include "sim/net/http.h"
-#include "sim/net/ws.h"
 #include "sim/shell_tools/programs.h"
 
 /* A line of the log file. */
@@ -148,24 +145,14 @@ uint64_t shell_append_log(const struct world *world, uint32_t id, struct text *t
 static void append_access_request(struct text *text, const struct world *world, uint32_t id,
                                   const struct access_entry *entry)
 {
-    static const char *const versions[HTTP_VERSIONS] = {"1.1", "1.0", "2.0", "3.0"};
     if (entry->curl_request != 0) {
         text_add(text, string_at(world, entry->curl_request));
         return;
     }
-    if (entry->type == WS_UPGRADE) {
-        text_printf(text, "GET %s HTTP/1.1", forwarding_ws_path(world, id));
-        return;
-    }
 
-    const char *path = "";
-    if ((entry->flags & HTTP_FLAG_HEALTH) != 0)
-        path = "health";
-    else if (entry->route != 0 && entry->route != HTTP_ROUTE_NONE &&
-             component_at(world, entry->route)->kind == KIND_ROUTE)
-        path = component_at(world, entry->route)->name;
-    text_printf(text, "%s /%s HTTP/%s", (entry->flags & HTTP_FLAG_POST) != 0 ? "POST" : "GET", path,
-                versions[entry->flags & HTTP_VERSION_BITS]);
+    const struct logged_request request =
+        access_log_describe(world, id, entry->type, entry->flags, entry->route);
+    text_printf(text, "%s %s HTTP/%s", request.method, request.path, request.version);
 }
 
 /* The lines have nginx's `combined` format. */

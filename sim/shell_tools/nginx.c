@@ -1,4 +1,5 @@
 /* Implements the nginx command, with the messages of Debian's nginx 1.22.1. */
+#include "sim/balancer/balancer_state.h"
 #include "sim/balancer/nginx_files.h"
 #include "sim/balancer/nginx_package.h"
 #include "sim/shell_tools/internal.h"
@@ -41,7 +42,7 @@ static const struct error_code nginx_command_absent = {
                  "이 호스트에는 HTTP를 프록시하는 nginx가 없습니다"}}};
 
 /* The command reads the files itself before it signals the master process. */
-static bool nginx_command_reload(const struct shell_run *run, uint32_t id)
+static bool nginx_command_signal(const struct shell_run *run, uint32_t id, const char *signal)
 {
     const struct component *nginx = component_at(run->world, id);
     if (nginx->paused)
@@ -55,7 +56,17 @@ static bool nginx_command_reload(const struct shell_run *run, uint32_t id)
                           "open() \"/run/nginx.pid\" failed (2: No such file or directory)");
         return error_exit(run->error, 1);
     }
-    return nginx_files_reload(run->world, id, run->text);
+
+    if (str_equals(signal, "reload"))
+        return nginx_files_reload(run->world, id, run->text);
+
+    /* systemd is not involved, so `quit` waits for the last client without a time limit. */
+    if (str_equals(signal, "quit"))
+        reload_stop_gracefully(run->world, id, TIME_NEVER);
+    else
+        balancer_exit(run->world, id);
+    balancer_settle(run->world, id);
+    return true;
 }
 
 bool shell_nginx(const struct shell_run *run)
@@ -76,6 +87,6 @@ bool shell_nginx(const struct shell_run *run)
     }
     if (options.values['v'])
         return true;
-    return options.values['s'] && str_equals(options.values['s'], "reload") &&
-           nginx_command_reload(run, id);
+    return options.values['s'] && shell_is_one_of(options.values['s'], "reload stop quit") &&
+           nginx_command_signal(run, id, options.values['s']);
 }

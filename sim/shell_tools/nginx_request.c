@@ -3,17 +3,35 @@
 
 #include "sim/balancer/access_log.h"
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/error_log.h"
 #include "sim/balancer/forwarding.h"
 
 /* Sends the request to one server. Returns false and sets *failure if no response arrives. */
-static bool probe_try_upstream(struct probe_request *request, uint32_t id, uint32_t server,
-                               struct probe_response *response, enum next_failure *failure)
+static bool probe_try_upstream(struct probe_request *request, uint32_t id,
+                               const struct backend *backend, struct probe_response *response,
+                               enum next_failure *failure)
 {
     struct probe *probe = request->probe;
     const uint32_t machine = component_at(probe->world, id)->machine;
-    const enum probe_result result = probe_connect_to_component(
-        probe, machine, &server,
-        probe_timeout_ns(parameter_get(probe->world, id, BALANCER_TIMEOUT_CONNECT)));
+    const uint64_t timeout_ns =
+        probe_timeout_ns(parameter_get(probe->world, id, BALANCER_TIMEOUT_CONNECT));
+    uint32_t server = backend->component;
+    enum probe_result result;
+    if (backend->port == 0) {
+        result = probe_connect_to_component(probe, machine, &server, timeout_ns);
+    } else {
+        struct shell_host host = {.address = backend->address};
+        if (!backend->has_no_host)
+            host.machine = component_at(probe->world, server)->machine;
+        if (server != host.machine)
+            host.component = server;
+        result = probe_connect(probe, machine, &host, backend->port, timeout_ns, &server);
+    }
+
+    if (result == PROBE_NO_ROUTE) {
+        *failure = FAILURE_NO_ROUTE;
+        return false;
+    }
     if (result != PROBE_OPEN || server == 0) {
         *failure = result == PROBE_TIMED_OUT ? FAILURE_UNREACHED : FAILURE_REFUSED;
         return false;
@@ -32,29 +50,32 @@ static bool probe_try_upstream(struct probe_request *request, uint32_t id, uint3
 }
 
 static struct probe_response probe_upstreams(struct probe_request *request, uint32_t from,
-                                             uint32_t id)
+                                             uint32_t id, const char *host)
 {
     struct world *world = request->probe->world;
-    const struct balancer *balancer = balancer_of(world, id);
+    struct balancer *balancer = balancer_of(world, id);
     struct front front = {.address = tcp_address(world, from),
+                          .serial = ++balancer->connection_serial,
                           .tries = next_retries(world, id),
                           .request.type = HTTP_REQUEST};
     if (shell_is_one_of(request->method, "POST PATCH LOCK"))
         front.request.flags = HTTP_FLAG_POST;
+    struct logged_request logged = {.method = request->method, .version = "1.1", .host = host};
+    text_add(&TEXT(logged.path), request->path);
 
     for (front.server = backend_pick(world, id, &front, 0); front.server != 0;
          front.server = backend_pick_untried(world, id, &front)) {
         struct probe_response response = {0};
         enum next_failure failure;
         const bool has_response = probe_try_upstream(
-            request, id, balancer->backends[front.server - 1].component, &response, &failure);
+            request, id, &balancer->backends[front.server - 1], &response, &failure);
         if (request->probe->elapsed_ns >= request->deadline_ns)
             return (struct probe_response){STATUS_SILENT, id, NAME_NONE};
 
         uint32_t retry_case = next_case_for_status(response.status);
         if (!has_response) {
             const bool timed_out = failure == FAILURE_UNREACHED || failure == FAILURE_SILENT;
-            next_log_failure(world, id, &front, failure);
+            error_log_failure(world, id, &front, &logged, failure);
             retry_case = timed_out ? NEXT_TIMEOUT : NEXT_ERROR;
             response = (struct probe_response){timed_out ? 504 : 502, id, NAME_NONE};
         }
@@ -64,7 +85,7 @@ static struct probe_response probe_upstreams(struct probe_request *request, uint
             return response;
     }
 
-    next_log_no_live_upstreams(world, id);
+    error_log_no_live_upstreams(world, id, &front, &logged);
     return (struct probe_response){502, id, NAME_NONE};
 }
 
@@ -86,7 +107,7 @@ struct probe_response probe_nginx_request(struct probe_request *request, uint32_
     else if (files == 1 || connections == 1)
         response.status = 500;
     else if (forwarding_rewrite_head(world, id, request->path, &request->head))
-        response = probe_upstreams(request, from, id);
+        response = probe_upstreams(request, from, id, received.host);
     request->head = received;
 
     /* nginx logs 499 if the client gives up before the response. */

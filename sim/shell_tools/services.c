@@ -210,6 +210,11 @@ static void append_unit_status(const struct shell_run *run, uint32_t id)
         text_add(run->text, "       Docs: man:nginx(8)\n");
     if (service->up) {
         append_running_status(run, id);
+    } else if (nginx_files_failed_start(world, id)) {
+        SAY(run->text,
+            "    Process: {} ExecStartPre=/usr/sbin/nginx -t -q -g daemon on; master_process on; ",
+            N(component_pid(world, id)));
+        append_exit_status(run->text, exited, state);
     } else {
         if (state != SERVICE_RESTARTING && service->stopped_ns >= service->restart.started_ns)
             append_timespan(run->text,

@@ -6,6 +6,7 @@
 
 #define MAIN      " /etc/nginx/nginx.conf"
 #define SITE      " /etc/nginx/sites-enabled/default"
+#define ERRORS    " /var/log/nginx/error.log"
 #define BARE_CURL "curl -i -m 1 -H 'Upgrade: websocket' -H 'Connection: Upgrade' http://a/ws"
 #define KEY       " -H 'Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ=='"
 #define CURL      BARE_CURL KEY " -H 'Sec-WebSocket-Version: 13'"
@@ -156,6 +157,8 @@ static void an_invalid_file_fails_a_start_but_spares_a_running_nginx(void **unus
     edit_command(world, "restart web clean");
     run_more_ms(world, 1000);
     same(world, "web.up", 0);
+    edit_type(world, "journalctl -u nginx", "Failed to start nginx.service");
+    edit_type(world, "journalctl -u nginx", "!Started");
 
     edit_type(world, "cp /root/saved" SITE, "");
     edit_type(world, "mv /root/saved" SITE ".bak", "");
@@ -167,10 +170,71 @@ static void an_invalid_file_fails_a_start_but_spares_a_running_nginx(void **unus
     plain_say(world, "start web");
     edit_type(world, "curl -i http://a/", "HTTP/1.1 200");
 
-    edit_type(world, "sed -i s/8080/8081/" SITE, "");
-    edit_type(world, "nginx -t", "the lab does not support an address and port");
+    edit_type(world, "sed -i s/2:8080/1:80/" SITE, "");
+    edit_type(world, "nginx -t", "the lab does not support proxying to");
     edit_type(world, "sed -i -e p -e p -e p -e p -e p -e p" SITE, "8,000 bytes");
     edit_type(world, "rm -r /etc/nginx", "not simulated");
+    plain_close(world);
+}
+
+static void nginx_fails_of_ten(struct world *world, int64_t expected)
+{
+    plain_say(world, "add client ten on phones to=web op=http count=10 rate=10/s timeout=5s");
+    run_more_ms(world, 8000);
+    same(world, "ten.failed", expected);
+    plain_say(world, "remove ten");
+}
+
+static void a_wrong_address_loads_and_gives_502(void **unused)
+{
+    (void)unused;
+    struct world *world = nginx_declared_world();
+    nginx_reload_after(world, "sed -i s/8080/8081/" SITE);
+    edit_type(world, "curl -i http://a/x", "HTTP/1.1 502");
+    edit_type(world, "cat" ERRORS,
+              "*1 connect() failed (111: Connection refused) while connecting to upstream, "
+              "client: 10.0.0.1, server: , request: \"GET /x HTTP/1.1\", "
+              "upstream: \"http://10.0.0.2:8081/x\", host: \"a\"");
+    nginx_fails_of_ten(world, 10);
+    edit_type(world, "tail -n 1" ERRORS, "refused) while connecting to upstream, client: 10.0.0.3");
+    plain_say(world, "set web maxconn=1000");
+
+    nginx_reload_after(world, "sed -i s/2:8081/99:8080/" SITE);
+    edit_type(world, "curl -i http://a/", "HTTP/1.1 502");
+    nginx_fails_of_ten(world, 10);
+    edit_type(world, "tail -n 1" ERRORS, "to host) while connecting to upstream, client: 10.0.0.3");
+
+    nginx_reload_after(world, "sed -i '1a server 10.0.0.2:8080;'" SITE);
+    nginx_fails_of_ten(world, 0);
+    plain_close(world);
+}
+
+/* nginx never disables its only server, but it counts a repeated line as a second one. */
+static void a_repeated_server_is_a_second_peer(void **unused)
+{
+    (void)unused;
+    struct world *world = nginx_declared_world();
+    nginx_reload_after(world, "sed -i '1a server 10.0.0.2:8080;'" SITE);
+    nginx_fails_of_ten(world, 0);
+    edit_type(world, "cat" ERRORS, "!upstream");
+    plain_say(world, "kill app-1");
+    nginx_fails_of_ten(world, 10);
+    edit_type(world, "grep 'no live'" ERRORS, "upstream: \"http://app/\"");
+    plain_close(world);
+}
+
+static void quit_waits_for_websockets_but_stop_does_not(void **unused)
+{
+    (void)unused;
+    struct world *world = nginx_generated_world();
+    nginx_users_arrive(world, "users", 5);
+    edit_type(world, "nginx -s quit", "signal process started");
+    run_more_ms(world, 10000);
+    same(world, "web.connections", 5);
+    edit_type(world, "curl http://a/", "Failed to connect");
+    edit_type(world, "nginx -s stop", "signal process started");
+    edit_type(world, "systemctl is-active nginx", "inactive");
+    edit_type(world, "nginx -s stop", "/run/nginx.pid");
     plain_close(world);
 }
 
@@ -211,6 +275,9 @@ int main(void)
         cmocka_unit_test(each_worker_limit_caps_the_users),
         cmocka_unit_test(the_host_header_decides_for_browsers),
         cmocka_unit_test(an_invalid_file_fails_a_start_but_spares_a_running_nginx),
+        cmocka_unit_test(a_wrong_address_loads_and_gives_502),
+        cmocka_unit_test(a_repeated_server_is_a_second_peer),
+        cmocka_unit_test(quit_waits_for_websockets_but_stop_does_not),
         cmocka_unit_test(generated_files_keep_the_settings)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,14 @@
+/* Writes a failed attempt to nginx's error.log, with its client, request and upstream server. */
+#ifndef SIM_BALANCER_ERROR_LOG_H
+#define SIM_BALANCER_ERROR_LOG_H
+
+#include "sim/balancer/access_log.h"
+#include "sim/balancer/nginx.h"
+
+/* `curl` is NULL for the request of a simulated user. */
+void error_log_failure(struct world *world, uint32_t id, const struct front *front,
+                       const struct logged_request *curl, enum next_failure failure);
+void error_log_no_live_upstreams(struct world *world, uint32_t id, const struct front *front,
+                                 const struct logged_request *curl);
+
+#endif
