@@ -12,16 +12,23 @@
 #include "lab/app/building/building.h"
 #include "lab/app/model/guide.h"
 #include "lab/app/input/keys.h"
+#include "lab/app/input/paste.h"
 #include "lab/app/compare/twins.h"
 #include "lab/app/compare/variant_text.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/session/language/commands.h"
-#include "lab/session/shell.h"
+#include "lab/session/console.h"
+
+bool app_is_command_incomplete(const struct model *model)
+{
+    return model->session && session_shell(model->session)->reader.is_incomplete;
+}
 
 enum line_action app_match_keyword(struct model *model, const char *line)
 {
-    if (model->session && shell_is_logout(session_shell(model->session), line))
+    if (app_is_command_incomplete(model) ||
+        (model->session && shell_is_logout(session_shell(model->session), line)))
         return LINE_ACTION_OTHER;
     if (lab_is_quit_command(line))
         return MEANS_LEAVE;
@@ -125,21 +132,12 @@ static void add_shell_messages(struct model *model, struct shell *shell)
     show_command_output(model);
 }
 
-/* Runs one lab command or shell command. */
+/* Carries out the command that the shell has translated. */
 static bool run_single_command(struct model *model, const char *line)
 {
     struct session *session = model->session;
     /* Copied, because the command may open another session. */
-    struct shell shell = *session_shell(session);
-    shell.allows_lists = true;
-    shell.allows_sleep = false;
-    shell_translate(&shell, session_variant(session, 0)->world, line, model->language);
-    *session_shell(session) = shell;
-    if (shell.action == SHELL_REJECT) {
-        model_tell(model, "%s", shell.output);
-        session_shell(session)->rest[0] = 0;
-        return false;
-    }
+    const struct shell shell = *session_shell(session);
     if (shell.action == SHELL_EXECUTE) {
         session_pipe(session, true);
         bool ok = model_command(model, shell.line);
@@ -188,43 +186,78 @@ static void wait_for_command(struct model *model, struct text *output)
     shell->rest[0] = 0;
 }
 
-/* Runs commands joined by `;`, `&&` or `||`, and shows their output together. */
+/* A line's commands run at once, and their output is shown together. */
+struct command_list {
+    struct model *model;
+    struct session *session;
+    struct text output;
+    bool has_several, has_failed;
+};
+
+static bool command_list_intercept(void *owner, const char *command)
+{
+    struct command_list *list = owner;
+    struct model *model = list->model;
+    model->message[0] = model->answer[0] = 0;
+    if (!list->has_several || !*command || session_run_end(list->session) == TIME_NEVER)
+        return false;
+
+    text_add(&list->output,
+             tr(model->language,
+                "The simulation is still running. Enter this command again when it stops: ",
+                "시뮬레이션이 아직 실행 중입니다. 멈춘 뒤에 이 명령을 다시 입력하세요: "));
+    line_add(&list->output, command);
+    return true;
+}
+
+static void command_list_run(void *owner, const char *command)
+{
+    struct command_list *list = owner;
+    struct model *model = list->model;
+    list->has_failed = !run_single_command(model, command);
+    if (list->has_failed && model->session == list->session)
+        session_shell(list->session)->failed = true;
+    line_add(&list->output, !list->has_failed && model->answer[0] ? model->answer : model->message);
+}
+
+static void command_list_refuse(void *owner, const char *reason)
+{
+    struct command_list *list = owner;
+    list->has_failed = true;
+    model_tell(list->model, "%s", reason);
+    line_add(&list->output, reason);
+}
+
+static bool command_list_is_ready(void *owner)
+{
+    struct command_list *list = owner;
+    if (list->model->session != list->session)
+        return false;
+
+    const struct shell *shell = session_shell(list->session);
+    if (!list->has_failed && (shell->rest[0] || shell->step.timeout_ns || shell->step.run))
+        list->has_several = true;
+    if (list->has_several)
+        wait_for_command(list->model, &list->output);
+    return list->has_several;
+}
+
 static bool run_command_chain(struct model *model, const char *line)
 {
-    static const char *const still_running[LANGUAGES] = {
-        "The simulation is still running. Enter this command again when it stops: ",
-        "시뮬레이션이 아직 실행 중입니다. 멈춘 뒤에 이 명령을 다시 입력하세요: "};
-    char next[COMMAND_BYTES], buffer[sizeof model->answer];
-    struct text output = TEXT(buffer);
-    struct session *session = model->session;
-    if (!session_host(session)[0]) /* A `cd` in a one-off ssh command lasts only for that line. */
-        session_shell(session)->directory[0] = 0;
-    bool ok = run_single_command(model, line);
-    if (model->session == session && !ok)
-        session_shell(session)->failed = true;
-    if (!ok || model->session != session ||
-        (!session_shell(session)->rest[0] && !session_shell(session)->step.timeout_ns &&
-         !session_shell(session)->step.run))
-        return ok; /* A line whose first command fails stays at the prompt. */
-    line_add(&output, model->answer[0] ? model->answer : model->message);
-    while (model->session == session) {
-        wait_for_command(model, &output);
-        if (!shell_next(session_shell(session), &TEXT(next)))
-            break;
-        if (*next && session_run_end(session) != TIME_NEVER) {
-            text_add(&output, still_running[model->language]);
-            line_add(&output, next);
-            break;
-        }
-        model->message[0] = model->answer[0] = 0;
-        ok = run_single_command(model, next);
-        if (model->session == session && !ok)
-            session_shell(session)->failed = true;
-        line_add(&output, ok && model->answer[0] ? model->answer : model->message);
-    }
+    static const struct console_hooks hooks = {command_list_intercept, command_list_run,
+                                               command_list_refuse, command_list_is_ready};
+    char buffer[sizeof model->answer];
+    struct command_list list = {model, model->session, .output = TEXT_CLEARED(buffer)};
+    session_shell(model->session)->allows_sleep = false;
+    console_submit_line(&(struct console){&hooks, &list, model->session, model->language}, line);
+    if (list.has_failed)
+        paste_drop(model);
+    if (!list.has_several)
+        return !list.has_failed; /* A line whose first command fails stays at the prompt. */
+
     model->wrong = 0;
     model->message[0] = 0;
-    memcpy(model->answer, buffer, output.used + 1);
+    memcpy(model->answer, buffer, list.output.used + 1);
     show_command_output(model);
     return true;
 }
@@ -240,6 +273,8 @@ static bool run_typed_line(struct model *model, const char *line, struct app_ans
                       "명령은 강의나 샌드박스에서 쓸 수 있습니다."));
         return false;
     }
+    if (app_is_command_incomplete(model))
+        return run_command_chain(model, line);
     if (line[0] >= '0' && line[0] <= '9' && !line[1])
         return press_digit(model, line, response);
     if (line[0] == '&') {

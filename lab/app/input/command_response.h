@@ -23,6 +23,8 @@ struct app_answer {
     char command[LINE_BYTES];
 };
 
+/* Returns true if the next line continues a command, and must be passed on unchanged. */
+bool app_is_command_incomplete(const struct model *model);
 /* Recognizes the keywords that work at every prompt. Of these, it only carries out the language
  * switch. */
 enum line_action app_match_keyword(struct model *model, const char *line);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "lab/app/messenger/paste_preview.h"
+#include "lab/app/input/command_response.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/clock/task.h"
 #include "lab/app/input/update.h"
@@ -21,6 +22,14 @@ void paste_drop(struct model *model)
 {
     paste_of(model)->used = 0;
     paste_of(model)->at_prompt = false;
+    paste_of(model)->is_dropped = true;
+}
+
+void paste_report_discarded(struct model *model)
+{
+    model_tell(model, "%s",
+               tr(model->language, "The remaining lines were discarded.",
+                  "나머지 줄은 실행하지 않았습니다."));
 }
 
 static void drop_too_long(struct model *model)
@@ -52,14 +61,15 @@ bool paste_run_line(struct model *model)
         return false;
     }
     memcpy(line, paste->lines, length);
-    line[length] = '\0';
+    line[length - (length && line[length - 1] == '\r')] = '\0';
     length += newline != NULL;
     paste->used -= length;
     memmove(paste->lines, paste->lines + length, paste->used);
     field_insert(&model->field, line);
-    if (newline && model->field.used && model->asking == FIELD_COMMAND) {
+    if (newline && (model->field.used || app_is_command_incomplete(model)) &&
+        model->asking == FIELD_COMMAND) {
         prompt_commit(model);
-        if (model->asking != FIELD_NONE)
+        if (model->asking != FIELD_NONE && !app_is_command_incomplete(model))
             paste_drop(model);
     }
     return true;
@@ -80,7 +90,7 @@ static void queue_lines(struct model *model, const struct key *key)
 
 struct insertion {
     struct model *model;
-    bool full;
+    bool full, has_discarded;
 };
 
 /* A field gets one character at a time, because it may filter them. */
@@ -90,6 +100,11 @@ static void insert_character(void *user, const struct key *key)
     struct insertion *insertion = user;
     struct key character = key->code == KEY_CODE_TEXT ? *key : space;
     struct field *field = update_open_field(insertion->model);
+    if (paste_of(insertion->model)->is_dropped) {
+        insertion->has_discarded |= key->code == KEY_CODE_TEXT;
+        return;
+    }
+
     character.pasted = true;
     insertion->full |= field && field->used + strlen(character.utf8) >= FIELD_BYTES;
     if (!field || insertion->full)
@@ -103,7 +118,20 @@ static void insert_character(void *user, const struct key *key)
 static void insert_text(struct model *model, const struct key *key)
 {
     struct insertion insertion = {.model = model};
-    keys_feed(&(struct keys){0}, key->text, key->length, insert_character, &insertion);
+    struct keys keys = {0};
+    paste_of(model)->is_dropped = false;
+    size_t start = 0;
+    for (size_t end = 0; end <= key->length; end++) {
+        /* CRLF is one line break, so its CR is skipped. */
+        if (end == key->length ||
+            (end + 1 < key->length && memcmp(key->text + end, "\r\n", 2) == 0)) {
+            keys_feed(&keys, key->text + start, end - start, insert_character, &insertion);
+            start = end + 1;
+        }
+    }
+
+    if (insertion.has_discarded)
+        paste_report_discarded(model);
     if (insertion.full)
         drop_too_long(model);
 }

@@ -14,7 +14,8 @@
 struct paste {
     char lines[PASTE_BYTES]; /* These commands have not run yet. */
     uint32_t used;
-    bool at_prompt; /* The last paste went to the prompt, and no key was pressed since. */
+    bool at_prompt;  /* The last paste went to the prompt, and no key was pressed since. */
+    bool is_dropped; /* A field receives no more of the current paste. */
     /* The paste prompt restores these when it closes. */
     const struct screen *interrupted;
     struct field interrupted_field;
@@ -27,6 +28,7 @@ void paste_receive(struct model *model, const struct key *key);
 /* Runs the next queued line. Returns false if there is none, or if it must wait for a run. */
 bool paste_run_line(struct model *model);
 void paste_drop(struct model *model);
+void paste_report_discarded(struct model *model);
 
 /* The program cannot read the clipboard, so a control that asks for a paste opens this prompt. What
  * is pasted or typed there goes to the screen or field below it, as a paste. */

@@ -7,6 +7,7 @@
 #include "lab/app/commands/prompt_history.h"
 #include "lab/app/input/command_response.h"
 #include "lab/app/input/keys.h"
+#include "lab/app/input/paste.h"
 #include "lab/session/shell.h"
 #include "lab/tui/term/screen.h"
 
@@ -47,17 +48,23 @@ void prompt_commit(struct model *model)
     size_t used = (size_t)snprintf(line, sizeof line, "%s", model->field.text);
     while (used && line[used - 1] == ' ')
         line[--used] = 0;
-    size_t start = strspn(line, " :");
-    if (line[start] == 0) {
+    const bool continues = app_is_command_incomplete(model);
+    size_t start = continues ? 0 : strspn(line, " :");
+    if (line[start] == 0 && !continues) {
         keys_leave_field(model);
         return;
     }
     prompt_history_append(model, line);
-    if (switch_theme(model, line + start))
+    if (!continues && switch_theme(model, line + start))
         return;
     app_answer(model, line + start, &answer);
     if (answer.meaning == MEANS_REFUSED) {
         model->wrong += model->wrong ? (uint32_t)start : 0;
+        if (continues) { /* The last line must not run by itself. */
+            model->wrong = 0;
+            field_clear(&model->field);
+        }
+        paste_drop(model);
         return;
     }
     if (model->asking == FIELD_COMMAND && answer.meaning == MEANS_DONE &&
@@ -159,6 +166,13 @@ static void complete(struct model *model)
     prompt_complete(model, commands);
 }
 
+static void prompt_cancel(struct model *model)
+{
+    if (model->session)
+        shell_discard_input(session_shell(model->session));
+    keys_leave_field(model);
+}
+
 static bool has_history(const struct model *model)
 {
     return prompt_of(model)->count > 0;
@@ -177,7 +191,7 @@ const struct action history_keys[] = {
 static const struct action keys[] = {{"Enter", ON_LINE, {"run", "실행"}, .call = prompt_commit},
                                      {"Tab", ON_LINE, {"complete", "자동 완성"}, .call = complete},
                                      {.also = history_keys},
-                                     {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
+                                     {"Esc", ON_LINE, {"cancel", "취소"}, .call = prompt_cancel},
                                      {0}};
 
 const struct screen command_field = {.keys = keys, .stands = FIELD_IN_PROMPT};

@@ -103,6 +103,8 @@ static void carry_out(struct model *model, const char *line)
 {
     struct app_answer answer;
     app_answer(model, line, &answer);
+    if (app_is_command_incomplete(model))
+        return;
     if (!model->guide && model->drive.playing) /* the first part starts a clock that never ends */
         drive_play(model, false);
     plain_run_out(model);
@@ -123,6 +125,10 @@ enum plain_way plain_commands_starting_with(struct model *model, const char *fir
     }
     for (;;) {
         enum plain_way way = plain_read(model, line, sizeof line, offers | PLAIN_AT_COMMANDS);
+        if (way == PLAIN_LINE && app_is_command_incomplete(model)) {
+            carry_out(model, line);
+            continue;
+        }
         if (way != PLAIN_LINE || !line[0] ||
             (offers & PLAIN_BEFORE_GUESS && strcmp(line, "]") == 0))
             return way;

@@ -6,6 +6,7 @@
 
 #include "lab/base/words/printable.h"
 #include "lab/course/incident/drill/record.h"
+#include "lab/course/incident/play/program_prompt.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/shell.h"
 #include "lab/tui/term/stdin_reader.h"
@@ -113,7 +114,8 @@ static bool drill_read_input(struct drill_player *player, struct text *line, con
         text_add_repeated(line, '.', DRILL_TEXT_BYTES);
     else if (status != STDIN_LINE)
         return false;
-    trim_input_line(line->at);
+    if (!shell->reader.is_incomplete)
+        trim_input_line(line->at);
     return !lab_is_quit_command(line->at) || *shell_prompt(shell) || strcmp(line->at, "exit") == 0;
 }
 
@@ -121,7 +123,7 @@ static void drill_play_input(struct drill_player *player)
 {
     char line[COMMAND_BYTES], offer[DRILL_TEXT_BYTES] = "";
     while (drill_read_input(player, &TEXT_CLEARED(line), offer)) {
-        if (line[0] || offer[0]) {
+        if (line[0] || offer[0] || oncall_is_command_incomplete(drill_console(player->drill))) {
             drill_play_line(player, line[0] ? line : offer);
             offer[0] = 0;
             continue;
@@ -133,6 +135,8 @@ static void drill_play_input(struct drill_player *player)
             drill_print_changes(player);
     }
     player->is_interactive = false;
+    if (drill_discard_incomplete(player->drill) && !player->json.file)
+        drill_print_changes(player);
     if (drill_verdict(player->drill) == DRILL_UNTESTED) {
         drill_play_line(player, "wait");
         drill_play_line(player, "test");

@@ -173,6 +173,7 @@ static bool prompt(struct printer *printer)
         /* These words only leave the remote host or the program. */
         !(*label && strcmp(line, "exit") == 0) && !(*program && strcmp(line, "quit") == 0))
         return false;
+    command = command && !oncall_is_command_incomplete(oncall);
     if (command && equals_in_either_language(line, "page", "호출")) {
         print_incident_page(printer);
     } else if (command && !line[0]) {
@@ -186,7 +187,7 @@ static bool prompt(struct printer *printer)
         oncall_submit_line(oncall, command && strcmp(line, "?") == 0 ? "help" : line);
         oncall_advance_until_ready(oncall);
         print_new_incident_messages(printer);
-        if (oncall_stage(oncall) == ONCALL_WORKING &&
+        if (oncall_stage(oncall) == ONCALL_WORKING && !oncall_is_command_incomplete(oncall) &&
             oncall_prompt_state(oncall) == ONCALL_PROMPT_COMMAND)
             print_graph_values(printer, false);
     }

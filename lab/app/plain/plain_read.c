@@ -115,6 +115,8 @@ enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigne
             prompt = session_host(model->session);
         if (!stdin_prompt(accepts_commands ? prompt : "", line, bytes))
             return PLAIN_OVER;
+        if (app_is_command_incomplete(model))
+            return PLAIN_LINE;
         enum line_action action = app_match_keyword(model, line);
         if (action == MEANS_LEAVE || action == MEANS_HOME)
             return action == MEANS_LEAVE ? PLAIN_OVER : PLAIN_HOME;

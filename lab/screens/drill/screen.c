@@ -6,24 +6,51 @@
 
 #include "lab/app/commands/prompt_history.h"
 #include "lab/app/input/keys.h"
+#include "lab/app/input/paste.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/open/open.h"
 #include "lab/app/open/path.h"
 #include "lab/app/plain/plain_drill.h"
+#include "lab/course/incident/play/program_prompt.h"
+#include "lab/session/shell.h"
 
 /* --- Lines and time --------------------------------------------------------------------------- */
 
-/* Runs the queued lines that can run now, and reads everything that the screen shows. */
-static void drill_view_update(struct model *model)
+/* The lines after a refused command may depend on it, so they never run. */
+static void drill_view_discard_queue(struct model *model)
 {
     struct drill_view *view = drill_view_of(model);
-    while (view->queue[0] && !drill_busy(view->drill)) {
+    if (view->queue[0] || (view->is_field_pasted && model->field.used))
+        paste_report_discarded(model);
+    if (view->is_field_pasted)
+        field_clear(&model->field);
+    view->queue[0] = 0;
+    paste_drop(model);
+}
+
+static void drill_view_run_queue(struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    while (!drill_busy(view->drill)) {
+        if (view->has_submitted && drill_was_refused(view->drill))
+            drill_view_discard_queue(model);
+        view->has_submitted = view->queue[0] != 0;
+        if (!view->has_submitted)
+            return;
+
         char *end = strchr(view->queue, '\n');
         *end++ = 0;
         drill_submit_line(view->drill, view->queue);
         memmove(view->queue, end, strlen(end) + 1);
         view->is_running = true;
     }
+}
+
+/* Runs the queued lines that can run now, and reads everything that the screen shows. */
+static void drill_view_update(struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    drill_view_run_queue(model);
     uint32_t entry_count = oncall_entry_count(drill_console(view->drill));
     if (entry_count != view->entry_count)
         view->scroll = 0;
@@ -41,22 +68,21 @@ static void drill_view_submit_field(struct model *model)
     struct drill_view *view = drill_view_of(model);
     struct field *field = &model->field;
     size_t used = strlen(view->queue);
-    if (field->used && field->text[field->used - 1] == '\\') { /* The line continues. */
-        field->cursor = --field->used;
-        field->text[field->used] = 0;
-        return;
-    }
     if (used + field->used + 2 > sizeof view->queue) {
         model_tell(model, "%s",
                    tr(model->language, "Too many lines are waiting. Ctrl-C discards them.",
                       "대기 중인 줄이 너무 많습니다. Ctrl-C로 취소할 수 있습니다."));
+        paste_drop(model);
         return;
     }
-    if (field->text[strspn(field->text, " ")]) {
+
+    /* An empty line may belong to a here-document. */
+    const bool is_blank = !field->text[strspn(field->text, " ")];
+    if (!is_blank || used || oncall_is_command_incomplete(drill_console(view->drill)))
         text_printf(&(struct text){view->queue, sizeof view->queue, used, false}, "%s\n",
                     field->text);
+    if (!is_blank)
         prompt_history_append(model, field->text);
-    }
     field_clear(field);
     view->has_warned = false;
     drill_view_update(model);
@@ -90,12 +116,17 @@ static void drill_view_press_enter(struct model *model)
     struct drill_view *view = drill_view_of(model);
     char line[LINE_BYTES] = "";
     view->scroll = 0;
-    if (model->field.used) {
+    if (!model->field.used && !oncall_is_command_incomplete(drill_console(view->drill)) &&
+        drill_next_enter(view->drill) == DRILL_ENTER_WAIT)
+        field_set(&model->field, "wait");
+    if (model->field.used || session_shell(drill_session(view->drill))->reader.is_in_document) {
         drill_view_submit_field(model);
         return;
     }
     if (drill_busy(view->drill))
         drill_advance_until_ready(view->drill);
+    else if (oncall_is_command_incomplete(drill_console(view->drill)))
+        drill_discard_incomplete(view->drill);
     else if (drill_verdict(view->drill) == DRILL_PASSED)
         drill_result_screen.open(model, 0);
     else
@@ -112,12 +143,18 @@ static void drill_view_interrupt(struct model *model)
     drill_view_update(model);
 }
 
+static void drill_view_clear(struct model *model)
+{
+    oncall_clear_screen(drill_console(drill_view_of(model)->drill));
+    model->redraw = true;
+}
+
 static void drill_view_click_undo(struct model *model, int32_t item)
 {
     if (item != DRILL_UNDO_ITEM)
         return;
     drill_view_of(model)->queue[0] = 0;
-    field_set(&model->field, "undo");
+    field_set(&model->field, drill_discard_incomplete(drill_view_of(model)->drill) ? "" : "undo");
     drill_view_submit_field(model);
 }
 
@@ -140,6 +177,7 @@ static void drill_view_scroll_back(struct model *model, int lines)
 static void drill_view_type(struct model *model, struct field *field, const struct key *key)
 {
     drill_view_of(model)->scroll = 0;
+    drill_view_of(model)->is_field_pasted = key->pasted;
     field_key(field, key);
 }
 
@@ -157,6 +195,8 @@ static bool drill_view_hold(struct model *model, const struct key *key)
         field_clear(&model->field);
         return true;
     }
+    if (drill_discard_incomplete(view->drill))
+        return true;
     if (view->has_warned || !drill_can_undo(view->drill) ||
         drill_verdict(view->drill) == DRILL_PASSED)
         return false;
@@ -185,6 +225,7 @@ static const struct action drill_console_keys[] = {
     {"PgUp", IN_HELP, {"scroll up", "위로 스크롤"}, .step = drill_view_scroll_back, .by = 5},
     {"PgDn", IN_HELP, {"scroll down", "아래로 스크롤"}, .step = drill_view_scroll_back, .by = -5},
     {"Ctrl-C", IN_HELP, {"interrupt the command", "명령 중단"}, .call = drill_view_interrupt},
+    {"Ctrl-L", IN_HELP, {"clear the console", "콘솔 지우기"}, .call = drill_view_clear},
     {"?", ON_LINE, {"help", "도움말"}, .call = keys_help, .here = drill_view_is_line_empty},
     {"Esc", UNLISTED, {"leave", "나가기"}, .act = drill_view_hold},
     {"Esc", UNLISTED, {"leave", "나가기"}, .act = drill_view_return_to_list},

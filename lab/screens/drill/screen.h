@@ -15,10 +15,12 @@ struct drill_view {
     struct drill_caption caption;
     uint64_t shown_ns;    /* The real time since the drill was opened. */
     uint32_t entry_count; /* The transcript's length at the last update. */
-    int scroll;           /* In lines from the end of the transcript, so it is never positive. */
+    int scroll;           /* In lines from the position that the console chooses. */
     bool is_running;      /* The simulated clock advanced in the last frame. */
     bool is_from_list;    /* It was opened in the On call list, to which Esc returns. */
     bool has_warned;      /* The next Esc abandons the work. */
+    bool has_submitted;   /* The result of the last line has not been checked yet. */
+    bool is_field_pasted; /* The field holds the last line of a paste. */
     char queue[8192];     /* Lines that were pasted or typed ahead, each with its newline. */
     struct advice runbook;
     int selected_step; /* The step of the runbook that `y` copies. */

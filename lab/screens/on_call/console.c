@@ -95,7 +95,8 @@ static void write_transcript(struct document *document)
         [ONCALL_REJECTED] = STYLE_WARN, [ONCALL_ALERT] = STYLE_STRONG,
         [ONCALL_HINT] = STYLE_STRONG,   [ONCALL_STATUS] = STYLE_MUTED};
     bool is_log = false;
-    for (uint32_t i = 0; i < oncall_entry_count(document->oncall); i++) {
+    for (uint32_t i = oncall_first_visible_entry(document->oncall);
+         i < oncall_entry_count(document->oncall); i++) {
         struct oncall_entry entry = oncall_entry(document->oncall, i);
         char text[TEXT_BYTES];
         if (oncall_stage(document->oncall) == ONCALL_PAUSED && entry.kind != ONCALL_NOTE)

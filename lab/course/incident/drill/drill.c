@@ -82,7 +82,7 @@ static void drill_log_in(struct drill *drill)
     const struct lesson_text *text = &drill->incident->text[drill->console->options.language];
     struct shell *shell = drill_shell(drill);
     shell_login(shell, drill->rules->name);
-    shell->allows_lists = shell->allows_sleep = shell->rejects_lab_commands = true;
+    shell->allows_sleep = shell->rejects_lab_commands = true;
     shell->next_history_line = drill_next_history_line;
     shell->owner = drill->console;
     drill->console->stage = ONCALL_WORKING;
@@ -214,6 +214,7 @@ void drill_finish(struct drill *drill)
     drill_advance_until_ready(drill);
     if (drill_verdict(drill) != DRILL_UNTESTED)
         return;
+    drill_discard_incomplete(drill);
     drill_submit_line(drill, "wait");
     drill_advance_until_ready(drill);
     drill_submit_line(drill, "test");

@@ -50,6 +50,9 @@ struct world *drill_world(const struct drill *drill);
 
 /* Runs a typed line. Returns false without accepting it while the drill is busy. */
 bool drill_submit_line(struct drill *drill, const char *line);
+bool drill_was_refused(const struct drill *drill); /* Whether the last line was refused. */
+/* Refuses a command that still lacks its last line. Returns false if there is none. */
+bool drill_discard_incomplete(struct drill *drill);
 /* A command, a wait, a story event or the final fault is running. */
 bool drill_busy(const struct drill *drill);
 void drill_cancel(struct drill *drill); /* Interrupts a command or a wait, like Ctrl-C. */

@@ -30,7 +30,14 @@ static bool drill_move_login(struct drill *drill, const char *host)
             drill->console, ONCALL_STATUS,
             DRILL_TR(drill, "You are now logged in to %s.", "이제 %s에 로그인한 상태입니다."),
             host);
-    shell_login(drill_shell(drill), host);
+
+    /* The commands after a `wait` continue on the new host. */
+    struct shell *shell = drill_shell(drill);
+    char rest[sizeof shell->rest];
+    memcpy(rest, shell->rest, sizeof rest);
+    shell_login(shell, host);
+    if (drill->line.is_builtin)
+        memcpy(shell->rest, rest, sizeof rest);
     return true;
 }
 

@@ -1,12 +1,15 @@
 /* Runs the lines that are typed in a drill: shell commands, and wait, undo, hint, test and help. */
 #include "lab/base/files/alloc.h"
 #include "lab/course/incident/drill/state.h"
+#include "lab/course/incident/play/program_prompt.h"
+#include "lab/session/console.h"
 #include "sim/engine/minmax.h"
 
 #define DRILL_OUTPUT_BYTES 262144
 
-static void drill_refuse(struct drill *drill, const char *reason)
+static void drill_refuse(void *owner, const char *reason)
 {
+    struct drill *drill = owner;
     transcript_add(drill->console, ONCALL_REJECTED, reason);
     drill->line.is_refused = true;
 }
@@ -195,7 +198,8 @@ static bool drill_run_builtin(struct drill *drill, const char *line)
         return false;
     if ((sleeps || row->run == drill_run_wait) && !drill->line.is_refused)
         drill->line.resumed = drill->paused;
-    text_add(&TEXT_CLEARED(drill->line.rest), is_last ? "" : rest);
+    if (!shell_is_asking(shell))
+        text_add(&TEXT_CLEARED(shell->rest), is_last ? "" : rest);
     drill->line.is_builtin = true;
     shell->failed = drill->line.is_refused;
     return true;
@@ -259,22 +263,38 @@ static void drill_execute(struct drill *drill)
     free(output.at);
 }
 
-static void drill_run_command(struct drill *drill, const char *line)
+static bool drill_intercept_command(void *owner, const char *command)
 {
-    if (drill_run_builtin(drill, line))
-        return;
+    struct drill *drill = owner;
     struct shell *shell = drill_shell(drill);
-    const struct shell before = *shell;
+    if (drill_now(drill) > drill->line.started_ns + DRILL_WAIT_MAX_NS) {
+        drill_refuse(drill, DRILL_TR(drill, "A line may run for at most 600 seconds.",
+                                     "한 줄은 최대 600초까지 실행할 수 있습니다."));
+        shell_interrupt(shell);
+        return true;
+    }
+    if ((*command == '#' && !shell_is_asking(shell)) || drill_run_builtin(drill, command))
+        return true;
+
+    drill->line.before = *shell;
     drill->line.is_builtin = false;
     drill->line.uses_shell = true;
-    shell_translate(shell, drill_world(drill), line, drill->console->options.language);
-    if (shell->action == SHELL_REJECT) {
-        drill_refuse(drill, shell->output);
+    return false;
+}
+
+static void drill_run_command(void *owner, const char *command)
+{
+    struct drill *drill = owner;
+    struct shell *shell = drill_shell(drill);
+    (void)command;
+    if (shell->clears_screen) {
+        oncall_clear_screen(drill->console);
         return;
     }
+
     /* An answer is undone together with the command that asked for it. */
-    drill->line.has_checkpoint = drill->line.has_checkpoint || shell_is_asking(&before);
-    drill_save_checkpoint(drill, &before);
+    drill->line.has_checkpoint = drill->line.has_checkpoint || shell_is_asking(&drill->line.before);
+    drill_save_checkpoint(drill, &drill->line.before);
     drill->progress.acted_ns = drill_now(drill);
     if (shell->action == SHELL_PRINT) {
         drill_pass_time(drill, DRILL_PRINTING, min_u64(shell->delay_ns, DRILL_WAIT_MAX_NS));
@@ -285,32 +305,17 @@ static void drill_run_command(struct drill *drill, const char *line)
     drill_pass_time(drill, DRILL_RUNNING, 0);
 }
 
-static bool drill_take_next_command(struct drill *drill, struct text *line)
+static bool drill_is_ready(void *owner)
 {
-    if (drill->line.is_refused || drill->line.is_canceled)
-        return false;
-    if (!drill->line.is_builtin)
-        return shell_next(drill_shell(drill), line);
-    /* The shell has not seen this list, and an event may have moved its login in the meantime. */
-    struct shell list = {0};
-    text_add(&TEXT(list.rest), drill->line.rest);
-    return shell_next(&list, line);
+    const struct drill_line *line = &((struct drill *)owner)->line;
+    return line->activity == DRILL_IDLE && !line->is_refused && !line->is_canceled;
 }
 
-/* Runs the rest of the line, up to the first command that takes time. */
-static void drill_run_rest(struct drill *drill)
+static struct console drill_make_console(struct drill *drill)
 {
-    char line[COMMAND_BYTES];
-    while (drill->line.activity == DRILL_IDLE &&
-           drill_take_next_command(drill, &TEXT_CLEARED(line))) {
-        if (drill_now(drill) > drill->line.started_ns + DRILL_WAIT_MAX_NS) {
-            drill_refuse(drill, DRILL_TR(drill, "A line may run for at most 600 seconds.",
-                                         "한 줄은 최대 600초까지 실행할 수 있습니다."));
-            shell_interrupt(drill_shell(drill));
-            return;
-        }
-        drill_run_command(drill, line);
-    }
+    static const struct console_hooks hooks = {drill_intercept_command, drill_run_command,
+                                               drill_refuse, drill_is_ready};
+    return (struct console){&hooks, drill, drill_session(drill), drill->console->options.language};
 }
 
 void drill_continue_line(struct drill *drill)
@@ -329,7 +334,8 @@ void drill_continue_line(struct drill *drill)
         return;
     line->activity = DRILL_IDLE;
     line->failed = shell->failed;
-    drill_run_rest(drill);
+    const struct console console = drill_make_console(drill);
+    console_continue(&console);
     drill_refresh(drill);
 }
 
@@ -337,28 +343,48 @@ bool drill_submit_line(struct drill *drill, const char *line)
 {
     if (drill_busy(drill))
         return false;
-    line += strspn(line, " \t");
+
+    const bool continues = drill_shell(drill)->reader.is_incomplete;
+    const uint32_t first_entry =
+        continues ? drill->line.first_entry : oncall_entry_count(drill->console);
+    if (!continues && !shell_is_asking(drill_shell(drill)))
+        line += strspn(line, " \t");
     drill->repeats =
         drill->line.text && strcmp(drill->line.text, line) == 0 ? drill->repeats + 1 : 1;
     transcript_add(drill->console, ONCALL_TYPED, line);
     struct transcript_entry *entry = transcript_last_command(drill->console);
     text_add(&TEXT(entry->host), drill_shell(drill)->host);
     text_add(&TEXT(entry->prompt), shell_prompt(drill_shell(drill)));
-    drill->line = (struct drill_line){
-        .text = entry->text, .started_ns = drill_now(drill), .is_builtin = true};
-    if (strlen(line) >= LINE_MAX_BYTES)
+    drill->line = (struct drill_line){.text = oncall_entry(drill->console, first_entry).text,
+                                      .first_entry = first_entry,
+                                      .started_ns = drill_now(drill),
+                                      .is_builtin = true};
+
+    const struct console console = drill_make_console(drill);
+    if (strlen(line) >= LINE_MAX_BYTES && !continues)
         drill_refuse(drill, DRILL_TR(drill, "A line may have at most 1,023 bytes.",
                                      "한 줄은 최대 1,023바이트입니다."));
-    else if (*line && *line != '#')
-        drill_run_command(drill, line);
-    drill_run_rest(drill);
+    else
+        console_submit_line(&console, line);
     if (drill_busy(drill))
         drill_tick(drill);
     return true;
 }
 
+bool drill_was_refused(const struct drill *drill)
+{
+    return drill->line.is_refused;
+}
+
+bool drill_discard_incomplete(struct drill *drill)
+{
+    const struct console console = drill_make_console(drill);
+    return console_discard_incomplete(&console);
+}
+
 void drill_cancel(struct drill *drill)
 {
+    shell_discard_input(drill_shell(drill));
     transcript_add(drill->console, ONCALL_OUTPUT, "^C");
     if (!drill_busy(drill) || !drill->line.is_builtin)
         shell_interrupt(drill_shell(drill));

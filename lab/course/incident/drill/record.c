@@ -123,17 +123,33 @@ static void drill_write_traffic(struct json *json, const struct drill *drill)
     json_close(json, '}');
 }
 
+/* Writes all lines of the last command, as bash would need them. */
+static void drill_write_command(struct json *json, const struct drill *drill, uint32_t last_entry)
+{
+    char buffer[2 * HERE_DOCUMENT_BYTES];
+    struct text lines = TEXT_CLEARED(buffer);
+    for (uint32_t i = drill->line.first_entry; i <= last_entry; i++) {
+        const struct oncall_entry entry = oncall_entry(drill->console, i);
+        if (entry.kind == ONCALL_TYPED)
+            text_printf(&lines, "%s%s", entry.text, i < last_entry ? "\n" : "");
+    }
+    json_string(json, "line", buffer);
+}
+
 void drill_record_line(struct json *json, struct drill *drill, const char *line)
 {
     uint32_t first_entry = oncall_entry_count(drill->console), first_action = drill->record_count;
     drill_submit_line(drill, line);
     drill_advance_until_ready(drill);
-    struct oncall_entry typed = oncall_entry(drill->console, first_entry);
+    if (drill_shell(drill)->reader.is_incomplete)
+        return;
+
+    struct oncall_entry typed = oncall_entry(drill->console, drill->line.first_entry);
     json_open(json, NULL, '{');
     json_string(json, "type", "line");
     drill_write_time(json, "time", drill, typed.at_ns);
     drill_write_time(json, "end", drill, drill_now(drill));
-    json_string(json, "line", typed.text);
+    drill_write_command(json, drill, first_entry);
     json_string(json, "host", typed.host);
     json_string(json, "prompt", typed.prompt);
     drill_write_output(json, drill->console, first_entry);

@@ -127,8 +127,9 @@ struct drill_line {
     bool has_checkpoint, is_refused, is_canceled, uses_shell, failed;
     const struct drill_rule *resumed; /* The paused event that its `wait` has released. */
 
-    bool is_builtin; /* The last command was one of the drill's own, and `rest` follows it. */
-    char rest[COMMAND_BYTES];
+    bool is_builtin;      /* The last command was one of the drill's own. */
+    uint32_t first_entry; /* The transcript's entry for the command's first line. */
+    struct shell before;  /* The shell before it translated the last command. */
 };
 
 struct drill_action_record {

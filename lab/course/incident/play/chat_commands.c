@@ -199,7 +199,12 @@ static void run_chat_line(struct oncall *oncall, const struct queued_line *line)
     const char *note = line->text + strspn(line->text, "# ");
     snprintf(oncall->speaker, sizeof oncall->speaker, "%s", line->author);
     oncall->pasted = true;
-    if (line->kind == ONCALL_LINE_COMMAND) {
+    struct shell *shell = session_shell(oncall->session);
+    if (shell->reader.is_incomplete && oncall->stage == ONCALL_WORKING &&
+        strcmp(line->author, oncall->chain.author) == 0) {
+        oncall_submit_line(oncall, line->text);
+    } else if (line->kind == ONCALL_LINE_COMMAND) {
+        shell_discard_input(shell); /* Nobody completes another person's command. */
         run_chat_command(oncall, line->text);
     } else if (line->kind == ONCALL_LINE_PREDICTION) {
         transcript_printf(oncall, ONCALL_STATUS,

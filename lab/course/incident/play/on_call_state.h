@@ -185,6 +185,8 @@ struct oncall {
     enum oncall_stage stage,
         stage_before_pause; /* The current stage, and the stage to resume after a pause. */
 
+    uint32_t first_visible_entry; /* `clear` has hidden the earlier ones. */
+    bool is_next_step;            /* The running command continues a program, and was not typed. */
     struct transcript_entry *transcript;
     uint32_t transcript_count, transcript_capacity;
     /* The lines as typed. In contrast, the transcript has an entry for each command of a chain. */

@@ -13,7 +13,7 @@
 #include "lab/course/incident/play/program_prompt.h"
 #include "lab/session/language/help.h"
 #include "lab/session/language/pasted.h"
-#include "lab/session/shell.h"
+#include "lab/session/console.h"
 
 #define HELP_BYTES 65536
 
@@ -23,11 +23,14 @@ static void start_wait(struct oncall *oncall, const char *rest)
 {
     uint64_t duration_ns = DEFAULT_WAIT_NS;
     struct error error;
-    char minutes[32]; /* Accept "2m", which is how Prometheus and Go write minutes. */
+    char duration[32]; /* Accept "90" and "2m", as `sleep` does. */
     size_t bytes = strlen(rest);
-    if (bytes > 1 && bytes < sizeof minutes - 3 && rest[bytes - 1] == 'm') {
-        snprintf(minutes, sizeof minutes, "%sin", rest);
-        rest = minutes;
+    if (bytes > 1 && bytes < sizeof duration - 3 && rest[bytes - 1] == 'm') {
+        snprintf(duration, sizeof duration, "%sin", rest);
+        rest = duration;
+    } else if (bytes && bytes < sizeof duration - 3 && strspn(rest, "0123456789.") == bytes) {
+        snprintf(duration, sizeof duration, "%ss", rest);
+        rest = duration;
     }
     if (*rest && !value_parse(rest, UNIT_DURATION, NULL, &duration_ns, &error)) {
         transcript_add_error(oncall, ONCALL_REJECTED, &error);
@@ -247,7 +250,7 @@ static void submit_lab_command(struct oncall *oncall, const char *line)
     struct command command;
     struct error error;
     enum command_kind kind;
-    char buffer[LINE_MAX_BYTES];
+    char buffer[COMMAND_BYTES];
     snprintf(buffer, sizeof buffer, "%s", line);
     if (!language_split(&command, buffer, 0, &error) ||
         !rules_is_sql(oncall_world(oncall), &command))
@@ -297,31 +300,48 @@ static void append_to_history(struct oncall *oncall, const char *line)
     oncall->history[oncall->history_count++] = xstrdup(line);
 }
 
-/* Passes the line to the shell, which translates it into a lab command or answers it directly. */
-static void submit_to_shell(struct oncall *oncall, const char *line)
+/* The rest of a pasted script depends on a refused command, but other people's messages do not. */
+static void prompt_discard_paste(struct oncall *oncall)
 {
+    if (!oncall->chain.text[0] || oncall->chain.author[0] || !oncall_chat_queued_count(oncall))
+        return;
+    oncall_chat_clear(oncall);
+    transcript_add(oncall, ONCALL_STATUS,
+                   ONCALL_TR(oncall, "The remaining lines were discarded.",
+                             "나머지 줄은 실행하지 않았습니다."));
+}
+
+static void prompt_refuse_command(void *owner, const char *reason)
+{
+    struct oncall *oncall = owner;
+    const struct shell_reader *reader = &session_shell(oncall->session)->reader;
+    if (reader->refusal)
+        transcript_add(oncall, ONCALL_TYPED, reader->command);
+    transcript_add(oncall, ONCALL_REJECTED, reason);
+    prompt_discard_paste(oncall);
+}
+
+static void prompt_run_command(void *owner, const char *line)
+{
+    struct oncall *oncall = owner;
     struct shell *shell = session_shell(oncall->session);
-    const bool is_next_step = !*line && !shell_is_asking(shell);
-    shell->allows_lists = shell->allows_sleep = true;
-    shell->next_history_line = next_history_line;
-    shell->owner = oncall;
-    shell->line_ns = SECOND_NS;
-    shell_translate(shell, oncall_world(oncall), line, oncall->options.language);
-    shell->next_history_line = NULL; /* The simulation session may outlive the on-call session. */
-    if (!is_next_step)
+    (void)line;
+    if (shell->clears_screen) {
+        oncall_clear_screen(oncall);
+        return;
+    }
+
+    if (!oncall->is_next_step)
         trim_chain_from_transcript(oncall, shell->rest);
     else if (shell->action == SHELL_EXECUTE) /* Each change needs its own entry in the timeline. */
         transcript_add(oncall, ONCALL_TYPED, shell->line);
     else if (!shell->output[0])
         return;
-    if (shell->action == SHELL_REJECT)
-        transcript_add(oncall, ONCALL_REJECTED, shell->output);
-    else if (shell->action == SHELL_PRINT)
+    if (shell->action == SHELL_PRINT) {
         diagnostic_wait(oncall, shell->delay_ns);
-    if (shell->action == SHELL_REJECT)
-        shell->rest[0] = 0;
-    if (shell->action != SHELL_EXECUTE)
         return;
+    }
+
     uint32_t typed = oncall->transcript_count - 1;
     session_pipe(oncall->session, true);
     submit_lab_command(oncall, shell->line);
@@ -329,6 +349,8 @@ static void submit_to_shell(struct oncall *oncall, const char *line)
     shell->failed = !oncall->diagnostic.busy && !oncall->transcript[typed].is_change;
     if (shell->output[0] && !shell->failed)
         transcript_add(oncall, ONCALL_STATUS, shell->output);
+    if (oncall->transcript[oncall->transcript_count - 1].kind == ONCALL_REJECTED)
+        prompt_discard_paste(oncall);
 }
 
 /* Keeps the console busy while the last command blocks. A change that was declined or that takes
@@ -357,43 +379,73 @@ static bool is_redis_wait(const struct oncall *oncall, const char *line)
            strchr(arguments, ' ');
 }
 
-static void submit_command_line(struct oncall *oncall, const char *line)
+/* Each command of a list gets its own entry, so each change is counted, and each pasted change
+ * waits for confirmation. */
+static bool prompt_intercept_command(void *owner, const char *line)
 {
+    struct oncall *oncall = owner;
+    const bool is_answer = shell_is_asking(session_shell(oncall->session));
+    oncall->is_next_step = !*line && !is_answer;
+    if (oncall->is_next_step)
+        return false;
+    if (oncall->pasted && prompt_is_builtin(line) && strcmp(line, oncall->chain.text) != 0) {
+        oncall_chat_enqueue(oncall, oncall->chain.author, line);
+        return true;
+    }
+
     transcript_add(oncall, ONCALL_TYPED, line);
     if (!is_redis_wait(oncall, line) && prompt_run_builtin(oncall, line))
-        return;
-    unsigned char first = (unsigned char)line[0];
-    if (first == 0xe3 || (first >= 0xea && first <= 0xed)) /* The lead bytes of Hangul in UTF-8. */
-        transcript_add(
-            oncall, ONCALL_REJECTED,
-            ONCALL_TR(oncall,
-                      "Korean input is on. Switch to English for commands, or start a note with #.",
-                      "한글 입력 상태입니다. 명령은 영문으로 입력하고, 메모는 #으로 시작하세요."));
-    else
-        submit_to_shell(oncall, line);
+        return true;
+
+    const unsigned char first = (unsigned char)line[0];
+    const bool is_hangul = first == 0xe3 || (first >= 0xea && first <= 0xed); /* In UTF-8. */
+    if (!is_hangul || is_answer)
+        return false;
+    transcript_add(
+        oncall, ONCALL_REJECTED,
+        ONCALL_TR(oncall,
+                  "Korean input is on. Switch to English for commands, or start a note with #.",
+                  "한글 입력 상태입니다. 명령은 영문으로 입력하고, 메모는 #으로 시작하세요."));
+    return true;
 }
 
-/* Each command of a chain is handled as a separate line, so each change is counted, and each
- * pasted change waits for confirmation. */
-void prompt_continue_chain(struct oncall *oncall)
+static bool prompt_is_ready(void *owner)
 {
-    char line[LINE_MAX_BYTES], speaker[sizeof oncall->speaker];
+    struct oncall *oncall = owner;
+    return oncall->stage == ONCALL_WORKING && !oncall->diagnostic.busy &&
+           oncall->prompt_state != ONCALL_PROMPT_PREDICTION && !wait_for_shell(oncall);
+}
+
+/* Submits the line, or continues the last one if it is NULL, in the name of the line's author. */
+static void prompt_run_console(struct oncall *oncall, const char *line)
+{
+    static const struct console_hooks hooks = {prompt_intercept_command, prompt_run_command,
+                                               prompt_refuse_command, prompt_is_ready};
+    const struct console console = {&hooks, oncall, oncall->session, oncall->options.language};
+    struct shell *shell = session_shell(oncall->session);
+    shell->allows_sleep = true;
+    shell->next_history_line = next_history_line;
+    shell->owner = oncall;
+    shell->line_ns = SECOND_NS;
+
+    char speaker[sizeof oncall->speaker];
     const bool pasted = oncall->pasted;
     memcpy(speaker, oncall->speaker, sizeof speaker);
-    while (oncall->stage == ONCALL_WORKING && !oncall->diagnostic.busy &&
-           oncall->prompt_state != ONCALL_PROMPT_PREDICTION && !wait_for_shell(oncall) &&
-           shell_next(session_shell(oncall->session), &TEXT(line))) {
-        oncall->pasted = oncall->chain.text[0] != 0;
-        snprintf(oncall->speaker, sizeof oncall->speaker, "%s", oncall->chain.author);
-        if (!*line)
-            submit_to_shell(oncall, line);
-        else if (oncall->pasted && prompt_is_builtin(line))
-            oncall_chat_enqueue(oncall, oncall->chain.author, line);
-        else
-            submit_command_line(oncall, line);
-    }
+    oncall->pasted = oncall->chain.text[0] != 0;
+    snprintf(oncall->speaker, sizeof oncall->speaker, "%s", oncall->chain.author);
+    if (line)
+        console_submit_line(&console, line);
+    else
+        console_continue(&console);
+
     oncall->pasted = pasted;
     memcpy(oncall->speaker, speaker, sizeof speaker);
+    shell->next_history_line = NULL; /* The simulation session may outlive the on-call session. */
+}
+
+void prompt_continue_chain(struct oncall *oncall)
+{
+    prompt_run_console(oncall, NULL);
 }
 
 /* If a command is typed instead of a prediction, appends it to the pending command chain. */
@@ -422,6 +474,11 @@ const char *oncall_program_prompt(const struct oncall *oncall)
     return shell_prompt(session_shell(oncall->session));
 }
 
+bool oncall_is_command_incomplete(const struct oncall *oncall)
+{
+    return session_shell(oncall->session)->reader.is_incomplete;
+}
+
 bool oncall_busy(const struct oncall *oncall)
 {
     return oncall->diagnostic.busy;
@@ -431,6 +488,13 @@ bool oncall_submit_line(struct oncall *oncall, const char *line)
 {
     bool is_open = oncall->stage == ONCALL_WORKING,
          accepts_notes = is_open || oncall->stage == ONCALL_PAUSED;
+    if (is_open && oncall_is_command_incomplete(oncall)) {
+        if (oncall->pasted && !oncall->chain.text[0])
+            snprintf(oncall->chain.text, sizeof oncall->chain.text, "%s", line);
+        prompt_run_console(oncall, line);
+        return true;
+    }
+
     line += strspn(line, " ");
     if (accepts_notes && oncall->prompt_state > ONCALL_PROMPT_PREDICTION) {
         answer_note_question(oncall, line);
@@ -450,15 +514,10 @@ bool oncall_submit_line(struct oncall *oncall, const char *line)
     /* Ignore a prediction that was not requested. */
     if (!*line || (line[0] >= '0' && line[0] <= '9' && !line[1]))
         return true;
-    if (!shell_is_asking(session_shell(oncall->session)))
-        session_shell(oncall->session)->rest[0] = 0;
-    if (!oncall_host(oncall)[0]) /* A `cd` in an ssh command lasts only for that line. */
-        session_shell(oncall->session)->directory[0] = 0;
     snprintf(oncall->chain.author, sizeof oncall->chain.author, "%s", oncall->speaker);
     snprintf(oncall->chain.text, sizeof oncall->chain.text, "%s", oncall->pasted ? line : "");
     append_to_history(oncall, line);
-    submit_command_line(oncall, line);
-    prompt_continue_chain(oncall);
+    prompt_run_console(oncall, line);
     return true;
 }
 
@@ -466,6 +525,7 @@ void oncall_cancel(struct oncall *oncall)
 {
     if (oncall->diagnostic.busy)
         transcript_add(oncall, ONCALL_OUTPUT, "^C");
+    shell_discard_input(session_shell(oncall->session));
     shell_interrupt(session_shell(oncall->session));
     oncall->diagnostic.busy = false;
 }

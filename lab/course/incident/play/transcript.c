@@ -5,6 +5,7 @@
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/files/grow.h"
+#include "lab/course/incident/play/program_prompt.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -64,6 +65,16 @@ void transcript_add_error(struct oncall *oncall, enum oncall_kind kind, const st
     char message[LINE_MAX_BYTES];
     error_add(&TEXT_CLEARED(message), error, oncall->options.language);
     transcript_add(oncall, kind, message);
+}
+
+void oncall_clear_screen(struct oncall *oncall)
+{
+    oncall->first_visible_entry = oncall->transcript_count;
+}
+
+uint32_t oncall_first_visible_entry(const struct oncall *oncall)
+{
+    return oncall->first_visible_entry;
 }
 
 uint32_t oncall_entry_count(const struct oncall *oncall)

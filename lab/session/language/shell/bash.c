@@ -51,9 +51,10 @@ void run_sleep(struct job *job)
     } else if (job->words.count != 2 ||
                !value_parse(word, UNIT_DURATION, NULL, &duration_ns, &error)) {
         job_print(job, "sleep: invalid time interval '{0}'", time, NULL);
-    } else if (duration_ns > 60 * SECOND_NS) {
-        job_reject(job, "`sleep` is limited to one minute. Use: wait {0}",
-                   "`sleep`은 1분까지만 지원합니다. 대신 `wait {0}` 명령을 사용하세요", word, NULL);
+    } else if (duration_ns > 600 * SECOND_NS) {
+        job_reject(job, "`sleep` is limited to 10 minutes. Use: wait {0}",
+                   "`sleep`은 10분까지만 지원합니다. 대신 `wait {0}` 명령을 사용하세요", word,
+                   NULL);
     } else {
         job_print(job, "", NULL, NULL);
         if (duration_ns > job->shell->line_ns)

@@ -77,10 +77,8 @@ static bool append_one_argument_output(struct text *text, const struct job *job)
 
 static bool append_basic_output(struct text *text, const struct job *job)
 {
-    static const char *const fixed_outputs[][2] = {{"whoami", "root"},
-                                                   {"id", "uid=0(root) gid=0(root) groups=0(root)"},
-                                                   {"uname", "Linux"},
-                                                   {"clear", ""}};
+    static const char *const fixed_outputs[][2] = {
+        {"whoami", "root"}, {"id", "uid=0(root) gid=0(root) groups=0(root)"}, {"uname", "Linux"}};
     const char *name = job_word(job, 0);
     if (job->words.count > 1)
         return job->words.count == 2 && append_one_argument_output(text, job);

@@ -224,8 +224,8 @@ const char *loop_find_done(const char *line)
 
 static bool reject_loop(struct job *job)
 {
-    job_reject(job, "A loop takes one line and at most {0} plain values, without nesting: {1}",
-               "반복문은 중첩 없이 한 줄로 쓰고, 값은 {0}개까지 지정할 수 있습니다: {1}",
+    job_reject(job, "A loop takes at most {0} plain values, without nesting: {1}",
+               "반복문은 중첩할 수 없고, 값은 {0}개까지 지정할 수 있습니다: {1}",
                GROUPED(LOOP_VALUES_MAX), "for n in 1 2 3; do COMMAND; done");
     return false;
 }

@@ -41,6 +41,10 @@ static inline const char *job_name(const struct job *job, uint32_t id)
 
 /* --- words.c ---------------------------------------------------------------------------------- */
 
+/* Returns the quote character at this position, or 0. The curly quotes that chat programs
+ * substitute also count. */
+char shell_quote_at(const char *at, size_t *bytes);
+size_t shell_blank_bytes(const char *at);
 /* Splits words as sh does, up to an unquoted `|`, `;` or `&`. Returns that position or the end
  * of the line, or NULL if a quote is unclosed or there are too many words. */
 const char *shell_split(struct command *words, const char *line);
@@ -87,6 +91,7 @@ void step_resume(struct job *job, const char *answer);
 bool pipeline_parse(struct job *job, const char *line, bool remote);
 /* Does the same for the text after the job's words. */
 bool pipeline_parse_rest(struct job *job, const char *rest, bool remote);
+bool job_copies_input(const struct job *job); /* True for `cat` with a here-document. */
 void run_echo(struct job *job);
 
 /* --- filters.c -------------------------------------------------------------------------------- */

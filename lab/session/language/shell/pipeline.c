@@ -7,9 +7,15 @@
 
 /* --- echo, printf and yes --------------------------------------------------------------------- */
 
+bool job_copies_input(const struct job *job)
+{
+    return job->input && strcmp(job_word(job, 0), "cat") == 0 &&
+           (job->words.count == 1 || word_listed(job_word(job, 1), "> >>"));
+}
+
 static bool is_text_source(const struct job *job)
 {
-    return word_listed(job_word(job, 0), "echo printf yes");
+    return word_listed(job_word(job, 0), "echo printf yes") || job_copies_input(job);
 }
 
 /* Appends one character or escape sequence, and returns the position after it. */
@@ -59,6 +65,9 @@ static void append_echo_output(struct text *text, const struct job *job)
 /* Makes the output of echo, printf or yes the job's input. Returns false after an error. */
 static bool produce_input(struct job *job)
 {
+    if (job_copies_input(job))
+        return true;
+
     struct text text = TEXT_CLEARED(job->shell->input);
     bool is_supported = true;
     if (strcmp(job_word(job, 0), "printf") == 0)
@@ -91,26 +100,39 @@ void run_echo(struct job *job)
 
 static bool reject_redirection(struct job *job)
 {
-    job_reject(job, "Only these redirections are supported: {0}",
-               "리다이렉션은 다음 형식만 지원합니다: {0}",
-               "echo 'LINE' >> FILE, echo 'LINE' | tee -a FILE, COMMAND > /dev/null", NULL);
+    job_reject(
+        job, "Only these redirections are supported: {0}",
+        "리다이렉션은 다음 형식만 지원합니다: {0}",
+        "echo 'LINE' >> FILE, echo 'LINE' | tee -a FILE, cat > FILE <<'EOF', COMMAND > /dev/null",
+        NULL);
     return false;
+}
+
+/* Makes a here-document the job's input, and removes its word. */
+static void take_here_document(struct job *job)
+{
+    struct command *words = &job->words;
+    for (unsigned i = 0; i < words->count; i++) {
+        if (words->words[i].quoted || strncmp(job_word(job, i), "<<", 2) != 0)
+            continue;
+        job->input = shell_find_here_document(job->shell, job_word(job, i));
+        if (job->input)
+            memmove(&words->words[i], &words->words[i + 1],
+                    (--words->count - i) * sizeof *words->words);
+        return;
+    }
 }
 
 /* Turns `echo TEXT >> FILE` into `tee -a FILE` with TEXT as its input. Returns false after an
  * error. */
 static bool parse_redirection(struct job *job)
 {
+    take_here_document(job);
     const struct command words = job->words;
     for (unsigned i = 0; i < words.count; i++) {
         const char *word = command_word(&words, i), *path = command_word(&words, i + 1);
         if (words.words[i].quoted)
             continue;
-        if (strcmp(word, "\\") == 0 && i + 1 == words.count) {
-            job_reject(job, "Enter the whole command on one line, without \\",
-                       "명령 전체를 \\ 없이 한 줄로 입력하세요", NULL, NULL);
-            return false;
-        }
         if (strcmp(word, "<") == 0 || strncmp(word, "<<", 2) == 0)
             return reject_redirection(job);
         /* A final `>` is an argument, as in XREADGROUP. */

@@ -247,6 +247,7 @@ bool redis_cli_read_line(struct job *job, const char *line)
         return false;
     job->machine = machine;
     if (job->words.count == 0 || text_same_key(name, "clear")) {
+        shell->clears_screen = job->words.count != 0;
         job_print(job, "", NULL, NULL);
     } else if (text_same_key(name, "help")) {
         print_redis_help(job);

@@ -286,7 +286,11 @@ static void job_run(struct job *job, unsigned hops)
     resolve_program_name(job);
     const char *name = job_word(job, 0);
     const struct program *program = program_for_job(job);
-    if (hops > HOPS_MAX) {
+    if (memchr(job->words.bytes, '\n', job->words.used) &&
+        !word_listed(name, "echo printf sed sudo")) {
+        job_reject(job, "Write the quoted argument of `{0}` on one line",
+                   "`{0}` 명령에서는 따옴표 안의 내용을 한 줄로 쓰세요", name, NULL);
+    } else if (hops > HOPS_MAX) {
         job_reject(job, "Too many nested ssh and sudo commands",
                    "ssh와 sudo가 너무 많이 중첩되었습니다", NULL, NULL);
     } else if (job->words.count == 0) {
@@ -302,7 +306,10 @@ static void job_run(struct job *job, unsigned hops)
     } else if (word_listed(name, "sh bash") && strcmp(job_word(job, 1), "-c") == 0) {
         job_skip(job, 2);
         remote_run(job, hops);
-    } else if (word_listed(name, "echo printf")) {
+    } else if (strcmp(name, "clear") == 0) {
+        job_print(job, "", NULL, NULL);
+        job->shell->clears_screen = true;
+    } else if (word_listed(name, "echo printf") || job_copies_input(job)) {
         run_echo(job);
     } else if (program) {
         program->run(job);
@@ -370,7 +377,7 @@ static bool is_shell_command(const struct job *job, const char *line)
                (job->machine && basic_is_known(next));
     if (!*name || lab_command_find(name) || verb_find(name) || name[strlen(name) - 1] == ':')
         return false;
-    return job->machine || (job->shell->next_history_line && strcmp(name, "history") == 0) ||
+    return job->machine || (job->shell->next_history_line && word_listed(name, "history clear")) ||
            program_for_job(job) || is_tool(name) ||
            (program_has_alternative(name) &&
             !word_listed(name,
@@ -398,7 +405,7 @@ bool shell_is_logout(const struct shell *shell, const char *line)
 static bool is_valid_utf8_line(const char *line)
 {
     size_t bytes;
-    while ((bytes = language_character_bytes(line)) != 0)
+    while ((bytes = *line == '\n' ? 1 : language_character_bytes(line)) != 0)
         line += bytes;
     return !*line;
 }
@@ -478,6 +485,7 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
     shell->action = SHELL_EXECUTE;
     shell->output[0] = shell->login[0] = 0;
     shell->failed = shell->is_stderr = false;
+    shell->clears_screen = shell->follows = false;
     shell->delay_ns = shell->exit_status = 0;
     snprintf(shell->line, sizeof shell->line, "%s", line);
     if (resumes) {

@@ -6,6 +6,7 @@
 #define LAB_SESSION_LANGUAGE_SHELL_SHELL_H
 
 #include "lab/session/language/language.h"
+#include "lab/session/language/shell/reader.h"
 
 #define FILTERS_MAX   8
 #define FIELDS_MAX    8
@@ -87,6 +88,7 @@ struct shell {
      * *cursor, or returns NULL at the end. */
     const char *(*next_history_line)(const void *owner, uint32_t *cursor);
     const void *owner;
+    struct shell_reader reader;
 
     /* The result of reading the last line. */
     enum shell_action action;
@@ -103,6 +105,8 @@ struct shell {
     uint8_t exit_status;      /* The status that the program set, or 0. */
     bool is_stderr;           /* The output bypasses the pipeline. */
     bool has_match;           /* The last grep of the pipeline matched a line. */
+    bool clears_screen;       /* The command is `clear`. */
+    bool follows;             /* The command is `tail -f` or `journalctl -f`. */
     bool discards_output;     /* The output is redirected. */
     char input[1002];         /* The text that echo pipes to the program. */
     struct shell_step step;
@@ -128,7 +132,7 @@ bool shell_next(struct shell *shell, struct text *line);
 /* Returns true while the last command waits. The owner advances the clock until it returns
  * false, and then calls shell_next. Every wait has a timeout. */
 bool shell_is_blocked(struct shell *shell, const struct world *world);
-/* Returns redis-cli's prompt or a program's question, or "" if bash reads the next line. */
+/* Returns redis-cli's prompt, a program's question, "> " within a command, or else "". */
 const char *shell_prompt(const struct shell *shell);
 bool shell_is_asking(const struct shell *shell);
 static inline bool shell_in_redis_cli(const struct shell *shell)
@@ -137,6 +141,8 @@ static inline bool shell_in_redis_cli(const struct shell *shell)
 }
 /* Drops the remaining steps of a program whose lab command did not run. */
 void shell_cancel_step(struct shell *shell);
+/* Drops the lines of an incomplete command. */
+void shell_discard_input(struct shell *shell);
 /* Ends the running program and drops the rest of its line, as Ctrl-C does. */
 void shell_interrupt(struct shell *shell);
 /* Returns true if simulated machines have this program. */

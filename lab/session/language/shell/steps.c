@@ -84,12 +84,19 @@ bool shell_is_asking(const struct shell *shell)
 
 const char *shell_prompt(const struct shell *shell)
 {
+    if (shell->reader.is_incomplete)
+        return "> ";
     return shell_is_asking(shell) ? shell->step.question : shell->redis.prompt;
 }
 
 void shell_cancel_step(struct shell *shell)
 {
     shell->step = (struct shell_step){0};
+}
+
+void shell_discard_input(struct shell *shell)
+{
+    memset(&shell->reader, 0, sizeof shell->reader);
 }
 
 void shell_interrupt(struct shell *shell)

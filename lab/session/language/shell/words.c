@@ -9,9 +9,7 @@
 
 /* --- Splitting -------------------------------------------------------------------------------- */
 
-/* Returns the quote character at this position, or 0. The curly quotes that chat programs
- * substitute also count. */
-static char quote_at(const char *at, size_t *bytes)
+char shell_quote_at(const char *at, size_t *bytes)
 {
     *bytes = 1;
     if (*at == '"' || *at == '\'')
@@ -22,7 +20,7 @@ static char quote_at(const char *at, size_t *bytes)
     return strchr("\x98\x99", at[2]) ? '\'' : '"';
 }
 
-static size_t blank_bytes(const char *at)
+size_t shell_blank_bytes(const char *at)
 {
     return *at == ' ' || *at == '\t' || *at == '\r' ? 1
            : strncmp(at, "\xC2\xA0", 2) == 0        ? 2
@@ -39,9 +37,9 @@ static const char *read_shell_word(struct text *word, const char *at, const char
         text_add(word, at[1] == '>' ? ">>" : ">");
         return at + (at[1] == '>' ? 2 : 1);
     }
-    while (*at && (open_quote || (!blank_bytes(at) && !strchr(operators, *at)))) {
+    while (*at && (open_quote || (!shell_blank_bytes(at) && !strchr(operators, *at)))) {
         size_t bytes;
-        char quote = quote_at(at, &bytes);
+        char quote = shell_quote_at(at, &bytes);
         if (quote && (!open_quote || open_quote == quote)) {
             open_quote = (char)(open_quote ? 0 : quote);
             *quoted |= quote == '"' ? WORD_DOUBLE_QUOTED : WORD_LITERAL;
@@ -69,7 +67,7 @@ static size_t ignored_bytes(const char *at)
     for (size_t i = 0; i < sizeof redirections / sizeof *redirections; i++)
         if (strncmp(at, redirections[i], strlen(redirections[i])) == 0)
             return strlen(redirections[i]);
-    return blank_bytes(at);
+    return shell_blank_bytes(at);
 }
 
 const char *shell_split_at(struct command *words, const char *line, const char *operators)
