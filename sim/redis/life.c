@@ -3,6 +3,7 @@
  */
 #include "sim/engine/minmax.h"
 #include "sim/net/process.h"
+#include "sim/redis/cluster/cluster.h"
 #include "sim/redis/persistence/at_risk.h"
 #include "sim/redis/persistence/data_files.h"
 #include "sim/redis/server_log.h"
@@ -216,7 +217,8 @@ static void process_gone(struct world *world, uint32_t id, enum ledger_cause cau
     loop_clear(world, id);
     vector_clear(&world->region, &store->load.pieces);
     keyspace_forget(world, &store->keys);
-    ledger_service(world, id, false, cause);
+    /* A node that was reset has dropped its copy as in a resync, so its peers have the writes. */
+    ledger_service(world, id, false, cluster_is_unassigned(world, id) ? LOST_RESYNC : cause);
     store->loading = store->save_file = store->exiting = store->term = 0;
     store->save_again = 0;
     store->resident = 0;

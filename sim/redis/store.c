@@ -5,6 +5,7 @@
 
 #include "sim/machine/cpu_use.h"
 #include "sim/net/protocol.h"
+#include "sim/redis/cluster/cluster.h"
 #include "sim/redis/commands/query.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/persistence/at_risk.h"
@@ -187,7 +188,8 @@ static const struct kind_report replication = {
 
 static bool takes_writes(const struct world *world, uint32_t id)
 {
-    return store_is_up(world, id) && store_at(world, id)->repl.master == 0;
+    return store_is_up(world, id) && store_at(world, id)->repl.master == 0 &&
+           !cluster_is_unassigned(world, id);
 }
 
 /* By a newer value, or a client's DEL: that is no loss. */

@@ -137,6 +137,9 @@ static inline struct cluster_node *node_self(const struct world *world,
 {
     return node_at(world, cluster, 1);
 }
+
+/* Returns whether the server is a cluster node that neither serves nor replicates any slot. */
+bool cluster_is_unassigned(const struct world *world, uint32_t id);
 static inline bool node_is(const struct cluster_node *node, unsigned flags)
 {
     return (node->flags & flags) != 0;

@@ -52,6 +52,16 @@ static void reset_node_table(struct world *world, uint32_t id, struct cluster *c
     cluster_add_node(world, cluster, name, id, NODE_MASTER);
 }
 
+bool cluster_is_unassigned(const struct world *world, uint32_t id)
+{
+    const struct cluster *cluster = cluster_of(world, id);
+    if (cluster == NULL || cluster->nodes.count == 0)
+        return false;
+
+    const struct cluster_node *self = node_self(world, cluster);
+    return node_is(self, NODE_MASTER) && self->slot_count == 0;
+}
+
 void cluster_reset(struct world *world, uint32_t id, bool hard)
 {
     struct cluster *cluster = cluster_of(world, id);
