@@ -67,7 +67,8 @@ static void drill_check_text(struct check *check, const struct drill *drill, enu
             drill_require_item(check, text, DRILL_SECTION_STEPS, rule->name);
         if (rule->kind < DRILL_CASE || rule->kind > DRILL_MISTAKE)
             continue;
-        drill_require_item(check, text, DRILL_SECTION_CAPTIONS, rule->name);
+        if (!*drill_get_default_caption(drill, rule->name))
+            drill_require_item(check, text, DRILL_SECTION_CAPTIONS, rule->name);
         if (rule[1].kind == DRILL_SHELL && !word_listed(drill_word(&rule[1], 1), "wait undo test"))
             drill_require_item(check, text, DRILL_SECTION_HINTS, rule->name);
     }

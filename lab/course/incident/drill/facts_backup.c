@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/persistence/data_files.h"
 #include "sim/redis/store_state.h"
 #include "sim/shell_tools/file_tree.h"
@@ -34,6 +35,34 @@ static bool read_snapshot_path(struct world *world, uint32_t id, const char *arg
     for (const char *at = path; *at; at++) /* The path becomes part of a shell command. */
         text_printf(&word, "%s%c", strchr(" '\"\\;&|<>()$*?[{", *at) ? "\\" : "", *at);
     return !word.cut;
+}
+
+static bool read_snapshot_lag(struct world *world, uint32_t id, const char *argument,
+                              struct value *value)
+{
+    (void)argument;
+    const uint32_t file = machine_best_snapshot(world, id).file;
+    if (file == 0)
+        return false;
+
+    value->number = (int64_t)(journal_end(world) - file_at(world, file)->mark[SNAPSHOT_POSITION]);
+    return true;
+}
+
+/* Unlike the lag, this leaves out the learner's own changes and the writes that timed out. */
+static bool read_snapshot_missed(struct world *world, uint32_t id, const char *argument,
+                                 struct value *value)
+{
+    struct value lag;
+    if (!read_snapshot_lag(world, id, argument, &lag))
+        return false;
+
+    value->number = 0;
+    for (uint64_t age = 0; age < (uint64_t)lag.number; age++) {
+        const struct journal_entry *entry = journal_entry(world, journal_end(world) - age);
+        value->number += entry->write != 0 && ledger_is_acked(world, entry->write);
+    }
+    return true;
 }
 
 static bool read_has_directory(struct world *world, uint32_t id, const char *path,
@@ -89,6 +118,8 @@ static bool read_access(struct world *world, uint32_t id, const char *argument, 
 const struct drill_fact drill_backup_facts[] = {
     {"snapshot_keys", KIND_MACHINE, UNIT_COUNT, read_snapshot_keys},
     {"snapshot_path", KIND_MACHINE, UNIT_TEXT, read_snapshot_path},
+    {"snapshot_lag", KIND_MACHINE, UNIT_COUNT, read_snapshot_lag},
+    {"snapshot_missed", KIND_MACHINE, UNIT_COUNT, read_snapshot_missed},
     {"has_directory", KIND_MACHINE, UNIT_COUNT, read_has_directory},
     {"dump_keys", KIND_STORE, UNIT_COUNT, read_dump_keys},
     {"files_changed", KIND_STORE, UNIT_COUNT, read_files_changed},

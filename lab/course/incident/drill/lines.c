@@ -34,6 +34,7 @@ static void drill_save_checkpoint(struct drill *drill, const struct shell *shell
         for (uint32_t i = 1; i < drill->checkpoint_count; i++)
             drill->checkpoints[i] = drill->checkpoints[i + 1];
     }
+    drill_save_totals(drill);
     struct drill_checkpoint *checkpoint = xmalloc(sizeof *checkpoint);
     *checkpoint = (struct drill_checkpoint){drill_now(drill),
                                             drill->progress,
@@ -58,6 +59,10 @@ uint32_t drill_undo_count(const struct drill *drill)
     /* The lines that only followed a mistake are taken back with it. */
     uint32_t index = drill->checkpoint_count - 1;
     while (index && drill_advises(drill, "undo") && drill->checkpoints[index]->needs_undo)
+        index--;
+    /* From just below a limit, the remaining steps would only exceed it again. */
+    while (index && drill_advises(drill, "undo") &&
+           drill_was_near_excess(drill, &drill->checkpoints[index]->progress))
         index--;
     /* If the offered command keeps failing, the cause lies before its first attempt. */
     const char *attempt = drill->checkpoints[index]->line;

@@ -91,7 +91,8 @@ struct drill_progress {
     uint64_t acted_ns; /* The time of the last command or action. */
     enum drill_verdict verdict;
     const char *failure; /* The name of the caption that explains a failed verdict. */
-    int64_t baselines[DRILL_TOTALS], final_totals[DRILL_TOTALS];
+    int64_t baselines[DRILL_TOTALS], totals[DRILL_TOTALS];
+    bool is_measured; /* A `measure` action has run. */
     struct drill_probe probe;
 };
 
@@ -217,6 +218,9 @@ int64_t drill_get_total(const struct drill *drill, enum drill_total total);
 void drill_restart_totals(struct drill *drill); /* Lost writes keep counting. */
 /* Returns the caption's name for the first total above its limit, or NULL. */
 const char *drill_find_excess(const struct drill *drill);
+void drill_save_totals(struct drill *drill); /* Stores them for a verdict or a checkpoint. */
+/* Returns whether a limit is exceeded now, and too little of it was left in the earlier state. */
+bool drill_was_near_excess(const struct drill *drill, const struct drill_progress *earlier);
 /* Starts the probe if necessary, and returns whether it needs more time. */
 bool drill_continue_probe(struct drill *drill);
 bool drill_probe_has_passed(const struct drill *drill);

@@ -40,7 +40,7 @@ int64_t drill_get_total(const struct drill *drill, enum drill_total total)
 {
     const struct drill_progress *progress = &drill->progress;
     if (progress->verdict != DRILL_UNTESTED)
-        return progress->final_totals[total];
+        return progress->totals[total];
     if (total == DRILL_LOST)
         return drill_sum_clients(drill, "acked_lost");
     if (total == DRILL_DOWNTIME)
@@ -48,8 +48,15 @@ int64_t drill_get_total(const struct drill *drill, enum drill_total total)
     return drill_sum_clients(drill, drill_total_types[total].name) - progress->baselines[total];
 }
 
+void drill_save_totals(struct drill *drill)
+{
+    for (enum drill_total total = 0; total < DRILL_TOTALS; total++)
+        drill->progress.totals[total] = drill_get_total(drill, total);
+}
+
 void drill_restart_totals(struct drill *drill)
 {
+    drill->progress.is_measured = drill->event != NULL;
     for (enum drill_total total = 0; total < DRILL_TOTALS; total++)
         if (total != DRILL_LOST)
             drill->progress.baselines[total] += drill_get_total(drill, total);
@@ -87,6 +94,29 @@ const char *drill_find_excess(const struct drill *drill)
             return drill_total_types[total].excess_caption;
     }
     return NULL;
+}
+
+static bool drill_has_measure_action(const struct drill *drill)
+{
+    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++)
+        if (rule->kind == DRILL_ACTION && strcmp(drill_word(rule, rule->action), "measure") == 0)
+            return true;
+    return false;
+}
+
+bool drill_was_near_excess(const struct drill *drill, const struct drill_progress *earlier)
+{
+    /* Before the drill's `measure`, the totals do not count toward any limit. */
+    if (!earlier->is_measured && drill_has_measure_action(drill))
+        return false;
+
+    for (enum drill_total total = DRILL_ERRORS; total < DRILL_TOTALS; total++) {
+        int64_t limit;
+        if (drill_get_limit(drill, total, &limit) && drill_get_total(drill, total) > limit &&
+            earlier->totals[total] > limit / 3)
+            return true;
+    }
+    return false;
 }
 
 /* --- The service after the fault -------------------------------------------------------------- */

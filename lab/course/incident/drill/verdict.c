@@ -54,8 +54,7 @@ void drill_append_remarks(const struct drill *drill, struct text *to)
 void drill_decide_verdict(struct drill *drill)
 {
     struct drill_progress *progress = &drill->progress;
-    for (enum drill_total total = 0; total < DRILL_TOTALS; total++)
-        progress->final_totals[total] = drill_get_total(drill, total);
+    drill_save_totals(drill);
 
     progress->failure = drill_find_failure(drill);
     progress->verdict = progress->failure ? DRILL_FAILED : DRILL_PASSED;

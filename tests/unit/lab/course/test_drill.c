@@ -112,7 +112,7 @@ static void a_test_that_has_failed_is_not_offered_again(void **state)
     struct drill *drill = open_drill("aof");
     (void)state;
     type_line(drill, "redis-cli CONFIG SET appendonly yes; wait; redis-cli CONFIG REWRITE");
-    type_line(drill, "redis-cli CONFIG SET min-replicas-to-write 1");
+    type_line(drill, "echo 'min-replicas-to-write 1' >> /etc/redis/redis.conf");
     assert_enter_fills(drill, "test");
     type_line(drill, "test");
     assert_int_equal(drill_verdict(drill), DRILL_FAILED);
@@ -201,6 +201,10 @@ static void the_check_names_each_problem_with_its_position(void **state)
         {"busy r.file:apendonly == no", ":8:6: unknown parameter `apendonly`"},
         {"busy r.role == mastr", ":8:6: invalid value `mastr`"},
         {"busy r.up == 1 and", ":8:16: invalid condition"},
+        {"traffic r", ":8:9: unknown name `r`"},
+        {"allow lost 1", ":8:1: `allow` is not allowed here"},
+        {"traffic c\nallow loss 1", ":9:7: invalid value `loss`"},
+        {"traffic c\nallow downtime soon", "world.lab:9:16: "},
         {"define a a", ":8:10: unknown name `a`"},
         {"event e\nrun 1d", "world.lab:9:5: "},
         {"event e\nrewind 0s", "world.lab:9:1: "},

@@ -51,8 +51,8 @@ static void check_drill_sizes(struct lab *lab)
 static void check_final_picture(struct lab *lab, const char *id)
 {
     static const char *const facts[][3] = {
-        {"aof", "1,100 keys", "appendonly yes │"},
-        {"backup", "100 missing", "│ dump.rdb       │"},
+        {"aof", "1,072 keys", "appendonly yes │"},
+        {"backup", "52 missing", "│ dump.rdb       │"},
         {"replica", "← redis-2", "replicaof redis-2 6379 │"},
         {"sentinel", "down after", "5,000 ms"},
         {"cluster", "5,462 slots", "redis-7 was promoted in place of redis-5"}};
@@ -86,6 +86,7 @@ static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state
         }
         assert_true(drills->is_passed[i]);
         check_drill_sizes(lab);
+        assert_shows(lab, "유실된 쓰기");
         assert_target(lab, spot_key("y"));
         scroll_to(lab, spot_key("Home"));
         tap(lab, spot_key("y"));
@@ -105,11 +106,11 @@ static void the_picture_shows_a_mistake_and_the_button_undoes_it(void **state)
     run_drill_lines(lab, "redis-cli CONFIG SET appendonly yes\n");
     assert_shows(lab, "writing");
     run_drill_lines(lab, "wait\n\ntest\n");
-    assert_shows(lab, "300 missing");
+    assert_shows(lab, "241 missing");
     assert_shows(lab, "× failed");
     page_click_on(lab, "Take back the last command");
     assert_shows(lab, "step 3 of 4");
-    assert_shows(lab, "200 at risk");
+    assert_shows(lab, "231 at risk");
     run_drill_lines(lab, "redis-cli \\\n  CONFIG REWRITE\n");
     assert_hides(lab, "at risk");
     close_lab(lab);
@@ -193,7 +194,7 @@ static void the_console_edits_scrolls_and_interrupts(void **state)
     paste_lines(lab, "wait 10\nFLUSHALL\n");
     send_key(lab, &(struct key){.code = KEY_CODE_CONTROL, .letter = 'c'});
     page_wait(lab, 11 * SECOND_NS);
-    assert_shows(lab, "1,000 keys");
+    assert_shows(lab, "1,013 keys");
     press(lab, KEY_CODE_ESCAPE);
     assert_shows(lab, "Press Esc again");
     press(lab, KEY_CODE_ESCAPE);
