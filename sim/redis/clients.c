@@ -4,6 +4,7 @@
  * This follows acceptCommonHandler, addReply and closeClientOnOutputBufferLimitReached of Redis 7.0
  * (networking.c).
  */
+#include "sim/redis/config_file.h"
 #include "sim/redis/store_state.h"
 
 /* Each client has a fixed reply buffer, and only output beyond it uses more memory
@@ -74,6 +75,12 @@ void client_accept(struct world *world, uint32_t id, uint32_t connection)
     }
     if (store_is_full(world, id)) {
         client_refuse(world, id, connection);
+        return;
+    }
+    const uint32_t peer = redis->is_protected ? tcp_peer(world, connection, id) : 0;
+    if (peer != 0 && config_file_denies_machine(world, id, component_at(world, peer)->machine)) {
+        redis->rejected++;
+        tcp_close(world, connection, id);
         return;
     }
     tcp_set_option(world, connection, id, TCP_OPTION_NODELAY, 1);

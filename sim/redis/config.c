@@ -4,7 +4,7 @@
  */
 #include "sim/net/payload.h"
 #include "sim/redis/config.h"
-#include "sim/redis/config_text.h"
+#include "sim/redis/config_file.h"
 #include "sim/redis/persistence/data_files.h"
 #include "sim/redis/real_names.h"
 #include "sim/redis/commands/scripts.h"
@@ -71,11 +71,9 @@ static void config_get(struct query *query)
         if (config_fixed_value(query->words[i].at) == NULL)
             continue;
         reply_word(query->reply, query->words[i]);
-        char directory[FILE_PATH_BYTES];
-        store_append_directory(&TEXT(directory), query->world, query->id);
-        reply_words(query->reply, string_is(query->words[i], "dir")
-                                      ? directory
-                                      : config_fixed_value(query->words[i].at));
+        char value[FILE_PATH_BYTES];
+        config_file_append_running(&TEXT(value), query->world, query->id, query->words[i].at);
+        reply_words(query->reply, value);
     }
     for (unsigned i = 0; i < STORE_PARAMETERS; i++)
         value_reply(query, asked(query, store_parameters[i].name, i), i);
@@ -201,12 +199,34 @@ static void script_limit_set(struct query *query)
     }
 }
 
+/* Checklists copy the password to `masterauth`, which changes nothing if there is none. */
+static bool config_set_clears_password(const struct query *query)
+{
+    return query->count == 4 && query->words[3].bytes == 0 &&
+           (string_is(query->words[2], "masterauth") || string_is(query->words[2], "requirepass"));
+}
+
+static void config_set_protected_mode(struct query *query)
+{
+    const bool is_on = string_is(query->words[3], "yes");
+    if (!is_on && !string_is(query->words[3], "no")) {
+        set_failed(query, "protected-mode", "argument must be 'yes' or 'no'");
+        return;
+    }
+    store_at(query->world, query->id)->is_protected = is_on;
+    reply_status(query->reply, "OK");
+}
+
 void redis_config_set(struct query *query)
 {
     if (query->count % 2 != 0)
         reply_error(query->reply, syntax_error);
     else if (query->count == 4 && is_script_limit(query->words[2]))
         script_limit_set(query);
+    else if (query->count == 4 && string_is(query->words[2], "protected-mode"))
+        config_set_protected_mode(query);
+    else if (config_set_clears_password(query))
+        reply_status(query->reply, "OK");
     else if (is_simulated(query, true))
         config_set(query);
 }
@@ -218,6 +238,11 @@ void redis_config_rewrite(struct query *query)
         [FILE_FAILED] = "ERR Rewriting config file: Input/output error"};
     if (!config_has_file(query->world, query->id)) {
         reply_error(query->reply, "ERR The server is running without a config file");
+        return;
+    }
+    const struct config_inode *inode = &store_at(query->world, query->id)->config_inode;
+    if (!inode->is_missing && config_inode_error(inode, FILE_READ) != NULL) {
+        reply_error(query->reply, "ERR Rewriting config file: Permission denied");
         return;
     }
     enum file_error error = config_rewrite(query->world, query->id);

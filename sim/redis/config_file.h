@@ -9,6 +9,16 @@ uint64_t config_file_read(const struct world *world, uint32_t id, struct text *t
 /* Replaces the file unless `check` refuses a line. The running process is not affected. */
 void config_file_write(struct world *world, uint32_t id, const char *text,
                        struct config_check *check);
+/* Checks a text as config_file_write would, without saving it. */
+void config_file_test(struct world *world, uint32_t id, const char *text,
+                      struct config_check *check);
+/* Appends the running value of a setting that config_fixed_value knows. */
+void config_file_append_running(struct text *text, const struct world *world, uint32_t id,
+                                const char *name);
+/* Returns whether the file has a `dir` line, without which Redis does not find its data. */
+bool config_file_has_directory(const struct world *world, uint32_t id);
+/* Returns whether protected mode makes the server close connections from this machine. */
+bool config_file_denies_machine(const struct world *world, uint32_t id, uint32_t machine);
 /* Updates the lines of the parameters that the lab's `set` has changed. */
 void config_file_was_set(struct world *world, uint32_t id, const bool *given);
 

@@ -125,14 +125,30 @@ const char *config_fixed_value(const char *name)
     return NULL;
 }
 
+/* Returns whether the line only restates how the simulated process runs anyway. */
+static bool config_line_is_neutral(const struct config_line *line)
+{
+    const char *value = command_word(&line->words, 1);
+    if (config_line_is(line, 0, "bind"))
+        return config_line_is(line, 1, "* 0.0.0.0") &&
+               (line->words.count == 2 ||
+                (line->words.count == 3 && config_line_is(line, 2, "-::* :: -::1 ::1")));
+    if (line->words.count != 2)
+        return false;
+    if (config_line_is(line, 0, "logfile"))
+        return *value == '\0' || strncmp(value, "/var/log/redis/", strlen("/var/log/redis/")) == 0;
+
+    /* The unit's command line overrides these two. */
+    if (config_line_is(line, 0, "daemonize supervised"))
+        return config_line_is(line, 1, "yes no systemd auto");
+    return config_line_is(line, 0, "pidfile");
+}
+
 void config_check_fixed(struct config_check *check, const struct config_line *line)
 {
     const char *value = config_fixed_value(command_word(&line->words, 0));
     bool is_same = value != NULL && strcmp(value, command_word(&line->words, 1)) == 0;
-    /* The unit's command line overrides these two. */
-    bool is_overridden = config_line_is(line, 0, "daemonize supervised") &&
-                         config_line_is(line, 1, "yes no systemd");
-    if (line->words.count != 2 || !(is_same || is_overridden))
+    if ((line->words.count != 2 || !is_same) && !config_line_is_neutral(line))
         config_check_refuse(check, line);
 }
 

@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "sim/machine/calendar.h"
 #include "sim/net/payload.h"
 #include "sim/redis/commands/scripts.h"
 #include "sim/redis/commands/tracking.h"
@@ -150,7 +151,7 @@ static void rdb_add(struct world *world, uint32_t id, struct text *text)
     bool saves = child_saves(world, id);
     info_field(text, "rdb_changes_since_last_save", store->dirty);
     info_field(text, "rdb_bgsave_in_progress", saves);
-    info_field(text, "rdb_last_save_time", world->date_ms / 1000 + store->lastsave_s);
+    info_field(text, "rdb_last_save_time", calendar_start_s(world) + store->lastsave_s);
     info_words_field(text, "rdb_last_bgsave_status", store->bgsave_failed != 0 ? "err" : "ok");
     seconds_field(text, "rdb_last_bgsave_time_sec", store->bgsave_seconds);
     seconds_field(text, "rdb_current_bgsave_time_sec",

@@ -116,6 +116,13 @@ static void life_start(struct world *world, uint32_t id)
     }
     redis_log_child(world, id, store->pid, SEVERITY_WARN,
                     "Redis version=7.0.15, bits=64, pid=%u, just started", store->pid);
+    if (parameter_get(world, id, STORE_CLUSTER_ENABLED) &&
+        store_directory_is_read_only(world, id)) {
+        redis_log_warning(
+            world, id, "Can't open nodes.conf in order to acquire a lock: Read-only file system");
+        life_exit(world, id, 1);
+        return;
+    }
     store->term = store->exiting = store->exit_save = 0;
     aof_reset(world, id);
     store->dirty = store->dirty_before = 0;

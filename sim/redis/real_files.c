@@ -1,6 +1,7 @@
 /* Lists a Redis server's files and exports their contents in Redis 7.0's formats. */
 #include "sim/redis/real_files.h"
 
+#include "sim/machine/calendar.h"
 #include "sim/redis/formats/formats.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/persistence/data_files.h"
@@ -89,12 +90,11 @@ static void export_keys(struct output *output, struct export_context *context)
     context->keys = NULL;
 }
 
-bool real_file_write(struct world *world, uint32_t file, uint64_t date_ms, byte_sink *sink,
-                     void *user)
+static bool export_file(struct export_context context, byte_sink *sink, void *user)
 {
+    struct world *world = context.world;
+    const uint32_t file = context.file;
     const struct region saved_region = region_lend(&world->region);
-    struct export_context context = {
-        .world = world, .redis_id = file_at(world, file)->owner, .file = file, .date_ms = date_ms};
     struct output output;
     const unsigned format = data_file_attributes(world, file).format;
     output_open(&output, world, file, sink, user);
@@ -108,4 +108,50 @@ bool real_file_write(struct world *world, uint32_t file, uint64_t date_ms, byte_
         export_keys(&output, &context);
     }
     return region_regain(&world->region, &saved_region);
+}
+
+bool real_file_write(struct world *world, uint32_t file, uint64_t date_ms, byte_sink *sink,
+                     void *user)
+{
+    const struct export_context context = {
+        .world = world, .redis_id = file_at(world, file)->owner, .file = file, .date_ms = date_ms};
+    return export_file(context, sink, user);
+}
+
+/* Rebuilding keys needs a server's settings, and a copy may have outlived its source. */
+static uint32_t real_file_find_server(const struct world *world, uint32_t file)
+{
+    const uint32_t source = data_file_attributes(world, file).source;
+    if (source != 0 && journal_store(world, source) != 0)
+        return journal_store(world, source);
+    return component_next(world, 0, KIND_STORE);
+}
+
+bool real_file_read(struct world *world, uint32_t file, byte_sink *sink, void *user)
+{
+    const struct export_context context = {.world = world,
+                                           .redis_id = real_file_find_server(world, file),
+                                           .file = file,
+                                           .date_ms = calendar_start_s(world) * 1000,
+                                           .is_stable = true};
+    return context.redis_id != 0 && export_file(context, sink, user);
+}
+
+struct snapshot_counts real_file_count_keys(struct world *world, uint32_t file)
+{
+    struct snapshot_counts counts = {0};
+    struct keyspace keys = {.store = real_file_find_server(world, file)};
+    if (keys.store == 0)
+        return counts;
+
+    const struct region saved_region = region_lend(&world->region);
+    const struct key_row *row;
+    rebuild_snapshot_keys(world, file, &keys);
+    for (uint32_t key = UINT32_MAX; (row = key_next(world, &keys, &key)) != NULL;) {
+        const uint64_t expire_ms = row->holds != 0 ? key_expire_ms(world, &keys, row) : 0;
+        counts.expires += expire_ms != 0;
+        counts.expired += expire_ms != 0 && expire_ms < world->now_ns / MS_NS;
+    }
+    region_regain(&world->region, &saved_region);
+    return counts;
 }

@@ -25,4 +25,13 @@ typedef void byte_sink(void *user, const char *bytes, size_t count);
 bool real_file_write(struct world *world, uint32_t file, uint64_t date_ms, byte_sink *sink,
                      void *user);
 
+/* Does the same for a shell tool. The file may be a copy on any host, and its bytes depend only on
+ * its data, so that every copy has the same checksum at any time. */
+bool real_file_read(struct world *world, uint32_t file, byte_sink *sink, void *user);
+
+struct snapshot_counts {
+    uint64_t expires, expired; /* The keys with a TTL, and those whose TTL has passed. */
+};
+struct snapshot_counts real_file_count_keys(struct world *world, uint32_t file);
+
 #endif

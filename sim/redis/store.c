@@ -169,6 +169,8 @@ static void store_removed(struct world *world, uint32_t id)
     repl_forget(world, id);
     cluster_release(world, id);
     string_give(world, store->config_text);
+    string_give(world, store->directory);
+    string_give(world, store->dump_name);
     vector_clear(&world->region, &store->ready);
     vector_clear(&world->region, &store->losses);
     vector_clear(&world->region, &store->load.pieces);

@@ -9,6 +9,7 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/redis/clients.h"
 #include "sim/redis/cluster/cluster.h"
+#include "sim/redis/config_inode.h"
 #include "sim/redis/dataset.h"
 #include "sim/redis/keyspace.h"
 #include "sim/redis/client_buffers.h"
@@ -273,6 +274,9 @@ struct store {
     ref config_text; /* redis.conf as a string, or 0 until it is edited or rewritten. */
     uint32_t config_has_error;
     uint64_t config_modified_ns;
+    struct config_inode config_inode;
+    ref directory, dump_name; /* `dir` and `dbfilename` of the last start, or 0 for Debian's. */
+    uint64_t is_protected;    /* protected-mode yes */
 };
 
 static inline struct store *store_at(const struct world *world, uint32_t id)

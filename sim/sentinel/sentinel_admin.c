@@ -95,6 +95,9 @@ static void run_set(struct sentinel_query *query)
         const struct string option = query->words[i];
         int place = parameter_find(&sentinel_kind, option.at);
         int64_t number;
+        if (string_is(option, "auth-pass") && i + 1 < query->count &&
+            query->words[i + 1].bytes == 0)
+            continue; /* An empty password means none, as on every simulated server. */
         if (place <= SENTINEL_WATCH || place >= SENTINEL_PARAMETERS || i + 1 == query->count) {
             reply_error_of(query->reply,
                            "ERR Unknown option or number of arguments for SENTINEL SET '{0}'",

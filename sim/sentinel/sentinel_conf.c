@@ -7,6 +7,7 @@
 
 #include "sim/engine/ascii.h"
 #include "sim/redis/replication/repl.h"
+#include "sim/redis/server_log.h"
 #include "sim/sentinel/sentinel_query.h"
 
 static const char packaged_conf[] =
@@ -135,8 +136,14 @@ uint64_t sentinel_conf_read(const struct world *world, uint32_t id, struct text 
     return sentinel->conf_modified_ns;
 }
 
+struct config_inode *sentinel_conf_inode(const struct world *world, uint32_t id)
+{
+    return &sentinel_at(world, id)->conf_inode;
+}
+
 void sentinel_conf_flush(struct world *world, uint32_t id)
 {
+    sentinel_at(world, id)->conf_inode = (struct config_inode){0}; /* It renames a new file. */
     sentinel_at(world, id)->conf_is_edited = 0;
     sentinel_at(world, id)->conf_modified_ns = world->now_ns;
 }
@@ -184,6 +191,15 @@ static uint32_t conf_find_instance(const struct world *world, uint32_t id,
     return peer;
 }
 
+/* Returns the ID in a `myid` line if some Sentinel has it, as in a copied file, or else 0. */
+static uint64_t conf_find_myid(const struct world *world, const struct config_line *line)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SENTINEL)) != 0;)
+        if (strcmp(command_word(&line->words, 2), REPL_ID(sentinel_at(world, id)->myid)) == 0)
+            return sentinel_at(world, id)->myid;
+    return 0;
+}
+
 struct conf_checker {
     const struct world *world;
     uint32_t id;
@@ -217,8 +233,7 @@ static const char *conf_check_option(struct conf_checker *checker, const struct 
         return "Unrecognized sentinel configuration statement.";
     if (option == CONF_MYID && strlen(first) != 40)
         return "Malformed Sentinel id in myid option.";
-    if (option == CONF_MYID &&
-        strcmp(first, REPL_ID(sentinel_at(checker->world, checker->id)->myid)) != 0)
+    if (option == CONF_MYID && conf_find_myid(checker->world, line) == 0)
         config_check_refuse(checker->check, line);
     if (option == CONF_RESOLVE && !config_line_is(line, 2, "yes no"))
         return "Please specify yes or no for the resolve-hostnames option.";
@@ -259,6 +274,9 @@ static void conf_check_other(struct config_check *check, const struct config_lin
     if (config_line_is(line, 0, "port") && config_line_is(line, 1, "26379") &&
         line->words.count == 2)
         return;
+    /* A Sentinel stores nothing in its directory, which is /tmp in Redis's example file. */
+    if (line->words.count == 2 && config_line_is(line, 0, "dir") && config_line_is(line, 1, "/tmp"))
+        return;
     if (line->words.count == 0)
         config_check_fail(check, line, line->error);
     else if (!config_line_is(line, 0, "sentinel") || config_line_is(line, 1, unsimulated))
@@ -273,7 +291,7 @@ static int conf_pass(int option)
     return (option >= CONF_MONITOR) + (option > CONF_MONITOR);
 }
 
-static struct config_check conf_check(const struct world *world, uint32_t id, const char *text)
+struct config_check sentinel_conf_test(const struct world *world, uint32_t id, const char *text)
 {
     struct config_check check = {0};
     struct conf_checker checker = {.world = world, .id = id, .check = &check, .text = text};
@@ -298,21 +316,23 @@ static struct config_check conf_check_file(const struct world *world, uint32_t i
     if (!sentinel_at(world, id)->conf_has_error)
         return (struct config_check){0};
     sentinel_conf_read(world, id, &TEXT_CLEARED(text));
-    return conf_check(world, id, text);
+    return sentinel_conf_test(world, id, text);
 }
 
 bool sentinel_conf_is_valid(const struct world *world, uint32_t id)
 {
-    return conf_check_file(world, id).error[0] == '\0';
+    return conf_check_file(world, id).error[0] == '\0' &&
+           config_inode_error(sentinel_conf_inode(world, id), FILE_READ | FILE_WRITE) == NULL;
 }
 
 void sentinel_conf_write(struct world *world, uint32_t id, const char *text,
                          struct config_check *check)
 {
-    *check = conf_check(world, id, text);
+    *check = sentinel_conf_test(world, id, text);
     if (check->refused[0] != '\0')
         return;
-    sentinel_conf_forget(world, id);
+    string_give(world, sentinel_at(world, id)->conf_text);
+    sentinel_at(world, id)->conf_modified_ns = world->now_ns;
     sentinel_at(world, id)->conf_text = string_take(world, text);
     sentinel_at(world, id)->conf_is_edited = 1;
     sentinel_at(world, id)->conf_has_error = check->error[0] != '\0';
@@ -345,7 +365,9 @@ static void conf_load_option(struct world *world, uint32_t id, const struct conf
                              int option)
 {
     struct sentinel *sentinel = sentinel_at(world, id);
-    if (option == CONF_RESOLVE) {
+    if (option == CONF_MYID && conf_find_myid(world, line) != 0) {
+        sentinel->myid = conf_find_myid(world, line);
+    } else if (option == CONF_RESOLVE) {
         sentinel->refuses_hostnames = config_line_is(line, 2, "no");
     } else if (option == CONF_EPOCH) {
         if (sentinel->epoch < conf_number(line, 2))
@@ -373,8 +395,15 @@ bool sentinel_conf_load(struct world *world, uint32_t id)
     struct sentinel *sentinel = sentinel_at(world, id);
     const struct config_check check = conf_check_file(world, id);
     bool has_id = false;
-    if (!config_check_report(world, id, &check))
+    if (!config_inode_check(world, id, &sentinel->conf_inode, SENTINEL_CONF_PATH) ||
+        !config_check_report(world, id, &check))
         return false;
+    if (config_inode_error(&sentinel->conf_inode, FILE_WRITE) != NULL) {
+        redis_log_warning(world, id,
+                          "Sentinel config file " SENTINEL_CONF_PATH
+                          " is not writable: Permission denied. Exiting...");
+        return false;
+    }
     if (!sentinel->conf_is_edited)
         return true;
     monitor_set_master(world, id, "", 0, "");

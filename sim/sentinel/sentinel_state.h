@@ -10,6 +10,7 @@
 #include "sim/engine/component_log.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/resp.h"
+#include "sim/redis/config_inode.h"
 #include "sim/sentinel/sentinel.h"
 #include "sim/sentinel/sentinel_conf.h"
 
@@ -97,6 +98,7 @@ struct sentinel {
     uint64_t failovers;
     uint64_t started_ns;
     struct stream draws;
+    struct config_inode conf_inode;
     uint64_t conf_modified_ns;
     ref conf_text;          /* sentinel.conf as it was last edited, or 0. */
     uint8_t conf_is_edited; /* The process has neither loaded nor overwritten that edit. */

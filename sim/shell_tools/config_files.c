@@ -4,7 +4,7 @@
 
 #include "sim/balancer/nginx_package.h"
 #include "sim/redis/config_file.h"
-#include "sim/redis/store.h"
+#include "sim/redis/store_state.h"
 #include "sim/sentinel/sentinel_conf.h"
 #include "sim/shell_tools/file_change.h"
 
@@ -24,7 +24,7 @@ const char *config_files_path(const struct world *world, uint32_t id)
         return parameter_text(world, id, STORE_CONFIG_FILE);
     if (component->kind == KIND_SENTINEL &&
         shell_find_service(world, component->machine, "redis-sentinel") == id)
-        return "/etc/redis/sentinel.conf";
+        return SENTINEL_CONF_PATH;
     return "";
 }
 
@@ -37,10 +37,29 @@ uint32_t config_files_find(const struct world *world, uint32_t machine, const ch
     return 0;
 }
 
+/* Also finds a file by another spelling of its path. */
+static uint32_t config_files_resolve(const struct world *world, uint32_t machine, const char *path)
+{
+    const uint32_t id = config_files_find(world, machine, path);
+    if (id != 0)
+        return id;
+
+    char absolute[FILE_PATH_BYTES];
+    file_tree_resolve(&TEXT(absolute), "/root", path);
+    return config_files_find(world, machine, absolute);
+}
+
 uint64_t config_files_read(const struct world *world, uint32_t id, struct text *text)
 {
     return component_at(world, id)->kind == KIND_STORE ? config_file_read(world, id, text)
                                                        : sentinel_conf_read(world, id, text);
+}
+
+struct config_inode *config_files_inode(const struct world *world, uint32_t id)
+{
+    if (component_at(world, id)->kind == KIND_STORE)
+        return &store_at(world, id)->config_inode;
+    return sentinel_conf_inode(world, id);
 }
 
 /* A new file elsewhere, such as /etc/sysctl.conf, would seem to have an effect that it lacks. */
@@ -49,14 +68,20 @@ static bool config_files_may_create(struct file_tree tree, const struct tree_ent
     const struct tree_entry parent = file_tree_find(tree, entry->path, "..");
     if (entry->source != TREE_NONE || !tree_entry_is_directory(&parent))
         return false;
+    if (parent.source == TREE_DISK && file_at(tree.world, parent.id)->owner == 0 &&
+        !file_tree_contains("/etc", parent.path))
+        return true;
     return file_tree_contains(NGINX_DIRECTORY, parent.path) ||
+           file_tree_contains("/etc/redis", parent.path) ||
            file_tree_contains("/root", parent.path) || file_tree_contains("/tmp", parent.path);
 }
 
 enum config_access config_files_open(const struct world *world, uint32_t machine, const char *path,
                                      struct text *text)
 {
-    const uint32_t id = config_files_find(world, machine, path);
+    const uint32_t id = config_files_resolve(world, machine, path);
+    if (id != 0 && config_files_inode(world, id)->is_missing)
+        return CONFIG_FILE_NEW;
     if (id != 0) {
         config_files_read(world, id, text);
         return CONFIG_FILE_EXISTS;
@@ -71,8 +96,8 @@ enum config_access config_files_open(const struct world *world, uint32_t machine
     return config_files_may_create(tree, &entry) ? CONFIG_FILE_NEW : CONFIG_FILE_FIXED;
 }
 
-static bool config_files_save_redis(struct world *world, uint32_t id, const struct text *text,
-                                    struct error *error)
+bool config_files_accepts(struct world *world, uint32_t id, const struct text *text,
+                          struct error *error)
 {
     char old[CONFIG_TEXT_BYTES];
     config_files_read(world, id, &TEXT_CLEARED(old));
@@ -82,13 +107,84 @@ static bool config_files_save_redis(struct world *world, uint32_t id, const stru
     struct config_check check = {0};
     bool is_redis = component_at(world, id)->kind == KIND_STORE;
     if (is_redis)
-        config_file_write(world, id, text->at, &check);
+        config_file_test(world, id, text->at, &check);
     else
-        sentinel_conf_write(world, id, text->at, &check);
+        check = sentinel_conf_test(world, id, text->at);
     if (check.refused[0] != '\0')
         return error_set(error, is_redis ? ERROR_REDIS_CONF_LINE : ERROR_SENTINEL_CONF_LINE, 0,
                          check.refused);
     return true;
+}
+
+static void config_files_write_redis(struct world *world, uint32_t id, const char *text)
+{
+    struct config_check check = {0};
+    if (component_at(world, id)->kind == KIND_STORE)
+        config_file_write(world, id, text, &check);
+    else
+        sentinel_conf_write(world, id, text, &check);
+}
+
+static bool config_files_save_redis(struct world *world, uint32_t id, const struct text *text,
+                                    struct error *error)
+{
+    if (!config_files_accepts(world, id, text, error))
+        return false;
+
+    struct config_inode *inode = config_files_inode(world, id);
+    if (inode->is_missing)
+        *inode = (struct config_inode){
+            .attributes = {DATA_TEXT, 0, 0644, FILE_USER_ROOT, FILE_USER_REDIS}};
+    config_files_write_redis(world, id, text->at);
+    return true;
+}
+
+void config_files_expose(struct world *world, uint32_t machine, const char *path)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const char *own_path = config_files_path(world, id);
+        if (own_path[0] != '/' || !file_tree_contains(path, own_path) ||
+            config_files_find(world, machine, own_path) != id ||
+            config_files_inode(world, id)->is_missing)
+            continue;
+
+        char contents[TEXT_FILE_BYTES_MAX];
+        const uint64_t modified_ns = config_files_read(world, id, &TEXT_CLEARED(contents));
+        const uint32_t file = text_file_create(world, machine, own_path, DATA_TEXT);
+        if (file == 0)
+            return;
+        if (text_file_write(world, file, contents) != FILE_OK) {
+            file_remove(world, file);
+            return;
+        }
+
+        file_at(world, file)->attributes = config_inode_attributes(config_files_inode(world, id));
+        file_at(world, file)->modified_ns = modified_ns;
+        config_files_inode(world, id)->is_missing = 1;
+    }
+}
+
+void config_files_collect(struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const char *path = config_files_path(world, id);
+        if (path[0] == '\0' || !config_files_inode(world, id)->is_missing)
+            continue;
+
+        char old[CONFIG_TEXT_BYTES], contents[CONFIG_TEXT_BYTES] = "";
+        const uint32_t machine = component_at(world, id)->machine;
+        const uint32_t file = file_find_path(world, machine, path);
+        if (file != 0) {
+            nginx_package_read(world, machine, path, &TEXT(contents));
+            *config_files_inode(world, id) =
+                (struct config_inode){.attributes = file_at(world, file)->attributes};
+            file_remove(world, file);
+        }
+
+        config_files_read(world, id, &TEXT_CLEARED(old));
+        if (!str_equals(old, contents))
+            config_files_write_redis(world, id, contents);
+    }
 }
 
 /* A refused command must change nothing, so the disk must first have room for all that follows. */
@@ -110,7 +206,7 @@ static enum file_error config_files_write_text(struct world *world, uint32_t mac
 bool config_files_save(struct world *world, uint32_t machine, const char *path,
                        const struct text *text, struct error *error)
 {
-    const uint32_t id = config_files_find(world, machine, path);
+    const uint32_t id = config_files_resolve(world, machine, path);
     if (id != 0)
         return config_files_save_redis(world, id, text, error);
 
@@ -151,14 +247,17 @@ static const char *edit_skip_lines(const char *at, uint64_t count)
     return at;
 }
 
-/* `edit FILE LINE COUNT TEXT` replaces COUNT lines from LINE on. */
+/* `edit FILE LINE COUNT TEXT` replaces COUNT lines from LINE on. A text that is too long for one
+ * command starts in a swap file, which a further argument names, and which is then removed. */
 bool shell_edit(const struct shell_run *run)
 {
     char old[CONFIG_TEXT_BYTES], edited[CONFIG_TEXT_BYTES];
     struct text text = TEXT_CLEARED(edited);
     const char *path = command_word(run->words, 1);
     uint64_t line = 0, count = 0;
-    if (run->words->count != 5 ||
+    const uint32_t swap = file_find_path(run->world, run->machine, command_word(run->words, 5));
+    const bool has_swap = swap != 0 && file_at(run->world, swap)->attributes.format == DATA_TEXT;
+    if (run->words->count != 5 + has_swap ||
         config_files_open(run->world, run->machine, path, &TEXT_CLEARED(old)) ==
             CONFIG_FILE_FIXED ||
         !shell_parse_number(command_word(run->words, 2), UINT32_MAX, &line) || line == 0 ||
@@ -167,7 +266,14 @@ bool shell_edit(const struct shell_run *run)
 
     const char *first = edit_skip_lines(old, line - 1);
     text_add_bytes(&text, old, (size_t)(first - old));
+    if (has_swap)
+        config_files_open(run->world, run->machine, command_word(run->words, 5), &text);
     config_files_unescape(&text, command_word(run->words, 4));
     text_add(&text, edit_skip_lines(first, count));
-    return config_files_save(run->world, run->machine, path, &text, run->error);
+    if (!config_files_save(run->world, run->machine, path, &text, run->error))
+        return false;
+
+    if (has_swap)
+        file_remove(run->world, swap);
+    return true;
 }

@@ -2,6 +2,7 @@
 #ifndef SIM_SHELL_TOOLS_CONFIG_FILES_H
 #define SIM_SHELL_TOOLS_CONFIG_FILES_H
 
+#include "sim/redis/config_inode.h"
 #include "sim/redis/config_text.h"
 
 /* Returns the path of a component's file, or "" if it has none. */
@@ -10,6 +11,16 @@ const char *config_files_path(const struct world *world, uint32_t id);
 uint32_t config_files_find(const struct world *world, uint32_t machine, const char *path);
 /* Appends the component's file, and returns when it was last modified. */
 uint64_t config_files_read(const struct world *world, uint32_t id, struct text *text);
+
+struct config_inode *config_files_inode(const struct world *world, uint32_t id);
+/* Returns false, with an error, if the component's file cannot hold this text. */
+bool config_files_accepts(struct world *world, uint32_t id, const struct text *text,
+                          struct error *error);
+
+/* Redis and Sentinel keep their files in their own state. While a file tool runs, those at or below
+ * `path` are ordinary files on the disk, and config_files_collect takes back whatever is there. */
+void config_files_expose(struct world *world, uint32_t machine, const char *path);
+void config_files_collect(struct world *world);
 
 enum config_access { CONFIG_FILE_FIXED, CONFIG_FILE_NEW, CONFIG_FILE_EXISTS };
 /* Returns whether an absolute path can be edited, and appends the file if it exists. */

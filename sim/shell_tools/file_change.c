@@ -2,6 +2,7 @@
 #include "sim/shell_tools/file_change.h"
 
 #include "sim/balancer/nginx_package.h"
+#include "sim/shell_tools/config_files.h"
 
 static const struct error_code nginx_directory_fixed = {
     .message = {
@@ -28,6 +29,7 @@ bool file_change_run(const struct shell_run *run, const char *letters, unsigned 
     change.is_dry_run = false;
     change.planned_files = 0;
     apply(&change);
+    config_files_collect(run->world);
     return true;
 }
 
@@ -72,6 +74,8 @@ struct file_operand file_change_find(struct file_change *change, uint32_t machin
     if (!change->is_dry_run && (file_tree_contains(NGINX_DIRECTORY, file.entry.path) ||
                                 str_equals(file.entry.path, "/etc")))
         nginx_package_store(world, machine);
+    if (!change->is_dry_run)
+        config_files_expose(world, machine, file.entry.path);
     file.entry = file_tree_find(file.tree, directory, name);
     text_add(&TEXT(file.name), name);
     return file;
@@ -107,7 +111,8 @@ bool file_change_check_data(struct file_change *change, const struct file_operan
     const struct tree_entry *entry = &file->entry;
     if (change->run->error->id != ERROR_NONE)
         return false;
-    if (((entry->source == TREE_IMPLIED || entry->source == TREE_GENERATED) &&
+    if (((entry->source == TREE_IMPLIED || entry->source == TREE_GENERATED ||
+          entry->source == TREE_CONFIG) &&
          change->is_dry_run) ||
         (entry->source == TREE_DISK && entry->attributes.format != DATA_OTHER))
         return true;
@@ -117,7 +122,7 @@ bool file_change_check_data(struct file_change *change, const struct file_operan
         return error_set(change->run->error, ERROR_NOT_SIMULATED, 0, command,
                          "cat nodes.conf, redis-cli CLUSTER RESET");
     }
-    const bool is_config = entry->source == TREE_CONFIG || str_equals(entry->path, "/etc/redis");
+    const bool is_config = str_equals(entry->path, "/etc/redis");
     return file_change_refuse(change, is_config ? ERROR_PATH_CONFIG : ERROR_PATH_FIXED,
                               entry->path);
 }
@@ -131,10 +136,11 @@ bool file_change_check_removable(struct file_change *change, const struct file_o
     if (str_equals(entry->path, NGINX_DIRECTORY))
         return file_change_refuse(change, &nginx_directory_fixed, entry->path);
     for (uint32_t id = 0; (id = store_next_on_machine(world, file->tree.machine, id)) != 0;) {
-        char directory[FILE_PATH_BYTES];
+        char directory[FILE_PATH_BYTES], home[FILE_PATH_BYTES];
         store_append_directory(&TEXT(directory), world, id);
-        if (str_equals(directory, entry->path))
-            return file_change_refuse(change, ERROR_PATH_DATA_DIRECTORY, directory);
+        store_append_home(&TEXT(home), world, id);
+        if (str_equals(directory, entry->path) || str_equals(home, entry->path))
+            return file_change_refuse(change, ERROR_PATH_DATA_DIRECTORY, entry->path);
     }
     if (entry->source == TREE_DISK && data_file_is_busy(world, entry->id))
         return file_change_refuse(change, ERROR_PATH_BUSY, tree_entry_name(entry));
@@ -177,6 +183,9 @@ bool file_change_check_target(struct file_change *change, const struct file_oper
         return file_change_refuse(change, ERROR_PATH_LIMIT, entry->path);
     if (file_tree_contains("/dev", entry->path))
         return file_change_refuse(change, ERROR_PATH_FIXED, entry->path);
+    if (format != DATA_TEXT &&
+        config_files_find(target->tree.world, target->tree.machine, entry->path) != 0)
+        return file_change_refuse(change, ERROR_PATH_FORMAT, strrchr(entry->path, '/') + 1);
     if (!data_path_accepts(target->tree.world, target->tree.machine, entry->path, format))
         return file_change_refuse(change, ERROR_PATH_FORMAT, strrchr(entry->path, '/') + 1);
     return entry->source == TREE_NONE || tree_entry_is_directory(entry) ||
@@ -218,6 +227,9 @@ bool file_change_open(struct file_change *change, struct file_operand *target,
     entry->source = TREE_DISK;
     entry->attributes = (struct file_attributes){
         (uint16_t)format, 0, (uint16_t)(mode & 0777 & ~SHELL_UMASK), user, user};
+    const struct file_attributes parent = file_operand_child(target, "..").entry.attributes;
+    if ((parent.mode & 02000) != 0) /* A setgid directory passes on its group. */
+        entry->attributes.group = parent.group;
     file_at(world, entry->id)->attributes = entry->attributes;
     data_file_link(world, entry->id, entry->path);
     return true;
@@ -363,7 +375,7 @@ static const char *chmod_apply_clause(const char *clause, struct file_attributes
     return end;
 }
 
-static const char *chmod_edit(const char *word, struct file_attributes *attributes)
+const char *chmod_edit(const char *word, struct file_attributes *attributes)
 {
     const size_t digits = strspn(word, "01234567");
     if (digits != 0 && digits <= 4) {

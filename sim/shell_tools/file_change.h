@@ -63,4 +63,7 @@ uint32_t file_change_count_user_files(struct file_tree tree);
 bool file_change_open(struct file_change *change, struct file_operand *target,
                       enum data_format format, unsigned mode);
 
+/* Applies an octal or symbolic mode. Returns "mode" if it is invalid, and otherwise NULL. */
+const char *chmod_edit(const char *word, struct file_attributes *attributes);
+
 #endif

@@ -1,9 +1,10 @@
 /*
- * Implements cp, mv, scp and redis-cli --rdb. A copy reaches the target's page cache at once, and
- * writeback then takes the disk's time.
+ * Implements cp, mv, scp, install and redis-cli --rdb. A copy reaches the target's page cache at
+ * once, and writeback then takes the disk's time.
  */
 #include "sim/redis/store_state.h"
 #include "sim/redis/server_log.h"
+#include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/file_change.h"
 
 static bool change_is(const struct file_change *change, const char *tool)
@@ -33,6 +34,21 @@ static bool check_same_type(struct file_change *change, const struct file_operan
         return file_change_fail(change, "cannot overwrite non-directory '%s' with directory '%s'",
                                 to->name, from->name);
     return file_change_fail(change, "cannot overwrite directory '%s' with non-directory", to->name);
+}
+
+/* Refuses the command if it would give Redis or Sentinel a file that cannot be simulated. */
+static bool transfer_check_config(struct file_change *change, const struct file_operand *from,
+                                  const struct file_operand *to)
+{
+    struct world *world = change->run->world;
+    const uint32_t id = config_files_find(world, to->tree.machine, to->entry.path);
+    if (id == 0 || !change->is_dry_run)
+        return true;
+
+    char contents[CONFIG_TEXT_BYTES];
+    struct text text = TEXT_CLEARED(contents);
+    config_files_open(world, from->tree.machine, from->entry.path, &text);
+    return config_files_accepts(world, id, &text, change->run->error);
 }
 
 /* --- cp and scp ------------------------------------------------------------------------------- */
@@ -101,11 +117,13 @@ static void copy_entry(struct file_change *change, const struct file_operand *fr
     if (change->options.values['n'] && to->entry.source != TREE_NONE &&
         attributes.format != DATA_FOLDER)
         return;
-    if (!file_change_check_data(change, from) || !check_same_type(change, from, to) ||
+    const bool is_config_directory = str_equals(from->entry.path, "/etc/redis");
+    if ((!is_config_directory && !file_change_check_data(change, from)) ||
+        !transfer_check_config(change, from, to) || !check_same_type(change, from, to) ||
         !copy_check_access(change, from, to) ||
         !file_change_open(change, to, (enum data_format)attributes.format, attributes.mode))
         return;
-    if (!change->is_dry_run && to->entry.source == TREE_DISK)
+    if (!change->is_dry_run && to->entry.source == TREE_DISK && !is_config_directory)
         copy_contents(change, from, to);
     for (struct tree_entry next = {0}; file_tree_next(from->tree, from->entry.path, &next);) {
         const struct file_operand child = file_operand_child(from, tree_entry_name(&next));
@@ -120,7 +138,7 @@ static bool move_entry(struct file_change *change, const struct file_operand *fr
                        const struct file_operand *to)
 {
     struct world *world = change->run->world;
-    if (!file_change_check_removable(change, from) ||
+    if (!file_change_check_removable(change, from) || !transfer_check_config(change, from, to) ||
         !file_change_check_target(change, to, (enum data_format)from->entry.attributes.format) ||
         (to->entry.source != TREE_NONE && !file_change_check_removable(change, to)))
         return false;
@@ -157,6 +175,53 @@ static void move_operand(struct file_change *change, const struct file_operand *
         file_change_fail(change, "cannot move '%s' to '%s': %s", from->name, to->name, reason);
     else if (move_entry(change, from, to) && !change->is_dry_run && change->options.values['v'])
         text_printf(change->run->text, "renamed '%s' -> '%s'\n", from->name, to->name);
+}
+
+/* --- install ---------------------------------------------------------------------------------- */
+
+/* Unlike cp, install replaces the target with a new file, and -b keeps the old one as TARGET~. */
+static void install_operand(struct file_change *change, const struct file_operand *from,
+                            struct file_operand *to)
+{
+    const char *const *flags = change->options.values;
+    const uint8_t user = (uint8_t)change->run->user;
+    struct file_attributes attributes = from->entry.attributes;
+    attributes.user = attributes.group = user;
+    attributes.mode = flags['m'] ? 0 : 0755;
+    if (flags['o'] && !shell_parse_user(flags['o'], false, &attributes.user)) {
+        file_change_fail(change, "invalid user '%s'", flags['o']);
+        return;
+    }
+    if (flags['g'] && !shell_parse_user(flags['g'], true, &attributes.group)) {
+        file_change_fail(change, "invalid group '%s'", flags['g']);
+        return;
+    }
+    if (flags['m'] && chmod_edit(flags['m'], &attributes) != NULL) {
+        file_change_fail(change, "invalid mode '%s'", flags['m']);
+        return;
+    }
+    if (!check_same_type(change, from, to) || !copy_check_access(change, from, to))
+        return;
+
+    if (flags['b'] && to->entry.source != TREE_NONE) {
+        char name[FILE_PATH_BYTES + 1];
+        text_printf(&TEXT(name), "%s~", to->entry.path);
+        if (str_equals(name, from->entry.path)) {
+            file_change_fail(change, "backing up '%s' might destroy source;  '%s' not copied",
+                             to->name, from->name);
+            return;
+        }
+        const struct file_operand backup = file_change_find(change, to->tree.machine, "/", name);
+        if (!check_same_type(change, to, &backup) || !move_entry(change, to, &backup))
+            return;
+    } else if (!change->is_dry_run && to->entry.source == TREE_DISK) {
+        data_file_unlink(change->run->world, to->entry.id);
+    }
+
+    to->entry = file_tree_find(to->tree, "/", to->entry.path);
+    copy_entry(change, from, to);
+    if (!change->is_dry_run && to->entry.source == TREE_DISK)
+        file_at(change->run->world, to->entry.id)->attributes = attributes;
 }
 
 /* --- Operands --------------------------------------------------------------------------------- */
@@ -245,6 +310,8 @@ static void transfer_apply(struct file_change *change)
                              from.name, to.name);
         else if (is_move)
             move_operand(change, &from, &to);
+        else if (change_is(change, "install"))
+            install_operand(change, &from, &to);
         else
             copy_entry(change, &from, &to);
     }
@@ -253,6 +320,11 @@ static void transfer_apply(struct file_change *change)
 bool shell_cp(const struct shell_run *run)
 {
     return file_change_run(run, "arRpnfvT", 2, transfer_apply);
+}
+
+bool shell_install(const struct shell_run *run)
+{
+    return file_change_run(run, "bvTo:g:m:", 2, transfer_apply);
 }
 
 bool shell_mv(const struct shell_run *run)

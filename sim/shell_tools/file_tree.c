@@ -112,6 +112,8 @@ static void walk_implied_directories(const struct tree_walk *walk, uint32_t id)
     char path[FILE_PATH_BYTES];
     struct text text = TEXT(path);
     store_append_directory(&text, world, id);
+    if (store_directory_is_read_only(world, id))
+        return;
     if (file_find(world, id, DATA_DIRECTORY) == 0)
         walk_emit(walk, path, TREE_IMPLIED, id, REDIS_DIRECTORY_ATTRIBUTES);
     text_add(&text, "/" AOF_DIRECTORY);
@@ -146,13 +148,14 @@ static void walk_processes(const struct tree_walk *walk)
             text_printf(&TEXT(path), "/var/log/%s.log", component_at(world, id)->name);
             walk_emit(walk, path, TREE_LOG, id, (struct file_attributes){.mode = 0644});
         }
-        if (config_files_path(world, id)[0] == '/')
-            walk_emit(walk, config_files_path(world, id), TREE_CONFIG, id, packaged);
+        if (config_files_path(world, id)[0] == '/' && !config_files_inode(world, id)->is_missing)
+            walk_emit(walk, config_files_path(world, id), TREE_CONFIG, id,
+                      config_inode_attributes(config_files_inode(world, id)));
         if (is_store)
             walk_implied_directories(walk, id);
         if (is_cluster_node(world, id)) {
             struct text text = TEXT(path);
-            store_append_directory(&text, world, id);
+            store_append_home(&text, world, id);
             text_add(&text, "/nodes.conf");
             walk_emit(walk, path, TREE_NODES, id, packaged);
         }

@@ -2,10 +2,10 @@
 #include "sim/shell_tools/internal.h"
 
 #include "sim/balancer/balancer.h"
+#include "sim/engine/minmax.h"
 #include "sim/redis/cluster_view.h"
-#include "sim/redis/real_files.h"
 #include "sim/shell_tools/config_files.h"
-#include "sim/shell_tools/file_tree.h"
+#include "sim/shell_tools/file_read.h"
 
 /* The prefixes of Debian's unit and log file names. */
 static const char *const packages[KIND_COUNT] = {
@@ -41,8 +41,66 @@ static void append_exported_bytes(void *text, const char *bytes, size_t count)
     text_add_bytes(text, bytes, count);
 }
 
+static const struct error_code snapshot_is_binary = {
+    .message = {{"an RDB snapshot is a binary file; inspect it with `redis-check-rdb {0}`",
+                 "RDB 스냅샷은 바이너리 파일입니다. `redis-check-rdb {0}` 명령으로 확인하세요"}}};
+
+/* An AOF is longer than any output, so tail and grep select its lines while it is read. */
+struct aof_printer {
+    struct text *text;
+    struct text line;
+    const char *pattern;
+    uint64_t lines, skipped_lines;
+};
+
+static void aof_printer_flush(struct aof_printer *printer)
+{
+    if (printer->lines++ >= printer->skipped_lines &&
+        strstr(printer->line.at, printer->pattern) != NULL)
+        text_printf(printer->text, "%s\n", printer->line.at);
+    text_clear(&printer->line);
+}
+
+/* A terminal shows neither the carriage returns nor the zeros of a damaged file. */
+static void aof_printer_read(void *user, const char *bytes, size_t count)
+{
+    struct aof_printer *printer = user;
+    for (size_t i = 0; i < count && !printer->text->cut; i++) {
+        if (bytes[i] == '\n')
+            aof_printer_flush(printer);
+        else if ((unsigned char)bytes[i] >= ' ')
+            text_add_char(&printer->line, bytes[i]);
+    }
+}
+
+/* The lines that a tool needs. A short file is appended whole anyway. */
+struct line_selection {
+    const char *pattern;
+    uint64_t last_lines;
+};
+
+static enum file_lookup append_aof(const struct shell_run *run, const struct tree_entry *entry,
+                                   struct line_selection selection)
+{
+    char line[COMMAND_BYTES];
+    struct aof_printer printer = {run->text, TEXT_CLEARED(line), selection.pattern, 0, UINT64_MAX};
+    if (selection.last_lines != UINT64_MAX &&
+        !file_read_bytes(run, entry, aof_printer_read, &printer))
+        return FILE_NOT_SIMULATED;
+
+    printer.skipped_lines = printer.lines - min_u64(printer.lines, selection.last_lines);
+    printer.lines = 0;
+    text_clear(&printer.line);
+    if (!file_read_bytes(run, entry, aof_printer_read, &printer))
+        return FILE_NOT_SIMULATED;
+    if (printer.line.used != 0)
+        aof_printer_flush(&printer);
+    return FILE_FOUND;
+}
+
 /* Appends the contents of a file. Nothing is appended unless the result is FILE_FOUND. */
-static enum file_lookup append_file(const struct shell_run *run, const char *path)
+static enum file_lookup append_file(const struct shell_run *run, const char *path,
+                                    struct line_selection selection)
 {
     const struct tree_entry entry =
         file_tree_find((struct file_tree){run->world, run->machine}, run->directory, path);
@@ -50,6 +108,12 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
     if (entry.attributes.format == DATA_MANIFEST) {
         real_file_write(run->world, entry.id, 0, append_exported_bytes, run->text);
         return FILE_FOUND;
+    }
+    if (entry.attributes.format == DATA_AOF_INCR || entry.attributes.format == DATA_AOF_BASE)
+        return append_aof(run, &entry, selection);
+    if (entry.attributes.format == DATA_RDB) {
+        error_set(run->error, &snapshot_is_binary, 0, path);
+        return FILE_NOT_SIMULATED;
     }
     if (entry.attributes.format == DATA_TEXT) {
         config_files_open(run->world, run->machine, entry.path, run->text);
@@ -77,7 +141,9 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
         shell_append_log(run->world, id, run->text, &modified_ns);
         return FILE_FOUND;
     }
-    id = entry.source == TREE_CONFIG ? entry.id : config_files_find(run->world, run->machine, path);
+    id = config_files_find(run->world, run->machine, path);
+    if (id != 0 && config_files_inode(run->world, id)->is_missing)
+        return FILE_MISSING;
     if (id != 0) {
         config_files_read(run->world, id, run->text);
         return FILE_FOUND;
@@ -91,7 +157,9 @@ bool shell_cat(const struct shell_run *run)
 {
     for (unsigned i = 1; i < run->words->count; i++) {
         const char *path = command_word(run->words, i);
-        enum file_lookup result = path[0] == '-' ? FILE_NOT_SIMULATED : append_file(run, path);
+        enum file_lookup result =
+            path[0] == '-' ? FILE_NOT_SIMULATED
+                           : append_file(run, path, (struct line_selection){"", UINT64_MAX});
         if (result == FILE_NOT_SIMULATED)
             return false;
         if (result == FILE_MISSING) {
@@ -109,7 +177,7 @@ bool shell_grep(const struct shell_run *run)
     size_t output_end = text->used;
     if (run->words->count != 3)
         return false;
-    enum file_lookup result = append_file(run, path);
+    enum file_lookup result = append_file(run, path, (struct line_selection){pattern, UINT64_MAX});
     if (result == FILE_MISSING)
         SAY(text, "grep: {}: No such file or directory\n", W(path));
     if (result != FILE_FOUND)
@@ -144,7 +212,8 @@ bool shell_tail(const struct shell_run *run)
     if (first[0] == '-' && first[1] >= '0' && first[1] <= '9')
         for (lines = 0; *++first >= '0' && *first <= '9' && lines < UINT32_MAX;)
             lines = lines * 10 + (uint64_t)(*first - '0');
-    enum file_lookup result = append_file(run, options.operands[0]);
+    enum file_lookup result =
+        append_file(run, options.operands[0], (struct line_selection){"", lines});
     if (result == FILE_MISSING)
         SAY(text, "tail: cannot open '{}' for reading: No such file or directory\n",
             W(options.operands[0]));

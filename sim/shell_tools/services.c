@@ -367,12 +367,32 @@ static bool service_reload(const struct shell_run *run, const char *name)
     return true;
 }
 
+/* Of ExecStart's record, only the command line is printed. */
+static bool append_unit_properties(const struct shell_run *run, const struct shell_options *options)
+{
+    const uint32_t id = service_find_unit(run, options->operands[1]);
+    const enum unit_state state = id != 0 ? unit_state(run->world, id) : SERVICE_DEAD;
+    for (unsigned i = 0; i < options->argument_count; i++) {
+        const char *property = options->arguments[i].value;
+        if (str_equals(property, "ActiveState")) {
+            text_printf(run->text, "ActiveState=%s\n", states[state].active);
+        } else if (!str_equals(property, "ExecStart")) {
+            return false;
+        } else if (id != 0) {
+            append_exec_start(run->text, run->world, id);
+            text_add_char(run->text, '\n');
+        }
+    }
+    return options->values['p'] != NULL;
+}
+
 bool shell_systemctl(const struct shell_run *run)
 {
     struct shell_options options;
     char line[sizeof run->error->arguments[0]];
     if (!shell_parse_options(
-            run->words, "lPFat:S:", "full=l no-pager=P failed=F all=a type=t state=S", &options))
+            run->words, "lPFat:S:p:", "property=p full=l no-pager=P failed=F all=a type=t state=S",
+            &options))
         return false;
     if (options.operand_count == 0 || str_equals(options.operands[0], "list-units")) {
         append_unit_list(run, options.values['F'] ? "failed" : options.values['S'],
@@ -390,6 +410,8 @@ bool shell_systemctl(const struct shell_run *run)
         SAY(&TEXT(line), "{} {}", W(verb), W(id ? component_at(run->world, id)->name : "NAME"));
         return error_set(run->error, ERROR_TOOL_ONLY_LOOKS, 0, line);
     }
+    if (str_equals(verb, "show"))
+        return append_unit_properties(run, &options);
     if (str_equals(verb, "reload"))
         return options.operand_count == 2 && service_reload(run, options.operands[1]);
     if (!shell_is_one_of(verb, "status cat is-active is-failed is-enabled"))

@@ -2,6 +2,7 @@
  * Implements the server administration commands for persistence, shutdown, flushing and DEBUG
  * (rdb.c, aof.c, db.c, debug.c of Redis 7.0).
  */
+#include "sim/machine/calendar.h"
 #include "sim/redis/commands/tracking.h"
 #include "sim/redis/lazyfree.h"
 #include "sim/redis/persistence/data_files.h"
@@ -81,9 +82,15 @@ void redis_bgrewriteaof(struct query *query)
     }
 }
 
+void redis_acl_users(struct query *query)
+{
+    reply_array(query->reply, 1);
+    reply_words(query->reply, "default");
+}
+
 void redis_lastsave(struct query *query)
 {
-    uint64_t date_s = query_date_ms(query) / 1000;
+    uint64_t date_s = calendar_start_s(query->world);
     reply_integer(query->reply, (int64_t)(date_s + store_at(query->world, query->id)->lastsave_s));
 }
 

@@ -14,7 +14,8 @@ struct export_context {
     uint64_t date_ms; /* The Unix time of simulated time 0. */
     ref buffer;       /* A buffer for generating values, or 0 until it is needed. */
     uint32_t buffer_bytes;
-    uint32_t is_aof_base;        /* 1 if the file is an AOF base. */
+    uint32_t is_aof_base; /* 1 if the file is an AOF base. */
+    bool is_stable;       /* The header must not depend on the time, the server or the name. */
     const struct keyspace *keys; /* The keys in the file, for a snapshot or an AOF base. */
 };
 /* Returns a buffer for `bytes` bytes and a NUL. */

@@ -38,6 +38,8 @@ static void write_header(struct output *output, const struct export_context *con
     output_bytes(output, "REDIS0010", 9);
     write_aux_field(output, "redis-ver", string_of("7.0.15"));
     write_aux_number(output, "redis-bits", 64);
+    if (context->is_stable)
+        return;
     write_aux_number(output, "ctime", (context->date_ms + context->world->now_ns / MS_NS) / 1000);
     write_aux_number(output, "used-mem", memory_at_snapshot(context));
     write_aux_number(output, "aof-base", context->is_aof_base);
@@ -90,6 +92,7 @@ void rdb_write_snapshot(struct output *output, void *user)
     for (uint32_t database = 0; database < DATABASES; database++)
         write_database(output, context, database);
     output_byte(output, RDB_END);
-    bool has_checksum = parameter_get(context->world, context->redis_id, STORE_RDBCHECKSUM) != 0;
+    bool has_checksum = context->is_stable ||
+                        parameter_get(context->world, context->redis_id, STORE_RDBCHECKSUM) != 0;
     output_number(output, has_checksum ? output->checksum : 0, 8);
 }

@@ -17,11 +17,45 @@ uint32_t store_next_on_machine(const struct world *world, uint32_t machine, uint
     return id;
 }
 
-void store_append_directory(struct text *text, const struct world *world, uint32_t id)
+void store_append_home(struct text *text, const struct world *world, uint32_t id)
 {
     text_add(text, "/var/lib/redis");
     if (store_next_on_machine(world, component_at(world, id)->machine, 0) != id)
         text_printf(text, "-%s", component_at(world, id)->name);
+}
+
+void store_append_directory(struct text *text, const struct world *world, uint32_t id)
+{
+    if (store_at(world, id)->directory != 0)
+        text_add(text, string_at(world, store_at(world, id)->directory));
+    else
+        store_append_home(text, world, id);
+}
+
+/* Appends the directory without a final slash, which is nothing for the root. */
+static void store_append_path_prefix(struct text *text, const struct world *world, uint32_t id)
+{
+    if (strcmp(string_at(world, store_at(world, id)->directory), "/") != 0)
+        store_append_directory(text, world, id);
+}
+
+const char *store_dump_name(const struct world *world, uint32_t id)
+{
+    const ref name = store_at(world, id)->dump_name;
+    return name != 0 ? string_at(world, name) : "dump.rdb";
+}
+
+bool store_directory_is_read_only(const struct world *world, uint32_t id)
+{
+    const ref directory = store_at(world, id)->directory;
+    if (directory == 0)
+        return false;
+
+    char home[FILE_PATH_BYTES];
+    struct text text = TEXT(home);
+    store_append_home(&text, world, id);
+    text_add_char(&text, '/');
+    return strncmp(string_at(world, directory), home, text.used) != 0;
 }
 
 static bool belongs_to_redis(const struct world *world, const struct file *file)
@@ -47,7 +81,8 @@ static void keep_directory(struct world *world, uint32_t id, const char *name)
 
 void store_keep_directories(struct world *world, uint32_t id)
 {
-    keep_directory(world, id, DATA_DIRECTORY);
+    if (store_at(world, id)->directory == 0)
+        keep_directory(world, id, DATA_DIRECTORY);
     if (store_has_aof_files(world, id))
         keep_directory(world, id, AOF_DIRECTORY);
 }
@@ -60,10 +95,12 @@ void file_append_path(struct text *text, const struct world *world, uint32_t fil
     } else if (!belongs_to_redis(world, inode)) {
         text_printf(text, "/var/lib/%s", inode->name);
     } else {
-        store_append_directory(text, world, inode->owner);
+        store_append_path_prefix(text, world, inode->owner);
         if (strstr(inode->name, AOF_NAME))
             text_add(text, "/" AOF_DIRECTORY);
-        if (strcmp(inode->name, DATA_DIRECTORY) != 0)
+        if (strcmp(inode->name, "dump.rdb") == 0)
+            text_printf(text, "/%s", store_dump_name(world, inode->owner));
+        else if (strcmp(inode->name, DATA_DIRECTORY) != 0)
             text_printf(text, "/%s", inode->name);
     }
 }
@@ -97,16 +134,21 @@ static struct data_path data_path_parse(const struct world *world, uint32_t mach
 {
     for (uint32_t id = 0; (id = store_next_on_machine(world, machine, id)) != 0;) {
         char directory[FILE_PATH_BYTES];
-        store_append_directory(&TEXT(directory), world, id);
+        store_append_path_prefix(&TEXT_CLEARED(directory), world, id);
         const size_t bytes = strlen(directory);
+        if (strcmp(path, directory) == 0)
+            return (struct data_path){id, DATA_DIRECTORY, DATA_FOLDER};
         if (strncmp(path, directory, bytes) != 0 || path[bytes] != '/')
             continue;
         const char *name = path + bytes + 1;
-        if (strcmp(name, "dump.rdb") == 0)
-            return (struct data_path){id, name, DATA_RDB};
+        if (strcmp(name, store_dump_name(world, id)) == 0)
+            return (struct data_path){id, "dump.rdb", DATA_RDB};
         if (strcmp(name, AOF_DIRECTORY) == 0)
             return (struct data_path){id, name, DATA_FOLDER};
-        if (strncmp(name, AOF_DIRECTORY "/", sizeof AOF_DIRECTORY) != 0)
+        const bool is_aof = strncmp(name, AOF_DIRECTORY "/", sizeof AOF_DIRECTORY) == 0;
+        if (!is_aof && bytes == 0)
+            continue; /* A server that runs in the root does not own the whole disk. */
+        if (!is_aof)
             return (struct data_path){id, "", strcmp(name, AOF_NAME) == 0 ? DATA_RDB : DATA_OTHER};
         name += sizeof AOF_DIRECTORY;
         const enum data_format format = aof_name_format(name);
@@ -158,6 +200,8 @@ bool store_may_use_directory(const struct world *world, uint32_t id, const char 
                              unsigned access)
 {
     const uint32_t parent = file_find(world, id, DATA_DIRECTORY);
+    if ((access & FILE_WRITE) != 0 && store_directory_is_read_only(world, id))
+        return false;
     if (parent == 0)
         return true;
     /* A missing directory is created in its parent. */
@@ -174,8 +218,10 @@ bool store_check_temp_file(struct world *world, uint32_t id, const char *name)
     store_append_directory(&TEXT(directory), world, id);
     redis_log_warning(world, id,
                       "Failed opening the temp RDB file %s (in server root dir %s) for saving: "
-                      "Permission denied",
-                      name, directory);
+                      "%s",
+                      name, directory,
+                      store_directory_is_read_only(world, id) ? "Read-only file system"
+                                                              : "Permission denied");
     return false;
 }
 
@@ -241,6 +287,51 @@ void data_file_link(struct world *world, uint32_t file, const char *path)
     if (target.name[0] == 0)
         inode->path = string_take(world, path);
     note_changed_file(world, inode);
+}
+
+/* Turns the files that the server opens by name into ordinary files at the same paths. An orphaned
+ * child may still be writing a temporary file, which therefore stays with the server. */
+static void store_release_files(struct world *world, uint32_t id)
+{
+    store_keep_directories(world, id);
+    for (uint32_t file = 0;
+         (file = file_next(world, component_at(world, id)->machine, file)) != 0;) {
+        struct file *inode = file_at(world, file);
+        if (inode->owner != id || inode->name[0] == 0 || strncmp(inode->name, "temp", 4) == 0)
+            continue;
+
+        char path[FILE_PATH_BYTES];
+        file_append_path(&TEXT(path), world, file);
+        drop_file_name(world, file);
+        inode->path = string_take(world, path);
+    }
+}
+
+void store_set_data_paths(struct world *world, uint32_t id, const char *directory,
+                          const char *dump_name)
+{
+    struct store *store = store_at(world, id);
+    const uint32_t machine = component_at(world, id)->machine;
+    char path[FILE_PATH_BYTES];
+    store_append_directory(&TEXT(path), world, id);
+    if (strcmp(path, directory) == 0 && strcmp(store_dump_name(world, id), dump_name) == 0)
+        return;
+
+    store_release_files(world, id);
+    string_give(world, store->directory);
+    string_give(world, store->dump_name);
+    store_append_home(&TEXT(path), world, id);
+    store->directory = strcmp(path, directory) == 0 ? 0 : string_take(world, directory);
+    store->dump_name = string_take(world, dump_name);
+    store->files_changed = 1;
+
+    for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;) {
+        const struct file *inode = file_at(world, file);
+        text_add(&TEXT(path), string_at(world, inode->path));
+        if (inode->path != 0 && data_path_parse(world, machine, path).redis == id &&
+            data_path_accepts(world, machine, path, (enum data_format)inode->attributes.format))
+            data_file_link(world, file, path);
+    }
 }
 
 void data_file_unlink(struct world *world, uint32_t file)

@@ -21,7 +21,15 @@
 /* Iterates over a machine's Redis servers. Start with 0, which is also returned at the end. */
 uint32_t store_next_on_machine(const struct world *world, uint32_t machine, uint32_t id);
 /* Appends /var/lib/redis for a machine's first server, and /var/lib/redis-NAME for the others. */
+void store_append_home(struct text *text, const struct world *world, uint32_t id);
+/* Appends the `dir` of the last start. */
 void store_append_directory(struct text *text, const struct world *world, uint32_t id);
+const char *store_dump_name(const struct world *world, uint32_t id);
+/* Applies `dir` and `dbfilename` at startup. All files keep their paths, so Redis finds others. */
+void store_set_data_paths(struct world *world, uint32_t id, const char *directory,
+                          const char *dump_name);
+/* Debian's unit has ProtectSystem=strict, so Redis can write only below its home. */
+bool store_directory_is_read_only(const struct world *world, uint32_t id);
 bool store_has_aof_files(const struct world *world, uint32_t id);
 /* Stores the server's implied directories, so that they outlive their files and can change. */
 void store_keep_directories(struct world *world, uint32_t id);

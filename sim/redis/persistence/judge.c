@@ -10,6 +10,7 @@
 
 #define MAGIC_BYTES 9u /* REDIS0010 */
 #define DENIED      ": Permission denied"
+#define READ_ONLY   ": Read-only file system"
 
 static void refuse(struct store *store, const char *a, const char *b, const char *c)
 {
@@ -221,6 +222,14 @@ static void judge_log(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     uint32_t manifest = manifest_file(world, id);
+    if (store_directory_is_read_only(world, id)) {
+        if (manifest == 0)
+            refuse(store, "Can't open or create append-only dir ", AOF_DIRECTORY, READ_ONLY);
+        else
+            refuse(store, "Can't open the append-only file ",
+                   AOF_INCR_NAME(store->manifest[MANIFEST_LAST]), READ_ONLY);
+        return;
+    }
     if (!store_may_use_directory(world, id, AOF_DIRECTORY, manifest == 0 ? FILE_WRITE : 0)) {
         refuse(store, "Error moving temp append only file on the final destination", DENIED, "");
         return;

@@ -4,6 +4,7 @@
  *
  * readSyncBulkPayload of Redis 7.0 (replication.c); TRUTH redis.empty-master.1.
  */
+#include "sim/redis/persistence/data_files.h"
 #include "sim/redis/key_use.h"
 #include "sim/redis/lazyfree.h"
 #include "sim/redis/persistence/aof_files.h"
@@ -16,6 +17,13 @@
 bool repl_transfer_begin(struct world *world, uint32_t id, const struct message *answer)
 {
     struct repl *repl = repl_of(world, id);
+    if (store_directory_is_read_only(world, id)) {
+        redis_log_warning(world, id,
+                          "Opening the temp file needed for MASTER <-> REPLICA "
+                          "synchronization: Read-only file system");
+        return false;
+    }
+
     char name[48];
     text_printf(&TEXT(name), "temp-%" PRIu64 ".%u.rdb", clock_s(world), store_at(world, id)->pid);
     repl->transfer = (struct transfer){.file = file_create(world, id, name),

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/config_file.h"
 #include "sim/redis/persistence/data_files.h"
 #include "sim/redis/store_state.h"
 #include "sim/shell_tools/file_tree.h"
@@ -88,6 +89,14 @@ static bool read_files_changed(struct world *world, uint32_t id, const char *arg
     return true;
 }
 
+static bool read_file_has_dir(struct world *world, uint32_t id, const char *argument,
+                              struct value *value)
+{
+    (void)argument;
+    value->number = config_file_has_directory(world, id);
+    return true;
+}
+
 static bool read_load_failed(struct world *world, uint32_t id, const char *argument,
                              struct value *value)
 {
@@ -123,6 +132,7 @@ const struct drill_fact drill_backup_facts[] = {
     {"has_directory", KIND_MACHINE, UNIT_COUNT, read_has_directory},
     {"dump_keys", KIND_STORE, UNIT_COUNT, read_dump_keys},
     {"files_changed", KIND_STORE, UNIT_COUNT, read_files_changed},
+    {"file_has_dir", KIND_STORE, UNIT_COUNT, .read = read_file_has_dir},
     {"load_failed", KIND_STORE, UNIT_COUNT, read_load_failed},
     {"access", KIND_STORE, UNIT_TEXT, read_access},
     {0}};

@@ -6,18 +6,16 @@
 #include <time.h>
 
 #include "lab/base/words/words.h"
+#include "sim/machine/calendar.h"
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp.h"
-
-/* For the tools, every world starts at midnight on January 1, 2026. */
-#define START_TIME_S 1767225600
 
 void job_append_date(const struct job *job, const char *format, struct text *text)
 {
     static const char fields[] = "aAbBdeFHjmMSTyY";
     char values[128];
     struct tm calendar;
-    const time_t now_s = (time_t)(START_TIME_S + job->world->now_ns / SECOND_NS);
+    const time_t now_s = (time_t)(CALENDAR_START_S + job->world->now_ns / SECOND_NS);
     if (!gmtime_r(&now_s, &calendar) ||
         !strftime(values, sizeof values, "%a|%A|%b|%B|%d|%e|%F|%H|%j|%m|%M|%S|%T|%Y|%Y", &calendar))
         return;

@@ -13,6 +13,7 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/way.h"
 #include "sim/reachability.h"
+#include "sim/redis/config_file.h"
 
 #define TIMED_OUT_NS (127 * SECOND_NS) /* The timeout of connect(2) with tcp_syn_retries=6. */
 
@@ -147,7 +148,16 @@ static uint32_t client_connect(struct job *job, const struct client *client, con
 
 uint32_t redis_cli_connect(struct job *job, const char *host, uint32_t port)
 {
-    return client_connect(job, &redis, host, port);
+    const uint32_t id = client_connect(job, &redis, host, port);
+    if (!id || !job->machine || !config_file_denies_machine(job->world, id, job->machine))
+        return id;
+
+    job_print(job,
+              "(error) DENIED Redis is running in protected mode because protected mode is enabled "
+              "and no password is set for the default user. In this mode connections are only "
+              "accepted from the loopback interface.",
+              NULL, NULL);
+    return 0;
 }
 
 static void reject_interactive(struct job *job, const char *example)

@@ -1,6 +1,6 @@
 /*
- * Implements sed -i and tee. Both become the lab command `tell HOST edit`, which carries only the
- * changed lines, so a replay needs no regular expressions.
+ * Implements sed -i, tee and touch. They become the lab command `tell HOST edit`, which carries
+ * only the changed lines, so a replay needs no regular expressions.
  */
 #include "lab/session/language/shell/internal.h"
 
@@ -11,6 +11,29 @@
 #include "lab/session/language/shell/paths.h"
 #include "sim/balancer/nginx_package.h"
 #include "sim/shell_tools/config_files.h"
+
+#define EDIT_PART_BYTES (COMMAND_BYTES - 400u) /* The rest holds the host's name and the paths. */
+#define EDIT_SWAP_FILE  "/tmp/.edit.swp"
+#define EDIT_ALL_LINES  "9999"
+
+/* Explains how to change the settings of a host that has no configuration file. */
+static void edit_reject_host(struct job *job)
+{
+    char command[NAME_BYTES + 32] = "redis-cli CONFIG SET";
+    for (uint32_t id = 0; (id = component_next(job->world, id, KIND_NONE)) != 0;) {
+        const struct component *component = component_at(job->world, id);
+        if (component->machine != job->machine || !component_kind(job->world, id)->process ||
+            id == job->machine)
+            continue;
+        if (component->kind != KIND_STORE && job->shell->rejects_lab_commands)
+            text_add(&TEXT(command), "ssh HOST");
+        else if (component->kind != KIND_STORE)
+            text_printf(&TEXT(command), "set %s key=value", component->name);
+        break;
+    }
+    job_reject(job, "This host has no configuration file to edit. Use `{0}`",
+               "이 호스트에는 편집할 설정 파일이 없습니다. `{0}` 명령을 사용하세요", command, NULL);
+}
 
 /* Reads the file. Returns false if the job has ended with an error. */
 static bool edit_open(struct job *job, const char *name, bool may_create, struct text *text)
@@ -41,62 +64,118 @@ static bool edit_open(struct job *job, const char *name, bool may_create, struct
         job_reject(job, "Only these files can be edited here: {0}",
                    "여기서는 다음 파일만 편집할 수 있습니다: {0}", text->at, NULL);
     else
-        job_reject(
-            job, "This host has no redis.conf to edit. Use `redis-cli CONFIG SET`",
-            "이 호스트에는 편집할 redis.conf가 없습니다. `redis-cli CONFIG SET`을 사용하세요", NULL,
-            NULL);
+        edit_reject_host(job);
     return false;
 }
 
-static void edit_reject_size(struct job *job, const char *path)
+/* Escapes as much as fits into one lab command, whose quoting escapes each backslash and quote
+ * again. Returns the number of bytes taken, which never ends inside a character. */
+static size_t edit_escape(struct text *text, const char *from, size_t bytes)
 {
-    if (!config_files_find(job->world, job->machine, path)) {
-        job_reject(
-            job, "The edit is too large. A file may have {0} bytes here, and one edit about {1}",
-            "변경 내용이 너무 큽니다. 파일은 {0}바이트, 한 번의 편집은 약 {1}바이트까지 가능합니다",
-            GROUPED(TEXT_FILE_BYTES_MAX), GROUPED(COMMAND_BYTES));
-        return;
+    size_t taken = 0;
+    for (size_t cost = 0; taken < bytes; taken++) {
+        const char byte = from[taken];
+        const bool continues_character = ((unsigned char)byte & 0xc0) == 0x80;
+        if (cost >= EDIT_PART_BYTES + 4u * continues_character)
+            break;
+
+        cost += strchr("\n\t\\\"", byte) ? 4 : 1;
+        if (byte == '\n')
+            text_add(text, "\\n");
+        else if (byte == '\t')
+            text_add(text, "\\t");
+        else
+            text_add_repeated(text, byte, byte == '\\' ? 2 : 1);
     }
-    job_reject(job, "The edit is too large. A configuration file may have at most {0} bytes here",
-               "변경 내용이 너무 큽니다. 여기서는 설정 파일의 크기가 최대 {0}바이트입니다",
-               GROUPED(CONFIG_EDIT_BYTES_MAX), NULL);
+    return taken;
+}
+
+/* All parts but the last go to a swap file, so the target changes at once or not at all. */
+static void edit_upload_part(struct job *job)
+{
+    struct shell_upload *upload = &job->shell->upload;
+    char escaped[COMMAND_BYTES];
+    const char *rest = upload->contents + upload->sent_bytes;
+    const char *line = upload->sent_bytes == 0 ? "1" : EDIT_ALL_LINES;
+    upload->sent_bytes += edit_escape(&TEXT_CLEARED(escaped), rest, strlen(rest));
+
+    if (upload->contents[upload->sent_bytes] != '\0') {
+        command_of(&job->words, "edit", EDIT_SWAP_FILE, line, EDIT_ALL_LINES, NULL);
+        word_append(&job->words, escaped, true);
+        job_then(job, edit_upload_part);
+    } else {
+        command_of(&job->words, "edit", upload->path, "1", EDIT_ALL_LINES, NULL);
+        word_append(&job->words, escaped, true);
+        word_append(&job->words, EDIT_SWAP_FILE, false);
+    }
+    run_tool(job);
+}
+
+/* The lines that an edit replaces, and the bytes that replace them. */
+struct edit_range {
+    size_t first_line, line_count, start, bytes;
+};
+
+static struct edit_range edit_find_change(const char *old, const struct text *edited)
+{
+    struct edit_range range = {.first_line = 1};
+    for (size_t i = 0; old[i] && old[i] == edited->at[i]; i++) {
+        if (old[i] == '\n') {
+            range.start = i + 1;
+            range.first_line++;
+        }
+    }
+
+    const char *old_end = old + strlen(old);
+    size_t tail = strlen(old + range.start); /* The bytes of the unchanged lines at the end. */
+    while (tail > edited->used - range.start ||
+           strcmp(old_end - tail, edited->at + edited->used - tail) != 0) {
+        tail -= strcspn(old_end - tail, "\n");
+        tail -= tail != 0;
+        range.line_count++;
+    }
+
+    range.bytes = edited->used - tail - range.start;
+    return range;
 }
 
 /* Ends the job with the command that turns `old` into `edited`. */
 static void edit_save(struct job *job, const char *name, const char *old, const struct text *edited)
 {
-    char path[COMMAND_BYTES], escaped[COMMAND_BYTES], line[24], count[24];
-    struct text text = TEXT_CLEARED(escaped);
-    size_t start = 0, first = 1, replaced = 0, old_bytes = strlen(old);
-    for (size_t i = 0; old[i] && old[i] == edited->at[i]; i++) {
-        if (old[i] == '\n') {
-            start = i + 1;
-            first++;
-        }
+    struct shell_upload *upload = &job->shell->upload;
+    job_resolve_path(job, name, &TEXT_CLEARED(upload->path));
+    if (edited->cut || edited->used > TEXT_FILE_BYTES_MAX) {
+        const bool is_redis = config_files_find(job->world, job->machine, upload->path) != 0;
+        job_reject(job, "The edit is too large. This file may have at most {0} bytes here",
+                   "변경 내용이 너무 큽니다. 여기서는 이 파일의 크기가 최대 {0}바이트입니다",
+                   GROUPED(is_redis ? CONFIG_EDIT_BYTES_MAX : TEXT_FILE_BYTES_MAX), NULL);
+        return;
     }
-    size_t tail = old_bytes - start; /* The bytes of the unchanged lines at the end. */
-    for (; tail > edited->used - start ||
-           strcmp(old + old_bytes - tail, edited->at + edited->used - tail) != 0;
-         replaced++) {
-        tail -= strcspn(old + old_bytes - tail, "\n");
-        tail -= tail != 0;
+
+    char escaped[COMMAND_BYTES], line[24], count[24];
+    const struct edit_range range = edit_find_change(old, edited);
+    if (edit_escape(&TEXT_CLEARED(escaped), edited->at + range.start, range.bytes) < range.bytes) {
+        text_add(&TEXT(upload->contents), edited->at);
+        upload->sent_bytes = 0;
+        edit_upload_part(job);
+        return;
     }
-    for (const char *at = edited->at + start; at < edited->at + edited->used - tail; at++) {
-        if (*at == '\n')
-            text_add(&text, "\\n");
-        else if (*at == '\t')
-            text_add(&text, "\\t");
-        else
-            text_add_repeated(&text, *at, *at == '\\' ? 2 : 1);
-    }
-    text_add_u64(&TEXT(line), first);
-    text_add_u64(&TEXT(count), replaced);
-    job_resolve_path(job, name, &TEXT_CLEARED(path));
-    command_of(&job->words, "edit", path, line, count, NULL);
-    if (edited->cut || text.cut || !word_append(&job->words, escaped, true))
-        edit_reject_size(job, path);
-    else
-        run_tool(job);
+
+    text_add_u64(&TEXT(line), range.first_line);
+    text_add_u64(&TEXT(count), range.line_count);
+    command_of(&job->words, "edit", upload->path, line, count, NULL);
+    word_append(&job->words, escaped, true);
+    run_tool(job);
+}
+
+void run_touch(struct job *job)
+{
+    char contents[CONFIG_TEXT_BYTES];
+    struct text text = TEXT_CLEARED(contents);
+    if (job->words.count != 2 || job_word(job, 1)[0] == '-')
+        job_reject(job, "Usage: {0}", "사용법: {0}", "touch FILE", NULL);
+    else if (edit_open(job, job_word(job, 1), true, &text))
+        edit_save(job, job_word(job, 1), contents, &text);
 }
 
 void run_tee(struct job *job)
@@ -145,12 +224,27 @@ static bool edit_apply_script(const struct job *job, const char *flags, const ch
     return true;
 }
 
+/* Runs `sed -i.bak` as a copy, followed by the same command without the suffix. */
+static void edit_make_backup(struct job *job, const char *name, unsigned option)
+{
+    char path[COMMAND_BYTES], backup[COMMAND_BYTES];
+    text_add(&TEXT(path), name);
+    text_printf(&TEXT(backup), "%s%s", name, job_word(job, option) + strlen("-i"));
+    job->words.bytes[job->words.words[option].start + strlen("-i")] = '\0';
+    job_then(job, run_sed_in_place);
+
+    command_of(&job->words, "cp", "-p", NULL);
+    word_append(&job->words, path, false);
+    word_append(&job->words, backup, false);
+    run_file_tool(job);
+}
+
 void run_sed_in_place(struct job *job)
 {
     char old[CONFIG_TEXT_BYTES], edited[CONFIG_TEXT_BYTES];
     struct text text = TEXT_CLEARED(edited);
     const char *operands[COMMAND_WORDS], *flags = "-e";
-    unsigned count = 0, scripts = 0;
+    unsigned count = 0, scripts = 0, backup_option = 0;
     bool ok = true;
     for (unsigned i = 1; i < job->words.count; i++) {
         const char *word = job_word(job, i);
@@ -159,6 +253,8 @@ void run_sed_in_place(struct job *job)
             operands[count++] = word;
         else if (word_listed(word, "-E -r -Ei -ri"))
             flags = "-E";
+        else if (word[1] == 'i' && word[2] != '\0')
+            backup_option = i;
         else
             ok = ok && word_listed(word, "-i -e --in-place");
     }
@@ -168,7 +264,9 @@ void run_sed_in_place(struct job *job)
     text_add(&TEXT(old), edited);
     for (unsigned i = 0; ok && !text.cut && i + 1 < count; i++)
         ok = edit_apply_script(job, flags, operands[i], &text);
-    if (ok)
+    if (ok && backup_option != 0)
+        edit_make_backup(job, operands[count - 1], backup_option);
+    else if (ok)
         edit_save(job, operands[count - 1], old, &text);
     else
         job_reject(job, "Use `{0}` or `{1}`, with one -e for each of several commands",

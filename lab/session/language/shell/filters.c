@@ -164,7 +164,8 @@ bool filter_has_file(const struct job *job)
     return (grep ? has_regex || job->words.count > 3 || job_word(job, 0)[0] == 'e'
                  : word_listed(job_word(job, 0), "head wc less more sort uniq") ||
                        (job->words.count > 2 && word_listed(job_word(job, 0), "sed awk cut"))) &&
-           (last[0] == '/' || strstr(last, ".log") || strstr(last, ".conf"));
+           (last[0] == '/' || strstr(last, ".aof") || strstr(last, ".log") ||
+            strstr(last, ".conf"));
 }
 
 void run_filter(struct job *job)

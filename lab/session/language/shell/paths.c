@@ -221,7 +221,24 @@ struct search {
     bool ignore_case;
     char type;
     uint32_t depth;
+    uint64_t min_bytes; /* From -size +N, which finds only files on the disk. */
 };
+
+static bool parse_find_size(const char *value, struct search *search)
+{
+    static const char units[] = "ckMG";
+    char digits[16];
+    uint32_t count = 0;
+    const size_t bytes = strlen(value);
+    if (value[0] != '+' || bytes < 3 || strchr(units, value[bytes - 1]) == NULL)
+        return false;
+
+    text_add_bytes(&TEXT(digits), value + 1, bytes - 2);
+    if (!word_parse_number(digits, &count))
+        return false;
+    search->min_bytes = ((uint64_t)count << 10 * (strchr(units, value[bytes - 1]) - units)) + 1;
+    return true;
+}
 
 static bool parse_find_tests(const struct job *job, unsigned at, struct search *search)
 {
@@ -232,6 +249,9 @@ static bool parse_find_tests(const struct job *job, unsigned at, struct search *
             search->ignore_case = test[1] == 'i';
         } else if (strcmp(test, "-type") == 0 && word_listed(value, "f d")) {
             search->type = *value;
+        } else if (strcmp(test, "-size") == 0) {
+            if (!parse_find_size(value, search))
+                return false;
         } else if (strcmp(test, "-maxdepth") != 0 || !word_parse_number(value, &search->depth)) {
             return false;
         }
@@ -266,13 +286,16 @@ void run_find(struct job *job)
         word_listed(root.path, "/bin /boot /dev /lib /proc /sbin /sys /usr")) {
         job_reject(job, "`find` searches only configuration files, logs and data: {0}",
                    "`find`는 설정 파일, 로그, 데이터 파일만 검색합니다: {0}",
-                   "find PATH [-name|-iname PATTERN] [-type f|d] [-maxdepth N]", NULL);
+                   "find PATH [-name|-iname PATTERN] [-type f|d] [-size +Nc] [-maxdepth N]", NULL);
         return;
     }
     for (struct tree_entry entry = {0}; !text.cut && file_tree_next(job_tree(job), NULL, &entry);) {
         const char *relative = entry.path + (root.path[1] ? strlen(root.path) : !entry.path[1]);
         if (!file_tree_contains(root.path, entry.path) ||
             !path_matches(&search, entry.path, relative, tree_entry_is_directory(&entry)))
+            continue;
+        if (search.min_bytes &&
+            (entry.source != TREE_DISK || file_at(job->world, entry.id)->length < search.min_bytes))
             continue;
         if (*relative)
             file_tree_join(&text, start, relative + 1);

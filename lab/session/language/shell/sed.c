@@ -84,7 +84,10 @@ static bool parse_script(struct script *script, const struct shell_filter *sed)
     at += strspn(at, " ");
     script->command = *at;
     if (*at && strchr("aci", *at)) {
-        at += 1 + strspn(at + 1, " \\");
+        /* The spaces after a backslash belong to the text, which is how a line is indented. */
+        at += 1 + strspn(at + 1, " ");
+        at += *at == '\\';
+        at += *at == '\n';
         snprintf(script->replacement, sizeof script->replacement, "%s", at);
         return *at != 0;
     }

@@ -60,6 +60,12 @@ struct shell_step {
     bool is_optional; /* The work also finishes if the owner cannot wait for it. */
 };
 
+/* A file that is too long for one lab command, and is being saved in parts. */
+struct shell_upload {
+    char path[160], contents[8192];
+    size_t sent_bytes;
+};
+
 /* The connection of redis-cli, which reconnects for each command. */
 struct redis_connection {
     char prompt[NAME_BYTES + 32]; /* "" unless redis-cli is interactive. */
@@ -75,6 +81,7 @@ struct shell {
     char host[NAME_BYTES];
     char home[NAME_BYTES]; /* The host that `exit` returns to, or "" for the workstation. */
     struct redis_connection redis;
+    struct shell_upload upload;
     uint64_t line_ns;        /* The time that the owner adds to each line, which `sleep` deducts. */
     char directory[128];     /* The working directory on that host. "" means /root. */
     uint32_t remote_machine; /* The host of an `ssh HOST 'cd ...'` earlier in this line, or 0. */

@@ -271,7 +271,7 @@ static void unsupported_commands_are_named(void **state)
     send_from_app(lab, "FUNCTION", "LOAD", "y", NULL);
     /* This time it is not sent at connect. */
     send_from_app(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
-    assert_shows(lab, "not simulated: FUNCTION LOAD, ACL");
+    assert_shows(lab, "not simulated: FUNCTION LOAD, ACL WHOAMI");
     assert_shows(lab, "5 errors");
     run(lab, "fill-disk redis-1");
     assert_shows(lab, "The disk on redis-1 is full");

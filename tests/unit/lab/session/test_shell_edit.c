@@ -66,7 +66,7 @@ static void a_rewrite_overwrites_edits_and_keeps_comments(void **unused)
         {"echo 'requirepass x' >>" CONF, "`requirepass x` is not simulated"},
         {"cat" CONF, "!requirepass"},
         {"echo x >> /etc/hosts", "Only these files"},
-        {"sed -i.bak s/a/b/" CONF, "Use `sed -i"},
+        {"sed -i y/a/b/" CONF, "Use `sed -i"},
         {"sed -i -e p -e p -e p -e p -e p" CONF, ""},
         {"sed -i p" CONF, "at most 4,096 bytes"},
         {NULL, NULL}};
@@ -92,6 +92,117 @@ static void sentinel_loads_and_overwrites_its_file(void **unused)
         {"tell s sentinel monitor m a 6379 2", "ERR Invalid IP address or hostname specified"},
         {"tell s sentinel monitor m 127.0.0.1 6379 2", "OK"},
         {"journalctl -u s", "+monitor master m 127.0.0.1 6379 quorum 2"},
+        {NULL, NULL}};
+    (void)unused;
+    edit_play(rows);
+}
+
+#define AOF " /var/lib/redis/appendonlydir/appendonly.aof"
+
+static void configuration_files_are_ordinary_files(void **unused)
+{
+    static const char *const rows[][2] = {
+        {"cp" CONF " old", ""},
+        {"sed -i.bak 's/^appendonly no/appendonly yes/'" CONF, ""},
+        {"diff old" CONF ".bak", ""},
+        {"diff old" CONF, "< appendonly no\n---\n> appendonly yes\n"},
+        {"mv old" CONF, ""},
+        {"restart r clean", ""},
+        {"journalctl -u r", "can't open config file '/etc/redis/redis.conf': Permission denied"},
+        {"chown redis" CONF, ""},
+        {"start r", ""},
+        {"redis-cli config get appendonly", "\"no\""},
+        {"echo 'requirepass x' > new", ""},
+        {"cp new" CONF, "`requirepass x` is not simulated"},
+        {"rm" CONF, ""},
+        {"cat" CONF, "No such file"},
+        {"redis-cli config rewrite", "OK"},
+        {"cat" CONF, "dir /var/lib/redis\nprotected-mode no\n"},
+        {"add sentinel twin on b watch=r", ""},
+        {"stop twin", ""},
+        {"scp -q" SENTINEL " b:/etc/redis/", ""},
+        {"start twin", ""},
+        {"scp -q b:/etc/redis/sentinel.conf copy", ""},
+        {"diff copy" SENTINEL, "!myid"},
+        {"cp -r /etc/redis saved", ""},
+        {"ls saved", "redis.conf\nredis.conf.bak\nsentinel.conf\n"},
+        {NULL, NULL}};
+    (void)unused;
+    edit_play(rows);
+}
+
+static void the_file_decides_where_the_data_is(void **unused)
+{
+    static const char *const rows[][2] = {
+        {"redis-cli set k v", "OK"},
+        {"cp" CONF " old", ""},
+        {"echo 'appendonly yes' >" CONF, ""},
+        {"restart r clean", ""},
+        {"journalctl -u r", "append-only dir appendonlydir: Read-only file system"},
+        {"echo 'save \"\"' >" CONF, ""},
+        {"start r", ""},
+        {"redis-cli dbsize", "(integer) 0"},
+        {"redis-cli config get dir", "\"/\""},
+        {"tell other replicaof a 6379", "OK"},
+        {"redis-cli info stats", "!rejected_connections:0"},
+        {"tell other replicaof no one", "OK"},
+        {"ssh b redis-cli -h a ping", "DENIED Redis is running in protected mode"},
+        {"cp old" CONF, ""},
+        {"restart r clean", ""},
+        {"redis-cli dbsize", "(integer) 1"},
+        {"echo -e 'dir /var/lib/redis/new/\\ndbfilename b.rdb' >>" CONF, ""},
+        {"restart r clean", ""},
+        {"journalctl -u r", ">>> 'dir /var/lib/redis/new/'"},
+        {"mkdir /var/lib/redis/new", ""},
+        {"mv /var/lib/redis/dump.rdb /var/lib/redis/new/b.rdb", ""},
+        {"start r", ""},
+        {"redis-cli dbsize", "(integer) 1"},
+        {"ls /var/lib/redis/new", "b.rdb"},
+        {NULL, NULL}};
+    (void)unused;
+    edit_play(rows);
+}
+
+static void data_files_can_be_read_and_verified(void **unused)
+{
+    static const char *const rows[][2] = {
+        {"redis-cli config set appendonly yes", "OK"},
+        {"redis-cli set a 1 ex 100", "OK"},
+        {"redis-cli set k v", "OK"},
+        {"tail -n 7" AOF ".1.incr.aof", "*3\n$3\nSET\n$1\nk\n$1\nv\n"},
+        {"redis-check-aof" AOF ".manifest", "All AOF files and manifest are valid"},
+        {"redis-cli bgsave", "started"},
+        {"cp /var/lib/redis/dump.rdb copy", ""},
+        {"diff -s copy /var/lib/redis/dump.rdb", "identical"},
+        {"redis-check-rdb copy", "OK! \\o/\n[info] 2 keys read\n[info] 1 expires\n"},
+        {"redis-check-rdb" CONF, "Wrong signature"},
+        {"kill r", ""},
+        {"flip-file r rdb 90", ""},
+        {"diff copy /var/lib/redis/dump.rdb", "Binary files"},
+        {"install -b -o redis -m 600 copy /var/lib/redis/dump.rdb", ""},
+        {"redis-check-rdb /var/lib/redis/dump.rdb~", "RDB CRC error"},
+        {"ls -l /var/lib/redis/dump.rdb", "-rw------- 1 redis root"},
+        {"truncate-file r aof 102", ""},
+        {"redis-check-aof" AOF ".manifest", "diff=22\nAOF appendonly.aof.1.incr.aof is not valid"},
+        {NULL, NULL}};
+    (void)unused;
+    edit_play(rows);
+}
+
+/* The checksums and the hunks are those of GNU coreutils and diffutils. */
+static void a_long_file_is_saved_in_parts(void **unused)
+{
+    static const char *const rows[][2] = {
+        {"echo '한글 \"a\" \\ $b # 0123456789' > f", ""},
+        {"sed -i -e p -e p -e p -e p -e p -e p -e p -e p f", ""},
+        {"md5sum f", "8b82011e2bf8665b8ccbc9f8a3c03921"},
+        {"sha1sum f", "f345308b0902a9e8740d7585d7f28c3f25aa772f"},
+        {"sha256sum f", "27cad455752260016ab61c36413b913ccc247640942904e954d397e7527e3bbe"},
+        {"ls -A /tmp", ""},
+        {"echo -e '1\\n2\\n3\\n4\\n5\\n6\\n7\\n8\\n9' > f", ""},
+        {"sed -i~ -e 1d -e '$a\\  x' f", ""},
+        {"diff f~ f", "1d0\n< 1\n9a9\n>   x\n"},
+        {"diff -u f~ f", "@@ -1,4 +1,3 @@\n-1\n 2\n 3\n 4\n@@ -7,3 +6,4 @@\n 7\n 8\n 9\n+  x\n"},
         {NULL, NULL}};
     (void)unused;
     edit_play(rows);
@@ -138,6 +249,10 @@ int main(void)
         cmocka_unit_test(an_edit_waits_for_the_next_start),
         cmocka_unit_test(a_rewrite_overwrites_edits_and_keeps_comments),
         cmocka_unit_test(sentinel_loads_and_overwrites_its_file),
+        cmocka_unit_test(configuration_files_are_ordinary_files),
+        cmocka_unit_test(the_file_decides_where_the_data_is),
+        cmocka_unit_test(data_files_can_be_read_and_verified),
+        cmocka_unit_test(a_long_file_is_saved_in_parts),
         cmocka_unit_test(a_bad_line_fails_the_start)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

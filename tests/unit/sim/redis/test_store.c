@@ -392,7 +392,7 @@ static void the_admin_gets_the_real_answers(void **unused)
         {"CONFIG SET maxmemory 1gb", "OK"},
         {"CONFIG GET maxmemory", "1) \"maxmemory\"\n2) \"1073741824\""},
         {"DBSIZE", "(integer) 0"},
-        {"LASTSAVE", "(integer) 0"},
+        {"LASTSAVE", "(integer) 1767225600"},
         {"SAVE", "OK"},
     };
     struct world *world = store_world("");
@@ -400,7 +400,7 @@ static void the_admin_gets_the_real_answers(void **unused)
         answers(world, rows[i][0], rows[i][1]);
         run_more_ms(world, 5);
     }
-    assert_non_null(strstr(ask(world, "INFO persistence"), "rdb_last_save_time:0\n"));
+    assert_non_null(strstr(ask(world, "INFO persistence"), "rdb_last_save_time:1767225600\n"));
     assert_null(strstr(ask(world, "INFO persistence"), "# Memory"));
     assert_non_null(strstr(ask(world, "INFO"), "redis_version:7.0.15\n"));
     plain_close(world);

@@ -188,7 +188,7 @@ static void a_refused_command_changes_nothing(void **unused)
 {
     (void)unused;
     struct world *world = open_two_hosts();
-    assert_ptr_equal(plain_try(world, "tell a rm /var/lib/redis/dump.rdb /etc/redis/redis.conf").id,
+    assert_ptr_equal(plain_try(world, "tell a rm -r /var/lib/redis/dump.rdb /etc/redis").id,
                      ERROR_PATH_CONFIG);
     assert_string_equal(plain_answer(world, "tell a ls"), "dump.rdb");
     play(world, "tell a mkdir -p x/1/2/3/4/5/6/7/8/9/0/1/2/3/4/5/6/7/8/9; tell a cp -r x y; tell a "
