@@ -6,6 +6,7 @@
 
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/tradeoffs/view.h"
+#include "lab/app/file_editor/editor.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/paste.h"
 #include "lab/app/input/timeline_drag.h"
@@ -88,6 +89,12 @@ static void write_field(struct json *json, struct model *model, const struct can
     json_u64(json, "column", (uint64_t)first);
     json_u64(json, "columns", (uint64_t)(end - first));
     json_string(json, "text", field->text);
+    if (file_editor_is_open(model))
+        json_bool(json, "isEditor", true);
+    if (model->screen == &drill_screen) {
+        json_string(json, "headline", drill_view_of(model)->caption.headline);
+        json_string(json, "detail", drill_view_of(model)->caption.detail);
+    }
     json_close(json, '}');
 }
 

@@ -10,14 +10,17 @@ import {grid, isTouchDevice, onFit, terminal} from './terminal.js';
 const MIN_HEIGHT_PIXELS = 44;
 const NUMBER_ROWS = 3; // The lab echoes a number in large digits, which must not show around the input.
 const MIN_WIDTH_PIXELS = 280;
+const HEADER_ROWS = 2;
 const WIDE_COLUMNS = 80;
 const END_OF_FIELD = '\x05'; // Ctrl-E. It also ends overtype, in which the next character replaces the text.
 const CLEAR_FIELD = '\x05\x15'; // Ctrl-E, Ctrl-U
+const CLEAR_EDITOR_LINE = '\x1b[3;6~'; // Ctrl-Shift-Delete, because Ctrl-U pastes in nano.
 /** @type {Record<string, string | undefined>} */
 const LAB_KEYS = {Escape: '\x1b', ArrowUp: '\x1b[A', ArrowDown: '\x1b[B'};
 
 const form = Object.assign(document.createElement('form'), {id: 'field', hidden: true, autocomplete: 'off'});
 const input = Object.assign(document.createElement('input'), {enterKeyHint: 'go', autocapitalize: 'none', spellcheck: false});
+const instruction = Object.assign(document.createElement('p'), {id: 'instruction', hidden: true});
 const unit = document.createElement('span');
 const enter = Object.assign(document.createElement('button'), {type: 'button', textContent: '↵'});
 
@@ -37,11 +40,11 @@ function sendText() {
   const text = input.value;
   if (form.hidden || text === sentText) return;
   // The lab may have refused a character, so counting backspaces could delete too much.
-  if (text.startsWith(sentText)) {
+  if (text.startsWith(sentText) && !shownField?.isEditor) {
     send(END_OF_FIELD + text.slice(sentText.length));
     for (let end = sentText.length + 1; end <= text.length; end++) awaitedEchoes.push(text.slice(0, end));
   } else {
-    send(CLEAR_FIELD + text);
+    send((shownField?.isEditor ? CLEAR_EDITOR_LINE : CLEAR_FIELD) + text);
     for (let end = 0; end <= text.length; end++) awaitedEchoes.push(text.slice(0, end));
   }
   sentText = text;
@@ -92,6 +95,16 @@ function placeForm() {
   if (document.activeElement === input) form.scrollIntoView({block: 'nearest', inline: 'nearest'});
 }
 
+/** A keyboard scrolls a drill's instruction out of view, so a copy stays at the top of the room. */
+function pinInstruction() {
+  const room = element('room');
+  instruction.hidden = !shownField?.headline || document.activeElement !== input || room.scrollTop < HEADER_ROWS * grid().height;
+  if (instruction.hidden) return;
+  const [headline, detail] = [shownField?.headline, shownField?.detail].map((text = '') => text.replaceAll('`', ''));
+  instruction.replaceChildren(Object.assign(document.createElement('b'), {textContent: headline}), ` ${detail}`);
+  instruction.style.top = `${Math.max(room.offsetTop, visualViewport?.offsetTop ?? 0)}px`;
+}
+
 function labelForm() {
   const isNumeric = Boolean(shownField?.numeric);
   form.classList.toggle('numeric', isNumeric);
@@ -118,6 +131,12 @@ function followState() {
 }
 
 function submit() {
+  if (shownField?.isEditor) { // The keyboard stays open for the next line.
+    sendText();
+    awaitedEchoes = [];
+    send(`${END_OF_FIELD}\r`);
+    return;
+  }
   commitField();
   send('\r');
   terminal.focus();
@@ -133,9 +152,11 @@ function listenToInput() {
   input.addEventListener('input', () => isComposing || sendText());
   input.addEventListener('focus', placeForm);
   input.addEventListener('keydown', event => {
-    const key = LAB_KEYS[event.key];
+    const deletesLine = shownField?.isEditor && event.key === 'Backspace' && !input.value;
+    const key = deletesLine ? '\x7f' : LAB_KEYS[event.key];
     if (!key || event.isComposing) return;
     event.preventDefault();
+    if (shownField?.isEditor) awaitedEchoes = [];
     send(key);
   });
 }
@@ -156,4 +177,8 @@ export function listenToField(sendToLab) {
   enter.addEventListener('click', submit);
   onState(followState);
   onFit(placeForm);
+
+  document.body.append(instruction);
+  onState(pinInstruction);
+  for (const event of ['scroll', 'focusin', 'focusout']) element('room').addEventListener(event, pinInstruction);
 }

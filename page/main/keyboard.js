@@ -20,6 +20,7 @@ function isForBrowser(event) {
   if (/^F([2-9]|1\d)$/.test(event.key)) return true;
   if (event.altKey && event.key.startsWith('Arrow')) return true;
   if (!event.ctrlKey || event.altKey) return false;
+  if (event.code === 'KeyF' && state.field?.isEditor) return false; // The browser would search only the visible lines.
   return BROWSER_SHORTCUTS.includes(event.code) || (event.code === 'KeyC' && terminal.hasSelection());
 }
 

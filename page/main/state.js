@@ -15,7 +15,9 @@
  */
 
 /**
- * @typedef {{numeric: boolean, label: string, unit: string, row: number, column: number, columns: number, text: string}} Field
+ * In a drill, `headline` and `detail` are the instruction. With `isEditor`, the text is a line of a file.
+ * @typedef {{numeric: boolean, label: string, unit: string, row: number, column: number, columns: number, text: string,
+ *            isEditor?: boolean, headline?: string, detail?: string}} Field
  */
 
 /**

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/file_editor/editor.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/diagram/system.h"
@@ -152,7 +153,7 @@ static void handle_mouse_click(struct model *model, const struct actions *action
     struct spot spot = canvas_spot_at(canvas, key->row, key->column);
     if (model->overlay != OVERLAY_NONE)
         click_overlay(model, actions, spot);
-    else
+    else if (!file_editor_is_open(model) || !file_editor_click(model, key, spot))
         click_page(model, actions, spot, component_at_pointer(model, canvas, key));
 }
 

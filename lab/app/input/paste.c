@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "lab/app/file_editor/editor.h"
 #include "lab/app/messenger/paste_preview.h"
 #include "lab/app/input/command_response.h"
 #include "lab/app/input/prompt.h"
@@ -100,7 +101,7 @@ static void insert_character(void *user, const struct key *key)
     struct insertion *insertion = user;
     struct key character = key->code == KEY_CODE_TEXT ? *key : space;
     struct field *field = update_open_field(insertion->model);
-    if (paste_of(insertion->model)->is_dropped) {
+    if (paste_of(insertion->model)->is_dropped || file_editor_is_open(insertion->model)) {
         insertion->has_discarded |= key->code == KEY_CODE_TEXT;
         return;
     }
@@ -185,6 +186,10 @@ void paste_receive(struct model *model, const struct key *key)
                       "The pasted text exceeds %d KiB and was ignored. Copy fewer lines.",
                       "붙여넣은 내용이 %d KiB를 넘어 모두 무시했습니다. 줄 수를 줄이세요."),
                    PASTE_BYTES / 1024);
+        return;
+    }
+    if (file_editor_is_open(model)) {
+        file_editor_paste(model, key);
         return;
     }
     if (paste_preview_paste(model, key->text, key->length))

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "lab/app/commands/prompt_history.h"
+#include "lab/app/file_editor/editor.h"
 #include "lab/app/input/command_response.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/input/paste.h"
@@ -41,6 +42,21 @@ static bool switch_theme(struct model *model, const char *line)
     return true;
 }
 
+static struct session *prompt_get_session(const struct model *model)
+{
+    return model->session;
+}
+
+static void prompt_submit_to_editor(struct model *model, const char *line)
+{
+    struct app_answer answer;
+    app_answer(model, line, &answer);
+    file_editor_sync(model, file_editor_of(model)->console);
+}
+
+static const struct file_editor_console prompt_editor_console = {.get_session = prompt_get_session,
+                                                                 .submit = prompt_submit_to_editor};
+
 void prompt_commit(struct model *model)
 {
     char line[LINE_BYTES];
@@ -71,6 +87,7 @@ void prompt_commit(struct model *model)
         *session_program_prompt(model->session)) {
         field_set(&model->field, ""); /* The running program reads the next line too. */
         prompt_of(model)->at = prompt_of(model)->count;
+        file_editor_sync(model, &prompt_editor_console);
     } else if (model->asking == FIELD_COMMAND) {
         model->asking = FIELD_NONE;
     }

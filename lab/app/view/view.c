@@ -6,6 +6,7 @@
 #include "lab/app/model/screens.h"
 #include "lab/app/input/update.h"
 #include "lab/app/view/chrome.h"
+#include "lab/app/view/file_editor.h"
 
 static void view_too_small(const struct model *model, struct canvas *canvas)
 {
@@ -46,6 +47,8 @@ uint32_t view_render(const struct model *model, struct canvas *canvas)
         return 0;
     }
     model->screen->draw(model, canvas);
+    if (file_editor_is_open(model) && !file_editor_of(model)->console->draws_editor)
+        file_editor_draw_page(model, canvas);
     if (!(model->screen->shows & SHOWS_ALONE))
         chrome_foot(model, canvas);
     if (model->overlay != OVERLAY_NONE)

@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "lab/app/view/console.h"
+#include "lab/app/view/file_editor.h"
 #include "lab/app/view/page.h"
 #include "lab/course/incident/play/program_prompt.h"
+#include "lab/session/language/shell/editor.h"
 
 enum {
     DRILL_SCROLLBACK_ENTRIES = 200,
@@ -175,6 +177,8 @@ static void drill_view_write_entry(struct document *document, struct oncall_entr
                                         [ONCALL_ALERT] = STYLE_WARN | STYLE_BOLD,
                                         [ONCALL_STATUS] = STYLE_MUTED};
     char text[CONSOLE_TEXT_BYTES];
+    if (entry.kind == ONCALL_TYPED && strcmp(entry.prompt, SHELL_EDITOR_PROMPT) == 0)
+        return; /* The editor has submitted this line. */
     if (entry.kind == ONCALL_TYPED) {
         text_printf(&TEXT(text), UI_MUTED("%s%s") "%s", *entry.prompt ? "" : entry.host,
                     *entry.prompt ? entry.prompt : "$ ", entry.text);
@@ -250,6 +254,8 @@ static const char *drill_view_get_enter_label(const struct model *model)
         return tr(model->language, "Run the command", "명령 실행");
     if (drill_busy(drill))
         return tr(model->language, "Skip ahead", "건너뛰기");
+    if (drill_view_of(model)->offers_edit)
+        return tr(model->language, "Show the edit", "수정 내용 보기");
     return model_say(model, &labels[drill_next_enter(drill)]);
 }
 
@@ -257,6 +263,11 @@ static const char *drill_view_get_enter_label(const struct model *model)
 static void drill_view_draw_buttons(const struct model *model, struct canvas *canvas,
                                     struct rect area)
 {
+    if (file_editor_is_open(model)) {
+        file_editor_draw_buttons(model, canvas, area);
+        return;
+    }
+
     bool padded = canvas->large || canvas->phone;
     struct ui_button enter = {"Enter", drill_view_get_enter_label(model), .primary = true,
                               .padded = padded, .columns = 25 + 2 * canvas->large};
@@ -296,6 +307,11 @@ void drill_screen_draw(const struct model *model, struct canvas *canvas)
     area.rows -= canvas->phone ? button_rows + message_rows : ui_max(button_rows, message_rows);
     drill_view_take_rows(&area, large + ui_max(2 + 2 * canvas->phone,
                                                drill_screen_draw_caption(model, canvas, area)));
+    if (file_editor_is_open(model) && !large) { /* The file needs the picture's rows. */
+        file_editor_draw(model, canvas, area);
+        return;
+    }
+
     struct rect picture = area;
     picture.rows = ui_min(canvas->phone ? area.rows / 2 : DRILL_MAX_PICTURE_ROWS,
                           area.rows - DRILL_MIN_CONSOLE_ROWS - 3 * canvas->phone);
@@ -310,5 +326,8 @@ void drill_screen_draw(const struct model *model, struct canvas *canvas)
         area.column += list.columns + 1;
         area.columns -= list.columns + 1;
     }
-    drill_view_draw_console(model, canvas, area);
+    if (file_editor_is_open(model))
+        file_editor_draw(model, canvas, area);
+    else
+        drill_view_draw_console(model, canvas, area);
 }

@@ -16,7 +16,7 @@
 
 /* --- Lines and time --------------------------------------------------------------------------- */
 
-/* The lines after a refused command may depend on it, so they never run. */
+/* The lines after a refused command or an editor may depend on it, so they never run. */
 static void drill_view_discard_queue(struct model *model)
 {
     struct drill_view *view = drill_view_of(model);
@@ -32,7 +32,8 @@ static void drill_view_run_queue(struct model *model)
 {
     struct drill_view *view = drill_view_of(model);
     while (!drill_busy(view->drill)) {
-        if (view->has_submitted && drill_was_refused(view->drill))
+        const bool is_editing = shell_is_editing(session_shell(drill_session(view->drill)));
+        if (view->has_submitted && (drill_was_refused(view->drill) || is_editing))
             drill_view_discard_queue(model);
         view->has_submitted = view->queue[0] != 0;
         if (!view->has_submitted)
@@ -46,11 +47,11 @@ static void drill_view_run_queue(struct model *model)
     }
 }
 
-/* Runs the queued lines that can run now, and reads everything that the screen shows. */
-static void drill_view_update(struct model *model)
+void drill_view_update(struct model *model)
 {
     struct drill_view *view = drill_view_of(model);
     drill_view_run_queue(model);
+    drill_editing_sync(model);
     uint32_t entry_count = oncall_entry_count(drill_console(view->drill));
     if (entry_count != view->entry_count)
         view->scroll = 0;
@@ -129,6 +130,8 @@ static void drill_view_press_enter(struct model *model)
         drill_discard_incomplete(view->drill);
     else if (drill_verdict(view->drill) == DRILL_PASSED)
         drill_result_screen.open(model, 0);
+    else if (view->offers_edit)
+        drill_editing_show_edit(model);
     else
         drill_press_enter(view->drill, &TEXT(line));
     field_set(&model->field, line);

@@ -21,6 +21,7 @@ struct drill_view {
     bool has_warned;      /* The next Esc abandons the work. */
     bool has_submitted;   /* The result of the last line has not been checked yet. */
     bool is_field_pasted; /* The field holds the last line of a paste. */
+    bool offers_edit;     /* Enter opens the editor with the next edit made. */
     char queue[8192];     /* Lines that were pasted or typed ahead, each with its newline. */
     struct advice runbook;
     int selected_step; /* The step of the runbook that `y` copies. */
@@ -37,6 +38,13 @@ static inline struct drill_view *drill_view_of(const struct model *model)
 /* Opens a drill by name or path. Returns false with the reason in model->message. */
 bool drill_screen_open(struct model *model, const char *name);
 void drill_screen_show_console(struct model *model);
+/* Runs the queued lines that can run now, and reads everything that the screen shows. */
+void drill_view_update(struct model *model);
+
+/* --- editing.c -------------------------------------------------------------------------------- */
+
+void drill_editing_sync(struct model *model);
+void drill_editing_show_edit(struct model *model);
 
 /* --- result.c --------------------------------------------------------------------------------- */
 

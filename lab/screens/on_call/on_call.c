@@ -4,10 +4,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "lab/app/file_editor/editor.h"
 #include "lab/app/messenger/share_text.h"
 #include "lab/app/open/home_drills.h"
 #include "lab/app/open/open.h"
 #include "lab/base/files/alloc.h"
+#include "lab/course/incident/play/program_prompt.h"
 #include "lab/screens/on_call/draw.h"
 
 #define SLICE_EVENTS 20000
@@ -196,6 +198,32 @@ static void sync_stage(struct model *model)
     }
 }
 
+/* The editor waits while the console asks a question or applies a change. */
+static struct session *on_call_get_editor_session(const struct model *model)
+{
+    const struct on_call *call = on_call_of(model);
+    if (!call->oncall || call->stage != ONCALL_WORKING ||
+        oncall_prompt_state(call->oncall) != ONCALL_PROMPT_COMMAND)
+        return NULL;
+    return oncall_shell_session(call->oncall);
+}
+
+static void on_call_submit_to_editor(struct model *model, const char *line)
+{
+    struct on_call *call = on_call_of(model);
+    if (!oncall_submit_line(call->oncall, line))
+        text_add(&TEXT_CLEARED(call->typeahead), line);
+
+    const struct oncall_entry last =
+        oncall_entry(call->oncall, oncall_entry_count(call->oncall) - 1);
+    on_call_sync_screen(model);
+    if (file_editor_is_open(model) && last.kind == ONCALL_REJECTED)
+        model_tell(model, "%s", last.text);
+}
+
+static const struct file_editor_console on_call_editor_console = {
+    .get_session = on_call_get_editor_session, .submit = on_call_submit_to_editor};
+
 void on_call_sync_screen(struct model *model)
 {
     struct on_call *call = on_call_of(model);
@@ -203,6 +231,7 @@ void on_call_sync_screen(struct model *model)
         return;
     oncall_chat_run_queued(call->oncall);
     sync_stage(model);
+    file_editor_sync(model, &on_call_editor_console);
     uint32_t transcript_count = call->oncall ? oncall_entry_count(call->oncall) : 0;
     if (transcript_count == call->transcript_count || model->screen != PLACE_CONSOLE)
         return;

@@ -33,6 +33,7 @@ uint32_t drill_check(const char *folder, unsigned seeds, enum language language,
 /* --- Playing ---------------------------------------------------------------------------------- */
 
 struct drill;
+struct shell_editor;
 
 /* Opens a drill by name or path, ready for the first line. On failure, returns NULL and writes the
  * reason to `error_text`. */
@@ -78,6 +79,11 @@ enum drill_enter {
 enum drill_enter drill_next_enter(const struct drill *drill);
 /* Presses Enter on an empty line. `line` receives the text for the input field, or "". */
 void drill_press_enter(struct drill *drill, struct text *line);
+void drill_show_hint(struct drill *drill);
+/* Returns false and appends nothing unless the hint for the present state has been shown. */
+bool drill_append_shown_hint(const struct drill *drill, struct text *to);
+/* Returns true if the next command only changes one file, and gives that file's new text. */
+bool drill_preview_edit(const struct drill *drill, struct shell_editor *edit);
 
 /* --- What the screen shows -------------------------------------------------------------------- */
 

@@ -224,7 +224,9 @@ static void drill_next_command_add(const struct drill *drill, struct text *line)
     drill_advice_host_add(drill, &TEXT_CLEARED(host));
     drill_expand(drill, &TEXT_CLEARED(command), drill->advice.command);
     size_t prefix = strpbrk(command, "|&;<>$") ? 0 : drill_redis_cli_prefix(drill, host, command);
-    if (shell_is_asking(shell) && !drill_advises(drill, "undo"))
+    if (shell_is_editing(shell))
+        text_add(line, shell->editor.is_modified && drill->repeats < 2 ? "wq" : "q!");
+    else if (shell_is_asking(shell) && !drill_advises(drill, "undo"))
         text_add(line, "yes");
     else if (!is_builtin && shell_in_redis_cli(shell))
         text_add(line, prefix ? command + prefix : "exit");
@@ -278,6 +280,25 @@ void drill_show_hint(struct drill *drill)
         text_printf(&text, DRILL_TR(drill, "Next command: `%s`", "다음 명령: `%s`"), command);
     transcript_add(drill->console, ONCALL_HINT, hint);
     drill->hinted = drill->advice.name;
+}
+
+bool drill_append_shown_hint(const struct drill *drill, struct text *to)
+{
+    if (strcmp(drill->hinted, drill->advice.name) != 0)
+        return false;
+    drill_item_add(drill, to, DRILL_SECTION_HINTS, drill->advice.name);
+    return true;
+}
+
+bool drill_preview_edit(const struct drill *drill, struct shell_editor *edit)
+{
+    char host[NAME_BYTES], command[LINE_MAX_BYTES];
+    if (*shell_prompt(drill_shell(drill)) && !shell_is_editing(drill_shell(drill)))
+        return false;
+
+    drill_advice_host_add(drill, &TEXT_CLEARED(host));
+    drill_expand(drill, &TEXT_CLEARED(command), drill->advice.command);
+    return shell_preview_edit(drill_world(drill), host, command, edit);
 }
 
 void drill_press_enter(struct drill *drill, struct text *line)

@@ -208,7 +208,6 @@ bool drill_validate_text(const struct drill *drill, const char *text, struct err
 void drill_refresh(struct drill *drill); /* Ticks the steps and chooses the advice. */
 bool drill_in_progress(const struct drill *drill);
 bool drill_advises(const struct drill *drill, const char *command);
-void drill_show_hint(struct drill *drill);
 
 /* --- traffic.c, verdict.c --------------------------------------------------------------------- */
 

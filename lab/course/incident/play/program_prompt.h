@@ -7,6 +7,8 @@
 
 struct oncall;
 
+/* Returns the session whose shell reads the lines, for the editor. */
+struct session *oncall_shell_session(const struct oncall *oncall);
 /* Returns redis-cli's prompt or a program's question, or "" if the shell reads the line. */
 const char *oncall_program_prompt(const struct oncall *oncall);
 /* Returns true while the lines so far do not form a whole command. */

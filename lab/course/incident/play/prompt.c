@@ -469,6 +469,11 @@ const char *oncall_host(const struct oncall *oncall)
     return session_host(oncall->session);
 }
 
+struct session *oncall_shell_session(const struct oncall *oncall)
+{
+    return oncall->session;
+}
+
 const char *oncall_program_prompt(const struct oncall *oncall)
 {
     return shell_prompt(session_shell(oncall->session));

@@ -9,8 +9,7 @@ static const struct program_alternative {
     const char *programs, *command;
     bool is_lab_command;
 } program_alternatives[] = {
-    {"vi vim nvim nano emacs ed view sudoedit code gedit",
-     "sed -i 's/OLD/NEW/' FILE, echo 'LINE' >> FILE, cat FILE", false},
+    {"nvim emacs ed view code gedit", "nano FILE, vi FILE", false},
     {"redis-server nohup", "systemctl start redis-server", false},
     {"redis-sentinel", "systemctl start redis-sentinel", false},
     {"apt apt-get dpkg yum dnf brew snap make", "systemctl status redis-server", false},

@@ -47,6 +47,8 @@ bool shell_next(struct shell *shell, struct text *line)
     if (step_is_pending(shell))
         return !shell_is_asking(shell);
     shell_cancel_step(shell);
+    if (shell_editor_finish_command(shell))
+        return false;
     while (*at && *at == (shell->failed ? '&' : '|'))
         at = pipeline_end(at + 2);
     at += list_operator_bytes(at);

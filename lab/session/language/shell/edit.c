@@ -36,7 +36,7 @@ static void edit_reject_host(struct job *job)
 }
 
 /* Reads the file. Returns false if the job has ended with an error. */
-static bool edit_open(struct job *job, const char *name, bool may_create, struct text *text)
+bool edit_open(struct job *job, const char *name, bool may_create, struct text *text)
 {
     char path[COMMAND_BYTES];
     if (!job->machine) {
@@ -140,8 +140,10 @@ static struct edit_range edit_find_change(const char *old, const struct text *ed
 }
 
 /* Ends the job with the command that turns `old` into `edited`. */
-static void edit_save(struct job *job, const char *name, const char *old, const struct text *edited)
+void edit_save(struct job *job, const char *name, const char *old, const struct text *edited)
 {
+    shell_editor_record_preview(job, name, old, edited);
+
     struct shell_upload *upload = &job->shell->upload;
     job_resolve_path(job, name, &TEXT_CLEARED(upload->path));
     if (edited->cut || edited->used > TEXT_FILE_BYTES_MAX) {

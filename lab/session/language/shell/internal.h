@@ -114,6 +114,11 @@ bool field_filter_parse(const struct job *job, struct shell_filter *filter);
 void field_filter_apply(const struct shell_filter *filter, struct line *lines, size_t count,
                         struct text *text);
 
+/* --- edit.c ----------------------------------------------------------------------------------- */
+
+bool edit_open(struct job *job, const char *name, bool may_create, struct text *text);
+void edit_save(struct job *job, const char *name, const char *old, const struct text *edited);
+
 /* --- sed.c ------------------------------------------------------------------------------------ */
 
 bool sed_parse(const struct job *job, struct shell_filter *sed);

@@ -473,6 +473,7 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
                       .world = world,
                       .language = language,
                       .machine = component_find(world, shell->host)};
+    const bool edits = shell_is_editing(shell) && !step_is_pending(shell);
     const bool resumes = shell_is_asking(shell) || (step_is_pending(shell) && !*line);
     if (shell->failed)
         job.previous_status = shell->exit_status ? shell->exit_status : 1;
@@ -488,7 +489,10 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
     shell->clears_screen = shell->follows = false;
     shell->delay_ns = shell->exit_status = 0;
     snprintf(shell->line, sizeof shell->line, "%s", line);
-    if (resumes) {
+    if (edits) {
+        shell_cancel_step(shell);
+        shell_editor_read_line(&job, is_valid_utf8_line(line) ? line : "");
+    } else if (resumes) {
         step_resume(&job, line);
     } else {
         shell_cancel_step(shell);

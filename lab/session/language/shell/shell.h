@@ -6,6 +6,7 @@
 #define LAB_SESSION_LANGUAGE_SHELL_SHELL_H
 
 #include "lab/session/language/language.h"
+#include "lab/session/language/shell/editor.h"
 #include "lab/session/language/shell/reader.h"
 
 #define FILTERS_MAX   8
@@ -96,6 +97,7 @@ struct shell {
     const char *(*next_history_line)(const void *owner, uint32_t *cursor);
     const void *owner;
     struct shell_reader reader;
+    struct shell_editor editor;
 
     /* The result of reading the last line. */
     enum shell_action action;

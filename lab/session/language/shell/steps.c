@@ -79,13 +79,17 @@ bool shell_is_blocked(struct shell *shell, const struct world *world)
 
 bool shell_is_asking(const struct shell *shell)
 {
-    return step_is_pending(shell) && shell->step.question;
+    if (step_is_pending(shell))
+        return shell->step.question != NULL;
+    return shell_is_editing(shell);
 }
 
 const char *shell_prompt(const struct shell *shell)
 {
     if (shell->reader.is_incomplete)
         return "> ";
+    if (shell_is_editing(shell))
+        return SHELL_EDITOR_PROMPT;
     return shell_is_asking(shell) ? shell->step.question : shell->redis.prompt;
 }
 
@@ -102,6 +106,7 @@ void shell_discard_input(struct shell *shell)
 void shell_interrupt(struct shell *shell)
 {
     shell->remote_machine = 0;
+    shell->editor.is_open = false;
     shell_cancel_step(shell);
     shell->redis = (struct redis_connection){0};
     shell->rest[0] = 0;

@@ -209,7 +209,7 @@ static void the_check_names_each_problem_with_its_position(void **state)
         {"event e\nrun 1d", "world.lab:9:5: "},
         {"event e\nrewind 0s", "world.lab:9:1: "},
         {"variant v passes", ":8:1: `passes` does not hold"},
-        {"variant v fails\n$ vi x", ":9:1: the console refuses"},
+        {"variant v fails\n$ emacs x", ":9:1: the console refuses"},
         {"variant v fails\n$ redis-cli ping\nsign OK", ":10:1: `sign` does not hold"},
         {"mistake x r.keys > 5", ":8:1: no variant makes the mistake `x`"},
         {"", ":4:1: Enter alone does not finish"},

@@ -137,7 +137,7 @@ static void expansions_match_bash_within_their_limits(void **state)
         {"redis-cli del $KEY", "!Only *"},
         {"cat <<EOF", "!Only these redirections*"},
         {"redis-cli info > out", "!Only these redirections*"},
-        {"sudo vi /etc/redis/redis.conf", "!`vi` is not simulated. Use: sed -i*"},
+        {"sudo emacs /etc/redis/redis.conf", "!`emacs` is not simulated. Use: nano*"},
         {"redis-server s.conf --sentinel", "!*systemctl start redis-sentinel"},
         {"systemclt status", "!*Did you mean `systemctl`?"}};
     (void)state;
