@@ -1,41 +1,96 @@
 // A drill on a phone, by touch alone.
 import assert from 'node:assert/strict';
 import {TALL_PHONE, until} from './browser.mjs';
-import {findWords, tapWords, waitForWords} from './touch.mjs';
+import {findWords, readState, tapWords, waitForWords} from './touch.mjs';
 
 const MAX_TAPS = 40;
+const HEIGHT_ABOVE_KEYBOARD = 480;
 // "Skip ahead" is left out, so the story also checks that the clock runs by itself.
-const MAIN_LABELS = ['Show a hint', 'Show the command', 'Run the command', 'Wait', 'Test your work', 'See the runbook'];
+const MAIN_LABELS = ['Show a hint', 'Show the command', 'Show the edit', 'Save and close', 'Run the command', 'Wait', 'Test your work', 'See the runbook'];
+
+async function tapUntilRunbook(tab) {
+  const findMainLabel = async () => {
+    const found = await Promise.all(MAIN_LABELS.map(label => findWords(tab, label)));
+    return MAIN_LABELS.find((_, index) => found[index]?.top > TALL_PHONE.viewport.height * 0.75);
+  };
+  let previous = '';
+  for (let taps = 0; previous !== 'See the runbook'; taps++) {
+    assert.ok(taps < MAX_TAPS, await tab.text());
+    // The rewrite ends by itself, so "Wait" could be gone before a tap arrives.
+    previous = await until(async () => {
+      const label = await findMainLabel();
+      return label !== previous && label !== 'Wait' && label;
+    }, () => tab.text());
+    const {width, height} = await tapWords(tab, previous);
+    assert.ok(width >= 44 && height >= 44, `${previous} has ${width}x${height} px`);
+    assert.equal(await tab.page.locator('#field input:focus').count(), 0, 'the keyboard opened by itself');
+  }
+}
+
+/** Shortens the page as a keyboard does, and checks that the instruction and the input are both in view. */
+async function openKeyboard(tab) {
+  const {page} = tab, {headline} = (await readState(tab)).field;
+  await page.tap('#field input');
+  await page.setViewportSize({...TALL_PHONE.viewport, height: HEIGHT_ABOVE_KEYBOARD});
+  await until(async () => {
+    const [instruction, input] = await Promise.all(['#instruction', '#field input'].map(name => page.locator(name).boundingBox()));
+    return instruction?.y >= 0 && instruction.y + instruction.height <= input.y && input.y + input.height <= HEIGHT_ABOVE_KEYBOARD;
+  }, () => 'the instruction or the input is out of view');
+  assert.ok((await page.textContent('#instruction')).startsWith(headline.replaceAll('`', '')));
+}
+
+async function closeKeyboard(tab) {
+  await tab.page.setViewportSize(TALL_PHONE.viewport);
+  await tab.page.locator('#instruction').waitFor({state: 'hidden'});
+}
 
 export default {
   async 'drill: a finger turns on the AOF at 390x844, copies one step, and the pass is stored'({open, profile}) {
     const phone = {...TALL_PHONE, permissions: ['clipboard-read', 'clipboard-write']};
     const tab = await open('#drill=aof', await profile(phone));
-    const findMainLabel = async () => {
-      const found = await Promise.all(MAIN_LABELS.map(label => findWords(tab, label)));
-      return MAIN_LABELS.find((_, index) => found[index]?.top > phone.viewport.height * 0.75);
-    };
     for (const label of ['Show a hint', 'Show the command', 'Run the command']) await tapWords(tab, label);
     await tab.shows('appendonlydir');
     await tapWords(tab, 'Undo');
     await until(async () => !(await tab.text()).includes('appendonlydir'), () => tab.text());
-    let previous = '';
-    for (let taps = 0; previous !== 'See the runbook'; taps++) {
-      assert.ok(taps < MAX_TAPS, await tab.text());
-      // The rewrite ends by itself, so "Wait" could be gone before a tap arrives.
-      previous = await until(async () => {
-        const label = await findMainLabel();
-        return label !== previous && label !== 'Wait' && label;
-      }, () => tab.text());
-      const {width, height} = await tapWords(tab, previous);
-      assert.ok(width >= 44 && height >= 44, `${previous} has ${width}x${height} px`);
-      assert.equal(await tab.page.locator('#field input:focus').count(), 0, 'the keyboard opened by itself');
-    }
+    await tapUntilRunbook(tab);
     await waitForWords(tab, 'read its state');
     await tapWords(tab, 'Copy');
     await until(async () => /^redis-cli INFO server persistence\n?$/.test(await tab.page.evaluate(() => navigator.clipboard.readText())), () => tab.text());
     await tab.isAt('#drill=aof');
     await tab.page.tap('#more');
     assert.match(await tab.exported(), /topic="drill" subject="aof"/);
+  },
+
+  async 'drill: a finger edits the site and finishes upgrade at 390x844, and the instruction stays above a keyboard'({open, profile}) {
+    const tab = await open('#drill=upgrade', await profile(TALL_PHONE)), {page} = tab;
+    const waitForInput = pattern => until(async () => pattern.test(await page.inputValue('#field input')), () => tab.text());
+    await waitForWords(tab, 'Show a hint');
+    await openKeyboard(tab);
+    await page.keyboard.insertText('nano /etc/nginx/sites-enabled/default');
+    await closeKeyboard(tab);
+    await page.tap('#field button');
+    await waitForInput(/^upstream/);
+
+    const line = await page.evaluate(async () => {
+      const {terminal, grid, rowText} = await import('./main/terminal.js'), {left, top, width, height} = grid();
+      const row = Array.from({length: terminal.rows}, (_, index) => rowText(index)).findLastIndex(text => text.includes('proxy_pass'));
+      return {x: left + 20 * width, y: top + (row + 0.5) * height};
+    });
+    await page.touchscreen.tap(line.x, line.y);
+    await waitForInput(/proxy_pass/);
+    await openKeyboard(tab);
+    for (const header of ['Upgrade $http_upgrade', 'Connection "upgrade"']) {
+      await page.keyboard.press('Enter');
+      await waitForInput(/^ +$/);
+      await page.keyboard.insertText(`proxy_set_header ${header};`);
+      await until(async () => (await readState(tab)).field.text.includes(header), () => tab.text());
+    }
+    await closeKeyboard(tab);
+    for (const label of ['Save', 'Close', 'Show a hint', 'Show the command', 'Run the command']) await tapWords(tab, label);
+    await tab.shows('✓▶'); // The typed lines alone have completed the first step.
+
+    await tapUntilRunbook(tab);
+    await page.tap('#more');
+    assert.match(await tab.exported(), /topic="drill" subject="upgrade"/);
   },
 };

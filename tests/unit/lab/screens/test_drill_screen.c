@@ -4,6 +4,7 @@
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
+#include "lab/app/file_editor/editor.h"
 #include "lab/app/search/search.h"
 #include "lab/page_bridge.h"
 #include "lab/screens/lesson/flow/save.h"
@@ -39,7 +40,7 @@ static void check_drill_sizes(struct lab *lab)
         model_set_language(&lab->model, (enum language)(i / 4));
         page_resize(lab, sizes[i % 4][0], sizes[i % 4][1]);
         page_assert_nothing_cut(lab);
-        if (lab->model.screen != &drill_screen)
+        if (lab->model.screen != &drill_screen || file_editor_is_open(&lab->model))
             continue;
         assert_in_range(lab->canvas.cursor_row, 0, lab->canvas.rows - 3);
         if (!lab->canvas.phone)
@@ -79,7 +80,7 @@ static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state
         press(lab, KEY_CODE_ENTER);
         for (int taps = 0; lab->model.screen == &drill_screen; taps++) {
             assert_true(taps < MAX_DRILL_TAPS);
-            if (checked != view->caption.name)
+            if (checked != view->caption.name || file_editor_is_open(&lab->model))
                 check_drill_sizes(lab);
             checked = view->caption.name;
             tap(lab, spot_key("Enter"));
