@@ -137,7 +137,9 @@ void front_rest(struct world *world, uint32_t id, uint32_t front, bool looks)
     struct front *f = front_at(world, b, front);
     f->state = FRONT_IDLE;
     f->flags = (uint16_t)(f->flags | FRONT_KEPT);
-    timeouts_await_request(world, id, front);
+    if (b->nginx.is_active || f->old_workers != 0 ||
+        parameter_get(world, id, BALANCER_CLIENT_KEEPALIVE_TIMEOUT) != UINT64_MAX)
+        timeouts_await_request(world, id, front);
     if ((f->flags & (FRONT_COUNTED | FRONT_UPSTREAM)) != 0)
         limits_leave(world, id, front);
     if (b->nginx.room != 0)

@@ -59,7 +59,8 @@ static void relay_release_server(struct world *world, uint32_t id, uint32_t fron
     front_timer_stop(world, f);
     f->back = 0;
     f->state = FRONT_FLUSHES;
-    peer_note_success(world, id, f);
+    if (balancer_of(world, id)->backends[f->server - 1].fails != 0)
+        peer_note_success(world, id, f);
     back_rest(world, id, back);
     if (f->buffer == 0)
         answer_over(world, id, front);
