@@ -101,6 +101,17 @@ class Chats(unittest.TestCase):
         run(chat(STOMP + REDIS + AUDIT, 3), TALK)
         run(chat(STOMP + KAFKA + AUDIT, 2), TALK)
 
+    def test_a_relay_uses_rabbitmq(self) -> None:
+        files = chat(STOMP.replace("enableSimpleBroker", "enableStompBrokerRelay"), 2)
+        files["compose.yaml"] += "  mq: {image: rabbitmq}\n"
+        run(files, TALK + "kill mq\nrun 1s\nmark down\nrun 3s\nexpect talk.deliveries.since == 0\n"
+                          "expect web.failed.since == 0\n")
+
+    def test_an_invalid_host_does_not_end_a_review(self) -> None:
+        site = f"location / {{ {PASS} {UPGRADE} proxy_set_header Host $host; }}"
+        report = outage(chat(STOMP, 1, site), "review", "--all", "--load", "2/s")
+        self.assertIn("rejects with 400", report)
+
     def test_simple_brokers_need_a_bus(self) -> None:
         for source, replicas, expected in (
                 ("", 2, ["high"]), ("", 1, []), (REDIS, 2, []), (KAFKA, 2, ["question"])):

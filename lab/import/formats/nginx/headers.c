@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "lab/import/common/project.h"
 #include "lab/import/formats/nginx/nginx.h"
 #include "sim/balancer/forwarding.h"
 #include "sim/nginx_conf/values.h"
@@ -145,10 +146,11 @@ struct nginx_handshake nginx_site_handshake(const struct nginx_site *site,
     return handshake;
 }
 
-static void write_forwarded_host(FILE *to, const char *parameter, const struct nginx_conf *conf,
+static void write_forwarded_host(FILE *to, const char *parameter, const struct nginx_site *site,
                                  const struct nginx_directive *pass, enum forwarded_host host,
                                  const struct nginx_app *app)
 {
+    const struct nginx_conf *conf = &site->file.conf;
     const struct nginx_forwarded sent = forward_browser_handshake(conf, pass);
     if (host == FORWARDED_HOST_CLIENT || sent.is_uncertain)
         return;
@@ -163,7 +165,23 @@ static void write_forwarded_host(FILE *to, const char *parameter, const struct n
     /* Other servers accept names that Tomcat rejects. */
     const bool is_invalid =
         host == FORWARDED_HOST_INVALID && (app->is_spring || sent.host.count != 1);
-    fprintf(to, " %s=%s", parameter, is_invalid ? "invalid" : "other");
+    if (!is_invalid) {
+        fprintf(to, " %s=other", parameter);
+        return;
+    }
+
+    /* A review would lose all of its findings if no request succeeded. */
+    struct import *import = site->file.import;
+    if (import->project)
+        import_note(import,
+                    tr(import->language,
+                       "nginx forwards a Host header that Tomcat rejects with 400 (%s:%u), which "
+                       "the model ignores. Use `proxy_set_header Host $host;` exactly once.",
+                       "nginx가 전달하는 Host 헤더는 Tomcat이 400으로 거절하지만(%s:%u) 모델에는 "
+                       "반영하지 않았습니다. `proxy_set_header Host $host;`를 한 번만 적으세요."),
+                    path_base(pass->file), pass->line);
+    else
+        fprintf(to, " %s=invalid", parameter);
 }
 
 void nginx_write_headers(FILE *to, const struct nginx_site *site, const struct nginx_route *route,
@@ -176,7 +194,7 @@ void nginx_write_headers(FILE *to, const struct nginx_site *site, const struct n
 
     const struct nginx_handshake handshake = nginx_site_handshake(site, route, app->ws_path);
     const struct forwarding forwarding = forwarding_of_conf(conf, pass, handshake.pass, "/");
-    write_forwarded_host(to, "http_host", conf, pass, forwarding.http_host, app);
+    write_forwarded_host(to, "http_host", site, pass, forwarding.http_host, app);
     if (handshake.is_uncertain) {
         import_assume_setting(site->file.import, "ws_upgrade", "%s",
                               tr(site->file.import->language,
@@ -187,7 +205,7 @@ void nginx_write_headers(FILE *to, const struct nginx_site *site, const struct n
         return;
     }
 
-    write_forwarded_host(to, "ws_host", conf, handshake.pass, forwarding.ws_host, app);
+    write_forwarded_host(to, "ws_host", site, handshake.pass, forwarding.ws_host, app);
     if (!handshake.has_upgrade)
         fputs(" ws_upgrade=no", to);
     if (!handshake.has_connection)

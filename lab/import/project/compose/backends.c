@@ -330,13 +330,10 @@ static void find_spring_backends(struct compose *compose, struct compose_service
     static const struct {
         enum spring_feature feature;
         unsigned backend;
-    } clients[] = {{FEATURE_REDIS_TEMPLATE, REDIS},
-                   {FEATURE_REDISSON, REDIS},
-                   {FEATURE_KAFKA_TEMPLATE, KAFKA},
-                   {FEATURE_KAFKA_LISTENER, KAFKA},
-                   {FEATURE_RABBIT_TEMPLATE, RABBIT},
-                   {FEATURE_RABBIT_LISTENER, RABBIT},
-                   {FEATURE_MONGO, MONGO}};
+    } clients[] = {{FEATURE_REDIS_TEMPLATE, REDIS},   {FEATURE_REDISSON, REDIS},
+                   {FEATURE_KAFKA_TEMPLATE, KAFKA},   {FEATURE_KAFKA_LISTENER, KAFKA},
+                   {FEATURE_RABBIT_TEMPLATE, RABBIT}, {FEATURE_RABBIT_LISTENER, RABBIT},
+                   {FEATURE_BROKER_RELAY, RABBIT},    {FEATURE_MONGO, MONGO}};
     const struct properties *properties = &service->spring->properties;
     /* The database comes first among the calls, and standard keys before the app's own. */
     for (unsigned pass = 0; pass < 3; pass++) {
