@@ -207,6 +207,8 @@ bool pipeline_parse_rest(struct job *job, const char *rest, bool remote)
 bool pipeline_parse(struct job *job, const char *line, bool remote)
 {
     const char *rest = shell_split(&job->words, line);
+    if (!remote)
+        job->shell->kill_at_ns = 0;
     skip_plain_sudo(job);
     return (!rest || parse_redirection(job)) && pipeline_parse_rest(job, rest, remote);
 }

@@ -2,6 +2,7 @@
 #include "lab/session/language/shell/internal.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "lab/base/words/words.h"
@@ -278,9 +279,33 @@ static void run_sudo(struct job *job, unsigned hops)
     job_run(job, hops + 1);
 }
 
+static void run_timeout(struct job *job, unsigned hops)
+{
+    struct shell *shell = job->shell;
+    char *unit;
+    const unsigned long seconds = strtoul(job_word(job, 1), &unit, 10);
+    if (job->words.count < 3 || seconds == 0 || seconds > 86400 ||
+        (*unit && strcmp(unit, "s") != 0)) {
+        job_reject(job, "Usage: timeout SECONDS COMMAND", "사용법: timeout SECONDS COMMAND", NULL,
+                   NULL);
+        return;
+    }
+
+    const uint64_t limit_ns = seconds * SECOND_NS;
+    job_skip(job, 2);
+    job_run(job, hops + 1);
+    shell->kill_at_ns = job->world->now_ns + limit_ns;
+
+    if (shell->action == SHELL_PRINT && shell->delay_ns > limit_ns) {
+        shell->delay_ns = limit_ns;
+        shell->output[0] = 0;
+        shell->failed = true;
+    }
+}
+
 static void job_run(struct job *job, unsigned hops)
 {
-    if (!word_listed(job_word(job, 0), "ssh sudo watch sh bash for while until if") &&
+    if (!word_listed(job_word(job, 0), "ssh sudo timeout watch sh bash for while until if") &&
         !job_expand(job))
         return;
     resolve_program_name(job);
@@ -299,6 +324,8 @@ static void job_run(struct job *job, unsigned hops)
         run_ssh(job, hops);
     } else if (strcmp(name, "watch") == 0) {
         run_watch(job, hops);
+    } else if (strcmp(name, "timeout") == 0) {
+        run_timeout(job, hops);
     } else if (word_listed(name, "sudo su")) {
         run_sudo(job, hops);
     } else if (strcmp(name, "history") == 0 && job->shell->next_history_line) {

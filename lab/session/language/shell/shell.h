@@ -104,6 +104,7 @@ struct shell {
     char line[COMMAND_BYTES];
     char output[2048]; /* With SHELL_EXECUTE, a remark to print before the output, or "". */
     uint64_t delay_ns;
+    uint64_t kill_at_ns; /* When `timeout` ends the command, or 0. */
     /* The host of an `ssh HOST`, which shell_complete_login logs in to once it has responded. */
     char login[NAME_BYTES];
     struct shell_filter filters[FILTERS_MAX];

@@ -69,6 +69,11 @@ bool shell_is_blocked(struct shell *shell, const struct world *world)
     struct shell_step *step = &shell->step;
     if (!step->timeout_ns || shell->failed || shell->action == SHELL_REJECT)
         return false;
+    if (shell->kill_at_ns && world->now_ns >= shell->kill_at_ns) {
+        shell_cancel_step(shell);
+        shell->failed = true;
+        return false;
+    }
     if (!step->deadline_ns)
         step->deadline_ns = world->now_ns + step->timeout_ns;
     if (world->now_ns >= step->deadline_ns || !step_can_run(step, world) ||
