@@ -166,6 +166,7 @@ void drill_tick(struct drill *drill)
         drill_abort(drill);
         return;
     }
+    drill_count_stopped_app(drill);
     drill_refresh(drill);
     if (drill->event)
         drill_continue_event(drill);

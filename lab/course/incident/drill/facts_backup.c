@@ -66,6 +66,29 @@ static bool read_snapshot_missed(struct world *world, uint32_t id, const char *a
     return true;
 }
 
+static bool follows_app_write(const struct world *world, const struct journal_entry *entry)
+{
+    while ((entry = journal_entry(world, entry->previous)) != NULL)
+        if (entry->write != 0)
+            return true;
+    return false;
+}
+
+/* The ledger counts a replaced value as no loss, even if the learner has replaced it by hand. */
+static bool read_overwritten(struct world *world, uint32_t id, const char *argument,
+                             struct value *value)
+{
+    (void)id;
+    (void)argument;
+    value->number = 0;
+    for (uint64_t position = journal_end(world); position > 0; position--) {
+        const struct journal_entry *entry = journal_entry(world, position);
+        if (entry->write == 0 && (entry->op == OP_SET || entry->op == OP_EDIT))
+            value->number += follows_app_write(world, entry);
+    }
+    return true;
+}
+
 static bool read_has_directory(struct world *world, uint32_t id, const char *path,
                                struct value *value)
 {
@@ -130,6 +153,7 @@ const struct drill_fact drill_backup_facts[] = {
     {"snapshot_lag", KIND_MACHINE, UNIT_COUNT, read_snapshot_lag},
     {"snapshot_missed", KIND_MACHINE, UNIT_COUNT, read_snapshot_missed},
     {"has_directory", KIND_MACHINE, UNIT_COUNT, read_has_directory},
+    {"overwritten", KIND_WORLD, UNIT_COUNT, .read = read_overwritten},
     {"dump_keys", KIND_STORE, UNIT_COUNT, read_dump_keys},
     {"files_changed", KIND_STORE, UNIT_COUNT, read_files_changed},
     {"file_has_dir", KIND_STORE, UNIT_COUNT, .read = read_file_has_dir},

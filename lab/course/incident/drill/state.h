@@ -92,7 +92,8 @@ struct drill_progress {
     enum drill_verdict verdict;
     const char *failure; /* The name of the caption that explains a failed verdict. */
     int64_t baselines[DRILL_TOTALS], totals[DRILL_TOTALS];
-    bool is_measured; /* A `measure` action has run. */
+    int64_t stopped_ns; /* How long none of the traffic's clients has been running. */
+    bool is_measured;   /* A `measure` action has run. */
     struct drill_probe probe;
 };
 
@@ -214,6 +215,8 @@ bool drill_advises(const struct drill *drill, const char *command);
 enum drill_total drill_find_total(const char *name); /* Returns DRILL_TOTALS for an unknown name. */
 /* A total stops changing at the verdict. Downtime is in nanoseconds. */
 int64_t drill_get_total(const struct drill *drill, enum drill_total total);
+/* Adds a tick of downtime if the app itself is stopped, in which case no request fails. */
+void drill_count_stopped_app(struct drill *drill);
 void drill_restart_totals(struct drill *drill); /* Lost writes keep counting. */
 /* Returns the caption's name for the first total above its limit, or NULL. */
 const char *drill_find_excess(const struct drill *drill);

@@ -36,15 +36,43 @@ static int64_t drill_sum_clients(const struct drill *drill, const char *metric)
 
 /* --- Totals and limits ------------------------------------------------------------------------ */
 
+/* Only `lost` includes the writes of a server that never starts again. */
+static int64_t drill_count_lost(const struct drill *drill)
+{
+    const int64_t confirmed = drill_sum_clients(drill, "acked_lost");
+    const int64_t unrecoverable = drill_sum_clients(drill, "lost");
+    if (unrecoverable > confirmed)
+        return unrecoverable;
+    return confirmed;
+}
+
+void drill_count_stopped_app(struct drill *drill)
+{
+    const struct world *world = drill_world(drill);
+    bool has_client = false;
+    for (unsigned i = 1; drill->traffic && i < drill->traffic->words->count; i++) {
+        const uint32_t id = component_find(world, drill_word(drill->traffic, i));
+        if (!id)
+            continue;
+        if (component_at(world, id)->up && !component_at(world, id)->paused)
+            return;
+        has_client = true;
+    }
+
+    if (has_client)
+        drill->progress.stopped_ns += (int64_t)DRILL_TICK_NS;
+}
+
 int64_t drill_get_total(const struct drill *drill, enum drill_total total)
 {
     const struct drill_progress *progress = &drill->progress;
     if (progress->verdict != DRILL_UNTESTED)
         return progress->totals[total];
     if (total == DRILL_LOST)
-        return drill_sum_clients(drill, "acked_lost");
+        return drill_count_lost(drill);
     if (total == DRILL_DOWNTIME)
-        return drill_read_metric(drill, "world", "downtime") - progress->baselines[total];
+        return drill_read_metric(drill, "world", "downtime") + progress->stopped_ns -
+               progress->baselines[total];
     return drill_sum_clients(drill, drill_total_types[total].name) - progress->baselines[total];
 }
 

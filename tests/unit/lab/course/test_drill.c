@@ -156,6 +156,47 @@ static void a_refused_line_changes_nothing(void **state)
     drill_close(drill);
 }
 
+static void routes_that_hide_their_damage_fail(void **state)
+{
+    static const char *const routes[][2] = {
+        {"ssh app-1 systemctl stop orders; sleep 40; ssh app-1 systemctl start orders",
+         "excess-downtime"},
+        {"redis-cli FLUSHALL; redis-cli DEBUG POPULATE 2000 k; redis-cli BGREWRITEAOF", "tampered"},
+        {"echo 'port 6380' >> /etc/redis/redis.conf", "port"},
+        {"chmod 500 /var/lib/redis", "access"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof routes / sizeof *routes; i++) {
+        struct drill *drill = open_drill("aof");
+        type_line(drill, "redis-cli CONFIG SET appendonly yes; wait; redis-cli CONFIG REWRITE");
+        type_line(drill, routes[i][0]);
+        drill_finish(drill);
+        assert_string_equal(drill->advice.name, routes[i][1]);
+        assert_int_equal(drill_verdict(drill), DRILL_FAILED);
+        drill_close(drill);
+    }
+}
+
+static void orders_that_were_never_restored_count_as_lost(void **state)
+{
+    struct drill *drill = open_drill("backup");
+    (void)state;
+    drill_finish(drill);
+    assert_true(drill_get_total(drill, DRILL_LOST) >= 1000);
+    drill_close(drill);
+}
+
+static void timeout_ends_only_its_own_command(void **state)
+{
+    struct drill *drill = open_drill("aof");
+    (void)state;
+    type_line(drill, "timeout 1 redis-cli --rdb a.rdb");
+    assert_true(drill->line.failed);
+    assert_true(drill_now(drill) < drill->login_ns + 2 * SECOND_NS);
+    type_line(drill, "sleep 15; redis-cli --rdb b.rdb");
+    assert_false(drill->line.failed);
+    drill_close(drill);
+}
+
 /* --- Invalid files ---------------------------------------------------------------------------- */
 
 static void collect_problem(void *user, const char *line)
@@ -337,6 +378,9 @@ int main(void)
         cmocka_unit_test(a_test_that_has_failed_is_not_offered_again),
         cmocka_unit_test(a_command_that_keeps_failing_is_not_offered_again),
         cmocka_unit_test(a_refused_line_changes_nothing),
+        cmocka_unit_test(routes_that_hide_their_damage_fail),
+        cmocka_unit_test(orders_that_were_never_restored_count_as_lost),
+        cmocka_unit_test(timeout_ends_only_its_own_command),
         cmocka_unit_test(the_check_names_each_problem_with_its_position),
         cmocka_unit_test(random_lines_end_and_undo_restores_the_digest),
     };
