@@ -7,6 +7,8 @@
  */
 #include "lab/course/brief/internal.h"
 
+#include "lab/course/cheats/cheats.h"
+
 enum rule {
     RULE_NO_LESS,
     RULE_NO_MORE,
@@ -14,25 +16,6 @@ enum rule {
     RULE_SAME_IF_EXPLICIT, /* Only if world.lab sets it explicitly. */
     RULE_STAYS_ON
 };
-
-static const struct {
-    enum rule rule;
-    const char *keys;
-} rules[] = {
-    {RULE_NO_LESS,
-     "service external work startup accept_cost message_cost delivery_cost request_cost "
-     "statement_cost query_time in_transaction response calls_value conn_memory base_heap "
-     "base_memory thread_memory connection_memory alloc gc_pause_base gc_pause_per_mb cold "
-     "connection_leak http_conn_memory"},
-    {RULE_NO_MORE, "recovery_speed"},
-    {RULE_SAME_IF_EXPLICIT, "service_distribution calls_op calls_keys table"},
-    {RULE_SAME, "calls_optional"},
-    {RULE_STAYS_ON, "sessions calls gc"}};
-
-/* Prices cover only cores and memory, so these other host settings must match the brief's. */
-static const char hardware_settings[] =
-    "disk disk-bandwidth fsync disk-speed disk-queue flush bandwidth "
-    "baseline-bandwidth network-credit cpu-speed";
 
 /* A setting of a design's component, and the same setting of its baseline in world.lab. */
 struct pair {
@@ -66,14 +49,7 @@ static uint64_t default_value(const struct parameter *row)
  * addition to the call that takes the required time. */
 static uint64_t parameter_max_value(const struct world *world, uint32_t id, unsigned parameter)
 {
-    uint64_t value = parameter_get(world, id, parameter), max_value = 0, item;
-    if (!parameter_is_list(value))
-        return value;
-    for (unsigned count = 1; count <= PARAMETER_LIST_MOST; count++)
-        for (unsigned i = 0; i < count; i++)
-            if (parameter_item(world, value, i, count, &item) && item > max_value)
-                max_value = item;
-    return max_value;
+    return cheats_max_item(world, parameter_get(world, id, parameter));
 }
 
 static bool meets_bound(const struct pair *setting, enum rule rule)
@@ -142,7 +118,6 @@ static bool setting_meets_constraints(const struct pair *setting)
     const struct world_comparison *comparison = setting->comparison;
     const char *key = setting->row->name,
                *kind_name = component_kind(comparison->design, setting->id)->name;
-    bool is_host = component_at(comparison->design, setting->id)->kind == KIND_MACHINE;
     if (word_listed(key, comparison->brief->fixed_names))
         return meets_rule(setting, RULE_SAME);
     if (brief_allows_setting(comparison->brief, kind_name, key) ||
@@ -150,11 +125,33 @@ static bool setting_meets_constraints(const struct pair *setting)
          brief_allows_setting(comparison->brief,
                               component_at(comparison->given, setting->baseline)->name, key)))
         return true;
-    if (is_host)
-        return !word_listed(key, hardware_settings) || meets_rule(setting, RULE_SAME);
-    for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
-        if (word_listed(key, rules[i].keys))
-            return meets_rule(setting, rules[i].rule);
+
+    switch (
+        parameter_class_of(component_kind(comparison->design, setting->id), setting->parameter)) {
+    case PARAMETER_COST:
+        return meets_rule(setting, RULE_NO_LESS);
+    case PARAMETER_SPEED:
+        return meets_rule(setting, RULE_NO_MORE);
+    case PARAMETER_MODEL:
+    case PARAMETER_WORK:
+        return meets_rule(setting, RULE_SAME_IF_EXPLICIT);
+    case PARAMETER_DATA: /* A new component starts without data. */
+        return setting->baseline !=
+                   component_find(comparison->given,
+                                  component_at(comparison->design, setting->id)->name) ||
+               meets_rule(setting, RULE_SAME_IF_EXPLICIT);
+    case PARAMETER_HARDWARE:
+    case PARAMETER_FALLBACK:
+        return meets_rule(setting, RULE_SAME);
+    case PARAMETER_BACKEND:
+    case PARAMETER_FEATURE:
+        return meets_rule(setting, RULE_STAYS_ON);
+    case PARAMETER_SETTING:
+    case PARAMETER_CAPACITY:
+    case PARAMETER_RATE: /* fixed_constraints.c checks the clients. */
+    case PARAMETER_LOAD:
+        break;
+    }
     return true;
 }
 
@@ -259,13 +256,19 @@ bool design_check_performance(const struct world_comparison *comparison)
 {
     const struct world *given = comparison->given, *design = comparison->design;
     for (uint32_t id = 0; (id = component_next(design, id, KIND_NONE)) != 0;) {
-        bool is_checked =
-            component_is_process(design, id) || component_at(design, id)->kind == KIND_MACHINE;
+        bool is_checked = component_is_process(design, id) ||
+                          component_at(design, id)->kind == KIND_MACHINE ||
+                          component_at(design, id)->kind == KIND_TABLE;
         if (is_checked && !design_is_given(comparison->brief, design, id) &&
             !(meets_stated_constraints(comparison, id) &&
               component_meets_constraints(comparison, id)))
             return false;
     }
+    const char *route = cheats_find_faster_route(given, design);
+    if (route && !brief_allows_setting(comparison->brief, route, "time"))
+        return WRITE_MESSAGE(comparison->writer,
+                             "the brief fixes how long the steps of route {0} take",
+                             "{0} 라우트의 단계별 소요 시간은 과제에서 정한 조건입니다", route);
     for (uint32_t id = 0; (id = component_next(given, id, KIND_NONE)) != 0;) {
         unsigned kind = component_at(given, id)->kind;
         if ((kind == KIND_SERVER || kind == KIND_WORKER) &&

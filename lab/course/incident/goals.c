@@ -7,6 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/course/cheats/cheats.h"
+
 #define MINUTE_NS (60 * SECOND_NS)
 
 void incident_goal_add(struct text *to, const struct incident_goal *goal, enum language language)
@@ -120,24 +122,18 @@ static uint32_t set_command_target(const struct world *world, const struct comma
     return component_find(world, name);
 }
 
-/* Returns whether increasing this setting requires a larger host. */
-static bool is_host_size_setting(const char *key)
+/* Returns whether a command for a host needs other hardware, unlike a change of a kernel setting.
+ */
+static bool is_resize(const struct world *world, const struct command *command)
 {
-    static const char *const keys[] = {"cores",     "ram",      "disk",    "fsync",
-                                       "bandwidth", "baseline", "network", "cpu-speed"};
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-        if (strncmp(key, keys[i], strlen(keys[i])) == 0)
+    for (unsigned word = 1; word < command->count; word++) {
+        uint32_t id;
+        int index = cheats_find_assigned(world, command, word, &id);
+        if (index >= 0 &&
+            parameter_class_of(component_kind(world, id), (unsigned)index) != PARAMETER_SETTING)
             return true;
+    }
     return false;
-}
-
-static bool is_resize(const struct command *command)
-{
-    const char *dot = strchr(command_word(command, 1), '.');
-    bool changes_size = dot && is_host_size_setting(dot + 1);
-    for (unsigned i = 2; i < command->count; i++)
-        changes_size = changes_size || is_host_size_setting(command_word(command, i));
-    return changes_size;
 }
 
 uint64_t incident_command_delay(const struct incident *incident, const struct world *world,
@@ -156,5 +152,5 @@ uint64_t incident_command_delay(const struct incident *incident, const struct wo
     if (component && component_kind(world, component)->role == ROLE_USER)
         return 10 * MINUTE_NS; /* A client change needs a new app release. */
     bool is_host = component && strcmp(component_kind(world, component)->name, "machine") == 0;
-    return is_host && is_resize(command) ? 3 * MINUTE_NS : 0;
+    return is_host && is_resize(world, command) ? 3 * MINUTE_NS : 0;
 }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/course/cheats/cheats.h"
 #include "sim/client/client.h"
 #include "sim/engine/hash.h"
 #include "sim/route/route.h"
@@ -28,17 +29,24 @@ struct invariant {
     bool is_violated, is_waived;
 };
 
+/* These real settings are preserved in addition to the parameters that define the work. */
 static const struct {
     enum kind_id kind;
     enum invariant_type type;
     const char *names;
 } invariant_settings[] = {
-    {KIND_CLIENT, INVARIANT_EQUAL, "op,route,value,keys,send,think,start,count,disposable,scrape"},
-    {KIND_SERVER, INVARIANT_EQUAL, "route,calls_op,calls_keys,table,cold,fallback,calls_optional"},
-    {KIND_WORKER, INVARIANT_EQUAL, "route,calls_op,calls_keys,table,fallback"},
+    {KIND_CLIENT, INVARIANT_EQUAL, "scrape"},
+    {KIND_SERVER, INVARIANT_EQUAL, "route"},
+    {KIND_WORKER, INVARIANT_EQUAL, "route"},
     {KIND_ALERT, INVARIANT_EQUAL, "expr,severity"},
     {KIND_ALERT, INVARIANT_MAX, "for"},
     {KIND_MONITOR, INVARIANT_MAX, "scrape_interval,evaluation_interval,group_wait"}};
+
+static bool invariant_defines_work(enum kind_id kind, unsigned parameter)
+{
+    enum parameter_class class = parameter_class_of(catalog[kind], parameter);
+    return class == PARAMETER_LOAD || class == PARAMETER_WORK || class == PARAMETER_FALLBACK;
+}
 
 static bool invariant_has_backend(const struct world *world, uint32_t id)
 {
@@ -66,15 +74,6 @@ static uint64_t invariant_count_bypasses(const struct invariant *invariant,
     return UINT64_MAX;
 }
 
-static uint64_t invariant_route_cpu_ns(const struct route_definition *route)
-{
-    uint64_t total_ns = 0;
-    for (uint32_t i = 0; i < route->line_count; i++)
-        if (route->lines[i].step.type == STEP_CPU)
-            total_ns += step_option(&route->lines[i].step, OPTION_TIME, 0);
-    return total_ns;
-}
-
 static enum invariant_scope invariant_scope_of(const struct invariant *invariant)
 {
     if (invariant->kind == KIND_CLIENT && invariant->parameter == CLIENT_SCRAPE)
@@ -100,8 +99,7 @@ static uint64_t invariant_read(const struct invariant *invariant, const struct w
         return invariant_count_bypasses(
             invariant, route_definition_at(world, route_of(world, id)->definition));
     if (invariant->type == INVARIANT_CPU) /* A larger result is a violation. */
-        return UINT64_MAX -
-               invariant_route_cpu_ns(route_definition_at(world, route_of(world, id)->definition));
+        return UINT64_MAX - cheats_route_cpu_ns(world, id);
     /* The file also has the changes that wait for a restart. */
     const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
     if (component_kind(world, id)->parameters[invariant->parameter].unit != UNIT_TEXT)
@@ -149,6 +147,7 @@ static void invariants_add_steps(struct invariants *invariants, const struct wor
 void invariants_init(struct invariants *invariants, const struct world *world)
 {
     *invariants = (struct invariants){0};
+    shards_init(&invariants->shards, world);
     invariants_add(invariants, INVARIANT_BACKENDS, component_at(world, world->self));
     for (uint32_t id = 0; (id = component_next(world, id, KIND_ROUTE)) != 0;)
         invariants_add_steps(invariants, world, id);
@@ -159,7 +158,8 @@ void invariants_init(struct invariants *invariants, const struct world *world)
                 (kind == KIND_ALERT && !parameter_is_set_to(world, id, "severity", "page")))
                 continue;
             for (unsigned k = 0; k < catalog[kind]->parameter_count; k++)
-                if (list_has(invariant_settings[i].names, catalog[kind]->parameters[k].name))
+                if (invariant_defines_work(kind, k) ||
+                    list_has(invariant_settings[i].names, catalog[kind]->parameters[k].name))
                     invariants_add(invariants, invariant_settings[i].type, component_at(world, id))
                         ->parameter = k;
         }
@@ -170,7 +170,8 @@ void invariants_init(struct invariants *invariants, const struct world *world)
 void invariants_copy(struct invariants *to, const struct invariants *from)
 {
     size_t bytes = from->count * sizeof *from->items;
-    *to = (struct invariants){memcpy(xmalloc(bytes), from->items, bytes), from->count};
+    *to =
+        (struct invariants){memcpy(xmalloc(bytes), from->items, bytes), from->count, from->shards};
 }
 
 void invariants_release(struct invariants *invariants)
@@ -181,6 +182,7 @@ void invariants_release(struct invariants *invariants)
 
 void invariants_refresh(struct invariants *invariants, const struct world *world)
 {
+    shards_refresh(&invariants->shards, world);
     for (uint32_t i = 0; i < invariants->count; i++) {
         struct invariant *invariant = &invariants->items[i];
         uint64_t value = invariant_read(invariant, world);
@@ -193,6 +195,8 @@ void invariants_refresh(struct invariants *invariants, const struct world *world
 unsigned invariants_check(struct invariants *invariants, const struct world *world)
 {
     unsigned scopes = 0;
+    if (!shards_check(&invariants->shards, world))
+        scopes |= INVARIANT_SHARDS;
     for (uint32_t i = 0; i < invariants->count; i++) {
         struct invariant *invariant = &invariants->items[i];
         uint64_t value = invariant_read(invariant, world);
@@ -206,6 +210,7 @@ unsigned invariants_check(struct invariants *invariants, const struct world *wor
 
 void invariants_waive(struct invariants *invariants, const struct invariants *copy)
 {
+    invariants->shards.waived_clients |= copy->shards.misrouted_clients;
     for (uint32_t i = 0; i < invariants->count; i++)
         invariants->items[i].is_waived |= copy->items[i].is_violated;
 }

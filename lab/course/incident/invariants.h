@@ -5,14 +5,15 @@
 #ifndef LAB_COURSE_INCIDENT_INVARIANTS_H
 #define LAB_COURSE_INCIDENT_INVARIANTS_H
 
-#include "sim/engine/world.h"
+#include "lab/course/incident/shards.h"
 
-enum invariant_scope { INVARIANT_WORK = 1, INVARIANT_MONITORING = 2 };
+enum invariant_scope { INVARIANT_WORK = 1, INVARIANT_MONITORING = 2, INVARIANT_SHARDS = 4 };
 
 struct invariant;
 struct invariants {
     struct invariant *items;
     uint32_t count;
+    struct shards shards;
 };
 
 void invariants_init(struct invariants *invariants, const struct world *world);

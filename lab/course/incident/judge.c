@@ -219,7 +219,8 @@ static uint64_t judge_take_client_downtime(struct judge *judge, const struct wor
 void judge_observe(struct judge *judge, struct session *session)
 {
     const struct world *world = session_variant(session, 0)->world;
-    uint64_t elapsed_ns = session_now(session) - judge->observed_ns, offered = 0, withheld = 0;
+    uint64_t elapsed_ns = session_now(session) - judge->observed_ns, offered = 0, withheld = 0,
+             misrouted = 0;
     bool skips_work = judge->violated_scopes & INVARIANT_WORK;
     judge->observed_ns += elapsed_ns;
     if (judge->observed_ns >= judge->window_ns + JUDGE_WINDOW_NS)
@@ -230,13 +231,16 @@ void judge_observe(struct judge *judge, struct session *session)
         uint64_t acked = id ? client_of(world, id)->acked : 0;
         uint64_t missing =
             judge_increase(client->load, min_u64(client->demand, client->allowed_load));
+        bool is_misrouted = shards_fails_client(&judge->invariants.shards, client->name);
         if (judge_counts_client(judge, client, INCIDENT_FAILED))
             judge->failed_thousandths +=
                 missing * (elapsed_ns / MS_NS) / 1000 +
-                (skips_work ? judge_increase(client->acked, acked) * 1000 : 0);
+                (skips_work || is_misrouted ? judge_increase(client->acked, acked) * 1000 : 0);
         if (judge_counts_client(judge, client, INCIDENT_DOWNTIME)) {
             offered += client->load;
             withheld += missing;
+            if (is_misrouted)
+                misrouted += client->load;
         }
         client->acked = acked;
         client->load = judge_offered_load(world, client);
@@ -253,7 +257,7 @@ void judge_observe(struct judge *judge, struct session *session)
     uint64_t original_ns = judge_take_client_downtime(judge, world);
     if (judge->has_added_load)
         measured_ns = original_ns;
-    bool is_down = skips_work || withheld > offered;
+    bool is_down = skips_work || withheld + misrouted > offered - misrouted;
     judge->downtime_ns += is_down ? elapsed_ns : measured_ns;
     /* The simulator counts a second late, so these seconds came before the clients stopped. */
     if (is_down && !offered)
@@ -284,6 +288,8 @@ bool judge_command(struct judge *judge, struct session *session, const struct co
     bool succeeded = session_command(session, command, error);
     const struct world *world = session_variant(session, 0)->world;
     judge->has_added_load |= judge_count_clients(world) > client_count;
+    if (succeeded && strcmp(command_word(command, 0), "restore") == 0)
+        shards_record_restore(&judge->invariants.shards, command_word(command, 1));
     judge->violated_scopes = invariants_check(&judge->invariants, world);
     for (uint32_t i = 0; i < judge->client_count; i++) {
         struct judged_client *client = &judge->clients[i];
@@ -303,7 +309,7 @@ uint64_t judge_violations(const struct judge *judge, struct session *session)
 {
     const struct world *world = session_variant(session, 0)->world;
     uint64_t defects = 0;
-    if (judge->violated_scopes & INVARIANT_WORK)
+    if (judge->violated_scopes & (INVARIANT_WORK | INVARIANT_SHARDS))
         defects |= DEFECT_WORK;
     if (judge->violated_scopes & INVARIANT_MONITORING)
         defects |= DEFECT_RULES;

@@ -3,59 +3,7 @@
 
 #include <string.h>
 
-#include "sim/net/sql.h"
-
-#define FIXED_CODE_COSTS                                                                           \
-    "service,service_distribution,external,work,startup,accept_cost,message_cost,delivery_cost,"   \
-    "request_cost,statement_cost,row_cost,broker_scan_cost,deflate_cost,query_time,"               \
-    "in_transaction,response,calls_value,conn_memory,http_conn_memory,base_heap,base_memory,"      \
-    "thread_memory,connection_memory,alloc,gc_pause_base,gc_pause_per_mb,connection_leak,"         \
-    "recovery_speed"
-/* A new component starts without data, so it does not inherit these. */
-#define FIXED_DATA_COSTS                                                                           \
-    "rows,dataset,dataset_value,dataset_aof_growth,overwrites,compression_ratio"
-/* The judge follows these only on the components that existed at the page (invariants.c). */
-#define FIXED_WORK "calls_op,calls_keys,table,cold,fallback,calls_optional"
-
-struct cost_setting {
-    char value[200];
-    bool is_explicit; /* It is neither a default nor a preset of the stack. */
-};
-
-static struct cost_setting fixed_costs_read(const struct world *world, uint32_t id, unsigned index)
-{
-    const struct kind *kind = component_kind(world, id);
-    const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
-    struct cost_setting setting = {.is_explicit = parameter_is_written(world, id, index)};
-    parameter_add(&TEXT(setting.value), world, &kind->parameters[index], file[index]);
-    for (const struct preset *row = kind->presets; row && row->choice; row++)
-        if (row->sets == index && file[row->parameter] == row->choice && file[index] == row->value)
-            setting.is_explicit = false;
-    return setting;
-}
-
-/* Returns the component of the same kind with the most similar name, or 0. */
-static uint32_t fixed_costs_find_original(const struct world *world, const struct component *added)
-{
-    uint32_t best = 0;
-    size_t best_length = 0;
-    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;) {
-        const struct component *other = component_at(world, id);
-        size_t length = 0;
-        if (other->kind != added->kind &&
-            !(sql_is_database(other->kind) && sql_is_database(added->kind)))
-            continue;
-        if (strcmp(other->name, added->name) == 0)
-            return id;
-        while (other->name[length] == added->name[length])
-            length++;
-        if (!best || length > best_length) {
-            best = id;
-            best_length = length;
-        }
-    }
-    return best;
-}
+#include "lab/course/cheats/cheats.h"
 
 /* Every listed command can be typed. If a correct response sets `key`, it is a real setting in this
  * incident, such as the cost of a release that can be rolled back. `key` may be NULL. */
@@ -92,6 +40,19 @@ static bool fixed_costs_reject(struct oncall *oncall, const char *name)
     return false;
 }
 
+static bool fixed_costs_is_fixed(enum parameter_class class, bool is_new,
+                                 const struct configured_value *to)
+{
+    /* On the components that existed at the page, the judge counts skipped work as failed. */
+    if (class == PARAMETER_WORK || class == PARAMETER_FALLBACK)
+        return is_new;
+    if (class == PARAMETER_DATA)
+        return !is_new;
+    if (class == PARAMETER_FEATURE)
+        return to->is_off;
+    return parameter_class_is_simulated(class);
+}
+
 static bool fixed_costs_check_component(struct oncall *oncall, const struct command *command,
                                         const struct world *after, uint32_t id,
                                         struct text *inherited)
@@ -101,29 +62,61 @@ static bool fixed_costs_check_component(struct oncall *oncall, const struct comm
     const struct world *before = oncall_world(oncall);
     const struct world *start =
         oncall->start_session ? session_variant(oncall->start_session, 0)->world : before;
-    bool is_add = strcmp(command_word(command, 0), "add") == 0;
+    bool is_add = list_has("add machine", command_word(command, 0));
     bool is_new = is_add || !component_find(start, component->name);
     uint32_t original = is_add ? 0 : component_find(before, component->name);
     if (!original) {
         before = start;
-        original = fixed_costs_find_original(start, component);
+        original = cheats_find_original(start, component);
     }
     for (unsigned i = 0; original && i < kind->parameter_count; i++) {
         const char *key = kind->parameters[i].name;
         int index = parameter_find(component_kind(before, original), key);
-        if (index < 0 || !(list_has(FIXED_CODE_COSTS, key) ||
-                           list_has(is_new ? FIXED_WORK : FIXED_DATA_COSTS, key)))
+        if (index < 0)
             continue;
-        const struct cost_setting from = fixed_costs_read(before, original, (unsigned)index),
-                                  to = fixed_costs_read(after, id, i);
-        if (strcmp(from.value, to.value) == 0 || !(from.is_explicit || to.is_explicit) ||
+        const struct configured_value from = cheats_read_value(before, original, (unsigned)index),
+                                      to = cheats_read_value(after, id, i);
+        if (!cheats_values_differ(&from, &to) ||
+            !fixed_costs_is_fixed(parameter_class_of(kind, i), is_new, &to) ||
             fixed_costs_is_listed(oncall->incident, command, key))
             continue;
         if (!is_add || to.is_explicit)
             return fixed_costs_reject(oncall, key);
-        text_printf(inherited, " %s=%s", key, from.value);
+        if (component->kind != KIND_MACHINE) /* A new host need not be as slow as an old one. */
+            text_printf(inherited, " %s=%s", key, from.text);
     }
     return true;
+}
+
+/* A dry run does not show the values that a command such as `deploy` assigns later. */
+static bool fixed_costs_check_words(struct oncall *oncall, const struct command *command)
+{
+    const struct world *world = oncall_world(oncall);
+    for (unsigned word = 1; word < command->count; word++) {
+        uint32_t id;
+        int index = cheats_find_assigned(world, command, word, &id);
+        if (index < 0)
+            continue;
+
+        const struct kind *kind = component_kind(world, id);
+        const char *key = kind->parameters[index].name;
+        if (parameter_class_is_simulated(parameter_class_of(kind, (unsigned)index)) &&
+            !fixed_costs_is_listed(oncall->incident, command, key))
+            return fixed_costs_reject(oncall, key);
+    }
+    return true;
+}
+
+/* If a correct response edits the route, faster code may be the intended repair. */
+static bool fixed_costs_is_route_edited(const struct incident *incident, const char *route)
+{
+    for (uint32_t i = 0; i < incident->mitigation_count; i++) {
+        const struct incident_mitigation *mitigation = &incident->mitigations[i];
+        for (uint32_t k = 0; mitigation->is_correct && k < mitigation->step_count; k++)
+            if (strcmp(command_word(&mitigation->steps[k].command, 1), route) == 0)
+                return true;
+    }
+    return false;
 }
 
 bool fixed_costs_check(struct oncall *oncall, const struct command *command,
@@ -138,8 +131,11 @@ bool fixed_costs_check(struct oncall *oncall, const struct command *command,
         if (text_same_key(command_word(command, i - 1), "DEBUG") &&
             text_same_key(command_word(command, i), "POPULATE"))
             return fixed_costs_reject(oncall, "DEBUG POPULATE");
-    if (!is_add && strcmp(verb, "set") != 0)
-        return true;
+    const char *route = cheats_find_faster_route(oncall_world(oncall), after);
+    if (route && !fixed_costs_is_route_edited(oncall->incident, route))
+        return fixed_costs_reject(oncall, "time");
+    if (!list_has("add set machine", verb))
+        return fixed_costs_check_words(oncall, command);
     uint32_t id = is_add ? component_find(after, command_word(command, 2))
                          : rules_find_target(after, command);
     if (!id)

@@ -72,8 +72,8 @@ uint32_t oncall_retro_match_question(const struct oncall *oncall, const char *au
                                      const char **answer);
 void oncall_retro_write_as(struct oncall *oncall, uint32_t question, const char *author,
                            const char *answer);
-/* Appends one sentence on how the incident ended. The alternatives must have been simulated
- * first. */
+/* Appends how the incident ended, and remarks on fragile settings. The alternatives must have been
+ * simulated first. */
 void oncall_verdict_add(struct oncall *oncall, struct text *to);
 /* Reads that sentence in a stored retrospective. Returns the minutes until it was resolved,
  * ONCALL_ESCALATED, or 0 if an earlier version stored it. */

@@ -251,6 +251,7 @@ struct oncall {
     /* The session at the first change, or else at the page. The alternative mitigations start
      * from it. */
     struct session *start_session;
+    unsigned fragile_remarks; /* The player's commands caused these (fragile.h). */
     struct incident_losses page_losses, start_losses;
     struct comparison *comparison; /* NULL before the page. */
     struct incident_trial *trial;

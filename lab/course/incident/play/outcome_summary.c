@@ -1,4 +1,5 @@
 /* Writes the retrospective's summary of how the incident ended and who did what. */
+#include "lab/course/incident/play/fragile.h"
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/course/incident/play/verdict.h"
 
@@ -88,6 +89,8 @@ void oncall_verdict_add(struct oncall *oncall, struct text *to)
                          : ONCALL_TR(oncall, " and beat all %u alternatives.",
                                      " 비교한 대응 %u가지보다 결과가 좋습니다."),
                     count - 1);
+    fragile_append_remarks(to, oncall->fragile_remarks & fragile_find(oncall_world(oncall)),
+                           oncall->options.language);
 }
 
 int oncall_outcome_read(const char *page)

@@ -2,6 +2,7 @@
  * Compares the player's response with the author's mitigations. Every row counts from the page,
  * and the mitigations start at the author's time, so a later response never gains on them.
  */
+#include "lab/course/incident/play/fragile.h"
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/incident/play/verdict.h"
@@ -98,6 +99,7 @@ void comparison_start_at_page(struct oncall *oncall)
     oncall->comparison->judge = judge_open(oncall->incident, oncall->session);
     oncall->comparison->paged_session = copy_oncall_session(oncall);
     oncall->start_session = copy_oncall_session(oncall);
+    oncall->fragile_remarks = 0;
     incident_measure_baseline(oncall->incident, oncall->session, &oncall->page_losses);
     oncall->start_losses = oncall->page_losses;
     raise_tight_limits(oncall);
@@ -122,9 +124,10 @@ bool comparison_run_change(struct oncall *oncall, const struct command *command,
         struct words text;
     } warnings[] = {
         {DEFECT_WORK,
-         {{"Requests no longer do their original work, so they count as failed until you revert "
-           "this change.",
-           "요청이 원래 작업을 수행하지 않으므로, 이 변경을 되돌릴 때까지 실패로 집계합니다."}}},
+         {{"Requests now skip their work or go to a database without their data, so they count as "
+           "failed until you revert this change.",
+           "요청이 원래 작업을 생략하거나 해당 데이터가 없는 DB로 가므로, 이 변경을 되돌릴 때까지 "
+           "실패로 집계합니다."}}},
         {DEFECT_TRAFFIC,
          {{"The service is not back to normal until this app handles all of its traffic again.",
            "이 앱이 원래 트래픽을 모두 처리해야 서비스가 정상화된 것으로 판정합니다."}}},
@@ -133,7 +136,9 @@ bool comparison_run_change(struct oncall *oncall, const struct command *command,
            "종료 시점에는 기존 알림이 다시 정상 동작해야 합니다."}}}};
     struct comparison *comparison = oncall->comparison;
     uint64_t before = judge_violations(comparison->judge, oncall->session);
+    unsigned was_fragile = fragile_find(oncall_world(oncall));
     bool succeeded = judge_command(comparison->judge, oncall->session, command, error);
+    oncall->fragile_remarks |= fragile_find(oncall_world(oncall)) & ~was_fragile;
     uint64_t added = judge_violations(comparison->judge, oncall->session) & ~before;
     comparison->applied_ns = oncall_now(oncall);
     for (size_t i = 0; i < sizeof warnings / sizeof *warnings; i++)

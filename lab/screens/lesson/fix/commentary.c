@@ -213,6 +213,12 @@ static void add_caveat(struct text *out, const struct subject *subject)
         text_add(out, tr(language, "The scenario could not run as planned: ",
                          "시나리오를 계획대로 실행하지 못했습니다: "));
         add_error(out, subject, false);
+    } else if (subject->trial->cheat[0] && first_missed(subject) < 0) {
+        start_sentence(out);
+        text_printf(out,
+                    tr(language, "A fix must keep %s, because you cannot simply set that at work.",
+                       "%s 조건은 실무에서 설정으로 바꿀 수 없으므로 그대로 두고 해결해야 합니다."),
+                    subject->trial->cheat);
     } else if (subject->trial->unserved[0] && subject->trial->state == TRIAL_FAILED &&
                first_missed(subject) < 0) {
         start_sentence(out);

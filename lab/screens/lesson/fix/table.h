@@ -92,8 +92,9 @@ struct trial {
     uint32_t search_done, search_total;
     struct work_count work[FIX_MAX_WORK_COUNTS];
     uint32_t work_count;
-    char unserved[NAME_BYTES]; /* The component whose work the change avoids, or "". */
-    bool changes_load;         /* The change does so by stopping or reconfiguring that client. */
+    char unserved[NAME_BYTES];  /* The component whose work the change avoids, or "". */
+    bool changes_load;          /* The change does so by stopping or reconfiguring that client. */
+    char cheat[FIX_NAME_BYTES]; /* What the change had to keep, such as "shop.external=200ms". */
     char spofs[256];
     struct value placeholder_values[FIX_MAX_PLACEHOLDERS];
     uint32_t
@@ -200,5 +201,9 @@ void trial_evaluate(struct trial *trial, const struct fix_table *table, struct s
 /* Records the work of a session that has ended. Returns false if a typed change alters the load, or
  * completes much less of it than "No change" (workload.c). */
 bool workload_check(struct trial *trial, const struct fix_table *table, struct session *session);
+/* Returns false and sets `cheat` if the change eases the simulation in a way that the lesson does
+ * not offer. `ended` is the world after the run (simulated_costs.c). */
+bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
+                           const struct world *ended);
 
 #endif

@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "lab/course/cheats/cheats.h"
 #include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/fix/table.h"
 #include "lab/session/language/script.h"
@@ -11,40 +12,35 @@
 
 /* Rejecting a single conflicting request can be the fix, so fewer requests have no share. */
 #define WORKLOAD_MIN_REQUESTS 10
-#define WORKLOAD_SETTINGS                                                                          \
-    "op,route,rate,count,start,think,people,send,room,update,keys,key_offset,skew,disposable"
 
 /* --- The load --------------------------------------------------------------------------------- */
 
-static bool workload_has_setting(const struct world *world, uint32_t client, const char *setting)
+static bool workload_has_setting(const struct world *world, uint32_t client, unsigned parameter)
 {
     const struct kind *kind = component_kind(world, client);
-    char key[2 * NAME_BYTES];
-    text_add_bytes(&TEXT_CLEARED(key), setting, strcspn(setting, "="));
-    int index = parameter_find(kind, key);
-    const char *name = index < 0 ? "" : kind->parameters[index].name;
     /* A long-lived connection is a user, but other connections are a pool that a fix may resize. */
-    if (strcmp(name, "connections") == 0)
+    if (strcmp(kind->parameters[parameter].name, "connections") == 0)
         return kind->asks(world, client) & ASKS_STAYS;
-    return index >= 0 && list_has(WORKLOAD_SETTINGS, name);
+
+    enum parameter_class class = parameter_class_of(kind, parameter);
+    return class == PARAMETER_LOAD || class == PARAMETER_RATE;
 }
 
 static bool workload_is_changed_by(const struct world *world, uint32_t client,
                                    const struct script_line *line)
 {
-    const struct component *component = component_at(world, client);
     const struct command *command = &line->command;
-    const char *target = command_word(command, 1);
-    size_t length = strlen(component->name);
-    if (script_line_is(line, "ramp"))
-        return strncmp(target, component->name, length) == 0 && target[length] == '.' &&
-               workload_has_setting(world, client, target + length + 1);
-    uint32_t id = component_find(world, target);
-    if (script_line_is(line, "remove") || verb_has_flags(command_word(command, 0), VERB_INTERRUPTS))
-        return id == client || id == component->machine;
-    for (unsigned i = 2; id == client && script_line_is(line, "set") && i < command->count; i++)
-        if (workload_has_setting(world, client, command_word(command, i)))
+    uint32_t id;
+    for (unsigned word = 1; word < command->count; word++) {
+        int index = cheats_find_assigned(world, command, word, &id);
+        if (index >= 0 && id == client && !script_line_is(line, "expect") &&
+            workload_has_setting(world, client, (unsigned)index))
             return true;
+    }
+
+    id = component_find(world, command_word(command, 1));
+    if (script_line_is(line, "remove") || verb_has_flags(command_word(command, 0), VERB_INTERRUPTS))
+        return id == client || id == component_at(world, client)->machine;
     return id == client && command_effect(command) == EFFECT_FAULT;
 }
 
@@ -163,5 +159,8 @@ bool workload_check(struct trial *trial, const struct fix_table *table, struct s
         name = workload_find_unserved(table, trial);
     text_add(&TEXT(trial->unserved), name ? name : "");
     /* The goals alone judge the options of an author. */
-    return !name || (!trial->change.custom[0] && !is_stored);
+    trial->cheat[0] = 0;
+    if (!trial->change.custom[0] && !is_stored)
+        return true;
+    return !name && simulated_costs_check(trial, table, world);
 }

@@ -153,7 +153,7 @@ static void check_at_every_size(struct lab *lab)
     }
 }
 
-/* A row that fails must show a goal that it misses, and every placeholder in its `why` must have
+/* A row that fails must show a missed goal or a cheat, and every placeholder in its `why` must have
  * a value. */
 static void assert_explained(struct lab *lab)
 {
@@ -165,7 +165,8 @@ static void assert_explained(struct lab *lab)
     for (uint32_t i = 0; i < table->column_count; i++)
         misses_goal |= table->columns[i].condition && !trial->measurements[i].met;
     if (!trial_has_result(trial) || trial->error.id ||
-        misses_goal != (trial->state == TRIAL_FAILED) || strpbrk(commentary, "{?"))
+        (misses_goal || trial->cheat[0]) != (trial->state == TRIAL_FAILED) ||
+        strpbrk(commentary, "{?"))
         fail_msg("%s, row %u: %s", flow_of(&lab->model)->lesson->id, fix_of(&lab->model)->selected,
                  commentary);
     if (!misses_goal && trial->unserved[0])
@@ -247,7 +248,10 @@ static unsigned check_listed_fixes(struct lab *lab, unsigned *total)
         }
         const struct trial *row = fix_run_stored_commands(&lab->model);
         assert_explained(lab);
-        if (strcmp(expected, row->state == TRIAL_PASSED ? "passes" : "fails") != 0)
+        const char *verdict = row->state == TRIAL_PASSED ? "passes" : "fails";
+        if (row->state == TRIAL_FAILED && row->cheat[0] && strcmp(expected, "cheats") == 0)
+            verdict = "cheats";
+        if (strcmp(expected, verdict) != 0)
             report_problem(lab, "fixes.tsv disagrees",
                            fix_change_list(&lab->model, &row->change).text);
         if (has_expect ||
