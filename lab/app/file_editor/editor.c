@@ -82,7 +82,14 @@ void file_editor_submit(struct model *model, const char *command)
 
     shell->editor.is_modified = file_editor_is_modified(model);
     text_printf(&TEXT_CLEARED(shell->editor.text), "%s%s", text, *text ? "\n" : "");
-    editor->console->submit(model, command);
+
+    /* A save names its file, because the line appears in an incident's timeline. */
+    char line[LINE_BYTES];
+    if (*command == 'w')
+        text_printf(&TEXT(line), ":%s %s", command, editor->path);
+    else
+        text_add(&TEXT(line), shell->editor.is_modified ? ":q!" : ":q");
+    editor->console->submit(model, line);
 }
 
 void file_editor_propose(struct model *model, const char *file)

@@ -278,6 +278,7 @@ static const struct action file_editor_normal_keys[] = {
     {EDITOR_KEY("d", ON_LINE, "delete the line", "줄 삭제"), .shown = "dd"},
     {EDITOR_KEY("u", ON_LINE, "undo", "되돌리기")},
     {EDITOR_KEY("/", ON_LINE, "find", "찾기")},
+    {EDITOR_KEY("n", ON_LINE, "next", "다음")},
     {0}};
 static const struct action file_editor_no_keys[] = {{0}};
 

@@ -28,6 +28,7 @@ bool app_is_command_incomplete(const struct model *model)
 enum line_action app_match_keyword(struct model *model, const char *line)
 {
     if (app_is_command_incomplete(model) ||
+        (model->session && shell_is_editing(session_shell(model->session))) ||
         (model->session && shell_is_logout(session_shell(model->session), line)))
         return LINE_ACTION_OTHER;
     if (lab_is_quit_command(line))
@@ -235,7 +236,8 @@ static bool command_list_is_ready(void *owner)
         return false;
 
     const struct shell *shell = session_shell(list->session);
-    if (!list->has_failed && (shell->rest[0] || shell->step.timeout_ns || shell->step.run))
+    if (!list->has_failed &&
+        (shell->rest[0] || shell->step.timeout_ns || shell->step.run || shell_is_editing(shell)))
         list->has_several = true;
     if (list->has_several)
         wait_for_command(list->model, &list->output);

@@ -52,6 +52,8 @@ static void prompt_submit_to_editor(struct model *model, const char *line)
     struct app_answer answer;
     app_answer(model, line, &answer);
     file_editor_sync(model, file_editor_of(model)->console);
+    if (model->overlay != OVERLAY_NONE && !file_editor_is_open(model))
+        model->asking = FIELD_NONE; /* The rest of the line has output to show. */
 }
 
 static const struct file_editor_console prompt_editor_console = {.get_session = prompt_get_session,

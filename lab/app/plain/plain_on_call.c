@@ -8,6 +8,7 @@
 
 #include "lab/course/incident/play/service_map.h"
 #include "lab/session/language/commands.h"
+#include "lab/session/shell.h"
 #include "lab/tui/term/stdin_reader.h"
 
 #define LINE_BYTES            1024
@@ -171,7 +172,8 @@ static bool prompt(struct printer *printer)
     const char *label = *program ? program : oncall_host(oncall);
     if (!plain_on_call_read(command ? label : oncall_question(oncall), line, sizeof line) &&
         /* These words only leave the remote host or the program. */
-        !(*label && strcmp(line, "exit") == 0) && !(*program && strcmp(line, "quit") == 0))
+        !(*label && strcmp(line, "exit") == 0) && !(*program && strcmp(line, "quit") == 0) &&
+        !(shell_is_editing(session_shell(oncall_shell_session(oncall))) && strcmp(line, "q") == 0))
         return false;
     command = command && !oncall_is_command_incomplete(oncall);
     if (command && equals_in_either_language(line, "page", "호출")) {

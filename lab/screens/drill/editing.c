@@ -53,8 +53,9 @@ static void drill_editing_show_hint(struct model *model)
     struct shell_editor edit;
     if (!drill_editing_preview_open_file(model, &edit))
         model_tell(model, "%s",
-                   tr(model->language, "The next step is not in this file. Go back to the shell.",
-                      "다음 할 일은 이 파일에 없습니다. 셸로 돌아가세요."));
+                   tr(model->language,
+                      "There is no edit to show here. The next hint is in the shell.",
+                      "이 파일에는 보여 줄 수정 내용이 없습니다. 다음 힌트는 셸에서 확인하세요."));
     else if (file_editor_of(model)->offers_edit)
         file_editor_propose(model, edit.text);
     else

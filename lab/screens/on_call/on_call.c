@@ -198,7 +198,7 @@ static void sync_stage(struct model *model)
     }
 }
 
-/* The editor waits while the console asks a question or applies a change. */
+/* The editor waits while the console asks for a prediction. */
 static struct session *on_call_get_editor_session(const struct model *model)
 {
     const struct on_call *call = on_call_of(model);

@@ -7,6 +7,7 @@
  * until Enter is pressed.
  */
 #include "lab/course/incident/play/on_call_state.h"
+#include "lab/session/shell.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -236,6 +237,7 @@ bool oncall_dismiss_question(struct oncall *oncall)
         return state != ONCALL_PROMPT_COMMAND;
     oncall->transcript[oncall->held_entry].is_change = false;
     oncall->transcript[oncall->held_entry].canceled = true;
+    session_shell(oncall->session)->failed = true; /* Otherwise an editor would report a save. */
     oncall->prediction_count = oncall->first_open_prediction;
     oncall->held_builtin[0] = 0;
     transcript_add(

@@ -152,8 +152,11 @@ void shell_editor_read_line(struct job *job, const char *line)
     }
 
     line += strspn(line, " :");
-    if (word_listed(line, "w wq x")) {
-        shell_editor_save(job, strcmp(line, "w") != 0);
+    char verb[4];
+    const char *operand = line + strcspn(line, " ");
+    text_add_bytes(&TEXT_CLEARED(verb), line, (size_t)(operand - line));
+    if (word_listed(verb, "w wq x") && (!*operand || strcmp(operand + 1, editor->path) == 0)) {
+        shell_editor_save(job, strcmp(verb, "w") != 0);
         return;
     }
 

@@ -3,6 +3,7 @@
 
 #include "lab/app/file_editor/editor.h"
 #include "lab/screens/drill/screen.h"
+#include "lab/screens/on_call/on_call.h"
 #include "sim/shell_tools/config_files.h"
 
 #define REDIS_CONF  "/etc/redis/redis.conf"
@@ -123,7 +124,7 @@ static void a_hint_makes_the_edit_and_a_finger_saves_it(void **state)
     struct lab *lab = open_drill("upgrade");
     (void)state;
     send_bytes(lab, "nano /etc/nginx/nginx.conf\r" CTRL_G);
-    assert_shows(lab, "not in this file");
+    assert_shows(lab, "no edit to show");
     send_bytes(lab, CTRL_X);
 
     page_resize(lab, PHONE_COLUMNS, 42);
@@ -150,6 +151,30 @@ static void the_sandbox_has_the_editor(void **state)
     page_click_on(lab, ":wq");
     assert_string_equal(read_saved(lab, NOTES), "q?\n");
     assert_false(file_editor_is_open(&lab->model));
+    close_lab(lab);
+}
+
+static void on_call_asks_for_a_prediction_before_it_saves(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    (void)state;
+    assert_true(on_call_open_with_seed(&lab->model, "2", 1));
+    for (int i = 0; i < 1000 && !shows(lab, "You have been paged."); i++)
+        page_wait(lab, SECOND_NS);
+    send_bytes(lab, "\rssh host-2 nano " REDIS_CONF "\r# note\r");
+    page_wait(lab, 2 * SECOND_NS);
+
+    send_bytes(lab, CTRL_X "y");
+    assert_shows(lab, ":wq " REDIS_CONF);
+    send_bytes(lab, ESC);
+    page_wait(lab, SECOND_NS);
+    assert_shows(lab, "not saved");
+
+    send_bytes(lab, CTRL_X "y\r");
+    page_wait(lab, 2 * SECOND_NS);
+    send_bytes(lab, "ssh host-2 grep -n note " REDIS_CONF "\r");
+    page_wait(lab, 4 * SECOND_NS);
+    assert_shows(lab, "1:# note");
     close_lab(lab);
 }
 
@@ -262,6 +287,7 @@ int main(void)
         cmocka_unit_test(a_file_of_the_largest_size_is_saved),
         cmocka_unit_test(a_hint_makes_the_edit_and_a_finger_saves_it),
         cmocka_unit_test(the_sandbox_has_the_editor),
+        cmocka_unit_test(on_call_asks_for_a_prediction_before_it_saves),
         cmocka_unit_test(line_commands_edit_without_a_screen),
         cmocka_unit_test(undo_restores_the_file_after_random_input)};
     return cmocka_run_group_tests(tests, use_shipped_lessons, NULL);
