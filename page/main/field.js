@@ -135,6 +135,7 @@ function submit() {
     sendText();
     awaitedEchoes = [];
     send(`${END_OF_FIELD}\r`);
+    input.focus({preventScroll: true});
     return;
   }
   commitField();

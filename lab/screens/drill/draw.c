@@ -294,6 +294,14 @@ static void drill_view_take_rows(struct rect *area, int rows)
     area->rows -= rows;
 }
 
+/* On a tall phone, the picture keeps the lines near the field, and so in view above a keyboard. */
+static bool drill_view_editor_hides_picture(const struct model *model, const struct canvas *canvas)
+{
+    if (!file_editor_is_open(model) || canvas->large)
+        return false;
+    return canvas->rows < SHORT_PHONE_ROWS || file_editor_of(model)->hint[0];
+}
+
 void drill_screen_draw(const struct model *model, struct canvas *canvas)
 {
     struct rect area = drill_screen_draw_header(model, canvas);
@@ -307,7 +315,7 @@ void drill_screen_draw(const struct model *model, struct canvas *canvas)
     area.rows -= canvas->phone ? button_rows + message_rows : ui_max(button_rows, message_rows);
     drill_view_take_rows(&area, large + ui_max(2 + 2 * canvas->phone,
                                                drill_screen_draw_caption(model, canvas, area)));
-    if (file_editor_is_open(model) && !large) { /* The file needs the picture's rows. */
+    if (drill_view_editor_hides_picture(model, canvas)) {
         file_editor_draw(model, canvas, area);
         return;
     }
