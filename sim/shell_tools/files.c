@@ -45,6 +45,13 @@ static const struct error_code snapshot_is_binary = {
     .message = {{"an RDB snapshot is a binary file; inspect it with `redis-check-rdb {0}`",
                  "RDB 스냅샷은 바이너리 파일입니다. `redis-check-rdb {0}` 명령으로 확인하세요"}}};
 
+/* The console cuts longer output, so a pipeline would silently miss the end of the file. */
+#define CAT_AOF_BYTES_MAX 250000u
+static const struct error_code aof_too_long = {
+    .message = {{"this AOF is too long to print; use `tail FILE`, `head FILE` or `grep TEXT FILE`",
+                 "AOF가 너무 길어 전부 출력할 수 없습니다. `tail FILE`, `head FILE`, `grep TEXT "
+                 "FILE`을 사용하세요"}}};
+
 /* An AOF is longer than any output, so tail and grep select its lines while it is read. */
 struct aof_printer {
     struct text *text;
@@ -153,10 +160,22 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
     return shell_append_system_file(run, entry.path);
 }
 
+static bool cat_is_too_long(const struct shell_run *run, const char *path)
+{
+    const struct tree_entry entry = file_read_find(run, path);
+    return (entry.attributes.format == DATA_AOF_INCR || entry.attributes.format == DATA_AOF_BASE) &&
+           file_at(run->world, entry.id)->length > CAT_AOF_BYTES_MAX;
+}
+
+/* The console runs `head` as `cat --head`, which needs only the start of a file. */
 bool shell_cat(const struct shell_run *run)
 {
-    for (unsigned i = 1; i < run->words->count; i++) {
+    const bool is_head = str_equals(command_word(run->words, 1), "--head");
+    for (unsigned i = 1u + is_head; i < run->words->count; i++) {
         const char *path = command_word(run->words, i);
+        if (!is_head && cat_is_too_long(run, path))
+            return error_set(run->error, &aof_too_long, 0, path);
+
         enum file_lookup result =
             path[0] == '-' ? FILE_NOT_SIMULATED
                            : append_file(run, path, (struct line_selection){"", UINT64_MAX});

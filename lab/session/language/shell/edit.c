@@ -226,6 +226,29 @@ static bool edit_apply_script(const struct job *job, const char *flags, const ch
     return true;
 }
 
+/* A semicolon separates two commands only if the text before it is a whole command. */
+static bool edit_apply_commands(const struct job *job, const char *flags, const char *script,
+                                struct text *text)
+{
+    while (!edit_apply_script(job, flags, script, text)) {
+        char command[COMMAND_BYTES];
+        const char *end = script;
+        do {
+            end = strchr(end, ';');
+            if (end == NULL)
+                return false;
+            text_add_bytes(&TEXT_CLEARED(command), script, (size_t)(end++ - script));
+        } while (!edit_apply_script(job, flags, command, text));
+
+        script = end + strspn(end, " ");
+        if (*script == '\0' || text->cut)
+            break;
+        if (strspn(script, "123456789") != 0)
+            return false; /* The earlier command may have moved that line. */
+    }
+    return true;
+}
+
 /* Runs `sed -i.bak` as a copy, followed by the same command without the suffix. */
 static void edit_make_backup(struct job *job, const char *name, unsigned option)
 {
@@ -265,7 +288,7 @@ void run_sed_in_place(struct job *job)
         return;
     text_add(&TEXT(old), edited);
     for (unsigned i = 0; ok && !text.cut && i + 1 < count; i++)
-        ok = edit_apply_script(job, flags, operands[i], &text);
+        ok = edit_apply_commands(job, flags, operands[i], &text);
     if (ok && backup_option != 0)
         edit_make_backup(job, operands[count - 1], backup_option);
     else if (ok)

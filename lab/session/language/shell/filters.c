@@ -182,7 +182,11 @@ void run_filter(struct job *job)
         shell->filters[0] = first;
     }
     snprintf(shell->file_filter, sizeof shell->file_filter, "%.7s", command_word(&words, 0));
-    command_of(&job->words, "cat", command_word(&words, words.count - 1u), (const char *)NULL);
+    const char *path = command_word(&words, words.count - 1u);
+    if (strcmp(shell->file_filter, "head") == 0 && strstr(path, ".aof"))
+        command_of(&job->words, "cat", "--head", path, (const char *)NULL);
+    else
+        command_of(&job->words, "cat", path, (const char *)NULL);
     job_add_default_path(job);
     run_tool(job);
 }

@@ -184,6 +184,12 @@ static void data_files_can_be_read_and_verified(void **unused)
         {"ls -l /var/lib/redis/dump.rdb", "-rw------- 1 redis root"},
         {"truncate-file r aof 102", ""},
         {"redis-check-aof" AOF ".manifest", "diff=22\nAOF appendonly.aof.1.incr.aof is not valid"},
+        {"set r appendonly=yes", ""},
+        {"start r", ""},
+        {"add client c on b to=r count=2500 rate=20000/s", ""},
+        {"cat" AOF ".1.incr.aof", "too long to print"},
+        {"head" AOF ".1.incr.aof", "SELECT"},
+        {"tail" AOF ".1.incr.aof", "!SELECT"},
         {NULL, NULL}};
     (void)unused;
     edit_play(rows);
@@ -201,6 +207,7 @@ static void a_long_file_is_saved_in_parts(void **unused)
         {"ls -A /tmp", ""},
         {"echo -e '1\\n2\\n3\\n4\\n5\\n6\\n7\\n8\\n9' > f", ""},
         {"sed -i~ -e 1d -e '$a\\  x' f", ""},
+        {"sed -i 's/x/a;b/; s/a;b/x/;' f", ""},
         {"diff f~ f", "1d0\n< 1\n9a9\n>   x\n"},
         {"diff -u f~ f", "@@ -1,4 +1,3 @@\n-1\n 2\n 3\n 4\n@@ -7,3 +6,4 @@\n 7\n 8\n 9\n+  x\n"},
         {NULL, NULL}};
