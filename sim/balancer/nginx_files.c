@@ -4,9 +4,11 @@
 #include <string.h>
 
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/forwarding.h"
 #include "sim/balancer/nginx_package.h"
 #include "sim/balancer/nginx_parameters.h"
 #include "sim/engine/component_log.h"
+#include "sim/net/tcp/tcp_tell.h"
 #include "sim/nginx_conf/nginx_conf.h"
 
 #define DUMPED_FILES_MAX 128u
@@ -267,4 +269,51 @@ bool nginx_files_reload(struct world *world, uint32_t id, struct text *message)
         return false;
     balancer_reload(world, id);
     return true;
+}
+
+/* --- What a reload would do ------------------------------------------------------------------- */
+
+bool nginx_files_need_reload(const struct world *world, uint32_t id)
+{
+    const ref loaded = balancer_of(world, id)->loaded_conf;
+    if (!files_decide_settings(world, id))
+        return false;
+
+    struct files_reader reader;
+    char ignored[1];
+    if (loaded == 0 || !files_read(&reader, world, id, &TEXT(ignored)))
+        return true;
+
+    char edited[2 * NGINX_STORAGE_BYTES];
+    struct text text = {.at = edited, .bytes = sizeof edited};
+    text_clear(&text);
+    files_append_block(&text, &reader.conf, NULL);
+    return strcmp(edited, string_at(world, loaded)) != 0;
+}
+
+enum nginx_files_problem nginx_files_find_problem(const struct world *world, uint32_t id)
+{
+    struct files_reader reader;
+    char ignored[1];
+    if (!files_decide_settings(world, id))
+        return NGINX_FILES_USABLE;
+    if (!files_read(&reader, world, id, &TEXT(ignored)))
+        return NGINX_FILES_INVALID;
+
+    const struct nginx_conf *conf = &reader.conf;
+    const struct nginx_directive *pass = forwarding_select_pass(conf, "/");
+    if (pass == NULL)
+        return NGINX_FILES_NO_LOCATION;
+    if (forwarding_of_conf(conf, pass, NULL, "/").http_host == FORWARDED_HOST_INVALID)
+        return NGINX_FILES_BAD_HOST;
+
+    struct nginx_settings settings;
+    nginx_conf_settings(conf, pass, &settings);
+    for (struct nginx_server line = {0}; nginx_conf_next_server(conf, &settings, &line);) {
+        const uint32_t server =
+            nginx_parameters_find_server(world, reader.machine, line.host, line.port);
+        if (!line.down && server != 0 && tcp_listens_at(world, server, line.port))
+            return NGINX_FILES_USABLE;
+    }
+    return NGINX_FILES_NO_UPSTREAM;
 }

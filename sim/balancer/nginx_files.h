@@ -19,4 +19,17 @@ bool nginx_files_reload(struct world *world, uint32_t id, struct text *message);
 /* Frees the loaded configuration, so that the parameters alone decide what is forwarded. */
 void nginx_files_unload(struct world *world, uint32_t id);
 
+/* Returns whether the files differ from the loaded ones in more than comments and spacing. */
+bool nginx_files_need_reload(const struct world *world, uint32_t id);
+
+/* Why a request for / would fail if nginx started with the files now. */
+enum nginx_files_problem {
+    NGINX_FILES_USABLE,
+    NGINX_FILES_INVALID,
+    NGINX_FILES_NO_LOCATION,
+    NGINX_FILES_BAD_HOST,
+    NGINX_FILES_NO_UPSTREAM /* Each server is marked down, or is not listening. */
+};
+enum nginx_files_problem nginx_files_find_problem(const struct world *world, uint32_t id);
+
 #endif

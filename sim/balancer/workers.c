@@ -8,6 +8,7 @@
  * connections are not counted, because nginx has none without `keepalive`.
  */
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/nginx_view.h"
 
 #define WORKER_RESERVED_CONNECTIONS                                                                \
     2u /* the listening socket and the channel to the master process */
@@ -124,4 +125,21 @@ void nginx_log_error(struct world *world, uint32_t id, enum log_severity severit
     if (balancer_is_nginx(world, id))
         facts.pid = nginx_worker_pid(world, id, 0);
     component_log_often_with(world, id, facts, message);
+}
+
+/* Each WebSocket takes one connection to its client, and one to its backend. */
+static int64_t workers_count_pairs(uint64_t limit, uint64_t reserved)
+{
+    if (limit == 0)
+        return INT64_MAX;
+    return limit > reserved ? (int64_t)((limit - reserved) / 2) : 0;
+}
+
+struct websocket_limits workers_websocket_limits(const struct world *world, uint32_t id)
+{
+    const struct nginx *nginx = &balancer_of(world, id)->nginx;
+    const uint64_t workers = parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    return (struct websocket_limits){
+        workers_count_pairs(nginx->room, WORKER_RESERVED_CONNECTIONS * workers),
+        workers_count_pairs(nginx->max_files, WORKER_RESERVED_FILES * workers)};
 }

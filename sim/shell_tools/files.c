@@ -15,6 +15,16 @@ static const char *const packages[KIND_COUNT] = {
     [KIND_POSTGRES] = "postgres", [KIND_MYSQL] = "mysql",
     [KIND_MARIADB] = "mariadb",   [KIND_PGBOUNCER] = "pgbouncer"};
 
+bool shell_is_instance_of(const struct component *server, const char *app)
+{
+    const size_t bytes = strlen(app);
+    if (server->kind != KIND_SERVER || strncmp(server->name, app, bytes) != 0)
+        return false;
+
+    const char *suffix = server->name + bytes;
+    return *suffix == '-' && suffix[strspn(suffix, "-0123456789")] == 0;
+}
+
 uint32_t shell_find_service(const struct world *world, uint32_t machine, const char *name)
 {
     char bare[NAME_BYTES];
@@ -23,6 +33,10 @@ uint32_t shell_find_service(const struct world *world, uint32_t machine, const c
     if (id != 0)
         return is_process_on_machine(world, id, machine) ? id : 0;
     while ((id = component_next(world, id, KIND_NONE)) != 0) {
+        if (is_process_on_machine(world, id, machine) &&
+            shell_is_instance_of(component_at(world, id), bare))
+            return id;
+
         unsigned kind = component_at(world, id)->kind;
         /* Released scripts call every balancer haproxy, so nginx has both names. */
         const char *package = packages[kind];

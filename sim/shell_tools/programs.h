@@ -6,6 +6,8 @@
 
 /* Returns the process name, such as nginx or java. A custom app has its component's name. */
 const char *shell_program_name(const struct world *world, uint32_t id);
+/* The servers shop-1 and shop-2 are instances of one app, so each is `shop` on its own host. */
+bool shell_is_instance_of(const struct component *server, const char *app);
 void shell_append_command_line(struct text *text, const struct world *world, uint32_t id);
 bool shell_is_java_app(const struct world *world, uint32_t id);
 

@@ -197,10 +197,9 @@ static void scene_list_hosts(struct drill_scene *scene, const struct world *worl
         scene->subject = SCENE_REPLICATION;
 }
 
-void scene_read(struct drill_scene *scene, struct world *world)
+static void scene_read_redis(struct drill_scene *scene, struct world *world)
 {
-    *scene = (struct drill_scene){
-        .key_scale = SCENE_MIN_KEY_SCALE, .language = scene->language, .beat = scene->beat};
+    scene->key_scale = SCENE_MIN_KEY_SCALE;
     scene_list_hosts(scene, world);
     scene_read_clients(scene, world);
     for (struct scene_host *host = scene->hosts; host < scene->hosts + scene->host_count; host++) {
@@ -212,4 +211,22 @@ void scene_read(struct drill_scene *scene, struct world *world)
                             scene_find_process(world, host->machine, KIND_SENTINEL));
     }
     scene_read_slots(scene, world);
+}
+
+static const struct {
+    void (*read)(struct drill_scene *scene, struct world *world);
+    int (*draw)(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
+} scene_pictures[] = {[DRILL_PICTURE_REDIS] = {scene_read_redis, scene_draw_redis},
+                      [DRILL_PICTURE_WEB] = {scene_read_web, scene_draw_web}};
+
+void scene_read(struct drill_scene *scene, struct world *world)
+{
+    *scene = (struct drill_scene){.picture = drill_kinds_find_main(world)->picture,
+                                  .language = scene->language, .beat = scene->beat};
+    scene_pictures[scene->picture].read(scene, world);
+}
+
+int scene_draw(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
+{
+    return scene_pictures[scene->picture].draw(scene, canvas, area);
 }

@@ -6,13 +6,31 @@
 #define LAB_SCREENS_DRILL_SCENE_H
 
 #include "lab/base/words/words.h"
+#include "lab/course/incident/drill/kinds.h"
 #include "lab/tui/ui/diagram.h"
 #include "sim/engine/world.h"
 
 #define SCENE_HOSTS 12 /* Further hosts are left out. */
 #define SCENE_FILES 2
 
-enum scene_subject { SCENE_PERSISTENCE, SCENE_REPLICATION, SCENE_SENTINEL, SCENE_CLUSTER };
+enum scene_subject { SCENE_PERSISTENCE, SCENE_REPLICATION, SCENE_SENTINEL, SCENE_CLUSTER, SCENE_WEBSOCKETS, SCENE_UPSTREAMS, SCENE_REUSE };
+
+enum { SCENE_TEXT_BYTES = 96, SCENE_WEB_BOXES = 5, SCENE_WEB_ROWS = 4 };
+
+struct scene_row {
+    char label[SCENE_TEXT_BYTES], value[SCENE_TEXT_BYTES];
+    char short_label[SCENE_TEXT_BYTES]; /* If set, it replaces a label that does not fit. */
+};
+
+struct scene_web_box {
+    char title[NAME_BYTES]; /* "" for the proxy of a world that has none. */
+    const char *tag;
+    enum style border;
+    struct scene_row rows[SCENE_WEB_ROWS];
+    int row_count;
+    struct ui_dots dots;
+    enum ui_wire_state wire; /* From the box on its left. */
+};
 
 enum { SCENE_FILE_WRITING = -1, SCENE_FILE_UNUSED = -2 };
 struct scene_file {
@@ -50,7 +68,10 @@ struct scene_host {
 
 /* It points into itself, so it must not be copied. */
 struct drill_scene {
+    enum drill_picture picture;
     enum scene_subject subject;
+    struct scene_web_box web[SCENE_WEB_BOXES]; /* The users, the proxy and the first apps. */
+    int web_count;
     struct scene_host hosts[SCENE_HOSTS];
     int host_count;
     int64_t written;   /* The acknowledged writes. */
@@ -62,14 +83,18 @@ struct drill_scene {
 /* --- scene.c ---------------------------------------------------------------------------------- */
 
 void scene_read(struct drill_scene *scene, struct world *world);
+/* Adapts to the area, and returns the number of rows that it uses. */
+int scene_draw(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
 void scene_append_keys(struct text *to, int64_t keys, enum language language);
 /* Returns the styled role of the host's server, or says that it is down. */
 const char *scene_get_role(const struct scene_host *host, enum language language);
 
-/* --- scene_boxes.c and scene_cluster.c -------------------------------------------------------- */
+/* --- scene_boxes.c, scene_cluster.c and scene_web.c ------------------------------------------- */
 
-/* Both adapt to the area, and return the number of rows that they use. */
-int scene_draw(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
+void scene_read_web(struct drill_scene *scene, struct world *world);
+void scene_draw_row(struct canvas *canvas, struct rect area, const struct scene_row *row);
+int scene_draw_web(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
+int scene_draw_redis(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
 int scene_draw_cluster(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
 
 #endif

@@ -6,15 +6,9 @@
 
 enum {
     SCENE_BOX_ROWS = SCENE_FILES + 2,
-    SCENE_TEXT_BYTES = 96,
     SCENE_MIN_BOX_COLUMNS = 24,
     SCENE_MAX_BOX_COLUMNS = 38,
     SCENE_DOT_ROWS = 4
-};
-
-struct scene_row {
-    char label[SCENE_TEXT_BYTES], value[SCENE_TEXT_BYTES];
-    char short_label[SCENE_TEXT_BYTES]; /* If set, it replaces a label that does not fit. */
 };
 
 struct scene_box {
@@ -208,7 +202,7 @@ static void scene_describe_host(struct scene_boxes *boxes, const struct scene_ho
 /* --- Layout ----------------------------------------------------------------------------------- */
 
 /* A value matters more than the end of its label. */
-static void scene_draw_row(struct canvas *canvas, struct rect area, const struct scene_row *row)
+void scene_draw_row(struct canvas *canvas, struct rect area, const struct scene_row *row)
 {
     int end = area.column + area.columns;
     const char *value = UI_FIT(area.columns, row->value);
@@ -340,7 +334,7 @@ static int scene_draw_stacked(struct scene_boxes *boxes, struct canvas *canvas, 
     return row - area.row;
 }
 
-int scene_draw(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
+int scene_draw_redis(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
 {
     static struct scene_boxes boxes; /* It is too large for the page's stack. */
     if (!scene->host_count || area.rows < 1)

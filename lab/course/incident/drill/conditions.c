@@ -4,7 +4,6 @@
 #include "lab/base/words/words.h"
 #include "lab/course/incident/drill/facts.h"
 #include "lab/course/incident/drill/state.h"
-#include "sim/engine/need.h"
 
 #define DRILL_NAME_BYTES 200
 /* These bound the work that nested definitions and placeholders can cause. */
@@ -69,13 +68,17 @@ static bool drill_read_value(struct drill_evaluation *run, const char *name, str
     if (member && run->drill->traffic && strcmp(subject, "traffic") == 0)
         return drill_read_total(run, member, value);
     uint32_t id = component_find(world, subject);
+    if (!id && strcmp(name, "login.host") == 0) {
+        text_add(&TEXT(value->words), drill_shell(run->drill)->host);
+        return true;
+    }
     if (!id &&
         (!subject[0] || strchr(subject, '?') || drill_action_names(run->drill, "add", 2, subject)))
         return false;
     const struct drill_fact *fact = id && member ? drill_fact_find(world, id, member) : NULL;
-    if (fact && run->is_validating && word_listed(member, "running file") &&
-        parameter_find(component_kind(world, id), detail) < 0)
-        return need_parameter(component_kind(world, id), detail, 0, &run->error);
+    if (fact && run->is_validating && !drill_action_names(run->drill, "add", 2, detail) &&
+        !drill_fact_check_argument(fact, world, id, detail, &run->error))
+        return false;
     if (fact) {
         value->unit = fact->unit;
         return fact->read(world, id, detail, value);
@@ -178,6 +181,14 @@ static bool drill_validate_literal(struct drill_evaluation *run, const struct dr
     uint32_t id = component_find(world, strsep(&member, "."));
     if (!id || !member || strchr(literal, '.'))
         return true;
+
+    char *argument = member;
+    const struct drill_fact *fact = drill_fact_find(world, id, strsep(&argument, ":"));
+    if (fact) {
+        const char *values = drill_fact_values(fact, world, id, argument ? argument : "");
+        return !values || drill_fact_check_choice(literal, values, &run->error);
+    }
+
     const struct kind *kind = component_kind(world, id);
     int metric = metric_find(kind, member);
     const char *choices =

@@ -1,8 +1,12 @@
-/* The facts that every drill can use, and the list of all tables of facts. */
+/* The facts that every drill can use, and the lookup and validation of all facts. */
 #include "lab/course/incident/drill/facts.h"
 
 #include <string.h>
 
+#include "lab/course/incident/drill/kinds.h"
+#include "lab/session/language/language.h"
+#include "sim/engine/minmax.h"
+#include "sim/engine/need.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/store_state.h"
@@ -59,6 +63,35 @@ static bool drill_fact_file(struct world *world, uint32_t id, const char *argume
     return drill_read_parameter(world, id, component_at(world, id)->file, argument, value);
 }
 
+static bool drill_fact_number(struct world *world, uint32_t id, const char *argument,
+                              struct value *value)
+{
+    const struct kind *kind = component_kind(world, id);
+    const int index = parameter_find(kind, argument);
+    if (index < 0 || !component_at(world, id)->running ||
+        unit_is_words((enum unit)kind->parameters[index].unit))
+        return false;
+
+    value->unit = kind->parameters[index].unit;
+    value->number = (int64_t)min_u64(parameter_get(world, id, (unsigned)index), INT64_MAX);
+    return true;
+}
+
+static bool drill_check_setting(const struct world *world, uint32_t id, const char *name,
+                                struct error *error)
+{
+    const struct kind *kind = component_kind(world, id);
+    return parameter_find(kind, name) >= 0 || need_parameter(kind, name, 0, error);
+}
+
+static bool drill_fact_invalid_config(struct world *world, uint32_t id, const char *argument,
+                                      struct value *value)
+{
+    (void)id;
+    (void)argument;
+    return drill_fact_name(world, drill_kinds_find_invalid(world), value);
+}
+
 static bool drill_fact_aof_ready(struct world *world, uint32_t id, const char *argument,
                                  struct value *value)
 {
@@ -92,14 +125,16 @@ static bool drill_fact_starts(struct world *world, uint32_t id, const char *argu
 }
 
 const struct drill_fact drill_basic_facts[] = {
-    {"host", DRILL_FACT_ANY, UNIT_TEXT, drill_fact_host},
-    {"address", DRILL_FACT_ANY, UNIT_TEXT, drill_fact_address},
-    {"alive", DRILL_FACT_ANY, UNIT_COUNT, drill_fact_alive},
-    {"starts", DRILL_FACT_ANY, UNIT_COUNT, drill_fact_starts},
-    {"running", DRILL_FACT_ANY, UNIT_TEXT, drill_fact_running},
-    {"file", DRILL_FACT_ANY, UNIT_TEXT, drill_fact_file},
-    {"has_aof", KIND_STORE, UNIT_COUNT, drill_fact_has_aof},
-    {"aof_ready", KIND_STORE, UNIT_COUNT, drill_fact_aof_ready},
+    {"host", DRILL_FACT_ANY, UNIT_TEXT, .read = drill_fact_host},
+    {"address", DRILL_FACT_ANY, UNIT_TEXT, .read = drill_fact_address},
+    {"alive", DRILL_FACT_ANY, UNIT_COUNT, .read = drill_fact_alive},
+    {"starts", DRILL_FACT_ANY, UNIT_COUNT, .read = drill_fact_starts},
+    {"running", DRILL_FACT_ANY, UNIT_TEXT, .read = drill_fact_running, drill_check_setting},
+    {"file", DRILL_FACT_ANY, UNIT_TEXT, .read = drill_fact_file, drill_check_setting},
+    {"number", DRILL_FACT_ANY, UNIT_COUNT, .read = drill_fact_number, drill_check_setting},
+    {"invalid_config", DRILL_FACT_WORLD, UNIT_TEXT, .read = drill_fact_invalid_config},
+    {"has_aof", KIND_STORE, UNIT_COUNT, .read = drill_fact_has_aof},
+    {"aof_ready", KIND_STORE, UNIT_COUNT, .read = drill_fact_aof_ready},
     {0}};
 
 bool drill_fact_name(const struct world *world, uint32_t id, struct value *value)
@@ -109,34 +144,59 @@ bool drill_fact_name(const struct world *world, uint32_t id, struct value *value
     return id != 0;
 }
 
-const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id, const char *name)
+static const struct drill_fact *drill_fact_search(const struct drill_fact *table, uint32_t subject,
+                                                  const char *name)
 {
-    static const struct drill_fact *const tables[] = {
-        drill_backup_facts, drill_basic_facts, drill_replication_facts, drill_cluster_facts, NULL,
-    };
-    uint32_t subject = component_at(world, id)->kind;
-    for (size_t i = 0; tables[i]; i++)
-        for (const struct drill_fact *fact = tables[i]; fact->name; fact++)
-            if ((fact->subject == subject || fact->subject == DRILL_FACT_ANY) &&
-                strcmp(fact->name, name) == 0)
-                return fact;
+    for (const struct drill_fact *fact = table; fact && fact->name; fact++)
+        if ((fact->subject == subject || fact->subject == DRILL_FACT_ANY) &&
+            strcmp(fact->name, name) == 0)
+            return fact;
     return NULL;
 }
 
-bool drill_redis_is_busy(struct world *world)
+const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id, const char *name)
 {
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
-        const struct store *store = store_at(world, id);
-        struct store_stream stream;
-        if (component_at(world, id)->restart.timer)
+    const uint32_t subject = component_at(world, id)->kind;
+    const struct drill_fact *fact = drill_fact_search(drill_basic_facts, subject, name);
+    for (const struct drill_kind *row = drill_kinds; row->kind != KIND_NONE; row++)
+        for (size_t i = 0; !fact && i < DRILL_KIND_FACT_TABLES; i++)
+            fact = drill_fact_search(row->facts[i], subject, name);
+    return fact;
+}
+
+bool drill_fact_check_choice(const char *word, const char *choices, struct error *error)
+{
+    for (const char *at = choices; *at; at += *at == '|') {
+        const size_t bytes = strcspn(at, "|");
+        if (bytes == strlen(word) && strncmp(at, word, bytes) == 0)
             return true;
-        if (!store_is_up(world, id))
-            continue;
-        store_stream_read(world, id, &stream);
-        if (child_active(world, id) || store->save_file || store->bgsave_scheduled ||
-            store->rewrite_scheduled || store->loading != LOADING_NO || store->term ||
-            store->exiting || stream.syncing)
-            return true;
+        at += bytes;
     }
-    return false;
+    return error_set(error, ERROR_NOT_A_CHOICE, 0, word, choices);
+}
+
+bool drill_fact_check_argument(const struct drill_fact *fact, const struct world *world,
+                               uint32_t id, const char *argument, struct error *error)
+{
+    /* A placeholder may have no value until the drill runs. */
+    if (*argument == '?')
+        return true;
+    if (fact->arguments)
+        return drill_fact_check_choice(argument, fact->arguments, error);
+    return !fact->check_argument || fact->check_argument(world, id, argument, error);
+}
+
+const char *drill_fact_values(const struct drill_fact *fact, const struct world *world, uint32_t id,
+                              const char *argument)
+{
+    if (fact->check_argument != drill_check_setting)
+        return fact->values;
+
+    const struct kind *kind = component_kind(world, id);
+    const int index = parameter_find(kind, argument);
+    if (index >= 0 && kind->parameters[index].unit == UNIT_BOOLEAN)
+        return "yes|no";
+    if (index >= 0 && kind->parameters[index].unit == UNIT_CHOICE)
+        return kind->parameters[index].named;
+    return NULL;
 }

@@ -17,18 +17,30 @@ struct drill_fact {
     /* Sets value->number, or value->words for UNIT_TEXT. Returns false if there is no value now.
      * It must not change the world, and the subject may be stopped or destroyed. */
     bool (*read)(struct world *world, uint32_t id, const char *argument, struct value *value);
+
+    /* The remaining members are optional, and reject misspellings. Choices are written "a|b". */
+    bool (*check_argument)(const struct world *world, uint32_t id, const char *argument,
+                           struct error *error);
+    const char *arguments, *values;
 };
 
 extern const struct drill_fact drill_backup_facts[];
 extern const struct drill_fact drill_basic_facts[];
 extern const struct drill_fact drill_replication_facts[];
 extern const struct drill_fact drill_cluster_facts[];
+extern const struct drill_fact drill_balancer_facts[];
+extern const struct drill_fact drill_server_facts[];
 
 /* Makes a component's name the value. Returns false if `id` is 0. */
 bool drill_fact_name(const struct world *world, uint32_t id, struct value *value);
 /* Returns the fact of this component, or NULL if it has none. */
 const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id, const char *name);
-/* Returns whether a Redis server is saving, rewriting, loading, synchronizing or restarting. */
-bool drill_redis_is_busy(struct world *world);
+/* Returns false, and sets the error, unless the word is exactly one of the choices. */
+bool drill_fact_check_choice(const char *word, const char *choices, struct error *error);
+bool drill_fact_check_argument(const struct drill_fact *fact, const struct world *world,
+                               uint32_t id, const char *argument, struct error *error);
+/* Returns the words that the fact can have as its value, or NULL if they are not a closed set. */
+const char *drill_fact_values(const struct drill_fact *fact, const struct world *world, uint32_t id,
+                              const char *argument);
 
 #endif

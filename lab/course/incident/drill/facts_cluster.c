@@ -71,24 +71,39 @@ static bool is_stopped_node(const struct world *world, uint32_t id)
     return is_cluster_node(world, id) && !component_at(world, id)->up;
 }
 
+static const struct {
+    const char *name;
+    bool (*has_role)(const struct world *world, uint32_t id);
+} node_roles[] = {{"master", is_slot_master},       {"first", is_first_slot_master},
+                  {"orphaned", is_orphaned_master}, {"syncing", is_syncing_master},
+                  {"unused", is_unused_node},       {"empty", is_empty_master},
+                  {"surplus", is_surplus_replica},  {"banned", is_banned_node},
+                  {"stopped", is_stopped_node}};
+
+static bool check_role(const struct world *world, uint32_t id, const char *argument,
+                       struct error *error)
+{
+    char role[NAME_BYTES], choices[256];
+    struct text text = TEXT_CLEARED(choices);
+    (void)world;
+    (void)id;
+    text_add_bytes(&TEXT_CLEARED(role), argument, strcspn(argument, ":"));
+    for (size_t i = 0; i < sizeof node_roles / sizeof *node_roles; i++)
+        text_printf(&text, "%s%s", i ? "|" : "", node_roles[i].name);
+    return drill_fact_check_choice(role, choices, error);
+}
+
 /* The argument is a role, optionally followed by a colon and the name of a node to skip. */
 static uint32_t next_node_in_role(const struct world *world, uint32_t id, const char *argument)
 {
-    static const struct {
-        const char *name;
-        bool (*has_role)(const struct world *world, uint32_t id);
-    } roles[] = {{"master", is_slot_master},       {"first", is_first_slot_master},
-                 {"orphaned", is_orphaned_master}, {"syncing", is_syncing_master},
-                 {"unused", is_unused_node},       {"empty", is_empty_master},
-                 {"surplus", is_surplus_replica},  {"banned", is_banned_node},
-                 {"stopped", is_stopped_node}};
     size_t bytes = strcspn(argument, ":");
     uint32_t skipped = argument[bytes] == ':' ? component_find(world, argument + bytes + 1) : 0;
-    for (size_t i = 0; i < sizeof roles / sizeof *roles; i++) {
-        if (strlen(roles[i].name) != bytes || strncmp(roles[i].name, argument, bytes) != 0)
+    for (size_t i = 0; i < sizeof node_roles / sizeof *node_roles; i++) {
+        if (strlen(node_roles[i].name) != bytes ||
+            strncmp(node_roles[i].name, argument, bytes) != 0)
             continue;
         while ((id = component_next(world, id, KIND_STORE)) != 0)
-            if (id != skipped && roles[i].has_role(world, id))
+            if (id != skipped && node_roles[i].has_role(world, id))
                 return id;
     }
     return 0;
@@ -167,12 +182,12 @@ static bool read_forgotten_by(struct world *world, uint32_t id, const char *argu
 }
 
 const struct drill_fact drill_cluster_facts[] = {
-    {"node", KIND_WORLD, UNIT_TEXT, read_cluster_node},
-    {"nodes", KIND_WORLD, UNIT_COUNT, read_cluster_nodes},
-    {"readable_keys", KIND_WORLD, UNIT_COUNT, read_readable_keys},
-    {"served_slots", KIND_WORLD, UNIT_COUNT, read_served_slots},
-    {"converging", KIND_WORLD, UNIT_COUNT, read_converging},
-    {"node_id", KIND_STORE, UNIT_TEXT, read_node_id},
-    {"listed_by", KIND_STORE, UNIT_COUNT, read_listed_by},
-    {"forgotten_by", KIND_STORE, UNIT_COUNT, read_forgotten_by},
+    {"node", KIND_WORLD, UNIT_TEXT, .read = read_cluster_node, check_role},
+    {"nodes", KIND_WORLD, UNIT_COUNT, .read = read_cluster_nodes, check_role},
+    {"readable_keys", KIND_WORLD, UNIT_COUNT, .read = read_readable_keys},
+    {"served_slots", KIND_WORLD, UNIT_COUNT, .read = read_served_slots},
+    {"converging", KIND_WORLD, UNIT_COUNT, .read = read_converging},
+    {"node_id", KIND_STORE, UNIT_TEXT, .read = read_node_id},
+    {"listed_by", KIND_STORE, UNIT_COUNT, .read = read_listed_by, .arguments = "|again"},
+    {"forgotten_by", KIND_STORE, UNIT_COUNT, .read = read_forgotten_by},
     {0}};

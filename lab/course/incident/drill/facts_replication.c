@@ -158,17 +158,24 @@ static bool fact_lowest(struct world *world, uint32_t id, const char *setting, s
     return drill_fact_name(world, sentinel_find_extreme(world, setting, -1), value);
 }
 
-static bool fact_invalid_config(struct world *world, uint32_t id, const char *argument,
-                                struct value *value)
+static bool fact_check_state(const struct world *world, uint32_t id, const char *state,
+                             struct error *error)
 {
-    (void)argument;
-    for (id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
-        unsigned kind = component_at(world, id)->kind;
-        if ((kind == KIND_STORE && !config_file_is_valid(world, id)) ||
-            (kind == KIND_SENTINEL && !sentinel_conf_is_valid(world, id)))
-            break;
-    }
-    return drill_fact_name(world, id, value);
+    char choices[256];
+    struct text text = TEXT_CLEARED(choices);
+    (void)world;
+    (void)id;
+    for (size_t i = 0; i < sizeof process_states / sizeof *process_states; i++)
+        text_printf(&text, "%s%s", i ? "|" : "", process_states[i].name);
+    return drill_fact_check_choice(state, choices, error);
+}
+
+static bool fact_check_setting(const struct world *world, uint32_t id, const char *setting,
+                               struct error *error)
+{
+    id = component_next(world, 0, KIND_SENTINEL);
+    return id == 0 || drill_fact_check_argument(drill_fact_find(world, id, "running"), world, id,
+                                                setting, error);
 }
 
 static bool fact_portless_replicaof(struct world *world, uint32_t id, const char *argument,
@@ -186,10 +193,9 @@ static bool fact_portless_replicaof(struct world *world, uint32_t id, const char
 }
 
 const struct drill_fact drill_replication_facts[] = {
-    {"first", KIND_WORLD, UNIT_TEXT, fact_first_in_state},
-    {"count", KIND_WORLD, UNIT_COUNT, fact_count_in_state},
-    {"highest", KIND_WORLD, UNIT_TEXT, fact_highest},
-    {"lowest", KIND_WORLD, UNIT_TEXT, fact_lowest},
-    {"invalid_config", KIND_WORLD, UNIT_TEXT, fact_invalid_config},
-    {"portless_replicaof", KIND_STORE, UNIT_TEXT, fact_portless_replicaof},
+    {"first", KIND_WORLD, UNIT_TEXT, .read = fact_first_in_state, fact_check_state},
+    {"count", KIND_WORLD, UNIT_COUNT, .read = fact_count_in_state, fact_check_state},
+    {"highest", KIND_WORLD, UNIT_TEXT, .read = fact_highest, fact_check_setting},
+    {"lowest", KIND_WORLD, UNIT_TEXT, .read = fact_lowest, fact_check_setting},
+    {"portless_replicaof", KIND_STORE, UNIT_TEXT, .read = fact_portless_replicaof},
     {0}};

@@ -1,7 +1,7 @@
 /* Derives a drill's steps, caption, hint, next command and verdict from the simulated state. */
 #include <string.h>
 
-#include "lab/course/incident/drill/facts.h"
+#include "lab/course/incident/drill/kinds.h"
 #include "lab/course/incident/drill/state.h"
 
 static const struct drill_rule *drill_first_holding(const struct drill *drill,
@@ -134,7 +134,7 @@ static bool drill_advice_is_futile(const struct drill *drill)
 
 void drill_refresh(struct drill *drill)
 {
-    drill->is_working = drill_redis_is_busy(drill_world(drill));
+    drill->is_working = drill_kinds_are_busy(drill_world(drill));
     drill->is_working = drill->is_working || drill_first_holding(drill, DRILL_BUSY);
     drill_tick_steps(drill);
     drill->paused = drill_find_paused_event(drill);

@@ -1,5 +1,6 @@
 /* Runs the lines that are typed in a drill: shell commands, and wait, undo, hint, test and help. */
 #include "lab/base/files/alloc.h"
+#include "lab/course/incident/drill/kinds.h"
 #include "lab/course/incident/drill/state.h"
 #include "lab/course/incident/play/program_prompt.h"
 #include "lab/session/console.h"
@@ -169,7 +170,8 @@ static void drill_run_help(struct drill *drill)
         text_printf(&text, "`%s`  %s\n", row->name.in[LANGUAGE_EN],
                     row->summary.in[drill->console->options.language]);
     text_add(&text, DRILL_TR(drill, "The shell has ", "셸 명령: "));
-    text_add(&text, "redis-cli, systemctl, journalctl, ssh, scp, ls, cat, grep, sed, echo, cp, mv, "
+    text_add(&text, drill_kinds_find_main(drill_world(drill))->tools);
+    text_add(&text, ", nano, vi, systemctl, journalctl, ssh, scp, ls, cat, grep, sed, echo, cp, mv, "
                     "rm, chown, ...");
     transcript_add(drill->console, ONCALL_STATUS, help);
 }

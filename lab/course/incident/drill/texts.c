@@ -97,8 +97,8 @@ char *drill_find(const char *name)
 
 static int drill_course_position(const struct content *item)
 {
-    static const char *const course[] = {"/aof",      "/backup",  "/replica",
-                                         "/sentinel", "/cluster", NULL};
+    static const char *const course[] = {"/aof",     "/backup", "/replica", "/sentinel", "/cluster",
+                                         "/upgrade", "/spare",  "/reuse",   NULL};
     int position = 0;
     while (course[position] &&
            (item->own || strcmp(course[position], strrchr(item->path, '/')) != 0))

@@ -30,12 +30,15 @@ static bool is_unit_of(const struct job *job, uint32_t id, const char *unit)
         {"store", "redis"},         {"sentinel", "sentinel"}, {"rabbitmq", "rabbitmq-server"},
         {"postgres", "postgresql"}, {"mariadb", "mysql"},     {"server", "nginx"}};
     const char *kind = component_kind(job->world, id)->name;
-    /* A server stands for nginx only where no real one runs. */
+    /* A server stands for nginx only where no real one runs, or in a drill that has none. */
     if (strcmp(unit, "nginx") == 0)
         for (uint32_t other = 0; (other = component_next(job->world, other, KIND_BALANCER)) != 0;)
-            if (is_local_process(job, other) && balancer_is_nginx(job->world, other))
+            if ((job->shell->rejects_lab_commands || is_local_process(job, other)) &&
+                balancer_is_nginx(job->world, other))
                 return balancer_is_nginx(job->world, id);
 
+    if (shell_is_instance_of(component_at(job->world, id), unit))
+        return true;
     for (size_t i = 0; i < sizeof units / sizeof *units; i++)
         if (strcmp(kind, units[i][0]) == 0 && strcmp(unit, units[i][1]) == 0)
             return true;

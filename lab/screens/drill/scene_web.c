@@ -1,0 +1,333 @@
+/* Reads and draws the picture of a web tier: its users, its proxy and the apps behind it. */
+#include "lab/screens/drill/scene.h"
+
+#include <assert.h>
+
+#include "sim/balancer/access_log.h"
+#include "sim/balancer/balancer.h"
+#include "sim/balancer/nginx_files.h"
+#include "sim/balancer/nginx_view.h"
+#include "sim/net/failure_cause.h"
+#include "sim/net/tcp/tcp_tell.h"
+#include "sim/net/ws.h"
+
+enum { WEB_USERS, WEB_PROXY, WEB_FIRST_APP };
+enum { WEB_MIN_COLUMNS = 72, WEB_WIDE_COLUMNS = 100, WEB_MIN_TIME_WAIT_SCALE = 3200 };
+
+/* --- What the boxes say ----------------------------------------------------------------------- */
+
+struct web_reader {
+    struct drill_scene *scene;
+    struct world *world;
+    uint32_t proxy;
+    enum language language;
+};
+
+/* Returns the row's value, for the caller to write. */
+static struct text web_add_row(struct scene_web_box *box, const char *label)
+{
+    assert(box->row_count < SCENE_WEB_ROWS);
+    struct scene_row *row = &box->rows[box->row_count++];
+    text_printf(&TEXT(row->label), UI_MUTED("%s"), label);
+    return TEXT(row->value);
+}
+
+static void web_add_count(struct scene_web_box *box, const char *label, uint64_t count)
+{
+    struct text value = web_add_row(box, label);
+    text_printf(&value, UI_STRONG("%s"), count == UINT64_MAX ? "-" : GROUPED(count));
+}
+
+/* Times are written as in nginx's files. */
+static void web_add_time(struct scene_web_box *box, const char *label, uint64_t time_ns)
+{
+    const uint64_t ms = time_ns / MS_NS;
+    struct text value = web_add_row(box, label);
+    if (time_ns == 0 || time_ns == UINT64_MAX)
+        text_add(&value, "-");
+    else if (ms != 0 && ms % 3600000 == 0)
+        text_printf(&value, UI_STRONG("%" PRIu64 "h"), ms / 3600000);
+    else if (ms % 1000 == 0)
+        text_printf(&value, UI_STRONG("%" PRIu64 "s"), ms / 1000);
+    else
+        text_printf(&value, UI_STRONG("%" PRIu64 "ms"), ms);
+}
+
+/* Returns the highest status of the last half second in access.log, or 0. */
+static uint32_t web_find_status(const struct web_reader *reader, bool is_handshake)
+{
+    const struct access_entry *entry = NULL;
+    uint32_t status = 0;
+    if (reader->proxy == 0)
+        return 0;
+
+    for (uint32_t i = 0; (entry = access_log_entry(reader->world, reader->proxy, i)) != NULL; i++) {
+        const bool is_recent = reader->world->now_ns - entry->time_ns <= 600 * MS_NS;
+        if (is_recent && (entry->type == WS_UPGRADE) == is_handshake && entry->status > status)
+            status = entry->status;
+    }
+    return status;
+}
+
+static void web_add_status(struct scene_web_box *box, const char *label, uint32_t status)
+{
+    struct text value = web_add_row(box, label);
+    if (status >= 400) {
+        text_printf(&value, UI_BAD_BOLD("%u"), status);
+        box->border = STYLE_BAD;
+    } else if (status != 0) {
+        text_printf(&value, UI_GOOD("%u"), status);
+    } else {
+        text_add(&value, "-");
+    }
+}
+
+static uint64_t web_sum_clients(struct world *world, const char *metric, bool is_websocket)
+{
+    uint64_t sum = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+        if (component_at(world, id)->up &&
+            (metric_by_name(world, id, "arrived") > 0) == is_websocket)
+            sum += (uint64_t)metric_by_name(world, id, metric);
+    return sum;
+}
+
+static void web_read_users(const struct web_reader *reader, struct scene_web_box *box)
+{
+    const enum language language = reader->language;
+    text_add(&TEXT(box->title), tr(language, "users", "사용자"));
+    if (reader->scene->subject != SCENE_WEBSOCKETS) {
+        web_add_status(box, "HTTP", web_find_status(reader, false));
+        web_add_count(box, tr(language, "waiting", "응답 대기"),
+                      web_sum_clients(reader->world, "in_flight", false));
+        return;
+    }
+
+    const uint64_t connected = web_sum_clients(reader->world, "connections", true);
+    const uint64_t arrived = web_sum_clients(reader->world, "arrived", true);
+    /* nginx logs a successful handshake only when its WebSocket closes. */
+    web_add_status(box, "WebSocket", connected != 0 ? 101 : web_find_status(reader, true));
+    web_add_status(box, "HTTP", web_find_status(reader, false));
+    web_add_count(box, tr(language, "in chat", "채팅 접속"), connected);
+    box->dots = (struct ui_dots){
+        {{(int64_t)connected, STYLE_GOOD}, {(int64_t)(arrived - connected), STYLE_BAD}},
+        .capacity = (int64_t)arrived};
+}
+
+static void web_add_time_wait(struct scene_web_box *box, struct world *world, uint32_t id)
+{
+    const int64_t count = metric_by_name(world, component_at(world, id)->machine, "tcp_time_wait");
+    web_add_count(box, "TIME_WAIT", (uint64_t)count);
+    box->dots = (struct ui_dots){{{count, STYLE_WARN}}, .capacity = WEB_MIN_TIME_WAIT_SCALE};
+    while (box->dots.capacity < count)
+        box->dots.capacity *= 2;
+}
+
+static void web_read_settings(const struct web_reader *reader, struct scene_web_box *box)
+{
+    struct world *world = reader->world;
+    const uint32_t id = reader->proxy;
+    if (reader->scene->subject == SCENE_WEBSOCKETS) {
+        web_add_time(box, "proxy_read_timeout", parameter_get(world, id, BALANCER_TIMEOUT_TUNNEL));
+        web_add_count(box, "worker_connections",
+                      parameter_get(world, id, BALANCER_WORKER_CONNECTIONS));
+        web_add_count(box, tr(reader->language, "open file limit", "열린 파일 한도"),
+                      balancer_file_limit(world, id));
+    } else if (reader->scene->subject == SCENE_UPSTREAMS) {
+        web_add_time(box, "proxy_connect_timeout",
+                     parameter_get(world, id, BALANCER_TIMEOUT_CONNECT));
+    } else {
+        const bool is_pooled = parameter_get(world, id, BALANCER_KEEPALIVE) != 0;
+        struct text value = web_add_row(box, tr(reader->language, "connections", "커넥션"));
+        text_add(&value, is_pooled ? tr(reader->language, UI_GOOD("reused"), UI_GOOD("재사용"))
+                                   : tr(reader->language, UI_WARN("one per request"),
+                                        UI_WARN("요청마다 생성")));
+        web_add_time(box, "keepalive_timeout",
+                     is_pooled ? parameter_get(world, id, BALANCER_KEEPALIVE_TIMEOUT) : 0);
+        web_add_time_wait(box, world, id);
+    }
+}
+
+/* Returns the styled reason why a process serves nobody, or NULL. */
+static const char *web_describe_outage(const struct web_reader *reader, uint32_t id)
+{
+    const struct world *world = reader->world;
+    if (!component_at(world, id)->up)
+        return tr(reader->language, UI_BAD_BOLD("stopped"), UI_BAD_BOLD("중지됨"));
+    if (reader->proxy != 0 &&
+        failure_cause_of_peer(world, reader->proxy, id, REASON_NONE).reason == REASON_PARTITION)
+        return tr(reader->language, UI_BAD_BOLD("no reply"), UI_BAD_BOLD("응답 없음"));
+    if (!tcp_listens_at(world, id, component_port(world, id)))
+        return tr(reader->language, UI_WARN_BOLD("not ready"), UI_WARN_BOLD("준비 안 됨"));
+    return NULL;
+}
+
+static void web_read_process(const struct web_reader *reader, struct scene_web_box *box,
+                             uint32_t id)
+{
+    const struct component *process = component_at(reader->world, id);
+    text_add(&TEXT(box->title), component_at(reader->world, process->machine)->name);
+    box->tag = web_describe_outage(reader, id);
+    box->wire = box->tag ? WIRE_FAILING : WIRE_FLOWING;
+}
+
+static void web_read_proxy(const struct web_reader *reader, struct scene_web_box *box)
+{
+    web_read_process(reader, box, reader->proxy);
+    if (!balancer_is_nginx(reader->world, reader->proxy))
+        return;
+
+    if (!box->tag && nginx_files_need_reload(reader->world, reader->proxy))
+        box->tag =
+            tr(reader->language, UI_WARN_BOLD("needs a reload"), UI_WARN_BOLD("리로드 필요"));
+    if (!box->tag)
+        box->tag = "nginx";
+    web_read_settings(reader, box);
+}
+
+static void web_read_upstream(const struct web_reader *reader, struct scene_web_box *app,
+                              uint32_t id)
+{
+    static const struct words states[] = {
+        [UPSTREAM_MISSING] = {{"not listed", "목록에 없음"}},
+        [UPSTREAM_DOWN] = {{UI_WARN("down"), UI_WARN("down")}},
+        [UPSTREAM_FAILED] = {{UI_BAD("failed, skipped"), UI_BAD("실패해 제외됨")}},
+        [UPSTREAM_BACKUP] = {{"backup", "backup"}},
+        [UPSTREAM_ACTIVE] = {{UI_TEXT("in use"), UI_TEXT("사용 중")}}};
+    const enum upstream_state state = nginx_view_upstream(reader->world, reader->proxy, id).state;
+    if (state != UPSTREAM_ACTIVE)
+        app->wire = WIRE_UNUSED;
+
+    struct text value = web_add_row(&reader->scene->web[WEB_PROXY], app->title);
+    text_add(&value, states[state].in[reader->language]);
+}
+
+static void web_read_app(const struct web_reader *reader, struct scene_web_box *box, uint32_t id)
+{
+    struct world *world = reader->world;
+    const enum language language = reader->language;
+    web_read_process(reader, box, id);
+
+    if (reader->scene->subject == SCENE_WEBSOCKETS) {
+        web_add_count(box, tr(language, "connections", "커넥션"),
+                      (uint64_t)metric_by_name(world, id, "connections"));
+    } else if (reader->scene->subject == SCENE_UPSTREAMS) {
+        web_add_count(box, tr(language, "requests", "받은 요청"),
+                      (uint64_t)metric_by_name(world, id, "requests"));
+        if (reader->proxy != 0)
+            web_read_upstream(reader, box, id);
+    } else {
+        web_add_count(box, tr(language, "accepted", "누적 커넥션"),
+                      (uint64_t)metric_by_name(world, id, "accepted"));
+        web_add_time(box, tr(language, "idle timeout", "유휴 타임아웃"),
+                     parameter_by_name(world, id, "keepalive_timeout"));
+        web_add_time_wait(box, world, id);
+    }
+}
+
+void scene_read_web(struct drill_scene *scene, struct world *world)
+{
+    const struct web_reader reader = {scene, world, component_next(world, 0, KIND_BALANCER),
+                                      scene->language};
+    uint32_t app = component_next(world, 0, KIND_SERVER);
+    scene->subject = SCENE_REUSE;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+        if (metric_by_name(world, id, "arrived") > 0)
+            scene->subject = SCENE_WEBSOCKETS;
+    if (component_next(world, app, KIND_SERVER) != 0)
+        scene->subject = SCENE_UPSTREAMS;
+
+    web_read_users(&reader, &scene->web[WEB_USERS]);
+    for (scene->web_count = WEB_FIRST_APP; app != 0 && scene->web_count < SCENE_WEB_BOXES;
+         app = component_next(world, app, KIND_SERVER))
+        web_read_app(&reader, &scene->web[scene->web_count++], app);
+    if (reader.proxy != 0)
+        web_read_proxy(&reader, &scene->web[WEB_PROXY]);
+}
+
+/* --- Layout ----------------------------------------------------------------------------------- */
+
+static void web_draw_box(struct canvas *canvas, struct rect area, const struct scene_web_box *box)
+{
+    struct rect inside = ui_frame(canvas, area, 1 + canvas->large,
+                                  &(struct ui_frame){box->title, box->tag, NULL, box->border});
+    for (int i = 0; i < box->row_count && inside.rows > 0; i++) {
+        scene_draw_row(canvas, inside, &box->rows[i]);
+        inside.row++;
+        inside.rows--;
+    }
+    if (inside.rows > 0 && box->dots.capacity != 0)
+        ui_dots(canvas, inside, &box->dots);
+}
+
+/* The apps share the last column. */
+static int web_draw_across(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
+{
+    const int app_count = ui_max(1, scene->web_count - WEB_FIRST_APP);
+    const int rows = ui_min(area.rows, ui_max(3 * app_count, canvas->large ? 8 : 6));
+    const int extra = area.columns >= WEB_WIDE_COLUMNS ? 6 : 0;
+    const int state_columns = app_count > 1 ? 3 : 0;
+    const int widths[] = {19 + extra - state_columns, 30 + extra, 21 + extra + state_columns};
+    const int gap = (area.columns - widths[0] - widths[1] - widths[2]) / 2;
+
+    int wire_column = area.column;
+    for (int i = 0; i < scene->web_count; i++) {
+        const struct scene_web_box *box = &scene->web[i];
+        struct rect frame = {area.row, area.column, rows, widths[ui_min(i, WEB_FIRST_APP)]};
+        if (!box->title[0])
+            continue;
+
+        int wire_row = area.row + 2;
+        if (i == WEB_PROXY)
+            frame.column = wire_column + gap;
+        if (i >= WEB_FIRST_APP)
+            frame.column += area.columns - frame.columns;
+        if (i >= WEB_FIRST_APP && app_count > 1) {
+            frame.rows = 3;
+            frame.row += (i - WEB_FIRST_APP) * (rows - frame.rows) / (app_count - 1);
+            wire_row = frame.row + 1;
+        }
+
+        if (i != WEB_USERS)
+            ui_wire(canvas, wire_row, wire_column, frame.column - wire_column,
+                    &(struct ui_wire){box->wire, .animation_step = scene->beat});
+        web_draw_box(canvas, frame, box);
+        if (i < WEB_FIRST_APP)
+            wire_column = frame.column + frame.columns;
+    }
+    return rows;
+}
+
+/* Each box becomes a heading with as many of its rows as fit. */
+static int web_draw_list(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
+{
+    int counts[SCENE_WEB_BOXES] = {0};
+    int spare = area.rows - scene->web_count;
+    for (int turn = 0; turn < SCENE_WEB_ROWS * scene->web_count && spare > 0; turn++) {
+        const int i = turn % scene->web_count;
+        if (counts[i] < scene->web[i].row_count) {
+            counts[i]++;
+            spare--;
+        }
+    }
+
+    int row = area.row;
+    for (int i = 0; i < scene->web_count && row < area.row + area.rows; i++) {
+        const struct scene_web_box *box = &scene->web[i];
+        if (box->title[0])
+            ui_heading(canvas, row++, area.column, area.columns, box->title,
+                       box->tag ? box->tag : "");
+        for (int k = 0; k < counts[i]; k++)
+            scene_draw_row(canvas, (struct rect){row++, area.column + 2, 1, area.columns - 2},
+                           &box->rows[k]);
+    }
+    return row - area.row;
+}
+
+int scene_draw_web(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
+{
+    if (area.columns >= WEB_MIN_COLUMNS &&
+        area.rows >= ui_max(4, 3 * (scene->web_count - WEB_FIRST_APP)))
+        return web_draw_across(scene, canvas, area);
+    return web_draw_list(scene, canvas, area);
+}

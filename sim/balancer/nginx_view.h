@@ -1,0 +1,31 @@
+/* Read-only queries of a running nginx, for a drill's facts and its picture. */
+#ifndef SIM_BALANCER_NGINX_VIEW_H
+#define SIM_BALANCER_NGINX_VIEW_H
+
+#include "sim/engine/world.h"
+
+enum upstream_state {
+    UPSTREAM_MISSING,
+    UPSTREAM_DOWN,   /* Its line says `down`. */
+    UPSTREAM_FAILED, /* It is skipped until fail_timeout has passed. */
+    UPSTREAM_BACKUP,
+    UPSTREAM_ACTIVE
+};
+
+struct upstream_view {
+    enum upstream_state state;
+    uint64_t max_fails;
+};
+
+struct upstream_view nginx_view_upstream(const struct world *world, uint32_t id, uint32_t server);
+/* Returns whether proxy_next_upstream has this argument, and a second attempt is allowed. */
+bool nginx_view_retries_on(const struct world *world, uint32_t id, const char *argument);
+
+/* The WebSockets that fit in each limit of all workers together, or INT64_MAX without a limit. */
+struct websocket_limits {
+    int64_t by_connections, by_files;
+};
+
+struct websocket_limits workers_websocket_limits(const struct world *world, uint32_t id);
+
+#endif
