@@ -74,6 +74,18 @@ static bool follows_app_write(const struct world *world, const struct journal_en
     return false;
 }
 
+/* An expiry has no link to its key's previous entry, so this searches for one. */
+static bool expires_app_write(const struct world *world, uint64_t position)
+{
+    const uint32_t key = journal_entry(world, position)->key;
+    while (--position > 0) {
+        const struct journal_entry *entry = journal_entry(world, position);
+        if (entry->op == OP_SET && entry->key == key)
+            return entry->write != 0;
+    }
+    return false;
+}
+
 /* The ledger counts a replaced value as no loss, even if the learner has replaced it by hand. */
 static bool read_overwritten(struct world *world, uint32_t id, const char *argument,
                              struct value *value)
@@ -85,6 +97,8 @@ static bool read_overwritten(struct world *world, uint32_t id, const char *argum
         const struct journal_entry *entry = journal_entry(world, position);
         if (entry->write == 0 && (entry->op == OP_SET || entry->op == OP_EDIT))
             value->number += follows_app_write(world, entry);
+        else if (entry->write == 0 && entry->op == OP_EXPIRE)
+            value->number += expires_app_write(world, position);
     }
     return true;
 }

@@ -162,6 +162,7 @@ static void routes_that_hide_their_damage_fail(void **state)
         {"ssh app-1 systemctl stop orders; sleep 40; ssh app-1 systemctl start orders",
          "excess-downtime"},
         {"redis-cli FLUSHALL; redis-cli DEBUG POPULATE 2000 k; redis-cli BGREWRITEAOF", "tampered"},
+        {"redis-cli EXPIRE k:1 1000", "tampered"},
         {"echo 'port 6380' >> /etc/redis/redis.conf", "port"},
         {"chmod 500 /var/lib/redis", "access"}};
     (void)state;
