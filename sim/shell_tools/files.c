@@ -6,6 +6,7 @@
 #include "sim/redis/cluster_view.h"
 #include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/file_read.h"
+#include "sim/shell_tools/programs.h"
 
 /* The prefixes of Debian's unit and log file names. */
 static const char *const packages[KIND_COUNT] = {

@@ -56,6 +56,9 @@ static void check_final_picture(struct lab *lab, const char *id)
         {"backup", "52 missing", "│ dump.rdb       │"},
         {"replica", "← redis-2", "replicaof redis-2 6379 │"},
         {"sentinel", "down after", "5,000 ms"},
+        {"upgrade", "2,000 │", "16,384 │"},
+        {"spare", "no reply", "proxy_connect_timeout   1s"},
+        {"reuse", "reused │", "4s │"},
         {"cluster", "5,462 slots", "redis-7 was promoted in place of redis-5"}};
     model_set_language(&lab->model, LANGUAGE_EN);
     page_resize(lab, 80, 24);
@@ -257,6 +260,9 @@ static void search_puts_the_drill_first_when_asked_for_its_job(void **state)
                                              {"센티넬 설정", "sentinel"},
                                              {"how do I set up Redis replication", "replica"},
                                              {"AOF 켜기", "aof"},
+                                             {"nginx 웹소켓 설정", "upgrade"},
+                                             {"nginx 무중단 배포 구성", "spare"},
+                                             {"enable nginx keepalive", "reuse"},
                                              {"실습", "aof"},
                                              {"MySQL backup", ""},
                                              {"set up Kafka cluster", ""},
