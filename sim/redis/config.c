@@ -7,6 +7,7 @@
 #include "sim/redis/config_file.h"
 #include "sim/redis/persistence/data_files.h"
 #include "sim/redis/real_names.h"
+#include "sim/redis/unsimulated.h"
 #include "sim/redis/commands/scripts.h"
 
 static bool is_setting(int place)
@@ -157,6 +158,15 @@ static void config_set(struct query *query)
 
 /* ---------------------------------------------------------------------------------------------- */
 
+static bool config_is_simulated(const char *name, bool sets)
+{
+    if (setting_find(name) >= 0 || !redis_has_setting(name))
+        return true;
+    if (sets)
+        return config_set_refusal(name) != NULL;
+    return config_fixed_value(name) != NULL || is_script_limit(string_of(name));
+}
+
 /* Redis would do it: to say OK and do nothing, or to deny the setting, would both be wrong.  An app
  * that only asks for it hears nothing of it. */
 static bool is_simulated(struct query *query, bool sets)
@@ -164,12 +174,7 @@ static bool is_simulated(struct query *query, bool sets)
     bool app = query->visitor->connection != 0;
     for (uint32_t i = 2; i < query->count; i += sets ? 2 : 1) {
         const char *name = query->words[i].at;
-        bool holds =
-            config_fixed_value(query->words[i].at) != NULL || is_script_limit(query->words[i]);
-        int place = setting_find(name);
-        bool here = place >= 0 || !redis_has_setting(name) || (!sets && (app || holds)) ||
-                    (sets && config_set_refusal(name) != NULL);
-        if (!here) {
+        if ((sets || !app) && !config_is_simulated(name, sets)) {
             reply_not_simulated(query, name, "CONFIG GET *");
             return false;
         }
@@ -215,6 +220,22 @@ static void config_set_protected_mode(struct query *query)
     }
     store_at(query->world, query->id)->is_protected = is_on;
     reply_status(query->reply, "OK");
+}
+
+const char *config_find_unsimulated(const struct query *query)
+{
+    const bool sets = string_is(query->words[1], "SET");
+    if (!sets && !string_is(query->words[1], "GET"))
+        return NULL;
+    if (sets && query->count == 4 &&
+        (is_script_limit(query->words[2]) || string_is(query->words[2], "protected-mode") ||
+         config_set_clears_password(query)))
+        return NULL;
+
+    for (uint32_t i = 2; i + sets < query->count; i += 1u + sets)
+        if (!config_is_simulated(query->words[i].at, sets))
+            return query->words[i].at;
+    return NULL;
 }
 
 void redis_config_set(struct query *query)

@@ -12,6 +12,7 @@
 #include "lab/app/input/prompt.h"
 #include "lab/app/clock/task.h"
 #include "lab/app/input/update.h"
+#include "lab/session/shell.h"
 
 struct paste *paste_of(const struct model *model)
 {
@@ -89,9 +90,18 @@ static void queue_lines(struct model *model, const struct key *key)
     paste_run_line(model);
 }
 
+/* Reading a here-document as a chat would drop its indentation and its empty lines. */
+static bool is_pasted_script(const struct key *key)
+{
+    char program[NAME_BYTES];
+    text_add_bytes(&TEXT_CLEARED(program), key->text, key->length);
+    program[strcspn(program, " ")] = 0;
+    return shell_has_program(program) && memmem(key->text, key->length, "<<", 2);
+}
+
 struct insertion {
     struct model *model;
-    bool full, has_discarded;
+    bool submits_lines, full, has_discarded;
 };
 
 /* A field gets one character at a time, because it may filter them. */
@@ -110,7 +120,8 @@ static void insert_character(void *user, const struct key *key)
     insertion->full |= field && field->used + strlen(character.utf8) >= FIELD_BYTES;
     if (!field || insertion->full)
         return;
-    if (key->code == KEY_CODE_ENTER && insertion->model->asking->line_pasted)
+    if (key->code == KEY_CODE_ENTER && insertion->submits_lines &&
+        insertion->model->asking->line_pasted)
         insertion->model->asking->line_pasted(insertion->model);
     else
         update_type(insertion->model, field, &character);
@@ -118,7 +129,8 @@ static void insert_character(void *user, const struct key *key)
 
 static void insert_text(struct model *model, const struct key *key)
 {
-    struct insertion insertion = {.model = model};
+    struct insertion insertion = {.model = model,
+                                  .submits_lines = !model->asking->chat || is_pasted_script(key)};
     struct keys keys = {0};
     paste_of(model)->is_dropped = false;
     size_t start = 0;
@@ -194,7 +206,9 @@ void paste_receive(struct model *model, const struct key *key)
     }
     if (paste_preview_paste(model, key->text, key->length))
         return;
-    if (!paste->used && paste_preview_reader(model) && model->overlay != OVERLAY_HELP) {
+    const bool is_script = model->asking && model->asking->line_pasted && is_pasted_script(key);
+    if (!paste->used && !is_script && paste_preview_reader(model) &&
+        model->overlay != OVERLAY_HELP) {
         model->overlay = OVERLAY_NONE;
         if (paste_preview_begin(model, key->text, key->length) || model->asking == FIELD_NONE)
             return;

@@ -170,12 +170,16 @@ static bool prompt(struct printer *printer)
     line[0] = 0;
     const char *program = oncall_program_prompt(oncall);
     const char *label = *program ? program : oncall_host(oncall);
-    if (!plain_on_call_read(command ? label : oncall_question(oncall), line, sizeof line) &&
-        /* These words only leave the remote host or the program. */
-        !(*label && strcmp(line, "exit") == 0) && !(*program && strcmp(line, "quit") == 0) &&
-        !(shell_is_editing(session_shell(oncall_shell_session(oncall))) && strcmp(line, "q") == 0))
+    if (oncall_is_command_incomplete(oncall)) {
+        command = false;
+        if (!stdin_prompt_untrimmed(program, line, sizeof line))
+            return false;
+    } else if (!plain_on_call_read(command ? label : oncall_question(oncall), line, sizeof line) &&
+               /* These words only leave the remote host or the program. */
+               !(*label && strcmp(line, "exit") == 0) && !(*program && strcmp(line, "quit") == 0) &&
+               !(shell_is_editing(session_shell(oncall_shell_session(oncall))) &&
+                 strcmp(line, "q") == 0))
         return false;
-    command = command && !oncall_is_command_incomplete(oncall);
     if (command && equals_in_either_language(line, "page", "호출")) {
         print_incident_page(printer);
     } else if (command && !line[0]) {

@@ -113,10 +113,10 @@ enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigne
         const char *prompt = session_program_prompt(model->session);
         if (!*prompt)
             prompt = session_host(model->session);
+        if (accepts_commands && app_is_command_incomplete(model))
+            return stdin_prompt_untrimmed(prompt, line, bytes) ? PLAIN_LINE : PLAIN_OVER;
         if (!stdin_prompt(accepts_commands ? prompt : "", line, bytes))
             return PLAIN_OVER;
-        if (app_is_command_incomplete(model))
-            return PLAIN_LINE;
         enum line_action action = app_match_keyword(model, line);
         if (action == MEANS_LEAVE || action == MEANS_HOME)
             return action == MEANS_LEAVE ? PLAIN_OVER : PLAIN_HOME;

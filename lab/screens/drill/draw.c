@@ -8,11 +8,13 @@
 #include "lab/app/view/page.h"
 #include "lab/course/incident/play/program_prompt.h"
 #include "lab/session/language/shell/editor.h"
+#include "lab/session/shell.h"
 
 enum {
     DRILL_SCROLLBACK_ENTRIES = 200,
     DRILL_MAX_PICTURE_ROWS = 9,
     DRILL_MIN_CONSOLE_ROWS = 8,
+    DRILL_READING_ROWS = 14, /* A lower console covers the picture to show long output. */
     DRILL_CHECKLIST_COLUMNS = 32,
     DRILL_MIN_CONSOLE_COLUMNS = 76, /* Beside the checklist. */
     DRILL_UNDO_COLUMNS = 11         /* On a phone. */
@@ -192,14 +194,39 @@ static void drill_view_write_entry(struct document *document, struct oncall_entr
     }
 }
 
+/* After a command that did not advance the drill, the learner wants to read its output. */
+static bool drill_view_is_reading(const struct drill_view *view)
+{
+    const struct oncall *console = drill_console(view->drill);
+    return view->previous_caption == view->caption.name && !drill_busy(view->drill) &&
+           !shell_is_asking(session_shell(drill_session(view->drill))) &&
+           oncall_entry(console, oncall_entry_count(console) - 1).kind == ONCALL_OUTPUT;
+}
+
+static bool drill_view_needs_reading_room(const struct drill_view *view, struct rect console_area)
+{
+    const struct oncall *console = drill_console(view->drill);
+    const uint32_t last = oncall_entry_count(console) - 1;
+    if (console_area.rows >= DRILL_READING_ROWS || last < oncall_first_visible_entry(console))
+        return false;
+    return drill_view_is_reading(view) &&
+           ui_paragraph_rows(console_area.columns - 4, oncall_entry(console, last).text) >
+               console_area.rows - 4;
+}
+
+/* Long output is shown from its first line, and a log from its end. */
 static void drill_view_write_transcript(struct document *document)
 {
     const struct model *model = document->model;
-    const char *prompt = oncall_program_prompt(document->oncall);
+    const struct drill_view *view = drill_view_of(model);
     const char *headline = drill_view_of(model)->caption.headline;
     int count = (int)oncall_entry_count(document->oncall);
-    for (int i = ui_max(0, count - DRILL_SCROLLBACK_ENTRIES); i < count; i++) {
+    for (int i = ui_max((int)oncall_first_visible_entry(document->oncall),
+                        count - DRILL_SCROLLBACK_ENTRIES);
+         i < count; i++) {
         const struct oncall_entry entry = oncall_entry(document->oncall, (uint32_t)i);
+        if (entry.kind == ONCALL_TYPED)
+            document->anchor = document->lines;
         /* A running event is announced by the caption, and joins the transcript when it ends. */
         if (entry.kind != ONCALL_ALERT || strncmp(entry.text, headline, strlen(headline)) != 0)
             drill_view_write_entry(document, entry);
@@ -209,6 +236,14 @@ static void drill_view_write_transcript(struct document *document)
             document_paragraph(document, 0, STYLE_TEXT, goal);
         }
     }
+    if (!drill_view_is_reading(view) || session_shell(drill_session(view->drill))->prints_log)
+        document->anchor = document->lines;
+}
+
+static void drill_view_write_prompt(struct document *document)
+{
+    const struct model *model = document->model;
+    const char *prompt = oncall_program_prompt(document->oncall);
     /* A phone has a field below, which is too short to show a long command. */
     if (!document->canvas->phone || *prompt || ui_width(model->field.text) > 20) {
         char host_prompt[NAME_BYTES + 2];
@@ -216,7 +251,6 @@ static void drill_view_write_transcript(struct document *document)
         prompt = *prompt ? prompt : host_prompt;
         drill_view_write_input(document, drill_busy(drill_view_of(model)->drill) ? "" : prompt);
     }
-    document->anchor = document->lines;
 }
 
 static void drill_view_draw_console(const struct model *model, struct canvas *canvas,
@@ -228,10 +262,25 @@ static void drill_view_draw_console(const struct model *model, struct canvas *ca
                              .border = STYLE_YOU};
     if (drill_busy(view->drill))
         frame.legend = tr(model->language, "running...", "실행 중...");
+    else if (oncall_is_command_incomplete(console))
+        frame.legend = tr(model->language, "incomplete command", "명령 입력 중");
     struct rect inside = ui_frame(canvas, area, 1 + canvas->large, &frame);
     inside.rows = ui_max(1, inside.rows - 2 * canvas->phone);
-    const struct document document = {model, console, canvas, .area = inside};
-    if (document_draw(document, &view->scroll, drill_view_write_transcript).first)
+
+    /* The prompt stays below the transcript, wherever that is scrolled to. */
+    struct document prompt = {model, console, canvas, .area = inside}, transcript = prompt;
+    prompt.area.rows = 0;
+    drill_view_write_prompt(&prompt);
+    prompt.area.rows = ui_min(prompt.lines, inside.rows);
+    prompt.first = prompt.lines - prompt.area.rows;
+    prompt.lines = 0;
+
+    transcript.area.rows -= prompt.area.rows;
+    if (transcript.area.rows > 0)
+        transcript = document_draw(transcript, &view->scroll, drill_view_write_transcript);
+    prompt.area.row += ui_min(transcript.lines, inside.rows - prompt.area.rows);
+    drill_view_write_prompt(&prompt);
+    if (transcript.first)
         console_draw_scroll_hint(canvas, area, frame, model->language);
     if (canvas->phone)
         input_draw(canvas,
@@ -252,6 +301,10 @@ static const char *drill_view_get_enter_label(const struct model *model)
     const struct drill *drill = drill_view_of(model)->drill;
     if (model->field.used)
         return tr(model->language, "Run the command", "명령 실행");
+    if (session_shell(drill_session(drill))->reader.is_in_document)
+        return tr(model->language, "Add an empty line", "빈 줄 입력");
+    if (drill_is_following(drill) || oncall_is_command_incomplete(drill_console(drill)))
+        return tr(model->language, "Stop the command", "명령 중단");
     if (drill_busy(drill))
         return tr(model->language, "Skip ahead", "건너뛰기");
     if (drill_view_of(model)->offers_edit)
@@ -323,7 +376,11 @@ void drill_screen_draw(const struct model *model, struct canvas *canvas)
     struct rect picture = area;
     picture.rows = ui_min(canvas->phone ? area.rows / 2 : DRILL_MAX_PICTURE_ROWS,
                           area.rows - DRILL_MIN_CONSOLE_ROWS - 3 * canvas->phone);
-    drill_view_take_rows(&area, large + scene_draw(&drill_view_of(model)->scene, canvas, picture));
+    struct rect below = area;
+    drill_view_take_rows(&below, picture.rows);
+    if (!drill_view_needs_reading_room(drill_view_of(model), below))
+        drill_view_take_rows(&area,
+                             large + scene_draw(&drill_view_of(model)->scene, canvas, picture));
     if (area.columns <= DRILL_CHECKLIST_COLUMNS + DRILL_MIN_CONSOLE_COLUMNS) {
         drill_view_take_rows(&area, drill_view_draw_progress(model, canvas, area));
     } else {

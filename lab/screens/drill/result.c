@@ -154,6 +154,7 @@ static void drill_result_save(struct model *model)
 static const struct action drill_result_keys[] = {
     {"Enter", IN_HELP, {"continue", "계속"}, .call = drill_result_continue},
     {"y", IN_HELP, {"copy", "복사"}, .call = drill_result_copy},
+    {"Ctrl-C", UNLISTED, {"copy", "복사"}, .call = drill_result_copy},
     {"Tab", ON_LINE, {"next step", "다음 단계"}, .call = drill_result_select_next},
     {"1-9", IN_HELP, {"select a step", "단계 선택"}, .act = drill_result_select_by_digit},
     {"Down",
@@ -170,7 +171,7 @@ static const struct action drill_result_keys[] = {
     {0}};
 
 const struct screen drill_result_screen = {.name = "runbook",
-                                           .shows = SHOWS_WORK | SHOWS_PHONE,
+                                           .shows = SHOWS_WORK | SHOWS_PHONE | SHOWS_SHELL,
                                            .back = TO_HOME,
                                            .draw = drill_result_draw,
                                            .keys = drill_result_keys,

@@ -41,6 +41,7 @@ static void drill_view_run_queue(struct model *model)
 
         char *end = strchr(view->queue, '\n');
         *end++ = 0;
+        view->previous_caption = view->caption.name;
         drill_submit_line(view->drill, view->queue);
         memmove(view->queue, end, strlen(end) + 1);
         view->is_running = true;
@@ -117,6 +118,11 @@ static void drill_view_press_enter(struct model *model)
     struct drill_view *view = drill_view_of(model);
     char line[LINE_BYTES] = "";
     view->scroll = 0;
+    if (drill_is_following(view->drill)) {
+        drill_cancel(view->drill);
+        drill_view_submit_field(model);
+        return;
+    }
     if (!model->field.used && !oncall_is_command_incomplete(drill_console(view->drill)) &&
         drill_next_enter(view->drill) == DRILL_ENTER_WAIT)
         field_set(&model->field, "wait");
@@ -149,7 +155,7 @@ static void drill_view_interrupt(struct model *model)
 static void drill_view_clear(struct model *model)
 {
     oncall_clear_screen(drill_console(drill_view_of(model)->drill));
-    model->redraw = true;
+    model->clear = true;
 }
 
 static void drill_view_click_undo(struct model *model, int32_t item)

@@ -23,6 +23,7 @@ struct drill_view {
     bool is_field_pasted; /* The field holds the last line of a paste. */
     bool offers_edit;     /* Enter opens the editor with the next edit made. */
     char queue[8192];     /* Lines that were pasted or typed ahead, each with its newline. */
+    const char *previous_caption; /* The name of the caption before the last line. */
     struct advice runbook;
     int selected_step; /* The step of the runbook that `y` copies. */
 };

@@ -6,6 +6,7 @@
 
 #include "lab/app/commands/prompt_history.h"
 #include "lab/app/input/keys.h"
+#include "lab/app/input/paste.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/open/open.h"
 #include "lab/course/incident/play/program_prompt.h"
@@ -166,6 +167,21 @@ static void press_interrupt(struct model *model)
     else
         field_clear(&model->field);
     on_call_sync_screen(model);
+}
+
+static void queue_pasted_line(struct model *model)
+{
+    struct oncall *oncall = on_call_of(model)->oncall;
+    if (!oncall_chat_enqueue(oncall, "", model->field.text))
+        paste_drop(model);
+    field_clear(&model->field);
+    on_call_sync_screen(model);
+}
+
+static void clear_console(struct model *model)
+{
+    oncall_clear_screen(on_call_of(model)->oncall);
+    model->clear = true;
 }
 
 bool on_call_warn_before_leaving(struct model *model)
@@ -367,6 +383,7 @@ static const struct action console_keys[] = {
      .call = press_rotate_roles,
      .here = is_group},
     {.also = scrollback_keys},
+    {"Ctrl-L", IN_HELP, {"clear the console", "콘솔 지우기"}, .call = clear_console},
     {"Ctrl-C", IN_HELP, {"interrupt the command", "명령 중단"}, .call = press_interrupt},
     {"?", ON_LINE, {"help", "도움말"}, .act = press_console_help},
     {.also = leave_keys},
@@ -380,6 +397,7 @@ static const struct action retro_field_keys[] = {
 
 const struct screen console_field = {.shows = SHOWS_SHELL,
                                      .keys = console_keys,
+                                     .line_pasted = queue_pasted_line,
                                      .chat = &console_chat,
                                      .step = link_record_click,
                                      .row_clicked = link_follow};

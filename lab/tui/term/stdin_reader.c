@@ -112,7 +112,7 @@ void trim_input_line(char *line)
     memmove(line, line + start, end - start + 1);
 }
 
-bool stdin_prompt(const char *prompt, char *line, size_t size)
+bool stdin_prompt_untrimmed(const char *prompt, char *line, size_t size)
 {
     /* A program's own prompt already ends with a blank. */
     printf("%s%s", prompt, *prompt && prompt[strlen(prompt) - 1] == ' ' ? "" : "> ");
@@ -121,6 +121,13 @@ bool stdin_prompt(const char *prompt, char *line, size_t size)
         return false;
     }
     line[strcspn(line, "\r")] = '\0';
+    return true;
+}
+
+bool stdin_prompt(const char *prompt, char *line, size_t size)
+{
+    if (!stdin_prompt_untrimmed(prompt, line, size))
+        return false;
     trim_input_line(line);
     return true;
 }

@@ -38,5 +38,6 @@ void stdin_reader_unwatch(struct stdin_reader *reader, bool restore);
 void trim_input_line(char *line);
 /* Prints "PROMPT> " and reads a trimmed line. Returns false at the end of the input. */
 bool stdin_prompt(const char *prompt, char *line, size_t size);
+bool stdin_prompt_untrimmed(const char *prompt, char *line, size_t size);
 
 #endif

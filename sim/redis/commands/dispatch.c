@@ -7,6 +7,7 @@
 #include "sim/net/resp_answer.h"
 #include "sim/redis/commands/unsupported.h"
 #include "sim/redis/real_names.h"
+#include "sim/redis/unsimulated.h"
 #include "sim/redis/commands/scripts.h"
 #include "sim/redis/commands/tracking.h"
 
@@ -406,6 +407,23 @@ bool admin_tell(struct world *world, uint32_t id, const struct command *words, s
     if (answer->used > output_start)
         text_add_char(answer, '\n');
     return true;
+}
+
+bool redis_simulates_command(const struct command *command, struct error *error)
+{
+    char names[400];
+    struct string argv[COMMAND_WORDS];
+    for (unsigned i = 0; i < COMMAND_WORDS; i++)
+        argv[i] = string_of(command_word(command, i));
+    if (is_real_but_not_simulated(argv, command->count, &TEXT_CLEARED(names)))
+        return error_set(error, ERROR_NOT_SIMULATED, 0, argv[command_find(argv[0]) != NULL].at,
+                         names);
+
+    if (!string_is(argv[0], "CONFIG"))
+        return true;
+    const char *setting =
+        config_find_unsimulated(&(struct query){.words = argv, .count = command->count});
+    return !setting || error_set(error, ERROR_NOT_SIMULATED, 0, setting, "CONFIG GET *");
 }
 
 /* --- Commands from apps ----------------------------------------------------------------------- */

@@ -131,6 +131,7 @@ void drill_close(struct drill *drill)
     for (uint32_t i = 0; i < drill->checkpoint_count; i++)
         free(drill->checkpoints[i]);
     free(drill->rules);
+    free(drill->followed_log);
     free(drill->records);
     free(drill);
 }
@@ -168,6 +169,7 @@ void drill_tick(struct drill *drill)
     }
     drill_count_stopped_app(drill);
     drill_refresh(drill);
+    drill_print_live_output(drill);
     if (drill->event)
         drill_continue_event(drill);
     /* An event never interrupts a command, but it may happen during a wait. */
@@ -194,7 +196,7 @@ bool drill_advance(struct drill *drill, uint64_t elapsed_ns)
     }
     bool is_watched = drill->line.resumed && drill->line.activity == DRILL_SETTLING;
     /* A wait starts slowly enough to watch, and speeds up so that even a long one ends soon. */
-    if (drill_busy(drill) && !is_watched)
+    if (drill_busy(drill) && !is_watched && !drill_is_following(drill))
         speed = DRILL_BUSY_SPEED + (drill_now(drill) - drill->progress.acted_ns) / (2 * SECOND_NS);
     drill->unspent_ns += min_u64(elapsed_ns, DRILL_WAIT_MAX_NS) * speed;
     for (; drill->unspent_ns >= DRILL_TICK_NS && drill_is_clock_running(drill);

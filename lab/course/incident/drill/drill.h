@@ -56,6 +56,7 @@ bool drill_was_refused(const struct drill *drill); /* Whether the last line was 
 bool drill_discard_incomplete(struct drill *drill);
 /* A command, a wait, a story event or the final fault is running. */
 bool drill_busy(const struct drill *drill);
+bool drill_is_following(const struct drill *drill); /* `tail -f` runs until it is canceled. */
 void drill_cancel(struct drill *drill); /* Interrupts a command or a wait, like Ctrl-C. */
 /* Reports that this much real time has passed. Returns false if the simulated clock is stopped,
  * because nothing is in progress. */

@@ -310,6 +310,9 @@ static void drill_run_command(void *owner, const char *command)
     if (!drill_report_no_response(drill))
         drill_execute(drill);
     drill_pass_time(drill, DRILL_RUNNING, 0);
+    /* A script could not interrupt the command. */
+    if (shell->follows && drill->allows_pauses && !shell->exit_status && !drill->line.is_refused)
+        drill_start_following(drill);
 }
 
 static bool drill_is_ready(void *owner)
@@ -366,6 +369,7 @@ bool drill_submit_line(struct drill *drill, const char *line)
                                       .first_entry = first_entry,
                                       .started_ns = drill_now(drill),
                                       .is_builtin = true};
+    drill_count_restarts(drill);
 
     const struct console console = drill_make_console(drill);
     if (strlen(line) >= LINE_MAX_BYTES && !continues)

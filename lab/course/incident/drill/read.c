@@ -199,6 +199,8 @@ static bool drill_read_line(struct drill_parser *parser, char *line, uint32_t nu
         if (previous != DRILL_CASE && previous != DRILL_MISTAKE && parser->parent != DRILL_VARIANT)
             return error_set(&parser->error, ERROR_DRILL_PLACE, 0, "$", "case|mistake|variant");
         end[-1] = end[strcspn(end, "\r")] = 0;
+        for (size_t bytes = strlen(end); bytes && strchr(" \t", end[bytes - 1]);)
+            end[--bytes] = 0;
         command_of(&parser->command, first, end + strspn(end, " "), (const char *)NULL);
         parser->command.line = number;
         return drill_add_rule(parser, (struct drill_rule){.kind = DRILL_SHELL});

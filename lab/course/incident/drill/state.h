@@ -118,8 +118,11 @@ enum drill_activity {
     DRILL_PRINTING, /* The shell's own output is due at until_ns. */
     DRILL_RUNNING,  /* A command has run, and may still block the shell. */
     DRILL_SLEEPING,
-    DRILL_SETTLING /* `wait` without a duration. */
+    DRILL_FOLLOWING, /* `tail -f` prints new lines. */
+    DRILL_SETTLING   /* `wait` without a duration. */
 };
+
+#define DRILL_WATCHED_MAX 128 /* The components whose restarts are reported. */
 
 /* The typed line that is running, or the last one. */
 struct drill_line {
@@ -129,9 +132,10 @@ struct drill_line {
     bool has_checkpoint, is_refused, is_canceled, uses_shell, failed;
     const struct drill_rule *resumed; /* The paused event that its `wait` has released. */
 
-    bool is_builtin;      /* The last command was one of the drill's own. */
-    uint32_t first_entry; /* The transcript's entry for the command's first line. */
-    struct shell before;  /* The shell before it translated the last command. */
+    bool is_builtin;                      /* The last command was one of the drill's own. */
+    uint32_t first_entry;                 /* The transcript's entry for the command's first line. */
+    uint32_t restarts[DRILL_WATCHED_MAX]; /* The automatic restarts before this line. */
+    struct shell before;                  /* The shell before it translated the last command. */
 };
 
 struct drill_action_record {
@@ -154,6 +158,7 @@ struct drill {
     struct drill_checkpoint *checkpoints[DRILL_UNDO_MAX];
     uint32_t checkpoint_count;
     struct drill_line line;
+    char *followed_log;                      /* Its last reading. */
     const struct drill_rule *event, *action; /* The running event, or NULL, and its next action. */
     bool is_action_started;
     bool allows_pauses;
@@ -235,6 +240,12 @@ void drill_start_event(struct drill *drill, const struct drill_rule *event);
 const struct drill_rule *drill_find_paused_event(const struct drill *drill);
 void drill_start_due_event(struct drill *drill);
 void drill_continue_event(struct drill *drill);
+
+/* --- live_output.c ---------------------------------------------------------------------------- */
+
+void drill_start_following(struct drill *drill);
+void drill_count_restarts(struct drill *drill);
+void drill_print_live_output(struct drill *drill);
 
 /* --- lines.c, drill.c ------------------------------------------------------------------------- */
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lab/base/words/keyboard.h"
 #include "lab/base/words/words.h"
 
 static const struct program_alternative {
@@ -88,6 +89,13 @@ void run_unknown_program(struct job *job)
         alternative = find_program_alternative("redis-sentinel");
     if (alternative && !(alternative->is_lab_command && job->shell->rejects_lab_commands)) {
         job_suggest(job, name, alternative->command);
+    } else if (strcmp(name, "set") == 0 && strspn(job_word(job, 1), "-+")) {
+        job_reject(job, "Shell options are not simulated. To stop at the first failure, use: {0}",
+                   "셸 옵션은 지원하지 않습니다. 실패하면 멈추도록 다음과 같이 쓰세요: {0}",
+                   "COMMAND && COMMAND", NULL);
+    } else if (keyboard_append_latin(&TEXT_CLEARED(advice), name)) {
+        job_reject(job, "Korean input is on. In English, those keys spell `{0}`",
+                   "한글 입력 상태입니다. 같은 키를 영문으로 입력하면 `{0}`입니다", advice, NULL);
     } else if (word_is_redis_command(name)) {
         suggest_redis_cli(job);
     } else if (strchr(name, '=')) {

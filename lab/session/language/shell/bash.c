@@ -38,6 +38,14 @@ void job_strip_watch(struct job *job)
     job_skip(job, at);
 }
 
+void job_detect_log(struct job *job)
+{
+    struct shell *shell = job->shell;
+    shell->prints_log = word_listed(job_word(job, 0), "tail journalctl");
+    for (unsigned i = 1; shell->prints_log && i < job->words.count; i++)
+        shell->follows |= word_listed(job_word(job, i), "-f -F -fu -fn -ef --follow");
+}
+
 void run_sleep(struct job *job)
 {
     char word[NAME_BYTES];

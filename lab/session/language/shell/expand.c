@@ -123,6 +123,8 @@ static bool append_substituted(struct text *text, struct job *job, const char *w
             at = end;
         } else if (job->shell->failed) { /* The inner command has printed its error. */
             return false;
+        } else if (strcmp(at, "$REDISCLI_AUTH") == 0) { /* No simulated server has a password. */
+            break;
         } else if (strncmp(at, "$?", 2) == 0) {
             text_add_u64(text, job->previous_status);
             at++;

@@ -141,6 +141,12 @@ bool program_has_alternative(const char *name);
 void job_suggest(struct job *job, const char *refused, const char *command);
 void run_unknown_program(struct job *job);
 
+/* --- scope.c ---------------------------------------------------------------------------------- */
+
+/* These return true if they have refused the job. */
+bool scope_refuse_program(struct job *job);
+bool scope_refuse_redis_command(struct job *job);
+
 /* --- redis_cli.c ------------------------------------------------------------------------------ */
 
 bool word_is_redis_command(const char *word);
@@ -156,6 +162,7 @@ bool redis_cli_append_node_id(struct text *text, struct job *job);
 void job_append_pids(const struct job *job, const char *name, bool is_exact, struct text *text);
 void run_true_or_false(struct job *job);
 void job_strip_watch(struct job *job); /* Removes `watch` and its options from the command. */
+void job_detect_log(struct job *job);  /* Sets prints_log and follows. */
 void run_sleep(struct job *job);
 void run_history(struct job *job);
 void run_pidof(struct job *job);

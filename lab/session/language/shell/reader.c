@@ -18,7 +18,8 @@ static const struct words reader_expanding_document = {
     {"Bash would expand the variables and commands in this text. To keep them, write <<'EOF'",
      "bash는 이 내용의 변수와 명령을 치환합니다. 그대로 쓰려면 <<'EOF'처럼 따옴표를 붙이세요"}};
 static const struct words reader_waiting_loop = {
-    {"`while` and `until` are not simulated, so none of this command ran. Use: sleep 5; COMMAND",
+    {"A `while` or `until` loop is not simulated, so none of this command ran. Use: sleep 5; "
+     "COMMAND",
      "`while`과 `until`은 지원하지 않아 명령 전체를 실행하지 않았습니다. 대신 사용할 명령: sleep "
      "5; COMMAND"}};
 static const struct words reader_compound = {

@@ -6,9 +6,11 @@
 
 #include "lab/base/words/words.h"
 #include "lab/session/language/commands.h"
+#include "sim/engine/minmax.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/redis/cluster_view.h"
 #include "sim/redis/commands/query.h"
+#include "sim/redis/unsimulated.h"
 
 #define REDIRECTS_MAX   16 /* Nodes that disagree about a slot can redirect in a circle. */
 #define REDIS_CLI_USAGE "redis-cli [-h HOST] [-p PORT] [-n DB] [-c] [COMMAND]"
@@ -106,11 +108,47 @@ static bool is_always_raw(const struct job *job)
     return command && (command->flags & COMMAND_RAW_REPLY) != 0;
 }
 
+static void finish_debug_sleep(struct job *job)
+{
+    job->shell->discards_output = false;
+    job_print(job, "OK", NULL, NULL);
+    job->shell->failed = false;
+}
+
+/* `tell` returns at once, but a real client gets the reply only when the server wakes up. */
+static void wait_for_debug_sleep(struct job *job, uint32_t id)
+{
+    struct shell *shell = job->shell;
+    char duration[NAME_BYTES];
+    uint64_t duration_ns;
+    text_printf(&TEXT(duration), "%ss", job_word(job, 2));
+    if (!shell->allows_sleep || job->words.count != 3 ||
+        !text_same_key(job_word(job, 0), "debug") || !text_same_key(job_word(job, 1), "sleep") ||
+        !value_parse(duration, UNIT_DURATION, NULL, &duration_ns, &(struct error){0}))
+        return;
+
+    const bool prints = !shell->discards_output && !shell->filter_count;
+    job_wait(job, NULL, id, min_u64(duration_ns, 600 * SECOND_NS),
+             prints ? finish_debug_sleep : NULL);
+    shell->discards_output |= prints;
+}
+
 /* Sends the job's words as `tell NAME [--raw] [-n DB] COMMAND`. */
 static void redis_cli_send(struct job *job, struct redis_connection *connection, bool is_raw)
 {
     struct text line = TEXT(job->shell->line);
     bool is_store = component_at(job->world, connection->id)->kind == KIND_STORE;
+    if (scope_refuse_redis_command(job))
+        return;
+    struct error error;
+    if (is_store && !redis_simulates_command(&job->words, &error)) {
+        job_reject(job, "", "", NULL, NULL);
+        error_add(&TEXT(job->shell->output), &error, job->language);
+        return;
+    }
+
+    if (is_store)
+        wait_for_debug_sleep(job, connection->id);
     if (is_store && connection->follows_redirects && !follow_redirects(job, connection))
         return;
     if (connection->host[0] && !word_listed(connection->host, "localhost 127.0.0.1") &&

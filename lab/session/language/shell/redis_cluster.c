@@ -44,10 +44,16 @@ static void wait_for_cluster_join(struct job *job)
 static bool reject_cluster_subcommand(struct job *job, const char *subcommand)
 {
     static const char *const alternatives[][2] = {
-        {"reshard rebalance", "add-node NEW:6379 HOST:6379 --cluster-slave"},
         {"fix import", "check HOST:6379"},
         {"backup", "call HOST:6379 BGSAVE"},
         {"set-timeout", "call HOST:6379 CONFIG SET cluster-node-timeout MS"}};
+    if (word_listed(subcommand, "reshard rebalance")) {
+        job_reject(
+            job, "Resharding is not simulated, so slots stay in their shard. To add a replica: {0}",
+            "리샤딩은 시뮬레이션하지 않아 슬롯을 옮길 수 없습니다. 레플리카를 추가하는 명령: {0}",
+            "redis-cli --cluster add-node NEW:6379 HOST:6379 --cluster-slave", NULL);
+        return true;
+    }
     for (size_t i = 0; i < sizeof alternatives / sizeof *alternatives; i++)
         if (word_listed(subcommand, alternatives[i][0])) {
             job_reject(job,

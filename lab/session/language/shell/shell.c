@@ -309,6 +309,10 @@ static void job_run(struct job *job, unsigned hops)
         !job_expand(job))
         return;
     resolve_program_name(job);
+    if (job->words.count && scope_refuse_program(job))
+        return;
+
+    job_detect_log(job);
     const char *name = job_word(job, 0);
     const struct program *program = program_for_job(job);
     if (memchr(job->words.bytes, '\n', job->words.used) &&
@@ -513,7 +517,7 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
     shell->action = SHELL_EXECUTE;
     shell->output[0] = shell->login[0] = 0;
     shell->failed = shell->is_stderr = false;
-    shell->clears_screen = shell->follows = false;
+    shell->clears_screen = shell->prints_log = shell->follows = false;
     shell->delay_ns = shell->exit_status = 0;
     snprintf(shell->line, sizeof shell->line, "%s", line);
     if (edits) {

@@ -116,6 +116,7 @@ struct shell {
     bool is_stderr;           /* The output bypasses the pipeline. */
     bool has_match;           /* The last grep of the pipeline matched a line. */
     bool clears_screen;       /* The command is `clear`. */
+    bool prints_log;          /* The end of the output matters most. */
     bool follows;             /* The command is `tail -f` or `journalctl -f`. */
     bool discards_output;     /* The output is redirected. */
     char input[1002];         /* The text that echo pipes to the program. */

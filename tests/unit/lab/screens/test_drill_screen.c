@@ -173,6 +173,49 @@ static void the_picture_moves_while_the_clock_is_stopped(void **state)
     close_lab(lab);
 }
 
+static void a_refusal_discards_the_rest_of_a_paste(void **state)
+{
+    static const char *const pastes[] = {
+        "crontab -e\nredis-cli FLUSHALL\n",
+        "sleep 1; crontab -e\nredis-cli FLUSHALL\nredis-cli FLUSHALL",
+        "true &&\r\nuntil false\r\ndo sleep 1; done\r\nredis-cli FLUSHALL\r\n"};
+    (void)state;
+    struct lab *lab = open_drill("aof", 80, 24);
+    for (size_t i = 0; i < sizeof pastes / sizeof *pastes; i++) {
+        run_drill_lines(lab, pastes[i]);
+        assert_shows(lab, "lines were discarded");
+        assert_hides(lab, "FLUSHALL");
+    }
+
+    run_drill_lines(lab, "redis-cli \\\r\n  PING\r\n");
+    assert_shows(lab, "PONG");
+    run_drill_lines(lab, "clear\n");
+    assert_hides(lab, "PONG");
+    close_lab(lab);
+}
+
+static void a_failover_can_be_followed_in_the_log(void **state)
+{
+    static const char *const commands[] = {
+        "tail -f /var/log/redis/redis-sentinel.log | grep switch\n",
+        "journalctl -fu redis-sentinel | grep switch\n"};
+    (void)state;
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+        struct lab *lab = open_drill("sentinel", 120, 40);
+        run_drill_lines(lab, "systemctl start redis-sentinel\n"
+                             "redis-cli -p 26379 SENTINEL MONITOR mymaster 10.0.0.1 6379 1\n"
+                             "sleep 3; systemctl stop redis-server\n");
+        paste_lines(lab, commands[i]);
+        assert_hides(lab, "+switch-master");
+        for (int frame = 0; frame < 160; frame++)
+            update_time(&lab->model, SECOND_NS / 4);
+        assert_shows(lab, "+switch-master");
+        press(lab, KEY_CODE_ENTER);
+        assert_false(drill_busy(drill_view_of(&lab->model)->drill));
+        close_lab(lab);
+    }
+}
+
 static void the_console_edits_scrolls_and_interrupts(void **state)
 {
     (void)state;
@@ -185,11 +228,9 @@ static void the_console_edits_scrolls_and_interrupts(void **state)
     assert_shows(lab, "summary:");
     run_drill_lines(lab, "INFO persistence\n");
     assert_shows(lab, "127.0.0.1:6379>");
+    assert_shows(lab, "# Persistence");
+    press(lab, KEY_CODE_PAGE_DOWN);
     assert_hides(lab, "# Persistence");
-    for (int i = 0; !shows(lab, "# Persistence"); i++) {
-        assert_true(i < 10);
-        press(lab, KEY_CODE_PAGE_UP);
-    }
     press(lab, KEY_CODE_UP);
     type(lab, " server clients memory replication keyspace");
     assert_shows(lab, "> INFO persistence server");
@@ -291,6 +332,8 @@ int main(void)
         cmocka_unit_test(the_first_cluster_crash_waits_for_the_learner),
         cmocka_unit_test(a_missing_port_is_explained),
         cmocka_unit_test(the_picture_moves_while_the_clock_is_stopped),
+        cmocka_unit_test(a_refusal_discards_the_rest_of_a_paste),
+        cmocka_unit_test(a_failover_can_be_followed_in_the_log),
         cmocka_unit_test(the_console_edits_scrolls_and_interrupts),
         cmocka_unit_test(the_console_names_its_host_and_shows_no_trace_of_the_setup),
         cmocka_unit_test(a_link_opens_a_drill_and_the_on_call_list_shows_the_pass),
