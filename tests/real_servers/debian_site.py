@@ -10,7 +10,7 @@ from pathlib import Path
 from answers import Lab, Step, read_blocks
 from checklists import RedisBuild, StepId, followed
 from debian_reader import DebianReader, count_keys
-from drill_hosts import DrillHost
+from drill_hosts import RedisHost
 from hosts import Network
 from workspace import Workspace, expect_equal
 
@@ -50,7 +50,7 @@ def read_runbook(program: Path, drill: str) -> list[Step]:
     return steps
 
 
-class Server(DrillHost):
+class Server(RedisHost):
     password = ""
 
     def paste(self, code: str) -> str:

@@ -1,11 +1,18 @@
 """Hosts and disks that can lose power. They live in namespaces that end with the Workspace, and creating them needs root."""
+import ctypes
 import os
+import socket
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import TypeVar
 
 from workspace import Process, Workspace, expect
 
 # No interface leads out of the namespaces, so these addresses never reach a real network.
 SUBNET = "192.0.2"
+CLONE_NEWNET = 0x40000000
+T = TypeVar("T")
 
 
 class Namespace:
@@ -24,6 +31,16 @@ class Namespace:
 
     def ip(self, *commands: str) -> None:
         self.run("ip", "-batch", "-", answer="\n".join([*commands, ""]))
+
+    def call_inside(self, function: Callable[[], T]) -> T:
+        """Calls `function` on a thread in this network namespace, where the sockets and threads that it creates stay."""
+        def enter_and_call() -> T:
+            with open(f"/proc/{self.pid}/ns/net") as namespace:
+                expect(ctypes.CDLL(None).setns(namespace.fileno(), CLONE_NEWNET) == 0, "cannot enter the network namespace")
+            return function()
+
+        with ThreadPoolExecutor(1) as thread:
+            return thread.submit(enter_and_call).result()
 
 
 class Network(Namespace):
@@ -44,15 +61,18 @@ class Host(Namespace):
         super().__init__(network.workspace, "net")
         self.network = network
         self.address = address or network.new_address()
-        self._port = f"port{self.pid}"
+        self.switch_port = f"port{self.pid}"
         self._processes: list[Process] = []
-        network.ip(f"link add name {self._port} up master switch type veth peer name eth0 netns {self.pid}")
+        network.ip(f"link add name {self.switch_port} up master switch type veth peer name eth0 netns {self.pid}")
         self.ip("link set lo up", f"address add {self.address}/24 dev eth0", "link set eth0 up")
 
     def start(self, *command: object) -> Process:
         process = self.workspace.start(*self.wrapper, *command)
         self._processes.append(process)
         return process
+
+    def connect(self, address: tuple[str, int], timeout_s: float) -> socket.socket:
+        return self.call_inside(lambda: socket.create_connection(address, timeout_s))
 
     def cut_link(self, other: "Host") -> None:
         """Sends the packets for `other` to a hardware address that does not exist, so that they vanish without an error."""
@@ -63,14 +83,14 @@ class Host(Namespace):
 
     def cut_power(self) -> None:
         """Unplugs the host before its programs end, so that no peer receives a FIN or a reset."""
-        self.network.ip(f"link set {self._port} nomaster")
+        self.network.ip(f"link set {self.switch_port} nomaster")
         for process in self._processes:
             process.kill()
 
     def restore_power(self) -> None:
         """As after a boot, the host has only its own address, and runs no program."""
         self.ip("address flush dev eth0", f"address add {self.address}/24 dev eth0")
-        self.network.ip(f"link set {self._port} master switch")
+        self.network.ip(f"link set {self.switch_port} master switch")
 
 
 class Disk(Namespace):

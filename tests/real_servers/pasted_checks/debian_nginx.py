@@ -1,0 +1,102 @@
+"""Follows each nginx drill's checklist on real nginx and Spring Boot under traffic, and then runs that drill's test."""
+import re
+from collections.abc import Callable
+
+from answers import PASTE_CHECKS, Lab, PasteCheck, PasteFunction, Step
+from checklists import Reader
+from drill_replay import Record, Replay, get_folder, group_by_line, run_lab
+from drill_web import WebSystem
+from drill_web_hosts import NginxHost
+from workspace import Workspace, expect_equal, expect_match
+
+MAIN = "etc/nginx/nginx.conf"
+SITE = "etc/nginx/sites-enabled/default"
+# The start of a step's title names a file, and the lines in it that the step edits.
+PLACES = {
+    "In the location": (SITE, r"location / \{\n([^}]*\n)"),
+    "In the upstream": (SITE, r"upstream app \{\n([^}]*\n)"),
+    "In the events": (MAIN, r"events \{\n([^}]*\n)"),
+    "At the top": (MAIN, r"\A([^{]*\n)"),
+}
+
+
+def identify_directive(line: str) -> list[str]:
+    words = line.replace(";", " ").split()
+    return words[:2] if words[:1] in (["server"], ["proxy_set_header"]) else words[:1]
+
+
+class NginxReader(Reader):
+    def __init__(self, host: NginxHost) -> None:
+        super().__init__(host.workspace)
+        self.host = host
+
+    def _edit(self, step: Step) -> None:
+        path, pattern = PLACES[" ".join(step.place.split()[:3])]
+        text = (self.host.root / path).read_text()
+        block = expect_match(pattern, text)
+
+        new = step.code.splitlines()
+        kept = [line for line in block[1].splitlines() if identify_directive(line) not in map(identify_directive, new)]
+        self.host.write_files({path: text[:block.start(1)] + "\n".join([*kept, *new, text[block.end(1):]])})
+
+    def run(self, step: Step, command: str) -> list[str]:
+        if step.syntax == "nginx":
+            self._edit(step)
+            return []
+        return [self.host.paste(command)]
+
+    def judge(self, step: Step, output: str) -> bool:
+        minimum = re.search(r"`([^`]+)`, followed by (\d+) or more", step.expect)
+        return not minimum or int(expect_match(rf"{re.escape(minimum[1])}(\d+)", output)[1]) >= int(minimum[2])
+
+
+class DrillSite:
+    def __init__(self, workspace: Workspace, lab: Lab, drill: str) -> None:
+        self._solution: Record = run_lab(lab.program, str(get_folder(drill)), "--variant", "solution")
+        self.steps = [Step(**step) for step in self._solution["runbook"]["steps"]]
+        self.system = WebSystem(workspace, drill, allows_delays=True)
+        self.reader = NginxReader(self.system.nginx)
+
+    def find_step(self, title: str) -> tuple[str, int]:
+        return next((step.block, step.number) for step in self.steps if step.place.startswith(title))
+
+    def follow_and_test(self) -> None:
+        """The test must end as it does for the lab's solution."""
+        self.reader.follow(self.steps)
+        line, actions = next(group for group in group_by_line(self._solution["records"]) if group[0]["line"] == "test")
+        Replay(self.system, self._solution).play(line, actions, [])
+
+
+def followed_on_nginx(drill: str, *blocks: str) -> Callable[[PasteFunction], PasteFunction]:
+    def register(function: PasteFunction) -> PasteFunction:
+        PASTE_CHECKS.append(PasteCheck(function, [drill], ("nginx-check", *blocks), quick=False, follows_checklist=True))
+        return function
+
+    return register
+
+
+@followed_on_nginx("upgrade", "nginx-websocket")
+def nginx_keeps_2000_quiet_websockets(workspace: Workspace, lab: Lab) -> None:
+    DrillSite(workspace, lab, "upgrade").follow_and_test()
+
+
+@followed_on_nginx("spare", "nginx-spare", "nginx-deploy")
+def nginx_hides_a_deployment_and_a_silent_host(workspace: Workspace, lab: Lab) -> None:
+    site = DrillSite(workspace, lab, "spare")
+    site.reader.before[site.find_step("Start the app on app-2")] = lambda: site.system.apply(["measure"])
+    site.follow_and_test()
+
+
+@followed_on_nginx("reuse", "nginx-reuse")
+def nginx_reuses_connections_and_closes_them_first(workspace: Workspace, lab: Lab) -> None:
+    DrillSite(workspace, lab, "reuse").follow_and_test()
+
+
+@followed_on_nginx("spare", "nginx-deploy")
+def nginx_deployment_stops_without_a_second_app(workspace: Workspace, lab: Lab) -> None:
+    site = DrillSite(workspace, lab, "spare")
+    site.system.nginx.shell("ssh app-1 systemctl start shop")
+    site.system.wait(0, [])
+
+    site.reader.follow([step for step in site.steps if step.block == "nginx-deploy"], stop=("nginx-deploy", 1))
+    expect_equal(site.system.nginx.paste("curl -s -o /dev/null -w '%{http_code}' localhost"), "200", "the status after the stop")
