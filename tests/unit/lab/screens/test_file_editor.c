@@ -134,7 +134,7 @@ static void a_hint_makes_the_edit_and_a_finger_saves_it(void **state)
     tap(lab, spot_key("Ctrl-G"));
     assert_shows(lab, "Hint: ");
     tap(lab, spot_key("Ctrl-G"));
-    assert_shows(lab, "+ proxy_set_header Upgrade");
+    assert_shows(lab, "+ proxy_http_version 1.1;");
     assert_null(strstr(read_saved(lab, site), "$http_upgrade"));
     tap(lab, spot_key("Enter"));
     assert_non_null(strstr(read_saved(lab, site), "$http_upgrade"));
