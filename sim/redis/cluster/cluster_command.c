@@ -291,6 +291,32 @@ void redis_cluster_replicate(struct query *query)
     run_node_command(query, cluster_replicate);
 }
 
+void redis_cluster_replicas(struct query *query)
+{
+    const uint32_t master = require_known_node(query);
+    const struct cluster *cluster = cluster_of(query->world, query->id);
+    if (master == 0)
+        return;
+    if (node_at(query->world, cluster, master)->master_index != 0) {
+        reply_error(query->reply, "ERR The specified node is not a master");
+        return;
+    }
+
+    uint32_t count = 0;
+    for (uint32_t i = 1; i <= cluster->nodes.count; i++)
+        count += node_at(query->world, cluster, i)->master_index == master;
+    reply_array(query->reply, count);
+
+    for (uint32_t i = 1; i <= cluster->nodes.count; i++) {
+        char line[512]; /* A replica has no slots, so its line is short. */
+        if (node_at(query->world, cluster, i)->master_index != master)
+            continue;
+        append_cluster_nodes_line(query, cluster, i, &TEXT_CLEARED(line));
+        line[strcspn(line, "\n")] = 0;
+        reply_words(query->reply, line);
+    }
+}
+
 void redis_cluster_myid(struct query *query)
 {
     const struct cluster *cluster = cluster_require_enabled(query);
