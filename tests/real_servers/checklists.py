@@ -29,7 +29,9 @@ def find_text(text: str, output: str) -> int:
     """Returns the last position, or -1. `loading:0` is not in `async_loading:0`, nor is `id:1` in `id:12`."""
     pattern = re.escape(text)
     if text[-1].isdigit():
-        pattern = rf"(?<!\w){pattern}(?!\d)"
+        pattern += r"(?!\d)"
+        if not text.startswith(":"):  # A port follows its address directly.
+            pattern = rf"(?<!\w){pattern}"
     return max((match.start() for match in re.finditer(pattern, output)), default=-1)
 
 

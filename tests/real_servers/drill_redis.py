@@ -11,7 +11,7 @@ from pathlib import Path
 
 from drill_hosts import RedisHost
 from drill_orders import INTERVAL_S, REDIS_PORT, OrderWriter
-from drill_replay import MARGIN_S, PROBE_S, LONG_TIMEOUT_S, Inconclusive, Record, System, expect_near, is_wait, parse_settings, run_lab
+from drill_replay import LONG_TIMEOUT_S, MARGIN_S, PROBE_S, Inconclusive, Record, System, expect_near, is_wait, parse_settings, run_lab
 from hosts import Network
 from workspace import TIMEOUT_S, Failure, Workspace, expect, expect_equal
 

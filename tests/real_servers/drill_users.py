@@ -4,6 +4,7 @@ import contextlib
 import itertools
 import re
 import resource
+import socket
 import threading
 import time
 from collections.abc import Coroutine
@@ -18,7 +19,6 @@ DEFAULTS = {"op": "http", "method": "GET", "rate": "0/s", "count": "", "timeout"
             "people": "0", "connect_rate": "1000/s", "retry": "no", "retry_delay": "10ms"}
 # The real clients always behave like this.
 FIXED = {"to": "nginx", "arrival": "constant", "keepalive": "no", "send": "0/s"}
-MIN_GAP_S = 0.004
 CONNECTION_ERRORS = (OSError, EOFError)
 
 
@@ -95,15 +95,24 @@ class Client:
         finally:
             self.sockets["connections"] -= 1
 
+    async def _connect_and_send(self, head: str) -> socket.socket:
+        """Lets no other user connect in between, because a nearly full nginx closes connections that have sent nothing yet."""
+        with contextlib.ExitStack() as on_error:
+            connection = on_error.enter_context(socket.socket())
+            connection.setblocking(False)
+            connection.connect_ex((self.address, 80))
+            await asyncio.get_running_loop().sock_sendall(connection, head.encode())
+            on_error.pop_all()
+        return connection
+
     async def _exchange(self, head: str) -> None:
         request = Request(time.monotonic())
         self.requests.append(request)
         with contextlib.ExitStack() as cleanup:
             try:
                 async with asyncio.timeout(max(parse_seconds(self.settings["timeout"]), self._min_timeout_s)):
-                    reader, writer = await asyncio.open_connection(self.address, 80)
+                    reader, writer = await asyncio.open_connection(sock=await self._connect_and_send(head))
                     cleanup.callback(writer.close)
-                    writer.write(head.encode())
                     status = (await reader.readuntil(b"\r\n\r\n")).split()[1].decode()
                     if self.settings["op"] == "http":
                         await reader.read()
@@ -133,8 +142,7 @@ class Client:
 
     async def _generate_arrivals(self, start: float) -> None:
         for index in itertools.islice(itertools.count(), self.get_total() or None):
-            # Late arrivals keep a gap, because a nearly full nginx closes the connections of a burst before it reads them.
-            await asyncio.sleep(max(start + index / self.get_rate() - time.monotonic(), MIN_GAP_S))
+            await asyncio.sleep(start + index / self.get_rate() - time.monotonic())
             self._spawn(self._join_chat() if self.settings["op"] == "ws" else self._send_request())
 
     async def configure(self, settings: dict[str, str]) -> None:

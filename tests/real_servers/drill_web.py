@@ -1,11 +1,12 @@
 """The nginx drills on real hosts, which are built from each drill's world.lab. Their users send requests all the time."""
 import collections
 import itertools
+import re
 import shlex
 import time
 from collections.abc import Callable
 
-from drill_replay import MARGIN_S, PROBE_S, LONG_TIMEOUT_S, Record, System, expect_near, parse_settings, read_world
+from drill_replay import LONG_TIMEOUT_S, MARGIN_S, PROBE_S, Inconclusive, Record, System, expect_near, parse_settings, read_world
 from drill_users import Client, EventLoop, parse_seconds
 from drill_web_hosts import AppHost, NginxHost, WebHost
 from frame_delay import FrameDelay
@@ -19,6 +20,8 @@ DEBIAN_NGINX = ["program=nginx", "check=no", "worker_connections=768", "nofile=1
 CONNECTION_TOLERANCE = 5
 FAILURE_TOLERANCE = 0.2
 AIM_INTERVAL_S = 0.01
+# Even a graceful shutdown drops a connection whose request Tomcat has not read yet, and nginx does not resend a POST.
+DROPPED_POST = re.compile(r'(Connection reset by peer|prematurely closed).*request: "POST')
 
 
 class WebSystem(System):
@@ -114,7 +117,7 @@ class WebSystem(System):
                     self._delays[host] = FrameDelay(self.hosts[host])
                 self._delays[host].one_way_s = parse_seconds(setting.removeprefix("latency="))
             case ["measure"]:
-                self._measured_since = time.monotonic()
+                self._measured_since = self._last_line_end = time.monotonic()
             case ["remember", "before", _]:
                 self.run(0)
                 self._accepted_before = self._count_accepted()
@@ -156,6 +159,9 @@ class WebSystem(System):
 
         lab = line["traffic"]["failed"]
         real = self._count_failures(self._measured_since)
+        if lab == 0 and real == {"502": 1} and not self._count_failures(self._last_line_end):
+            if DROPPED_POST.search((self.nginx.root / "var/log/nginx/error.log").read_text()):
+                raise Inconclusive("a POST arrived at the moment of a shutdown")
         expect_equal(lab > 0, real.total() > 0, f"whether requests failed in the lab ({lab}, and really {dict(real)})")
 
         in_test = lab - self._last_line["traffic"]["failed"]

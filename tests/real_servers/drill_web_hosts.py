@@ -1,4 +1,5 @@
 """The hosts of the nginx drills: one with Debian's nginx, and others with a Spring Boot application."""
+import contextlib
 import re
 import shutil
 from pathlib import Path
@@ -7,8 +8,9 @@ from drill_hosts import DrillHost
 from drill_users import parse_seconds
 from pasted_java import compile_java, libraries, read_app
 from spring_programs import QUICK_START, TOMCAT_JARS
-from workspace import SERVERS, Workspace, expect
+from workspace import SERVERS, TIMEOUT_S, Workspace, expect
 
+APP_PORT = 8080
 JARS = rf"{TOMCAT_JARS}|spring-boot-actuator(-autoconfigure)?|jackson-(core|databind|annotations)"
 PROPERTIES = {"port": "server.port", "shutdown": "server.shutdown", "keepalive_timeout": "server.tomcat.keep-alive-timeout"}
 DELAYS = ("startup", "external")
@@ -66,6 +68,13 @@ class AppHost(WebHost):
         options += [f"-D{PROPERTIES[name]}={value}" for name, value in settings.items() if name in PROPERTIES]
         self.write_files({"etc/app.options": "\n".join(options)})
 
+    def _is_listening(self) -> bool:
+        with contextlib.suppress(ConnectionError), self.connect((self.address, APP_PORT), TIMEOUT_S) as connection:
+            connection.sendall(b"GET /actuator/health HTTP/1.0\r\n\r\n")
+            return connection.recv(4096).startswith(b"HTTP/1.1 200")
+        return False
+
     def wait_until_started(self) -> None:
         """Returns at once if the application is stopped."""
-        self.shell("! pgrep -x java || curl -sSf --retry 150 --retry-delay 1 --retry-connrefused 127.0.0.1:8080/actuator/health")
+        if self.shell("pgrep -x java", status=None):
+            self.workspace.wait(self._is_listening, f"the application on {self.name}")
