@@ -298,7 +298,8 @@ enum nginx_files_problem nginx_files_find_problem(const struct world *world, uin
     if (!files_decide_settings(world, id))
         return NGINX_FILES_USABLE;
     if (!files_read(&reader, world, id, &TEXT(ignored)))
-        return NGINX_FILES_INVALID;
+        return reader.conf.error.kind == NGINX_UNSUPPORTED ? NGINX_FILES_UNSUPPORTED
+                                                           : NGINX_FILES_INVALID;
 
     const struct nginx_conf *conf = &reader.conf;
     const struct nginx_directive *pass = forwarding_select_pass(conf, "/");

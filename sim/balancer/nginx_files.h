@@ -26,6 +26,7 @@ bool nginx_files_need_reload(const struct world *world, uint32_t id);
 enum nginx_files_problem {
     NGINX_FILES_USABLE,
     NGINX_FILES_INVALID,
+    NGINX_FILES_UNSUPPORTED, /* Real nginx may accept the files. */
     NGINX_FILES_NO_LOCATION,
     NGINX_FILES_BAD_HOST,
     NGINX_FILES_NO_UPSTREAM /* Each server is marked down, or is not listening. */

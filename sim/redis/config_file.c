@@ -70,6 +70,27 @@ void config_file_append_running(struct text *text, const struct world *world, ui
         text_add(text, config_fixed_value(name));
 }
 
+bool config_file_matches_startup(const struct world *world, uint32_t id)
+{
+    const ref text = store_at(world, id)->config_text;
+    for (unsigned i = 0; text != 0 && i < STARTUP_OPTIONS; i++) {
+        char running[FILE_PATH_BYTES], saved[FILE_PATH_BYTES];
+        config_file_append_running(&TEXT_CLEARED(running), world, id, startup_options[i].name);
+        text_add(&TEXT(saved), startup_options[i].initial);
+        for (struct config_line line = {.next = string_at(world, text)}; config_line_next(&line);)
+            if (line.words.count == 2 && config_line_is(&line, 0, startup_options[i].name) &&
+                !config_line_is(&line, 1, ". ./"))
+                config_line_join(&TEXT_CLEARED(saved), &line, 1);
+
+        for (size_t bytes = strlen(saved); bytes > 1 && saved[bytes - 1] == '/'; bytes--)
+            saved[bytes - 1] = '\0';
+        if (strcmp(saved, running) != 0 &&
+            !(i == STARTUP_PROTECTED_MODE && text_same_key(saved, running)))
+            return false;
+    }
+    return true;
+}
+
 /* --- From values to text ---------------------------------------------------------------------- */
 
 /* As CONFIG REWRITE writes it: 2gb, 100mb, 1500 (rewriteConfigFormatMemory). */

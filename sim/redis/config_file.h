@@ -17,6 +17,8 @@ void config_file_append_running(struct text *text, const struct world *world, ui
                                 const char *name);
 /* Returns whether the file has a `dir` line, without which Redis does not find its data. */
 bool config_file_has_directory(const struct world *world, uint32_t id);
+/* Returns whether the file has the running `dir`, `dbfilename` and `protected-mode`. */
+bool config_file_matches_startup(const struct world *world, uint32_t id);
 /* Returns whether protected mode makes the server close connections from this machine. */
 bool config_file_denies_machine(const struct world *world, uint32_t id, uint32_t machine);
 /* Updates the lines of the parameters that the lab's `set` has changed. */

@@ -205,7 +205,8 @@ class RedisSystem(System):
 
     def _count_lost_orders(self) -> int:
         masters = [host for host in self.redis_hosts if self.read_state(host).role == "master"]
-        return self.orders.count_lost({key for host in masters for key in host.shell("redis-cli KEYS '*'").split()})
+        script = "local t = {} for _, k in ipairs(redis.call('KEYS', '*')) do if redis.pcall('GET', k) == 'paid' then t[#t + 1] = k end end return t"
+        return self.orders.count_lost({key for host in masters for key in host.shell(f'redis-cli EVAL "{script}" 0').split()})
 
     def compare_test(self, line: Record, has_passed: bool) -> None:
         self._compare_servers(line["servers"], float("inf"))

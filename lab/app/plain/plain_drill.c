@@ -77,7 +77,9 @@ static void drill_print_changes(struct drill_player *player)
     }
     player->done_steps = done_steps;
     drill_caption(drill, &caption);
-    if (!player->caption || strcmp(player->caption, caption.name) != 0)
+    const bool has_new_verdict =
+        player->verdict == DRILL_UNTESTED && drill_verdict(drill) != DRILL_UNTESTED;
+    if (has_new_verdict || !player->caption || strcmp(player->caption, caption.name) != 0)
         printf("%s %s%s%s\n", caption.is_mistake ? "!!" : "--", PRINTABLE(caption.headline),
                *caption.detail ? "\n   " : "", PRINTABLE(caption.detail));
     player->caption = caption.name;

@@ -5,6 +5,7 @@
 
 #include "sim/redis/config_file.h"
 #include "sim/redis/store_state.h"
+#include "sim/sentinel/sentinel_conf.h"
 #include "sim/sentinel/sentinel_state.h"
 
 /* --- The states of a process ------------------------------------------------------------------ */
@@ -87,6 +88,55 @@ static bool sentinel_is_converging(const struct world *world, uint32_t id)
             !redis_is_master(world, sentinel->master.component));
 }
 
+/* --- States that will cause the next outage --------------------------------------------------- */
+
+/* After a restart, it would lack its data, its role or its clients. */
+static bool redis_has_drifted(const struct world *world, uint32_t id)
+{
+    if (!store_is_up(world, id))
+        return false;
+
+    const uint64_t is_cluster = parameter_get(world, id, STORE_CLUSTER_ENABLED);
+    if (!is_cluster && config_file_master(world, id) != store_at(world, id)->repl.master)
+        return true;
+    return config_file_value(world, id, STORE_CLUSTER_ENABLED) != is_cluster ||
+           config_file_value(world, id, STORE_PORT) != parameter_get(world, id, STORE_PORT) ||
+           (config_file_value(world, id, STORE_APPENDONLY) &&
+            !parameter_get(world, id, STORE_APPENDONLY)) ||
+           !config_file_matches_startup(world, id);
+}
+
+/* After a restart, it would monitor nothing. */
+static bool sentinel_has_drifted(const struct world *world, uint32_t id)
+{
+    char file[CONFIG_TEXT_BYTES];
+    if (!sentinel_is_watching(world, id) || !sentinel_is_edited(world, id))
+        return false;
+
+    sentinel_conf_read(world, id, &TEXT_CLEARED(file));
+    for (struct config_line line = {.next = file}; config_line_next(&line);)
+        if (line.words.count > 1 && config_line_is(&line, 1, "monitor"))
+            return false;
+    return true;
+}
+
+static bool redis_refuses_failover(const struct world *world, uint32_t id)
+{
+    return store_is_up(world, id) &&
+           (parameter_get(world, id, STORE_CLUSTER_REPLICA_NO_FAILOVER) ||
+            config_file_value(world, id, STORE_CLUSTER_REPLICA_NO_FAILOVER));
+}
+
+static bool redis_is_memory_only(const struct world *world, uint32_t id)
+{
+    if (!store_is_up(world, id))
+        return false;
+
+    const char *file_rules = string_at(world, (ref)config_file_value(world, id, STORE_SAVE));
+    return (!*file_rules && !config_file_value(world, id, STORE_APPENDONLY)) ||
+           (!*parameter_text(world, id, STORE_SAVE) && !parameter_get(world, id, STORE_APPENDONLY));
+}
+
 static const struct {
     const char *name;
     enum kind_id kind;
@@ -94,6 +144,10 @@ static const struct {
 } process_states[] = {{"master", KIND_STORE, redis_is_master},
                       {"linked", KIND_STORE, redis_is_linked},
                       {"linking", KIND_STORE, redis_is_linking},
+                      {"drifted-redis", KIND_STORE, redis_has_drifted},
+                      {"drifted-sentinel", KIND_SENTINEL, sentinel_has_drifted},
+                      {"no-failover", KIND_STORE, redis_refuses_failover},
+                      {"memory-only", KIND_STORE, redis_is_memory_only},
                       {"stopped-redis", KIND_STORE, process_is_stopped},
                       {"stopped-sentinel", KIND_SENTINEL, process_is_stopped},
                       {"watching", KIND_SENTINEL, sentinel_is_watching},
@@ -192,7 +246,25 @@ static bool fact_portless_replicaof(struct world *world, uint32_t id, const char
     return false;
 }
 
+static bool redis_is_near_limit(struct world *world, uint32_t id, uint64_t limit)
+{
+    return limit != 0 && (uint64_t)metric_by_name(world, id, "used_memory") > limit - limit / 5;
+}
+
+static bool fact_nearly_full(struct world *world, uint32_t id, const char *argument,
+                             struct value *value)
+{
+    (void)argument;
+    for (id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
+        if (store_is_up(world, id) &&
+            (redis_is_near_limit(world, id, parameter_get(world, id, STORE_MAXMEMORY)) ||
+             redis_is_near_limit(world, id, config_file_value(world, id, STORE_MAXMEMORY))))
+            break;
+    return drill_fact_name(world, id, value);
+}
+
 const struct drill_fact drill_replication_facts[] = {
+    {"nearly_full", KIND_WORLD, UNIT_TEXT, .read = fact_nearly_full},
     {"first", KIND_WORLD, UNIT_TEXT, .read = fact_first_in_state, fact_check_state},
     {"count", KIND_WORLD, UNIT_COUNT, .read = fact_count_in_state, fact_check_state},
     {"highest", KIND_WORLD, UNIT_TEXT, .read = fact_highest, fact_check_setting},

@@ -10,7 +10,7 @@
 #include "sim/net/tcp/tcp_tell.h"
 
 /* These follow the order of enum nginx_files_problem and of enum upstream_state. */
-#define WEB_PROBLEMS        "none|invalid|location|host|upstream"
+#define WEB_PROBLEMS        "none|invalid|unsupported|location|host|upstream"
 #define WEB_UPSTREAM_STATES "missing|down|failed|backup|active"
 
 static bool web_read_needs_reload(struct world *world, uint32_t id, const char *argument,

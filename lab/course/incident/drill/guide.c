@@ -120,8 +120,6 @@ bool drill_in_progress(const struct drill *drill)
            (quiet_ns < DRILL_SETTLE_NS && (drill->is_working || drill_awaits_work(drill)));
 }
 
-static void drill_next_command_add(const struct drill *drill, struct text *line);
-
 /* Returns whether the advice is a command that has already been run twice without success. */
 static bool drill_advice_is_futile(const struct drill *drill)
 {
@@ -215,7 +213,7 @@ static size_t drill_redis_cli_prefix(const struct drill *drill, const char *host
     return 0;
 }
 
-static void drill_next_command_add(const struct drill *drill, struct text *line)
+void drill_next_command_add(const struct drill *drill, struct text *line)
 {
     const struct shell *shell = drill_shell(drill);
     char host[NAME_BYTES], command[LINE_MAX_BYTES];

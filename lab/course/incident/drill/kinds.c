@@ -19,7 +19,8 @@ static bool kinds_check_sentinel_files(struct world *world, uint32_t id)
 
 static bool kinds_check_nginx_files(struct world *world, uint32_t id)
 {
-    return nginx_files_find_problem(world, id) != NGINX_FILES_INVALID;
+    const enum nginx_files_problem problem = nginx_files_find_problem(world, id);
+    return problem != NGINX_FILES_INVALID && problem != NGINX_FILES_UNSUPPORTED;
 }
 
 static bool kinds_redis_is_busy(struct world *world, uint32_t id)

@@ -42,7 +42,8 @@ static void drill_save_checkpoint(struct drill *drill, const struct shell *shell
                                             *shell,
                                             drill->line.text,
                                             drill_advises(drill, "undo") && !drill->has_failed_here,
-                                            false};
+                                            false,
+                                            drill->line.was_offered};
     drill->has_failed_here = false;
     drill->checkpoints[drill->checkpoint_count++] = checkpoint;
     drill->line.has_checkpoint = true;
@@ -53,10 +54,8 @@ bool drill_can_undo(const struct drill *drill)
     return drill->checkpoint_count > 0;
 }
 
-uint32_t drill_undo_count(const struct drill *drill)
+static uint32_t drill_find_blamed_checkpoint(const struct drill *drill)
 {
-    if (!drill_can_undo(drill))
-        return 0;
     /* The lines that only followed a mistake are taken back with it. */
     uint32_t index = drill->checkpoint_count - 1;
     while (index && drill_advises(drill, "undo") && drill->checkpoints[index]->needs_undo)
@@ -69,6 +68,23 @@ uint32_t drill_undo_count(const struct drill *drill)
     const char *attempt = drill->checkpoints[index]->line;
     while (index && drill->is_futile && strcmp(drill->checkpoints[index]->line, attempt) == 0)
         index--;
+    return index;
+}
+
+uint32_t drill_undo_count(const struct drill *drill)
+{
+    if (!drill_can_undo(drill))
+        return 0;
+
+    /* If the offered line leads to a mistake again, it only applies an earlier line's damage, as a
+     * reload applies a harmful edit. */
+    uint32_t index = drill_find_blamed_checkpoint(drill);
+    if (drill_advises(drill, "undo") && index == drill->blamed_index && drill->restored_index &&
+        drill->checkpoints[index]->was_offered && !drill->checkpoints[index]->precedes_test) {
+        index = drill->restored_index - 1;
+        while (index && drill->checkpoints[index]->was_offered)
+            index--;
+    }
     return drill->checkpoint_count - index;
 }
 
@@ -81,6 +97,11 @@ static void drill_run_undo(struct drill *drill)
     }
     uint32_t index = drill->checkpoint_count - drill_undo_count(drill);
     const struct drill_checkpoint *checkpoint = drill->checkpoints[index];
+    if (drill_advises(drill, "undo") && !checkpoint->precedes_test) {
+        drill->blamed_index = drill_find_blamed_checkpoint(drill);
+        drill->restored_index = index;
+    }
+
     if (!session_rewind(drill_session(drill), checkpoint->time_ns)) {
         drill_refuse(drill, DRILL_TR(drill, "The earlier state could not be restored.",
                                      "이전 상태를 복원하지 못했습니다."));
@@ -171,8 +192,9 @@ static void drill_run_help(struct drill *drill)
                     row->summary.in[drill->console->options.language]);
     text_add(&text, DRILL_TR(drill, "The shell has ", "셸 명령: "));
     text_add(&text, drill_kinds_find_main(drill_world(drill))->tools);
-    text_add(&text, ", nano, vi, systemctl, journalctl, ssh, scp, ls, cat, grep, sed, echo, cp, mv, "
-                    "rm, chown, ...");
+    text_add(&text,
+             ", nano, vi, systemctl, journalctl, ssh, scp, ls, cat, grep, sed, echo, cp, mv, "
+             "rm, chown, ...");
     transcript_add(drill->console, ONCALL_STATUS, help);
 }
 
@@ -354,6 +376,9 @@ bool drill_submit_line(struct drill *drill, const char *line)
     if (drill_busy(drill))
         return false;
 
+    char offer[LINE_MAX_BYTES];
+    drill_next_command_add(drill, &TEXT_CLEARED(offer));
+
     const bool continues = drill_shell(drill)->reader.is_incomplete;
     const uint32_t first_entry =
         continues ? drill->line.first_entry : oncall_entry_count(drill->console);
@@ -368,6 +393,7 @@ bool drill_submit_line(struct drill *drill, const char *line)
     drill->line = (struct drill_line){.text = oncall_entry(drill->console, first_entry).text,
                                       .first_entry = first_entry,
                                       .started_ns = drill_now(drill),
+                                      .was_offered = strcmp(line, offer) == 0,
                                       .is_builtin = true};
     drill_count_restarts(drill);
 

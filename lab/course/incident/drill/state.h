@@ -104,6 +104,7 @@ struct drill_checkpoint {
     const char *line; /* The line that was typed next, which the transcript owns. */
     bool needs_undo;  /* The mistake had already been made. */
     bool precedes_test;
+    bool was_offered; /* The line was the one that Enter offered. */
 };
 
 /* What the learner should do next. */
@@ -129,7 +130,7 @@ struct drill_line {
     const char *text;
     enum drill_activity activity;
     uint64_t started_ns, until_ns;
-    bool has_checkpoint, is_refused, is_canceled, uses_shell, failed;
+    bool has_checkpoint, is_refused, is_canceled, uses_shell, failed, was_offered;
     const struct drill_rule *resumed; /* The paused event that its `wait` has released. */
 
     bool is_builtin;                      /* The last command was one of the drill's own. */
@@ -157,6 +158,8 @@ struct drill {
     struct drill_progress progress;
     struct drill_checkpoint *checkpoints[DRILL_UNDO_MAX];
     uint32_t checkpoint_count;
+    /* The checkpoints that the last advised `undo` blamed and restored. */
+    uint32_t blamed_index, restored_index;
     struct drill_line line;
     char *followed_log;                      /* Its last reading. */
     const struct drill_rule *event, *action; /* The running event, or NULL, and its next action. */
@@ -212,6 +215,7 @@ bool drill_validate_text(const struct drill *drill, const char *text, struct err
 /* --- guide.c ---------------------------------------------------------------------------------- */
 
 void drill_refresh(struct drill *drill); /* Ticks the steps and chooses the advice. */
+void drill_next_command_add(const struct drill *drill, struct text *line);
 bool drill_in_progress(const struct drill *drill);
 bool drill_advises(const struct drill *drill, const char *command);
 

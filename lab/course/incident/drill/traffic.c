@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "lab/course/incident/drill/state.h"
+#include "sim/redis/store_state.h"
 
 #define DRILL_PROBE_NS (2 * SECOND_NS)
 
@@ -46,6 +47,27 @@ static int64_t drill_count_lost(const struct drill *drill)
     return confirmed;
 }
 
+/* The ledger does not count a write as lost when the learner has replaced its value by hand. */
+static int64_t drill_count_overwritten(const struct drill *drill)
+{
+    const struct world *world = drill_world(drill);
+    int64_t count = 0;
+    if (!component_next(world, 0, KIND_STORE))
+        return 0;
+
+    for (uint64_t position = journal_end(world); position > 0; position--) {
+        const struct journal_entry *entry = journal_entry(world, position);
+        struct ledger_life life;
+        if (entry->write != 0 || (entry->op != OP_SET && entry->op != OP_EDIT))
+            continue;
+
+        entry = journal_entry(world, entry->previous);
+        if (entry && entry->write != 0 && ledger_of(world, entry->write, &life))
+            count += life.outcome == LEDGER_ACKED && !life.lost && life.state != WRITE_AWAY;
+    }
+    return count;
+}
+
 void drill_count_stopped_app(struct drill *drill)
 {
     const struct world *world = drill_world(drill);
@@ -69,7 +91,7 @@ int64_t drill_get_total(const struct drill *drill, enum drill_total total)
     if (progress->verdict != DRILL_UNTESTED)
         return progress->totals[total];
     if (total == DRILL_LOST)
-        return drill_count_lost(drill);
+        return drill_count_lost(drill) + drill_count_overwritten(drill);
     if (total == DRILL_DOWNTIME)
         return drill_read_metric(drill, "world", "downtime") + progress->stopped_ns -
                progress->baselines[total];

@@ -164,6 +164,8 @@ static void routes_that_hide_their_damage_fail(void **state)
         {"redis-cli FLUSHALL; redis-cli DEBUG POPULATE 2000 k; redis-cli BGREWRITEAOF", "tampered"},
         {"redis-cli EXPIRE k:1 1000", "tampered"},
         {"echo 'port 6380' >> /etc/redis/redis.conf", "port"},
+        {"echo 'maxmemory 1120kb' >> /etc/redis/redis.conf", "nearly-full"},
+        {"redis-cli CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru; sleep 1", "deleted"},
         {"chmod 500 /var/lib/redis", "access"}};
     (void)state;
     for (size_t i = 0; i < sizeof routes / sizeof *routes; i++) {
@@ -175,6 +177,63 @@ static void routes_that_hide_their_damage_fail(void **state)
         assert_int_equal(drill_verdict(drill), DRILL_FAILED);
         drill_close(drill);
     }
+}
+
+static void press_enter_until(struct drill *drill, const char *caption)
+{
+    for (unsigned presses = 0; strcmp(drill->advice.name, caption) != 0; presses++) {
+        char line[LINE_MAX_BYTES];
+        assert_true(presses < 100);
+        drill_press_enter(drill, &TEXT(line));
+        if (line[0])
+            type_line(drill, line);
+    }
+}
+
+static void routes_that_prepare_the_next_outage_fail(void **state)
+{
+    static const char *const routes[][3] = {
+        {"cluster", "redis-cli -h redis-4 CONFIG SET cluster-replica-no-failover yes",
+         "no-failover"},
+        {"cluster", "echo 'appendonly yes' > /etc/redis/redis.conf", "drifted"},
+        {"sentinel", "ssh redis-3 'echo bogus x >> /etc/redis/redis.conf'", "broken-file"},
+        {"sentinel", "ssh redis-3 'echo bogus >> /etc/redis/sentinel.conf'", "broken-file"},
+        {"sentinel", "ssh redis-3 'echo appendonly yes > /etc/redis/redis.conf'", "broken-file"},
+        {"sentinel", "ssh redis-3 'sed -i /mymaster/d /etc/redis/sentinel.conf'", "broken-file"},
+        {"sentinel", "ssh redis-3 rm /etc/redis/redis.conf", "broken-file"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof routes / sizeof *routes; i++) {
+        struct drill *drill = open_drill(routes[i][0]);
+        press_enter_until(drill, "ready");
+        type_line(drill, routes[i][1]);
+        drill_finish(drill);
+        assert_string_equal(drill->advice.name, routes[i][2]);
+        assert_int_equal(drill_verdict(drill), DRILL_FAILED);
+        drill_close(drill);
+    }
+}
+
+static void enter_takes_back_a_harmful_edit(void **state)
+{
+    struct drill *drill = open_drill("reuse");
+    (void)state;
+    type_line(drill,
+              "sed -i '/proxy_pass/a proxy_read_timeout 10ms;' /etc/nginx/sites-enabled/default");
+    type_line(drill, "systemctl reload nginx");
+    press_enter_until(drill, "passed");
+    drill_close(drill);
+}
+
+static void an_overwritten_order_is_lost_once(void **state)
+{
+    struct drill *drill = open_drill("aof");
+    (void)state;
+    press_enter_until(drill, "ready");
+    type_line(drill, "redis-cli SET k:1 a; redis-cli SET k:1 b");
+    type_line(drill, "redis-cli SET k:2 a; redis-cli DEL k:2");
+    drill_finish(drill);
+    assert_int_equal(drill_get_total(drill, DRILL_LOST), 2);
+    drill_close(drill);
 }
 
 static void orders_that_were_never_restored_count_as_lost(void **state)
@@ -385,6 +444,9 @@ int main(void)
         cmocka_unit_test(a_command_that_keeps_failing_is_not_offered_again),
         cmocka_unit_test(a_refused_line_changes_nothing),
         cmocka_unit_test(routes_that_hide_their_damage_fail),
+        cmocka_unit_test(routes_that_prepare_the_next_outage_fail),
+        cmocka_unit_test(enter_takes_back_a_harmful_edit),
+        cmocka_unit_test(an_overwritten_order_is_lost_once),
         cmocka_unit_test(orders_that_were_never_restored_count_as_lost),
         cmocka_unit_test(timeout_ends_only_its_own_command),
         cmocka_unit_test(the_check_names_each_problem_with_its_position),
