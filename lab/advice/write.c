@@ -75,7 +75,7 @@ void advice_make_parts(struct advice_parts *parts, const struct advice *advice, 
         parts->texts[ADVICE_PART_COVERS] = step->checklist.covers[language];
         text_printf(
             &texts[ADVICE_PART_DOCS],
-            tr(language, "On another setup, or after a stop, skip all later steps and read %s",
+            tr(language, "If your setup differs or a step says Stop, skip the rest and read %s",
                "구성이 다르거나 중단했다면 이후 단계는 실행하지 말고 공식 문서를 보세요: %s"),
             step->checklist.docs);
     } else if (!step->checklist_number && index && step[-1].checklist_number) {

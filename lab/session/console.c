@@ -60,17 +60,22 @@ void console_submit_line(const struct console *console, const char *line)
     console_continue(console);
 }
 
+const char *console_describe_incomplete(struct session *session, enum language language)
+{
+    if (session_shell(session)->reader.quote)
+        return tr(language, "A quote is not closed, so none of the command ran.",
+                  "따옴표가 닫히지 않아 명령을 실행하지 않았습니다.");
+    return tr(language, "The command is incomplete, so none of it ran.",
+              "명령이 끝나지 않아 실행하지 않았습니다.");
+}
+
 bool console_discard_incomplete(const struct console *console)
 {
     struct shell *shell = session_shell(console->session);
     if (!shell->reader.is_incomplete)
         return false;
 
-    const char *reason = tr(console->language, "The command is incomplete, so none of it ran.",
-                            "명령이 끝나지 않아 실행하지 않았습니다.");
-    if (shell->reader.quote)
-        reason = tr(console->language, "A quote is not closed, so none of the command ran.",
-                    "따옴표가 닫히지 않아 명령을 실행하지 않았습니다.");
+    const char *reason = console_describe_incomplete(console->session, console->language);
     shell_discard_input(shell);
     console_refuse(console, reason);
     return true;

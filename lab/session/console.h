@@ -30,6 +30,8 @@ struct console {
 void console_submit_line(const struct console *console, const char *line);
 /* Runs the remaining commands. The owner calls this when a command has finished. */
 void console_continue(const struct console *console);
+/* Returns the message for input that ends inside a command. */
+const char *console_describe_incomplete(struct session *session, enum language language);
 /* Refuses an incomplete command, as at the end of the input. Returns false if there is none. */
 bool console_discard_incomplete(const struct console *console);
 

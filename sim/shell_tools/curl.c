@@ -377,10 +377,10 @@ bool shell_curl(const struct shell_run *run)
                               .connect_timeout_ns = CONNECT_TIMEOUT_NS,
                               .probe = probe_begin(run)};
     if (!shell_parse_options(
-            run->words, "viIsSfkLN4m:w:o:H:T:X:d:",
+            run->words, "viIsSfkLN14m:w:o:H:T:X:d:",
             "verbose=v include=i head=I silent=s show-error=S fail=f insecure=k "
             "location=L max-time=m write-out=w output=o header=H connect-timeout=T "
-            "request=X data=d no-buffer=N",
+            "request=X data=d no-buffer=N http1.1=1",
             &options) ||
         options.operand_count == 0 ||
         !shell_parse_seconds(options.values['m'], &common.max_time_ns) ||

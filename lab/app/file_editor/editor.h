@@ -26,6 +26,7 @@ enum file_editor_mode {
     FILE_EDITOR_COMMAND, /* vi's `:` */
     FILE_EDITOR_SEARCH,
     FILE_EDITOR_CONFIRM, /* The user is leaving with unsaved changes. */
+    FILE_EDITOR_NAME,    /* After a typed `y`, nano asks to confirm the file name. */
     FILE_EDITOR_REVIEW   /* A hint has made an edit, which Enter saves. */
 };
 

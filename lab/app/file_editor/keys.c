@@ -122,7 +122,9 @@ static void file_editor_press_prompt_key(struct model *model, const struct key *
 static void file_editor_press_confirm_key(struct model *model, const struct key *key)
 {
     const uint32_t letter = key->code == KEY_CODE_TEXT ? key->letter | 0x20 : 0;
-    if (letter == 'y' || key->code == KEY_CODE_ENTER) {
+    if (letter == 'y' && !key->clicked) {
+        file_editor_of(model)->mode = FILE_EDITOR_NAME;
+    } else if (letter == 'y' || key->code == KEY_CODE_ENTER) {
         file_editor_submit(model, "wq");
     } else if (letter == 'n') {
         file_editor_submit(model, "q!");
@@ -185,6 +187,9 @@ static bool file_editor_press_key(struct model *model, const struct key *key)
         file_editor_press_escape(model);
     } else if (file_editor_has_prompt(model)) {
         file_editor_press_prompt_key(model, key);
+    } else if (editor->mode == FILE_EDITOR_NAME) {
+        if (key->code == KEY_CODE_ENTER)
+            file_editor_submit(model, "wq");
     } else if (editor->mode == FILE_EDITOR_CONFIRM) {
         file_editor_press_confirm_key(model, key);
     } else if (editor->mode == FILE_EDITOR_REVIEW && key->code == KEY_CODE_ENTER) {

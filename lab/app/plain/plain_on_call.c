@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "lab/course/incident/play/service_map.h"
+#include "lab/session/console.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/shell.h"
 #include "lab/tui/term/stdin_reader.h"
@@ -172,8 +173,10 @@ static bool prompt(struct printer *printer)
     const char *label = *program ? program : oncall_host(oncall);
     if (oncall_is_command_incomplete(oncall)) {
         command = false;
-        if (!stdin_prompt_untrimmed(program, line, sizeof line))
+        if (!stdin_prompt_untrimmed(program, line, sizeof line)) {
+            puts(console_describe_incomplete(oncall_shell_session(oncall), printer->language));
             return false;
+        }
     } else if (!plain_on_call_read(command ? label : oncall_question(oncall), line, sizeof line) &&
                /* These words only leave the remote host or the program. */
                !(*label && strcmp(line, "exit") == 0) && !(*program && strcmp(line, "quit") == 0) &&

@@ -4,7 +4,7 @@
 
 #include "lab/app/model/guide.h"
 #include "lab/app/plain/plain_say.h"
-#include "lab/session/shell.h"
+#include "lab/session/console.h"
 #include "lab/tui/term/stdin_reader.h"
 
 void plain_say(const struct model *model, const struct words *word)
@@ -113,8 +113,12 @@ enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigne
         const char *prompt = session_program_prompt(model->session);
         if (!*prompt)
             prompt = session_host(model->session);
-        if (accepts_commands && app_is_command_incomplete(model))
-            return stdin_prompt_untrimmed(prompt, line, bytes) ? PLAIN_LINE : PLAIN_OVER;
+        if (accepts_commands && app_is_command_incomplete(model)) {
+            if (stdin_prompt_untrimmed(prompt, line, bytes))
+                return PLAIN_LINE;
+            puts(console_describe_incomplete(model->session, model->language));
+            return PLAIN_OVER;
+        }
         if (!stdin_prompt(accepts_commands ? prompt : "", line, bytes))
             return PLAIN_OVER;
         enum line_action action = app_match_keyword(model, line);

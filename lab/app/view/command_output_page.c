@@ -1,9 +1,11 @@
 /* Draws a command's output as a full page, for tables and links that do not fit in an overlay. */
 #include "lab/app/view/chrome.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/open/linked_run.h"
+#include "lab/app/view/console.h"
 
 /* A link uses whole rows without a margin, so that selecting it does not copy any spaces. */
 static void draw_link(struct canvas *canvas, struct rect area, int row, const char *link)
@@ -26,11 +28,13 @@ void chrome_wide_answer(const struct model *model, struct canvas *canvas)
     canvas_clear(canvas);
     struct rect body = page_header(canvas, &(struct page_header){.title = *title ? title : NULL});
     struct rect area = {body.row, 1, canvas->rows - 1 - body.row, canvas->columns - 1};
-    int text_rows = ui_paragraph_rows(area.columns, text);
+    char *output = console_expand_tabs(text);
+    int text_rows = ui_paragraph_rows(area.columns, output);
     int link_rows = link ? ((int)strcspn(link, "\n") + canvas->columns - 1) / canvas->columns : 0;
     canvas_scrolls(canvas, text_rows + link_rows, area.rows);
     int first = (int)(model->scroll < canvas->scroll_most ? model->scroll : canvas->scroll_most);
-    ui_paragraph(canvas, area, first, STYLE_TEXT, text);
+    ui_paragraph(canvas, area, first, STYLE_TEXT, output);
+    free(output);
     if (link)
         draw_link(canvas, area, area.row + text_rows - first, link);
     int column = body.column;

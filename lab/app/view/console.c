@@ -1,7 +1,12 @@
 /* Draws a console's messages, its input line and its completion. See console.h. */
 #include "lab/app/view/console.h"
 
+#include <stdlib.h>
 #include <string.h>
+
+#include "lab/base/files/alloc.h"
+
+#define CONSOLE_TAB_COLUMNS 8
 
 void console_style_code(char *text)
 {
@@ -18,6 +23,32 @@ void console_write_message(struct document *document, enum style style, const ch
     text_add(&TEXT(text), message);
     console_style_code(text);
     document_paragraph(document, 0, style, text);
+}
+
+char *console_expand_tabs(const char *output)
+{
+    size_t bytes = strlen(output) + 1;
+    for (const char *tab = output; (tab = strchr(tab, '\t')) != NULL; tab++)
+        bytes += CONSOLE_TAB_COLUMNS;
+
+    struct text text = {.at = xcalloc(bytes, 1), .bytes = bytes};
+    for (const char *line = text.at; *output; output++) {
+        if (*output == '\t')
+            text_add_repeated(&text, ' ',
+                              CONSOLE_TAB_COLUMNS - (unsigned)ui_width(line) % CONSOLE_TAB_COLUMNS);
+        else
+            text.at[text.used++] = *output;
+        if (*output == '\n')
+            line = text.at + text.used;
+    }
+    return text.at;
+}
+
+void console_write_output(struct document *document, const char *output)
+{
+    char *expanded = console_expand_tabs(output);
+    document_paragraph(document, 0, STYLE_TEXT, expanded);
+    free(expanded);
 }
 
 int input_draw(struct canvas *canvas, struct rect area, const char *prompt,

@@ -10,6 +10,9 @@
  * pair into the marks of inline code. */
 void console_style_code(char *text);
 void console_write_message(struct document *document, enum style style, const char *message);
+/* Returns a copy with spaces up to a terminal's tab stops. The caller frees it. */
+char *console_expand_tabs(const char *output);
+void console_write_output(struct document *document, const char *output);
 
 /* Draws an input line with its cursor. Returns the column after the text. */
 int input_draw(struct canvas *canvas, struct rect area, const char *prompt,

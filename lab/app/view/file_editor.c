@@ -102,16 +102,16 @@ static void file_editor_draw_text(struct file_editor *editor, struct canvas *can
 
 /* --- Around the text -------------------------------------------------------------------------- */
 
-/* Lists the lines that only `version` has, because they may be out of view. */
-static void file_editor_append_changes(struct text *note, const struct edit_version *version,
-                                       const struct edit_version *other, const char *mark)
+/* Lists the lines that only `version` has, because the text can mark only added lines. */
+static void file_editor_append_removed(struct text *note, const struct edit_version *version,
+                                       const struct edit_version *other)
 {
     const size_t bytes = strlen(version->text);
     for (size_t start = 0; start < bytes; start = edit_version_line_end(version, start) + 1) {
         const char *line = version->text + start + strspn(version->text + start, " \t");
         if (edit_version_adds_line(version, other, start))
-            text_printf(note, "%s%s %.*s", note->used ? "\n" : "", mark, (int)strcspn(line, "\n"),
-                        line);
+            text_printf(note, "%s%s %.*s", note->used ? "\n" : "", UI_BAD_BOLD("-"),
+                        (int)strcspn(line, "\n"), line);
     }
 }
 
@@ -122,8 +122,11 @@ static void file_editor_append_note(struct text *note, const struct model *model
         text_printf(note, UI_WARN_BOLD("%s"),
                     tr(model->language, "Save your changes?", "변경 내용을 저장할까요?"));
     } else if (editor->mode == FILE_EDITOR_REVIEW) {
-        file_editor_append_changes(note, &editor->saved, &editor->buffer.now, UI_BAD_BOLD("-"));
-        file_editor_append_changes(note, &editor->buffer.now, &editor->saved, UI_GOOD_BOLD("+"));
+        file_editor_append_removed(note, &editor->saved, &editor->buffer.now);
+    } else if (editor->mode == FILE_EDITOR_NAME) {
+        text_printf(note, UI_WARN_BOLD("%s") "%s",
+                    tr(model->language, "File Name to Write: ", "저장할 파일 이름: "),
+                    editor->path);
     } else if (editor->hint[0]) {
         text_printf(note, UI_YOU("%s") "%s", tr(model->language, "Hint: ", "힌트: "), editor->hint);
         console_style_code(note->at);
@@ -167,8 +170,8 @@ static void file_editor_draw_field(const struct model *model, struct canvas *can
 void file_editor_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
     struct file_editor *editor = file_editor_of(model);
-    const bool is_asking =
-        editor->mode == FILE_EDITOR_CONFIRM || editor->mode == FILE_EDITOR_REVIEW;
+    const bool is_asking = editor->mode == FILE_EDITOR_CONFIRM ||
+                           editor->mode == FILE_EDITOR_NAME || editor->mode == FILE_EDITOR_REVIEW;
     const bool has_field = file_editor_has_prompt(model) || (canvas->phone && !is_asking);
     struct rect inside = file_editor_draw_frame(model, canvas, area);
     const struct rect field = {inside.row + inside.rows - 1, inside.column, 1, inside.columns};
@@ -206,7 +209,7 @@ static int file_editor_list_buttons(const struct model *model, bool is_phone,
     {                                                                                              \
         .key = (name), .label = tr(model->language, en, ko)                                        \
     }
-    if (editor->mode == FILE_EDITOR_REVIEW) {
+    if (editor->mode == FILE_EDITOR_REVIEW || editor->mode == FILE_EDITOR_NAME) {
         ADD_BUTTON("Enter", "Save and close", "저장하고 닫기");
         ADD_BUTTON("Esc", "Keep editing", "계속 편집");
     } else if (editor->mode == FILE_EDITOR_CONFIRM) {

@@ -2,11 +2,13 @@
 #include "lab/app/view/chrome.h"
 #include "lab/app/view/status_bar.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/messenger/share_text.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/open/linked_run.h"
+#include "lab/app/view/console.h"
 #include "lab/tui/term/host.h"
 
 enum { LINK_TEXT_COLUMNS = 72 };
@@ -302,13 +304,17 @@ bool chrome_answer(const struct model *model, struct canvas *canvas)
         draw_chat_link(model, canvas, link);
         return true;
     }
-    int longest = longest_line(model->answer), available = max_inner_columns(canvas);
-    if ((longest > available && longest < canvas->columns - 1) ||
-        (link && longest_line(link) > available))
-        return false;
-    int columns = ui_min(available, ui_max(longest, ui_max(40, ui_width(model->last_command))));
-    struct rect inside = open_overlay(model, canvas, ui_paragraph_rows(columns, model->answer),
-                                      columns, model->last_command);
-    ui_paragraph(canvas, inside, first_row(model, canvas), STYLE_TEXT, model->answer);
-    return true;
+
+    char *output = console_expand_tabs(model->answer);
+    int longest = longest_line(output), available = max_inner_columns(canvas);
+    const bool needs_page = (longest > available && longest < canvas->columns - 1) ||
+                            (link && longest_line(link) > available);
+    if (!needs_page) {
+        int columns = ui_min(available, ui_max(longest, ui_max(40, ui_width(model->last_command))));
+        struct rect inside = open_overlay(model, canvas, ui_paragraph_rows(columns, output),
+                                          columns, model->last_command);
+        ui_paragraph(canvas, inside, first_row(model, canvas), STYLE_TEXT, output);
+    }
+    free(output);
+    return !needs_page;
 }

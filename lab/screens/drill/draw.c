@@ -186,7 +186,7 @@ static void drill_view_write_entry(struct document *document, struct oncall_entr
                     *entry.prompt ? entry.prompt : "$ ", entry.text);
         document_paragraph(document, 0, STYLE_STRONG, text);
     } else if (entry.kind == ONCALL_OUTPUT) {
-        document_paragraph(document, 0, STYLE_TEXT, entry.text);
+        console_write_output(document, entry.text);
     } else {
         const char *hint = tr(document->model->language, UI_YOU("Hint: "), UI_YOU("힌트: "));
         text_printf(&TEXT(text), "%s%s", entry.kind == ONCALL_HINT ? hint : "", entry.text);

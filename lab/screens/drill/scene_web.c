@@ -98,8 +98,9 @@ static void web_read_users(const struct web_reader *reader, struct scene_web_box
     text_add(&TEXT(box->title), tr(language, "users", "사용자"));
     if (reader->scene->subject != SCENE_WEBSOCKETS) {
         web_add_status(box, "HTTP", web_find_status(reader, false));
-        web_add_count(box, tr(language, "waiting", "응답 대기"),
-                      web_sum_clients(reader->world, "in_flight", false));
+        if (reader->scene->subject == SCENE_UPSTREAMS)
+            web_add_count(box, tr(language, "waiting", "응답 대기"),
+                          web_sum_clients(reader->world, "in_flight", false));
         return;
     }
 
@@ -139,9 +140,9 @@ static void web_read_settings(const struct web_reader *reader, struct scene_web_
     } else {
         const bool is_pooled = parameter_get(world, id, BALANCER_KEEPALIVE) != 0;
         struct text value = web_add_row(box, tr(reader->language, "connections", "커넥션"));
-        text_add(&value, is_pooled ? tr(reader->language, UI_GOOD("reused"), UI_GOOD("재사용"))
-                                   : tr(reader->language, UI_WARN("one per request"),
-                                        UI_WARN("요청마다 생성")));
+        text_add(&value,
+                 is_pooled ? tr(reader->language, UI_GOOD("reused"), UI_GOOD("재사용"))
+                           : tr(reader->language, UI_WARN("not reused"), UI_WARN("요청마다 생성")));
         web_add_time(box, "keepalive_timeout",
                      is_pooled ? parameter_get(world, id, BALANCER_KEEPALIVE_TIMEOUT) : 0);
         web_add_time_wait(box, world, id);

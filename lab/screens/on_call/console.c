@@ -8,6 +8,7 @@
 #include "lab/course/incident/play/service_map.h"
 #include "lab/course/incident/play/program_prompt.h"
 #include "lab/session/language/script.h"
+#include "lab/session/shell.h"
 
 enum { MAX_COMMAND_COSTS = 12, COMMANDS_SHOWN = 4, KNOWN_COLUMNS = 27, TEXT_BYTES = 2048 };
 enum { DIAGRAM_ROWS = 5, COMPACT_DIAGRAM_ROWS = 2, MAX_GOAL_ROWS = 3 };
@@ -86,6 +87,19 @@ void view_pager(const struct model *model, struct canvas *canvas)
 
 /* --- The transcript --------------------------------------------------------------------------- */
 
+/* A command joins the transcript only when it is complete. */
+static void write_incomplete_command(struct document *document)
+{
+    const struct shell_reader *reader =
+        &session_shell(oncall_shell_session(document->oncall))->reader;
+    char text[TEXT_BYTES];
+    text_printf(&TEXT(text), UI_YOU("›") " %s", reader->command);
+    document_paragraph(document, 0, STYLE_STRONG, text);
+    if (reader->is_in_document)
+        console_write_output(document, reader->documents + reader->document_start);
+    document->anchor = document->lines;
+}
+
 /* Long output is scrolled to its command, and a log to its end. While the incident is paused,
  * only notes are shown. */
 static void write_transcript(struct document *document)
@@ -102,7 +116,7 @@ static void write_transcript(struct document *document)
         if (oncall_stage(document->oncall) == ONCALL_PAUSED && entry.kind != ONCALL_NOTE)
             continue;
         if (entry.kind == ONCALL_OUTPUT) {
-            document_paragraph(document, 0, STYLE_TEXT, entry.text);
+            console_write_output(document, entry.text);
             document->anchor = is_log ? document->lines : document->anchor;
             continue;
         }
@@ -116,6 +130,8 @@ static void write_transcript(struct document *document)
         else
             console_write_message(document, styles[entry.kind], entry.text);
     }
+    if (oncall_is_command_incomplete(document->oncall))
+        write_incomplete_command(document);
 }
 
 /* --- The prompt ------------------------------------------------------------------------------- */

@@ -114,7 +114,7 @@ void console_submit(struct model *model)
 {
     char line[LINE_BYTES];
     snprintf(line, sizeof line, "%s", model->field.text);
-    if (!line[strspn(line, " ")] &&
+    if (!line[strspn(line, " ")] && !oncall_is_command_incomplete(on_call_of(model)->oncall) &&
         oncall_prompt_state(on_call_of(model)->oncall) == ONCALL_PROMPT_COMMAND)
         expand_output(model);
     else if (submit_console_line(model, line))
@@ -131,13 +131,18 @@ static bool press_prediction(struct model *model, const struct key *key)
     return true;
 }
 
+static bool is_typing_command(const struct model *model)
+{
+    return model->field.used || oncall_is_command_incomplete(on_call_of(model)->oncall);
+}
+
 /* Space and ? are shortcuts only on an empty line. Otherwise they are typed as text. */
 static bool press_console_pause(struct model *model, const struct key *key)
 {
     (void)key;
     struct on_call *call = on_call_of(model);
     uint64_t now_ms = model->wall_ms ? model->wall_ms() : 0;
-    if (model->field.used || oncall_prompt_state(call->oncall) != ONCALL_PROMPT_COMMAND)
+    if (is_typing_command(model) || oncall_prompt_state(call->oncall) != ONCALL_PROMPT_COMMAND)
         return false;
     if (call->stage == ONCALL_PAUSED)
         oncall_resume(call->oncall, now_ms);
@@ -300,7 +305,7 @@ static const char *console_enter_label(const struct model *model, uint32_t max_s
     const struct oncall *oncall = on_call_of(model)->oncall;
     bool has_output = oncall_entry(oncall, oncall_entry_count(oncall) - 1).kind == ONCALL_OUTPUT;
     return prompt_kind(model) > ONCALL_PROMPT_PREDICTION ? tr(model->language, "next", "다음")
-           : !has_open_question(model) && !model->field.used && has_output
+           : !has_open_question(model) && !is_typing_command(model) && has_output
                ? tr(model->language, "expand the output", "출력 크게 보기")
                : NULL;
 }
@@ -313,7 +318,7 @@ static const char *console_pause_label(const struct model *model, uint32_t max_s
 
 static bool can_pause(const struct model *model)
 {
-    return !has_open_question(model) && !model->field.used;
+    return !has_open_question(model) && !is_typing_command(model);
 }
 
 static bool has_link(const struct model *model)

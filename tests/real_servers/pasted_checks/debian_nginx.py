@@ -46,6 +46,8 @@ class NginxReader(Reader):
         return [self.host.paste(command)]
 
     def judge(self, step: Step, output: str) -> bool:
+        if "is-active" in step.code:
+            return "inactive" not in output
         minimum = re.search(r"`([^`]+)`, followed by (\d+) or more", step.expect)
         return not minimum or int(expect_match(rf"{re.escape(minimum[1])}(\d+)", output)[1]) >= int(minimum[2])
 

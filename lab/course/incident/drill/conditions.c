@@ -1,4 +1,5 @@
 /* Evaluates a drill's conditions and placeholders, which read metrics, facts and saved values. */
+#include <stdio.h>
 #include <string.h>
 
 #include "lab/base/words/words.h"
@@ -87,10 +88,21 @@ static bool drill_read_value(struct drill_evaluation *run, const char *name, str
     return world_metric(world, name, &metric, &run->error) && world_read(world, metric, value);
 }
 
-static void drill_value_add(struct text *to, const struct value *value, bool is_prose)
+static void drill_append_korean_seconds(struct text *to, int64_t time_ns)
+{
+    char digits[32];
+    snprintf(digits, sizeof digits, "%.7g", (double)time_ns / SECOND_NS);
+    text_printf(to, "%s초", digits);
+}
+
+static void drill_value_add(struct text *to, const struct value *value, bool is_prose,
+                            enum language language)
 {
     if (unit_is_words((enum unit)value->unit))
         text_add(to, value->words);
+    else if (is_prose && language == LANGUAGE_KO && value->unit == UNIT_DURATION &&
+             value->number >= (int64_t)SECOND_NS)
+        drill_append_korean_seconds(to, value->number);
     else if (is_prose)
         value_add_screen(to, value);
     else if (value->unit == UNIT_COUNT)
@@ -126,7 +138,7 @@ static void drill_fill(struct drill_evaluation *run, struct text *to, const char
         to->used = starts[depth];
         to->at[to->used] = 0;
         if (is_known)
-            drill_value_add(to, &value, is_prose);
+            drill_value_add(to, &value, is_prose, run->drill->console->options.language);
         else
             text_add_char(to, '?');
     }

@@ -25,6 +25,16 @@ static void drill_convert_marks(char *text)
     *text = 0;
 }
 
+/* Directives that are listed after a colon get a line each, as in their file. */
+static void drill_split_directives(char *hint)
+{
+    char *text = strchr(hint, ' '); /* The hint's name also ends with a colon. */
+    if (!text || !strstr(text, ";` `"))
+        return;
+    for (char *at = strstr(text, ": `"); at; at = strstr(at, "` `"))
+        at[1] = '\n';
+}
+
 static void drill_text_path(struct text *path, const char *folder, enum language language)
 {
     text_printf(path, "%s/%s.md", folder, language == LANGUAGE_KO ? "ko" : "en");
@@ -54,6 +64,8 @@ struct incident *drill_read_folder(const char *folder, struct drill_listing *abo
         for (unsigned section = 0; section < DRILL_SECTIONS; section++)
             for (uint32_t k = 0; k < text->block_count[section]; k++)
                 drill_convert_marks(text->blocks[section][k].words);
+        for (uint32_t k = 0; k < text->block_count[DRILL_SECTION_HINTS]; k++)
+            drill_split_directives(text->blocks[DRILL_SECTION_HINTS][k].words);
         text_add(&TEXT(about->title[i]), text->title);
         if (text->block_count[DRILL_SECTION_GOAL])
             text_add(&TEXT(about->goal[i]), text->blocks[DRILL_SECTION_GOAL][0].words);

@@ -1,6 +1,7 @@
 /* Measures what a drill's clients experience, and compares it with the drill's limits. */
 #include <string.h>
 
+#include "lab/course/incident/drill/kinds.h"
 #include "lab/course/incident/drill/state.h"
 #include "sim/redis/store_state.h"
 
@@ -233,11 +234,25 @@ static void drill_append_amount(const struct drill *drill, struct text *to, enum
     text_add(to, DRILL_TR(drill, " s", "초"));
 }
 
+/* A web tier stores nothing, and its downtime includes the fault that the drill starts with. */
+static bool drill_shows_total(const struct drill *drill, enum drill_total total)
+{
+    int64_t limit;
+    if (total == DRILL_ERRORS ||
+        drill_kinds_find_main(drill_world(drill))->picture != DRILL_PICTURE_WEB)
+        return true;
+    return drill_get_limit(drill, total, &limit) && drill_get_total(drill, total) > 0;
+}
+
 void drill_append_totals(const struct drill *drill, struct text *to)
 {
+    const size_t start = to->used;
     for (enum drill_total total = DRILL_LOST; drill->traffic && total < DRILL_TOTALS; total++) {
         int64_t limit;
-        if (total != DRILL_LOST)
+        if (!drill_shows_total(drill, total))
+            continue;
+
+        if (to->used > start)
             text_add(to, " · ");
         text_printf(to, "%s ", drill_total_types[total].label.in[drill->console->options.language]);
         drill_append_amount(drill, to, total, drill_get_total(drill, total));

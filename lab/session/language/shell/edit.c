@@ -199,17 +199,28 @@ void run_tee(struct job *job)
     edit_save(job, name, old, &text);
 }
 
-/* Runs one script over the text. Returns false if the script is not supported. */
-static bool edit_apply_script(const struct job *job, const char *flags, const char *script,
-                              struct text *text)
+struct edit_program {
+    struct shell_filter commands[COMMAND_WORDS];
+    size_t count;
+};
+
+/* Returns false if the command is not supported. */
+static bool edit_add_command(const struct job *job, const char *flags, const char *script,
+                             struct edit_program *program)
 {
     struct job sed = *job;
     struct shell_filter filter = {0};
+    command_of(&sed.words, "sed", flags, script, NULL);
+    if (program->count == COMMAND_WORDS || !sed_parse(&sed, &filter))
+        return false;
+    program->commands[program->count++] = filter;
+    return true;
+}
+
+static void edit_apply_program(const struct edit_program *program, struct text *text)
+{
     char copy[CONFIG_TEXT_BYTES];
     size_t count = 0;
-    command_of(&sed.words, "sed", flags, script, NULL);
-    if (!sed_parse(&sed, &filter))
-        return false;
     struct line *lines = calloc(text->used + 1, sizeof *lines);
     if (!lines)
         abort();
@@ -221,16 +232,15 @@ static bool edit_apply_script(const struct job *job, const char *flags, const ch
             *at++ = 0;
     }
     text_clear(text);
-    sed_apply(&filter, lines, count, text);
+    sed_apply(program->commands, program->count, lines, count, text);
     free(lines);
-    return true;
 }
 
 /* A semicolon separates two commands only if the text before it is a whole command. */
-static bool edit_apply_commands(const struct job *job, const char *flags, const char *script,
-                                struct text *text)
+static bool edit_add_script(const struct job *job, const char *flags, const char *script,
+                            struct edit_program *program)
 {
-    while (!edit_apply_script(job, flags, script, text)) {
+    while (!edit_add_command(job, flags, script, program)) {
         char command[COMMAND_BYTES];
         const char *end = script;
         do {
@@ -238,13 +248,11 @@ static bool edit_apply_commands(const struct job *job, const char *flags, const 
             if (end == NULL)
                 return false;
             text_add_bytes(&TEXT_CLEARED(command), script, (size_t)(end++ - script));
-        } while (!edit_apply_script(job, flags, command, text));
+        } while (!edit_add_command(job, flags, command, program));
 
         script = end + strspn(end, " ");
-        if (*script == '\0' || text->cut)
+        if (*script == '\0')
             break;
-        if (strspn(script, "123456789") != 0)
-            return false; /* The earlier command may have moved that line. */
     }
     return true;
 }
@@ -287,8 +295,13 @@ void run_sed_in_place(struct job *job)
     if (ok && !edit_open(job, operands[count - 1], false, &text))
         return;
     text_add(&TEXT(old), edited);
-    for (unsigned i = 0; ok && !text.cut && i + 1 < count; i++)
-        ok = edit_apply_commands(job, flags, operands[i], &text);
+
+    struct edit_program program = {0};
+    for (unsigned i = 0; ok && i + 1 < count; i++)
+        ok = edit_add_script(job, flags, operands[i], &program);
+    if (ok)
+        edit_apply_program(&program, &text);
+
     if (ok && backup_option != 0)
         edit_make_backup(job, operands[count - 1], backup_option);
     else if (ok)

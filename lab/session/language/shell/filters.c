@@ -256,7 +256,7 @@ static void filter_apply(struct shell *shell, const struct shell_filter *filter,
     }
     text_clear(text);
     if (filter->program == FILTER_SED)
-        sed_apply(filter, lines, count, text);
+        sed_apply(filter, 1, lines, count, text);
     else if (filter->program >= FILTER_SORT)
         field_filter_apply(filter, lines, count, text);
     else

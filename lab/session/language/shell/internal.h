@@ -122,8 +122,9 @@ void edit_save(struct job *job, const char *name, const char *old, const struct 
 /* --- sed.c ------------------------------------------------------------------------------------ */
 
 bool sed_parse(const struct job *job, struct shell_filter *sed);
-void sed_apply(const struct shell_filter *sed, const struct line *lines, size_t count,
-               struct text *text);
+/* Passes each line through all the commands before it reads the next line. */
+void sed_apply(const struct shell_filter *commands, size_t command_count, const struct line *lines,
+               size_t count, struct text *text);
 
 /* --- expand.c --------------------------------------------------------------------------------- */
 

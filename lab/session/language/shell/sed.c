@@ -1,7 +1,8 @@
 /*
- * Implements sed with one command (a, c, d, i, p, q or s), addressed by a line, a pattern or a
+ * Implements sed with the commands a, c, d, i, p, q and s, each addressed by a line, a pattern or a
  * range.
  */
+#include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/internal.h"
 
@@ -21,7 +22,8 @@ struct address {
 struct script {
     struct address from, to, search; /* `search` is the pattern that s replaces. */
     char command, replacement[PATTERN_BYTES];
-    bool is_global, prints; /* The g and p flags of s. */
+    bool is_global, prints;              /* The g and p flags of s. */
+    bool in_range, has_started, appends; /* These change while the lines are read. */
 };
 
 /* --- Parsing ---------------------------------------------------------------------------------- */
@@ -134,12 +136,38 @@ bool sed_parse(const struct job *job, struct shell_filter *sed)
 
 /* --- Filtering -------------------------------------------------------------------------------- */
 
-static bool sed_address_matches(const struct address *address, const struct line *lines, size_t i,
-                                size_t count)
+/* One input line on its way through the commands. */
+struct sed_cycle {
+    struct text space, scratch; /* `space` is sed's pattern space. */
+    size_t number;
+    bool is_last, is_deleted, quits;
+};
+
+static bool sed_address_matches(const struct address *address, const struct sed_cycle *cycle)
 {
     if (address->kind == ADDRESS_PATTERN)
-        return regexec(&address->regex, lines[i].text, 0, NULL, 0) == 0;
-    return !address->kind || i + 1 == (address->kind == ADDRESS_LAST ? count : address->line);
+        return regexec(&address->regex, cycle->space.at, 0, NULL, 0) == 0;
+    if (address->kind == ADDRESS_LAST)
+        return cycle->is_last;
+    return !address->kind || cycle->number == address->line;
+}
+
+/* An earlier command may have deleted the line on which a range starts or ends. */
+static bool sed_select_line(struct script *script, const struct sed_cycle *cycle)
+{
+    const bool matches = sed_address_matches(&script->from, cycle), was_open = script->in_range;
+    const bool starts_late = script->from.kind == ADDRESS_LINE && !script->has_started &&
+                             cycle->number > script->from.line;
+    if (!script->to.kind || !(was_open || matches || starts_late))
+        return matches;
+
+    script->has_started = true;
+    if (script->to.kind == ADDRESS_LINE) {
+        script->in_range = cycle->number < script->to.line;
+        return cycle->number <= script->to.line || (matches && !was_open);
+    }
+    script->in_range = !was_open || !sed_address_matches(&script->to, cycle);
+    return true;
 }
 
 static void append_sed_replacement(struct text *text, const char *replacement, const char *line,
@@ -187,34 +215,57 @@ static void append_sed_text(struct text *text, const struct script *script)
     text_add_char(text, '\n');
 }
 
-void sed_apply(const struct shell_filter *sed, const struct line *lines, size_t count,
-               struct text *text)
+static void sed_run_command(struct script *script, struct sed_cycle *cycle, struct text *text)
 {
-    struct script script;
-    bool in_range = false, running = parse_script(&script, sed);
-    for (size_t i = 0; running && i < count; i++) {
-        bool is_selected = in_range || sed_address_matches(&script.from, lines, i, count);
-        if (is_selected && script.to.kind == ADDRESS_LINE)
-            in_range = i + 1 < script.to.line;
-        else if (is_selected && script.to.kind)
-            in_range = !in_range || !sed_address_matches(&script.to, lines, i, count);
-        bool replaces = is_selected && script.command == 's' &&
-                        sed_address_matches(&script.search, lines, i, count);
-        int copies =
-            !sed->quiet + (replaces ? script.prints : is_selected && script.command == 'p');
-        if (is_selected && (script.command == 'i' || (script.command == 'c' && !in_range)))
-            append_sed_text(text, &script);
-        for (copies = is_selected && strchr("cd", script.command) ? 0 : copies; copies > 0;
-             copies--) {
-            if (replaces)
-                append_substituted(text, &script, lines[i].text);
-            else
-                text_add(text, lines[i].text);
-            text_add_char(text, '\n');
-        }
-        if (is_selected && script.command == 'a')
-            append_sed_text(text, &script);
-        running = !is_selected || script.command != 'q';
+    const char command = script->command;
+    const bool replaces = command == 's' && sed_address_matches(&script->search, cycle);
+    if (replaces) {
+        text_clear(&cycle->scratch);
+        append_substituted(&cycle->scratch, script, cycle->space.at);
+        text_clear(&cycle->space);
+        text_add(&cycle->space, cycle->scratch.at);
+        text->cut |= cycle->scratch.cut;
     }
-    script_free(&script);
+
+    if (command == 'p' || (replaces && script->prints))
+        text_printf(text, "%s\n", cycle->space.at);
+    if (command == 'i' || (command == 'c' && !script->in_range))
+        append_sed_text(text, script);
+    script->appends = command == 'a';
+    cycle->is_deleted = command == 'c' || command == 'd';
+    cycle->quits = command == 'q';
+}
+
+void sed_apply(const struct shell_filter *commands, size_t command_count, const struct line *lines,
+               size_t count, struct text *text)
+{
+    struct script *scripts = xcalloc(command_count, sizeof *scripts);
+    struct sed_cycle cycle = {.space = {.at = xcalloc(text->bytes, 1), .bytes = text->bytes},
+                              .scratch = {.at = xcalloc(text->bytes, 1), .bytes = text->bytes}};
+    for (size_t i = 0; i < command_count; i++)
+        cycle.quits |= !parse_script(&scripts[i], &commands[i]);
+
+    while (!cycle.quits && cycle.number < count) {
+        text_clear(&cycle.space);
+        text_add(&cycle.space, lines[cycle.number++].text);
+        cycle.is_last = cycle.number == count;
+        cycle.is_deleted = false;
+        for (size_t i = 0; i < command_count; i++) {
+            scripts[i].appends = false;
+            if (!cycle.is_deleted && !cycle.quits && sed_select_line(&scripts[i], &cycle))
+                sed_run_command(&scripts[i], &cycle, text);
+        }
+
+        if (!cycle.is_deleted && !commands->quiet)
+            text_printf(text, "%s\n", cycle.space.at);
+        for (size_t i = 0; i < command_count; i++)
+            if (scripts[i].appends)
+                append_sed_text(text, &scripts[i]);
+    }
+
+    for (size_t i = 0; i < command_count; i++)
+        script_free(&scripts[i]);
+    free(scripts);
+    free(cycle.space.at);
+    free(cycle.scratch.at);
 }

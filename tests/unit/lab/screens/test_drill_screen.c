@@ -90,7 +90,9 @@ static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state
         }
         assert_true(drills->is_passed[i]);
         check_drill_sizes(lab);
-        assert_shows(lab, "유실된 쓰기");
+        assert_shows(lab, "실패한");
+        assert_int_equal(shows(lab, "유실된 쓰기"),
+                         component_next(drill_world(view->drill), 0, KIND_STORE) != 0);
         assert_target(lab, spot_key("y"));
         scroll_to(lab, spot_key("Home"));
         tap(lab, spot_key("y"));

@@ -58,11 +58,11 @@ static void keys_change_the_file(void **state)
     static const char *const cases[][3] = {
         {"nano", "x" CTRL_O "\r" CTRL_X, "xone two\n  가나\nend\n"},
         {"nano", "x" CTRL_X "n", "one two\n  가나\nend\n"},
-        {"nano", CTRL_F "나\r\177\r다" CTRL_X "y", "one two\n  \n  다나\nend\n"},
-        {"nano", CTRL_K CTRL_K CTRL_U CTRL_U CTRL_Y "x" CTRL_X "y", "one two\n  가나\nxend\n"},
-        {"nano", PASTE(" a \"$b\" \\n\r 'c' #\r") CTRL_X "y",
+        {"nano", CTRL_F "나\r\177\r다" CTRL_X "y\r", "one two\n  \n  다나\nend\n"},
+        {"nano", CTRL_K CTRL_K CTRL_U CTRL_U CTRL_Y "x" CTRL_X "y\r", "one two\n  가나\nxend\n"},
+        {"nano", PASTE(" a \"$b\" \\n\r 'c' #\r") CTRL_X "y\r",
          " a \"$b\" \\n\n 'c' #\none two\n  가나\nend\n"},
-        {"vi", DOWN CLEAR_LINE "dd" CTRL_X "y", "one two\ndd\nend\n"},
+        {"vi", DOWN CLEAR_LINE "dd" CTRL_X "y\r", "one two\ndd\nend\n"},
         {"vi", "jddx:wq\r", "one two\nnd\n"},
         {"vi", "ㅓㅇㅇ:ㅈㅂ\r", "one two\nend\n"},
         {"vi", "a1" ESC "i2" ESC "Go3" ESC ":w\r:q\r", "o21ne two\n  가나\nend\n3\n"},
@@ -71,7 +71,7 @@ static void keys_change_the_file(void **state)
         {"vi", "dd:q\rx:q!\r", "one two\n  가나\nend\n"}};
     struct lab *lab = open_drill("aof");
     (void)state;
-    send_bytes(lab, "nano " NOTES "\r" PASTE("one two\r  가나\rend") CTRL_X "y");
+    send_bytes(lab, "nano " NOTES "\r" PASTE("one two\r  가나\rend") CTRL_X "y\r");
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         send_bytes(lab, cases[i][0]);
         send_bytes(lab, " " NOTES "\r");
@@ -87,7 +87,7 @@ static void a_refused_save_keeps_the_text(void **state)
 {
     struct lab *lab = open_drill("aof");
     (void)state;
-    send_bytes(lab, "nano " REDIS_CONF "\rrequirepass secret\r" CTRL_X "y");
+    send_bytes(lab, "nano " REDIS_CONF "\rrequirepass secret\r" CTRL_X "y\r");
     assert_non_null(strstr(lab->model.message, "requirepass"));
     assert_shows(lab, "1+ requirepass secret");
     assert_shows(lab, "not saved");
@@ -112,7 +112,7 @@ static void a_file_of_the_largest_size_is_saved(void **state)
     for (unsigned i = 0; i < TEXT_FILE_BYTES_MAX / 20; i++)
         send_bytes(lab, "a \"line\" of 한글.\r");
     assert_shows(lab, "limited to 8,000 bytes");
-    send_bytes(lab, CTRL_X "y");
+    send_bytes(lab, CTRL_X "y\r");
     assert_false(file_editor_is_open(&lab->model));
     assert_int_equal(strlen(read_saved(lab, NOTES)), TEXT_FILE_BYTES_MAX);
     close_lab(lab);
@@ -134,7 +134,7 @@ static void a_hint_makes_the_edit_and_a_finger_saves_it(void **state)
     tap(lab, spot_key("Ctrl-G"));
     assert_shows(lab, "Hint: ");
     tap(lab, spot_key("Ctrl-G"));
-    assert_shows(lab, "+ proxy_http_version 1.1;");
+    assert_shows(lab, "8+         proxy_http_version");
     assert_null(strstr(read_saved(lab, site), "$http_upgrade"));
     tap(lab, spot_key("Enter"));
     assert_non_null(strstr(read_saved(lab, site), "$http_upgrade"));
@@ -164,17 +164,32 @@ static void on_call_asks_for_a_prediction_before_it_saves(void **state)
     send_bytes(lab, "\rssh host-2 nano " REDIS_CONF "\r# note\r");
     page_wait(lab, 2 * SECOND_NS);
 
-    send_bytes(lab, CTRL_X "y");
+    send_bytes(lab, CTRL_X "y\r");
     assert_shows(lab, ":wq " REDIS_CONF);
     send_bytes(lab, ESC);
     page_wait(lab, SECOND_NS);
     assert_shows(lab, "not saved");
 
-    send_bytes(lab, CTRL_X "y\r");
+    send_bytes(lab, CTRL_X "y\r\r");
     page_wait(lab, 2 * SECOND_NS);
     send_bytes(lab, "ssh host-2 grep -n note " REDIS_CONF "\r");
     page_wait(lab, 4 * SECOND_NS);
     assert_shows(lab, "1:# note");
+    close_lab(lab);
+}
+
+static void on_call_takes_indented_and_empty_lines_of_a_here_document(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    (void)state;
+    assert_true(on_call_open_with_seed(&lab->model, "2", 1));
+    for (int i = 0; i < 1000 && !shows(lab, "You have been paged."); i++)
+        page_wait(lab, SECOND_NS);
+    send_bytes(lab, "\rcat <<EOF | grep -n b\ra\r\r b\r");
+    assert_shows(lab, "grep -n b");
+    send_bytes(lab, "EOF\r");
+    page_wait(lab, 4 * SECOND_NS);
+    assert_shows(lab, "3: b");
     close_lab(lab);
 }
 
@@ -288,6 +303,7 @@ int main(void)
         cmocka_unit_test(a_hint_makes_the_edit_and_a_finger_saves_it),
         cmocka_unit_test(the_sandbox_has_the_editor),
         cmocka_unit_test(on_call_asks_for_a_prediction_before_it_saves),
+        cmocka_unit_test(on_call_takes_indented_and_empty_lines_of_a_here_document),
         cmocka_unit_test(line_commands_edit_without_a_screen),
         cmocka_unit_test(undo_restores_the_file_after_random_input)};
     return cmocka_run_group_tests(tests, use_shipped_lessons, NULL);

@@ -67,7 +67,8 @@ static void a_rewrite_overwrites_edits_and_keeps_comments(void **unused)
         {"cat" CONF, "!requirepass"},
         {"echo x >> /etc/hosts", "Only these files"},
         {"sed -i y/a/b/" CONF, "Use `sed -i"},
-        {"sed -i -e p -e p -e p -e p -e p" CONF, ""},
+        {"sed -i -e p -e p -e p" CONF, ""},
+        {"sed -i 'p;p;p;p;p;p;p'" CONF, ""},
         {"sed -i p" CONF, "at most 4,096 bytes"},
         {NULL, NULL}};
     (void)unused;
@@ -200,7 +201,8 @@ static void a_long_file_is_saved_in_parts(void **unused)
 {
     static const char *const rows[][2] = {
         {"echo '한글 \"a\" \\ $b # 0123456789' > f", ""},
-        {"sed -i -e p -e p -e p -e p -e p -e p -e p -e p f", ""},
+        {"sed -i 'p;p;p;p;p;p;p;p;p;p;p;p;p;p;p' f", ""},
+        {"sed -i 'p;p;p;p;p;p;p;p;p;p;p;p;p;p;p' f", ""},
         {"md5sum f", "8b82011e2bf8665b8ccbc9f8a3c03921"},
         {"sha1sum f", "f345308b0902a9e8740d7585d7f28c3f25aa772f"},
         {"sha256sum f", "27cad455752260016ab61c36413b913ccc247640942904e954d397e7527e3bbe"},
@@ -210,6 +212,8 @@ static void a_long_file_is_saved_in_parts(void **unused)
         {"sed -i 's/x/a;b/; s/a;b/x/;' f", ""},
         {"diff f~ f", "1d0\n< 1\n9a9\n>   x\n"},
         {"diff -u f~ f", "@@ -1,4 +1,3 @@\n-1\n 2\n 3\n 4\n@@ -7,3 +6,4 @@\n 7\n 8\n 9\n+  x\n"},
+        {"sed -i -e '1a y' -e '2d;3d' -e s/y/z/ -e 3,8d f", ""},
+        {"cat f", "2\ny\n  x\n"},
         {NULL, NULL}};
     (void)unused;
     edit_play(rows);

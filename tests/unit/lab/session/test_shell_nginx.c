@@ -172,7 +172,7 @@ static void an_invalid_file_fails_a_start_but_spares_a_running_nginx(void **unus
 
     edit_type(world, "sed -i s/2:8080/1:80/" SITE, "");
     edit_type(world, "nginx -t", "the lab does not support proxying to");
-    edit_type(world, "sed -i -e p -e p -e p -e p -e p -e p" SITE, "8,000 bytes");
+    edit_type(world, "sed -i -e 's/./&&&&&&&&/g' -e 's/./&&&&&&&&/g;p'" SITE, "8,000 bytes");
     edit_type(world, "rm -r /etc/nginx", "not simulated");
     plain_close(world);
 }
