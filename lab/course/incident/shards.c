@@ -12,7 +12,7 @@ struct reached_components {
     unsigned count;
 };
 
-static struct shard_database *shards_find_database(struct shards *shards, const char *name)
+static struct shard_assignment *shards_find_database(struct shards *shards, const char *name)
 {
     for (unsigned i = 0; i < shards->database_count; i++)
         if (strcmp(shards->databases[i].name, name) == 0)
@@ -22,7 +22,7 @@ static struct shard_database *shards_find_database(struct shards *shards, const 
 
 static uint64_t shards_stored_by(struct shards *shards, const struct world *world, uint32_t id)
 {
-    const struct shard_database *database =
+    const struct shard_assignment *database =
         shards_find_database(shards, component_at(world, id)->name);
     return database ? database->mask : UINT64_MAX;
 }
@@ -36,7 +36,7 @@ static void shards_update_databases(struct shards *shards, const struct world *w
         if (!sql_is_database(component->kind) || shards_find_database(shards, component->name) ||
             shards->database_count == SHARDS_MAX_MEMBERS)
             continue;
-        struct shard_database *database = &shards->databases[shards->database_count];
+        struct shard_assignment *database = &shards->databases[shards->database_count];
         memcpy(database->name, component->name, NAME_BYTES);
         database->mask = (uint64_t)is_scripted << shards->database_count++;
     }
@@ -87,7 +87,7 @@ static struct reached_components shards_follow_requests(const struct world *worl
 }
 
 static bool shards_is_misrouted(struct shards *shards, const struct world *world,
-                                const struct shard_database *client)
+                                const struct shard_assignment *client)
 {
     const struct reached_components reached = shards_follow_requests(world, client->name);
     bool has_database = false, has_redis = false;
@@ -147,7 +147,7 @@ bool shards_fails_client(const struct shards *shards, const char *client)
 
 void shards_record_restore(struct shards *shards, const char *database)
 {
-    struct shard_database *restored = shards_find_database(shards, database);
+    struct shard_assignment *restored = shards_find_database(shards, database);
     if (restored && !restored->mask)
         restored->mask = UINT64_MAX;
 }

@@ -11,13 +11,13 @@
 
 #define SHARDS_MAX_MEMBERS 64 /* Further clients and databases are not judged. */
 
-struct shard_database {
+struct shard_assignment {
     char name[NAME_BYTES];
     uint64_t mask; /* It has a bit for each shard that a database stores, or that a client uses. */
 };
 
 struct shards {
-    struct shard_database databases[SHARDS_MAX_MEMBERS], clients[SHARDS_MAX_MEMBERS];
+    struct shard_assignment databases[SHARDS_MAX_MEMBERS], clients[SHARDS_MAX_MEMBERS];
     unsigned database_count, client_count;
     uint64_t misrouted_clients, waived_clients; /* These have a bit for each client. */
 };
