@@ -9,11 +9,11 @@ struct access_ring {
     struct access_entry entries[ACCESS_LOG_ENTRIES];
 };
 
-struct logged_request access_log_describe(const struct world *world, uint32_t id, uint16_t type,
-                                          uint16_t flags, uint32_t route)
+struct access_log_entry access_log_describe(const struct world *world, uint32_t id, uint16_t type,
+                                            uint16_t flags, uint32_t route)
 {
     static const char *const versions[HTTP_VERSIONS] = {"1.1", "1.0", "2.0", "3.0"};
-    struct logged_request request = {.method = "GET", .version = "1.1", .path = "/"};
+    struct access_log_entry request = {.method = "GET", .version = "1.1", .path = "/"};
     if (type == WS_UPGRADE)
         text_add(&TEXT(request.path), forwarding_ws_path(world, id));
     if (type != HTTP_REQUEST)

@@ -19,15 +19,15 @@ struct access_entry {
     uint32_t unused;
 };
 
-struct logged_request {
+struct access_log_entry {
     const char *method, *version;
     const char *host; /* It is NULL for a simulated user, whose messages have no Host header. */
     char path[128];
 };
 
 /* Describes a simulated user's request by the fields of its message. */
-struct logged_request access_log_describe(const struct world *world, uint32_t id, uint16_t type,
-                                          uint16_t flags, uint32_t route);
+struct access_log_entry access_log_describe(const struct world *world, uint32_t id, uint16_t type,
+                                            uint16_t flags, uint32_t route);
 
 /* These record nothing unless the balancer is nginx. */
 void access_log_record(struct world *world, uint32_t id, const struct front *front, uint32_t status,

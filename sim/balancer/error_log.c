@@ -24,7 +24,7 @@ static void error_log_append_upstream(struct text *text, const struct world *wor
 /* Follows ngx_http_log_error_handler. */
 static void error_log_append_context(struct text *text, const struct world *world, uint32_t id,
                                      const struct front *front,
-                                     const struct logged_request *request)
+                                     const struct access_log_entry *request)
 {
     text_add(text, ", client: ");
     text_add_ip(text, (uint32_t)front->address);
@@ -39,7 +39,7 @@ static void error_log_append_context(struct text *text, const struct world *worl
 
 /* The lab's screens show a short line that names the server, and repeats are folded by it. */
 static void error_log_write(struct world *world, uint32_t id, const struct front *front,
-                            const struct logged_request *curl, enum log_severity severity,
+                            const struct access_log_entry *curl, enum log_severity severity,
                             const char *reason)
 {
     const struct balancer *balancer = balancer_of(world, id);
@@ -63,7 +63,7 @@ static void error_log_write(struct world *world, uint32_t id, const struct front
     uint64_t serial = front->serial;
     if (front->connection != 0)
         serial = front_at(world, balancer, front->connection)->serial;
-    const struct logged_request own = access_log_describe(
+    const struct access_log_entry own = access_log_describe(
         world, id, front->request.type, front->request.flags, http_route(&front->request));
     struct text full = TEXT((char[680]){0});
     text_printf(&full, "*%" PRIu64 " %s", serial, reason);
@@ -77,7 +77,7 @@ static void error_log_write(struct world *world, uint32_t id, const struct front
 }
 
 void error_log_failure(struct world *world, uint32_t id, const struct front *front,
-                       const struct logged_request *curl, enum next_failure failure)
+                       const struct access_log_entry *curl, enum next_failure failure)
 {
     static const char *const log_messages[] = {
         [FAILURE_REFUSED] =
@@ -103,7 +103,7 @@ void error_log_failure(struct world *world, uint32_t id, const struct front *fro
 }
 
 void error_log_no_live_upstreams(struct world *world, uint32_t id, const struct front *front,
-                                 const struct logged_request *curl)
+                                 const struct access_log_entry *curl)
 {
     error_log_write(world, id, front, curl, SEVERITY_ERROR,
                     "no live upstreams while connecting to upstream");

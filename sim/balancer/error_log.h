@@ -7,8 +7,8 @@
 
 /* `curl` is NULL for the request of a simulated user. */
 void error_log_failure(struct world *world, uint32_t id, const struct front *front,
-                       const struct logged_request *curl, enum next_failure failure);
+                       const struct access_log_entry *curl, enum next_failure failure);
 void error_log_no_live_upstreams(struct world *world, uint32_t id, const struct front *front,
-                                 const struct logged_request *curl);
+                                 const struct access_log_entry *curl);
 
 #endif

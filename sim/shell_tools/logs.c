@@ -150,7 +150,7 @@ static void append_access_request(struct text *text, const struct world *world, 
         return;
     }
 
-    const struct logged_request request =
+    const struct access_log_entry request =
         access_log_describe(world, id, entry->type, entry->flags, entry->route);
     text_printf(text, "%s %s HTTP/%s", request.method, request.path, request.version);
 }

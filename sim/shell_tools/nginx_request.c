@@ -60,7 +60,7 @@ static struct probe_response probe_upstreams(struct probe_request *request, uint
                           .request.type = HTTP_REQUEST};
     if (shell_is_one_of(request->method, "POST PATCH LOCK"))
         front.request.flags = HTTP_FLAG_POST;
-    struct logged_request logged = {.method = request->method, .version = "1.1", .host = host};
+    struct access_log_entry logged = {.method = request->method, .version = "1.1", .host = host};
     text_add(&TEXT(logged.path), request->path);
 
     for (front.server = backend_pick(world, id, &front, 0); front.server != 0;
