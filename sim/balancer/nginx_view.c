@@ -24,7 +24,8 @@ struct upstream_view nginx_view_upstream(const struct world *world, uint32_t id,
 bool nginx_view_retries_on(const struct world *world, uint32_t id, const char *argument)
 {
     uint32_t cases = 0;
-    if (!next_upstream_parse(argument, &cases) || parameter_get(world, id, BALANCER_NEXT_TRIES) == 1)
+    if (!next_upstream_parse(argument, &cases) ||
+        parameter_get(world, id, BALANCER_NEXT_TRIES) == 1)
         return false;
     return (balancer_of(world, id)->nginx.next & cases) == cases;
 }

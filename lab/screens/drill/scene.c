@@ -222,7 +222,8 @@ static const struct {
 void scene_read(struct drill_scene *scene, struct world *world)
 {
     *scene = (struct drill_scene){.picture = drill_kinds_find_main(world)->picture,
-                                  .language = scene->language, .beat = scene->beat};
+                                  .language = scene->language,
+                                  .beat = scene->beat};
     scene_pictures[scene->picture].read(scene, world);
 }
 
