@@ -89,7 +89,7 @@ static struct ui_node server_node(struct frame_context *frame, unsigned side,
         node.box.lines[0] = UI_HIDDEN;
         node.extra_rows = 0;
     } else if (in_state[PHONE_IDLE] || !members->count) {
-        node.box.lines[0] = PRINT("%d in the room", "이 방의 %d명", members->count);
+        node.box.lines[0] = PRINT("room members: %d", "이 방의 %d명", members->count);
         node.box.short_lines[0] = PRINT("%d users", "%d명", members->count);
     } else {
         node.box.lines[0] = PRINT("%s of %d received it", "%s / %d명 수신", count, members->count);
