@@ -24,7 +24,7 @@ static void the_app_stays_on_a_stalled_master_until_it_is_demoted(void **unused)
     expect_text(WIRE_TO_NEW_MASTER);
     expect_text("was the master");
     assert_true(read_metric("orders.lost") > 0);
-    expect_text("○ lost");
+    expect_number("%s orders lost", read_metric("orders.lost"));
 }
 
 static void the_app_leaves_a_dead_host_only_with_read_from(void **unused)

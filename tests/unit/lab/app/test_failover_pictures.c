@@ -31,7 +31,7 @@ static void a_replica_copies_a_master_that_restarted_empty(void **unused)
     run_until(15000);
     draw_picture_at_all_sizes();
     assert_int_equal(read_metric("orders.acked_lost"), 2100);
-    assert_text_count(2, "○ lost");
+    assert_text_count(2, "2,100 orders lost");
     assert_text_count(2, " 800 orders");
 }
 
@@ -48,7 +48,7 @@ static void a_replaced_master_loses_the_orders_sent_to_its_address(void **unused
     draw_picture_at_all_sizes();
     expect_text("read-only");
     assert_true(read_metric("orders.acked_lost") > 0);
-    expect_text("○ lost");
+    expect_number("%s orders lost", read_metric("orders.lost"));
     assert_text_count(0, "in flight");
 }
 
