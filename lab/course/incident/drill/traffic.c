@@ -63,8 +63,9 @@ static int64_t drill_count_overwritten(const struct drill *drill)
             continue;
 
         entry = journal_entry(world, entry->previous);
-        if (entry && entry->write != 0 && ledger_of(world, entry->write, &life))
-            count += life.outcome == LEDGER_ACKED && !life.lost && life.state != WRITE_AWAY;
+        if (entry && entry->write != 0 &&
+            ledger_get_current_write_state(world, entry->write, &life))
+            count += life.outcome == LEDGER_ACKED && !life.lost && life.state == WRITE_REPLACED;
     }
     return count;
 }

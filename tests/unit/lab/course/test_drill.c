@@ -236,6 +236,17 @@ static void an_overwritten_order_is_lost_once(void **state)
     drill_close(drill);
 }
 
+/* Real Redis also loses 221 orders here, because its snapshot restores the overwritten one. */
+static void an_overwrite_that_the_crash_undoes_is_no_loss(void **state)
+{
+    struct drill *drill = open_drill("aof");
+    (void)state;
+    type_line(drill, "redis-cli SET k:1 x");
+    drill_finish(drill);
+    assert_int_equal(drill_get_total(drill, DRILL_LOST), 221);
+    drill_close(drill);
+}
+
 static void orders_that_were_never_restored_count_as_lost(void **state)
 {
     struct drill *drill = open_drill("backup");
@@ -447,6 +458,7 @@ int main(void)
         cmocka_unit_test(routes_that_prepare_the_next_outage_fail),
         cmocka_unit_test(enter_takes_back_a_harmful_edit),
         cmocka_unit_test(an_overwritten_order_is_lost_once),
+        cmocka_unit_test(an_overwrite_that_the_crash_undoes_is_no_loss),
         cmocka_unit_test(orders_that_were_never_restored_count_as_lost),
         cmocka_unit_test(timeout_ends_only_its_own_command),
         cmocka_unit_test(the_check_names_each_problem_with_its_position),
