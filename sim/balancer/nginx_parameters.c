@@ -269,8 +269,8 @@ static void site_put_names(struct balancer *balancer, const struct nginx_conf *c
     const struct nginx_directive *name = NULL;
     if (settings->pass != NULL)
         name = nginx_conf_find(conf, settings->pass->parent, "server_name");
-    text_add(&TEXT_CLEARED(balancer->server_name), nginx_directive_word(name, 1));
-    text_add(&TEXT_CLEARED(balancer->upstream_name), settings->target);
+    text_add(&TEXT(balancer->server_name), nginx_directive_word(name, 1));
+    text_add(&TEXT(balancer->upstream_name), settings->target);
 }
 
 void nginx_parameters_apply(struct world *world, uint32_t id, const struct nginx_conf *conf)
