@@ -39,7 +39,7 @@ label_tests(tcp NAMED "tcp.*" "net_truth_.*" "(truth_net|world_tcp).*")
 label_tests(chat IN sim/server/chat NAMED chat_history websocket bus_random "truth_ws.*" "world_(chat|bus|websocket).*")
 # An experiment's test plays its tours, and checks the tables and claims of its answers.
 string(JOIN "|" TOPIC_NAMES ${TOPIC_EXPERIMENTS} ${STORY_EXPERIMENTS})
-label_tests(topic NAMED "experiment_(${TOPIC_NAMES})" topics topic_stories captions repairs tradeoffs random_states
+label_tests(topic NAMED "experiment_(${TOPIC_NAMES})" topics story captions repairs tradeoffs random_states
             "explore_(fixes|live)")
 label_tests(drill NAMED "drill.*")
 
@@ -57,6 +57,7 @@ label_tests(smoke NAMED import test_serve sweep brief incident verdicts "inciden
 label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers question_layout "paused_.*_figures" picture_modes
             doubled_blanks nothing_cut "(explore|map)_sizes" explore_keys app_key_line app_plain inner_screens home_experiments
             live_servers redis_pictures progress_lab search links long_work large_files user_mistakes world_comments
+            topic_stories live_layout
             questions_sweep "race_(verdicts|safe_holds)" lettuce_random cluster_faults error_handler caller_target_pairs)
 
 # These are the slower tests outside the core, and would double the time of the first tier. A core label takes precedence.
