@@ -58,12 +58,27 @@ static size_t rank_by_name(const char *name, const char *host)
     return SERVER_LISTENING;
 }
 
+/* nginx ignores all of ".example.com" after "example.com", because the two names conflict. Only the
+ * host's suffixes matter, so `is_claimed` has an entry for each length. */
+static bool claim_server_name(const char *name, const char *host, bool is_claimed[NGINX_NAME])
+{
+    name += name[0] == '.';
+    const size_t bytes = strlen(name), host_bytes = strlen(host);
+    if (bytes > host_bytes || !nginx_same_name(name, host + host_bytes - bytes))
+        return true;
+
+    const bool was_free = !is_claimed[bytes];
+    is_claimed[bytes] = true;
+    return was_free;
+}
+
 const struct nginx_directive *nginx_conf_select_server(const struct nginx_conf *conf,
                                                        const struct nginx_request *request)
 {
     const struct nginx_directive *http = nginx_conf_next(conf, NULL, NULL, "http");
     const struct nginx_directive *server = NULL, *best = NULL;
     size_t best_rank = SERVER_NOT_LISTENING;
+    bool is_claimed[NGINX_NAME] = {false};
     char host[NGINX_NAME];
     nginx_request_host(request, &TEXT_CLEARED(host));
 
@@ -74,7 +89,8 @@ const struct nginx_directive *nginx_conf_select_server(const struct nginx_conf *
         const struct nginx_directive *names = NULL;
         while ((names = nginx_conf_next(conf, server, names, "server_name")))
             for (uint32_t i = 1; i < names->count; i++)
-                if (rank_by_name(names->words[i], host) > rank)
+                if (claim_server_name(names->words[i], host, is_claimed) &&
+                    rank_by_name(names->words[i], host) > rank)
                     rank = rank_by_name(names->words[i], host);
         if (rank > best_rank) {
             best = server;

@@ -140,12 +140,29 @@ static void reuse_needs_a_cache_and_persistent_requests(void **unused)
                      NGINX_CLOSED_BY_NGINX);
 }
 
+static void a_conflicting_server_name_also_loses_its_subdomains(void **unused)
+{
+    const struct nginx_header host = {"Host", "a.example"};
+    const struct nginx_request request = {
+        .path = "/", .headers = &host, .header_count = 1, .port = 80};
+    (void)unused;
+
+    assert_string_equal(
+        error_in(HTTP("server { server_name other; }\nserver { server_name .example; }")), "");
+    assert_int_equal(nginx_conf_select_server(&conf, &request)->line, 3);
+
+    assert_string_equal(
+        error_in(HTTP("server { server_name example; }\nserver { server_name .example; }")), "");
+    assert_int_equal(nginx_conf_select_server(&conf, &request)->line, 2);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(common_mistakes_get_the_real_messages),
         cmocka_unit_test(other_real_features_are_unsupported),
         cmocka_unit_test(each_limit_is_named),
+        cmocka_unit_test(a_conflicting_server_name_also_loses_its_subdomains),
         cmocka_unit_test(a_location_with_a_header_inherits_only_the_other_settings),
         cmocka_unit_test(reuse_needs_a_cache_and_persistent_requests),
     };
