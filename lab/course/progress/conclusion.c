@@ -1,6 +1,7 @@
 /* Stores a topic's conclusion as results. See conclusion.h. */
 #include "lab/course/progress/conclusion.h"
 
+#include <stddef.h>
 #include <string.h>
 
 #include "lab/base/words/words.h"
@@ -11,6 +12,19 @@
 
 static const char *const conclusion_part_names[CONCLUSION_PARTS] = {"question", "conditions",
                                                                     "cells", "answer"};
+
+/* The texts beside the table, any of which may be missing. */
+static const struct conclusion_field {
+    const char *name;
+    size_t offset, bytes;
+} conclusion_fields[] = {
+    {"definition", offsetof(struct conclusion, definition), CONCLUSION_LINE_BYTES},
+    {"settings", offsetof(struct conclusion, settings), CONCLUSION_SETTINGS_BYTES},
+    {"entry", offsetof(struct conclusion, entry_question), CONCLUSION_LINE_BYTES},
+    {"steps", offsetof(struct conclusion, steps_address), CONCLUSION_LINE_BYTES},
+    {"fix", offsetof(struct conclusion, fix), CONCLUSION_LINE_BYTES},
+    {"sentence", offsetof(struct conclusion, sentence), CONCLUSION_LINE_BYTES},
+    {0}};
 
 /* The first answer has no suffix, because older versions store and read only that one. */
 static struct saved_result add_answer_suffix(struct saved_result key, uint32_t answer)
@@ -30,10 +44,23 @@ static struct saved_result make_conclusion_key(const struct saved_attempt *attem
     return add_answer_suffix(key, answer);
 }
 
+bool conclusion_exists(const struct conclusion *conclusion)
+{
+    return conclusion->column_count || conclusion->sentence[0];
+}
+
 bool conclusion_store(struct progress *progress, const struct saved_attempt *attempt,
                       uint32_t answer, enum language language, const struct conclusion *conclusion,
                       uint64_t now_ms)
 {
+    for (const struct conclusion_field *field = conclusion_fields; field->name; field++) {
+        struct saved_result key = make_conclusion_key(attempt, answer, language, field->name);
+        if (!progress_result_text(progress, &key, (const char *)conclusion + field->offset, now_ms))
+            return false;
+    }
+    if (!conclusion->column_count)
+        return true;
+
     for (enum conclusion_part part = 0; part < CONCLUSION_PARTS; part++) {
         struct saved_result key =
             make_conclusion_key(attempt, answer, language, conclusion_part_names[part]);
@@ -41,10 +68,7 @@ bool conclusion_store(struct progress *progress, const struct saved_attempt *att
         if (!progress_result_text(progress, &key, conclusion->parts[part], now_ms))
             return false;
     }
-    struct saved_result definition = make_conclusion_key(attempt, answer, language, "definition");
-    struct saved_result settings = make_conclusion_key(attempt, answer, language, "settings");
-    return progress_result_text(progress, &definition, conclusion->definition, now_ms) &&
-           progress_result_text(progress, &settings, conclusion->settings, now_ms);
+    return true;
 }
 
 bool conclusion_load(struct progress *progress, const struct saved_attempt *attempt,
@@ -56,16 +80,18 @@ bool conclusion_load(struct progress *progress, const struct saved_attempt *atte
         if (!progress_result_find(progress, &key, conclusion->parts[part], CONCLUSION_BYTES) ||
             key.number < 1 || key.number > CONCLUSION_MAX_COLUMNS) {
             memset(conclusion, 0, sizeof *conclusion);
-            return false;
+            break;
         }
         conclusion->column_count = (int)key.number;
     }
-    struct saved_result definition = make_conclusion_key(attempt, answer, language, "definition");
-    struct saved_result settings = make_conclusion_key(attempt, answer, language, "settings");
-    progress_result_find(progress, &definition, conclusion->definition,
-                         sizeof conclusion->definition);
-    progress_result_find(progress, &settings, conclusion->settings, sizeof conclusion->settings);
-    return true;
+
+    for (const struct conclusion_field *field = conclusion_fields; field->name; field++) {
+        struct saved_result key = make_conclusion_key(attempt, answer, language, field->name);
+        progress_result_find(progress, &key, (char *)conclusion + field->offset, field->bytes);
+    }
+    if (!conclusion_exists(conclusion))
+        memset(conclusion, 0, sizeof *conclusion);
+    return conclusion_exists(conclusion);
 }
 
 static struct saved_result make_numbers_key(const struct saved_attempt *attempt, uint32_t answer)
@@ -117,12 +143,19 @@ uint32_t conclusion_load_due_count(struct progress *progress, const struct saved
     return min_u32((uint32_t)key.number, TOPIC_ANSWERS_MAX);
 }
 
-enum planned_key { PLANNED_QUESTION, PLANNED_NAME, PLANNED_ASKERS, PLANNED_KIND, PLANNED_KEYS };
+enum planned_key {
+    PLANNED_QUESTION,
+    PLANNED_NAME,
+    PLANNED_ASKERS,
+    PLANNED_KIND,
+    PLANNED_ENTRY,
+    PLANNED_KEYS
+};
 
 static void make_planned_keys(struct saved_result keys[PLANNED_KEYS], uint64_t meeting_ms,
                               const char *lesson, uint32_t answer)
 {
-    static const char *const names[PLANNED_KEYS] = {"question", "name", "askers", "kind"};
+    static const char *const names[PLANNED_KEYS] = {"question", "name", "askers", "kind", "entry"};
     for (int i = 0; i < PLANNED_KEYS; i++) {
         struct saved_result key = {.started_ms = meeting_ms};
         text_add(&TEXT(key.topic), i == PLANNED_NAME ? "meeting-answer" : "meeting-asked");
@@ -136,7 +169,8 @@ void planned_answer_store(struct progress *progress, uint64_t meeting_ms, const 
                           uint32_t answer, const struct planned_answer *planned, uint64_t now_ms)
 {
     const char *const texts[PLANNED_KEYS] = {planned->question, planned->name, planned->askers,
-                                             planned->asks_definition ? DEFINITION_KIND : ""};
+                                             planned->asks_definition ? DEFINITION_KIND : "",
+                                             planned->entry};
     struct saved_result keys[PLANNED_KEYS];
     make_planned_keys(keys, meeting_ms, lesson, answer);
     for (int i = 0; i < PLANNED_KEYS; i++)
@@ -154,6 +188,7 @@ void planned_answer_load(struct progress *progress, uint64_t meeting_ms, const c
     progress_result_find(progress, &keys[PLANNED_NAME], planned->name, sizeof planned->name);
     progress_result_find(progress, &keys[PLANNED_ASKERS], planned->askers, sizeof planned->askers);
     progress_result_find(progress, &keys[PLANNED_KIND], kind, sizeof kind);
+    progress_result_find(progress, &keys[PLANNED_ENTRY], planned->entry, sizeof planned->entry);
     planned->asks_definition = strcmp(kind, DEFINITION_KIND) == 0;
 }
 

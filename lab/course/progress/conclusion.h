@@ -1,5 +1,5 @@
-/* The group's question on a topic, and the trade-off table that answered it. The table is stored as
- * text, because the experiment may have changed by the time that somebody reads the summary. */
+/* The group's question on a topic, with its conclusion, fix and trade-off table. They are stored as
+ * text, because the content may have changed by the time that somebody reads the summary. */
 #ifndef LAB_COURSE_PROGRESS_CONCLUSION_H
 #define LAB_COURSE_PROGRESS_CONCLUSION_H
 
@@ -10,6 +10,8 @@
 #define CONCLUSION_BYTES  4096
 #define TOPIC_ANSWERS_MAX 8 /* Each question of a lesson's experiment can have its own. */
 
+#define PLANNED_ENTRY_BYTES       32
+#define CONCLUSION_LINE_BYTES     1024
 #define ASKERS_BYTES              128
 #define CONCLUSION_SETTINGS_BYTES 16384
 #define NO_TABLE_NAME                                                                              \
@@ -20,6 +22,7 @@
 struct planned_answer {
     char question[ASKED_BYTES]; /* As the group pasted it. Only a topic's first one can be "". */
     char name[SAVED_QUESTION_BYTES]; /* The experiment's question, or "" for the lesson's own. */
+    char entry[PLANNED_ENTRY_BYTES]; /* The id of the FAQ entry that answers it, or "". */
     char askers[ASKERS_BYTES];
     bool asks_definition;
 };
@@ -35,10 +38,17 @@ enum conclusion_part {
 /* Each part is plain text with `code` in backticks. */
 struct conclusion {
     char parts[CONCLUSION_PARTS][CONCLUSION_BYTES];
-    int column_count; /* 0 if the topic has no conclusion. */
+    int column_count; /* 0 if the topic has no table. */
     /* These two may be empty, and are missing in the meetings of 0.11.0 and earlier. */
-    char definition[CONCLUSION_BYTES / 4];
+    char definition[CONCLUSION_LINE_BYTES];
     char settings[CONCLUSION_SETTINGS_BYTES]; /* Only conclusion_settings.c reads its format. */
+
+    /* The FAQ entry's texts, with their figures filled in. They are empty for content without
+     * entries, and in the meetings of 0.12.0 and earlier. */
+    char entry_question[CONCLUSION_LINE_BYTES];
+    char sentence[CONCLUSION_LINE_BYTES];
+    char fix[CONCLUSION_LINE_BYTES];
+    char steps_address[CONCLUSION_LINE_BYTES]; /* The `#...` that opens `settings`, or "". */
 };
 
 /* The numbers that the group typed into an answer's fields. */
@@ -47,6 +57,8 @@ struct conclusion_numbers {
     bool is_pending;           /* The conclusion for these numbers has not been stored yet. */
 };
 
+/* Returns whether it has a sentence or a table. */
+bool conclusion_exists(const struct conclusion *conclusion);
 /* `answer` counts the topic's answers from 0, here and below. */
 bool conclusion_store(struct progress *progress, const struct saved_attempt *attempt,
                       uint32_t answer, enum language language, const struct conclusion *conclusion,

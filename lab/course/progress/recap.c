@@ -30,6 +30,29 @@ void recap_append_prose(struct text *to, const char *prose)
             text_add_char(to, (char)(*at == '\x03' || *at == '\x04' ? '`' : *at));
 }
 
+void recap_add_choice(struct recap *recap, const char *label, const char *result)
+{
+    char line[RECAP_BYTES];
+    struct text text = TEXT_CLEARED(line);
+    recap_append_prose(&text, label);
+    if (result[0]) {
+        text_add(&text, " → ");
+        recap_append_prose(&text, result);
+    }
+    for (char *end = strchr(line, '\n'); end; end = strchr(end, '\n'))
+        *end = ' ';
+    text_add_char(&text, '\n');
+
+    char *lines = recap->parts[RECAP_CHOSEN];
+    for (const char *at = strstr(lines, line); at; at = strstr(at + 1, line))
+        if (at == lines || at[-1] == '\n')
+            return;
+
+    const size_t used = strlen(lines);
+    if (!text.cut && used + text.used < RECAP_BYTES)
+        memcpy(lines + used, line, text.used + 1);
+}
+
 static void set_part(struct recap *recap, enum recap_part part, const char *prose,
                      struct recap_filler filler)
 {
@@ -102,15 +125,15 @@ void recap_from_lesson(struct recap *recap, const struct lesson_text *text, uint
     lesson_facts(&TEXT(raw.parts[RECAP_SCENARIO]), text, STEP_PREDICT, act);
     read_explanation(text, act, &TEXT(raw.parts[RECAP_CAUSE]), &TEXT(raw.parts[RECAP_TERM]));
     text_add(&TEXT(raw.parts[RECAP_PROMPT]), ask ? ask->words : "");
-    for (enum recap_part part = 0; part < RECAP_PARTS; part++)
+    for (enum recap_part part = 0; part < RECAP_CHOSEN; part++)
         set_part(recap, part, raw.parts[part], filler);
 }
 
 static struct saved_result part_key(const struct saved_attempt *attempt, enum language language,
                                     enum recap_part part)
 {
-    static const char *const names[RECAP_PARTS] = {"scenario", "cause",    "term",
-                                                   "prompt",   "observed", "next"};
+    static const char *const names[RECAP_PARTS] = {"scenario", "cause", "term",  "prompt",
+                                                   "observed", "next",  "chosen"};
     struct saved_result key = {.topic = RECAP_TOPIC, .started_ms = attempt->started_ms};
     memcpy(key.subject, attempt->lesson, sizeof key.subject);
     text_printf(&TEXT(key.name), "%s/%s", names[part], tr(language, "en", "ko"));

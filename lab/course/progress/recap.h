@@ -15,6 +15,7 @@ enum recap_part {
     RECAP_PROMPT,   /* The question for which older versions collected takeaways. */
     RECAP_OBSERVED, /* What a core topic's run showed. It has this instead of a cause. */
     RECAP_NEXT,     /* The lessons to take after the meeting. */
+    RECAP_CHOSEN,   /* The fixes that the group ran, one on each line. */
     RECAP_PARTS
 };
 
@@ -25,8 +26,11 @@ struct recap {
 
 /* Appends parsed prose in that form. */
 void recap_append_prose(struct text *to, const char *prose);
-/* Fills in the parts from an act of a lesson. A part whose {placeholders} cannot be filled in
- * stays empty. `fill` may be NULL. */
+/* Adds a fix that the group ran, unless it is already listed. Both texts are parsed prose, and
+ * `result` may be "". */
+void recap_add_choice(struct recap *recap, const char *label, const char *result);
+/* Fills in the parts before RECAP_CHOSEN from an act of a lesson. A part whose {placeholders}
+ * cannot be filled in stays empty. `fill` may be NULL. */
 void recap_from_lesson(struct recap *recap, const struct lesson_text *text, uint32_t act,
                        lesson_fill *fill, void *user);
 bool recap_store(struct progress *progress, const struct saved_attempt *attempt,
