@@ -1,0 +1,67 @@
+- id: missing-index
+  act: index
+  en:
+    question: "Why does one query without an index slow down every API?"
+    conclusion: "Without an index, each query scans the whole table, so the scans saturate MySQL's CPU and hold every pooled connection while fast requests queue behind them."
+    fix: "Run `EXPLAIN` on each new query, and add an index where it shows `type: ALL`, because a larger pool adds no CPU."
+    words: "missing index, full table scan, slow query, database CPU 100%, EXPLAIN, unindexed column, slow after release, why add an index"
+  ko:
+    question: "인덱스 없는 쿼리 하나가 왜 모든 API를 느리게 하나요?"
+    conclusion: "인덱스가 없으면 쿼리마다 테이블 전체를 읽으므로, 풀 스캔이 MySQL의 CPU와 풀의 커넥션을 모두 차지해 빠른 요청까지 기다립니다."
+    fix: "풀을 키워도 CPU는 늘지 않으므로, 새 쿼리마다 `EXPLAIN`을 실행해 `type: ALL`이면 인덱스를 추가합니다."
+    words: "인덱스 누락, 풀 스캔, 풀 테이블 스캔, 슬로우 쿼리, DB CPU 100%, 실행 계획, 인덱스 안 걸면, 배포 후 전체 느려짐"
+
+- id: n-plus-one
+  act: lazy
+  option: batch-fetch
+  en:
+    question: "What is the N+1 problem, and how do I fix it?"
+    conclusion: "Lazy loading runs one query for the list and one more for each row, so a request holds its connection for N+1 network round trips."
+    fix: "Load the associations together, with `default_batch_fetch_size: 100` or a join through `@EntityGraph`."
+    words: "N+1, JPA, Hibernate, lazy loading, fetch join, batch size, slow list API, hundreds of queries, query in a loop, ORM"
+  ko:
+    question: "N+1 문제는 무엇이고 어떻게 해결하나요?"
+    conclusion: "지연 로딩은 목록 쿼리 한 번에 더해 행마다 쿼리를 한 번씩 실행하므로, 요청이 네트워크를 N+1번 왕복하는 동안 커넥션을 점유합니다."
+    fix: "`default_batch_fetch_size: 100`이나 `@EntityGraph`의 조인으로 연관 엔티티를 한꺼번에 읽습니다."
+    words: "N+1, JPA, 하이버네이트, 지연 로딩, 페치 조인, 배치 사이즈, 목록 조회 느림, 쿼리 수백 개, 반복문 쿼리, 연관관계"
+
+- id: eager
+  act: lazy
+  option: batch-fetch
+  en:
+    question: "Does eager loading solve the N+1 problem?"
+    conclusion: "With `FetchType.EAGER`, Hibernate still loads each association separately after a JPQL query, so the same round trips only happen earlier."
+    fix: "Keep `LAZY`, and set `default_batch_fetch_size: 100` or use `@EntityGraph`."
+    words: "EAGER, eager or lazy, FetchType, eager fetching, fetch strategy, ManyToOne, JPQL, still N+1"
+  ko:
+    question: "즉시 로딩으로 바꾸면 N+1 문제가 해결되나요?"
+    conclusion: "`FetchType.EAGER`여도 Hibernate는 JPQL 쿼리 뒤에 연관 엔티티를 하나씩 읽으므로, 시점만 빨라질 뿐 왕복 횟수는 같습니다."
+    fix: "`LAZY`를 유지하고 `default_batch_fetch_size: 100`이나 `@EntityGraph`를 사용합니다."
+    words: "EAGER, 즉시 로딩, 즉시 로딩 지연 로딩 차이, FetchType, 페치 전략, ManyToOne, JPQL, 여전히 N+1"
+
+- id: faster-database
+  act: lazy
+  option: batch-fetch
+  en:
+    question: "Will a faster database speed up an API with many small queries?"
+    conclusion: "Small queries spend most of their time on network round trips, so faster hardware hardly helps, and the slow query log stays empty."
+    fix: "Count each request's queries with `logging.level.org.hibernate.SQL: debug`, and combine them with `default_batch_fetch_size: 100`."
+    words: "upgrade database, scale up MySQL, bigger DB instance, empty slow query log, fast queries but slow API, JDBC time, better hardware, query round trips"
+  ko:
+    question: "DB 사양을 올리면 작은 쿼리가 많은 API가 빨라지나요?"
+    conclusion: "작은 쿼리는 시간의 대부분을 네트워크 왕복에 쓰므로, 사양을 올려도 거의 빨라지지 않고 슬로우 쿼리 로그에도 남지 않습니다."
+    fix: "`logging.level.org.hibernate.SQL: debug`로 요청당 쿼리 수를 확인하고, `default_batch_fetch_size: 100`으로 쿼리를 묶습니다."
+    words: "DB 스펙 업, DB 스케일 업, DB 업그레이드, 슬로우 쿼리 없음, 쿼리는 빠른데 API 느림, JDBC 시간, 장비 교체, 쿼리 왕복"
+
+- id: table-size
+  act: grown
+  en:
+    question: "Do indexed lookups get slower as a table grows?"
+    conclusion: "A thousand times as many rows add only one or two levels to a B-tree index, so lookups take about as long while the data fits in memory."
+    fix: "Look up rows through an index, and check that the data still fits in the buffer pool."
+    words: "million rows, large table, table size, B-tree, primary key lookup, data growth, why indexes are fast, index depth"
+  ko:
+    question: "테이블이 커지면 인덱스 조회도 느려지나요?"
+    conclusion: "행이 천 배로 늘어도 B-tree 인덱스는 한두 단계만 깊어지므로, 데이터가 메모리에 들어가는 한 조회 시간은 거의 같습니다."
+    fix: "인덱스로 행을 찾게 하고, 데이터가 버퍼 풀에 들어가는지 확인합니다."
+    words: "백만 건, 대용량 테이블, 테이블 크기, B-tree, PK 조회, 데이터가 많아지면, 인덱스가 빠른 이유, 인덱스 깊이"
