@@ -60,6 +60,7 @@ void home_release(struct model *model)
         lesson_close(home->lessons[i]);
     free(home->lessons);
     free(home->topics);
+    home_release_faq(model);
     home_release_experiments(model);
 }
 

@@ -14,6 +14,7 @@
 
 #define RELEVANCE_ABSENT UINT32_MAX
 
+struct faq_entry;
 struct model;
 struct ranking;
 
@@ -25,6 +26,7 @@ struct relevance {
     uint32_t lesson;     /* Among home's lessons. */
     uint32_t experiment; /* Among home's experiments. It is absent if only the lesson fits. */
     uint32_t question;   /* Among that experiment's questions. */
+    const struct faq_entry *entry; /* It is NULL for content that lists no questions. */
     bool asks_definition;
     bool is_technical; /* It names a backend subject, taught or not, unlike a name or small talk. */
 };

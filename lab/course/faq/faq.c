@@ -1,0 +1,51 @@
+/* Looks up the entries of a list. See faq.h. */
+#include "lab/course/faq/faq.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+void faq_release(struct faq *faq)
+{
+    for (uint32_t i = 0; i < faq->string_count; i++)
+        free(faq->strings[i]);
+    free(faq->strings);
+    free(faq->entries);
+    *faq = (struct faq){0};
+}
+
+const char *faq_get_owner(const struct faq_entry *entry)
+{
+    return entry->lesson[0] ? entry->lesson : entry->experiment;
+}
+
+const struct faq_entry *faq_find(const struct faq *faq, const char *owner, const char *id)
+{
+    for (uint32_t i = 0; i < faq->count; i++) {
+        const struct faq_entry *entry = &faq->entries[i];
+        if (strcmp(faq_get_owner(entry), owner) == 0 && strcmp(entry->id, id) == 0)
+            return entry;
+    }
+    return NULL;
+}
+
+const struct faq_entry *faq_find_default(const struct faq *faq, const char *owner, const char *run)
+{
+    for (uint32_t i = 0; i < faq->count; i++) {
+        const struct faq_entry *entry = &faq->entries[i];
+        const char *own_run = entry->lesson[0] ? entry->act : entry->tour;
+        if (strcmp(faq_get_owner(entry), owner) == 0 && (!run || strcmp(own_run, run) == 0))
+            return entry;
+    }
+    return NULL;
+}
+
+const struct faq_entry *faq_find_by_table(const struct faq *faq, const char *experiment,
+                                          const char *table)
+{
+    for (uint32_t i = 0; *experiment && i < faq->count; i++) {
+        const struct faq_entry *entry = &faq->entries[i];
+        if (strcmp(entry->table_experiment, experiment) == 0 && strcmp(entry->table, table) == 0)
+            return entry;
+    }
+    return NULL;
+}
