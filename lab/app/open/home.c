@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/app/open/path.h"
+#include "lab/app/open/home_faq.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/base/files/file_system.h"
 
