@@ -17,7 +17,7 @@
   table: keep-alive/reuse
   en:
     question: "What do we gain by reusing HTTP connections?"
-    conclusion: "Every new HTTPS connection spends at least two round trips on TCP and TLS handshakes, so reuse saves that time on each later request, and saves ports too."
+    conclusion: "Every new HTTPS connection over TCP spends at least two round trips on handshakes, so reuse saves that time on each later request, and saves ports too."
     fix: "Share one client and its connection pool, such as a single `WebClient`, instead of creating a pool for each call."
     words: "connection reuse, new connection per request, keep-alive benefit, HTTP client pool, how much faster, keep-alive off, new client each call, reconnect overhead"
   ko:
@@ -79,3 +79,17 @@
     conclusion: "새 연결은 TCP의 왕복 1번에 더해 TLS 1.3에서는 1번, TLS 1.2에서는 2번을 더 왕복하므로 첫 요청이 가장 느립니다."
     fix: "`ssl_protocols`에서 `TLSv1.3`을 켜고, 첫 요청만 비용을 내도록 연결을 재사용하세요."
     words: "HTTPS가 느린 이유, SSL 핸드셰이크, TLS 1.2와 1.3 차이, TLS 왕복 횟수, 첫 HTTPS 요청만 느림, TLS 오버헤드, 1-RTT, HTTPS 지연"
+
+- id: header-speed
+  tour: keep-alive
+  table: keep-alive/reuse
+  en:
+    question: "Why did adding Connection: keep-alive make nothing faster?"
+    conclusion: "HTTP/1.1 already reuses a connection without any header, so sending `Connection: keep-alive` saves no time and does not extend the server's idle timeout."
+    fix: "Check that your calls share one connection pool, and set `maxIdleTime` below the server's idle timeout."
+    words: "header has no effect, added the header, same latency, no difference, header ignored, no speedup, with or without the header, still slow"
+  ko:
+    question: "Connection: keep-alive를 추가했는데 왜 빨라지지 않나요?"
+    conclusion: "HTTP/1.1은 헤더 없이도 이미 연결을 재사용하므로, `Connection: keep-alive`를 보내도 빨라지거나 서버의 유휴 타임아웃이 늘어나지 않습니다."
+    fix: "호출이 커넥션 풀 하나를 공유하는지 확인하고, `maxIdleTime`을 서버의 유휴 타임아웃보다 짧게 두세요."
+    words: "헤더 효과 없음, 헤더를 넣어도, 속도 그대로, 차이가 없음, 헤더 무시, 개선 안 됨, 헤더 유무, 여전히 느림"

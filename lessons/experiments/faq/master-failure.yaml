@@ -18,12 +18,12 @@
   en:
     question: "Can a Redis failover lose acknowledged writes?"
     conclusion: "Replication is asynchronous, so the master replies before its replica has a write, and promoting that replica loses every acknowledged write that had not reached it."
-    fix: "Send `WAIT 1 1000` after important writes and check its result, which reduces the risk but does not remove it."
+    fix: "Run two replicas, and check the result of `WAIT 1 1000` after important writes, which reduces the risk but does not remove it."
     words: "asynchronous replication, replica is promoted, lost after failover, replication lag, got OK but missing, last writes, sync or async, replica behind"
   ko:
     question: "Redis 페일오버에서 성공 응답을 받은 쓰기도 유실되나요?"
     conclusion: "복제가 비동기라서 마스터는 레플리카를 기다리지 않고 응답하므로, 승격된 레플리카에 도착하지 못한 쓰기는 성공 응답을 받았어도 유실됩니다."
-    fix: "위험이 완전히 없어지지는 않지만, 중요한 쓰기 뒤에는 `WAIT 1 1000`을 보내고 결과를 확인하세요."
+    fix: "위험이 완전히 없어지지는 않지만, 레플리카를 2대 두고 중요한 쓰기 뒤에 `WAIT 1 1000`의 결과를 확인하세요."
     words: "비동기 복제, 레플리카 승격 시 유실, 페일오버 후 사라짐, 복제 지연, OK 받은 데이터, 마지막 쓰기, 동기인지 비동기인지, 복제해도 유실"
 
 - id: what-is-sentinel

@@ -4,12 +4,12 @@
   en:
     question: "What should we monitor and alert on for a chat server?"
     conclusion: "A server can be up, nearly idle and unusable, because waiting threads use no CPU, so only an alert on its queue or latency reports the slowdown."
-    fix: "Page when `executor_queued_tasks` exceeds one second of traffic with `for: 30s`, and keep the `up == 0` alert."
+    fix: "Page when `executor_queued_tasks` (three per message) exceeds one second of traffic, with `for: 30s`, and keep the `up == 0` alert."
     words: "which metrics, monitoring, CPU alert enough, slow but no alert, queue length, detect a slowdown, users noticed first, symptom-based alerts"
   ko:
     question: "채팅 서버는 무엇을 모니터링하고 알림을 걸어야 하나요?"
     conclusion: "대기 중인 스레드는 CPU를 쓰지 않아 서버가 살아 있고 한가해 보여도 느릴 수 있으므로, 큐 길이나 지연 시간에 알림을 걸어야 알 수 있습니다."
-    fix: "`executor_queued_tasks`가 1초 분량의 트래픽을 넘으면 `for: 30s`로 호출하고, `up == 0` 알림도 유지하세요."
+    fix: "`executor_queued_tasks`(메시지당 3개)가 1초 분량의 트래픽을 넘으면 `for: 30s`로 호출하고, `up == 0` 알림도 유지하세요."
     words: "어떤 지표, 모니터링 항목, CPU 알림만으로, 느린데 알람 없음, 큐 길이, 장애 감지, 사용자가 먼저 발견, 메트릭"
 
 - id: threshold

@@ -92,3 +92,17 @@
     conclusion: "Redis는 데이터를 모두 읽을 때까지 요청을 거절하므로 데이터가 클수록 오래 중단되며, AOF는 스냅샷의 최대 2배가 걸립니다."
     fix: "헬스 체크가 로딩을 기다리게 하고, 그 시간이 너무 길면 레플리카와 Sentinel을 두세요."
     words: "재시작 시간, 로딩 시간, LOADING 에러, 기동이 느림, 대용량 데이터, 재기동, AOF 로딩, 복구 시간"
+
+- id: cache-only
+  tour: plug
+  table: persistence/loss
+  en:
+    question: "Can we turn persistence off if Redis is only a cache?"
+    conclusion: "Without persistence, Redis restarts empty, which is acceptable only if the database can refill all of its data."
+    fix: "Use `save \"\"` and `appendonly no` only for a pure cache, and turn on the AOF for data that exists only in Redis."
+    words: "disable persistence, pure cache, turn off RDB, need AOF for a cache, sessions only in Redis, primary store, no snapshots, cache durability"
+  ko:
+    question: "Redis를 캐시로만 쓰면 영속화를 꺼도 되나요?"
+    conclusion: "영속화를 끈 Redis는 빈 상태로 재시작하므로, 모든 데이터를 DB에서 다시 채울 수 있을 때만 꺼도 됩니다."
+    fix: "순수한 캐시에만 `save \"\"`와 `appendonly no`를 쓰고, Redis에만 있는 데이터에는 AOF를 켜세요."
+    words: "영속화 끄기, 캐시 용도, RDB 비활성화, 캐시에도 AOF, Redis에만 저장, 메인 저장소, 스냅샷 끄기, 캐시 전용"
