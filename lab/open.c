@@ -254,6 +254,15 @@ static bool open_drill_link(struct model *model, const char *id)
     return false;
 }
 
+static bool open_lesson_reference(struct model *model, const char *folder)
+{
+    uint32_t index;
+    if (!home_folder(model, folder, &index))
+        return false;
+    flow_open_reference(model, index);
+    return model->session != NULL;
+}
+
 bool open_address(struct model *model, const struct address *address)
 {
     enum shelf shelf;
@@ -275,6 +284,11 @@ bool open_address(struct model *model, const struct address *address)
         text_add(&TEXT(link.explore), address->name);
         free(path);
         return open_experiment_link(model, &link);
+    }
+    if (path && shelf == SHELF_LESSONS && strcmp(address->step, ADDRESS_SETTINGS_STEP) == 0) {
+        const bool is_open = open_lesson_reference(model, path);
+        free(path);
+        return is_open;
     }
     bool opened = address->meets           ? guest_open(model, address->lessons)
                   : !path                  ? !address->name[0]
@@ -402,6 +416,8 @@ bool location_address_add(struct text *out, const struct model *model)
         if (explore_get_state(model)->is_on_path && !tradeoffs_is_shown(model))
             append_path_tour(out, explore_get_state(model));
         append_tour_stop(out, model);
+    } else if (flow->lesson && flow->mode == FLOW_REFERENCE) {
+        text_printf(out, "#%u&step=" ADDRESS_SETTINGS_STEP, flow->lesson->number);
     } else if (is_solo_lesson(flow)) {
         text_printf(out, "#%u&step=%s", flow->lesson->number, steps[displayed_step(flow)].name);
         if (flow->act && flow->step <= STEP_EXPLAIN)
@@ -571,6 +587,7 @@ void location_go(struct model *model, const char *link)
     const struct flow *flow = flow_of(model);
     model->overlay = OVERLAY_NONE;
     if (is_solo_lesson(flow) && !task_is_on(model) && address.step[0] &&
+        strcmp(address.step, ADDRESS_SETTINGS_STEP) != 0 &&
         strtoul(address.name, NULL, 10) == flow->lesson->number) {
         location_restore(model, &address);
     } else if (!task_is_on(model) && is_current_question(model, &address)) {

@@ -119,6 +119,9 @@ class Writers(RoundTrip):
             results = {("recap", f"{part}/en"): text("`") for part in ("scenario", "cause", "term", "prompt", "observed", "next")}
             results |= {("comparison", "1/heading/en"): text(), ("comparison", "1/table/en"): text() + "\n",
                         ("comparison", "1/link/en"): text() + "."}
+            results["recap", "chosen/en"] = text("`\n")
+            if not order:
+                results |= {("conclusion", f"{part}/en"): text("`") for part in ("sentence", "fix", "warning")}
             if lesson == "answered":
                 conclusion = {part: text("`") for part in ("question", "conditions", "answer", "definition")}
                 conclusion["cells"] = "".join(text("`\n") + "\n" for _ in range(6))
@@ -145,7 +148,8 @@ class Writers(RoundTrip):
             self.run_outage("retro", f"./{stem}.md")
             nodes = parse_markdown((self.folder / f"{stem}.md").read_text())
             self.assertIn(("/document/paragraph/image", f"{stem}-gone.svg"), nodes)
-            self.assertEqual([os.path.normpath(word) for word in shlex.split(nodes[-1][1])], ["outage", f"{stem}-gone.lab"])
+            replay = next(text for path, text in nodes if path.endswith("/item/paragraph/code"))
+            self.assertEqual([os.path.normpath(word) for word in shlex.split(replay)], ["outage", f"{stem}-gone.lab"])
             self.assertIn(("/document/paragraph/code", "script"), nodes)
             self.assertIn("https://example.com/#a=<b> c&amp;d", [unquote(text) for _, text in nodes])
 

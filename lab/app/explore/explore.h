@@ -69,6 +69,7 @@ struct tradeoffs_view {
     bool follows_cursor;   /* If the table has to scroll, it keeps the cursor in view. */
     bool is_option_chosen; /* The learner has moved the cursor since the numbers changed. */
     bool shows_notes;      /* The option's settings and the notes replace the table. */
+    bool awaits_notes;     /* A link asked for them, so they open once the table is complete. */
     int selected_step;     /* The step of those settings that `y` copies. */
     bool shows_link;       /* The steps are those that the step `link` leads to. */
     int link;

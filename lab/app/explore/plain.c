@@ -219,8 +219,13 @@ void explore_print_tradeoffs(struct model *model)
     char buffer[EXPLORE_TABLE_BYTES] = "";
     while (explore_rows_run_slice(&explore_get_state(model)->rows))
         continue;
+    tradeoffs_select_recommended(explore_get_state(model));
     append_caption_and_table(&TEXT(buffer), model);
     printf("\n%s\n", buffer);
+
+    /* A link's steps are printed once, because the prompt that follows belongs to the table. */
+    if (tradeoffs_shows_notes(model))
+        tradeoffs_toggle_notes(model);
 }
 
 /* No clock runs here, so a fault without a time comes where the previous run ended. */

@@ -11,6 +11,9 @@
 #define ADDRESS_NAME_BYTES 128
 #define ADDRESS_LIST_BYTES 336 /* Large enough for `meeting=` and four lessons with their acts. */
 
+/* This `step=` opens the steps of an answer's recommended option, or a lesson's At work. */
+#define ADDRESS_SETTINGS_STEP "settings"
+
 struct address {
     char name[ADDRESS_NAME_BYTES]; /* Percent-decoded and in lower case, or "" if absent. */
     const char *run; /* The encoded run, which points into the parsed string, or NULL if absent. */

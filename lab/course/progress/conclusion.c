@@ -22,6 +22,7 @@ static const struct conclusion_field {
     {"settings", offsetof(struct conclusion, settings), CONCLUSION_SETTINGS_BYTES},
     {"entry", offsetof(struct conclusion, entry_question), CONCLUSION_LINE_BYTES},
     {"steps", offsetof(struct conclusion, steps_address), CONCLUSION_LINE_BYTES},
+    {"warning", offsetof(struct conclusion, warning), CONCLUSION_LINE_BYTES},
     {"fix", offsetof(struct conclusion, fix), CONCLUSION_LINE_BYTES},
     {"sentence", offsetof(struct conclusion, sentence), CONCLUSION_LINE_BYTES},
     {0}};

@@ -48,6 +48,8 @@ struct conclusion {
     char entry_question[CONCLUSION_LINE_BYTES];
     char sentence[CONCLUSION_LINE_BYTES];
     char fix[CONCLUSION_LINE_BYTES];
+
+    char warning[CONCLUSION_LINE_BYTES]; /* The table's warning, with which its answer ends. */
     char steps_address[CONCLUSION_LINE_BYTES]; /* The `#...` that opens `settings`, or "". */
 };
 

@@ -120,13 +120,13 @@ static void write_discussions(const struct retro *retro, const struct discussion
 {
     for (uint32_t i = 0; i < discussions->count; i++) {
         const struct discussion *item = &discussions->items[i];
-        retro_write_block(retro->file, "## ", item->question, MARKDOWN_HEADING);
-        retro_write_labeled(retro, RETRO_ASKED_BY, item->askers, 0);
+        retro_write_question(retro->file, item->question, item->askers);
         retro_write_block(
             retro->file, "",
             item->outcome[0] ? item->outcome : retro_say(retro->language, RETRO_NO_OUTCOME), 0);
-        retro_write_labeled(retro, RETRO_RELATED, item->related[retro->language],
-                            MARKDOWN_BACKTICKS);
+        retro_write_labeled(retro, RETRO_RELATED, item->related[retro->language]);
+        if (item->related[retro->language][0])
+            putc('\n', retro->file);
     }
 }
 

@@ -35,12 +35,16 @@ void retro_write(const struct retro *retro, const struct saved_meeting *meeting)
  * False with the path and errno: none is left. */
 bool retro_runs_write(const struct retro *retro, const struct saved_meeting *meeting, char *path,
                       size_t bytes);
-/* The run's file of a lesson, with the page's folder or without it. */
-void retro_run_name(const struct retro *retro, const char *lesson, bool folder, char *to,
-                    size_t bytes);
-
-void retro_chart_name(const struct retro *retro, const char *lesson, bool folder, char *to,
-                      size_t bytes);
+/* Removes the files that retro_runs_write() has written. */
+void retro_runs_remove(const struct retro *retro, const struct saved_meeting *meeting);
+/* These name an attempt's files, with the page's folder or without it. */
+void retro_run_name(const struct retro *retro, const struct saved_attempt *attempt, bool folder,
+                    char *to, size_t bytes);
+void retro_chart_name(const struct retro *retro, const struct saved_attempt *attempt, bool folder,
+                      char *to, size_t bytes);
+/* Returns how often the meeting had played the same lesson before. */
+uint32_t retro_count_earlier_attempts(const struct retro *retro,
+                                      const struct saved_attempt *attempt);
 
 /* --- parts of it (retro_lesson.c) ------------------------------------------------------------- */
 
@@ -64,6 +68,7 @@ struct retro_lesson {
     struct saved_note notes[PAGE_NOTES];
     uint32_t guess_count, counted_count, sentence_count, note_count;
     uint32_t due_count; /* See conclusion_load_due_count(). */
+    uint32_t earlier_attempts;
     bool has_run, has_comparison;
 };
 void retro_lesson_read(const struct retro *retro, const struct saved_attempt *attempt,
@@ -72,12 +77,13 @@ void retro_lesson_write(const struct retro *retro, const struct retro_lesson *pa
 /* Returns 0 for a lesson that was only opened, which the page leaves out. */
 uint32_t retro_lesson_count_answers(const struct retro_lesson *page);
 void retro_opening_write(const struct retro *retro, const struct retro_lesson *page);
-/* The code can be longer than all the notes, so it comes after them. */
+/* Writes the steps that no link opens. They can be longer than all the notes, so they come last. */
 void retro_settings_write(const struct retro *retro, const struct retro_lesson *page);
 /* Returns whether a takeaway is about the whole meeting. Older versions took one for each lesson.
  */
 bool retro_is_closing_takeaway(const struct saved_sentence *sentence);
 void retro_takeaway_write(const struct retro *retro, const struct saved_sentence *sentence);
+void retro_replay_write(const struct retro *retro, const struct retro_lesson *page);
 void retro_appendix_write(const struct retro *retro, const struct retro_lesson *page);
 void retro_heading(const struct retro *retro, enum retro_word word);
 /* Figures that were noted, as a list; "" of `lesson`: beside all lessons. */
@@ -108,9 +114,14 @@ bool retro_marks_add(const struct lesson *lesson, const struct question *questio
 
 /* Writes `marker`, the words in a context of markdown.h, and a blank line. */
 void retro_write_block(FILE *file, const char *marker, const char *words, unsigned context);
-/* Writes a paragraph that starts with a bold label, or nothing if there are no words. */
-void retro_write_labeled(const struct retro *retro, enum retro_word label, const char *words,
-                         unsigned flags);
+/* Writes a question as a heading, followed by the people who asked it. */
+void retro_write_question(FILE *file, const char *question, const char *askers);
+/* Writes a list item that starts with a bold label, or nothing if there are no words. */
+void retro_write_labeled(const struct retro *retro, enum retro_word label, const char *words);
+/* Appends the URL of a `#...` address, or a shell command if `site` is NULL. */
+void retro_append_link(struct text *to, const char *site, const char *address);
+/* Writes that link, and ends the line. */
+void retro_write_link(const struct retro *retro, const char *address);
 /* A picture beside the page. */
 void retro_picture(FILE *file, const char *words, const char *name);
 /* Appends the name, or a letter for a person who has none.  It is not escaped. */

@@ -83,46 +83,36 @@ static void write_run_chart(const struct retro *retro, const struct retro_lesson
     char name[4096];
     if (!page->has_run || !retro->path)
         return;
-    retro_chart_name(retro, page->attempt.lesson, true, path, sizeof path);
-    retro_chart_name(retro, page->attempt.lesson, false, name, sizeof name);
+    retro_chart_name(retro, &page->attempt, true, path, sizeof path);
+    retro_chart_name(retro, &page->attempt, false, name, sizeof name);
     if (access(path, R_OK) == 0)
         retro_picture(
             retro->file,
             page->lesson ? page->lesson->text[retro->language].title : page->attempt.lesson, name);
 }
 
-static void write_tour_link(const struct retro *retro, const char *topic)
+static void write_tour_link(const struct retro *retro, const struct lesson *topic)
 {
-    char link[4096];
-    const char *site = retro->site ? retro->site : "";
-    if (site[0] == '#')
-        site = "outage.html";
-    text_printf(&TEXT(link), "%.*s#explore=%s&step=try", (int)strcspn(site, "#"), site, topic);
-    if (retro->site)
-        retro_write_block(retro->file, "", link, MARKDOWN_URL);
-    else
-        retro_write_command(retro->file, link, "");
+    char address[4096];
+    text_printf(&TEXT(address), "#explore=%s&step=try", topic->id);
+    retro_write_link(retro, address);
 }
 
-static void write_replay_hint(const struct retro *retro, const struct retro_lesson *page)
+void retro_replay_write(const struct retro *retro, const struct retro_lesson *page)
 {
     char buffer[4096];
     bool has_file = page->has_run && retro->path;
     if (!has_file && !count_notes_of_kind(page, NOTE_FILE) && !page->lesson)
         return;
-    fprintf(retro->file, "%s: ", retro_say(retro->language, RETRO_REPLAY));
+    fprintf(retro->file, "- %s: ", retro_say(retro->language, RETRO_REPLAY));
     if (lesson_is_topic(page->lesson)) {
-        write_tour_link(retro, page->lesson->id);
+        write_tour_link(retro, page->lesson);
     } else if (has_file) {
-        retro_run_name(retro, page->attempt.lesson, false, buffer, sizeof buffer);
+        retro_run_name(retro, &page->attempt, false, buffer, sizeof buffer);
         retro_write_command(retro->file, buffer, "");
-    } else if (retro->site && retro->site[0] == '#' && page->lesson) {
-        /* A web page that was opened from a local file has no URL that others could use. */
-        fprintf(retro->file, "`outage.html#%u`\n\n", page->lesson->number);
     } else if (retro->site && page->lesson) {
-        text_printf(&TEXT(buffer), "%.*s#%s", (int)strcspn(retro->site, "#"), retro->site,
-                    page->lesson->id);
-        retro_write_block(retro->file, "", buffer, MARKDOWN_URL);
+        text_printf(&TEXT(buffer), "#%s", page->lesson->id);
+        retro_write_link(retro, buffer);
     } else if (count_notes_of_kind(page, NOTE_FILE)) {
         for (uint32_t i = 0; i < page->note_count; i++)
             if (page->notes[i].kind == NOTE_FILE)
@@ -139,5 +129,4 @@ void retro_appendix_write(const struct retro *retro, const struct retro_lesson *
     write_comparisons(retro, page);
     write_figure_notes(retro, page);
     write_work_notes(retro, page);
-    write_replay_hint(retro, page);
 }

@@ -5,8 +5,7 @@
 #include "lab/base/words/markdown.h"
 #include "lab/course/progress/retired.h"
 #include "lab/course/progress/comparisons.h"
-#include "lab/course/progress/conclusion.h"
-#include "lab/course/progress/retro.h"
+#include "lab/course/progress/study_notes.h"
 #include "lab/base/words/words.h"
 #include "sim/engine/minmax.h"
 
@@ -28,8 +27,13 @@ void retro_lesson_read(const struct retro *retro, const struct saved_attempt *at
     page->sentence_count =
         min_u32(progress_sentences(progress, id, started_ms, page->sentences, PAGE_SENTENCES),
                 PAGE_SENTENCES);
-    page->note_count = min_u32(
-        progress_notes(progress, attempt->meeting_ms, id, page->notes, PAGE_NOTES), PAGE_NOTES);
+
+    /* A note names only its lesson, so it is listed with that lesson's first run. */
+    page->earlier_attempts = retro_count_earlier_attempts(retro, attempt);
+    if (!page->earlier_attempts)
+        page->note_count = min_u32(
+            progress_notes(progress, attempt->meeting_ms, id, page->notes, PAGE_NOTES), PAGE_NOTES);
+
     char *run = progress_run_find(progress, attempt);
     page->has_comparison = comparison_load(retro->progress, attempt, 0, &(struct comparison){0});
     page->has_run = run != NULL;
@@ -210,8 +214,10 @@ static void put_name(const struct asked *asked, const struct saved_guess *guess)
 }
 
 /* A first guess is shown only if the person changed it. */
-static void write_guess_items(const struct asked *asked)
+static void write_guesses(const struct asked *asked)
 {
+    const char *separator = " ";
+    fprintf(asked->retro->file, "- %s:", retro_say(asked->retro->language, RETRO_GUESSES));
     for (uint32_t person = 0; person < SAVED_PEOPLE_MAX; person++) {
         const struct saved_guess *first = find_guess(asked, person, 1),
                                  *last = last_guess(asked, person);
@@ -224,13 +230,14 @@ static void write_guess_items(const struct asked *asked)
             text_add(&text, " → ");
         }
         append_typed_guess(&text, asked, last);
-        fputs(tr(asked->retro->language, "- Guess by ", "- 예측("), asked->retro->file);
+        fputs(separator, asked->retro->file);
         put_name(asked, last);
-        fputs(tr(asked->retro->language, ": ", "): "), asked->retro->file);
+        fputs(": ", asked->retro->file);
         markdown_write(asked->retro->file, item,
                        MARKDOWN_INLINE | (asked->choice ? MARKDOWN_BACKTICKS : 0));
-        putc('\n', asked->retro->file);
+        separator = " · ";
     }
+    putc('\n', asked->retro->file);
 }
 
 /* Of a map so many marks are otherwise. */
@@ -320,7 +327,7 @@ static void put_question(const struct retro *retro, const struct retro_lesson *p
     } else {
         fprintf(retro->file, "- %s\n", retro_say(retro->language, RETRO_NOT_COUNTED));
     }
-    write_guess_items(&asked);
+    write_guesses(&asked);
 }
 
 /* --- beside the questions --------------------------------------------------------------------- */
@@ -393,12 +400,18 @@ void retro_lesson_write(const struct retro *retro, const struct retro_lesson *pa
         put_question(retro, page, names[i], &wording,
                      wording_next_scenario(&wording, &recap, previous));
     }
-    if (page->counted_count) { /* The cause would give an unwatched result away. */
+
+    /* The cause would give an unwatched result away. A tour without a guess has no result. */
+    if (page->counted_count || (!count && page->due_count)) {
+        char choices[2 * RECAP_BYTES];
+        study_notes_append_choices(&TEXT_CLEARED(choices), &recap, " / ");
         put_labeled(retro, RETRO_OBSERVED, recap.parts[RECAP_OBSERVED]);
         put_labeled(retro, RETRO_CAUSE, recap.parts[RECAP_CAUSE]);
+        put_labeled(retro, RETRO_CHOSEN, choices);
         put_labeled(retro, RETRO_TERM, recap.parts[RECAP_TERM]);
         put_labeled(retro, RETRO_NEXT, recap.parts[RECAP_NEXT]);
     }
+    retro_replay_write(retro, page);
     putc('\n', retro->file);
     put_sentences(retro, page, recap.parts[RECAP_PROMPT]);
     retro_appendix_write(retro, page);

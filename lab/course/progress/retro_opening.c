@@ -2,8 +2,7 @@
 #include <string.h>
 
 #include "lab/base/words/markdown.h"
-#include "lab/course/progress/conclusion.h"
-#include "lab/course/progress/retro.h"
+#include "lab/course/progress/study_notes.h"
 
 /* The numeric columns are between the options' labels and their "suits" descriptions. */
 static void write_alignment_row(FILE *file, int columns)
@@ -25,49 +24,76 @@ static void write_conclusion_table(FILE *file, char *cells, int columns)
     putc('\n', file);
 }
 
+static const char *choose_answer_heading(const struct retro *retro, const struct retro_lesson *page,
+                                         const struct study_question *question)
+{
+    if (question->asked->question[0])
+        return question->asked->question;
+    if (study_notes_get_lab_question(question->conclusion)[0])
+        return study_notes_get_lab_question(question->conclusion);
+    if (page->lesson)
+        return page->lesson->text[retro->language].title;
+    return page->attempt.lesson;
+}
+
+static void write_study_notes(const struct retro *retro, const struct study_question *question,
+                              const char *heading)
+{
+    char line[2 * CONCLUSION_BYTES];
+    struct study_note notes[STUDY_NOTES_MAX];
+    const int count = study_notes_list(notes, question);
+    const char *lab_question = study_notes_get_lab_question(question->conclusion);
+    for (int i = 0; i < count; i++) {
+        /* The lab may answer a narrower question than the group's, so the reader sees both. */
+        struct text text = TEXT_CLEARED(line);
+        if (notes[i].label == RETRO_ANSWER && lab_question[0] && strcmp(heading, lab_question) != 0)
+            text_printf(&text, "(%s) ", lab_question);
+        text_add(&text, notes[i].text);
+        retro_write_labeled(retro, notes[i].label, line);
+    }
+
+    struct text text = TEXT_CLEARED(line);
+    if (study_notes_append_steps_address(&text, question)) {
+        fprintf(retro->file, "- **%s**: ", retro_say(retro->language, RETRO_STEPS));
+        retro_write_link(retro, line);
+    } else if (study_notes_include_steps(question->conclusion)) {
+        conclusion_append_option(&text, question->conclusion);
+        text_add(&text,
+                 tr(retro->language, " (the code is at the end)", " (코드는 문서 끝에 있습니다)"));
+        retro_write_labeled(retro, RETRO_SETTINGS, line);
+    }
+    putc('\n', retro->file);
+}
+
 static void write_topic_answer(const struct retro *retro, const struct retro_lesson *page,
                                uint32_t index)
 {
-    struct conclusion conclusion;
     struct planned_answer asked;
-    planned_answer_load(retro->progress, page->attempt.meeting_ms, page->attempt.lesson, index,
-                        &asked);
-    bool has_table =
-        conclusion_load(retro->progress, &page->attempt, index, retro->language, &conclusion);
-    const char *heading = page->attempt.lesson;
-    if (asked.question[0])
-        heading = asked.question;
-    else if (has_table)
-        heading = conclusion.parts[CONCLUSION_QUESTION];
-    else if (page->lesson)
-        heading = page->lesson->text[retro->language].title;
-    retro_write_block(retro->file, "## ", heading, MARKDOWN_HEADING | MARKDOWN_BACKTICKS);
-    retro_write_labeled(retro, RETRO_ASKED_BY, asked.askers, 0);
-    if (!has_table && index < page->due_count && planned_answer_has_table(&asked))
-        retro_write_block(retro->file, "", retro_say(retro->language, RETRO_NO_TABLE), 0);
-    if (!has_table)
-        return;
-    /* The table may answer a narrower question than the group's, so the reader sees both. */
-    char answer[2 * CONCLUSION_BYTES];
-    struct text text = TEXT_CLEARED(answer);
-    if (strcmp(heading, conclusion.parts[CONCLUSION_QUESTION]) != 0)
-        text_printf(&text, "(%s) ", conclusion.parts[CONCLUSION_QUESTION]);
-    text_add(&text, conclusion.parts[CONCLUSION_ANSWER]);
-    if (asked.asks_definition)
-        retro_write_labeled(retro, RETRO_DEFINITION, conclusion.definition, MARKDOWN_BACKTICKS);
-    retro_write_labeled(retro, RETRO_ANSWER, answer, MARKDOWN_BACKTICKS);
-    write_conclusion_table(retro->file, conclusion.parts[CONCLUSION_CELLS],
-                           conclusion.column_count);
-    retro_write_block(retro->file, "", conclusion.parts[CONCLUSION_CONDITIONS],
-                      MARKDOWN_BLOCK | MARKDOWN_BACKTICKS);
-    if (!asked.asks_definition)
-        retro_write_labeled(retro, RETRO_TERM, conclusion.definition, MARKDOWN_BACKTICKS);
-    text_clear(&text);
-    conclusion_append_option(&text, &conclusion);
-    if (text.used)
-        text_add(&text,
-                 tr(retro->language, " (the code is at the end)", " (코드는 문서 끝에 있습니다)"));
-    retro_write_labeled(retro, RETRO_SETTINGS, answer, MARKDOWN_BACKTICKS);
+    struct conclusion conclusion;
+    struct conclusion_numbers numbers;
+    planned_answer_load(retro->progress, page->attempt.meeting_ms, page->attempt.lesson,
+                        page->earlier_attempts * TOPIC_ANSWERS_MAX + index, &asked);
+    conclusion_load(retro->progress, &page->attempt, index, retro->language, &conclusion);
+    conclusion_load_numbers(retro->progress, &page->attempt, index, &numbers);
+
+    const struct study_question question = {&asked, &conclusion, &numbers, page->lesson};
+    const char *heading = choose_answer_heading(retro, page, &question);
+    retro_write_question(retro->file, heading, asked.askers);
+    if (conclusion_exists(&conclusion))
+        write_study_notes(retro, &question, heading);
+
+    if (conclusion.column_count) {
+        write_conclusion_table(retro->file, conclusion.parts[CONCLUSION_CELLS],
+                               conclusion.column_count);
+        retro_write_block(retro->file, "", conclusion.parts[CONCLUSION_CONDITIONS],
+                          MARKDOWN_BLOCK | MARKDOWN_BACKTICKS);
+    } else if (index < page->due_count && planned_answer_has_table(&asked)) {
+        /* A question that nobody asked names no table, and its entry may have none. */
+        if (!conclusion.sentence[0])
+            retro_write_block(retro->file, "", retro_say(retro->language, RETRO_NO_TABLE), 0);
+        else if (asked.entry[0])
+            retro_write_block(retro->file, "", retro_say(retro->language, RETRO_PENDING_TABLE), 0);
+    }
 }
 
 void retro_opening_write(const struct retro *retro, const struct retro_lesson *page)
@@ -81,7 +107,7 @@ void retro_settings_write(const struct retro *retro, const struct retro_lesson *
     struct conclusion conclusion;
     for (uint32_t i = 0; i < retro_lesson_count_answers(page); i++) {
         if (!conclusion_load(retro->progress, &page->attempt, i, retro->language, &conclusion) ||
-            !conclusion.settings[0])
+            !study_notes_include_steps(&conclusion))
             continue;
         fprintf(retro->file, "## %s: ", retro_say(retro->language, RETRO_SETTINGS));
         retro_write_block(retro->file, "", conclusion.parts[CONCLUSION_QUESTION],

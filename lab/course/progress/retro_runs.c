@@ -7,18 +7,39 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/base/files/alloc.h"
 #include "lab/output/export/run_chart.h"
 #include "lab/course/progress/retro.h"
 
-void retro_run_name(const struct retro *retro, const char *lesson, bool folder, char *to,
-                    size_t bytes)
+uint32_t retro_count_earlier_attempts(const struct retro *retro,
+                                      const struct saved_attempt *attempt)
+{
+    struct saved_attempt *attempts = xmalloc(PAGE_ATTEMPTS * sizeof *attempts);
+    const uint32_t count =
+        progress_meeting_attempts(retro->progress, attempt->meeting_ms, attempts, PAGE_ATTEMPTS);
+    uint32_t earlier = 0;
+    for (uint32_t i = 0; i < count && i < PAGE_ATTEMPTS; i++)
+        if (attempts[i].started_ms < attempt->started_ms &&
+            strcmp(attempts[i].lesson, attempt->lesson) == 0)
+            earlier++;
+    free(attempts);
+    return earlier;
+}
+
+void retro_run_name(const struct retro *retro, const struct saved_attempt *attempt, bool folder,
+                    char *to, size_t bytes)
 {
     const char *slash = strrchr(retro->path, '/');
     const char *name = folder || !slash ? retro->path : slash + 1;
     size_t length = strlen(name);
     if (length > 3 && strcmp(name + length - 3, ".md") == 0)
         length -= 3;
-    snprintf(to, bytes, "%.*s-%s.lab", (int)length, name, lesson);
+
+    const uint32_t earlier = retro_count_earlier_attempts(retro, attempt);
+    if (earlier)
+        snprintf(to, bytes, "%.*s-%s-%u.lab", (int)length, name, attempt->lesson, earlier + 1);
+    else
+        snprintf(to, bytes, "%.*s-%s.lab", (int)length, name, attempt->lesson);
 }
 
 static bool write_new(const char *path, const char *words)
@@ -37,10 +58,10 @@ static bool write_new(const char *path, const char *words)
     return written;
 }
 
-void retro_chart_name(const struct retro *retro, const char *lesson, bool folder, char *to,
-                      size_t bytes)
+void retro_chart_name(const struct retro *retro, const struct saved_attempt *attempt, bool folder,
+                      char *to, size_t bytes)
 {
-    retro_run_name(retro, lesson, folder, to, bytes);
+    retro_run_name(retro, attempt, folder, to, bytes);
     size_t length = strlen(to);
     if (length > 4 && strcmp(to + length - 4, ".lab") == 0)
         memcpy(to + length - 4, ".svg", 4);
@@ -68,11 +89,11 @@ static bool write_run(const struct retro *retro, const struct saved_attempt *att
 {
     char *words = progress_run_find(retro->progress, attempt);
     char run[4096];
-    retro_run_name(retro, attempt->lesson, true, run, sizeof run);
+    retro_run_name(retro, attempt, true, run, sizeof run);
     snprintf(path, bytes, "%s", run);
     bool written = !words || write_new(run, words);
     if (words && written) {
-        retro_chart_name(retro, attempt->lesson, true, path, bytes);
+        retro_chart_name(retro, attempt, true, path, bytes);
         written = write_chart(retro, path, words);
         int reason = errno;
         if (!written)
@@ -81,6 +102,31 @@ static bool write_run(const struct retro *retro, const struct saved_attempt *att
     }
     free(words);
     return written;
+}
+
+/* An attempt without a run has written nothing, so a file with its name is somebody else's. */
+static void remove_run_files(const struct retro *retro, const struct saved_attempt *attempt)
+{
+    char *run = progress_run_find(retro->progress, attempt);
+    if (!run)
+        return;
+    free(run);
+
+    char path[4096];
+    retro_run_name(retro, attempt, true, path, sizeof path);
+    unlink(path);
+    retro_chart_name(retro, attempt, true, path, sizeof path);
+    unlink(path);
+}
+
+void retro_runs_remove(const struct retro *retro, const struct saved_meeting *meeting)
+{
+    struct saved_attempt *attempts = xmalloc(PAGE_ATTEMPTS * sizeof *attempts);
+    const uint32_t count =
+        progress_meeting_attempts(retro->progress, meeting->started_ms, attempts, PAGE_ATTEMPTS);
+    for (uint32_t i = 0; i < count && i < PAGE_ATTEMPTS; i++)
+        remove_run_files(retro, &attempts[i]);
+    free(attempts);
 }
 
 bool retro_runs_write(const struct retro *retro, const struct saved_meeting *meeting, char *path,
@@ -95,13 +141,8 @@ bool retro_runs_write(const struct retro *retro, const struct saved_meeting *mee
     for (; written && i < count && i < PAGE_ATTEMPTS; i++)
         written = write_run(retro, &attempts[i], path, bytes);
     int reason = errno;
-    for (uint32_t k = 0; !written && k + 1 < i; k++) {
-        char earlier[4096];
-        retro_run_name(retro, attempts[k].lesson, true, earlier, sizeof earlier);
-        unlink(earlier);
-        retro_chart_name(retro, attempts[k].lesson, true, earlier, sizeof earlier);
-        unlink(earlier);
-    }
+    for (uint32_t k = 0; !written && k + 1 < i; k++)
+        remove_run_files(retro, &attempts[k]);
     errno = reason;
     free(attempts);
     return written;

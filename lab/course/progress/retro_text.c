@@ -25,13 +25,50 @@ void retro_write_block(FILE *file, const char *marker, const char *words, unsign
     fputs("\n\n", file);
 }
 
-void retro_write_labeled(const struct retro *retro, enum retro_word label, const char *words,
-                         unsigned flags)
+void retro_write_question(FILE *file, const char *question, const char *askers)
+{
+    char heading[COMMAND_LINE_BYTES];
+    struct text text = TEXT_CLEARED(heading);
+    text_add(&text, question);
+    if (askers[0])
+        text_printf(&text, " · %s", askers);
+
+    /* A backtick in a name does not start code. */
+    unsigned context = MARKDOWN_HEADING;
+    if (!strchr(askers, '`'))
+        context |= MARKDOWN_BACKTICKS;
+    retro_write_block(file, "## ", heading, context);
+}
+
+void retro_write_labeled(const struct retro *retro, enum retro_word label, const char *words)
 {
     if (!words[0])
         return;
-    fprintf(retro->file, "**%s** ", retro_say(retro->language, label));
-    retro_write_block(retro->file, "", words, MARKDOWN_LINE_END | flags);
+    fprintf(retro->file, "- **%s**: ", retro_say(retro->language, label));
+    markdown_write(retro->file, words, MARKDOWN_LINE_END | MARKDOWN_BACKTICKS);
+    putc('\n', retro->file);
+}
+
+void retro_append_link(struct text *to, const char *site, const char *address)
+{
+    if (!site) {
+        text_add(to, "outage ");
+        shell_word_append(to, address);
+        return;
+    }
+
+    /* A web page that was opened from a local file has no URL that others could use. */
+    if (site[0] == '#')
+        site = "outage.html";
+    text_printf(to, "%.*s%s", (int)strcspn(site, "#"), site, address);
+}
+
+void retro_write_link(const struct retro *retro, const char *address)
+{
+    char link[COMMAND_LINE_BYTES];
+    retro_append_link(&TEXT_CLEARED(link), retro->site, address);
+    markdown_write(retro->file, link, retro->site ? MARKDOWN_URL : MARKDOWN_CODE_SPAN);
+    putc('\n', retro->file);
 }
 
 void retro_picture(FILE *file, const char *words, const char *name)
@@ -80,7 +117,8 @@ void retro_write_command(FILE *file, const char *name, const char *comment)
     else
         shell_word_append(&text, name);
     text_add(&text, comment);
-    retro_write_block(file, "", command, MARKDOWN_CODE_SPAN);
+    markdown_write(file, command, MARKDOWN_CODE_SPAN);
+    putc('\n', file);
 }
 
 void retro_number_add(struct text *to, int64_t number)

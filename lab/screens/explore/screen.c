@@ -179,11 +179,14 @@ bool explore_open_from_address(struct model *model, const struct address *addres
                                          .argument_count = count ? count - 1 : 0,
                                          .compared_setting =
                                              address->compare[0] ? address->compare : NULL});
-    if (opened && strcmp(address->step, TRADEOFFS_STEP) == 0) {
+    const bool opens_steps = strcmp(address->step, ADDRESS_SETTINGS_STEP) == 0;
+    if (opened && (opens_steps || strcmp(address->step, TRADEOFFS_STEP) == 0)) {
         const struct experiment *experiment = explore_get_state(model)->experiment;
         tradeoffs_open_question(model, explore_names_question(experiment, pointers, count)
                                            ? questions_find_selected(experiment)
                                            : questions_find_default(experiment));
+        if (opens_steps)
+            tradeoffs_open_recommended_notes(explore_get_state(model));
     }
     return opened;
 }

@@ -14,8 +14,22 @@ void tradeoffs_select_recommended(struct explore *explore)
     if (explore->tradeoffs.is_option_chosen)
         return;
     tradeoffs_make_report(&report, explore, LANGUAGE_EN);
-    if (report.recommended_option != EXPERIMENT_NONE)
-        explore->tradeoffs.cursor.option = report.recommended_option;
+    if (report.recommended_option == EXPERIMENT_NONE)
+        return;
+
+    explore->tradeoffs.cursor.option = report.recommended_option;
+    if (explore->tradeoffs.awaits_notes && !explore_is_computing(explore)) {
+        explore->tradeoffs.awaits_notes = false;
+        explore->tradeoffs.shows_notes = true;
+    }
+}
+
+void tradeoffs_open_recommended_notes(struct explore *explore)
+{
+    if (!tradeoffs_is_open(explore))
+        return;
+    explore->tradeoffs.awaits_notes = true;
+    tradeoffs_select_recommended(explore);
 }
 
 static bool has_step_after_answer(const struct explore *explore)
@@ -34,7 +48,7 @@ void tradeoffs_open_question(struct model *model, int index)
         view->cursor = (struct tradeoffs_cell){owner->tradeoffs->selected_option, 0};
         view->is_option_chosen = false;
     }
-    view->shows_notes = false;
+    view->shows_notes = view->awaits_notes = false;
     view->follows_cursor &= view->question == index;
     path_mark_seen(model, PATH_ANSWER, owner, index);
     if (explore->leads_to_path)

@@ -123,6 +123,7 @@ void tradeoffs_toggle_notes(struct model *model)
 {
     struct tradeoffs_view *view = notes_get_view(model);
     view->shows_notes = !view->shows_notes;
+    view->awaits_notes = false;
     view->shows_link = false;
     view->selected_step = 0;
     model->scroll = 0;

@@ -143,6 +143,18 @@ void flow_open_embedded(struct model *model, uint32_t index)
         flow_step(model, STEP_WATCH);
 }
 
+void flow_open_reference(struct model *model, uint32_t index)
+{
+    struct flow *flow = flow_of(model);
+    if (!flow_begin(model, index, FLOW_REFERENCE))
+        return;
+
+    memset(flow->locked, true, sizeof flow->locked);
+    flow->is_past_tradeoffs = true;
+    if (open_first_scene(model))
+        flow_resume(model, STEP_WORK);
+}
+
 void flow_leave(struct model *model)
 {
     if (model->session)
@@ -231,7 +243,7 @@ static bool enter_step(struct model *model, enum lesson_step step)
     else if (step > STEP_WATCH && model->screen->open)
         model->screen->open(model, 0);
     save_step(model);
-    if (step == STEP_WORK)
+    if (step == STEP_WORK && flow->mode != FLOW_REFERENCE)
         save_done(model);
     model_look(model);
     return true;

@@ -26,6 +26,7 @@ void flow_open_on_path(struct model *model, uint32_t index);
 void flow_open_group(struct model *model, uint32_t index, const struct flow_group *group);
 /* Plays the first act for the embedded picture. Nothing is asked or saved. */
 void flow_open_embedded(struct model *model, uint32_t index);
+void flow_open_reference(struct model *model, uint32_t index);
 /* Resets the flow to a lesson without entering a step. Returns false if it cannot be read. */
 bool flow_begin(struct model *model, uint32_t index, enum flow_mode mode);
 void flow_leave(struct model *model);

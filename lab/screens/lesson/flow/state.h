@@ -17,8 +17,9 @@
 
 enum flow_mode {
     FLOW_LESSON,
-    FLOW_REVIEW,  /* One question of `## review`, without the steps. */
-    FLOW_EMBEDDED /* Only the run is played. */
+    FLOW_REVIEW,    /* One question of `## review`, without the steps. */
+    FLOW_REFERENCE, /* Only At work, which a link opens without changing the progress. */
+    FLOW_EMBEDDED   /* Only the run is played. */
 };
 
 struct guess {

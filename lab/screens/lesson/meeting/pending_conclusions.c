@@ -7,6 +7,7 @@
 #include "lab/app/input/update.h"
 #include "lab/app/open/open.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/paths/address.h"
 #include "lab/screens/lesson/meeting/storage.h"
 
 static_assert(TOPIC_ANSWERS_MAX >= EXPERIMENT_QUESTIONS, "Every table of a lesson must fit.");
@@ -69,11 +70,19 @@ static void append_conclusion_cells(struct text *out, const struct tradeoffs_rep
 static void describe_settings(struct conclusion *out, const struct tradeoffs_report *report)
 {
     char label[EXPLORE_LABEL_BYTES] = "";
+    if (report->table->warning.in[report->language])
+        recap_append_prose(&TEXT(out->warning), report->table->warning.in[report->language]);
     if (report->recommended_option == EXPERIMENT_NONE)
         return;
     struct advice advice = tradeoffs_make_advice(report, report->recommended_option);
     recap_append_prose(&TEXT(label), report->labels[report->recommended_option]);
     conclusion_set_settings(out, label, &advice, report->language);
+    if (advice.count && report->experiment->is_built_in) {
+        struct text address = TEXT(out->steps_address);
+        text_printf(&address, "#explore=%s", report->experiment->name);
+        questions_append_arguments(&address, report->experiment, ',');
+        text_add(&address, "&step=" ADDRESS_SETTINGS_STEP "&v=" OUTAGE_VERSION);
+    }
     advice_release(&advice);
 }
 

@@ -14,6 +14,8 @@
 #include "lab/screens/lesson/flow/prose_words.h"
 #include "lab/screens/lesson/meeting/pending_conclusions.h"
 #include "lab/screens/lesson/meeting/storage.h"
+#include "lab/session/link.h"
+#include "lab/tui/term/host.h"
 
 /* Returns NULL if there is no room for another question. */
 static struct question_record *find_or_add(struct lesson_record *lesson, const char *id,
@@ -199,19 +201,44 @@ const char *record_topic_question(const struct model *model, uint32_t position, 
     const struct lesson *lesson = meeting_lesson(model, meeting->agenda.lessons[position]);
     if (meeting->agenda.answers[position][answer].question[0])
         return meeting->agenda.answers[position][answer].question;
-    if (conclusion->column_count)
-        return conclusion->parts[CONCLUSION_QUESTION];
+    if (study_notes_get_lab_question(conclusion)[0])
+        return study_notes_get_lab_question(conclusion);
     return lesson ? lesson->text[model->language].title : meeting->agenda.lessons[position];
 }
 
-const char *record_topic_answer(const struct model *model, uint32_t position, uint32_t answer)
+void record_append_sentence(struct text *out, const struct model *model, uint32_t position,
+                            uint32_t answer)
 {
     const struct lesson_record *record = &meeting_of(model)->records[position];
     const struct conclusion *conclusion = &record->conclusions[answer][model->language];
-    if (!conclusion->column_count && pending_table_is_queued(model, position, answer))
-        return tr(model->language, "Computing the table...", "표를 계산하고 있습니다...");
-    return conclusion->column_count ? conclusion->parts[CONCLUSION_ANSWER]
-                                    : record->recaps[model->language].parts[RECAP_CAUSE];
+    const char *table_answer = conclusion->parts[CONCLUSION_ANSWER];
+    if (conclusion->sentence[0])
+        text_add(out, conclusion->sentence);
+    else if (conclusion->column_count)
+        text_add_bytes(out, table_answer, lesson_sentence_length(table_answer));
+    else if (pending_table_is_queued(model, position, answer))
+        text_add(out, tr(model->language, "Computing the table...", "표를 계산하고 있습니다..."));
+    else
+        text_add(out, record->recaps[model->language].parts[RECAP_CAUSE]);
+}
+
+struct study_question record_get_study_question(const struct model *model, uint32_t position,
+                                                uint32_t answer)
+{
+    const struct meeting *meeting = meeting_of(model);
+    const struct lesson_record *record = &meeting->records[position];
+    return (struct study_question){.asked = &meeting->agenda.answers[position][answer],
+                                   .conclusion = &record->conclusions[answer][model->language],
+                                   .numbers = &record->numbers[answer],
+                                   .lesson =
+                                       meeting_lesson(model, meeting->agenda.lessons[position])};
+}
+
+void record_append_steps_link(struct text *out, const struct study_question *question)
+{
+    char address[CONCLUSION_LINE_BYTES];
+    if (study_notes_append_steps_address(&TEXT_CLEARED(address), question))
+        retro_append_link(out, host_is_page() ? link_page() : NULL, address);
 }
 
 const struct question *record_question(const struct model *model,

@@ -2,6 +2,7 @@
 #ifndef LAB_SCREENS_LESSON_MEETING_RECORDS_H
 #define LAB_SCREENS_LESSON_MEETING_RECORDS_H
 
+#include "lab/course/progress/study_notes.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/tui/ui/text.h"
 
@@ -10,11 +11,16 @@ void records_from_flow(struct model *model);
 /* Reads what an unfinished meeting has stored so far, and queues the tables that it lacks. */
 void records_from_progress(struct model *model);
 
-/* Returns the group's question on a topic of the agenda, or else the table's, or the lesson's
+/* Returns the group's question on a topic of the agenda, or else the lab's, or the lesson's
  * title. */
 const char *record_topic_question(const struct model *model, uint32_t position, uint32_t answer);
-/* Returns the table's answer, or else the cause that Why stated. It may be empty. */
-const char *record_topic_answer(const struct model *model, uint32_t position, uint32_t answer);
+/* Appends the answer in one sentence, which may be empty. */
+void record_append_sentence(struct text *out, const struct model *model, uint32_t position,
+                            uint32_t answer);
+struct study_question record_get_study_question(const struct model *model, uint32_t position,
+                                                uint32_t answer);
+/* Appends the link or the command that opens the steps of the fix, if there is one. */
+void record_append_steps_link(struct text *out, const struct study_question *question);
 
 /* Returns the question in the current language, or NULL if the lesson no longer has its name. */
 const struct question *record_question(const struct model *model,

@@ -31,17 +31,6 @@ static void open_summary(struct model *model, uint64_t unused)
 
 /* --- Saving and copying ----------------------------------------------------------------------- */
 
-static void remove_runs(const struct retro *retro, const struct agenda *agenda)
-{
-    char path[PATH_BYTES];
-    for (uint32_t i = 0; retro->path && i < agenda->lesson_count; i++) {
-        retro_run_name(retro, agenda->lessons[i], true, path, sizeof path);
-        unlink(path);
-        retro_chart_name(retro, agenda->lessons[i], true, path, sizeof path);
-        unlink(path);
-    }
-}
-
 /* Writes the page and, outside a browser, the runs to replay. After an error no file is left. */
 static bool write_retro(struct model *model, const struct saved_meeting *saved,
                         char name[MARKDOWN_NAME_BYTES], struct error *error)
@@ -68,7 +57,8 @@ static bool write_retro(struct model *model, const struct saved_meeting *saved,
     retro_write(&retro, saved);
     if (output_file_commit(output, error))
         return true;
-    remove_runs(&retro, &meeting->agenda);
+    if (retro.path)
+        retro_runs_remove(&retro, saved);
     return false;
 }
 
@@ -170,20 +160,35 @@ static void append_takeaways(struct text *out, const struct model *model, const 
     }
 }
 
+static void append_copied_heading(struct text *out, uint32_t number, const char *question,
+                                  const char *askers)
+{
+    if (out->used)
+        text_add_char(out, '\n');
+    text_printf(out, "[%u] %s", number, question);
+    if (askers[0])
+        text_printf(out, " · %s", askers);
+    text_add_char(out, '\n');
+}
+
 static void append_copied_answer(struct text *out, const struct model *model, uint32_t position,
                                  uint32_t answer)
 {
-    const struct meeting *meeting = meeting_of(model);
-    const struct planned_answer *asked = &meeting->agenda.answers[position][answer];
-    const struct conclusion *conclusion =
-        &meeting->records[position].conclusions[answer][model->language];
-    add_labeled(out, model, RETRO_ASKED_BY, asked->askers);
-    add_labeled(out, model, RETRO_DEFINITION, asked->asks_definition ? conclusion->definition : "");
-    add_labeled(out, model, RETRO_ANSWER, conclusion->parts[CONCLUSION_ANSWER]);
-    add_labeled(out, model, RETRO_TERM, asked->asks_definition ? "" : conclusion->definition);
-    char settings[CONCLUSION_SETTINGS_BYTES] = "";
-    conclusion_append_settings(&TEXT(settings), conclusion, COPIED_SETTINGS_LINES, model->language);
-    add_labeled(out, model, RETRO_SETTINGS, settings);
+    const struct study_question question = record_get_study_question(model, position, answer);
+    struct study_note notes[STUDY_NOTES_MAX];
+    const int count = study_notes_list(notes, &question);
+    for (int i = 0; i < count; i++)
+        add_labeled(out, model, notes[i].label, notes[i].text);
+
+    char steps[CONCLUSION_SETTINGS_BYTES] = "";
+    if (study_notes_include_steps(question.conclusion)) {
+        conclusion_append_settings(&TEXT(steps), question.conclusion, COPIED_SETTINGS_LINES,
+                                   model->language);
+        add_labeled(out, model, RETRO_SETTINGS, steps);
+    } else {
+        record_append_steps_link(&TEXT(steps), &question);
+        add_labeled(out, model, RETRO_STEPS, steps);
+    }
 }
 
 static void copy(struct model *model)
@@ -200,8 +205,8 @@ static void copy(struct model *model)
         const struct recap *recap = &record->recaps[model->language];
         bool answered = false;
         for (uint32_t k = 0; k < agenda_count_answers(agenda, i); k++) {
-            text_printf(&text, "%s[%u] %s\n", text.used ? "\n" : "", ++number,
-                        record_topic_question(model, i, k));
+            append_copied_heading(&text, ++number, record_topic_question(model, i, k),
+                                  agenda->answers[i][k].askers);
             append_copied_answer(&text, model, i, k);
         }
         char previous[RECAP_BYTES] = "";
@@ -216,6 +221,9 @@ static void copy(struct model *model)
         }
         add_labeled(&text, model, RETRO_OBSERVED, recap->parts[RECAP_OBSERVED]);
         add_labeled(&text, model, RETRO_CAUSE, answered ? recap->parts[RECAP_CAUSE] : "");
+        char choices[2 * RECAP_BYTES];
+        study_notes_append_choices(&TEXT_CLEARED(choices), recap, " / ");
+        add_labeled(&text, model, RETRO_CHOSEN, choices);
         add_labeled(&text, model, RETRO_TERM, answered ? recap->parts[RECAP_TERM] : "");
         for (uint32_t k = 0; k < record->comparison_count; k++)
             text_printf(&text, "%s: %s\n%s\n", retro_say(model->language, RETRO_COMPARISON),
@@ -225,10 +233,8 @@ static void copy(struct model *model)
         append_takeaways(&text, model, recap->parts[RECAP_PROMPT], record->takeaways);
     }
     for (uint32_t i = 0; i < agenda->discussions.count; i++) {
-        text_printf(&text, "%s[%u] %s\n", text.used ? "\n" : "", ++number,
-                    agenda->discussions.items[i].question);
         const struct discussion *discussion = &agenda->discussions.items[i];
-        add_labeled(&text, model, RETRO_ASKED_BY, discussion->askers);
+        append_copied_heading(&text, ++number, discussion->question, discussion->askers);
         add_labeled(&text, model, RETRO_DISCUSSION,
                     discussion->outcome[0] ? discussion->outcome
                                            : retro_say(model->language, RETRO_NO_OUTCOME));

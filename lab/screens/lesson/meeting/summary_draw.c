@@ -10,9 +10,10 @@
 #include "lab/app/view/scroll_marks.h"
 #include "lab/tui/ui/chart.h"
 
-#define NUMBER_COLUMNS    34 /* The large number and its label, to the left of the bar. */
-#define SETTINGS_ROWS     6
-#define SHOWN_COMPARISONS 3
+#define NUMBER_COLUMNS     34 /* The large number and its label, to the left of the bar. */
+#define NOTE_LABEL_COLUMNS 11
+#define SETTINGS_ROWS      6
+#define SHOWN_COMPARISONS  3
 
 static int add_text(struct canvas *canvas, struct rect area, int row, int indent, enum style style,
                     const char *text)
@@ -175,11 +176,22 @@ static int draw_takeaways(const struct model *model, struct canvas *canvas, int 
 static int draw_labeled_note(const struct model *model, struct canvas *canvas, int row,
                              enum retro_word label, const char *markdown)
 {
+    if (!markdown[0])
+        return 0;
+
     char buffer[CONCLUSION_BYTES];
-    struct text text = TEXT(buffer);
-    text_printf(&text, UI_MUTED("%s:") " ", retro_say(model->language, label));
+    struct text text = TEXT_CLEARED(buffer);
+    const char *name = retro_say(model->language, label);
+    int indent = 2;
+    if (!canvas->phone && ui_width(name) < NOTE_LABEL_COLUMNS) {
+        ui_text(canvas, row, indent, 0, STYLE_MUTED, name);
+        indent += NOTE_LABEL_COLUMNS;
+    } else {
+        text_printf(&text, UI_MUTED("%s:") " ", name);
+    }
+
     question_add_styled(&text, markdown);
-    return markdown[0] ? add_text(canvas, ui_whole(canvas), row, 2, STYLE_TEXT, buffer) : 0;
+    return add_text(canvas, ui_whole(canvas), row, indent, STYLE_TEXT, buffer);
 }
 
 static int draw_asked_question(struct canvas *canvas, int row, const char *question,
@@ -191,37 +203,47 @@ static int draw_asked_question(struct canvas *canvas, int row, const char *quest
     return add_text(canvas, ui_whole(canvas), row, 2, STYLE_TEXT, buffer);
 }
 
-static int draw_recommended_settings(const struct model *model, struct canvas *canvas, int row,
-                                     const struct conclusion *conclusion)
+static int draw_fix_steps(const struct model *model, struct canvas *canvas, int row,
+                          const struct study_question *question)
 {
     char buffer[CONCLUSION_SETTINGS_BYTES] = "";
-    conclusion_append_settings(&TEXT(buffer), conclusion, SETTINGS_ROWS, model->language);
-    return draw_labeled_note(model, canvas, row, RETRO_SETTINGS, buffer);
+    if (study_notes_include_steps(question->conclusion)) {
+        conclusion_append_settings(&TEXT(buffer), question->conclusion, SETTINGS_ROWS,
+                                   model->language);
+        return draw_labeled_note(model, canvas, row, RETRO_SETTINGS, buffer);
+    }
+
+    record_append_steps_link(&TEXT(buffer), question);
+    return draw_labeled_note(model, canvas, row, RETRO_STEPS, buffer);
 }
 
 static int draw_topic_answer(const struct model *model, struct canvas *canvas, int top,
                              uint32_t position, uint32_t answer)
 {
-    const struct meeting *meeting = meeting_of(model);
-    const struct planned_answer *asked = &meeting->agenda.answers[position][answer];
-    const struct conclusion *conclusion =
-        &meeting->records[position].conclusions[answer][model->language];
-    const bool has_table =
-        conclusion->column_count || pending_table_is_queued(model, position, answer);
-    char question[ASKED_BYTES] = "";
-    if (!has_table && !asked->question[0])
+    const struct study_question question = record_get_study_question(model, position, answer);
+    const bool has_answer =
+        conclusion_exists(question.conclusion) || pending_table_is_queued(model, position, answer);
+    if (!has_answer && !question.asked->question[0])
         return 0;
-    question_add_styled(&TEXT(question), record_topic_question(model, position, answer));
-    int row =
-        top + draw_asked_question(canvas, top, asked->question[0] ? asked->question : question,
-                                  asked->askers);
-    if (!has_table)
+
+    char line[CONCLUSION_LINE_BYTES] = "";
+    if (question.asked->question[0])
+        text_add(&TEXT(line), question.asked->question);
+    else
+        question_add_styled(&TEXT(line), record_topic_question(model, position, answer));
+    int row = top + draw_asked_question(canvas, top, line, question.asked->askers);
+    if (!has_answer)
         return row - top;
-    if (asked->asks_definition)
-        row += draw_labeled_note(model, canvas, row, RETRO_DEFINITION, conclusion->definition);
-    row += draw_labeled_note(model, canvas, row, RETRO_ANSWER,
-                             record_topic_answer(model, position, answer));
-    return row - top + draw_recommended_settings(model, canvas, row, conclusion) + 1;
+
+    struct study_note notes[STUDY_NOTES_MAX];
+    int count = study_notes_list(notes, &question);
+    if (!count) {
+        record_append_sentence(&TEXT_CLEARED(line), model, position, answer);
+        notes[count++] = (struct study_note){RETRO_ANSWER, line};
+    }
+    for (int i = 0; i < count; i++)
+        row += draw_labeled_note(model, canvas, row, notes[i].label, notes[i].text);
+    return row - top + draw_fix_steps(model, canvas, row, &question) + 1;
 }
 
 static int draw_closing_notes(const struct model *model, struct canvas *canvas, int top,
@@ -230,10 +252,16 @@ static int draw_closing_notes(const struct model *model, struct canvas *canvas, 
     const struct lesson_record *record = &meeting_of(model)->records[position];
     const struct recap *recap = &record->recaps[model->language];
     int row = top;
-    if (record->questions[0].answered && !record->conclusions[0][model->language].column_count) {
+    if (record->questions[0].answered &&
+        !conclusion_exists(&record->conclusions[0][model->language])) {
         row += draw_labeled_note(model, canvas, row, RETRO_CAUSE, recap->parts[RECAP_CAUSE]);
         row += draw_labeled_note(model, canvas, row, RETRO_TERM, recap->parts[RECAP_TERM]);
     }
+
+    char choices[RECAP_BYTES];
+    study_notes_append_choices(&TEXT_CLEARED(choices), recap, "\n");
+    row += draw_labeled_note(model, canvas, row, RETRO_CHOSEN, choices);
+
     const int count = (int)record->comparison_count;
     for (int i = ui_max(0, count - SHOWN_COMPARISONS); i < count; i++)
         row += draw_labeled_note(model, canvas, row, RETRO_COMPARISON,

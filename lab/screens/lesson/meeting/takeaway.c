@@ -12,6 +12,9 @@
 #include "lab/screens/lesson/meeting/storage.h"
 #include "lab/screens/lesson/steps/screen.h"
 
+#define TAKEAWAY_COMPACT_ROWS 25 /* Up to this height, the answers need the card's blank rows. */
+#define REMINDER_INDENT       3
+
 static const struct screen takeaway_field;
 
 /* Returns the first person from `person` on who has no takeaway, or the number of participants
@@ -141,7 +144,8 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, struc
 static int draw_card(const struct model *model, struct canvas *canvas, struct rect area)
 {
     int participant_count = (int)flow_of(model)->people, large = canvas->large;
-    int rows = canvas->phone ? 2 : 1, pitch = large ? 3 : rows + (area.rows > 19);
+    const int gap = area.rows > TAKEAWAY_COMPACT_ROWS;
+    int rows = canvas->phone ? 2 : 1, pitch = large ? 3 : rows + gap;
     char prompt[RECAP_BYTES] = "";
     struct text text = TEXT(prompt);
     text_add_char(&text, '\x01');
@@ -150,7 +154,7 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     text_add(&text, tr(model->language, "Send one sentence each to the chat, then paste them here.",
                        "한 문장씩 채팅창에 보낸 뒤 여기에 붙여 넣으세요."));
     int prompt_rows = ui_paragraph_rows(area.columns - (large ? 8 : 4), prompt);
-    int height = 2 + prompt_rows + 1 + participant_count * pitch + 1 + 2 * large;
+    int height = 2 + prompt_rows + gap + participant_count * pitch + 1 + 2 * large;
     struct rect inner = ui_frame(
         canvas, (struct rect){area.row + area.rows - height, area.column, height, area.columns},
         large ? 3 : 1,
@@ -159,7 +163,7 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     int row = inner.row + large;
     ui_paragraph(canvas, (struct rect){row, inner.column, prompt_rows, inner.columns}, 0,
                  STYLE_TEXT, prompt);
-    row += prompt_rows + 1;
+    row += prompt_rows + gap;
     for (int i = 0; i < participant_count; i++, row += pitch)
         draw_person(model, canvas, (struct rect){row, inner.column, rows, inner.columns},
                     (uint32_t)i);
@@ -167,30 +171,64 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     return inner.row - 1;
 }
 
-static void append_reminders(struct text *out, const struct model *model, bool has_answers)
+struct reminder_layout {
+    bool has_question, has_sentence;
+    int gap;
+};
+
+static void append_reminder(struct text *out, const struct model *model, uint32_t position,
+                            uint32_t answer, const struct reminder_layout *layout)
 {
-    for (uint32_t i = 0, number = 0; i <= meeting_of(model)->at; i++) {
-        for (uint32_t k = 0; k < agenda_count_answers(&meeting_of(model)->agenda, i); k++) {
-            text_printf(out, UI_YOU("%u") " \x01", ++number);
-            question_add_styled(out, record_topic_question(model, i, k));
-            text_add(out, "\x02\n");
-            if (has_answers) {
-                question_add_styled(out, record_topic_answer(model, i, k));
-                text_add_char(out, '\n');
-            }
-        }
+    char sentence[CONCLUSION_LINE_BYTES] = "";
+    if (layout->has_sentence)
+        record_append_sentence(&TEXT(sentence), model, position, answer);
+
+    if (layout->has_question || !sentence[0]) {
+        text_add_char(out, '\x01');
+        question_add_styled(out, record_topic_question(model, position, answer));
+        text_add_char(out, '\x02');
+        if (sentence[0])
+            text_add_char(out, '\n');
     }
+    question_add_styled(out, sentence);
 }
 
-/* Lists the meeting's questions, with their answers if all of them fit. */
+/* Returns the number of rows. It only measures if `canvas` is NULL. */
+static int lay_out_reminders(const struct model *model, struct canvas *canvas, struct rect area,
+                             const struct reminder_layout *layout)
+{
+    const struct meeting *meeting = meeting_of(model);
+    struct rect item = {area.row, area.column + REMINDER_INDENT, 0, area.columns - REMINDER_INDENT};
+    for (uint32_t i = 0, number = 0; i <= meeting->at; i++) {
+        for (uint32_t k = 0; k < agenda_count_answers(&meeting->agenda, i); k++) {
+            char reminder[CONCLUSION_BYTES];
+            append_reminder(&TEXT_CLEARED(reminder), model, i, k, layout);
+            item.rows = ui_paragraph_rows(item.columns, reminder);
+            number++;
+            if (canvas) {
+                ui_text(canvas, item.row, area.column, 0, STYLE_YOU, GROUPED(number));
+                ui_paragraph(canvas, item, 0, STYLE_TEXT, reminder);
+            }
+            item.row += item.rows + layout->gap;
+        }
+    }
+    return item.row - layout->gap - area.row;
+}
+
+/* Each answer's sentence is complete without its question, so the questions are dropped first. */
 static void draw_reminders(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    char reminders[2 * CONCLUSION_BYTES];
-    append_reminders(&TEXT_CLEARED(reminders), model, true);
-    if (ui_paragraph_rows(area.columns, reminders) > area.rows)
-        append_reminders(&TEXT_CLEARED(reminders), model, false);
-    if (ui_paragraph_rows(area.columns, reminders) <= area.rows)
-        ui_paragraph(canvas, area, 0, STYLE_TEXT, reminders);
+    static const struct reminder_layout layouts[] = {
+        {.has_question = true, .has_sentence = true, .gap = 1},
+        {.has_sentence = true, .gap = 1},
+        {.has_sentence = true},
+        {.has_question = true}};
+    for (size_t i = 0; i < sizeof layouts / sizeof *layouts; i++) {
+        if (lay_out_reminders(model, NULL, area, &layouts[i]) <= area.rows) {
+            lay_out_reminders(model, canvas, area, &layouts[i]);
+            return;
+        }
+    }
 }
 
 static void draw(const struct model *model, struct canvas *canvas)

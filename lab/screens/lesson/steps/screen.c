@@ -78,6 +78,8 @@ struct rect lesson_header(const struct model *model, struct canvas *canvas)
     if (flow->mode == FLOW_REVIEW)
         header =
             (struct page_header){.title = header.title, .right = tr(language, "Review", "복습")};
+    if (flow->mode == FLOW_REFERENCE)
+        header = (struct page_header){.title = header.title, .right = tabs[current].label};
     if (flow->group && flow->group->header)
         flow->group->header(model, &header);
     return page_center_body(page_header(canvas, &header));

@@ -167,7 +167,11 @@ static const struct action keys[] = {
     {"y", ON_LINE, {"copy", "복사"}, .call = copy_block, .here = has_selection},
     {"w", ON_LINE, {"save as Markdown", "Markdown으로 저장"}, .call = save_page},
     {.also = scroll_keys},
-    {"[", IF_ROOM, {"previous step", "이전 단계"}, .call = flow_previous},
+    {"[",
+     IF_ROOM,
+     {"previous step", "이전 단계"},
+     .call = flow_previous,
+     .here = flow_has_previous},
     {.also = explore_keys, .line = IN_HELP},
     {.also = lesson_keys},
     {0}};

@@ -3,7 +3,7 @@
 
 #include <time.h>
 
-#include "lab/course/progress/retro.h"
+#include "lab/course/progress/study_notes.h"
 
 static struct question the_question = {.name = "kept", .form = QUESTION_NUMBER, .unit = "orders"};
 static struct question the_choice = {.name = "who", .form = QUESTION_CHOICE};
@@ -90,16 +90,15 @@ static const char english_page[] =
     "> Which?\n"
     "\n"
     "- There is no result, because the run was not watched to the end.\n"
-    "- Guess by A: (1) snapshot\n"
-    "- Guess by B: (2) log\n"
-    "- Guess by C: (1) snapshot\n"
+    "- Guesses: A: (1) snapshot · B: (2) log · C: (1) snapshot\n"
     "\n"
     "> How many?\n"
     "\n"
     "- Result: **39,443 orders** · Closest guess: A (557 orders off)\n"
-    "- Guess by A: 1,000 orders → 40,000 orders (4만 \\| \\<b>)\n"
-    "- Guess by B: 21,000 orders → 40,001 orders (4만 \\| \\<b>)\n"
-    "- Guess by C: 41,000 orders\n"
+    "- Guesses: A: 1,000 orders → 40,000 orders (4만 \\| \\<b>) · "
+    "B: 21,000 orders → 40,001 orders (4만 \\| \\<b>) · "
+    "C: 41,000 orders\n"
+    "- Replay: `outage 'ours it'\\''s.lab'`\n"
     "\n"
     "### Takeaways\n"
     "\n"
@@ -108,8 +107,6 @@ static const char english_page[] =
     "### Notes\n"
     "\n"
     "- received OK: 42,298\n"
-    "\n"
-    "Replay: `outage 'ours it'\\''s.lab'`\n"
     "\n";
 
 static void a_meeting_becomes_a_page(void **state)
@@ -132,7 +129,7 @@ static void a_meeting_becomes_a_page(void **state)
     static const char *const korean[] = {"# 2회차 모임 회고 (2026-02-03)\n",
                                          "- 참석자: 3명\n",
                                          "## 전원을 뽑으면\n",
-                                         "예측(B): 21,000건 → 40,001건 (4만 ",
+                                         "B: 21,000건 → 40,001건 (4만 ",
                                          "결과: **39,443건**",
                                          "가장 가까운 예측: A 님 (557건 차이)",
                                          "- B: OK was",
@@ -145,6 +142,90 @@ static void a_meeting_becomes_a_page(void **state)
     assert_string_equal(page, "# Meeting 1, 2026-01-27\n\n- Date: 2026-01-27 12:00 (unfinished)\n- "
                               "People: 0\n- Questions: 0\n\n");
     free(page);
+    progress_close(progress);
+    place_remove(&place);
+}
+
+static void store_answered_run(struct progress *progress, uint32_t run, const char *question,
+                               const struct conclusion *conclusion)
+{
+    struct saved_attempt attempt = attempt_of(LESSON, NOW + run);
+    struct planned_answer asked = {.askers = "Mina", .name = NO_TABLE_NAME};
+    struct recap recap = {0};
+    attempt.meeting_ms = NOW;
+    text_add(&TEXT(asked.question), question);
+    recap_add_choice(&recap, "RDB and AOF", "");
+    recap_add_choice(&recap, "AOF", "");
+    recap_add_choice(&recap, "AOF", "");
+    recap_add_choice(&recap, "None", "5 lost");
+
+    assert_true(progress_meeting(progress, &(struct saved_meeting){.started_ms = NOW}, NOW));
+    assert_true(progress_save(progress, &attempt, NOW));
+    assert_true(recap_store(progress, &attempt, LANGUAGE_EN, &recap, NOW));
+    assert_true(conclusion_store(progress, &attempt, 0, LANGUAGE_EN, conclusion, NOW));
+    planned_answer_store(progress, NOW, LESSON, run * TOPIC_ANSWERS_MAX, &asked, NOW);
+    conclusion_store_due_count(progress, &attempt, 1, NOW);
+}
+
+static void assert_page_has(struct progress *progress, const char *part, bool is_expected)
+{
+    char *page = page_of(progress, 0, LANGUAGE_EN);
+    if ((strstr(page, part) != NULL) != is_expected)
+        fail_msg("%s: %s\n%s", is_expected ? "missing" : "unexpected", part, page);
+    free(page);
+}
+
+static void each_run_of_a_lesson_has_its_own_question_and_files(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct progress *progress = open_good(&place);
+    store_answered_run(progress, 0, "Why?", &(struct conclusion){.sentence = "First."});
+    store_answered_run(progress, 1, "How?",
+                       &(struct conclusion){.entry_question = "What is lost?",
+                                            .sentence = "Second.",
+                                            .fix = "Set `save`."});
+    assert_page_has(progress, "## Why? · Mina\n\n- **Answer**: First.\n\n", true);
+    assert_page_has(progress,
+                    "## How? · Mina\n\n- **Answer**: (What is lost?) Second.\n"
+                    "- **Fix**: Set `save`.\n- **Steps**: `outage '#" LESSON "&step=settings'`\n\n"
+                    "- We tried: RDB and AOF / AOF / None → 5 lost\n",
+                    true);
+
+    char name[64];
+    struct saved_attempt second = attempt_of(LESSON, NOW + 1);
+    second.meeting_ms = NOW;
+    retro_run_name(&(struct retro){.progress = progress, .path = "m.md"}, &second, true, name,
+                   sizeof name);
+    assert_string_equal(name, "m-" LESSON "-2.lab");
+    progress_close(progress);
+    place_remove(&place);
+}
+
+static void steps_are_included_only_if_no_link_opens_them(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct progress *progress = open_good(&place);
+    struct conclusion conclusion = {.parts = {"Which?", "5/s", "Option\nAOF\n", "Use the AOF."},
+                                    .column_count = 1,
+                                    .settings = "#AOF\n|appendonly yes\n=conf\n"};
+    store_answered_run(progress, 0, "", &conclusion);
+    assert_page_has(progress, "- **Answer**: Use the AOF.\n", true);
+    assert_page_has(progress, "```conf\nappendonly yes\n", true);
+
+    text_add(&TEXT(conclusion.sentence), "Writes are lost.");
+    text_add(&TEXT(conclusion.warning), "Do not restart.");
+    text_add(&TEXT(conclusion.steps_address), "#a&b");
+    store_answered_run(progress, 0, "", &conclusion);
+    assert_page_has(progress, "- **Watch out**: Do not restart.\n- **Steps**: `outage '#a&b'`",
+                    true);
+    assert_page_has(progress, "appendonly", false);
+
+    const struct saved_attempt attempt = attempt_of(LESSON, NOW);
+    conclusion_store_numbers(progress, &attempt, 0,
+                             &(struct conclusion_numbers){.changes = " rate=5"}, NOW);
+    assert_page_has(progress, "- **With our numbers**: Use the AOF.\n", true);
     progress_close(progress);
     place_remove(&place);
 }
@@ -266,6 +347,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_meeting_becomes_a_page),
+        cmocka_unit_test(each_run_of_a_lesson_has_its_own_question_and_files),
+        cmocka_unit_test(steps_are_included_only_if_no_link_opens_them),
         cmocka_unit_test(a_half_done_meeting_is_found_with_its_agenda),
         cmocka_unit_test(what_a_meeting_kept_last_is_known),
         cmocka_unit_test(a_watched_run_is_kept_whole),

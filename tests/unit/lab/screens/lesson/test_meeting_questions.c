@@ -9,7 +9,7 @@
 #include "lab/screens/lesson/meeting/planner.h"
 
 #define REDIS_QUESTION    "Redis는 장애가 나면 데이터가 날아가지 않나요?"
-#define MAX_SUMMARY_LINES 150
+#define MAX_SUMMARY_LINES 120
 #define MAX_CLICKS        28
 
 static const char group_questions[] = "1. " REDIS_QUESTION "\n"
@@ -68,21 +68,17 @@ static void assert_summary_has_answers(const struct where *location)
                      0);
     text_printf(&TEXT(path), "%s/summary.md", location->folder);
     char *page = read_whole(path);
-    assert_contains(page, "## " REDIS_QUESTION "\n\n**결론** ");
-    assert_contains(page, "## Keep-Alive 헤더란 무엇인가요?\n\n**정의** ");
-    assert_contains(page,
-                    "\ndocker compose exec redis redis-cli --askpass CONFIG SET appendonly yes\n");
-    assert_int_equal(count_occurrences(page, "**설정** "), MEETING_LESSONS);
-    assert_int_equal(count_occurrences(page, "- 결과: **"), MEETING_LESSONS);
-    assert_int_equal(count_occurrences(page, "- 다음에 공부할 것: "), MEETING_LESSONS);
-    assert_contains(page, "Spring 기본 설정은 3,500명이 한계");
-    assert_contains(page, "HTTP/1.1은 기본으로 연결을 재사용하므로");
-    assert_contains(page, "Tomcat과 별도의 풀");
-    assert_int_equal(count_occurrences(page, "\n| --- |"), MEETING_LESSONS);
-    assert_int_equal(count_occurrences(page, "- 예측("), 3 * MEETING_LESSONS);
+    assert_contains(page, "## " REDIS_QUESTION "\n\n- **결론**: ");
+    assert_contains(page, "## Keep-Alive 헤더란 무엇인가요?\n\n- **정의**: ");
+    assert_contains(page, "appendonly yes");
+    assert_contains(page, "`outage '#explore=persistence&step=settings&v=");
+    assert_contains(page, "2,300명");
+    static const char *const in_each_topic[] = {"- **해결책**: ", "- **적용 방법**: ", "\n| --- |",
+                                                "- 결과: **",     "- 예측: A: ",       " · C: ",
+                                                "- 다음 학습: "};
+    for (size_t i = 0; i < sizeof in_each_topic / sizeof *in_each_topic; i++)
+        assert_int_equal(count_occurrences(page, in_each_topic[i]), MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- C: Sentinel 설정을"), 1);
-    assert_int_equal(count_occurrences(page, "\n## 설정: "), MEETING_LESSONS);
-    *strstr(page, "\n## 설정: ") = 0; /* The code is an appendix to the notes. */
     assert_in_range(count_occurrences(page, "\n"), 1, MAX_SUMMARY_LINES);
     free(page);
 }
@@ -115,7 +111,9 @@ static void four_pasted_questions_are_answered(void **state)
     lab = start_with_progress(&location, LANGUAGE_KO);
     type(lab, "gry");
     assert_fits_everywhere(lab);
-    assert_contains(host.copied, "[1] " REDIS_QUESTION "\n결론: 모든 쓰기를 기록하는 AOF를");
+    assert_contains(host.copied, "[1] " REDIS_QUESTION "\n결론: ");
+    assert_contains(host.copied, "appendonly yes");
+    assert_in_range(count_occurrences(host.copied, "\n"), 1, MAX_SUMMARY_LINES);
     assert_contains(meeting_of(&lab->model)->takeaways[2], "Sentinel");
     kill_lab(lab);
     place_remove(&location);
@@ -316,8 +314,8 @@ static void a_weak_match_is_discussed_beside_its_related_question(void **state)
     hurry_to(lab, &summary_screen);
     assert_shows(lab, "Related question:");
     char *page = write_summary(&location, "summary.md");
-    assert_contains(page, "**Asked by** Mina\n");
-    assert_contains(page, "**Related question** ");
+    assert_contains(page, " · Mina\n");
+    assert_contains(page, "**Related question**: ");
     assert_null(strstr(page, "**Answer**"));
     free(page);
     press(lab, KEY_CODE_ESCAPE);
@@ -366,7 +364,7 @@ static void a_table_is_finished_after_a_restart(void **state)
     assert_contains(host.copied, "Answer: The Keep-Alive header says");
     kill_lab(lab);
     page = write_summary(&location, "late.md");
-    assert_contains(page, "**Answer** ");
+    assert_contains(page, "**Answer**: ");
     assert_null(strstr(page, "The answer is missing"));
     free(page);
     place_remove(&location);
@@ -419,7 +417,7 @@ static void each_question_is_answered_and_resumed(void **state)
     char *page = write_summary(&location, "summary.md");
     assert_contains(page, "- Questions: 4\n");
     assert_contains(page,
-                    "## Redis Pub/Sub, RabbitMQ or Kafka between chat servers?\n\n**Answer**");
+                    "## Redis Pub/Sub, RabbitMQ or Kafka between chat servers?\n\n- **Answer**");
     assert_int_equal(count_occurrences(page, "\n| --- |"), 2);
     free(page);
     place_remove(&location);
@@ -452,7 +450,7 @@ static void a_guess_of_one_is_singular(void **state)
     hurry_to(lab, &conclusion_screen);
     kill_lab(lab);
     char *page = write_summary(&location, "summary.md");
-    assert_contains(page, "- Guess by A: 1 order\n- Guess by B: 2 orders\n");
+    assert_contains(page, "- Guesses: A: 1 order · B: 2 orders");
     free(page);
     place_remove(&location);
 }

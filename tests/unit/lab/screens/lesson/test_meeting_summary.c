@@ -9,6 +9,8 @@
 #include <signal.h>
 #include <sys/resource.h>
 
+#include "lab/page_bridge.h"
+
 static struct lab *play_one_question(const struct where *location)
 {
     struct lab *lab = begin_meeting(location, "01-plug");
@@ -204,6 +206,28 @@ static void the_retro_keeps_the_choices_of_a_retired_question(void **state)
     place_remove(&location);
 }
 
+static void a_link_opens_the_steps_for_a_reader_who_missed_the_meeting(void **state)
+{
+    (void)state;
+    struct where location = place_make();
+    struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
+    location_go(&lab->model, "#21-idempotency&step=settings");
+    assert_string_equal(lab->model.screen->name, "work");
+    assert_shows(lab, "Idempotency-Key");
+    assert_fits_everywhere(lab);
+    assert_false(home_of(&lab->model)->done[flow_lesson_index(&lab->model)]);
+    assert_false(progress_standing(lab->model.progress, "21-idempotency", &(struct standing){0}));
+
+    location_go(&lab->model, "#explore=keep-alive&step=settings");
+    assert_hides(lab, "save as Markdown");
+    while (update_work(&lab->model))
+        continue;
+    assert_shows(lab, "On, 15 s idle limit: Calls between");
+    assert_shows(lab, "save as Markdown");
+    kill_lab(lab);
+    place_remove(&location);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -212,6 +236,7 @@ int main(void)
         cmocka_unit_test(a_meeting_moves_to_another_machine_as_text),
         cmocka_unit_test(a_replaced_question_is_not_confused_with_its_successor),
         cmocka_unit_test(the_retro_keeps_the_choices_of_a_retired_question),
+        cmocka_unit_test(a_link_opens_the_steps_for_a_reader_who_missed_the_meeting),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
