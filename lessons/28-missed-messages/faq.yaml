@@ -1,0 +1,67 @@
+- id: gap
+  act: reconnect
+  option: id-and-gap-detection
+  en:
+    question: "Why are stored chat messages missing even after a reconnect?"
+    conclusion: "If a newer message arrives after some were missed, the client's latest ID moves past the gap, so fetching after that ID never finds them."
+    fix: "Number each room's messages consecutively, and fetch after the last contiguous number when one is skipped, on connecting and on a timer."
+    words: "gap in conversation, gap detection, missing in the middle, in the database but not shown, skipped messages, last message ID, detect missing messages, hole in chat"
+  ko:
+    question: "저장된 채팅 메시지가 왜 재접속해도 중간에 빠져 있나요?"
+    conclusion: "메시지를 놓친 뒤 새 메시지를 받으면 마지막 ID가 누락 구간을 지나치므로, 그 ID 이후만 조회해서는 빠진 메시지를 찾지 못합니다."
+    fix: "방마다 연속된 순번을 매기고, 번호가 건너뛸 때와 접속할 때, 그리고 주기적으로 마지막 연속 순번 이후를 조회합니다."
+    words: "대화 중간 누락, 누락 감지, 갭 감지, DB에는 있는데 안 보임, 메시지 건너뜀, 마지막 메시지 ID, 빠진 메시지 찾기, 채팅 구멍"
+
+- id: message-order
+  act: reconnect
+  option: id-and-gap-detection
+  en:
+    question: "How do I keep a chat room's messages in order?"
+    conclusion: "Messages that a client fetches late arrive after newer ones, so it must sort by a sequence number per room, which also reveals gaps."
+    fix: "Number each message with `UPDATE rooms SET seq = seq + 1` in its transaction, because `AUTO_INCREMENT` has holes."
+    words: "chat message order, sequence number per room, chat out of order, sort messages, ordering in a room, consecutive numbers, arrival order, jumbled chat"
+  ko:
+    question: "채팅방의 메시지 순서는 어떻게 보장하나요?"
+    conclusion: "뒤늦게 조회한 메시지는 새 메시지보다 나중에 도착하므로 방별 순번으로 정렬해야 하며, 이 순번으로 누락도 알 수 있습니다."
+    fix: "`AUTO_INCREMENT`에는 빈 번호가 생기므로, 메시지를 저장하는 트랜잭션에서 `UPDATE rooms SET seq = seq + 1`로 순번을 매깁니다."
+    words: "채팅 순서 보장, 방별 시퀀스, 채팅 순서 뒤바뀜, 메시지 정렬, 방 안의 순서, 연속 순번, 도착 순서, 대화 순서 꼬임"
+
+- id: other-server
+  act: other-server
+  en:
+    question: "Must a client reconnect to the same chat server to catch up?"
+    conclusion: "The client knows its latest message ID and the database has every message, so any server can return what the client missed."
+    fix: "Store each message before publishing it, and let the client send its latest ID whenever it connects."
+    words: "reconnect to another server, chat server dies, different instance, resume conversation, source of truth, who tracks the position, same server needed, chat server never returns"
+  ko:
+    question: "다른 채팅 서버에 재접속해도 놓친 메시지를 받을 수 있나요?"
+    conclusion: "마지막 메시지 ID는 클라이언트가 알고 메시지는 모두 DB에 있으므로, 어느 서버에 접속해도 놓친 메시지를 받을 수 있습니다."
+    fix: "메시지를 저장한 뒤에 발행하고, 클라이언트가 접속할 때마다 마지막 ID를 보내게 합니다."
+    words: "다른 서버로 재접속, 채팅 서버가 죽으면, 다른 인스턴스, 대화 이어받기, 원본 저장소, 수신 위치, 같은 서버에 붙어야, 채팅 서버 교체"
+
+- id: duplicate
+  act: second-copy
+  option: id-and-gap-detection
+  en:
+    question: "Why does a chat message appear twice?"
+    conclusion: "A sender cannot tell a lost message from a late acknowledgment, so it resends, and the server stores the copy under a new ID."
+    fix: "Create a client message ID once, keep it in every resend, and reject copies with `UNIQUE (room, client_id)`."
+    words: "duplicate chat message, shown twice, resend, client message ID, late ack, chat exactly once, deduplicate messages, sent once"
+  ko:
+    question: "같은 채팅 메시지가 왜 두 번 보이나요?"
+    conclusion: "보낸 쪽은 메시지 유실과 늦은 응답을 구별할 수 없어 재전송하고, 서버는 이를 새 ID로 한 번 더 저장합니다."
+    fix: "클라이언트 메시지 ID를 한 번 만들어 재전송에도 그대로 쓰고, `UNIQUE (room, client_id)`로 중복을 거릅니다."
+    words: "채팅 중복, 두 번 표시, 재전송, 클라이언트 메시지 ID, 늦은 ack, 채팅 정확히 한 번, 메시지 중복 제거, 한 번 보냈는데"
+
+- id: delivered
+  act: second-copy
+  en:
+    question: "Does an acknowledgment mean that a chat message was delivered?"
+    conclusion: "The server's acknowledgment proves only that the message is stored, because a server can die between the commit and the publish."
+    fix: "Show a message as delivered only after a receipt from the recipient's app, not after an acknowledgment or a push provider's 200."
+    words: "delivery receipt, sent or delivered, check mark, ack meaning, recipient got it, push returned 200, delivered status, confirm delivery"
+  ko:
+    question: "전송 성공 응답을 받으면 상대에게 메시지가 전달된 것인가요?"
+    conclusion: "서버가 커밋과 발행 사이에 죽을 수도 있으므로, 성공 응답은 메시지가 저장됐다는 것만 보장합니다."
+    fix: "서버의 응답이나 푸시 서비스의 200이 아니라, 상대 앱의 수신 확인을 받은 뒤에만 전달됨으로 표시합니다."
+    words: "수신 확인, 전송과 전달 차이, 체크 표시, ack 의미, 상대가 받았는지, 푸시 200, 전달 완료 상태, 도착 확인"
