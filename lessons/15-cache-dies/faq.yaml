@@ -1,6 +1,7 @@
 - id: stampede
   act: one-key
   option: single-flight
+  table: cache-dies/main
   en:
     question: "What is a cache stampede, and how do I prevent it?"
     conclusion: "When a popular key expires, every request runs the same query until the first result is cached, and this cache stampede overloads the database."
@@ -41,6 +42,7 @@
 - id: larger-pool
   act: one-key
   option: single-flight
+  table: cache-dies/main
   en:
     question: "Does a larger connection pool help an overloaded database?"
     conclusion: "More connections add no CPU, so each query takes longer, and during a cache stampede a larger pool makes the slowest request even slower."

@@ -14,28 +14,30 @@
 
 - id: pool-exhausted
   act: after
+  table: ten-connections/main
   en:
     question: "Why does the connection pool run out while the database is idle?"
     conclusion: "Requests keep their connections while they wait for something else, such as a slow API, so the hold time grows and exhausts the pool without loading the database."
-    fix: "Call other services outside transactions, set `spring.jpa.open-in-view: false`, and alert on `hikaricp_connections_pending`."
+    fix: "Before you enlarge the pool, call other services outside transactions, and set `spring.jpa.open-in-view: false`."
     words: "pool exhaustion, Connection is not available, HikariPool timeout, out of connections, slow external API, API call inside a transaction, idle database, pending connections"
   ko:
     question: "DB는 한가한데 왜 커넥션 풀이 고갈되나요?"
     conclusion: "요청이 느린 외부 API 등을 기다리는 동안에도 커넥션을 잡고 있으면, 점유 시간이 늘어 DB에 부하가 없어도 풀이 고갈됩니다."
-    fix: "외부 호출은 트랜잭션 밖에서 하고, `spring.jpa.open-in-view: false`를 설정하며, `hikaricp_connections_pending`에 알림을 겁니다."
+    fix: "풀을 늘리기 전에 외부 호출을 트랜잭션 밖으로 옮기고, `spring.jpa.open-in-view: false`를 설정합니다."
     words: "커넥션 풀 고갈, 커넥션 부족, 히카리 타임아웃, 풀이 마름, 외부 API 지연, 트랜잭션 안에서 외부 호출, DB는 한가함, 커넥션 대기"
 
 - id: open-in-view
   act: after
+  table: ten-connections/main
   en:
     question: "What is open-in-view (OSIV), and should I turn it off?"
     conclusion: "Open-in-view keeps the JPA session and its connection until the request ends, so even slow work after the commit can exhaust the pool."
-    fix: "Set `spring.jpa.open-in-view: false`, so that the commit returns the connection."
+    fix: "Set `spring.jpa.open-in-view: false`, so that the commit returns the connection, and load lazy associations inside the transaction."
     words: "OSIV, open session in view, open-in-view, connection held after commit, when is the connection returned, EntityManager lifetime, controller holds connection, connection not released"
   ko:
     question: "OSIV(open-in-view)는 무엇이고 꺼야 하나요?"
     conclusion: "OSIV는 요청이 끝날 때까지 JPA 세션과 커넥션을 유지하므로, 커밋 뒤의 느린 작업만으로도 풀이 고갈될 수 있습니다."
-    fix: "`spring.jpa.open-in-view: false`로 설정해 커밋할 때 커넥션이 반환되게 합니다."
+    fix: "`spring.jpa.open-in-view: false`로 설정해 커밋할 때 커넥션이 반환되게 하고, 지연 로딩은 트랜잭션 안에서 끝냅니다."
     words: "OSIV, 오픈 세션 인 뷰, open-in-view, 커밋 후에도 커넥션 점유, 커넥션 반환 시점, 영속성 컨텍스트 유지, 컨트롤러까지 커넥션, 반납 안 됨"
 
 - id: borrow-time

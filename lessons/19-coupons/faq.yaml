@@ -1,6 +1,7 @@
 - id: oversell
   act: stock
   option: atomic-update
+  table: coupon-locks/main
   en:
     question: "How do I stop concurrent requests from overselling limited stock?"
     conclusion: "Requests that read the stock before another one commits overwrite each other's updates, so more is sold than exists, without any error."
@@ -29,6 +30,7 @@
 - id: optimistic-pessimistic
   act: stock
   option: for-update
+  table: coupon-locks/main
   en:
     question: "Should I use an optimistic or a pessimistic lock?"
     conclusion: "A pessimistic lock makes other writers wait until the commit, whereas an optimistic lock fails all but one of them, so it suits only rows that rarely conflict."
@@ -43,6 +45,7 @@
 - id: version-conflicts
   act: stock
   option: optimistic-retry
+  table: coupon-locks/main
   en:
     question: "Why do so many requests fail with an optimistic lock?"
     conclusion: "Of all requests that read the same `@Version`, only one can commit, so most requests for a contended row fail unless they are retried."
@@ -57,6 +60,7 @@
 - id: two-servers
   act: scale-out
   option: atomic-update
+  table: coupon-locks/main
   en:
     question: "Does a Java lock still work with several servers?"
     conclusion: "Each JVM has its own lock, so requests on different servers still read the same value and overwrite each other's updates."

@@ -1,6 +1,7 @@
 - id: boundary-burst
   act: window
   option: token-bucket
+  table: rate-limit/main
   en:
     question: "Why does a fixed window let twice the limit through?"
     conclusion: "A fixed window forgets every request when it ends, so a burst across the boundary spends the budgets of two windows at once."
@@ -15,6 +16,7 @@
 - id: algorithms
   act: window
   option: token-bucket
+  table: rate-limit/main
   en:
     question: "Which rate limiting algorithm should I choose?"
     conclusion: "They differ in when the budget returns: a fixed window returns it at once, a token bucket refills it steadily, and a sliding window frees it as requests age."
@@ -29,6 +31,7 @@
 - id: buckets
   act: window
   option: token-bucket
+  table: rate-limit/main
   en:
     question: "How do a token bucket and a leaky bucket differ?"
     conclusion: "A token bucket passes a burst at once and refills steadily, whereas a leaky bucket queues requests and forwards them steadily, so users wait behind a burst."

@@ -1,6 +1,7 @@
 - id: gap
   act: reconnect
   option: id-and-gap-detection
+  table: missed-messages/main
   en:
     question: "Why are stored chat messages missing even after a reconnect?"
     conclusion: "If a newer message arrives after some were missed, the client's latest ID moves past the gap, so fetching after that ID never finds them."
@@ -11,6 +12,21 @@
     conclusion: "메시지를 놓친 뒤 새 메시지를 받으면 마지막 ID가 누락 구간을 지나치므로, 그 ID 이후만 조회해서는 빠진 메시지를 찾지 못합니다."
     fix: "방마다 연속된 순번을 매기고, 번호가 건너뛸 때와 접속할 때, 그리고 주기적으로 마지막 연속 순번 이후를 조회합니다."
     words: "대화 중간 누락, 누락 감지, 갭 감지, DB에는 있는데 안 보임, 메시지 건너뜀, 마지막 메시지 ID, 빠진 메시지 찾기, 채팅 구멍"
+
+- id: exactly-once
+  act: reconnect
+  option: id-and-gap-detection
+  table: missed-messages/main
+  en:
+    question: "What does a chat need to show every message exactly once?"
+    conclusion: "Pub/Sub outages leave gaps and resends create duplicates, so a chat needs both stored, numbered messages and an ID that identifies each resend."
+    fix: "Let clients fetch the numbers that they lack and resend until acknowledged, and reject copies with `UNIQUE (room, client_id)`."
+    words: "chat exactly once, reliable chat, no loss and no duplicates, chat delivery guarantee, messenger reliability, every message once, lossless chat, reliable messaging design"
+  ko:
+    question: "채팅 메시지를 누락도 중복도 없이 전달하려면 무엇이 필요한가요?"
+    conclusion: "Pub/Sub 장애는 누락을, 재전송은 중복을 만들므로, 순번을 매겨 저장한 메시지와 재전송을 식별할 ID가 모두 필요합니다."
+    fix: "클라이언트는 빠진 순번을 조회하고 성공 응답을 받을 때까지 재전송하며, 서버는 `UNIQUE (room, client_id)`로 중복을 거릅니다."
+    words: "채팅 정확히 한 번, 채팅 신뢰성, 유실과 중복 없이, 채팅 전달 보장, 메신저 설계, 한 번씩만, 무손실 채팅, 빠짐없이 전달"
 
 - id: message-order
   act: reconnect
@@ -42,16 +58,17 @@
 - id: duplicate
   act: second-copy
   option: id-and-gap-detection
+  table: missed-messages/main
   en:
     question: "Why does a chat message appear twice?"
     conclusion: "A sender cannot tell a lost message from a late acknowledgment, so it resends, and the server stores the copy under a new ID."
     fix: "Create a client message ID once, keep it in every resend, and reject copies with `UNIQUE (room, client_id)`."
-    words: "duplicate chat message, shown twice, resend, client message ID, late ack, chat exactly once, deduplicate messages, sent once"
+    words: "duplicate chat message, shown twice, resend, client message ID, late ack, repeated bubble, deduplicate messages, sent once"
   ko:
     question: "같은 채팅 메시지가 왜 두 번 보이나요?"
     conclusion: "보낸 쪽은 메시지 유실과 늦은 응답을 구별할 수 없어 재전송하고, 서버는 이를 새 ID로 한 번 더 저장합니다."
     fix: "클라이언트 메시지 ID를 한 번 만들어 재전송에도 그대로 쓰고, `UNIQUE (room, client_id)`로 중복을 거릅니다."
-    words: "채팅 중복, 두 번 표시, 재전송, 클라이언트 메시지 ID, 늦은 ack, 채팅 정확히 한 번, 메시지 중복 제거, 한 번 보냈는데"
+    words: "채팅 중복, 두 번 표시, 재전송, 클라이언트 메시지 ID, 늦은 ack, 말풍선 두 개, 메시지 중복 제거, 한 번 보냈는데"
 
 - id: delivered
   act: second-copy

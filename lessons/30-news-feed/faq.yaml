@@ -1,6 +1,7 @@
 - id: celebrity
   act: star
   option: pull-celebrities
+  table: news-feed/main
   en:
     question: "How should a feed handle an author with very many followers?"
     conclusion: "Pushing costs one write per follower, so a celebrity's post occupies a consumer for a long time and delays the ordinary posts behind it."
@@ -28,6 +29,7 @@
 
 - id: when-pull
   act: bots
+  table: news-feed/main
   en:
     question: "When is it cheaper to build a feed on read?"
     conclusion: "Fan-out on read builds only the feeds that somebody opens, so it costs far less when posts are frequent and reads are rare."

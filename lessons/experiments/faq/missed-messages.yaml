@@ -1,5 +1,6 @@
 - id: offline
   tour: missed-messages
+  table: missed-messages/main
   en:
     question: "How does a client get the messages sent while it was offline?"
     conclusion: "Pub/Sub reaches only current subscribers and keeps nothing, so a client that was offline must fetch the missed messages from a database."

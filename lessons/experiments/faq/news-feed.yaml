@@ -1,5 +1,6 @@
 - id: push-or-pull
   tour: news-feed
+  table: news-feed/main
   en:
     question: "Should a news feed be built on write or on read?"
     conclusion: "Fan-out on write (push) costs one write per follower for each post, whereas fan-out on read (pull) costs one lookup per followed author for each read."
