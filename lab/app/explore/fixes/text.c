@@ -104,7 +104,7 @@ void fixes_append_heading(struct text *to, const struct explore *explore, enum l
     char time[32] = "";
     text_add_decimal(&TEXT(time), (int64_t)(fixes_get_time_ns(explore) / MS_NS), 3);
     if (fixes_are_listed(explore))
-        text_printf(to, tr(language, "Fixes at %s s", "%s초의 대응책"), time);
+        text_printf(to, tr(language, "Fixes at %s s", "%s초 시점의 대응책"), time);
     else
         text_printf(to, tr(language, "Your choice at %s s", "%s초에 선택한 대응"), time);
 }
