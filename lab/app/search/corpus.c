@@ -3,43 +3,13 @@
 
 #include <string.h>
 
+#include "lab/app/search/terms.h"
 #include "lab/course/lesson/annotations.h"
 
 #define WEIGHT_TITLE         3.0f
 #define WEIGHT_KEYWORD       2.0f
 #define WEIGHT_PROSE         1.0f
 #define WEIGHT_RELATED_TOPIC 0.7f
-
-static const struct {
-    const char *names, *lessons;
-} topic_synonyms[] = {
-#define TOPIC(names, lessons, ...) {names, lessons},
-#define SHOWN                      TOPIC
-#define MISSING(...)
-#include "lab/app/search/topics.def"
-#undef TOPIC
-#undef SHOWN
-#undef MISSING
-};
-
-static const struct {
-    const char *lesson;
-    struct words words;
-} vocabularies[] = {
-#define VOCABULARY(lesson, en, ko) {lesson, {{en, ko}}},
-#include "lab/app/search/vocabulary.def"
-#undef VOCABULARY
-};
-
-static const struct {
-    const char *experiment, *question, *lesson;
-    struct words words;
-} answer_vocabularies[] = {
-#define ANSWER_VOCABULARY(experiment, question, lesson, en, ko)                                    \
-    {experiment, question, lesson, {{en, ko}}},
-#include "lab/app/search/answer_vocabulary.def"
-#undef ANSWER_VOCABULARY
-};
 
 static void visit_label(const struct corpus_visitor *visitor, const char *text, float weight)
 {
@@ -58,16 +28,14 @@ static const char *skip_lesson_number(const struct lesson *lesson)
     return lesson->id + strspn(lesson->id, "0123456789-");
 }
 
-static void visit_topic_synonyms(const struct corpus_visitor *visitor, const struct lesson *lesson)
+static void visit_term_synonyms(const struct corpus_visitor *visitor, const char *list,
+                                float weight)
 {
-    for (size_t i = 0; i < sizeof topic_synonyms / sizeof *topic_synonyms; i++) {
-        const char *list = topic_synonyms[i].lessons;
-        float weight = WEIGHT_KEYWORD;
-        for (char id[sizeof lesson->id]; text_list_next(&list, id, sizeof id);) {
-            if (strcmp(id, skip_lesson_number(lesson)) == 0)
-                visit_label(visitor, topic_synonyms[i].names, weight);
-            weight = WEIGHT_RELATED_TOPIC;
-        }
+    for (char name[SEARCH_NAME_BYTES]; search_terms_next_name(&list, name);) {
+        const struct search_entry *term = search_terms_find_term(name);
+        /* A term with a note is not taught, and its names are not synonyms. */
+        if (term && !term->words.in[LANGUAGE_EN][0])
+            visit_label(visitor, term->term, weight);
     }
 }
 
@@ -80,16 +48,19 @@ void corpus_visit_lesson_keywords(const struct corpus_visitor *visitor, const st
     visit_label(visitor, text->front[FRONT_TEASER].words, WEIGHT_PROSE);
     for (uint32_t i = 0; (term = lesson_annotation(text, ANNOTATION_TERM, STEP_WORK, 0, i)); i++)
         visit_label(visitor, term->text, WEIGHT_KEYWORD);
-    for (size_t i = 0; i < sizeof vocabularies / sizeof *vocabularies; i++)
-        if (strcmp(vocabularies[i].lesson, skip_lesson_number(lesson)) == 0)
-            visit_label(visitor, vocabularies[i].words.in[visitor->language], WEIGHT_KEYWORD);
-    for (size_t i = 0; i < sizeof answer_vocabularies / sizeof *answer_vocabularies; i++)
-        if (strcmp(answer_vocabularies[i].lesson, skip_lesson_number(lesson)) == 0)
-            visit_label(visitor, answer_vocabularies[i].words.in[visitor->language],
-                        WEIGHT_KEYWORD);
-    /* A topic has its names of both languages in one list. */
-    if (visitor->language == LANGUAGE_EN)
-        visit_topic_synonyms(visitor, lesson);
+
+    const struct search_terms *terms = search_terms_get();
+    for (uint32_t i = 0; i < terms->count; i++) {
+        const struct search_entry *entry = &terms->entries[i];
+        if (strcmp(entry->lesson, skip_lesson_number(lesson)) != 0)
+            continue;
+        visit_label(visitor, entry->words.in[visitor->language], WEIGHT_KEYWORD);
+        /* A term has its names of both languages in one list. */
+        if (visitor->language == LANGUAGE_EN) {
+            visit_term_synonyms(visitor, entry->terms, WEIGHT_KEYWORD);
+            visit_term_synonyms(visitor, entry->related, WEIGHT_RELATED_TOPIC);
+        }
+    }
 }
 
 void corpus_visit_lesson_prose(const struct corpus_visitor *visitor, const struct lesson *lesson)
@@ -140,13 +111,22 @@ void corpus_visit_answer_notes(const struct corpus_visitor *visitor, const struc
         visit_sentences(visitor, table->caveats[i].in[visitor->language], WEIGHT_PROSE);
 }
 
+static void visit_experiment_words(const struct corpus_visitor *visitor,
+                                   const struct experiment *experiment, const char *question)
+{
+    const struct search_terms *terms = search_terms_get();
+    for (uint32_t i = 0; i < terms->count; i++) {
+        const struct search_entry *entry = &terms->entries[i];
+        if (strcmp(entry->experiment, experiment->name) == 0 &&
+            strcmp(entry->question, question) == 0)
+            visit_label(visitor, entry->words.in[visitor->language], WEIGHT_TITLE);
+    }
+}
+
 void corpus_visit_answer_vocabulary(const struct corpus_visitor *visitor,
                                     const struct experiment *experiment, int question)
 {
-    for (size_t i = 0; i < sizeof answer_vocabularies / sizeof *answer_vocabularies; i++)
-        if (strcmp(answer_vocabularies[i].experiment, experiment->name) == 0 &&
-            strcmp(answer_vocabularies[i].question, questions_get_name(experiment, question)) == 0)
-            visit_label(visitor, answer_vocabularies[i].words.in[visitor->language], WEIGHT_TITLE);
+    visit_experiment_words(visitor, experiment, questions_get_name(experiment, question));
 }
 
 static void visit_setting(const struct corpus_visitor *visitor,
@@ -162,6 +142,7 @@ void corpus_visit_experiment_keywords(const struct corpus_visitor *visitor,
                                       const struct experiment *experiment)
 {
     visit_label(visitor, experiment->title.in[visitor->language], WEIGHT_TITLE);
+    visit_experiment_words(visitor, experiment, "");
     for (int i = 0; i < experiment->control_count; i++)
         visit_setting(visitor, &experiment->controls[i], UINT32_MAX);
     for (int i = 0; i < experiment->action_count; i++)

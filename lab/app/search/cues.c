@@ -1,23 +1,15 @@
 /* Normalizes a question and the phrases of a cue alike, and compares them. See cues.h. */
 #include "lab/app/search/cues.h"
 
-#include <assert.h>
 #include <string.h>
 
+#include "lab/app/search/terms.h"
 #include "lab/app/search/tokens.h"
 #include "sim/engine/ascii.h"
 
 #define HANGUL_FIRST  0xac00
 #define HANGUL_FINALS 28
 #define HANGUL_VOWELS 21
-
-static const struct {
-    const char *name, *term;
-} cue_concepts[] = {
-#define CONCEPT(name, term) {"$" #name, term},
-#include "lab/app/search/concepts.def"
-#undef CONCEPT
-};
 
 static void cues_append_letter(struct cue_text *to, unsigned letter)
 {
@@ -128,26 +120,52 @@ static uint64_t cues_match_phrase(const struct cue_text *text, const char *sourc
     if (!cues_may_match(text, source, length))
         return 0;
     cues_read_text(&phrase, source, length);
-    assert(phrase.word_count > 0);
+    if (!phrase.word_count)
+        return 0;
     for (unsigned i = 0; i < text->letter_count; i++)
         if (text->letters[i] == phrase.letters[0])
             words |= cues_match_at(text, i, &phrase);
     return words;
 }
 
+/* Returns the index of `$name` among the shared entries, or UINT32_MAX. */
+static uint32_t cues_find_concept(const char *name, size_t length)
+{
+    const struct search_terms *shared = search_terms_get_shared();
+    while (name[length - 1] == ' ' || name[length - 1] == '\n')
+        length--;
+
+    for (uint32_t i = 0; length > 1 && i < shared->count && i < CUE_CONCEPTS; i++) {
+        const char *concept = shared->entries[i].concept;
+        if (strncmp(concept, name + 1, length - 1) == 0 && !concept[length - 1])
+            return i;
+    }
+    return UINT32_MAX;
+}
+
 static uint64_t cues_match_concept(const struct cue_text *text, const char *name, size_t length)
 {
-    for (size_t i = 0; i < sizeof cue_concepts / sizeof *cue_concepts; i++)
-        if (strncmp(cue_concepts[i].name, name, length) == 0 && !cue_concepts[i].name[length])
-            return text->concepts[i];
-    assert(false); /* concepts.def has every concept that a cue names. */
-    return 0;
+    uint32_t index = cues_find_concept(name, length);
+    return index < CUE_CONCEPTS ? text->concepts[index] : 0;
+}
+
+const char *cues_find_mistake(const char *cues, uint32_t entry_count)
+{
+    while (*(cues += strspn(cues, "|+, \n"))) {
+        size_t length = strcspn(cues, "|+,");
+        struct cue_text phrase;
+        cues_read_text(&phrase, cues, length);
+        if (!phrase.word_count || (*cues == '$' && cues_find_concept(cues, length) >= entry_count))
+            return cues;
+        cues += length;
+    }
+    return NULL;
 }
 
 uint64_t cues_match(const struct cue_text *text, const char *cues)
 {
     uint64_t matched = 0, cue = 0, term = 0;
-    while (*(cues += strspn(cues, "|+, "))) {
+    while (*(cues += strspn(cues, "|+, \n"))) {
         size_t length = strcspn(cues, "|+,");
         term |= *cues == '$' ? cues_match_concept(text, cues, length)
                              : cues_match_phrase(text, cues, length);
@@ -171,13 +189,13 @@ uint64_t cues_match(const struct cue_text *text, const char *cues)
 
 void cues_read_question(struct cue_text *to, const char *question)
 {
-    _Static_assert(sizeof cue_concepts / sizeof *cue_concepts <= CUE_CONCEPTS, "all concepts fit");
+    const struct search_terms *shared = search_terms_get_shared();
     memset(to, 0, sizeof *to);
     to->source = question;
     cues_read_text(to, question, strlen(question));
     for (unsigned i = 0; i < to->word_count; i++)
         if (!ascii_is_alnum(*to->words[i].start) && to->words[i].length > strlen("레디스"))
             to->compounds |= UINT64_C(1) << i;
-    for (size_t i = 0; i < sizeof cue_concepts / sizeof *cue_concepts; i++)
-        to->concepts[i] = cues_match(to, cue_concepts[i].term);
+    for (uint32_t i = 0; i < shared->count && i < CUE_CONCEPTS; i++)
+        to->concepts[i] = cues_match(to, shared->entries[i].cues);
 }

@@ -2,7 +2,7 @@
  * Matches a question against cues, which are boolean patterns of phrases in English and Korean.
  *
  * In "$redis+restart|재시작, RDB", a comma separates two cues, `+` joins the terms that must all
- * occur, in any order, and `|` separates a term's alternatives. `$name` is a term of concepts.def.
+ * occur, in any order, and `|` separates a term's alternatives. `$name` is a shared concept.
  * Case, punctuation, spacing and English inflection are ignored. A Korean phrase is a stem, which
  * may be conjugated or followed by anything, and may have a particle where it has a space.
  */
@@ -14,7 +14,7 @@
 
 #define CUE_WORDS    64 /* Later words are ignored, so a set of words fits into 64 bits. */
 #define CUE_LETTERS  512
-#define CUE_CONCEPTS 64
+#define CUE_CONCEPTS 256 /* Concepts must be among this many first entries of the shared file. */
 
 struct cue_text {
     uint16_t letters[CUE_LETTERS]; /* The code points of the stems. A space follows each word. */
@@ -32,5 +32,8 @@ struct cue_text {
 void cues_read_question(struct cue_text *to, const char *question);
 /* Returns one bit for each word that takes part in a matching cue. */
 uint64_t cues_match(const struct cue_text *text, const char *cues);
+/* Returns the first phrase that has no word, or that names a concept which is not among the first
+ * `entry_count` shared entries. Returns NULL if there is none. */
+const char *cues_find_mistake(const char *cues, uint32_t entry_count);
 
 #endif

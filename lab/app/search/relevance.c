@@ -7,6 +7,7 @@
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/search/cues.h"
 #include "lab/app/search/ranking.h"
+#include "lab/app/search/terms.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "sim/engine/ascii.h"
 
@@ -39,22 +40,6 @@
 #define ODDS_STORY_COVERAGE  (-1.5)
 #define ODDS_HOW_TO          (-1.5)
 
-static const struct relevance_subject {
-    const char *lesson, *experiment, *question, *cues;
-} relevance_subjects[] = {
-#define ANSWERS(lesson, experiment, question, cues) {lesson, experiment, question, cues},
-#define TEACHES(lesson, cues)                       {lesson, "", "", cues},
-#define DEMONSTRATES(experiment, cues)              {"", experiment, "", cues},
-#include "lab/app/search/subjects.def"
-#undef ANSWERS
-#undef TEACHES
-#undef DEMONSTRATES
-};
-
-static const char *const untaught_cues[] = {
-#include "lab/app/search/untaught.def"
-};
-
 static const struct relevance no_relevance = {
     .lesson = RELEVANCE_ABSENT, .experiment = RELEVANCE_ABSENT, .question = RELEVANCE_ABSENT};
 
@@ -74,7 +59,7 @@ uint32_t relevance_find_lesson(const struct model *model, const char *id)
 }
 
 static struct relevance relevance_locate(const struct model *model,
-                                         const struct relevance_subject *subject)
+                                         const struct search_entry *subject)
 {
     const struct home_experiments *experiments = home_get_experiments(model);
     struct relevance target = no_relevance;
@@ -109,8 +94,9 @@ static uint64_t relevance_pick_subject(struct relevance *best, const struct mode
 {
     uint64_t best_words = 0, context = 0;
     double best_score = 0;
-    for (size_t i = 0; i < sizeof relevance_subjects / sizeof *relevance_subjects; i++) {
-        const struct relevance_subject *subject = &relevance_subjects[i];
+    const struct search_terms *terms = search_terms_get();
+    for (uint32_t i = 0; i < terms->count; i++) {
+        const struct search_entry *subject = &terms->entries[i];
         uint64_t words = cues_match(text, subject->cues);
         /* A lesson's later answers refine its first, so they also explain that one's words. */
         if (i == 0 || strcmp(subject->lesson, subject[-1].lesson) != 0)
@@ -231,8 +217,10 @@ static double relevance_weigh_story(const struct cue_text *text, bool has_cue, d
 
 static bool relevance_has_subject(const struct model *model, uint32_t lesson)
 {
-    for (size_t i = 0; i < sizeof relevance_subjects / sizeof *relevance_subjects; i++)
-        if (relevance_find_lesson(model, relevance_subjects[i].lesson) == lesson)
+    const struct search_terms *terms = search_terms_get();
+    for (uint32_t i = 0; i < terms->count; i++)
+        if (terms->entries[i].cues[0] &&
+            relevance_find_lesson(model, terms->entries[i].lesson) == lesson)
             return true;
     return false;
 }
@@ -273,8 +261,9 @@ struct relevance relevance_judge(struct model *model, const struct ranking *rank
     struct cue_text text;
     bool is_untaught = false;
     cues_read_question(&text, question);
-    for (size_t i = 0; i < sizeof untaught_cues / sizeof *untaught_cues; i++)
-        is_untaught |= cues_match(&text, untaught_cues[i]) != 0;
+    const struct search_terms *shared = search_terms_get_shared();
+    for (uint32_t i = 0; i < shared->count; i++)
+        is_untaught |= cues_match(&text, shared->entries[i].untaught) != 0;
     bool is_ranked =
         result.lesson != RELEVANCE_ABSENT && ranking_is_subject(ranking, result.lesson);
     uint64_t cue_words = relevance_pick_subject(&result, model, ranking, &text);

@@ -2,9 +2,9 @@
  * Decides whether the lab answers a question, has only something related, or has nothing.
  *
  * Ranking always has a best result, so it cannot say no. The judgment also weighs whether the
- * question states a problem that a subject solves (subjects.def), how many of its informative words
+ * question states a problem that a subject solves (its cues), how many of its informative words
  * that subject's texts cover, and whether it names products that they never mention. A question
- * that names something in untaught.def is never answered.
+ * that names an untaught subject is never answered.
  */
 #ifndef LAB_APP_SEARCH_RELEVANCE_H
 #define LAB_APP_SEARCH_RELEVANCE_H
@@ -31,7 +31,7 @@ struct relevance {
     bool is_technical; /* It names a backend subject, taught or not, unlike a name or small talk. */
 };
 
-/* Callers outside search use search_judge(), which also consults topics.def. */
+/* Callers outside search use search_judge(), which also consults the shared terms. */
 struct relevance relevance_judge(struct model *model, const struct ranking *ranking,
                                  const char *question);
 /* Returns the index of the lesson with this id, which has no number, or RELEVANCE_ABSENT. */

@@ -14,6 +14,7 @@
 #include "lab/app/search/drills.h"
 #include "lab/app/search/excerpt.h"
 #include "lab/app/search/match.h"
+#include "lab/app/search/terms.h"
 #include "lab/session/language/commands.h"
 
 #define MAX_PHRASES  24
@@ -21,22 +22,8 @@
 #define HOOK_COLUMNS 60
 #define SCORE_NAME   100    /* For a page that has the query in its name. */
 #define SCORE_UNIT   100    /* A BM25 score of 1. */
-#define SCORE_LISTED 100000 /* For the lessons and pages that topics.def names. */
+#define SCORE_LISTED 100000 /* For the lessons and pages of a shared term. */
 #define WEAK_SHARE   0.4    /* A result below this share of the best score is not shown. */
-
-static const struct topic {
-    const char *names, *lessons, *pages;
-    struct words note;
-    bool is_missing;
-} topics[] = {
-#define TOPIC(names, lessons, pages)           {names, lessons, pages, {{NULL, NULL}}, false},
-#define MISSING(names, lessons, pages, en, ko) {names, lessons, pages, {{en, ko}}, true},
-#define SHOWN(names, lessons, pages, en, ko)   {names, lessons, pages, {{en, ko}}, false},
-#include "lab/app/search/topics.def"
-#undef TOPIC
-#undef MISSING
-#undef SHOWN
-};
 
 static const struct words lesson_tag = {{"lesson", "강의"}}, answer_tag = {{"answer", "답변"}},
                           mention_tag = {{"mention", "언급"}}, related_tag = {{"related", "관련"}},
@@ -57,7 +44,8 @@ struct query {
     bool names_further_question; /* Its answer precedes the lessons that a bare term lists. */
     struct found *found;
     enum language language;
-    const struct topic *topic; /* May be NULL. */
+    const struct search_entry *topic; /* May be NULL. */
+    char topic_lessons[FIELD_BYTES];
     struct ranking ranking;
     struct relevance relevance;
     struct phrases phrases; /* The topic's names, or else the query's words. */
@@ -95,19 +83,42 @@ static void split_into_words(struct phrases *phrases, const char *query)
     phrases->count = kept;
 }
 
+static const char *get_topic_note(const struct search_entry *topic, enum language language)
+{
+    if (!topic || !topic->words.in[language][0])
+        return NULL;
+    return topic->words.in[language];
+}
+
+/* The lessons that teach the topic precede those that are related to it. */
+static void list_topic_lessons(struct text *to, const struct search_entry *topic)
+{
+    const struct search_terms *terms = search_terms_get();
+    for (uint32_t i = 0; i < terms->count; i++)
+        if (search_terms_list_has(terms->entries[i].terms, topic))
+            text_printf(to, "%s ", terms->entries[i].lesson);
+    for (uint32_t i = 0; i < terms->count; i++)
+        if (search_terms_list_has(terms->entries[i].related, topic))
+            text_printf(to, "%s ", terms->entries[i].lesson);
+}
+
 /* Prefers a topic that is named exactly.  Otherwise the longest name in the query decides, so that
  * "MongoDB replication" is not taken for a question about Redis. */
-static const struct topic *find_topic(const char *query, bool *exact)
+static const struct search_entry *find_topic(const char *query, bool *exact)
 {
-    const struct topic *best = NULL;
+    const struct search_entry *best = NULL;
     size_t best_rank = 0;
-    for (size_t i = 0; i < sizeof topics / sizeof *topics; i++) {
+    const struct search_terms *shared = search_terms_get_shared();
+    const struct search_entry *topics = shared->entries;
+    *exact = false;
+    for (uint32_t i = 0; i < shared->count; i++) {
         struct phrases names;
-        split(&names, topics[i].names, "|");
+        split(&names, topics[i].term, "|");
         for (unsigned n = 0; n < names.count; n++) {
             if ((*exact = match_whole(names.at[n], query)))
                 return &topics[i];
-            size_t rank = strlen(names.at[n]) + (topics[i].note.in[0] ? FIELD_BYTES : 0);
+            size_t rank =
+                strlen(names.at[n]) + (get_topic_note(&topics[i], LANGUAGE_EN) ? FIELD_BYTES : 0);
             if (rank > best_rank && match_count(query, names.at[n])) {
                 best = &topics[i];
                 best_rank = rank;
@@ -199,8 +210,7 @@ static void apply_relevance(const struct query *query, struct found_row *row)
 static void search_lesson(const struct query *query, const struct lesson *lesson, uint32_t index)
 {
     const char *id = lesson->id + strspn(lesson->id, "0123456789");
-    unsigned listed =
-        query->topic ? listed_score(query, query->topic->lessons, id + (*id == '-')) : 0;
+    unsigned listed = listed_score(query, query->topic_lessons, id + (*id == '-'));
     struct found_row row = {.kind = FOUND_LESSON,
                             .score = convert_score(query, query->ranking.lessons[index]),
                             .lesson = index,
@@ -361,14 +371,13 @@ static void search_errors(const struct query *query, const struct error_code *co
     }
 }
 
-/* A bare term is answered by the lesson that topics.def lists for it. A topic with a note has no
+/* A bare term is answered by the lesson that lists it in `terms`. A topic with a note has no
  * lesson of its own, so its lesson is only the closest one. */
 static void apply_topic(struct relevance *relevance, const struct model *model,
-                        const struct topic *topic, bool is_exact)
+                        const struct search_entry *topic, const char *lessons, bool is_exact)
 {
-    const char *lessons = topic->lessons;
     char id[sizeof home_of(model)->lessons[0]->id] = "";
-    bool has_note = topic->note.in[0] != NULL;
+    bool has_note = get_topic_note(topic, LANGUAGE_EN) != NULL;
     if (!has_note && !is_exact)
         return;
     text_list_next(&lessons, id, sizeof id);
@@ -399,11 +408,13 @@ static struct query *judge_query(struct model *model, const char *typed)
     char expanded[2 * FIELD_BYTES];
     bool exact;
     query = (struct query){.language = model->language, .topic = find_topic(typed, &exact)};
+    if (query.topic)
+        list_topic_lessons(&TEXT(query.topic_lessons), query.topic);
     query.needs_all = !exact;
     /* The names of a missing topic are different products, not synonyms. */
-    bool has_synonyms = exact && !query.topic->note.in[0];
+    bool has_synonyms = exact && !get_topic_note(query.topic, LANGUAGE_EN);
     if (has_synonyms)
-        split(&query.phrases, query.topic->names, "|");
+        split(&query.phrases, query.topic->term, "|");
     if (!exact)
         split_into_words(&query.phrases, typed);
     query.is_question = !exact && strpbrk(typed + strspn(typed, " "), " ?");
@@ -415,7 +426,7 @@ static struct query *judge_query(struct model *model, const char *typed)
     if (query.names_further_question && has_synonyms)
         query.relevance.level = RELEVANCE_ANSWERED;
     else if (query.topic)
-        apply_topic(&query.relevance, model, query.topic, exact);
+        apply_topic(&query.relevance, model, query.topic, query.topic_lessons, exact);
     return &query;
 }
 
@@ -446,7 +457,7 @@ static struct query *search_course(struct model *model, const char *typed, struc
     query->found = found;
     memset(found, 0, sizeof *found);
     text_add(&TEXT(found->query), typed + strspn(typed, " "));
-    found->note = query->topic ? query->topic->note.in[model->language] : NULL;
+    found->note = get_topic_note(query->topic, model->language);
     found->relevance = query->relevance;
     for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
         if (home_of(model)->lessons[i]->whole)

@@ -15,6 +15,7 @@
 #include "lab/cli/manual.h"
 #include "lab/app/search/ranking.h"
 #include "lab/app/search/search.h"
+#include "lab/app/search/terms.h"
 #include "lab/session/language/help.h"
 #include "lab/session/language/script.h"
 
@@ -219,8 +220,14 @@ static const struct action keys[] = {
     {.also = escape_keys}, {"/", ON_LINE, {"new search", "다시 검색"}, .call = open_search_prompt},
     {.also = page_keys},   {0}};
 
+static void release_search(struct model *model)
+{
+    ranking_release(model);
+    search_terms_clear_cache();
+}
+
 static const struct listener listener = {.left = forget_open_result,
-                                         .released = ranking_release,
+                                         .released = release_search,
                                          .language = translate_results,
                                          .intercept_command = handle_help_as_search};
 

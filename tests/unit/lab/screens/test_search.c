@@ -224,28 +224,6 @@ static void the_terms_of_system_design_lead_to_a_world_or_a_lesson(void **state)
     }
 }
 
-static void every_topic_points_at_lessons_and_pages_that_exist(void **state)
-{
-    (void)state;
-    static const char *const targets[][2] = {
-#define TOPIC(names, lessons, pages)           {lessons, pages},
-#define MISSING(names, lessons, pages, en, ko) {lessons, pages},
-#define SHOWN                                  MISSING
-#include "lab/app/search/topics.def"
-    };
-    for (size_t i = 0; i < 2 * (sizeof targets / sizeof *targets); i++) {
-        char list[200], page[200], *rest;
-        snprintf(list, sizeof list, "%s", targets[i / 2][i % 2]);
-        for (char *name = strtok_r(list, " ", &rest); name; name = strtok_r(NULL, " ", &rest)) {
-            char *path = i % 2 ? NULL : content_paths_find(SHELF_LESSONS, name);
-            if (i % 2 ? !manual_find(name) && !help_page_add(&TEXT(page), name, LANGUAGE_EN)
-                      : !path)
-                fail_msg("there is no `%s`", name);
-            free(path);
-        }
-    }
-}
-
 static void submit_search(struct lab *lab, const char *query)
 {
     type(lab, "/");
@@ -402,7 +380,7 @@ int main(void)
         cmocka_unit_test(a_question_leads_to_its_answer_or_scene),
         cmocka_unit_test(an_isolation_anomaly_leads_to_its_experiment),
         cmocka_unit_test(the_terms_of_system_design_lead_to_a_world_or_a_lesson),
-        cmocka_unit_test(every_topic_points_at_lessons_and_pages_that_exist),
+
         cmocka_unit_test(help_searches_for_a_word_without_a_page),
         cmocka_unit_test(results_open_with_one_click),
         cmocka_unit_test(a_weak_match_is_only_related),

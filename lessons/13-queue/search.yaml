@@ -1,0 +1,25 @@
+- table: queue/main
+  cues: >-
+    prefetch|unacked|basicQos|autoAck|프리페치, ack|acknowledge|acknowledgment|acknowledgement+$broker|$worker|$message|
+    manual|before|after|처리|수동|자동, $worker+$dies+$message|$broker|job|task|process|작업|처리, $worker+$idles|
+    get no|일 안|hog|grab|uneven|all work|몰리|독차지, $worker+$idles+$broker|add|other|나머지, $worker+$deploy|
+    $restart+$lose
+
+- cues: >-
+    consumer group|consumer lag|at-least-once|컨슈머 그룹|컨슈머 랙, Kafka|카프카+RabbitMQ|래빗, $broker|$worker+$lose|
+    $twice|redeliver|backlog|pile up|쌓|밀리|적체, $broker+keep growing|drain|keep up|fall behind|못 따라,
+    $worker+partition|파티션+more|half|$idles|많|절반
+  en: >-
+    Kafka or RabbitMQ, message queue, consumer, producer, worker, ack, acknowledge, auto ack, prefetch, offset, commit,
+    partition, consumer group, consumer lag, backlog, piles up, rebalance, dead letter, DLQ, redelivery,
+    processed twice, at-least-once, consumer crashes while processing, order within a partition, background job,
+    asynchronous email, replay, acks=all, @RabbitListener, basicQos, basicAck, nack, requeue, manual ack, unacked,
+    how many consumers, one consumer takes everything, idle workers, task queue, job lost, task picked up or finished,
+    when to acknowledge, remove a job from the line, fair dispatch, RabbitMQ vs Kafka
+  ko: >-
+    카프카, 래빗엠큐, 래빗, 메시지 큐, 컨슈머, 프로듀서, 워커, 소비, 오프셋, 파티션, 컨슈머 그룹, 랙, 밀려, 쌓여, 적체,
+    리밸런싱, 데드레터, 재처리, 재전달, 처리 중에 죽으면, 프리페치, 비동기 작업, 메일 발송, 수동 ack, 자동 ack,
+    컨슈머 몇 개, 한 컨슈머에 몰려, 작업 큐, 작업이 사라져, 일감, 한 번에 몇 개씩 가져가, 꺼낼 때, 받자마자 완료,
+    끝낸 뒤에, 작업 대기열, 래빗엠큐와 카프카 차이, 쌓아 두고 나중에 처리, 워커가 도중에 죽으면
+  terms: message queue, Kafka, RabbitMQ, consumer lag, ISR, exactly once, message ordering, SQS, web crawler
+  related: idempotency, saga, two-phase commit

@@ -1,0 +1,17 @@
+- table: news-feed/main
+  cues: >-
+    news feed|fan-out on|뉴스 피드, feed|timeline|피드|타임라인+push|pull|fan-out|write|read|follower|build|design|
+    precompute|푸시|풀|팬아웃|쓰기|읽|팔로|설계|미리, celebrity|famous|구독자 많|influencer|follower|유명인|셀럽|연예인|
+    인플루언서|팔로+post|problem|문제|million|feed|fan-out|글|게시|피드|팬아웃, follow|follower|팔로+feed|timeline|home|
+    post|upload|피드|타임라인|홈+$slow|$stalls|later|thousand|million|많
+
+- en: >-
+    news feed, timeline, home feed, fan-out on write, fan-out on read, push or pull model, followers, following,
+    celebrity, influencer, millions of followers, post, Twitter, Instagram, precompute the feed, hybrid,
+    inactive users, social network, posts from people I follow, friends' posts, subscribers, inbox,
+    thousands of friends, recent activity, latest updates, stories
+  ko: >-
+    뉴스 피드, 뉴스피드, 피드, 타임라인, 팬아웃, 푸시 모델, 풀 모델, 팔로워, 팔로우, 팔로잉, 유명인, 셀럽, 연예인,
+    인플루언서, 글 올리면, 트위터, 인스타, SNS, 미리 만들어, 하이브리드, 팔로우한 사람들의 글, 구독자, 홈 화면,
+    새 소식, 최신순, 친구 소식
+  terms: news feed

@@ -1,0 +1,1 @@
+- cues: write skew|쓰기 스큐|쓰기 왜곡

@@ -1,0 +1,2 @@
+- product: $redis
+  cues: AOF|appendonly|append only|CONFIG REWRITE|persistence|영속

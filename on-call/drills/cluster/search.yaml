@@ -1,0 +1,2 @@
+- product: $redis
+  cues: $cluster
