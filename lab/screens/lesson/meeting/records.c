@@ -8,6 +8,7 @@
 #include "lab/app/open/home.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/app/view/picture.h"
+#include "lab/course/lesson/annotations.h"
 #include "lab/course/lesson/run.h"
 #include "lab/course/progress/retired.h"
 #include "lab/course/progress/retro.h"
