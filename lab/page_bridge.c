@@ -345,12 +345,14 @@ static void write_article(struct json *json, const struct model *model)
     const struct home_experiments *experiments = home_get_loaded_experiments(model);
     const struct experiment *current = explore_get_state(model)->experiment;
     char name[LINE_BYTES] = "";
+    uint32_t story = PATH_END;
     if (lesson_is_topic(flow_of(model)->lesson))
-        text_printf(&TEXT(name), "explore-%s", flow_of(model)->lesson->id);
+        story = path_find_story(model, topic_lesson_get_experiment(flow_of(model)->lesson));
     else if (flow_active(model) && home_of(model)->topic[flow_lesson_index(model)])
         text_add(&TEXT(name), flow_of(model)->lesson->id);
-    uint32_t story = current ? path_find_story(model, current->name) : PATH_END;
-    if (!flow_active(model) && story != PATH_END)
+    else if (!flow_active(model) && current)
+        story = path_find_story(model, current->name);
+    if (story != PATH_END)
         text_printf(&TEXT(name), "explore-%s", experiments->items[story % PATH_KIND_STEPS]->name);
     json_string(json, "article", name);
 }

@@ -152,6 +152,16 @@ void explore_step_clock(struct model *model, int by)
     explore_move_clock(explore, panel_step_time(explore->player.clock_ns, by));
 }
 
+void explore_skip_to_result(struct explore *explore)
+{
+    if (fixes_get_pause_ns(explore) != TIME_NEVER &&
+        explore->player.clock_ns <= fixes_get_pause_ns(explore))
+        explore_move_clock(explore, fixes_get_pause_ns(explore));
+    else
+        player_skip_to_result(&explore->player);
+    player_play(&explore->player, explore->player.pause_ns);
+}
+
 void explore_toggle_pause(struct model *model)
 {
     struct explore *explore = explore_get_state(model);

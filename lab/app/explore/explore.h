@@ -245,6 +245,7 @@ void explore_follow_position(struct explore *explore, const struct explore_posit
 void explore_move_clock(struct explore *explore, uint64_t time_ns);
 void explore_seek(struct model *model, uint64_t time_ns); /* For struct screen. */
 void explore_step_clock(struct model *model, int by);
+void explore_skip_to_result(struct explore *explore);
 void explore_toggle_pause(struct model *model);
 /* Returns whether the stop's text describes no result, and so need not wait for its moment. */
 bool explore_stop_is_immediate(const struct explore *explore, const struct experiment_stop *stop);

@@ -248,12 +248,7 @@ void explore_press_main_button(struct model *model)
         tradeoffs_open_as_next_step(model);
         break;
     case EXPLORE_SKIP_TO_RESULT:
-        if (fixes_get_pause_ns(explore) != TIME_NEVER &&
-            explore->player.clock_ns <= fixes_get_pause_ns(explore))
-            explore_move_clock(explore, fixes_get_pause_ns(explore));
-        else
-            player_skip_to_result(&explore->player);
-        player_play(&explore->player, explore->player.pause_ns);
+        explore_skip_to_result(explore);
         break;
     case EXPLORE_START_OVER:
         explore_start_over(model);

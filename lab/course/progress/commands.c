@@ -143,17 +143,20 @@ int progress_command(int argc, char **argv, enum language language)
 
 /* --- retro ------------------------------------------------------------------------------------ */
 
-static void append_core_topics(struct lesson **lessons, uint32_t *count)
+static void append_topic_lessons(struct lesson **lessons, uint32_t *count)
 {
     uint32_t file_count = 0;
     char ignored[1];
     struct content *files = content_paths_list(SHELF_EXPERIMENTS, &file_count);
-    uint32_t core_count = content_paths_order(SHELF_EXPERIMENTS, files, file_count, NULL);
-    for (uint32_t i = 0; i < core_count && i < EXPERIMENTS_BUILT_IN_MAX; i++) {
+    const uint32_t max_count = *count + TOPIC_LESSONS_MAX;
+    for (uint32_t i = 0; i < file_count; i++) {
         struct experiment *experiment =
             experiment_open_listed(files[i].path, LANGUAGE_EN, &TEXT(ignored));
-        lessons[*count] = experiment ? topic_lesson_make(experiment, experiment->title) : NULL;
-        *count += lessons[*count] != NULL;
+        for (int k = 0; experiment && k < experiment->tour_count && *count < max_count; k++) {
+            lessons[*count] =
+                topic_lesson_make(experiment, &experiment->tours[k], experiment->title);
+            *count += lessons[*count] != NULL;
+        }
         experiment_free(experiment);
     }
     content_paths_free(files, file_count);
@@ -164,7 +167,7 @@ static struct lesson **lessons_read(uint32_t *count)
     uint32_t listed = 0;
     char why[1024];
     struct content *list = content_paths_list(SHELF_LESSONS, &listed);
-    struct lesson **lessons = calloc(listed + EXPERIMENTS_BUILT_IN_MAX, sizeof *lessons);
+    struct lesson **lessons = calloc(listed + TOPIC_LESSONS_MAX, sizeof *lessons);
     *count = 0;
     for (uint32_t i = 0; lessons && i < listed; i++) {
         struct text text = TEXT(why);
@@ -173,7 +176,7 @@ static struct lesson **lessons_read(uint32_t *count)
     }
     content_paths_free(list, listed);
     if (lessons)
-        append_core_topics(lessons, count);
+        append_topic_lessons(lessons, count);
     return lessons;
 }
 

@@ -185,8 +185,7 @@ void story_take_step(struct model *model, int step)
     }
 }
 
-/* A host without a sandbox, such as a meeting's Watch, only shows the run and has no keys for it.
- */
+/* A host without a sandbox, such as a meeting's Watch, opens the responses itself. */
 void story_open_due_choice(struct model *model)
 {
     const struct explore *explore = explore_get_state(model);

@@ -43,13 +43,14 @@ void agenda_append(struct agenda *plan, const struct lesson *lesson)
 uint32_t agenda_proposal(const struct model *model, const struct chapter *chapter,
                          uint32_t lessons[DEFAULT_LESSON_COUNT])
 {
-    uint32_t count = 0, candidate_count = chapter ? chapter->count : MEETING_NO_SUBJECT;
+    const uint32_t stories_end = MEETING_FIRST_TOPIC + meeting_list_topics(model)->count;
+    uint32_t count = 0, candidate_count = chapter ? chapter->count : stories_end;
     for (int played = 0; played < 2; played++)
         for (uint32_t i = 0; i < candidate_count && count < DEFAULT_LESSON_COUNT; i++) {
             uint32_t lesson =
-                chapter ? chapter->lessons[i] : (MEETING_FIRST_TOPIC + i) % MEETING_NO_SUBJECT;
+                chapter ? chapter->lessons[i] : (MEETING_FIRST_TOPIC + i) % stories_end;
             if (meeting_get_subject(model, lesson) &&
-                meeting_of(model)->played[lesson] == (played == 1))
+                meeting_has_played(model, lesson) == (played == 1))
                 lessons[count++] = lesson;
         }
     return count;
@@ -193,7 +194,7 @@ static bool choose_planned_question(struct model *model, const struct key *key)
         return false;
     uint32_t index = meeting_find_subject(model, meeting->plan.lessons[position]);
     if (index >= MEETING_FIRST_TOPIC) {
-        meeting->picked_topic = index - MEETING_FIRST_TOPIC;
+        topic_picker_select(model, meeting_get_subject(model, index));
         choose_core_topics(model);
     } else {
         meeting->cursor = index;

@@ -30,6 +30,7 @@ bool agenda_has_core_topics(const struct model *model);
 bool agenda_has_summary(const struct model *model);
 void scenario_picker_draw(const struct model *model, struct canvas *canvas);
 void chapter_picker_draw(const struct model *model, struct canvas *canvas);
+void topic_picker_select(struct model *model, const struct lesson *topic);
 void topic_picker_draw(const struct model *model, struct canvas *canvas);
 void agenda_draw(const struct model *model, struct canvas *canvas);
 

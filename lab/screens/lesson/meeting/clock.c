@@ -8,6 +8,7 @@
 #include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/tour.h"
 #include "lab/course/experiment/tradeoffs.h"
+#include "lab/screens/lesson/meeting/live_topic.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
 
 #define GRACE_MS (MINUTE_MS / 2)
@@ -23,6 +24,13 @@ enum {
 };
 enum { SMALL_SCREEN_TABS = 4 };
 
+static bool has_explore_tab(const struct model *model)
+{
+    if (lesson_is_topic(flow_of(model)->lesson))
+        return meeting_get_open_outline(model)->stops_before_guess > 0;
+    return flow_has_explore_step(model);
+}
+
 static int current_step(const struct model *model)
 {
     enum lesson_step step = flow_of(model)->step;
@@ -30,7 +38,7 @@ static int current_step(const struct model *model)
         return TAKEAWAY;
     if (model->screen == &conclusion_screen)
         return CONCLUSION;
-    if (step < STEP_PREDICT && flow_has_explore_step(model))
+    if (step < STEP_PREDICT && has_explore_tab(model))
         return EXPLORE;
     return step <= STEP_PREDICT ? GUESS : step == STEP_WATCH ? WATCH : WHY;
 }
@@ -57,16 +65,43 @@ uint64_t meeting_elapsed_ms(const struct model *model)
     return meeting->now_ms > excluded_ms ? meeting->now_ms - excluded_ms : 0;
 }
 
-/* With the tours, a core topic also plays the stops that follow its result. */
 static struct topic_outline make_core_outline(const struct model *model, const struct lesson *topic)
 {
-    const struct experiment_tour *tour = topic_lesson_find_tour(
-        home_get_experiments(model)->items[home_find_experiment(model, topic->id)]);
-    int answer_stop = tour->stops[tour_find_guess_stop(tour)].guess.answer_stop;
-    return (struct topic_outline){.is_read = true,
-                                  .has_table = true,
-                                  .tour_stops =
-                                      (uint32_t)(topic_lesson_find_last_stop(tour) - answer_stop)};
+    const int index = home_find_experiment(model, topic_lesson_get_experiment(topic));
+    const struct experiment *experiment = home_get_experiments(model)->items[index];
+    const struct experiment_tour *tour =
+        experiment_find_tour(experiment, topic_lesson_get_tour(topic));
+    struct topic_outline outline = {.is_read = true,
+                                    .has_table = experiment->question_count > 0,
+                                    .stops_before_guess =
+                                        (uint32_t)live_topic_count_opening_stops(tour),
+                                    .choice_count = tour->ending != TOUR_ENDS_FREELY};
+
+    const int guess_stop = tour_find_guess_stop(tour);
+    int first_watched = 0;
+    if (guess_stop != EXPERIMENT_NONE)
+        first_watched = tour->stops[guess_stop].guess.answer_stop;
+    for (int i = first_watched; i < tour->stop_count; i++)
+        outline.choice_count += tour->stops[i].is_challenge;
+    outline.tour_stops = (uint32_t)(tour->stop_count - first_watched) - outline.choice_count;
+    return outline;
+}
+
+/* A story's guess is a choice about a system that the group has just watched, and the story has
+ * shown most of its first answer. Both therefore take less time than in a lesson. */
+static uint32_t get_story_minutes(const struct lesson *topic, const struct topic_outline *outline,
+                                  uint32_t answer_count, int step)
+{
+    enum { STORY_GUESS_MINUTES = 2, CHOICE_MINUTES = 1, FIRST_ANSWER_MINUTES = 1 };
+    const uint32_t stop_count = outline->stops_before_guess + outline->tour_stops;
+    const uint32_t stop_minutes = (stop_count + TOUR_STOPS_PER_MINUTE - 1) / TOUR_STOPS_PER_MINUTE;
+    const uint32_t opening_minutes = outline->stops_before_guess / TOUR_STOPS_PER_MINUTE;
+    const uint32_t minutes[MEETING_STEPS] = {
+        [EXPLORE] = opening_minutes,
+        [GUESS] = topic->text[LANGUAGE_EN].question_count * STORY_GUESS_MINUTES,
+        [WATCH] = stop_minutes - opening_minutes + outline->choice_count * CHOICE_MINUTES,
+        [CONCLUSION] = FIRST_ANSWER_MINUTES + (answer_count - 1) * CONCLUSION_MINUTES};
+    return minutes[step];
 }
 
 const struct topic_outline *meeting_get_open_outline(const struct model *model)
@@ -110,6 +145,9 @@ static uint32_t get_step_minutes(const struct model *model, const struct agenda 
     if (!lesson)
         return 0;
     const struct topic_outline *outline = &meeting_of(model)->outlines[index];
+    if (lesson_is_topic(lesson))
+        return get_story_minutes(lesson, outline, agenda_count_answers(agenda, position), step);
+
     uint32_t act = act_find(lesson, agenda->acts[position]);
     for (uint32_t i = 0; i < lesson->text[LANGUAGE_EN].question_count; i++)
         question_count += lesson->text[LANGUAGE_EN].questions[i].part == act;
@@ -228,7 +266,7 @@ void meeting_header(const struct model *model, struct page_header *header)
     text_printf(&TEXT(notes[3]), UI_STYLED("%s"), style, time);
     int step = model->screen == &what_if_screen ? EXPLORE : current_step(model);
     bool is_wide = model->columns >= CANVAS_LARGE_COLUMNS;
-    int first = step == EXPLORE || (is_wide && flow_has_explore_step(model)) ? EXPLORE : GUESS;
+    int first = step == EXPLORE || (is_wide && has_explore_tab(model)) ? EXPLORE : GUESS;
     int end =
         get_step_minutes(model, &meeting->agenda, meeting->at, CONCLUSION) ? TAKEAWAY : CONCLUSION;
     if (step == TAKEAWAY) { /* The takeaways belong to the whole meeting. */
@@ -246,6 +284,8 @@ void meeting_header(const struct model *model, struct page_header *header)
     header->tabs = tabs;
     header->tab_count = 0;
     for (int i = first; i < end; i++) {
+        if (i == GUESS && !flow_question_count(model))
+            continue;
         if (i == step)
             header->current = header->tab_count;
         if (i != WHY || i == step ||

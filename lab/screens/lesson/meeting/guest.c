@@ -413,10 +413,24 @@ const struct screen guest_screen = {.name = SHARE_TEXT_SCREEN,
                                     .draw = draw,
                                     .keys = keys};
 
+void guest_keep_guessed_subjects(struct agenda *agenda, const struct model *model, uint32_t first)
+{
+    uint32_t count = 0;
+    for (uint32_t i = first; i < agenda->lesson_count; i++) {
+        const struct lesson *subject = meeting_lesson(model, agenda->lessons[i]);
+        if (lesson_is_topic(subject) && !subject->text[LANGUAGE_EN].question_count)
+            continue;
+        memmove(agenda->lessons[count], agenda->lessons[i], sizeof *agenda->lessons);
+        memmove(agenda->acts[count++], agenda->acts[i], sizeof *agenda->acts);
+    }
+    agenda->lesson_count = count;
+}
+
 bool guest_open(struct model *model, const char *lessons)
 {
     struct guest guest = {0};
     agenda_list_read(&guest.agenda, lessons);
+    guest_keep_guessed_subjects(&guest.agenda, model, 0);
     while (guest.count < guest.agenda.lesson_count) {
         const char *id = guest.agenda.lessons[guest.count];
         uint32_t index = meeting_find_subject(model, id);

@@ -21,4 +21,9 @@ void guest_resume(struct model *model, uint32_t lesson_number, uint32_t question
 /* Stores what the guest is typing if it has changed. */
 void invited_keep_draft(struct model *model);
 
+struct agenda;
+/* Removes the subjects before `first` and the tours without a guess. It updates only the ids and
+ * the acts, which are all that a link has. */
+void guest_keep_guessed_subjects(struct agenda *agenda, const struct model *model, uint32_t first);
+
 #endif

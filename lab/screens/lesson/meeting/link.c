@@ -7,18 +7,19 @@
 #include "lab/app/messenger/share_text.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/guess_rounds.h"
+#include "lab/screens/lesson/meeting/guest.h"
 
-/* The link names only the lessons that are still to come. */
+/* The link names only the guesses that are still to come. */
 void meeting_share_link(struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
-    const struct agenda *agenda = meeting->started_ms ? &meeting->agenda : &meeting->plan;
-    uint32_t first = meeting->started_ms ? meeting->at : 0;
+    struct agenda agenda = meeting->started_ms ? meeting->agenda : meeting->plan;
     char address[16 + AGENDA_LIST_BYTES];
     struct text text = TEXT(address);
+    guest_keep_guessed_subjects(&agenda, model, meeting->started_ms ? meeting->at : 0);
     text_add(&text, "meeting=");
-    agenda_list_add(&text, agenda, first);
-    if (first >= agenda->lesson_count) {
+    agenda_list_add(&text, &agenda, 0);
+    if (!agenda.lesson_count) {
         model_tell(
             model, "%s",
             tr(model->language, "The agenda has no question to share.", "공유할 질문이 없습니다."));

@@ -1,25 +1,48 @@
 /*
- * Plays a core topic's Guess and Watch on its tour. The flow keeps the guesses as it does for
- * a lesson, but Explore runs the system, so the model has no session.
+ * Leads through a topic's steps, and records their results. The flow keeps the guesses as it does
+ * for a lesson, but Explore runs the system, so the model has no session. See live_topic.h.
  */
+#include "lab/screens/lesson/meeting/live_topic.h"
+
 #include <assert.h>
 
 #include "lab/app/clock/drive.h"
-#include "lab/app/explore/layout.h"
-#include "lab/app/input/keys.h"
-#include "lab/app/view/page.h"
-#include "lab/course/experiment/tour.h"
+#include "lab/app/explore/story/story.h"
+#include "lab/course/experiment/tradeoffs.h"
 #include "lab/screens/lesson/flow/save.h"
 #include "lab/screens/lesson/meeting/records.h"
 #include "lab/screens/lesson/meeting/storage.h"
 #include "lab/screens/lesson/steps/screen.h"
 
-static const struct explore_host live_topic_host = {0};
+struct live_topic {
+    struct explore_host host;
+    struct words next_label;
+    struct explore_position kept_position;
+    bool has_kept_position, has_recorded_fix;
+};
 
-static const struct tour_guess *get_live_guess(const struct explore *explore)
+static struct live_topic *get_live_topic(const struct model *model)
 {
-    assert(explore->tour);
-    return &explore->tour->stops[tour_find_guess_stop(explore->tour)].guess;
+    static const struct state_type type = {sizeof(struct live_topic)};
+    return model_state(model, &type);
+}
+
+/* The guess shows its stop's caption and picture, so that stop plays first only if it has a fault.
+ */
+int live_topic_count_opening_stops(const struct experiment_tour *tour)
+{
+    const int stop = tour_find_guess_stop(tour);
+    if (stop == EXPERIMENT_NONE)
+        return 0;
+    return stop + (tour->stops[stop].plan.fault_count > 0);
+}
+
+int live_topic_find_result_stop(const struct experiment_tour *tour)
+{
+    const int stop = tour_find_guess_stop(tour);
+    if (stop == EXPERIMENT_NONE)
+        return EXPERIMENT_NONE;
+    return tour->stops[stop].guess.answer_stop;
 }
 
 /* --- The result ------------------------------------------------------------------------------- */
@@ -46,20 +69,14 @@ static void record_stop_caption(struct model *model, enum recap_part part)
     store_recaps(model);
 }
 
-bool live_topic_has_new_result(const struct model *model)
-{
-    return model->screen == &live_watch_screen && !flow_of(model)->ended &&
-           is_paused_at_stop(explore_get_state(model));
-}
-
-void live_topic_record_result(struct model *model)
+static void record_guess_result(struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
+    const struct tour_guess *guess =
+        &explore->tour->stops[tour_find_guess_stop(explore->tour)].guess;
     struct flow *flow = flow_of(model);
-    if (!live_topic_has_new_result(model))
-        return;
     const struct experiment_result *result = &explore_get_selected_row(explore)->result;
-    flow->counted[0].number = tour_find_right_choice(get_live_guess(explore), result);
+    flow->counted[0].number = tour_find_right_choice(guess, result);
     /* A run that failed or ran out of memory has not reached the moment that decides. */
     flow->counted_known[0] = flow->counted[0].number != EXPERIMENT_NONE && !result->error.id &&
                              !explore->player.limit_ns;
@@ -71,14 +88,86 @@ void live_topic_record_result(struct model *model)
     record_stop_caption(model, RECAP_OBSERVED);
 }
 
+static void append_decision_cells(struct text *to, const struct explore *explore, int value,
+                                  enum language language)
+{
+    const struct tradeoffs *table = story_get_decision_table(explore);
+    for (int column = 0; column < table->column_count; column++) {
+        text_printf(to, "%s%s: ", column ? ", " : "",
+                    table->columns[column].measure.label.in[language]);
+        story_append_cell(to, explore, value, column, language);
+    }
+}
+
+static void record_chosen_fix(struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    struct recap *recaps = meeting_of(model)->records[meeting_of(model)->at].recaps;
+    int value = explore->position.chosen_response;
+    if (story_is_at_decision(explore))
+        value = explore_get_selected_value(explore);
+    const struct explore_row *row = explore_find_value_row(explore, value);
+
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        char label[EXPLORE_LABEL_BYTES] = "";
+        char styled[EXPLORE_TEXT_BYTES] = "";
+        char result[EXPLORE_TEXT_BYTES];
+        explore_append_row_label(&TEXT(label), explore, value, language);
+        if (story_is_at_decision(explore))
+            append_decision_cells(&TEXT(styled), explore, value, language);
+        else if (explore_row_has_figures(row))
+            fixes_append_result(&TEXT(styled), explore->experiment, &row->result,
+                                EXPLORE_LABEL_BYTES, language);
+        ui_unstyled(result, sizeof result, styled);
+        recap_add_choice(&recaps[language], label, result);
+    }
+    get_live_topic(model)->has_recorded_fix = true;
+    store_recaps(model);
+}
+
+static bool has_unrecorded_fix(const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    return meeting_is_on(model) && !get_live_topic(model)->has_recorded_fix &&
+           explore->tour->ending != TOUR_ENDS_FREELY && story_is_finished(explore);
+}
+
+bool live_topic_has_new_result(const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    if (model->screen != &live_watch_screen || flow_of(model)->step != STEP_WATCH)
+        return false;
+    if (!flow_of(model)->ended || has_unrecorded_fix(model))
+        return is_paused_at_stop(explore);
+    return story_is_at_outage(explore) && fixes_has_played_story(explore);
+}
+
+/* An outage may decide the guess, so its fixes are listed only after that result is recorded. */
+void live_topic_record_result(struct model *model)
+{
+    if (!live_topic_has_new_result(model))
+        return;
+
+    if (!flow_of(model)->ended)
+        record_guess_result(model);
+    else if (has_unrecorded_fix(model))
+        record_chosen_fix(model);
+    else
+        fixes_open_story_choice(model);
+}
+
 /* --- The steps -------------------------------------------------------------------------------- */
 
 static bool open_topic_tour(struct model *model)
 {
     const struct lesson *topic = flow_of(model)->lesson;
-    if (explore_get_state(model)->host == &live_topic_host)
+    struct live_topic *live = get_live_topic(model);
+    struct explore_options options = {.host = &live->host, .start_tour = true};
+    if (explore_get_state(model)->host == &live->host)
         return true;
-    struct experiment *experiment = topic_lesson_open_experiment(topic, model->language);
+
+    struct experiment *experiment =
+        topic_lesson_open_experiment(topic, &options.tour, model->language);
     if (!experiment) {
         model_home(model);
         model_tell(
@@ -87,17 +176,47 @@ static bool open_topic_tour(struct model *model)
             topic->id);
         return false;
     }
-    struct explore_options options = {.host = &live_topic_host,
-                                      .tour = topic_lesson_find_tour(experiment)};
+
+    live->next_label = (struct words){{"See the answer", "답변 보기"}};
+    if (!meeting_is_on(model))
+        memcpy(live->next_label.in, flow_of(model)->group->next_label, sizeof live->next_label.in);
+    live->host = (struct explore_host){&live->next_label, .go_next = live_topic_finish};
+    if (experiment_is_stepper(experiment))
+        live->host.open_sandbox = meeting_open_sandbox;
     explore_hide(&options, &options.tour->hidden);
     explore_open(model, experiment, &options);
     return true;
 }
 
-static void skip_to_stop_result(struct explore *explore)
+void live_topic_skip_to_result(struct model *model)
 {
-    player_skip_to_result(&explore->player);
-    player_play(&explore->player, explore->player.pause_ns);
+    struct explore *explore = explore_get_state(model);
+    if (!explore->stepper && !explore->player.is_auto_paused)
+        explore_skip_to_result(explore);
+}
+
+void live_topic_choose_again(struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    live_topic_record_result(model);
+    get_live_topic(model)->has_recorded_fix = false;
+    if (story_is_at_decision(explore))
+        explore_go_to_tour_stop(model, explore->position.stop);
+    else
+        fixes_return_to_choice(model);
+}
+
+void live_topic_keep_position(struct model *model)
+{
+    get_live_topic(model)->kept_position = explore_get_state(model)->position;
+    get_live_topic(model)->has_kept_position = true;
+}
+
+void live_topic_finish(struct model *model)
+{
+    live_topic_record_result(model);
+    live_topic_keep_position(model);
+    flow_of(model)->group->after_why(model);
 }
 
 static bool shows_stop_text(const struct explore *explore)
@@ -116,6 +235,43 @@ static void resume_after_sandbox(struct model *model)
     model_show_first(model, meeting_of(model)->sandbox_from);
 }
 
+static void show_story_guess(struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    model_show_first(model, flow_of(model)->group->guess_screen);
+    explore_go_to_tour_stop(model, tour_find_guess_stop(explore->tour));
+    if (!shows_stop_text(explore))
+        live_topic_skip_to_result(model);
+    flow_ask(model);
+}
+
+static void show_story_run(struct model *model, bool is_returning)
+{
+    const struct explore *explore = explore_get_state(model);
+    const struct live_topic *live = get_live_topic(model);
+    model_show_first(model, &live_watch_screen);
+    if (is_returning && live->has_kept_position)
+        explore_move_to_position(model, &live->kept_position);
+    else if (flow_of(model)->step == STEP_WATCH)
+        explore_go_to_tour_stop(model, ui_max(0, live_topic_find_result_stop(explore->tour)));
+    else
+        explore_go_to_tour_stop(model, 0);
+
+    if (fixes_is_choosing(explore))
+        fixes_return_to_choice(model);
+    else if (is_returning)
+        live_topic_skip_to_result(model);
+}
+
+static enum lesson_step choose_story_step(const struct experiment_tour *tour, enum lesson_step step)
+{
+    if (step >= STEP_WATCH || tour_find_guess_stop(tour) == EXPERIMENT_NONE)
+        return STEP_WATCH;
+    if (step < STEP_PREDICT && live_topic_count_opening_stops(tour))
+        return STEP_TRY;
+    return STEP_PREDICT;
+}
+
 void live_topic_enter_step(struct model *model, enum lesson_step step)
 {
     struct explore *explore = explore_get_state(model);
@@ -126,20 +282,18 @@ void live_topic_enter_step(struct model *model, enum lesson_step step)
         resume_after_sandbox(model);
         return;
     }
-    if (meeting_is_on(model) && flow->step == STEP_PREDICT && shows_stop_text(explore))
+    if (meeting_is_on(model) && flow->step == STEP_PREDICT && shows_stop_text(explore) &&
+        !explore->position.plan.fault_count)
         record_stop_caption(model, RECAP_SCENARIO);
     if (!open_topic_tour(model))
         return;
-    const bool is_guess = step <= STEP_PREDICT;
-    flow->step = flow->furthest = is_guess ? STEP_PREDICT : STEP_WATCH;
-    model_show_first(model, is_guess ? flow->group->guess_screen : &live_watch_screen);
-    explore_go_to_tour_stop(model, is_guess ? tour_find_guess_stop(explore->tour)
-                                            : get_live_guess(explore)->answer_stop);
-    if (step > STEP_WATCH || (is_guess && !shows_stop_text(explore)))
-        skip_to_stop_result(explore);
+
+    flow->step = flow->furthest = choose_story_step(explore->tour, step);
     save_step(model);
-    if (is_guess)
-        flow_ask(model);
+    if (flow->step == STEP_PREDICT)
+        show_story_guess(model);
+    else
+        show_story_run(model, step > STEP_WATCH);
 }
 
 void live_topic_open(struct model *model, struct lesson *topic, const struct flow_group *group)
@@ -149,188 +303,17 @@ void live_topic_open(struct model *model, struct lesson *topic, const struct flo
     drive_reset(&model->drive);
     model->look.seed = 0; /* A guest's line must not depend on the lesson that was open before. */
     *flow_of(model) = (struct flow){.lesson = topic, .group = group, .people = 1};
+    *get_live_topic(model) = (struct live_topic){0};
     group->joined(model);
-    live_topic_enter_step(model, save_begin(model));
-}
 
-/* --- Watch ------------------------------------------------------------------------------------ */
-
-static bool has_live_result(const struct model *model)
-{
-    return flow_of(model)->ended;
-}
-
-static bool has_next_tour_stop(const struct model *model)
-{
-    const struct explore *explore = explore_get_state(model);
-    return has_live_result(model) && explore_is_touring(explore) &&
-           explore->position.stop < topic_lesson_find_last_stop(explore->tour);
-}
-
-static bool plays_whole_tour(const struct model *model)
-{
-    return meeting_of(model)->agenda.has_tours && has_next_tour_stop(model);
-}
-
-static bool awaits_live_result(const struct model *model)
-{
-    return !has_live_result(model) || explore_awaits_result(explore_get_state(model));
-}
-
-static void go_to_next_tour_stop(struct model *model)
-{
-    explore_go_to_tour_stop(model, explore_get_state(model)->position.stop + 1);
-}
-
-static void press_watch_button(struct model *model)
-{
-    struct explore *explore = explore_get_state(model);
-    if (awaits_live_result(model)) {
-        if (!explore->player.is_auto_paused)
-            skip_to_stop_result(explore);
-    } else if (plays_whole_tour(model)) {
-        go_to_next_tour_stop(model);
-    } else {
-        flow_of(model)->group->after_why(model);
+    /* A guest and a replay start at the guess. */
+    enum lesson_step step = save_begin(model);
+    if (meeting_is_on(model) && flow_of(model)->attempt.step < STEP_PREDICT)
+        step = STEP_TRY;
+    flow_of(model)->ended = !flow_question_count(model);
+    live_topic_enter_step(model, step);
+    if (meeting_is_on(model) && flow_of(model)->ended) {
+        records_from_flow(model);
+        store_recaps(model);
     }
 }
-
-static const char *get_next_stop_label(const struct model *model)
-{
-    return explore_get_tour_stop(explore_get_state(model))->button.in[model->language];
-}
-
-static const char *get_watch_button_label(const struct model *model)
-{
-    if (awaits_live_result(model))
-        return tr(model->language, "Skip to the result", "결과로 건너뛰기");
-    if (plays_whole_tour(model))
-        return get_next_stop_label(model);
-    return meeting_is_on(model) ? tr(model->language, "See the answer", "답변 보기")
-                                : lesson_next_label(model);
-}
-
-static void append_live_verdict(struct text *to, const struct model *model)
-{
-    const struct flow *flow = flow_of(model);
-    const struct explore *explore = explore_get_state(model);
-    if (!flow->counted_known[0] || explore->position.stop != get_live_guess(explore)->answer_stop)
-        return;
-    struct question_record record = {.answered = true, .answer.number = flow->counted[0].number};
-    text_add(&TEXT(record.answer.lesson), flow->lesson->id);
-    text_add(&TEXT(record.answer.question), flow_question(model)->name);
-    for (uint32_t i = 0; i < flow->people; i++)
-        record.guesses[i] = (struct guess_record){.guessed = flow->guesses[0][i].locked,
-                                                  .last = flow->guesses[0][i].number};
-    text_printf(to, UI_YOU("%s") " \x01", tr(model->language, "Result:", "결과:"));
-    question_add_styled(to, flow_question(model)->choices[record.answer.number]);
-    text_add(to, "\x02   ");
-    record_add_verdict(to, model, &record);
-}
-
-static void draw_watch_buttons(const struct model *model, struct canvas *canvas, struct rect line)
-{
-    struct ui_button buttons[3] = {{"Enter", get_watch_button_label(model), .primary = true}};
-    int count = 1;
-    if (meeting_offers_what_if(model))
-        buttons[count++] =
-            (struct ui_button){"w", .label = tr(model->language, "What if?", "직접 실험")};
-    if (has_next_tour_stop(model) && !plays_whole_tour(model))
-        buttons[count++] = (struct ui_button){"T", .label = get_next_stop_label(model)};
-    if (canvas->phone) {
-        lesson_phone_buttons(canvas, line, buttons[0], buttons[1]);
-        return;
-    }
-    for (int i = 0, column = line.column; i < count; i++) {
-        buttons[i].padded = canvas->large;
-        if (column + ui_button_width(canvas, &buttons[i]) <= line.column + line.columns)
-            column = ui_button(canvas, line.row, column, &buttons[i]) + 2;
-    }
-}
-
-static void draw_live_watch(const struct model *model, struct canvas *canvas)
-{
-    char verdict[EXPLORE_TEXT_BYTES] = "";
-    struct rect body = lesson_header(model, canvas);
-    struct rect line = {body.row + body.rows - 1 - 2 * canvas->large, body.column, 1, body.columns};
-    if (canvas->phone)
-        line = lesson_phone_row(canvas);
-    draw_watch_buttons(model, canvas, line);
-    append_live_verdict(&TEXT(verdict), model);
-    line.rows = ui_max(1 + canvas->phone, ui_paragraph_rows(body.columns, verdict));
-    line.row -= line.rows + (canvas->large || canvas->phone);
-    ui_paragraph(canvas, line, 0, STYLE_TEXT, verdict);
-    body.rows = line.row - body.row;
-    explore_draw_run(model, canvas, body, false);
-}
-
-static void describe_live_watch(const struct model *model, struct text *to)
-{
-    char styled[EXPLORE_TEXT_BYTES] = "";
-    char plain[EXPLORE_TEXT_BYTES];
-    append_live_verdict(&TEXT(styled), model);
-    ui_unstyled(plain, sizeof plain, styled);
-    text_printf(to, "%s\n", plain);
-    explore_append_table(to, explore_get_state(model), model->language);
-}
-
-/* A row, a tab or a component would change the run that was guessed, so it starts a "what if". */
-static void click_watched_item(struct model *model, int32_t item)
-{
-    if (!meeting_offers_what_if(model))
-        return;
-    meeting_open_what_if(model);
-    explore_click_item(model, item);
-}
-
-/* The clock must not pass the moment that decides the guess. */
-static void seek_watched_run(struct model *model, uint64_t time_ns)
-{
-    if (has_live_result(model) || time_ns < explore_get_state(model)->player.clock_ns)
-        explore_seek(model, time_ns);
-    else
-        press_watch_button(model);
-}
-
-static void step_watched_run(struct model *model, int by)
-{
-    seek_watched_run(model, panel_step_time(explore_get_state(model)->player.clock_ns, by));
-}
-
-static bool watches_timeline(const struct model *model)
-{
-    return !explore_get_state(model)->player.is_clip;
-}
-
-static bool can_pause_watch(const struct model *model)
-{
-    return has_live_result(model) || !explore_get_state(model)->player.is_auto_paused;
-}
-
-static const struct action live_watch_keys[] = {
-    {"Enter", IN_HELP, {"continue", "계속"}, .call = press_watch_button, .second = ']'},
-    {"T",
-     IN_HELP,
-     {"continue the tour", "둘러보기 계속"},
-     .call = go_to_next_tour_stop,
-     .here = has_next_tour_stop},
-    {"Space",
-     ON_LINE,
-     {"pause or play", "일시 정지, 재생"},
-     .call = explore_toggle_pause,
-     .here = can_pause_watch,
-     .group = KEYS_TIME},
-    PANEL_KEYS_TIME(IN_HELP, step_watched_run, .here = watches_timeline, .group = KEYS_TIME),
-    PANEL_KEY_CHART(.here = explore_has_hidden_cards),
-    {"r", IF_ROOM, {"replay", "다시 실행"}, .call = explore_replay, .group = KEYS_TIME},
-    {"Esc", ON_LINE, {"leave", "나가기"}, .call = keys_home, .group = KEYS_GENERAL},
-    {0}};
-
-const struct screen live_watch_screen = {.name = "live-watch",
-                                         .shows = SHOWS_EXPERIMENT | SHOWS_PHONE | SHOWS_WORK,
-                                         .back = TO_HOME,
-                                         .draw = draw_live_watch,
-                                         .keys = live_watch_keys,
-                                         .item_clicked = click_watched_item,
-                                         .seek = seek_watched_run,
-                                         .describe = describe_live_watch};

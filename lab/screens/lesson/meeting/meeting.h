@@ -25,14 +25,15 @@
 
 #define AGENDA_ROWS 8 /* The agenda's card has room for this many lessons and discussions. */
 
-/* A subject is a lesson, with its index in the home list, or a core topic (topic_lesson.h). */
-#define MEETING_TOPICS      MAX_TOPICS
+/* A subject is a lesson, with its index in the home list, or a tour (topic_lesson.h). */
+#define MEETING_TOPICS      TOPIC_LESSONS_MAX
 #define MEETING_FIRST_TOPIC HOME_LESSONS
 #define MEETING_NO_SUBJECT  (MEETING_FIRST_TOPIC + MEETING_TOPICS)
 
 struct meeting_topics {
     struct lesson *items[MEETING_TOPICS];
-    uint32_t count;
+    uint32_t count; /* The core topics' stories come first, and all other tours follow. */
+    uint32_t total_count;
     bool is_read;
 };
 
@@ -60,7 +61,8 @@ struct agenda {
 struct topic_outline {
     bool is_read, has_table;
     uint32_t tour_stops;
-    char default_answer[ACT_NAME_BYTES]; /* The name of the lesson's own table. */
+    uint32_t stops_before_guess, choice_count; /* Only a subject that is a tour has these. */
+    char default_answer[ACT_NAME_BYTES];       /* The name of the lesson's own table. */
 };
 
 struct guess_record {
@@ -173,6 +175,11 @@ const struct meeting_topics *meeting_list_topics(const struct model *model);
 void meeting_release_topics(struct model *model);
 uint32_t meeting_find_subject(const struct model *model,
                               const char *id); /* Or MEETING_NO_SUBJECT. */
+/* Without a tour's name, finds the story of the experiment's topic, or else its first tour. */
+uint32_t meeting_find_tour_subject(const struct model *model, const char *experiment,
+                                   const char *tour);
+/* A story also counts as played if the group has played the tour that it replaced. */
+bool meeting_has_played(const struct model *model, uint32_t index);
 /* Both return NULL if there is no such subject. */
 struct lesson *meeting_get_subject(const struct model *model, uint32_t index);
 const struct lesson *meeting_lesson(const struct model *model, const char *id);
@@ -187,10 +194,10 @@ struct experiment *meeting_open_answers(const struct lesson *subject, enum langu
 void meeting_append_next_steps(struct text *to, const struct model *model,
                                const struct lesson *subject, enum language language);
 
-/* --- A core topic's Guess and Watch (live_topic.c) -------------------------------------------- */
+/* --- A topic's story (live_topic.c, live_watch.c) --------------------------------------------- */
 
 void live_topic_open(struct model *model, struct lesson *topic, const struct flow_group *group);
-/* A topic has no Why, so any step after Watch shows Watch at its result. */
+/* A topic has no Why, so any step after Watch returns to where the group left the story. */
 void live_topic_enter_step(struct model *model, enum lesson_step step);
 bool live_topic_has_new_result(const struct model *model);
 void live_topic_record_result(struct model *model); /* Does nothing without a new result. */

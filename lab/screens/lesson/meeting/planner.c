@@ -39,7 +39,7 @@ static struct planner_match pick_match(const struct model *model, struct relevan
         return match;
     const struct experiment *experiment = home_get_experiments(model)->items[relevance.experiment];
     if (relevance.question == 0 && lesson_is_topic(meeting_lesson(model, experiment->name)))
-        match.subject = meeting_find_subject(model, experiment->name);
+        match.subject = meeting_find_tour_subject(model, experiment->name, NULL);
     else if (!experiment_is_named_by_lesson(experiment, home_of(model)->lessons[relevance.lesson]))
         return match;
     text_add(&TEXT_CLEARED(match.answer), questions_get_name(experiment, (int)relevance.question));

@@ -7,15 +7,47 @@
 
 #define TOPIC_INDENT 6
 
+/* The plan's other tours follow the core topics, so that they can be removed too. */
+static uint32_t list_pickable_topics(const struct model *model,
+                                     const struct lesson *items[MEETING_TOPICS])
+{
+    const struct meeting_topics *topics = meeting_list_topics(model);
+    const struct agenda *plan = &meeting_of(model)->plan;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < topics->total_count; i++)
+        if (i < topics->count || agenda_position(plan, topics->items[i]->id) < plan->lesson_count)
+            items[count++] = topics->items[i];
+    return count;
+}
+
+void topic_picker_select(struct model *model, const struct lesson *topic)
+{
+    const struct lesson *items[MEETING_TOPICS];
+    for (uint32_t i = list_pickable_topics(model, items); i-- > 0;)
+        if (items[i] == topic)
+            meeting_of(model)->picked_topic = i;
+}
+
+/* The list may have become shorter since the row was selected. */
+static int get_picked_topic_row(const struct model *model, uint32_t count)
+{
+    return ui_max(0, ui_min((int)meeting_of(model)->picked_topic, (int)count - 1));
+}
+
 static void move_topic_pick(struct model *model, int delta)
 {
+    const struct lesson *items[MEETING_TOPICS];
+    const uint32_t count = list_pickable_topics(model, items);
     meeting_of(model)->picked_topic =
-        step_within(meeting_of(model)->picked_topic, delta, meeting_list_topics(model)->count - 1);
+        step_within((uint32_t)get_picked_topic_row(model, count), delta, count - 1);
 }
 
 static void toggle_picked_topic(struct model *model)
 {
-    agenda_toggle(model, meeting_list_topics(model)->items[meeting_of(model)->picked_topic]);
+    const struct lesson *items[MEETING_TOPICS] = {0};
+    const uint32_t count = list_pickable_topics(model, items);
+    if (count)
+        agenda_toggle(model, items[get_picked_topic_row(model, count)]);
 }
 
 static const struct action topic_picker_keys[] = {
@@ -33,7 +65,7 @@ const struct screen topic_picker = {.keys = topic_picker_keys,
 
 void topic_picker_draw(const struct model *model, struct canvas *canvas)
 {
-    const struct meeting_topics *topics = meeting_list_topics(model);
+    const struct lesson *items[MEETING_TOPICS];
     const struct agenda *plan = &meeting_of(model)->plan;
     struct rect area = home_body(canvas);
     const int end = area.column + area.columns - 1;
@@ -45,16 +77,16 @@ void topic_picker_draw(const struct model *model, struct canvas *canvas)
     area.rows = 2;
 
     /* A list that scrolls keeps the selection in its middle, so that a tap can reach each row. */
-    const int count = (int)topics->count;
+    const int count = (int)list_pickable_topics(model, items);
+    const int picked = get_picked_topic_row(model, (uint32_t)count);
     const int pitch = TAP_ROWS - (!canvas->phone && count * TAP_ROWS > bottom - area.row);
     const int visible = ui_min(count, ui_max(1, (bottom - area.row) / pitch));
-    const int first =
-        ui_max(0, ui_min((int)meeting_of(model)->picked_topic - visible / 2, count - visible));
+    const int first = ui_max(0, ui_min(picked - visible / 2, count - visible));
     ui_scrollbar(canvas, area.row, end + 1, visible * pitch, first, visible, count);
     for (int i = first; i < first + visible; i++, area.row += pitch) {
-        const struct lesson_text *text = &topics->items[i]->text[model->language];
-        const int distance = i - (int)meeting_of(model)->picked_topic;
-        const bool is_planned = agenda_position(plan, topics->items[i]->id) < plan->lesson_count;
+        const struct lesson_text *text = &items[i]->text[model->language];
+        const int distance = i - picked;
+        const bool is_planned = agenda_position(plan, items[i]->id) < plan->lesson_count;
         if (!distance)
             ui_selection(canvas, area);
         ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED,

@@ -4,7 +4,7 @@
  */
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/tradeoffs/view.h"
-#include "lab/screens/lesson/meeting/meeting.h"
+#include "lab/screens/lesson/meeting/live_topic.h"
 #include "lab/screens/lesson/steps/screen.h"
 
 bool meeting_offers_what_if(const struct model *model)
@@ -48,11 +48,12 @@ static void open_topic_what_if(struct model *model)
         live_topic_enter_step(model, STEP_EXPLAIN);
     if (!explore->experiment)
         return;
-    struct explore_position position = explore->position;
-    position.stop = explore->position.stop = EXPERIMENT_NONE;
+
+    live_topic_keep_position(model);
     explore->host = &host;
     explore->hidden = (struct experiment_mask){0};
-    explore_choose_row(model, &position);
+    explore_leave_tour(model);
+    explore->position.paused_stop_number = 0;
     explore->tour = NULL;
     explore->undo_count = 0; /* The earlier positions are stops of the tour. */
     model_show_first(model, &what_if_screen);

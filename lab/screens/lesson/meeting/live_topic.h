@@ -1,0 +1,22 @@
+/*
+ * Plays a tour in a meeting: its opening stops (STEP_TRY), the group's guess, and then the rest
+ * with the choice of a fix (STEP_WATCH). A tour without a guess has only the last of these steps.
+ */
+#ifndef LAB_SCREENS_LESSON_MEETING_LIVE_TOPIC_H
+#define LAB_SCREENS_LESSON_MEETING_LIVE_TOPIC_H
+
+#include "lab/screens/lesson/meeting/meeting.h"
+
+/* Counts the stops that play before the guess opens. */
+int live_topic_count_opening_stops(const struct experiment_tour *tour);
+/* Returns the stop whose run decides the guess, or EXPERIMENT_NONE. */
+int live_topic_find_result_stop(const struct experiment_tour *tour);
+
+void live_topic_skip_to_result(struct model *model);
+void live_topic_choose_again(struct model *model);
+/* Remembers the position to which a "what if" and the answer return. */
+void live_topic_keep_position(struct model *model);
+/* Goes to the answer, or from a replay to the summary. */
+void live_topic_finish(struct model *model);
+
+#endif
