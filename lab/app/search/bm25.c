@@ -36,6 +36,12 @@ void bm25_add_text(struct bm25_index *index, uint32_t document, const char *text
                      &(struct insertion){index, document, weight});
 }
 
+void bm25_add_token(struct bm25_index *index, uint32_t document, uint32_t token, float weight)
+{
+    assert(document < BM25_DOCUMENTS);
+    append_posting(&(struct insertion){index, document, weight}, (struct token){token, 1});
+}
+
 /* The frequency breaks ties, so that the sums do not depend on the C library's sort. */
 static int compare_postings(const void *left, const void *right)
 {

@@ -5,7 +5,7 @@
 
 #include "lab/app/search/tokens.h"
 
-#define BM25_DOCUMENTS 256
+#define BM25_DOCUMENTS 512
 
 struct bm25_index {
     struct bm25_posting {
@@ -25,6 +25,7 @@ struct bm25_match {
 
 /* Each token of the text counts `weight` times. The text may be NULL. */
 void bm25_add_text(struct bm25_index *index, uint32_t document, const char *text, float weight);
+void bm25_add_token(struct bm25_index *index, uint32_t document, uint32_t token, float weight);
 /* Call it once, after the last text and before the first query. */
 void bm25_finish(struct bm25_index *index);
 void bm25_release(struct bm25_index *index);

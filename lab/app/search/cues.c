@@ -7,7 +7,6 @@
 #include "lab/app/search/tokens.h"
 #include "sim/engine/ascii.h"
 
-#define HANGUL_FIRST  0xac00
 #define HANGUL_FINALS 28
 #define HANGUL_VOWELS 21
 
@@ -35,7 +34,7 @@ static void cues_append_word(struct cue_text *to, const char *word, size_t lengt
     to->words[to->word_count++] = (struct cue_word){word, length};
 }
 
-static void cues_read_text(struct cue_text *to, const char *text, size_t length)
+void cues_read_text(struct cue_text *to, const char *text, size_t length)
 {
     const char *end = text + length;
     to->letter_count = to->word_count = 0;
@@ -51,20 +50,21 @@ static void cues_read_text(struct cue_text *to, const char *text, size_t length)
 }
 
 /* An ending merges with a stem's open syllable, so 느리 becomes 느린, 느릴, 느림, 느려 or 느렸. */
-static bool cues_is_conjugation(unsigned stem, unsigned letter)
+bool cues_is_conjugation(unsigned stem, unsigned letter)
 {
     static const uint8_t contractions[HANGUL_VOWELS] = {[11] = 10, [13] = 14, [18] = 4, [20] = 6};
     const unsigned endings = 1U << 0 | 1U << 4 | 1U << 8 | 1U << 16 | 1U << 17 | 1U << 20;
-    if (stem < HANGUL_FIRST || letter < HANGUL_FIRST || (stem - HANGUL_FIRST) % HANGUL_FINALS ||
-        !(endings >> (letter - HANGUL_FIRST) % HANGUL_FINALS & 1))
+    if (stem < CUE_HANGUL_FIRST || letter < CUE_HANGUL_FIRST ||
+        (stem - CUE_HANGUL_FIRST) % HANGUL_FINALS ||
+        !(endings >> (letter - CUE_HANGUL_FIRST) % HANGUL_FINALS & 1))
         return false;
-    stem = (stem - HANGUL_FIRST) / HANGUL_FINALS;
-    letter = (letter - HANGUL_FIRST) / HANGUL_FINALS;
+    stem = (stem - CUE_HANGUL_FIRST) / HANGUL_FINALS;
+    letter = (letter - CUE_HANGUL_FIRST) / HANGUL_FINALS;
     unsigned vowel = stem % HANGUL_VOWELS;
     return letter == stem || (contractions[vowel] && letter == stem - vowel + contractions[vowel]);
 }
 
-static bool cues_is_particle(const uint16_t *at)
+bool cues_is_particle(const uint16_t *at)
 {
     for (const uint_least16_t *particle = u"은는이가을를의에로와과도만랑"; *particle; particle++)
         if (*at == *particle)
@@ -81,8 +81,8 @@ static uint64_t cues_match_at(const struct cue_text *text, unsigned start,
     uint64_t words = 0;
     /* Only a Korean compound or a unit, as in 4GB, may start inside a word. */
     if (!starts_word &&
-        (*at < HANGUL_FIRST ? at[-1] > '9' || *at <= '9'
-                            : phrase->letters[1] == ' ' || start < 2 || at[-2] == ' '))
+        (*at < CUE_HANGUL_FIRST ? at[-1] > '9' || *at <= '9'
+                                : phrase->letters[1] == ' ' || start < 2 || at[-2] == ' '))
         return 0;
     for (const uint16_t *wanted = phrase->letters; wanted <= last; wanted++) {
         if (*at == ' ' && (starts_word || *wanted == ' '))
@@ -95,7 +95,7 @@ static uint64_t cues_match_at(const struct cue_text *text, unsigned start,
             return 0;
         words |= UINT64_C(1) << text->word_indexes[at++ - text->letters];
     }
-    return *last >= HANGUL_FIRST || *at == ' ' ? words : 0;
+    return *last >= CUE_HANGUL_FIRST || *at == ' ' ? words : 0;
 }
 
 /* Most phrases fail on their first syllable or two letters, which stemming never changes. An

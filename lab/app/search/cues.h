@@ -9,12 +9,15 @@
 #ifndef LAB_APP_SEARCH_CUES_H
 #define LAB_APP_SEARCH_CUES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #define CUE_WORDS    64 /* Later words are ignored, so a set of words fits into 64 bits. */
 #define CUE_LETTERS  512
 #define CUE_CONCEPTS 256 /* Concepts must be among this many first entries of the shared file. */
+
+#define CUE_HANGUL_FIRST 0xac00
 
 struct cue_text {
     uint16_t letters[CUE_LETTERS]; /* The code points of the stems. A space follows each word. */
@@ -35,5 +38,12 @@ uint64_t cues_match(const struct cue_text *text, const char *cues);
 /* Returns the first phrase that has no word, or that names a concept which is not among the first
  * `entry_count` shared entries. Returns NULL if there is none. */
 const char *cues_find_mistake(const char *cues, uint32_t entry_count);
+
+/* Fills in only the letters and the words, which is not enough for cues_match(). */
+void cues_read_text(struct cue_text *to, const char *text, size_t length);
+/* Returns whether the letter is the stem's last syllable with an ending. */
+bool cues_is_conjugation(unsigned stem, unsigned letter);
+/* Returns whether this letter is a particle that ends its word. */
+bool cues_is_particle(const uint16_t *at);
 
 #endif

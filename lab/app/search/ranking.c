@@ -7,6 +7,7 @@
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/search/bm25.h"
 #include "lab/app/search/corpus.h"
+#include "lab/app/search/faq_match.h"
 
 /* These were tuned on tests/search/questions.tsv. */
 #define PROSE_SHARE  0.4
@@ -58,6 +59,7 @@ void ranking_release(struct model *model)
     bm25_release(&indexes->prose);
     bm25_release(&indexes->answers);
     bm25_release(&indexes->scenes);
+    faq_match_release(model);
     memset(indexes, 0, sizeof *indexes);
 }
 

@@ -5,7 +5,8 @@
 #include <string.h>
 
 #include "lab/app/open/home_experiments.h"
-#include "lab/app/search/cues.h"
+#include "lab/app/open/home_faq.h"
+#include "lab/app/search/faq_match.h"
 #include "lab/app/search/ranking.h"
 #include "lab/app/search/terms.h"
 #include "lab/course/experiment/tradeoffs.h"
@@ -40,9 +41,6 @@
 #define ODDS_STORY_COVERAGE  (-1.5)
 #define ODDS_HOW_TO          (-1.5)
 
-static const struct relevance no_relevance = {
-    .lesson = RELEVANCE_ABSENT, .experiment = RELEVANCE_ABSENT, .question = RELEVANCE_ABSENT};
-
 struct word_coverage {
     double share;         /* The covered part of the weight of all informative words. */
     double foreign_names; /* The weight of the products and APIs that the lesson never mentions. */
@@ -62,7 +60,7 @@ static struct relevance relevance_locate(const struct model *model,
                                          const struct search_entry *subject)
 {
     const struct home_experiments *experiments = home_get_experiments(model);
-    struct relevance target = no_relevance;
+    struct relevance target = RELEVANCE_NOTHING;
     target.lesson = relevance_find_lesson(model, subject->lesson);
     for (uint32_t i = 0; i < experiments->searchable_count; i++) {
         if (strcmp(experiments->items[i]->name, subject->experiment) != 0)
@@ -125,7 +123,7 @@ static struct relevance relevance_pick_by_rank(const struct model *model,
                                                const struct ranking *ranking)
 {
     const struct home_experiments *experiments = home_get_experiments(model);
-    struct relevance target = no_relevance;
+    struct relevance target = RELEVANCE_NOTHING;
     double best = 0;
     for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
         if (ranking->lessons[i] > best) {
@@ -249,43 +247,99 @@ static bool relevance_pick_verbatim(struct relevance *result, const struct model
                 continue;
             result->experiment = i;
             result->question = (uint32_t)k;
+            result->entry = faq_find_by_table(home_get_faq(model), experiments->items[i]->name,
+                                              questions_get_name(experiments->items[i], k));
+            result->level = RELEVANCE_ANSWERED;
+            for (uint32_t n = 0; result->entry && n < home_of(model)->lesson_count; n++)
+                if (strcmp(home_of(model)->lessons[n]->id, result->entry->lesson) == 0)
+                    result->lesson = n;
             return true;
         }
     return false;
 }
 
-struct relevance relevance_judge(struct model *model, const struct ranking *ranking,
-                                 const char *question)
+static void relevance_read_question(struct faq_query *query, const char *question)
 {
-    struct relevance result = relevance_pick_by_rank(model, ranking);
-    struct cue_text text;
-    bool is_untaught = false;
-    cues_read_question(&text, question);
     const struct search_terms *shared = search_terms_get_shared();
+    cues_read_question(&query->text, question);
     for (uint32_t i = 0; i < shared->count; i++)
-        is_untaught |= cues_match(&text, shared->entries[i].untaught) != 0;
+        query->untaught_words |= cues_match(&query->text, shared->entries[i].untaught);
+
+    for (unsigned i = 0; i < query->text.word_count; i++) {
+        double factor = relevance_weigh_uncovered(&query->text, i);
+        query->proper_nouns |= (uint64_t)(factor > 1) << i;
+        query->predicates |= (uint64_t)(factor < 1) << i;
+    }
+}
+
+static void relevance_judge_subject(struct faq_query *query, struct model *model)
+{
+    const struct ranking *ranking = query->ranking;
+    const struct cue_text *text = &query->text;
+    struct relevance result = relevance_pick_by_rank(model, ranking);
     bool is_ranked =
         result.lesson != RELEVANCE_ABSENT && ranking_is_subject(ranking, result.lesson);
-    uint64_t cue_words = relevance_pick_subject(&result, model, ranking, &text);
-    struct word_coverage coverage = relevance_measure(model, &text, result.lesson, cue_words);
-    /* A user's own lesson has no cues, so its title and terms stand in for them. */
+    uint64_t cue_words = relevance_pick_subject(&result, model, ranking, text);
+    struct word_coverage coverage = relevance_measure(model, text, result.lesson, cue_words);
+
+    /* A user's own lesson may have no cues, so its title and terms stand in for them. */
     bool has_cue = cue_words || (is_ranked && !relevance_has_subject(model, result.lesson));
     double rank =
         result.lesson == RELEVANCE_ABSENT ? ranking->best : ranking->lessons[result.lesson];
     double odds = ODDS_PRIOR + ODDS_CUE * has_cue + ODDS_LOG_RANK * log(1 + rank) +
-                  relevance_weigh_wording(&text, cue_words, coverage) +
-                  relevance_weigh_story(&text, has_cue, coverage.share);
+                  relevance_weigh_wording(text, cue_words, coverage) +
+                  relevance_weigh_story(text, has_cue, coverage.share);
+
     /* A short question ranks low, but it may consist of nothing but its subject. */
     bool is_covered = odds > 0 || (has_cue && coverage.share >= COVERAGE_COMPLETE);
     is_covered &= cue_words || result.lesson != RELEVANCE_ABSENT;
-    if (relevance_pick_verbatim(&result, model, question, ranking->language) ||
-        (is_covered && !is_untaught))
+    if (is_covered && !query->untaught_words)
         result.level = RELEVANCE_ANSWERED;
     else if (cue_words || (is_ranked && coverage.share >= COVERAGE_RELATED))
         result.level = RELEVANCE_RELATED;
-    else
-        result = no_relevance;
-    result.asks_definition = relevance_asks_definition(&text);
-    result.is_technical = is_untaught || is_ranked || cue_words;
+
+    result.asks_definition = relevance_asks_definition(text);
+    result.is_technical = query->untaught_words || is_ranked || cue_words;
+    query->subject = result;
+    query->subject_odds = odds;
+    query->cue_words = cue_words;
+}
+
+static bool relevance_has_entries(struct model *model, const struct relevance *subject)
+{
+    if (subject->lesson != RELEVANCE_ABSENT)
+        return faq_find_default(home_get_faq(model), home_of(model)->lessons[subject->lesson]->id,
+                                NULL);
+    const struct experiment *experiment = home_get_experiments(model)->items[subject->experiment];
+    return faq_find_default(home_get_faq(model), experiment->name, NULL);
+}
+
+struct relevance relevance_judge(struct model *model, const struct ranking *ranking,
+                                 const char *question)
+{
+    struct faq_query query = {.ranking = ranking};
+    relevance_read_question(&query, question);
+    relevance_judge_subject(&query, model);
+
+    struct relevance result = faq_match_judge(model, &query), subject = query.subject;
+    bool is_verbatim =
+        result.entry && strcmp(result.entry->question.in[ranking->language], question) == 0;
+    bool prefers_subject = subject.level != RELEVANCE_NONE && subject.level >= result.level &&
+                           !relevance_has_entries(model, &subject);
+    if (!is_verbatim &&
+        (relevance_pick_verbatim(&subject, model, question, ranking->language) || prefers_subject))
+        result = subject;
+
+    result.asks_definition = subject.asks_definition;
+    result.is_technical = subject.is_technical || result.level == RELEVANCE_ANSWERED;
     return result;
+}
+
+void relevance_move_to_lesson(struct relevance *relevance, struct model *model, uint32_t lesson)
+{
+    const struct relevance best = faq_match_choose_in_lesson(model, lesson);
+    relevance->lesson = lesson;
+    relevance->experiment = best.experiment;
+    relevance->question = best.question;
+    relevance->entry = best.entry;
 }

@@ -1,10 +1,9 @@
 /*
  * Decides whether the lab answers a question, has only something related, or has nothing.
  *
- * Ranking always has a best result, so it cannot say no. The judgment also weighs whether the
- * question states a problem that a subject solves (its cues), how many of its informative words
- * that subject's texts cover, and whether it names products that they never mention. A question
- * that names an untaught subject is never answered.
+ * Ranking always has a best result, so it cannot say no. The judgment first finds the question's
+ * subject from the ranking and the cues of search.yaml. That is one of the signals from which
+ * faq_match.h then chooses an entry. For content without entries, the subject alone decides.
  */
 #ifndef LAB_APP_SEARCH_RELEVANCE_H
 #define LAB_APP_SEARCH_RELEVANCE_H
@@ -31,9 +30,15 @@ struct relevance {
     bool is_technical; /* It names a backend subject, taught or not, unlike a name or small talk. */
 };
 
+#define RELEVANCE_NOTHING                                                                          \
+    ((struct relevance){                                                                           \
+        .lesson = RELEVANCE_ABSENT, .experiment = RELEVANCE_ABSENT, .question = RELEVANCE_ABSENT})
+
 /* Callers outside search use search_judge(), which also consults the shared terms. */
 struct relevance relevance_judge(struct model *model, const struct ranking *ranking,
                                  const char *question);
+/* Points the latest judgment at another lesson and its best entry, and keeps the level. */
+void relevance_move_to_lesson(struct relevance *relevance, struct model *model, uint32_t lesson);
 /* Returns the index of the lesson with this id, which has no number, or RELEVANCE_ABSENT. */
 uint32_t relevance_find_lesson(const struct model *model, const char *id);
 

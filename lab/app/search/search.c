@@ -373,7 +373,7 @@ static void search_errors(const struct query *query, const struct error_code *co
 
 /* A bare term is answered by the lesson that lists it in `terms`. A topic with a note has no
  * lesson of its own, so its lesson is only the closest one. */
-static void apply_topic(struct relevance *relevance, const struct model *model,
+static void apply_topic(struct relevance *relevance, struct model *model,
                         const struct search_entry *topic, const char *lessons, bool is_exact)
 {
     char id[sizeof home_of(model)->lessons[0]->id] = "";
@@ -384,10 +384,8 @@ static void apply_topic(struct relevance *relevance, const struct model *model,
     uint32_t lesson = relevance_find_lesson(model, id);
     relevance->is_technical = true;
     if (lesson != RELEVANCE_ABSENT && lesson != relevance->lesson &&
-        (is_exact || relevance->level != RELEVANCE_ANSWERED)) {
-        relevance->lesson = lesson;
-        relevance->experiment = relevance->question = RELEVANCE_ABSENT;
-    }
+        (is_exact || relevance->level != RELEVANCE_ANSWERED))
+        relevance_move_to_lesson(relevance, model, lesson);
     if (lesson != RELEVANCE_ABSENT || (has_note && relevance->level == RELEVANCE_ANSWERED))
         relevance->level = has_note ? RELEVANCE_RELATED : RELEVANCE_ANSWERED;
 }

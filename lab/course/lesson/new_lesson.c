@@ -21,9 +21,11 @@
 static const struct authored world_kind = {.name = "world", .shelf = SHELF_WORLDS};
 static const struct authored experiment_kind = {.name = "experiment", .shelf = SHELF_EXPERIMENTS};
 
-static const char *const files[] = {"world.lab", "ko.md", "en.md", "pass-1.lab", "fail-1.lab"};
-#define FILES       (sizeof files / sizeof files[0])
-#define KNOWN_FILES 2 /* the last ones: only a brief has known designs */
+/* NULL ends each list. */
+static const char *const skeleton_files[SHELVES][6] = {
+    [SHELF_LESSONS] = {"world.lab", "ko.md", "en.md", "faq.yaml"},
+    [SHELF_ON_CALL] = {"world.lab", "ko.md", "en.md"},
+    [SHELF_BRIEFS] = {"world.lab", "ko.md", "en.md", "pass-1.lab", "fail-1.lab"}};
 
 struct making {
     enum language language;
@@ -40,9 +42,9 @@ static bool makes_drill(const struct making *making)
     return strcmp(making->kind->name, "drill") == 0;
 }
 
-static unsigned file_count(const struct making *making)
+static const char *get_skeleton_file(const struct making *making, unsigned index)
 {
-    return making->kind->shelf == SHELF_BRIEFS ? FILES : FILES - KNOWN_FILES;
+    return skeleton_files[making->kind->shelf][index];
 }
 
 static bool fail(const struct making *making, const char *path, const struct error_code *id,
@@ -131,7 +133,7 @@ static void folder_unmake(const struct making *making)
 {
     char path[PATH_BYTES + 16];
     for (unsigned i = 0; i < making->made; i++) {
-        snprintf(path, sizeof path, "%s/%s", making->folder, files[i]);
+        snprintf(path, sizeof path, "%s/%s", making->folder, get_skeleton_file(making, i));
         unlink(path);
     }
     rmdir(making->folder);
@@ -141,10 +143,10 @@ static bool folder_make(struct making *making)
 {
     if (mkdir(making->folder, 0777) != 0)
         return fail_system(making, making->folder, errno);
-    for (unsigned i = 0; i < file_count(making); i++) {
+    for (unsigned i = 0; get_skeleton_file(making, i); i++) {
         char path[PATH_BYTES + 16];
-        snprintf(path, sizeof path, "%s/%s", making->folder, files[i]);
-        if (!file_make(making, files[i], path)) {
+        snprintf(path, sizeof path, "%s/%s", making->folder, get_skeleton_file(making, i));
+        if (!file_make(making, get_skeleton_file(making, i), path)) {
             folder_unmake(making);
             return false;
         }
@@ -259,8 +261,8 @@ static void report(const struct making *making)
     bool is_file = shelf_has_files(making->kind->shelf);
     if (is_file)
         puts(PRINTABLE(making->folder));
-    for (unsigned i = 0; !is_file && i < file_count(making); i++)
-        printf("%s/%s\n", PRINTABLE(making->folder), files[i]);
+    for (unsigned i = 0; get_skeleton_file(making, i); i++)
+        printf("%s/%s\n", PRINTABLE(making->folder), get_skeleton_file(making, i));
     puts(tr(making->language, "Next:", "다음 단계:"));
     put_line(making->kind == &world_kind ? "run " : "check ", making->folder);
     if (making->kind == &experiment_kind)

@@ -2,12 +2,14 @@
 #include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/app/open/home_experiments.h"
-#include "lab/app/search/cues.h"
+#include "lab/app/open/home_faq.h"
+#include "lab/app/search/faq_match.h"
 #include "lab/app/search/search.h"
 #include "lab/course/experiment/questions.h"
 
 #define MIN_ANSWERED_PERCENT     93
 #define MIN_NOT_ANSWERED_PERCENT 97
+#define MIN_PRINTED_SCORE        0.7 /* An entry below it has no chance of being chosen. */
 
 /* `ids` has the form of the first column of tests/search/relevance.tsv. */
 static bool is_judged_as(struct model *model, const char *ids, const char *question)
@@ -171,8 +173,35 @@ static int close_shared_lab(void **state)
     return 0;
 }
 
-int main(void)
+/* For each question of standard input, prints the judgment, and then each entry's signals.
+ * tests/search/fit.py reads them. */
+static int print_signals(void)
 {
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct faq *faq = home_get_faq(&lab->model);
+    for (char line[1024]; fgets(line, sizeof line, stdin);) {
+        line[strcspn(line, "\n")] = 0;
+        printf("level %d\n", (int)search_judge(&lab->model, line).level);
+        for (uint32_t i = 0; i < faq->count; i++) {
+            const double *signals = faq_match_get_signals(&lab->model, i);
+            if (signals[FAQ_SIGNAL_MEANINGS_RELATIVE] + signals[FAQ_SIGNAL_RANK_RELATIVE] <
+                MIN_PRINTED_SCORE)
+                continue;
+            printf("%s/%s", faq_get_owner(&faq->entries[i]), faq->entries[i].id);
+            for (int k = 0; k < FAQ_SIGNALS; k++)
+                printf(" %.3f", signals[k]);
+            putchar('\n');
+        }
+    }
+    close_lab(lab);
+    return 0;
+}
+
+int main(int argc, char **argv)
+{
+    if (argc == 2 && strcmp(argv[1], "--signals") == 0)
+        return print_signals();
+
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(most_questions_are_judged_correctly),
         cmocka_unit_test(a_study_groups_questions_are_all_judged_correctly),

@@ -1,0 +1,40 @@
+/*
+ * Reduces a text to what its words mean, so that different wordings and languages can be compared.
+ *
+ * The words of one line of lessons/synonyms have the same meaning, and any other word means its
+ * stem.
+ */
+#ifndef LAB_APP_SEARCH_MEANINGS_H
+#define LAB_APP_SEARCH_MEANINGS_H
+
+#include <stdbool.h>
+
+#include "lab/app/search/cues.h"
+
+#define MEANINGS_MAX 64 /* Later ones are ignored, so a set of them fits into 64 bits. */
+
+struct thesaurus {
+    struct thesaurus_phrase *phrases;
+    uint32_t count, capacity;
+};
+
+struct meanings {
+    struct meaning {
+        uint32_t id;
+        uint8_t word; /* The index of the word in which it first occurs. */
+        bool has_synonyms;
+    } items[MEANINGS_MAX];
+    unsigned count;
+};
+
+/* The thesaurus stays empty if the content has no such file. */
+void thesaurus_read(struct thesaurus *thesaurus);
+void thesaurus_release(struct thesaurus *thesaurus);
+
+/* Collects the distinct meanings, without stop words. */
+void meanings_collect(struct meanings *meanings, const struct thesaurus *thesaurus,
+                      const struct cue_text *text);
+/* Returns the meaning's index, or -1. */
+int meanings_find(const struct meanings *meanings, uint32_t id);
+
+#endif
