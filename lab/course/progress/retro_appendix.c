@@ -94,7 +94,8 @@ static void write_run_chart(const struct retro *retro, const struct retro_lesson
 static void write_tour_link(const struct retro *retro, const struct lesson *topic)
 {
     char address[4096];
-    text_printf(&TEXT(address), "#explore=%s&step=try", topic->id);
+    text_printf(&TEXT(address), "#explore=%s&step=try&tour=%s", topic_lesson_get_experiment(topic),
+                topic_lesson_get_tour(topic));
     retro_write_link(retro, address);
 }
 

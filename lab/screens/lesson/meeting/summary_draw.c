@@ -214,7 +214,12 @@ static int draw_fix_steps(const struct model *model, struct canvas *canvas, int 
     }
 
     record_append_steps_link(&TEXT(buffer), question);
-    return draw_labeled_note(model, canvas, row, RETRO_STEPS, buffer);
+    if (ui_width(buffer) <= canvas->columns - 2 - NOTE_LABEL_COLUMNS)
+        return draw_labeled_note(model, canvas, row, RETRO_STEPS, buffer);
+
+    /* A wrapped command cannot be pasted, so a long one gets the whole next row. */
+    ui_text(canvas, row, 2, 0, STYLE_MUTED, retro_say(model->language, RETRO_STEPS));
+    return 1 + add_text(canvas, ui_whole(canvas), row + 1, 2, STYLE_TEXT, buffer);
 }
 
 static int draw_topic_answer(const struct model *model, struct canvas *canvas, int top,

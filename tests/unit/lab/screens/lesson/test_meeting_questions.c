@@ -71,7 +71,7 @@ static void assert_summary_has_answers(const struct where *location)
     assert_contains(page, "## " REDIS_QUESTION "\n\n- **결론**: ");
     assert_contains(page, "## Keep-Alive 헤더란 무엇인가요?\n\n- **정의**: ");
     assert_contains(page, "appendonly yes");
-    assert_contains(page, "`outage '#explore=persistence&step=settings&v=");
+    assert_contains(page, "`outage '#explore=persistence,question=loss&step=settings&v=");
     assert_contains(page, "2,300명");
     static const char *const in_each_topic[] = {"- **해결책**: ", "- **적용 방법**: ", "\n| --- |",
                                                 "- 결과: **",     "- 예측: A: ",       " · C: ",

@@ -33,9 +33,9 @@ static void the_summary_needs_no_progress_file(void **state)
     struct lab *lab = play_one_question(NULL);
     assert_shows(lab, "2 of your 3 guesses were right.");
     assert_shows(lab, "B and C were right");
-    assert_shows(lab, "B 20,000 → 40,000 orders");
-    for (int i = 0; i < 10; i++)
+    for (int i = 0; i < 20; i++)
         press(lab, KEY_CODE_DOWN);
+    assert_shows(lab, "B 20,000 → 40,000 orders");
     assert_shows(lab, "third");
     assert_fits_everywhere(lab);
     press(lab, KEY_CODE_ENTER);
