@@ -26,7 +26,7 @@ const struct screen *const screens[] = {
     &lesson_screen, &lesson_hit_screen, &explore_step_screen, &try_screen, &guess_screen,
     &watch_screen, &explain_screen, &fix_screen, &replay_screen, &work_screen, &values_screen,
     &review_screen, &meeting_screen, &takeaway_screen, &what_if_screen, &conclusion_screen,
-    &discussion_screen, &summary_screen, &guest_screen,
+    &text_answer_screen, &discussion_screen, &summary_screen, &guest_screen,
     /* A single component. */
     &served_screen, &inspector_screen, &trace_entry, &code_entry,
     /* Embedded in another web page. */

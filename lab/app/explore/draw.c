@@ -144,7 +144,7 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
     if (tradeoffs_shows_notes(model))
         tradeoffs_draw_notes(model, canvas);
     else if (tradeoffs_is_open(explore))
-        tradeoffs_draw(model, canvas, body);
+        tradeoffs_draw(model, canvas, body, NULL);
     else if (explore->stepper)
         stepper_draw(model, canvas, body);
     else if (explore->experiment)

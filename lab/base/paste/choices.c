@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistr.h>
 
+#include "lab/base/paste/quantities.h"
 #include "sim/engine/ascii.h"
 
 #define SYLLABLE_BYTES ((size_t)3)
@@ -35,6 +36,8 @@ static const char pleasantries[] =
     "sure next one question please let lets s us go move on sounds looks good great nice cool "
     "thanks thank you all everyone agreed agree same me too done ready got it lol brb i am m ";
 static const char question_words[] = "뭐 뭔 뭔가 왜 무슨 어디 what why which how ";
+static const char amount_words[] =
+    "대략 대충 한 around roughly like orders requests users connections messages writes keys ";
 static const char alternatives[] = "or 나 이나 또는 혹은 아니면 ";
 static const char corrections[] = "아니 정정 수정 actually sorry correction ";
 
@@ -383,6 +386,78 @@ static uint32_t find_shortest_choice(const struct reading *matcher, uint32_t can
     return shortest;
 }
 
+/* The amounts in a phrase. "Tens to hundreds" and "100~200건" span from the least to the greatest.
+ */
+struct phrase_amounts {
+    struct quantity span;
+    bool has_count, has_unit;
+    unsigned other_words;
+};
+
+static struct phrase_amounts read_phrase_amounts(const char *text)
+{
+    struct phrase_amounts amounts = {.span = {INT64_MAX, 0}};
+    while (*(text += strspn(text, " "))) {
+        struct phrase word;
+        struct quantity quantity;
+        const char *rest = quantity_read(text, &quantity);
+        /* Before a number, "한" means "about". */
+        if (starts_with(text, "한 ") && quantity_read(text + strlen("한 "), &(struct quantity){0}))
+            rest = NULL;
+        if (rest && quantity_has_unit(rest)) {
+            amounts.has_unit = true;
+            text = rest;
+            next_word(&text, &word);
+            continue;
+        }
+
+        if (rest)
+            snprintf(word.text, sizeof word.text, "%.*s", (int)strcspn(rest, " "), rest);
+        if (rest && (rest[-1] == ' ' || is_suffix(word.text))) {
+            amounts.has_count = true;
+            if (quantity.min < amounts.span.min)
+                amounts.span.min = quantity.min;
+            if (quantity.max > amounts.span.max)
+                amounts.span.max = quantity.max;
+            text = rest;
+            continue;
+        }
+
+        next_word(&text, &word);
+        amounts.other_words += !is_filler(word.text) && !is_negation(word.text) &&
+                               !is_listed(word.text, amount_words, false);
+    }
+    return amounts;
+}
+
+/* A message that is only an amount selects the choice that includes it. If the choices have amounts
+ * but none includes this one, the message is still a guess, so it is unclear. */
+static enum chat_match match_choice_by_amount(const struct reading *matcher, bool is_doubtful,
+                                              unsigned *index)
+{
+    const struct phrase_amounts guess = read_phrase_amounts(matcher->rest.text);
+    if (guess.other_words || !(guess.has_count || guess.has_unit))
+        return CHAT_NO_MATCH;
+
+    unsigned counted = 0;
+    unsigned including = 0;
+    for (unsigned i = 0; i < matcher->count; i++) {
+        const struct phrase_amounts choice = read_phrase_amounts(matcher->choices[i].text);
+        counted += choice.has_count || choice.has_unit;
+        if (choice.has_count && choice.span.min <= guess.span.min &&
+            guess.span.max <= choice.span.max) {
+            *index = i;
+            including++;
+        }
+    }
+
+    if (!counted && !guess.has_unit)
+        return CHAT_NO_MATCH;
+    if (is_doubtful || guess.has_unit || counted < 2 || including != 1)
+        return CHAT_UNCLEAR;
+    return CHAT_MATCH;
+}
+
 bool chat_means_all(const char *message)
 {
     struct phrase phrase = normalize(message, ' ');
@@ -420,7 +495,7 @@ enum chat_match chat_match_choice(const char *message, const char *const *choice
         matcher.named || matcher.by_word ? -1 : chat_parse_choice(message, (int)matcher.count);
     matcher.named |= letter >= 0 ? UINT32_C(1) << (unsigned)letter : 0;
     if (!matcher.named && !matcher.by_word)
-        return CHAT_NO_MATCH;
+        return match_choice_by_amount(&matcher, negations || strchr(message, '%'), index);
     uint32_t found = matcher.named ? matcher.named : matcher.candidates;
     if (!matcher.named && found &&
         (strstr(matcher.rest.text, "만") || has_word(matcher.rest.text, "only just ", false)))

@@ -111,6 +111,9 @@ static int draw_question_and_answer(const struct tradeoffs_drawing *drawing)
 {
     const struct tradeoffs_report *report = &drawing->report;
     struct canvas *canvas = drawing->canvas;
+    if (drawing->opening)
+        return draw_tradeoffs_paragraph(canvas, 0, STYLE_TEXT, drawing->opening);
+
     bool has_recommendation = report->table->recommendation_count > 0;
     char answer[sizeof report->answer + 8] = "";
     text_printf(&TEXT(answer), UI_STRONG("%.*s") "%.*s", (int)report->advice_bytes, report->answer,
@@ -217,13 +220,15 @@ static void append_table_warning(struct text *to, const struct tradeoffs_report 
         text_printf(to, UI_WARN_BOLD("%s") " %s", tradeoffs_get_warning_label(language), warning);
 }
 
-void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rect body)
+void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rect body,
+                    const char *opening)
 {
     const struct explore *explore = explore_get_state(model);
     char styled[EXPLORE_TEXT_BYTES] = "";
     struct canvas content;
     struct tradeoffs_drawing drawing = {.view = &explore->tradeoffs,
                                         .canvas = &content,
+                                        .opening = opening,
                                         .typed_text =
                                             tradeoffs_is_editing(model) ? model->field.text : NULL};
     struct rect buttons = {body.row + body.rows - 2 - canvas->large, body.column, 1, body.columns};

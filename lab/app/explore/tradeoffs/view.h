@@ -76,18 +76,21 @@ void tradeoffs_print_plain_choices(const struct model *model);
 
 /* --- Drawing (draw.c, draw_grid.c, draw_list.c) ----------------------------------------------- */
 
-void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rect body);
+/* Unless `opening` is NULL, it replaces the table's own question and answer. */
+void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rect body,
+                    const char *opening);
 
 struct tradeoffs_drawing {
     struct tradeoffs_report report;
     const struct tradeoffs_view *view;
     struct canvas *canvas;  /* It is as wide as the body, and taller than any table. */
     const char *typed_text; /* The text of the field that is being edited, or NULL. */
-    int top;                /* The table's first row. */
-    bool is_dense;          /* There is no blank row within the table or above its note. */
-    bool is_compact;        /* The screen has no rows to spare. */
-    bool has_tag;           /* The recommended row had room for its tag. */
-    int cursor_end;         /* The row after the selected option. */
+    const char *opening;
+    int top;         /* The table's first row. */
+    bool is_dense;   /* There is no blank row within the table or above its note. */
+    bool is_compact; /* The screen has no rows to spare. */
+    bool has_tag;    /* The recommended row had room for its tag. */
+    int cursor_end;  /* The row after the selected option. */
 };
 
 /* Each returns the row after what it has drawn. The grid returns 0 and draws nothing if it is too

@@ -49,6 +49,7 @@ static void run_row(struct model *model, uint32_t row)
 {
     select_row(model, row);
     table_queue(fix_of(model)->table, row, model->slices);
+    fix_selected(model)->is_chosen = true;
     fix_of(model)->has_chosen |= row > 0;
     queue_remaining_options(model);
     fix_save_rows(model);
@@ -374,6 +375,21 @@ static void close_table(struct model *model)
     *fix_of(model) = (struct fix){0};
 }
 
+/* A member's question may be about another option than the one that the lesson recommends. */
+static void recommend_group_fix(const struct model *model, struct fix_table *table)
+{
+    const char *name = flow_get_group_fix(model);
+    if (!name)
+        return;
+
+    const struct lesson_text *text = &flow_of(model)->lesson->text[LANGUAGE_EN];
+    int option = lesson_find_option_by_name(text, name, strlen(name));
+    if (option < 0 || (uint32_t)option >= table->option_count)
+        return;
+    table->recommended_row = (uint32_t)option + 1;
+    table->best = table->trials[table->recommended_row].change;
+}
+
 static void open_step(struct model *model, uint64_t unused)
 {
     struct fix *fix = fix_of(model);
@@ -388,6 +404,7 @@ static void open_step(struct model *model, uint64_t unused)
         return;
     fix->table = fix_table_open(model);
     fix->lesson_hash = hash;
+    recommend_group_fix(model, fix->table);
     fix_restore_rows(model);
     table_queue(fix->table, 0, false);
     work_unless_sliced(model);

@@ -72,6 +72,7 @@ struct trial {
     enum trial_state state;
     /* The state in which the learner's fix was last saved: queued or passed. */
     enum trial_state saved_as;
+    bool is_chosen; /* The learner ran it, whereas the other options run only for comparison. */
     uint64_t now_ns;
     bool is_playing;    /* The run is paced, so that the learner sees the fault in the picture. */
     uint64_t played_ns; /* The wall-clock time for which the run has played. */

@@ -96,6 +96,8 @@ bool flow_open_tradeoffs(struct model *model)
 bool flow_has_answer_ahead(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
+    if (flow->group)
+        return true;
     if (flow->is_on_path && path_has_seen_in_lesson(model, PATH_ANSWER, flow->lesson))
         return false;
     struct experiment *experiment = tradeoffs_open_lesson_experiment(flow->lesson, model->language);

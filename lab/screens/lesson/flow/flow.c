@@ -296,6 +296,12 @@ bool flow_skips_why(const struct model *model)
     return group && group->skips_why && group->skips_why(model);
 }
 
+const char *flow_get_group_fix(const struct model *model)
+{
+    const struct flow_group *group = flow_of(model)->group;
+    return group && group->get_fix_option ? group->get_fix_option(model) : NULL;
+}
+
 void flow_next(struct model *model)
 {
     struct flow *flow = flow_of(model);
@@ -313,6 +319,8 @@ void flow_next(struct model *model)
         flow->act = flow_act_after(model);
         flow->ended = false;
         flow_step(model, STEP_PREDICT);
+    } else if (flow->step == STEP_VARY && flow->group && flow->group->after_fix) {
+        flow->group->after_fix(model);
     } else if (flow->step == STEP_WORK) {
         open_next_step(model);
     } else {

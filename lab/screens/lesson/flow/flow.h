@@ -36,6 +36,7 @@ void flow_step(struct model *model, enum lesson_step step);
 /* Goes to the next step or act. After At work, it opens the next lesson. */
 void flow_next(struct model *model);
 bool flow_skips_why(const struct model *model); /* A short meeting goes from Watch to its table. */
+const char *flow_get_group_fix(const struct model *model); /* See flow_group.get_fix_option. */
 void flow_previous(struct model *model);
 bool flow_has_previous(const struct model *model);
 /* Enters Watch or Why with the act's run already at its end. */

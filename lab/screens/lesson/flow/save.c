@@ -149,6 +149,9 @@ static bool has_begun(const struct model *model)
 static enum lesson_step get_step_to_store(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
+    /* A meeting may play Fix after a single act, and the other acts remain as homework. */
+    if (flow->group && flow->furthest > STEP_EXPLAIN)
+        return STEP_EXPLAIN;
     if (flow->group || flow->act == 0 || flow->furthest > STEP_EXPLAIN)
         return flow->furthest;
     return flow->guesses[flow_first_question(model)][0].locked ? flow->step : STEP_PREDICT;

@@ -43,6 +43,11 @@ struct flow_group {
     const struct screen *guess_screen; /* Replaces Guess. Its `open` is called for each question. */
     void (*run_ended)(struct model *model); /* The clock is still at the end of the run. */
     void (*after_why)(struct model *model); /* Replaces the step after Why. */
+    /* Returns the name of the option that Fix recommends, or NULL if the group skips that step. */
+    const char *(*get_fix_option)(const struct model *model);
+    void (*after_fix)(struct model *model); /* Replaces At work. */
+    /* Appends the member's question, which every step shows below its title. */
+    void (*append_asked)(struct text *to, const struct model *model);
     void (*header)(const struct model *model, struct page_header *header);
     const char *next_label[LANGUAGES]; /* The label of the button that continues from Why. */
 };

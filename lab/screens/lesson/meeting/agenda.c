@@ -132,10 +132,10 @@ static bool is_selected_planned(const struct model *model)
     return selected_position(model) < meeting_of(model)->plan.lesson_count;
 }
 
-static void plan_subject(struct model *model, const struct lesson *lesson, uint32_t act)
+static void plan_subject(struct model *model, uint32_t position, const struct lesson *lesson,
+                         uint32_t act)
 {
     struct agenda *plan = &meeting_of(model)->plan;
-    uint32_t position = agenda_position(plan, lesson->id);
     if (position == plan->lesson_count && !agenda_has_room_for_lesson(plan)) {
         model_tell(model, "%s",
                    tr(model->language,
@@ -152,7 +152,8 @@ static void plan_subject(struct model *model, const struct lesson *lesson, uint3
 
 void agenda_plan_selected(struct model *model, uint32_t act)
 {
-    plan_subject(model, home_of(model)->lessons[meeting_of(model)->cursor], act);
+    plan_subject(model, meeting_of(model)->picked_position,
+                 home_of(model)->lessons[meeting_of(model)->cursor], act);
 }
 
 bool agenda_has_core_topics(const struct model *model)
@@ -172,17 +173,26 @@ static void add_selected(struct model *model)
                    tr(model->language, "This lesson is already on the agenda.",
                       "이미 모임에 넣은 강의입니다."));
     else
-        agenda_plan_selected(model,
-                             act_default(home_of(model)->lessons[meeting_of(model)->cursor]));
+        agenda_toggle(model, home_of(model)->lessons[meeting_of(model)->cursor]);
 }
 
-static void choose_question(struct model *model)
+static void choose_question_at(struct model *model, uint32_t position)
 {
     struct meeting *meeting = meeting_of(model);
     if (!meeting_can_play(model, meeting->cursor))
         return;
-    meeting->picked_act = agenda_act(&meeting->plan, home_of(model)->lessons[meeting->cursor]);
+
+    const struct lesson *lesson = home_of(model)->lessons[meeting->cursor];
+    meeting->picked_position = position;
+    meeting->picked_act = act_default(lesson);
+    if (position < meeting->plan.lesson_count)
+        meeting->picked_act = act_find(lesson, meeting->plan.acts[position]);
     model->asking = &act_picker;
+}
+
+static void choose_question(struct model *model)
+{
+    choose_question_at(model, selected_position(model));
 }
 
 static bool choose_planned_question(struct model *model, const struct key *key)
@@ -198,7 +208,7 @@ static bool choose_planned_question(struct model *model, const struct key *key)
         choose_core_topics(model);
     } else {
         meeting->cursor = index;
-        choose_question(model);
+        choose_question_at(model, position);
     }
     return true;
 }
@@ -243,7 +253,7 @@ void agenda_toggle(struct model *model, const struct lesson *subject)
     if (position < meeting_of(model)->plan.lesson_count)
         remove_planned(model, position);
     else
-        plan_subject(model, subject, act_default(subject));
+        plan_subject(model, position, subject, act_default(subject));
 }
 
 static void toggle_selected(struct model *model)

@@ -15,7 +15,7 @@ bool agenda_has_room_for_lesson(const struct agenda *plan);
 void agenda_toggle(struct model *model, const struct lesson *subject);
 /* Adds a lesson with its default act. The plan must have room for it. */
 void agenda_append(struct agenda *plan, const struct lesson *lesson);
-/* Puts the selected lesson on the plan with this act, or shows a message if the plan is full. */
+/* Plans this act of the selected lesson at `picked_position`, or says that the plan is full. */
 void agenda_plan_selected(struct model *model, uint32_t act);
 /* Returns the act that the meeting asks of a lesson, or would ask if the lesson were added. */
 uint32_t agenda_act(const struct agenda *agenda, const struct lesson *lesson);

@@ -7,6 +7,7 @@
 #include "lab/app/view/lesson_list.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
+#include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/records.h"
 
@@ -68,20 +69,47 @@ static void draw_question_field(const struct model *model, struct canvas *canvas
 #define HEADLINE_COLUMNS 59
 
 static const char *headline_of(const struct model *model, const struct lesson *lesson,
-                               char out[HEADLINE_BYTES])
+                               uint32_t position, char out[HEADLINE_BYTES])
 {
     struct text text = {out, HEADLINE_BYTES, 0, false};
     text_clear(&text);
     const struct lesson_text *lesson_text = &lesson->text[model->language];
-    uint32_t act = agenda_act(shown_agenda(model), lesson);
     const struct agenda *agenda = shown_agenda(model);
-    const char *group_question = agenda->answers[agenda_position(agenda, lesson->id)][0].question;
+    uint32_t act = act_find(lesson, agenda->acts[position]);
+    const struct planned_answer *asked = &agenda->answers[position][0];
+    if (asked->question[0]) {
+        text_printf(&text, "%s%s%s", asked->askers, asked->askers[0] ? ": " : "", asked->question);
+        return out;
+    }
     if (act == act_default(lesson))
-        return group_question[0] ? group_question : lesson_text->asks;
+        return lesson_text->asks;
     const struct question *question = act_first_question(lesson_text, act);
     bool fits = question && ui_width(question->words) <= HEADLINE_COLUMNS;
     question_add_styled(&text, fits ? question->words : act_headline(lesson_text, act));
     return out[0] && !text.cut ? out : NULL;
+}
+
+/* A lesson's title would hide a mismatch with the member's question, so the lab's question is
+ * shown. */
+static void append_run_title(struct text *to, const struct model *model, uint32_t position)
+{
+    const struct agenda *agenda = shown_agenda(model);
+    const struct lesson *lesson = meeting_lesson(model, agenda->lessons[position]);
+    const struct faq_entry *entry = agenda_find_entry(model, agenda, position, 0);
+    if (entry && agenda->answers[position][0].question[0])
+        question_add_styled(to, entry->question.in[model->language]);
+    else if (lesson)
+        text_add(to, lesson->text[model->language].title);
+    else
+        text_add(to, agenda->lessons[position]);
+}
+
+static bool has_asked_questions(const struct agenda *agenda)
+{
+    for (uint32_t i = 0; i < agenda->lesson_count; i++)
+        if (agenda->answers[i][0].question[0])
+            return true;
+    return false;
 }
 
 /* Each lesson takes one row, and on a large screen a second row for its question. */
@@ -91,7 +119,8 @@ static void draw_lessons(const struct model *model, struct canvas *canvas, struc
     int end = area.column + area.columns;
     for (uint32_t i = 0; i < agenda->lesson_count; i++) {
         const struct lesson *lesson = meeting_lesson(model, agenda->lessons[i]);
-        const char *title = lesson ? lesson->text[model->language].title : agenda->lessons[i];
+        char title[HEADLINE_BYTES] = "";
+        append_run_title(&TEXT(title), model, i);
         int row = area.row + (int)i * (1 + canvas->large);
         char plan[64], headline[HEADLINE_BYTES];
         struct text text = TEXT_CLEARED(plan);
@@ -108,7 +137,7 @@ static void draw_lessons(const struct model *model, struct canvas *canvas, struc
                          title);
         if (canvas->large && lesson)
             ui_text_ellipsis(canvas, row + 1, area.column + 3, end, STYLE_MUTED,
-                             headline_of(model, lesson, headline));
+                             headline_of(model, lesson, i, headline));
         if (!meeting_is_unfinished(model))
             canvas_spot(canvas, row, area.column, 1 + canvas->large, area.columns,
                         spot_key((const char[]){(char)('1' + i), 0}));
@@ -200,8 +229,12 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     int field_rows = unfinished ? 0 : 1 + canvas->large;
     bool offers_chapters = home_has_book(model) && !unfinished && !model->asking;
     area.rows = field_rows + list_rows + 3 + canvas->large;
+    /* Whole questions need the card's width, so they go below the participants. */
+    bool is_stacked = canvas->phone || has_asked_questions(shown_agenda(model));
     if (canvas->phone)
         area.rows += 3 + 2 * offers_chapters;
+    else if (is_stacked)
+        area.rows += 3 + 2 * canvas->large;
     const char *legend = agenda_has_summary(model) && !model->asking
                              ? tr(model->language, UI_YOU("r") " last meeting's summary",
                                   UI_YOU("r") " 지난 모임 요약")
@@ -225,13 +258,16 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     if (field_rows)
         draw_question_field(model, canvas, (struct rect){top, inner.column, 1, inner.columns});
     top += field_rows;
-    struct rect participants = {top, inner.column, 2, canvas->phone ? inner.columns : left - 2};
+    struct rect participants = {top, inner.column, 2, is_stacked ? inner.columns : left - 2};
     struct rect lessons = {top, inner.column + left, list_rows, inner.columns - left};
-    if (canvas->phone)
+    if (is_stacked)
         lessons = (struct rect){top + 2, inner.column, list_rows, inner.columns};
     draw_participants(model, canvas, participants);
     draw_lessons(model, canvas, lessons);
-    draw_buttons(model, canvas, canvas->large ? top + 4 : inner.row + inner.rows - 1, inner.column);
+    int button_row = inner.row + inner.rows - 1 - canvas->large;
+    if (canvas->large && !is_stacked)
+        button_row = top + 4;
+    draw_buttons(model, canvas, button_row, inner.column);
     return area.row + area.rows;
 }
 

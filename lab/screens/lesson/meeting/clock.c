@@ -8,17 +8,20 @@
 #include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/tour.h"
 #include "lab/course/experiment/tradeoffs.h"
+#include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/live_topic.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
 
 #define GRACE_MS (MINUTE_MS / 2)
 
-enum { EXPLORE, GUESS, WATCH, WHY, CONCLUSION, TAKEAWAY, MEETING_STEPS };
+enum { EXPLORE, GUESS, WATCH, WHY, FIX, CONCLUSION, TAKEAWAY, MEETING_STEPS };
 enum {
     TOUR_STOPS_PER_MINUTE = 2,
     GUESS_MINUTES = 3,
     WATCH_MINUTES = 1,
     WHY_MINUTES = 1,
+    FIX_MINUTES = 2,
+    TEXT_ANSWER_MINUTES = 1,
     CONCLUSION_MINUTES = 2,
     TAKEAWAY_MINUTES = 3
 };
@@ -36,8 +39,10 @@ static int current_step(const struct model *model)
     enum lesson_step step = flow_of(model)->step;
     if (model->screen == &takeaway_screen)
         return TAKEAWAY;
-    if (model->screen == &conclusion_screen)
+    if (model->screen == &conclusion_screen || model->screen == &text_answer_screen)
         return CONCLUSION;
+    if (step == STEP_VARY)
+        return FIX;
     if (step < STEP_PREDICT && has_explore_tab(model))
         return EXPLORE;
     return step <= STEP_PREDICT ? GUESS : step == STEP_WATCH ? WATCH : WHY;
@@ -136,6 +141,19 @@ void meeting_read_outline(struct model *model, uint32_t index)
     experiment_free(experiment);
 }
 
+static uint32_t count_answer_minutes(const struct model *model, const struct agenda *agenda,
+                                     uint32_t position, uint32_t first)
+{
+    uint32_t minutes = 0;
+    for (uint32_t i = first; i < agenda_count_answers(agenda, position); i++) {
+        if (agenda_has_table(model, agenda, position, i))
+            minutes += CONCLUSION_MINUTES;
+        else if (agenda_find_entry(model, agenda, position, i))
+            minutes += TEXT_ANSWER_MINUTES;
+    }
+    return minutes;
+}
+
 /* Returns 0 for a step that the topic does not play. */
 static uint32_t get_step_minutes(const struct model *model, const struct agenda *agenda,
                                  uint32_t position, int step)
@@ -152,14 +170,13 @@ static uint32_t get_step_minutes(const struct model *model, const struct agenda 
     for (uint32_t i = 0; i < lesson->text[LANGUAGE_EN].question_count; i++)
         question_count += lesson->text[LANGUAGE_EN].questions[i].part == act;
     uint32_t tour_stops = agenda->has_tours ? outline->tour_stops : 0;
-    uint32_t table_count = outline->has_table ? agenda_count_tables(agenda, position) : 0;
-    bool has_why = agenda->has_tours || table_count < agenda_count_answers(agenda, position);
     const uint32_t minutes[MEETING_STEPS] = {
         [EXPLORE] = (tour_stops + TOUR_STOPS_PER_MINUTE - 1) / TOUR_STOPS_PER_MINUTE,
         [GUESS] = question_count * GUESS_MINUTES,
         [WATCH] = WATCH_MINUTES,
-        [WHY] = has_why && !lesson_is_topic(lesson) ? WHY_MINUTES : 0,
-        [CONCLUSION] = table_count * CONCLUSION_MINUTES};
+        [WHY] = agenda_plays_why(model, agenda, position) ? WHY_MINUTES : 0,
+        [FIX] = agenda_find_fix_option(model, agenda, position) ? FIX_MINUTES : 0,
+        [CONCLUSION] = count_answer_minutes(model, agenda, position, 0)};
     return minutes[step];
 }
 
@@ -198,8 +215,7 @@ uint64_t meeting_expected_end_ms(const struct model *model)
                (minutes - (meeting->stage_index + 1) * DISCUSSION_MINUTES) * MINUTE_MS;
     if (meeting->stage == MEETING_AT_ANSWER)
         minutes +=
-            (agenda_count_answers(&meeting->agenda, meeting->at) - meeting->stage_index - 1) *
-            CONCLUSION_MINUTES;
+            count_answer_minutes(model, &meeting->agenda, meeting->at, meeting->stage_index + 1);
     for (int step = current_step(model) + 1; step < TAKEAWAY; step++)
         minutes += get_step_minutes(model, &meeting->agenda, meeting->at, step);
     return meeting_elapsed_ms(model) + minutes * MINUTE_MS;
@@ -239,12 +255,14 @@ static const struct page_tab step_tabs[LANGUAGES][MEETING_STEPS] = {
                      {"Guess", NULL},
                      {"Watch", NULL},
                      {"Why", NULL},
+                     {"Fix", NULL},
                      {"Answer", NULL},
                      {"Takeaway", NULL}},
     [LANGUAGE_KO] = {{"실험", NULL},
                      {"예측", NULL},
                      {"관찰", NULL},
                      {"해설", NULL},
+                     {"해결", NULL},
                      {"답변", NULL},
                      {"한 줄 정리", NULL}}};
 
@@ -273,10 +291,11 @@ void meeting_header(const struct model *model, struct page_header *header)
         first = TAKEAWAY;
         end = MEETING_STEPS;
         header->title = tr(model->language, "Study group", "스터디 모임");
-    } else if (!is_wide) {
-        end = ui_min(end, first + SMALL_SCREEN_TABS);
     }
-    int reserved_columns = is_wide ? 56 + 12 * (first == EXPLORE) : model->columns >= 80 ? 38 : 7;
+    const bool has_fix = meeting_get_fix_option(model) != NULL;
+    int reserved_columns = is_wide                ? 56 + 12 * (first == EXPLORE) + 9 * has_fix
+                           : model->columns >= 80 ? 38
+                                                  : 7;
     int free_columns = model->columns - reserved_columns - ui_width(header->title);
     if (model->columns >= 80) /* The header then shortens a long title instead of the times. */
         free_columns = ui_max(free_columns, ui_width(notes[1]));
@@ -286,11 +305,20 @@ void meeting_header(const struct model *model, struct page_header *header)
     for (int i = first; i < end; i++) {
         if (i == GUESS && !flow_question_count(model))
             continue;
+        if (i == FIX && !has_fix)
+            continue;
         if (i == step)
             header->current = header->tab_count;
         if (i != WHY || i == step ||
             !(flow_skips_why(model) || lesson_is_topic(flow_of(model)->lesson)))
             tabs[header->tab_count++] = step_tabs[model->language][i];
+    }
+    if (!is_wide && header->tab_count > SMALL_SCREEN_TABS) {
+        /* The tabs scroll, so that the next step stays visible. */
+        int skipped = header->current + 1 >= SMALL_SCREEN_TABS;
+        header->tabs += skipped;
+        header->current -= skipped;
+        header->tab_count = SMALL_SCREEN_TABS;
     }
     header->right = NULL;
     header->has_steps = true;

@@ -1,9 +1,17 @@
-/* Shows the trade-off table that ends a meeting's topic, and keeps it for the summary. */
+/* Shows the answer to a question: its conclusion, its fix and its trade-off table, if it has one.
+ */
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/tradeoffs/view.h"
+#include "lab/app/view/page.h"
+#include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/pending_conclusions.h"
 #include "lab/screens/lesson/meeting/storage.h"
 #include "lab/screens/lesson/steps/screen.h"
+
+#define OPENING_BYTES (3 * CONCLUSION_LINE_BYTES)
+
+static const struct words next_question_label = {{"Next question", "다음 질문"}};
+static const struct words write_takeaways_label = {{"Write takeaways", "한 줄 정리 쓰기"}};
 
 void meeting_record_conclusion(struct model *model)
 {
@@ -17,6 +25,11 @@ void meeting_record_conclusion(struct model *model)
 
 static void leave_conclusion(struct model *model, void (*step)(struct model *))
 {
+    if (model->screen != &conclusion_screen) {
+        step(model);
+        return;
+    }
+
     if (!tradeoffs_is_shown(model))
         tradeoffs_open(model);
     pending_tables_record_numbers(model);
@@ -31,25 +44,22 @@ static void leave_conclusion(struct model *model, void (*step)(struct model *))
 
 bool meeting_skips_why(const struct model *model)
 {
-    const struct meeting *meeting = meeting_of(model);
-    const struct agenda *agenda = &meeting->agenda;
-    return !agenda->has_tours && meeting_get_open_outline(model)->has_table &&
-           agenda_count_tables(agenda, meeting->at) == agenda_count_answers(agenda, meeting->at);
+    return !agenda_plays_why(model, &meeting_of(model)->agenda, meeting_of(model)->at);
 }
 
-/* Returns the first answer from `answer` on that has a table, or TOPIC_ANSWERS_MAX. */
-static uint32_t find_answer_with_table(const struct meeting *meeting, uint32_t answer)
+/* Returns the first answer from `answer` on that has a screen, or TOPIC_ANSWERS_MAX. */
+static uint32_t find_shown_answer(const struct model *model, uint32_t answer)
 {
+    const struct meeting *meeting = meeting_of(model);
     for (; answer < agenda_count_answers(&meeting->agenda, meeting->at); answer++)
-        if (planned_answer_has_table(&meeting->agenda.answers[meeting->at][answer]))
+        if (agenda_has_answer_screen(model, &meeting->agenda, meeting->at, answer))
             return answer;
     return TOPIC_ANSWERS_MAX;
 }
 
 static bool has_next_answer(const struct model *model)
 {
-    const struct meeting *meeting = meeting_of(model);
-    return find_answer_with_table(meeting, meeting->stage_index + 1) < TOPIC_ANSWERS_MAX;
+    return find_shown_answer(model, meeting_of(model)->stage_index + 1) < TOPIC_ANSWERS_MAX;
 }
 
 static bool has_next_question(const struct model *model)
@@ -68,37 +78,59 @@ static void go_past_conclusion(struct model *model)
     leave_conclusion(model, has_next_answer(model) ? open_next_answer : meeting_end_topic);
 }
 
-void meeting_open_answer(struct model *model, uint32_t answer)
+/* Returns false if the current answer has no table, or if that cannot be read. */
+static bool open_answer_table(struct model *model)
 {
-    static const struct words next_topic = {{"Next question", "다음 질문"}};
-    static const struct words takeaways = {{"Write takeaways", "한 줄 정리 쓰기"}};
-    static const struct explore_host hosts[] = {
-        {&takeaways, go_past_conclusion, meeting_open_sandbox, true, NULL},
-        {&next_topic, go_past_conclusion, meeting_open_sandbox, true, NULL}};
-    drive_play(model, false);
+    static const struct explore_host hosts[] = {{&write_takeaways_label, go_past_conclusion,
+                                                 meeting_open_sandbox, .is_after_questions = true},
+                                                {&next_question_label, go_past_conclusion,
+                                                 meeting_open_sandbox, .is_after_questions = true}};
     const struct meeting *meeting = meeting_of(model);
-    answer = find_answer_with_table(meeting, answer);
+    if (!agenda_has_table(model, &meeting->agenda, meeting->at, meeting->stage_index))
+        return false;
+
+    int question = 0;
     struct experiment *experiment =
-        answer < TOPIC_ANSWERS_MAX ? meeting_open_answers(flow_of(model)->lesson, model->language)
-                                   : NULL;
-    if (!experiment) {
-        meeting_end_topic(model);
-        return;
-    }
-    meeting_set_stage(model, MEETING_AT_ANSWER, answer);
+        meeting_open_table(model, meeting->at, meeting->stage_index, &question);
+    if (!experiment)
+        return false;
+
     meeting_save_due_count(model);
     explore_open(model, experiment,
                  &(struct explore_options){.host = &hosts[has_next_question(model)]});
-    tradeoffs_open_question(
-        model, planned_answer_find_question(&meeting->agenda.answers[meeting->at][answer],
-                                            explore_get_state(model)->experiment));
+    tradeoffs_open_question(model, question);
     model_show_first(model, &conclusion_screen);
     pending_tables_restore_numbers(model);
+    return true;
+}
+
+void meeting_open_answer(struct model *model, uint32_t answer)
+{
+    const struct meeting *meeting = meeting_of(model);
+    drive_play(model, false);
+    meeting_record_entries(model);
+
+    for (; (answer = find_shown_answer(model, answer)) < TOPIC_ANSWERS_MAX; answer++) {
+        meeting_set_stage(model, MEETING_AT_ANSWER, answer);
+        if (open_answer_table(model))
+            return;
+        if (conclusion_exists(
+                &meeting->records[meeting->at].conclusions[answer][model->language]) &&
+            agenda_find_entry(model, &meeting->agenda, meeting->at, answer)) {
+            explore_close(model);
+            model_show_first(model, &text_answer_screen);
+            return;
+        }
+    }
+    meeting_end_topic(model);
 }
 
 void meeting_open_conclusion(struct model *model)
 {
-    meeting_open_answer(model, 0);
+    if (meeting_get_fix_option(model))
+        meeting_open_fix(model);
+    else
+        meeting_open_answer(model, 0);
 }
 
 /* While a cell's run is shown, the key may belong to one of the experiment's faults. */
@@ -108,16 +140,17 @@ bool meeting_can_end_early(const struct model *model)
         return false;
     if (model->screen == &conclusion_screen)
         return tradeoffs_is_shown(model);
+    if (model->screen == &text_answer_screen)
+        return true;
     return flow_of(model)->step == STEP_EXPLAIN && !explore_is_shown(model) &&
            model->screen != &takeaway_screen;
 }
 
 void meeting_end_early(struct model *model)
 {
-    if (model->screen == &conclusion_screen)
-        leave_conclusion(model, meeting_open_takeaways);
-    else
-        meeting_open_takeaways(model);
+    if (model->screen == &text_answer_screen)
+        meeting_save_due_count(model);
+    leave_conclusion(model, meeting_open_takeaways);
     pending_tables_add_missing(model, meeting_of(model)->at, &flow_of(model)->attempt);
 }
 
@@ -125,7 +158,8 @@ void meeting_return_to_why(struct model *model)
 {
     meeting_record_conclusion(model);
     meeting_set_stage(model, MEETING_AT_LESSON, 0);
-    if (flow_of(model)->ended)
+    /* Fix has replaced the run that Why explains. */
+    if (flow_of(model)->ended && flow_of(model)->step != STEP_VARY)
         flow_step(model, STEP_EXPLAIN);
     else
         flow_step_after_run(model, STEP_EXPLAIN);
@@ -138,11 +172,24 @@ static void leave_conclusion_for_home(struct model *model)
     model_home(model);
 }
 
-/* A small screen needs its rows for the table, and leaves the definition to the summary. */
+static bool shows_answer_table(const struct model *model)
+{
+    return tradeoffs_is_shown(model) && !tradeoffs_shows_notes(model);
+}
+
 static void draw_conclusion(const struct model *model, struct canvas *canvas)
 {
     const struct meeting *meeting = meeting_of(model);
     struct rect body = lesson_header(model, canvas);
+    char opening[OPENING_BYTES] = "";
+    if (shows_answer_table(model))
+        meeting_append_opening(&TEXT(opening), model, canvas->large);
+    if (opening[0]) {
+        tradeoffs_draw(model, canvas, body, opening);
+        return;
+    }
+
+    /* A small screen needs its rows for the table, and leaves the definition to the summary. */
     const char *definition = NULL;
     if (canvas->large && tradeoffs_is_shown(model) &&
         meeting->agenda.answers[meeting->at][meeting->stage_index].asks_definition)
@@ -154,6 +201,39 @@ static void draw_conclusion(const struct model *model, struct canvas *canvas)
     explore_draw(model, canvas, body);
 }
 
+static void draw_text_answer(const struct model *model, struct canvas *canvas)
+{
+    const struct words *label =
+        has_next_question(model) ? &next_question_label : &write_takeaways_label;
+    const struct ui_button button = {"Enter", label->in[model->language], .primary = true,
+                                     .padded = canvas->large};
+    char opening[OPENING_BYTES] = "";
+    meeting_append_opening(&TEXT(opening), model, true);
+
+    struct rect body = lesson_header(model, canvas);
+    body.row++;
+    body.rows -= 2 + TAP_ROWS;
+    const int rows = ui_min(body.rows, ui_paragraph(canvas, body, 0, STYLE_TEXT, opening));
+
+    if (canvas->phone)
+        lesson_phone_buttons(canvas, lesson_phone_row(canvas), button, (struct ui_button){0});
+    else
+        ui_button(canvas, body.row + rows + 2, body.column, &button);
+}
+
+static void describe_answer_screen(const struct model *model, struct text *to)
+{
+    char styled[OPENING_BYTES] = "";
+    char plain[OPENING_BYTES];
+    if (model->screen == &text_answer_screen || shows_answer_table(model))
+        meeting_append_opening(&TEXT(styled), model, true);
+    ui_unstyled(plain, sizeof plain, styled);
+    if (plain[0])
+        text_printf(to, "%s\n", plain);
+
+    explore_describe_screen(model, to);
+}
+
 static const char *get_back_key_label(const struct model *model, uint32_t max_scroll)
 {
     (void)max_scroll;
@@ -162,8 +242,7 @@ static const char *get_back_key_label(const struct model *model, uint32_t max_sc
                : NULL;
 }
 
-static const struct action conclusion_keys[] = {
-    {.also = explore_screen_keys, .here = explore_is_shown},
+static const struct action answer_exit_keys[] = {
     {"[",
      IF_ROOM,
      {"explain the run", "해설 보기"},
@@ -171,6 +250,21 @@ static const struct action conclusion_keys[] = {
      .says = get_back_key_label},
     {"Esc", IN_HELP, {"leave", "나가기"}, .call = leave_conclusion_for_home, .group = KEYS_GENERAL},
     {0}};
+
+static const struct action conclusion_keys[] = {
+    {.also = explore_screen_keys, .here = explore_is_shown}, {.also = answer_exit_keys}, {0}};
+
+static const struct action text_answer_keys[] = {
+    {"Enter", IN_HELP, {"continue", "계속"}, .call = go_past_conclusion, .second = ']'},
+    {.also = answer_exit_keys},
+    {0}};
+
+const struct screen text_answer_screen = {.name = "text-answer",
+                                          .shows = SHOWS_PHONE | SHOWS_WORK,
+                                          .back = TO_HOME,
+                                          .draw = draw_text_answer,
+                                          .keys = text_answer_keys,
+                                          .describe = describe_answer_screen};
 
 const struct screen conclusion_screen = {.name = "conclusion",
                                          .shows = SHOWS_EXPERIMENT | SHOWS_PHONE | SHOWS_WORK,
@@ -182,4 +276,4 @@ const struct screen conclusion_screen = {.name = "conclusion",
                                          .item_clicked = explore_click_item,
                                          .seek = explore_seek,
                                          .list_menu = explore_list_menu_items,
-                                         .describe = explore_describe_screen};
+                                         .describe = describe_answer_screen};

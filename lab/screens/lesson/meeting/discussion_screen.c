@@ -71,6 +71,8 @@ static void draw_discussion(const struct model *model, struct canvas *canvas)
         page_header(canvas, &(struct page_header){.title = tr(language, "Discussion", "토론"),
                                                   .right = progress});
     area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
+    if (get_shown_discussion(model)->askers[0])
+        area.row += ui_paragraph(canvas, area, 0, STYLE_YOU, get_shown_discussion(model)->askers);
     area.row +=
         1 + ui_paragraph(canvas, area, 0, STYLE_STRONG, get_shown_discussion(model)->question);
     area.row +=

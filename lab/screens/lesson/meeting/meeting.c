@@ -7,6 +7,7 @@
 #include "lab/app/clock/task.h"
 #include "lab/app/messenger/paste_preview.h"
 #include "lab/app/open/home.h"
+#include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/lesson/meeting/guest.h"
@@ -30,11 +31,11 @@ uint32_t agenda_count_answers(const struct agenda *agenda, uint32_t position)
     return count;
 }
 
-uint32_t agenda_count_tables(const struct agenda *agenda, uint32_t position)
+uint32_t agenda_count_repeats(const struct agenda *agenda, uint32_t position)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < agenda_count_answers(agenda, position); i++)
-        count += planned_answer_has_table(&agenda->answers[position][i]);
+    for (uint32_t i = 0; i < position; i++)
+        count += strcmp(agenda->lessons[i], agenda->lessons[position]) == 0;
     return count;
 }
 
@@ -108,6 +109,7 @@ static void run_ended(struct model *model)
     records_from_flow(model);
     store_run(model);
     store_recaps(model);
+    meeting_record_entries(model);
 }
 
 static bool has_tours(const struct model *model)
@@ -123,6 +125,9 @@ static const struct flow_group group = {.joined = meeting_join,
                                         .guess_screen = &group_guess_screen,
                                         .run_ended = run_ended,
                                         .after_why = meeting_open_conclusion,
+                                        .get_fix_option = meeting_get_fix_option,
+                                        .after_fix = meeting_end_fix,
+                                        .append_asked = meeting_append_asked,
                                         .header = meeting_header,
                                         .next_label = {"Continue", "계속"}};
 
@@ -227,6 +232,7 @@ void meeting_start(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);
     meeting_tick(model);
+    agenda_assign_default_entries(model);
     meeting->agenda = meeting->plan;
     meeting->started_ms = meeting->now_ms ? meeting->now_ms : 1;
     meeting->language = model->language;
@@ -254,6 +260,8 @@ static void resume_stage(struct model *model, enum meeting_stage stage, uint32_t
         task_end(model, TASK_DROPPED);
     if (stage == MEETING_AT_ANSWER)
         meeting_open_answer(model, index);
+    else if (stage == MEETING_AT_FIX)
+        meeting_open_conclusion(model);
     else if (stage == MEETING_AT_DISCUSSION)
         discussion_screen.open(model, index);
     else

@@ -43,6 +43,7 @@ enum meeting_stage {
     MEETING_AT_ANSWER,
     MEETING_AT_DISCUSSION,
     MEETING_AT_TAKEAWAYS,
+    MEETING_AT_FIX,
     MEETING_STAGES
 };
 
@@ -97,8 +98,9 @@ struct meeting {
     struct meeting_topics topics;
     bool played[MEETING_NO_SUBJECT];
     struct topic_outline outlines[MEETING_NO_SUBJECT];
-    uint32_t cursor;     /* The selected row of the lesson list. */
-    uint32_t picked_act; /* The selected row of the list of that lesson's questions. */
+    uint32_t cursor;          /* The selected row of the lesson list. */
+    uint32_t picked_act;      /* The selected row of the list of that lesson's questions. */
+    uint32_t picked_position; /* The place on the plan whose question is being chosen. */
     uint32_t picked_chapter, picked_topic;
 
     struct agenda agenda; /* The unfinished meeting, or else the last one. */
@@ -127,7 +129,8 @@ struct meeting {
 };
 
 extern const struct screen meeting_screen, group_guess_screen, takeaway_screen, summary_screen,
-    guest_screen, what_if_screen, conclusion_screen, discussion_screen, live_watch_screen;
+    guest_screen, what_if_screen, conclusion_screen, text_answer_screen, discussion_screen,
+    live_watch_screen;
 
 static inline struct meeting *meeting_of(const struct model *model)
 {
@@ -160,7 +163,8 @@ void meeting_join(struct model *model); /* Gives the flow the people and the cur
 bool agenda_is_empty(const struct agenda *agenda);
 /* A topic has at least one, although its lesson may have no table. */
 uint32_t agenda_count_answers(const struct agenda *agenda, uint32_t position);
-uint32_t agenda_count_tables(const struct agenda *agenda, uint32_t position);
+/* Returns how many earlier positions have the same subject, each with another of its acts. */
+uint32_t agenda_count_repeats(const struct agenda *agenda, uint32_t position);
 uint32_t agenda_count_questions(const struct agenda *agenda); /* With the discussions. */
 const char *agenda_name(const struct agenda *agenda, uint32_t person);
 /* Appends the people of a bit set: "A, B and C". */
@@ -230,10 +234,11 @@ void meeting_open_sandbox(struct model *model, const char *path, const char *scr
 void meeting_record_comparison(
     struct model *model); /* Does nothing if it has been noted already. */
 
-/* --- The trade-off table that ends a topic (conclusion_screen.c) ------------------------------ */
+/* --- The answers that end a topic (conclusion_screen.c) --------------------------------------- */
 
-void meeting_open_conclusion(struct model *model); /* Ends the topic if it has no table. */
-void meeting_open_answer(struct model *model, uint32_t answer); /* Likewise. */
+void meeting_open_conclusion(struct model *model); /* Opens Fix first, if a question needs it. */
+/* Ends the topic if no answer from this one on has an entry or a table. */
+void meeting_open_answer(struct model *model, uint32_t answer);
 /* Opens Why, after running the lesson if the meeting has resumed at a later step. */
 void meeting_return_to_why(struct model *model);
 bool meeting_skips_why(const struct model *model);

@@ -8,6 +8,7 @@
 #include "lab/app/open/open.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/paths/address.h"
+#include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/storage.h"
 
 static_assert(TOPIC_ANSWERS_MAX >= EXPERIMENT_QUESTIONS, "Every table of a lesson must fit.");
@@ -23,14 +24,6 @@ struct pending_tables {
     struct conclusion_numbers shown_numbers; /* The fields on the screen, when last compared. */
     bool is_shown_recorded;                  /* The table for those fields has been handled. */
 };
-
-int planned_answer_find_question(const struct planned_answer *answer,
-                                 const struct experiment *experiment)
-{
-    int question = questions_parse_name(experiment, answer->name, &(struct error){0});
-    return answer->name[0] && question != EXPERIMENT_NONE ? question
-                                                          : questions_find_selected(experiment);
-}
 
 static struct pending_tables *get_pending_tables(const struct model *model)
 {
@@ -88,7 +81,7 @@ static void describe_settings(struct conclusion *out, const struct tradeoffs_rep
 
 /* A table in which a run has failed gives no conclusion. */
 static void describe_conclusion(struct conclusion *out, const struct explore *explore,
-                                enum language language)
+                                const struct faq_entry *entry, enum language language)
 {
     struct tradeoffs_report report;
     tradeoffs_make_report(&report, explore, language);
@@ -109,6 +102,8 @@ static void describe_conclusion(struct conclusion *out, const struct explore *ex
     if (report.table->definition.in[language])
         recap_append_prose(&TEXT(out->definition), report.table->definition.in[language]);
     describe_settings(out, &report);
+    if (entry)
+        meeting_describe_entry(out, entry, &report, language);
     out->column_count = report.table->column_count + 2;
 }
 
@@ -125,9 +120,11 @@ static void record_conclusion(struct model *model, uint32_t position, uint32_t a
                               const struct saved_attempt *attempt, const struct explore *explore)
 {
     struct lesson_record *record = &meeting_of(model)->records[position];
+    const struct faq_entry *entry =
+        agenda_find_entry(model, &meeting_of(model)->agenda, position, answer);
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct conclusion current;
-        describe_conclusion(&current, explore, language);
+        describe_conclusion(&current, explore, entry, language);
         if (!current.column_count)
             return;
         record->conclusions[answer][language] = current;
@@ -143,7 +140,7 @@ static void record_conclusion(struct model *model, uint32_t position, uint32_t a
 static void tell_if_recorded_answer_differs(struct model *model, const struct conclusion *recorded)
 {
     struct conclusion shown;
-    describe_conclusion(&shown, explore_get_state(model), model->language);
+    describe_conclusion(&shown, explore_get_state(model), NULL, model->language);
     bool differs = false;
     for (enum conclusion_part part = 0; part < CONCLUSION_PARTS; part++)
         differs |= strcmp(shown.parts[part], recorded->parts[part]) != 0;
@@ -284,12 +281,11 @@ static bool start_worker(struct model *model, struct pending_tables *pending)
 {
     static const struct explore_host host = {0};
     const struct pending_table *table = pending->active = find_queued_table(model);
-    const struct lesson *lesson = meeting_lesson(model, pending->attempts[table->position].lesson);
-    struct experiment *experiment = meeting_open_answers(lesson, model->language);
+    int question = 0;
+    struct experiment *experiment =
+        meeting_open_table(model, table->position, table->answer, &question);
     if (!experiment)
         return false;
-    int question = planned_answer_find_question(
-        &meeting_of(model)->agenda.answers[table->position][table->answer], experiment);
     struct model *worker = pending->worker = xmalloc(sizeof *worker);
     model_init(worker, model->screens, model->language);
     worker->slices = true;

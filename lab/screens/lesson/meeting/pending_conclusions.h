@@ -3,12 +3,8 @@
 #ifndef LAB_SCREENS_LESSON_MEETING_PENDING_CONCLUSIONS_H
 #define LAB_SCREENS_LESSON_MEETING_PENDING_CONCLUSIONS_H
 
-#include "lab/course/experiment/experiment.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 
-/* Returns the selected question if the plan names none, or one that the experiment has lost. */
-int planned_answer_find_question(const struct planned_answer *answer,
-                                 const struct experiment *experiment);
 /* Gives the table that Explore has just opened the numbers that the group typed earlier. */
 void pending_tables_restore_numbers(struct model *model);
 /* Stores the open table's numbers if the group has changed them, and queues their table. */

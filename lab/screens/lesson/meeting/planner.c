@@ -10,6 +10,8 @@
 #include "lab/app/search/search.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/experiment/questions.h"
+#include "lab/screens/lesson/meeting/records.h"
+#include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/agenda.h"
 #include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
@@ -27,10 +29,17 @@ struct match_cache {
     } slots[CACHED_MATCHES];
 };
 
-/* A core topic plays its main answer. Its other answers need their lessons' runs. */
 static struct planner_match pick_match(const struct model *model, struct relevance relevance)
 {
     struct planner_match match = {relevance, MEETING_NO_SUBJECT, NO_TABLE_NAME, false};
+    if (relevance.entry) {
+        match.subject = meeting_find_entry_subject(model, relevance.entry);
+        match.is_answered =
+            relevance.level == RELEVANCE_ANSWERED && match.subject != MEETING_NO_SUBJECT;
+        return match;
+    }
+
+    /* Without entries, a core topic plays its main answer, and other tables need their lessons. */
     if (relevance.lesson == RELEVANCE_ABSENT)
         return match;
     match.subject = relevance.lesson;
@@ -58,6 +67,20 @@ struct planner_match planner_match_question(const struct model *model, const cha
         *slot = (struct cached_match){hash, pick_match(model, relevance)};
     }
     return slot->match;
+}
+
+static const char *get_own_question(const struct model *model, const struct planner_match *match,
+                                    enum language language)
+{
+    if (match->relevance.entry)
+        return match->relevance.entry->question.in[language];
+    return search_get_own_question(model, &match->relevance, language);
+}
+
+void planner_append_own_question(struct text *to, const struct model *model,
+                                 const struct planner_match *match, enum language language)
+{
+    question_add_styled(to, get_own_question(model, match, language));
 }
 
 static void add_asker(char askers[ASKERS_BYTES], const char *name)
@@ -91,7 +114,7 @@ static bool add_discussion(struct model *model, const struct planner_match *matc
     add_asker(added->askers, asker);
     for (enum language language = 0; language < LANGUAGES; language++)
         recap_append_prose(&TEXT(added->related[language]),
-                           search_get_own_question(model, &match->relevance, language));
+                           get_own_question(model, match, language));
     return true;
 }
 
@@ -100,16 +123,26 @@ static const char *get_table_name(const struct topic_outline *outline, const cha
     return name[0] && outline->has_table ? name : outline->default_answer;
 }
 
-/* Returns the topic's answer that has this table, or else its first unused one. */
-static struct planned_answer *find_planned_answer(struct planned_answer answers[TOPIC_ANSWERS_MAX],
-                                                  const struct topic_outline *outline,
-                                                  const char *name)
+static bool is_same_answer(const struct model *model, const struct planned_answer *planned,
+                           const struct planner_match *match)
 {
-    uint32_t index = 0;
-    while (index + 1 < TOPIC_ANSWERS_MAX && answers[index].question[0] &&
-           strcmp(get_table_name(outline, answers[index].name), get_table_name(outline, name)) != 0)
-        index++;
-    return &answers[index];
+    if (match->relevance.entry)
+        return strcmp(planned->entry, match->relevance.entry->id) == 0;
+
+    const struct topic_outline *outline = &meeting_of(model)->outlines[match->subject];
+    return !planned->entry[0] && strcmp(get_table_name(outline, planned->name),
+                                        get_table_name(outline, match->answer)) == 0;
+}
+
+/* Returns the run's answer that the match has too, or else its first unused one, or NULL. */
+static struct planned_answer *find_planned_answer(struct model *model, uint32_t position,
+                                                  const struct planner_match *match)
+{
+    struct planned_answer *answers = meeting_of(model)->plan.answers[position];
+    for (uint32_t i = 0; i < TOPIC_ANSWERS_MAX; i++)
+        if (!answers[i].question[0] || is_same_answer(model, &answers[i], match))
+            return &answers[i];
+    return NULL;
 }
 
 /* Returns the act whose Why has the passage that a search would open, or else the default one. */
@@ -136,26 +169,53 @@ static uint32_t find_explaining_act(struct model *model, uint32_t index, const c
     return act_default(lesson);
 }
 
+static uint32_t choose_answering_act(struct model *model, const struct planner_match *match,
+                                     const char *question)
+{
+    const struct lesson *lesson = meeting_get_subject(model, match->subject);
+    if (match->relevance.entry)
+        return meeting_find_entry_act(lesson, match->relevance.entry);
+    if (strcmp(match->answer, NO_TABLE_NAME) == 0)
+        return find_explaining_act(model, match->subject, question);
+    return agenda_act(&meeting_of(model)->plan, lesson);
+}
+
+/* Returns the position that plays this act, or MEETING_LESSONS if there is no room to add one. */
+static uint32_t find_or_add_run(struct agenda *plan, const struct lesson *lesson, uint32_t act)
+{
+    for (uint32_t i = 0; i < plan->lesson_count; i++)
+        if (strcmp(plan->lessons[i], lesson->id) == 0 && act_find(lesson, plan->acts[i]) == act)
+            return i;
+    if (!agenda_has_room_for_lesson(plan))
+        return MEETING_LESSONS;
+
+    agenda_append(plan, lesson);
+    text_add(&TEXT_CLEARED(plan->acts[plan->lesson_count - 1]), act_name(lesson, act));
+    return plan->lesson_count - 1;
+}
+
 static bool add_answered_question(struct model *model, struct planner_match match,
                                   const char *question, const char *asker)
 {
-    struct agenda *plan = &meeting_of(model)->plan;
-    const struct lesson *lesson = meeting_get_subject(model, match.subject);
-    uint32_t position = agenda_position(plan, lesson->id);
-    meeting_of(model)->cursor = match.relevance.lesson;
-    if (position == plan->lesson_count && !agenda_has_room_for_lesson(plan))
+    struct meeting *meeting = meeting_of(model);
+    if (match.relevance.lesson != RELEVANCE_ABSENT)
+        meeting->cursor = match.relevance.lesson;
+    meeting_read_outline(model, match.subject);
+
+    const uint32_t position =
+        find_or_add_run(&meeting->plan, meeting_get_subject(model, match.subject),
+                        choose_answering_act(model, &match, question));
+    if (position == MEETING_LESSONS)
         return false;
-    if (position == plan->lesson_count) {
-        agenda_append(plan, lesson);
-        if (strcmp(match.answer, NO_TABLE_NAME) == 0)
-            text_add(&TEXT_CLEARED(plan->acts[position]),
-                     act_name(lesson, find_explaining_act(model, match.subject, question)));
-    }
-    struct planned_answer *answer = find_planned_answer(
-        plan->answers[position], &meeting_of(model)->outlines[match.subject], match.answer);
+    struct planned_answer *answer = find_planned_answer(model, position, &match);
+    if (!answer)
+        return false;
+
     char *questions = answer->question;
     struct text text = {questions, ASKED_BYTES, strlen(questions), false};
-    if (!text.used)
+    if (match.relevance.entry)
+        planned_answer_set_entry(answer, match.relevance.entry);
+    else if (!text.used)
         memcpy(answer->name, match.answer, sizeof match.answer);
     if (!strstr(questions, question) && text.used + 1 + strlen(question) < ASKED_BYTES)
         text_printf(&text, "%s%s", text.used ? " " : "", question);
@@ -175,8 +235,7 @@ bool planner_add_related(struct model *model, const char *question)
 {
     const struct planner_match match = planner_match_question(model, question);
     char own[ASKED_BYTES] = "";
-    recap_append_prose(&TEXT(own),
-                       search_get_own_question(model, &match.relevance, model->language));
+    recap_append_prose(&TEXT(own), get_own_question(model, &match, model->language));
     return match.subject != MEETING_NO_SUBJECT && add_answered_question(model, match, own, "");
 }
 
@@ -185,6 +244,13 @@ void planner_clear(struct model *model)
     struct meeting *meeting = meeting_of(model);
     meeting->plan.lesson_count = meeting->plan.discussions.count = 0;
     meeting->is_proposal = false;
+}
+
+static void tell_own_question(struct model *model, const struct planner_match *match)
+{
+    char own[ASKED_BYTES] = "";
+    recap_append_prose(&TEXT(own), get_own_question(model, match, model->language));
+    model_tell(model, tr(model->language, "Added: %s", "추가함: %s"), own);
 }
 
 static void add_typed_question(struct model *model)
@@ -209,6 +275,8 @@ static void add_typed_question(struct model *model)
         model_tell(model, "%s",
                    tr(model->language, "The lab does not answer this, so it is a topic to discuss.",
                       "준비된 답변이 없어 토론 주제로 넣었습니다."));
+    else
+        tell_own_question(model, &match);
     store_plan(model);
 }
 

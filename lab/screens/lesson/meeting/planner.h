@@ -13,8 +13,11 @@ struct planner_match {
 };
 
 struct planner_match planner_match_question(const struct model *model, const char *question);
-/* Questions on the same subject share a topic, which shows each table that they match. `asker` may
- * be "". Both functions return false if the plan has no room. */
+/* Appends the lab's own question that answers the match or is related to it, as styled text. */
+void planner_append_own_question(struct text *to, const struct model *model,
+                                 const struct planner_match *match, enum language language);
+/* Questions that need the same run share it, and each gets its own answer. `asker` may be "". Both
+ * functions return false if the plan has no room. */
 bool planner_add_question(struct model *model, const char *question, const char *asker);
 /* Adds the lab's own question that is related to this one. */
 bool planner_add_related(struct model *model, const char *question);

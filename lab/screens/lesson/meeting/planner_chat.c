@@ -4,7 +4,6 @@
  */
 #include <string.h>
 
-#include "lab/app/search/search.h"
 #include "lab/base/paste/questions.h"
 #include "lab/screens/lesson/meeting/agenda.h"
 #include "lab/screens/lesson/meeting/chat.h"
@@ -100,19 +99,21 @@ static bool read_planner_line(const struct model *model, struct chat_entry *mess
     }
     const struct planner_match match = planner_match_question(model, message->text);
     if (match.is_answered) {
-        text_add(&summary, meeting_get_subject(model, match.subject)->text[language].title);
+        planner_append_own_question(&summary, model, &match, language);
         return true;
     }
     message->is_unanswered = true;
     message->has_related = match.subject != MEETING_NO_SUBJECT;
     text_add(&summary,
              tr(language, UI_STRONG("no answer: discuss it"), UI_STRONG("답변 없음: 토론 주제")));
-    if (match.relevance.level != RELEVANCE_NONE)
-        text_printf(&summary, "\n%s %s",
-                    message->adds_related && message->has_related
-                        ? tr(language, UI_YOU("Also run:"), UI_YOU("함께 진행:"))
-                        : tr(language, "Related:", "관련 질문:"),
-                    search_get_own_question(model, &match.relevance, language));
+    if (match.relevance.level == RELEVANCE_NONE)
+        return true;
+
+    text_printf(&summary, "\n%s ",
+                message->adds_related && message->has_related
+                    ? tr(language, UI_YOU("Also run:"), UI_YOU("함께 진행:"))
+                    : tr(language, "Related:", "관련 질문:"));
+    planner_append_own_question(&summary, model, &match, language);
     return true;
 }
 
@@ -195,7 +196,6 @@ const struct chat_reader planner_reader = {.prepare_questions = prepare_question
                                            .ignores_participants = has_pasted_questions,
                                            .parse = read_planner_line,
                                            .accept = use_planner_lines,
-                                           .heading = {{"TOPIC OR NAME", "주제 또는 이름"}},
                                            .button = {{"Add to the meeting", "모임에 넣기"}},
                                            .uses_every_line = true,
                                            .keeps_unassigned = true,

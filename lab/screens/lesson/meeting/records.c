@@ -174,7 +174,7 @@ void records_from_progress(struct model *model)
     struct saved_attempt attempt;
     for (uint32_t i = 0; page && i < meeting->agenda.lesson_count; i++) {
         uint32_t index = meeting_find_subject(model, meeting->agenda.lessons[i]);
-        if (!find_attempt(model, meeting->agenda.lessons[i], &attempt))
+        if (!find_attempt(model, i, &attempt))
             continue;
         if (index < home_of(model)->lesson_count)
             home_open(model, index);

@@ -26,7 +26,17 @@ static struct saved_result act_key(const struct meeting *meeting, uint32_t posit
     struct saved_result key = {
         .topic = "meeting-act", .started_ms = meeting->started_ms, .name = "act"};
     memcpy(key.subject, meeting->agenda.lessons[position], sizeof key.subject);
+    if (agenda_count_repeats(&meeting->agenda, position))
+        text_printf(&TEXT_CLEARED(key.name), "act/%u",
+                    agenda_count_repeats(&meeting->agenda, position) + 1);
     return key;
+}
+
+/* Questions are stored by subject, so those of its second run follow those of its first. */
+static uint32_t get_stored_answer_index(const struct agenda *agenda, uint32_t position,
+                                        uint32_t answer)
+{
+    return (agenda_count_repeats(agenda, position) * TOPIC_ANSWERS_MAX) + answer;
 }
 
 /* Each topic has its own key, so a new topic starts at its lesson. */
@@ -51,8 +61,9 @@ static void save_details(struct model *model, const struct agenda *agenda, uint6
     uint64_t now_ms = wall_ms(model);
     for (uint32_t i = 0; i < agenda->lesson_count; i++)
         for (uint32_t k = 0; k < TOPIC_ANSWERS_MAX; k++)
-            planned_answer_store(model->progress, meeting_ms, agenda->lessons[i], k,
-                                 &agenda->answers[i][k], now_ms);
+            planned_answer_store(model->progress, meeting_ms, agenda->lessons[i],
+                                 get_stored_answer_index(agenda, i, k), &agenda->answers[i][k],
+                                 now_ms);
     progress_result_update(model->progress, make_format_key(meeting_ms),
                            agenda->has_tours ? "" : SHORT_FORMAT, now_ms);
     discussions_store(model->progress, meeting_ms, &agenda->discussions, now_ms);
@@ -66,8 +77,8 @@ static void load_details(struct model *model, struct agenda *agenda, uint64_t me
     progress_result_find(model->progress, &key, format, sizeof format);
     for (uint32_t i = 0; i < agenda->lesson_count; i++)
         for (uint32_t k = 0; k < TOPIC_ANSWERS_MAX; k++)
-            planned_answer_load(model->progress, meeting_ms, agenda->lessons[i], k,
-                                &agenda->answers[i][k]);
+            planned_answer_load(model->progress, meeting_ms, agenda->lessons[i],
+                                get_stored_answer_index(agenda, i, k), &agenda->answers[i][k]);
     discussions_load(model->progress, meeting_ms, &agenda->discussions);
     agenda->has_tours = agenda->lesson_count && strcmp(format, SHORT_FORMAT) != 0;
 }
@@ -343,7 +354,8 @@ static void load_stage(struct model *model)
         [MEETING_AT_ANSWER] =
             meeting->at < agenda->lesson_count ? agenda_count_answers(agenda, meeting->at) : 0,
         [MEETING_AT_DISCUSSION] = agenda->discussions.count,
-        [MEETING_AT_TAKEAWAYS] = 1};
+        [MEETING_AT_TAKEAWAYS] = 1,
+        [MEETING_AT_FIX] = 1};
     struct saved_result key = make_stage_key(meeting);
     char unused[1];
     progress_result_find(model->progress, &key, unused, sizeof unused);
@@ -391,19 +403,25 @@ void load_history(struct model *model)
     }
 }
 
-bool find_attempt(const struct model *model, const char *lesson, struct saved_attempt *out)
+bool find_attempt(const struct model *model, uint32_t position, struct saved_attempt *out)
 {
+    const struct agenda *agenda = &meeting_of(model)->agenda;
     struct saved_attempt *attempts = calloc(MAX_ATTEMPTS, sizeof *attempts);
     uint32_t count = attempts
                          ? progress_meeting_attempts(model->progress, meeting_of(model)->started_ms,
                                                      attempts, MAX_ATTEMPTS)
                          : 0;
+
+    uint32_t earlier_count = agenda_count_repeats(agenda, position);
     bool found = false;
-    for (uint32_t i = 0; i < min_u32(count, MAX_ATTEMPTS); i++) {
-        if (strcmp(attempts[i].lesson, lesson) == 0) {
+    for (uint32_t i = 0; !found && i < min_u32(count, MAX_ATTEMPTS); i++) {
+        if (strcmp(attempts[i].lesson, agenda->lessons[position]) != 0)
+            continue;
+        found = earlier_count == 0;
+        if (found)
             *out = attempts[i];
-            found = true;
-        }
+        else
+            earlier_count--;
     }
     free(attempts);
     return found;
@@ -412,6 +430,16 @@ bool find_attempt(const struct model *model, const char *lesson, struct saved_at
 bool load_attempt(struct model *model)
 {
     struct flow *flow = flow_of(model);
-    flow->attempt.meeting_ms = meeting_of(model)->started_ms;
-    return find_attempt(model, flow->lesson->id, &flow->attempt);
+    const struct meeting *meeting = meeting_of(model);
+    flow->attempt.meeting_ms = meeting->started_ms;
+    if (find_attempt(model, meeting->at, &flow->attempt))
+        return true;
+
+    /* The start identifies and orders the runs of one lesson, even if the clock was set back. */
+    struct saved_attempt earlier;
+    for (uint32_t i = 0; i < meeting->at; i++)
+        if (strcmp(meeting->agenda.lessons[i], flow->lesson->id) == 0 &&
+            find_attempt(model, i, &earlier))
+            flow->attempt.started_ms = max_u64(flow->attempt.started_ms, earlier.started_ms + 1);
+    return false;
 }

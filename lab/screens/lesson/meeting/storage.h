@@ -43,8 +43,8 @@ void load_plan(struct model *model);
 void load_history(struct model *model);
 /* Loads this meeting's attempt of the open lesson. Returns false if there is none yet. */
 bool load_attempt(struct model *model);
-/* Finds this meeting's attempt of a lesson. */
-bool find_attempt(const struct model *model, const char *lesson, struct saved_attempt *out);
+/* Finds this meeting's attempt at a position of the agenda. */
+bool find_attempt(const struct model *model, uint32_t position, struct saved_attempt *out);
 void load_drafts(struct model *model);
 
 #endif

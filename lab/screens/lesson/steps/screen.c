@@ -38,6 +38,21 @@ static void add_question_note(struct text *out, const struct model *model, bool 
     text_printf(out, "%s%u", long_form ? tr(model->language, " of ", "/") : "/", count);
 }
 
+/* The question is drawn in the header's rule, because no step has a row to spare. */
+static void draw_asked_question(const struct model *model, struct canvas *canvas, struct rect body)
+{
+    char asked[SAVED_WORDS_BYTES] = "";
+    flow_of(model)->group->append_asked(&TEXT(asked), model);
+    if (!asked[0])
+        return;
+
+    const int row = 1 + canvas->phone;
+    const int end = body.column + body.columns;
+    int column = ui_text_ellipsis(canvas, row, body.column, end, STYLE_TEXT, asked);
+    if (column < end)
+        ui_text(canvas, row, column, end, STYLE_TEXT, " ");
+}
+
 struct rect lesson_header(const struct model *model, struct canvas *canvas)
 {
     const struct flow *flow = flow_of(model);
@@ -82,7 +97,11 @@ struct rect lesson_header(const struct model *model, struct canvas *canvas)
         header = (struct page_header){.title = header.title, .right = tabs[current].label};
     if (flow->group && flow->group->header)
         flow->group->header(model, &header);
-    return page_center_body(page_header(canvas, &header));
+
+    const struct rect body = page_header(canvas, &header);
+    if (flow->group && flow->group->append_asked)
+        draw_asked_question(model, canvas, body);
+    return page_center_body(body);
 }
 
 struct rect lesson_phone_row(const struct canvas *canvas)
@@ -108,6 +127,8 @@ void lesson_phone_buttons(struct canvas *canvas, struct rect row, struct ui_butt
 const char *lesson_next_label(const struct model *model)
 {
     const struct flow_group *group = flow_of(model)->group;
+    if (flow_get_group_fix(model))
+        return tr(model->language, "Fix it", "해결하기");
     if (group && group->next_label[model->language])
         return group->next_label[model->language];
     return flow_act_after(model) != NO_ACT ? tr(model->language, "Next question", "다음 질문")

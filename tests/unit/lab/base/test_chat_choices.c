@@ -30,6 +30,37 @@ static void check_choices(const char *const *choices, unsigned count, const stru
     }
 }
 
+static void an_amount_selects_the_choice_that_includes_it(void **state)
+{
+    static const char *const korean[] = {"유실 없음", "한두 건", "수십~수백 건", "RDB처럼 수천 건"};
+    static const char *const english[] = {"None at all", "One or two", "Tens to hundreds",
+                                          "Thousands, as with RDB"};
+    static const struct row rows[] = {{"200건 정도?", 2},
+                                      {"한 200건이요", 2},
+                                      {"100~200건", 2},
+                                      {"몇백 건", 2},
+                                      {"about 200 orders", 2},
+                                      {"200", 2},
+                                      {"0건", 0},
+                                      {"1건", 1},
+                                      {"2건이요", 1},
+                                      {"1", 0},
+                                      {"3천 건쯤", 3},
+                                      {"1,500", 3},
+                                      {"2k?", 3},
+                                      {"5건", UNCLEAR},
+                                      {"500~2000건", UNCLEAR},
+                                      {"200건은 아닐 듯", UNCLEAR},
+                                      {"50%", UNCLEAR},
+                                      {"30초 정도", UNCLEAR},
+                                      {"10시에 나가야 해요", UNRELATED},
+                                      {"back in 10 min", UNRELATED},
+                                      {"네", UNRELATED}};
+    (void)state;
+    check_choices(korean, COUNT_OF(korean), rows, COUNT_OF(rows));
+    check_choices(english, COUNT_OF(english), rows, COUNT_OF(rows));
+}
+
 static void particles_endings_and_spacing_do_not_matter(void **state)
 {
     static const char *const choices[] = {"힙", "GC", "CPU", "스레드 풀"};
@@ -139,6 +170,7 @@ static void small_talk_is_distinguished_from_sentences(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_amount_selects_the_choice_that_includes_it),
         cmocka_unit_test(particles_endings_and_spacing_do_not_matter),
         cmocka_unit_test(a_distinctive_word_or_stem_names_a_choice),
         cmocka_unit_test(components_are_read_completely_or_not_at_all),

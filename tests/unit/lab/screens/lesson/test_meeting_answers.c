@@ -1,0 +1,156 @@
+/* Tests that a member's question selects its run, its fix and its conclusion. */
+#include "tests/unit/fixtures/explore_fixture.h"
+#include "tests/unit/fixtures/host_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
+
+#include "lab/app/open/home_faq.h"
+#include "lab/screens/lesson/fix/fix.h"
+#include "lab/screens/lesson/meeting/agenda.h"
+#include "lab/screens/lesson/meeting/answers.h"
+#include "lab/screens/lesson/meeting/planner.h"
+#include "lab/screens/lesson/meeting/storage.h"
+
+static void plan_entry(struct lab *lab, const struct faq_entry *entry, const char *asker)
+{
+    struct agenda *plan = &meeting_of(&lab->model)->plan;
+    const uint32_t position = plan->lesson_count;
+    const struct lesson *subject =
+        meeting_get_subject(&lab->model, meeting_find_entry_subject(&lab->model, entry));
+    assert_non_null(subject);
+
+    agenda_append(plan, subject);
+    text_add(&TEXT_CLEARED(plan->acts[position]),
+             act_name(subject, meeting_find_entry_act(subject, entry)));
+    planned_answer_set_entry(plan->answers[position], entry);
+    text_printf(&TEXT(plan->answers[position][0].question), "What about %s?", entry->id);
+    text_add(&TEXT(plan->answers[position][0].askers), asker);
+}
+
+static struct lab *open_empty_plan(const struct where *location)
+{
+    struct lab *lab = location ? start_with_progress(location, LANGUAGE_EN) : open_lab(LANGUAGE_EN);
+    type(lab, "g");
+    planner_clear(&lab->model);
+    return lab;
+}
+
+static void play_showing(struct lab *lab, const char *asked, const struct screen *screen)
+{
+    for (int i = 0; i < 30 && lab->model.screen != screen; i++) {
+        assert_shows(lab, asked);
+        finish_run(lab);
+        press(lab, KEY_CODE_ENTER);
+    }
+    assert_ptr_equal(lab->model.screen, screen);
+    assert_shows(lab, asked);
+    assert_fits_everywhere(lab);
+}
+
+static struct lab *restart_on(struct lab *lab, const struct where *location,
+                              const struct screen *screen)
+{
+    kill_lab(lab);
+    lab = resume_meeting(location);
+    assert_ptr_equal(lab->model.screen, screen);
+    return lab;
+}
+
+static void two_runs_of_one_lesson_keep_their_own_answers(void **state)
+{
+    static char page[65536];
+    (void)state;
+    struct where location = place_make();
+    struct lab *lab = open_empty_plan(&location);
+    plan_entry(lab, faq_find(home_get_faq(&lab->model), "21-idempotency", "double-charge"), "Mina");
+    plan_entry(lab, faq_find(home_get_faq(&lab->model), "21-idempotency", "unique-key"), "Joon");
+    assert_shows(lab, "How do I stop a retried payment from being charged twice?");
+    assert_fits_everywhere(lab);
+    press(lab, KEY_CODE_ENTER);
+
+    play_showing(lab, "Mina: What about double-charge?", &fix_screen);
+    lab = restart_on(lab, &location, &fix_screen);
+    play_showing(lab, "Mina: What about double-charge?", &text_answer_screen);
+    assert_int_equal(fix_selected(&lab->model)->state, TRIAL_PASSED);
+    assert_shows(lab, "Fix: Create an Idempotency-Key");
+    type(lab, "[");
+    pass_all(lab);
+    assert_int_equal(flow_of(&lab->model)->step, STEP_EXPLAIN);
+    type(lab, "]]");
+    lab = restart_on(lab, &location, &text_answer_screen);
+    press(lab, KEY_CODE_ENTER);
+
+    lab = restart_on(lab, &location, &group_guess_screen);
+    assert_string_equal(act_name(flow_of(&lab->model)->lesson, flow_of(&lab->model)->act),
+                        "slow-call");
+    assert_contains(meeting_of(&lab->model)->records[0].recaps[LANGUAGE_KO].parts[RECAP_CHOSEN],
+                    "✓");
+    play_showing(lab, "Joon: What about unique-key?", &text_answer_screen);
+    go_on_to(lab, &summary_screen);
+    kill_lab(lab);
+
+    assert_int_equal(place_outage(&location, "retro", page, sizeof page), 0);
+    assert_contains(strstr(page, "What about unique-key?"), "`UNIQUE (request_id)`");
+    assert_contains(strstr(page, "`Idempotency-Key` in the client"), "What about unique-key?");
+    place_remove(&location);
+}
+
+static void questions_share_a_run_only_if_they_need_the_same_act(void **state)
+{
+    char list[AGENDA_LIST_BYTES] = "";
+    (void)state;
+    struct lab *lab = open_empty_plan(NULL);
+    paste(lab, "Why does JPA run one extra query per row when I load a list?\n"
+               "Why does one query without an index slow down every API?\n"
+               "Does eager loading solve the N+1 problem?");
+    assert_shows(lab, "What is the N+1 problem");
+    press(lab, KEY_CODE_ENTER);
+
+    const struct agenda *plan = &meeting_of(&lab->model)->plan;
+    agenda_list_add(&TEXT(list), plan, 0);
+    assert_string_equal(list, "24-n-plus-one:lazy,24-n-plus-one:index");
+    assert_string_equal(plan->answers[0][1].entry, "eager");
+    close_lab(lab);
+}
+
+static void a_lesson_that_nobody_asked_about_gets_its_default_entry(void **state)
+{
+    (void)state;
+    struct lab *lab = open_empty_plan(NULL);
+    agenda_list_read(&meeting_of(&lab->model)->plan, SHORT_TOPIC);
+    press(lab, KEY_CODE_ENTER);
+    assert_string_equal(meeting_get_fix_option(&lab->model), "batch-fetch");
+    close_lab(lab);
+}
+
+static void every_entry_opens_an_answer_that_fits(void **state)
+{
+    (void)state;
+    struct lab *lab = open_empty_plan(NULL);
+    struct model *model = &lab->model;
+    const struct faq *faq = home_get_faq(model);
+    model->slices = true;
+    assert_true(faq->count > 0);
+
+    for (uint32_t i = 0; i < faq->count; i++) {
+        plan_entry(lab, &faq->entries[i], "Mina");
+        meeting_start(model);
+        meeting_open_answer(model, 0);
+        if (model->screen != (faq->entries[i].table[0] ? &conclusion_screen : &text_answer_screen))
+            fail_msg("%s:%u opens %s", faq->entries[i].path, faq->entries[i].line,
+                     model->screen->name);
+        assert_shows(lab, "Fix: ");
+        assert_fits_everywhere(lab);
+        model_home(model);
+    }
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(two_runs_of_one_lesson_keep_their_own_answers),
+        cmocka_unit_test(questions_share_a_run_only_if_they_need_the_same_act),
+        cmocka_unit_test(a_lesson_that_nobody_asked_about_gets_its_default_entry),
+        cmocka_unit_test(every_entry_opens_an_answer_that_fits)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
