@@ -1,4 +1,5 @@
 /* Lists the types of authored content: lessons, on-call incidents, drills and design briefs. */
+#include "lab/app/search/terms_check.h"
 #include "lab/course/brief/brief.h"
 #include "lab/course/experiment/check.h"
 #include "lab/course/experiment/topics.h"
@@ -13,4 +14,4 @@ const struct authored authored[] = {{"incident", SHELF_ON_CALL, incident_is_fold
                                     {.name = NULL}};
 
 const struct authored_extra authored_experiment = {experiment_check_lesson, experiment_check_file,
-                                                   topics_check};
+                                                   topics_check, search_terms_check};

@@ -209,7 +209,8 @@
 - concept: drill_job
   cues: >-
     set up|setup|configure|enable|turn on|build|create|add|replace|promote|rejoin|구축|구성|설정|세팅|만들|켜|활성화|
-    추가|교체|승격, $redis|$disk_copy+backup|back up|restore|백업|복원, $practice
+    추가|교체|승격, $redis|$disk_copy+backup|back up|restore|백업|복원, $practice,
+    zero downtime|무중단 배포, nginx|엔진엑스+fail|not work|disconnect|안 되|실패|끊
 - concept: other_product
   cues: MySQL|PostgreSQL|Kafka|Kubernetes|RabbitMQ|카프카|쿠버네티스
 

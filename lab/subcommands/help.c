@@ -5,12 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/search/symptoms.h"
 #include "lab/base/errors.h"
 #include "lab/base/words/printable.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/language/help.h"
+#include "lab/session/language/text_file.h"
 
 #define HELP_TEXT_BYTES 262144
 #define QUERY_BYTES     200
@@ -54,21 +56,38 @@ int help_print_page(char **argv, enum language language)
     return help_print(&text, language);
 }
 
-static void join_query_words(struct text *to, char **argv)
+static const char *join_query_words(char **argv)
 {
+    struct text to = TEXT_CLEARED(help_buffer);
     for (unsigned i = 0; argv[i]; i++)
-        text_printf(to, "%s%s", i ? " " : "", argv[i]);
+        text_printf(&to, "%s%s", i ? " " : "", argv[i]);
+    return help_buffer;
 }
 
 /* Searches for a phrase such as `split brain`, because several words cannot be a name. */
-static int print_phrase_search(char **argv, enum language language)
+static int print_phrase_search(const char *phrase, enum language language)
 {
-    char query[QUERY_BYTES];
+    struct field query;
+    symptoms_extract_query(&query, phrase);
+
     struct text text = TEXT_CLEARED(help_buffer);
-    join_query_words(&TEXT_CLEARED(query), argv);
-    return help_search(query, HELP_SEARCH_ALL, &text, language)
-               ? help_print(&text, language)
-               : batch_misuse(ERROR_NOTHING_ON, query, NULL, "", language);
+    if (!query.used || !help_search(query.text, HELP_SEARCH_ALL, &text, language))
+        return batch_misuse(ERROR_NOTHING_ON, query.text, NULL, "", language);
+    return help_print(&text, language);
+}
+
+static int help_search_standard_input(enum language language)
+{
+    struct error error = {0};
+    char *log = text_file_read("-", &(size_t){0}, &error);
+    if (!log) {
+        batch_error("-", NULL, &error, language);
+        return STATUS_WRONG;
+    }
+
+    int status = print_phrase_search(log, language);
+    free(log);
+    return status;
 }
 
 /* A word may be both a subcommand and a lab topic, as `run` is. */
@@ -79,10 +98,12 @@ int help_command(int argc, char **argv, enum language language)
     struct error error;
     if (argc > 1 && strcmp(argv[1], "--options") == 0)
         return list_options(argv + 2, language);
+    if (argc == 2 && strcmp(argv[1], "-") == 0)
+        return help_search_standard_input(language);
     const struct manual_row *row = argc > 1 ? find_manual_page(argv + 1) : NULL;
     text_clear(&text);
     if (argc > 2 && !(row && row->type == MANUAL_NESTED_COMMAND))
-        return print_phrase_search(argv + 1, language);
+        return print_phrase_search(join_query_words(argv + 1), language);
     text_clear(&topic_text);
     if (row)
         manual_page(&text, row, language);
@@ -107,7 +128,8 @@ int help_command(int argc, char **argv, enum language language)
 int help_report_unknown(char **argv, enum language language)
 {
     const char *word = argv[0], *subcommand = manual_nearest(word);
-    char query[QUERY_BYTES];
+    struct field line;
+    const char *query = line.text;
     struct error error;
     if (verb_find(word) || lab_command_find(word))
         return batch_misuse(ERROR_LAB_COMMAND, word, NULL, "", language);
@@ -116,8 +138,8 @@ int help_report_unknown(char **argv, enum language language)
         error_set(&error, ERROR_UNKNOWN_COMMAND, 0, word, subcommand);
     else
         free(content_paths_world(word, &error));
-    join_query_words(&TEXT_CLEARED(query), argv);
-    bool is_term = !strpbrk(query, "/.");
+    symptoms_extract_query(&line, join_query_words(argv));
+    bool is_term = line.used && (!strpbrk(query, "/.") || symptoms_match_any(query).score);
     /* A lesson's subject is not treated as a typo, so `rdb` is not corrected to `run`. */
     if (is_term && error.id != ERROR_NO_PLACE &&
         help_search(query, HELP_SEARCH_LESSONS, &TEXT_CLEARED(help_buffer), language))

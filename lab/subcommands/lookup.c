@@ -80,6 +80,8 @@ static void append_result_row(struct text *text, const struct model *model,
                     row->tag->in[model->language], description);
     else
         text_printf(text, "  %s\n", description);
+    if (row->entry && row->kind <= FOUND_ANSWER && row == found_of(model)->rows)
+        text_printf(text, "      %s\n", description);
     if (row->passage_number && row == found_of(model)->rows)
         append_passage(text, model, row);
 }

@@ -30,3 +30,15 @@
     스냅샷 사이, 찍을 때, 뜰 때, 백그라운드 저장, 세이브, 포크, 메모리 두 배, 메모리 2배, 저장할 때 느려져요, 멈칫,
     튀어요, 통째로 저장, 몇 분 전 상태로 돌아가, 과거 데이터로 복구
   terms: snapshot, RPO
+
+- symptoms: |
+    MISCONF Redis is configured to save RDB snapshots
+    Background saving error
+    Write error saving DB on disk
+
+- table: persistence/size
+  symptoms: |
+    Can't save in background: fork
+    Memory overcommit must be enabled
+    Redis is loading the dataset in memory
+    RedisLoadingException

@@ -10,3 +10,13 @@
     재작성, AOF 파일이 계속 커져요, 파일 깨짐, 손상, 디스크에 내려, 느린 디스크, 페이지 캐시
   terms: AOF, fsync, page cache
   related: durability, kill -9
+
+- faq: loss-window
+  symptoms: |
+    Asynchronous AOF fsync is taking too long
+
+- symptoms: |
+    Bad file format reading the append only file
+    Unexpected end of file reading the append only file
+    short read while loading the AOF file
+    MISCONF Errors writing to the AOF file

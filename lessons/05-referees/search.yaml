@@ -68,3 +68,24 @@
     예전 마스터, 레터스, 레디스 고가용성, 레디스 주 서버, 예비 서버로 넘기는, 교체, 감시 프로세스, 감시자
   terms: failover, Sentinel, quorum, network partition, MongoDB, DNS, Raft
   related: high availability
+
+- faq: split-brain
+  symptoms: |
+    NOREPLICAS
+    Not enough good replicas to write
+
+- faq: detection
+  symptoms: |
+    -failover-abort-not-elected
+    +sdown master
+    +odown master
+    +switch-master
+
+- table: replication/app
+  symptoms: |
+    You can't write against a read only replica
+    RedisReadOnlyException
+    RedisCommandTimeoutException
+    Redis command timed out
+    Reconnecting, last destination was
+    Cannot connect to a Redis Sentinel

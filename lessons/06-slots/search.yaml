@@ -39,3 +39,20 @@
     MOVED 에러, 핫키, 한 노드에 몰림
   terms: sharding, Elasticsearch
   related: consistent hashing, MongoDB
+
+- faq: lost-shard
+  symptoms: |
+    CLUSTERDOWN The cluster is down
+
+- faq: crossslot
+  symptoms: |
+    CROSSSLOT
+    Keys in request don't hash to the same slot
+
+- symptoms: |
+    (error) MOVED
+    RedisCommandExecutionException: MOVED
+
+- table: slots/cluster
+  symptoms: |
+    OOM command not allowed when used memory

@@ -14,3 +14,8 @@
     HTTPS 접속하는 데 오래, 첫 호출만 느려요
   terms: handshake, port exhaustion, RTT, connection
   related: packet loss
+
+- faq: kernel-tuning
+  symptoms: |
+    Cannot assign requested address
+    EADDRNOTAVAIL

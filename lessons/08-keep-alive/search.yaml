@@ -43,3 +43,17 @@
     두 번째부터 빠른
   terms: keep-alive, head-of-line blocking, TLS, packet loss, gRPC, certificate
   related: RTT
+
+- symptoms: |
+    NoHttpResponseException
+    Connection prematurely closed BEFORE response
+    PrematureCloseException
+    header parser received no bytes
+    SocketException: Connection reset
+    Connection reset by peer
+    ECONNRESET
+    socket hang up
+    Possibly consider using a shorter maxLifetime value
+    The last packet successfully received from the server was
+    The client was disconnected by the server because of inactivity
+    MySQL server has gone away

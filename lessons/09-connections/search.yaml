@@ -43,3 +43,8 @@
     WebSocket, C10K, accept queue, thread pool, thread, event loop, garbage collection, out of memory, bottleneck,
     scale up, presence
   related: connection, Little's law
+
+- symptoms: |
+    Too many open files
+    OutOfMemoryError: Java heap space
+    unable to create native thread

@@ -23,3 +23,7 @@
     끝낸 뒤에, 작업 대기열, 래빗엠큐와 카프카 차이, 쌓아 두고 나중에 처리, 워커가 도중에 죽으면
   terms: message queue, Kafka, RabbitMQ, consumer lag, ISR, exactly once, message ordering, SQS, web crawler
   related: idempotency, saga, two-phase commit
+
+- symptoms: |
+    CommitFailedException
+    consumer poll timeout has expired

@@ -28,3 +28,17 @@
     DB 연결 늘려야, 트랜잭션 전파
   terms: Little's law, connection pool, connection leak, OSIV, lock, REQUIRES_NEW, schema change
   related: bottleneck, transaction, slow query, database
+
+- faq: pool-exhausted
+  symptoms: |
+    Connection is not available, request timed out
+    Unable to acquire JDBC Connection
+    Failed to obtain JDBC Connection
+    Apparent connection leak detected
+    Connection leak detection triggered
+
+- symptoms: |
+    Lock wait timeout exceeded
+    1040 * Too many connections
+    SQLNonTransientConnectionException * Too many connections
+    sorry, too many clients already

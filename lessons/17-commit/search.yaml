@@ -22,3 +22,8 @@
     DB 디스크 기록
   terms: WAL, semi-sync, availability zone, transaction, database, Oracle
   related: durability, power cut, fsync, page cache, replication
+
+- faq: semi-sync
+  symptoms: |
+    Timeout waiting for reply of binlog
+    Semi-sync replication switched OFF

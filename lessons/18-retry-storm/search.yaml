@@ -25,3 +25,17 @@
     throughput, traffic spike, retry storm, retry, backoff, timeout, circuit breaker, load shedding, waiting room,
     service mesh
   related: rate limit
+
+- symptoms: |
+    504 Gateway Time-out
+    Gateway Timeout
+    HTTP/1.1" 504
+    upstream timed out * reading response header from upstream
+    Read timed out
+    ReadTimeoutException
+    BulkheadFullException
+
+- faq: circuit-breaker
+  symptoms: |
+    CallNotPermittedException
+    does not permit further calls

@@ -27,3 +27,14 @@
     두 사람이 같은 순간에, 한 명만 성공, 갭 락, 넥스트 키 락
   terms: isolation level, gap lock, lost update, VACUUM
   related: waiting room
+
+- symptoms: |
+    Deadlock found when trying to get lock
+    ERROR: deadlock detected
+
+- faq: version-conflicts
+  symptoms: |
+    ObjectOptimisticLockingFailureException
+    OptimisticLockException
+    StaleObjectStateException
+    updated or deleted by another transaction

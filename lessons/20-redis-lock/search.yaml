@@ -15,3 +15,7 @@
     락 잡은 서버가 죽으면, 락은 누가 풀어, 스케줄러가 서버마다 실행, 크론, 한 서버만 작업, 상호 배제, 선점,
     멈춘 사이 만료
   terms: distributed lock, Redlock
+
+- faq: lease-expires
+  symptoms: |
+    attempt to unlock lock, not locked by current thread

@@ -17,3 +17,8 @@
     즉시 로딩, 페치 조인, 패치 조인, 배치 사이즈, 연관 관계, 엔티티, 페이징, 뒤 페이지, 인덱스, 풀 스캔, 슬로우 쿼리,
     반복문에서 쿼리, 쿼리가 많이, 같은 SQL이 수백 줄, 비슷한 쿼리 반복
   terms: slow query, N+1, index, pagination, query plan
+
+- symptoms: |
+    firstResult/maxResults specified with collection fetch
+    MultipleBagFetchException
+    cannot simultaneously fetch multiple bags

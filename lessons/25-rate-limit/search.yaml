@@ -19,3 +19,8 @@
     막고 싶어, API 사용량 제한, 과도한 요청 차단, 쿼터, 1분에 몇 개까지만, 횟수 세기, 한도, 로그인 시도 제한,
     분당 5회 넘으면 차단
   terms: rate limit, token bucket, sliding window
+
+- symptoms: |
+    429 Too Many Requests
+    limiting requests, excess
+    RateLimiter * does not permit further calls

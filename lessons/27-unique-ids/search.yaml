@@ -17,3 +17,6 @@
     기본 키, PK, 주문 번호, 아이디가 겹쳐, 충돌, 시간순 정렬, 티켓 서버, 식별자, 고유 번호, 중복 없는 번호, 번호를 1씩,
     무작위 문자열, 랜덤, 일련번호, 번호 발급
   terms: unique ID
+
+- symptoms: |
+    Clock moved backwards

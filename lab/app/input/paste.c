@@ -12,6 +12,9 @@
 #include "lab/app/input/prompt.h"
 #include "lab/app/clock/task.h"
 #include "lab/app/input/update.h"
+#include "lab/app/search/results.h"
+#include "lab/app/search/symptoms.h"
+#include "lab/base/files/alloc.h"
 #include "lab/session/shell.h"
 
 struct paste *paste_of(const struct model *model)
@@ -149,6 +152,36 @@ static void insert_text(struct model *model, const struct key *key)
         drop_too_long(model);
 }
 
+static bool paste_is_for_search(const struct model *model)
+{
+    if (model->overlay != OVERLAY_NONE)
+        return false;
+    if (model->asking != FIELD_NONE)
+        return model->asking->name && strcmp(model->asking->name, "search") == 0;
+    return model->screen == model->screens[0] || model->screen == screen_named(model, "results");
+}
+
+/* A stack trace does not fit into the field, so only its error message goes there. */
+static void paste_into_search(struct model *model, const struct key *key)
+{
+    struct field query;
+    char *text = xstrndup(key->text, key->length);
+    const bool has_error = symptoms_extract_query(&query, text);
+    free(text);
+
+    if (model->asking != FIELD_NONE) {
+        const struct key message = {.text = query.text, .length = query.used};
+        insert_text(model, has_error ? &message : key);
+    } else if (has_error) {
+        model->field = query;
+        screen_enter(model, "found", SEARCH_FIELD_TEXT);
+    } else {
+        model_tell(model, "%s",
+                   tr(model->language, "To search for pasted text, press / first.",
+                      "붙여넣은 내용을 검색하려면 먼저 /를 누르세요."));
+    }
+}
+
 static void close_paste_prompt(struct model *model)
 {
     model->asking = paste_of(model)->interrupted;
@@ -221,6 +254,8 @@ void paste_receive(struct model *model, const struct key *key)
     const struct screen *target = model->overlay == OVERLAY_NONE ? model->asking : FIELD_NONE;
     if (target == FIELD_COMMAND)
         queue_lines(model, key);
+    else if (paste_is_for_search(model))
+        paste_into_search(model, key);
     else if (target != FIELD_NONE)
         insert_text(model, key);
     else if (model->session)

@@ -1,7 +1,7 @@
 /*
  * Handles a paste, which is never treated as key presses. The prompt runs it line by line, a screen
- * that reads chats parses it (paste_preview.h), a text field inserts it, and other screens ignore
- * it.
+ * that reads chats parses it (paste_preview.h), a text field inserts it, home searches for its
+ * error message, and other screens ignore it.
  */
 #ifndef LAB_APP_PASTE_H
 #define LAB_APP_PASTE_H

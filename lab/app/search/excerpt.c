@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/open/home_experiments.h"
+#include "lab/app/open/home_faq.h"
 #include "lab/app/search/corpus.h"
 #include "lab/app/search/passage.h"
 #include "lab/course/lesson/annotations.h"
@@ -93,7 +94,7 @@ static void find_passage(struct found_row *row, const struct model *model,
         for (char *at = text; passages->items[i].syntax[0] && (at = strchr(at, '{'));)
             *at = ' ';
         double score = score_sentence(rest, text, strlen(text));
-        if (score > best) {
+        if (score > best && !passages->items[i].is_rejected_fix) {
             best = score;
             row->passage_number = i + 1;
         }
@@ -112,8 +113,8 @@ static void consider_answer(struct excerpt *excerpt, struct found_row *row,
     corpus_visit_answer(&(struct corpus_visitor){consider_text, excerpt, model->language}, table);
 }
 
-void excerpt_fill_row(struct found_row *row, const struct model *model,
-                      const struct ranking *ranking)
+static void excerpt_preview_passage(struct found_row *row, const struct model *model,
+                                    const struct ranking *ranking)
 {
     static struct ranking rest; /* It has only the words that the result's first screen lacks. */
     struct excerpt excerpt = {.ranking = ranking};
@@ -138,4 +139,72 @@ void excerpt_fill_row(struct found_row *row, const struct model *model,
         consider_text(&excerpt, text, 1, true);
     }
     text_add(&TEXT(row->words), excerpt.text);
+}
+
+static bool excerpt_is_entry_of(const struct faq_entry *entry, const struct found_row *row,
+                                const struct model *model)
+{
+    if (row->kind == FOUND_LESSON)
+        return strcmp(entry->lesson, home_of(model)->lessons[row->lesson]->id) == 0;
+
+    const struct experiment *experiment = home_get_experiments(model)->items[row->experiment];
+    if (row->kind == FOUND_EXPERIMENT)
+        return strcmp(entry->experiment, experiment->name) == 0;
+    return strcmp(entry->table_experiment, experiment->name) == 0 &&
+           strcmp(entry->table, questions_get_name(experiment, row->question)) == 0;
+}
+
+static const struct faq_entry *excerpt_find_entry(const struct found_row *row,
+                                                  const struct model *model,
+                                                  const struct ranking *ranking)
+{
+    const struct faq *faq = home_get_faq(model);
+    const struct faq_entry *best = NULL;
+    double best_score = -1;
+
+    for (uint32_t i = 0; i < faq->count; i++) {
+        const struct faq_entry *entry = &faq->entries[i];
+        if (!excerpt_is_entry_of(entry, row, model))
+            continue;
+
+        const char *question = entry->question.in[ranking->language];
+        const char *words = entry->words.in[ranking->language];
+        double score = score_sentence(ranking, question, strlen(question)) +
+                       score_sentence(ranking, words, strlen(words));
+        if (score > best_score) {
+            best = entry;
+            best_score = score;
+        }
+    }
+    return best;
+}
+
+/* A conclusion with a measured figure needs a run, so the fix replaces it. */
+static void excerpt_preview_entry(struct found_row *row, const struct faq_entry *entry,
+                                  enum language language)
+{
+    const char *sentences[] = {entry->conclusion.in[language], entry->fix.in[language]};
+    for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++) {
+        if (entry->table[0] && strchr(sentences[i], '{'))
+            continue;
+        text_add(&TEXT_CLEARED(row->words), sentences[i]);
+        return;
+    }
+}
+
+void excerpt_fill_row(struct found_row *row, const struct model *model,
+                      const struct ranking *ranking)
+{
+    if (row->kind > FOUND_EXPERIMENT)
+        return;
+    if (row->kind != FOUND_EXPERIMENT)
+        excerpt_preview_passage(row, model, ranking);
+
+    const struct faq_entry *entry = row->entry;
+    const bool has_own_preview =
+        row->passage_number || (row->kind == FOUND_EXPERIMENT && row->words[0]);
+    if (!entry && !has_own_preview)
+        entry = excerpt_find_entry(row, model, ranking);
+    if (entry)
+        excerpt_preview_entry(row, entry, model->language);
 }

@@ -5,8 +5,8 @@
 #include "lab/app/search/ranking.h"
 #include "lab/app/search/results.h"
 
-/* Sets the preview and the passage of a lesson's or an answer's row. If no sentence has a word of
- * the query, the preview is the one that introduces the result. */
+/* Sets a row's passage and its preview. The preview is the conclusion of the row's entry, or else a
+ * sentence of the passage, or else the conclusion that matches best. Drills keep their own. */
 void excerpt_fill_row(struct found_row *row, const struct model *model,
                       const struct ranking *ranking);
 

@@ -54,8 +54,10 @@ static void passages_add_lesson(struct passages *passages, const struct lesson_t
         text_add(&to, option.label);
         if (option.real_setting)
             text_printf(&to, ": %s", option.real_setting);
-        passages_add(passages, (struct passage){&fix_section, .text = option.rationale}, label,
-                     NULL);
+        passages_add(passages,
+                     (struct passage){&fix_section, .is_rejected_fix = !option.is_recommended,
+                                      .text = option.rationale},
+                     label, NULL);
     }
     passages_add_step(passages, text, STEP_WORK, &work_section);
     for (uint32_t i = 0; (term = lesson_annotation(text, ANNOTATION_TERM, STEP_WORK, 0, i)); i++)

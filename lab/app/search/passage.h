@@ -10,7 +10,8 @@
 
 struct passage {
     const struct words *section;
-    uint32_t part; /* Each question of a lesson has its own Why. */
+    uint32_t part;        /* Each question of a lesson has its own Why. */
+    bool is_rejected_fix; /* Out of context it would read as advice, so no result opens at it. */
     char label[256];
     const char *text;
     char syntax[32]; /* It is empty unless the text is code. */

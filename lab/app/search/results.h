@@ -8,6 +8,8 @@
 
 #define FOUND_MAX          100
 #define SEARCH_ALL_ANSWERS 1 /* The screen opens with this list instead of the prompt. */
+#define SEARCH_FIELD_TEXT  2 /* It opens with the results for the text of the model's field. */
+#define FOUND_SCORE_FIRST  (UINT32_MAX / 2) /* No ranking by words reaches it. */
 
 /* Results are sorted in this order, and then by score. The first four are ranked together. */
 enum found_kind {
@@ -32,6 +34,7 @@ struct found_row {
     const struct words *tag; /* "setting", "metric" and so on. */
     bool is_subject;         /* The lesson is about the query, and does not only mention it. */
     bool is_related; /* It is a lesson, answer or experiment that does not answer the query. */
+    const struct faq_entry *entry; /* The entry that answers the query, or NULL. */
     bool setting;
     bool subcommand;
     char name[256];  /* A title, an answer's question, or the topic of a help page. */
@@ -49,7 +52,13 @@ struct found {
     bool more;              /* Only the best FOUND_MAX results were kept. */
 };
 
+extern const struct words found_tags[FOUND_DRILL + 1], found_related_tag;
+
 /* Returns the results that the screen shows. */
 struct found *found_of(const struct model *model);
+/* Inserts a result at its rank. Without `words`, the row keeps its own. */
+void found_add_row(struct found *found, struct found_row row, const char *name, const char *words);
+/* Marks the lessons, answers and experiments so far as only related. */
+void found_mark_rows_related(struct found *found);
 
 #endif

@@ -14,6 +14,8 @@
 #include "lab/app/search/drills.h"
 #include "lab/app/search/excerpt.h"
 #include "lab/app/search/match.h"
+#include "lab/app/search/symptom_rows.h"
+#include "lab/app/search/symptoms.h"
 #include "lab/app/search/terms.h"
 #include "lab/session/language/commands.h"
 
@@ -25,10 +27,8 @@
 #define SCORE_LISTED 100000 /* For the lessons and pages of a shared term. */
 #define WEAK_SHARE   0.4    /* A result below this share of the best score is not shown. */
 
-static const struct words lesson_tag = {{"lesson", "강의"}}, answer_tag = {{"answer", "답변"}},
-                          mention_tag = {{"mention", "언급"}}, related_tag = {{"related", "관련"}},
-                          experiment_tag = {{"experiment", "실험"}},
-                          system_tag = {{"system", "시스템"}}, command_tag = {{"command", "명령"}},
+static const struct words mention_tag = {{"mention", "언급"}}, system_tag = {{"system", "시스템"}},
+                          command_tag = {{"command", "명령"}},
                           subcommand_tag = {{"subcommand", "하위 명령"}},
                           kind_tag = {{"component", "구성 요소"}},
                           setting_tag = {{"setting", "설정"}}, metric_tag = {{"metric", "지표"}},
@@ -52,12 +52,6 @@ struct query {
     bool is_question;       /* A single term asks nothing, so any mention of it is a result. */
     bool needs_all;         /* The phrases are words, and a result must contain each of them. */
 };
-
-struct found *found_of(const struct model *model)
-{
-    static const struct state_type type = {sizeof(struct found)};
-    return model_state(model, &type);
-}
 
 static void split(struct phrases *phrases, const char *list, const char *separators)
 {
@@ -154,34 +148,6 @@ static unsigned text_score(const struct query *query, const char *text)
     return typed + (query->needs_all && others ? 1 : others);
 }
 
-static enum found_kind get_sort_group(const struct found_row *row)
-{
-    return row->kind <= FOUND_DRILL ? FOUND_LESSON : row->kind;
-}
-
-/* Inserts a result at its rank.  Without `words`, the row keeps its own. */
-static void add_row(struct found *found, struct found_row row, const char *name, const char *words)
-{
-    uint32_t at = 0;
-    text_add(&TEXT(row.name), name);
-    if (words)
-        text_add(&TEXT(row.words), words);
-    /* A setting that several kinds share is listed once, because its page covers them all. */
-    for (uint32_t i = 0; i < found->count && row.kind == FOUND_HELP; i++)
-        if (found->rows[i].tag == row.tag && strcmp(found->rows[i].name, name) == 0)
-            return;
-    while (at < found->count && (get_sort_group(&found->rows[at]) == get_sort_group(&row)
-                                     ? found->rows[at].score >= row.score
-                                     : found->rows[at].kind < row.kind))
-        at++;
-    found->more |= found->count == FOUND_MAX;
-    if (at == FOUND_MAX)
-        return;
-    found->count += found->count < FOUND_MAX;
-    memmove(&found->rows[at + 1], &found->rows[at], (found->count - 1 - at) * sizeof row);
-    found->rows[at] = row;
-}
-
 static unsigned convert_score(const struct query *query, double score)
 {
     return score < WEAK_SHARE * query->ranking.best ? 0 : (unsigned)(SCORE_UNIT * score);
@@ -203,8 +169,10 @@ static void apply_relevance(const struct query *query, struct found_row *row)
         row->score += 2 * MAX_PHRASES * SCORE_LISTED;
     row->is_related = query->found->note ||
                       (query->is_question && (!is_on_subject || best->level != RELEVANCE_ANSWERED));
+    if (is_on_subject && !row->is_related && query->is_question)
+        row->entry = best->entry;
     if (row->is_related)
-        row->tag = best->level == RELEVANCE_NONE ? &mention_tag : &related_tag;
+        row->tag = best->level == RELEVANCE_NONE ? &mention_tag : &found_related_tag;
 }
 
 static void search_lesson(const struct query *query, const struct lesson *lesson, uint32_t index)
@@ -214,13 +182,13 @@ static void search_lesson(const struct query *query, const struct lesson *lesson
     struct found_row row = {.kind = FOUND_LESSON,
                             .score = convert_score(query, query->ranking.lessons[index]),
                             .lesson = index,
-                            .tag = &lesson_tag};
+                            .tag = &found_tags[FOUND_LESSON]};
     row.score += listed >= SCORE_LISTED ? listed : 0;
     row.is_subject = listed >= SCORE_LISTED || ranking_is_subject(&query->ranking, index);
     apply_relevance(query, &row);
     if (!row.score)
         return;
-    add_row(query->found, row, lesson->text[query->language].title, NULL);
+    found_add_row(query->found, row, lesson->text[query->language].title, NULL);
 }
 
 static void append_both_languages(struct text *to, const struct words *words)
@@ -233,11 +201,11 @@ static void add_answer(const struct query *query, const struct experiment *exper
 {
     const struct tradeoffs *table = questions_get_table(experiment, row.question);
     row.kind = FOUND_ANSWER;
-    row.tag = &answer_tag;
+    row.tag = &found_tags[FOUND_ANSWER];
     apply_relevance(query, &row);
     if (!row.score && query->found->query[0])
         return;
-    add_row(query->found, row, table->question.in[query->language], NULL);
+    found_add_row(query->found, row, table->question.in[query->language], NULL);
 }
 
 /* An experiment has one row, which opens its best scene, and a row for each of its answers. */
@@ -249,7 +217,7 @@ static void search_experiment(const struct query *query, const struct model *mod
                             .score = convert_score(query, ranked->score),
                             .experiment = index,
                             .scene_number = ranked->scene_number,
-                            .tag = &experiment_tag};
+                            .tag = &found_tags[FOUND_EXPERIMENT]};
     for (int i = 0; i < questions_count(experiment); i++) {
         unsigned score = convert_score(query, ranked->answers[i]);
         if ((score || index == query->relevance.experiment) &&
@@ -264,25 +232,27 @@ static void search_experiment(const struct query *query, const struct model *mod
         home_append_experiment_teaser(&TEXT(row.words), experiment, HOOK_COLUMNS, query->language);
     apply_relevance(query, &row);
     if (row.score)
-        add_row(query->found, row, experiment->title.in[query->language], NULL);
+        found_add_row(query->found, row, experiment->title.in[query->language], NULL);
 }
 
 /* A drill comes first if the query asks for its job. Otherwise it follows the best explanations. */
 static void search_drills(const struct model *model, struct found *found)
 {
-    static const struct words tag = {{"drill", "실습"}};
     const struct home_drills *drills = home_get_drills(model);
     unsigned third_score = found->rows[2].score;
     for (uint32_t i = 0; i < drills->count && !found->note; i++) {
         enum drill_match match = search_match_drill(&drills->items[i], found->query);
-        struct found_row row = {FOUND_DRILL, third_score, .drill = i, .tag = &tag};
+        struct found_row row = {FOUND_DRILL, third_score, .drill = i,
+                                .tag = &found_tags[FOUND_DRILL]};
         if (match == DRILL_MATCH_JOB) {
-            row.score = UINT32_MAX;
+            if (found->relevance.level != RELEVANCE_ANSWERED)
+                found_mark_rows_related(found);
+            row.score = FOUND_SCORE_FIRST;
             found->has_literal_match = true;
         }
         if (match != DRILL_MATCH_NONE)
-            add_row(found, row, drills->items[i].title[model->language],
-                    drills->items[i].goal[model->language]);
+            found_add_row(found, row, drills->items[i].title[model->language],
+                          drills->items[i].goal[model->language]);
     }
 }
 
@@ -299,9 +269,10 @@ static void search_systems(const struct query *query)
         append_both_languages(&text, &system_tag);
         unsigned score = text_score(query, names);
         if (score)
-            add_row(query->found,
-                    (struct found_row){.kind = FOUND_SYSTEM, .score = score, .tag = &system_tag},
-                    titles[query->language], file);
+            found_add_row(
+                query->found,
+                (struct found_row){.kind = FOUND_SYSTEM, .score = score, .tag = &system_tag},
+                titles[query->language], file);
     }
     content_paths_free(places, count);
 }
@@ -317,13 +288,13 @@ static void search_page(const struct query *query, const struct words *tag, cons
                      (match_whole(name, query->found->query) ? SCORE_LISTED * 2 * MAX_PHRASES : 0) +
                      (query->topic ? listed_score(query, query->topic->pages, name) : 0);
     if (score)
-        add_row(query->found,
-                (struct found_row){.kind = FOUND_HELP,
-                                   .score = score,
-                                   .tag = tag,
-                                   .subcommand = tag == &subcommand_tag,
-                                   .setting = tag == &setting_tag},
-                name, tr(query->language, en, ko));
+        found_add_row(query->found,
+                      (struct found_row){.kind = FOUND_HELP,
+                                         .score = score,
+                                         .tag = tag,
+                                         .subcommand = tag == &subcommand_tag,
+                                         .setting = tag == &setting_tag},
+                      name, tr(query->language, en, ko));
 }
 
 static void search_report(void *user, const char *name, const char *help)
@@ -366,8 +337,8 @@ static void search_errors(const struct query *query, const struct error_code *co
         if (!match_count(words, query->found->query))
             continue;
         query->found->has_literal_match = true;
-        add_row(query->found, (struct found_row){.kind = FOUND_ERROR, .tag = &error_tag}, "",
-                words);
+        found_add_row(query->found, (struct found_row){.kind = FOUND_ERROR, .tag = &error_tag}, "",
+                      words);
     }
 }
 
@@ -492,16 +463,20 @@ static void add_excerpts(const struct model *model, const struct query *query)
         struct found_row *row = &query->found->rows[i];
         if (row->kind == FOUND_ANSWER && query->names_further_question)
             excerpt_fill_row(row, model, &no_words);
-        else if (row->kind <= FOUND_ANSWER)
+        else
             excerpt_fill_row(row, model, &query->ranking);
     }
 }
 
 bool search(struct model *model, const char *typed, struct found *found)
 {
-    struct query *query = search_course(model, typed, found);
+    struct field line;
+    symptoms_extract_query(&line, typed);
+
+    struct query *query = search_course(model, line.text, found);
     add_excerpts(model, query);
     search_drills(model, found);
+    symptom_rows_add(found, model, &query->ranking);
     search_systems(query);
     search_reference(query);
     if (query->needs_all) {

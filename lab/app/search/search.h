@@ -5,7 +5,8 @@
 #include "lab/app/model/model.h"
 #include "lab/app/search/results.h"
 
-/* Replaces the contents of `found`, and returns false if there is nothing to show. */
+/* Replaces the contents of `found`, and returns false if there is nothing to show. The text may be
+ * a whole log. */
 bool search(struct model *model, const char *typed, struct found *found);
 /* Gives only the first part of those results, without previews, the systems and the reference. */
 void search_lessons_and_answers(struct model *model, const char *query, struct found *found);

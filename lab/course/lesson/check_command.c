@@ -47,6 +47,31 @@ static bool is_folder(const char *path)
     return file_type_of(path) == FILE_TYPE_FOLDER;
 }
 
+static uint32_t count_search_mistakes(const struct tally *tally, const char *content)
+{
+    return authored_experiment.check_search_terms(content, tally->language, report_line, NULL);
+}
+
+/* Writes the folder that a search.yaml belongs to, or NAME.lab for search/NAME.yaml. */
+static bool find_search_file_owner(const char *path, char content[CONTENT_PATH_BYTES])
+{
+    char folder[CONTENT_PATH_BYTES];
+    if (file_type_of(path) != FILE_TYPE_REGULAR || !file_real_path(path, folder))
+        return false;
+
+    char *name = strrchr(folder, '/');
+    *name++ = 0;
+    const char *parent = strrchr(folder, '/'), *extension = strrchr(name, '.');
+    struct text to = {.at = text_terminated(content), .bytes = CONTENT_PATH_BYTES};
+    if (strcmp(name, "search.yaml") == 0)
+        text_add(&to, folder);
+    else if (parent && extension && strcmp(parent, "/search") == 0 &&
+             strcmp(extension, ".yaml") == 0)
+        text_printf(&to, "%.*s/%.*s.lab", (int)(parent - folder), folder, (int)(extension - name),
+                    name);
+    return to.used > 0;
+}
+
 static void folder_checked(struct tally *tally, const char *folder)
 {
     const struct authored *row = authored;
@@ -65,6 +90,8 @@ static void folder_checked(struct tally *tally, const char *folder)
     if (row->shelf == SHELF_LESSONS)
         failed += authored_experiment.check_lesson(folder, tally->states, tally->language,
                                                    report_line, NULL);
+    if (file_type_of(path) != FILE_TYPE_MISSING)
+        failed += count_search_mistakes(tally, folder);
     note(tally, folder, failed == 0);
 }
 
@@ -101,8 +128,11 @@ static void path_check(struct tally *tally, const char *path)
 {
     size_t bytes = strlen(path);
     bool text = bytes > 3 && strcmp(path + bytes - 3, ".md") == 0;
+    char owner[CONTENT_PATH_BYTES];
     if (is_folder(path)) {
         folder_checked(tally, path);
+    } else if (find_search_file_owner(path, owner)) {
+        note(tally, path, count_search_mistakes(tally, owner) == 0);
     } else if (is_topics_file(path)) {
         note(tally, path,
              authored_experiment.check_topics(path, tally->language, report_line, NULL) == 0);
@@ -116,6 +146,7 @@ static void path_check(struct tally *tally, const char *path)
     } else {
         note(tally, path,
              batch_run_file(path, tally->language) == STATUS_HELD &&
+                 count_search_mistakes(tally, path) == 0 &&
                  authored_experiment.check_file(path, tally->states, tally->language, report_line,
                                                 NULL) == 0);
     }
@@ -130,6 +161,9 @@ static uint32_t owned_check(struct tally *tally, bool own)
     char topics[CONTENT_PATH_BYTES];
     if (!own && has_story_topics() && find_order_file(SHELF_LESSONS, topics))
         path_check(tally, topics);
+    char lessons[CONTENT_PATH_BYTES];
+    if (!own && content_paths_home(SHELF_LESSONS, lessons) && count_search_mistakes(tally, lessons))
+        note(tally, lessons, false);
     for (unsigned i = 0; i <= SHELVES; i++) {
         uint32_t count;
         struct content *places =

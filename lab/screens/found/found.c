@@ -4,16 +4,26 @@
 #include <stdio.h>
 
 #include "lab/app/model/model.h"
+#include "lab/app/view/console.h"
 #include "lab/app/view/page.h"
 
 #define TAG_COLUMNS  12
 #define NAME_COLUMNS 38
 
+/* A conclusion marks its code with backticks. */
+static struct found_row get_styled_row(const struct found *found, uint32_t index)
+{
+    struct found_row row = found->rows[index];
+    if (row.kind <= FOUND_EXPERIMENT)
+        console_style_code(row.words);
+    return row;
+}
+
 static void draw_row(const struct model *model, struct canvas *canvas, struct rect area,
                      uint32_t index)
 {
     const struct found *found = found_of(model);
-    const struct found_row *row = &found->rows[index];
+    const struct found_row styled = get_styled_row(found, index), *row = &styled;
     bool selected = index == found->cursor, has_title = row->kind <= FOUND_SYSTEM;
     bool has_tag = found->query[0]; /* The list of all questions has only answers. */
     int name = area.column + 2 + has_tag * TAG_COLUMNS, end = area.column + area.columns;
@@ -50,7 +60,8 @@ const char *found_get_open_label(const struct found_row *row, enum language lang
 
 static void draw_card(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    const struct found_row *row = &found_of(model)->rows[found_of(model)->cursor];
+    const struct found_row styled = get_styled_row(found_of(model), found_of(model)->cursor);
+    const struct found_row *row = &styled;
     struct rect inside =
         ui_frame(canvas, area, canvas->large ? 2 : 1, &(struct ui_frame){.border = STYLE_YOU});
     struct ui_button button = {.key = "Enter",

@@ -32,16 +32,6 @@ static void start_query(struct model *model, const struct key *key)
     field_key(&model->field, key);
 }
 
-static void open_search(struct model *model, uint64_t mode)
-{
-    if (mode != SEARCH_ALL_ANSWERS) {
-        open_search_prompt(model);
-        return;
-    }
-    search_list_answers(model, found_of(model));
-    model_show(model, PLACE_FOUND);
-}
-
 static bool show_results(struct model *model, const char *query)
 {
     /* A separate buffer keeps the previous results if nothing matches. */
@@ -64,6 +54,18 @@ static void submit(struct model *model)
         model_tell(model, "%s",
                    tr(model->language, "No results. Try another term.",
                       "검색 결과가 없습니다. 다른 용어로 검색해 보세요."));
+}
+
+static void open_search(struct model *model, uint64_t mode)
+{
+    if (mode == SEARCH_ALL_ANSWERS) {
+        search_list_answers(model, found_of(model));
+        model_show(model, PLACE_FOUND);
+    } else if (mode == SEARCH_FIELD_TEXT) {
+        submit(model);
+    } else {
+        open_search_prompt(model);
+    }
 }
 
 /* On a screen, `help WORD` is a search unless the word has a page of its own. */
@@ -213,7 +215,7 @@ static const struct action search_keys[] = {
     {0}};
 
 const struct screen search_field = {
-    .keys = search_keys, .stands = FIELD_IN_PROMPT, .label = {"Search", "검색"}};
+    .name = "search", .keys = search_keys, .stands = FIELD_IN_PROMPT, .label = {"Search", "검색"}};
 
 static const struct action keys[] = {
     {.also = select_keys}, {"Enter", ON_LINE, {"open", "열기"}, .call = open_result},

@@ -1,2 +1,7 @@
 - product: nginx|엔진엑스
   cues: nginx|엔진엑스+keepalive|keep-alive|TIME_WAIT|reuse|재사용, proxy_http_version|prematurely closed
+
+- symptoms: |
+    upstream prematurely closed connection
+    Connection reset by peer * reading response header from upstream
+    Cannot assign requested address * while connecting to upstream

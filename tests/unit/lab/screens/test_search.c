@@ -2,12 +2,9 @@
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/open/home_experiments.h"
-#include "lab/base/paths/content_paths.h"
-#include "lab/cli/manual.h"
 #include "lab/app/search/match.h"
 #include "lab/app/search/search.h"
 #include "lab/page_bridge.h"
-#include "lab/session/language/help.h"
 
 static struct found found;
 
@@ -380,7 +377,6 @@ int main(void)
         cmocka_unit_test(a_question_leads_to_its_answer_or_scene),
         cmocka_unit_test(an_isolation_anomaly_leads_to_its_experiment),
         cmocka_unit_test(the_terms_of_system_design_lead_to_a_world_or_a_lesson),
-
         cmocka_unit_test(help_searches_for_a_word_without_a_page),
         cmocka_unit_test(results_open_with_one_click),
         cmocka_unit_test(a_weak_match_is_only_related),

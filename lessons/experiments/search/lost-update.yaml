@@ -1,0 +1,2 @@
+- symptoms: |
+    could not serialize access due to concurrent update

@@ -1,0 +1,219 @@
+/* Tests that pasted error messages find their content, and that search.yaml files are checked. */
+#include "tests/unit/fixtures/chat_fixture.h"
+#include "tests/unit/fixtures/page_fixture.h"
+
+#include "lab/app/open/home_drills.h"
+#include "lab/app/open/home_experiments.h"
+#include "lab/app/open/home_faq.h"
+#include "lab/app/search/search.h"
+#include "lab/app/search/symptoms.h"
+#include "lab/app/search/terms_check.h"
+#include "lab/base/paths/drill_paths.h"
+
+static struct found found;
+
+static const char pool_trace[] =
+    "2026-03-02T10:15:30.502+09:00 ERROR 1 --- [nio-8080-exec-7] "
+    "o.a.c.c.C.[.[.[/].[dispatcherServlet] : Servlet.service() threw exception\n"
+    "org.springframework.transaction.CannotCreateTransactionException: Could not open JPA "
+    "EntityManager for transaction\n"
+    "\tat "
+    "org.springframework.orm.jpa.JpaTransactionManager.doBegin(JpaTransactionManager.java:502)\n"
+    "\tat com.shop.CouponService.issue(CouponService.java:429)\n"
+    "Caused by: java.sql.SQLTransientConnectionException: HikariPool-1 - Connection is not "
+    "available, request timed out after 30000ms.\n"
+    "\t... 52 common frames omitted\n";
+
+static const char *get_first_result_id(const struct model *model)
+{
+    const struct found_row *row = &found.rows[0];
+    if (row->is_related || row->kind > FOUND_DRILL || found.note)
+        return "nothing";
+    if (row->kind == FOUND_DRILL)
+        return home_get_drills(model)->items[row->drill].id;
+    if (row->kind == FOUND_LESSON)
+        return home_of(model)->lessons[row->lesson]->id;
+    return home_get_experiments(model)->items[row->experiment]->name;
+}
+
+static void an_error_message_finds_its_content(void **state)
+{
+    static const char *const cases[][2] = {
+        {"spare", "502"},
+        {"spare", "<html>\r\n<head><title>502 Bad Gateway</title></head>\r\n<body>"},
+        {"spare", "502에러가 나요"},
+        {"spare", "무중단 배포"},
+        {"spare", "2026/03/02 10:15:30 [error] 29#29: *1 upstream timed out (110: Connection timed "
+                  "out) while connecting to upstream, client: 10.0.0.9"},
+        {"18-retry-storm", "[error] 29#29: *1 upstream timed out (110: Connection timed out) while "
+                           "reading response header from upstream"},
+        {"reuse", "recv() failed (104: Connection reset by peer) while reading response header "
+                  "from upstream"},
+        {"upgrade", "Handshake failed due to invalid Upgrade header: null"},
+        {"upgrade", "nginx 웹소켓 연결 안됨"},
+        {"upgrade",
+         "app.js:12 WebSocket connection to 'wss://shop.example/ws/1/websocket' failed:"},
+        {"upgrade", "Firefox can't establish a connection to the server at wss://shop.example/ws."},
+        {"replication", "(error) READONLY You can't write against a read\nonly replica."},
+        {"19-coupons",
+         "ERROR 1213 (40001): Deadlock found when trying to get lock; try restarting transaction"},
+        {"write-skew",
+         "ERROR:  could not serialize access due to read/write dependencies among transactions"},
+        {"16-ten-connections", pool_trace}};
+    struct lab *lab = *state;
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_true(search(&lab->model, cases[i][1], &found));
+        if (strcmp(get_first_result_id(&lab->model), cases[i][0]) != 0)
+            fail_msg("`%s` finds %s", cases[i][1], get_first_result_id(&lab->model));
+    }
+}
+
+static void a_symptom_needs_whole_words_in_order(void **state)
+{
+    (void)state;
+    assert_true(symptoms_match("other\nread * out", "READ timed out").score);
+    assert_false(symptoms_match("read * out", "thread timed out").score);
+    assert_false(symptoms_match("read * out", "read the output").score);
+    assert_false(symptoms_match("read * out", "read this\ntimed out").score);
+    assert_false(symptoms_match("read * out", "out of read").score);
+    assert_false(symptoms_match("*\n\n--", "anything").score);
+    assert_false(symptoms_match_any("10:15:30.502 ERROR 1 --- Bean not found").score);
+}
+
+static void an_unknown_trace_is_reduced_to_its_cause(void **state)
+{
+    struct field query;
+    (void)state;
+
+    symptoms_extract_query(&query, "10:15 ERROR failed\nOuter: a\n\tat a.B.c(B.java:1)\nCaused by: "
+                                   "Middle: b\nCaused by: Inner: c\n\t... 3 more\n");
+    assert_string_equal(query.text, "Inner: c");
+    symptoms_extract_query(&query, "10:15 ERROR failed\nOuter: a\n\tat a.B.c(B.java:1)\n");
+    assert_string_equal(query.text, "Outer: a");
+    symptoms_extract_query(&query, "Which error is\nworth a retry?\n");
+    assert_string_equal(query.text, "Which error is worth a retry?");
+}
+
+static void a_paste_searches_on_home_and_in_the_prompt(void **state)
+{
+    struct lab *lab = *state;
+    paste(lab, pool_trace);
+    assert_shows(lab, "/ Connection is not available, request timed out");
+    assert_shows(lab, "Database connection pools");
+
+    paste(lab, "502 Bad Gateway\n");
+    assert_shows(lab, "Start the drill");
+
+    type(lab, "/");
+    paste(lab, pool_trace);
+    press(lab, KEY_CODE_ENTER);
+    assert_string_equal(found_of(&lab->model)->rows[0].words,
+                        faq_find(home_get_faq(&lab->model), "16-ten-connections", "pool-exhausted")
+                            ->conclusion.in[LANGUAGE_EN]);
+}
+
+static void a_losing_fix_is_no_preview(void **state)
+{
+    struct lab *lab = *state;
+    assert_true(search(&lab->model, "How do we stop a customer being charged twice?", &found));
+    for (uint32_t i = 0; i < found.count; i++)
+        assert_null(strstr(found.rows[i].words, "No retries"));
+}
+
+static void collect_report(void *user, const char *line)
+{
+    text_printf(user, "%s\n", line);
+}
+
+static const char *check_search_file(const char *content)
+{
+    static char report[4096];
+    uint32_t count =
+        search_terms_check(content, LANGUAGE_EN, collect_report, &TEXT_CLEARED(report));
+    assert_int_equal(count > 0, report[0] != 0);
+    return report;
+}
+
+static void the_built_in_files_have_no_mistake(void **state)
+{
+    char folder[CONTENT_PATH_BYTES];
+    uint32_t counts[3];
+    struct content *lists[] = {content_paths_list(SHELF_LESSONS, &counts[0]),
+                               content_paths_list(SHELF_EXPERIMENTS, &counts[1]),
+                               content_paths_list_drills(&counts[2])};
+    (void)state;
+
+    assert_true(content_paths_home(SHELF_LESSONS, folder));
+    assert_string_equal(check_search_file(folder), "");
+    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
+        for (uint32_t k = 0; k < counts[i]; k++)
+            assert_string_equal(check_search_file(lists[i][k].path), "");
+        content_paths_free(lists[i], counts[i]);
+    }
+}
+
+static void write_search_file(const char *path, const char *text)
+{
+    FILE *file = fopen(path, "w");
+    assert_non_null(file);
+    fputs(text, file);
+    fclose(file);
+}
+
+static void check_names_each_mistake(void **state)
+{
+    static const char *const cases[][2] = {
+        {"- en: a\n- symptom: b\n", ":2: unknown key `symptom`"},
+        {"- en: a\n  en: b\n", ":2: duplicate key"},
+        {"- symptoms: [a, b]\n", ":1: expected a list of entries"},
+        {"- en: \"a\n", "invalid YAML"},
+        {"- cues: a+$nope\n", "`a` is neither"},
+        {"- cues: lock+$nope\n", "`$nope` is neither"},
+        {"- terms: AOF, nope\n", "has `nope` as its first name"},
+        {"- table: queue/nope\n", "no table `queue/nope`"},
+        {"- faq: nope\n", "no entry `nope`"}};
+    char folder[] = "/tmp/outage-search-XXXXXX", world[64], path[64];
+    (void)state;
+
+    assert_non_null(mkdtemp(folder));
+    snprintf(world, sizeof world, "%s/world.lab", folder);
+    snprintf(path, sizeof path, "%s/search.yaml", folder);
+    write_search_file(world, "");
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        write_search_file(path, cases[i][0]);
+        if (!strstr(check_search_file(folder), cases[i][1]))
+            fail_msg("%s gives: %s", cases[i][0], check_search_file(folder));
+    }
+
+    remove(path);
+    remove(world);
+    remove(folder);
+}
+
+/* The tests share one model, because its first search indexes every lesson. */
+static int open_shared_lab(void **state)
+{
+    *state = page_open(LANGUAGE_EN, 120, 40);
+    return 0;
+}
+
+static int close_shared_lab(void **state)
+{
+    close_lab(*state);
+    return 0;
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_error_message_finds_its_content),
+        cmocka_unit_test(a_symptom_needs_whole_words_in_order),
+        cmocka_unit_test(an_unknown_trace_is_reduced_to_its_cause),
+        cmocka_unit_test(a_paste_searches_on_home_and_in_the_prompt),
+        cmocka_unit_test(a_losing_fix_is_no_preview),
+        cmocka_unit_test(the_built_in_files_have_no_mistake),
+        cmocka_unit_test(check_names_each_mistake),
+    };
+    return cmocka_run_group_tests(tests, open_shared_lab, close_shared_lab);
+}
