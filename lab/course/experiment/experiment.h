@@ -1,6 +1,6 @@
 /*
  * An experiment consists of a world, the settings and faults that a learner may try on it, and the
- * metrics to measure. docs/contributing/lessons.md describes the file format. As in the file, the
+ * metrics to measure. docs/contributing/experiments.md describes the format. As in the file, the
  * code calls a setting a `control` and a fault an `action`.
  */
 #ifndef LAB_COURSE_EXPERIMENT_EXPERIMENT_H

@@ -204,8 +204,8 @@ static void outage_run_ignores_the_lines_of_an_experiment(void **state)
 
 static void the_experiment_in_the_manual_has_15_lines_and_passes_the_check(void **state)
 {
-    static const char *const pages[] = {"docs/contributing/lessons.md",
-                                        "docs/contributing/lessons.ko.md"};
+    static const char *const pages[] = {"docs/contributing/experiments.md",
+                                        "docs/contributing/experiments.ko.md"};
     (void)state;
     for (size_t i = 0; i < sizeof pages / sizeof *pages; i++) {
         assert_int_equal(sh("sed -n '/^world \"Worker threads\"/,/^```/p' %s | sed '$d' > $T/e.lab "
