@@ -73,8 +73,9 @@ static const char *symptom_rows_locate(struct found_row *row, const struct model
     return symptom_rows_locate_lesson(row, model, entry);
 }
 
-/* Removes the row that opens the same content. Returns false if that row ranks higher and stays. */
-static bool symptom_rows_remove_duplicate(struct found *found, const struct found_row *row)
+/* Removes the row that opens the same content, and inherits its entry. Returns false if that row
+ * ranks higher and stays. */
+static bool symptom_rows_remove_duplicate(struct found *found, struct found_row *row)
 {
     for (uint32_t i = 0; i < found->count; i++) {
         struct found_row *other = &found->rows[i];
@@ -85,6 +86,8 @@ static bool symptom_rows_remove_duplicate(struct found *found, const struct foun
         if (other->score >= row->score)
             return false;
 
+        if (!row->entry)
+            row->entry = other->entry;
         found->count--;
         memmove(other, other + 1, (found->count - i) * sizeof *other);
         break;

@@ -2,6 +2,7 @@
 #include "lab/app/search/symptoms.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "lab/app/search/terms.h"
 #include "lab/app/search/tokens.h"

@@ -127,12 +127,12 @@ static void a_question_that_has_an_answer_finds_it_first(void **state)
     close_lab(lab);
 }
 
-static void the_preview_is_the_sentence_that_matched(void **state)
+static void the_preview_is_the_conclusion_that_matched(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(search(&lab->model, "does a replica repeat a mistaken delete", &found));
-    assert_contains(found.rows[0].words, "a replica repeats a mistaken delete");
+    assert_contains(found.rows[0].words, "A replica repeats every write");
     for (uint32_t i = 0; i < found.count && found.rows[i].kind <= FOUND_ANSWER; i++)
         assert_null(strchr(found.rows[i].words, '{'));
     close_lab(lab);
@@ -156,7 +156,7 @@ int main(void)
         cmocka_unit_test(most_questions_find_their_topic_first),
         cmocka_unit_test(most_questions_find_no_other_answer_first),
         cmocka_unit_test(a_question_that_has_an_answer_finds_it_first),
-        cmocka_unit_test(the_preview_is_the_sentence_that_matched),
+        cmocka_unit_test(the_preview_is_the_conclusion_that_matched),
         cmocka_unit_test(home_opens_all_questions),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
