@@ -50,8 +50,8 @@ void home_header(const struct model *model, struct canvas *canvas, enum home_tab
         [TAB_DESIGN] = {tr(language, "System design", "시스템 설계"), "d"},
         [TAB_STUDY_GROUP] = {tr(language, "Study group", "스터디 모임"), "g"}};
     if (!canvas->phone) {
-        const char *motto =
-            tr(language, "Break it before it breaks at work.", "장애는 여기서 먼저 겪어 보세요.");
+        const char *motto = tr(language, "Practice failures in a simulation.",
+                               "장애를 시뮬레이션으로 겪어 보세요.");
         page_header(canvas, &(struct page_header){.note = canvas->large ? motto : NULL,
                                                   .tabs = tabs,
                                                   .tab_count = HOME_TABS,

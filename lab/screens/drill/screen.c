@@ -195,6 +195,12 @@ static bool drill_view_is_line_empty(const struct model *model)
     return !model->field.used;
 }
 
+bool drill_screen_has_unfinished_work(const struct model *model)
+{
+    const struct drill *drill = drill_view_of(model)->drill;
+    return drill && drill_can_undo(drill) && drill_verdict(drill) != DRILL_PASSED;
+}
+
 /* Esc first clears the line, and then warns once. Returns false if it should leave. */
 static bool drill_view_hold(struct model *model, const struct key *key)
 {
@@ -206,8 +212,7 @@ static bool drill_view_hold(struct model *model, const struct key *key)
     }
     if (drill_discard_incomplete(view->drill))
         return true;
-    if (view->has_warned || !drill_can_undo(view->drill) ||
-        drill_verdict(view->drill) == DRILL_PASSED)
+    if (view->has_warned || !drill_screen_has_unfinished_work(model))
         return false;
     view->has_warned = true;
     model_tell(model,

@@ -39,6 +39,8 @@ static inline struct drill_view *drill_view_of(const struct model *model)
 /* Opens a drill by name or path. Returns false with the reason in model->message. */
 bool drill_screen_open(struct model *model, const char *name);
 void drill_screen_show_console(struct model *model);
+/* Returns whether leaving now would discard commands of a drill that is not passed yet. */
+bool drill_screen_has_unfinished_work(const struct model *model);
 /* Runs the queued lines that can run now, and reads everything that the screen shows. */
 void drill_view_update(struct model *model);
 

@@ -399,8 +399,8 @@ void view_home(const struct model *model, struct canvas *canvas)
     }
     if (canvas->phone && canvas->rows >= SHORT_PHONE_ROWS && !takeaways_are_selected(model))
         area.row += ui_paragraph(canvas, body, 0, STYLE_MUTED,
-                                 tr(model->language, "Break it before it breaks at work.",
-                                    "장애는 여기서 먼저 겪어 보세요."));
+                                 tr(model->language, "Practice failures in a simulation.",
+                                    "장애를 시뮬레이션으로 겪어 보세요."));
     int top = draw_selected_card(model, canvas, area);
     int end = body.row + body.rows;
     top += !canvas->phone && canvas->rows > SHORT_ROWS;

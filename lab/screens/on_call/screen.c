@@ -12,6 +12,7 @@
 #include "lab/course/incident/play/program_prompt.h"
 #include "lab/course/incident/play/shared_results.h"
 #include "lab/screens/on_call/on_call.h"
+#include "lab/tui/term/host.h"
 
 /* --- The page --------------------------------------------------------------------------------- */
 
@@ -189,19 +190,26 @@ static void clear_console(struct model *model)
     model->clear = true;
 }
 
-bool on_call_warn_before_leaving(struct model *model)
+/* The warning names the button that was pressed, because a phone has no Esc. */
+static bool warn_before_abandoning(struct model *model, const char *button)
 {
     struct on_call *call = on_call_of(model);
     if (model->screen != PLACE_CONSOLE || call->leave_warned_at == call->transcript_count + 1)
         return false;
     call->leave_warned_at = call->transcript_count + 1;
-    model_tell(model, "%s",
+    model_tell(model,
                tr(model->language,
-                  "Press Esc again to abandon this incident, or type " UI_CODE(
-                      "escalate") " to see the retrospective.",
-                  "Esc를 한 번 더 누르면 이 장애를 포기합니다. 회고를 보려면 " UI_CODE(
-                      "escalate") "를 입력하세요."));
+                  "Press %s again to abandon this incident, or type %s to see the retrospective.",
+                  "%s를 한 번 더 누르면 이 장애를 포기합니다. 회고를 보려면 %s를 입력하세요."),
+               button, UI_CODE("escalate"));
     return true;
+}
+
+bool on_call_warn_before_leaving(struct model *model)
+{
+    if (host_is_page())
+        return warn_before_abandoning(model, tr(model->language, "Back", "뒤로 가기"));
+    return warn_before_abandoning(model, "Esc");
 }
 
 /* Esc clears the typed line. If the line is empty, Esc asks for confirmation once, and then
@@ -224,7 +232,7 @@ static void press_leave(struct model *model)
         model->asking = FIELD_NONE;
         return;
     }
-    if (on_call_warn_before_leaving(model))
+    if (warn_before_abandoning(model, "Esc"))
         return;
     model_home(model);
     on_call_list(model); /* Offer the next incident. */

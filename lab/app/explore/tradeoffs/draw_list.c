@@ -33,6 +33,24 @@ static int draw_column_heading(const struct tradeoffs_drawing *drawing)
     return top + rows + 1;
 }
 
+/* Options that keep up all have the same verdict, so their limits have to tell them apart. Returns
+ * NULL if the option has no limit yet. */
+static const char *format_limit_note(struct text *to, const struct tradeoffs_report *report,
+                                     int option)
+{
+    for (int column = 0; column < report->table->column_count; column++) {
+        const struct tradeoffs_figure *limit = &report->figures[option][column];
+        if (report->table->columns[column].kind != TRADEOFFS_CAPACITY ||
+            !explore_row_has_figures(limit->row))
+            continue;
+
+        text_printf(to, tr(report->language, "limit %s%s", "한계 %s%s"),
+                    limit->is_estimated ? "~" : "", limit->text);
+        return to->at;
+    }
+    return NULL;
+}
+
 /* The figure shares the label's row if both fit. Returns the row after the option. */
 static int draw_list_option(struct tradeoffs_drawing *drawing, int index, int top)
 {
@@ -47,6 +65,9 @@ static int draw_list_option(struct tradeoffs_drawing *drawing, int index, int to
     /* The cause of a limit is a part of its figure, so every row keeps it. */
     if (!is_selected && report->table->columns[cell.column].kind == TRADEOFFS_METRIC)
         note = NULL;
+    char limit[EXPLORE_LABEL_BYTES] = "";
+    if (!note && report->table->columns[cell.column].kind == TRADEOFFS_VERDICT)
+        note = format_limit_note(&TEXT(limit), report, index);
 
     bool shares_row = LIST_INDENT + ui_width(label) + 2 + tradeoffs_measure_figure(figure) <= end;
     int label_rows = ui_paragraph_rows(ui_max(TAP_COLUMNS, end - LIST_INDENT), label);

@@ -69,6 +69,18 @@ static void a_capacity_has_its_cause_and_no_cursor(void **state)
     assert_shows(tiny.lab, "Each row adds to the last");
 }
 
+static void a_phone_shows_each_finished_limit_below_its_verdict(void **state)
+{
+    (void)state;
+    answer_open(ANSWER_CHAT, .columns = 44, .rows = 40);
+    answer_set_search(0, 500, 510, true);
+    answer_set_search(1, 1500, 0, false);
+    assert_shows(tiny.lab, "limit 500");
+    assert_hides(tiny.lab, "limit 1,500");
+    answer_set_search(1, 1500, 0, true);
+    assert_int_equal(tiny_find_row("limit 1,500+"), tiny_find_row("✓ keeps up") + 1);
+}
+
 static void a_phone_shows_one_column_at_a_time(void **state)
 {
     (void)state;
@@ -295,6 +307,7 @@ int main(void)
         cmocka_unit_test(a_terminal_shows_the_use_case_and_the_note_of_the_cursor),
         cmocka_unit_test(a_large_screen_shows_only_the_selected_use_case),
         cmocka_unit_test(a_capacity_has_its_cause_and_no_cursor),
+        cmocka_unit_test(a_phone_shows_each_finished_limit_below_its_verdict),
         cmocka_unit_test(a_phone_shows_one_column_at_a_time),
         cmocka_unit_test(a_long_label_moves_the_figure_and_the_note_down),
         cmocka_unit_test(a_crowded_grid_wraps_its_headings_and_then_becomes_a_list),
