@@ -1,4 +1,4 @@
-// Encodes the program for outage.html. Base85 adds a quarter to its size, while Base64 would add a third.
+// Encodes the program and the script of outage.html. Base85 adds a quarter to its size, while Base64 would add a third.
 
 /** None of these needs an escape in a JavaScript string or in a script element. */
 const DIGITS = '()*+,-./0123456789:;=>?@ABCDEFGHIJKLMNOPQRSTUVWXYZ[]^_!abcdefghijklmnopqrstuvwxyz{|}~';

@@ -5,7 +5,7 @@ import {join} from 'node:path';
 import {argv} from 'node:process';
 
 const SERVICE_WORKER = 'service-worker.js';
-const APP_FILE = /^(index\.html|licenses\.txt)$|\.(js|css|xz|svg|woff2)$/;
+const APP_FILE = /^(index\.html|licenses\.txt)$|\.(js|xz|svg|woff2)$/;
 const folder = argv[2];
 
 /** @param {string} name */

@@ -209,7 +209,7 @@ function request(text) {
 
 /* global EMBEDDED_PROGRAM */
 async function fetchProgram() {
-  // @ts-expect-error page/bundle.js defines it for outage.html, in Base85.
+  // @ts-expect-error page/main/assets.js defines it for outage.html, in Base85.
   const text = typeof EMBEDDED_PROGRAM === 'string' ? EMBEDDED_PROGRAM : '';
   if (!text) return fetch(PROGRAM);
   const { decodeBase85 } = await import('./base85.js');

@@ -7,20 +7,14 @@ import {say} from './words.js';
 
 const getArticlePath = () => `lessons/${state.language}/${encodeURIComponent(state.article || 'index')}.html`;
 
-/** @param {string} dataUrl @returns {Promise<Record<string, string>>} */
-async function unpackArticles(dataUrl) {
-  const {body} = await fetch(dataUrl);
-  return new Response(body?.pipeThrough(new DecompressionStream('gzip'))).json();
-}
-
-/** @param {string} dataUrl */
-function listenToEmbeddedLinks(dataUrl) {
+/** @param {Record<string, string>} articles */
+function listenToEmbeddedLinks(articles) {
   const dialog = document.body.appendChild(Object.assign(document.createElement('dialog'), {id: 'article'}));
   const close = document.createElement('button');
   /** Each page is a document of its own, whose policy forbids scripts. @param {string} path */
-  const show = async path => {
+  const show = path => {
     // Reusing a frame would add entries to the browser's history.
-    const frame = Object.assign(document.createElement('iframe'), {title: say('articles'), srcdoc: (await unpackArticles(dataUrl))[path]});
+    const frame = Object.assign(document.createElement('iframe'), {title: say('articles'), srcdoc: articles[path]});
     frame.addEventListener('load', () => {
       frame.contentDocument?.addEventListener('click', followLink);
       frame.contentDocument?.addEventListener('keydown', event => event.key === 'Escape' && dialog.close());

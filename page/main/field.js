@@ -84,13 +84,20 @@ function placeForm() {
   // A meeting on a phone has a small field for each person, and a larger input would cover the others and their names.
   const isSmall = shownField.numeric && terminal.cols < WIDE_COLUMNS && shownField.columns < terminal.cols / 2;
   form.classList.toggle('small', isSmall);
-  const width = Math.min(element('room').clientWidth, screenWidth, Math.max(isSmall ? 0 : MIN_WIDTH_PIXELS, shownField.columns * cell.width));
+  // A wide screen leaves no blank rows around its prompt, so the input shows in one row and takes taps above it.
+  const isOneRow = !shownField.numeric && terminal.cols >= WIDE_COLUMNS && shownField.row >= HEADER_ROWS;
+  form.classList.toggle('one-row', isOneRow);
+  form.style.setProperty('--above-row', `${Math.max(0, MIN_HEIGHT_PIXELS - cell.height)}px`);
+
+  const visibleWidth = Math.max(MIN_WIDTH_PIXELS, element('room').clientWidth - (isOneRow ? shownField.column * cell.width : 0));
+  const width = Math.min(visibleWidth, screenWidth, Math.max(isSmall ? 0 : MIN_WIDTH_PIXELS, shownField.columns * cell.width));
   const left = Math.min(shownField.column * cell.width, screenWidth - width);
   // A small field's target includes the label above it, if it has one.
   const {row, rows} = (isSmall && findTarget(shownField)) || {row: shownField.row, rows: 1};
   let height = Math.max(MIN_HEIGHT_PIXELS, shownField.numeric ? NUMBER_ROWS * cell.height : 0);
   if (isSmall) height = rows > 1 ? MIN_HEIGHT_PIXELS : cell.height;
-  const top = Math.min((row + rows / 2) * cell.height - height / 2, terminal.rows * cell.height - height);
+  let top = Math.min((row + rows / 2) * cell.height - height / 2, terminal.rows * cell.height - height);
+  if (isOneRow) top = (row + 1) * cell.height - height;
   Object.assign(form.style, {left: `${left}px`, top: `${Math.max(0, top)}px`, width: `${width}px`, height: `${height}px`});
   if (document.activeElement === input) form.scrollIntoView({block: 'nearest', inline: 'nearest'});
 }

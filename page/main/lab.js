@@ -188,6 +188,8 @@ function onPicture() {
   if (language === 'ko') useKoreanFont();
   if (!firstPicture) return;
   firstPicture = false;
+  document.getElementById('intro')?.remove();
+  if (lab.keeps && document.activeElement === document.body) takeKeys(); // The introduction may have had the focus.
   requestAnimationFrame(() => setTimeout(() => {
     performance.mark('first-picture');
     useWebgl();

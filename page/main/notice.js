@@ -49,14 +49,21 @@ export function showWarning(word) {
 
 /** @param {number} done @param {number} of 0 while the whole is unknown */
 export function showLoading(done, of) {
-  const bar = element('loading').querySelector('progress');
   element('loading').hidden = false;
-  if (of > 0) bar?.setAttribute('value', String(Math.min(1, done / of)));
-  else bar?.removeAttribute('value');
+  for (const bar of document.querySelectorAll('progress')) {
+    if (of > 0) bar.value = Math.min(1, done / of);
+    else bar.removeAttribute('value');
+  }
 }
 
+/** The introduction stays if the lab fails to start, because its links still work. */
 export function hideLoading() {
   element('loading').hidden = true;
+}
+
+export function showNoWasmNotice() {
+  hideLoading();
+  showNotice({title: say('noWasm'), words: say('noWasmHelp')});
 }
 
 /** @param {string} name @param {Uint8Array} bytes */

@@ -2,6 +2,7 @@
 import {followArticles} from './articles.js';
 import {showControls} from './controls.js';
 import {showCopyButtons} from './copy.js';
+import {guardUnfinishedDrill} from './drill.js';
 import {listenToField} from './field.js';
 import {downloadProgress, takeFiles} from './files.js';
 import {takeChosenFolder, takeDroppedFolder} from './folder.js';
@@ -10,13 +11,13 @@ import {followHistory} from './history.js';
 import {listenToKeys, takeKeys, toggleKeyboard} from './keyboard.js';
 import {followAddress, followPreferences, followSize, followVisibility, hasUnsaved, isEmbedded, leaveAddress, shareScreen, start, type} from './lab.js';
 import {listenToMouse} from './mouse.js';
-import {dialog, element, hideLoading, showNotice} from './notice.js';
+import {dialog, element, showNoWasmNotice} from './notice.js';
 import {listenToPaste} from './paste.js';
 import {followForReaders} from './reader.js';
 import {openTerminal, terminal} from './terminal.js';
 import {listenToTouch} from './touch.js';
 import {offerLinkOnWideScreens} from './wide.js';
-import {chooseLanguage, recallLanguage, say, showWords} from './words.js';
+import {chooseLanguage, recallLanguage, showWords} from './words.js';
 
 function listenToBar() {
   const chooser = /** @type {HTMLInputElement} */ (element('chooser'));
@@ -98,6 +99,7 @@ function begin() {
   followForReaders();
   showControls(type);
   showCopyButtons();
+  if (!isEmbedded()) guardUnfinishedDrill();
   dialog.addEventListener('close', () => isEmbedded() || takeKeys());
   addEventListener('beforeunload', event => hasUnsaved() && event.preventDefault());
   addEventListener('popstate', followAddress);
@@ -109,6 +111,5 @@ showWords();
 if (typeof WebAssembly === 'object' && typeof Worker === 'function') {
   begin();
 } else {
-  hideLoading();
-  showNotice({title: say('noWasm'), words: say('noWasmHelp'), choices: []});
+  showNoWasmNotice();
 }

@@ -136,8 +136,12 @@ function chooseCells() {
   const smallest = isTouchDevice() ? MIN_TOUCH_FONT : MIN_FONT;
   const cells = shrinkUntil(ROOMY, MAX_ROOMY_FONT, smallest) ?? shrinkUntil(LEAST, MAX_FONT, smallest);
   if (cells) return cells;
-  // A picture in a blog is seen whole.
-  if (location.hash.includes('&embed')) return shrinkUntil(LEAST, smallest, 3) ?? LEAST;
+  // A picture in a blog is seen whole. An experiment has a layout for narrow frames, if they are tall enough.
+  if (location.hash.includes('&embed')) {
+    const narrow = allowsPhone && location.hash.startsWith('#explore=') && shrinkUntil(PHONE, MAX_FONT, MIN_FONT);
+    if (narrow) return {columns: Math.min(MAX_PHONE_COLUMNS, narrow.columns), rows: narrow.rows};
+    return shrinkUntil(LEAST, smallest, 3) ?? LEAST;
+  }
   const prefersPhone = isTouchDevice() || cellsAt(smallest).columns < LEAST.columns;
   return allowsPhone && prefersPhone ? phoneCells(smallest) : scrollingCells(LEAST, smallest);
 }

@@ -1,4 +1,5 @@
 // node page/site/build.js FOLDER: adds a static page and a preview image for each lesson, experiment and language to a built page.
+// It also writes the first paint into index.html.
 // OUTAGE_SITE_URL is the address at which the folder will be published. Without it, all URLs are relative and there is no sitemap.
 import {execFileSync} from 'node:child_process';
 import {once} from 'node:events';
@@ -8,6 +9,7 @@ import {fileURLToPath} from 'node:url';
 import {isMainThread, parentPort, Worker, workerData} from 'node:worker_threads';
 import {playTour} from './experiment.js';
 import {documentOf, indexPage, renderExperimentPage, lessonPage, sitemap, withAbsoluteImages} from './html.js';
+import {insertIntros, renderIntro} from './intro.js';
 import {fillAnswers, fillPlaceholders, readLessons, readStories, readTopics} from './lesson.js';
 import {compile, Program} from './program.js';
 import {captureScreen, openAddress, SIZE} from './screen.js';
@@ -37,11 +39,14 @@ async function buildLanguage({folder, module, language, site}) {
   const home = await openAddress(program, language, '#');
   home.playFor(HOME_CARD_MS);
   /** @type {Record<string, string>} */
-  const captures = {[join(target, 'index.png')]: (await captureScreen(home)).styled};
+  const captures = {[join(target, 'index.png')]: await captureScreen(home)};
   /** @type {import('./experiment.js').Experiment[]} */
   const experiments = [];
   for (const story of readStories(LESSONS)) experiments.push(await playTour(program, language, story));
-  for (const {id, capture} of experiments) captures[join(target, `${id}.png`)] = capture;
+  for (const {id, capture, openingCapture} of experiments) {
+    captures[join(target, `${id}.png`)] = capture;
+    captures[join(target, `${id}-opening.png`)] = openingCapture;
+  }
   for (const lesson of lessons) {
     const transcript = await playFirstAct(program, lesson);
     fillAnswers(lesson, transcript);
@@ -49,8 +54,7 @@ async function buildLanguage({folder, module, language, site}) {
     // The page is about the question, and several lessons share one experiment, so the picture shows Guess.
     const guess = await openAddress(program, language, `#${lesson.id}&step=guess`);
     if (guess.state.address !== `#${lesson.number}&step=guess`) throw new Error(`#${lesson.id} does not open at Guess`);
-    const {styled} = await captureScreen(guess);
-    captures[join(target, `${lesson.id}.png`)] = styled;
+    captures[join(target, `${lesson.id}.png`)] = await captureScreen(guess);
     lesson.code = guess.state.code;
     lesson.changed = guess.state.changed;
   }
@@ -62,7 +66,7 @@ async function buildLanguage({folder, module, language, site}) {
     ...lessons.map(lesson => lessonPage(lesson, experiments)),
   ];
   for (const page of pages) writeFileSync(join(target, page.name), documentOf(page, site));
-  return pages;
+  return {pages, intro: await renderIntro(program, topics, experiments)};
 }
 
 /** @param {string} message @returns {never} */
@@ -85,10 +89,10 @@ async function main() {
   // Most of the time is spent in simulations, so each language gets a thread.
   const results = await Promise.all(LANGUAGES.map(language =>
     once(new Worker(new URL(import.meta.url), {workerData: {folder, module, language, site}}), 'message')));
-  if (!site) return;
-  writeFileSync(join(folder, 'sitemap.xml'), sitemap(results.flat(2), site));
-  const app = join(folder, 'index.html');
-  writeFileSync(app, withAbsoluteImages(readFileSync(app, 'utf8'), site));
+  const built = results.flat(), app = join(folder, 'index.html');
+  const html = insertIntros(readFileSync(app, 'utf8'), built.map(({intro}) => intro));
+  writeFileSync(app, withAbsoluteImages(html, site));
+  if (site) writeFileSync(join(folder, 'sitemap.xml'), sitemap(built.flatMap(({pages}) => pages), site));
 }
 
 if (isMainThread) await main();

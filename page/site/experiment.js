@@ -5,7 +5,7 @@ import {captureScreen, openAddress} from './screen.js';
  * @typedef {import('./words.js').Language} Language
  * @typedef {{button: string, address: string, text: string}} Stop `button` leads to it, and is '' for the first stop.
  * @typedef {{id: string, name: string, language: Language, title: string, address: string, stops: Stop[], takeaways: string[], capture: string,
- *            questions: (import('../main/state.js').Tradeoffs & {address: string})[]}} Experiment
+ *            openingCapture: string, questions: (import('../main/state.js').Tradeoffs & {address: string})[]}} Experiment
  */
 
 /** A replay reaches its fault in 1 s, and shows the result 3 s later. A run without a fault has no result. */
@@ -42,20 +42,23 @@ export async function playTour(program, language, {name, address: start}) {
   const screen = await openAddress(program, language, start);
   /** @type {Stop[]} */
   const stops = [];
+  let openingCapture = '';
   for (let presses = 0; presses < MAX_PRESSES; presses++, screen.type('\r')) {
     playToResult(screen);
     const {address, title, experiment} = screen.state;
     if (!address || !experiment?.tour) throw new Error(`${start} does not open a tour`);
+
+    openingCapture ||= await captureScreen(screen);
 
     // A guess takes several presses at one stop.
     const {headline, detail, tour: {stop, button, takeaways}} = experiment;
     if (stop > stops.length) stops.push({button, address, text: `${headline} ${detail}`.trim()});
     if (experiment.isTouring) continue;
 
-    const {styled} = await captureScreen(screen);
+    const capture = await captureScreen(screen);
     const questions = computeQuestions(await openAddress(program, language, `#explore=${name}&step=try`), name);
     // Lessons have some of the same names, such as keep-alive.
-    return {id: `explore-${name}`, name, language, title, address: start, stops, takeaways, capture: styled, questions};
+    return {id: `explore-${name}`, name, language, title, address: start, stops, takeaways, capture, openingCapture, questions};
   }
   throw new Error(`${start} does not reach its last stop`);
 }

@@ -129,7 +129,7 @@ function renderTradeoffCell({text, note, good, tight, failure, estimated, addres
 }
 
 /** @param {Experiment['questions'][0]} tradeoffs @param {Language} language */
-function renderTradeoffs({question, definition, answer, warning, conditions, changed, fields, address, columns, options, caveats}, language) {
+function renderTradeoffs({question, definition, answer, warning, conditions, fields, address, columns, options, caveats}, language) {
   const words = WORDS[language];
   const fieldsLink = fields.length ? ` <a href="${linkToLab(address, language)}">${words.typeNumbers}</a>` : '';
   const headings = [words.option, ...columns.map(({label}) => label)].map(label => `<th scope="col">${escape(label)}</th>`);
@@ -139,7 +139,7 @@ function renderTradeoffs({question, definition, answer, warning, conditions, cha
   return `<p class="question">${escape(question)}</p>
 ${renderNote(definition)}<p>${escape(answer)}</p>
 <p class="note">${escape(conditions)}${fieldsLink}</p>
-${renderNote(changed)}<table class="tradeoffs">
+<table class="tradeoffs">
 <thead><tr>${headings.join('')}</tr></thead>
 <tbody>
 ${rows.join('')}</tbody>
@@ -156,18 +156,20 @@ export function renderExperimentPage({id, name, language, title, address: start,
   const items = stops.map(({button, address, text}) =>
     `<li><a href="${linkToLab(address, language)}">${escape(button || words.startTour)}</a><br>${escape(text)}</li>\n`);
   const related = topics.filter(topic => findStory(topic)?.name === name).flatMap(topic => getTopicLessons(lessons, topic));
+  const stepsLink = `<p><a href="${linkToLab(main.address, language)}">${words.openSteps}</a></p>\n`;
   const sections = [
-    [words.tryIt, `<ol class="tour">\n${items.join('')}</ol>\n<img src="${escape(image)}" width="1200" height="630" alt="${words.screen}">`],
-    [words.mainAnswer, renderTradeoffs(main, language) + renderNote(words.tradeoffsLegend)],
+    [words.tryIt, `<ol class="tour">\n${items.join('')}</ol>\n<img src="${escape(image)}" width="1200" height="630" loading="lazy" alt="${words.screen}">`],
+    [words.mainAnswer, renderTradeoffs(main, language) + renderNote(words.tradeoffsLegend) + stepsLink, ' id="answer"'],
     [words.takeaways, takeaways.length && `<ol>${takeaways.map(text => `<li>${escape(text)}</li>`).join('')}</ol>`],
     [words.topicLessons, related.length && renderList(related)],
     [words.otherAnswers, others.map(tradeoffs => renderTradeoffs(tradeoffs, language)).join('\n')],
   ];
   const body = `<h1>${escape(title)}</h1>
 <p>${escape(main.question)}</p>
+<iframe src="${linkToLab(`${start}&embed`, language)}" title="${words.liveExperiment}" loading="lazy" style="background-image:url(${escape(id)}-opening.png)"></iframe>
 <a class="start" href="${linkToLab(start, language)}">${words.openExperiment}</a>
 <p class="note">${words.startNote}</p>
-${sections.filter(([, html]) => html).map(([heading, html]) => `<h2>${heading}</h2>\n${html}`).join('\n')}`;
+${sections.filter(([, html]) => html).map(([heading, html, anchor = '']) => `<h2${anchor}>${heading}</h2>\n${html}`).join('\n')}`;
   return {name: `${id}.html`, language, title, description: `${main.question} ${main.answer}`, image, body};
 }
 

@@ -35,12 +35,27 @@ export class Screen {
     return this.#state;
   }
 
+  /** @param {string} text @param {(at: number, length: number) => void} receive */
+  #send(text, receive) {
+    const bytes = Buffer.from(`${text}\0`), at = this.lab._malloc(bytes.length);
+    this.lab.HEAPU8.set(bytes, at);
+    receive(at, bytes.length - 1);
+    this.lab._free(at);
+  }
+
   /** @param {string} keys */
   type(keys) {
-    const bytes = Buffer.from(keys), at = this.lab._malloc(bytes.length);
-    this.lab.HEAPU8.set(bytes, at);
-    this.lab._page_typed(at, bytes.length, false);
-    this.lab._free(at);
+    this.#send(keys, (at, length) => this.lab._page_typed(at, length, false));
+  }
+
+  /** @param {string} text See `request` in page/main/lab.js. */
+  request(text) {
+    this.#send(text, this.lab._page_request);
+  }
+
+  /** @param {{columns: number, rows: number}} size */
+  resize({columns, rows}) {
+    this.lab._page_size(rows, columns);
   }
 
   /** @param {number} milliseconds */

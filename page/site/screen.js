@@ -21,23 +21,27 @@ export function openAddress(program, language, address) {
   return program.openScreen(['--theme', 'dark', '--lang', language, address], SIZE);
 }
 
-/** @param {import('./program.js').Screen} screen */
-export async function captureScreen({output}) {
-  const terminal = new xterm.Terminal({cols: SIZE.columns, rows: SIZE.rows, allowProposedApi: true, logLevel: 'off'});
+/** Returns the cells of each row. @param {import('./program.js').Screen} screen @param {typeof SIZE} size */
+export async function readCells({output}, {columns, rows}) {
+  const terminal = new xterm.Terminal({cols: columns, rows, scrollback: 0, allowProposedApi: true, logLevel: 'off'});
   terminal.loadAddon(new Unicode11Addon());
   terminal.unicode.activeVersion = '11';
   await new Promise(parsed => terminal.write(output, () => parsed(undefined)));
-  const lines = Array.from({length: SIZE.rows}, (_, row) => terminal.buffer.active.getLine(row));
-  const styled = lines.map(line => {
+  const buffer = terminal.buffer.active;
+  return Array.from({length: rows}, (_, row) => Array.from({length: columns}, (_, column) => buffer.getLine(row)?.getCell(column) ?? buffer.getNullCell()));
+}
+
+/** @param {import('./program.js').Screen} screen */
+export async function captureScreen(screen) {
+  const lines = (await readCells(screen, SIZE)).map(cells => cells.filter(cell => cell.getWidth()));
+  const styled = lines.map(cells => {
     let text = '', previous = '';
-    for (let column = 0; column < SIZE.columns; column++) {
-      const cell = line?.getCell(column);
-      if (!cell?.getWidth()) continue;
+    for (const cell of cells) {
       const style = styleOf(cell);
       text += (style === previous ? '' : style) + (cell.getChars() || ' ');
       previous = style;
     }
     return text;
   });
-  return {styled: styled.join('\n'), text: lines.map(line => line?.translateToString()).join('\n')};
+  return styled.join('\n');
 }

@@ -21,7 +21,7 @@ page_steps() {
         make -s -j "${OUTAGE_JOBS:-$(nproc)}" -f setup/page/Makefile ${OUTAGE_PAGE_CACHE:+CACHE="$OUTAGE_PAGE_CACHE"} &&
         rm -rf $next && page/gather $next && page/font $next &&
         cp $work/outage.xz $work/outage.js page/worker.js $next/ && node page/shorten.js $next &&
-        node page/site/build.js $next && node page/bundle.js $next && node page/version.js $next &&
+        node page/site/build.js $next && node page/bundle.js $next && node page/inline.js $next && node page/version.js $next &&
         rm -rf build/page build/page.zip && mv $next build/page &&
         (cd build/page && zip -q -9 -r -X ../page.zip .)
 }
@@ -45,7 +45,7 @@ page_size() {
         bytes=$(gzip -9 <"$file" | wc -c)
         all=$((all + bytes))
         printf '%8d %s\n' "$bytes" "${file#"$here"/build/page/}"
-    done < <(find "$here/build/page" -name lessons -prune -o -type f \( -name '*.xz' -o -name '*.*js' -o -name '*.css' -o -name index.html \) -print | sort)
+    done < <(find "$here/build/page" -name lessons -prune -o -type f \( -name '*.xz' -o -name '*.*js' -o -name index.html \) -print | sort)
     echo "   $all bytes with gzip, of at most $PAGE_BYTES_MOST"
     [ "$all" -le "$PAGE_BYTES_MOST" ]
 }

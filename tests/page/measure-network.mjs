@@ -11,6 +11,7 @@ const RTT_MS = 150;
 const HANDSHAKE_ROUND_TRIPS = 2; // TCP and TLS 1.3
 const CHUNK_BYTES = 4096;
 const READABLE_TARGET_MS = 1000, PLAYABLE_TARGET_MS = 15_000;
+const FIRST_PAINT_TARGET_MS = 1500;
 const VISITS = 3;
 
 /** Returns a `send` for serve() that compresses text with gzip. All its responses share one link. */
@@ -59,11 +60,25 @@ async function visit(browser, url, path) {
   return {readable: readable - start, playable: playable - start};
 }
 
+/** Opens the app in a new profile, and returns the time of its first paint. */
+async function measureFirstPaint(browser, url) {
+  const context = await browser.newContext(PHONE), page = await context.newPage();
+  await page.goto(url, {waitUntil: 'commit'});
+  const painted = await timeOf(page, 'first-contentful-paint');
+  await page.waitForSelector('#intro svg:visible');
+  const start = await page.evaluate(() => performance.timeOrigin);
+  await context.close();
+  return painted - start;
+}
+
 export async function measureNetwork(folder) {
   const url = await serve(folder, slowLink()), browser = await launch();
   const lesson = readdirSync(join(folder, 'lessons/ko')).find(name => name.endsWith('plug.html'));
   const report = (ms, target) => `${(ms / 1000).toFixed(2)} s (target ${target / 1000} s)`;
-  console.log(`lessons/ko/${lesson} at 1.6 Mbit/s with a round-trip time of ${RTT_MS} ms:`);
+  console.log(`At 1.6 Mbit/s with a round-trip time of ${RTT_MS} ms`);
+  for (let count = 0; count < VISITS; count++)
+    console.log(`index.html: first paint after ${report(await measureFirstPaint(browser, url), FIRST_PAINT_TARGET_MS)}`);
+  console.log(`lessons/ko/${lesson}:`);
   for (let count = 0; count < VISITS; count++) {
     const {readable, playable} = await visit(browser, url, `lessons/ko/${lesson}`);
     console.log(`question readable after ${report(readable, READABLE_TARGET_MS)}, playable after ${report(playable, PLAYABLE_TARGET_MS)}`);

@@ -1,4 +1,4 @@
-// A drill on a phone, by touch alone.
+// A drill and On call on a phone, by touch alone.
 import assert from 'node:assert/strict';
 import {TALL_PHONE, until} from './browser.mjs';
 import {findWords, readState, tapWords, waitForWords} from './touch.mjs';
@@ -45,6 +45,36 @@ async function closeKeyboard(tab) {
 }
 
 export default {
+  async 'drill: a reload asks before it discards commands, and explains the restart'({open, profile}) {
+    const tab = await open('#drill=aof', await profile(TALL_PHONE)), dialogs = [];
+    tab.page.on('dialog', dialog => {
+      dialogs.push(dialog.type());
+      dialog.accept();
+    });
+    for (const label of ['Show a hint', 'Show the command', 'Run the command']) await tapWords(tab, label);
+    await tab.waitForState(({hasUnfinishedDrill}) => hasUnfinishedDrill);
+    await tab.page.reload();
+    await tab.notice('has started over');
+
+    await tab.page.reload();
+    await waitForWords(tab, 'Show a hint');
+    assert.deepEqual([dialogs, await tab.page.isVisible('#notice')], [['beforeunload'], false]);
+  },
+
+  async 'on call: the field of a phone covers no command, and Back does not ask for Esc'({open, profile}) {
+    const tab = await open('#list=on-call', await profile(TALL_PHONE));
+    await tab.waitForState(({screen}) => screen === 'calls');
+    await tab.page.evaluate(() => (location.hash = '#error-pages'));
+    await tab.waitForState(({screen}) => screen !== 'calls');
+    await until(async () => (await readState(tab)).screen === 'call' || void (await tab.press('Enter')), () => tab.text());
+    await tab.page.waitForSelector('#field.one-row');
+    const [{field}, {top, height}, box] = await Promise.all([readState(tab), tab.size(), tab.page.locator('#field').boundingBox()]);
+    assert.ok(box.y + box.height <= top + (field.row + 1) * height + 1);
+    assert.ok(box.x + box.width <= TALL_PHONE.viewport.width + 1);
+    await tab.page.goBack();
+    await tab.shows('Press Back again');
+  },
+
   async 'drill: a finger turns on the AOF at 390x844, copies one step, and the pass is stored'({open, profile}) {
     const phone = {...TALL_PHONE, permissions: ['clipboard-read', 'clipboard-write']};
     const tab = await open('#drill=aof', await profile(phone));

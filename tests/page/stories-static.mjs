@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {PHONE} from './browser.mjs';
+import {gzipSync} from 'node:zlib';
+import {DESKTOP, PHONE} from './browser.mjs';
 import {FIRST_LESSON, FIRST_TOPIC, readLesson, STORIES, wrapped} from './lessons.mjs';
 
 const AXE = readFileSync(new URL('../../page/node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
@@ -20,7 +21,7 @@ const isDecoration = (rule, node) => rule === 'color-contrast' && /^<span class=
 
 async function assertAccessible(page) {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(AXE);
-  const {violations, passes} = await page.evaluate(() => globalThis.axe.run({preload: false}));
+  const {violations, passes} = await page.evaluate(() => globalThis.axe.run({preload: false, iframes: false}));
   const serious = violations.filter(({impact}) => impact === 'serious' || impact === 'critical');
   assert.deepEqual(serious.flatMap(({id, nodes}) => nodes.filter(node => !isDecoration(id, node))
     .map(node => `${page.url()} ${id}: ${node.html} ${node.failureSummary}`)), []);
@@ -28,6 +29,51 @@ async function assertAccessible(page) {
 }
 
 export default {
+  async 'first paint: one small response has the picture and the answers, in the language of the visitor'({folder, profile, url}) {
+    assert.ok(gzipSync(readFileSync(join(folder, 'index.html'))).length <= MAX_PAGE_BYTES);
+    const visitors = [
+      [{...DESKTOP, locale: 'ko-KR'}, '', 'ko', /시뮬레이션입니다/],
+      [{...SMALL_PHONE, locale: 'ko-KR', colorScheme: 'dark'}, '#&lang=en', 'en', /is simulated/],
+    ];
+    for (const [device, hash, language, statement] of visitors) {
+      const page = await (await profile(device)).newPage();
+      await page.route(address => !address.pathname.endsWith('/'), route => route.abort());
+      await page.goto(url + hash);
+      assert.match(await page.innerText('#intro'), statement);
+      assert.match(await page.locator('#intro svg:visible').textContent(), /Redis/);
+      assert.equal(await page.locator('#intro').evaluate(intro => intro.scrollWidth), device.viewport.width);
+      await assertAccessible(page);
+
+      const paths = STORIES.map(({name}) => `lessons/${language}/explore-${name}.html`);
+      assert.deepEqual(await page.locator('#intro a:visible').evaluateAll(links => links.map(link => link.href)), paths.map(path => `${url}${path}#answer`));
+      for (const path of paths) assert.match(readFileSync(join(folder, path), 'utf8'), /<h2 id="answer">/);
+
+      await page.goto(`${url}#meeting=01-plug`);
+      await page.reload();
+      assert.deepEqual([await page.isVisible('#intro'), await page.isVisible('#loading')], [false, true]);
+    }
+  },
+
+  async 'first paint: the lab replaces it with the same figure, and takes the keys'({open, profile}) {
+    const context = await profile(), download = new Promise(requested => context.route('**/outage.xz', requested));
+    const tab = await open('', context), route = await download;
+    const [orders] = /\d\d,\d{3}/.exec(await tab.page.locator('#intro svg:visible').textContent());
+    await tab.page.locator('#intro a:visible').first().focus();
+    await route.continue();
+    await tab.shows(orders);
+    assert.equal(await tab.page.locator('#intro').count(), 0);
+    await tab.press('Enter', 'Memory is wiped');
+  },
+
+  async 'static: an article opens with its running experiment, which a finger can break'({profile, url}) {
+    const page = await (await profile(SMALL_PHONE)).newPage(), frame = page.frameLocator('iframe');
+    await page.goto(`${url}lessons/en/explore-persistence.html`);
+    assert.doesNotMatch(await page.innerText('main'), /(Changed: .{20})[^]*\1/);
+    await frame.locator('.xterm-rows', {hasText: 'Cut the power'}).waitFor();
+    await frame.getByRole('button', {name: 'Cut the power'}).tap({force: true});
+    await frame.locator('.xterm-rows', {hasText: 'Memory is wiped'}).waitFor();
+  },
+
   async 'static: every lesson has a small page without scripts or placeholders, and a preview image'({folder}) {
     for (const language of ['en', 'ko']) {
       const read = name => readFileSync(join(folder, 'lessons', language, name));
@@ -107,6 +153,7 @@ export default {
 
   async 'static: pages fit 360 px and pass axe in both languages and themes'({profile, url}) {
     const page = await (await profile(SMALL_PHONE)).newPage();
+    await page.route('**/outage.xz', () => undefined); // The running lab has a story of its own.
     for (const name of ['en/index', 'ko/index', 'en/plug', 'ko/coupons', 'en/explore-spof']) {
       await page.goto(`${url}lessons/${name}.html`);
       await page.evaluate(() => document.querySelector('details')?.setAttribute('open', ''));
