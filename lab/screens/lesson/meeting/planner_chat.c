@@ -192,12 +192,14 @@ static void use_planner_lines(struct model *model, const struct chat_entry *mess
         use_distinct_names(model, message, count);
 }
 
-const struct chat_reader planner_reader = {.prepare_questions = prepare_questions,
-                                           .ignores_participants = has_pasted_questions,
-                                           .parse = read_planner_line,
-                                           .accept = use_planner_lines,
-                                           .button = {{"Add to the meeting", "모임에 넣기"}},
-                                           .uses_every_line = true,
-                                           .keeps_unassigned = true,
-                                           .reads_single_line = true,
-                                           .accepts_small_talk = true};
+const struct chat_reader planner_reader = {
+    .prepare_questions = prepare_questions,
+    .ignores_participants = has_pasted_questions,
+    .parse = read_planner_line,
+    .accept = use_planner_lines,
+    .heading = {{"LAB'S QUESTION OR NAME", "답변할 질문 또는 이름"}},
+    .button = {{"Add to the meeting", "모임에 넣기"}},
+    .uses_every_line = true,
+    .keeps_unassigned = true,
+    .reads_single_line = true,
+    .accepts_small_talk = true};

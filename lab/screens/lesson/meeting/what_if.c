@@ -12,6 +12,7 @@ bool meeting_offers_what_if(const struct model *model)
     const struct flow *flow = flow_of(model);
     if (meeting_is_on(model) && lesson_is_topic(flow->lesson))
         return (model->screen == &live_watch_screen && flow->ended) ||
+               model->screen == &text_answer_screen ||
                (model->screen == &conclusion_screen && tradeoffs_is_shown(model));
     return meeting_is_on(model) && flow->ended && flow->step >= STEP_WATCH &&
            !flow->explore_is_broken && lesson_has_experiment(flow->lesson) &&
@@ -44,7 +45,7 @@ static void open_topic_what_if(struct model *model)
                                              .open_sandbox = meeting_open_sandbox};
     struct explore *explore = explore_get_state(model);
     meeting_of(model)->what_if_from = model->screen;
-    if (model->screen == &conclusion_screen)
+    if (model->screen == &conclusion_screen || model->screen == &text_answer_screen)
         live_topic_enter_step(model, STEP_EXPLAIN);
     if (!explore->experiment)
         return;

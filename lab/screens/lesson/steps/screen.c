@@ -48,7 +48,7 @@ static void draw_asked_question(const struct model *model, struct canvas *canvas
 
     const int row = 1 + canvas->phone;
     const int end = body.column + body.columns;
-    int column = ui_text_ellipsis(canvas, row, body.column, end, STYLE_TEXT, asked);
+    int column = ui_text_ellipsis(canvas, row, body.column, end, STYLE_YOU, asked);
     if (column < end)
         ui_text(canvas, row, column, end, STYLE_TEXT, " ");
 }

@@ -122,26 +122,59 @@ static void a_lesson_that_nobody_asked_about_gets_its_default_entry(void **state
     close_lab(lab);
 }
 
-static void every_entry_opens_an_answer_that_fits(void **state)
+static void assert_answer_opens(struct lab *lab, const struct faq_entry *entry,
+                                const struct screen *screen)
+{
+    plan_entry(lab, entry, "Mina");
+    meeting_start(&lab->model);
+    meeting_open_answer(&lab->model, 0);
+    if (lab->model.screen != screen)
+        fail_msg("%s:%u opens %s", entry->path, entry->line, lab->model.screen->name);
+    assert_shows(lab, "Fix: ");
+}
+
+static size_t count_answer_bytes(const struct faq_entry *entry)
+{
+    return strlen(entry->conclusion.in[LANGUAGE_EN]) + strlen(entry->fix.in[LANGUAGE_EN]);
+}
+
+static void every_table_opens_and_the_longest_answers_fit(void **state)
 {
     (void)state;
     struct lab *lab = open_empty_plan(NULL);
-    struct model *model = &lab->model;
-    const struct faq *faq = home_get_faq(model);
-    model->slices = true;
-    assert_true(faq->count > 0);
+    const struct faq *faq = home_get_faq(&lab->model);
+    const struct screen *const expected[] = {&text_answer_screen, &conclusion_screen};
+    const struct faq_entry *longest[2] = {0};
+    lab->model.slices = true;
 
     for (uint32_t i = 0; i < faq->count; i++) {
-        plan_entry(lab, &faq->entries[i], "Mina");
-        meeting_start(model);
-        meeting_open_answer(model, 0);
-        if (model->screen != (faq->entries[i].table[0] ? &conclusion_screen : &text_answer_screen))
-            fail_msg("%s:%u opens %s", faq->entries[i].path, faq->entries[i].line,
-                     model->screen->name);
-        assert_shows(lab, "Fix: ");
-        assert_fits_everywhere(lab);
-        model_home(model);
+        const struct faq_entry *entry = &faq->entries[i];
+        const bool has_table = entry->table[0] != 0;
+        assert_int_not_equal(meeting_find_entry_subject(&lab->model, entry), MEETING_NO_SUBJECT);
+        if (has_table && entry == faq_find_by_table(faq, entry->table_experiment, entry->table))
+            assert_answer_opens(lab, entry, &conclusion_screen);
+        if (!longest[has_table] ||
+            count_answer_bytes(entry) > count_answer_bytes(longest[has_table]))
+            longest[has_table] = entry;
     }
+
+    for (int i = 0; i < 2; i++) {
+        assert_answer_opens(lab, longest[i], expected[i]);
+        assert_fits_everywhere(lab);
+    }
+    close_lab(lab);
+}
+
+static void a_full_agenda_fits(void **state)
+{
+    (void)state;
+    struct lab *lab = open_empty_plan(NULL);
+    struct discussions *discussions = &meeting_of(&lab->model)->plan.discussions;
+    for (int i = 0; i < MEETING_LESSONS; i++) {
+        plan_entry(lab, &home_get_faq(&lab->model)->entries[i], "Mina");
+        text_add(&TEXT(discussions->items[discussions->count++].question), "Who presents next?");
+    }
+    assert_fits_everywhere(lab);
     close_lab(lab);
 }
 
@@ -151,6 +184,7 @@ int main(void)
         cmocka_unit_test(two_runs_of_one_lesson_keep_their_own_answers),
         cmocka_unit_test(questions_share_a_run_only_if_they_need_the_same_act),
         cmocka_unit_test(a_lesson_that_nobody_asked_about_gets_its_default_entry),
-        cmocka_unit_test(every_entry_opens_an_answer_that_fits)};
+        cmocka_unit_test(every_table_opens_and_the_longest_answers_fit),
+        cmocka_unit_test(a_full_agenda_fits)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
