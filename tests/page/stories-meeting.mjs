@@ -5,10 +5,18 @@ import {AT_AGENDA, AT_GROUP_GUESS, AT_HOME} from './stories-lab.mjs';
 import {clickWords, readState} from './touch.mjs';
 
 const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
-const MAX_CLICKS = 28;
+const MAX_CLICKS = 50;
 const GROUP_QUESTIONS = [
   'Does Redis lose data when it crashes?', 'How many WebSockets can a 4 GB server hold?', 'What is the Keep-Alive header?',
   'What is a SPOF, and how do we remove it?',
+];
+
+// These are each story's buttons before its guess and after its result, and a fix that is not recommended.
+const STORIES = [
+  ['persistence', ['Cut the power', 'Replay with RDB', 'Replay with the AOF', 'Make a guess'], [], 'Restart Redis'],
+  ['websocket', ['Grow to 8,000', 'Let 2,000 users chat'], ['Fix it now'], 'Double the heap'],
+  ['keep-alive', [], ['Add load without reuse', 'Leave a connection idle', 'Run a job every minute'], 'Turn keep-alive off'],
+  ['spof', ['Power off edge-1', 'Replay with a standby', 'Give everything a spare'], ['Fix it now'], 'Restart the balancer'],
 ];
 
 const copied = (tab, words) => until(async () => {
@@ -28,7 +36,7 @@ async function guessAs(tab, press, name, guess) {
   await press(tab, guess);
   await press(tab, 'Create my chat');
   await press(tab, 'Copy the line');
-  return copied(tab, `outage guess | ${name} | persistence |`);
+  return copied(tab, `outage guess | ${name} | persistence.story |`);
 }
 
 export default {
@@ -42,11 +50,13 @@ export default {
     await click(host, 'Esc close');
 
     const phone = await open(hash, await profile({...TALL_PHONE, ...CLIPBOARD}));
-    const first = await guessAs(phone, tap, 'Minsu', 'None at all');
+    const first = await guessAs(phone, tap, 'Minsu', 'Neither writes');
     assert.ok((await phone.size()).columns < 80);
-    const second = await guessAs(await open(hash, await profile(CLIPBOARD)), click, 'Jiyeong', 'One or two');
+    const second = await guessAs(await open(hash, await profile(CLIPBOARD)), click, 'Jiyeong', 'Writes, but');
 
     await click(host, 'Start the meeting');
+    await host.shows('Cut the power');
+    await host.press(']');
     await host.shows(AT_GROUP_GUESS);
     await host.page.evaluate(text => navigator.clipboard.writeText(text), `${first}\n${second}\nHajun: 3\nHajun: lol`);
     await host.page.evaluate(() => void (navigator.clipboard.readText = () => Promise.reject(new Error('refused'))));
@@ -58,8 +68,8 @@ export default {
     await click(host, 'CHAT LINE');
     await click(host, 'Use these guesses');
     await until(async () => !(await host.text()).includes('From the chat'), () => 'the paste is still shown');
-    const screen = await host.shows('Replay with the AOF');
-    assert.match(screen, /None at all.*Minsu[^]*One or two.*Jiyeong[^]*Tens to hundreds.*Hajun/);
+    const screen = await host.shows('Slow down the disk');
+    assert.match(screen, /Neither writes.*Minsu[^]*Writes, but.*Jiyeong[^]*Both writes.*Hajun/);
   },
 
   async 'on a phone, the input of a meeting covers only its own field, and a tap on the scale guesses'({open, profile}) {
@@ -78,7 +88,7 @@ export default {
     await host.shows(/A +50,?000/);
   },
 
-  async 'four pasted questions take at most 28 clicks, and their summary is there after a reload'({open, profile}) {
+  async 'four pasted questions take at most 50 clicks, and their summary is there after a reload'({open, profile}) {
     const host = await open('', await profile(CLIPBOARD));
     let clicks = 0;
     const clickButton = async name => {
@@ -96,11 +106,17 @@ export default {
     await clickButton('Study group');
     await paste(GROUP_QUESTIONS);
     await clickButton(AT_AGENDA);
-    for (const [index, topic] of ['persistence', 'websocket', 'keep-alive', 'spof'].entries()) {
+    for (const [index, [topic, before, after, fix]] of STORIES.entries()) {
+      for (const name of before) await clickButton(name);
       await host.waitForState(({screen, article}) => screen === 'group-guess' && article === `explore-${topic}`);
       await paste(['A', 'B', 'C'].map((name, person) => `${name}: ${1 + (index + person) % 3}`));
       await clickButton(/^Enter /);
       await host.shows('Result:');
+      for (const name of after) await clickButton(name);
+      await host.shows('Choose a fix');
+      await click(host, fix);
+      clicks++;
+      await clickButton('Show the best fix');
       await clickButton('See the answer');
       await host.waitForState(({screen}) => screen === 'conclusion');
       await clickButton(/^Enter /);

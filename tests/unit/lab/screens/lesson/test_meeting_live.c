@@ -4,6 +4,7 @@
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/paste.h"
 #include "lab/course/experiment/tour.h"
@@ -16,7 +17,7 @@ static struct lab *begin_live_meeting(const struct where *place, const char *ids
     plan_lessons(lab, ids);
     meeting_of(&lab->model)->plan.has_tours = false;
     press(lab, KEY_CODE_ENTER);
-    assert_ptr_equal(lab->model.screen, &group_guess_screen);
+    skip_tour(lab);
     finish_frame(lab);
     return lab;
 }
@@ -33,78 +34,105 @@ static void guess_and_watch(struct lab *lab)
     assert_shows(lab, "Result:");
 }
 
-/* Each figure that the stop shares with the answer must be in that cell of the meeting's table. */
-static void assert_answer_has_figures(struct lab *lab, const struct experiment *experiment,
-                                      const struct experiment_stop *stop, const char *watched)
+static void play_to_choice(struct lab *lab)
 {
-    struct tradeoffs_report report;
-    tradeoffs_make_report(&report, explore_get_state(&lab->model), LANGUAGE_EN);
-    assert_string_equal(report.table->question.in[0],
-                        questions_get_table(experiment, 0)->question.in[0]);
-    for (int i = 0; i < stop->agreement_count; i++) {
-        struct tradeoffs_cell cell;
-        enum tradeoffs_fact fact;
-        assert_true(tradeoffs_parse_cell(report.table, stop->agreements[i].cell, &cell, &fact));
-        const char *figure = report.figures[cell.option][cell.column].text;
-        assert_contains(
-            meeting_of(&lab->model)->records[0].conclusions[0][0].parts[CONCLUSION_CELLS], figure);
-        /* A verdict and an outage without an end are words, whose agreement `outage check`
-         * verifies. */
-        if (report.table->columns[cell.column].kind != TRADEOFFS_VERDICT &&
-            strcmp(figure, "down") != 0)
-            assert_contains(watched, figure);
+    const struct explore *explore = explore_get_state(&lab->model);
+    for (int i = 0; i < 2 * EXPERIMENT_STOPS && !story_awaits_response(explore); i++) {
+        press(lab, KEY_CODE_ENTER);
+        page_wait(lab, 60 * SECOND_NS);
+        assert_fits_everywhere(lab);
+    }
+    assert_true(story_awaits_response(explore));
+}
+
+static void visit_what_if(struct lab *lab)
+{
+    type(lab, "w");
+    assert_ptr_equal(lab->model.screen, &what_if_screen);
+    view_render(&lab->model, &lab->canvas);
+    press(lab, KEY_CODE_ESCAPE);
+    page_wait(lab, SECOND_NS);
+    assert_ptr_equal(lab->model.screen, &live_watch_screen);
+}
+
+static void assert_fix_is_recorded(struct lab *lab, const char *digit)
+{
+    const struct explore *explore = explore_get_state(&lab->model);
+    char label[EXPLORE_LABEL_BYTES] = "";
+    type(lab, digit);
+    page_wait(lab, 60 * SECOND_NS);
+    assert_fits_everywhere(lab);
+    explore_append_row_label(&TEXT(label), explore, explore_get_selected_value(explore),
+                             LANGUAGE_KO);
+    assert_contains(meeting_of(&lab->model)->records[0].recaps[LANGUAGE_KO].parts[RECAP_CHOSEN],
+                    label);
+}
+
+/* test_meeting_questions.c plays the other four stories. */
+static void the_group_tries_two_fixes(void **state)
+{
+    static const char *const ids[] = {"master-failure", "two-servers", "monitoring"};
+    (void)state;
+    for (size_t i = 0; i < sizeof ids / sizeof *ids; i++) {
+        struct lab *lab = begin_live_meeting(NULL, ids[i]);
+        guess_and_watch(lab);
+        assert_fits_everywhere(lab);
+        play_to_choice(lab);
+        visit_what_if(lab);
+        assert_true(story_awaits_response(explore_get_state(&lab->model)));
+
+        assert_fix_is_recorded(lab, "1");
+        visit_what_if(lab);
+        page_click_on(lab, "Choose again");
+        assert_fix_is_recorded(lab, "2");
+        go_on_to(lab, &conclusion_screen);
+        type(lab, "[");
+        assert_true(story_is_finished(explore_get_state(&lab->model)));
+        close_lab(lab);
     }
 }
 
-static void describe_shown_stop(struct text *to, const struct lab *lab)
+static void released_links_ask_their_own_guesses(void **state)
 {
-    struct explore_caption caption;
-    explore_make_caption(&caption, &lab->model);
-    text_printf(to, "%s %s\n", caption.headline, caption.detail);
-    explore_append_table(to, explore_get_state(&lab->model), LANGUAGE_EN);
-}
-
-static void assert_topic_agrees(struct lab *learner, uint32_t index)
-{
-    char watched[CONCLUSION_BYTES];
-    char toured[CONCLUSION_BYTES];
-    const struct experiment *experiment = home_get_experiments(&learner->model)->items[index];
-    const struct experiment_tour *tour = topic_lesson_find_tour(experiment);
-    assert_non_null(tour);
-    assert_non_null(questions_get_table(experiment, 0)->definition.in[LANGUAGE_KO]);
-    const int answer_stop = tour->stops[tour_find_guess_stop(tour)].guess.answer_stop;
-    assert_true(explore_open_from_request(
-        &learner->model, &(struct explore_request){
-                             .name = experiment->name, .tour = tour->name, .is_on_path = true}));
-    explore_go_to_tour_stop(&learner->model, answer_stop);
-    wait_for_result(learner);
-    /* A stop without a fault shows its text before its clock pauses. */
-    while (!explore_get_state(&learner->model)->player.is_auto_paused &&
-           update_wants_frames(&learner->model))
-        page_wait(learner, FRAME_NS);
-    describe_shown_stop(&TEXT(toured), learner);
-    model_home(&learner->model);
-
-    struct lab *lab = begin_live_meeting(NULL, experiment->name);
-    guess_and_watch(lab);
-    assert_fits_everywhere(lab);
-    describe_shown_stop(&TEXT(watched), lab);
-    assert_string_equal(watched, toured);
-    press(lab, KEY_CODE_ENTER);
-    wait_for_result(lab);
-    update_time(&lab->model, 0);
-    assert_answer_has_figures(lab, experiment, &tour->stops[answer_stop], watched);
-    assert_true(meeting_of(&lab->model)->records[0].conclusions[0][LANGUAGE_KO].settings[0]);
+    static const char *const rows[][2] = {
+        {"persistence", "aof-loss"}, {"replication", "resume"},
+        {"keep-alive", "header"},    {"websocket", "first-limit"},
+        {"spof", "spare"},           {"persistence.story", "slow-disk"}};
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    lab->model.slices = true;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        assert_true(guest_open(&lab->model, rows[i][0]));
+        submit_words(lab, "M");
+        assert_string_equal(flow_question(&lab->model)->name, rows[i][1]);
+    }
     close_lab(lab);
 }
 
-static void the_tour_the_meeting_and_the_answer_agree(void **state)
+static void tours_without_a_guess_play_and_resume(void **state)
 {
     (void)state;
-    struct lab *learner = open_lab(LANGUAGE_EN);
-    for (uint32_t i = 0; i < home_get_experiments(&learner->model)->count; i++)
-        assert_topic_agrees(learner, i);
-    close_lab(learner);
+    struct where place = place_make();
+    struct lab *lab = begin_live_meeting(&place, "dirty-read.dirty-read,clocks.clocks");
+    meeting_share_link(&lab->model);
+    assert_contains(lab->model.message, "no question to share");
+    for (int i = 0; i < 2 * EXPERIMENT_STOPS && lab->model.screen == &live_watch_screen; i++) {
+        wait_for_result(lab);
+        assert_fits_everywhere(lab);
+        advance_tour(lab);
+    }
+    assert_int_equal(meeting_of(&lab->model)->stage, MEETING_AT_ANSWER);
+    press(lab, KEY_CODE_ENTER);
+    kill_lab(lab);
+
+    lab = resume_meeting(&place);
+    assert_string_equal(explore_get_state(&lab->model)->experiment->name, "clocks");
+    assert_hides(lab, "Guess");
+    go_on_to(lab, &summary_screen);
+    type(lab, "1]y");
+    assert_contains(host.copied, "READ COMMITTED");
+    kill_lab(lab);
+    place_remove(&place);
 }
 
 static void a_phone_guesses_and_the_meeting_survives_a_restart(void **state)
@@ -148,7 +176,7 @@ static void a_phone_guesses_and_the_meeting_survives_a_restart(void **state)
     kill_lab(lab);
     lab = start_with_progress(&place, LANGUAGE_EN);
     type(lab, "g"); /* What was played is not proposed again. */
-    assert_string_equal(meeting_of(&lab->model)->plan.lessons[1], "keep-alive");
+    assert_string_equal(meeting_of(&lab->model)->plan.lessons[1], "keep-alive.story");
     kill_lab(lab);
     place_remove(&place);
 }
@@ -183,11 +211,10 @@ static void a_what_if_returns_and_reaches_the_summary(void **state)
 }
 
 /* These screens have an open lesson but no session, which no other screen has. */
-static void every_key_leaves_the_meeting_resumable(void **state)
+static void assert_resumable_after_every_key(const char *id, enum lesson_step first_step)
 {
-    (void)state;
-    struct lab *lab = begin_live_meeting(NULL, "replication");
-    for (enum lesson_step step = STEP_PREDICT; step <= STEP_WATCH; step++) {
+    struct lab *lab = begin_live_meeting(NULL, id);
+    for (enum lesson_step step = first_step; step <= STEP_WATCH; step++) {
         for (char key[2] = " "; key[0] <= '~'; key[0]++) {
             flow_step(&lab->model, step);
             type(lab, key);
@@ -200,6 +227,13 @@ static void every_key_leaves_the_meeting_resumable(void **state)
         }
     }
     close_lab(lab);
+}
+
+static void every_key_leaves_the_meeting_resumable(void **state)
+{
+    (void)state;
+    assert_resumable_after_every_key("master-failure", STEP_TRY);
+    assert_resumable_after_every_key("dirty-read.dirty-read", STEP_WATCH);
 }
 
 static void clicks_enter_guesses(void **state)
@@ -230,7 +264,9 @@ static void clicks_enter_guesses(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_tour_the_meeting_and_the_answer_agree),
+        cmocka_unit_test(the_group_tries_two_fixes),
+        cmocka_unit_test(released_links_ask_their_own_guesses),
+        cmocka_unit_test(tours_without_a_guess_play_and_resume),
         cmocka_unit_test(a_phone_guesses_and_the_meeting_survives_a_restart),
         cmocka_unit_test(a_what_if_returns_and_reaches_the_summary),
         cmocka_unit_test(every_key_leaves_the_meeting_resumable),

@@ -4,13 +4,14 @@
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
+#include "lab/app/explore/story/story.h"
 #include "lab/app/search/search.h"
 #include "lab/screens.h"
 #include "lab/screens/lesson/meeting/planner.h"
 
 #define REDIS_QUESTION    "Redis는 장애가 나면 데이터가 날아가지 않나요?"
 #define MAX_SUMMARY_LINES 120
-#define MAX_CLICKS        28
+#define MAX_CLICKS        50
 
 static const char group_questions[] = "1. " REDIS_QUESTION "\n"
                                       "2. 2코어 4GB 서버에서 웹소켓은 몇 개까지 연결할 수 있나요?\n"
@@ -41,12 +42,47 @@ static unsigned paste_by_click(struct lab *lab, const char *text)
     return 1;
 }
 
-/* Returns the number of clicks. The group leaves each table before it is complete. */
+/* Lets a story's stop play without skipping, and returns how long that takes. */
+static uint64_t watch_until_paused(struct lab *lab)
+{
+    const struct explore *explore = explore_get_state(&lab->model);
+    uint64_t played_ns = 0;
+    while (lab->model.screen == &live_watch_screen &&
+           (explore->player.is_playing || explore_is_computing(explore) ||
+            live_topic_has_new_result(&lab->model))) {
+        page_wait(lab, FRAME_NS);
+        played_ns += FRAME_NS;
+        assert_true(played_ns < 30 * SECOND_NS); /* The plan allows this much for a stop. */
+    }
+    return played_ns;
+}
+
+static void click_wrong_fix(struct lab *lab)
+{
+    const struct explore *explore = explore_get_state(&lab->model);
+    char label[EXPLORE_LABEL_BYTES] = "";
+    int values[EXPERIMENT_VALUES];
+    explore_list_values(explore, values);
+    const int wrong = values[1 + (values[1] == fixes_get_trouble(explore)->recommended)];
+
+    explore_append_row_label(&TEXT(label), explore, wrong, LANGUAGE_KO);
+    page_click_on(lab, label);
+    assert_true(story_is_finished(explore));
+}
+
+/* Returns the number of clicks. The group always chooses a wrong fix, which costs another click,
+ * and leaves each table before it is complete. */
 static unsigned play_with_pasted_guesses(struct lab *lab)
 {
+    const struct explore *explore = explore_get_state(&lab->model);
     unsigned clicks = 0;
-    for (; clicks < 60 && lab->model.screen != &summary_screen; clicks++) {
-        finish_run(lab);
+    unsigned recommended_count = 0;
+    uint64_t played_ns = 0;
+    for (; clicks < 2 * MAX_CLICKS && lab->model.screen != &summary_screen; clicks++) {
+        played_ns += watch_until_paused(lab);
+        if (story_is_finished(explore))
+            recommended_count +=
+                fixes_get_selected_response(explore) == fixes_get_trouble(explore)->recommended;
         if (lab->model.screen == &group_guess_screen && !rounds_in_second(&lab->model))
             clicks += paste_by_click(lab, "A: 1번\nB: 2번\nC: 3번");
         if (lab->model.screen == &takeaway_screen && lab->model.asking)
@@ -54,8 +90,14 @@ static unsigned play_with_pasted_guesses(struct lab *lab)
                 lab, "A: AOF가 켜져 있는지 보겠습니다\nB: max-connections를 확인하겠습니다\n"
                      "C: Sentinel 설정을 점검하겠습니다");
         assert_fits_everywhere(lab);
-        press(lab, KEY_CODE_ENTER);
+        if (story_awaits_response(explore))
+            click_wrong_fix(lab);
+        else
+            press(lab, KEY_CODE_ENTER);
     }
+
+    print_message("The stories played for %u s.\n", (unsigned)(played_ns / SECOND_NS));
+    assert_int_equal(recommended_count, MEETING_LESSONS);
     assert_true(pending_tables_exist(&lab->model));
     run_until_idle(lab);
     return clicks;
@@ -99,7 +141,7 @@ static void four_pasted_questions_are_answered(void **state)
     set_size(lab, 80, 24);
     type(lab, "g");
     agenda_list_add(&TEXT_CLEARED(buffer), &meeting_of(&lab->model)->plan, 0);
-    assert_string_equal(buffer, "persistence,websocket,keep-alive,spof");
+    assert_string_equal(buffer, "persistence.story,websocket.story,keep-alive.story,redundancy");
     assert_shows(lab, "질문 4개, 27분");
     /* Four more clicks open the planner, paste and accept the questions, and save the summary. */
     unsigned clicks = play_with_pasted_guesses(lab) + 4;
