@@ -146,11 +146,11 @@ static void draw_live_watch(const struct model *model, struct canvas *canvas)
     draw_watch_buttons(model, canvas, line);
     line.row -= canvas->large || canvas->phone;
 
+    /* The verdict's rows are reserved, so that the picture does not move when it appears. */
     if (shows_guessed_run(model)) {
         append_live_verdict(&TEXT(verdict), model);
-        line.rows = ui_max(1 + canvas->phone, ui_paragraph_rows(body.columns, verdict));
-        line.row -= line.rows;
-        ui_paragraph(canvas, line, 0, STYLE_TEXT, verdict);
+        const int rows = ui_paragraph(canvas, body, 0, STYLE_TEXT, verdict);
+        body.row += ui_max(1 + canvas->phone, rows) + canvas->large;
     }
     body.rows = line.row - body.row;
     explore_draw_run(model, canvas, body, false);
