@@ -10,6 +10,8 @@ struct live_layout explore_draw_run(const struct model *model, struct canvas *ca
                                     struct rect body, bool has_buttons);
 void explore_format_caption(struct text *to, const struct model *model, const struct canvas *canvas,
                             int columns);
+/* Appends what explore_draw_run() shows without buttons, as plain text. */
+void explore_append_caption_and_table(struct text *to, const struct model *model);
 /* The area has two rows, or one where rows are scarce. */
 void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct rect area);
 /* Returns the height of the tabs, the heading and the rows, which is constant through a tour. */

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "lab/app/explore/layout.h"
+#include "lab/app/explore/layout.h"
 #include "lab/app/explore/story/story.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
@@ -49,7 +50,7 @@ static void append_plain_verdict(struct text *to, const struct model *model)
     text_printf(to, "%s\n", line);
 }
 
-static void append_caption_and_table(struct text *to, const struct model *model)
+void explore_append_caption_and_table(struct text *to, const struct model *model)
 {
     struct explore_caption caption;
     if (tradeoffs_is_shown(model)) {
@@ -90,7 +91,7 @@ void explore_describe_screen(const struct model *model, struct text *to)
         stepper_describe_screen(model, to);
         return;
     }
-    append_caption_and_table(to, model);
+    explore_append_caption_and_table(to, model);
     append_main_button(to, model);
 }
 
@@ -198,7 +199,7 @@ static void print_explore_state(struct model *model, bool list_choices)
     if (run[0])
         printf("[%s]\n", run + 1);
     print_run_phases(model);
-    append_caption_and_table(&text, model);
+    explore_append_caption_and_table(&text, model);
     if (list_choices)
         append_settings_and_faults(&text, model);
     for (int i = EXPERIMENT_REPAIR; i >= 0; i--)
@@ -220,7 +221,7 @@ void explore_print_tradeoffs(struct model *model)
     while (explore_rows_run_slice(&explore_get_state(model)->rows))
         continue;
     tradeoffs_select_recommended(explore_get_state(model));
-    append_caption_and_table(&TEXT(buffer), model);
+    explore_append_caption_and_table(&TEXT(buffer), model);
     printf("\n%s\n", buffer);
 
     /* A link's steps are printed once, because the prompt that follows belongs to the table. */

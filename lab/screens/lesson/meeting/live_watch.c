@@ -163,7 +163,10 @@ static void describe_live_watch(const struct model *model, struct text *to)
     append_live_verdict(&TEXT(styled), model);
     ui_unstyled(plain, sizeof plain, styled);
     text_printf(to, "%s\n", plain);
-    explore_describe_screen(model, to);
+    if (stepper_is_open(model))
+        explore_describe_screen(model, to);
+    else
+        explore_append_caption_and_table(to, model);
 }
 
 /* --- Keys and clicks -------------------------------------------------------------------------- */

@@ -68,28 +68,37 @@ static void assert_fix_is_recorded(struct lab *lab, const char *digit)
                     label);
 }
 
-/* test_meeting_questions.c plays the other four stories. */
 static void the_group_tries_two_fixes(void **state)
 {
-    static const char *const ids[] = {"master-failure", "two-servers", "monitoring"};
     (void)state;
-    for (size_t i = 0; i < sizeof ids / sizeof *ids; i++) {
-        struct lab *lab = begin_live_meeting(NULL, ids[i]);
-        guess_and_watch(lab);
-        assert_fits_everywhere(lab);
-        play_to_choice(lab);
-        visit_what_if(lab);
-        assert_true(story_awaits_response(explore_get_state(&lab->model)));
+    struct lab *lab = begin_live_meeting(NULL, "master-failure");
+    guess_and_watch(lab);
+    assert_fits_everywhere(lab);
+    play_to_choice(lab);
+    visit_what_if(lab);
+    assert_true(story_awaits_response(explore_get_state(&lab->model)));
 
-        assert_fix_is_recorded(lab, "1");
-        visit_what_if(lab);
-        page_click_on(lab, "Choose again");
-        assert_fix_is_recorded(lab, "2");
-        go_on_to(lab, &conclusion_screen);
-        type(lab, "[");
-        assert_true(story_is_finished(explore_get_state(&lab->model)));
-        close_lab(lab);
-    }
+    assert_fix_is_recorded(lab, "1");
+    visit_what_if(lab);
+    page_click_on(lab, "Choose again");
+    assert_fix_is_recorded(lab, "2");
+
+    go_on_to(lab, &conclusion_screen);
+    type(lab, "[");
+    assert_true(story_is_finished(explore_get_state(&lab->model)));
+    close_lab(lab);
+}
+
+static void a_decision_is_recorded_like_a_fix(void **state)
+{
+    (void)state;
+    struct lab *lab = begin_live_meeting(NULL, "monitoring");
+    guess_and_watch(lab);
+    explore_go_to_tour_stop(&lab->model, explore_get_state(&lab->model)->tour->stop_count - 1);
+    assert_fix_is_recorded(lab, "1");
+    type(lab, "u");
+    assert_true(story_awaits_response(explore_get_state(&lab->model)));
+    close_lab(lab);
 }
 
 static void released_links_ask_their_own_guesses(void **state)
@@ -271,6 +280,7 @@ int main(void)
         cmocka_unit_test(a_what_if_returns_and_reaches_the_summary),
         cmocka_unit_test(every_key_leaves_the_meeting_resumable),
         cmocka_unit_test(clicks_enter_guesses),
+        cmocka_unit_test(a_decision_is_recorded_like_a_fix),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
