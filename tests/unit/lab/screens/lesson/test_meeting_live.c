@@ -122,7 +122,10 @@ static void tours_without_a_guess_play_and_resume(void **state)
 {
     (void)state;
     struct where place = place_make();
-    struct lab *lab = begin_live_meeting(&place, "dirty-read.dirty-read,clocks.clocks");
+    struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
+    type(lab, "g");
+    agenda_list_read(&meeting_of(&lab->model)->plan, "dirty-read.dirty-read,clocks.clocks");
+    press(lab, KEY_CODE_ENTER);
     meeting_share_link(&lab->model);
     assert_contains(lab->model.message, "no question to share");
     for (int i = 0; i < 2 * EXPERIMENT_STOPS && lab->model.screen == &live_watch_screen; i++) {
@@ -273,9 +276,9 @@ static void clicks_enter_guesses(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(tours_without_a_guess_play_and_resume),
         cmocka_unit_test(the_group_tries_two_fixes),
         cmocka_unit_test(released_links_ask_their_own_guesses),
-        cmocka_unit_test(tours_without_a_guess_play_and_resume),
         cmocka_unit_test(a_phone_guesses_and_the_meeting_survives_a_restart),
         cmocka_unit_test(a_what_if_returns_and_reaches_the_summary),
         cmocka_unit_test(every_key_leaves_the_meeting_resumable),
