@@ -217,9 +217,7 @@ void record_append_sentence(struct text *out, const struct model *model, uint32_
         text_add(out, conclusion->sentence);
     else if (conclusion->column_count)
         text_add_bytes(out, table_answer, lesson_sentence_length(table_answer));
-    else if (pending_table_is_queued(model, position, answer))
-        text_add(out, tr(model->language, "Computing the table...", "표를 계산하고 있습니다..."));
-    else
+    else if (!pending_table_is_queued(model, position, answer))
         text_add(out, record->recaps[model->language].parts[RECAP_CAUSE]);
 }
 

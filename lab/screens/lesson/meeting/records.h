@@ -14,7 +14,7 @@ void records_from_progress(struct model *model);
 /* Returns the group's question on a topic of the agenda, or else the lab's, or the lesson's
  * title. */
 const char *record_topic_question(const struct model *model, uint32_t position, uint32_t answer);
-/* Appends the answer in one sentence, which may be empty. */
+/* Appends the answer in one sentence, or nothing while that waits for a table. */
 void record_append_sentence(struct text *out, const struct model *model, uint32_t position,
                             uint32_t answer);
 struct study_question record_get_study_question(const struct model *model, uint32_t position,

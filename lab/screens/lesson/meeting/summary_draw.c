@@ -242,10 +242,10 @@ static int draw_topic_answer(const struct model *model, struct canvas *canvas, i
 
     struct study_note notes[STUDY_NOTES_MAX];
     int count = study_notes_list(notes, &question);
-    if (!count) {
-        record_append_sentence(&TEXT_CLEARED(line), model, position, answer);
-        notes[count++] = (struct study_note){RETRO_ANSWER, line};
-    }
+    if (!count)
+        notes[count++] =
+            (struct study_note){RETRO_ANSWER, tr(model->language, "Computing the table...",
+                                                 "표를 계산하고 있습니다...")};
     for (int i = 0; i < count; i++)
         row += draw_labeled_note(model, canvas, row, notes[i].label, notes[i].text);
     return row - top + draw_fix_steps(model, canvas, row, &question) + 1;

@@ -267,6 +267,9 @@ static struct column measure_page(const struct model *model, const struct canvas
 
 static void add_summary(struct text *to, const struct model *model, bool with_review)
 {
+    if (flow_of(model)->mode == FLOW_REFERENCE)
+        return;
+
     uint32_t guessed, correct = flow_score(model, &guessed);
     struct standing progress;
     text_add(to, tr(model->language, UI_GOOD_BOLD("✓ Lesson complete."),

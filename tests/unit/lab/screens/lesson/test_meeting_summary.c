@@ -214,6 +214,7 @@ static void a_link_opens_the_steps_for_a_reader_who_missed_the_meeting(void **st
     location_go(&lab->model, "#21-idempotency&step=settings");
     assert_string_equal(lab->model.screen->name, "work");
     assert_shows(lab, "Idempotency-Key");
+    assert_hides(lab, "Lesson complete");
     assert_fits_everywhere(lab);
     assert_false(home_of(&lab->model)->done[flow_lesson_index(&lab->model)]);
     assert_false(progress_standing(lab->model.progress, "21-idempotency", &(struct standing){0}));
