@@ -392,13 +392,17 @@ void retro_lesson_write(const struct retro *retro, const struct retro_lesson *pa
     retro_lesson_recap(retro, page, &recap);
     if (!count)
         put_labeled(retro, RETRO_SCENARIO, recap.parts[RECAP_SCENARIO]);
+
+    struct conclusion conclusion;
+    conclusion_load(retro->progress, &page->attempt, 0, retro->language, &conclusion);
+    const bool has_scenario = study_notes_include_scenario(page->lesson, &conclusion);
     char previous[RECAP_BYTES] = "";
     for (uint32_t i = 0; i < count; i++) {
         struct wording wording;
         retro_lesson_wording(retro, page, names[i], &wording);
         fputs(i ? "\n" : "", retro->file);
         put_question(retro, page, names[i], &wording,
-                     wording_next_scenario(&wording, &recap, previous));
+                     has_scenario ? wording_next_scenario(&wording, &recap, previous) : "");
     }
 
     /* The cause would give an unwatched result away. A tour without a guess has no result. */

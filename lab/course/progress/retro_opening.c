@@ -46,9 +46,10 @@ static void write_study_notes(const struct retro *retro, const struct study_ques
     for (int i = 0; i < count; i++) {
         /* The lab may answer a narrower question than the group's, so the reader sees both. */
         struct text text = TEXT_CLEARED(line);
-        if (notes[i].label == RETRO_ANSWER && lab_question[0] && strcmp(heading, lab_question) != 0)
-            text_printf(&text, "(%s) ", lab_question);
         text_add(&text, notes[i].text);
+        if (notes[i].label == RETRO_ANSWER && lab_question[0] && strcmp(heading, lab_question) != 0)
+            text_printf(&text, tr(retro->language, " (Answers: %s)", " (답한 질문: %s)"),
+                        lab_question);
         retro_write_labeled(retro, notes[i].label, line);
     }
 

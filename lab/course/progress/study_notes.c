@@ -70,6 +70,11 @@ bool study_notes_include_steps(const struct conclusion *conclusion)
     return conclusion->settings[0] && !conclusion->steps_address[0];
 }
 
+bool study_notes_include_scenario(const struct lesson *lesson, const struct conclusion *conclusion)
+{
+    return !lesson_is_topic(lesson) || !conclusion->sentence[0];
+}
+
 void study_notes_append_choices(struct text *to, const struct recap *recap, const char *separator)
 {
     for (const char *line = recap->parts[RECAP_CHOSEN]; *line;) {

@@ -30,6 +30,8 @@ bool study_notes_append_steps_address(struct text *to, const struct study_questi
 /* Returns whether the summary must contain the steps, because no link opens them. This applies to
  * users' own experiments, and to the meetings of 0.12.0 and earlier. */
 bool study_notes_include_steps(const struct conclusion *conclusion);
+/* Returns false for a story, whose question repeats its scenario. Older meetings keep theirs. */
+bool study_notes_include_scenario(const struct lesson *lesson, const struct conclusion *conclusion);
 /* Appends the fixes that the group ran. */
 void study_notes_append_choices(struct text *to, const struct recap *recap, const char *separator);
 

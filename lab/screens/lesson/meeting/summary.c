@@ -214,8 +214,10 @@ static void copy(struct model *model)
             add_labeled(&text, model, RETRO_SCENARIO, recap->parts[RECAP_SCENARIO]);
         for (uint32_t k = 0; k < record->question_count; k++) {
             const struct wording *wording = &record->questions[k].wordings[model->language];
-            add_labeled(&text, model, RETRO_SCENARIO,
-                        wording_next_scenario(wording, recap, previous));
+            if (study_notes_include_scenario(meeting_lesson(model, agenda->lessons[i]),
+                                             &record->conclusions[0][model->language]))
+                add_labeled(&text, model, RETRO_SCENARIO,
+                            wording_next_scenario(wording, recap, previous));
             add_question(&text, model, &record->questions[k]);
             answered = answered || record->questions[k].answered;
         }

@@ -187,7 +187,7 @@ static void each_run_of_a_lesson_has_its_own_question_and_files(void **state)
                                             .fix = "Set `save`."});
     assert_page_has(progress, "## Why? · Mina\n\n- **Answer**: First.\n\n", true);
     assert_page_has(progress,
-                    "## How? · Mina\n\n- **Answer**: (What is lost?) Second.\n"
+                    "## How? · Mina\n\n- **Answer**: Second. (Answers: What is lost?)\n"
                     "- **Fix**: Set `save`.\n- **Steps**: `outage '#" LESSON "&step=settings'`\n\n"
                     "- We tried: RDB and AOF / AOF / None → 5 lost\n",
                     true);
