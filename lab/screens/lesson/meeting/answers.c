@@ -112,6 +112,17 @@ const char *agenda_find_fix_option(const struct model *model, const struct agend
     return NULL;
 }
 
+bool agenda_skips_run(const struct model *model, const struct agenda *agenda, uint32_t position)
+{
+    for (uint32_t i = 0; i < agenda_count_answers(agenda, position); i++) {
+        const struct faq_entry *entry = agenda_find_entry(model, agenda, position, i);
+        if (!entry || entry->lesson[0] || entry->tour[0] || !entry->table[0] ||
+            !agenda->answers[position][i].question[0])
+            return false;
+    }
+    return true;
+}
+
 bool agenda_plays_why(const struct model *model, const struct agenda *agenda, uint32_t position)
 {
     for (uint32_t i = 0; i < agenda_count_answers(agenda, position); i++)

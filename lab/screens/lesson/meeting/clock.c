@@ -163,6 +163,8 @@ static uint32_t get_step_minutes(const struct model *model, const struct agenda 
     if (!lesson)
         return 0;
     const struct topic_outline *outline = &meeting_of(model)->outlines[index];
+    if (agenda_skips_run(model, agenda, position))
+        return step == CONCLUSION ? count_answer_minutes(model, agenda, position, 0) : 0;
     if (lesson_is_topic(lesson))
         return get_story_minutes(lesson, outline, agenda_count_answers(agenda, position), step);
 
@@ -287,6 +289,8 @@ void meeting_header(const struct model *model, struct page_header *header)
     int first = step == EXPLORE || (is_wide && has_explore_tab(model)) ? EXPLORE : GUESS;
     int end =
         get_step_minutes(model, &meeting->agenda, meeting->at, CONCLUSION) ? TAKEAWAY : CONCLUSION;
+    if (step == CONCLUSION && agenda_skips_run(model, &meeting->agenda, meeting->at))
+        first = CONCLUSION;
     if (step == TAKEAWAY) { /* The takeaways belong to the whole meeting. */
         first = TAKEAWAY;
         end = MEETING_STEPS;

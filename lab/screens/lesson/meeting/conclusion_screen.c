@@ -234,6 +234,11 @@ static void describe_answer_screen(const struct model *model, struct text *to)
     explore_describe_screen(model, to);
 }
 
+static bool answer_follows_run(const struct model *model)
+{
+    return !agenda_skips_run(model, &meeting_of(model)->agenda, meeting_of(model)->at);
+}
+
 static const char *get_back_key_label(const struct model *model, uint32_t max_scroll)
 {
     (void)max_scroll;
@@ -247,6 +252,7 @@ static const struct action answer_exit_keys[] = {
      IF_ROOM,
      {"explain the run", "해설 보기"},
      .call = meeting_return_to_why,
+     .here = answer_follows_run,
      .says = get_back_key_label},
     {"Esc", IN_HELP, {"leave", "나가기"}, .call = leave_conclusion_for_home, .group = KEYS_GENERAL},
     {0}};

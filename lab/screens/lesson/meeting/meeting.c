@@ -190,6 +190,11 @@ static void show_summary(struct model *model)
     summary_screen.open(model, 0);
 }
 
+static bool skips_current_run(const struct model *model)
+{
+    return agenda_skips_run(model, &meeting_of(model)->agenda, meeting_of(model)->at);
+}
+
 /* A lesson that has been removed or cannot be read is skipped, and the message says why. */
 static void open_current(struct model *model)
 {
@@ -206,6 +211,9 @@ static void open_current(struct model *model)
             store_agenda(model);
             publish(model);
             meeting_open_subject(model, index, &group);
+            if (meeting_is_on(model) && meeting->stage == MEETING_AT_LESSON &&
+                skips_current_run(model))
+                meeting_open_answer(model, 0);
             break;
         }
         memcpy(error, model->message, sizeof error);
@@ -252,7 +260,8 @@ void meeting_start(struct model *model)
 /* A lesson resumes at Watch at the latest, so the meeting's own steps are opened from there. */
 static void resume_stage(struct model *model, enum meeting_stage stage, uint32_t index)
 {
-    if (stage == MEETING_AT_LESSON || flow_of(model)->step != STEP_WATCH) {
+    if (stage == MEETING_AT_LESSON ||
+        (flow_of(model)->step != STEP_WATCH && !skips_current_run(model))) {
         meeting_set_stage(model, MEETING_AT_LESSON, 0);
         return;
     }

@@ -165,6 +165,22 @@ static void every_table_opens_and_the_longest_answers_fit(void **state)
     close_lab(lab);
 }
 
+static void a_table_without_a_tour_plays_no_story(void **state)
+{
+    (void)state;
+    struct where location = place_make();
+    struct lab *lab = open_empty_plan(&location);
+    plan_entry(lab, faq_find(home_get_faq(&lab->model), "persistence", "restart-time"), "Mina");
+    press(lab, KEY_CODE_ENTER);
+    assert_ptr_equal(lab->model.screen, &conclusion_screen);
+
+    lab = restart_on(lab, &location, &conclusion_screen);
+    assert_true(find_attempt(&lab->model, 0, &(struct saved_attempt){0}));
+    press(lab, KEY_CODE_ENTER);
+    kill_lab(restart_on(lab, &location, &takeaway_screen));
+    place_remove(&location);
+}
+
 static void a_full_agenda_fits(void **state)
 {
     (void)state;
@@ -181,6 +197,7 @@ static void a_full_agenda_fits(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_table_without_a_tour_plays_no_story),
         cmocka_unit_test(two_runs_of_one_lesson_keep_their_own_answers),
         cmocka_unit_test(questions_share_a_run_only_if_they_need_the_same_act),
         cmocka_unit_test(a_lesson_that_nobody_asked_about_gets_its_default_entry),

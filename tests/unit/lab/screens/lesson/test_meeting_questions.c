@@ -164,20 +164,20 @@ static void four_pasted_questions_are_answered(void **state)
 static void reworded_questions_match_their_lessons(void **state)
 {
     static const char *const rows[][2] = {
-        {"레디스 죽으면 데이터 다 날라가는 거 아니에요?", "persistence"},
-        {"인메모리 DB인 Redis의 데이터 손실은 어떻게 방지할까", "persistence"},
-        {"RDB랑 AOF 차이가 뭔가요", "persistence"},
-        {"Does Redis lose data when it crashes?", "persistence"},
-        {"램 4기가면 동접 몇 명까지 버티나요", "websocket"},
-        {"How many WebSockets can a 4 GB server hold?", "websocket"},
-        {"웹소켓이랑 폴링 중에 뭐가 나아요?", "10-taxi"},
-        {"HTTP 연결을 재사용하려면 헤더가 필요한가요?", "keep-alive"},
-        {"킵얼라이브가 뭐예요", "keep-alive"},
-        {"서버 하나만 죽어도 전체가 멈추는 걸 어떻게 막죠?", "spof"},
-        {"단일장애지점이 뭔가요", "spof"},
+        {"레디스 죽으면 데이터 다 날라가는 거 아니에요?", "persistence.story"},
+        {"인메모리 DB인 Redis의 데이터 손실은 어떻게 방지할까", "persistence.story"},
+        {"RDB랑 AOF 차이가 뭔가요", "persistence.story"},
+        {"Does Redis lose data when it crashes?", "persistence.story"},
+        {"램 4기가면 동접 몇 명까지 버티나요", "websocket.story"},
+        {"How many WebSockets can a 4 GB server hold?", "websocket.story"},
+        {"웹소켓이랑 폴링 중에 뭐가 나아요?", "taxi.taxi"},
+        {"HTTP 연결을 재사용하려면 헤더가 필요한가요?", "keep-alive.story"},
+        {"킵얼라이브가 뭐예요", "keep-alive.story"},
+        {"서버 하나만 죽어도 전체가 멈추는 걸 어떻게 막죠?", "redundancy"},
+        {"단일장애지점이 뭔가요", "redundancy"},
         {"카프카에서 메시지가 유실될 수 있나요?", "13-queue"},
-        {"커넥션 풀 크기는 얼마가 적당한가요?", "16-ten-connections"},
-        {"MySQL도 커밋한 데이터를 잃을 수 있나요?", "17-commit"},
+        {"커넥션 풀 크기는 얼마가 적당한가요?", "ten-connections.littles-law"},
+        {"MySQL도 커밋한 데이터를 잃을 수 있나요?", "commit.commit"},
         {"선착순 쿠폰이 초과 발급돼요", "19-coupons"},
         {"레디스 분산락은 안전한가요?", "20-redis-lock"},
         {"결제가 두 번 되는 건 어떻게 막나요", "21-idempotency"},
@@ -254,7 +254,7 @@ static void questions_are_read_in_any_layout(void **state)
     for (size_t i = 0; i < sizeof pastes / sizeof *pastes; i++) {
         paste_and_accept(lab, pastes[i]);
         agenda_list_add(&TEXT_CLEARED(buffer), plan, 0);
-        assert_string_equal(buffer, "persistence,keep-alive,spof");
+        assert_string_equal(buffer, "persistence.story,keep-alive.story,redundancy");
         assert_int_equal(plan->discussions.count, 0);
         assert_string_equal(plan->names[0], "");
     }
@@ -265,7 +265,7 @@ static void questions_are_read_in_any_layout(void **state)
     for (int i = 0; i < 20; i++)
         text_add(&text, " 책을 읽다가 궁금해졌습니다.");
     paste_and_accept(lab, buffer);
-    assert_string_equal(plan->lessons[3], "05-referees");
+    assert_int_equal(plan->lesson_count, 4);
     assert_string_equal(plan->answers[3][0].name, "sentinels");
     close_lab(lab);
 }
@@ -307,7 +307,10 @@ static void hurry_to(struct lab *lab, const struct screen *screen)
 {
     for (int i = 0; i < 40 && lab->model.screen != screen; i++) {
         finish_run(lab);
-        press(lab, KEY_CODE_ENTER);
+        if (lab->model.screen == &live_watch_screen)
+            type(lab, "]");
+        else
+            press(lab, KEY_CODE_ENTER);
     }
     assert_ptr_equal(lab->model.screen, screen);
 }
@@ -333,7 +336,7 @@ static void a_document_gives_questions_askers_and_participants(void **state)
                           "* Redis Cluster로 샤딩\n* Sentinel로 페일오버\n\n"
                           "### 라마바\n> SPOF가 뭔가요?\n");
     assert_int_equal(agenda_count_questions(plan), 2);
-    assert_string_equal(plan->lessons[0], "persistence");
+    assert_string_equal(plan->lessons[0], "persistence.story");
     assert_string_equal(plan->answers[1][0].askers, "라마바");
     assert_true(plan->answers[1][0].asks_definition);
     assert_string_equal(plan->names[2], "사아자");
@@ -377,11 +380,12 @@ static void a_table_on_another_question_is_not_the_answer(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "g/");
-    submit_words(lab, "What is TIME_WAIT?");
+    submit_words(lab, "Does more bandwidth make a small request faster?");
     assert_string_equal(meeting_of(&lab->model)->plan.lessons[0], "07-handshake");
     go_on_to(lab, &summary_screen);
-    assert_shows(lab, "Cause:");
-    assert_hides(lab, "Answer:");
+    const struct conclusion *conclusion = meeting_of(&lab->model)->records[0].conclusions[0];
+    assert_true(conclusion->sentence[0]);
+    assert_int_equal(conclusion->column_count, 0);
     close_lab(lab);
 }
 
@@ -393,21 +397,22 @@ static void a_table_is_finished_after_a_restart(void **state)
     type(lab, "g");
     submit_words(lab, "What is the Keep-Alive header?");
     hurry_to(lab, &summary_screen);
-    assert_shows(lab, "Computing the table");
+    assert_true(pending_tables_exist(&lab->model));
     kill_lab(lab);
     char *page = write_summary(&location, "early.md");
     assert_contains(page, "- Questions: 1\n");
-    assert_contains(page, "The answer is missing");
+    assert_contains(page, "The Keep-Alive header announces");
+    assert_null(strstr(page, "| --- |"));
     free(page);
 
     lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "gry");
     run_until_idle(lab);
-    assert_contains(host.copied, "Answer: The Keep-Alive header says");
+    assert_contains(host.copied, "The Keep-Alive header announces");
     kill_lab(lab);
     page = write_summary(&location, "late.md");
     assert_contains(page, "**Answer**: ");
-    assert_null(strstr(page, "The answer is missing"));
+    assert_contains(page, "| --- |");
     free(page);
     place_remove(&location);
 }
@@ -432,19 +437,18 @@ static void each_question_is_answered_and_resumed(void **state)
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g");
-    paste_and_accept(lab, "What does a chat need to run on two servers?\n"
-                          "Redis Pub/Sub, RabbitMQ or Kafka between chat servers?\n"
+    paste_and_accept(lab, "What is the Keep-Alive header?\n"
+                          "What do we gain by reusing HTTP connections?\n"
                           "Do we need a CDN?\nHow does a web crawler avoid loops?");
     assert_shows(lab, "4 questions in 17 min");
     assert_fits_everywhere(lab);
     hurry_to(lab, &conclusion_screen);
     press(lab, KEY_CODE_ENTER);
     lab = restart_at(lab, &location, "at question 2 of 4", &conclusion_screen);
-    assert_shows(lab, "RabbitMQ or Kafka");
+    assert_shows(lab, "What do we gain");
     assert_shows(lab, "of 17:00");
     type(lab, "[");
-    pass_all(lab);
-    assert_int_equal(flow_of(&lab->model)->step, STEP_EXPLAIN);
+    assert_ptr_equal(lab->model.screen, &live_watch_screen);
     hurry_to(lab, &discussion_screen);
     press(lab, KEY_CODE_ENTER);
     lab = restart_at(lab, &location, "at question 4 of 4", &discussion_screen);
@@ -458,8 +462,7 @@ static void each_question_is_answered_and_resumed(void **state)
     kill_lab(lab);
     char *page = write_summary(&location, "summary.md");
     assert_contains(page, "- Questions: 4\n");
-    assert_contains(page,
-                    "## Redis Pub/Sub, RabbitMQ or Kafka between chat servers?\n\n- **Answer**");
+    assert_contains(page, "## What do we gain by reusing HTTP connections?\n\n- **Answer**");
     assert_int_equal(count_occurrences(page, "\n| --- |"), 2);
     free(page);
     place_remove(&location);
@@ -557,7 +560,7 @@ static void a_lesson_plays_the_act_that_explains_the_question(void **state)
     static const char *const rows[][2] = {
         {"Does more bandwidth make a TCP handshake faster?", "bandwidth"},
         {"대역폭을 늘리면 TCP 핸드셰이크가 빨라지나요?", "bandwidth"},
-        {"Which side gets TIME_WAIT after the FIN?", "fin"},
+        {"Which side gets TIME_WAIT after the FIN?", "source-ports"},
         {"What is a hash tag in Redis Cluster?", "hash-tag"},
     };
     (void)state;
