@@ -5,12 +5,12 @@
     question: "When does a rule such as save 60 10000 take a snapshot?"
     conclusion: "A `save` rule triggers only when both its seconds and its changes are reached, so the quieter the traffic is, the older the last snapshot can be."
     fix: "Keep the rule for backups, and run `CONFIG SET appendonly yes` to protect the writes between snapshots."
-    words: "save 900 1, save rule meaning, snapshot not taken, seconds and changes, default save setting, old dump.rdb, RDB trigger, snapshot condition"
+    words: "save 900 1, save rule meaning, snapshot not taken, seconds and changes, default save setting, old dump.rdb, RDB trigger, snapshot condition, two numbers of save, snapshot not written yet"
   ko:
     question: "save 60 10000 같은 규칙은 언제 스냅샷을 저장하나요?"
     conclusion: "`save` 규칙은 시간과 변경 건수를 모두 채워야 동작하므로, 트래픽이 적을수록 마지막 스냅샷이 더 오래된 것일 수 있습니다."
     fix: "규칙은 백업용으로 두고, 스냅샷 사이의 쓰기는 `CONFIG SET appendonly yes`로 보호하세요."
-    words: "save 900 1, save 옵션 의미, 스냅샷이 안 찍힘, 시간과 변경 횟수, 기본 save 설정, 오래된 dump.rdb, RDB 저장 시점, 스냅샷 조건"
+    words: "save 900 1, save 옵션 의미, 스냅샷이 안 찍힘, 시간과 변경 횟수, 기본 save 설정, 오래된 dump.rdb, RDB 저장 시점, 스냅샷 조건, save 숫자"
 
 - id: whole-dataset
   act: nightly
@@ -18,12 +18,12 @@
     question: "Does an RDB snapshot write only the keys that changed?"
     conclusion: "For each snapshot, a forked child process writes every key to a new file, so its cost follows the dataset's size, however few keys changed."
     fix: "For a large dataset, keep `save` rules infrequent and add the AOF, which appends only new writes."
-    words: "incremental snapshot, how BGSAVE works, full dump, whole dataset, disk busy at night, snapshot cost, child process, few changes"
+    words: "incremental snapshot, how BGSAVE works, full dump, whole dataset, disk busy at night, snapshot cost, child process, few changes, during BGSAVE"
   ko:
     question: "RDB 스냅샷은 바뀐 키만 저장하나요?"
     conclusion: "스냅샷은 fork한 자식 프로세스가 매번 모든 키를 새 파일에 쓰므로, 바뀐 키가 적어도 비용은 전체 데이터 크기에 비례합니다."
     fix: "데이터가 크다면 `save` 주기는 길게 두고, 새 쓰기만 덧붙이는 AOF를 함께 쓰세요."
-    words: "증분 스냅샷, BGSAVE 동작 원리, 전체 덤프, 변경분만, 새벽에도 디스크 쓰기, 스냅샷 비용, 자식 프로세스, 통째로 저장"
+    words: "증분 스냅샷, BGSAVE 동작 원리, 전체 덤프, 변경분만, 새벽에도 디스크 쓰기, 스냅샷 비용, 자식 프로세스, 통째로 저장, BGSAVE 내부 동작"
 
 - id: enable-aof
   act: rule
@@ -32,9 +32,9 @@
     question: "How do we turn on the AOF without losing the existing data?"
     conclusion: "If you only add `appendonly yes` to redis.conf and restart, Redis ignores `dump.rdb` and starts empty, because no AOF exists yet."
     fix: "Run `CONFIG SET appendonly yes` on the live server, wait for its first rewrite, and then save the setting in redis.conf."
-    words: "switch from RDB to AOF, empty after enabling AOF, appendonly yes, dump.rdb ignored, migrate to AOF, enable AOF live, edited redis.conf, turn on safely"
+    words: "switch from RDB to AOF, empty after enabling AOF, appendonly yes, dump.rdb ignored, migrate to AOF, enable AOF live, edited redis.conf, turn on safely, add AOF to a running Redis"
   ko:
     question: "기존 데이터를 잃지 않고 AOF를 켜려면 어떻게 하나요?"
     conclusion: "redis.conf에 `appendonly yes`만 추가하고 재시작하면, Redis는 `dump.rdb`를 무시하고 아직 AOF도 없으므로 빈 상태로 시작합니다."
     fix: "실행 중에 `CONFIG SET appendonly yes`를 적용하고, 첫 재작성이 끝나면 redis.conf에도 저장하세요."
-    words: "RDB에서 AOF로 전환, AOF 켰더니 비어 있음, appendonly yes, dump.rdb 무시, AOF 활성화 절차, 운영 중 AOF 켜기, redis.conf 수정, 안전하게 켜기"
+    words: "RDB에서 AOF로 전환, AOF 켰더니 비어 있음, appendonly yes, dump.rdb 무시, AOF 활성화 절차, 운영 중 AOF 켜기, redis.conf 수정, 안전하게 켜기, AOF 켜고 재시작"

@@ -5,12 +5,12 @@
     question: "Can appendfsync everysec lose more than one second?"
     conclusion: "Redis replies before the fsync, so when the disk falls behind, `everysec` can lose one second plus two fsyncs of writes while latency still looks normal."
     fix: "Keep `everysec` on a disk that keeps up, and watch `aof_delayed_fsync` and `iostat -x`."
-    words: "at most one second, data-loss window, everysec guarantee, aof_delayed_fsync, fsync is taking too long, several seconds lost, worst case, disk stalls"
+    words: "at most one second, data-loss window, everysec guarantee, aof_delayed_fsync, fsync is taking too long, several seconds lost, worst case, disk stalls, lost several seconds despite everysec"
   ko:
     question: "appendfsync everysec에서 1초보다 많이 유실될 수 있나요?"
     conclusion: "Redis는 fsync 전에 응답하므로, 디스크가 밀리면 응답 시간은 정상이어도 1초에 fsync 2번의 시간을 더한 만큼 유실될 수 있습니다."
     fix: "`everysec`은 충분히 빠른 디스크에서 쓰고, `aof_delayed_fsync`와 `iostat -x`를 확인하세요."
-    words: "최대 1초, 유실 구간, everysec 보장, aof_delayed_fsync, fsync 지연, 몇 초치 유실, 최악의 경우, 디스크가 밀리면"
+    words: "최대 1초, 유실 구간, everysec 보장, aof_delayed_fsync, fsync 지연, 몇 초치 유실, 최악의 경우, 디스크가 밀리면, everysec 1초만 유실"
 
 - id: kill-or-power
   act: process

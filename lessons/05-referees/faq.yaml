@@ -18,12 +18,12 @@
     question: "What happens if the Sentinels themselves go down?"
     conclusion: "No request passes through Sentinel, so connected apps keep working, but no failover can happen and an app that restarts cannot find the master."
     fix: "Monitor `SENTINEL CKQUORUM`, and spread the Sentinels over three zones."
-    words: "all Sentinels die, Sentinel crash, is Sentinel a proxy, traffic through Sentinel, Sentinel outage, find the master's address, Sentinel SPOF, Sentinel unavailable"
+    words: "all Sentinels die, Sentinel crash, is Sentinel a proxy, traffic through Sentinel, Sentinel outage, find the master's address, Sentinel SPOF, Sentinel unavailable, Sentinel dies, every Sentinel dead, Redis keeps working without Sentinel"
   ko:
     question: "Sentinel 자체가 죽으면 어떻게 되나요?"
     conclusion: "요청은 Sentinel을 거치지 않으므로 이미 연결된 앱은 정상 동작하지만, 페일오버가 불가능해지고 재시작한 앱은 마스터를 찾지 못합니다."
     fix: "`SENTINEL CKQUORUM`을 모니터링하고, Sentinel을 가용 영역 3곳에 나누어 두세요."
-    words: "센티널 전부 다운, 센티널 장애, 센티널은 프록시인가, 센티널 경유, 센티널이 죽으면, 마스터 주소 조회, 센티널 SPOF, 센티널 중단"
+    words: "센티널 전부 다운, 센티널 장애, 센티널은 프록시인가, 센티널 경유, 센티널이 죽으면, 마스터 주소 조회, 센티널 SPOF, 센티널 중단, 센티널이 모두 죽으면"
 
 - id: detection
   act: pauses

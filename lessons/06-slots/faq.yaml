@@ -18,12 +18,12 @@
     question: "What happens to a Redis Cluster when a whole shard is lost?"
     conclusion: "No other shard has its keys, so its slots stay unavailable, and by default even the healthy masters reply `CLUSTERDOWN`."
     fix: "Give each shard a replica, and for a cache, set `cluster-require-full-coverage no` so that the other shards keep serving."
-    words: "CLUSTERDOWN, cluster-require-full-coverage, shard down, uncovered slots, other shards take over, whole cluster stops, master and replica both die, partial outage"
+    words: "CLUSTERDOWN, cluster-require-full-coverage, shard down, uncovered slots, other shards take over, whole cluster stops, master and replica both die, partial outage, one shard down and everything fails"
   ko:
     question: "샤드 하나가 통째로 죽으면 Redis Cluster는 어떻게 되나요?"
     conclusion: "다른 샤드에는 그 키가 없으므로 해당 슬롯은 쓸 수 없고, 기본 설정에서는 정상인 마스터까지 `CLUSTERDOWN`을 응답합니다."
     fix: "샤드마다 레플리카를 두고, 캐시라면 `cluster-require-full-coverage no`로 나머지 샤드가 계속 응답하게 하세요."
-    words: "CLUSTERDOWN, cluster-require-full-coverage, 샤드 다운, 슬롯 커버리지, 다른 샤드가 대신, 클러스터 전체 중단, 마스터와 레플리카 모두 장애, 부분 장애"
+    words: "CLUSTERDOWN, cluster-require-full-coverage, 샤드 다운, 슬롯 커버리지, 다른 샤드가 대신, 클러스터 전체 중단, 마스터와 레플리카 모두 장애, 부분 장애, 샤드 하나 나가면"
 
 - id: sharding-or-replication
   act: half-slots
@@ -31,12 +31,12 @@
     question: "How does sharding differ from replication?"
     conclusion: "Sharding splits the data to add capacity but no redundancy, whereas replication copies the same data so that it survives a failure."
     fix: "Shard for capacity, and still give every shard a replica with `--cluster-replicas 1`."
-    words: "sharding vs replication, sharding and availability, split or copy, shard vs replica, does sharding add redundancy, need both, limits of sharding, safer with shards"
+    words: "sharding vs replication, sharding and availability, split or copy, shard vs replica, does sharding add redundancy, need both, limits of sharding, safer with shards, sharding improves availability"
   ko:
     question: "샤딩과 복제는 어떻게 다른가요?"
     conclusion: "샤딩은 데이터를 나누어 용량을 늘릴 뿐 이중화는 되지 않고, 복제는 같은 데이터를 여러 곳에 두어 장애에 대비합니다."
     fix: "용량은 샤딩으로 늘리되, `--cluster-replicas 1`로 샤드마다 레플리카도 두세요."
-    words: "샤딩 레플리케이션 차이, 샤딩과 가용성, 분할과 복제, 샤드와 레플리카, 샤딩하면 이중화, 둘 다 필요, 샤딩의 한계, 샤딩하면 안전"
+    words: "샤딩 레플리케이션 차이, 샤딩과 가용성, 분할과 복제, 샤드와 레플리카, 샤딩하면 이중화, 둘 다 필요, 샤딩의 한계, 샤딩하면 안전, 샤딩과 복제"
 
 - id: crossslot
   act: hash-tag
@@ -44,9 +44,9 @@
     question: "Why do multi-key commands fail with CROSSSLOT in Redis Cluster?"
     conclusion: "The keys of one command must share a hash slot, not just a node, because any slot can later move to another master."
     fix: "Give related keys the same hash tag, the part of the name in braces, but avoid one tag for all keys."
-    words: "CROSSSLOT, hash tag, MSET, MGET, multi-key, same slot, Lua script in a cluster, braces in keys"
+    words: "CROSSSLOT, hash tag, MSET, MGET, multi-key, same slot, Lua script in a cluster, braces in keys, MGET in cluster mode, keys in one slot"
   ko:
     question: "Redis Cluster에서 다중 키 명령은 왜 CROSSSLOT으로 실패하나요?"
     conclusion: "슬롯은 언제든 다른 마스터로 옮겨질 수 있으므로, 한 명령의 키는 같은 노드가 아니라 같은 해시 슬롯에 있어야 합니다."
     fix: "함께 쓰는 키에는 중괄호로 같은 해시 태그를 붙이되, 모든 키에 태그 하나를 쓰지는 마세요."
-    words: "CROSSSLOT, 해시 태그, MSET, MGET, 멀티 키, 같은 슬롯, 클러스터에서 Lua, 키에 중괄호"
+    words: "CROSSSLOT, 해시 태그, MSET, MGET, 멀티 키, 같은 슬롯, 클러스터에서 Lua, 키에 중괄호, 클러스터에서 MGET"

@@ -5,12 +5,12 @@
     question: "Do tcp_tw_reuse or a wider port range fix port exhaustion?"
     conclusion: "`tcp_tw_reuse=1` and a wider `ip_local_port_range` both relieve the ports that TIME_WAIT holds, but every request still pays for a handshake."
     fix: "Reuse connections through one shared pool, as in `HttpClient.create(pool)`, before you tune the kernel."
-    words: "tcp_tw_reuse, ip_local_port_range, sysctl, kernel tuning, widen the port range, reuse TIME_WAIT ports, kernel parameter, more ports"
+    words: "tcp_tw_reuse, ip_local_port_range, sysctl, kernel tuning, widen the port range, reuse TIME_WAIT ports, kernel parameter, more ports, tw_reuse, widen the local port range"
   ko:
     question: "tcp_tw_reuse나 포트 범위 확장으로 포트 고갈이 해결되나요?"
     conclusion: "`tcp_tw_reuse=1`이나 `ip_local_port_range` 확장은 TIME_WAIT로 인한 포트 부족을 덜어 주지만, 요청마다 핸드셰이크 비용은 그대로 듭니다."
     fix: "커널을 튜닝하기 전에 `HttpClient.create(pool)`처럼 풀 하나를 공유해 연결을 재사용하세요."
-    words: "tcp_tw_reuse, ip_local_port_range, sysctl, 커널 튜닝, 포트 범위 늘리기, TIME_WAIT 재사용, 커널 파라미터, 포트 확보"
+    words: "tcp_tw_reuse, ip_local_port_range, sysctl, 커널 튜닝, 포트 범위 늘리기, TIME_WAIT 재사용, 커널 파라미터, 포트 확보, 포트 범위를 넓히면"
 
 - id: why-time-wait
   act: source-ports
@@ -19,12 +19,12 @@
     question: "Why does TIME_WAIT exist, and which side enters it?"
     conclusion: "The side that closes first stays in TIME_WAIT for 60 s, so that it can resend the last ACK and late packets cannot enter a new connection."
     fix: "Count them with `ss -Htan state time-wait`, and reuse connections if they approach `ip_local_port_range`."
-    words: "purpose of TIME_WAIT, active close, closes first, TIME_WAIT on the server, client or server, last ACK, delayed packets, wait after closing"
+    words: "purpose of TIME_WAIT, active close, closes first, TIME_WAIT on the server, client or server, last ACK, delayed packets, wait after closing, TIME_WAIT state"
   ko:
     question: "TIME_WAIT는 왜 필요하고, 어느 쪽에 생기나요?"
     conclusion: "먼저 연결을 닫은 쪽은 마지막 ACK를 다시 보낼 수 있도록, 또 늦게 온 패킷이 새 연결에 섞이지 않도록 60초 동안 TIME_WAIT에 머뭅니다."
     fix: "`ss -Htan state time-wait`로 개수를 확인하고, `ip_local_port_range`에 가까워지면 연결을 재사용하세요."
-    words: "TIME_WAIT 존재 이유, 액티브 클로즈, 먼저 끊는 쪽, 서버에 TIME_WAIT, 클라이언트인지 서버인지, 마지막 ACK, 지연 패킷, 종료 후 대기"
+    words: "TIME_WAIT 존재 이유, 액티브 클로즈, 먼저 끊는 쪽, 서버에 TIME_WAIT, 클라이언트인지 서버인지, 마지막 ACK, 지연 패킷, 종료 후 대기, TIME_WAIT 상태가 있는 이유"
 
 - id: bandwidth
   act: bandwidth
@@ -32,12 +32,12 @@
     question: "Does more bandwidth make a small request faster?"
     conclusion: "A small request spends its time waiting for round trips, which depend mostly on distance, so more bandwidth helps only large responses."
     fix: "Move the server closer, or save round trips by reusing connections."
-    words: "bandwidth vs latency, faster link, gigabit, network upgrade, overseas API slow, small payload, physical distance, what is RTT"
+    words: "bandwidth vs latency, faster link, gigabit, network upgrade, overseas API slow, small payload, physical distance, what is RTT, latency vs bandwidth, faster network line"
   ko:
     question: "대역폭을 늘리면 작은 요청도 빨라지나요?"
     conclusion: "작은 요청의 응답 시간은 대부분 거리에 좌우되는 왕복 시간(RTT)이므로, 대역폭은 응답이 클 때만 도움이 됩니다."
     fix: "서버를 가까이 옮기거나, 연결을 재사용해 왕복 횟수를 줄이세요."
-    words: "대역폭과 지연 시간, 회선 증설, 기가비트, 네트워크 속도, 해외 API가 느림, 작은 응답, 물리적 거리, RTT란"
+    words: "대역폭과 지연 시간, 회선 증설, 기가비트, 네트워크 속도, 해외 API가 느림, 작은 응답, 물리적 거리, RTT란, 대역폭을 늘려도"
 
 - id: four-way
   act: fin
@@ -45,9 +45,9 @@
     question: "How does TCP close a connection, and does that delay a request?"
     conclusion: "In the 4-way handshake, each side sends a FIN and acknowledges the other's, and the kernel finishes this in the background, so the request does not wait."
     fix: "Watch `ss -Htan state close-wait`, because a growing count means that your code does not close its sockets."
-    words: "4-way handshake, four-way, FIN, connection teardown, lost FIN, CLOSE_WAIT, TCP termination, close blocks"
+    words: "4-way handshake, four-way, FIN, connection teardown, lost FIN, CLOSE_WAIT, TCP termination, close blocks, packets of a TCP disconnect"
   ko:
     question: "TCP 연결은 어떻게 종료되고, 그 때문에 요청이 늦어지나요?"
     conclusion: "4-way 핸드셰이크에서는 양쪽이 각각 FIN을 보내고 ACK를 받으며, 커널이 이를 백그라운드에서 마치므로 요청은 기다리지 않습니다."
     fix: "`ss -Htan state close-wait`의 개수가 늘어난다면 코드가 소켓을 닫지 않는 것이므로 빠짐없이 닫으세요."
-    words: "4-way 핸드셰이크, 포웨이, FIN, 연결 종료 과정, FIN 손실, CLOSE_WAIT, 연결 해제, 소켓 닫기"
+    words: "4-way 핸드셰이크, 포웨이, FIN, 연결 종료 과정, FIN 손실, CLOSE_WAIT, 연결 해제, 소켓 닫기, TCP 연결 끊는 과정"

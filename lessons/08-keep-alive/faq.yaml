@@ -17,12 +17,12 @@
     question: "Why does each call reconnect although keep-alive is on?"
     conclusion: "Every server closes idle connections to free memory, so a pool saves the handshake only if the next request comes before that idle timeout."
     fix: "Raise the server's `keepalive_timeout` above the interval between calls, or accept one handshake per call."
-    words: "connection not reused, infrequent calls, keepalive_timeout, server closes idle connections, periodic job, handshake every time, stays open forever, pool does not help"
+    words: "connection not reused, infrequent calls, keepalive_timeout, server closes idle connections, periodic job, handshake every time, stays open forever, pool does not help, occasional calls open a new connection"
   ko:
     question: "keep-alive를 켰는데 왜 호출할 때마다 새로 연결하나요?"
     conclusion: "서버는 메모리를 아끼려고 유휴 연결을 닫으므로, 다음 요청이 유휴 타임아웃 전에 와야만 풀의 연결을 재사용할 수 있습니다."
     fix: "서버의 `keepalive_timeout`을 호출 간격보다 늘리거나, 호출마다 핸드셰이크 한 번을 감수하세요."
-    words: "재사용이 안 됨, 드문 호출, keepalive_timeout, 서버가 유휴 연결 종료, 주기적인 배치, 매번 핸드셰이크, 언제까지 유지, 호출 간격"
+    words: "재사용이 안 됨, 드문 호출, keepalive_timeout, 서버가 유휴 연결 종료, 주기적인 배치, 매번 핸드셰이크, 언제까지 유지, 호출 간격, 가끔 호출하면 매번 새로"
 
 - id: tcp-keepalive
   act: race
@@ -31,9 +31,9 @@
     question: "How does TCP keepalive differ from HTTP keep-alive?"
     conclusion: "HTTP keep-alive reuses a connection, whereas TCP keepalive is a kernel probe that detects a dead peer, so it does not stop the server from closing an idle HTTP connection."
     fix: "Use `SO_KEEPALIVE` to detect dead peers, and a `maxIdleTime` below the server's timeout to avoid reusing a closing connection."
-    words: "TCP keepalive, SO_KEEPALIVE, keepalive probe, TCP vs HTTP keep-alive, dead peer, tcp_keepalive_time, same thing, socket option"
+    words: "TCP keepalive, SO_KEEPALIVE, keepalive probe, TCP vs HTTP keep-alive, dead peer, tcp_keepalive_time, same thing, socket option, SO_KEEPALIVE and the HTTP header"
   ko:
     question: "TCP keepalive와 HTTP keep-alive는 어떻게 다른가요?"
     conclusion: "HTTP keep-alive는 연결 재사용이고 TCP keepalive는 상대가 죽었는지 확인하는 커널의 프로브이므로, TCP keepalive를 켜도 서버는 유휴 HTTP 연결을 닫습니다."
     fix: "죽은 상대는 `SO_KEEPALIVE`로 감지하고, 닫히는 연결의 재사용은 서버 타임아웃보다 짧은 `maxIdleTime`으로 막으세요."
-    words: "TCP keepalive, SO_KEEPALIVE, 프로브 패킷, TCP와 HTTP 킵얼라이브 차이, 죽은 연결 감지, tcp_keepalive_time, 같은 건가, 소켓 옵션"
+    words: "TCP keepalive, SO_KEEPALIVE, 프로브 패킷, TCP와 HTTP 킵얼라이브 차이, 죽은 연결 감지, tcp_keepalive_time, 같은 건가, 소켓 옵션, TCP 킵얼라이브"

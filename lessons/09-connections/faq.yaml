@@ -4,12 +4,12 @@
     question: "How can 200 Tomcat threads serve thousands of connections?"
     conclusion: "Tomcat watches every socket with one poller thread and uses a worker only when a message arrives (I/O multiplexing), so its thread count does not limit connections."
     fix: "Size a chat by `server.tomcat.max-connections`, memory and STOMP's handler threads, instead of `server.tomcat.threads.max`."
-    words: "I/O multiplexing, NIO, poller, maxThreads vs maxConnections, only 200 users, threads.max, more sockets than threads, C10K"
+    words: "I/O multiplexing, NIO, poller, maxThreads vs maxConnections, only 200 users, threads.max, more sockets than threads, C10K, IO multiplexing"
   ko:
     question: "Tomcat은 스레드 200개로 어떻게 연결 수천 개를 처리하나요?"
     conclusion: "Tomcat은 폴러 스레드 하나로 모든 소켓을 감시하다가 메시지가 올 때만 워커를 쓰므로(I/O 멀티플렉싱), 스레드 수가 연결 수를 제한하지 않습니다."
     fix: "채팅 용량은 `server.tomcat.threads.max`가 아니라 `server.tomcat.max-connections`, 메모리, STOMP 핸들러 스레드로 산정하세요."
-    words: "I/O 멀티플렉싱, NIO, 폴러, maxThreads와 maxConnections 차이, 200명만 접속, threads.max, 스레드보다 많은 연결, C10K"
+    words: "I/O 멀티플렉싱, NIO, 폴러, maxThreads와 maxConnections 차이, 200명만 접속, threads.max, 스레드보다 많은 연결, C10K, IO 멀티플렉싱"
 
 - id: accept-backlog
   act: admission

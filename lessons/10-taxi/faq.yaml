@@ -17,7 +17,7 @@
     question: "How does the polling interval affect traffic and delay?"
     conclusion: "The interval alone sets both the number of requests and the delay, which averages half an interval, however rarely the data changes."
     fix: "Give `setInterval` the longest delay that users accept, and push instead if that costs too many requests."
-    words: "how often to poll, poll every second, polling load, wasted requests, nothing changed, short polling, poll frequency, empty responses"
+    words: "how often to poll, poll every second, polling load, wasted requests, nothing changed, short polling, poll frequency, empty responses, polls return the same data"
   ko:
     question: "폴링 주기는 트래픽과 지연에 어떤 영향을 주나요?"
     conclusion: "데이터가 아무리 드물게 바뀌어도 요청 수와 지연은 폴링 주기로 정해지며, 평균 지연은 주기의 절반입니다."
@@ -31,9 +31,9 @@
     question: "How should a WebSocket client reconnect after a disconnect?"
     conclusion: "A browser's `WebSocket` only reports `close` and never reconnects by itself, so a server restart freezes every screen that has no code to reconnect."
     fix: "Keep retrying on `close`, with exponential backoff and jitter so that the clients do not all return at once."
-    words: "automatic reconnect, onclose, frozen screen, updates stop until reload, socket dropped, reconnect storm, reconnection strategy, all reconnect at once"
+    words: "automatic reconnect, onclose, frozen screen, updates stop until reload, socket dropped, reconnect storm, reconnection strategy, all reconnect at once, frozen until I refresh, reconnect after a server restart"
   ko:
     question: "웹소켓이 끊기면 클라이언트는 어떻게 재접속해야 하나요?"
     conclusion: "브라우저의 `WebSocket`은 `close`만 알리고 스스로 재접속하지 않으므로, 재접속 코드가 없으면 서버가 재시작할 때 화면이 멈춥니다."
     fix: "`close`가 오면 계속 재시도하되, 한꺼번에 몰리지 않도록 지수 백오프와 지터를 적용하세요."
-    words: "자동 재연결, onclose, 화면 멈춤, 새로고침해야 갱신, 소켓 끊김, 재접속 폭주, 재연결 전략, 동시에 재접속"
+    words: "자동 재연결, onclose, 화면 멈춤, 새로고침해야 갱신, 소켓 끊김, 재접속 폭주, 재연결 전략, 동시에 재접속, 새로고침해야 다시"

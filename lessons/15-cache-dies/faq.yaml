@@ -19,12 +19,12 @@
     question: "What happens to the database when the cache restarts empty?"
     conclusion: "A cold cache sends every request to the database and refills only as fast as the database responds, so latency stays high long after Redis is back."
     fix: "Let Redis restart with its keys (`appendonly yes`), or give the database enough headroom for all the traffic."
-    words: "cold cache, cache dies, cache goes down, slow after Redis restart, cache warm-up, cache avalanche, database overloaded without cache, refill time"
+    words: "cold cache, cache dies, cache goes down, slow after Redis restart, cache warm-up, cache avalanche, database overloaded without cache, refill time, empty cache after a deploy, cache server dies"
   ko:
     question: "캐시가 죽었다가 빈 채로 재시작하면 DB는 어떻게 되나요?"
     conclusion: "콜드 캐시에서는 모든 요청이 DB로 가고 캐시는 DB가 처리하는 속도로만 채워지므로, Redis가 살아난 뒤에도 한동안 응답이 느립니다."
     fix: "`appendonly yes`로 Redis가 키를 가진 채 재시작하게 하거나, DB에 전체 트래픽을 감당할 여유 용량을 둡니다."
-    words: "콜드 캐시, 캐시 서버 장애, 캐시가 죽으면, Redis 재시작 후 느림, 캐시 워밍, 웜업, 캐시 없이 DB가 버티나, 캐시가 다시 차는 시간"
+    words: "콜드 캐시, 캐시 서버 장애, 캐시가 죽으면, Redis 재시작 후 느림, 캐시 워밍, 웜업, 캐시 없이 DB가 버티나, 캐시가 다시 차는 시간, 캐시가 죽으면 DB"
 
 - id: flush
   act: sale
@@ -32,12 +32,12 @@
     question: "Is it safe to flush the cache at peak traffic?"
     conclusion: "The refill time depends on how many different keys are in demand, so a flush is harmless if this working set is small and cheap to load."
     fix: "Before `FLUSHALL`, divide the number of keys in demand by the database's queries per second to estimate the refill time."
-    words: "FLUSHALL, flush cache, clear the whole cache, wipe cache in production, working set, few popular keys, purge at peak, delete all keys"
+    words: "FLUSHALL, flush cache, clear the whole cache, wipe cache in production, working set, few popular keys, purge at peak, delete all keys, FLUSHALL at peak"
   ko:
     question: "트래픽이 많을 때 캐시를 전부 비워도 되나요?"
     conclusion: "캐시가 다시 차는 시간은 지금 읽히는 키의 개수에 달려 있으므로, 이 워킹 셋이 작고 조회 비용이 낮으면 비워도 금방 회복됩니다."
     fix: "`FLUSHALL` 전에, 읽히는 키의 개수를 DB의 초당 최대 쿼리 수로 나눠 회복 시간을 추정합니다."
-    words: "FLUSHALL, 캐시 초기화, 캐시 전체 삭제, 운영 중 캐시 비우기, 워킹 셋, 소수 인기 키, 캐시 날리기, 플러시"
+    words: "FLUSHALL, 캐시 초기화, 캐시 전체 삭제, 운영 중 캐시 비우기, 워킹 셋, 소수 인기 키, 캐시 날리기, 플러시, 서비스 중에 캐시 전체 삭제"
 
 - id: larger-pool
   act: one-key

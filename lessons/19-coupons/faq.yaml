@@ -6,12 +6,12 @@
     question: "How do I stop concurrent requests from overselling limited stock?"
     conclusion: "Requests that read the stock before another one commits overwrite each other's updates, so more is sold than exists, without any error."
     fix: "Check and decrease the stock in one statement, `UPDATE ... SET stock = stock - 1 WHERE id = ? AND stock > 0`, and treat no changed row as sold out."
-    words: "oversell, first come first served, coupons, inventory decrement, flash sale, stock mismatch, too many issued, tickets, atomic update, concurrent orders"
+    words: "oversell, first come first served, coupons, inventory decrement, flash sale, stock mismatch, too many issued, tickets, atomic update, concurrent orders, two people buy the last item, same seat booked twice"
   ko:
     question: "선착순 쿠폰이나 재고가 초과로 나가는 것을 어떻게 막나요?"
     conclusion: "다른 요청이 커밋하기 전에 재고를 읽은 요청들이 서로의 갱신을 덮어쓰므로, 에러 없이 재고보다 많이 나갑니다."
     fix: "`UPDATE ... SET stock = stock - 1 WHERE id = ? AND stock > 0` 하나로 확인과 차감을 하고, 바뀐 행이 없으면 품절로 처리합니다."
-    words: "초과 발급, 선착순 쿠폰, 재고 차감, 재고 동시성, 한정 수량, 재고가 안 맞음, 초과 판매, 티켓 예매, 원자적 UPDATE, 동시 주문"
+    words: "초과 발급, 선착순 쿠폰, 재고 차감, 재고 동시성, 한정 수량, 재고가 안 맞음, 초과 판매, 티켓 예매, 원자적 UPDATE, 동시 주문, 정원 초과, 같은 좌석 예약"
 
 - id: synchronized
   act: stock
@@ -35,12 +35,12 @@
     question: "Should I use an optimistic or a pessimistic lock?"
     conclusion: "A pessimistic lock makes other writers wait until the commit, whereas an optimistic lock fails all but one of them, so it suits only rows that rarely conflict."
     fix: "Use `@Lock(PESSIMISTIC_WRITE)` for contended rows and `@Version` for rare conflicts, or one conditional `UPDATE` if the rule fits in it."
-    words: "optimistic or pessimistic, pessimistic locking, SELECT FOR UPDATE, row lock, PESSIMISTIC_WRITE, locking strategy, high contention, which lock"
+    words: "optimistic or pessimistic, pessimistic locking, SELECT FOR UPDATE, row lock, PESSIMISTIC_WRITE, locking strategy, high contention, which lock, @Version or FOR UPDATE"
   ko:
     question: "낙관적 락과 비관적 락 중 무엇을 써야 하나요?"
     conclusion: "비관적 락은 다른 요청을 커밋까지 기다리게 하고, 낙관적 락은 충돌한 요청 중 하나만 성공시키므로 충돌이 드문 행에만 적합합니다."
     fix: "경합이 심하면 `@Lock(PESSIMISTIC_WRITE)`, 충돌이 드물면 `@Version`을 쓰고, 가능하면 조건부 `UPDATE` 하나로 처리합니다."
-    words: "낙관적 락 비관적 락 차이, 비관락, 낙관락, SELECT FOR UPDATE, 행 잠금, 락 전략, 경합이 심할 때, 락 선택"
+    words: "낙관적 락 비관적 락 차이, 비관락, 낙관락, SELECT FOR UPDATE, 행 잠금, 락 전략, 경합이 심할 때, 락 선택, 낙관적 락과 비관적 락"
 
 - id: version-conflicts
   act: stock
@@ -50,12 +50,12 @@
     question: "Why do so many requests fail with an optimistic lock?"
     conclusion: "Of all requests that read the same `@Version`, only one can commit, so most requests for a contended row fail unless they are retried."
     fix: "Retry in a new transaction with `@Retryable`, or avoid the repeated work with one conditional `UPDATE`."
-    words: "OptimisticLockingFailureException, ObjectOptimisticLockingFailureException, version conflict, @Version, optimistic retry, most requests fail, conflict exception, Retryable"
+    words: "OptimisticLockingFailureException, ObjectOptimisticLockingFailureException, version conflict, @Version, optimistic retry, most requests fail, conflict exception, Retryable, @Version exceptions"
   ko:
     question: "낙관적 락을 걸었더니 왜 실패하는 요청이 많은가요?"
     conclusion: "같은 `@Version`을 읽은 요청 중 하나만 커밋할 수 있으므로, 경합이 심한 행에서는 재시도하지 않으면 대부분 실패합니다."
     fix: "`@Retryable`로 새 트랜잭션에서 재시도하거나, 반복 작업이 없는 조건부 `UPDATE` 하나로 바꿉니다."
-    words: "OptimisticLockingFailureException, 낙관적 락 예외, 버전 충돌, @Version, 낙관락 재시도, 대부분 실패, 충돌 처리, Retryable"
+    words: "OptimisticLockingFailureException, 낙관적 락 예외, 버전 충돌, @Version, 낙관락 재시도, 대부분 실패, 충돌 처리, Retryable, @Version 예외"
 
 - id: two-servers
   act: scale-out
@@ -65,12 +65,12 @@
     question: "Does a Java lock still work with several servers?"
     conclusion: "Each JVM has its own lock, so requests on different servers still read the same value and overwrite each other's updates."
     fix: "Let the shared database decide, with one conditional `UPDATE` or `SELECT ... FOR UPDATE`."
-    words: "synchronized on multiple servers, JVM lock, ReentrantLock, race after scaling out, two instances, in-process mutex, several pods, application lock"
+    words: "synchronized on multiple servers, JVM lock, ReentrantLock, race after scaling out, two instances, in-process mutex, several pods, application lock, lock broke with a second instance, ReentrantLock on several instances"
   ko:
     question: "서버가 여러 대여도 Java의 락이 통하나요?"
     conclusion: "락은 JVM마다 따로 있으므로, 서로 다른 서버의 요청은 여전히 같은 값을 읽고 서로의 갱신을 덮어씁니다."
     fix: "조건부 `UPDATE` 하나나 `SELECT ... FOR UPDATE`로 모든 서버가 공유하는 DB에서 제어합니다."
-    words: "다중 서버 synchronized, JVM 락, ReentrantLock, 스케일 아웃 후 동시성, 서버 두 대, 멀티 인스턴스, 분산 환경 동시성, 애플리케이션 락"
+    words: "다중 서버 synchronized, JVM 락, ReentrantLock, 스케일 아웃 후 동시성, 서버 두 대, 멀티 인스턴스, 분산 환경 동시성, 애플리케이션 락, 인스턴스가 여러 개면 락"
 
 - id: hidden-race
   act: one-connection
@@ -79,9 +79,9 @@
     question: "Can a small connection pool hide a race condition?"
     conclusion: "With one connection, each transaction keeps it until the commit, so the pool acts as a lock until a second connection or server is added."
     fix: "Test with production's `maximum-pool-size`, and protect the row with a conditional `UPDATE`."
-    words: "pool size one, single connection, concurrency test passes, cannot reproduce race, safe by accident, mutual exclusion, race only in production, correct without a lock"
+    words: "pool size one, single connection, concurrency test passes, cannot reproduce race, safe by accident, mutual exclusion, race only in production, correct without a lock, pool with a single connection"
   ko:
     question: "커넥션 풀이 작으면 동시성 버그가 가려질 수 있나요?"
     conclusion: "커넥션이 하나면 트랜잭션이 커밋할 때까지 독점해 풀이 락 역할을 하지만, 커넥션이나 서버가 늘면 다시 갱신이 유실됩니다."
     fix: "운영과 같은 `maximum-pool-size`로 테스트하고, 조건부 `UPDATE`로 행을 보호합니다."
-    words: "풀 크기 1, 커넥션 하나, 동시성 테스트 통과, 재현 안 됨, 우연히 안전, 상호 배제, 운영에서만 동시성 문제, 락 없이도 맞음"
+    words: "풀 크기 1, 커넥션 하나, 동시성 테스트 통과, 재현 안 됨, 우연히 안전, 상호 배제, 운영에서만 동시성 문제, 락 없이도 맞음, 커넥션이 하나면 순차 실행"

@@ -18,12 +18,12 @@
     question: "What happens if a Redis lock expires before the work is done?"
     conclusion: "An expired lock does not stop its holder, so another server takes the lock, and the first server's late write erases the updates made in between."
     fix: "Make a late write harmless with a conditional `UPDATE`, `@Version` or a fencing token that the storage checks."
-    words: "lock expires, lock TTL, GC pause, work outlasts the lease, fencing token, late write, oversold despite Redis lock, lock timeout mid-task"
+    words: "lock expires, lock TTL, GC pause, work outlasts the lease, fencing token, late write, oversold despite Redis lock, lock timeout mid-task, two processes hold the same Redis lock"
   ko:
     question: "작업이 끝나기 전에 Redis 락이 만료되면 어떻게 되나요?"
     conclusion: "락이 만료돼도 작업은 멈추지 않으므로, 다른 서버가 락을 얻어 갱신한 내용을 첫 서버의 뒤늦은 쓰기가 덮어씁니다."
     fix: "조건부 `UPDATE`, `@Version`, 저장소가 검사하는 펜싱 토큰으로 뒤늦은 쓰기가 데이터를 깨뜨리지 못하게 합니다."
-    words: "락 만료, 락 TTL, GC 멈춤, 작업이 락보다 오래, 펜싱 토큰, 뒤늦은 쓰기, 분산 락 걸었는데 초과 발급, 도중에 락 풀림"
+    words: "락 만료, 락 TTL, GC 멈춤, 작업이 락보다 오래, 펜싱 토큰, 뒤늦은 쓰기, 분산 락 걸었는데 초과 발급, 도중에 락 풀림, 둘이 동시에 락 획득"
 
 - id: watchdog
   act: expired
@@ -46,12 +46,12 @@
     question: "Should I lock in Redis or in the database?"
     conclusion: "A Redis lock can expire while its holder continues, whereas a row lock lasts until the commit, so only the database can guarantee that the data is correct."
     fix: "If the data is in one database, use a conditional `UPDATE` or `@Lock(PESSIMISTIC_WRITE)`, and add Redis only to reduce contention."
-    words: "Redis lock or database lock, distributed or pessimistic lock, need a distributed lock, row lock instead, Redisson or FOR UPDATE, single database, lock comparison, without Redis"
+    words: "Redis lock or database lock, distributed or pessimistic lock, need a distributed lock, row lock instead, Redisson or FOR UPDATE, single database, lock comparison, without Redis, Redis lock vs FOR UPDATE"
   ko:
     question: "Redis 분산 락과 DB 락 중 무엇을 써야 하나요?"
     conclusion: "Redis 락은 작업 도중에 만료될 수 있지만 행 락은 커밋까지 유지되므로, 데이터의 정합성은 DB만 보장할 수 있습니다."
     fix: "데이터가 DB 하나에 있으면 조건부 `UPDATE`나 `@Lock(PESSIMISTIC_WRITE)`를 쓰고, Redis는 경합을 줄일 때만 추가합니다."
-    words: "분산 락 DB 락 차이, 분산 락 비관적 락, 분산 락 꼭 필요, 행 락으로 충분, Redisson FOR UPDATE, DB 하나, 락 비교, Redis 없이"
+    words: "분산 락 DB 락 차이, 분산 락 비관적 락, 분산 락 꼭 필요, 행 락으로 충분, Redisson FOR UPDATE, DB 하나, 락 비교, Redis 없이, 비관적 락과 레디스 락"
 
 - id: unlock
   act: late-unlock
@@ -59,9 +59,9 @@
     question: "Can a late unlock release another server's Redis lock?"
     conclusion: "After the lease has expired, a plain `DEL` can remove the next holder's lock, but an owner check deletes the key only if it still has the caller's token."
     fix: "Release the lock with a Lua script that compares the token, as Redisson's `unlock()` does, and catch the exception that it throws after an expiry."
-    words: "release lock safely, owner check, lock token, delete someone else's lock, unlock Lua script, unlock throws, IllegalMonitorStateException, plain DEL"
+    words: "release lock safely, owner check, lock token, delete someone else's lock, unlock Lua script, unlock throws, IllegalMonitorStateException, plain DEL, thread no longer owns the lock"
   ko:
     question: "뒤늦은 unlock이 다른 서버의 Redis 락을 풀 수도 있나요?"
     conclusion: "락이 만료된 뒤의 단순한 `DEL`은 다음 서버의 락을 지울 수 있지만, 소유자를 확인하면 자기 토큰이 든 키만 지우므로 안전합니다."
     fix: "Redisson의 `unlock()`처럼 토큰을 비교하는 Lua 스크립트로 해제하고, 만료 뒤에 발생하는 예외는 잡아서 기록합니다."
-    words: "안전한 락 해제, 소유자 확인, 락 토큰, 남의 락 삭제, 해제 Lua 스크립트, unlock 예외, IllegalMonitorStateException, 그냥 DEL"
+    words: "안전한 락 해제, 소유자 확인, 락 토큰, 남의 락 삭제, 해제 Lua 스크립트, unlock 예외, IllegalMonitorStateException, 그냥 DEL, 남의 락 해제"

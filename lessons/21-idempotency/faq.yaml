@@ -5,12 +5,12 @@
     question: "How do I stop a retried payment from being charged twice?"
     conclusion: "A timeout or a crash does not undo the charge, so a retry charges again unless the card company recognizes it."
     fix: "Create an `Idempotency-Key` in the client, and pass the same key to the card company on every attempt."
-    words: "double charge, duplicate payment, billed twice, payment retry, payment gateway, idempotency key, safe to retry, paid twice"
+    words: "double charge, duplicate payment, billed twice, payment retry, payment gateway, idempotency key, safe to retry, paid twice, resubmit creates identical orders, payment timed out"
   ko:
     question: "결제를 재시도할 때 중복 결제를 어떻게 막나요?"
     conclusion: "타임아웃이나 서버 장애가 나도 카드 승인은 취소되지 않으므로, 카드사가 같은 결제임을 알지 못하면 재시도 때 다시 승인됩니다."
     fix: "클라이언트에서 `Idempotency-Key`를 만들고, 시도할 때마다 같은 키를 카드사까지 전달합니다."
-    words: "중복 결제, 이중 결제, 두 번 결제, 중복 승인, 결제 재시도, PG사, 멱등성 키, 멱등키, 돈이 두 번"
+    words: "중복 결제, 이중 결제, 두 번 결제, 중복 승인, 결제 재시도, PG사, 멱등성 키, 멱등키, 돈이 두 번, 같은 주문이 두 건, 포인트 두 번 적립"
 
 - id: unique-key
   act: slow-call
@@ -31,12 +31,12 @@
     question: "Does the server stop a request when the client times out?"
     conclusion: "A timeout ends only the client's wait, so the server still finishes the request, and a payment that looked failed may have succeeded."
     fix: "Treat a timeout as an unknown result, retry with the same request ID, and reconcile pending payments with the provider."
-    words: "timeout cancels request, timed out but succeeded, server keeps processing, failed but charged, read timeout, unknown result, client gave up, reconciliation"
+    words: "timeout cancels request, timed out but succeeded, server keeps processing, failed but charged, read timeout, unknown result, client gave up, reconciliation, timed out but went through anyway, caller stops waiting"
   ko:
     question: "클라이언트가 타임아웃되면 서버도 처리를 멈추나요?"
     conclusion: "타임아웃은 클라이언트의 대기만 끝내고 서버는 요청을 끝까지 처리하므로, 실패한 것처럼 보인 결제도 성공했을 수 있습니다."
     fix: "타임아웃은 결과를 모르는 상태로 보고 같은 요청 ID로 재시도하며, 대기 상태의 결제는 결제사 기록과 대사합니다."
-    words: "타임아웃 요청 취소, 타임아웃인데 성공, 서버는 계속 처리, 실패했는데 결제됨, 리드 타임아웃, 성공 여부, 응답을 못 받음, 결제 대사"
+    words: "타임아웃 요청 취소, 타임아웃인데 성공, 서버는 계속 처리, 실패했는데 결제됨, 리드 타임아웃, 성공 여부, 응답을 못 받음, 결제 대사, 타임아웃인데 주문은 성공"
 
 - id: external-rollback
   act: crash
@@ -45,12 +45,12 @@
     question: "Does a rollback undo a call to an external API?"
     conclusion: "A rollback undoes only the changes in your own database, so the external charge remains while your record of it disappears."
     fix: "Send an `Idempotency-Key` with the call, commit a pending payment before it, and reconcile old pending rows with the provider."
-    words: "external API rollback, charged but no record, crash before commit, side effect, outside the transaction, undo HTTP call, payment row missing, third party"
+    words: "external API rollback, charged but no record, crash before commit, side effect, outside the transaction, undo HTTP call, payment row missing, third party, @Transactional covers a REST call"
   ko:
     question: "트랜잭션을 롤백하면 외부 API 호출도 취소되나요?"
     conclusion: "롤백은 자기 DB의 변경만 되돌리므로, 외부의 카드 승인은 그대로 남고 결제 기록만 사라집니다."
     fix: "호출에 `Idempotency-Key`를 보내고, 호출 전에 대기 상태의 결제를 커밋해 두었다가 오래된 건을 결제사 기록과 대사합니다."
-    words: "외부 API 롤백, 승인됐는데 기록 없음, 커밋 전 서버 다운, 부수 효과, 트랜잭션 밖, 외부 호출 취소, 결제 내역 누락, 결제 후 DB 저장 실패"
+    words: "외부 API 롤백, 승인됐는데 기록 없음, 커밋 전 서버 다운, 부수 효과, 트랜잭션 밖, 외부 호출 취소, 결제 내역 누락, 결제 후 DB 저장 실패, 롤백해도 결제는 그대로"
 
 - id: redis-key
   act: crash
@@ -59,9 +59,9 @@
     question: "Is an idempotency key in Redis (SET NX) enough?"
     conclusion: "A key stored with `SET NX` shows only that a payment started, so after a crash the retry is taken for a duplicate although the payment never finished."
     fix: "Pass the `Idempotency-Key` to the system that makes the charge, which stores both atomically."
-    words: "SETNX deduplication, idempotency key in Redis, where to store the key, request ID in Redis, success without charge, marker key, Redis duplicate check, key survives crash"
+    words: "SETNX deduplication, idempotency key in Redis, where to store the key, request ID in Redis, success without charge, marker key, Redis duplicate check, key survives crash, deduplicate payments with SETNX"
   ko:
     question: "멱등성 키를 Redis에 SET NX로 저장하면 충분한가요?"
     conclusion: "`SET NX`로 저장한 키는 결제가 시작됐다는 뜻일 뿐이므로, 서버가 죽으면 끝나지 않은 결제의 재시도까지 중복으로 처리됩니다."
     fix: "승인을 하는 시스템에 `Idempotency-Key`를 전달해 키와 승인이 원자적으로 저장되게 합니다."
-    words: "SETNX 중복 방지, 멱등키 Redis, 멱등성 키 저장 위치, 요청 ID Redis, 승인 없이 성공, 처리 중 표시, Redis 중복 체크, 키만 남음"
+    words: "SETNX 중복 방지, 멱등키 Redis, 멱등성 키 저장 위치, 요청 ID Redis, 승인 없이 성공, 처리 중 표시, Redis 중복 체크, 키만 남음, 레디스로 중복 요청 차단"

@@ -5,12 +5,12 @@
     question: "Why does the cache still have the old value after an eviction?"
     conclusion: "A reader can fetch the old value from a lagging replica, or before the commit, and cache it again, so it stays for a whole new TTL."
     fix: "Evict after the commit, refill the cache from the primary, and always set `spring.cache.redis.time-to-live`."
-    words: "stale cache, old value after evict, stale set, replica lag and cache, old price still shown, cached again, CacheEvict has no effect, outdated data after update"
+    words: "stale cache, old value after evict, stale set, replica lag and cache, old price still shown, cached again, CacheEvict has no effect, outdated data after update, cache filled from a replica"
   ko:
     question: "캐시를 지웠는데도 왜 예전 값이 계속 보이나요?"
     conclusion: "조회 요청이 복제가 늦은 레플리카에서, 또는 커밋 전에 읽은 이전 값을 다시 캐시하면 그 값이 새 TTL 내내 남습니다."
     fix: "커밋 후에 캐시를 지우고, 캐시는 프라이머리에서 읽어 채우며, `spring.cache.redis.time-to-live`를 항상 설정합니다."
-    words: "오래된 캐시, 삭제 후에도 옛날 값, 복제 지연과 캐시, 이전 가격 노출, 다시 캐싱, CacheEvict 했는데, 수정이 반영 안 됨, 예전 데이터"
+    words: "오래된 캐시, 삭제 후에도 옛날 값, 복제 지연과 캐시, 이전 가격 노출, 다시 캐싱, CacheEvict 했는데, 수정이 반영 안 됨, 예전 데이터, evict 했는데 수정 전 값"
 
 - id: double-delete
   act: reader
@@ -60,9 +60,9 @@
     question: "Should I evict the cache before or after the commit?"
     conclusion: "Until the commit, readers can cache the old value again, so an earlier eviction can leave it for a whole TTL, whereas a later one removes it."
     fix: "Evict in a `@TransactionalEventListener`, or call `transactionAware()` so that `@CacheEvict` waits for the commit."
-    words: "evict after commit, eviction order, cache first or database first, CacheEvict inside transaction, transactionAware, invalidation timing, delete before commit, when to evict"
+    words: "evict after commit, eviction order, cache first or database first, CacheEvict inside transaction, transactionAware, invalidation timing, delete before commit, when to evict, evict inside the transaction, clear the cache first or write the DB first"
   ko:
     question: "캐시는 커밋 전과 후 중 언제 지워야 하나요?"
     conclusion: "커밋 전에는 조회 요청이 이전 값을 다시 캐시할 수 있으므로, 먼저 지우면 그 값이 TTL 내내 남을 수 있고 커밋 후에 지워야 없어집니다."
     fix: "`@TransactionalEventListener`에서 지우거나, `transactionAware()`로 `@CacheEvict`가 커밋 뒤에 실행되게 합니다."
-    words: "커밋 후 캐시 삭제, 삭제 순서, 캐시 먼저 DB 먼저, 트랜잭션 안 CacheEvict, transactionAware, 무효화 시점, 커밋 전 삭제, 삭제 타이밍"
+    words: "커밋 후 캐시 삭제, 삭제 순서, 캐시 먼저 DB 먼저, 트랜잭션 안 CacheEvict, transactionAware, 무효화 시점, 커밋 전 삭제, 삭제 타이밍, 트랜잭션 안에서 캐시 삭제"

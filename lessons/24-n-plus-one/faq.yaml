@@ -18,12 +18,12 @@
     question: "What is the N+1 problem, and how do I fix it?"
     conclusion: "Lazy loading runs one query for the list and one more for each row, so a request holds its connection for N+1 network round trips."
     fix: "Load the associations together, with `default_batch_fetch_size: 100` or a join through `@EntityGraph`."
-    words: "N+1, JPA, Hibernate, lazy loading, fetch join, batch size, slow list API, hundreds of queries, query in a loop, ORM"
+    words: "N+1, JPA, Hibernate, lazy loading, fetch join, batch size, slow list API, hundreds of queries, query in a loop, ORM, list of posts fires many selects, hundreds of identical queries"
   ko:
     question: "N+1 문제는 무엇이고 어떻게 해결하나요?"
     conclusion: "지연 로딩은 목록 쿼리 한 번에 더해 행마다 쿼리를 한 번씩 실행하므로, 요청이 네트워크를 N+1번 왕복하는 동안 커넥션을 점유합니다."
     fix: "`default_batch_fetch_size: 100`이나 `@EntityGraph`의 조인으로 연관 엔티티를 한꺼번에 읽습니다."
-    words: "N+1, JPA, 하이버네이트, 지연 로딩, 페치 조인, 배치 사이즈, 목록 조회 느림, 쿼리 수백 개, 반복문 쿼리, 연관관계"
+    words: "N+1, JPA, 하이버네이트, 지연 로딩, 페치 조인, 배치 사이즈, 목록 조회 느림, 쿼리 수백 개, 반복문 쿼리, 연관관계, 게시글 개수만큼 쿼리가 나가요"
 
 - id: eager
   act: lazy
@@ -46,12 +46,12 @@
     question: "Will a faster database speed up an API with many small queries?"
     conclusion: "Small queries spend most of their time on network round trips, so faster hardware hardly helps, and the slow query log stays empty."
     fix: "Count each request's queries with `logging.level.org.hibernate.SQL: debug`, and combine them with `default_batch_fetch_size: 100`."
-    words: "upgrade database, scale up MySQL, bigger DB instance, empty slow query log, fast queries but slow API, JDBC time, better hardware, query round trips"
+    words: "upgrade database, scale up MySQL, bigger DB instance, empty slow query log, fast queries but slow API, JDBC time, better hardware, query round trips, every query is fast but the request is slow"
   ko:
     question: "DB 사양을 올리면 작은 쿼리가 많은 API가 빨라지나요?"
     conclusion: "작은 쿼리는 시간의 대부분을 네트워크 왕복에 쓰므로, 사양을 올려도 거의 빨라지지 않고 슬로우 쿼리 로그에도 남지 않습니다."
     fix: "`logging.level.org.hibernate.SQL: debug`로 요청당 쿼리 수를 확인하고, `default_batch_fetch_size: 100`으로 쿼리를 묶습니다."
-    words: "DB 스펙 업, DB 스케일 업, DB 업그레이드, 슬로우 쿼리 없음, 쿼리는 빠른데 API 느림, JDBC 시간, 장비 교체, 쿼리 왕복"
+    words: "DB 스펙 업, DB 스케일 업, DB 업그레이드, 슬로우 쿼리 없음, 쿼리는 빠른데 API 느림, JDBC 시간, 장비 교체, 쿼리 왕복, 슬로우 쿼리 로그에 없는데 느림"
 
 - id: table-size
   act: grown

@@ -6,12 +6,12 @@
     question: "Why does a fixed window let twice the limit through?"
     conclusion: "A fixed window forgets every request when it ends, so a burst across the boundary spends the budgets of two windows at once."
     fix: "If peaks hurt, use a token bucket, such as nginx's `limit_req` with `burst=100 nodelay`."
-    words: "fixed window, boundary burst, twice the limit, window edge, counter resets, INCR with EXPIRE, double the quota, fixed window weakness"
+    words: "fixed window, boundary burst, twice the limit, window edge, counter resets, INCR with EXPIRE, double the quota, fixed window weakness, over the limit around the reset, got through at the top of the minute"
   ko:
     question: "고정 윈도우에서는 왜 한도의 두 배가 통과하나요?"
     conclusion: "고정 윈도우는 끝날 때 이전 요청을 모두 잊으므로, 경계에 걸쳐 몰린 요청은 두 윈도우의 한도를 한꺼번에 씁니다."
     fix: "순간 부하가 문제라면 nginx `limit_req`의 `burst=100 nodelay` 같은 토큰 버킷을 사용합니다."
-    words: "고정 윈도우, 경계 문제, 한도 두 배, 윈도 경계, 카운터 초기화, INCR EXPIRE, 픽스드 윈도우, 고정 윈도 단점"
+    words: "고정 윈도우, 경계 문제, 한도 두 배, 윈도 경계, 카운터 초기화, INCR EXPIRE, 픽스드 윈도우, 고정 윈도 단점, 분이 바뀔 때 제한 초과"
 
 - id: algorithms
   act: window
@@ -36,12 +36,12 @@
     question: "How do a token bucket and a leaky bucket differ?"
     conclusion: "A token bucket passes a burst at once and refills steadily, whereas a leaky bucket queues requests and forwards them steadily, so users wait behind a burst."
     fix: "Use `limit_req` with `burst` and `nodelay` when users are waiting, and omit `nodelay` only for work that can be late."
-    words: "token bucket, leaky bucket, nodelay, limit_req burst, refill rate, bucket size, queue or reject over the limit, smooth traffic"
+    words: "token bucket, leaky bucket, nodelay, limit_req burst, refill rate, bucket size, queue or reject over the limit, smooth traffic, nginx nodelay"
   ko:
     question: "토큰 버킷과 누출 버킷은 어떻게 다른가요?"
     conclusion: "토큰 버킷은 몰린 요청을 바로 통과시키고 토큰을 일정하게 채우지만, 누출 버킷은 요청을 큐에 넣어 일정하게 내보내므로 뒤의 요청이 기다립니다."
     fix: "사용자가 기다리는 요청에는 `limit_req`에 `burst`와 `nodelay`를 쓰고, 늦어도 되는 작업에만 `nodelay`를 뺍니다."
-    words: "토큰 버킷, 리키 버킷, 누출 버킷, nodelay, limit_req burst, 토큰 충전, 버킷 크기, 한도 초과 요청 큐"
+    words: "토큰 버킷, 리키 버킷, 누출 버킷, nodelay, limit_req burst, 토큰 충전, 버킷 크기, 한도 초과 요청 큐, 버킷 차이"
 
 - id: client-or-server
   act: window
@@ -50,12 +50,12 @@
     question: "Should the rate limiter be in the client or on the server?"
     conclusion: "A script can bypass a limit in your app, so a client limit saves round trips but cannot replace the server's."
     fix: "Enforce the limit on the server or in nginx with `limit_req`, and add a client limit (`limitForPeriod`) only as a second one."
-    words: "client-side rate limit, server-side limit, where to put the limiter, limit at the gateway, bypass the limit, frontend throttling, limiter placement, limit in the app"
+    words: "client-side rate limit, server-side limit, where to put the limiter, limit at the gateway, bypass the limit, frontend throttling, limiter placement, limit in the app, throttle in the mobile app"
   ko:
     question: "처리율 제한은 클라이언트와 서버 중 어디에 두어야 하나요?"
     conclusion: "스크립트는 앱에 둔 제한을 우회할 수 있으므로, 클라이언트의 제한은 왕복을 줄여 줄 뿐 서버의 제한을 대신하지 못합니다."
     fix: "제한은 서버나 nginx의 `limit_req`로 강제하고, 클라이언트의 제한(`limitForPeriod`)은 보조로만 둡니다."
-    words: "클라이언트 측 제한, 서버 측 제한, 제한 장치 위치, 게이트웨이에서 제한, 제한 우회, 프론트에서 제한, 리미터 어디에, 앱에서 제한"
+    words: "클라이언트 측 제한, 서버 측 제한, 제한 장치 위치, 게이트웨이에서 제한, 제한 우회, 프론트에서 제한, 리미터 어디에, 앱에서 제한, 프론트에서 요청 제한"
 
 - id: false-429
   act: page
@@ -64,7 +64,7 @@
     question: "Why is a user rejected whose average is far below the limit?"
     conclusion: "Unused budget expires with each window, so a short window rejects a page's burst of calls however low the user's average is."
     fix: "Allow at least one page's calls at once, with a longer window or a token bucket's `burst`."
-    words: "unexpected 429, normal users blocked, per second or per minute, window length, page load burst, under the limit, parallel calls rejected, limit too strict"
+    words: "unexpected 429, normal users blocked, per second or per minute, window length, page load burst, under the limit, parallel calls rejected, limit too strict, ordinary users get 429"
   ko:
     question: "평균 요청 수가 한도보다 훨씬 적은데 왜 거절되나요?"
     conclusion: "쓰지 않은 한도는 윈도우가 끝나면 사라지므로, 윈도우가 짧으면 평균이 낮아도 한 화면에서 몰아 보낸 호출이 거절됩니다."
@@ -77,12 +77,12 @@
     question: "Why does my Redis counter miss concurrent requests?"
     conclusion: "Redis runs one command at a time, but other requests run between a `GET` and its `SET`, so they overwrite each other's counts and exceed the limit."
     fix: "Count with `INCR`, or put the check and the update in one Lua script."
-    words: "GET then SET, INCR atomic, limiter race condition, single-threaded Redis race, Lua script, more requests pass than the limit, lost increments, Redis atomicity"
+    words: "GET then SET, INCR atomic, limiter race condition, single-threaded Redis race, Lua script, more requests pass than the limit, lost increments, Redis atomicity, Lua for a rate limiter"
   ko:
     question: "Redis 카운터가 왜 동시에 온 요청을 덜 세나요?"
     conclusion: "Redis는 명령을 하나씩 실행하지만 `GET`과 `SET` 사이에는 다른 요청이 끼어들므로, 서로의 값을 덮어써 한도보다 많이 통과합니다."
     fix: "`INCR`로 세거나, 확인과 갱신을 Lua 스크립트 하나로 실행합니다."
-    words: "GET 후 SET, INCR 원자성, 리미터 경쟁 조건, 싱글 스레드인데 동시성, 루아 스크립트, 한도보다 많이 통과, 카운트 누락, Redis 원자적 연산"
+    words: "GET 후 SET, INCR 원자성, 리미터 경쟁 조건, 싱글 스레드인데 동시성, 루아 스크립트, 한도보다 많이 통과, 카운트 누락, Redis 원자적 연산, GET 하고 더해서 SET"
 
 - id: shared-limit
   act: counter
@@ -90,9 +90,9 @@
     question: "How do I enforce one rate limit across several servers?"
     conclusion: "A counter in each instance grants the whole budget once per instance, so the servers must share one counter and update it atomically."
     fix: "Keep the counter in Redis, and update it with `INCR` or a Lua script instead of `GET` and `SET`."
-    words: "distributed rate limiter, limit across instances, global limit, in-memory limiter, shared counter, limit per pod, multiple servers, limit multiplied"
+    words: "distributed rate limiter, limit across instances, global limit, in-memory limiter, shared counter, limit per pod, multiple servers, limit multiplied, each instance counts on its own, quota multiplies with the pods"
   ko:
     question: "서버가 여러 대일 때 처리율 제한은 어떻게 하나요?"
     conclusion: "인스턴스마다 따로 세면 인스턴스 수만큼 한도가 늘어나므로, 모든 서버가 카운터 하나를 공유하고 원자적으로 갱신해야 합니다."
     fix: "카운터를 Redis에 두고, `GET`과 `SET` 대신 `INCR`이나 Lua 스크립트로 갱신합니다."
-    words: "분산 환경 처리율 제한, 여러 인스턴스 요청 제한, 전역 한도, 인메모리 리미터, 카운터 공유, 파드별 한도, 다중 서버 레이트 리밋, 서버 수만큼"
+    words: "분산 환경 처리율 제한, 여러 인스턴스 요청 제한, 전역 한도, 인메모리 리미터, 카운터 공유, 파드별 한도, 다중 서버 레이트 리밋, 서버 수만큼, 서버마다 따로 카운트"

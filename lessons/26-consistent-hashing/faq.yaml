@@ -5,12 +5,12 @@
     question: "Why does one server get most of the load despite hashing?"
     conclusion: "Hashing spreads keys but never splits one key's traffic, so a hot key, such as an office's shared IP, overloads one server however many you add."
     fix: "Route by something with more values, such as a sticky cookie, or keep sessions in Redis and use `balance roundrobin`."
-    words: "hot key, hotspot, uneven load, IP hash, NAT, one server overloaded, adding servers does not help, skewed traffic"
+    words: "hot key, hotspot, uneven load, IP hash, NAT, one server overloaded, adding servers does not help, skewed traffic, consistent hashing and hot keys, popular item overloads one shard"
   ko:
     question: "해시로 분산하는데 왜 한 서버에만 부하가 몰리나요?"
     conclusion: "해시는 키를 분산할 뿐 키 하나의 트래픽은 나누지 못하므로, 사무실의 공용 IP 같은 핫 키는 서버를 늘려도 한 대에 몰립니다."
     fix: "스티키 쿠키처럼 값이 다양한 기준으로 분산하거나, 세션을 Redis에 두고 `balance roundrobin`을 사용합니다."
-    words: "핫 키, 핫스팟, 부하 불균형, IP 해시, NAT, 한 서버만 과부하, 서버 늘려도 그대로, 트래픽 쏠림"
+    words: "핫 키, 핫스팟, 부하 불균형, IP 해시, NAT, 한 서버만 과부하, 서버 늘려도 그대로, 트래픽 쏠림, 핫키, 특정 키에 트래픽이 몰림"
 
 - id: shard-key
   act: popular-user
@@ -18,12 +18,12 @@
     question: "What is sharding, and what makes a good shard key?"
     conclusion: "Unlike replication, sharding stores each row in the one database that its key selects, so a key with one dominant value, such as a large region, overloads that shard."
     fix: "Choose a shard key with many values, such as the user ID."
-    words: "shard key, database sharding, sharding or replication, shard by region, shard by user ID, hot shard, split rows, one database per region"
+    words: "shard key, database sharding, sharding or replication, shard by region, shard by user ID, hot shard, split rows, one database per region, column to shard on"
   ko:
     question: "샤딩은 무엇이고 샤드 키는 어떻게 골라야 하나요?"
     conclusion: "샤딩은 복제와 달리 각 행을 키가 정한 DB 하나에만 저장하므로, 큰 지역처럼 한 값에 몰리는 키를 쓰면 그 샤드에 과부하가 걸립니다."
     fix: "사용자 ID처럼 값이 다양한 샤드 키를 선택합니다."
-    words: "샤드 키, 샤딩 키, DB 샤딩, 샤딩과 복제 차이, 지역별 DB, 사용자 ID 샤딩, 샤드 쏠림, 수평 분할"
+    words: "샤드 키, 샤딩 키, DB 샤딩, 샤딩과 복제 차이, 지역별 DB, 사용자 ID 샤딩, 샤드 쏠림, 수평 분할, 샤딩 기준"
 
 - id: server-leaves
   act: crash

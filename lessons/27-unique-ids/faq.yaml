@@ -6,12 +6,12 @@
     question: "Is Redis INCR safe for generating IDs?"
     conclusion: "`INCR` is atomic but not durable, so a crash or a failover can move the counter back, and Redis then issues the same IDs again."
     fix: "Use `AUTO_INCREMENT` with one database and Snowflake or UUIDv7 with several, and keep a unique index on the ID."
-    words: "INCR for IDs, Redis sequence, order number from Redis, duplicate key after Redis restart, counter went back, reused IDs, Redis ID generator, duplicate order numbers"
+    words: "INCR for IDs, Redis sequence, order number from Redis, duplicate key after Redis restart, counter went back, reused IDs, Redis ID generator, duplicate order numbers, order numbers from INCR"
   ko:
     question: "Redis INCR로 ID를 발급해도 안전한가요?"
     conclusion: "`INCR`은 원자적이지만 내구성은 없으므로, 장애나 페일오버로 카운터가 되돌아가면 같은 ID가 다시 발급됩니다."
     fix: "DB가 하나면 `AUTO_INCREMENT`를, 여럿이면 Snowflake나 UUIDv7을 쓰고, ID에는 유니크 인덱스를 둡니다."
-    words: "INCR 채번, Redis 시퀀스, Redis 주문 번호, 재시작 후 키 중복, 카운터 되돌아감, ID 재사용, Redis ID 생성, 주문 번호 중복"
+    words: "INCR 채번, Redis 시퀀스, Redis 주문 번호, 재시작 후 키 중복, 카운터 되돌아감, ID 재사용, Redis ID 생성, 주문 번호 중복, 주문 번호를 INCR로"
 
 - id: uuid-key
   act: counter
@@ -48,9 +48,9 @@
     question: "What do I gain by reserving IDs in blocks?"
     conclusion: "A server needs the shared counter only once per block, so it survives a short outage of the counter, at the cost of gaps and exact order."
     fix: "Reserve a block with `INCRBY` or `UPDATE ticket SET id = id + 1000`, large enough to outlast a restart at your peak rate."
-    words: "block allocation, ID range, preallocate IDs, INCRBY, hi-lo, batch of IDs, segment, fewer counter calls"
+    words: "block allocation, ID range, preallocate IDs, INCRBY, hi-lo, batch of IDs, segment, fewer counter calls, each server grabs many IDs at a time, allocate ID ranges"
   ko:
     question: "ID를 블록 단위로 미리 받아 두면 무엇이 좋은가요?"
     conclusion: "블록마다 한 번만 공용 카운터를 호출하므로 카운터의 짧은 장애를 견디지만, 빈 번호가 생기고 정확한 순서는 보장되지 않습니다."
     fix: "`INCRBY`나 `UPDATE ticket SET id = id + 1000`으로, 피크에도 재시작 시간을 버틸 만큼의 블록을 예약합니다."
-    words: "블록 할당, ID 범위, ID 미리 할당, INCRBY, 번호 대역, 묶음 채번, 구간 예약, 채번 호출 줄이기"
+    words: "블록 할당, ID 범위, ID 미리 할당, INCRBY, 번호 대역, 묶음 채번, 구간 예약, 채번 호출 줄이기, 번호 구간 할당"

@@ -6,12 +6,12 @@
     question: "Why are stored chat messages missing even after a reconnect?"
     conclusion: "If a newer message arrives after some were missed, the client's latest ID moves past the gap, so fetching after that ID never finds them."
     fix: "Number each room's messages consecutively, and fetch after the last contiguous number when one is skipped, on connecting and on a timer."
-    words: "gap in conversation, gap detection, missing in the middle, in the database but not shown, skipped messages, last message ID, detect missing messages, hole in chat"
+    words: "gap in conversation, gap detection, missing in the middle, in the database but not shown, skipped messages, last message ID, detect missing messages, hole in chat, client detects a skipped message, holes in the chat history"
   ko:
     question: "저장된 채팅 메시지가 왜 재접속해도 중간에 빠져 있나요?"
     conclusion: "메시지를 놓친 뒤 새 메시지를 받으면 마지막 ID가 누락 구간을 지나치므로, 그 ID 이후만 조회해서는 빠진 메시지를 찾지 못합니다."
     fix: "방마다 연속된 순번을 매기고, 번호가 건너뛸 때와 접속할 때, 그리고 주기적으로 마지막 연속 순번 이후를 조회합니다."
-    words: "대화 중간 누락, 누락 감지, 갭 감지, DB에는 있는데 안 보임, 메시지 건너뜀, 마지막 메시지 ID, 빠진 메시지 찾기, 채팅 구멍"
+    words: "대화 중간 누락, 누락 감지, 갭 감지, DB에는 있는데 안 보임, 메시지 건너뜀, 마지막 메시지 ID, 빠진 메시지 찾기, 채팅 구멍, 중간 메시지 누락"
 
 - id: exactly-once
   act: reconnect
@@ -21,12 +21,12 @@
     question: "What does a chat need to show every message exactly once?"
     conclusion: "Pub/Sub outages leave gaps and resends create duplicates, so a chat needs both stored, numbered messages and an ID that identifies each resend."
     fix: "Let clients fetch the numbers that they lack and resend until acknowledged, and reject copies with `UNIQUE (room, client_id)`."
-    words: "chat exactly once, reliable chat, no loss and no duplicates, chat delivery guarantee, messenger reliability, every message once, lossless chat, reliable messaging design"
+    words: "chat exactly once, reliable chat, no loss and no duplicates, chat delivery guarantee, messenger reliability, every message once, lossless chat, reliable messaging design, never drop or repeat a message"
   ko:
     question: "채팅 메시지를 누락도 중복도 없이 전달하려면 무엇이 필요한가요?"
     conclusion: "Pub/Sub 장애는 누락을, 재전송은 중복을 만들므로, 순번을 매겨 저장한 메시지와 재전송을 식별할 ID가 모두 필요합니다."
     fix: "클라이언트는 빠진 순번을 조회하고 성공 응답을 받을 때까지 재전송하며, 서버는 `UNIQUE (room, client_id)`로 중복을 거릅니다."
-    words: "채팅 정확히 한 번, 채팅 신뢰성, 유실과 중복 없이, 채팅 전달 보장, 메신저 설계, 한 번씩만, 무손실 채팅, 빠짐없이 전달"
+    words: "채팅 정확히 한 번, 채팅 신뢰성, 유실과 중복 없이, 채팅 전달 보장, 메신저 설계, 한 번씩만, 무손실 채팅, 빠짐없이 전달, 유실도 중복도 없이"
 
 - id: message-order
   act: reconnect
@@ -63,12 +63,12 @@
     question: "Why does a chat message appear twice?"
     conclusion: "A sender cannot tell a lost message from a late acknowledgment, so it resends, and the server stores the copy under a new ID."
     fix: "Create a client message ID once, keep it in every resend, and reject copies with `UNIQUE (room, client_id)`."
-    words: "duplicate chat message, shown twice, resend, client message ID, late ack, repeated bubble, deduplicate messages, sent once"
+    words: "duplicate chat message, shown twice, resend, client message ID, late ack, repeated bubble, deduplicate messages, sent once, sent once but shown twice"
   ko:
     question: "같은 채팅 메시지가 왜 두 번 보이나요?"
     conclusion: "보낸 쪽은 메시지 유실과 늦은 응답을 구별할 수 없어 재전송하고, 서버는 이를 새 ID로 한 번 더 저장합니다."
     fix: "클라이언트 메시지 ID를 한 번 만들어 재전송에도 그대로 쓰고, `UNIQUE (room, client_id)`로 중복을 거릅니다."
-    words: "채팅 중복, 두 번 표시, 재전송, 클라이언트 메시지 ID, 늦은 ack, 말풍선 두 개, 메시지 중복 제거, 한 번 보냈는데"
+    words: "채팅 중복, 두 번 표시, 재전송, 클라이언트 메시지 ID, 늦은 ack, 말풍선 두 개, 메시지 중복 제거, 한 번 보냈는데, 하나 보냈는데 두 개"
 
 - id: delivered
   act: second-copy
@@ -76,9 +76,9 @@
     question: "Does an acknowledgment mean that a chat message was delivered?"
     conclusion: "The server's acknowledgment proves only that the message is stored, because a server can die between the commit and the publish."
     fix: "Show a message as delivered only after a receipt from the recipient's app, not after an acknowledgment or a push provider's 200."
-    words: "delivery receipt, sent or delivered, check mark, ack meaning, recipient got it, push returned 200, delivered status, confirm delivery"
+    words: "delivery receipt, sent or delivered, check mark, ack meaning, recipient got it, push returned 200, delivered status, confirm delivery, show delivered after the server's ack"
   ko:
     question: "전송 성공 응답을 받으면 상대에게 메시지가 전달된 것인가요?"
     conclusion: "서버가 커밋과 발행 사이에 죽을 수도 있으므로, 성공 응답은 메시지가 저장됐다는 것만 보장합니다."
     fix: "서버의 응답이나 푸시 서비스의 200이 아니라, 상대 앱의 수신 확인을 받은 뒤에만 전달됨으로 표시합니다."
-    words: "수신 확인, 전송과 전달 차이, 체크 표시, ack 의미, 상대가 받았는지, 푸시 200, 전달 완료 상태, 도착 확인"
+    words: "수신 확인, 전송과 전달 차이, 체크 표시, ack 의미, 상대가 받았는지, 푸시 200, 전달 완료 상태, 도착 확인, 전송 완료 표시"

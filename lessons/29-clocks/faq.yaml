@@ -18,12 +18,12 @@
     question: "Can timestamps from different servers decide which write is newer?"
     conclusion: "A fast clock leaves a future timestamp in the row, so with last write wins, later edits from other servers look older and are silently ignored."
     fix: "Send the version that the client read, and update with `SET version = version + 1 ... WHERE version = ?` instead of comparing times."
-    words: "last write wins, LWW, clock skew, clock drift, order by timestamp, updated_at comparison, newer edit ignored, server clocks differ, two devices edit"
+    words: "last write wins, LWW, clock skew, clock drift, order by timestamp, updated_at comparison, newer edit ignored, server clocks differ, two devices edit, servers disagree on the time, trust updated_at"
   ko:
     question: "서버들의 타임스탬프로 어느 쓰기가 최신인지 정해도 되나요?"
     conclusion: "시계가 빠른 서버가 미래의 타임스탬프를 남기면, 최종 쓰기 우선(LWW) 방식에서는 다른 서버의 나중 수정이 더 오래된 것으로 보여 에러 없이 무시됩니다."
     fix: "시각을 비교하는 대신 클라이언트가 읽은 버전을 보내고, `SET version = version + 1 ... WHERE version = ?`로 갱신합니다."
-    words: "최종 쓰기 우선, 마지막 쓰기 우선, LWW, 클럭 스큐, 시계 오차, 타임스탬프 순서, updated_at 비교, 최신 수정 무시, 서버 간 시간 차이, 두 기기에서 수정"
+    words: "최종 쓰기 우선, 마지막 쓰기 우선, LWW, 클럭 스큐, 시계 오차, 타임스탬프 순서, updated_at 비교, 최신 수정 무시, 서버 간 시간 차이, 두 기기에서 수정, 서버마다 시간이 다르면, 서버끼리 시간 차이"
 
 - id: clock-forward
   act: forward
@@ -31,9 +31,9 @@
     question: "What breaks when the clock jumps forward?"
     conclusion: "A forward step leaves only a harmless gap in time-based IDs, but it ends timeouts early if they are measured with the wall clock."
     fix: "Measure durations with the monotonic `System.nanoTime()` instead of `System.currentTimeMillis()`."
-    words: "clock jumps forward, wall clock, monotonic clock, nanoTime, currentTimeMillis, measure elapsed time, timeout fires early, clock set ahead"
+    words: "clock jumps forward, wall clock, monotonic clock, nanoTime, currentTimeMillis, measure elapsed time, timeout fires early, clock set ahead, NTP moves the time ahead"
   ko:
     question: "시계가 앞으로 건너뛰면 무엇이 잘못되나요?"
     conclusion: "시간 기반 ID에는 문제없는 빈 구간만 생기지만, 벽시계 시간으로 재는 타임아웃은 그만큼 일찍 끝납니다."
     fix: "경과 시간은 `System.currentTimeMillis()` 대신 단조 시계인 `System.nanoTime()`으로 잽니다."
-    words: "시간이 앞으로, 벽시계, 단조 시계, nanoTime, currentTimeMillis, 경과 시간 측정, 타임아웃이 일찍, 미래로 점프"
+    words: "시간이 앞으로, 벽시계, 단조 시계, nanoTime, currentTimeMillis, 경과 시간 측정, 타임아웃이 일찍, 미래로 점프, 시계가 미래로"

@@ -6,12 +6,12 @@
     question: "How should a feed handle an author with very many followers?"
     conclusion: "Pushing costs one write per follower, so a celebrity's post occupies a consumer for a long time and delays the ordinary posts behind it."
     fix: "Push ordinary posts, but store a celebrity's post once and merge it into each feed on read."
-    words: "celebrity problem, millions of followers, influencer post, hybrid fan-out, feed delay, popular account, merge on read, slow fan-out"
+    words: "celebrity problem, millions of followers, influencer post, hybrid fan-out, feed delay, popular account, merge on read, slow fan-out, timeline lags when a celebrity posts"
   ko:
     question: "팔로워가 아주 많은 사용자의 글은 피드에 어떻게 전달하나요?"
     conclusion: "푸시는 팔로워마다 쓰기가 한 번씩 필요하므로, 유명인의 글 하나가 컨슈머를 오래 점유해 뒤의 일반 글까지 늦어집니다."
     fix: "일반 글은 푸시하고, 유명인의 글은 한 번만 저장해 두었다가 피드를 읽을 때 합칩니다."
-    words: "유명인 문제, 셀럽, 연예인, 인플루언서, 팔로워 수백만, 하이브리드 팬아웃, 피드 지연, 읽을 때 병합"
+    words: "유명인 문제, 셀럽, 연예인, 인플루언서, 팔로워 수백만, 하이브리드 팬아웃, 피드 지연, 읽을 때 병합, 유명인이 글을 올리면"
 
 - id: prefetch
   act: star

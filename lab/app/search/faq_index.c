@@ -6,6 +6,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/base/files/grow.h"
+#include "sim/engine/hash.h"
 
 #define FAQ_PHRASE_MEANINGS 12
 #define FAQ_QUESTION_WEIGHT 1.0F
@@ -17,6 +18,22 @@ struct faq_phrase {
     uint32_t count, entry;
     bool is_question;
 };
+
+/* The order does not count, because English and Korean often reverse it. */
+static uint32_t faq_index_hash_pair(const struct meaning *second)
+{
+    uint32_t ids[2];
+    const bool is_ascending = second[-1].id < second->id;
+    ids[is_ascending] = second->id;
+    ids[!is_ascending] = second[-1].id;
+    return (uint32_t)hash_add_bytes(HASH_START, ids, sizeof ids);
+}
+
+static double faq_index_weigh_posting(const struct faq_index *index,
+                                      const struct bm25_posting *posting)
+{
+    return log1p((double)posting->frequency) * bm25_get_idf(&index->meanings, posting->token);
+}
 
 static struct faq_phrase faq_index_add_text(struct faq_index *index, uint32_t entry,
                                             const char *source, float weight)
@@ -30,6 +47,8 @@ static struct faq_phrase faq_index_add_text(struct faq_index *index, uint32_t en
     bm25_add_text(&index->tokens, entry, source, weight);
     for (unsigned i = 0; i < meanings.count; i++) {
         bm25_add_token(&index->meanings, entry, meanings.items[i].id, weight);
+        if (i > 0)
+            bm25_add_token(&index->pairs, entry, faq_index_hash_pair(&meanings.items[i]), weight);
         if (phrase.count < FAQ_PHRASE_MEANINGS)
             phrase.meanings[phrase.count++] = meanings.items[i].id;
     }
@@ -71,6 +90,14 @@ void faq_index_build(struct faq_index *index, const struct faq *faq)
 
     bm25_finish(&index->tokens);
     bm25_finish(&index->meanings);
+    bm25_finish(&index->pairs);
+
+    for (size_t i = 0; i < index->meanings.count; i++) {
+        const struct bm25_posting *posting = &index->meanings.postings[i];
+        const double weight = faq_index_weigh_posting(index, posting);
+        index->norms[posting->document] = hypot(index->norms[posting->document], weight);
+        index->peaks[posting->document] = fmax(index->peaks[posting->document], weight);
+    }
 }
 
 void faq_index_release(struct faq_index *index)
@@ -78,6 +105,7 @@ void faq_index_release(struct faq_index *index)
     thesaurus_release(&index->thesaurus);
     bm25_release(&index->tokens);
     bm25_release(&index->meanings);
+    bm25_release(&index->pairs);
     free(index->phrases);
     memset(index, 0, sizeof *index);
 }
@@ -101,6 +129,7 @@ static void faq_index_compare_phrase(struct faq_comparison *comparison,
     overlap->in_wording |= shared;
     if ((uint32_t)__builtin_popcountll(shared) == phrase->count) {
         overlap->in_whole_phrase |= shared;
+        comparison->in_any_whole_phrase |= shared;
         overlap->rarest_phrase = fmax(overlap->rarest_phrase, shared_idf);
     }
     if (!phrase->is_question)
@@ -112,38 +141,63 @@ static void faq_index_compare_phrase(struct faq_comparison *comparison,
     overlap->question_share = fmax(overlap->question_share, shared_idf / total_idf);
 }
 
+static void faq_index_compare_vectors(struct faq_comparison *comparison,
+                                      const struct faq_index *index)
+{
+    const struct meanings *meanings = &comparison->meanings;
+    double norm = 0;
+    for (unsigned i = 0; i < meanings->count; i++) {
+        comparison->idfs[i] = bm25_get_idf(&index->meanings, meanings->items[i].id);
+        norm = hypot(norm, comparison->idfs[i]);
+    }
+
+    for (unsigned i = 0; i < meanings->count; i++) {
+        size_t first, count = bm25_find_postings(&index->meanings, meanings->items[i].id, &first);
+        for (size_t k = first; k < first + count; k++) {
+            const uint32_t entry = index->meanings.postings[k].document;
+            const double weight = faq_index_weigh_posting(index, &index->meanings.postings[k]);
+            struct faq_overlap *overlap = &comparison->overlaps[entry];
+            overlap->in_any_text |= UINT64_C(1) << i;
+            overlap->cosine += weight * comparison->idfs[i] / (norm * index->norms[entry]);
+            overlap->core_share = fmax(overlap->core_share, weight / index->peaks[entry]);
+        }
+    }
+}
+
+static void faq_index_score(struct faq_comparison *comparison, const struct faq_index *index,
+                            const char *question)
+{
+    struct token_set tokens, meanings = {0}, pairs = {0};
+    tokens_collect(&tokens, question, strlen(question));
+    for (unsigned i = 0; i < comparison->meanings.count; i++) {
+        const struct meaning *meaning = &comparison->meanings.items[i];
+        meanings.items[meanings.count++] = (struct token){meaning->id, 1};
+        if (i > 0)
+            pairs.items[pairs.count++] = (struct token){faq_index_hash_pair(meaning), 1};
+    }
+
+    struct bm25_match by_token[BM25_DOCUMENTS], by_meaning[BM25_DOCUMENTS], by_pair[BM25_DOCUMENTS];
+    bm25_score(&index->tokens, &index->tokens, &tokens, by_token);
+    bm25_score(&index->meanings, &index->meanings, &meanings, by_meaning);
+    bm25_score(&index->pairs, &index->pairs, &pairs, by_pair);
+
+    for (uint32_t i = 0; i < index->entry_count; i++) {
+        comparison->overlaps[i].token_score = by_token[i].score;
+        comparison->overlaps[i].meaning_score = by_meaning[i].score;
+        comparison->overlaps[i].pair_score = by_pair[i].score;
+        comparison->max_token_score = fmax(comparison->max_token_score, by_token[i].score);
+        comparison->max_meaning_score = fmax(comparison->max_meaning_score, by_meaning[i].score);
+    }
+}
+
 void faq_index_compare(struct faq_comparison *comparison, const struct faq_index *index,
                        const struct cue_text *question)
 {
-    struct bm25_match matches[BM25_DOCUMENTS];
-    struct token_set query;
     memset(comparison, 0, sizeof *comparison);
-
-    tokens_collect(&query, question->source, strlen(question->source));
-    bm25_score(&index->tokens, &index->tokens, &query, matches);
-    for (uint32_t i = 0; i < index->entry_count; i++) {
-        comparison->overlaps[i].token_score = matches[i].score;
-        comparison->max_token_score = fmax(comparison->max_token_score, matches[i].score);
-    }
-
     meanings_collect(&comparison->meanings, &index->thesaurus, question);
-    query.count = comparison->meanings.count;
-    for (unsigned i = 0; i < query.count; i++) {
-        const uint32_t id = comparison->meanings.items[i].id;
-        size_t first, count = bm25_find_postings(&index->meanings, id, &first);
-        for (size_t k = first; k < first + count; k++) {
-            uint32_t entry = index->meanings.postings[k].document;
-            comparison->overlaps[entry].in_any_text |= UINT64_C(1) << i;
-        }
-        comparison->idfs[i] = bm25_get_idf(&index->meanings, id);
-        query.items[i] = (struct token){id, 1};
-    }
-    bm25_score(&index->meanings, &index->meanings, &query, matches);
-    for (uint32_t i = 0; i < index->entry_count; i++) {
-        comparison->overlaps[i].meaning_score = matches[i].score;
-        comparison->max_meaning_score = fmax(comparison->max_meaning_score, matches[i].score);
-    }
 
+    faq_index_score(comparison, index, question->source);
+    faq_index_compare_vectors(comparison, index);
     for (uint32_t i = 0; i < index->phrase_count; i++)
         faq_index_compare_phrase(comparison, index, &index->phrases[i]);
 }

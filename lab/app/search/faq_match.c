@@ -13,6 +13,7 @@
 
 #define FAQ_RELATED_ODDS      (-3.0)
 #define FAQ_MINOR_WORD_FACTOR 0.3
+#define FAQ_COSINE_SCALE      3.0 /* It gives the cosine a range like that of the other signals. */
 #define FAQ_ODDS_SCALE        4.0
 
 enum faq_decision { FAQ_CHOICE, FAQ_ACCEPTANCE, FAQ_DECISIONS };
@@ -150,6 +151,8 @@ static void faq_match_measure_overlap(double *signals, const struct faq_comparis
     signals[FAQ_SIGNAL_MEANINGS] = log1p(own->meaning_score);
     signals[FAQ_SIGNAL_MEANINGS_RELATIVE] =
         own->meaning_score / fmax(1, comparison->max_meaning_score);
+    signals[FAQ_SIGNAL_COSINE] = FAQ_COSINE_SCALE * own->cosine;
+    signals[FAQ_SIGNAL_PAIRS] = log1p(own->pair_score);
 
     signals[FAQ_SIGNAL_IN_QUESTION] = faq_match_measure_share(comparison, query, own->in_question);
     signals[FAQ_SIGNAL_IN_WORDING] = faq_match_measure_share(comparison, query, own->in_wording);
@@ -160,6 +163,11 @@ static void faq_match_measure_overlap(double *signals, const struct faq_comparis
     signals[FAQ_SIGNAL_QUESTION_SHARE] = own->question_share;
     signals[FAQ_SIGNAL_RAREST_PHRASE] = log1p(own->rarest_phrase);
     signals[FAQ_SIGNAL_SHARED_COUNT] = log1p(__builtin_popcountll(own->in_wording));
+    signals[FAQ_SIGNAL_CORE_SHARE] = own->core_share;
+
+    for (unsigned i = 0; i < comparison->meanings.count; i++)
+        if ((comparison->in_any_whole_phrase & ~own->in_any_text) >> i & 1)
+            signals[FAQ_SIGNAL_RIVAL] = fmax(signals[FAQ_SIGNAL_RIVAL], comparison->idfs[i]);
 }
 
 static void faq_match_measure_foreign_words(struct faq_matcher *matcher,
@@ -225,6 +233,7 @@ static void faq_match_measure_subject(struct faq_candidate *candidate,
         target->lesson = subject->lesson;
     signals[FAQ_SIGNAL_CUED_LESSON] = query->cue_words && (has_lesson || has_table);
     signals[FAQ_SIGNAL_CUED_TABLE] = query->cue_words && has_table;
+    signals[FAQ_SIGNAL_EXPERIMENT] = !target->entry->lesson[0];
     signals[FAQ_SIGNAL_FIRST] = candidate->is_first;
 }
 

@@ -159,6 +159,10 @@ static void meanings_add_stem(struct meanings *meanings, const struct cue_text *
     if (!tokens.count || (!is_english && index > 0 && ascii_is_alnum(word->start[-1])))
         return;
 
+    /* A round number is an example, unlike 429 or 8192. */
+    if (ascii_is_digit(*word->start) && word->start[word->length - 1] == '0')
+        return;
+
     /* The stem is the second token of an English word, and the first of a Korean one. */
     uint32_t stem = tokens.items[is_english && tokens.count > 1].hash;
     meanings_add(meanings, (struct meaning){.id = stem, .word = index});

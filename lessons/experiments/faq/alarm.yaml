@@ -5,12 +5,12 @@
     question: "How long should an alert wait before it pages?"
     conclusion: "An alert should stay pending a little longer than a normal restart takes, although a real crash then pages you after {short:delay} instead of {now:delay}."
     fix: "Give the `up == 0` rule `for: 30s` if your server restarts well within that time."
-    words: "for clause, pending vs firing, paged on every deploy, restart triggers alert, alert duration, Prometheus for, server-down alert, grace period"
+    words: "for clause, pending vs firing, paged on every deploy, restart triggers alert, alert duration, Prometheus for, server-down alert, grace period, for in an alert rule"
   ko:
     question: "알림은 호출하기 전에 얼마나 기다려야 하나요?"
     conclusion: "알림은 정상적인 재시작보다 조금 더 오래 pending 상태로 기다려야 하며, 대신 실제 장애의 호출이 {now:delay}에서 {short:delay}까지 늦어집니다."
     fix: "서버가 30초 안에 충분히 재시작된다면 `up == 0` 규칙에 `for: 30s`를 설정하세요."
-    words: "for 절, pending과 firing, 배포할 때마다 알람, 재시작 알림, 알림 지속 시간, 프로메테우스 for, 서버 다운 알림, 유예 시간"
+    words: "for 절, pending과 firing, 배포할 때마다 알람, 재시작 알림, 알림 지속 시간, 프로메테우스 for, 서버 다운 알림, 유예 시간, 알림 규칙의 for"
 
 - id: late-page
   tour: alarm

@@ -4,7 +4,7 @@
     question: "How does a cache reduce the load on the database?"
     conclusion: "With cache-aside, the app reads Redis first and queries the database only on a miss, so the database's load follows the miss rate."
     fix: "Check the hit rate with `INFO stats`, and keep the misses per second below the database's capacity."
-    words: "cache-aside, look-aside, hit rate, hit ratio, miss rate, why use a cache, Redis in front of MySQL, reduce read load"
+    words: "cache-aside, look-aside, hit rate, hit ratio, miss rate, why use a cache, Redis in front of MySQL, reduce read load, why the hit rate matters"
   ko:
     question: "캐시를 두면 DB 부하가 어떻게 줄어드나요?"
     conclusion: "cache-aside에서는 Redis를 먼저 읽고 캐시 미스일 때만 DB를 조회하므로, DB 부하는 미스 비율에 비례합니다."

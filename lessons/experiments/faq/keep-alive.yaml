@@ -60,12 +60,12 @@
     question: "What is the TCP 3-way handshake, and what does it cost?"
     conclusion: "TCP opens a connection with SYN, SYN-ACK and ACK, so a new connection costs one round trip (RTT) before its first request can be sent."
     fix: "Reuse connections with keep-alive, especially to distant servers."
-    words: "three-way handshake, SYN-ACK, establish a TCP connection, round trip, RTT, connection setup, expensive to connect, distant server"
+    words: "three-way handshake, SYN-ACK, establish a TCP connection, round trip, RTT, connection setup, expensive to connect, distant server, cost of a TCP connection, how TCP connects"
   ko:
     question: "TCP 3-way 핸드셰이크는 무엇이고, 비용은 얼마나 되나요?"
     conclusion: "TCP는 SYN, SYN-ACK, ACK를 주고받아 연결을 맺으므로, 새 연결은 첫 요청을 보내기 전에 왕복 시간(RTT)이 한 번 더 듭니다."
     fix: "특히 서버가 멀리 있다면 keep-alive로 연결을 재사용하세요."
-    words: "3-way handshake, SYN-ACK, TCP 연결 과정, 왕복 시간, RTT, 연결 수립, 연결 비용, 쓰리웨이"
+    words: "3-way handshake, SYN-ACK, TCP 연결 과정, 왕복 시간, RTT, 연결 수립, 연결 비용, 쓰리웨이, TCP 연결을 맺는 순서"
 
 - id: tls-cost
   tour: handshake

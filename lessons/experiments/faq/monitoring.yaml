@@ -5,12 +5,12 @@
     question: "What should we monitor and alert on for a chat server?"
     conclusion: "A server can be up, nearly idle and unusable, because waiting threads use no CPU, so only an alert on its queue or latency reports the slowdown."
     fix: "Page when `executor_queued_tasks` (three per message) exceeds one second of traffic, with `for: 30s`, and keep the `up == 0` alert."
-    words: "which metrics, monitoring, CPU alert enough, slow but no alert, queue length, detect a slowdown, users noticed first, symptom-based alerts"
+    words: "which metrics, monitoring, CPU alert enough, slow but no alert, queue length, detect a slowdown, users noticed first, symptom-based alerts, which metrics to watch"
   ko:
     question: "채팅 서버는 무엇을 모니터링하고 알림을 걸어야 하나요?"
     conclusion: "대기 중인 스레드는 CPU를 쓰지 않아 서버가 살아 있고 한가해 보여도 느릴 수 있으므로, 큐 길이나 지연 시간에 알림을 걸어야 알 수 있습니다."
     fix: "`executor_queued_tasks`(메시지당 3개)가 1초 분량의 트래픽을 넘으면 `for: 30s`로 호출하고, `up == 0` 알림도 유지하세요."
-    words: "어떤 지표, 모니터링 항목, CPU 알림만으로, 느린데 알람 없음, 큐 길이, 장애 감지, 사용자가 먼저 발견, 메트릭"
+    words: "어떤 지표, 모니터링 항목, CPU 알림만으로, 느린데 알람 없음, 큐 길이, 장애 감지, 사용자가 먼저 발견, 메트릭, 모니터링에서 봐야 할 지표"
 
 - id: threshold
   tour: story
@@ -19,7 +19,7 @@
     question: "How do we choose an alert's threshold?"
     conclusion: "A threshold follows from the delay that users tolerate, so if they accept one second, the queue's threshold is one second of traffic."
     fix: "Alert at that queue length with `for: 30s`, because a higher threshold only makes the real page late."
-    words: "alert threshold, alarm level, what value, chat server thresholds, when to page, 80 percent, alert criteria, queue threshold"
+    words: "alert threshold, alarm level, what value, chat server thresholds, when to page, 80 percent, alert criteria, queue threshold, number at which an alert fires"
   ko:
     question: "알림의 임계치는 어떻게 정하나요?"
     conclusion: "임계치는 사용자가 견딜 수 있는 지연에서 역산하므로, 1초까지 허용된다면 큐의 임계치는 1초 분량의 트래픽입니다."
@@ -33,9 +33,9 @@
     question: "How do we stop false alarms from short spikes?"
     conclusion: "A rule without a wait pages for every burst that clears by itself, and a higher threshold still fires on longer bursts while it delays real pages."
     fix: "Add a `for` that is longer than a burst takes to arrive and drain, such as `for: 30s`."
-    words: "false positive, alert fatigue, noisy alerts, too many pages, brief spike, burst, ignore alerts, resolves by itself"
+    words: "false positive, alert fatigue, noisy alerts, too many pages, brief spike, burst, ignore alerts, resolves by itself, woken by blips, alert fixes itself, too many alerts"
   ko:
     question: "순간적인 급증 때문에 울리는 오탐은 어떻게 줄이나요?"
     conclusion: "대기 시간이 없는 규칙은 저절로 풀리는 급증에도 울리고, 임계치만 높이면 긴 급증에는 여전히 울리면서 실제 장애의 호출은 늦어집니다."
     fix: "`for: 30s`처럼 급증이 시작되어 해소되기까지보다 긴 `for`를 설정하세요."
-    words: "오탐, 알림 피로, 알람 노이즈, 알림이 너무 많음, 스파이크, 잠깐 튀는 지표, 알람 무시, 거짓 알람"
+    words: "오탐, 알림 피로, 알람 노이즈, 알림이 너무 많음, 스파이크, 잠깐 튀는 지표, 알람 무시, 거짓 알람, 일시적인 트래픽에 알림"

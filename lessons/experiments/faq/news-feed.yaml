@@ -5,7 +5,7 @@
     question: "Should a news feed be built on write or on read?"
     conclusion: "Fan-out on write (push) costs one write per follower for each post, whereas fan-out on read (pull) costs one lookup per followed author for each read."
     fix: "If feeds are read more often than written, push post IDs to each follower with `ZADD`, and pull only celebrities' posts."
-    words: "news feed design, timeline, fan-out on write, fan-out on read, push or pull feed, social network, home feed, precomputed feed"
+    words: "news feed design, timeline, fan-out on write, fan-out on read, push or pull feed, social network, home feed, precomputed feed, design a Twitter timeline"
   ko:
     question: "뉴스 피드는 쓸 때와 읽을 때 중 언제 만들어야 하나요?"
     conclusion: "쓰기 시점 팬아웃(push)은 글마다 팔로워 수만큼 쓰고, 읽기 시점 팬아웃(pull)은 조회마다 팔로우한 작성자 수만큼 읽습니다."

@@ -17,9 +17,9 @@
     question: "How do READ COMMITTED and REPEATABLE READ differ?"
     conclusion: "`READ COMMITTED` takes a new snapshot for each `SELECT`, whereas `REPEATABLE READ` keeps the first one for the whole transaction, so later commits stay invisible without blocking writers."
     fix: "Choose the isolation level `REPEATABLE READ` if reads must agree, and `READ COMMITTED` if each must see the latest commit."
-    words: "transaction isolation levels, which isolation level, READ COMMITTED, REPEATABLE READ, MVCC, snapshot read, consistent read, cannot see committed change"
+    words: "transaction isolation levels, which isolation level, READ COMMITTED, REPEATABLE READ, MVCC, snapshot read, consistent read, cannot see committed change, choose an isolation level"
   ko:
     question: "READ COMMITTED와 REPEATABLE READ는 어떻게 다른가요?"
     conclusion: "`READ COMMITTED`는 `SELECT`마다 새 스냅샷을 읽지만, `REPEATABLE READ`는 첫 스냅샷을 끝까지 쓰므로 쓰기를 막지 않고도 같은 값을 읽습니다."
     fix: "조회 결과가 일관돼야 하면 `REPEATABLE READ`를, 매번 최신 커밋을 읽어야 하면 `READ COMMITTED`를 격리 수준으로 선택합니다."
-    words: "트랜잭션 격리 수준, 격리 수준 차이, 격리 레벨, 리드 커밋티드, 리피터블 리드, MVCC, 스냅샷 읽기, 커밋했는데 안 보임"
+    words: "트랜잭션 격리 수준, 격리 수준 차이, 격리 레벨, 리드 커밋티드, 리피터블 리드, MVCC, 스냅샷 읽기, 커밋했는데 안 보임, 격리 수준 설정"

@@ -5,12 +5,12 @@
     question: "Does Redis lose data in a crash, and how do we prevent it?"
     conclusion: "Redis keeps data in memory, so by default a crash loses everything since the last RDB snapshot, but with the AOF, even a power cut loses only about one second."
     fix: "Run `CONFIG SET appendonly yes` on the live server, save it in redis.conf with `appendfsync everysec`, and keep RDB snapshots for backups."
-    words: "data loss, Redis dies, in-memory, volatile, power outage, keys disappear, persistence, durability, survive a crash, recover data"
+    words: "data loss, Redis dies, in-memory, volatile, power outage, keys disappear, persistence, durability, survive a crash, recover data, keep Redis data safe, only copy in Redis, recover Redis data"
   ko:
     question: "Redis는 장애가 나면 데이터가 유실되나요? 어떻게 지키나요?"
     conclusion: "Redis는 데이터를 메모리에 두므로 기본 설정에서는 장애 시 마지막 RDB 스냅샷 이후의 쓰기가 유실되지만, AOF를 켜면 정전에도 약 1초 분량만 유실됩니다."
     fix: "실행 중에 `CONFIG SET appendonly yes`로 AOF를 켜고 `appendfsync everysec`과 함께 redis.conf에 저장하며, RDB 스냅샷은 백업용으로 유지하세요."
-    words: "데이터 유실, Redis가 죽으면, 인메모리, 휘발성, 정전, 데이터가 날아감, 영속화, 서버가 꺼지면, 데이터 보존, 데이터 복구"
+    words: "데이터 유실, Redis가 죽으면, 인메모리, 휘발성, 정전, 데이터가 날아감, 영속화, 서버가 꺼지면, 데이터 보존, 데이터 복구, 레디스가 죽으면 데이터, 데이터 지키기, 레디스에만 저장"
 
 - id: rdb-or-aof
   tour: story
@@ -19,12 +19,12 @@
     question: "How do RDB and the AOF differ, and which should we use?"
     conclusion: "RDB is a periodic snapshot that misses every later write, whereas the append-only file (AOF) logs each write, so a power cut loses only about one second."
     fix: "Use both, with `CONFIG SET appendonly yes` (also in redis.conf) for recovery and `save` rules for backups."
-    words: "RDB vs AOF, snapshot or log, append-only file, what is AOF, what is RDB, persistence mode, enable both, Redis in production"
+    words: "RDB vs AOF, snapshot or log, append-only file, what is AOF, what is RDB, persistence mode, enable both, Redis in production, two ways Redis saves to disk, enable RDB or AOF"
   ko:
     question: "RDB와 AOF는 무엇이 다르고, 어느 쪽을 써야 하나요?"
     conclusion: "RDB는 주기적인 스냅샷이라 그 이후의 쓰기가 모두 빠지지만, AOF는 쓰기마다 로그를 남기므로 정전에도 약 1초 분량만 유실됩니다."
     fix: "복구용 AOF는 `CONFIG SET appendonly yes`로 켠 뒤 redis.conf에도 저장하고, 백업용 RDB는 `save` 규칙으로 유지하세요."
-    words: "RDB AOF 차이, 스냅샷과 로그, AOF란, RDB란, 영속화 방식, 둘 다 켜기, Redis 저장 방식, AOF 장단점"
+    words: "RDB AOF 차이, 스냅샷과 로그, AOF란, RDB란, 영속화 방식, 둘 다 켜기, Redis 저장 방식, AOF 장단점, RDB와 AOF 중에, RDB AOF 둘 다"
 
 - id: slow-disk
   tour: story
@@ -100,9 +100,9 @@
     question: "Can we turn persistence off if Redis is only a cache?"
     conclusion: "Without persistence, Redis restarts empty, which is acceptable only if the database can refill all of its data."
     fix: "Use `save \"\"` and `appendonly no` only for a pure cache, and turn on the AOF for data that exists only in Redis."
-    words: "disable persistence, pure cache, turn off RDB, need AOF for a cache, sessions only in Redis, primary store, no snapshots, cache durability"
+    words: "disable persistence, pure cache, turn off RDB, need AOF for a cache, sessions only in Redis, primary store, no snapshots, cache durability, run Redis with no persistence"
   ko:
     question: "Redis를 캐시로만 쓰면 영속화를 꺼도 되나요?"
     conclusion: "영속화를 끈 Redis는 빈 상태로 재시작하므로, 모든 데이터를 DB에서 다시 채울 수 있을 때만 꺼도 됩니다."
     fix: "순수한 캐시에만 `save \"\"`와 `appendonly no`를 쓰고, Redis에만 있는 데이터에는 AOF를 켜세요."
-    words: "영속화 끄기, 캐시 용도, RDB 비활성화, 캐시에도 AOF, Redis에만 저장, 메인 저장소, 스냅샷 끄기, 캐시 전용"
+    words: "영속화 끄기, 캐시 용도, RDB 비활성화, 캐시에도 AOF, Redis에만 저장, 메인 저장소, 스냅샷 끄기, 캐시 전용, 캐싱 목적이면 영속성"

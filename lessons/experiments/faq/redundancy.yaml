@@ -19,12 +19,12 @@
     question: "What happens if the load balancer itself dies?"
     conclusion: "A lone load balancer is a SPOF however many servers are behind it, but a standby on another host can take over its address within seconds."
     fix: "Add a standby with keepalived and a floating IP, or use your cloud's load balancer."
-    words: "load balancer SPOF, single nginx, redundant HAProxy, keepalived, floating IP, virtual IP, VRRP, active-standby"
+    words: "load balancer SPOF, single nginx, redundant HAProxy, keepalived, floating IP, virtual IP, VRRP, active-standby, nginx dies, single gateway, two balancers share an address"
   ko:
     question: "로드 밸런서 자체가 죽으면 어떻게 되나요?"
     conclusion: "로드 밸런서가 한 대면 뒤에 서버가 많아도 SPOF이지만, 다른 호스트에 스탠바이를 두면 몇 초 안에 같은 주소로 페일오버합니다."
     fix: "keepalived와 플로팅 IP로 스탠바이를 두거나 클라우드의 로드 밸런서를 쓰세요."
-    words: "로드 밸런서 이중화, nginx 한 대, LB 장애, keepalived, 플로팅 IP, 가상 IP, VRRP, 액티브 스탠바이"
+    words: "로드 밸런서 이중화, nginx 한 대, LB 장애, keepalived, 플로팅 IP, 가상 IP, VRRP, 액티브 스탠바이, 앞단 nginx가 죽으면, 게이트웨이가 한 대"
 
 - id: shared-host
   tour: story

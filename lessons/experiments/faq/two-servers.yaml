@@ -5,12 +5,12 @@
     question: "How do users on different chat servers get each other's messages?"
     conclusion: "A server reaches only its own WebSockets, so a message broker must pass each message to every server, or part of the room misses it."
     fix: "Connect the servers with Redis Pub/Sub, and number messages in a database so that clients can fetch what they miss."
-    words: "scale out WebSocket, second chat server, multiple instances, half the room, broadcast across servers, simple broker, what is Pub/Sub, share WebSocket sessions"
+    words: "scale out WebSocket, second chat server, multiple instances, half the room, broadcast across servers, simple broker, what is Pub/Sub, share WebSocket sessions, users connected to different servers, message reaches another server, broadcast reaches only the same pod, half the messages never arrive"
   ko:
     question: "서로 다른 채팅 서버의 사용자끼리 메시지를 어떻게 주고받나요?"
     conclusion: "서버는 자신에게 연결된 웹소켓에만 보낼 수 있으므로, 메시지 브로커가 모든 서버에 메시지를 전달해야 방 전체가 받습니다."
     fix: "서버를 Redis Pub/Sub으로 연결하고, 놓친 메시지를 조회할 수 있게 순번을 붙여 DB에 저장하세요."
-    words: "웹소켓 스케일 아웃, 채팅 서버 2대, 서버 여러 대, 일부만 수신, 서버 간 메시지 전달, 심플 브로커, Pub/Sub이란, 웹소켓 세션 공유"
+    words: "웹소켓 스케일 아웃, 채팅 서버 2대, 서버 여러 대, 일부만 수신, 서버 간 메시지 전달, 심플 브로커, Pub/Sub이란, 웹소켓 세션 공유, 다른 서버에 접속한 사용자, 두 대로 늘렸더니 채팅이 반만"
 
 - id: sticky
   tour: story
