@@ -3,6 +3,7 @@
 #include "lab/course/brief/brief.h"
 #include "lab/course/experiment/check.h"
 #include "lab/course/experiment/topics.h"
+#include "lab/course/faq/check.h"
 #include "lab/course/incident/authoring.h"
 #include "lab/course/incident/drill/drill.h"
 #include "lab/course/lesson/authoring.h"
@@ -14,4 +15,4 @@ const struct authored authored[] = {{"incident", SHELF_ON_CALL, incident_is_fold
                                     {.name = NULL}};
 
 const struct authored_extra authored_experiment = {experiment_check_lesson, experiment_check_file,
-                                                   topics_check, search_terms_check};
+                                                   topics_check, search_terms_check, faq_check};

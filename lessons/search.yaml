@@ -219,7 +219,7 @@
 
 # Security and tooling
 - untaught: >-
-    auth|authenticate|authorization|authorize|secure|security|encrypt|password|ACL|CORS|CSRF|XSS|injection|DDoS|WAF|
+    auth|authenticate|authorization|authorize|secure|security|encrypt|password|ACL|CORS|CSRF|XSS|injection|attack|공격|DDoS|WAF|
     vulnerability|secret|license|unit test|integration test|mock|Testcontainers|Helm|Terraform|operator|StatefulSet|
     ingress|probe|Git|Jenkins|Gradle|Swagger|pricing|보안|권한|비밀번호|취약점|인젝션|디도스|라이선스|단위 테스트|
     통합 테스트|테스트 코드|헬름|테라폼|프로브|요금

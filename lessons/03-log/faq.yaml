@@ -18,12 +18,12 @@
     question: "How do kill -9 and a power cut differ for data on disk?"
     conclusion: "`kill -9` ends only the process, so the OS still flushes the AOF from its page cache, whereas a power cut wipes everything that was not flushed."
     fix: "Test durability by cutting the host's power, and choose `appendfsync` for that failure."
-    words: "process crash vs host crash, SIGKILL, OS page cache, write vs fsync, durability test, killed but lost nothing, kernel buffer, only the process dies"
+    words: "process crash vs host crash, SIGKILL, OS page cache, write vs fsync, durability test, killed but lost nothing, kernel buffer, only the process dies, process killed vs power lost"
   ko:
     question: "kill -9와 정전은 데이터 유실 면에서 어떻게 다른가요?"
     conclusion: "`kill -9`는 프로세스만 종료하므로 페이지 캐시의 AOF 기록은 OS가 디스크에 쓰지만, 정전은 아직 디스크에 쓰지 않은 기록을 모두 지웁니다."
     fix: "내구성은 호스트의 전원을 차단해서 테스트하고, `appendfsync`도 그 장애를 기준으로 정하세요."
-    words: "프로세스 장애와 서버 장애, 강제 종료, OS 페이지 캐시, write와 fsync 차이, 내구성 테스트, 죽여도 유실 없음, 커널 버퍼, 프로세스만 죽으면"
+    words: "프로세스 장애와 서버 장애, 강제 종료, OS 페이지 캐시, write와 fsync 차이, 내구성 테스트, 죽여도 유실 없음, 커널 버퍼, 프로세스만 죽으면, 프로세스 종료와 정전 차이"
 
 - id: aof-rewrite
   act: process

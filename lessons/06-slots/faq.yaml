@@ -5,12 +5,12 @@
     question: "Why does a Redis Cluster not fail over when a zone goes down?"
     conclusion: "Only masters vote in a failover, so losing two of three masters leaves no majority, and the cluster stops although their replicas are healthy."
     fix: "Keep one master in each of three zones with `CLUSTER FAILOVER`, and check again after every failover."
-    words: "majority of masters, two masters die, two availability zones, replicas not promoted, master placement, cluster vote, why three masters, cluster across zones"
+    words: "majority of masters, two masters die, two availability zones, replicas not promoted, master placement, cluster vote, why three masters, cluster across zones, half of the masters die at once"
   ko:
     question: "가용 영역이 다운되면 Redis Cluster는 왜 페일오버하지 못하나요?"
     conclusion: "페일오버 투표는 마스터만 하므로, 마스터 3대 중 2대가 죽으면 과반이 안 되어 레플리카가 살아 있어도 클러스터가 멈춥니다."
     fix: "`CLUSTER FAILOVER`로 가용 영역 3곳에 마스터를 하나씩 두고, 페일오버가 일어날 때마다 다시 확인하세요."
-    words: "마스터 과반, 마스터 2대 동시 장애, AZ 2개, 레플리카 승격 안 됨, 마스터 배치, 클러스터 투표, 마스터 최소 3대, 클러스터 AZ 분산"
+    words: "마스터 과반, 마스터 2대 동시 장애, AZ 2개, 레플리카 승격 안 됨, 마스터 배치, 클러스터 투표, 마스터 최소 3대, 클러스터 AZ 분산, 마스터 여러 대가 동시에 죽으면"
 
 - id: lost-shard
   act: half-slots

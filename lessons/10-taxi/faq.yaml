@@ -37,3 +37,16 @@
     conclusion: "브라우저의 `WebSocket`은 `close`만 알리고 스스로 재접속하지 않으므로, 재접속 코드가 없으면 서버가 재시작할 때 화면이 멈춥니다."
     fix: "`close`가 오면 계속 재시도하되, 한꺼번에 몰리지 않도록 지수 백오프와 지터를 적용하세요."
     words: "자동 재연결, onclose, 화면 멈춤, 새로고침해야 갱신, 소켓 끊김, 재접속 폭주, 재연결 전략, 동시에 재접속, 새로고침해야 다시"
+
+- id: idle-timeout
+  act: restart
+  en:
+    question: "Why does an idle WebSocket drop after 60 seconds?"
+    conclusion: "nginx closes a connection on which nothing arrives for `proxy_read_timeout`, which is 60 s by default, so a quiet WebSocket is disconnected."
+    fix: "Send a ping more often than `proxy_read_timeout`, and let the client reconnect."
+    words: "proxy_read_timeout, WebSocket drops behind nginx, disconnects every minute, WebSocket idle timeout, WebSocket heartbeat"
+  ko:
+    question: "유휴 웹소켓은 왜 60초 뒤에 끊기나요?"
+    conclusion: "nginx는 `proxy_read_timeout`(기본 60초) 동안 데이터가 없는 커넥션을 닫으므로, 메시지가 없는 웹소켓은 끊깁니다."
+    fix: "`proxy_read_timeout`보다 짧은 주기로 ping을 보내고, 끊기면 클라이언트가 재연결하게 합니다."
+    words: "1분마다 끊김, 가만히 두면 웹소켓이 끊김, 웹소켓 타임아웃, 웹소켓 하트비트"

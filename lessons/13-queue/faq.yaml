@@ -19,12 +19,12 @@
     question: "What happens if a consumer crashes before it acks a message?"
     conclusion: "The broker redelivers every message that has no ack, so nothing is lost, but work that had already finished runs twice (at-least-once delivery)."
     fix: "Ack after the work (`acknowledge-mode: auto` in Spring), and make the consumer idempotent by recording each processed ID."
-    words: "worker dies, before acknowledging, redelivery, processed twice, duplicate email, at least once, idempotent consumer, duplicate messages"
+    words: "worker dies, before acknowledging, redelivery, processed twice, duplicate email, at least once, idempotent consumer, duplicate messages, RabbitMQ delivers the same job twice"
   ko:
     question: "컨슈머가 ACK 전에 죽으면 메시지는 어떻게 되나요?"
     conclusion: "브로커는 ACK가 없는 메시지를 다시 전달하므로 유실은 없지만, 이미 끝낸 작업이 두 번 실행될 수 있습니다(at-least-once)."
     fix: "작업을 마친 뒤에 ACK하고(Spring의 `acknowledge-mode: auto`), 처리한 ID를 기록해 컨슈머를 멱등하게 만드세요."
-    words: "워커 장애, 처리 도중 죽으면, 재전달, 중복 처리, 메일 두 번 발송, 최소 한 번, 멱등 컨슈머, 중복 소비"
+    words: "워커 장애, 처리 도중 죽으면, 재전달, 중복 처리, 메일 두 번 발송, 최소 한 번, 멱등 컨슈머, 중복 소비, 같은 메시지를 두 번 처리"
 
 - id: ack-mode
   act: crash

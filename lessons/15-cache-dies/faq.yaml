@@ -6,12 +6,12 @@
     question: "What is a cache stampede, and how do I prevent it?"
     conclusion: "When a popular key expires, every request runs the same query until the first result is cached, and this cache stampede overloads the database."
     fix: "Let one request per instance reload the key with `caffeine.get(key, this::load)` (single flight), and add random jitter to TTLs."
-    words: "cache stampede, thundering herd, dogpile, hot key expires, database spike at TTL expiry, single flight, TTL jitter, keys expire together, concurrent cache misses"
+    words: "cache stampede, thundering herd, dogpile, hot key expires, database spike at TTL expiry, single flight, TTL jitter, keys expire together, concurrent cache misses, many requests miss at the same moment"
   ko:
     question: "캐시 스탬피드는 무엇이고 어떻게 막나요?"
     conclusion: "인기 키가 만료되면 첫 결과가 캐시될 때까지 모든 요청이 같은 쿼리를 실행해 DB에 과부하가 걸리며, 이것이 캐시 스탬피드입니다."
     fix: "`caffeine.get(key, this::load)`로 인스턴스마다 한 요청만 키를 다시 읽게 하고(single flight), TTL에 무작위 지터를 더합니다."
-    words: "캐시 스탬피드, 캐시 쇄도, 썬더링 허드, 인기 키 만료, 만료 순간 DB 부하, 싱글 플라이트, TTL 지터, 동시 만료, 캐시 미스가 몰림"
+    words: "캐시 스탬피드, 캐시 쇄도, 썬더링 허드, 인기 키 만료, 만료 순간 DB 부하, 싱글 플라이트, TTL 지터, 동시 만료, 캐시 미스가 몰림, 만료 순간 DB에 몰림"
 
 - id: cold-cache
   act: slow-cache
@@ -47,9 +47,9 @@
     question: "Does a larger connection pool help an overloaded database?"
     conclusion: "More connections add no CPU, so each query takes longer, and during a cache stampede a larger pool makes the slowest request even slower."
     fix: "Reduce the queries instead of raising `maximum-pool-size`, for example by sharing one load with `caffeine.get(key, this::load)`."
-    words: "bigger pool, increase pool size, more connections slower, oversized pool, pool of 100, database CPU bottleneck, raising the pool made it worse, more connections faster"
+    words: "bigger pool, increase pool size, more connections slower, oversized pool, pool of 100, database CPU bottleneck, raising the pool made it worse, more connections faster, raise the pool when the DB is slow"
   ko:
     question: "DB가 과부하일 때 커넥션 풀을 늘리면 빨라지나요?"
     conclusion: "커넥션을 늘려도 CPU는 그대로여서 쿼리마다 더 오래 걸리고, 캐시 스탬피드 중에는 풀이 클수록 최대 응답 시간이 오히려 늘어납니다."
     fix: "`maximum-pool-size`를 올리는 대신 `caffeine.get(key, this::load)`로 조회 결과를 공유하는 등 쿼리 수를 줄입니다."
-    words: "풀 늘리기, 풀 크기 증가, 늘렸는데 더 느림, 풀은 클수록 좋은가, 커넥션 100개, DB CPU 병목, 너무 큰 풀, 커넥션 많으면 빠른가"
+    words: "풀 늘리기, 풀 크기 증가, 늘렸는데 더 느림, 풀은 클수록 좋은가, 커넥션 100개, DB CPU 병목, 너무 큰 풀, 커넥션 많으면 빠른가, 풀을 늘렸더니 더 느려짐"

@@ -6,12 +6,12 @@
     question: "Why does a server stay down after a traffic spike has ended?"
     conclusion: "Once requests time out in the queue, their retries keep the load above capacity, so every response comes too late, which is a retry storm."
     fix: "Reject the excess with a short queue, such as `server.tomcat.threads.max-queue-capacity: 10`, or put a circuit breaker in the caller."
-    words: "retry storm, retries make an outage worse, never recovers, retry amplification, after a spike, everything times out, goodput, retries overload the server"
+    words: "retry storm, retries make an outage worse, never recovers, retry amplification, after a spike, everything times out, goodput, retries overload the server, traffic is normal again but no recovery"
   ko:
     question: "트래픽 급증이 끝났는데도 왜 서버가 회복되지 않나요?"
     conclusion: "대기열에서 타임아웃된 요청의 재시도가 부하를 계속 용량 이상으로 유지해 모든 응답이 늦어지며, 이것이 재시도 폭풍입니다."
     fix: "`server.tomcat.threads.max-queue-capacity: 10`처럼 대기열을 짧게 제한해 초과 요청을 거절하거나, 호출하는 쪽에 서킷 브레이커를 둡니다."
-    words: "재시도 폭풍, 리트라이 스톰, 재시도가 장애를 키움, 회복 안 됨, 재시도 폭주, 스파이크 이후, 전부 타임아웃, 유효 처리량"
+    words: "재시도 폭풍, 리트라이 스톰, 재시도가 장애를 키움, 회복 안 됨, 재시도 폭주, 스파이크 이후, 전부 타임아웃, 유효 처리량, 트래픽이 줄어도 회복 안 됨"
 
 - id: backoff
   act: spike
@@ -21,12 +21,12 @@
     question: "Are exponential backoff and jitter enough to make retries safe?"
     conclusion: "Backoff with jitter spreads the attempts over time but does not reduce their number, so an overloaded server stays overloaded."
     fix: "Combine backoff and jitter with load shedding (`server.tomcat.threads.max-queue-capacity`) or a circuit breaker."
-    words: "exponential backoff, jitter, retry interval, retry delay, random wait, spread retries, wait between attempts, backoff alone"
+    words: "exponential backoff, jitter, retry interval, retry delay, random wait, spread retries, wait between attempts, backoff alone, how long to wait before a retry"
   ko:
     question: "지수 백오프와 지터만 넣으면 재시도가 안전한가요?"
     conclusion: "백오프와 지터는 시도를 시간상 분산할 뿐 횟수를 줄이지는 않으므로, 과부하에 빠진 서버는 회복되지 않습니다."
     fix: "백오프와 지터에 부하 차단(`server.tomcat.threads.max-queue-capacity`)이나 서킷 브레이커를 함께 사용합니다."
-    words: "지수 백오프, 지터, 재시도 간격, 재시도 딜레이, 무작위 대기, 재시도 분산, 간격 늘리기, 백오프만"
+    words: "지수 백오프, 지터, 재시도 간격, 재시도 딜레이, 무작위 대기, 재시도 분산, 간격 늘리기, 백오프만, 재시도 사이 대기"
 
 - id: circuit-breaker
   act: spike
@@ -64,12 +64,12 @@
     question: "Which errors are worth retrying?"
     conclusion: "Retries help only against transient errors such as a dropped connection, because a request that hits a bug fails on every attempt and only adds load."
     fix: "Retry only transient errors of idempotent requests, and list the other errors in Resilience4j's `ignoreExceptions`."
-    words: "transient error, retryable exception, retry on 500, retry every error, permanent failure, retry fails again, when not to retry, deterministic bug"
+    words: "transient error, retryable exception, retry on 500, retry every error, permanent failure, retry fails again, when not to retry, deterministic bug, retry on 4xx or 5xx"
   ko:
     question: "어떤 에러를 재시도해야 하나요?"
     conclusion: "버그로 실패하는 요청은 매번 실패하며 부하만 늘리므로, 재시도는 연결 끊김 같은 일시적 에러에만 효과가 있습니다."
     fix: "멱등한 요청의 일시적 에러만 재시도하고, 나머지는 Resilience4j의 `ignoreExceptions`로 제외합니다."
-    words: "일시적 오류, 재시도 대상 예외, 500 에러 재시도, 무조건 재시도, 영구적 실패, 재시도해도 실패, 재시도하면 안 되는 경우, 버그"
+    words: "일시적 오류, 재시도 대상 예외, 500 에러 재시도, 무조건 재시도, 영구적 실패, 재시도해도 실패, 재시도하면 안 되는 경우, 버그, 재시도할 에러 구분"
 
 - id: restart
   act: recovery

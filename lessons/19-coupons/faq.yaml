@@ -20,12 +20,12 @@
     question: "Why does synchronized fail on a @Transactional method?"
     conclusion: "`synchronized` unlocks when the method returns, before the `@Transactional` proxy commits, so the next thread still reads the old value."
     fix: "Hold the lock until after the commit, or replace it with one conditional `UPDATE` (`SET stock = stock - 1 ... AND stock > 0`)."
-    words: "synchronized, Transactional proxy, unlock before commit, lock inside transaction, still a race, lock does not work, Spring AOP, lock and commit order"
+    words: "synchronized, Transactional proxy, unlock before commit, lock inside transaction, still a race, lock does not work, Spring AOP, lock and commit order, synchronized but the stock is still wrong"
   ko:
     question: "@Transactional 메서드에 synchronized를 붙여도 왜 안 되나요?"
     conclusion: "`synchronized`는 메서드가 끝날 때 풀리고 `@Transactional` 프록시는 그 뒤에 커밋하므로, 다음 스레드가 이전 값을 읽습니다."
     fix: "커밋이 끝날 때까지 락을 유지하거나, 조건부 `UPDATE`(`SET stock = stock - 1 ... AND stock > 0`) 하나로 바꿉니다."
-    words: "synchronized, 트랜잭션 프록시, 커밋 전 락 해제, 트랜잭션 안의 락, 여전히 동시성 문제, 락을 걸었는데, 싱크로나이즈드, 락과 커밋 순서"
+    words: "synchronized, 트랜잭션 프록시, 커밋 전 락 해제, 트랜잭션 안의 락, 여전히 동시성 문제, 락을 걸었는데, 싱크로나이즈드, 락과 커밋 순서, synchronized 붙여도 안 맞음"
 
 - id: optimistic-pessimistic
   act: stock

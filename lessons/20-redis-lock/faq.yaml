@@ -4,12 +4,12 @@
     question: "Is a Redis lock safe when the master fails over?"
     conclusion: "Redis replicates asynchronously, so a promoted replica may lack the lock and grant it again while the first holder is still working."
     fix: "Protect the write itself with a unique key, a conditional `UPDATE` or `@Version`, and use the Redis lock only to reduce contention."
-    words: "lock lost in failover, two lock holders, job ran twice, Sentinel lock, lock not replicated, distributed lock safety, master dies with lock, double payout"
+    words: "lock lost in failover, two lock holders, job ran twice, Sentinel lock, lock not replicated, distributed lock safety, master dies with lock, double payout, lock after a replica is promoted"
   ko:
     question: "Redis 마스터가 페일오버돼도 분산 락은 안전한가요?"
     conclusion: "Redis 복제는 비동기여서 승격된 레플리카에 락이 없을 수 있고, 그러면 첫 서버가 작업 중인데도 다른 서버가 같은 락을 얻습니다."
     fix: "쓰기 자체는 유니크 키, 조건부 `UPDATE`, `@Version`으로 보호하고, Redis 락은 경합을 줄이는 데만 씁니다."
-    words: "페일오버 락 유실, 락 중복 획득, 배치 두 번 실행, 센티널 락, 락 복제 안 됨, 분산 락 안전성, 마스터 장애 락, 중복 정산"
+    words: "페일오버 락 유실, 락 중복 획득, 배치 두 번 실행, 센티널 락, 락 복제 안 됨, 분산 락 안전성, 마스터 장애 락, 중복 정산, 락 잡고 마스터가 죽으면"
 
 - id: lease-expires
   act: expired
@@ -18,12 +18,12 @@
     question: "What happens if a Redis lock expires before the work is done?"
     conclusion: "An expired lock does not stop its holder, so another server takes the lock, and the first server's late write erases the updates made in between."
     fix: "Make a late write harmless with a conditional `UPDATE`, `@Version` or a fencing token that the storage checks."
-    words: "lock expires, lock TTL, GC pause, work outlasts the lease, fencing token, late write, oversold despite Redis lock, lock timeout mid-task, two processes hold the same Redis lock"
+    words: "lock expires, lock TTL, GC pause, work outlasts the lease, fencing token, late write, oversold despite Redis lock, lock timeout mid-task, two processes hold the same Redis lock, job takes longer than the lock"
   ko:
     question: "작업이 끝나기 전에 Redis 락이 만료되면 어떻게 되나요?"
     conclusion: "락이 만료돼도 작업은 멈추지 않으므로, 다른 서버가 락을 얻어 갱신한 내용을 첫 서버의 뒤늦은 쓰기가 덮어씁니다."
     fix: "조건부 `UPDATE`, `@Version`, 저장소가 검사하는 펜싱 토큰으로 뒤늦은 쓰기가 데이터를 깨뜨리지 못하게 합니다."
-    words: "락 만료, 락 TTL, GC 멈춤, 작업이 락보다 오래, 펜싱 토큰, 뒤늦은 쓰기, 분산 락 걸었는데 초과 발급, 도중에 락 풀림, 둘이 동시에 락 획득"
+    words: "락 만료, 락 TTL, GC 멈춤, 작업이 락보다 오래, 펜싱 토큰, 뒤늦은 쓰기, 분산 락 걸었는데 초과 발급, 도중에 락 풀림, 둘이 동시에 락 획득, 작업 중에 락이 풀림"
 
 - id: watchdog
   act: expired
@@ -32,12 +32,12 @@
     question: "Does a longer lease or Redisson's watchdog make a lock safe?"
     conclusion: "The watchdog renews a 30 s lease every 10 s, which covers a slow thread, but it freezes with its process, and no lease outlasts every freeze."
     fix: "Call `tryLock` with a wait limit and no lease time, and still protect the write with a conditional `UPDATE` or `@Version`."
-    words: "watchdog, Redisson, leaseTime, lock renewal, extend the lock, how long a lease, longer lock TTL, tryLock"
+    words: "watchdog, Redisson, leaseTime, lock renewal, extend the lock, how long a lease, longer lock TTL, tryLock, how long a TTL for a distributed lock"
   ko:
     question: "락 유지 시간을 늘리거나 Redisson 워치독을 쓰면 안전한가요?"
     conclusion: "워치독은 30초짜리 락을 10초마다 연장해 느린 스레드는 보호하지만 프로세스가 멈추면 함께 멈추고, 유지 시간을 늘려도 더 긴 멈춤에는 락을 잃습니다."
     fix: "`tryLock`에 대기 시간만 지정해 워치독을 쓰되, 쓰기는 조건부 `UPDATE`나 `@Version`으로 따로 보호합니다."
-    words: "워치독, 레디슨, leaseTime, 락 자동 연장, 락 갱신, 리스 타임 얼마, 락 TTL 길게, tryLock"
+    words: "워치독, 레디슨, leaseTime, 락 자동 연장, 락 갱신, 리스 타임 얼마, 락 TTL 길게, tryLock, 락 만료 시간을 길게"
 
 - id: redis-or-database
   act: expired

@@ -18,12 +18,12 @@
     question: "Does a unique key stop duplicate requests that overlap?"
     conclusion: "An `INSERT` under a unique key checks and claims the request ID in one step, so a concurrent duplicate waits for the first commit and then fails."
     fix: "Add `UNIQUE (request_id)`, and make sure that the `INSERT` reaches MySQL before any external call."
-    words: "unique constraint, unique index, duplicate request, double click, submitted twice, Duplicate entry, duplicate order, same request twice, deduplicate"
+    words: "unique constraint, unique index, duplicate request, double click, submitted twice, Duplicate entry, duplicate order, same request twice, deduplicate, button pressed twice"
   ko:
     question: "동시에 들어온 중복 요청을 유니크 키로 막을 수 있나요?"
     conclusion: "유니크 키가 있으면 `INSERT`가 요청 ID의 확인과 선점을 한 번에 하므로, 동시에 온 중복 요청은 첫 요청의 커밋을 기다렸다가 실패합니다."
     fix: "`UNIQUE (request_id)`를 걸고, 외부 호출보다 `INSERT`가 먼저 MySQL에서 실행되게 합니다."
-    words: "유니크 제약, 유니크 인덱스, 중복 요청, 따닥, 더블 클릭, 버튼 연타, 중복 주문, 같은 요청 두 번, 중복 저장"
+    words: "유니크 제약, 유니크 인덱스, 중복 요청, 따닥, 더블 클릭, 버튼 연타, 중복 주문, 같은 요청 두 번, 중복 저장, 동시에 들어온 중복 요청"
 
 - id: timeout-continues
   act: slow-call

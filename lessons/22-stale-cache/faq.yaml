@@ -47,12 +47,12 @@
     question: "Does a shorter TTL solve stale cache data?"
     conclusion: "The TTL only limits how long a wrong value lasts, and a very short one also expires correct values, which sends more reads to the database."
     fix: "Set `spring.cache.redis.time-to-live` to the staleness that you can accept, and remove the cause by evicting after the commit and refilling from the primary."
-    words: "short TTL, choose cache TTL, how long to cache, time-to-live, expiry time, TTL trade-off, TTL only, acceptable staleness"
+    words: "short TTL, choose cache TTL, how long to cache, time-to-live, expiry time, TTL trade-off, TTL only, acceptable staleness, TTL instead of invalidation"
   ko:
     question: "캐시 TTL을 짧게 잡으면 오래된 값 문제가 해결되나요?"
     conclusion: "TTL은 잘못된 값이 남는 시간을 제한할 뿐이고, 너무 짧으면 올바른 값도 금방 만료되어 DB 조회가 늘어납니다."
     fix: "`spring.cache.redis.time-to-live`는 오래된 값을 허용할 수 있는 시간으로 정하고, 커밋 후 삭제와 프라이머리 조회로 원인을 없앱니다."
-    words: "짧은 TTL, 캐시 TTL 기준, TTL 얼마, 캐시 유효 기간, 캐시 만료 시간, TTL 장단점, TTL만으로, TTL 줄이기"
+    words: "짧은 TTL, 캐시 TTL 기준, TTL 얼마, 캐시 유효 기간, 캐시 만료 시간, TTL 장단점, TTL만으로, TTL 줄이기, 캐시 TTL은 얼마로"
 
 - id: evict-order
   act: refilled

@@ -5,12 +5,12 @@
     question: "Why is an event lost although its order was committed?"
     conclusion: "`send()` only buffers the event in the producer's memory, so a crash after the commit erases it, despite `acks=all` and unlimited retries."
     fix: "Save the event in an outbox table in the order's transaction, and let a relay delete it only after Kafka's ack."
-    words: "event lost after commit, saved but not published, Kafka down, producer buffer, AFTER_COMMIT, TransactionalEventListener, missing event, publish fails, app crashes before send"
+    words: "event lost after commit, saved but not published, Kafka down, producer buffer, AFTER_COMMIT, TransactionalEventListener, missing event, publish fails, app crashes before send, order saved but the message never sent"
   ko:
     question: "주문은 커밋됐는데 왜 이벤트가 유실되나요?"
     conclusion: "`send()`는 이벤트를 프로듀서의 메모리에 넣을 뿐이므로, `acks=all`과 무제한 재시도를 설정해도 커밋 뒤에 앱이 죽으면 사라집니다."
     fix: "주문과 같은 트랜잭션에서 이벤트를 아웃박스 테이블에 저장하고, 릴레이가 Kafka의 ack를 받은 뒤에만 지우게 합니다."
-    words: "커밋 후 이벤트 유실, 저장됐는데 발행 안 됨, 카프카 장애, 프로듀서 버퍼, AFTER_COMMIT, TransactionalEventListener, 이벤트 누락, 발행 실패"
+    words: "커밋 후 이벤트 유실, 저장됐는데 발행 안 됨, 카프카 장애, 프로듀서 버퍼, AFTER_COMMIT, TransactionalEventListener, 이벤트 누락, 발행 실패, 저장은 됐는데 이벤트 누락"
 
 - id: outbox
   act: buffer
@@ -19,12 +19,12 @@
     question: "What is the transactional outbox, and what does it guarantee?"
     conclusion: "An outbox commits the event in the same transaction as the data and publishes it afterwards, so no event is lost, but events arrive later and sometimes twice."
     fix: "Call `outbox.save(event)` in the transaction, publish from one `@Scheduled` relay, and let consumers reject event IDs that they have already stored."
-    words: "outbox pattern, transactional outbox, outbox table, relay, polling publisher, reliable event publishing, outbox duplicates, save and publish atomically"
+    words: "outbox pattern, transactional outbox, outbox table, relay, polling publisher, reliable event publishing, outbox duplicates, save and publish atomically, DB write and message in one transaction"
   ko:
     question: "트랜잭셔널 아웃박스는 무엇이고 무엇을 보장하나요?"
     conclusion: "아웃박스는 이벤트를 데이터와 같은 트랜잭션으로 커밋한 뒤에 발행하므로, 유실은 없지만 조금 늦게 도착하고 중복될 수 있습니다."
     fix: "트랜잭션 안에서 `outbox.save(event)`를 호출하고 `@Scheduled` 릴레이 하나로 발행하며, 컨슈머는 이벤트 ID로 중복을 거릅니다."
-    words: "아웃박스 패턴, 트랜잭셔널 아웃박스, outbox 테이블, 릴레이, 폴링 발행, 이벤트 발행 보장, 아웃박스 중복, 저장과 발행 원자성"
+    words: "아웃박스 패턴, 트랜잭셔널 아웃박스, outbox 테이블, 릴레이, 폴링 발행, 이벤트 발행 보장, 아웃박스 중복, 저장과 발행 원자성, DB 저장과 메시지 발송을 묶기"
 
 - id: rollback
   act: declined

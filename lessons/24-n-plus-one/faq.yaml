@@ -4,12 +4,12 @@
     question: "Why does one query without an index slow down every API?"
     conclusion: "Without an index, each query scans the whole table, so the scans saturate MySQL's CPU and hold every pooled connection while fast requests queue behind them."
     fix: "Run `EXPLAIN` on each new query, and add an index where it shows `type: ALL`, because a larger pool adds no CPU."
-    words: "missing index, full table scan, slow query, database CPU 100%, EXPLAIN, unindexed column, slow after release, why add an index"
+    words: "missing index, full table scan, slow query, database CPU 100%, EXPLAIN, unindexed column, slow after release, why add an index, one slow query slows everything"
   ko:
     question: "인덱스 없는 쿼리 하나가 왜 모든 API를 느리게 하나요?"
     conclusion: "인덱스가 없으면 쿼리마다 테이블 전체를 읽으므로, 풀 스캔이 MySQL의 CPU와 풀의 커넥션을 모두 차지해 빠른 요청까지 기다립니다."
     fix: "풀을 키워도 CPU는 늘지 않으므로, 새 쿼리마다 `EXPLAIN`을 실행해 `type: ALL`이면 인덱스를 추가합니다."
-    words: "인덱스 누락, 풀 스캔, 풀 테이블 스캔, 슬로우 쿼리, DB CPU 100%, 실행 계획, 인덱스 안 걸면, 배포 후 전체 느려짐"
+    words: "인덱스 누락, 풀 스캔, 풀 테이블 스캔, 슬로우 쿼리, DB CPU 100%, 실행 계획, 인덱스 안 걸면, 배포 후 전체 느려짐, 쿼리 하나 때문에 전체가 느림"
 
 - id: n-plus-one
   act: lazy
@@ -59,9 +59,9 @@
     question: "Do indexed lookups get slower as a table grows?"
     conclusion: "A thousand times as many rows add only one or two levels to a B-tree index, so lookups take about as long while the data fits in memory."
     fix: "Look up rows through an index, and check that the data still fits in the buffer pool."
-    words: "million rows, large table, table size, B-tree, primary key lookup, data growth, why indexes are fast, index depth"
+    words: "million rows, large table, table size, B-tree, primary key lookup, data growth, why indexes are fast, index depth, ten times more rows"
   ko:
     question: "테이블이 커지면 인덱스 조회도 느려지나요?"
     conclusion: "행이 천 배로 늘어도 B-tree 인덱스는 한두 단계만 깊어지므로, 데이터가 메모리에 들어가는 한 조회 시간은 거의 같습니다."
     fix: "인덱스로 행을 찾게 하고, 데이터가 버퍼 풀에 들어가는지 확인합니다."
-    words: "백만 건, 대용량 테이블, 테이블 크기, B-tree, PK 조회, 데이터가 많아지면, 인덱스가 빠른 이유, 인덱스 깊이"
+    words: "백만 건, 대용량 테이블, 테이블 크기, B-tree, PK 조회, 데이터가 많아지면, 인덱스가 빠른 이유, 인덱스 깊이, 데이터가 많아지면 조회 속도"

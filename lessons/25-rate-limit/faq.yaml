@@ -21,12 +21,12 @@
     question: "Which rate limiting algorithm should I choose?"
     conclusion: "They differ in when the budget returns: a fixed window returns it at once, a token bucket refills it steadily, and a sliding window frees it as requests age."
     fix: "Start with a fixed window, use a token bucket (`limit_req` with `burst` and `nodelay`) if peaks hurt, and keep the exact sliding window log for logins."
-    words: "rate limit algorithms, compare limiters, sliding window log, sliding window counter, token bucket or sliding window, fixed or sliding, best throttling algorithm, exact limit"
+    words: "rate limit algorithms, compare limiters, sliding window log, sliding window counter, token bucket or sliding window, fixed or sliding, best throttling algorithm, exact limit, allow bursts but cap the average"
   ko:
     question: "처리율 제한 알고리즘은 무엇을 골라야 하나요?"
     conclusion: "고정 윈도우는 한도를 한꺼번에, 토큰 버킷은 일정한 속도로, 슬라이딩 윈도우는 지난 요청이 구간을 벗어나는 만큼 돌려준다는 점이 다릅니다."
     fix: "고정 윈도우로 시작하되 순간 부하가 문제면 토큰 버킷(`limit_req`의 `burst`와 `nodelay`)을, 로그인처럼 정확해야 하면 슬라이딩 윈도우 로그를 씁니다."
-    words: "처리율 제한 알고리즘, 레이트 리밋 비교, 슬라이딩 윈도우 로그, 슬라이딩 윈도우 카운터, 이동 윈도, 고정과 슬라이딩 차이, 알고리즘 선택, 정확한 제한"
+    words: "처리율 제한 알고리즘, 레이트 리밋 비교, 슬라이딩 윈도우 로그, 슬라이딩 윈도우 카운터, 이동 윈도, 고정과 슬라이딩 차이, 알고리즘 선택, 정확한 제한, 처리율 제한 알고리즘 비교"
 
 - id: buckets
   act: window
@@ -50,12 +50,12 @@
     question: "Should the rate limiter be in the client or on the server?"
     conclusion: "A script can bypass a limit in your app, so a client limit saves round trips but cannot replace the server's."
     fix: "Enforce the limit on the server or in nginx with `limit_req`, and add a client limit (`limitForPeriod`) only as a second one."
-    words: "client-side rate limit, server-side limit, where to put the limiter, limit at the gateway, bypass the limit, frontend throttling, limiter placement, limit in the app, throttle in the mobile app"
+    words: "client-side rate limit, server-side limit, where to put the limiter, limit at the gateway, bypass the limit, frontend throttling, limiter placement, limit in the app, throttle in the mobile app, where the rate limiter goes"
   ko:
     question: "처리율 제한은 클라이언트와 서버 중 어디에 두어야 하나요?"
     conclusion: "스크립트는 앱에 둔 제한을 우회할 수 있으므로, 클라이언트의 제한은 왕복을 줄여 줄 뿐 서버의 제한을 대신하지 못합니다."
     fix: "제한은 서버나 nginx의 `limit_req`로 강제하고, 클라이언트의 제한(`limitForPeriod`)은 보조로만 둡니다."
-    words: "클라이언트 측 제한, 서버 측 제한, 제한 장치 위치, 게이트웨이에서 제한, 제한 우회, 프론트에서 제한, 리미터 어디에, 앱에서 제한, 프론트에서 요청 제한"
+    words: "클라이언트 측 제한, 서버 측 제한, 제한 장치 위치, 게이트웨이에서 제한, 제한 우회, 프론트에서 제한, 리미터 어디에, 앱에서 제한, 프론트에서 요청 제한, 처리율 제한은 어디에"
 
 - id: false-429
   act: page

@@ -35,12 +35,12 @@
     question: "How do I keep a chat room's messages in order?"
     conclusion: "Messages that a client fetches late arrive after newer ones, so it must sort by a sequence number per room, which also reveals gaps."
     fix: "Number each message with `UPDATE rooms SET seq = seq + 1` in its transaction, because `AUTO_INCREMENT` has holes."
-    words: "chat message order, sequence number per room, chat out of order, sort messages, ordering in a room, consecutive numbers, arrival order, jumbled chat"
+    words: "chat message order, sequence number per room, chat out of order, sort messages, ordering in a room, consecutive numbers, arrival order, jumbled chat, messages arrive in a different order"
   ko:
     question: "채팅방의 메시지 순서는 어떻게 보장하나요?"
     conclusion: "뒤늦게 조회한 메시지는 새 메시지보다 나중에 도착하므로 방별 순번으로 정렬해야 하며, 이 순번으로 누락도 알 수 있습니다."
     fix: "`AUTO_INCREMENT`에는 빈 번호가 생기므로, 메시지를 저장하는 트랜잭션에서 `UPDATE rooms SET seq = seq + 1`로 순번을 매깁니다."
-    words: "채팅 순서 보장, 방별 시퀀스, 채팅 순서 뒤바뀜, 메시지 정렬, 방 안의 순서, 연속 순번, 도착 순서, 대화 순서 꼬임"
+    words: "채팅 순서 보장, 방별 시퀀스, 채팅 순서 뒤바뀜, 메시지 정렬, 방 안의 순서, 연속 순번, 도착 순서, 대화 순서 꼬임, 메시지 순서 보장"
 
 - id: other-server
   act: other-server

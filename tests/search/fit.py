@@ -1,6 +1,6 @@
 """Fits the weights of lab/app/search/faq_signals.def to labelled questions. It needs NumPy.
 
-    python3 tests/search/fit.py build/release/tests/test_relevance tests/search/entries.tsv
+    python3 tests/search/fit.py build/release/tests/test_relevance tests/search/relevance.tsv
 
 The choice is a softmax regression over the entries, and the acceptance is a logistic regression on
 the chosen entry. Never pass held-out.tsv, because its score would then say nothing.
@@ -20,7 +20,7 @@ WEIGHTS = Path(__file__).resolve().parents[2] / "lab/app/search/faq_signals.def"
 ROW = re.compile(r"^SIGNAL\((\w+),.*$", re.MULTILINE)
 PENALTY = 0.5
 STEPS = 15
-FALSE_ACCEPTANCE = 0.025
+FALSE_ACCEPTANCE = 0.04  # Before search.yaml's missing terms reject some more.
 
 
 @dataclass
@@ -28,6 +28,10 @@ class Question:
     is_covered: bool
     signals: Any  # A row for each entry.
     answers: Any  # Whether each of those entries answers the question.
+
+
+def is_labelled(entry: str, labels: str) -> bool:
+    return any(label in (entry, entry.split("/")[0]) for label in labels.split(","))
 
 
 def measure(program: str, paths: list[str]) -> list[Question]:
@@ -41,7 +45,7 @@ def measure(program: str, paths: list[str]) -> list[Question]:
         entries = [line.split() for line in block.splitlines()]
         if entries:
             signals = np.array([entry[1:] for entry in entries], float)
-            answers = np.array([entry[0] in labels.split(",") for entry in entries])
+            answers = np.array([is_labelled(entry[0], labels) for entry in entries])
             questions.append(Question(not labels.startswith("-"), signals, answers))
     return questions
 

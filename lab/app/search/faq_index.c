@@ -96,7 +96,6 @@ void faq_index_build(struct faq_index *index, const struct faq *faq)
         const struct bm25_posting *posting = &index->meanings.postings[i];
         const double weight = faq_index_weigh_posting(index, posting);
         index->norms[posting->document] = hypot(index->norms[posting->document], weight);
-        index->peaks[posting->document] = fmax(index->peaks[posting->document], weight);
     }
 }
 
@@ -127,11 +126,8 @@ static void faq_index_compare_phrase(struct faq_comparison *comparison,
         return;
 
     overlap->in_wording |= shared;
-    if ((uint32_t)__builtin_popcountll(shared) == phrase->count) {
+    if ((uint32_t)__builtin_popcountll(shared) == phrase->count)
         overlap->in_whole_phrase |= shared;
-        comparison->in_any_whole_phrase |= shared;
-        overlap->rarest_phrase = fmax(overlap->rarest_phrase, shared_idf);
-    }
     if (!phrase->is_question)
         return;
 
@@ -159,7 +155,6 @@ static void faq_index_compare_vectors(struct faq_comparison *comparison,
             struct faq_overlap *overlap = &comparison->overlaps[entry];
             overlap->in_any_text |= UINT64_C(1) << i;
             overlap->cosine += weight * comparison->idfs[i] / (norm * index->norms[entry]);
-            overlap->core_share = fmax(overlap->core_share, weight / index->peaks[entry]);
         }
     }
 }

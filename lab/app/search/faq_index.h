@@ -11,8 +11,8 @@ struct faq_index {
     struct thesaurus thesaurus;
     struct bm25_index tokens, meanings, pairs; /* Of all texts. A document is an entry. */
     struct faq_phrase *phrases;                /* The questions, and the items of `words`. */
-    /* The length of each entry's TF-IDF vector of meanings, and its largest component. */
-    double norms[BM25_DOCUMENTS], peaks[BM25_DOCUMENTS];
+    /* The length of each entry's TF-IDF vector of meanings. */
+    double norms[BM25_DOCUMENTS];
     uint32_t phrase_count, phrase_capacity;
     uint32_t entry_count; /* Entries beyond BM25_DOCUMENTS are left out. */
 };
@@ -20,19 +20,16 @@ struct faq_index {
 struct faq_overlap {
     double token_score, meaning_score, pair_score; /* These are BM25 scores. */
     double cosine;
-    double core_share; /* The weight of the best shared meaning, relative to the entry's peak. */
     /* These have a bit for each of the question's meanings. */
     uint64_t in_question, in_wording, in_any_text;
     uint64_t in_whole_phrase; /* The question has the rest of that phrase too. */
     double question_share;    /* The part of the entry's question that was asked. */
-    double rarest_phrase;     /* The IDF of the rarest phrase that was asked in full. */
 };
 
 struct faq_comparison {
     struct meanings meanings;
     double idfs[MEANINGS_MAX];
     struct faq_overlap overlaps[BM25_DOCUMENTS];
-    uint64_t in_any_whole_phrase;
     double max_token_score, max_meaning_score;
 };
 

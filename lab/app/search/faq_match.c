@@ -27,7 +27,6 @@ static const double faq_weights[FAQ_SIGNALS][FAQ_DECISIONS] = {
 struct faq_candidate {
     struct relevance target;
     uint64_t lessons; /* One bit for each lesson on the entry's subject. */
-    bool is_first;
     double signals[FAQ_SIGNALS];
 };
 
@@ -112,10 +111,9 @@ static struct faq_matcher *faq_match_prepare(struct model *model)
     faq_index_build(&matcher->index, faq);
     for (uint32_t i = 0; i < matcher->index.entry_count; i++) {
         const struct faq_entry *entry = &faq->entries[i];
-        matcher->candidates[i] = (struct faq_candidate){
-            .target = faq_match_locate(model, entry),
-            .lessons = faq_match_find_lessons(model, entry),
-            .is_first = entry == faq_find_default(faq, faq_get_owner(entry), NULL)};
+        matcher->candidates[i] =
+            (struct faq_candidate){.target = faq_match_locate(model, entry),
+                                   .lessons = faq_match_find_lessons(model, entry)};
     }
     matcher->is_built = true;
     return matcher;
@@ -161,13 +159,7 @@ static void faq_match_measure_overlap(double *signals, const struct faq_comparis
         faq_match_measure_share(comparison, query, own->in_whole_phrase);
 
     signals[FAQ_SIGNAL_QUESTION_SHARE] = own->question_share;
-    signals[FAQ_SIGNAL_RAREST_PHRASE] = log1p(own->rarest_phrase);
     signals[FAQ_SIGNAL_SHARED_COUNT] = log1p(__builtin_popcountll(own->in_wording));
-    signals[FAQ_SIGNAL_CORE_SHARE] = own->core_share;
-
-    for (unsigned i = 0; i < comparison->meanings.count; i++)
-        if ((comparison->in_any_whole_phrase & ~own->in_any_text) >> i & 1)
-            signals[FAQ_SIGNAL_RIVAL] = fmax(signals[FAQ_SIGNAL_RIVAL], comparison->idfs[i]);
 }
 
 static void faq_match_measure_foreign_words(struct faq_matcher *matcher,
@@ -208,7 +200,6 @@ static void faq_match_measure_subject(struct faq_candidate *candidate,
                                       const struct faq_query *query)
 {
     const struct ranking *ranking = query->ranking;
-    const struct relevance *subject = &query->subject;
     struct relevance *target = &candidate->target;
     double *signals = candidate->signals;
 
@@ -223,18 +214,6 @@ static void faq_match_measure_subject(struct faq_candidate *candidate,
         rank = fmax(rank, ranking->experiments[target->experiment].score);
     signals[FAQ_SIGNAL_RANK] = log1p(rank);
     signals[FAQ_SIGNAL_RANK_RELATIVE] = rank / fmax(1, ranking->best);
-
-    bool has_lesson =
-        subject->lesson != RELEVANCE_ABSENT && candidate->lessons >> subject->lesson & 1;
-    bool has_table = subject->experiment != RELEVANCE_ABSENT &&
-                     subject->experiment == target->experiment &&
-                     subject->question == target->question;
-    if (has_lesson)
-        target->lesson = subject->lesson;
-    signals[FAQ_SIGNAL_CUED_LESSON] = query->cue_words && (has_lesson || has_table);
-    signals[FAQ_SIGNAL_CUED_TABLE] = query->cue_words && has_table;
-    signals[FAQ_SIGNAL_EXPERIMENT] = !target->entry->lesson[0];
-    signals[FAQ_SIGNAL_FIRST] = candidate->is_first;
 }
 
 static void faq_match_measure(struct faq_matcher *matcher, const struct faq_query *query)

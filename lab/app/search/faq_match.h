@@ -19,7 +19,7 @@ struct faq_query {
     struct relevance subject; /* The lesson or table that the cues and the ranking point to. */
     double subject_odds;      /* The log-odds that the question is about that subject. */
     /* These have a bit for each word of the text. */
-    uint64_t cue_words, untaught_words, proper_nouns, predicates;
+    uint64_t untaught_words, proper_nouns, predicates;
 };
 
 /* Each entry's own question gets that entry. Without a fitting entry, the level is RELEVANCE_NONE.

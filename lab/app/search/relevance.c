@@ -302,7 +302,6 @@ static void relevance_judge_subject(struct faq_query *query, struct model *model
     result.is_technical = query->untaught_words || is_ranked || cue_words;
     query->subject = result;
     query->subject_odds = odds;
-    query->cue_words = cue_words;
 }
 
 static bool relevance_has_entries(struct model *model, const struct relevance *subject)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
+#include "lab/base/files/file_system.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/faq/faq.h"
@@ -18,7 +19,7 @@ struct faq_checker {
     enum language language;
     experiment_report *report;
     void *user;
-    const struct lesson *lesson;   /* It is NULL for an experiment's file. */
+    struct lesson *lesson;         /* It is NULL for an experiment's file. */
     struct experiment *experiment; /* It is NULL for a lesson's file. */
     const struct faq_entry *entry;
     const struct tradeoffs *table; /* The entry's table, or NULL. */
@@ -157,31 +158,19 @@ static void faq_check_file(struct faq_checker *checker)
     faq_release(&faq);
 }
 
-uint32_t faq_check_lesson(const char *folder, enum language language, experiment_report *report,
-                          void *user)
-{
-    char ignored[FAQ_REPORT_BYTES];
-    struct lesson *lesson = lesson_open(folder, language, &TEXT(ignored));
-    if (!lesson)
-        return 0;
-
-    struct faq_checker checker = {
-        .language = language, .report = report, .user = user, .lesson = lesson};
-    faq_check_file(&checker);
-    lesson_close(lesson);
-    return checker.error_count;
-}
-
-uint32_t faq_check_experiment(const char *path, enum language language, experiment_report *report,
-                              void *user)
+uint32_t faq_check(const char *content, enum language language, experiment_report *report,
+                   void *user)
 {
     char ignored[FAQ_REPORT_BYTES];
     struct faq_checker checker = {.language = language, .report = report, .user = user};
-    checker.experiment = experiment_open_listed(path, language, &TEXT(ignored));
-    if (!checker.experiment)
-        return 0;
+    if (file_type_of(content) == FILE_TYPE_FOLDER)
+        checker.lesson = lesson_open(content, language, &TEXT(ignored));
+    else if (file_type_of(content) == FILE_TYPE_REGULAR)
+        checker.experiment = experiment_open_listed(content, language, &TEXT(ignored));
 
-    faq_check_file(&checker);
+    if (checker.lesson || checker.experiment)
+        faq_check_file(&checker);
+    lesson_close(checker.lesson);
     experiment_free(checker.experiment);
     return checker.error_count;
 }

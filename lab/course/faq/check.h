@@ -4,11 +4,10 @@
 
 #include "lab/course/experiment/check.h"
 
-/* These report each error as "FILE:LINE:COLUMN: ...", and return the number of errors. They skip a
- * lesson or an experiment that cannot be read, because its own check reports that. */
-uint32_t faq_check_lesson(const char *folder, enum language language, experiment_report *report,
-                          void *user);
-uint32_t faq_check_experiment(const char *path, enum language language, experiment_report *report,
-                              void *user);
+/* Checks the entries of a lesson's folder or an experiment's file. Reports each error as
+ * "FILE:LINE:COLUMN: ...", and returns their number. It skips other content, and content that
+ * cannot be read, because its own check reports that. */
+uint32_t faq_check(const char *content, enum language language, experiment_report *report,
+                   void *user);
 
 #endif

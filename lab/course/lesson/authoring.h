@@ -28,6 +28,8 @@ struct authored_extra {
                              void (*report)(void *user, const char *line), void *user);
     uint32_t (*check_search_terms)(const char *content, enum language language,
                                    void (*report)(void *user, const char *line), void *user);
+    uint32_t (*check_faq)(const char *content, enum language language,
+                          void (*report)(void *user, const char *line), void *user);
 };
 extern const struct authored_extra authored_experiment;
 

@@ -49,10 +49,12 @@ static bool is_folder(const char *path)
 
 static uint32_t count_search_mistakes(const struct tally *tally, const char *content)
 {
-    return authored_experiment.check_search_terms(content, tally->language, report_line, NULL);
+    return authored_experiment.check_search_terms(content, tally->language, report_line, NULL) +
+           authored_experiment.check_faq(content, tally->language, report_line, NULL);
 }
 
-/* Writes the folder that a search.yaml belongs to, or NAME.lab for search/NAME.yaml. */
+/* Writes the folder that a search.yaml or faq.yaml belongs to, or NAME.lab for search/NAME.yaml and
+ * faq/NAME.yaml. */
 static bool find_search_file_owner(const char *path, char content[CONTENT_PATH_BYTES])
 {
     char folder[CONTENT_PATH_BYTES];
@@ -63,9 +65,10 @@ static bool find_search_file_owner(const char *path, char content[CONTENT_PATH_B
     *name++ = 0;
     const char *parent = strrchr(folder, '/'), *extension = strrchr(name, '.');
     struct text to = {.at = text_terminated(content), .bytes = CONTENT_PATH_BYTES};
-    if (strcmp(name, "search.yaml") == 0)
+    if (strcmp(name, "search.yaml") == 0 || strcmp(name, "faq.yaml") == 0)
         text_add(&to, folder);
-    else if (parent && extension && strcmp(parent, "/search") == 0 &&
+    else if (parent && extension &&
+             (strcmp(parent, "/search") == 0 || strcmp(parent, "/faq") == 0) &&
              strcmp(extension, ".yaml") == 0)
         text_printf(&to, "%.*s/%.*s.lab", (int)(parent - folder), folder, (int)(extension - name),
                     name);

@@ -19,9 +19,9 @@
     question: "Why does a Prometheus alert arrive so long after the outage?"
     conclusion: "A page waits for the next scrape, the next rule evaluation, the rule's `for` and Alertmanager's `group_wait`, and these delays add up."
     fix: "Shorten `scrape_interval`, `evaluation_interval` and `group_wait`, and keep `for` just above a normal restart."
-    words: "late alert, detection time, scrape_interval, group_wait, evaluation_interval, Alertmanager delay, how Prometheus alerting works, notified minutes later"
+    words: "late alert, detection time, scrape_interval, group_wait, evaluation_interval, Alertmanager delay, how Prometheus alerting works, notified minutes later, alert comes minutes late"
   ko:
     question: "Prometheus 알림은 왜 장애가 나고 한참 뒤에 오나요?"
     conclusion: "호출까지는 다음 수집, 다음 규칙 평가, 규칙의 `for`, Alertmanager의 `group_wait`를 차례로 기다리므로 지연이 모두 더해집니다."
     fix: "`scrape_interval`, `evaluation_interval`, `group_wait`를 줄이고, `for`는 정상적인 재시작보다 조금만 길게 두세요."
-    words: "알림이 늦음, 감지 시간, 수집 주기, group_wait, 평가 주기, Alertmanager 지연, 프로메테우스 알림 과정, 몇 분 뒤 알람"
+    words: "알림이 늦음, 감지 시간, 수집 주기, group_wait, 평가 주기, Alertmanager 지연, 프로메테우스 알림 과정, 몇 분 뒤 알람, 알림이 늦게 옴"

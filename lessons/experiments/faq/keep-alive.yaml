@@ -19,12 +19,12 @@
     question: "What do we gain by reusing HTTP connections?"
     conclusion: "Every new HTTPS connection over TCP spends at least two round trips on handshakes, so reuse saves that time on each later request, and saves ports too."
     fix: "Share one client and its connection pool, such as a single `WebClient`, instead of creating a pool for each call."
-    words: "connection reuse, new connection per request, keep-alive benefit, HTTP client pool, how much faster, keep-alive off, new client each call, reconnect overhead"
+    words: "connection reuse, new connection per request, keep-alive benefit, HTTP client pool, how much faster, keep-alive off, new client each call, reconnect overhead, new connection for every request, benefit of keep-alive"
   ko:
     question: "HTTP 연결을 재사용하면 무엇이 좋아지나요?"
     conclusion: "새 HTTPS 연결은 TCP와 TLS 핸드셰이크에 왕복 2번 이상을 쓰므로, 재사용하면 이후 요청마다 그 시간을 줄이고 포트도 아낍니다."
     fix: "호출마다 풀을 만들지 말고 `WebClient` 하나와 그 커넥션 풀을 공유하세요."
-    words: "커넥션 재사용, 요청마다 새 연결, keep-alive 장점, HTTP 커넥션 풀, 얼마나 빨라지나, keep-alive 끄면, 매번 클라이언트 생성, 연결 오버헤드"
+    words: "커넥션 재사용, 요청마다 새 연결, keep-alive 장점, HTTP 커넥션 풀, 얼마나 빨라지나, keep-alive 끄면, 매번 클라이언트 생성, 연결 오버헤드, 매번 새로 연결하는 비용"
 
 - id: idle-race
   tour: story
@@ -33,12 +33,12 @@
     question: "Why does a reused HTTP connection sometimes fail after a pause?"
     conclusion: "A request fails if the client reuses an idle connection just as the server's keep-alive timeout closes it, so the client must drop idle connections first."
     fix: "Set the client's `maxIdleTime` below the idle timeout of the server and any load balancer, such as 15 s for 60 s."
-    words: "connection reset by peer, PrematureCloseException, NoHttpResponseException, intermittent error, idle timeout, keep-alive timeout value, stale connection, client or server longer"
+    words: "connection reset by peer, PrematureCloseException, NoHttpResponseException, intermittent error, idle timeout, keep-alive timeout value, stale connection, client or server longer, first request after idle fails, occasional 502 or reset"
   ko:
     question: "재사용한 HTTP 연결에서 왜 가끔 요청이 실패하나요?"
     conclusion: "서버가 keep-alive 타임아웃으로 유휴 연결을 닫는 순간 그 연결을 재사용하면 요청이 실패하므로, 클라이언트가 먼저 유휴 연결을 정리해야 합니다."
     fix: "클라이언트의 `maxIdleTime`을 서버와 로드 밸런서의 유휴 타임아웃보다 짧게 두세요(60초에는 15초)."
-    words: "connection reset, PrematureCloseException, 간헐적 에러, 유휴 타임아웃, keep-alive 타임아웃 설정, 끊긴 커넥션, 한동안 쉬다가 호출, 어느 쪽을 길게"
+    words: "connection reset, PrematureCloseException, 간헐적 에러, 유휴 타임아웃, keep-alive 타임아웃 설정, 끊긴 커넥션, 한동안 쉬다가 호출, 어느 쪽을 길게, 한참 뒤 첫 요청 실패"
 
 - id: port-exhaustion
   tour: story
@@ -47,7 +47,7 @@
     question: "Why do TIME_WAIT sockets pile up until we run out of ports?"
     conclusion: "Each connection that a client closes keeps its port in TIME_WAIT for 60 s, so opening one for every request exhausts the ports under load."
     fix: "Reuse connections through one shared keep-alive pool, because restarting the app frees no ports."
-    words: "port exhaustion, ephemeral ports, Cannot assign requested address, too many TIME_WAIT, what is TIME_WAIT, outbound calls fail, local ports, short-lived connections"
+    words: "port exhaustion, ephemeral ports, Cannot assign requested address, too many TIME_WAIT, what is TIME_WAIT, outbound calls fail, local ports, short-lived connections, thousands of TIME_WAIT sockets"
   ko:
     question: "TIME_WAIT 소켓은 왜 쌓이고, 포트는 왜 고갈되나요?"
     conclusion: "클라이언트가 닫은 연결은 60초 동안 TIME_WAIT 상태로 포트를 차지하므로, 요청마다 연결을 새로 맺으면 부하가 높을 때 포트가 고갈됩니다."
@@ -78,7 +78,7 @@
     question: "TLS 핸드셰이크는 지연 시간을 얼마나 늘리나요?"
     conclusion: "새 연결은 TCP의 왕복 1번에 더해 TLS 1.3에서는 1번, TLS 1.2에서는 2번을 더 왕복하므로 첫 요청이 가장 느립니다."
     fix: "`ssl_protocols`에서 `TLSv1.3`을 켜고, 첫 요청만 비용을 내도록 연결을 재사용하세요."
-    words: "HTTPS가 느린 이유, SSL 핸드셰이크, TLS 1.2와 1.3 차이, TLS 왕복 횟수, 첫 HTTPS 요청만 느림, TLS 오버헤드, 1-RTT, HTTPS 지연"
+    words: "HTTPS가 느린 이유, SSL 핸드셰이크, TLS 1.2와 1.3 차이, TLS 왕복 횟수, 첫 HTTPS 요청만 느림, TLS 오버헤드, 1-RTT, HTTPS 지연, HTTPS 첫 요청이 느림"
 
 - id: header-speed
   tour: keep-alive
@@ -87,9 +87,22 @@
     question: "Why did adding Connection: keep-alive make nothing faster?"
     conclusion: "HTTP/1.1 already reuses a connection without any header, so sending `Connection: keep-alive` saves no time and does not extend the server's idle timeout."
     fix: "Check that your calls share one connection pool, and set `maxIdleTime` below the server's idle timeout."
-    words: "header has no effect, added the header, same latency, no difference, header ignored, no speedup, with or without the header, still slow"
+    words: "header has no effect, added the header, same latency, no difference, header ignored, no speedup, with or without the header, still slow, added the header but no difference"
   ko:
     question: "Connection: keep-alive를 추가했는데 왜 빨라지지 않나요?"
     conclusion: "HTTP/1.1은 헤더 없이도 이미 연결을 재사용하므로, `Connection: keep-alive`를 보내도 빨라지거나 서버의 유휴 타임아웃이 늘어나지 않습니다."
     fix: "호출이 커넥션 풀 하나를 공유하는지 확인하고, `maxIdleTime`을 서버의 유휴 타임아웃보다 짧게 두세요."
-    words: "헤더 효과 없음, 헤더를 넣어도, 속도 그대로, 차이가 없음, 헤더 무시, 개선 안 됨, 헤더 유무, 여전히 느림"
+    words: "헤더 효과 없음, 헤더를 넣어도, 속도 그대로, 차이가 없음, 헤더 무시, 개선 안 됨, 헤더 유무, 여전히 느림, 헤더를 넣어도 그대로"
+
+- id: nginx-upstream
+  tour: story
+  en:
+    question: "Why does nginx not reuse its upstream connections?"
+    conclusion: "Older nginx versions send upstream requests as HTTP/1.0 and keep no idle connections by default, so every request pays for a new handshake."
+    fix: "Add `keepalive` to the `upstream` block, set `proxy_http_version 1.1`, and clear the `Connection` header."
+    words: "upstream keepalive, nginx keep-alive to the backend, proxy_http_version, between nginx and Tomcat"
+  ko:
+    question: "nginx는 왜 업스트림 커넥션을 재사용하지 않나요?"
+    conclusion: "구버전 nginx는 기본적으로 업스트림에 HTTP/1.0으로 요청하고 유휴 커넥션을 보관하지 않으므로, 요청마다 핸드셰이크를 다시 합니다."
+    fix: "`upstream` 블록에 `keepalive`를 추가하고, `proxy_http_version 1.1`을 설정한 뒤 `Connection` 헤더를 비웁니다."
+    words: "업스트림 keepalive, nginx와 톰캣 사이, nginx 백엔드 연결 재사용"

@@ -5,12 +5,12 @@
     question: "What happens when the Redis master dies?"
     conclusion: "Writes fail until a replica is promoted, which takes {sentinel:host} with a 5 s Sentinel timeout, and because replication is asynchronous, the last writes can be lost."
     fix: "Run a replica and three Sentinels, and set `spring.data.redis.lettuce.read-from=upstream` and `spring.data.redis.timeout=1s`."
-    words: "master goes down, primary fails, Redis high availability, failover downtime, how long is a failover, keep serving, Redis redundancy, master crash, Redis master failure"
+    words: "master goes down, primary fails, Redis high availability, failover downtime, how long is a failover, keep serving, Redis redundancy, master crash, Redis master failure, how long writes are unavailable in a failover"
   ko:
     question: "Redis 마스터가 죽으면 어떻게 되나요?"
     conclusion: "레플리카가 승격될 때까지(Sentinel 타임아웃이 5초면 {sentinel:host}) 쓰기가 실패하고, 복제가 비동기이므로 마지막 쓰기는 유실될 수 있습니다."
     fix: "레플리카와 Sentinel 3대를 두고 `spring.data.redis.lettuce.read-from=upstream`과 `spring.data.redis.timeout=1s`를 설정하세요."
-    words: "마스터 다운, 마스터 장애, Redis 고가용성, 페일오버 시간, 중단 시간, 서비스 유지, Redis 이중화, 장애 조치, 레디스 마스터가 죽으면"
+    words: "마스터 다운, 마스터 장애, Redis 고가용성, 페일오버 시간, 중단 시간, 서비스 유지, Redis 이중화, 장애 조치, 레디스 마스터가 죽으면, 마스터가 죽으면 몇 초 중단"
 
 - id: lost-writes
   tour: story
@@ -19,12 +19,12 @@
     question: "Can a Redis failover lose acknowledged writes?"
     conclusion: "Replication is asynchronous, so the master replies before its replica has a write, and promoting that replica loses every acknowledged write that had not reached it."
     fix: "Run two replicas, and check the result of `WAIT 1 1000` after important writes, which reduces the risk but does not remove it."
-    words: "asynchronous replication, replica is promoted, lost after failover, replication lag, got OK but missing, last writes, sync or async, replica behind, data lost when Sentinel switches masters"
+    words: "asynchronous replication, replica is promoted, lost after failover, replication lag, got OK but missing, last writes, sync or async, replica behind, data lost when Sentinel switches masters, master dies before replicating"
   ko:
     question: "Redis 페일오버에서 성공 응답을 받은 쓰기도 유실되나요?"
     conclusion: "복제가 비동기라서 마스터는 레플리카를 기다리지 않고 응답하므로, 승격된 레플리카에 도착하지 못한 쓰기는 성공 응답을 받았어도 유실됩니다."
     fix: "위험이 완전히 없어지지는 않지만, 레플리카를 2대 두고 중요한 쓰기 뒤에 `WAIT 1 1000`의 결과를 확인하세요."
-    words: "비동기 복제, 레플리카 승격 시 유실, 페일오버 후 사라짐, 복제 지연, OK 받은 데이터, 마지막 쓰기, 동기인지 비동기인지, 복제해도 유실, 레플리카가 마스터 되면서 누락"
+    words: "비동기 복제, 레플리카 승격 시 유실, 페일오버 후 사라짐, 복제 지연, OK 받은 데이터, 마지막 쓰기, 동기인지 비동기인지, 복제해도 유실, 레플리카가 마스터 되면서 누락, 복제 전에 마스터가 죽으면"
 
 - id: what-is-sentinel
   tour: story

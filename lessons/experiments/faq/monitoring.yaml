@@ -33,9 +33,9 @@
     question: "How do we stop false alarms from short spikes?"
     conclusion: "A rule without a wait pages for every burst that clears by itself, and a higher threshold still fires on longer bursts while it delays real pages."
     fix: "Add a `for` that is longer than a burst takes to arrive and drain, such as `for: 30s`."
-    words: "false positive, alert fatigue, noisy alerts, too many pages, brief spike, burst, ignore alerts, resolves by itself, woken by blips, alert fixes itself, too many alerts"
+    words: "false positive, alert fatigue, noisy alerts, too many pages, brief spike, burst, ignore alerts, resolves by itself, woken by blips, alert fixes itself, too many alerts, reduce false alerts"
   ko:
     question: "순간적인 급증 때문에 울리는 오탐은 어떻게 줄이나요?"
     conclusion: "대기 시간이 없는 규칙은 저절로 풀리는 급증에도 울리고, 임계치만 높이면 긴 급증에는 여전히 울리면서 실제 장애의 호출은 늦어집니다."
     fix: "`for: 30s`처럼 급증이 시작되어 해소되기까지보다 긴 `for`를 설정하세요."
-    words: "오탐, 알림 피로, 알람 노이즈, 알림이 너무 많음, 스파이크, 잠깐 튀는 지표, 알람 무시, 거짓 알람, 일시적인 트래픽에 알림"
+    words: "오탐, 알림 피로, 알람 노이즈, 알림이 너무 많음, 스파이크, 잠깐 튀는 지표, 알람 무시, 거짓 알람, 일시적인 트래픽에 알림, 오탐 줄이기"

@@ -4,12 +4,12 @@
     question: "Why put a message queue between a service and its workers?"
     conclusion: "A queue keeps each message until a worker acknowledges it, so requests still succeed while the workers are slow or down, and the work is only delayed."
     fix: "Publish slow work, such as emails, to a durable queue, and ack each message after its work."
-    words: "what is a message queue, asynchronous processing, decoupling, send email in the background, queue benefits, instead of a direct call, producer and consumer, when to use MQ, benefit of a message queue, queue instead of a direct call"
+    words: "what is a message queue, asynchronous processing, decoupling, send email in the background, queue benefits, instead of a direct call, producer and consumer, when to use MQ, benefit of a message queue, queue instead of a direct call, queue buffers a spike, process asynchronously"
   ko:
     question: "서비스와 워커 사이에 메시지 큐는 왜 두나요?"
     conclusion: "큐는 워커가 ACK할 때까지 메시지를 보관하므로, 워커가 느리거나 다운되어도 요청은 성공하고 작업만 늦어집니다."
     fix: "메일 발송처럼 느린 작업은 durable 큐에 발행하고, 작업을 마친 뒤에 ACK하세요."
-    words: "메시지 큐란, 비동기 처리, 결합도, 메일 발송 분리, 큐의 장점, 직접 호출 대신, 프로듀서와 컨슈머, MQ 쓰는 이유, 메시지 큐를 쓰는 이유"
+    words: "메시지 큐란, 비동기 처리, 결합도, 메일 발송 분리, 큐의 장점, 직접 호출 대신, 프로듀서와 컨슈머, MQ 쓰는 이유, 메시지 큐를 쓰는 이유, 큐의 완충 역할"
 
 - id: backlog
   tour: queue

@@ -46,7 +46,7 @@
     question: "Why three Sentinels, and what does the quorum decide?"
     conclusion: "The quorum only decides when the master counts as down, and a failover also needs a majority of all Sentinels, so it takes three to survive the loss of one."
     fix: "Run three Sentinels on separate hosts, with a quorum of 2 in `sentinel monitor`."
-    words: "how many Sentinels, odd number, two Sentinels, quorum, majority, at least three, quorum 1, single Sentinel"
+    words: "how many Sentinels, odd number, two Sentinels, quorum, majority, at least three, quorum 1, single Sentinel, two Sentinels enough"
   ko:
     question: "Sentinel은 왜 3대가 필요하고, 쿼럼은 무엇을 정하나요?"
     conclusion: "쿼럼은 마스터의 다운 판정에만 쓰이고 페일오버에는 전체 Sentinel의 과반이 필요하므로, 1대가 죽어도 과반이 남으려면 3대여야 합니다."

@@ -5,12 +5,12 @@
     question: "How many WebSocket connections can one server hold?"
     conclusion: "Plan for about {defaults:planned} chatting users on Spring's defaults, because this server stops keeping up beyond {defaults:limit}, and a third should stay free for peaks."
     fix: "Load-test to find the first bottleneck, and if it is STOMP's threads, give the inbound and outbound channels their own executors with a larger `corePoolSize`."
-    words: "4 GB server, 2 cores, concurrent users, maximum WebSockets, chat server capacity, appropriate number of connections, users per instance, sizing, how many chat servers, concurrent users on one server, one server enough for the chat, too many open files"
+    words: "4 GB server, 2 cores, concurrent users, maximum WebSockets, chat server capacity, appropriate number of connections, users per instance, sizing, how many chat servers, concurrent users on one server, one server enough for the chat, too many open files, what runs out first, server size for WebSocket users"
   ko:
     question: "서버 한 대에 웹소켓 연결은 몇 개가 적절한가요?"
     conclusion: "Spring 기본 설정에서는 채팅 사용자 약 {defaults:planned}명이 적절하며, 이 서버의 한계인 {defaults:limit}명에서 피크에 대비해 3분의 1을 남긴 값입니다."
     fix: "부하 테스트로 첫 병목을 찾고, STOMP 스레드가 병목이면 인바운드와 아웃바운드 채널에 `corePoolSize`를 늘린 전용 스레드 풀을 지정하세요."
-    words: "4GB 서버, 2코어, 동시 접속자, 웹소켓 몇 개까지, 채팅 서버 몇 명, 적정 커넥션 수, 동접, 용량 산정, 수용 인원, 서버 하나로 접속자 몇 명"
+    words: "4GB 서버, 2코어, 동시 접속자, 웹소켓 몇 개까지, 채팅 서버 몇 명, 적정 커넥션 수, 동접, 용량 산정, 수용 인원, 서버 하나로 접속자 몇 명, 웹소켓 최대 동시 접속"
 
 - id: memory
   tour: story
@@ -18,12 +18,12 @@
     question: "How much memory does a WebSocket need, and does it hold a thread?"
     conclusion: "An idle WebSocket holds no thread, but on Tomcat it can hold hundreds of kilobytes, mostly in buffers for compressing messages."
     fix: "Size the RAM for full compression buffers, or turn off `permessage-deflate` with a servlet filter to fit more users."
-    words: "memory per connection, idle WebSocket, thread per connection, RAM per socket, permessage-deflate, compression buffers, open connection cost, one thread per user"
+    words: "memory per connection, idle WebSocket, thread per connection, RAM per socket, permessage-deflate, compression buffers, open connection cost, one thread per user, one thread per WebSocket"
   ko:
     question: "웹소켓 하나는 메모리를 얼마나 쓰고, 스레드도 차지하나요?"
     conclusion: "유휴 웹소켓은 스레드를 차지하지 않지만, Tomcat에서는 주로 메시지 압축 버퍼 때문에 연결마다 메모리를 수백 KB까지 씁니다."
     fix: "압축 버퍼가 가득 찬 상태를 기준으로 RAM을 잡거나, 서블릿 필터로 `permessage-deflate`를 끄세요."
-    words: "연결당 메모리, 유휴 웹소켓, 연결마다 스레드, 소켓당 RAM, permessage-deflate, 압축 버퍼, 연결 유지 비용, 스레드 점유"
+    words: "연결당 메모리, 유휴 웹소켓, 연결마다 스레드, 소켓당 RAM, permessage-deflate, 압축 버퍼, 연결 유지 비용, 스레드 점유, 연결 하나당 메모리"
 
 - id: stomp-backlog
   tour: story

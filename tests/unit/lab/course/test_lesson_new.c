@@ -119,14 +119,53 @@ static void test_a_closed_folder(void **state)
     assert_false(there("101-a"));
 }
 
+static void test_mistakes_in_the_questions_are_reported(void **state)
+{
+    static const char *const cases[][2] = {
+        {"1a\\  act: no", "faq.yaml:1:1: the lesson has no act `no`"},
+        {"1a\\  option: no", "Fix has no option `no`"},
+        {"1a\\  tour: no", "faq.yaml:2:3: unknown key `tour`"},
+        {"1a\\  table: persistence/no", "there is no table `persistence/no`"},
+        {"1a\\  id: second", "duplicate key `id`"},
+        {"1a\\  act: [a]", "`act` must be a string"},
+        {"$r valid", "an earlier entry also has the id `first`"},
+        {"s/first/First/", "invalid id `First`"},
+        {"/fix:/d", "this entry has no `fix`"},
+        {"s/State/{a:b}/", "`a:b` has no value"},
+        {"s/Which/&&&&&&&&&/", "wider than 72 columns"},
+        {"1s/-/ /", "the file must be a list"},
+        {"1i- text", "expected a map"},
+        {"1i[", "invalid YAML"}};
+    (void)state;
+    expect(0,
+           "$o new lesson a --in $f && cd $f && sed '1,3d; s/^# //' 101-a/faq.yaml >valid && "
+           "cp valid 101-a/faq.yaml && $o check 101-a/faq.yaml",
+           "1 passed");
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char line[200];
+        snprintf(line, sizeof line,
+                 "cd $f; sed '%s' valid >101-a/faq.yaml; $o check 101-a/faq.yaml", cases[i][0]);
+        expect(1, line, cases[i][1]);
+    }
+    expect(1,
+           "cd $f; $o new experiment b --in .; mkdir faq; sed '1a\\  tour: no' valid >faq/b.yaml; "
+           "$o check faq/b.yaml",
+           "the experiment has no tour `no`");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(test_it_passes_its_checks),   TEST(test_it_takes_the_next_number),
-        TEST(test_it_writes_over_nothing), TEST(test_what_is_refused),
-        TEST(test_half_a_lesson_is_none),  TEST(test_a_closed_folder),
+        TEST(test_it_passes_its_checks),
+        TEST(test_it_takes_the_next_number),
+        TEST(test_it_writes_over_nothing),
+        TEST(test_what_is_refused),
+        TEST(test_half_a_lesson_is_none),
+        TEST(test_a_closed_folder),
+        TEST(test_mistakes_in_the_questions_are_reported),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
