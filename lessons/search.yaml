@@ -250,7 +250,7 @@
     topic exchange|routing key|quorum queue|priority|dead letter|DLQ|Flink|Spark|Debezium|FCM|APNs|read receipt|unread|
     typing indicator|schema evolution|카프카 스트림|카프카 커넥트|스키마 레지스트리|스키마 진화|컴팩션|익스체인지|
     라우팅 키|우선순위|데드 레터|읽음|안 읽은|결합도, offset|오프셋+reset|리셋|초기화, Kafka|카프카+rebalance|leader|
-    ISR|controller|replication factor|semantics|many partitions|리밸런|리더|파티션 수|파티션 개수
+    ISR|acks all|controller|replication factor|semantics|many partitions|리밸런|리더|파티션 수|파티션 개수
 
 # The web and networks
 - untaught: >-
@@ -520,7 +520,7 @@
   pages: rabbitmq
 - term: consumer lag|consumer group|rebalancing|offset|컨슈머 랙|컨슈머 그룹|리밸런싱|오프셋
   pages: lag group session-timeout
-- term: ISR|in-sync replica
+- term: ISR|acks all|in-sync replica
   pages: min.insync.replicas acks
 - term: exactly once|at least once|duplicate message|중복 처리|중복 메시지
   pages: idempotence done_twice

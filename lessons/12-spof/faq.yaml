@@ -18,9 +18,9 @@
     question: "How does a load balancer route around a dead server?"
     conclusion: "Health checks remove a server after consecutive failures, and failed connections are retried on another, but requests that were already sent to it fail."
     fix: "In HAProxy, set `check inter 1s fall 2 rise 2` and `option redispatch 1`, and size the survivor for the whole load."
-    words: "health check, detect a dead backend, one of two servers dies, remove from rotation, check interval, redispatch, in-flight requests, unhealthy server, one of two app servers crashes"
+    words: "health check, detect a dead backend, one of two servers dies, remove from rotation, check interval, redispatch, in-flight requests, unhealthy server, one of two app servers crashes, stop sending traffic to a dead backend"
   ko:
     question: "로드 밸런서는 죽은 서버를 어떻게 피하나요?"
     conclusion: "헬스 체크가 연속으로 실패한 서버는 제외되고 실패한 연결은 다른 서버로 재시도되지만, 이미 그 서버로 보낸 요청은 실패합니다."
     fix: "HAProxy에 `check inter 1s fall 2 rise 2`와 `option redispatch 1`을 설정하고, 남은 서버가 전체 부하를 감당하게 하세요."
-    words: "헬스 체크, 죽은 서버 감지, 2대 중 1대 장애, 대상에서 제외, 체크 주기, redispatch, 처리 중이던 요청, 비정상 서버, 헬스 체크가 필요한 이유"
+    words: "헬스 체크, 죽은 서버 감지, 2대 중 1대 장애, 대상에서 제외, 체크 주기, redispatch, 처리 중이던 요청, 비정상 서버, 헬스 체크가 필요한 이유, 죽은 서버 제외"

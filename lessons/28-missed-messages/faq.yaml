@@ -48,12 +48,12 @@
     question: "Must a client reconnect to the same chat server to catch up?"
     conclusion: "The client knows its latest message ID and the database has every message, so any server can return what the client missed."
     fix: "Store each message before publishing it, and let the client send its latest ID whenever it connects."
-    words: "reconnect to another server, chat server dies, different instance, resume conversation, source of truth, who tracks the position, same server needed, chat server never returns"
+    words: "reconnect to another server, chat server dies, different instance, resume conversation, source of truth, who tracks the position, same server needed, chat server never returns, land on another server and lose messages"
   ko:
     question: "다른 채팅 서버에 재접속해도 놓친 메시지를 받을 수 있나요?"
     conclusion: "마지막 메시지 ID는 클라이언트가 알고 메시지는 모두 DB에 있으므로, 어느 서버에 접속해도 놓친 메시지를 받을 수 있습니다."
     fix: "메시지를 저장한 뒤에 발행하고, 클라이언트가 접속할 때마다 마지막 ID를 보내게 합니다."
-    words: "다른 서버로 재접속, 채팅 서버가 죽으면, 다른 인스턴스, 대화 이어받기, 원본 저장소, 수신 위치, 같은 서버에 붙어야, 채팅 서버 교체"
+    words: "다른 서버로 재접속, 채팅 서버가 죽으면, 다른 인스턴스, 대화 이어받기, 원본 저장소, 수신 위치, 같은 서버에 붙어야, 채팅 서버 교체, 다른 서버에 붙어도 대화가 이어짐"
 
 - id: duplicate
   act: second-copy

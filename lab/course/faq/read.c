@@ -1,6 +1,4 @@
 /* Reads the entries of a lesson or an experiment from YAML. See faq.h. */
-#include <yaml.h>
-
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/files/file_system.h"
@@ -10,6 +8,7 @@
 #include "lab/course/experiment/experiment.h"
 #include "lab/course/faq/faq.h"
 #include "lab/course/lesson/reading.h"
+#include "lab/import/common/yaml.h"
 
 #define FAQ_LESSON_KEYS     "id, act, option, table, en, ko"
 #define FAQ_EXPERIMENT_KEYS "id, tour, table, en, ko"
@@ -18,19 +17,19 @@
 struct faq_reader {
     struct faq *faq;
     const char *path, *lesson, *experiment;
-    yaml_document_t document;
+    const struct yaml *yaml;
     struct error error; /* Only the first error is kept. */
 };
 
-static bool faq_fail(struct faq_reader *reader, yaml_mark_t mark, const struct error_code *id,
+static bool faq_fail(struct faq_reader *reader, yaml_value value, const struct error_code *id,
                      const char *first, const char *second)
 {
     if (reader->error.id)
         return false;
 
     error_set(&reader->error, id, 0, first, second);
-    reader->error.line = (uint32_t)mark.line + 1;
-    reader->error.column = (uint32_t)mark.column + 1;
+    reader->error.line = yaml_line(reader->yaml, value);
+    reader->error.column = yaml_column(reader->yaml, value);
     return false;
 }
 
@@ -42,49 +41,27 @@ static char *faq_copy_string(struct faq *faq, const char *string)
     return faq->strings[faq->string_count++];
 }
 
-static const char *faq_get_scalar(const yaml_node_t *node)
+static bool faq_check_keys(struct faq_reader *reader, yaml_value map, const char *keys)
 {
-    if (!node || node->type != YAML_SCALAR_NODE)
-        return "";
-    return (const char *)node->data.scalar.value;
-}
+    const struct yaml *yaml = reader->yaml;
+    if (!yaml_is_map(yaml, map))
+        return faq_fail(reader, map, ERROR_FAQ_MAP, keys, NULL);
 
-static const yaml_node_t *faq_find_value(struct faq_reader *reader, const yaml_node_t *map,
-                                         const char *key)
-{
-    const yaml_node_pair_t *pair = map->data.mapping.pairs.start;
-    for (; pair < map->data.mapping.pairs.top; pair++)
-        if (strcmp(faq_get_scalar(yaml_document_get_node(&reader->document, pair->key)), key) == 0)
-            return yaml_document_get_node(&reader->document, pair->value);
-    return NULL;
-}
-
-static bool faq_check_keys(struct faq_reader *reader, const yaml_node_t *map, const char *keys)
-{
-    if (map->type != YAML_MAPPING_NODE)
-        return faq_fail(reader, map->start_mark, ERROR_FAQ_MAP, keys, NULL);
-
-    const yaml_node_pair_t *pair = map->data.mapping.pairs.start;
-    for (; pair < map->data.mapping.pairs.top; pair++) {
-        const yaml_node_t *key = yaml_document_get_node(&reader->document, pair->key);
-        const yaml_node_t *value = yaml_document_get_node(&reader->document, pair->value);
-        const char *name = faq_get_scalar(key);
-        if (!name[0] || !word_listed(name, keys))
-            return faq_fail(reader, key->start_mark, ERROR_FAQ_KEY, name, keys);
-        if (faq_find_value(reader, map, name) != value)
-            return faq_fail(reader, key->start_mark, ERROR_YAML_TWICE, name, NULL);
-    }
+    for (yaml_value value = yaml_first(yaml, map); value; value = yaml_next(yaml, value))
+        if (!word_listed(yaml_key(yaml, value), keys))
+            return faq_fail(reader, value, ERROR_FAQ_KEY, yaml_key(yaml, value), keys);
     return true;
 }
 
-static char *faq_read_optional(struct faq_reader *reader, const yaml_node_t *map, const char *key)
+static char *faq_read_optional(struct faq_reader *reader, yaml_value map, const char *key)
 {
-    const yaml_node_t *value = faq_find_value(reader, map, key);
-    if (value && value->type != YAML_SCALAR_NODE)
-        faq_fail(reader, value->start_mark, ERROR_FAQ_STRING, key, NULL);
+    const yaml_value value = yaml_at(reader->yaml, map, key);
+    const char *scalar = yaml_text(reader->yaml, value);
+    if (yaml_first(reader->yaml, value))
+        faq_fail(reader, value, ERROR_FAQ_STRING, key, NULL);
 
     /* Every text is shown as one paragraph, also if it was written as a block. */
-    char *text = faq_copy_string(reader->faq, faq_get_scalar(value));
+    char *text = faq_copy_string(reader->faq, scalar ? scalar : "");
     size_t length = 0;
     for (size_t i = 0; text[i]; i++) {
         if ((unsigned char)text[i] <= ' ')
@@ -96,20 +73,20 @@ static char *faq_read_optional(struct faq_reader *reader, const yaml_node_t *map
     return text;
 }
 
-static char *faq_read_required(struct faq_reader *reader, const yaml_node_t *map, const char *key)
+static char *faq_read_required(struct faq_reader *reader, yaml_value map, const char *key)
 {
     char *text = faq_read_optional(reader, map, key);
     if (!text[0])
-        faq_fail(reader, map->start_mark, ERROR_FAQ_MISSING, key, NULL);
+        faq_fail(reader, map, ERROR_FAQ_MISSING, key, NULL);
     return text;
 }
 
-static void faq_read_texts(struct faq_reader *reader, const yaml_node_t *map, const char *key,
+static void faq_read_texts(struct faq_reader *reader, yaml_value map, const char *key,
                            enum language language, struct faq_entry *entry)
 {
-    const yaml_node_t *texts = faq_find_value(reader, map, key);
+    yaml_value texts = yaml_at(reader->yaml, map, key);
     if (!texts)
-        faq_fail(reader, map->start_mark, ERROR_FAQ_MISSING, key, NULL);
+        faq_fail(reader, map, ERROR_FAQ_MISSING, key, NULL);
     if (!texts || !faq_check_keys(reader, texts, FAQ_TEXT_KEYS))
         return;
 
@@ -119,8 +96,7 @@ static void faq_read_texts(struct faq_reader *reader, const yaml_node_t *map, co
     entry->words.in[language] = faq_read_optional(reader, texts, "words");
 }
 
-static void faq_read_table(struct faq_reader *reader, const yaml_node_t *map,
-                           struct faq_entry *entry)
+static void faq_read_table(struct faq_reader *reader, yaml_value map, struct faq_entry *entry)
 {
     char *name = faq_read_optional(reader, map, "table");
     char *slash = strchr(name, '/');
@@ -131,25 +107,25 @@ static void faq_read_table(struct faq_reader *reader, const yaml_node_t *map,
         *slash = '\0';
         entry->table = slash + 1;
     } else if (name[0]) {
-        faq_fail(reader, map->start_mark, ERROR_FAQ_TABLE, name, NULL);
+        faq_fail(reader, map, ERROR_FAQ_TABLE, name, NULL);
     }
 }
 
-static void faq_read_entry(struct faq_reader *reader, const yaml_node_t *map)
+static void faq_read_entry(struct faq_reader *reader, yaml_value map)
 {
     struct faq *faq = reader->faq;
     struct faq_entry entry = {.lesson = reader->lesson,
                               .experiment = reader->experiment,
                               .path = reader->path,
-                              .line = (uint32_t)map->start_mark.line + 1};
+                              .line = yaml_line(reader->yaml, map)};
     if (!faq_check_keys(reader, map, entry.lesson[0] ? FAQ_LESSON_KEYS : FAQ_EXPERIMENT_KEYS))
         return;
 
     entry.id = faq_read_required(reader, map, "id");
     if (strlen(entry.id) >= FAQ_ID_BYTES || entry.id[strspn(entry.id, LESSON_OPTION_NAME_CHARS)])
-        faq_fail(reader, map->start_mark, ERROR_FAQ_ID, entry.id, NULL);
+        faq_fail(reader, map, ERROR_FAQ_ID, entry.id, NULL);
     if (faq_find(faq, faq_get_owner(&entry), entry.id))
-        faq_fail(reader, map->start_mark, ERROR_FAQ_ID_TWICE, entry.id, NULL);
+        faq_fail(reader, map, ERROR_FAQ_ID_TWICE, entry.id, NULL);
 
     entry.act = faq_read_optional(reader, map, "act");
     entry.option = faq_read_optional(reader, map, "option");
@@ -162,37 +138,21 @@ static void faq_read_entry(struct faq_reader *reader, const yaml_node_t *map)
     faq->entries[faq->count++] = entry;
 }
 
-static void faq_read_list(struct faq_reader *reader, const yaml_node_t *list)
-{
-    if (list->type != YAML_SEQUENCE_NODE) {
-        faq_fail(reader, list->start_mark, ERROR_FAQ_LIST, NULL, NULL);
-        return;
-    }
-
-    const yaml_node_item_t *item = list->data.sequence.items.start;
-    for (; item < list->data.sequence.items.top && !reader->error.id; item++)
-        faq_read_entry(reader, yaml_document_get_node(&reader->document, *item));
-}
-
 static void faq_parse(struct faq_reader *reader, const char *source)
 {
-    yaml_parser_t parser;
-    if (!yaml_parser_initialize(&parser))
-        abort();
-    yaml_parser_set_input_string(&parser, (const unsigned char *)source, strlen(source));
+    struct yaml *yaml = yaml_open_quietly(source, &reader->error);
+    if (!yaml)
+        return;
 
-    for (bool has_more = true; has_more;) {
-        if (!yaml_parser_load(&parser, &reader->document)) {
-            faq_fail(reader, parser.problem_mark, ERROR_YAML, parser.problem, NULL);
-            break;
-        }
-        const yaml_node_t *root = yaml_document_get_root_node(&reader->document);
-        has_more = root != NULL;
-        if (root)
-            faq_read_list(reader, root);
-        yaml_document_delete(&reader->document);
+    reader->yaml = yaml;
+    for (yaml_value list = yaml_root(yaml); list; list = yaml_next(yaml, list)) {
+        if (yaml_is_map(yaml, list) || yaml_text(yaml, list))
+            faq_fail(reader, list, ERROR_FAQ_LIST, NULL, NULL);
+        for (yaml_value item = yaml_first(yaml, list); item && !reader->error.id;
+             item = yaml_next(yaml, item))
+            faq_read_entry(reader, item);
     }
-    yaml_parser_delete(&parser);
+    yaml_close(yaml);
 }
 
 /* The file's name is relative to the folder of `sibling`. */

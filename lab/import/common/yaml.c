@@ -58,6 +58,7 @@ struct level {
 struct builder {
     struct yaml *yaml;
     const char *text;
+    struct error *error; /* It receives the error if there is no import. */
     struct level levels[MAX_YAML_DEPTH + 1];
     uint32_t depth;
     uint32_t quotes_line; /* The first line with typographic quotes around a value, or 0. */
@@ -68,10 +69,16 @@ static bool report_yaml_error_at(const struct builder *builder, uint32_t line, u
                                  const struct error *error)
 {
     struct error cause;
-    if (yaml_mistake_find(builder->text, line, &cause))
+    if (!yaml_mistake_find(builder->text, line, &cause)) {
+        cause = *error;
+        cause.line = line;
+        cause.column = column;
+    }
+
+    if (builder->yaml->import)
         import_report_error(builder->yaml->import, cause.line, cause.column, &cause);
     else
-        import_report_error(builder->yaml->import, line, column, error);
+        *builder->error = cause;
     return false;
 }
 
@@ -199,7 +206,7 @@ static void free_level_keys(struct level *level)
 static bool tolerate_duplicate_key(const struct builder *builder, const yaml_event_t *event)
 {
     struct import *import = builder->yaml->import;
-    if (!import->one_host || !strstr(builder->text, "apiVersion:"))
+    if (!import || !import->one_host || !strstr(builder->text, "apiVersion:"))
         return false;
     import_note(import,
                 tr(import->language, "%s:%u: this key is a duplicate, and only the first was read.",
@@ -341,6 +348,17 @@ struct yaml *yaml_open(struct import *import, const char *text)
     yaml->import = import;
     yaml->values = plan_grow_array(NULL, 0, sizeof *yaml->values);
     if (yaml_add(yaml, text, &root))
+        return yaml;
+    yaml_close(yaml);
+    return NULL;
+}
+
+struct yaml *yaml_open_quietly(const char *text, struct error *error)
+{
+    struct yaml *yaml = xcalloc(1, sizeof *yaml);
+    yaml->values = plan_grow_array(NULL, 0, sizeof *yaml->values);
+
+    if (parse_documents(&(struct builder){.yaml = yaml, .text = text, .error = error}, text))
         return yaml;
     yaml_close(yaml);
     return NULL;

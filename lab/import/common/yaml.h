@@ -14,6 +14,8 @@ typedef uint32_t yaml_value; /* A handle that is valid until yaml_close. 0 means
  * returns NULL if the text is not YAML, is nested too deeply, or is too large with its aliases
  * expanded. */
 struct yaml *yaml_open(struct import *import, const char *text);
+/* Does the same for a file that is not being imported, and returns the error instead. */
+struct yaml *yaml_open_quietly(const char *text, struct error *error);
 void yaml_close(struct yaml *yaml);
 
 yaml_value yaml_root(const struct yaml *yaml);

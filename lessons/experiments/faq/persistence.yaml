@@ -73,7 +73,7 @@
     question: "How much spare memory does Redis need while it saves?"
     conclusion: "A snapshot or AOF rewrite forks Redis, and every memory page that changes meanwhile is copied, so heavy writes can raise the peak RAM to twice the data."
     fix: "Set `maxmemory` so that the peak stays below three quarters of the RAM, and set `vm.overcommit_memory=1`."
-    words: "fork, copy-on-write, BGSAVE memory spike, memory doubles, OOM during snapshot, RAM headroom, persistence overhead, overcommit, use only half the RAM, OOM during a snapshot"
+    words: "fork, copy-on-write, BGSAVE memory spike, memory doubles, OOM during snapshot, RAM headroom, persistence overhead, overcommit, use only half the RAM, OOM during a snapshot, OOM-killed in a background save"
   ko:
     question: "Redis가 저장하는 동안 여유 메모리는 얼마나 필요한가요?"
     conclusion: "스냅샷과 AOF 재작성은 프로세스를 fork하고 그동안 바뀐 메모리 페이지를 복사하므로, 쓰기가 많으면 RAM이 데이터의 2배까지 필요합니다."
@@ -100,9 +100,9 @@
     question: "Can we turn persistence off if Redis is only a cache?"
     conclusion: "Without persistence, Redis restarts empty, which is acceptable only if the database can refill all of its data."
     fix: "Use `save \"\"` and `appendonly no` only for a pure cache, and turn on the AOF for data that exists only in Redis."
-    words: "disable persistence, pure cache, turn off RDB, need AOF for a cache, sessions only in Redis, primary store, no snapshots, cache durability, run Redis with no persistence"
+    words: "disable persistence, pure cache, turn off RDB, need AOF for a cache, sessions only in Redis, primary store, no snapshots, cache durability, run Redis with no persistence, only caching needs RDB or AOF"
   ko:
     question: "Redis를 캐시로만 쓰면 영속화를 꺼도 되나요?"
     conclusion: "영속화를 끈 Redis는 빈 상태로 재시작하므로, 모든 데이터를 DB에서 다시 채울 수 있을 때만 꺼도 됩니다."
     fix: "순수한 캐시에만 `save \"\"`와 `appendonly no`를 쓰고, Redis에만 있는 데이터에는 AOF를 켜세요."
-    words: "영속화 끄기, 캐시 용도, RDB 비활성화, 캐시에도 AOF, Redis에만 저장, 메인 저장소, 스냅샷 끄기, 캐시 전용, 캐싱 목적이면 영속성"
+    words: "영속화 끄기, 캐시 용도, RDB 비활성화, 캐시에도 AOF, Redis에만 저장, 메인 저장소, 스냅샷 끄기, 캐시 전용, 캐싱 목적이면 영속성, 캐시 용도에도 RDB나 AOF"

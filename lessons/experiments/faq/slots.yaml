@@ -18,12 +18,12 @@
     question: "Should we use Redis Sentinel or Redis Cluster?"
     conclusion: "Both replace a dead master automatically, but only Cluster also splits the keys across servers, which takes six Redis processes and restricts multi-key commands."
     fix: "Use Sentinel while your data and writes fit on one server, and check transactions and Lua scripts before you move to Cluster."
-    words: "Sentinel vs Cluster, cluster mode, when to use Cluster, Cluster needs Sentinel, Redis topology, move to Cluster, Cluster overkill, Cluster drawbacks, single Redis not enough, too big for one Redis"
+    words: "Sentinel vs Cluster, cluster mode, when to use Cluster, Cluster needs Sentinel, Redis topology, move to Cluster, Cluster overkill, Cluster drawbacks, single Redis not enough, too big for one Redis, when to move to Redis Cluster"
   ko:
     question: "Redis Sentinel과 Cluster 중 무엇을 써야 하나요?"
     conclusion: "둘 다 죽은 마스터를 자동으로 교체하지만 키를 여러 서버에 나누는 것은 Cluster뿐이며, 대신 Redis 프로세스 6개가 필요하고 다중 키 명령이 제한됩니다."
     fix: "데이터와 쓰기를 한 대가 감당하는 동안은 Sentinel을 쓰고, Cluster로 옮기기 전에 트랜잭션과 Lua 스크립트를 점검하세요."
-    words: "센티널 클러스터 차이, 클러스터 모드, 클러스터 도입 시점, 클러스터에도 센티널, Redis 구성 선택, 클러스터 전환, 센티널로 충분, 클러스터 단점, 레디스 한 대로 부족"
+    words: "센티널 클러스터 차이, 클러스터 모드, 클러스터 도입 시점, 클러스터에도 센티널, Redis 구성 선택, 클러스터 전환, 센티널로 충분, 클러스터 단점, 레디스 한 대로 부족, 클러스터로 갈 규모"
 
 - id: shard-replicas
   tour: slots
