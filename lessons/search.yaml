@@ -219,7 +219,7 @@
 
 # Security and tooling
 - untaught: >-
-    auth|authenticate|authorization|authorize|secure|security|encrypt|password|ACL|CORS|CSRF|XSS|injection|attack|공격|DDoS|WAF|
+    auth|authenticate|authorization|authorize|secure|security|encrypt|password|ACL|CORS|CSRF|XSS|injection|attack|GitHub|공격|DDoS|WAF|
     vulnerability|secret|license|unit test|integration test|mock|Testcontainers|Helm|Terraform|operator|StatefulSet|
     ingress|probe|Git|Jenkins|Gradle|Swagger|pricing|보안|권한|비밀번호|취약점|인젝션|디도스|라이선스|단위 테스트|
     통합 테스트|테스트 코드|헬름|테라폼|프로브|요금
@@ -264,6 +264,8 @@
 
 # The JVM, Spring and operations
 - untaught: >-
+    debounce|디바운|garbled|decimal|discount|할인|weighted|forward proxy|pattern subscription|already in use|payloads|
+    get pinned|thread pinning|통계 정보|
     G1|ZGC|garbage collector|heap dump|thread dump|memory leak|JIT|coroutine|ThreadLocal|CompletableFuture|
     ReentrantLock|ConcurrentHashMap|flatMap|Mono|AOP|bean|histogram|ELK|Loki|힙 덤프|스레드 덤프|메모리 누수|코루틴|
     히스토그램|로그 수집

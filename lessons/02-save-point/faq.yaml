@@ -38,3 +38,16 @@
     conclusion: "redis.conf에 `appendonly yes`만 추가하고 재시작하면, Redis는 `dump.rdb`를 무시하고 아직 AOF도 없으므로 빈 상태로 시작합니다."
     fix: "실행 중에 `CONFIG SET appendonly yes`를 적용하고, 첫 재작성이 끝나면 redis.conf에도 저장하세요."
     words: "RDB에서 AOF로 전환, AOF 켰더니 비어 있음, appendonly yes, dump.rdb 무시, AOF 활성화 절차, 운영 중 AOF 켜기, redis.conf 수정, 안전하게 켜기, AOF 켜고 재시작"
+
+- id: misconf
+  act: rule
+  en:
+    question: "Why does Redis reject writes with MISCONF?"
+    conclusion: "After a snapshot fails, Redis rejects writes with `MISCONF`, because it can no longer save them."
+    fix: "Fix the cause in Redis's log, often a full disk, and run `BGSAVE`."
+    words: "MISCONF, MISCONF error, stop-writes-on-bgsave-error, background saving error, Redis disk full"
+  ko:
+    question: "Redis는 왜 MISCONF 에러로 쓰기를 거절하나요?"
+    conclusion: "스냅샷 저장에 실패하면 새 데이터를 보존할 수 없으므로, Redis는 `MISCONF` 에러로 쓰기를 거절합니다."
+    fix: "Redis 로그에서 디스크 부족 같은 원인을 찾아 해결한 뒤 `BGSAVE`를 실행합니다."
+    words: "MISCONF 쓰기 실패, 스냅샷 저장 실패, 레디스 디스크 부족"

@@ -329,6 +329,11 @@ struct relevance relevance_judge(struct model *model, const struct ranking *rank
         (relevance_pick_verbatim(&subject, model, question, ranking->language) || prefers_subject))
         result = subject;
 
+    /* Where no entry answers the question, the cues know best which lesson is related. */
+    if (result.level != RELEVANCE_ANSWERED && subject.level == RELEVANCE_ANSWERED &&
+        subject.lesson != RELEVANCE_ABSENT)
+        result = faq_match_choose_in_lesson(model, subject.lesson);
+
     result.asks_definition = subject.asks_definition;
     result.is_technical = subject.is_technical || result.level == RELEVANCE_ANSWERED;
     return result;

@@ -18,7 +18,7 @@
     question: "Should we use Redis Sentinel or Redis Cluster?"
     conclusion: "Both replace a dead master automatically, but only Cluster also splits the keys across servers, which takes six Redis processes and restricts multi-key commands."
     fix: "Use Sentinel while your data and writes fit on one server, and check transactions and Lua scripts before you move to Cluster."
-    words: "Sentinel vs Cluster, cluster mode, when to use Cluster, Cluster needs Sentinel, Redis topology, move to Cluster, Cluster overkill, Cluster drawbacks, single Redis not enough, too big for one Redis, when to move to Redis Cluster"
+    words: "Sentinel vs Cluster, cluster mode, when to use Cluster, Cluster needs Sentinel, Redis topology, move to Cluster, Cluster overkill, Cluster drawbacks, single Redis not enough, too big for one Redis, when to move to Redis Cluster, should we shard Redis, need to shard Redis"
   ko:
     question: "Redis Sentinel과 Cluster 중 무엇을 써야 하나요?"
     conclusion: "둘 다 죽은 마스터를 자동으로 교체하지만 키를 여러 서버에 나누는 것은 Cluster뿐이며, 대신 Redis 프로세스 6개가 필요하고 다중 키 명령이 제한됩니다."

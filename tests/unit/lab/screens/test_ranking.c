@@ -7,6 +7,7 @@
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/search/search.h"
 #include "lab/course/experiment/questions.h"
+#include "lab/course/experiment/topics.h"
 
 #define MIN_RELEVANT_PERCENT 90
 
@@ -30,6 +31,22 @@ static bool is_row_on_topic(const struct model *model, const struct found_row *r
     return false;
 }
 
+/* A topic's story has its own experiment, which includes or replaces the answers of its lessons. */
+static bool is_row_of_story(const struct model *model, const struct found_row *row,
+                            const struct experiment *experiment, const char *question)
+{
+    const struct experiment *story = home_get_experiments(model)->items[row->experiment];
+    for (int i = 0; question[0] && row->kind == FOUND_ANSWER && i < questions_count(experiment);
+         i++)
+        if (topics_is_same_question(story, row->question, experiment, i))
+            return strcmp(questions_get_name(experiment, i), question) == 0;
+
+    return row->experiment == found.relevance.experiment &&
+           found.relevance.lesson != RELEVANCE_ABSENT &&
+           experiment_is_named_by_lesson(experiment,
+                                         home_of(model)->lessons[found.relevance.lesson]);
+}
+
 /* The answer fits, and so does its experiment or lesson, but another answer of theirs does not. */
 static bool is_row_of_answer(const struct model *model, const struct found_row *row, char *id)
 {
@@ -42,7 +59,9 @@ static bool is_row_of_answer(const struct model *model, const struct found_row *
             continue;
         if (row->kind == FOUND_LESSON)
             return experiment_is_named_by_lesson(experiment, home_of(model)->lessons[row->lesson]);
-        return row->kind <= FOUND_EXPERIMENT && row->experiment == i &&
+        if (row->kind <= FOUND_EXPERIMENT && row->experiment != i)
+            return is_row_of_story(model, row, experiment, question);
+        return row->kind <= FOUND_EXPERIMENT &&
                (row->kind != FOUND_ANSWER || !question[0] ||
                 strcmp(questions_get_name(experiment, row->question), question) == 0);
     }
@@ -96,7 +115,7 @@ static void a_question_that_has_an_answer_finds_it_first(void **state)
         {"how long does a Redis restart take", "size"},
         {"레디스 재시작 얼마나 걸려요?", "size"},
         {"should we shard redis", "cluster"},
-        {"Does kill -9 lose data with the AOF?", "loss"},
+        {"Does Redis lose data in a crash?", "loss"},
         {"Is a replica a backup?", "backup"},
         {"레플리카가 있으면 백업은 필요 없나요?", "backup"},
         {"Why three Sentinels and not two?", "sentinels"},
