@@ -20,7 +20,7 @@ WEIGHTS = Path(__file__).resolve().parents[2] / "lab/app/search/faq_signals.def"
 ROW = re.compile(r"^SIGNAL\((\w+),.*$", re.MULTILINE)
 PENALTY = 0.5
 STEPS = 15
-FALSE_ACCEPTANCE = 0.04  # Before search.yaml's missing terms reject some more.
+FALSE_ACCEPTANCE = 0.028
 
 
 @dataclass

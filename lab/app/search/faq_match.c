@@ -214,6 +214,12 @@ static void faq_match_measure_subject(struct faq_candidate *candidate,
         rank = fmax(rank, ranking->experiments[target->experiment].score);
     signals[FAQ_SIGNAL_RANK] = log1p(rank);
     signals[FAQ_SIGNAL_RANK_RELATIVE] = rank / fmax(1, ranking->best);
+
+    if (target->question != RELEVANCE_ABSENT && ranking->experiments[target->experiment].score > 0)
+        rank = ranking->experiments[target->experiment].answers[target->question];
+    signals[FAQ_SIGNAL_TABLE_RANK] = rank / fmax(1, ranking->best);
+    signals[FAQ_SIGNAL_SAME_LESSON] = query->subject.lesson != RELEVANCE_ABSENT &&
+                                      candidate->lessons >> query->subject.lesson & 1;
 }
 
 static void faq_match_measure(struct faq_matcher *matcher, const struct faq_query *query)

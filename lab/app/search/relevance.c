@@ -234,6 +234,17 @@ static bool relevance_asks_definition(const struct cue_text *text)
     return cues_match(text, "$meaning") || (what_is && !(advice & (what_is << 1 | what_is >> 1)));
 }
 
+static void relevance_set_table_entry(struct relevance *result, const struct model *model)
+{
+    const struct experiment *experiment = home_get_experiments(model)->items[result->experiment];
+    result->entry = faq_find_by_table(home_get_faq(model), experiment->name,
+                                      questions_get_name(experiment, (int)result->question));
+
+    for (uint32_t i = 0; result->entry && i < home_of(model)->lesson_count; i++)
+        if (strcmp(home_of(model)->lessons[i]->id, result->entry->lesson) == 0)
+            result->lesson = i;
+}
+
 /* An answer's own question needs no cue, so search finds a new topic without one. */
 static bool relevance_pick_verbatim(struct relevance *result, const struct model *model,
                                     const char *question, enum language language)
@@ -247,12 +258,8 @@ static bool relevance_pick_verbatim(struct relevance *result, const struct model
                 continue;
             result->experiment = i;
             result->question = (uint32_t)k;
-            result->entry = faq_find_by_table(home_get_faq(model), experiments->items[i]->name,
-                                              questions_get_name(experiments->items[i], k));
             result->level = RELEVANCE_ANSWERED;
-            for (uint32_t n = 0; result->entry && n < home_of(model)->lesson_count; n++)
-                if (strcmp(home_of(model)->lessons[n]->id, result->entry->lesson) == 0)
-                    result->lesson = n;
+            relevance_set_table_entry(result, model);
             return true;
         }
     return false;
@@ -313,6 +320,22 @@ static bool relevance_has_entries(struct model *model, const struct relevance *s
     return faq_find_default(home_get_faq(model), experiment->name, NULL);
 }
 
+/* Where no entry answers the question, the cues and the ranking know better what is related. */
+static struct relevance relevance_find_related(struct model *model, struct relevance subject,
+                                               struct relevance closest)
+{
+    if (subject.lesson == RELEVANCE_ABSENT)
+        return closest;
+    if (subject.level == RELEVANCE_NONE && subject.lesson != closest.lesson)
+        return RELEVANCE_NOTHING;
+    if (subject.question == RELEVANCE_ABSENT)
+        return faq_match_choose_in_lesson(model, subject.lesson);
+
+    subject.level = RELEVANCE_RELATED;
+    relevance_set_table_entry(&subject, model);
+    return subject;
+}
+
 struct relevance relevance_judge(struct model *model, const struct ranking *ranking,
                                  const char *question)
 {
@@ -328,11 +351,9 @@ struct relevance relevance_judge(struct model *model, const struct ranking *rank
     if (!is_verbatim &&
         (relevance_pick_verbatim(&subject, model, question, ranking->language) || prefers_subject))
         result = subject;
-
-    /* Where no entry answers the question, the cues know best which lesson is related. */
-    if (result.level != RELEVANCE_ANSWERED && subject.level == RELEVANCE_ANSWERED &&
-        subject.lesson != RELEVANCE_ABSENT)
-        result = faq_match_choose_in_lesson(model, subject.lesson);
+    else if (result.level == RELEVANCE_RELATED ||
+             (result.level == RELEVANCE_NONE && subject.level == RELEVANCE_ANSWERED))
+        result = relevance_find_related(model, subject, result);
 
     result.asks_definition = subject.asks_definition;
     result.is_technical = subject.is_technical || result.level == RELEVANCE_ANSWERED;

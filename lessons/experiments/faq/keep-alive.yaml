@@ -24,7 +24,7 @@
     question: "HTTP 연결을 재사용하면 무엇이 좋아지나요?"
     conclusion: "새 HTTPS 연결은 TCP와 TLS 핸드셰이크에 왕복 2번 이상을 쓰므로, 재사용하면 이후 요청마다 그 시간을 줄이고 포트도 아낍니다."
     fix: "호출마다 풀을 만들지 말고 `WebClient` 하나와 그 커넥션 풀을 공유하세요."
-    words: "커넥션 재사용, 요청마다 새 연결, keep-alive 장점, HTTP 커넥션 풀, 얼마나 빨라지나, keep-alive 끄면, 매번 클라이언트 생성, 연결 오버헤드, 매번 새로 연결하는 비용"
+    words: "커넥션 재사용, 요청마다 새 연결, keep-alive 장점, HTTP 커넥션 풀, 얼마나 빨라지나, keep-alive 끄면, 매번 클라이언트 생성, 연결 오버헤드, 매번 새로 연결하는 비용, 호출할 때마다 연결 새로 맺어서 느림"
 
 - id: idle-race
   tour: story

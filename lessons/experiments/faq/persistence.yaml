@@ -10,7 +10,7 @@
     question: "Redis는 장애가 나면 데이터가 유실되나요? 어떻게 지키나요?"
     conclusion: "Redis는 데이터를 메모리에 두므로 기본 설정에서는 장애 시 마지막 RDB 스냅샷 이후의 쓰기가 유실되지만, AOF를 켜면 정전에도 약 1초 분량만 유실됩니다."
     fix: "실행 중에 `CONFIG SET appendonly yes`로 AOF를 켜고 `appendfsync everysec`과 함께 redis.conf에 저장하며, RDB 스냅샷은 백업용으로 유지하세요."
-    words: "데이터 유실, Redis가 죽으면, 인메모리, 휘발성, 정전, 데이터가 날아감, 영속화, 서버가 꺼지면, 데이터 보존, 데이터 복구, 레디스가 죽으면 데이터, 데이터 지키기, 레디스에만 저장, 레디스 장애 시 유실 대비, 인메모리인데 서버가 꺼지면"
+    words: "데이터 유실, Redis가 죽으면, 인메모리, 휘발성, 정전, 데이터가 날아감, 영속화, 서버가 꺼지면, 데이터 보존, 데이터 복구, 레디스가 죽으면 데이터, 데이터 지키기, 레디스에만 저장, 레디스 장애 시 유실 대비, 인메모리인데 서버가 꺼지면, 레디스 재시작 후 최근 키가 사라짐"
 
 - id: rdb-or-aof
   tour: story
@@ -73,12 +73,12 @@
     question: "How much spare memory does Redis need while it saves?"
     conclusion: "A snapshot or AOF rewrite forks Redis, and every memory page that changes meanwhile is copied, so heavy writes can raise the peak RAM to twice the data."
     fix: "Set `maxmemory` so that the peak stays below three quarters of the RAM, and set `vm.overcommit_memory=1`."
-    words: "fork, copy-on-write, BGSAVE memory spike, memory doubles, OOM during snapshot, RAM headroom, persistence overhead, overcommit, use only half the RAM, OOM during a snapshot, OOM-killed in a background save"
+    words: "fork, copy-on-write, BGSAVE memory spike, memory doubles, OOM during snapshot, RAM headroom, persistence overhead, overcommit, use only half the RAM, OOM during a snapshot, OOM-killed in a background save, RAM for millions of keys, instance size for a Redis dataset"
   ko:
     question: "Redis가 저장하는 동안 여유 메모리는 얼마나 필요한가요?"
     conclusion: "스냅샷과 AOF 재작성은 프로세스를 fork하고 그동안 바뀐 메모리 페이지를 복사하므로, 쓰기가 많으면 RAM이 데이터의 2배까지 필요합니다."
     fix: "최대 사용량이 RAM의 4분의 3을 넘지 않게 `maxmemory`를 정하고 `vm.overcommit_memory=1`을 설정하세요."
-    words: "fork, copy-on-write, BGSAVE 메모리 급증, 메모리 두 배, 스냅샷 중 OOM, RAM 여유, 영속화 비용, 쓰기 시 복사, 램의 절반만, 저장 중 메모리 급증"
+    words: "fork, copy-on-write, BGSAVE 메모리 급증, 메모리 두 배, 스냅샷 중 OOM, RAM 여유, 영속화 비용, 쓰기 시 복사, 램의 절반만, 저장 중 메모리 급증, Redis 용량 산정, 레디스 램 몇 기가"
 
 - id: restart-time
   table: persistence/size

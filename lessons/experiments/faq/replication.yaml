@@ -5,12 +5,12 @@
     question: "Does our Spring app follow a Redis failover?"
     conclusion: "A dead host closes no connection, so default Lettuce keeps waiting for the old master even after Sentinel has promoted the replica."
     fix: "Set `spring.data.redis.lettuce.read-from=upstream` and `spring.data.redis.timeout=1s`, besides `spring.data.redis.sentinel.nodes`."
-    words: "Lettuce does not reconnect, RedisCommandTimeoutException, app hangs after failover, Spring Boot Sentinel settings, read-from, switch to the new master, client stuck, needs an app restart, app still uses the old master"
+    words: "Lettuce does not reconnect, RedisCommandTimeoutException, app hangs after failover, Spring Boot Sentinel settings, read-from, switch to the new master, client stuck, needs an app restart, app still uses the old master, Spring keeps the old IP after the master changed"
   ko:
     question: "Spring 앱은 Redis 페일오버를 자동으로 따라가나요?"
     conclusion: "죽은 호스트는 연결을 닫지 못하므로, 기본 설정의 Lettuce는 Sentinel이 레플리카를 승격한 뒤에도 이전 마스터를 계속 기다립니다."
     fix: "`spring.data.redis.sentinel.nodes`와 함께 `spring.data.redis.lettuce.read-from=upstream`과 `spring.data.redis.timeout=1s`를 설정하세요."
-    words: "Lettuce 재연결, RedisCommandTimeoutException, 페일오버 후 앱 멈춤, 스프링 센티널 설정, read-from, 새 마스터로 전환, 레터스, 앱을 재시작해야 복구, 앱이 새 마스터를 찾는"
+    words: "Lettuce 재연결, RedisCommandTimeoutException, 페일오버 후 앱 멈춤, 스프링 센티널 설정, read-from, 새 마스터로 전환, 레터스, 앱을 재시작해야 복구, 앱이 새 마스터를 찾는, 마스터 바뀐 뒤 스프링이 예전 IP"
 
 - id: placement
   tour: copy
@@ -46,7 +46,7 @@
     question: "Why three Sentinels, and what does the quorum decide?"
     conclusion: "The quorum only decides when the master counts as down, and a failover also needs a majority of all Sentinels, so it takes three to survive the loss of one."
     fix: "Run three Sentinels on separate hosts, with a quorum of 2 in `sentinel monitor`."
-    words: "how many Sentinels, odd number, two Sentinels, quorum, majority, at least three, quorum 1, single Sentinel, two Sentinels enough"
+    words: "how many Sentinels, odd number, two Sentinels, quorum, majority, at least three, quorum 1, single Sentinel, two Sentinels enough, NOQUORUM"
   ko:
     question: "Sentinel은 왜 3대가 필요하고, 쿼럼은 무엇을 정하나요?"
     conclusion: "쿼럼은 마스터의 다운 판정에만 쓰이고 페일오버에는 전체 Sentinel의 과반이 필요하므로, 1대가 죽어도 과반이 남으려면 3대여야 합니다."

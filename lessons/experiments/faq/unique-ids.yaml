@@ -5,7 +5,7 @@
     question: "How should several databases or servers get unique IDs?"
     conclusion: "Separate counters collide and a shared counter is a single point of failure, whereas time-based IDs need no counter and still sort roughly by time."
     fix: "Use UUIDv7, or Snowflake with a distinct number for each server if the ID must fit in 64 bits."
-    words: "distributed ID generation, globally unique ID, IDs across shards, UUID or Snowflake, AUTO_INCREMENT collides, ID generator design, order ID, ID strategy, auto increment after sharding"
+    words: "distributed ID generation, globally unique ID, IDs across shards, UUID or Snowflake, AUTO_INCREMENT collides, ID generator design, order ID, ID strategy, auto increment after sharding, sharded databases without key collisions"
   ko:
     question: "DB나 서버가 여러 대일 때 유일한 ID는 어떻게 만드나요?"
     conclusion: "따로 세는 카운터는 서로 겹치고 공용 카운터는 단일 장애 지점이 되지만, 시간 기반 ID는 카운터 없이도 대략 시간순으로 정렬됩니다."

@@ -58,9 +58,9 @@
     question: "Should we use Tomcat, WebFlux or virtual threads?"
     conclusion: "WebFlux holds the most connections but stalls if code blocks its event loop, and virtual threads help with API calls but not with a saturated DB pool."
     fix: "Stay with Tomcat if your code blocks, as JPA does, and turn off `permessage-deflate` to fit more users."
-    words: "MVC vs WebFlux, Netty, reactive, non-blocking, event loop, virtual threads, JPA in WebFlux, blocking call"
+    words: "MVC vs WebFlux, Netty, reactive, non-blocking, event loop, virtual threads, JPA in WebFlux, blocking call, go reactive, event loop for many connections"
   ko:
     question: "Tomcat, WebFlux, 가상 스레드 중 무엇을 써야 하나요?"
     conclusion: "WebFlux는 연결을 가장 많이 받지만 블로킹 코드가 있으면 이벤트 루프가 멈추고, 가상 스레드는 API 호출에는 도움이 되지만 DB 풀의 한계는 그대로입니다."
     fix: "JPA처럼 블로킹하는 코드라면 Tomcat을 유지하고, `permessage-deflate`를 꺼서 수용 인원을 늘리세요."
-    words: "MVC와 웹플럭스, Netty, 리액티브, 논블로킹, 이벤트 루프, 버추얼 스레드, WebFlux에서 JPA, 블로킹 호출"
+    words: "MVC와 웹플럭스, Netty, 리액티브, 논블로킹, 이벤트 루프, 버추얼 스레드, WebFlux에서 JPA, 블로킹 호출, 채팅을 MVC로"
