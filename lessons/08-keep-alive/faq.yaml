@@ -36,4 +36,4 @@
     question: "TCP keepalive와 HTTP keep-alive는 어떻게 다른가요?"
     conclusion: "HTTP keep-alive는 연결 재사용이고 TCP keepalive는 상대가 죽었는지 확인하는 커널의 프로브이므로, TCP keepalive를 켜도 서버는 유휴 HTTP 연결을 닫습니다."
     fix: "죽은 상대는 `SO_KEEPALIVE`로 감지하고, 닫히는 연결의 재사용은 서버 타임아웃보다 짧은 `maxIdleTime`으로 막으세요."
-    words: "TCP keepalive, SO_KEEPALIVE, 프로브 패킷, TCP와 HTTP 킵얼라이브 차이, 죽은 연결 감지, tcp_keepalive_time, 같은 건가, 소켓 옵션, TCP 킵얼라이브"
+    words: "TCP keepalive, SO_KEEPALIVE, 프로브 패킷, TCP와 HTTP 킵얼라이브 차이, 죽은 연결 감지, tcp_keepalive_time, 같은 건가, 소켓 옵션"
