@@ -25,8 +25,7 @@ static const struct {
                       {{"After \"{0}\", recovery took {2} s, too long to show that it lasts.",
                         "\"{0}\" 이후 복구에 {2}초가 걸려, 유지되는지 확인하지 못했습니다."}}}};
 
-static bool has_red_cost(const struct experiment *experiment,
-                         const struct experiment_result *result)
+bool fixes_has_red_cost(const struct experiment *experiment, const struct experiment_result *result)
 {
     const struct experiment_trouble *trouble = trouble_of_fix(experiment, result->fix.action);
     for (int i = 0; i < trouble->measure_count; i++)
@@ -41,7 +40,7 @@ static const char *fixes_get_verdict_mark(const struct experiment *experiment,
 {
     if (result->fix.verdict != FIX_WORKED)
         return result->fix.verdict < FIX_WORKED ? "" : "×";
-    return has_red_cost(experiment, result) ? "!" : "✓";
+    return fixes_has_red_cost(experiment, result) ? "!" : "✓";
 }
 
 static unsigned fixes_get_verdict_style(const struct experiment *experiment,
@@ -49,7 +48,7 @@ static unsigned fixes_get_verdict_style(const struct experiment *experiment,
 {
     if (result->fix.verdict != FIX_WORKED)
         return result->fix.verdict < FIX_WORKED ? STYLE_MUTED : STYLE_BAD;
-    return has_red_cost(experiment, result) ? STYLE_WARN : STYLE_GOOD;
+    return fixes_has_red_cost(experiment, result) ? STYLE_WARN : STYLE_GOOD;
 }
 
 static bool is_fixed_without_time(const struct experiment *experiment,

@@ -18,7 +18,8 @@ struct live_topic {
     struct explore_host host;
     struct words next_label;
     struct explore_position kept_position;
-    bool has_kept_position, has_recorded_fix;
+    bool has_kept_position;
+    bool is_fix_recorded[EXPERIMENT_VALUES];
 };
 
 static struct live_topic *get_live_topic(const struct model *model)
@@ -93,20 +94,33 @@ static void append_decision_cells(struct text *to, const struct explore *explore
 {
     const struct tradeoffs *table = story_get_decision_table(explore);
     for (int column = 0; column < table->column_count; column++) {
-        text_printf(to, "%s%s: ", column ? ", " : "",
+        if (!explore_row_has_figures(story_find_cell_row(explore, value, column)))
+            continue;
+        text_printf(to, "%s%s: ", to->used ? ", " : "",
                     table->columns[column].measure.label.in[language]);
         story_append_cell(to, explore, value, column, language);
     }
 }
 
-static void record_chosen_fix(struct model *model)
+/* The notes lack the columns that explain the mark of a costly fix, so they say it in words. */
+static void append_fix_outcome(struct text *to, const struct explore *explore,
+                               enum language language)
+{
+    const struct explore_row *row = explore_get_selected_row(explore);
+    if (!explore_row_has_figures(row) || row->result.fix.verdict == FIX_PENDING)
+        return;
+
+    fixes_append_result(to, explore->experiment, &row->result, EXPLORE_LABEL_BYTES, language);
+    if (row->result.fix.verdict == FIX_WORKED &&
+        fixes_has_red_cost(explore->experiment, &row->result))
+        text_add(to, tr(language, ", but at a cost", "(부작용 있음)"));
+}
+
+static void record_shown_fix(struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
     struct recap *recaps = meeting_of(model)->records[meeting_of(model)->at].recaps;
-    int value = explore->position.chosen_response;
-    if (story_is_at_decision(explore))
-        value = explore_get_selected_value(explore);
-    const struct explore_row *row = explore_find_value_row(explore, value);
+    const int value = explore_get_selected_value(explore);
 
     for (enum language language = 0; language < LANGUAGES; language++) {
         char label[EXPLORE_LABEL_BYTES] = "";
@@ -115,21 +129,21 @@ static void record_chosen_fix(struct model *model)
         explore_append_row_label(&TEXT(label), explore, value, language);
         if (story_is_at_decision(explore))
             append_decision_cells(&TEXT(styled), explore, value, language);
-        else if (explore_row_has_figures(row))
-            fixes_append_result(&TEXT(styled), explore->experiment, &row->result,
-                                EXPLORE_LABEL_BYTES, language);
+        else
+            append_fix_outcome(&TEXT(styled), explore, language);
         ui_unstyled(result, sizeof result, styled);
         recap_add_choice(&recaps[language], label, result);
     }
-    get_live_topic(model)->has_recorded_fix = true;
+    get_live_topic(model)->is_fix_recorded[value] = true;
     store_recaps(model);
 }
 
 static bool has_unrecorded_fix(const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
-    return meeting_is_on(model) && !get_live_topic(model)->has_recorded_fix &&
-           explore->tour->ending != TOUR_ENDS_FREELY && story_is_finished(explore);
+    return meeting_is_on(model) && explore->tour->ending != TOUR_ENDS_FREELY &&
+           story_is_finished(explore) &&
+           !get_live_topic(model)->is_fix_recorded[explore_get_selected_value(explore)];
 }
 
 bool live_topic_has_new_result(const struct model *model)
@@ -151,9 +165,16 @@ void live_topic_record_result(struct model *model)
     if (!flow_of(model)->ended)
         record_guess_result(model);
     else if (has_unrecorded_fix(model))
-        record_chosen_fix(model);
+        record_shown_fix(model);
     else
         fixes_open_story_choice(model);
+}
+
+void live_topic_record_before_leaving(struct model *model)
+{
+    live_topic_record_result(model);
+    if (has_unrecorded_fix(model) && explore_get_state(model)->player.is_auto_paused)
+        record_shown_fix(model);
 }
 
 /* --- The steps -------------------------------------------------------------------------------- */
@@ -198,8 +219,7 @@ void live_topic_skip_to_result(struct model *model)
 void live_topic_choose_again(struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
-    live_topic_record_result(model);
-    get_live_topic(model)->has_recorded_fix = false;
+    live_topic_record_before_leaving(model);
     if (story_is_at_decision(explore))
         explore_go_to_tour_stop(model, explore->position.stop);
     else
@@ -214,7 +234,7 @@ void live_topic_keep_position(struct model *model)
 
 void live_topic_finish(struct model *model)
 {
-    live_topic_record_result(model);
+    live_topic_record_before_leaving(model);
     live_topic_keep_position(model);
     flow_of(model)->group->after_why(model);
 }

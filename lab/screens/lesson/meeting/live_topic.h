@@ -12,6 +12,8 @@ int live_topic_count_opening_stops(const struct experiment_tour *tour);
 /* Returns the stop whose run decides the guess, or EXPERIMENT_NONE. */
 int live_topic_find_result_stop(const struct experiment_tour *tour);
 
+/* Records the fix that has just played, even if the rows beside it are still computing. */
+void live_topic_record_before_leaving(struct model *model);
 void live_topic_skip_to_result(struct model *model);
 void live_topic_choose_again(struct model *model);
 /* Remembers the position to which a "what if" and the answer return. */

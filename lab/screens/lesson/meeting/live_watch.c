@@ -56,7 +56,7 @@ static void press_watch_button(struct model *model)
         return;
     }
 
-    live_topic_record_result(model); /* The key may arrive before the tick that records a fix. */
+    live_topic_record_before_leaving(model);
     explore_press_main_button(model);
 }
 

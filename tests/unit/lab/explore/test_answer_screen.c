@@ -22,7 +22,7 @@ static const char *outline_body(int rows)
     struct canvas canvas;
     struct text outline = TEXT_CLEARED(tiny.text);
     assert_true(canvas_init(&canvas, tiny.model->rows, tiny.model->columns));
-    tradeoffs_draw(tiny.model, &canvas, (struct rect){0, 1, rows, canvas.columns - 2});
+    tradeoffs_draw(tiny.model, &canvas, (struct rect){0, 1, rows, canvas.columns - 2}, NULL);
     tiny_append_outline(&outline, &canvas, rows);
     canvas_release(&canvas);
     return tiny.text;

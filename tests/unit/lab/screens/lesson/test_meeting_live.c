@@ -81,9 +81,11 @@ static void the_group_tries_two_fixes(void **state)
     assert_fix_is_recorded(lab, "1");
     visit_what_if(lab);
     page_click_on(lab, "Choose again");
-    assert_fix_is_recorded(lab, "2");
+    assert_fix_is_recorded(lab, "3");
 
     go_on_to(lab, &conclusion_screen);
+    assert_contains(meeting_of(&lab->model)->records[0].recaps[LANGUAGE_EN].parts[RECAP_CHOSEN],
+                    "Promote the replica → ✓");
     type(lab, "[");
     assert_true(story_is_finished(explore_get_state(&lab->model)));
     close_lab(lab);
