@@ -37,3 +37,16 @@
     conclusion: "느린 쿼리가 DB 커넥션을 모두 차지하면 늘린 스레드는 기다릴 뿐이고, 풀의 처리량을 넘는 순간부터 메시지가 쌓입니다."
     fix: "쿼리 시간부터 줄이고, DB에 여유가 있을 때만 HikariCP의 `maximum-pool-size`를 늘리세요."
     words: "STOMP 스레드 늘려도, 채팅 DB 풀, 메시지 저장이 느림, 채팅 피크 시간, 다음 병목, 핸들러 커넥션 대기, 메시지 INSERT, 채팅 부하 조금 증가"
+
+- id: ports-and-files
+  act: fewer
+  en:
+    question: "Do ports or open files limit a server's connections?"
+    conclusion: "All clients share the server's one port, so 65,535 is not its limit, but each connection needs a file descriptor, and running out causes `Too many open files`."
+    fix: "Check `Max open files` in `/proc/PID/limits`, and keep it well above `server.tomcat.max-connections`."
+    words: "65535, 65535 ports, 65k limit, WebSocket port limit, too many open files, file descriptors, ulimit, nofile, WebSockets and open files"
+  ko:
+    question: "포트 수나 파일 디스크립터가 서버의 연결 수를 제한하나요?"
+    conclusion: "모든 클라이언트가 서버의 포트 하나를 함께 쓰므로 65,535개는 한계가 아니지만, 연결마다 필요한 파일 디스크립터가 바닥나면 `Too many open files`가 발생합니다."
+    fix: "`/proc/PID/limits`에서 `Max open files`를 확인하고, `server.tomcat.max-connections`보다 넉넉하게 두세요."
+    words: "65535, 포트 65535개, 웹소켓 포트 한계, 파일 디스크립터, 열린 파일 수, ulimit, nofile"

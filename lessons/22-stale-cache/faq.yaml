@@ -66,3 +66,17 @@
     conclusion: "커밋 전에는 조회 요청이 이전 값을 다시 캐시할 수 있으므로, 먼저 지우면 그 값이 TTL 내내 남을 수 있고 커밋 후에 지워야 없어집니다."
     fix: "`@TransactionalEventListener`에서 지우거나, `transactionAware()`로 `@CacheEvict`가 커밋 뒤에 실행되게 합니다."
     words: "커밋 후 캐시 삭제, 삭제 순서, 캐시 먼저 DB 먼저, 트랜잭션 안 CacheEvict, transactionAware, 무효화 시점, 커밋 전 삭제, 삭제 타이밍, 트랜잭션 안에서 캐시 삭제"
+
+- id: read-replica
+  act: reader
+  option: read-primary
+  en:
+    question: "Why does a MySQL read replica return an old value after a write?"
+    conclusion: "A replica applies each commit later than the primary, so a read during this replication lag returns the old value, and a cache can then keep it."
+    fix: "Read from the primary whenever a value must be current, such as right after a write and for a cache refill."
+    words: "read replica, read your own writes, MySQL replication lag, just saved but not found, split reads and writes, stale SELECT on the replica"
+  ko:
+    question: "MySQL 읽기 레플리카는 왜 쓰기 직후에 옛 값을 돌려주나요?"
+    conclusion: "레플리카는 프라이머리보다 늦게 커밋을 반영하므로, 이 복제 지연 동안 읽으면 옛 값이 나오고 그 값이 캐시에 남을 수도 있습니다."
+    fix: "쓰기 직후의 조회나 캐시를 채우는 조회처럼 최신 값이 필요하면 프라이머리에서 읽으세요."
+    words: "읽기 전용 DB, 리드 레플리카, MySQL 복제 지연, 저장 직후 조회가 안 됨, 읽기 쓰기 분리, 슬레이브 DB에서 옛 데이터"

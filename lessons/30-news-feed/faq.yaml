@@ -15,7 +15,6 @@
 
 - id: prefetch
   act: star
-  option: prefetch-1
   en:
     question: "Why do messages wait while other RabbitMQ consumers are idle?"
     conclusion: "RabbitMQ sends even a busy consumer up to its prefetch, 250 by default in Spring, so those messages wait behind one slow job (head-of-line blocking)."
