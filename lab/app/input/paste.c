@@ -15,6 +15,7 @@
 #include "lab/app/search/results.h"
 #include "lab/app/search/symptoms.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/paths/address.h"
 #include "lab/session/shell.h"
 
 struct paste *paste_of(const struct model *model)
@@ -152,6 +153,30 @@ static void insert_text(struct model *model, const struct key *key)
         drop_too_long(model);
 }
 
+static bool paste_extract_error(struct field *query, const struct key *key)
+{
+    char *text = xstrndup(key->text, key->length);
+    const bool has_error = symptoms_extract_query(query, text);
+    free(text);
+    return has_error;
+}
+
+bool paste_extract_link(struct text *to, const struct key *key)
+{
+    if (!address_extract(to, key->text, key->length))
+        return false;
+    if (strchr(to->at, '=') || !paste_extract_error(&(struct field){0}, key))
+        return true;
+
+    struct address address;
+    enum shelf category = SHELF_LESSONS;
+    address_read(to->at, &address);
+    char *path = address_content_path(&address, &category);
+    const bool names_content = path != NULL;
+    free(path);
+    return names_content;
+}
+
 static bool paste_is_for_search(const struct model *model)
 {
     if (model->overlay != OVERLAY_NONE)
@@ -165,9 +190,7 @@ static bool paste_is_for_search(const struct model *model)
 static void paste_into_search(struct model *model, const struct key *key)
 {
     struct field query;
-    char *text = xstrndup(key->text, key->length);
-    const bool has_error = symptoms_extract_query(&query, text);
-    free(text);
+    const bool has_error = paste_extract_error(&query, key);
 
     if (model->asking != FIELD_NONE) {
         const struct key message = {.text = query.text, .length = query.used};

@@ -35,4 +35,8 @@ void paste_report_discarded(struct model *model);
 void paste_open_prompt(struct model *model);
 bool paste_prompt_is_open(const struct model *model);
 
+/* Writes the paste's address into an empty text. A `#` in an error message, as in nginx's "12#12:",
+ * counts only if it names some content. */
+bool paste_extract_link(struct text *to, const struct key *key);
+
 #endif

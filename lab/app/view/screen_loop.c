@@ -13,7 +13,6 @@
 #include "lab/app/clock/task.h"
 #include "lab/app/input/update.h"
 #include "lab/app/view/view.h"
-#include "lab/base/paths/address.h"
 #include "lab/tui/term/host.h"
 #include "lab/tui/term/wall_clock.h"
 
@@ -49,7 +48,7 @@ static bool open_pasted_link(struct screen_loop *screen, const struct key *key)
     if (key->code != KEY_CODE_PASTE || key->too_long || !screen->go ||
         model->screen != model->screens[0] ||
         (model->asking && (!key->length || key->text[0] != '#')) ||
-        !address_extract(&TEXT_CLEARED(address), key->text, key->length))
+        !paste_extract_link(&TEXT_CLEARED(address), key))
         return false;
     model->asking = FIELD_NONE;
     screen->go(model, address);

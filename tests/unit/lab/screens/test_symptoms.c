@@ -2,6 +2,7 @@
 #include "tests/unit/fixtures/chat_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
+#include "lab/app/input/paste.h"
 #include "lab/app/open/home_drills.h"
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/open/home_faq.h"
@@ -113,6 +114,25 @@ static void a_paste_searches_on_home_and_in_the_prompt(void **state)
                             ->conclusion.in[LANGUAGE_EN]);
 }
 
+static void a_hash_in_a_log_is_no_link(void **state)
+{
+    static const struct {
+        const char *text;
+        bool is_link;
+    } cases[] = {{"2027/01/02 10:00:01 [error] 12#12: *5 no live upstreams", false},
+                 {"[502 Bad Gateway] during [GET] to [http://shop] [ShopClient#list()]", false},
+                 {"For 502 Bad Gateway, try outage.html#drill=spare", true},
+                 {"502 Bad Gateway? See outage.html#12", true},
+                 {"outage.html#misspelled", true}};
+    (void)state;
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char address[FIELD_BYTES];
+        const struct key key = {.text = cases[i].text, .length = (uint32_t)strlen(cases[i].text)};
+        assert_int_equal(paste_extract_link(&TEXT_CLEARED(address), &key), cases[i].is_link);
+    }
+}
+
 static void a_losing_fix_is_no_preview(void **state)
 {
     struct lab *lab = *state;
@@ -211,6 +231,7 @@ int main(void)
         cmocka_unit_test(a_symptom_needs_whole_words_in_order),
         cmocka_unit_test(an_unknown_trace_is_reduced_to_its_cause),
         cmocka_unit_test(a_paste_searches_on_home_and_in_the_prompt),
+        cmocka_unit_test(a_hash_in_a_log_is_no_link),
         cmocka_unit_test(a_losing_fix_is_no_preview),
         cmocka_unit_test(the_built_in_files_have_no_mistake),
         cmocka_unit_test(check_names_each_mistake),
