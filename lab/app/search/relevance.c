@@ -9,6 +9,7 @@
 #include "lab/app/search/faq_match.h"
 #include "lab/app/search/ranking.h"
 #include "lab/app/search/terms.h"
+#include "lab/course/experiment/topics.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "sim/engine/ascii.h"
 
@@ -336,6 +337,25 @@ static struct relevance relevance_find_related(struct model *model, struct relev
     return subject;
 }
 
+/* Several experiments may include an entry's table, but search lists it only once. */
+static void relevance_select_listed_table(struct relevance *result, const struct model *model)
+{
+    const struct home_experiments *experiments = home_get_experiments(model);
+    if (result->question == RELEVANCE_ABSENT)
+        return;
+
+    const struct experiment *owner = experiments->items[result->experiment];
+    for (uint32_t i = 0; i < experiments->searchable_count; i++)
+        for (int k = 0; k < questions_count(experiments->items[i]); k++) {
+            if (!topics_is_same_question(owner, (int)result->question, experiments->items[i], k) ||
+                home_is_question_copy(model, i, k))
+                continue;
+            result->experiment = i;
+            result->question = (uint32_t)k;
+            return;
+        }
+}
+
 struct relevance relevance_judge(struct model *model, const struct ranking *ranking,
                                  const char *question)
 {
@@ -355,6 +375,7 @@ struct relevance relevance_judge(struct model *model, const struct ranking *rank
              (result.level == RELEVANCE_NONE && subject.level == RELEVANCE_ANSWERED))
         result = relevance_find_related(model, subject, result);
 
+    relevance_select_listed_table(&result, model);
     result.asks_definition = subject.asks_definition;
     result.is_technical = subject.is_technical || result.level == RELEVANCE_ANSWERED;
     return result;
