@@ -59,7 +59,10 @@ static void every_listed_name_opens_its_item(void **state)
         model_home(&lab->model);
     }
     char **files = folder_names(OUTAGE_SOURCE_DIR "/lessons/experiments", &count);
-    assert_int_equal(experiments, count - 2); /* The others are `questions` and `skeleton`. */
+    uint32_t lab_files = 0;
+    for (uint32_t i = 0; i < count; i++)
+        lab_files += strstr(files[i], ".lab") != NULL;
+    assert_int_equal(experiments, lab_files);
     assert_true(experiments <= EXPERIMENTS_BUILT_IN_MAX);
     folder_names_free(files, count);
     close_lab(lab);
