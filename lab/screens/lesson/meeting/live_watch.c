@@ -207,6 +207,15 @@ static bool can_replay_watch(const struct model *model)
     return !fixes_is_choosing(explore_get_state(model));
 }
 
+/* Before the story's first fault, nothing has happened that a replay could show. */
+static bool offers_watch_replay(const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    return can_replay_watch(model) &&
+           (!is_story_opening(model) || explore->position.plan.fault_count ||
+            explore->player.is_clip);
+}
+
 static bool watches_timeline(const struct model *model)
 {
     return can_replay_watch(model) && !explore_get_state(model)->player.is_clip;
@@ -256,7 +265,7 @@ static const struct action watched_picture_keys[] = {
      IF_ROOM,
      {"replay", "다시 실행"},
      .call = explore_replay,
-     .here = can_replay_watch,
+     .here = offers_watch_replay,
      .group = KEYS_TIME},
     {0}};
 
