@@ -123,7 +123,7 @@ static void a_meeting_is_planned_by_choosing_a_chapter(void **state)
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "gpj");
     press(lab, KEY_CODE_ESCAPE);
-    assert_plan(lab, "persistence replication keep-alive websocket");
+    assert_plan(lab, "persistence.story master-failure keep-alive.story websocket.story");
     meeting_of(&lab->model)->played[lesson_numbered(lab, 1)] = true;
     type(lab, "pjjj");
     press(lab, KEY_CODE_ENTER);

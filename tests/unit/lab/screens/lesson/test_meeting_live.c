@@ -82,6 +82,8 @@ static void the_group_tries_two_fixes(void **state)
     visit_what_if(lab);
     page_click_on(lab, "Choose again");
     assert_fix_is_recorded(lab, "3");
+    page_click_on(lab, "Show the best fix");
+    page_wait(lab, 60 * SECOND_NS);
 
     go_on_to(lab, &conclusion_screen);
     assert_contains(meeting_of(&lab->model)->records[0].recaps[LANGUAGE_EN].parts[RECAP_CHOSEN],
