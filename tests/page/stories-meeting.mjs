@@ -16,7 +16,7 @@ const STORIES = [
   ['persistence', ['Cut the power', 'Replay with RDB', 'Replay with the AOF', 'Make a guess'], [], 'Restart Redis'],
   ['websocket', ['Grow to 8,000', 'Let 2,000 users chat'], ['Fix it now'], 'Double the heap'],
   ['keep-alive', [], ['Add load without reuse', 'Leave a connection idle', 'Run a job every minute'], 'Turn keep-alive off'],
-  ['spof', ['Power off edge-1', 'Replay with a standby', 'Give everything a spare'], ['Fix it now'], 'Restart the balancer'],
+  ['spof', ['Power off edge-1', 'Replay with a standby', 'Give everything a spare'], ['Fix an outage'], 'Restart the balancer'],
 ];
 
 const copied = (tab, words) => until(async () => {
