@@ -12,6 +12,8 @@
 #include "sim/engine/ascii.h"
 
 #define FAQ_RELATED_ODDS      (-3.0)
+#define FAQ_CLOSE_ODDS        (-2.0)
+#define FAQ_RUNNER_UP_MARGIN  4.0
 #define FAQ_MINOR_WORD_FACTOR 0.3
 #define FAQ_COSINE_SCALE      3.0 /* It gives the cosine a range like that of the other signals. */
 #define FAQ_ODDS_SCALE        4.0
@@ -300,6 +302,44 @@ struct relevance faq_match_choose_in_lesson(struct model *model, uint32_t lesson
     target.lesson = lesson;
     target.level = RELEVANCE_RELATED;
     return target;
+}
+
+static const struct faq_candidate *faq_match_find_candidate(const struct faq_matcher *matcher,
+                                                            const struct faq_entry *entry)
+{
+    for (uint32_t i = 0; i < matcher->index.entry_count; i++)
+        if (matcher->candidates[i].target.entry == entry)
+            return &matcher->candidates[i];
+    return NULL;
+}
+
+bool faq_match_is_close(const struct model *model, const struct faq_entry *entry)
+{
+    const struct faq_candidate *candidate =
+        faq_match_find_candidate(faq_match_get_state(model), entry);
+    return candidate && faq_match_weigh(candidate, FAQ_ACCEPTANCE) > FAQ_CLOSE_ODDS;
+}
+
+const struct faq_entry *faq_match_find_runner_up(const struct model *model,
+                                                 const struct faq_entry *entry)
+{
+    const struct faq_matcher *matcher = faq_match_get_state(model);
+    const struct faq_candidate *chosen = faq_match_find_candidate(matcher, entry);
+    if (!chosen)
+        return NULL;
+
+    const struct faq_entry *runner_up = NULL;
+    double min_score = faq_match_weigh(chosen, FAQ_CHOICE) - FAQ_RUNNER_UP_MARGIN;
+    for (uint32_t i = 0; i < matcher->index.entry_count; i++) {
+        const struct faq_candidate *candidate = &matcher->candidates[i];
+        const double score = faq_match_weigh(candidate, FAQ_CHOICE);
+        if (candidate != chosen && score > min_score &&
+            faq_match_weigh(candidate, FAQ_ACCEPTANCE) > 0) {
+            runner_up = candidate->target.entry;
+            min_score = score;
+        }
+    }
+    return runner_up;
 }
 
 const double *faq_match_get_signals(struct model *model, uint32_t entry)

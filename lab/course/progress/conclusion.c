@@ -24,6 +24,7 @@ static const struct conclusion_field {
     {"steps", offsetof(struct conclusion, steps_address), CONCLUSION_LINE_BYTES},
     {"warning", offsetof(struct conclusion, warning), CONCLUSION_LINE_BYTES},
     {"fix", offsetof(struct conclusion, fix), CONCLUSION_LINE_BYTES},
+    {"runner-up", offsetof(struct conclusion, runner_up), CONCLUSION_LINE_BYTES},
     {"sentence", offsetof(struct conclusion, sentence), CONCLUSION_LINE_BYTES},
     {0}};
 

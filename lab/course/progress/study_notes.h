@@ -6,7 +6,7 @@
 #include "lab/course/progress/conclusion.h"
 #include "lab/course/progress/retro.h"
 
-#define STUDY_NOTES_MAX 4
+#define STUDY_NOTES_MAX 5
 
 struct study_question {
     const struct planned_answer *asked;

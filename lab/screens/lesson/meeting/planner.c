@@ -6,6 +6,7 @@
 
 #include "lab/app/input/keys.h"
 #include "lab/app/open/home_experiments.h"
+#include "lab/app/search/faq_match.h"
 #include "lab/app/search/passage.h"
 #include "lab/app/search/search.h"
 #include "lab/base/files/alloc.h"
@@ -31,8 +32,18 @@ struct match_cache {
 
 static struct planner_match pick_match(const struct model *model, struct relevance relevance)
 {
-    struct planner_match match = {relevance, MEETING_NO_SUBJECT, NO_TABLE_NAME, false};
+    struct planner_match match = {relevance, MEETING_NO_SUBJECT, NO_TABLE_NAME, false, NULL};
+
+    /* Search may offer a distant lesson, but one of its questions would only puzzle the group. */
+    if (relevance.entry && relevance.level == RELEVANCE_RELATED &&
+        !faq_match_is_close(model, relevance.entry)) {
+        match.relevance = RELEVANCE_NOTHING;
+        match.relevance.is_technical = relevance.is_technical;
+        return match;
+    }
+
     if (relevance.entry) {
+        match.runner_up = faq_match_find_runner_up(model, relevance.entry);
         match.subject = meeting_find_entry_subject(model, relevance.entry);
         match.is_answered =
             relevance.level == RELEVANCE_ANSWERED && match.subject != MEETING_NO_SUBJECT;

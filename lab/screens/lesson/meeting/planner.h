@@ -10,6 +10,7 @@ struct planner_match {
     uint32_t subject; /* The one that answers or is related, or MEETING_NO_SUBJECT. */
     char answer[SAVED_QUESTION_BYTES]; /* As the name of a planned_answer. */
     bool is_answered;                  /* Otherwise the question becomes a discussion. */
+    const struct faq_entry *runner_up; /* It fits almost as well as the answer, and may be NULL. */
 };
 
 struct planner_match planner_match_question(const struct model *model, const char *question);

@@ -194,6 +194,25 @@ static void a_full_agenda_fits(void **state)
     close_lab(lab);
 }
 
+static void the_notes_add_a_close_entry_but_no_distant_one(void **state)
+{
+    static char page[65536];
+    (void)state;
+    struct where location = place_make();
+    struct lab *lab = open_empty_plan(&location);
+    paste(lab, "Could two instances both think they own the same Redis lock after a failover?\n"
+               "Which Elasticsearch analyzer gives the best results for Korean product names?");
+    assert_hides(lab, "Related:");
+    press(lab, KEY_CODE_ENTER);
+    press(lab, KEY_CODE_ENTER);
+    play_showing(lab, "Could two instances", &text_answer_screen);
+    kill_lab(lab);
+
+    assert_int_equal(place_outage(&location, "retro", page, sizeof page), 0);
+    assert_contains(page, "**Also**: What happens if a Redis lock expires");
+    place_remove(&location);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -202,6 +221,7 @@ int main(void)
         cmocka_unit_test(questions_share_a_run_only_if_they_need_the_same_act),
         cmocka_unit_test(a_lesson_that_nobody_asked_about_gets_its_default_entry),
         cmocka_unit_test(every_table_opens_and_the_longest_answers_fit),
+        cmocka_unit_test(the_notes_add_a_close_entry_but_no_distant_one),
         cmocka_unit_test(a_full_agenda_fits)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
