@@ -49,5 +49,5 @@
   ko:
     question: "Redis는 왜 MISCONF 에러로 쓰기를 거절하나요?"
     conclusion: "스냅샷 저장에 실패하면 새 데이터를 보존할 수 없으므로, Redis는 `MISCONF` 에러로 쓰기를 거절합니다."
-    fix: "Redis 로그에서 디스크 부족 같은 원인을 찾아 해결한 뒤 `BGSAVE`를 실행합니다."
+    fix: "Redis 로그에서 디스크 부족 같은 원인을 찾아 해결한 뒤 `BGSAVE`를 실행하세요."
     words: "MISCONF 쓰기 실패, 스냅샷 저장 실패, 레디스 디스크 부족"

@@ -48,5 +48,5 @@
   ko:
     question: "유휴 웹소켓은 왜 60초 뒤에 끊기나요?"
     conclusion: "nginx는 `proxy_read_timeout`(기본 60초) 동안 데이터가 없는 커넥션을 닫으므로, 메시지가 없는 웹소켓은 끊깁니다."
-    fix: "`proxy_read_timeout`보다 짧은 주기로 ping을 보내고, 끊기면 클라이언트가 재연결하게 합니다."
+    fix: "`proxy_read_timeout`보다 짧은 주기로 ping을 보내고, 끊기면 클라이언트가 재연결하게 하세요."
     words: "1분마다 끊김, 가만히 두면 웹소켓이 끊김, 웹소켓 타임아웃, 웹소켓 하트비트"

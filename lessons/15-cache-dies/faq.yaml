@@ -10,7 +10,7 @@
   ko:
     question: "캐시 스탬피드는 무엇이고 어떻게 막나요?"
     conclusion: "인기 키가 만료되면 첫 결과가 캐시될 때까지 모든 요청이 같은 쿼리를 실행해 DB에 과부하가 걸리며, 이것이 캐시 스탬피드입니다."
-    fix: "`caffeine.get(key, this::load)`로 인스턴스마다 한 요청만 키를 다시 읽게 하고(single flight), TTL에 무작위 지터를 더합니다."
+    fix: "`caffeine.get(key, this::load)`로 인스턴스마다 한 요청만 키를 다시 읽게 하고(single flight), TTL에 무작위 지터를 더하세요."
     words: "캐시 스탬피드, 캐시 쇄도, 썬더링 허드, 인기 키 만료, 만료 순간 DB 부하, 싱글 플라이트, TTL 지터, 동시 만료, 캐시 미스가 몰림, 만료 순간 DB에 몰림"
 
 - id: cold-cache
@@ -18,12 +18,12 @@
   en:
     question: "What happens to the database when the cache restarts empty?"
     conclusion: "A cold cache sends every request to the database and refills only as fast as the database responds, so latency stays high long after Redis is back."
-    fix: "Let Redis restart with its keys (`appendonly yes`), or give the database enough headroom for all the traffic."
+    fix: "Let Redis restart with its keys (`CONFIG SET appendonly yes`, and then redis.conf), or give the database enough headroom for all the traffic."
     words: "cold cache, cache dies, cache goes down, slow after Redis restart, cache warm-up, cache avalanche, database overloaded without cache, refill time, empty cache after a deploy, cache server dies, Redis outage with @Cacheable"
   ko:
     question: "캐시가 죽었다가 빈 채로 재시작하면 DB는 어떻게 되나요?"
     conclusion: "콜드 캐시에서는 모든 요청이 DB로 가고 캐시는 DB가 처리하는 속도로만 채워지므로, Redis가 살아난 뒤에도 한동안 응답이 느립니다."
-    fix: "`appendonly yes`로 Redis가 키를 가진 채 재시작하게 하거나, DB에 전체 트래픽을 감당할 여유 용량을 둡니다."
+    fix: "`CONFIG SET appendonly yes`를 실행하고 redis.conf에도 저장해 Redis가 키를 가진 채 재시작하게 하거나, DB에 전체 트래픽을 감당할 여유 용량을 두세요."
     words: "콜드 캐시, 캐시 서버 장애, 캐시가 죽으면, Redis 재시작 후 느림, 캐시 워밍, 웜업, 캐시 없이 DB가 버티나, 캐시가 다시 차는 시간, 캐시가 죽으면 DB, 레디스가 죽으면 DB에서 읽기"
 
 - id: flush
@@ -36,7 +36,7 @@
   ko:
     question: "트래픽이 많을 때 캐시를 전부 비워도 되나요?"
     conclusion: "캐시가 다시 차는 시간은 지금 읽히는 키의 개수에 달려 있으므로, 이 워킹 셋이 작고 조회 비용이 낮으면 비워도 금방 회복됩니다."
-    fix: "`FLUSHALL` 전에, 읽히는 키의 개수를 DB의 초당 최대 쿼리 수로 나눠 회복 시간을 추정합니다."
+    fix: "`FLUSHALL` 전에, 읽히는 키의 개수를 DB의 초당 최대 쿼리 수로 나눠 회복 시간을 추정하세요."
     words: "FLUSHALL, 캐시 초기화, 캐시 전체 삭제, 운영 중 캐시 비우기, 워킹 셋, 소수 인기 키, 캐시 날리기, 플러시, 서비스 중에 캐시 전체 삭제"
 
 - id: larger-pool
@@ -51,5 +51,5 @@
   ko:
     question: "DB가 과부하일 때 커넥션 풀을 늘리면 빨라지나요?"
     conclusion: "커넥션을 늘려도 CPU는 그대로여서 쿼리마다 더 오래 걸리고, 캐시 스탬피드 중에는 풀이 클수록 최대 응답 시간이 오히려 늘어납니다."
-    fix: "`maximum-pool-size`를 올리는 대신 `caffeine.get(key, this::load)`로 조회 결과를 공유하는 등 쿼리 수를 줄입니다."
+    fix: "`maximum-pool-size`를 올리는 대신 `caffeine.get(key, this::load)`로 조회 결과를 공유하는 등 쿼리 수를 줄이세요."
     words: "풀 늘리기, 풀 크기 증가, 늘렸는데 더 느림, 풀은 클수록 좋은가, 커넥션 100개, DB CPU 병목, 너무 큰 풀, 커넥션 많으면 빠른가, 풀을 늘렸더니 더 느려짐"

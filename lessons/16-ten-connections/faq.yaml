@@ -9,7 +9,7 @@
   ko:
     question: "컬럼 하나를 추가했을 뿐인데 왜 서비스가 멈추나요?"
     conclusion: "금방 끝나는 `ALTER TABLE`도 열린 트랜잭션의 메타데이터 락을 기다리고, 그 테이블의 이후 쿼리가 모두 뒤에서 대기하면서 풀이 고갈됩니다."
-    fix: "`information_schema.innodb_trx`에서 오래된 트랜잭션을 확인하고, `SET SESSION lock_wait_timeout = 2`를 설정한 뒤 `ALTER TABLE`을 성공할 때까지 재시도합니다."
+    fix: "`information_schema.innodb_trx`에서 오래된 트랜잭션을 확인하고, `SET SESSION lock_wait_timeout = 2`를 설정한 뒤 `ALTER TABLE`을 성공할 때까지 재시도하세요."
     words: "ALTER TABLE 멈춤, 운영 중 컬럼 추가, 메타데이터 락, 온라인 DDL, 스키마 변경, 마이그레이션, 롱 트랜잭션, lock_wait_timeout, 무중단 컬럼 추가"
 
 - id: pool-exhausted
@@ -23,7 +23,7 @@
   ko:
     question: "DB는 한가한데 왜 커넥션 풀이 고갈되나요?"
     conclusion: "요청이 느린 외부 API 등을 기다리는 동안에도 커넥션을 잡고 있으면, 점유 시간이 늘어 DB에 부하가 없어도 풀이 고갈됩니다."
-    fix: "풀을 늘리기 전에 외부 호출을 트랜잭션 밖으로 옮기고, `spring.jpa.open-in-view: false`를 설정합니다."
+    fix: "풀을 늘리기 전에 외부 호출을 트랜잭션 밖으로 옮기고, `spring.jpa.open-in-view: false`를 설정하세요."
     words: "커넥션 풀 고갈, 커넥션 부족, 히카리 타임아웃, 풀이 마름, 외부 API 지연, 트랜잭션 안에서 외부 호출, DB는 한가함, 커넥션 대기, 커넥션을 못 얻는 에러"
 
 - id: open-in-view
@@ -37,7 +37,7 @@
   ko:
     question: "OSIV(open-in-view)는 무엇이고 꺼야 하나요?"
     conclusion: "OSIV는 요청이 끝날 때까지 JPA 세션과 커넥션을 유지하므로, 커밋 뒤의 느린 작업만으로도 풀이 고갈될 수 있습니다."
-    fix: "`spring.jpa.open-in-view: false`로 설정해 커밋할 때 커넥션이 반환되게 하고, 지연 로딩은 트랜잭션 안에서 끝냅니다."
+    fix: "`spring.jpa.open-in-view: false`로 설정해 커밋할 때 커넥션이 반환되게 하고, 지연 로딩은 트랜잭션 안에서 끝내세요."
     words: "OSIV, 오픈 세션 인 뷰, open-in-view, 커밋 후에도 커넥션 점유, 커넥션 반환 시점, 영속성 컨텍스트 유지, 컨트롤러까지 커넥션, 반납 안 됨, 트랜잭션이 끝나도 커넥션 반납 안 됨"
 
 - id: borrow-time
@@ -50,5 +50,5 @@
   ko:
     question: "요청은 DB 커넥션을 언제 가져오나요?"
     conclusion: "커넥션은 트랜잭션이 시작될 때 빌리므로, 그 전에 하는 느린 API 호출은 Tomcat 스레드만 차지하고 커넥션은 쓰지 않습니다."
-    fix: "느린 호출은 첫 `@Transactional` 메서드보다 먼저 하고, 트랜잭션은 짧게 유지합니다."
+    fix: "느린 호출은 첫 `@Transactional` 메서드보다 먼저 하고, 트랜잭션은 짧게 유지하세요."
     words: "커넥션 획득 시점, 커넥션 빌리기, 트랜잭션 전에 호출, 언제 커넥션을 잡나, 점유 시간과 응답 시간, 트랜잭션 시작, 커넥션 할당, API 먼저 호출, 커넥션을 가져오는 시점"

@@ -9,7 +9,7 @@
   ko:
     question: "MySQL 반동기 복제를 써도 커밋된 데이터가 유실되나요?"
     conclusion: "MySQL은 타임아웃(기본 10초)이 한 번 나면 에러 없이 반동기 복제를 끄므로, 그 뒤의 커밋은 프라이머리에만 있다가 함께 유실됩니다."
-    fix: "반동기 레플리카를 하나 더 두고, `Rpl_semi_sync_source_status`가 `OFF`가 되면 알림을 보내며, 가장 최신인 레플리카를 승격합니다."
+    fix: "반동기 레플리카를 하나 더 두고, `Rpl_semi_sync_source_status`가 `OFF`가 되면 알림을 보내며, 가장 최신인 레플리카를 승격하세요."
     words: "반동기 복제, 세미 싱크, 준동기, 비동기로 전환, MySQL 페일오버 후 유실, 무손실, 복제 끊김, 커밋된 주문 사라짐, 반동기인데 유실"
 
 - id: commits-stall
@@ -23,7 +23,7 @@
   ko:
     question: "동기 복제 중인 레플리카가 죽으면 커밋은 어떻게 되나요?"
     conclusion: "MySQL의 반동기 복제는 타임아웃(기본 10초)까지 커밋을 멈췄다가 레플리카 없이 진행하고, PostgreSQL의 동기 복제는 무한정 기다립니다."
-    fix: "`rpl_semi_sync_source_timeout`을 늘리면 더 오래 멈추므로, 레플리카를 2대 두어 어느 쪽이든 커밋을 확인할 수 있게 합니다."
+    fix: "`rpl_semi_sync_source_timeout`을 늘리면 더 오래 멈추므로, 레플리카를 2대 두어 어느 쪽이든 커밋을 확인할 수 있게 하세요."
     words: "커밋 멈춤, 쓰기가 10초 멈춤, 스탠바이 다운, 동기 스탠바이, 레플리카 응답 없음, 반동기 타임아웃, PostgreSQL 동기 복제, 커밋 대기, DB 레플리카가 죽으면 커밋이 멈춤"
 
 - id: flush-log
@@ -37,5 +37,5 @@
   ko:
     question: "innodb_flush_log_at_trx_commit=2로 설정해도 안전한가요?"
     conclusion: "값이 2이면 리두 로그를 1초에 한 번만 fsync하므로, 정전 뒤 재시작한 프라이머리에는 레플리카가 받은 커밋이라도 최근 것이 없습니다."
-    fix: "`innodb_flush_log_at_trx_commit=1`과 `sync_binlog=1`을 유지하거나, 반동기 복제를 쓰면서 재시작 대신 항상 페일오버합니다."
+    fix: "`innodb_flush_log_at_trx_commit=1`과 `sync_binlog=1`을 유지하거나, 반동기 복제를 쓰면서 재시작 대신 항상 페일오버하세요."
     words: "innodb_flush_log_at_trx_commit, sync_binlog, 내구성 완화, MySQL fsync 생략, 커밋 속도, 레플리카에만 있는 데이터, 1초마다 플러시, 재시작과 페일오버, 커밋마다 fsync 안 하면"

@@ -10,7 +10,7 @@
   ko:
     question: "트래픽 급증이 끝났는데도 왜 서버가 회복되지 않나요?"
     conclusion: "대기열에서 타임아웃된 요청의 재시도가 부하를 계속 용량 이상으로 유지해 모든 응답이 늦어지며, 이것이 재시도 폭풍입니다."
-    fix: "`server.tomcat.threads.max-queue-capacity: 10`처럼 대기열을 짧게 제한해 초과 요청을 거절하거나, 호출하는 쪽에 서킷 브레이커를 둡니다."
+    fix: "`server.tomcat.threads.max-queue-capacity: 10`처럼 대기열을 짧게 제한해 초과 요청을 거절하거나, 호출하는 쪽에 서킷 브레이커를 두세요."
     words: "재시도 폭풍, 리트라이 스톰, 재시도가 장애를 키움, 회복 안 됨, 재시도 폭주, 스파이크 이후, 전부 타임아웃, 유효 처리량, 트래픽이 줄어도 회복 안 됨"
 
 - id: backoff
@@ -25,7 +25,7 @@
   ko:
     question: "지수 백오프와 지터만 넣으면 재시도가 안전한가요?"
     conclusion: "백오프와 지터는 시도를 시간상 분산할 뿐 횟수를 줄이지는 않으므로, 과부하에 빠진 서버는 회복되지 않습니다."
-    fix: "백오프와 지터에 부하 차단(`server.tomcat.threads.max-queue-capacity`)이나 서킷 브레이커를 함께 사용합니다."
+    fix: "백오프와 지터에 부하 차단(`server.tomcat.threads.max-queue-capacity`)이나 서킷 브레이커를 함께 사용하세요."
     words: "지수 백오프, 지터, 재시도 간격, 재시도 딜레이, 무작위 대기, 재시도 분산, 간격 늘리기, 백오프만, 재시도 사이 대기"
 
 - id: circuit-breaker
@@ -40,7 +40,7 @@
   ko:
     question: "서킷 브레이커는 무엇을 하고 언제 필요한가요?"
     conclusion: "서킷 브레이커는 실패하는 서버로 가는 호출을 멈춰 대기열이 비워지게 하지만, 열려 있는 동안에는 모든 호출이 실패합니다."
-    fix: "직접 고칠 수 없는 서버의 호출에 `@CircuitBreaker`와 `waitDurationInOpenState: 5s`를 적용하고, 차단된 호출은 재시도하지 않습니다."
+    fix: "직접 고칠 수 없는 서버의 호출에 `@CircuitBreaker`와 `waitDurationInOpenState: 5s`를 적용하고, 차단된 호출은 재시도하지 마세요."
     words: "서킷 브레이커, 회로 차단기, Resilience4j, 서킷 오픈, 호출 차단, 빠른 실패, 상대 서버 과부하, 장애 난 서비스 호출, 장애 전파"
 
 - id: load-shedding
@@ -55,7 +55,7 @@
   ko:
     question: "과부하일 때 요청을 대기시켜야 하나요, 거절해야 하나요?"
     conclusion: "대기열이 길면 처리되기 전에 타임아웃이 나지만, 초과 요청을 바로 거절하면(부하 차단) 받아들인 요청은 제시간에 끝납니다."
-    fix: "`server.tomcat.threads.max-queue-capacity`를 약 100 ms 안에 처리할 양으로 제한하고, 가상 스레드에서는 `@Bulkhead`를 사용합니다."
+    fix: "`server.tomcat.threads.max-queue-capacity`를 약 100 ms 안에 처리할 양으로 제한하고, 가상 스레드에서는 `@Bulkhead`를 사용하세요."
     words: "부하 차단, 로드 셰딩, 대기열 제한, 초과 요청 거절, 과부하 보호, 톰캣 큐 크기, 트래픽 폭주 버티기, 요청 버리기, 요청을 버리기"
 
 - id: which-errors
@@ -68,7 +68,7 @@
   ko:
     question: "어떤 에러를 재시도해야 하나요?"
     conclusion: "버그로 실패하는 요청은 매번 실패하며 부하만 늘리므로, 재시도는 연결 끊김 같은 일시적 에러에만 효과가 있습니다."
-    fix: "멱등한 요청의 일시적 에러만 재시도하고, 나머지는 Resilience4j의 `ignoreExceptions`로 제외합니다."
+    fix: "멱등한 요청의 일시적 에러만 재시도하고, 나머지는 Resilience4j의 `ignoreExceptions`로 제외하세요."
     words: "일시적 오류, 재시도 대상 예외, 500 에러 재시도, 무조건 재시도, 영구적 실패, 재시도해도 실패, 재시도하면 안 되는 경우, 버그, 재시도할 에러 구분"
 
 - id: restart
@@ -82,5 +82,5 @@
   ko:
     question: "바뀐 것이 없는데 왜 재시작하면 과부하가 풀리나요?"
     conclusion: "재시작으로 대기열이 비면 타임아웃과 재시도가 멈추지만, 재시도 정책이 그대로라면 잠깐의 멈춤에도 이 준안정 장애가 재발할 수 있습니다."
-    fix: "`server.tomcat.threads.max-queue-capacity`로 대기열을 제한해 재시작 없이도 회복되게 합니다."
+    fix: "`server.tomcat.threads.max-queue-capacity`로 대기열을 제한해 재시작 없이도 회복되게 하세요."
     words: "준안정 장애, 메타스테이블, 재시작하니 해결, 재기동해야 복구, 껐다 켜면 정상, 대기열 초기화, 같은 트래픽, 장애 재발, 재시작만 했는데 멀쩡"

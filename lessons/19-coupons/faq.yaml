@@ -10,7 +10,7 @@
   ko:
     question: "선착순 쿠폰이나 재고가 초과로 나가는 것을 어떻게 막나요?"
     conclusion: "다른 요청이 커밋하기 전에 재고를 읽은 요청들이 서로의 갱신을 덮어쓰므로, 에러 없이 재고보다 많이 나갑니다."
-    fix: "`UPDATE ... SET stock = stock - 1 WHERE id = ? AND stock > 0` 하나로 확인과 차감을 하고, 바뀐 행이 없으면 품절로 처리합니다."
+    fix: "`UPDATE ... SET stock = stock - 1 WHERE id = ? AND stock > 0` 하나로 확인과 차감을 하고, 바뀐 행이 없으면 품절로 처리하세요."
     words: "초과 발급, 선착순 쿠폰, 재고 차감, 재고 동시성, 한정 수량, 재고가 안 맞음, 초과 판매, 티켓 예매, 원자적 UPDATE, 동시 주문, 정원 초과, 같은 좌석 예약"
 
 - id: synchronized
@@ -24,7 +24,7 @@
   ko:
     question: "@Transactional 메서드에 synchronized를 붙여도 왜 안 되나요?"
     conclusion: "`synchronized`는 메서드가 끝날 때 풀리고 `@Transactional` 프록시는 그 뒤에 커밋하므로, 다음 스레드가 이전 값을 읽습니다."
-    fix: "커밋이 끝날 때까지 락을 유지하거나, 조건부 `UPDATE`(`SET stock = stock - 1 ... AND stock > 0`) 하나로 바꿉니다."
+    fix: "커밋이 끝날 때까지 락을 유지하거나, 조건부 `UPDATE`(`SET stock = stock - 1 ... AND stock > 0`) 하나로 바꾸세요."
     words: "synchronized, 트랜잭션 프록시, 커밋 전 락 해제, 트랜잭션 안의 락, 여전히 동시성 문제, 락을 걸었는데, 싱크로나이즈드, 락과 커밋 순서, synchronized 붙여도 안 맞음"
 
 - id: optimistic-pessimistic
@@ -39,7 +39,7 @@
   ko:
     question: "낙관적 락과 비관적 락 중 무엇을 써야 하나요?"
     conclusion: "비관적 락은 다른 요청을 커밋까지 기다리게 하고, 낙관적 락은 충돌한 요청 중 하나만 성공시키므로 충돌이 드문 행에만 적합합니다."
-    fix: "경합이 심하면 `@Lock(PESSIMISTIC_WRITE)`, 충돌이 드물면 `@Version`을 쓰고, 가능하면 조건부 `UPDATE` 하나로 처리합니다."
+    fix: "경합이 심하면 `@Lock(PESSIMISTIC_WRITE)`, 충돌이 드물면 `@Version`을 쓰고, 가능하면 조건부 `UPDATE` 하나로 처리하세요."
     words: "낙관적 락 비관적 락 차이, 비관락, 낙관락, SELECT FOR UPDATE, 행 잠금, 락 전략, 경합이 심할 때, 락 선택, 낙관적 락과 비관적 락"
 
 - id: version-conflicts
@@ -54,7 +54,7 @@
   ko:
     question: "낙관적 락을 걸었더니 왜 실패하는 요청이 많은가요?"
     conclusion: "같은 `@Version`을 읽은 요청 중 하나만 커밋할 수 있으므로, 경합이 심한 행에서는 재시도하지 않으면 대부분 실패합니다."
-    fix: "`@Retryable`로 새 트랜잭션에서 재시도하거나, 반복 작업이 없는 조건부 `UPDATE` 하나로 바꿉니다."
+    fix: "`@Retryable`로 새 트랜잭션에서 재시도하거나, 반복 작업이 없는 조건부 `UPDATE` 하나로 바꾸세요."
     words: "OptimisticLockingFailureException, 낙관적 락 예외, 버전 충돌, @Version, 낙관락 재시도, 대부분 실패, 충돌 처리, Retryable, @Version 예외"
 
 - id: two-servers
@@ -69,7 +69,7 @@
   ko:
     question: "서버가 여러 대여도 Java의 락이 통하나요?"
     conclusion: "락은 JVM마다 따로 있으므로, 서로 다른 서버의 요청은 여전히 같은 값을 읽고 서로의 갱신을 덮어씁니다."
-    fix: "조건부 `UPDATE` 하나나 `SELECT ... FOR UPDATE`로 모든 서버가 공유하는 DB에서 제어합니다."
+    fix: "조건부 `UPDATE` 하나나 `SELECT ... FOR UPDATE`로 모든 서버가 공유하는 DB에서 제어하세요."
     words: "다중 서버 synchronized, JVM 락, ReentrantLock, 스케일 아웃 후 동시성, 서버 두 대, 멀티 인스턴스, 분산 환경 동시성, 애플리케이션 락, 인스턴스가 여러 개면 락"
 
 - id: hidden-race
@@ -83,5 +83,5 @@
   ko:
     question: "커넥션 풀이 작으면 동시성 버그가 가려질 수 있나요?"
     conclusion: "커넥션이 하나면 트랜잭션이 커밋할 때까지 독점해 풀이 락 역할을 하지만, 커넥션이나 서버가 늘면 다시 갱신이 유실됩니다."
-    fix: "운영과 같은 `maximum-pool-size`로 테스트하고, 조건부 `UPDATE`로 행을 보호합니다."
+    fix: "운영과 같은 `maximum-pool-size`로 테스트하고, 조건부 `UPDATE`로 행을 보호하세요."
     words: "풀 크기 1, 커넥션 하나, 동시성 테스트 통과, 재현 안 됨, 우연히 안전, 상호 배제, 운영에서만 동시성 문제, 락 없이도 맞음, 커넥션이 하나면 순차 실행"

@@ -8,7 +8,7 @@
   ko:
     question: "Redis 마스터가 페일오버돼도 분산 락은 안전한가요?"
     conclusion: "Redis 복제는 비동기여서 승격된 레플리카에 락이 없을 수 있고, 그러면 첫 서버가 작업 중인데도 다른 서버가 같은 락을 얻습니다."
-    fix: "쓰기 자체는 유니크 키, 조건부 `UPDATE`, `@Version`으로 보호하고, Redis 락은 경합을 줄이는 데만 씁니다."
+    fix: "쓰기 자체는 유니크 키, 조건부 `UPDATE`, `@Version`으로 보호하고, Redis 락은 경합을 줄이는 데만 쓰세요."
     words: "페일오버 락 유실, 락 중복 획득, 배치 두 번 실행, 센티널 락, 락 복제 안 됨, 분산 락 안전성, 마스터 장애 락, 중복 정산, 락 잡고 마스터가 죽으면"
 
 - id: lease-expires
@@ -22,7 +22,7 @@
   ko:
     question: "작업이 끝나기 전에 Redis 락이 만료되면 어떻게 되나요?"
     conclusion: "락이 만료돼도 작업은 멈추지 않으므로, 다른 서버가 락을 얻어 갱신한 내용을 첫 서버의 뒤늦은 쓰기가 덮어씁니다."
-    fix: "조건부 `UPDATE`, `@Version`, 저장소가 검사하는 펜싱 토큰으로 뒤늦은 쓰기가 데이터를 깨뜨리지 못하게 합니다."
+    fix: "조건부 `UPDATE`, `@Version`, 저장소가 검사하는 펜싱 토큰으로 뒤늦은 쓰기가 데이터를 깨뜨리지 못하게 하세요."
     words: "락 만료, 락 TTL, GC 멈춤, 작업이 락보다 오래, 펜싱 토큰, 뒤늦은 쓰기, 분산 락 걸었는데 초과 발급, 도중에 락 풀림, 둘이 동시에 락 획득, 작업 중에 락이 풀림"
 
 - id: watchdog
@@ -36,7 +36,7 @@
   ko:
     question: "락 유지 시간을 늘리거나 Redisson 워치독을 쓰면 안전한가요?"
     conclusion: "워치독은 30초짜리 락을 10초마다 연장해 느린 스레드는 보호하지만 프로세스가 멈추면 함께 멈추고, 유지 시간을 늘려도 더 긴 멈춤에는 락을 잃습니다."
-    fix: "`tryLock`에 대기 시간만 지정해 워치독을 쓰되, 쓰기는 조건부 `UPDATE`나 `@Version`으로 따로 보호합니다."
+    fix: "`tryLock`에 대기 시간만 지정해 워치독을 쓰되, 쓰기는 조건부 `UPDATE`나 `@Version`으로 따로 보호하세요."
     words: "워치독, 레디슨, leaseTime, 락 자동 연장, 락 갱신, 리스 타임 얼마, 락 TTL 길게, tryLock, 락 만료 시간을 길게"
 
 - id: redis-or-database
@@ -50,7 +50,7 @@
   ko:
     question: "Redis 분산 락과 DB 락 중 무엇을 써야 하나요?"
     conclusion: "Redis 락은 작업 도중에 만료될 수 있지만 행 락은 커밋까지 유지되므로, 데이터의 정합성은 DB만 보장할 수 있습니다."
-    fix: "데이터가 DB 하나에 있으면 조건부 `UPDATE`나 `@Lock(PESSIMISTIC_WRITE)`를 쓰고, Redis는 경합을 줄일 때만 추가합니다."
+    fix: "데이터가 DB 하나에 있으면 조건부 `UPDATE`나 `@Lock(PESSIMISTIC_WRITE)`를 쓰고, Redis는 경합을 줄일 때만 추가하세요."
     words: "분산 락 DB 락 차이, 분산 락 비관적 락, 분산 락 꼭 필요, 행 락으로 충분, Redisson FOR UPDATE, DB 하나, 락 비교, Redis 없이, 비관적 락과 레디스 락"
 
 - id: unlock
@@ -63,5 +63,5 @@
   ko:
     question: "뒤늦은 unlock이 다른 서버의 Redis 락을 풀 수도 있나요?"
     conclusion: "락이 만료된 뒤의 단순한 `DEL`은 다음 서버의 락을 지울 수 있지만, 소유자를 확인하면 자기 토큰이 든 키만 지우므로 안전합니다."
-    fix: "Redisson의 `unlock()`처럼 토큰을 비교하는 Lua 스크립트로 해제하고, 만료 뒤에 발생하는 예외는 잡아서 기록합니다."
+    fix: "Redisson의 `unlock()`처럼 토큰을 비교하는 Lua 스크립트로 해제하고, 만료 뒤에 발생하는 예외는 잡아서 기록하세요."
     words: "안전한 락 해제, 소유자 확인, 락 토큰, 남의 락 삭제, 해제 Lua 스크립트, unlock 예외, IllegalMonitorStateException, 그냥 DEL, 남의 락 해제"

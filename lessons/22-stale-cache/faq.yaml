@@ -9,7 +9,7 @@
   ko:
     question: "캐시를 지웠는데도 왜 예전 값이 계속 보이나요?"
     conclusion: "조회 요청이 복제가 늦은 레플리카에서, 또는 커밋 전에 읽은 이전 값을 다시 캐시하면 그 값이 새 TTL 내내 남습니다."
-    fix: "커밋 후에 캐시를 지우고, 캐시는 프라이머리에서 읽어 채우며, `spring.cache.redis.time-to-live`를 항상 설정합니다."
+    fix: "커밋 후에 캐시를 지우고, 캐시는 프라이머리에서 읽어 채우며, `spring.cache.redis.time-to-live`를 항상 설정하세요."
     words: "오래된 캐시, 삭제 후에도 옛날 값, 복제 지연과 캐시, 이전 가격 노출, 다시 캐싱, CacheEvict 했는데, 수정이 반영 안 됨, 예전 데이터, evict 했는데 수정 전 값"
 
 - id: double-delete
@@ -23,7 +23,7 @@
   ko:
     question: "캐시를 잠시 뒤에 한 번 더 지우면 오래된 값이 없어지나요?"
     conclusion: "지연 이중 삭제는 조회 요청이 다시 캐시한 이전 값을 지워 주지만, 복제 지연이 삭제 간격보다 짧을 때만 효과가 있습니다."
-    fix: "두 번째 삭제를 복제 지연보다 늦게 예약하거나, 지연과 무관하도록 프라이머리에서 읽어 캐시를 채웁니다."
+    fix: "두 번째 삭제를 복제 지연보다 늦게 예약하거나, 지연과 무관하도록 프라이머리에서 읽어 캐시를 채우세요."
     words: "지연 이중 삭제, 두 번 삭제, 더블 딜리트, 한 번 더 지우기, 지연 삭제, 재삭제, 삭제 간격, 삭제 예약"
 
 - id: update-or-evict
@@ -37,7 +37,7 @@
   ko:
     question: "데이터를 바꿀 때 캐시를 갱신해야 하나요, 삭제해야 하나요?"
     conclusion: "새 값을 캐시에 쓰면 이전 값을 다시 읽어 올 캐시 미스는 없어지지만, 동시에 일어난 변경이 뒤바뀐 순서로 Redis에 도착할 수 있습니다."
-    fix: "`@CacheEvict` 후 프라이머리에서 채우는 방식을 우선하고, `@CachePut`을 쓰더라도 `transactionAware()`로 커밋 뒤에 실행합니다."
+    fix: "`@CacheEvict` 후 프라이머리에서 채우는 방식을 우선하고, `@CachePut`을 쓰더라도 `transactionAware()`로 커밋 뒤에 실행하세요."
     words: "CachePut CacheEvict 차이, 라이트 스루, 갱신과 삭제, 캐시 덮어쓰기, 캐시 업데이트, 캐시 쓰기 전략, write-through, 새 값 넣기"
 
 - id: short-ttl
@@ -51,7 +51,7 @@
   ko:
     question: "캐시 TTL을 짧게 잡으면 오래된 값 문제가 해결되나요?"
     conclusion: "TTL은 잘못된 값이 남는 시간을 제한할 뿐이고, 너무 짧으면 올바른 값도 금방 만료되어 DB 조회가 늘어납니다."
-    fix: "`spring.cache.redis.time-to-live`는 오래된 값을 허용할 수 있는 시간으로 정하고, 커밋 후 삭제와 프라이머리 조회로 원인을 없앱니다."
+    fix: "`spring.cache.redis.time-to-live`는 오래된 값을 허용할 수 있는 시간으로 정하고, 커밋 후 삭제와 프라이머리 조회로 원인을 없애세요."
     words: "짧은 TTL, 캐시 TTL 기준, TTL 얼마, 캐시 유효 기간, 캐시 만료 시간, TTL 장단점, TTL만으로, TTL 줄이기, 캐시 TTL은 얼마로"
 
 - id: evict-order
@@ -64,7 +64,7 @@
   ko:
     question: "캐시는 커밋 전과 후 중 언제 지워야 하나요?"
     conclusion: "커밋 전에는 조회 요청이 이전 값을 다시 캐시할 수 있으므로, 먼저 지우면 그 값이 TTL 내내 남을 수 있고 커밋 후에 지워야 없어집니다."
-    fix: "`@TransactionalEventListener`에서 지우거나, `transactionAware()`로 `@CacheEvict`가 커밋 뒤에 실행되게 합니다."
+    fix: "`@TransactionalEventListener`에서 지우거나, `transactionAware()`로 `@CacheEvict`가 커밋 뒤에 실행되게 하세요."
     words: "커밋 후 캐시 삭제, 삭제 순서, 캐시 먼저 DB 먼저, 트랜잭션 안 CacheEvict, transactionAware, 무효화 시점, 커밋 전 삭제, 삭제 타이밍, 트랜잭션 안에서 캐시 삭제"
 
 - id: read-replica

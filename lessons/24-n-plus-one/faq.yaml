@@ -8,7 +8,7 @@
   ko:
     question: "인덱스 없는 쿼리 하나가 왜 모든 API를 느리게 하나요?"
     conclusion: "인덱스가 없으면 쿼리마다 테이블 전체를 읽으므로, 풀 스캔이 MySQL의 CPU와 풀의 커넥션을 모두 차지해 빠른 요청까지 기다립니다."
-    fix: "풀을 키워도 CPU는 늘지 않으므로, 새 쿼리마다 `EXPLAIN`을 실행해 `type: ALL`이면 인덱스를 추가합니다."
+    fix: "풀을 키워도 CPU는 늘지 않으므로, 새 쿼리마다 `EXPLAIN`을 실행해 `type: ALL`이면 인덱스를 추가하세요."
     words: "인덱스 누락, 풀 스캔, 풀 테이블 스캔, 슬로우 쿼리, DB CPU 100%, 실행 계획, 인덱스 안 걸면, 배포 후 전체 느려짐, 쿼리 하나 때문에 전체가 느림"
 
 - id: n-plus-one
@@ -22,7 +22,7 @@
   ko:
     question: "N+1 문제는 무엇이고 어떻게 해결하나요?"
     conclusion: "지연 로딩은 목록 쿼리 한 번에 더해 행마다 쿼리를 한 번씩 실행하므로, 요청이 네트워크를 N+1번 왕복하는 동안 커넥션을 점유합니다."
-    fix: "`default_batch_fetch_size: 100`이나 `@EntityGraph`의 조인으로 연관 엔티티를 한꺼번에 읽습니다."
+    fix: "`default_batch_fetch_size: 100`이나 `@EntityGraph`의 조인으로 연관 엔티티를 한꺼번에 읽으세요."
     words: "N+1, JPA, 하이버네이트, 지연 로딩, 페치 조인, 배치 사이즈, 목록 조회 느림, 쿼리 수백 개, 반복문 쿼리, 연관관계, 게시글 개수만큼 쿼리가 나가요"
 
 - id: eager
@@ -36,7 +36,7 @@
   ko:
     question: "즉시 로딩으로 바꾸면 N+1 문제가 해결되나요?"
     conclusion: "`FetchType.EAGER`여도 Hibernate는 JPQL 쿼리 뒤에 연관 엔티티를 하나씩 읽으므로, 시점만 빨라질 뿐 왕복 횟수는 같습니다."
-    fix: "`LAZY`를 유지하고 `default_batch_fetch_size: 100`이나 `@EntityGraph`를 사용합니다."
+    fix: "`LAZY`를 유지하고 `default_batch_fetch_size: 100`이나 `@EntityGraph`를 사용하세요."
     words: "EAGER, 즉시 로딩, 즉시 로딩 지연 로딩 차이, FetchType, 페치 전략, ManyToOne, JPQL, 여전히 N+1"
 
 - id: faster-database
@@ -50,7 +50,7 @@
   ko:
     question: "DB 사양을 올리면 작은 쿼리가 많은 API가 빨라지나요?"
     conclusion: "작은 쿼리는 시간의 대부분을 네트워크 왕복에 쓰므로, 사양을 올려도 거의 빨라지지 않고 슬로우 쿼리 로그에도 남지 않습니다."
-    fix: "`logging.level.org.hibernate.SQL: debug`로 요청당 쿼리 수를 확인하고, `default_batch_fetch_size: 100`으로 쿼리를 묶습니다."
+    fix: "`logging.level.org.hibernate.SQL: debug`로 요청당 쿼리 수를 확인하고, `default_batch_fetch_size: 100`으로 쿼리를 묶으세요."
     words: "DB 스펙 업, DB 스케일 업, DB 업그레이드, 슬로우 쿼리 없음, 쿼리는 빠른데 API 느림, JDBC 시간, 장비 교체, 쿼리 왕복, 슬로우 쿼리 로그에 없는데 느림"
 
 - id: table-size
@@ -63,5 +63,5 @@
   ko:
     question: "테이블이 커지면 인덱스 조회도 느려지나요?"
     conclusion: "행이 천 배로 늘어도 B-tree 인덱스는 한두 단계만 깊어지므로, 데이터가 메모리에 들어가는 한 조회 시간은 거의 같습니다."
-    fix: "인덱스로 행을 찾게 하고, 데이터가 버퍼 풀에 들어가는지 확인합니다."
+    fix: "인덱스로 행을 찾게 하고, 데이터가 버퍼 풀에 들어가는지 확인하세요."
     words: "백만 건, 대용량 테이블, 테이블 크기, B-tree, PK 조회, 데이터가 많아지면, 인덱스가 빠른 이유, 인덱스 깊이, 데이터가 많아지면 조회 속도"

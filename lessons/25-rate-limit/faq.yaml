@@ -10,7 +10,7 @@
   ko:
     question: "고정 윈도우에서는 왜 한도의 두 배가 통과하나요?"
     conclusion: "고정 윈도우는 끝날 때 이전 요청을 모두 잊으므로, 경계에 걸쳐 몰린 요청은 두 윈도우의 한도를 한꺼번에 씁니다."
-    fix: "순간 부하가 문제라면 nginx `limit_req`의 `burst=100 nodelay` 같은 토큰 버킷을 사용합니다."
+    fix: "순간 부하가 문제라면 nginx `limit_req`의 `burst=100 nodelay` 같은 토큰 버킷을 사용하세요."
     words: "고정 윈도우, 경계 문제, 한도 두 배, 윈도 경계, 카운터 초기화, INCR EXPIRE, 픽스드 윈도우, 고정 윈도 단점, 분이 바뀔 때 제한 초과"
 
 - id: algorithms
@@ -24,8 +24,8 @@
     words: "rate limit algorithms, compare limiters, sliding window log, sliding window counter, token bucket or sliding window, fixed or sliding, best throttling algorithm, exact limit, allow bursts but cap the average"
   ko:
     question: "처리율 제한 알고리즘은 무엇을 골라야 하나요?"
-    conclusion: "고정 윈도우는 한도를 한꺼번에, 토큰 버킷은 일정한 속도로, 슬라이딩 윈도우는 지난 요청이 구간을 벗어나는 만큼 돌려준다는 점이 다릅니다."
-    fix: "고정 윈도우로 시작하되 순간 부하가 문제면 토큰 버킷(`limit_req`의 `burst`와 `nodelay`)을, 로그인처럼 정확해야 하면 슬라이딩 윈도우 로그를 씁니다."
+    conclusion: "고정 윈도우는 한도를 한꺼번에, 토큰 버킷은 일정한 속도로, 슬라이딩 윈도우는 지난 요청이 구간을 벗어나는 만큼 다시 채운다는 점이 다릅니다."
+    fix: "고정 윈도우로 시작하되 순간 부하가 문제면 토큰 버킷(`limit_req`의 `burst`와 `nodelay`)을, 로그인처럼 정확해야 하면 슬라이딩 윈도우 로그를 쓰세요."
     words: "처리율 제한 알고리즘, 레이트 리밋 비교, 슬라이딩 윈도우 로그, 슬라이딩 윈도우 카운터, 이동 윈도, 고정과 슬라이딩 차이, 알고리즘 선택, 정확한 제한, 처리율 제한 알고리즘 비교"
 
 - id: buckets
@@ -40,7 +40,7 @@
   ko:
     question: "토큰 버킷과 누출 버킷은 어떻게 다른가요?"
     conclusion: "토큰 버킷은 몰린 요청을 바로 통과시키고 토큰을 일정하게 채우지만, 누출 버킷은 요청을 큐에 넣어 일정하게 내보내므로 뒤의 요청이 기다립니다."
-    fix: "사용자가 기다리는 요청에는 `limit_req`에 `burst`와 `nodelay`를 쓰고, 늦어도 되는 작업에만 `nodelay`를 뺍니다."
+    fix: "사용자가 기다리는 요청에는 `limit_req`에 `burst`와 `nodelay`를 쓰고, 늦어도 되는 작업에만 `nodelay`를 빼세요."
     words: "토큰 버킷, 리키 버킷, 누출 버킷, nodelay, limit_req burst, 토큰 충전, 버킷 크기, 한도 초과 요청 큐, 버킷 차이"
 
 - id: client-or-server
@@ -54,7 +54,7 @@
   ko:
     question: "처리율 제한은 클라이언트와 서버 중 어디에 두어야 하나요?"
     conclusion: "스크립트는 앱에 둔 제한을 우회할 수 있으므로, 클라이언트의 제한은 왕복을 줄여 줄 뿐 서버의 제한을 대신하지 못합니다."
-    fix: "제한은 서버나 nginx의 `limit_req`로 강제하고, 클라이언트의 제한(`limitForPeriod`)은 보조로만 둡니다."
+    fix: "제한은 서버나 nginx의 `limit_req`로 강제하고, 클라이언트의 제한(`limitForPeriod`)은 보조로만 두세요."
     words: "클라이언트 측 제한, 서버 측 제한, 제한 장치 위치, 게이트웨이에서 제한, 제한 우회, 프론트에서 제한, 리미터 어디에, 앱에서 제한, 프론트에서 요청 제한, 처리율 제한은 어디에"
 
 - id: false-429
@@ -68,7 +68,7 @@
   ko:
     question: "평균 요청 수가 한도보다 훨씬 적은데 왜 거절되나요?"
     conclusion: "쓰지 않은 한도는 윈도우가 끝나면 사라지므로, 윈도우가 짧으면 평균이 낮아도 한 화면에서 몰아 보낸 호출이 거절됩니다."
-    fix: "윈도우를 늘리거나 토큰 버킷의 `burst`를 설정해 한 화면의 호출은 한꺼번에 통과하게 합니다."
+    fix: "윈도우를 늘리거나 토큰 버킷의 `burst`를 설정해 한 화면의 호출은 한꺼번에 통과하게 하세요."
     words: "정상 사용자 429, 일반 유저 차단, 초당 분당 제한 차이, 윈도우 길이, 페이지 로딩 호출, 한도 미만, 동시 호출 거절, 너무 엄격한 제한"
 
 - id: counter-race
@@ -81,7 +81,7 @@
   ko:
     question: "Redis 카운터가 왜 동시에 온 요청을 덜 세나요?"
     conclusion: "Redis는 명령을 하나씩 실행하지만 `GET`과 `SET` 사이에는 다른 요청이 끼어들므로, 서로의 값을 덮어써 한도보다 많이 통과합니다."
-    fix: "`INCR`로 세거나, 확인과 갱신을 Lua 스크립트 하나로 실행합니다."
+    fix: "`INCR`로 세거나, 확인과 갱신을 Lua 스크립트 하나로 실행하세요."
     words: "GET 후 SET, INCR 원자성, 리미터 경쟁 조건, 싱글 스레드인데 동시성, 루아 스크립트, 한도보다 많이 통과, 카운트 누락, Redis 원자적 연산, GET 하고 더해서 SET"
 
 - id: shared-limit
@@ -94,5 +94,5 @@
   ko:
     question: "서버가 여러 대일 때 처리율 제한은 어떻게 하나요?"
     conclusion: "인스턴스마다 따로 세면 인스턴스 수만큼 한도가 늘어나므로, 모든 서버가 카운터 하나를 공유하고 원자적으로 갱신해야 합니다."
-    fix: "카운터를 Redis에 두고, `GET`과 `SET` 대신 `INCR`이나 Lua 스크립트로 갱신합니다."
+    fix: "카운터를 Redis에 두고, `GET`과 `SET` 대신 `INCR`이나 Lua 스크립트로 갱신하세요."
     words: "분산 환경 처리율 제한, 여러 인스턴스 요청 제한, 전역 한도, 인메모리 리미터, 카운터 공유, 파드별 한도, 다중 서버 레이트 리밋, 서버 수만큼, 서버마다 따로 카운트"

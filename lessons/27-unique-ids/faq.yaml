@@ -10,7 +10,7 @@
   ko:
     question: "Redis INCR로 ID를 발급해도 안전한가요?"
     conclusion: "`INCR`은 원자적이지만 내구성은 없으므로, 장애나 페일오버로 카운터가 되돌아가면 같은 ID가 다시 발급됩니다."
-    fix: "DB가 하나면 `AUTO_INCREMENT`를, 여럿이면 Snowflake나 UUIDv7을 쓰고, ID에는 유니크 인덱스를 둡니다."
+    fix: "DB가 하나면 `AUTO_INCREMENT`를, 여럿이면 Snowflake나 UUIDv7을 쓰고, ID에는 유니크 인덱스를 두세요."
     words: "INCR 채번, Redis 시퀀스, Redis 주문 번호, 재시작 후 키 중복, 카운터 되돌아감, ID 재사용, Redis ID 생성, 주문 번호 중복, 주문 번호를 INCR로"
 
 - id: uuid-key
@@ -25,7 +25,7 @@
   ko:
     question: "기본 키는 UUID와 AUTO_INCREMENT 중 무엇이 좋은가요?"
     conclusion: "무작위 UUID는 서버 간 조율이 필요 없지만 크기가 `BIGINT`의 두 배이고, 인덱스 끝에 쌓이는 순차 ID와 달리 인덱스 곳곳에 삽입됩니다."
-    fix: "DB 하나가 모든 쓰기를 받으면 `AUTO_INCREMENT`를, 아니면 시간순인 UUIDv7을 쓰고, `BIGINT`여야 하면 Snowflake를 씁니다."
+    fix: "DB 하나가 모든 쓰기를 받으면 `AUTO_INCREMENT`를, 아니면 시간순인 UUIDv7을 쓰고, `BIGINT`여야 하면 Snowflake를 쓰세요."
     words: "UUID PK, UUID 오토 인크리먼트, UUIDv4 UUIDv7 차이, 랜덤 키, UUID 삽입 성능, 인덱스 단편화, UUID 단점, 순차 키"
 
 - id: odd-even
@@ -39,7 +39,7 @@
   ko:
     question: "DB 두 대가 홀수와 짝수 ID를 발급하면 순서가 보장되나요?"
     conclusion: "각 DB는 자기 INSERT만 세므로 ID는 겹치지 않지만, 한쪽 카운터가 뒤처져 나중의 행이 더 작은 ID를 받을 수 있습니다."
-    fix: "`auto_increment_increment`와 `auto_increment_offset`은 DB 수가 고정일 때만 쓰고, `WHERE id > :last`로 폴링하지 않습니다."
+    fix: "`auto_increment_increment`와 `auto_increment_offset`은 DB 수가 고정일 때만 쓰고, `WHERE id > :last`로 폴링하지 마세요."
     words: "홀수 짝수 ID, 홀짝, 다중 마스터 ID, auto_increment_offset, ID 순서 역전, 단조 증가, ID가 크면 최신, 멀티 마스터 채번"
 
 - id: blocks
@@ -52,5 +52,5 @@
   ko:
     question: "ID를 블록 단위로 미리 받아 두면 무엇이 좋은가요?"
     conclusion: "블록마다 한 번만 공용 카운터를 호출하므로 카운터의 짧은 장애를 견디지만, 빈 번호가 생기고 정확한 순서는 보장되지 않습니다."
-    fix: "`INCRBY`나 `UPDATE ticket SET id = id + 1000`으로, 피크에도 재시작 시간을 버틸 만큼의 블록을 예약합니다."
+    fix: "`INCRBY`나 `UPDATE ticket SET id = id + 1000`으로, 피크에도 재시작 시간을 버틸 만큼의 블록을 예약하세요."
     words: "블록 할당, ID 범위, ID 미리 할당, INCRBY, 번호 대역, 묶음 채번, 구간 예약, 채번 호출 줄이기, 번호 구간 할당"

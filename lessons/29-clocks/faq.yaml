@@ -9,7 +9,7 @@
   ko:
     question: "시계가 뒤로 가도 Snowflake ID는 유일한가요?"
     conclusion: "NTP가 시계를 되돌리면 생성기가 같은 밀리초와 시퀀스를 다시 쓰므로, 워커 번호와 상관없이 자신이 발급한 ID와 중복됩니다."
-    fix: "타임스탬프로 `Math.max(now, last)`를 쓰고, 시작할 때 `last`와 `sequence`를 복원하며, 유니크 인덱스를 유지합니다."
+    fix: "타임스탬프로 `Math.max(now, last)`를 쓰고, 시작할 때 `last`와 `sequence`를 복원하며, 유니크 인덱스를 유지하세요."
     words: "시계 역행, 시간이 뒤로, NTP 보정, 스노우플레이크 중복, 시간 되돌림, 마지막 타임스탬프, 시간 동기화 후 중복, 시간 기반 ID 충돌"
 
 - id: last-write-wins
@@ -22,7 +22,7 @@
   ko:
     question: "서버들의 타임스탬프로 어느 쓰기가 최신인지 정해도 되나요?"
     conclusion: "시계가 빠른 서버가 미래의 타임스탬프를 남기면, 최종 쓰기 우선(LWW) 방식에서는 다른 서버의 나중 수정이 더 오래된 것으로 보여 에러 없이 무시됩니다."
-    fix: "시각을 비교하는 대신 클라이언트가 읽은 버전을 보내고, `SET version = version + 1 ... WHERE version = ?`로 갱신합니다."
+    fix: "시각을 비교하는 대신 클라이언트가 읽은 버전을 보내고, `SET version = version + 1 ... WHERE version = ?`로 갱신하세요."
     words: "최종 쓰기 우선, 마지막 쓰기 우선, LWW, 클럭 스큐, 시계 오차, 타임스탬프 순서, updated_at 비교, 최신 수정 무시, 서버 간 시간 차이, 두 기기에서 수정, 서버마다 시간이 다르면, 서버끼리 시간 차이"
 
 - id: clock-forward
@@ -34,6 +34,6 @@
     words: "clock jumps forward, wall clock, monotonic clock, nanoTime, currentTimeMillis, measure elapsed time, timeout fires early, clock set ahead, NTP moves the time ahead"
   ko:
     question: "시계가 앞으로 건너뛰면 무엇이 잘못되나요?"
-    conclusion: "시간 기반 ID에는 문제없는 빈 구간만 생기지만, 벽시계 시간으로 재는 타임아웃은 그만큼 일찍 끝납니다."
-    fix: "경과 시간은 `System.currentTimeMillis()` 대신 단조 시계인 `System.nanoTime()`으로 잽니다."
+    conclusion: "시계가 앞으로 건너뛰면 시간 기반 ID는 번호가 빌 뿐이지만, 벽시계 시간으로 재는 타임아웃은 건너뛴 만큼 일찍 끝납니다."
+    fix: "경과 시간은 `System.currentTimeMillis()` 대신 단조 시계인 `System.nanoTime()`으로 재세요."
     words: "시간이 앞으로, 벽시계, 단조 시계, nanoTime, currentTimeMillis, 경과 시간 측정, 타임아웃이 일찍, 미래로 점프, 시계가 미래로"

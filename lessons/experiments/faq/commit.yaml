@@ -9,7 +9,7 @@
   ko:
     question: "MySQL에 커밋한 데이터는 서버가 꺼져도 남나요?"
     conclusion: "기본 설정에서는 리두 로그가 디스크에 기록된 뒤에 `COMMIT`이 끝나고 재시작할 때 그 로그로 복구하므로, 디스크만 무사하면 정전에도 유실되지 않습니다."
-    fix: "`innodb_flush_log_at_trx_commit=1`과 `sync_binlog=1`을 유지하고, 주문과 결제에는 반동기 레플리카를 추가합니다."
+    fix: "`innodb_flush_log_at_trx_commit=1`과 `sync_binlog=1`을 유지하고, 주문과 결제에는 반동기 레플리카를 추가하세요."
     words: "내구성, 지속성, 리두 로그, WAL, MySQL 크래시 복구, DB 정전, 커밋하면 디스크에, 커밋이 보장하는 것, DB 전원이 나가면, DB 저장 직후 정전"
 
 - id: async-or-semi-sync
@@ -23,5 +23,5 @@
   ko:
     question: "MySQL 복제는 비동기와 반동기 중 무엇을 써야 하나요?"
     conclusion: "비동기 복제는 프라이머리가 죽을 때 레플리카가 받지 못한 커밋을 잃고, 반동기 복제는 레플리카가 받을 때까지 기다리는 대신 `COMMIT`이 느려집니다."
-    fix: "주문과 결제에는 `rpl_semi_sync_source_enabled`를 켜고, 비동기 복제로 전환되면 알림을 받도록 합니다."
+    fix: "주문과 결제에는 `rpl_semi_sync_source_enabled`를 켜고, 비동기 복제로 전환되면 알림을 받도록 하세요."
     words: "동기 비동기 복제 차이, MySQL 복제 방식, 반동기 성능, 커밋이 기다리는 범위, 비동기 레플리카, DB 복제 장단점, 결제 DB 복제, 세미 싱크 비용, DB 페일오버 유실"

@@ -104,5 +104,5 @@
   ko:
     question: "nginx는 왜 업스트림 커넥션을 재사용하지 않나요?"
     conclusion: "구버전 nginx는 기본적으로 업스트림에 HTTP/1.0으로 요청하고 유휴 커넥션을 보관하지 않으므로, 요청마다 핸드셰이크를 다시 합니다."
-    fix: "`upstream` 블록에 `keepalive`를 추가하고, `proxy_http_version 1.1`을 설정한 뒤 `Connection` 헤더를 비웁니다."
+    fix: "`upstream` 블록에 `keepalive`를 추가하고, `proxy_http_version 1.1`을 설정한 뒤 `Connection` 헤더를 비우세요."
     words: "업스트림 keepalive, nginx와 톰캣 사이, nginx 백엔드 연결 재사용"

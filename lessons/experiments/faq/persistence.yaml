@@ -64,7 +64,7 @@
   ko:
     question: "appendfsync는 always, everysec, no 중 무엇이 좋나요?"
     conclusion: "AOF 기록은 fsync 전까지 페이지 캐시에 있으므로 정전 시 `no`는 수십 초, `everysec`은 약 1초 분량이 유실되고, `always`는 느린 대신 유실이 없습니다."
-    fix: "`appendfsync everysec`을 쓰고, 성공 응답한 쓰기를 한 건도 잃을 수 없을 때만 `always`를 쓰세요."
+    fix: "`appendfsync everysec`을 쓰고, 성공 응답한 쓰기를 한 건도 잃으면 안 될 때만 `always`를 쓰세요."
     words: "fsync 정책, fsync란, 페이지 캐시, 디스크 플러시, AOF를 켜도 유실, 1초 유실, 무손실, AOF 옵션, appendfsync 옵션 선택"
 
 - id: save-memory

@@ -8,5 +8,5 @@
   ko:
     question: "쓰기 스큐는 무엇이고 SERIALIZABLE은 언제 필요한가요?"
     conclusion: "쓰기 스큐는 두 트랜잭션이 서로 상대의 행을 확인하고 자기 행만 바꿔 규칙이 깨지는 현상이며, 쓰기가 충돌하지 않아 `REPEATABLE READ`로는 막지 못합니다."
-    fix: "여러 행에 걸친 규칙에는 `SERIALIZABLE`을 쓰고, PostgreSQL의 40001이나 MySQL의 데드락으로 실패한 트랜잭션을 재시도합니다."
+    fix: "여러 행에 걸친 규칙에는 `SERIALIZABLE`을 쓰고, PostgreSQL의 40001이나 MySQL의 데드락으로 실패한 트랜잭션을 재시도하세요."
     words: "쓰기 스큐, 쓰기 왜곡, SERIALIZABLE, 직렬화 가능 격리, 당직 의사, 여러 행에 걸친 조건, 서로 다른 행, 최소 한 명"
