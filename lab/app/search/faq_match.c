@@ -13,6 +13,7 @@
 
 #define FAQ_RELATED_ODDS      (-3.0)
 #define FAQ_CLOSE_ODDS        (-2.0)
+#define FAQ_CLOSE_SHARE       0.33
 #define FAQ_RUNNER_UP_MARGIN  4.0
 #define FAQ_MINOR_WORD_FACTOR 0.3
 #define FAQ_COSINE_SCALE      3.0 /* It gives the cosine a range like that of the other signals. */
@@ -317,7 +318,12 @@ bool faq_match_is_close(const struct model *model, const struct faq_entry *entry
 {
     const struct faq_candidate *candidate =
         faq_match_find_candidate(faq_match_get_state(model), entry);
-    return candidate && faq_match_weigh(candidate, FAQ_ACCEPTANCE) > FAQ_CLOSE_ODDS;
+    if (!candidate)
+        return false;
+
+    /* The same question about another product has low odds, but it shares much of the wording. */
+    return faq_match_weigh(candidate, FAQ_ACCEPTANCE) > FAQ_CLOSE_ODDS ||
+           candidate->signals[FAQ_SIGNAL_IN_WORDING] > FAQ_CLOSE_SHARE;
 }
 
 const struct faq_entry *faq_match_find_runner_up(const struct model *model,

@@ -278,8 +278,7 @@ static void a_question_without_a_lesson_is_discussed(void **state)
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g/");
     submit_words(lab, "Do we need a CDN?");
-    assert_shows(lab, "Related:");
-    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "it is a topic to discuss");
     assert_shows(lab, "1 question in 3 min");
     assert_fits_everywhere(lab);
     press(lab, KEY_CODE_ENTER);
