@@ -117,6 +117,7 @@ void meeting_open_answer(struct model *model, uint32_t answer)
         if (conclusion_exists(
                 &meeting->records[meeting->at].conclusions[answer][model->language]) &&
             agenda_find_entry(model, &meeting->agenda, meeting->at, answer)) {
+            meeting_save_due_count(model);
             explore_close(model);
             model_show_first(model, &text_answer_screen);
             return;
@@ -148,8 +149,6 @@ bool meeting_can_end_early(const struct model *model)
 
 void meeting_end_early(struct model *model)
 {
-    if (model->screen == &text_answer_screen)
-        meeting_save_due_count(model);
     leave_conclusion(model, meeting_open_takeaways);
     pending_tables_add_missing(model, meeting_of(model)->at, &flow_of(model)->attempt);
 }

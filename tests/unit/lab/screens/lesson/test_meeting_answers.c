@@ -213,6 +213,25 @@ static void the_notes_add_a_close_entry_but_no_distant_one(void **state)
     place_remove(&location);
 }
 
+static void the_notes_keep_answers_without_a_guess_or_a_table(void **state)
+{
+    static char page[65536];
+    (void)state;
+    struct where location = place_make();
+    struct lab *lab = open_empty_plan(&location);
+    paste(lab, "How much latency does the TLS handshake add?\n"
+               "What is the TCP 3-way handshake, and what does it cost?");
+    press(lab, KEY_CODE_ENTER);
+    press(lab, KEY_CODE_ENTER);
+    go_on_to(lab, &summary_screen);
+    kill_lab(lab);
+
+    assert_int_equal(place_outage(&location, "retro", page, sizeof page), 0);
+    assert_contains(page, "`ssl_protocols`");
+    assert_contains(page, "## What is the TCP 3-way handshake");
+    place_remove(&location);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -222,6 +241,7 @@ int main(void)
         cmocka_unit_test(a_lesson_that_nobody_asked_about_gets_its_default_entry),
         cmocka_unit_test(every_table_opens_and_the_longest_answers_fit),
         cmocka_unit_test(the_notes_add_a_close_entry_but_no_distant_one),
+        cmocka_unit_test(the_notes_keep_answers_without_a_guess_or_a_table),
         cmocka_unit_test(a_full_agenda_fits)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
