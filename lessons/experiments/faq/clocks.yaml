@@ -2,7 +2,7 @@
   tour: clocks
   en:
     question: "How does a Snowflake ID work, and why does it need a worker number?"
-    conclusion: "A Snowflake ID joins the millisecond, a worker number and a sequence, so it sorts by time without a shared counter, but servers with the same number collide."
+    conclusion: "A Snowflake ID joins the millisecond, a worker number and a sequence, so it sorts by time without a shared counter, but servers with the same number can collide."
     fix: "Give each process its own worker number, even during a deployment, and trust the order only as far as the clocks agree."
     words: "Snowflake ID, Snowflake structure, worker ID, machine ID, same worker number, Twitter Snowflake, time-sortable ID, two pods same ID, Snowflake, 64 bits, same worker number on two servers"
   ko:

@@ -9,7 +9,7 @@
   ko:
     question: "Keep-Alive 헤더는 무엇이고, 꼭 보내야 하나요?"
     conclusion: "Keep-Alive 헤더는 서버가 재사용할 유휴 연결을 얼마나 유지하는지 알리는 헤더이며, HTTP/1.1은 기본으로 연결을 재사용하므로 클라이언트가 보낼 필요는 없습니다."
-    fix: "HTTP 클라이언트 하나를 공유하고, `maxIdleTime`을 서버의 유휴 타임아웃보다 짧게 두세요(Tomcat의 60초에는 15초)."
+    fix: "HTTP 클라이언트 하나를 공유하고, `maxIdleTime`을 서버의 유휴 타임아웃보다 짧게 두세요(Tomcat이 60초라면 15초)."
     words: "Keep-Alive 헤더란, Connection: keep-alive, 지속 연결, 킵얼라이브, 기본 동작, HTTP/1.0, 헤더 명시, 헤더 의미, 킵얼라이브란"
 
 - id: reuse
@@ -37,7 +37,7 @@
   ko:
     question: "재사용한 HTTP 연결에서 왜 가끔 요청이 실패하나요?"
     conclusion: "서버가 keep-alive 타임아웃으로 유휴 연결을 닫는 순간 그 연결을 재사용하면 요청이 실패하므로, 클라이언트가 먼저 유휴 연결을 정리해야 합니다."
-    fix: "클라이언트의 `maxIdleTime`을 서버와 로드 밸런서의 유휴 타임아웃보다 짧게 두세요(60초에는 15초)."
+    fix: "클라이언트의 `maxIdleTime`을 서버와 로드 밸런서의 유휴 타임아웃보다 짧게 두세요(서버가 60초라면 15초)."
     words: "connection reset, PrematureCloseException, 간헐적 에러, 유휴 타임아웃, keep-alive 타임아웃 설정, 끊긴 커넥션, 한동안 쉬다가 호출, 어느 쪽을 길게, 한참 뒤 첫 요청 실패"
 
 - id: port-exhaustion
