@@ -17,7 +17,7 @@
   table: ten-connections/main
   en:
     question: "Why does the connection pool run out while the database is idle?"
-    conclusion: "Requests keep their connections while they wait for something else, such as a slow API, so the hold time grows and exhausts the pool without loading the database."
+    conclusion: "If requests keep their connections while they wait for something else, such as a slow API, the hold time grows and exhausts the pool without loading the database."
     fix: "Before you enlarge the pool, call other services outside transactions, and set `spring.jpa.open-in-view: false`."
     words: "pool exhaustion, Connection is not available, HikariPool timeout, out of connections, slow external API, API call inside a transaction, idle database, pending connections, cannot get a connection, threads wait in getConnection, slow call inside a transaction"
   ko:
@@ -52,3 +52,16 @@
     conclusion: "커넥션은 트랜잭션이 시작될 때 빌리므로, 그 전에 하는 느린 API 호출은 Tomcat 스레드만 차지하고 커넥션은 쓰지 않습니다."
     fix: "느린 호출은 첫 `@Transactional` 메서드보다 먼저 하고, 트랜잭션은 짧게 유지하세요."
     words: "커넥션 획득 시점, 커넥션 빌리기, 트랜잭션 전에 호출, 언제 커넥션을 잡나, 점유 시간과 응답 시간, 트랜잭션 시작, 커넥션 할당, API 먼저 호출, 커넥션을 가져오는 시점"
+
+- id: connection-leak
+  act: after
+  en:
+    question: "Does HikariCP reclaim a leaked connection?"
+    conclusion: "HikariCP never reclaims a borrowed connection, even after `maxLifetime`, so connections that the code fails to close exhaust the pool until the app restarts."
+    fix: "Set `spring.datasource.hikari.leak-detection-threshold` to log where each leaked connection was borrowed, and close it in that code."
+    words: "connection leak, leak-detection-threshold, unclosed connection, forgot to close, leak detection"
+  ko:
+    question: "누수된 커넥션은 HikariCP가 회수해 주나요?"
+    conclusion: "HikariCP는 `maxLifetime`이 지나도 빌려 간 커넥션을 회수하지 않으므로, 닫지 않은 커넥션이 쌓이면 앱을 재시작할 때까지 풀이 고갈됩니다."
+    fix: "`spring.datasource.hikari.leak-detection-threshold`로 누수된 커넥션을 빌린 위치를 찾아, 그 코드에서 커넥션을 닫으세요."
+    words: "커넥션 누수, leak-detection-threshold, 커넥션 릭, close 누락, 누수 감지"

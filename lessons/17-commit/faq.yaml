@@ -3,12 +3,12 @@
   option: add-replica
   en:
     question: "Can MySQL lose committed data despite semi-sync replication?"
-    conclusion: "After one timeout (10 s by default), MySQL turns semi-sync off without an error, so later commits exist only on the primary and are lost with it."
+    conclusion: "After one timeout (10 s by default), MySQL turns semi-sync off without an error, so later commits that reach no replica are lost if the primary is destroyed."
     fix: "Add a second semi-sync replica, alert when `Rpl_semi_sync_source_status` turns `OFF`, and promote the most up-to-date replica."
     words: "semi-sync, semisynchronous, falls back to async, commits missing after MySQL failover, zero data loss, replication link down, committed orders lost, primary destroyed, semi-sync guarantees no loss"
   ko:
     question: "MySQL 반동기 복제를 써도 커밋된 데이터가 유실되나요?"
-    conclusion: "MySQL은 타임아웃(기본 10초)이 한 번 나면 에러 없이 반동기 복제를 끄므로, 그 뒤의 커밋은 프라이머리에만 있다가 함께 유실됩니다."
+    conclusion: "MySQL은 타임아웃(기본 10초)이 한 번 나면 에러 없이 반동기 복제를 끄므로, 그 뒤 레플리카에 전달되지 못한 커밋은 프라이머리를 잃으면 함께 유실됩니다."
     fix: "반동기 레플리카를 하나 더 두고, `Rpl_semi_sync_source_status`가 `OFF`가 되면 알림을 보내며, 가장 최신인 레플리카를 승격하세요."
     words: "반동기 복제, 세미 싱크, 준동기, 비동기로 전환, MySQL 페일오버 후 유실, 무손실, 복제 끊김, 커밋된 주문 사라짐, 반동기인데 유실"
 
@@ -17,12 +17,12 @@
   option: add-replica
   en:
     question: "What happens to commits when the synchronous replica is down?"
-    conclusion: "MySQL's semi-sync blocks commits until its timeout (10 s by default) and then continues without the replica, whereas PostgreSQL's synchronous replication waits indefinitely."
+    conclusion: "When no replica responds, MySQL's semi-sync blocks commits until its timeout (10 s by default) and then continues without the replica, whereas PostgreSQL's synchronous replication waits indefinitely."
     fix: "Run two replicas so that either can confirm a commit, because a longer `rpl_semi_sync_source_timeout` only prolongs the stall."
     words: "commit hangs, writes stall for 10 seconds, standby down, synchronous standby, replica unreachable, rpl_semi_sync_source_timeout, PostgreSQL synchronous replication, commit blocked, writes hang when the DB replica dies"
   ko:
     question: "동기 복제 중인 레플리카가 죽으면 커밋은 어떻게 되나요?"
-    conclusion: "MySQL의 반동기 복제는 타임아웃(기본 10초)까지 커밋을 멈췄다가 레플리카 없이 진행하고, PostgreSQL의 동기 복제는 무한정 기다립니다."
+    conclusion: "응답하는 레플리카가 없으면 MySQL의 반동기 복제는 타임아웃(기본 10초)까지 커밋을 멈췄다가 레플리카 없이 진행하고, PostgreSQL의 동기 복제는 무한정 기다립니다."
     fix: "`rpl_semi_sync_source_timeout`을 늘리면 더 오래 멈추므로, 레플리카를 2대 두어 어느 쪽이든 커밋을 확인할 수 있게 하세요."
     words: "커밋 멈춤, 쓰기가 10초 멈춤, 스탠바이 다운, 동기 스탠바이, 레플리카 응답 없음, 반동기 타임아웃, PostgreSQL 동기 복제, 커밋 대기, DB 레플리카가 죽으면 커밋이 멈춤"
 
@@ -31,11 +31,37 @@
   table: commit/commit
   en:
     question: "Is innodb_flush_log_at_trx_commit=2 safe?"
-    conclusion: "With a value of 2, the redo log is fsynced once a second, so after a power cut the primary lacks its latest commits, even if a replica has them."
+    conclusion: "With `innodb_flush_log_at_trx_commit=2`, the redo log is fsynced once a second, so after a power cut the primary lacks its latest commits, even if a replica has them."
     fix: "Keep `innodb_flush_log_at_trx_commit=1` and `sync_binlog=1`, or use semi-sync and always fail over instead of restarting."
     words: "innodb_flush_log_at_trx_commit, sync_binlog, relaxed durability, skip MySQL fsync, faster commits, replica ahead of primary, flush once a second, restart or fail over, no fsync on each commit"
   ko:
     question: "innodb_flush_log_at_trx_commit=2로 설정해도 안전한가요?"
-    conclusion: "값이 2이면 리두 로그를 1초에 한 번만 fsync하므로, 정전 뒤 재시작한 프라이머리에는 레플리카가 받은 커밋이라도 최근 것이 없습니다."
+    conclusion: "`innodb_flush_log_at_trx_commit=2`이면 리두 로그를 1초에 한 번만 fsync하므로, 정전 뒤 재시작한 프라이머리에는 레플리카가 받은 커밋이라도 최근 것이 없습니다."
     fix: "`innodb_flush_log_at_trx_commit=1`과 `sync_binlog=1`을 유지하거나, 반동기 복제를 쓰면서 재시작 대신 항상 페일오버하세요."
     words: "innodb_flush_log_at_trx_commit, sync_binlog, 내구성 완화, MySQL fsync 생략, 커밋 속도, 레플리카에만 있는 데이터, 1초마다 플러시, 재시작과 페일오버, 커밋마다 fsync 안 하면"
+
+- id: kafka-acks-all
+  act: semi-sync
+  en:
+    question: "Does Kafka's acks=all guarantee a second copy of a record?"
+    conclusion: "Kafka's `acks=all` waits only for in-sync replicas, so with `min.insync.replicas=1` and the followers down, a record succeeds with one copy, like MySQL's semi-sync after its timeout."
+    fix: "Set `min.insync.replicas=2`, so that Kafka rejects a record that only one broker would have."
+    words: "min.insync.replicas, ISR, in-sync replicas, Kafka follower down, meaning of acks=all"
+  ko:
+    question: "Kafka의 acks=all은 레코드의 복제를 보장하나요?"
+    conclusion: "Kafka의 `acks=all`은 동기화된 레플리카만 기다리므로, `min.insync.replicas=1`에서 팔로워가 모두 죽으면 타임아웃 뒤의 MySQL 반동기 복제처럼 한 대에만 쓰고 성공합니다."
+    fix: "`min.insync.replicas=2`로 설정해 브로커 한 대에만 남을 레코드는 거절되게 하세요."
+    words: "min.insync.replicas, ISR, 동기화된 레플리카, Kafka 팔로워 다운, acks=all 의미"
+
+- id: binlog-recovery
+  act: relaxed
+  en:
+    question: "Does crash recovery use the redo log or the binary log?"
+    conclusion: "InnoDB's crash recovery replays only the redo log, so commits that a power cut erased from it stay missing, even if `sync_binlog=1` kept them in the binary log."
+    fix: "Set both `innodb_flush_log_at_trx_commit=1` and `sync_binlog=1`."
+    words: "binlog, sync_binlog, redo log versus binary log, InnoDB crash recovery, binlog replay"
+  ko:
+    question: "크래시 복구에는 리두 로그와 바이너리 로그 중 무엇을 쓰나요?"
+    conclusion: "InnoDB는 리두 로그로만 크래시 복구를 하므로, 정전으로 리두 로그에서 사라진 커밋은 `sync_binlog=1`로 바이너리 로그에 남아 있어도 복구되지 않습니다."
+    fix: "`innodb_flush_log_at_trx_commit=1`과 `sync_binlog=1`을 함께 설정하세요."
+    words: "binlog, sync_binlog, 빈로그, 리두 로그와 바이너리 로그 차이, InnoDB 크래시 복구"

@@ -65,3 +65,43 @@
     conclusion: "`SET NX`로 저장한 키는 결제가 시작됐다는 뜻일 뿐이므로, 서버가 죽으면 끝나지 않은 결제의 재시도까지 중복으로 처리됩니다."
     fix: "승인을 하는 시스템에 `Idempotency-Key`를 전달해 키와 승인이 원자적으로 저장되게 하세요."
     words: "SETNX 중복 방지, 멱등키 Redis, 멱등성 키 저장 위치, 요청 ID Redis, 승인 없이 성공, 처리 중 표시, Redis 중복 체크, 키만 남음, 레디스로 중복 요청 차단"
+
+- id: key-origin
+  act: crash
+  option: pass-key
+  en:
+    question: "Who should create the idempotency key, and when?"
+    conclusion: "An idempotency key must identify the payment, so a server that generates a new UUID for each call makes every retry look like a new payment."
+    fix: "Create the key once per payment in the client, and pass it unchanged to every system with side effects."
+    words: "who generates the key, new UUID per attempt, client or server generated key, regenerate the key, frontend creates the key"
+  ko:
+    question: "멱등성 키는 누가 언제 만들어야 하나요?"
+    conclusion: "멱등성 키는 결제 한 건을 식별해야 하므로, 서버가 호출마다 새 UUID를 만들면 모든 재시도가 새 결제로 처리됩니다."
+    fix: "클라이언트에서 결제마다 키를 한 번만 만들고, 부수 효과가 있는 모든 시스템에 그대로 전달하세요."
+    words: "멱등 키 생성 주체, 시도마다 새 UUID, 키 생성 시점, 키 재생성, 프론트에서 키 생성"
+
+- id: check-then-insert
+  act: slow-call
+  en:
+    question: "Why do duplicates pass an exists check before the save?"
+    conclusion: "A plain `SELECT` cannot see a row that the first attempt has not committed yet, so an overlapping retry passes the check and repeats the work."
+    fix: "Claim the request ID with an `INSERT` under `UNIQUE (request_id)`, and pass the same `Idempotency-Key` to external calls."
+    words: "existsBy, check then insert, SELECT before INSERT, existence check, duplicate check passes"
+  ko:
+    question: "저장 전에 존재 여부를 확인하는데 왜 중복이 생기나요?"
+    conclusion: "일반 `SELECT`는 첫 시도가 아직 커밋하지 않은 행을 보지 못하므로, 그사이에 온 재시도가 검사를 통과해 같은 작업을 반복합니다."
+    fix: "`UNIQUE (request_id)`를 걸고 `INSERT`로 요청 ID를 선점하며, 외부 호출에는 같은 `Idempotency-Key`를 전달하세요."
+    words: "existsBy, 조회 후 저장, SELECT 후 INSERT, 존재 여부 확인, 중복 체크 통과"
+
+- id: retry-incr
+  act: slow-call
+  en:
+    question: "Is it safe to retry a Redis INCR after a timeout?"
+    conclusion: "A timeout does not cancel an `INCR` that was already sent, so Redis can run both attempts and count one action twice."
+    fix: "Use an idempotent command, such as `SADD` with the user's ID for a like."
+    words: "INCR retried, like counted twice, SADD, incremented twice, retry a Redis command"
+  ko:
+    question: "타임아웃된 Redis INCR을 재시도해도 되나요?"
+    conclusion: "이미 보낸 `INCR`은 타임아웃이 나도 취소되지 않으므로, Redis가 재시도까지 실행해 값이 두 번 오를 수 있습니다."
+    fix: "좋아요라면 사용자 ID를 `SADD`로 넣는 것처럼 멱등한 명령을 쓰세요."
+    words: "INCR 재시도, 좋아요 중복 집계, SADD, 두 번 증가, Redis 명령 재시도"

@@ -3,12 +3,12 @@
   option: read-primary
   en:
     question: "Why does the cache still have the old value after an eviction?"
-    conclusion: "A reader can fetch the old value from a lagging replica, or before the commit, and cache it again, so it stays for a whole new TTL."
+    conclusion: "After a cache eviction, a reader can fetch the old value from a lagging replica, or before the commit, and cache it again, so it stays for a whole new TTL."
     fix: "Evict after the commit, refill the cache from the primary, and always set `spring.cache.redis.time-to-live`."
     words: "stale cache, old value after evict, stale set, replica lag and cache, old price still shown, cached again, CacheEvict has no effect, outdated data after update, cache filled from a replica"
   ko:
     question: "캐시를 지웠는데도 왜 예전 값이 계속 보이나요?"
-    conclusion: "조회 요청이 복제가 늦은 레플리카에서, 또는 커밋 전에 읽은 이전 값을 다시 캐시하면 그 값이 새 TTL 내내 남습니다."
+    conclusion: "캐시를 지워도 조회 요청이 복제가 늦은 레플리카에서, 또는 커밋 전에 읽은 이전 값을 다시 캐시하면 그 값이 새 TTL 내내 남습니다."
     fix: "커밋 후에 캐시를 지우고, 캐시는 프라이머리에서 읽어 채우며, `spring.cache.redis.time-to-live`를 항상 설정하세요."
     words: "오래된 캐시, 삭제 후에도 옛날 값, 복제 지연과 캐시, 이전 가격 노출, 다시 캐싱, CacheEvict 했는데, 수정이 반영 안 됨, 예전 데이터, evict 했는데 수정 전 값"
 
@@ -31,7 +31,7 @@
   option: write-through
   en:
     question: "Should a write update the cached value or delete it?"
-    conclusion: "Writing the new value avoids the miss that could reload an old one, but concurrent changes can reach Redis out of order."
+    conclusion: "Writing the new value to the cache avoids the miss that could reload an old one, but concurrent changes can reach Redis out of order."
     fix: "Prefer `@CacheEvict` with a refill from the primary, and use `transactionAware()` so that either it or `@CachePut` waits for the commit."
     words: "CachePut or CacheEvict, write-through, update or invalidate, overwrite cache, set or delete, cache write strategy, refresh on write, put the new value"
   ko:
@@ -45,12 +45,12 @@
   option: read-primary
   en:
     question: "Does a shorter TTL solve stale cache data?"
-    conclusion: "The TTL only limits how long a wrong value lasts, and a very short one also expires correct values, which sends more reads to the database."
+    conclusion: "A cache's TTL only limits how long a wrong value lasts, and a very short one also expires correct values, which sends more reads to the database."
     fix: "Set `spring.cache.redis.time-to-live` to the staleness that you can accept, and remove the cause by evicting after the commit and refilling from the primary."
     words: "short TTL, choose cache TTL, how long to cache, time-to-live, expiry time, TTL trade-off, TTL only, acceptable staleness, TTL instead of invalidation"
   ko:
     question: "캐시 TTL을 짧게 잡으면 오래된 값 문제가 해결되나요?"
-    conclusion: "TTL은 잘못된 값이 남는 시간을 제한할 뿐이고, 너무 짧으면 올바른 값도 금방 만료되어 DB 조회가 늘어납니다."
+    conclusion: "캐시의 TTL은 잘못된 값이 남는 시간을 제한할 뿐이고, 너무 짧으면 올바른 값도 금방 만료되어 DB 조회가 늘어납니다."
     fix: "`spring.cache.redis.time-to-live`는 오래된 값을 허용할 수 있는 시간으로 정하고, 커밋 후 삭제와 프라이머리 조회로 원인을 없애세요."
     words: "짧은 TTL, 캐시 TTL 기준, TTL 얼마, 캐시 유효 기간, 캐시 만료 시간, TTL 장단점, TTL만으로, TTL 줄이기, 캐시 TTL은 얼마로"
 
@@ -80,3 +80,42 @@
     conclusion: "레플리카는 프라이머리보다 늦게 커밋을 반영하므로, 이 복제 지연 동안 읽으면 옛 값이 나오고 그 값이 캐시에 남을 수도 있습니다."
     fix: "쓰기 직후의 조회나 캐시를 채우는 조회처럼 최신 값이 필요하면 프라이머리에서 읽으세요."
     words: "읽기 전용 DB, 리드 레플리카, MySQL 복제 지연, 저장 직후 조회가 안 됨, 읽기 쓰기 분리, 슬레이브 DB에서 옛 데이터"
+
+- id: two-level-cache
+  act: reader
+  en:
+    question: "In which order should I evict a local cache and Redis?"
+    conclusion: "If a local cache is evicted before Redis, a reader can copy the old value back from Redis, and it stays for a whole new TTL."
+    fix: "Evict from the source outwards: first Redis, and then the local cache or the CDN."
+    words: "two-level cache, local cache eviction, L1 and L2 cache, Caffeine with Redis, CDN purge order"
+  ko:
+    question: "로컬 캐시와 Redis는 어떤 순서로 지워야 하나요?"
+    conclusion: "로컬 캐시를 Redis보다 먼저 지우면 조회 요청이 Redis의 이전 값을 다시 가져올 수 있고, 그 값이 새 TTL 내내 남습니다."
+    fix: "원본에 가까운 Redis를 먼저 지우고, 그다음에 로컬 캐시나 CDN을 지우세요."
+    words: "2단계 캐시, 로컬 캐시 무효화, L1 L2 캐시, Caffeine과 Redis, CDN 퍼지 순서"
+
+- id: cache-rollback
+  act: refilled
+  en:
+    question: "Does a rollback undo a write to the cache?"
+    conclusion: "A database rollback does not cover Redis, so a value that was cached inside the transaction is served until it expires, although it was never committed."
+    fix: "Change the cache only after the commit, with `transactionAware()` or a `@TransactionalEventListener`."
+    words: "cache after a rollback, uncommitted value cached, @CachePut rollback, Redis not rolled back, exception after cache write"
+  ko:
+    question: "트랜잭션이 롤백되면 캐시에 쓴 값도 되돌아가나요?"
+    conclusion: "DB 롤백은 Redis에 적용되지 않으므로, 트랜잭션 안에서 캐시에 쓴 값은 커밋된 적이 없어도 만료될 때까지 조회됩니다."
+    fix: "`transactionAware()`나 `@TransactionalEventListener`로 커밋 뒤에만 캐시를 바꾸세요."
+    words: "롤백 후 캐시, 커밋 안 된 값 캐시, @CachePut 롤백, Redis 롤백 안 됨, 캐시 저장 후 예외"
+
+- id: default-ttl
+  act: reader
+  en:
+    question: "Why do my Spring cache entries in Redis never expire?"
+    conclusion: "Spring's Redis cache has no TTL by default, and a `CacheManager` or `RedisCacheConfiguration` bean of your own ignores the TTL property, so a stale value can stay indefinitely."
+    fix: "Set `spring.cache.redis.time-to-live`, or call `entryTtl()` if you define either bean yourself."
+    words: "entryTtl, time-to-live ignored, @Cacheable default TTL, custom CacheManager, RedisCacheConfiguration"
+  ko:
+    question: "Redis에 넣은 Spring 캐시가 왜 만료되지 않나요?"
+    conclusion: "Spring의 Redis 캐시는 기본적으로 TTL이 없고 직접 만든 `CacheManager`나 `RedisCacheConfiguration` 빈은 TTL 프로퍼티를 무시하므로, 오래된 값이 계속 남을 수 있습니다."
+    fix: "`spring.cache.redis.time-to-live`를 설정하고, 빈을 직접 만들었다면 `entryTtl()`을 호출하세요."
+    words: "entryTtl, time-to-live 적용 안 됨, @Cacheable 기본 TTL, 커스텀 CacheManager, RedisCacheConfiguration"

@@ -2,12 +2,12 @@
   act: index
   en:
     question: "Why does one query without an index slow down every API?"
-    conclusion: "Without an index, each query scans the whole table, so the scans saturate MySQL's CPU and hold every pooled connection while fast requests queue behind them."
+    conclusion: "Without an index, each query scans the whole table, so frequent scans saturate MySQL's CPU and hold every pooled connection while fast requests queue behind them."
     fix: "Run `EXPLAIN` on each new query, and add an index where it shows `type: ALL`, because a larger pool adds no CPU."
     words: "missing index, full table scan, slow query, database CPU 100%, EXPLAIN, unindexed column, slow after release, why add an index, one slow query slows everything"
   ko:
     question: "인덱스 없는 쿼리 하나가 왜 모든 API를 느리게 하나요?"
-    conclusion: "인덱스가 없으면 쿼리마다 테이블 전체를 읽으므로, 풀 스캔이 MySQL의 CPU와 풀의 커넥션을 모두 차지해 빠른 요청까지 기다립니다."
+    conclusion: "인덱스가 없으면 쿼리마다 테이블 전체를 읽으므로, 풀 스캔이 잦으면 MySQL의 CPU와 풀의 커넥션을 모두 차지해 빠른 요청까지 기다립니다."
     fix: "풀을 키워도 CPU는 늘지 않으므로, 새 쿼리마다 `EXPLAIN`을 실행해 `type: ALL`이면 인덱스를 추가하세요."
     words: "인덱스 누락, 풀 스캔, 풀 테이블 스캔, 슬로우 쿼리, DB CPU 100%, 실행 계획, 인덱스 안 걸면, 배포 후 전체 느려짐, 쿼리 하나 때문에 전체가 느림"
 
@@ -65,3 +65,43 @@
     conclusion: "행이 천 배로 늘어도 B-tree 인덱스는 한두 단계만 깊어지므로, 데이터가 메모리에 들어가는 한 조회 시간은 거의 같습니다."
     fix: "인덱스로 행을 찾게 하고, 데이터가 버퍼 풀에 들어가는지 확인하세요."
     words: "백만 건, 대용량 테이블, 테이블 크기, B-tree, PK 조회, 데이터가 많아지면, 인덱스가 빠른 이유, 인덱스 깊이, 데이터가 많아지면 조회 속도"
+
+- id: offset-paging
+  act: index
+  en:
+    question: "Why does paging with a large OFFSET get slow?"
+    conclusion: "An index can jump to a key but not to a position, so MySQL reads every row that `OFFSET` skips, and the last pages cost almost a full scan."
+    fix: "Page from the last key with `WHERE id > ?` and `LIMIT` instead of `OFFSET`."
+    words: "LIMIT OFFSET, deep pagination, keyset pagination, cursor pagination, later pages slower"
+  ko:
+    question: "OFFSET이 큰 페이징은 왜 느려지나요?"
+    conclusion: "인덱스로는 몇 번째 행인지를 바로 찾을 수 없어 MySQL이 `OFFSET`으로 건너뛰는 행을 모두 읽으므로, 마지막 페이지의 비용은 풀 스캔에 가깝습니다."
+    fix: "`OFFSET` 대신 `WHERE id > ?`와 `LIMIT`으로 마지막 키 다음부터 조회하세요."
+    words: "LIMIT OFFSET, 오프셋 페이징, 노 오프셋, 커서 기반 페이지네이션, 뒤 페이지 느림"
+
+- id: fetch-join-paging
+  act: lazy
+  option: batch-fetch
+  en:
+    question: "Can I combine a fetch join with paging?"
+    conclusion: "With a fetch join on a collection, Hibernate before 7.4 loads the whole result and pages it in memory."
+    fix: "Page without the collection's fetch join, and load the collection with `default_batch_fetch_size: 100`."
+    words: "fetch join with Pageable, paging in memory, collection fetch join, OneToMany paging, fetch join limit"
+  ko:
+    question: "페치 조인과 페이징을 함께 써도 되나요?"
+    conclusion: "컬렉션을 페치 조인하면 7.4 미만의 Hibernate는 결과를 모두 읽은 뒤 메모리에서 페이징합니다."
+    fix: "컬렉션 페치 조인 없이 페이징하고, 컬렉션은 `default_batch_fetch_size: 100`으로 읽으세요."
+    words: "fetch join 페이징, 메모리 페이징, 컬렉션 페치 조인, 일대다 페이징, 패치 조인 Pageable"
+
+- id: redis-pipeline
+  act: lazy
+  en:
+    question: "Why is a loop of Redis GETs slow, and does a pipeline help?"
+    conclusion: "Each Redis `GET` in a loop waits for its own network round trip, as N+1 queries do, whereas a pipeline needs one round trip for all commands."
+    fix: "Read the keys with one `MGET`, or send the commands in one pipeline."
+    words: "MGET, Redis pipelining, GET in a loop, multiGet, batch Redis reads"
+  ko:
+    question: "반복문의 Redis GET은 왜 느리고, 파이프라인은 도움이 되나요?"
+    conclusion: "반복문의 Redis `GET`은 N+1 쿼리처럼 매번 네트워크 왕복을 기다리지만, 파이프라인은 모든 명령을 왕복 한 번으로 처리합니다."
+    fix: "`MGET` 하나로 키를 읽거나, 명령을 파이프라인 하나로 묶어 보내세요."
+    words: "MGET, Redis 파이프라이닝, 반복문 GET, multiGet, Redis 일괄 조회"

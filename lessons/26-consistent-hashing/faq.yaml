@@ -29,12 +29,12 @@
   act: crash
   en:
     question: "Which keys move when a server on a hash ring fails?"
-    conclusion: "Only the failed server's keys move, each to the nearest remaining virtual node, but their data is lost because consistent hashing copies nothing."
+    conclusion: "On a hash ring, only a failed server's keys move, each to the nearest remaining virtual node, but their data is lost because consistent hashing copies nothing."
     fix: "Use `hash-type consistent` with a fixed `id` for each server, and keep data that must survive, such as sessions, in a shared store."
     words: "node leaves the ring, remove a node, ring node crashes, where keys go, who is logged out, does the ring copy data, neighbor takes over, node failure hashing"
   ko:
     question: "해시 링의 서버 하나가 죽으면 어떤 키가 이동하나요?"
-    conclusion: "죽은 서버의 키만 가장 가까운 가상 노드로 이동하지만, 안정 해시는 데이터를 복사하지 않으므로 그 서버에 있던 데이터는 사라집니다."
+    conclusion: "해시 링에서는 죽은 서버의 키만 가장 가까운 가상 노드로 이동하지만, 안정 해시는 데이터를 복사하지 않으므로 그 서버에 있던 데이터는 사라집니다."
     fix: "`hash-type consistent`에 서버별 `id`를 고정하고, 세션처럼 남아야 하는 데이터는 공용 저장소에 두세요."
     words: "링에서 노드 제거, 노드가 빠지면, 해시 링 장애, 키는 어디로, 누가 로그아웃, 데이터도 옮겨지나, 이웃 노드, 안정 해시 서버 삭제"
 
@@ -42,11 +42,25 @@
   act: crash
   en:
     question: "Why does consistent hashing need virtual nodes?"
-    conclusion: "Many points per server even out the servers' shares, and spread a failed server's load over several servers instead of only its neighbors."
+    conclusion: "Virtual nodes, a server's many points on a hash ring, even out the servers' shares, and spread a failed server's load over several servers instead of only its neighbors."
     fix: "Choose the number of virtual nodes (`weight` in HAProxy) before you have traffic, because changing it moves many keys."
     words: "virtual nodes, vnodes, points per server, even distribution on the ring, ring imbalance, more virtual nodes, neighbor overloaded, ring weight"
   ko:
     question: "안정 해시에 가상 노드는 왜 필요한가요?"
-    conclusion: "서버마다 링에 여러 지점을 두면 담당 범위가 고르게 되고, 죽은 서버의 부하도 이웃에만 몰리지 않고 여러 서버로 나뉩니다."
+    conclusion: "서버마다 해시 링에 가상 노드를 여러 개 두면 담당 범위가 고르게 되고, 죽은 서버의 부하도 이웃에만 몰리지 않고 여러 서버로 나뉩니다."
     fix: "가상 노드 수(HAProxy의 `weight`)를 바꾸면 많은 키가 이동하므로, 트래픽을 받기 전에 정하세요."
     words: "가상 노드, 버추얼 노드, vnode, 링 균등 분포, 링 불균형, 가상 노드 개수, 이웃 서버 과부하, 여러 지점"
+
+- id: redis-sessions
+  act: popular-user
+  option: redis-sessions
+  en:
+    question: "Why does round robin keep logging users out?"
+    conclusion: "A session in memory exists on only one server, so round robin logs users out by sending their requests to the other servers."
+    fix: "Use a sticky cookie, or keep sessions in Redis if you accept that every request then depends on Redis."
+    words: "logged out with round robin, shared session store, sessions in Redis, stateless servers, login lost between servers"
+  ko:
+    question: "라운드 로빈으로 분산하면 왜 로그인이 자꾸 풀리나요?"
+    conclusion: "메모리에 둔 세션은 서버 한 대에만 있으므로, 라운드 로빈이 요청을 다른 서버로 보내면 로그인이 풀립니다."
+    fix: "스티키 쿠키를 쓰거나, 모든 요청이 Redis에 의존해도 된다면 세션을 Redis에 저장하세요."
+    words: "라운드 로빈 로그아웃, 세션 저장소 공유, Redis 세션, 무상태 서버, 세션 불일치"

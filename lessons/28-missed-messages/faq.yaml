@@ -46,12 +46,12 @@
   act: other-server
   en:
     question: "Must a client reconnect to the same chat server to catch up?"
-    conclusion: "The client knows its latest message ID and the database has every message, so any server can return what the client missed."
+    conclusion: "If the client knows its latest message ID and the database has every message, any chat server can return what the client missed."
     fix: "Store each message before publishing it, and let the client send its latest ID whenever it connects."
     words: "reconnect to another server, chat server dies, different instance, resume conversation, source of truth, who tracks the position, same server needed, chat server never returns, land on another server and lose messages"
   ko:
     question: "다른 채팅 서버에 재접속해도 놓친 메시지를 받을 수 있나요?"
-    conclusion: "마지막 메시지 ID는 클라이언트가 알고 메시지는 모두 DB에 있으므로, 어느 서버에 접속해도 놓친 메시지를 받을 수 있습니다."
+    conclusion: "마지막 메시지 ID는 클라이언트가 알고 메시지는 모두 DB에 있다면, 어느 채팅 서버에 접속해도 놓친 메시지를 받을 수 있습니다."
     fix: "메시지를 저장한 뒤에 발행하고, 클라이언트가 접속할 때마다 마지막 ID를 보내게 하세요."
     words: "다른 서버로 재접속, 채팅 서버가 죽으면, 다른 인스턴스, 대화 이어받기, 원본 저장소, 수신 위치, 같은 서버에 붙어야, 채팅 서버 교체, 다른 서버에 붙어도 대화가 이어짐"
 
@@ -61,12 +61,12 @@
   table: missed-messages/main
   en:
     question: "Why does a chat message appear twice?"
-    conclusion: "A sender cannot tell a lost message from a late acknowledgment, so it resends, and the server stores the copy under a new ID."
+    conclusion: "A sender cannot tell a lost message from a late acknowledgment, so it resends, and without a client message ID, the server stores the copy under a new ID."
     fix: "Create a client message ID once, keep it in every resend, and reject copies with `UNIQUE (room, client_id)`."
     words: "duplicate chat message, shown twice, resend, client message ID, late ack, repeated bubble, deduplicate messages, sent once, sent once but shown twice"
   ko:
     question: "같은 채팅 메시지가 왜 두 번 보이나요?"
-    conclusion: "보낸 쪽은 메시지 유실과 늦은 응답을 구별할 수 없어 재전송하고, 서버는 이를 새 ID로 한 번 더 저장합니다."
+    conclusion: "보낸 쪽은 메시지 유실과 늦은 응답을 구별할 수 없어 재전송하고, 클라이언트 메시지 ID가 없으면 서버는 이를 새 ID로 한 번 더 저장합니다."
     fix: "클라이언트 메시지 ID를 한 번 만들어 재전송에도 그대로 쓰고, `UNIQUE (room, client_id)`로 중복을 거르세요."
     words: "채팅 중복, 두 번 표시, 재전송, 클라이언트 메시지 ID, 늦은 ack, 말풍선 두 개, 메시지 중복 제거, 한 번 보냈는데, 하나 보냈는데 두 개"
 
@@ -74,11 +74,37 @@
   act: second-copy
   en:
     question: "Does an acknowledgment mean that a chat message was delivered?"
-    conclusion: "The server's acknowledgment proves only that the message is stored, because a server can die between the commit and the publish."
+    conclusion: "A chat server's acknowledgment proves only that the message is stored, because a server can die between the commit and the publish."
     fix: "Show a message as delivered only after a receipt from the recipient's app, not after an acknowledgment or a push provider's 200."
     words: "delivery receipt, sent or delivered, check mark, ack meaning, recipient got it, push returned 200, delivered status, confirm delivery, show delivered after the server's ack"
   ko:
     question: "전송 성공 응답을 받으면 상대에게 메시지가 전달된 것인가요?"
-    conclusion: "서버가 커밋과 발행 사이에 죽을 수도 있으므로, 성공 응답은 메시지가 저장됐다는 것만 보장합니다."
+    conclusion: "채팅 서버가 커밋과 발행 사이에 죽을 수도 있으므로, 성공 응답은 메시지가 저장됐다는 것만 보장합니다."
     fix: "서버의 응답이나 푸시 서비스의 200이 아니라, 상대 앱의 수신 확인을 받은 뒤에만 전달됨으로 표시하세요."
     words: "수신 확인, 전송과 전달 차이, 체크 표시, ack 의미, 상대가 받았는지, 푸시 200, 전달 완료 상태, 도착 확인, 전송 완료 표시"
+
+- id: offset-reset
+  act: other-server
+  en:
+    question: "Where does a Kafka consumer resume after a restart?"
+    conclusion: "A Kafka consumer resumes from its group's committed offset, because `auto.offset.reset` applies only when no valid committed offset exists."
+    fix: "Commit the offsets after each batch, and restart the consumer in the same group."
+    words: "auto.offset.reset, earliest or latest, committed offset, resume from offset, records while the consumer was stopped"
+  ko:
+    question: "Kafka 컨슈머는 재시작하면 어디서부터 읽나요?"
+    conclusion: "`auto.offset.reset`은 유효한 커밋 오프셋이 없을 때만 적용되므로, Kafka 컨슈머는 그룹이 커밋한 오프셋부터 이어서 읽습니다."
+    fix: "배치를 처리할 때마다 오프셋을 커밋하고, 컨슈머를 같은 그룹으로 재시작하세요."
+    words: "auto.offset.reset, earliest latest, 커밋된 오프셋, 오프셋부터 이어 읽기, 컨슈머 중지 중 레코드"
+
+- id: store-first
+  act: other-server
+  en:
+    question: "Should a chat deliver a message that it could not store?"
+    conclusion: "A chat message that is published without being stored reaches only the clients that are online, because the others catch up from the database."
+    fix: "Store each message before publishing it, and refuse the message if its `INSERT` fails."
+    words: "store or deliver first, chat INSERT fails, source of truth, publish without saving, chat while MySQL is down"
+  ko:
+    question: "DB에 저장하지 못한 채팅 메시지도 전달해야 하나요?"
+    conclusion: "오프라인이던 클라이언트는 놓친 메시지를 DB에서 가져오므로, 저장 없이 발행한 채팅 메시지는 접속 중인 클라이언트에만 전달됩니다."
+    fix: "메시지를 저장한 뒤에 발행하고, `INSERT`가 실패하면 그 메시지를 거절하세요."
+    words: "저장 먼저 전송 먼저, 채팅 저장 실패, 메시지 원본, 저장 없이 발행, MySQL 장애 중 채팅"
