@@ -43,11 +43,50 @@
   act: rule
   en:
     question: "Why does Redis reject writes with MISCONF?"
-    conclusion: "After a snapshot fails, Redis rejects writes with `MISCONF`, because it can no longer save them."
+    conclusion: "After a snapshot fails, Redis by default rejects writes with `MISCONF`, because it can no longer save them."
     fix: "Fix the cause in Redis's log, often a full disk, and run `BGSAVE`."
     words: "MISCONF, MISCONF error, stop-writes-on-bgsave-error, background saving error, Redis disk full"
   ko:
     question: "Redis는 왜 MISCONF 에러로 쓰기를 거절하나요?"
-    conclusion: "스냅샷 저장에 실패하면 새 데이터를 보존할 수 없으므로, Redis는 `MISCONF` 에러로 쓰기를 거절합니다."
+    conclusion: "스냅샷 저장에 실패하면 새 데이터를 보존할 수 없으므로, 기본 설정의 Redis는 `MISCONF` 에러로 쓰기를 거절합니다."
     fix: "Redis 로그에서 디스크 부족 같은 원인을 찾아 해결한 뒤 `BGSAVE`를 실행하세요."
     words: "MISCONF 쓰기 실패, 스냅샷 저장 실패, 레디스 디스크 부족"
+
+- id: interrupted-save
+  act: nightly
+  en:
+    question: "Does a crash during BGSAVE corrupt dump.rdb?"
+    conclusion: "`BGSAVE` writes a temporary file and renames it to `dump.rdb` only when it is complete, so a crash midway leaves the previous snapshot intact."
+    fix: "Run `CONFIG SET appendonly yes` if you cannot lose the writes since the last complete snapshot."
+    words: "half-written snapshot, corrupt RDB file, interrupted BGSAVE, temporary RDB file, dies in the middle of a snapshot"
+  ko:
+    question: "BGSAVE 도중에 죽으면 dump.rdb가 깨지나요?"
+    conclusion: "`BGSAVE`는 임시 파일을 끝까지 쓴 뒤에야 이름을 `dump.rdb`로 바꾸므로, 도중에 죽어도 이전 스냅샷은 그대로 남습니다."
+    fix: "마지막으로 완료된 스냅샷 이후의 쓰기를 잃을 수 없다면 `CONFIG SET appendonly yes`를 실행하세요."
+    words: "쓰다 만 스냅샷, RDB 파일 손상, BGSAVE 중단, 임시 RDB 파일, 스냅샷 찍는 도중"
+
+- id: fork-pause
+  act: nightly
+  en:
+    question: "Does BGSAVE block other Redis requests?"
+    conclusion: "A child process writes the snapshot in the background, but Redis serves no request during the fork that creates that process."
+    fix: "Check the pause with `latest_fork_usec` in `INFO stats`, and take backups from a replica."
+    words: "latest_fork_usec, fork pause, latency spike at each snapshot, BGSAVE blocking, fork time"
+  ko:
+    question: "BGSAVE를 하면 Redis의 다른 요청이 멈추나요?"
+    conclusion: "스냅샷은 자식 프로세스가 백그라운드에서 쓰지만, 그 프로세스를 fork하는 동안에는 Redis가 요청을 처리하지 못합니다."
+    fix: "`INFO stats`의 `latest_fork_usec`으로 멈춘 시간을 확인하고, 백업은 레플리카에서 받으세요."
+    words: "latest_fork_usec, fork 지연, 스냅샷마다 응답이 튐, BGSAVE 블로킹, fork 시간"
+
+- id: rpo
+  act: rule
+  en:
+    question: "What is an RPO, and what does restoring a dump lose?"
+    conclusion: "A dump or snapshot lacks every later write, so its age must stay within your recovery point objective (RPO), the longest period of writes that you can afford to lose."
+    fix: "If your RPO is only seconds, add Redis's AOF, or copy MySQL's binary log to another host."
+    words: "recovery point objective, RPO, nightly mysqldump, writes since the last dump, binlog backup"
+  ko:
+    question: "RPO는 무엇이고, 덤프로 복원하면 무엇이 유실되나요?"
+    conclusion: "덤프나 스냅샷에는 그 이후의 쓰기가 없으므로, 유실을 감수할 수 있는 최대 기간인 복구 시점 목표(RPO)보다 오래되면 안 됩니다."
+    fix: "RPO가 몇 초라면 Redis는 AOF를 켜고, MySQL은 바이너리 로그를 다른 호스트에 복사하세요."
+    words: "복구 시점 목표, RPO, 하루 한 번 mysqldump, 마지막 덤프 이후, binlog 백업"

@@ -15,12 +15,12 @@
   act: frozen
   en:
     question: "What happens when a Redis replica falls behind?"
-    conclusion: "The master never waits for a slow replica, so writes still succeed and the replica catches up later, but its reads are stale by that replication lag."
+    conclusion: "By default, a Redis master never waits for a slow replica, so writes still succeed and the replica catches up later, but its reads are stale by that replication lag."
     fix: "Compare the offsets in `INFO replication`, and read from the master when a value must be current."
     words: "what is replication lag, stale replica reads, slow replica, old value from replica, replica frozen, catch up, replication offset, read after write, stale read from a replica"
   ko:
     question: "Redis 레플리카의 복제가 밀리면 어떻게 되나요?"
-    conclusion: "마스터는 느린 레플리카를 기다리지 않으므로 쓰기는 성공하고 레플리카가 나중에 따라잡지만, 그동안 레플리카에서는 복제 지연만큼 오래된 값이 읽힙니다."
+    conclusion: "기본 설정의 Redis 마스터는 느린 레플리카를 기다리지 않으므로 쓰기는 성공하고 레플리카가 나중에 따라잡지만, 그동안 레플리카에서는 복제 지연만큼 오래된 값이 읽힙니다."
     fix: "`INFO replication`의 오프셋을 비교하고, 최신 값이 필요한 읽기는 마스터로 보내세요."
     words: "복제 지연이란, 레플리카에서 옛날 값, 느린 레플리카, 방금 쓴 값이 안 보임, 레플리카 멈춤, 따라잡기, 복제 오프셋, 레플리케이션 랙, 레플리카에서 예전 값"
 
@@ -51,3 +51,30 @@
     conclusion: "레플리카는 실수로 실행한 `FLUSHALL`까지 즉시 복제하므로, 이전 상태는 다른 호스트에 둔 백업에만 남습니다."
     fix: "`redis-cli --rdb`로 날짜별 백업을 만들어 다른 호스트에 보관하고, 복원도 테스트하세요."
     words: "복제와 백업 차이, FLUSHALL 실수, 실수로 삭제, 지운 키 복구, 백업 필요, Redis 백업 방법, 휴먼 에러, 백업 복원, 레플리카도 같이 삭제"
+
+- id: undo-flushall
+  act: delete
+  option: backup-20s
+  en:
+    question: "Can dump.rdb or the AOF undo a FLUSHALL?"
+    conclusion: "A restart does not undo `FLUSHALL`, because the AOF replays it, and with a `save` rule, it immediately overwrites `dump.rdb` with an empty snapshot."
+    fix: "Restore a backup from another host, or delete the command from the AOF by hand before the next rewrite."
+    words: "restart after FLUSHALL, remove FLUSHALL from the AOF, dump.rdb overwritten, edit the AOF by hand, revert FLUSHALL"
+  ko:
+    question: "dump.rdb나 AOF로 FLUSHALL을 되돌릴 수 있나요?"
+    conclusion: "AOF는 `FLUSHALL`도 다시 실행하고 `save` 규칙이 있으면 `dump.rdb`도 즉시 빈 스냅샷으로 바뀌므로, 재시작으로는 되돌릴 수 없습니다."
+    fix: "다른 호스트의 백업을 복원하거나, 다음 재작성 전에 AOF에서 그 명령을 직접 지우세요."
+    words: "FLUSHALL 후 재시작, AOF에서 FLUSHALL 지우기, dump.rdb 덮어쓰기, AOF 직접 편집, FLUSHALL 되돌리기"
+
+- id: drop-table
+  act: delete
+  en:
+    question: "Does a MySQL replica protect us from a mistaken DROP TABLE?"
+    conclusion: "The binary log includes DDL and `read_only` does not restrict replication, so a replica without a configured delay runs the same `DROP TABLE` right away."
+    fix: "Keep dated backups on another host, and test a restore."
+    words: "DROP TABLE, table dropped by mistake, DDL is replicated, DELETE without WHERE, MySQL replica as a backup"
+  ko:
+    question: "실수로 DROP TABLE을 하면 MySQL 레플리카로 살릴 수 있나요?"
+    conclusion: "바이너리 로그에는 DDL도 담기고 `read_only`는 복제를 막지 않으므로, 지연 설정이 없는 레플리카는 같은 `DROP TABLE`을 곧바로 실행합니다."
+    fix: "날짜별 백업을 다른 호스트에 보관하고, 복원도 테스트하세요."
+    words: "DROP TABLE, 실수로 테이블 삭제, DDL 복제, WHERE 없는 DELETE, MySQL 레플리카로 백업 대신"

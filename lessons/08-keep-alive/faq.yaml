@@ -37,3 +37,16 @@
     conclusion: "HTTP keep-alive는 연결 재사용이고 TCP keepalive는 상대가 죽었는지 확인하는 커널의 프로브이므로, TCP keepalive를 켜도 서버는 유휴 HTTP 연결을 닫습니다."
     fix: "죽은 상대는 `SO_KEEPALIVE`로 감지하고, 닫히는 연결의 재사용은 서버 타임아웃보다 짧은 `maxIdleTime`으로 막으세요."
     words: "TCP keepalive, SO_KEEPALIVE, 프로브 패킷, TCP와 HTTP 킵얼라이브 차이, 죽은 연결 감지, tcp_keepalive_time, 같은 건가, 소켓 옵션"
+
+- id: max-lifetime
+  act: pauses
+  en:
+    question: "Why should HikariCP's maxLifetime be below MySQL's wait_timeout?"
+    conclusion: "MySQL closes a connection that is idle for `wait_timeout`, so if HikariCP keeps it longer, its check fails and the next query waits for a new connection."
+    fix: "Keep `maxLifetime` at least a few seconds below `wait_timeout`, so that the pool closes first."
+    words: "maxLifetime, max-lifetime, wait_timeout, failed to validate connection, MySQL closes idle connections"
+  ko:
+    question: "HikariCP maxLifetime은 왜 MySQL wait_timeout보다 짧아야 하나요?"
+    conclusion: "MySQL은 `wait_timeout` 동안 유휴인 커넥션을 닫으므로, HikariCP가 더 오래 보관하면 검증에 실패하고 다음 쿼리가 새 커넥션을 기다립니다."
+    fix: "풀이 먼저 닫도록 `maxLifetime`을 `wait_timeout`보다 몇 초 이상 짧게 두세요."
+    words: "maxLifetime, max-lifetime, wait_timeout, 커넥션 검증 실패, MySQL이 유휴 커넥션을 끊음"

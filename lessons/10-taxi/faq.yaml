@@ -15,12 +15,12 @@
   act: night
   en:
     question: "How does the polling interval affect traffic and delay?"
-    conclusion: "The interval alone sets both the number of requests and the delay, which averages half an interval, however rarely the data changes."
+    conclusion: "With short polling, the interval alone sets both the number of requests and the delay, which averages half an interval, however rarely the data changes."
     fix: "Give `setInterval` the longest delay that users accept, and push instead if that costs too many requests."
     words: "how often to poll, poll every second, polling load, wasted requests, nothing changed, short polling, poll frequency, empty responses, polls return the same data"
   ko:
     question: "폴링 주기는 트래픽과 지연에 어떤 영향을 주나요?"
-    conclusion: "데이터가 아무리 드물게 바뀌어도 요청 수와 지연은 폴링 주기로 정해지며, 평균 지연은 주기의 절반입니다."
+    conclusion: "숏 폴링에서는 데이터가 아무리 드물게 바뀌어도 요청 수와 지연은 폴링 주기로 정해지며, 평균 지연은 주기의 절반입니다."
     fix: "`setInterval`은 사용자가 허용하는 가장 긴 주기로 두고, 그래도 요청이 너무 많으면 푸시로 바꾸세요."
     words: "폴링 간격, 몇 초마다 폴링, 폴링 부하, 불필요한 요청, 변경이 없어도, 숏 폴링, 폴링 단점, 빈 응답"
 
@@ -50,3 +50,16 @@
     conclusion: "nginx는 `proxy_read_timeout`(기본 60초) 동안 데이터가 없는 커넥션을 닫으므로, 메시지가 없는 웹소켓은 끊깁니다."
     fix: "`proxy_read_timeout`보다 짧은 주기로 ping을 보내고, 끊기면 클라이언트가 재연결하게 하세요."
     words: "1분마다 끊김, 가만히 두면 웹소켓이 끊김, 웹소켓 타임아웃, 웹소켓 하트비트"
+
+- id: between-polls
+  act: bytes
+  en:
+    question: "Does polling miss what happens between two polls?"
+    conclusion: "A poll for the current state sees only that moment, so it skips earlier updates, just as Prometheus misses an outage that begins and ends between two scrapes."
+    fix: "Poll more often than the shortest change that matters, or push each update over a WebSocket."
+    words: "polling skips updates, between two scrapes, intermediate states, shorter than the scrape interval, poll sees only the latest"
+  ko:
+    question: "폴링과 폴링 사이에 일어난 변화는 놓치나요?"
+    conclusion: "현재 상태를 조회하는 폴링은 중간의 변경을 건너뛰며, Prometheus도 같은 이유로 두 수집 사이에 시작해서 끝난 장애를 놓칩니다."
+    fix: "놓치면 안 되는 가장 짧은 변화보다 자주 폴링하거나, 변경마다 웹소켓으로 푸시하세요."
+    words: "폴링이 변경을 건너뜀, 스크레이프 사이, 중간 상태 누락, 수집 주기보다 짧은 장애, 폴링은 마지막 값만"

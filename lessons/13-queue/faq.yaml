@@ -17,12 +17,12 @@
   act: crash
   en:
     question: "What happens if a consumer crashes before it acks a message?"
-    conclusion: "The broker redelivers every message that has no ack, so nothing is lost, but work that had already finished runs twice (at-least-once delivery)."
+    conclusion: "If a consumer acks after its work, the broker redelivers its unacked messages after a crash, so work can run twice (at-least-once delivery), whereas RabbitMQ's `autoAck` loses them."
     fix: "Ack after the work (`acknowledge-mode: auto` in Spring), and make the consumer idempotent by recording each processed ID."
     words: "worker dies, before acknowledging, redelivery, processed twice, duplicate email, at least once, idempotent consumer, duplicate messages, RabbitMQ delivers the same job twice"
   ko:
     question: "컨슈머가 ACK 전에 죽으면 메시지는 어떻게 되나요?"
-    conclusion: "브로커는 ACK가 없는 메시지를 다시 전달하므로 유실은 없지만, 이미 끝낸 작업이 두 번 실행될 수 있습니다(at-least-once)."
+    conclusion: "작업 후에 ACK하는 컨슈머가 죽으면 ACK가 없는 메시지가 재전달되어 작업이 두 번 실행될 수 있고(at-least-once), RabbitMQ의 `autoAck`에서는 유실됩니다."
     fix: "작업을 마친 뒤에 ACK하고(Spring의 `acknowledge-mode: auto`), 처리한 ID를 기록해 컨슈머를 멱등하게 만드세요."
     words: "워커 장애, 처리 도중 죽으면, 재전달, 중복 처리, 메일 두 번 발송, 최소 한 번, 멱등 컨슈머, 중복 소비, 같은 메시지를 두 번 처리"
 
@@ -65,3 +65,16 @@
     conclusion: "RabbitMQ의 큐는 메시지를 워커 하나에 전달하고 ACK 후 삭제하지만, Kafka는 로그로 보관하므로 컨슈머 그룹마다 자기 속도로 읽습니다."
     fix: "워커 하나가 처리하면 되는 작업에는 RabbitMQ를, 여러 서비스가 읽는 이벤트에는 Kafka를 쓰세요."
     words: "래빗엠큐 카프카 차이, 큐와 로그, 작업 큐, 이벤트 스트리밍, 카프카는 언제, 메시지 큐 선택, 백그라운드 작업, 주문 이벤트"
+
+- id: offset-commit
+  act: crash
+  en:
+    question: "Which records does a Kafka consumer repeat after a crash?"
+    conclusion: "An offset commit is Kafka's ack, so every record since the last commit is delivered again, once `session.timeout.ms` has passed and the crashed consumer's partitions are reassigned."
+    fix: "Commit offsets after the work, and record each processed ID so that the consumer skips duplicates."
+    words: "Kafka auto commit, uncommitted offsets, Kafka reprocesses records, session.timeout.ms, rebalance after a consumer crash"
+  ko:
+    question: "Kafka 컨슈머가 죽으면 어떤 레코드를 다시 처리하나요?"
+    conclusion: "Kafka에서는 오프셋 커밋이 ACK이므로, `session.timeout.ms`가 지나 죽은 컨슈머의 파티션이 재할당되면 마지막 커밋 이후의 레코드가 모두 다시 전달됩니다."
+    fix: "작업을 마친 뒤에 오프셋을 커밋하고, 처리한 ID를 기록해 중복을 건너뛰세요."
+    words: "카프카 자동 커밋, 오프셋 커밋 전 종료, 카프카 재처리, session.timeout.ms, 컨슈머 장애 후 리밸런싱"

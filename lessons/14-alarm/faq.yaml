@@ -49,3 +49,42 @@
     conclusion: "느린 API를 기다리는 스레드는 CPU를 쓰지 않고 `up`도 1일 수 있으므로, 원인과 관계없이 장애를 드러내는 지표는 에러율과 지연 시간입니다."
     fix: "로드 밸런서에서 측정한 에러율과 지연 시간으로 호출하고, 임계치는 SLO에서 역산하세요."
     words: "증상 기반 알림, 에러율 알림, 골든 시그널, 5xx 알람, API 서버 지표, 대시보드는 정상, SLO 알림, 리소스 알림, 서버 지표는 정상인데 에러"
+
+- id: outside-probe
+  act: symptom
+  en:
+    question: "Why is the server's error rate zero when users cannot reach it?"
+    conclusion: "A server counts only the requests that reach it, so a network failure in front of it never triggers an alert on its own error rate."
+    fix: "Probe from outside with the Blackbox exporter (`probe_success == 0`), and also alert on a sudden drop in traffic."
+    words: "Blackbox exporter, probe_success, external probe, traffic drops to zero, requests never reach the server"
+  ko:
+    question: "사용자는 접속을 못 하는데 서버의 에러율은 왜 0인가요?"
+    conclusion: "서버는 도착한 요청만 집계하므로, 앞단의 네트워크에 장애가 나면 서버가 측정한 에러율로는 알림이 울리지 않습니다."
+    fix: "Blackbox exporter로 외부에서 확인하고(`probe_success == 0`), 트래픽 급감에도 알림을 거세요."
+    words: "블랙박스 모니터링, probe_success, 외부 프로브, 트래픽 급감, 요청이 서버에 도달하지 못함"
+
+- id: group-interval
+  act: last
+  en:
+    question: "Why does Alertmanager report a second failure so late?"
+    conclusion: "Alertmanager sends a group's updates only once per `group_interval`, so a second alert in the same group, or a resolved notification, waits for that interval."
+    fix: "Shorten `group_interval` if updates must come sooner, because `group_wait` applies only to a new group."
+    words: "group_interval, alert grouping, second alert delayed, group_wait vs group_interval, late resolved notification"
+  ko:
+    question: "Alertmanager는 두 번째 장애를 왜 늦게 알리나요?"
+    conclusion: "Alertmanager는 그룹의 변경을 `group_interval`마다 한 번만 보내므로, 같은 그룹의 두 번째 알림이나 해소 알림은 그 주기를 기다립니다."
+    fix: "`group_wait`는 새 그룹에만 적용되므로, 후속 알림을 빨리 받으려면 `group_interval`을 줄이세요."
+    words: "group_interval, 알림 그룹핑, 두 번째 알림 지연, group_wait와 group_interval 차이, 늦은 해소 알림"
+
+- id: liveness
+  act: flapping
+  en:
+    question: "Why does a liveness probe not restart a pod that keeps freezing?"
+    conclusion: "Kubernetes restarts a container only after `failureThreshold` probes fail in a row, and each success resets the count, so it ignores short freezes however often they come."
+    fix: "Compare `periodSeconds` times `failureThreshold` with the length of a freeze, and also alert on errors and latency."
+    words: "failureThreshold, livenessProbe, periodSeconds, consecutive probe failures, frozen pod not restarted"
+  ko:
+    question: "파드가 자꾸 멈추는데 liveness 프로브는 왜 재시작하지 않나요?"
+    conclusion: "Kubernetes는 프로브가 `failureThreshold`번 연속 실패해야 재시작하고 성공할 때마다 횟수를 초기화하므로, 짧은 멈춤은 자주 일어나도 무시됩니다."
+    fix: "`periodSeconds`와 `failureThreshold`의 곱을 멈추는 시간과 비교하고, 에러율과 지연 시간에도 알림을 거세요."
+    words: "failureThreshold, 라이브니스 프로브, periodSeconds, 프로브 연속 실패, 멈춘 파드가 그대로"
