@@ -265,7 +265,7 @@
 # The JVM, Spring and operations
 - untaught: >-
     debounce|디바운|garbled|decimal|discount|할인|weighted|forward proxy|pattern subscription|already in use|payloads|
-    get pinned|thread pinning|통계 정보|
+    client IP|X-Forwarded-For|k6|JMeter|Gatling|nGrinder|get pinned|thread pinning|통계 정보|
     G1|ZGC|garbage collector|heap dump|thread dump|memory leak|JIT|coroutine|ThreadLocal|CompletableFuture|
     ReentrantLock|ConcurrentHashMap|flatMap|Mono|AOP|bean|histogram|ELK|Loki|힙 덤프|스레드 덤프|메모리 누수|코루틴|
     히스토그램|로그 수집

@@ -31,12 +31,12 @@
     question: "Why is Redis empty after its Docker container is recreated?"
     conclusion: "Redis loads `dump.rdb` at startup, but a new container finds that file only if it mounts the same `/data` volume as the old one."
     fix: "Mount the same volume at `/data` in every new container, and keep a `save` rule."
-    words: "Docker volume, recreated container, docker compose down, mount /data, new Redis container is empty"
+    words: "Docker volume, recreated container, mount /data, new Redis container is empty"
   ko:
     question: "Docker 컨테이너를 새로 만들면 Redis가 왜 비어 있나요?"
     conclusion: "Redis는 시작할 때 `dump.rdb`를 읽지만, 새 컨테이너는 이전과 같은 `/data` 볼륨을 마운트해야만 그 파일을 찾습니다."
     fix: "새 컨테이너마다 같은 볼륨을 `/data`에 마운트하고, `save` 규칙을 유지하세요."
-    words: "도커 볼륨, 컨테이너 재생성, docker compose down, /data 마운트, 컨테이너를 새로 띄우면"
+    words: "도커 볼륨, 컨테이너 재생성, /data 마운트, 컨테이너를 새로 띄우면"
 
 - id: rabbitmq-durable
   act: plug

@@ -65,16 +65,3 @@
     conclusion: "AOF는 `FLUSHALL`도 다시 실행하고 `save` 규칙이 있으면 `dump.rdb`도 즉시 빈 스냅샷으로 바뀌므로, 재시작으로는 되돌릴 수 없습니다."
     fix: "다른 호스트의 백업을 복원하거나, 다음 재작성 전에 AOF에서 그 명령을 직접 지우세요."
     words: "FLUSHALL 후 재시작, AOF에서 FLUSHALL 지우기, dump.rdb 덮어쓰기, AOF 직접 편집, FLUSHALL 되돌리기"
-
-- id: drop-table
-  act: delete
-  en:
-    question: "Does a MySQL replica protect us from a mistaken DROP TABLE?"
-    conclusion: "The binary log includes DDL and `read_only` does not restrict replication, so a replica without a configured delay runs the same `DROP TABLE` right away."
-    fix: "Keep dated backups on another host, and test a restore."
-    words: "DROP TABLE, table dropped by mistake, DDL is replicated, DELETE without WHERE, MySQL replica as a backup"
-  ko:
-    question: "실수로 DROP TABLE을 하면 MySQL 레플리카로 살릴 수 있나요?"
-    conclusion: "바이너리 로그에는 DDL도 담기고 `read_only`는 복제를 막지 않으므로, 지연 설정이 없는 레플리카는 같은 `DROP TABLE`을 곧바로 실행합니다."
-    fix: "날짜별 백업을 다른 호스트에 보관하고, 복원도 테스트하세요."
-    words: "DROP TABLE, 실수로 테이블 삭제, DDL 복제, WHERE 없는 DELETE, MySQL 레플리카로 백업 대신"

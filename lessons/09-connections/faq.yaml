@@ -57,12 +57,12 @@
     question: "Why is a WebSocket server OOM-killed while its heap has room?"
     conclusion: "Browsers ask for compression, whose buffers Tomcat keeps outside the heap, so RAM can run out first and the kernel kills the JVM without an `OutOfMemoryError`."
     fix: "Leave RAM beyond `-Xmx`, watch RSS, and either load-test with `permessage-deflate` or turn it off."
-    words: "WebSocket OOMKilled, off-heap zlib buffers, RSS above Xmx, killed without OutOfMemoryError, load test without compression"
+    words: "WebSocket OOMKilled, off-heap zlib buffers, RSS above Xmx, killed without OutOfMemoryError"
   ko:
     question: "힙은 남았는데 웹소켓 서버가 왜 OOM 킬러에 종료되나요?"
     conclusion: "브라우저가 요청하는 압축의 버퍼를 Tomcat이 힙 밖에 두므로, RAM이 먼저 바닥나면 `OutOfMemoryError` 없이 커널이 JVM을 종료합니다."
     fix: "`-Xmx` 밖에도 RAM을 남기고 RSS를 확인하며, `permessage-deflate`는 부하 테스트에 포함하거나 서버에서 끄세요."
-    words: "웹소켓 OOMKilled, 힙 밖 zlib 버퍼, Xmx보다 큰 RSS, OutOfMemoryError 없이 종료, 압축 없는 부하 테스트"
+    words: "웹소켓 OOMKilled, 힙 밖 zlib 버퍼, Xmx보다 큰 RSS, OutOfMemoryError 없이 종료"
 
 - id: blocked-event-loop
   act: busy-rooms

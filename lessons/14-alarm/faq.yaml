@@ -63,19 +63,6 @@
     fix: "Blackbox exporter로 외부에서 확인하고(`probe_success == 0`), 트래픽 급감에도 알림을 거세요."
     words: "블랙박스 모니터링, probe_success, 외부 프로브, 트래픽 급감, 요청이 서버에 도달하지 못함"
 
-- id: group-interval
-  act: last
-  en:
-    question: "Why does Alertmanager report a second failure so late?"
-    conclusion: "Alertmanager sends a group's updates only once per `group_interval`, so a second alert in the same group, or a resolved notification, waits for that interval."
-    fix: "Shorten `group_interval` if updates must come sooner, because `group_wait` applies only to a new group."
-    words: "group_interval, alert grouping, second alert delayed, group_wait vs group_interval, late resolved notification"
-  ko:
-    question: "Alertmanager는 두 번째 장애를 왜 늦게 알리나요?"
-    conclusion: "Alertmanager는 그룹의 변경을 `group_interval`마다 한 번만 보내므로, 같은 그룹의 두 번째 알림이나 해소 알림은 그 주기를 기다립니다."
-    fix: "`group_wait`는 새 그룹에만 적용되므로, 후속 알림을 빨리 받으려면 `group_interval`을 줄이세요."
-    words: "group_interval, 알림 그룹핑, 두 번째 알림 지연, group_wait와 group_interval 차이, 늦은 해소 알림"
-
 - id: liveness
   act: flapping
   en:

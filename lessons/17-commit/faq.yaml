@@ -52,16 +52,3 @@
     conclusion: "Kafka의 `acks=all`은 동기화된 레플리카만 기다리므로, `min.insync.replicas=1`에서 팔로워가 모두 죽으면 타임아웃 뒤의 MySQL 반동기 복제처럼 한 대에만 쓰고 성공합니다."
     fix: "`min.insync.replicas=2`로 설정해 브로커 한 대에만 남을 레코드는 거절되게 하세요."
     words: "min.insync.replicas, ISR, 동기화된 레플리카, Kafka 팔로워 다운, acks=all 의미"
-
-- id: binlog-recovery
-  act: relaxed
-  en:
-    question: "Does crash recovery use the redo log or the binary log?"
-    conclusion: "InnoDB's crash recovery replays only the redo log, so commits that a power cut erased from it stay missing, even if `sync_binlog=1` kept them in the binary log."
-    fix: "Set both `innodb_flush_log_at_trx_commit=1` and `sync_binlog=1`."
-    words: "binlog, sync_binlog, redo log versus binary log, InnoDB crash recovery, binlog replay"
-  ko:
-    question: "크래시 복구에는 리두 로그와 바이너리 로그 중 무엇을 쓰나요?"
-    conclusion: "InnoDB는 리두 로그로만 크래시 복구를 하므로, 정전으로 리두 로그에서 사라진 커밋은 `sync_binlog=1`로 바이너리 로그에 남아 있어도 복구되지 않습니다."
-    fix: "`innodb_flush_log_at_trx_commit=1`과 `sync_binlog=1`을 함께 설정하세요."
-    words: "binlog, sync_binlog, 빈로그, 리두 로그와 바이너리 로그 차이, InnoDB 크래시 복구"

@@ -94,19 +94,6 @@
     fix: "원본에 가까운 Redis를 먼저 지우고, 그다음에 로컬 캐시나 CDN을 지우세요."
     words: "2단계 캐시, 로컬 캐시 무효화, L1 L2 캐시, Caffeine과 Redis, CDN 퍼지 순서"
 
-- id: cache-rollback
-  act: refilled
-  en:
-    question: "Does a rollback undo a write to the cache?"
-    conclusion: "A database rollback does not cover Redis, so a value that was cached inside the transaction is served until it expires, although it was never committed."
-    fix: "Change the cache only after the commit, with `transactionAware()` or a `@TransactionalEventListener`."
-    words: "cache after a rollback, uncommitted value cached, @CachePut rollback, Redis not rolled back, exception after cache write"
-  ko:
-    question: "트랜잭션이 롤백되면 캐시에 쓴 값도 되돌아가나요?"
-    conclusion: "DB 롤백은 Redis에 적용되지 않으므로, 트랜잭션 안에서 캐시에 쓴 값은 커밋된 적이 없어도 만료될 때까지 조회됩니다."
-    fix: "`transactionAware()`나 `@TransactionalEventListener`로 커밋 뒤에만 캐시를 바꾸세요."
-    words: "롤백 후 캐시, 커밋 안 된 값 캐시, @CachePut 롤백, Redis 롤백 안 됨, 캐시 저장 후 예외"
-
 - id: default-ttl
   act: reader
   en:

@@ -39,29 +39,3 @@
     conclusion: "읽기 시점 팬아웃은 누군가 여는 피드만 만들므로, 글은 자주 올라오고 조회는 드물 때 비용이 훨씬 적습니다."
     fix: "글 수와 팔로워 수의 곱이 조회 수와 팔로우한 작성자 수의 곱보다 크면 풀(pull) 방식을 사용하세요."
     words: "풀 모델이 유리, 쓰기 많은 피드, 휴면 사용자, 비활성 유저, 팬아웃 낭비, 잦은 게시, pull 전환, 안 읽는 피드"
-
-- id: ids-in-feed
-  act: star
-  en:
-    question: "Should a feed store post IDs or copies of the posts?"
-    conclusion: "A feed that stores only IDs loads its posts on read (hydration), so editing or deleting a post needs no fan-out."
-    fix: "Push IDs with `ZADD`, trim each feed to its newest entries, and skip deleted posts when you load them."
-    words: "hydration, deleted post in feeds, edited post, only post IDs, feed sorted set"
-  ko:
-    question: "피드에는 글 ID와 본문 중 무엇을 저장해야 하나요?"
-    conclusion: "피드에 ID만 저장하면 조회할 때 글을 불러오므로(하이드레이션), 글을 수정하거나 삭제해도 팬아웃이 필요 없습니다."
-    fix: "`ZADD`로 ID를 넣어 피드마다 최신 항목만 남기고, 글을 불러올 때 삭제된 글은 거르세요."
-    words: "하이드레이션, 피드의 삭제된 글, 게시글 수정 반영, 글 ID만 저장, 피드 sorted set"
-
-- id: pipeline-error
-  act: star
-  en:
-    question: "Is a Redis pipeline atomic if one command fails?"
-    conclusion: "A Redis pipeline is not a transaction, so the other commands still run when one fails, and a retry runs them again."
-    fix: "In a pipeline that may be retried, use commands that are safe to repeat, such as `ZADD`, instead of `INCR`."
-    words: "executePipelined throws, pipeline partial failure, pipeline atomicity, pipeline versus transaction, pipeline rollback"
-  ko:
-    question: "Redis 파이프라인은 명령 하나가 실패하면 모두 취소되나요?"
-    conclusion: "Redis 파이프라인은 트랜잭션이 아니므로 명령 하나가 실패해도 나머지는 실행되고, 재시도하면 그 명령들이 한 번 더 실행됩니다."
-    fix: "재시도될 수 있는 파이프라인에는 `INCR` 대신 `ZADD`처럼 반복해도 안전한 명령을 쓰세요."
-    words: "executePipelined 예외, 파이프라인 부분 실패, 파이프라인 원자성, 파이프라인과 트랜잭션 차이, 파이프라인 롤백"
