@@ -58,7 +58,7 @@ class Pages(RoundTrip):
         stop = {"button": text(), "address": f"#{text()}", "text": text()}
         cell = {"text": text(), "note": text(), "good": True, "failure": False, "address": f"#{text()}"}
         tradeoffs = {"question": text(), "answer": text(), "conditions": text(), "columns": [{"label": text()}], "caveats": [text()],
-                     "warning": text(), "definition": text(), "changed": text(), "fields": [{}], "address": f"#{text()}",
+                     "warning": text(), "definition": text(), "fields": [{}], "address": f"#{text()}",
                      "options": [{"label": text(), "suits": text(), "cells": [cell]}]}
         given = {"site": f"https://example.com/{text()}/", "code": text(trimmed=True), "answers": [text()], "changed": text(),
                  "topic": {"en": text(), "ids": ["tour.explore", "own"]},
