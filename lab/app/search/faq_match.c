@@ -14,6 +14,8 @@
 #define FAQ_RELATED_ODDS      (-3.0)
 #define FAQ_CLOSE_ODDS        (-2.0)
 #define FAQ_CLOSE_SHARE       0.33
+#define FAQ_CERTAIN_ODDS      2.5
+#define FAQ_CERTAIN_SHARE     0.5
 #define FAQ_RUNNER_UP_MARGIN  4.0
 #define FAQ_MINOR_WORD_FACTOR 0.3
 #define FAQ_COSINE_SCALE      3.0 /* It gives the cosine a range like that of the other signals. */
@@ -324,6 +326,19 @@ bool faq_match_is_close(const struct model *model, const struct faq_entry *entry
     /* The same question about another product has low odds, but it shares much of the wording. */
     return faq_match_weigh(candidate, FAQ_ACCEPTANCE) > FAQ_CLOSE_ODDS ||
            candidate->signals[FAQ_SIGNAL_IN_WORDING] > FAQ_CLOSE_SHARE;
+}
+
+bool faq_match_is_doubtful(const struct model *model, const struct faq_entry *entry)
+{
+    const struct faq_candidate *candidate =
+        faq_match_find_candidate(faq_match_get_state(model), entry);
+    if (!candidate)
+        return false;
+
+    /* With negative odds, a shared term or a table's own question has chosen the entry. */
+    const double odds = faq_match_weigh(candidate, FAQ_ACCEPTANCE);
+    return odds > 0 && odds < FAQ_CERTAIN_ODDS &&
+           candidate->signals[FAQ_SIGNAL_IN_WORDING] < FAQ_CERTAIN_SHARE;
 }
 
 const struct faq_entry *faq_match_find_runner_up(const struct model *model,

@@ -35,6 +35,8 @@ const double *faq_match_get_signals(struct model *model, uint32_t entry);
 void faq_match_release(struct model *model);
 /* Returns whether the entry at least comes close to answering the latest question. */
 bool faq_match_is_close(const struct model *model, const struct faq_entry *entry);
+/* Returns whether the entry was only just accepted, and lacks most of that question's words. */
+bool faq_match_is_doubtful(const struct model *model, const struct faq_entry *entry);
 /* Returns another entry that answers the latest question almost as well, or NULL. */
 const struct faq_entry *faq_match_find_runner_up(const struct model *model,
                                                  const struct faq_entry *entry);

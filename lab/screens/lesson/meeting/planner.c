@@ -32,6 +32,10 @@ struct match_cache {
 
 static struct planner_match pick_match(const struct model *model, struct relevance relevance)
 {
+    /* A wrong answer costs a meeting minutes, whereas one key adds a related question. */
+    if (relevance.entry && faq_match_is_doubtful(model, relevance.entry))
+        relevance.level = RELEVANCE_RELATED;
+
     struct planner_match match = {relevance, MEETING_NO_SUBJECT, NO_TABLE_NAME, false, NULL};
 
     /* Search may offer a distant lesson, but one of its questions would only puzzle the group. */

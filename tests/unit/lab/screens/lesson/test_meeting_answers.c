@@ -232,6 +232,19 @@ static void the_notes_keep_answers_without_a_guess_or_a_table(void **state)
     place_remove(&location);
 }
 
+static void a_doubtful_match_is_only_related(void **state)
+{
+    (void)state;
+    struct lab *lab = open_empty_plan(NULL);
+    const struct planner_match match = planner_match_question(
+        &lab->model,
+        "Should concert and sports tickets use single-table or joined inheritance in JPA?");
+    assert_false(match.is_answered);
+    assert_int_equal(match.relevance.level, RELEVANCE_RELATED);
+    assert_true(planner_match_question(&lab->model, "SPOF?").is_answered);
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -242,6 +255,7 @@ int main(void)
         cmocka_unit_test(every_table_opens_and_the_longest_answers_fit),
         cmocka_unit_test(the_notes_add_a_close_entry_but_no_distant_one),
         cmocka_unit_test(the_notes_keep_answers_without_a_guess_or_a_table),
+        cmocka_unit_test(a_doubtful_match_is_only_related),
         cmocka_unit_test(a_full_agenda_fits)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
