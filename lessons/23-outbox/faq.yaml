@@ -32,12 +32,12 @@
   en:
     question: "Does a rollback cancel a message that was sent to Kafka?"
     conclusion: "Kafka is not part of the database transaction, so a rollback removes the row while its event is still delivered."
-    fix: "Replace `send()` in the transaction with `outbox.save(event)`, because merely publishing after the commit can lose the event instead."
+    fix: "Replace `send()` in the transaction with `outbox.save(event)` and let a relay publish it, because merely publishing after the commit can lose the event instead."
     words: "rolled back but event sent, send inside Transactional, ghost event, email for a failed order, event without a row, exception after send, cancel a message, Kafka rollback, @Transactional undoes kafkaTemplate.send"
   ko:
     question: "트랜잭션이 롤백되면 Kafka로 보낸 메시지도 취소되나요?"
     conclusion: "Kafka는 DB 트랜잭션에 포함되지 않으므로, 롤백하면 행만 사라지고 이벤트는 그대로 전달됩니다."
-    fix: "커밋 후 발행만으로는 이벤트가 유실될 수 있으므로, 트랜잭션 안의 `send()`를 `outbox.save(event)`로 바꾸세요."
+    fix: "커밋 후 발행만으로는 이벤트가 유실될 수 있으므로, 트랜잭션 안의 `send()`를 `outbox.save(event)`로 바꾸고 릴레이가 발행하게 하세요."
     words: "롤백됐는데 이벤트 발행, 트랜잭션 안에서 send, 유령 이벤트, 실패한 주문에 알림, 주문 없는 이벤트, 발행 후 예외, 메시지 취소, 카프카 롤백, 롤백됐는데 메시지는 발행"
 
 - id: send-timeout
