@@ -123,10 +123,17 @@ static void record_shown_fix(struct model *model)
     const int value = explore_get_selected_value(explore);
 
     for (enum language language = 0; language < LANGUAGES; language++) {
-        char label[EXPLORE_LABEL_BYTES] = "";
+        char label[EXPLORE_TEXT_BYTES] = "";
         char styled[EXPLORE_TEXT_BYTES] = "";
         char result[EXPLORE_TEXT_BYTES];
-        explore_append_row_label(&TEXT(label), explore, value, language);
+        struct text text = TEXT(label);
+
+        /* The outage may differ from the member's problem, so the first fix names it. */
+        if (story_is_at_outage(explore) && !recaps[language].parts[RECAP_CHOSEN][0])
+            text_printf(&text, "(%s) ",
+                        explore->experiment->troubles[explore->tour->trouble].label.in[language]);
+        explore_append_row_label(&text, explore, value, language);
+
         if (story_is_at_decision(explore))
             append_decision_cells(&TEXT(styled), explore, value, language);
         else
