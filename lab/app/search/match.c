@@ -143,6 +143,10 @@ unsigned match_count(const char *text, const char *phrase)
         else if (is_latin(*at++))
             while (is_latin(*at))
                 at++;
+
+        /* A possessive ending is no word, or "Tomcat's so" would match "SSO". */
+        if (suffix_length(at, "'s") > 0)
+            at += strlen("'s");
     }
     return count;
 }

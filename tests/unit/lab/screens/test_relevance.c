@@ -96,6 +96,8 @@ static void a_study_groups_questions_are_all_judged_correctly(void **state)
         {"02-save-point/misconf", "MISCONF 에러로 Redis 쓰기가 전부 실패해요"},
         {"two-servers/sticky", "Redis Pub/Sub을 써도 스티키 세션이 필요한가요?"},
         {"10-taxi/idle-timeout", "My WebSocket behind nginx drops after exactly 60 seconds"},
+        {"keep-alive/idle-race",
+         "Should our idle timeout be below Tomcat's so reused connections stop getting resets?"},
         {"-", "Why not LIKE 'x%'?"},
         {"-", "트라이를 메모리에 올려두면 서버가 죽었을 때 어떻게 복구하나요?"},
         {"-", "실무에서는 자동완성을 트라이로 직접 구현하나요, 아니면 Elasticsearch를 쓰나요?"},
