@@ -5,7 +5,6 @@
 #include <stdio.h>
 
 #include "lab/app/explore/layout.h"
-#include "lab/app/explore/layout.h"
 #include "lab/app/explore/story/story.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"

@@ -188,7 +188,8 @@ static void a_full_agenda_fits(void **state)
     struct discussions *discussions = &meeting_of(&lab->model)->plan.discussions;
     for (int i = 0; i < MEETING_LESSONS; i++) {
         plan_entry(lab, &home_get_faq(&lab->model)->entries[i], "Mina");
-        text_add(&TEXT(discussions->items[discussions->count++].question), "Who presents next?");
+        text_add(&TEXT(discussions->items[i].question), "Who presents next?");
+        discussions->count++;
     }
     assert_fits_everywhere(lab);
     close_lab(lab);
