@@ -37,6 +37,9 @@ def check_layouts():
             assert option["settings"] == "".join(step["code"] for step in option["steps"]), place
             assert not option["listed"] or all(step["block"] for step in option["steps"]), f"{place} has settings without a block"
 
+    # The table's 300 users are the small chat that one kind of server suits.
+    assert ask("connection-servers", "split")["recommended"] == "combined"
+
 
 def check_size():
     for load, ram, reason, needed in (("data=1GB writes=20/s", "1GiB", "do not fit", "2 GiB"),
@@ -49,6 +52,10 @@ def check_size():
     assert "snapshots barely fit" in ask("persistence", "size", "data=3GB", "ram=4GiB", "writes=4000/s", "value=400B")["answer"]
     heavy = ask("persistence", "size", "data=200MB", "writes=800/s", "value=100KB")
     assert heavy["recommended"] is None and "faster disk" in heavy["answer"], heavy["answer"]
+    # Only a disk that lags takes the peak beyond twice the data, as the warning says.
+    for disk, exceeds in (("125MB/s", True), ("725MB/s", False)):
+        table = ask("persistence", "size", "data=1GB", "writes=3000/s", "value=100KB", f"disk={disk}")
+        assert (find_cell(table, "both", "ram")["value"] > 2.1e9) == exceeds and "AOF's buffer" in table["warning"], disk
     small = ask("persistence", "size", "data=20MB", "ram=1GiB", "writes=2/s")
     assert small["recommended"] == "both" and "replica" not in small["answer"], small["answer"]
     assert "replica" in ask("persistence", "size", "data=12GB", "ram=32GiB", "writes=200/s")["answer"]

@@ -317,14 +317,34 @@ static uint32_t find_step_after_takeaways(const struct model *model, const struc
     return step;
 }
 
+/* Another topic's drill or lesson would be unrelated, so the rest of this topic comes first. A
+ * drill can end without a pass, so it never leads back, or two of them would form a loop. */
+static uint32_t find_step_after_optional(const struct model *model, const struct path_topic *topic,
+                                         uint32_t step)
+{
+    const uint32_t next = find_unfinished_step(model, step);
+    int position = 0;
+    const struct path_topic *next_topic = path_find_topic(model, next, &position);
+    if (!next_topic || next_topic == topic || position < next_topic->required_count ||
+        path_get_kind(step) == PATH_DRILL)
+        return next;
+
+    for (int i = topic->required_count; topic->steps[i] != step; i++)
+        if (!is_step_done(model, topic->steps[i]))
+            return topic->steps[i];
+    return next;
+}
+
 uint32_t path_find_next(const struct model *model, uint32_t step)
 {
     int position = 0;
     const struct path_topic *topic = path_find_topic(model, step, &position);
     if (step == PATH_END || path_get_kind(step) == PATH_TAKEAWAYS)
         return find_step_after_takeaways(model, topic);
-    if (!topic || topic->takeaways == PATH_END || position >= topic->required_count)
+    if (!topic || topic->takeaways == PATH_END)
         return find_unfinished_step(model, step);
+    if (position >= topic->required_count)
+        return find_step_after_optional(model, topic, step);
 
     while (++position < topic->required_count)
         if (!is_step_done(model, topic->steps[position]))
@@ -338,8 +358,12 @@ struct path_link path_make_link(const struct model *model, uint32_t from, uint32
     static const struct words finish = {{"Finish and go home", "마치고 홈으로"}};
     int position = 0;
     const struct path_topic *topic = path_find_topic(model, to, &position);
-    bool changes_topic =
-        topic && topic != path_find_topic(model, from, NULL) && position < topic->required_count;
+    const struct path_topic *previous = path_find_topic(model, from, NULL);
+    /* After the last takeaways, the path returns to a topic that is no longer the next one. */
+    const bool goes_forward = previous && path_get_kind(from) != PATH_TAKEAWAYS;
+    const bool changes_topic =
+        topic && topic != previous && (goes_forward || position < topic->required_count);
+
     struct path_link link = {.step = to, .short_label = &finish};
     if (topic)
         link.short_label = changes_topic ? &next_topic : &path_kinds[to / PATH_KIND_STEPS].button;

@@ -88,8 +88,11 @@ static struct ui_node server_node(struct frame_context *frame, unsigned side,
     if (members->hidden) { /* The room's distribution over the servers would reveal the answer. */
         node.box.lines[0] = UI_HIDDEN;
         node.extra_rows = 0;
-    } else if (in_state[PHONE_IDLE] || !members->count) {
-        node.box.lines[0] = PRINT("room members: %d", "이 방의 %d명", members->count);
+    } else if (!members->count) {
+        node.box.lines[0] = SAY("no room members", "접속자 없음");
+        node.box.short_lines[0] = SAY("0 users", "0명");
+    } else if (in_state[PHONE_IDLE]) {
+        node.box.lines[0] = PRINT("room members: %d", "방 접속자 %d명", members->count);
         node.box.short_lines[0] = PRINT("%d users", "%d명", members->count);
     } else {
         node.box.lines[0] = PRINT("%s of %d received it", "%s / %d명 수신", count, members->count);

@@ -47,8 +47,11 @@ static struct ui_node server_node(struct frame_context *frame, unsigned side,
                                   const struct shop *shop, int64_t min_capacity)
 {
     bool hidden = metric_is_hidden(shop->snapshot, shop->server, "pool_pending");
-    struct ui_node node =
-        chain_node(frame, side, shop->server, "server", chain_tr(frame, "shop", "쇼핑몰"), 27);
+    const char *title = chain_tr(frame, "shop", "쇼핑몰");
+    if (shop->client->stays)
+        title = chain_tr(frame, "chat server", "채팅 서버");
+
+    struct ui_node node = chain_node(frame, side, shop->server, "server", title, 27);
     node.box.tag = frame_context_print(
         frame, "%s/s",
         frame_context_count(frame, chain_offered_load(shop->snapshot, shop->client)));

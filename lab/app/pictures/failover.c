@@ -242,7 +242,8 @@ static void draw_sentinel_group(struct frame_context *frame, const struct failov
     const char *title = PRINT(view->sentinels == 1 ? "%d Sentinel" : "%d Sentinels",
                               "Sentinel %d대", view->sentinels);
     if (view->running < view->sentinels)
-        title = PRINT("%d/%d Sentinels", "Sentinel %d/%d", view->running, view->sentinels);
+        title =
+            PRINT("%d of %d Sentinels up", "Sentinel %d/%d대 동작", view->running, view->sentinels);
     struct ui_box box = {
         .title = title, .name = "sentinels", .component = view->clicked_sentinel->name};
     add_sentinel_status_to_box(frame, view, &box);

@@ -187,6 +187,26 @@ static void draw_memory_loss_bar(struct frame_context *frame, const struct persi
     ui_repeat(canvas, row.row, end - lost, lost, STYLE_BAD, canvas->flat ? "×" : "━");
 }
 
+/* Guess describes the data that Redis started with, so its memory must not look empty. */
+static void add_older_data_to_box(struct frame_context *frame, const struct persistence *view,
+                                  struct ui_box *box)
+{
+    const uint64_t bytes = look_setting(view->snapshot, view->redis, "dataset");
+    const uint64_t value_bytes = look_setting(view->snapshot, view->redis, "dataset_value");
+    if (!bytes || !value_bytes || !view->redis->up || view->writes.gone > 0)
+        return;
+
+    const int64_t keys = (int64_t)(bytes / value_bytes);
+    box->dots.groups[1] = box->dots.groups[0];
+    box->dots.groups[0] = (struct ui_dot_group){keys, STYLE_MUTED};
+    box->dots.capacity += keys;
+
+    char size[40] = "";
+    figures_add_rounded_size(&TEXT(size), (int64_t)bytes);
+    box->lines[1] = PRINT("%s of older data", "기존 데이터 %s", size);
+    box->short_lines[1] = SAY("older data", "기존 데이터");
+}
+
 static struct ui_box make_memory_box(struct frame_context *frame, const struct persistence *view,
                                      int columns)
 {
@@ -226,6 +246,8 @@ static struct ui_box make_memory_box(struct frame_context *frame, const struct p
                 PRINT("%s so far", "지금까지 %s", redis_amount(frame, STYLE_STRONG, writes->acked));
         }
         box.dots.groups[0] = (struct ui_dot_group){view->redis->up ? writes->acked : 0, STYLE_FLOW};
+        if (!frame->exploring)
+            add_older_data_to_box(frame, view, &box);
     }
     if (columns < 30) /* The legend would take the whole border. */
         box.dots.unit = SAY("", "건");
@@ -260,11 +282,12 @@ static void add_file_size_to_box(struct frame_context *frame, const struct persi
     const struct question *question = frame->current.question;
     if (question && question->counter[0] &&
         strcmp(metric_name_of(question->counter).name, "disk_written") == 0) {
-        /* Whole megabytes agree with the question's large number. */
+        /* Whole megabytes agree with the question's large number. Beside a count of orders or a
+         * file's name, they would read as the file's size. */
         bytes = look_number(view->snapshot, host, "disk_written");
-        box->short_lines[1] = frame_context_print(frame, UI_STRONG("%s MB"),
-                                                  frame_context_count(frame, bytes / 1000000));
-        box->lines[1] = PRINT("%s written", "%s 쓰기", box->short_lines[1]);
+        box->lines[0] = box->short_lines[0] = frame_context_print(
+            frame, UI_STRONG("%s MB"), frame_context_count(frame, bytes / 1000000));
+        box->legend = SAY("written", "총 쓰기");
     } else if (bytes > 0) {
         box->lines[1] = frame_context_print(frame, "%s", size);
     }

@@ -218,7 +218,9 @@ static int draw_compared(struct frame_context *frame, struct frame_context *base
     size_t used = frame->used, baseline_used = baseline ? baseline->used : 0;
     comparison.frame = frame;
     comparison.baseline = baseline == frame ? NULL : baseline;
-    bool as_list = !frame->picture->rows && (reference->phone || area.rows < OFFSCREEN_MIN_ROWS);
+    const int min_rows =
+        ui_min(OFFSCREEN_MIN_ROWS, picture_measure_heights(frame, area.columns).compact);
+    bool as_list = !frame->picture->rows && (reference->phone || area.rows < min_rows);
     if (as_list) {
         draw_offscreens(&comparison, side, &(struct canvas){.large = true, .phone = true},
                         PICTURE_MAX_ROWS, OFFSCREEN_WIDE_COLUMNS);

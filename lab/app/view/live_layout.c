@@ -79,12 +79,25 @@ static struct live_heights find_min_live_heights(const struct canvas *canvas, st
     return heights;
 }
 
+/* Without a spare row, the gap replaces the line of events above the cards' titles. */
+static void reserve_live_table_gap(struct live_heights *heights)
+{
+    if (!heights->gaps[LIVE_TABLE] && heights->spare == 0 && heights->rows[LIVE_CARDS] > 1) {
+        heights->rows[LIVE_CARDS]--;
+        heights->spare++;
+    }
+    add_live_gap(heights, LIVE_TABLE);
+}
+
 static void share_spare_live_rows(struct live_heights *heights, const struct canvas *canvas,
                                   struct rect body, const struct live_content *content)
 {
     int *rows = heights->rows, *cards = &rows[LIVE_CARDS];
     const int low_rows = count_live_card_rows(canvas, body, content, PANEL_LOW_PLOT_ROWS);
     const int max_rows = count_live_card_rows(canvas, body, content, LIVE_MAX_PLOT_ROWS);
+
+    if (content->needs_table_gap)
+        reserve_live_table_gap(heights);
 
     /* A long caption borrows a row from the plots, which must not come and go with the captions. */
     const bool is_caption_long = rows[LIVE_CAPTION] > live_layout_get_caption_rows(canvas);

@@ -27,7 +27,8 @@ struct live_content {
     int compact_picture_rows, full_picture_rows;
     const struct panel *panel; /* May be NULL. */
     int table_rows, spaced_table_rows;
-    bool has_buttons; /* They get one row, or TAP_ROWS with their padding. */
+    bool has_buttons;     /* They get one row, or TAP_ROWS with their padding. */
+    bool needs_table_gap; /* The gap above the table takes precedence over the plots. */
     int message_rows; /* These come from the sections below the picture, so that it stays still. */
 };
 

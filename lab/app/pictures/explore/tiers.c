@@ -184,7 +184,8 @@ static void draw_member_label(struct canvas *canvas, const struct tier_member *m
 static const char *format_sentinel_count(struct frame_context *frame, const struct tiers *tiers)
 {
     if (tiers->live_sentinels < tiers->sentinels)
-        return PRINT("%d/%d Sentinels", "Sentinel %d/%d", tiers->live_sentinels, tiers->sentinels);
+        return PRINT("%d/%d Sentinels up", "Sentinel %d/%d대 동작", tiers->live_sentinels,
+                     tiers->sentinels);
     return PRINT("%d Sentinels", "Sentinel %d대", tiers->sentinels);
 }
 

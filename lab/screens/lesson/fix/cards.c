@@ -176,8 +176,8 @@ bool fix_make_cards(struct fix_cards *cards, struct frame_context *frame, const 
         char picture[32], now[32];
         ui_format_time(picture, sizeof picture, frame->looks[0]->now_ns, model->language);
         ui_format_time(now, sizeof now, shown->now_ns, model->language);
-        panel->clock =
-            frame_context_print(frame, tr(model->language, "picture at %s", "그림 %s"), picture);
+        panel->clock = frame_context_print(
+            frame, tr(model->language, "picture at %s", "%s 시점의 그림"), picture);
         if (model->columns >= CANVAS_PHONE_COLUMNS)
             panel->clock = frame_context_print(
                 frame, tr(model->language, "%s · now %s", "%s · 현재 %s"), panel->clock, now);

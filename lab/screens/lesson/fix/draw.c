@@ -282,6 +282,7 @@ static struct live_layout lay_out_fix(const struct frame_context *frame,
         .panel = panel,
         .table_rows = ui_comparison_measure_height(canvas, ui_min(trials, LONG_TABLE_ROWS), false),
         .spaced_table_rows = ui_comparison_measure_height(canvas, trials, true),
+        .needs_table_gap = !canvas->phone,
         .has_buttons = canvas->phone || canvas->rows >= LIVE_GAP_ROWS};
     struct live_layout layout = live_layout_divide(canvas, body, &content);
 

@@ -141,6 +141,7 @@ void flow_ask(struct model *model)
     flow->question =
         flow_open_question(model) ? first_open_question(model) : flow_first_question(model);
     flow->hints_shown = flow->map_cursor = flow->person = 0;
+    flow->offers_skip = false;
     while (flow->person + 1 < flow->people && flow->guesses[flow->question][flow->person].locked)
         flow->person++;
     model->scroll = 0;

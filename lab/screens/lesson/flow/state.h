@@ -104,6 +104,7 @@ struct flow {
     bool locked[QUESTIONS_MAX];                    /* The question is submitted or skipped. */
     const char *hidden[QUESTIONS_MAX * LESSON_HIDES + 1];
     uint32_t hints_shown; /* For the current question. */
+    bool offers_skip;     /* Enter has been pressed once without a guess. */
     uint32_t map_cursor;  /* The selected row of a `map` question. */
 
     bool ended; /* This act's run has reached its end, at end_ns. */

@@ -42,6 +42,13 @@ static bool has_next_person(const struct model *model)
     return flow_open_question(model) && flow_of(model)->person + 1 < flow_of(model)->people;
 }
 
+/* With several people, an empty field only passes on that person's turn. */
+static bool lacks_solo_guess(const struct model *model)
+{
+    return flow_open_question(model) && flow_of(model)->people == 1 &&
+           !current_guess(model)->field.used;
+}
+
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
 static void draw_field(struct frame_context *context, struct canvas *canvas, struct rect area,
@@ -72,6 +79,22 @@ static int64_t marked_components(const struct model *model)
                                                                                           : 0;
 }
 
+static void ask_for_missing_guess(const struct model *model, const struct canvas *canvas,
+                                  struct card *card)
+{
+    const enum language language = model->language;
+    if (is_choice_question(model)) {
+        card->buttons[0].label = tr(language, "Choose an answer", "답 선택");
+        if (canvas->phone)
+            card->buttons[1] =
+                (struct ui_button){.key = "]", .label = tr(language, "Skip", "건너뛰기")};
+    } else if (flow_of(model)->offers_skip) {
+        card_add_text(card, tr(language, UI_YOU("Make a guess first, even a rough one."),
+                               UI_YOU("대략이라도 먼저 예측해 보세요.")));
+        card->buttons[0].label = tr(language, "Skip the guess", "예측 건너뛰기");
+    }
+}
+
 static void draw(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context context; /* It is too large for the stack. */
@@ -100,6 +123,8 @@ static void draw(const struct model *model, struct canvas *canvas)
                                 person_name(model, flow->person));
     if (has_next_person(model))
         card.buttons[0].label = tr(model->language, "Next person", "다음 사람");
+    if (lacks_solo_guess(model))
+        ask_for_missing_guess(model, canvas, &card);
     card_draw(&context, canvas, &card);
 }
 
@@ -231,6 +256,21 @@ static void submit(struct model *model)
     flow_submit(model);
 }
 
+/* Enter leads through every earlier screen, so one press too many must not reveal the answer. As
+ * in a topic's story, it selects the first choice. */
+static void submit_or_ask_for_guess(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    if (!lacks_solo_guess(model) || flow->offers_skip) {
+        submit(model);
+    } else if (is_choice_question(model)) {
+        choose(model, 0);
+    } else {
+        flow->offers_skip = true;
+        card_reveal(model);
+    }
+}
+
 static bool can_add_person(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
@@ -251,9 +291,7 @@ static void next_person(struct model *model)
 static const char *choice_keys_label(const struct model *model, uint32_t max_scroll)
 {
     (void)max_scroll;
-    return is_map_question(model) ? tr(model->language, "mark, or mark nothing to skip",
-                                       "선택 (비워 두면 예측 없이 진행)")
-                                  : NULL;
+    return is_map_question(model) ? tr(model->language, "mark", "선택") : NULL;
 }
 
 static unsigned row_count(const struct model *model)
@@ -277,8 +315,8 @@ HAS_ROWS(has_6_rows, 6, 6)
 HAS_ROWS(has_more_rows, 7, LESSON_MARKS)
 #define DIGITS(label, condition)                                                                   \
     {                                                                                              \
-        label, IN_HELP, {"choose, or choose nothing to skip", "선택 (비워 두면 예측 없이 진행)"},  \
-            .act = press_digit, .here = (condition), .says = choice_keys_label                     \
+        label, IN_HELP, {"choose", "선택"}, .act = press_digit, .here = (condition),               \
+                                            .says = choice_keys_label                              \
     }
 
 static const struct action digit_keys[] = {DIGITS("1-2", has_2_rows),
@@ -290,12 +328,12 @@ static const struct action digit_keys[] = {DIGITS("1-2", has_2_rows),
                                            {0}};
 
 static const struct action guess_keys[] = {
-    {"Enter", IN_HELP, {"submit the guess and run", "예측을 제출하고 실행"}, .call = submit},
-    {"0-9",
+    {"Enter",
      IN_HELP,
-     {"type a number, or leave it empty to skip", "숫자 입력 (비워 두면 예측 없이 진행)"},
-     .act = press_digit,
-     .here = asks_number},
+     {"submit the guess and run", "예측을 제출하고 실행"},
+     .call = submit_or_ask_for_guess},
+    {"]", IN_HELP, {"skip the guess", "예측 건너뛰기"}, .call = submit, .here = lacks_solo_guess},
+    {"0-9", IN_HELP, {"type a number", "숫자 입력"}, .act = press_digit, .here = asks_number},
     {.also = digit_keys, .here = has_list},
     {"Space",
      IN_HELP,

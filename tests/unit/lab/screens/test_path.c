@@ -95,7 +95,9 @@ static void after_the_stories_enter_visits_every_step_once_and_names_the_next(vo
             const char *button = buttons[path_get_kind(topic->steps[k])];
             if (!button)
                 continue;
-            assert_shows(lab, k ? button : topic->name.in[LANGUAGE_EN]);
+            if (k == 0 || (i > 0 && k == topic->required_count))
+                button = topic->name.in[LANGUAGE_EN];
+            assert_shows(lab, button);
             press(lab, KEY_CODE_ENTER);
             play_step(lab, topic->steps[k], &shown);
             assert_true(path_describe_step(&lab->model, topic->steps[k], LANGUAGE_EN).is_done);
@@ -103,6 +105,25 @@ static void after_the_stories_enter_visits_every_step_once_and_names_the_next(vo
     }
     page_click_on(lab, "Finish and go home");
     assert_shows(lab, "You have finished every topic.");
+    close_lab(lab);
+}
+
+static void a_further_question_leads_to_the_rest_of_its_own_topic(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct path *path = path_list_topics(&lab->model);
+    int questions = 0;
+    mark_stories_played(lab);
+
+    for (const struct path_topic *topic = path->topics; topic->takeaways != PATH_END; topic++) {
+        const uint32_t last = topic->steps[topic->step_count - 1];
+        if (path_get_kind(last) != PATH_QUESTION)
+            continue;
+        assert_int_equal(path_find_next(&lab->model, last), topic->steps[topic->required_count]);
+        questions++;
+    }
+    assert_true(questions > 0);
     close_lab(lab);
 }
 
@@ -374,6 +395,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(after_the_stories_enter_visits_every_step_once_and_names_the_next),
+        cmocka_unit_test(a_further_question_leads_to_the_rest_of_its_own_topic),
         cmocka_unit_test(free_play_hides_later_lessons_and_returns_to_its_stop),
         cmocka_unit_test(a_lesson_skips_what_was_seen_only_on_the_path),
         cmocka_unit_test(a_covered_question_is_skipped_but_stays_within_reach),

@@ -62,8 +62,16 @@ static void skip_animation(struct lab *lab)
     }
 }
 
+/* The first screen of the path that shows p99 must also explain it. */
+static void assert_p99_is_explained(struct lab *lab, bool *is_explained)
+{
+    *is_explained |= shows(lab, "slowest 1%");
+    if (!*is_explained && !lab->canvas.phone)
+        assert_hides(lab, "p99");
+}
+
 /* The answers' own tests compute their tables, so the story does not wait for one. */
-static void play_story(struct lab *lab, const struct path_topic *topic)
+static void play_story(struct lab *lab, const struct path_topic *topic, bool *is_p99_explained)
 {
     const struct explore *explore = explore_get_state(&lab->model);
     bool has_guessed = false, has_chosen = false;
@@ -82,6 +90,7 @@ static void play_story(struct lab *lab, const struct path_topic *topic)
             has_chosen |= story_awaits_response(explore);
         }
         assert_screen_is_whole(lab);
+        assert_p99_is_explained(lab, is_p99_explained);
     } while (lab->model.screen != PLACE_HOME);
 
     print_message("%s: %d presses\n", topic->name.in[LANGUAGE_EN], presses);
@@ -95,10 +104,11 @@ static void play_all_stories(int columns, int rows)
 {
     struct lab *lab = page_open(LANGUAGE_EN, columns, rows);
     const struct path *path = path_list_topics(&lab->model);
+    bool is_p99_explained = false;
     assert_screen_is_whole(lab);
     for (int i = 0; i < path->topic_count; i++)
         if (path_get_kind(path->topics[i].steps[0]) == PATH_TOUR)
-            play_story(lab, &path->topics[i]);
+            play_story(lab, &path->topics[i], &is_p99_explained);
 
     assert_hides(lab, "Next topic");
     press(lab, KEY_CODE_ENTER);
@@ -132,6 +142,40 @@ static void three_presses_compare_no_persistence_rdb_and_the_aof(void **state)
     assert_shows(lab, "None");
     assert_shows(lab, "2,119");
     close_lab(lab);
+}
+
+static void press_until_story_shows(struct lab *lab, const char *text)
+{
+    for (int i = 0; i < MAX_PRESSES && !shows(lab, text) && !tradeoffs_is_shown(&lab->model); i++) {
+        press(lab, KEY_CODE_ENTER);
+        skip_animation(lab);
+    }
+    assert_shows(lab, text);
+}
+
+/* Without these texts, a figure on the same screen seems to contradict its story. */
+static void a_story_explains_its_surprising_figures(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *link, *texts[5];
+    } stories[] = {
+        {"#explore=master-failure",
+         {"2 of 3 Sentinels up", "alerted a Sentinel early", "Total downtime",
+          "orders failed for about 13 s"}},
+        {"#explore=websocket&step=try&tour=story",
+         {"60,000 users, but 8,000", "the restart emptied the queue", "need 5 threads on average"}},
+        {"#explore=multiplexing", {"browsers open six"}},
+        {"#explore=brokers", {"two recipients", "until a server resubscribes"}}};
+
+    for (size_t i = 0; i < sizeof stories / sizeof *stories; i++) {
+        struct lab *lab = page_open(LANGUAGE_EN, 200, 40);
+        assert_true(open_link(lab, stories[i].link));
+        skip_animation(lab);
+        for (const char *const *text = stories[i].texts; *text; text++)
+            press_until_story_shows(lab, *text);
+        close_lab(lab);
+    }
 }
 
 static void home_shows_the_whole_title_of_each_step(void **state)
@@ -256,6 +300,7 @@ int main(void)
         cmocka_unit_test(three_presses_compare_no_persistence_rdb_and_the_aof),
         cmocka_unit_test(enter_reaches_the_takeaways_of_each_topic),
         cmocka_unit_test(a_finger_reaches_the_takeaways_of_each_topic),
+        cmocka_unit_test(a_story_explains_its_surprising_figures),
         cmocka_unit_test(home_shows_the_whole_title_of_each_step),
         copied_data_test(a_new_topic_appears_on_home_and_in_meetings),
         copied_data_test(the_checker_names_what_a_topic_lacks),

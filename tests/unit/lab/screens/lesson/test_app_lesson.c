@@ -190,7 +190,7 @@ static void each_guess_gets_its_verdict(void **state)
     }
 }
 
-static void an_empty_field_skips_the_guess(void **state)
+static void a_skipped_guess_is_not_scored(void **state)
 {
     (void)state;
     struct lab *lab = watch_after("", "");
@@ -367,7 +367,7 @@ int main(void)
         cmocka_unit_test(the_field_returns_after_the_prompt_which_cannot_change_the_run),
         cmocka_unit_test(watch_starts_at_zero_and_says_what_happens),
         cmocka_unit_test(each_guess_gets_its_verdict),
-        cmocka_unit_test(an_empty_field_skips_the_guess),
+        cmocka_unit_test(a_skipped_guess_is_not_scored),
         cmocka_unit_test(the_result_returns_to_the_worst_moment),
         cmocka_unit_test(moving_through_time_does_not_change_the_answer),
         cmocka_unit_test(a_replay_is_slow_at_the_fault_and_ends_at_the_result),

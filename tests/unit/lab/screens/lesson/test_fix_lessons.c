@@ -119,6 +119,17 @@ static void check_gaps(struct lab *lab)
     }
 }
 
+/* A small terminal has no room for every gap, but the table still stands apart. */
+static void check_table_gap(struct lab *lab)
+{
+    const struct canvas *canvas = &lab->canvas;
+    int row = 2;
+    while (row < canvas->rows && canvas_spot_at(canvas, row, canvas->columns / 2).kind != SPOT_ROW)
+        row++;
+    if (!canvas_is_blank(canvas, row - 2, 0))
+        report_problem(lab, "no gap above", "table");
+}
+
 static void check_screen(struct lab *lab)
 {
     static struct screen_text screen;
@@ -137,6 +148,8 @@ static void check_screen(struct lab *lab)
         check_text_visible(lab, &screen, fix_cost(model, trial).text);
     if (!lab->canvas.phone && lab->canvas.rows >= LIVE_GAP_ROWS)
         check_gaps(lab);
+    else if (!lab->canvas.phone)
+        check_table_gap(lab);
     if (lab->canvas.large && model->language == LANGUAGE_EN)
         check_word_budget(lab);
 }
@@ -358,6 +371,16 @@ static void a_dead_redis_does_not_extend_a_failed_downtime(void **state)
     close_lab(lab);
 }
 
+static void a_small_terminal_keeps_the_boxes_of_a_low_picture(void **state)
+{
+    (void)state;
+    for (uint32_t lesson = 1; lesson <= 3; lesson++) {
+        struct lab *lab = open_fix(lesson, 80, 24);
+        assert_row(lab, "disk ─", "╮");
+        close_lab(lab);
+    }
+}
+
 static void the_picture_names_its_scenario(void **state)
 {
     struct lab *lab = open_fix(14, 80, 24);
@@ -384,6 +407,7 @@ int main(void)
         cmocka_unit_test(a_dead_redis_passes_if_no_goal_counts_its_loss),
         cmocka_unit_test(ongoing_downtime_is_shown_as_a_lower_bound),
         cmocka_unit_test(a_dead_redis_does_not_extend_a_failed_downtime),
+        cmocka_unit_test(a_small_terminal_keeps_the_boxes_of_a_low_picture),
         cmocka_unit_test(the_picture_names_its_scenario),
         cmocka_unit_test(the_no_change_row_matches_the_watch_step),
     };

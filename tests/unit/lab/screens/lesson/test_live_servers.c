@@ -48,14 +48,16 @@ static void check_queue_grows(struct lab *lab)
 {
     assert_draws(lab, "?");
     assert_omits(lab, "queue");
-    assert_omits(lab, "DB pool");
+    assert_draws(lab, "? of 10");
     watch_until(lab, 13000);
-    assert_draws(lab, "STOMP queue: 0 waiting");
-    assert_draws_metric(lab, "chat.inbound_busy", "of 32");
+    assert_draws(lab, "chat server");
+    assert_draws_metric(lab, "chat.pool_active", "of 10");
     watch_until(lab, 19000);
-    assert_draws(lab, "32 of 32");
+    assert_omits(lab, "memory");
+    assert_draws(lab, "connection pool");
     assert_draws(lab, "10 of 10");
-    assert_draws_metric(lab, "chat.inbound_queued", "waiting");
+    assert_counts(lab, "", metric(lab, "chat.inbound_queued") + metric(lab, "chat.pool_pending"),
+                  " waiting");
     assert_int_equal(large_number(lab), metric(lab, "crowd.last_latency_p50") / (int64_t)MS_NS);
     skip_to_result(lab);
     assert_in_range(large_number(lab), 850, 1100);

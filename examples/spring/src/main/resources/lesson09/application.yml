@@ -1,4 +1,3 @@
-# real: server.tomcat.threads.max=200
 # snippet: 09.3
 # Append this to application.yml or .properties, for all profiles.
 ---

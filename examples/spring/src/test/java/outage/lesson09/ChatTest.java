@@ -98,6 +98,7 @@ class ChatTest {
             expectQueriesAtOnce(users, USERS, () -> { });
 
             // With its default size, HikariCP is the next bottleneck.
+            // real: maximum-pool-size: 10
             resize(pool, 10);
             pool.getHikariPoolMXBean().softEvictConnections();
             expectQueriesAtOnce(users, 10, () -> { });
