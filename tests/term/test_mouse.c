@@ -92,9 +92,10 @@ static void a_choice_can_be_clicked(void **state)
     (void)state;
     struct vt *vt = lab_open("en", LESSON("06-slots"), NULL);
     vt_send(vt, "]");
-    vt_wait_for(vt, "Kill n2");
+    vt_wait_for(vt, "Enter  Choose");
     vt_click_on(vt, " 2  ");
     vt_wait_for(vt, "▌");
+    vt_wait_for(vt, "Kill n2");
     interrupt_lab(vt);
 }
 

@@ -84,10 +84,10 @@ static void ask_for_missing_guess(const struct model *model, const struct canvas
 {
     const enum language language = model->language;
     if (is_choice_question(model)) {
-        card->buttons[0].label = tr(language, "Choose an answer", "답 선택");
+        card->buttons[0].label = tr(language, "Choose", "답 선택");
         if (canvas->phone)
             card->buttons[1] =
-                (struct ui_button){.key = "]", .label = tr(language, "Skip", "건너뛰기")};
+                (struct ui_button){.key = "n", .label = tr(language, "Skip", "건너뛰기")};
     } else if (flow_of(model)->offers_skip) {
         card_add_text(card, tr(language, UI_YOU("Make a guess first, even a rough one."),
                                UI_YOU("대략이라도 먼저 예측해 보세요.")));
@@ -332,7 +332,7 @@ static const struct action guess_keys[] = {
      IN_HELP,
      {"submit the guess and run", "예측을 제출하고 실행"},
      .call = submit_or_ask_for_guess},
-    {"]", IN_HELP, {"skip the guess", "예측 건너뛰기"}, .call = submit, .here = lacks_solo_guess},
+    {"n", IN_HELP, {"skip the guess", "예측 건너뛰기"}, .call = submit, .here = lacks_solo_guess},
     {"0-9", IN_HELP, {"type a number", "숫자 입력"}, .act = press_digit, .here = asks_number},
     {.also = digit_keys, .here = has_list},
     {"Space",

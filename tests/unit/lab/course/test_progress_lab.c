@@ -65,7 +65,7 @@ static void a_lesson_resumes_where_it_was_left(void **state)
         struct lab *lab = start(&place, LANGUAGE_EN);
         open_first(lab);
         if (i % 2 && cases[i / 2].left > STEP_PREDICT)
-            enter(lab); /* The guess is skipped, so only the attempt's step is stored. */
+            type(lab, "n"); /* The guess is skipped, so only the attempt's step is stored. */
         to_step(lab, cases[i / 2].left);
         end(lab);
         lab = start(&place, LANGUAGE_EN);

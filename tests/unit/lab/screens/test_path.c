@@ -95,9 +95,9 @@ static void after_the_stories_enter_visits_every_step_once_and_names_the_next(vo
             const char *button = buttons[path_get_kind(topic->steps[k])];
             if (!button)
                 continue;
-            if (k == 0 || (i > 0 && k == topic->required_count))
-                button = topic->name.in[LANGUAGE_EN];
-            assert_shows(lab, button);
+            if (i > 0 && k == topic->required_count)
+                button = "Enter  Next topic";
+            assert_shows(lab, k ? button : topic->name.in[LANGUAGE_EN]);
             press(lab, KEY_CODE_ENTER);
             play_step(lab, topic->steps[k], &shown);
             assert_true(path_describe_step(&lab->model, topic->steps[k], LANGUAGE_EN).is_done);

@@ -160,13 +160,13 @@ static void a_story_explains_its_surprising_figures(void **state)
     static const struct {
         const char *link, *texts[5];
     } stories[] = {
-        {"#explore=master-failure",
+        {"#explore=master-failure&step=try",
          {"2 of 3 Sentinels up", "alerted a Sentinel early", "Total downtime",
           "orders failed for about 13 s"}},
         {"#explore=websocket&step=try&tour=story",
          {"60,000 users, but 8,000", "the restart emptied the queue", "need 5 threads on average"}},
-        {"#explore=multiplexing", {"browsers open six"}},
-        {"#explore=brokers", {"two recipients", "until a server resubscribes"}}};
+        {"#explore=multiplexing&step=try", {"browsers open six"}},
+        {"#explore=brokers&step=try", {"two recipients", "until a server resubscribes"}}};
 
     for (size_t i = 0; i < sizeof stories / sizeof *stories; i++) {
         struct lab *lab = page_open(LANGUAGE_EN, 200, 40);

@@ -42,6 +42,7 @@ static void guess_shows_only_the_facts_and_the_question(void **state)
     assert_true(canvas_resize(&lab->canvas, 24, 80));
     guess(lab, "1");
     assert_shows(lab, "2  None at all");
+    type(lab, "2");
     assert_shows(lab, "Enter  Cut the power");
     close_lesson(lab);
 }

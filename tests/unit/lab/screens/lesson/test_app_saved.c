@@ -45,6 +45,7 @@ static void a_review_goes_on_when_its_lesson_is_saved(void **state)
     assert_int_equal(flow_of(&lab->model)->mode, FLOW_REVIEW);
     assert_ptr_equal(flow_of(&lab->model)->lesson, home_of(&lab->model)->lessons[0]);
     assert_true(flow_open_question(&lab->model));
+    type(lab, "1");
     enter(lab); /* A review that was answered is not asked twice. */
     saved(lab, &folder, "en.md");
     assert_int_equal(lab->model.screen, PLACE_HOME);

@@ -148,7 +148,7 @@ static void check_screen(struct lab *lab)
         check_text_visible(lab, &screen, fix_cost(model, trial).text);
     if (!lab->canvas.phone && lab->canvas.rows >= LIVE_GAP_ROWS)
         check_gaps(lab);
-    else if (!lab->canvas.phone)
+    else if (!lab->canvas.phone && lab->canvas.rows > ROWS_NEEDED)
         check_table_gap(lab);
     if (lab->canvas.large && model->language == LANGUAGE_EN)
         check_word_budget(lab);
@@ -156,7 +156,8 @@ static void check_screen(struct lab *lab)
 
 static void check_at_every_size(struct lab *lab)
 {
-    static const int sizes[][2] = {{PHONE_COLUMNS, PHONE_ROWS}, {80, 23}, {120, 30}, {120, 40}};
+    static const int sizes[][2] = {
+        {PHONE_COLUMNS, PHONE_ROWS}, {80, 23}, {80, 24}, {120, 30}, {120, 40}};
     for (int language = 0; language < LANGUAGES; language++) {
         model_set_language(&lab->model, (enum language) !lab->model.language);
         for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {

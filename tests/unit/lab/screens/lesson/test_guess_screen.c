@@ -10,7 +10,7 @@ static void one_enter_reveals_no_lessons_answer(void **state)
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count; i++) {
         open_lesson_at_guess(lab, i);
         const bool is_choice = flow_question(&lab->model)->form == QUESTION_CHOICE;
-        assert_int_equal(shows(lab, "Choose an answer"), is_choice);
+        assert_int_equal(shows(lab, "Enter  Choose"), is_choice);
 
         press(lab, KEY_CODE_ENTER);
         assert_false(flow->locked[0]);
