@@ -52,9 +52,11 @@ static struct ui_node server_node(struct frame_context *frame, unsigned side,
         title = chain_tr(frame, "chat server", "채팅 서버");
 
     struct ui_node node = chain_node(frame, side, shop->server, "server", title, 27);
-    node.box.tag = frame_context_print(
-        frame, "%s/s",
-        frame_context_count(frame, chain_offered_load(shop->snapshot, shop->client)));
+    /* A chat's load counts deliveries, which are not comparable with the queries beside it. */
+    if (!shop->client->stays)
+        node.box.tag = frame_context_print(
+            frame, "%s/s",
+            frame_context_count(frame, chain_offered_load(shop->snapshot, shop->client)));
     node.box.lines[0] = frame_context_amount(frame, hidden ? STYLE_YOU : STYLE_WARN, shop->waiting,
                                              "%s waiting", "%s건 대기");
     if (!hidden && min_capacity)

@@ -181,11 +181,15 @@ static void draw_member_label(struct canvas *canvas, const struct tier_member *m
 }
 
 /* Sentinels have no boxes, but they die with the hosts that they share. */
-static const char *format_sentinel_count(struct frame_context *frame, const struct tiers *tiers)
+static const char *format_sentinel_count(struct frame_context *frame, const struct tiers *tiers,
+                                         int box_columns)
 {
     if (tiers->live_sentinels < tiers->sentinels)
-        return PRINT("%d/%d Sentinels up", "Sentinel %d/%d대 동작", tiers->live_sentinels,
-                     tiers->sentinels);
+        return UI_FIT(
+            box_columns - 5,
+            PRINT("%d/%d Sentinels up", "Sentinel %d/%d대 동작", tiers->live_sentinels,
+                  tiers->sentinels),
+            PRINT("%d/%d Sentinels", "Sentinel %d/%d", tiers->live_sentinels, tiers->sentinels));
     return PRINT("%d Sentinels", "Sentinel %d대", tiers->sentinels);
 }
 
@@ -209,7 +213,7 @@ static void draw_tier_boxes(struct frame_context *frame, const struct tiers *tie
         if (member->component->kind == KIND_STORE) {
             box.tag = needs_product || tier->count > 1 ? "Redis" : NULL;
             if (tiers->sentinels && i == tier->count - 1)
-                box.legend = format_sentinel_count(frame, tiers);
+                box.legend = format_sentinel_count(frame, tiers, area.columns);
             if (member->component->is_partitioned)
                 box.legend = SAY(UI_BAD("× split"), UI_BAD("× 단절"));
         }
@@ -347,7 +351,8 @@ static void draw_tier_column(struct frame_context *frame, const struct tiers *ti
     }
 
     if (is_framed) {
-        const char *sentinels = tiers->sentinels ? format_sentinel_count(frame, tiers) : NULL;
+        const char *sentinels =
+            tiers->sentinels ? format_sentinel_count(frame, tiers, column->width) : NULL;
         ui_frame(canvas, shape_center_area(canvas, left, column->width, count + 2), 0,
                  &(struct ui_frame){.tag = sentinels});
     }

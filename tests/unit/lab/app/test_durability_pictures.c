@@ -106,8 +106,8 @@ static void the_disk_shows_its_writes_when_the_question_counts_them(void **unuse
     struct lab *lab = open_first_question(2);
     assert_hides(lab, "MB written");
     show_result(lab);
-    assert_shows(lab, "│ 370 MB");
-    assert_shows(lab, "│ 369 MB");
+    assert_shows(lab, " 370 MB  ");
+    assert_shows(lab, " 369 MB  ");
     assert_shows(lab, " written ─╯");
     close_lab(lab);
 }
