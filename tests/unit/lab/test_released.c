@@ -53,6 +53,7 @@ static const struct {
     {"progress-0.10.0.db", "progress-0.10.0.txt", "outage-progress 2\n", NULL},
     {"progress-0.11.0.db", "progress-0.11.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
     {"progress-0.12.0.db", "progress-0.12.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
+    {"progress-0.13.0.db", "progress-0.13.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
 };
 
 static void a_progress_file_keeps_every_record(void **state)
@@ -231,6 +232,12 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
          "edit issue replace select \"n = select coupons 1 for update\""},
         {"0.12.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
         {"0.12.0-chat", "200  disconnected with no retries left", "set chat stack=tomcat"},
+        {"0.13.0", "9,050  succeeded\n", "add server web on web-1 maxThreads=4 external=20ms"},
+        {"0.13.0-worker", "processed by a worker\n", "kill db"},
+        {"0.13.0-route", "900  runs ended with sold-out\n",
+         "edit issue replace select \"n = select coupons 1 for update\""},
+        {"0.13.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
+        {"0.13.0-chat", "200  disconnected with no retries left", "set chat stack=tomcat"},
     };
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
         struct where place = released_copy();
@@ -289,6 +296,8 @@ static void a_sealed_incident_opens_as_it_was_and_rings(void **state)
          "Customers report errors when they place an order."},
         {"0.12.0", "763f71d2f3528dd66c58bc9bf4ad02c89ab8fa6053bc886308d7b6b9d7b71e20",
          "Pages fail to load and show an error."},
+        {"0.13.0", "2890e3c602f9f46cf2a0c1ad9f8a3a271a24254d7c86029913ee8e1eeddcc115",
+         "All users are stuck reconnecting."},
     };
     for (size_t i = 0; i < sizeof sealed / sizeof *sealed; i++) {
         struct where place = released_copy();
