@@ -69,14 +69,13 @@ static bool read_lost(struct world *world, uint32_t id, struct value *value)
 
 static bool read_availability(struct world *world, uint32_t id, struct value *value)
 {
-    int64_t acked, refused, timed_out, delivered, missed; /* messages of WebSockets, too */
+    int64_t well = 0, finished = 0;
     (void)id;
-    total_of(world, KIND_CLIENT, "acked", &acked);
-    total_of(world, KIND_CLIENT, "refused", &refused);
-    total_of(world, KIND_CLIENT, "timed_out", &timed_out);
-    total_of(world, KIND_CLIENT, "deliveries", &delivered);
-    total_of(world, KIND_CLIENT, "missed", &missed);
-    int64_t well = acked + delivered, finished = well + refused + timed_out + missed;
+    for (uint32_t client = 0; (client = component_next(world, client, KIND_CLIENT)) != 0;) {
+        const struct client_results results = client_count_results(world, client);
+        well += (int64_t)results.succeeded;
+        finished += (int64_t)(results.succeeded + results.failed);
+    }
     if (finished == 0)
         return false;
     value->number = well * (int64_t)(100 * PERCENT_ONE) / finished;
@@ -151,9 +150,10 @@ static const struct metric metrics[] = {
     {"machines", UNIT_COUNT, METRIC_GAUGE, 0, read_machines, "Number of hosts", "호스트 수",
      .sense = SENSE_NEUTRAL},
     {"downtime", UNIT_DURATION, METRIC_COUNTER, 0, read_downtime,
-     "Exact downtime: the time during which all requests failed or stalled, or no long-lived "
-     "connection was open",
-     "정확한 다운타임. 모든 요청이 실패하거나 멈춰 있던 시간, 또는 열린 지속 연결이 하나도 없던 "
+     "Exact downtime: the time during which all requests or deliveries failed or stalled, or no "
+     "long-lived connection worked",
+     "정확한 다운타임. 모든 요청이나 메시지 전달이 실패하거나 멈춰 있던 시간, 또는 동작하는 지속 "
+     "연결이 하나도 없던 "
      "시간입니다",
      .sense = SENSE_HARM, .flags = METRIC_DOWNTIME | METRIC_OUTAGE},
     {"cost", UNIT_DOLLARS, METRIC_GAUGE, 0, read_cost,

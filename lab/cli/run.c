@@ -18,7 +18,7 @@
 #include "lab/output/report/report.h"
 #include "lab/session/link.h"
 #include "lab/session/session.h"
-#include "sim/net/deliveries.h"
+#include "sim/client/delivery_report.h"
 #include "sim/ledger/ledger.h"
 #include "sim/warnings/warnings.h"
 #include "lab/session/language/script.h"

@@ -6,6 +6,7 @@
 #include "lab/session/session_state.h"
 
 #include <stdlib.h>
+#include <stdio.h>
 #include <string.h>
 
 void session_hide(struct session *session, const char *const *metrics)
@@ -63,12 +64,23 @@ static size_t find_loss_owner(const char *metric)
     return bytes == strlen("lost") && strncmp(name, "lost", bytes) == 0 ? owner : 0;
 }
 
+/* The losses of the world and of a data store include those of any client. */
+static bool is_shared_loss(const struct session *session, const char *metric)
+{
+    char owner[NAME_BYTES];
+    snprintf(owner, sizeof owner, "%.*s", (int)find_loss_owner(metric), metric);
+
+    const struct world *world = session->variants[0].world;
+    const uint32_t id = component_find(world, owner);
+    return strcmp(owner, "world") == 0 || (id != 0 && component_kind(world, id)->keeps);
+}
+
 /* `lost` and `acked_lost` count the same writes, so hiding either one hides both. */
-static bool is_same_loss(const char *hidden, const char *metric)
+static bool is_same_loss(const struct session *session, const char *hidden, const char *metric)
 {
     size_t owner = find_loss_owner(hidden);
     return owner != 0 && find_loss_owner(metric) != 0 &&
-           (strncmp(hidden, metric, owner + 1) == 0 || strncmp(metric, "world.", 6) == 0);
+           (strncmp(hidden, metric, owner + 1) == 0 || is_shared_loss(session, metric));
 }
 
 bool session_hidden(const struct session *session, const char *metric)
@@ -82,7 +94,7 @@ bool session_hidden(const struct session *session, const char *metric)
              strcmp(metric + bytes, ".since") == 0))
             return true;
         if (total_of(hidden, metric) || is_same_risk(hidden, metric) ||
-            is_same_loss(hidden, metric))
+            is_same_loss(session, hidden, metric))
             return true;
     }
     return false;

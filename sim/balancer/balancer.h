@@ -64,6 +64,7 @@ enum balancer_parameter {
     BALANCER_WS_HOST,
     BALANCER_HTTP_HOST,
     BALANCER_LOCATIONS,
+    BALANCER_TIMEOUT_CHECK, /* With 0, `inter` limits the whole check. */
     BALANCER_PARAMETERS
 };
 

@@ -295,6 +295,12 @@ const struct parameter balancer_parameters[] = {
                             "location with proxy_pass. The rest get 404",
                             "일반 요청(http)과 WebSocket 핸드셰이크(ws) 중 proxy_pass가 있는 "
                             "location으로 가는 요청. 나머지는 404를 받습니다"},
+    [BALANCER_TIMEOUT_CHECK] =
+        {"timeout_check", UNIT_DURATION, 0, YEAR_NS, "0s", "off=0", true,
+         "How long a connected health check waits for its response. Connecting then gets the "
+         "shorter of timeout_connect and inter. With off, inter limits the whole check",
+         "연결된 헬스 체크가 응답을 기다리는 시간. 이때 연결에는 timeout_connect와 inter 중 짧은 "
+         "쪽이 적용됩니다. off이면 체크 전체가 inter 안에 끝나야 합니다"},
     RESTART_PARAMETER_ROWS(BALANCER_PARAMETERS),
 };
 _Static_assert(sizeof balancer_parameters / sizeof balancer_parameters[0] ==

@@ -66,3 +66,16 @@ struct failure_cause balancer_find_blocker(const struct world *world, uint32_t i
         return (struct failure_cause){0};
     return failure_cause_of_peer(world, id, busiest->component, REASON_NO_RESPONSE);
 }
+
+uint32_t balancer_follow_tunnel(const struct world *world, uint32_t id, uint32_t socket)
+{
+    const struct balancer *balancer = balancer_of(world, id);
+    const uint32_t index = (uint32_t)tcp_cookie(world, socket, id);
+    if (index == 0 || index > balancer->fronts.used)
+        return 0;
+
+    const struct front *front = front_at(world, balancer, index);
+    if (front->socket != socket || front->state != FRONT_TUNNEL || front->back == 0)
+        return 0;
+    return back_at(world, balancer, front->back)->socket;
+}

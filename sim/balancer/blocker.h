@@ -12,5 +12,7 @@ struct failure_cause balancer_explain_error(const struct world *world, uint32_t 
 struct failure_cause balancer_find_blocker(const struct world *world, uint32_t id, uint64_t number);
 /* Returns why the health checks of a running backend wait in its queue, if they do. */
 struct failure_cause balancer_explain_failed_checks(const struct world *world, uint32_t id);
+/* Returns the backend socket to which a client's socket is relayed, or 0 if it has no tunnel. */
+uint32_t balancer_follow_tunnel(const struct world *world, uint32_t id, uint32_t socket);
 
 #endif

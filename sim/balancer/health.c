@@ -5,11 +5,13 @@
  * A server is asked for a page (HAProxy's httpchk), a store only has to accept (a check of layer
  * 4), answer PING (redis-check), or say that it is the master (tcp-check expect string
  * role:master). Who is new counts as up, and falls at its first failure (HAProxy: "up, but will
- * fall down"). `inter` is the check's patience, too; the next one comes `inter` after the end of
- * the one before. So a refused server is out after (fall-1) * inter and what was left of the
- * interval, one that is silent after fall * inter more (TRUTH net.lb.failover.*).
+ * fall down"). Without `timeout check`, `inter` is also the check's timeout; the next one comes
+ * `inter` after the end of the one before. So a refused server is out after (fall-1) * inter and
+ * what was left of the interval, one that is silent after fall * inter more (TRUTH
+ * net.lb.failover.*).
  */
 #include "sim/balancer/balancer_state.h"
+#include "sim/engine/minmax.h"
 #include "sim/net/connector.h"
 #include "sim/net/resp.h"
 
@@ -147,6 +149,16 @@ static void result(struct world *world, uint32_t id, uint32_t place, enum check_
         turn(world, id, backend, passed, refused);
 }
 
+/* The manual's entry for `timeout check` has this rule. */
+static uint64_t health_connect_timeout_ns(const struct world *world, uint32_t id)
+{
+    const uint64_t inter_ns = parameter_get(world, id, BALANCER_INTER);
+    const uint64_t connect_ns = parameter_get(world, id, BALANCER_TIMEOUT_CONNECT);
+    if (parameter_get(world, id, BALANCER_TIMEOUT_CHECK) == 0 || connect_ns == 0)
+        return inter_ns;
+    return min_u64(inter_ns, connect_ns);
+}
+
 static void begin(struct world *world, uint32_t id, uint32_t place)
 {
     struct backend *backend = &balancer_of(world, id)->backends[place];
@@ -160,7 +172,7 @@ static void begin(struct world *world, uint32_t id, uint32_t place)
         return;
     }
     tcp_set_cookie(world, backend->check, id, (uint64_t)SOCKET_CHECK << 32 | place);
-    event_set(world, id, place, parameter_get(world, id, BALANCER_INTER));
+    event_set(world, id, place, health_connect_timeout_ns(world, id));
 }
 
 void health_due(struct world *world, uint32_t id, uint32_t place)
@@ -222,6 +234,8 @@ static void ask(struct world *world, uint32_t id, uint32_t place)
     struct backend *backend = &balancer_of(world, id)->backends[place];
     struct message message;
     backend->asked = 1;
+    if (parameter_get(world, id, BALANCER_TIMEOUT_CHECK) != 0)
+        event_set(world, id, place, parameter_get(world, id, BALANCER_TIMEOUT_CHECK));
     bool server = component_at(world, backend->component)->kind == KIND_SERVER;
     if (server ? ask_server(world, id, &message) : ask_store(world, id, &message))
         tcp_send(world, backend->check, id, &message);

@@ -5,6 +5,8 @@
  * one voice.  When the rate changes, what is left of each interval is left of it at the new rate.
  */
 #include "sim/client/crowd.h"
+#include "sim/client/deadlines.h"
+#include "sim/client/heartbeat.h"
 #include "sim/client/user_view.h"
 #include "sim/sql/history.h"
 
@@ -37,7 +39,9 @@ static void send_stomp_connect(struct world *world, uint32_t id, uint32_t number
     const struct message connect = {
         .bytes = WS_CONNECT_BYTES,
         .type = WS_CONNECT,
-        .ws = {.room = seat_room(world, host, seat), .who = {ws_client_key(world, host), seat}}};
+        .ws = {.heartbeat_ns = parameter_get(world, id, CLIENT_HEARTBEAT),
+               .room = seat_room(world, host, seat),
+               .who = {ws_client_key(world, host), seat}}};
     tcp_send(world, member_at(world, client_of(world, id), number)->socket, id, &connect);
 }
 
@@ -91,6 +95,7 @@ void chat_due(struct world *world, uint32_t id, uint32_t number)
                .who = who}};
     c->crowd.messages++;
     deliveries_sent(world, id, room.count);
+    deadlines_record_send(world, id, number, room);
     rate_window_add(&c->crowd.expected, world->now_ns, room.count);
     if (room.first == 1)
         sight_said(world, host, seat, text.ws.number);
@@ -98,16 +103,18 @@ void chat_due(struct world *world, uint32_t id, uint32_t number)
     if (world->history != 0)
         recovery_sent(world, id, number, &text);
     if (!tcp_send(world, m->socket, id, &text))
-        deliveries_missed(world, who.client, MISSED_DROPPED, room.count);
+        deliveries_missed(world, who.client, MISSED_DROPPED, room.count, world->now_ns);
     if (c->crowd.send_rate != 0)
         member_wait(world, id, number, interval_of(c->crowd.send_rate));
 }
 
 /* --- what comes ----------------------------------------------------------------------------- */
 
-void chat_record_latency(struct world *world, uint32_t id, uint64_t sent_ns)
+void chat_record_display(struct world *world, uint32_t id, uint32_t sender, uint64_t sent_ns)
 {
     struct client *c = client_of(world, id);
+    if (sender != 0)
+        deadlines_record_display(world, sender, sent_ns);
     histogram_record(&world->region, &c->latency, world->now_ns - sent_ns);
     recent_add(world, &c->recent, world->now_ns - sent_ns);
 }
@@ -117,25 +124,42 @@ static void delivered(struct world *world, uint32_t id, uint32_t number,
                       const struct message *message)
 {
     uint32_t sender = ws_client_of(world, message->ws.who.client);
-    if (sender != 0)
+    if (sender != 0) {
         deliveries_made(world, sender);
+        deadlines_record_arrival(world, sender, message->ws.sent_ns);
+    }
     uint32_t host = seat_host(world, id),
              seat = host == id ? number : seat_number(world, id, number);
     struct followed *said = &client_of(world, host)->crowd.followed;
     if (message->ws.number == said->number && seat <= USER_VIEW_SEATS)
         said->got |= (uint64_t)1 << (seat - 1);
     trace(world, host, TRACE_MESSAGE_DELIVERED, message->ws.number, seat);
-    if (world->history == 0 || history_receive_live(world, host, message->ws.who.number, message))
-        chat_record_latency(world, id, message->ws.sent_ns);
+    if (world->history == 0 ||
+        history_receive_live(world, host, message->ws.who.number, message, &sender))
+        chat_record_display(world, id, sender, message->ws.sent_ns);
     if (world->history != 0)
         recovery_check_gap(world, id, number);
+}
+
+static void chat_begin_session(struct world *world, uint32_t id, uint32_t number,
+                               uint64_t heartbeat_ns)
+{
+    member_opened(world, id, number);
+    client_heartbeat_start(world, id, number, heartbeat_ns);
 }
 
 void chat_heard(struct world *world, uint32_t id, uint32_t number, const struct message *message)
 {
     static const struct message pong = {.bytes = WS_PONG_BYTES, .type = WS_PONG};
     const struct member *m = member_at(world, client_of(world, id), number);
+    if (m->state == MEMBER_CLOSING && message->type != WS_CLOSE) {
+        deliveries_lost(world, message); /* stompjs ignores frames once it has called close(). */
+        return;
+    }
+
     switch (message->type) {
+    case WS_HEARTBEAT:
+        break;
     case WS_DELIVERY:
         delivered(world, id, number, message);
         break;
@@ -152,10 +176,10 @@ void chat_heard(struct world *world, uint32_t id, uint32_t number, const struct 
         if ((message->flags & WS_FLAG_STOMP) != 0)
             send_stomp_connect(world, id, number);
         else
-            member_opened(world, id, number);
+            chat_begin_session(world, id, number, parameter_get(world, id, CLIENT_HEARTBEAT));
         break;
     case WS_CONNECTED:
-        member_opened(world, id, number);
+        chat_begin_session(world, id, number, message->ws.heartbeat_ns);
         break;
     default: /* an error page in place of the 101, or goodbye */
         member_lost(world, id, number);

@@ -17,6 +17,8 @@
 #include "sim/sentinel/sentinel.h"
 #include "sim/client/client_check.h"
 #include "sim/client/crowd.h"
+#include "sim/client/deadlines.h"
+#include "sim/client/heartbeat.h"
 #include "sim/client/users.h"
 #include "sim/client/pool_idle.h"
 #include "sim/client/query.h"
@@ -222,6 +224,9 @@ static void client_event(struct world *world, uint32_t id, const struct event *e
     case CLIENT_EVENT_RESEND:
         recovery_timeout(world, id, event->payload.u32[0]);
         break;
+    case CLIENT_EVENT_HEARTBEAT:
+        client_heartbeat_on_timer(world, id, event->payload.u32[0]);
+        break;
     case CLIENT_EVENT_EVICTION:
         pool_evict_idle_in_background(world, id);
         break;
@@ -394,6 +399,7 @@ static void client_removed(struct world *world, uint32_t id)
     seats_anew(world, 0);
     histogram_release(&world->region, &c->latency);
     histogram_release(&world->region, &c->crowd.connect_times);
+    deadlines_free(world, id);
     deliveries_forget(world, id);
     recent_release(world, &c->recent);
     mitigations_removed(world, id);
@@ -460,5 +466,6 @@ const struct kind client_kind = {
     .removed = client_removed,
     .leads_to = client_leads_to,
     .is_connected = seat_is_open,
+    .on_missed = deadlines_record_misses,
     .is_dark = outage_seconds_now,
 };

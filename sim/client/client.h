@@ -95,6 +95,8 @@ enum client_parameter {
     CLIENT_HTTP_POOL, /* enum idle_parameter */
     CLIENT_DEFLATE = CLIENT_HTTP_POOL + IDLE_PARAMETERS,
     CLIENT_LONG_CHAT,
+    CLIENT_HEARTBEAT,
+    CLIENT_CLOSE_WAIT,
     CLIENT_PARAMETERS
 };
 
@@ -271,7 +273,8 @@ enum client_event {
     CLIENT_EVENT_POOL,
     CLIENT_EVENT_CURE,
     CLIENT_EVENT_RESEND, /* u32[0] is the member's number. */
-    CLIENT_EVENT_EVICTION
+    CLIENT_EVENT_EVICTION,
+    CLIENT_EVENT_HEARTBEAT /* u32[0] is the member's number. */
 };
 
 static inline struct client *client_of(const struct world *world, uint32_t id)
@@ -281,8 +284,6 @@ static inline struct client *client_of(const struct world *world, uint32_t id)
 /* Returns how many members cannot send, because they wait for an acknowledgment (resend=yes). */
 uint32_t client_unacknowledged(const struct world *world, uint32_t id);
 bool client_read_recovered(struct world *world, uint32_t id, struct value *value);
-/* Returns whether only the lab measures this, so that a monitor cannot scrape it. */
-bool client_hides_metric(const struct metric *row);
 static inline bool client_closed_loop(const struct world *world, uint32_t id)
 {
     return parameter_get(world, id, CLIENT_RATE) == CLIENT_RATE_MAX;

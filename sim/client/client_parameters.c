@@ -57,9 +57,11 @@ const struct parameter client_parameters[] = {
          "삭제합니다"},
     [CLIENT_TIMEOUT] =
         {"timeout", UNIT_DURATION, US_NS, YEAR_NS, "1s", NULL, true,
-         "Timeout per attempt, measured from its scheduled start. With op=produce this is "
+         "Timeout per attempt, measured from its scheduled start. With op=ws, it limits a "
+         "handshake, and a later delivery counts as failed. With op=produce this is "
          "delivery.timeout.ms, which defaults to 2min and must exceed linger by at least 30s",
-         "시도별 타임아웃. 전송 예정 시각부터 측정합니다. op=produce에서는 delivery.timeout.ms에 "
+         "시도별 타임아웃. 전송 예정 시각부터 측정합니다. op=ws에서는 핸드셰이크에 적용되며, "
+         "이보다 늦은 메시지 전달은 실패로 집계합니다. op=produce에서는 delivery.timeout.ms에 "
          "해당하며, 이때 값은 linger보다 30s 이상 길어야 합니다(기본값 2min)"},
     [CLIENT_RETRY] = {"retry", UNIT_COUNT, 0, 1000000000, "no", "no=0|unlimited=max", true,
                       "Maximum retries of a failed request", "실패한 요청의 최대 재시도 횟수"},
@@ -280,6 +282,19 @@ const struct parameter client_parameters[] = {
          "broker has cached its room, and the server's heap has reached its steady size (op=ws)",
          "사용자가 몇 시간째 채팅 중인 상태로 접속합니다. 압축 버퍼는 가득 차 있고, 채팅방은 "
          "브로커에 캐시돼 있으며, 서버의 힙은 안정된 크기에 도달해 있습니다(op=ws)"},
+    [CLIENT_HEARTBEAT] =
+        {"heartbeat", UNIT_DURATION, 0, YEAR_NS, "0s", "off=0", true,
+         "Heartbeat interval of new connections; stompjs uses 10s. A user closes a connection that "
+         "has been silent for two intervals. With STOMP, the server's heartbeat applies if it is "
+         "longer (op=ws)",
+         "새 연결의 하트비트 간격. stompjs는 10s입니다. 간격의 2배 동안 아무것도 받지 못하면 "
+         "연결을 닫습니다. STOMP에서는 서버의 heartbeat가 더 길면 그 값을 씁니다(op=ws)"},
+    [CLIENT_CLOSE_WAIT] =
+        {"close_wait", UNIT_DURATION, 0, YEAR_NS, "0s", "off=0", true,
+         "After lost heartbeats, how long a user waits for the closing handshake before it "
+         "retries. Chromium waits 60s, Node.js 30s, and discardWebsocketOnCommFailure 0s (op=ws)",
+         "하트비트가 끊긴 뒤 재시도하기 전에 종료 핸드셰이크를 기다리는 시간. Chromium은 60s, "
+         "Node.js는 30s, discardWebsocketOnCommFailure를 켜면 0s입니다(op=ws)"},
     RESTART_PARAMETER_ROWS(CLIENT_PARAMETERS),
 };
 _Static_assert(sizeof client_parameters / sizeof client_parameters[0] ==

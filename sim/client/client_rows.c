@@ -6,6 +6,7 @@
 #include "sim/ledger/ledger.h"
 #include "sim/pool/pool_parameters.h"
 #include "sim/client/crowd.h"
+#include "sim/client/deadlines.h"
 
 static bool read_acked_lost(struct world *world, uint32_t id, struct value *value)
 {
@@ -126,11 +127,10 @@ static bool read_out_of_order(struct world *world, uint32_t id, struct value *va
 static bool read_availability(struct world *world, uint32_t id, struct value *value)
 {
     const struct client *c = client_of(world, id);
-    const struct delivery_sums sums = deliveries_of(world, id);
-    uint64_t delivered = deliveries_completed(&sums),
-             ended = delivered + deliveries_still_missed(&sums);
+    const struct delivery_outcomes outcomes = deadlines_count_outcomes(world, id);
+    uint64_t ended = outcomes.on_time + deadlines_sum_failures(&outcomes);
     if (c->is_crowd)
-        return ended != 0 && metric_result(value, delivered * 100 * PERCENT_ONE / ended);
+        return ended != 0 && metric_result(value, outcomes.on_time * 100 * PERCENT_ONE / ended);
     uint64_t finished = c->acked + c->refused + c->timed_out;
     return finished != 0 && metric_result(value, c->acked * 100 * PERCENT_ONE / finished);
 }
@@ -206,10 +206,34 @@ static bool read_disconnects(struct world *world, uint32_t id, struct value *val
     return c->is_crowd && metric_result(value, c->crowd.disconnects);
 }
 
-bool client_hides_metric(const struct metric *row)
+static bool read_stranded(struct world *world, uint32_t id, struct value *value)
 {
-    return row->read == read_arrived || row->read == read_connected_max ||
-           row->read == read_disconnects;
+    const struct client *c = client_of(world, id);
+    return c->is_crowd && metric_result(value, c->crowd.offline.stranded);
+}
+
+static bool read_offline(struct world *world, uint32_t id, struct value *value)
+{
+    const struct client *c = client_of(world, id);
+    return c->is_crowd && metric_result(value, c->crowd.offline.count);
+}
+
+static bool read_offline_max(struct world *world, uint32_t id, struct value *value)
+{
+    const struct client *c = client_of(world, id);
+    return c->is_crowd && metric_result(value, offline_max_ns(world, id));
+}
+
+static bool read_late(struct world *world, uint32_t id, struct value *value)
+{
+    const struct client *c = client_of(world, id);
+    return c->is_crowd && metric_result(value, c->crowd.late);
+}
+
+static bool read_overdue(struct world *world, uint32_t id, struct value *value)
+{
+    const struct client *c = client_of(world, id);
+    return c->is_crowd && metric_result(value, deadlines_count_outcomes(world, id).overdue);
 }
 
 static bool read_last_connects(struct world *world, uint32_t id, struct value *value)
@@ -363,8 +387,9 @@ const struct metric client_metrics[] = {
      "Acknowledged writes stored in a service that is currently unavailable",
      "성공 응답을 받았지만 서비스 장애로 지금은 읽을 수 없는 쓰기 수", .sense = SENSE_BACKLOG},
     {"availability", UNIT_PERCENT, METRIC_GAUGE, 0, read_availability,
-     "Share of completed requests and message deliveries that succeeded",
-     "완료된 요청과 메시지 전달의 성공률", .sense = SENSE_BENEFIT, .flags = METRIC_OUTAGE},
+     "Share of completed requests that succeeded, or of deliveries that arrived within timeout",
+     "완료된 요청의 성공률, 또는 timeout 안에 도착한 메시지 전달의 비율", .sense = SENSE_BENEFIT,
+     .flags = METRIC_OUTAGE},
     {"throughput", UNIT_PER_SECOND, METRIC_GAUGE, 0, read_throughput,
      "Successful requests in the last second", "최근 1초간 성공한 요청 수", .sense = SENSE_BENEFIT,
      .flags = METRIC_THROUGHPUT | METRIC_OUTAGE},
@@ -453,9 +478,10 @@ const struct metric client_metrics[] = {
     {"dark", UNIT_DURATION, METRIC_COUNTER, 0, read_dark,
      "Downtime: whole seconds in which fewer than half of the requests succeeded. With rate=max, "
      "this includes seconds in which the client only waited for a response. With op=ws, seconds in "
-     "which fewer than half of the connections were open also count",
+     "which fewer than half of the users were connected and got their messages in time also count",
      "다운타임. 요청 성공률이 절반 미만이었던 시간을 초 단위로 합산합니다. rate=max에서는 응답만 "
-     "기다린 시간을, op=ws에서는 열린 커넥션이 절반 미만이었던 시간을 포함합니다",
+     "기다린 시간을, op=ws에서는 접속해 메시지를 제때 받은 사용자가 절반 미만이었던 시간을 "
+     "포함합니다",
      .sense = SENSE_HARM, .flags = METRIC_DOWNTIME | METRIC_OUTAGE},
     {"connecting", UNIT_COUNT, METRIC_GAUGE, 0, read_connecting,
      "Users who are connecting or waiting to retry (op=ws, op=location)",
@@ -497,13 +523,36 @@ const struct metric client_metrics[] = {
     {"arrived", UNIT_COUNT, METRIC_GAUGE, 0, read_arrived,
      "Users who have arrived, whether or not they are connected (op=ws, op=location)",
      "접속을 시작한 사용자 수. 연결되지 않은 사용자도 포함합니다(op=ws, op=location)",
-     .sense = SENSE_NEUTRAL},
+     .sense = SENSE_NEUTRAL, .flags = METRIC_UNSCRAPED},
     {"connected_max", UNIT_COUNT, METRIC_GAUGE, 0, read_connected_max,
      "Most users who were connected at once (op=ws, op=location)",
-     "최대 동시 접속자 수(op=ws, op=location)", .sense = SENSE_NEUTRAL},
+     "최대 동시 접속자 수(op=ws, op=location)", .sense = SENSE_NEUTRAL, .flags = METRIC_UNSCRAPED},
     {"disconnects", UNIT_COUNT, METRIC_COUNTER, 0, read_disconnects,
      "Times that a user lost an open connection (op=ws, op=location)",
-     "사용자의 열린 연결이 끊긴 횟수(op=ws, op=location)", .sense = SENSE_HARM},
+     "사용자의 열린 연결이 끊긴 횟수(op=ws, op=location)", .sense = SENSE_HARM,
+     .flags = METRIC_UNSCRAPED},
+    {"stranded", UNIT_COUNT, METRIC_GAUGE, 0, read_stranded,
+     "Users whose WebSocket looks open, but leads to a dead host, a frozen process or a cut "
+     "network. They are included in connections",
+     "WebSocket이 열린 것처럼 보이지만 호스트 다운, 프로세스 정지, 네트워크 단절로 고립된 사용자 "
+     "수. connections에도 포함됩니다",
+     .sense = SENSE_HARM, .flags = METRIC_UNSCRAPED},
+    {"offline", UNIT_COUNT, METRIC_GAUGE, 0, read_offline,
+     "Users who had a working WebSocket, and are now stranded or disconnected",
+     "WebSocket으로 접속했다가 지금은 고립됐거나 연결이 끊긴 사용자 수", .sense = SENSE_HARM,
+     .flags = METRIC_UNSCRAPED},
+    {"offline_max", UNIT_DURATION, METRIC_GAUGE, 0, read_offline_max,
+     "A WebSocket user's downtime: the longest time for which one was stranded or disconnected",
+     "WebSocket 사용자의 다운타임. 한 사용자가 고립됐거나 연결이 끊겨 있던 최장 시간",
+     .sense = SENSE_HARM, .flags = METRIC_UNSCRAPED | METRIC_DOWNTIME},
+    {"late", UNIT_COUNT, METRIC_COUNTER, 0, read_late,
+     "Deliveries that arrived later than timeout. They lower availability (op=ws)",
+     "timeout보다 늦게 도착한 메시지 전달 수. availability를 낮춥니다(op=ws)", .sense = SENSE_HARM,
+     .flags = METRIC_UNSCRAPED, .needs = {"op=ws"}},
+    {"overdue", UNIT_COUNT, METRIC_GAUGE, 0, read_overdue,
+     "Deliveries that are still pending after timeout. They lower availability (op=ws)",
+     "timeout이 지났는데도 도착하지 않은 메시지 전달 수. availability를 낮춥니다(op=ws)",
+     .sense = SENSE_HARM, .flags = METRIC_UNSCRAPED, .needs = {"op=ws"}},
     POOL_METRIC_ROWS(SENDS_SQL, SENDS_SQL),
     MITIGATION_METRIC_ROWS,
     RESTART_METRIC_ROWS,

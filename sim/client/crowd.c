@@ -9,6 +9,7 @@
 #include "sim/client/failures.h"
 #include "sim/net/address.h"
 #include "sim/client/crowd.h"
+#include "sim/client/heartbeat.h"
 #include "sim/client/users.h"
 
 #define MEMBERS_FIRST 16u
@@ -47,7 +48,8 @@ static bool members_reach(struct world *world, uint32_t id, uint32_t number)
 
 static bool member_is_trying(const struct member *m)
 {
-    return m->state == MEMBER_CONNECTING || m->state == MEMBER_RETRYING;
+    return m->state == MEMBER_CONNECTING || m->state == MEMBER_RETRYING ||
+           m->state == MEMBER_CLOSING;
 }
 
 void member_set_state(struct crowd *crowd, struct member *m, enum member_state state)
@@ -131,6 +133,13 @@ void member_connect(struct world *world, uint32_t id, uint32_t number)
 
 /* --- ends ------------------------------------------------------------------------------------ */
 
+static void member_go_offline(struct world *world, uint32_t id, uint32_t number)
+{
+    client_of(world, id)->connected--;
+    client_heartbeat_stop(world, id, number);
+    offline_record_disconnect(world, id, number);
+}
+
 void member_close(struct world *world, uint32_t id, uint32_t number)
 {
     struct client *c = client_of(world, id);
@@ -138,7 +147,8 @@ void member_close(struct world *world, uint32_t id, uint32_t number)
     if (m->state == MEMBER_CONNECTING || m->asked)
         connecting_remove(world, c, number);
     m->asked = 0;
-    c->connected -= m->state == MEMBER_OPEN;
+    if (m->state == MEMBER_OPEN)
+        member_go_offline(world, id, number);
     if (m->socket != 0)
         tcp_close(world, m->socket, id);
     m->socket = 0;
@@ -212,6 +222,7 @@ void member_opened(struct world *world, uint32_t id, uint32_t number)
     if (c->connected > c->crowd.connected_max)
         c->crowd.connected_max = c->connected;
     rate_window_add(&c->crowd.opened, world->now_ns, 1);
+    offline_record_open(world, id, number);
     outage_seconds_sync_client(world, id);
     histogram_record(&world->region, &c->crowd.connect_times, world->now_ns - m->since_ns);
     trace(world, id, TRACE_WS_CONNECTED, m->to, number);
@@ -305,6 +316,20 @@ static void member_complains(struct world *world, uint32_t id, uint32_t number, 
     failures_record(world, failure_cause_of_connection(world, id, &on, reason));
 }
 
+void member_abandon(struct world *world, uint32_t id, uint32_t number)
+{
+    struct client *c = client_of(world, id);
+    struct member *m = member_at(world, c, number);
+    trace(world, id, TRACE_HEARTBEAT_LOST, m->to, number);
+    c->crowd.disconnects++;
+
+    chat_leave(world, id, number);
+    member_go_offline(world, id, number);
+    member_set_state(&c->crowd, m, MEMBER_CLOSING);
+    outage_seconds_sync_client(world, id);
+    member_wait(world, id, number, parameter_get(world, id, CLIENT_CLOSE_WAIT));
+}
+
 void crowd_timer(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
@@ -322,8 +347,11 @@ void crowd_member(struct world *world, uint32_t id, uint32_t number)
     const struct client *c = client_of(world, id);
     struct member *m = member_at(world, c, number);
     m->event = 0;
+    offline_refresh(world); /* A route can pause a process without a command. */
     if (m->state == MEMBER_RETRYING)
         member_connect(world, id, number);
+    else if (m->state == MEMBER_CLOSING)
+        member_lost(world, id, number);
     else if (c->crowd.is_location)
         location_due(world, id, number);
     else if (m->state == MEMBER_OPEN)
@@ -343,13 +371,14 @@ static void crowd_count_changed(struct world *world, uint32_t id)
             location_forget(world, id, number);
         if (m->state == MEMBER_OPEN && !c->crowd.is_location) {
             chat_leave(world, id, number);
-            c->connected--;
+            member_go_offline(world, id, number);
             member_set_state(&c->crowd, m, MEMBER_LEAVING);
         } else if (m->state != MEMBER_LEAVING) {
             member_close(world, id, number);
             member_set_state(&c->crowd, m, MEMBER_NEW);
             m->tries = 0;
         }
+        offline_remove(world, id, number);
     }
     outage_seconds_sync_client(world, id);
 }
@@ -410,8 +439,8 @@ void crowd_thaw(struct world *world, uint32_t id)
     struct client *c = client_of(world, id);
     for (uint32_t number = 1; number <= c->crowd.limit; number++) {
         struct member *m = member_at(world, c, number);
-        bool waits =
-            m->state == MEMBER_RETRYING || m->state == MEMBER_OPEN || m->state == MEMBER_RESTING;
+        bool waits = m->state == MEMBER_RETRYING || m->state == MEMBER_OPEN ||
+                     m->state == MEMBER_RESTING || m->state == MEMBER_CLOSING;
         if (m->frozen != 0 && m->event == 0 && waits)
             member_wait(world, id, number, m->due_ns);
         m->frozen = 0;
@@ -426,6 +455,8 @@ void crowd_end(struct world *world, uint32_t id)
     for (uint32_t number = 1; number <= c->crowd.limit; number++)
         member_cancel(world, id, number);
     location_end(world, id);
+    client_heartbeat_clear(world, id);
+    offline_clear(world, id);
     if (c->crowd.members != 0)
         arena_give(&world->region, c->crowd.members,
                    (uint64_t)c->crowd.limit * sizeof(struct member));

@@ -16,7 +16,8 @@ enum member_state {
     MEMBER_LEAVING, /* it has said goodbye */
     MEMBER_RETRYING,
     MEMBER_RESTING, /* op=location mode=poll: until its next poll */
-    MEMBER_GONE     /* no retry is left */
+    MEMBER_GONE,    /* no retry is left */
+    MEMBER_CLOSING  /* It has lost the heartbeats, and waits for the closing handshake. */
 };
 
 /* A connection by its number, from 1. */
@@ -61,6 +62,8 @@ void member_wait(struct world *world, uint32_t id, uint32_t number, uint64_t del
 void member_cancel(struct world *world, uint32_t id, uint32_t number);
 /* Its connection is gone, or could not be made: it is tried again, or not. */
 void member_lost(struct world *world, uint32_t id, uint32_t number);
+/* Gives up an open connection that has fallen silent, and retries after close_wait. */
+void member_abandon(struct world *world, uint32_t id, uint32_t number);
 /* It may be used: the 101 has come. */
 void member_opened(struct world *world, uint32_t id, uint32_t number);
 struct ws_who member_who(const struct world *world, uint32_t id, uint32_t number);
@@ -103,6 +106,7 @@ uint32_t seat_number(const struct world *world, uint32_t id, uint32_t number);
 struct ws_room seat_room(const struct world *world, uint32_t host, uint32_t seat);
 /* Has the one who sits there an open connection? */
 bool seat_is_open(const struct world *world, uint32_t host, uint32_t seat);
+bool seat_is_half_open(const struct world *world, uint32_t host, uint32_t seat);
 uint32_t seats_all(const struct world *world, uint32_t host); /* with those of join= */
 /* The connection of who sits there, and whose it is; 0 none. */
 uint32_t seat_socket(const struct world *world, uint32_t host, uint32_t seat, uint32_t *owner);
@@ -117,8 +121,8 @@ void chat_heard(struct world *world, uint32_t id, uint32_t number, const struct 
 /* It says goodbye. */
 void chat_leave(struct world *world, uint32_t id, uint32_t number);
 void chat_rate_changed(struct world *world, uint32_t id);
-/* A member has been shown a message for the first time. */
-void chat_record_latency(struct world *world, uint32_t id, uint64_t sent_ns);
+/* A member has been shown a message for the first time. `sender` is 0 if its client is unknown. */
+void chat_record_display(struct world *world, uint32_t id, uint32_t sender, uint64_t sent_ns);
 
 /* --- recovery.c: catch_up= and resend= -------------------------------------------------------- */
 

@@ -1,6 +1,8 @@
 /* Decides which gaps in the service are outages. See downtime.h. */
 #include "sim/client/downtime.h"
 
+#include "sim/engine/minmax.h"
+
 /* A system that only has an error rate seldom fails this many requests in a row. */
 #define OUTAGE_MIN_FAILURES 3
 /* A wait is a stall if it is this many times the usual response time. */
@@ -34,17 +36,32 @@ static uint64_t connection_outage_ns(const struct world *world)
     return gaps->is_down && gap_ns >= min_ns ? gap_ns : 0;
 }
 
+uint64_t downtime_delivery_outage_ns(const struct world *world)
+{
+    const struct delivery_gap *gap = &downtime_state(world)->deliveries;
+    uint64_t end_ns = world->now_ns;
+    if (gap->failed >= gap->due)
+        end_ns = gap->last_failure_ns;
+
+    const uint64_t gap_ns = end_ns - gap->start_ns;
+    if (gap->due == 0 || gap_ns < DOWNTIME_MIN_STALL_NS || gap_ns <= gap->tolerance_ns)
+        return 0;
+    return gap_ns;
+}
+
 uint64_t downtime_ns(const struct world *world)
 {
     const struct world_outages *outages = downtime_state(world);
     uint64_t requests_ns = outages->requests.total_ns + request_outage_ns(world);
-    uint64_t connections_ns = outages->connections.total_ns + connection_outage_ns(world);
+    uint64_t connections_ns = outages->connections.total_ns + connection_outage_ns(world) +
+                              downtime_delivery_outage_ns(world);
     return requests_ns > connections_ns ? requests_ns : connections_ns;
 }
 
 bool downtime_is_ongoing(const struct world *world)
 {
-    return request_outage_ns(world) != 0 || connection_outage_ns(world) != 0;
+    return request_outage_ns(world) != 0 || connection_outage_ns(world) != 0 ||
+           downtime_delivery_outage_ns(world) != 0;
 }
 
 bool downtime_is_imminent(const struct world *world)
@@ -73,10 +90,24 @@ void downtime_record_failure(struct world *world, uint64_t due_ns)
     gaps->last_failure_ns = world->now_ns;
 }
 
+void downtime_record_failed_deliveries(struct world *world, uint64_t count, uint64_t sent_ns)
+{
+    struct delivery_gap *gap = &downtime_state(world)->deliveries;
+    if (gap->due == 0 || sent_ns < gap->start_ns)
+        return;
+
+    gap->failed = min_u64(gap->failed + count, gap->due);
+    gap->last_failure_ns = world->now_ns;
+    if (gap->failed == gap->due)
+        gap->tolerance_ns = 0;
+}
+
 void downtime_record_connections(struct world *world, uint64_t expected, uint64_t open)
 {
     struct connection_gaps *gaps = &downtime_state(world)->connections;
     bool is_down = expected != 0 && open == 0;
+    if (open == 0)
+        downtime_close_delivery_gap(world);
     if (is_down != gaps->is_down) {
         gaps->total_ns += connection_outage_ns(world);
         gaps->start_ns = world->now_ns;
@@ -90,4 +121,6 @@ void downtime_record_stopped_client(struct world *world, uint32_t client)
 {
     if (downtime_state(world)->requests.last_client == client)
         downtime_close_gap(world);
+    if (downtime_state(world)->deliveries.last_client == client)
+        downtime_close_delivery_gap(world);
 }

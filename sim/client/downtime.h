@@ -5,8 +5,10 @@
  * client. Every request opens a short gap, so a gap is an outage only if several of its requests
  * fail, or if it is much longer than the usual response time. It then counts in full.
  *
- * Long-lived connections are down while none of them is open. A system with both kinds of clients
- * reports the larger total, so that idle connections cannot hide failing requests.
+ * Long-lived connections are down while every user is disconnected or stranded. A chat is also down
+ * from a message until the next punctual delivery, if that gap exceeds the client's timeout or its
+ * deliveries have all failed. A system with both kinds of clients reports the larger total, so that
+ * idle connections cannot hide failing requests.
  */
 #ifndef SIM_CLIENT_DOWNTIME_H
 #define SIM_CLIENT_DOWNTIME_H
@@ -31,12 +33,24 @@ struct connection_gaps {
     bool is_down, was_ever_open;
 };
 
+/* It never overlaps a gap of the connections, so both add to the same total. */
+struct delivery_gap {
+    uint64_t due, failed; /* There is no gap if no delivery is due. */
+    uint64_t start_ns, last_failure_ns;
+    uint64_t tolerance_ns; /* The gap is an outage once it is longer than this. */
+    uint64_t last_client;
+};
+
 /* The state of the component world->self. */
 struct world_outages {
     struct outage_seconds outage_seconds; /* It comes first, for outage_seconds_total. */
     struct request_gaps requests;
     struct connection_gaps connections;
+    struct delivery_gap deliveries;
     struct recent_failures failures;
+    /* These let a healthy chat skip the work of offline.h. */
+    uint64_t half_open_users;
+    bool may_strand;
 };
 
 /* Includes the outage in progress, and never decreases. */
@@ -52,6 +66,9 @@ void downtime_record_connections(struct world *world, uint64_t expected, uint64_
 /* A client that is dead or frozen no longer waits for a response. */
 void downtime_record_stopped_client(struct world *world, uint32_t client);
 void downtime_close_gap(struct world *world);
+void downtime_record_failed_deliveries(struct world *world, uint64_t count, uint64_t sent_ns);
+/* Returns the length of the current gap in the deliveries, or 0 if it is not an outage. */
+uint64_t downtime_delivery_outage_ns(const struct world *world);
 
 static inline struct world_outages *downtime_state(const struct world *world)
 {
@@ -74,6 +91,27 @@ static inline void downtime_record_success(struct world *world, uint64_t due_ns)
         downtime_close_gap(world);
     gaps->sent = gaps->failed = 0;
     gaps->latency_ns = gaps->latency_ns ? (7 * gaps->latency_ns + latency_ns) / 8 : latency_ns;
+}
+
+static inline void downtime_record_message(struct world *world, uint32_t client,
+                                           uint64_t recipients, uint64_t timeout_ns)
+{
+    struct delivery_gap *gap = &downtime_state(world)->deliveries;
+    if (gap->due == 0)
+        *gap = (struct delivery_gap){.start_ns = world->now_ns, .tolerance_ns = timeout_ns};
+    gap->due += recipients;
+    gap->last_client = client;
+}
+
+static inline void downtime_close_delivery_gap(struct world *world)
+{
+    struct world_outages *outages = downtime_state(world);
+    if (outages->deliveries.due == 0)
+        return;
+
+    if (world->now_ns - outages->deliveries.start_ns >= DOWNTIME_MIN_STALL_NS)
+        outages->connections.total_ns += downtime_delivery_outage_ns(world);
+    outages->deliveries.due = 0;
 }
 
 #endif

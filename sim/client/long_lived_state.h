@@ -2,6 +2,7 @@
 #ifndef SIM_CLIENT_LONG_LIVED_STATE_H
 #define SIM_CLIENT_LONG_LIVED_STATE_H
 
+#include "sim/client/offline.h"
 #include "sim/client/rate_window.h"
 #include "sim/engine/histogram.h"
 #include "sim/engine/row_list.h"
@@ -29,6 +30,12 @@ struct crowd {
     /* connections opened; deliveries expected from sent messages */
     struct rate_window opened, expected;
     struct followed followed;
+    struct offline_users offline;
+    struct vector heartbeats; /* heartbeat.c indexes this by member. */
+
+    /* deadlines.c */
+    ref deadlines;
+    uint64_t late;
 
     /* recovery.c */
     struct vector recoveries; /* indexed by member */

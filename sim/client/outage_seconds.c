@@ -6,10 +6,16 @@
 
 #include "sim/client/client.h"
 #include "sim/client/downtime.h"
+#include "sim/engine/minmax.h"
 
 static bool second_is_outage(const struct second_counts *second)
 {
-    return 2 * second->acked < second->scheduled;
+    uint64_t acked = second->acked;
+    if (second->deliveries_made < second->deliveries_due)
+        acked -= second->connections *
+                 (uint64_t)(second->deliveries_due - second->deliveries_made) /
+                 (uint64_t)second->deliveries_due;
+    return 2 * acked < second->scheduled;
 }
 
 static void advance_one_second(struct outage_seconds *counters)
@@ -18,10 +24,11 @@ static void advance_one_second(struct outage_seconds *counters)
         counters->current.scheduled = counters->waiting;
     counters->current.scheduled += counters->expected_connections;
     counters->current.acked += counters->open_connections;
+    counters->current.connections = counters->open_connections;
     counters->last_was_outage = second_is_outage(&counters->previous);
     counters->seconds += counters->last_was_outage;
     counters->previous = counters->current;
-    counters->current = (struct second_counts){0, 0, 0};
+    counters->current = (struct second_counts){0};
     counters->second++;
 }
 
@@ -129,6 +136,45 @@ void outage_seconds_ended(struct world *world, uint32_t client, uint64_t due_ns,
     update_waiting_users(world, client, c);
 }
 
+/* Returns the second that a delivery counts for, by the rule for requests. */
+static inline struct second_counts *outage_seconds_find(struct outage_seconds *counters,
+                                                        uint64_t now_ns, uint64_t sent_ns)
+{
+    outage_seconds_advance_to(counters, now_ns / SECOND_NS);
+    if (sent_ns / SECOND_NS + 1 == counters->second)
+        return &counters->previous;
+    return &counters->current;
+}
+
+void outage_seconds_add_deliveries(struct world *world, uint32_t client, int64_t count,
+                                   uint64_t sent_ns)
+{
+    const uint64_t now_ns = world->now_ns;
+    outage_seconds_find(&client_of(world, client)->dark, now_ns, sent_ns)->deliveries_due += count;
+    outage_seconds_find(outage_seconds_total(world), now_ns, sent_ns)->deliveries_due += count;
+}
+
+COLD static void outage_seconds_count_older_delivery(struct world *world, uint32_t client,
+                                                     uint64_t sent_ns)
+{
+    outage_seconds_find(&client_of(world, client)->dark, world->now_ns, sent_ns)->deliveries_made++;
+    outage_seconds_find(outage_seconds_total(world), world->now_ns, sent_ns)->deliveries_made++;
+}
+
+void outage_seconds_count_delivery(struct world *world, uint32_t client, uint64_t sent_ns)
+{
+    struct outage_seconds *counters = &client_of(world, client)->dark;
+    const uint64_t begin_ns = counters->second * SECOND_NS;
+    if (sent_ns < begin_ns || world->now_ns - begin_ns >= SECOND_NS) {
+        outage_seconds_count_older_delivery(world, client, sent_ns);
+        return;
+    }
+
+    /* The total is never behind a client, so it is in the present second too. */
+    counters->current.deliveries_made++;
+    outage_seconds_total(world)->current.deliveries_made++;
+}
+
 COLD void outage_seconds_sync_client(struct world *world, uint32_t client)
 {
     struct client *c = client_of(world, client);
@@ -139,7 +185,7 @@ COLD void outage_seconds_sync_client(struct world *world, uint32_t client)
         is_running && !c->is_crowd && client_closed_loop(world, client) ? c->in_flight : 0;
     uint64_t expected_connections = is_running && c->is_crowd && !is_polling ? c->crowd.begun : 0;
     uint64_t open_connections =
-        c->connected < expected_connections ? c->connected : expected_connections;
+        min_u64(c->connected - c->crowd.offline.stranded, expected_connections);
     outage_seconds_advance_to(counters, world->now_ns / SECOND_NS);
     outage_seconds_advance_to(total, counters->second);
     total->waiting += waiting - counters->waiting;
@@ -159,8 +205,9 @@ uint64_t outage_seconds_ns(const struct world *world, const struct outage_second
     outage_seconds_advance_to(&snapshot, world->now_ns / SECOND_NS);
     /* The previous second already counts if too many of its requests have failed for the open
      * ones to matter. */
-    const struct second_counts best_case = {snapshot.previous.scheduled,
-                                            snapshot.previous.acked + snapshot.previous.pending, 0};
+    const struct second_counts best_case = {.scheduled = snapshot.previous.scheduled,
+                                            .acked = snapshot.previous.acked +
+                                                     snapshot.previous.pending};
     return (snapshot.seconds + second_is_outage(&best_case)) * SECOND_NS;
 }
 

@@ -11,7 +11,8 @@
  * In an open loop, a waiting request is not counted again. In a closed loop, a waiting user sends
  * nothing new, so a second spent waiting is an outage if nothing else was scheduled in it. Each
  * long-lived connection that should be open counts as one request per second, which succeeds if the
- * connection is open.
+ * connection is open and not stranded. In a chat, it succeeds only to the degree that the second's
+ * messages reach the connected users within the timeout.
  */
 #ifndef SIM_CLIENT_OUTAGE_SECONDS_H
 #define SIM_CLIENT_OUTAGE_SECONDS_H
@@ -20,7 +21,9 @@
 
 struct second_counts {
     uint64_t scheduled, acked;
-    uint64_t pending; /* scheduled requests that have not ended yet */
+    uint64_t pending;     /* scheduled requests that have not ended yet */
+    uint64_t connections; /* The part of `acked` that stands for open connections. */
+    int64_t deliveries_due, deliveries_made;
 };
 
 /* The counters of one client, or of all clients together. */
@@ -40,6 +43,11 @@ struct outage_seconds *outage_seconds_total(const struct world *world);
 void outage_seconds_due(struct world *world, uint32_t client);
 /* Records the end of a request that was scheduled at due_ns. */
 void outage_seconds_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked);
+/* Adds deliveries that are due for a message, or takes them back with a negative count. */
+void outage_seconds_add_deliveries(struct world *world, uint32_t client, int64_t count,
+                                   uint64_t sent_ns);
+/* Counts a delivery that arrived within the timeout. */
+void outage_seconds_count_delivery(struct world *world, uint32_t client, uint64_t sent_ns);
 /* Updates the client's counts of waiting users, and of wanted and open connections. */
 void outage_seconds_sync_client(struct world *world, uint32_t client);
 uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *counters);

@@ -3,6 +3,7 @@
  * message until the server acknowledges it.  The IDs that a member has are in sim/sql/history.h.
  */
 #include "sim/client/crowd.h"
+#include "sim/client/deadlines.h"
 #include "sim/net/payload.h"
 #include "sim/sql/history.h"
 
@@ -84,9 +85,10 @@ void recovery_page(struct world *world, uint32_t id, uint32_t number, const stru
         return;
     const uint32_t *ids = payload_of(world, page);
     uint64_t sent_ns;
+    uint32_t sender;
     for (uint32_t i = 0; ids != NULL && i < page->page.count; i++)
-        if (history_receive_stored(world, member.room, member.number, ids[i], &sent_ns))
-            chat_record_latency(world, id, sent_ns);
+        if (history_receive_stored(world, member.room, member.number, ids[i], &sent_ns, &sender))
+            chat_record_display(world, id, sender, sent_ns);
     history_close_gap(world, member.room, member.number, page->page.after, page->page.until);
     if (page->page.count == HISTORY_PAGE_MAX && history_setting(world, id, CLIENT_CATCH_UP) != 0)
         request_page(world, id, number, member, page->page.until);
@@ -163,6 +165,7 @@ static void resend_message(struct world *world, uint32_t id, uint32_t number)
     const uint64_t first = history_resend(world, member.host, recovery->unacknowledged,
                                           ++client_of(world, member.host)->crowd.numbered, &text);
     c->crowd.resends++;
+    deadlines_record_resend(world, id, number, text.ws.room);
     trace(world, member.host, TRACE_MESSAGE_RESENT, first, text.ws.number);
     tcp_send(world, m->socket, id, &text);
     start_resend_timer(world, id, number, parameter_get(world, id, CLIENT_TIMEOUT));

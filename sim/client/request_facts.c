@@ -2,6 +2,7 @@
 #include "sim/client/request_facts.h"
 
 #include "sim/client/crowd.h"
+#include "sim/client/deadlines.h"
 #include "sim/client/failures.h"
 #include "sim/engine/minmax.h"
 #include "sim/net/deliveries.h"
@@ -93,6 +94,12 @@ struct request_facts request_facts_compute(const struct world *world)
             has_chat = true;
         }
         request_facts_compare_queue(&longest, world, id);
+
+        const struct offline_users *offline = &client_of(world, id)->crowd.offline;
+        facts.offline += offline->count;
+        facts.stranded += offline->stranded;
+        if (offline->stranded > longest.length)
+            longest = (struct longest_queue){offline->stranded, offline->cause};
     }
 
     /* The sender of a message awaits no response, so only the server has that queue. */
@@ -103,4 +110,13 @@ struct request_facts request_facts_compute(const struct world *world)
     }
     facts.blocker = longest.cause;
     return facts;
+}
+
+struct client_results client_count_results(const struct world *world, uint32_t id)
+{
+    const struct client *client = client_of(world, id);
+    const struct delivery_outcomes outcomes = deadlines_count_outcomes(world, id);
+    return (struct client_results){.succeeded = client->acked + outcomes.on_time,
+                                   .failed = client->refused + client->timed_out +
+                                             deadlines_sum_failures(&outcomes)};
 }

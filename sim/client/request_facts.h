@@ -19,8 +19,17 @@ struct request_facts {
     struct failure_cause failure;
     /* What the longest queue is waiting for. It is empty while no wait is noticeable. */
     struct failure_cause blocker;
+    int64_t offline;  /* The WebSocket users who are stranded or have been disconnected. */
+    int64_t stranded; /* They count as a queue that waits for the far end of their connections. */
 };
 
 struct request_facts request_facts_compute(const struct world *world);
+
+/* The requests and deliveries of one client that decide its availability. */
+struct client_results {
+    uint64_t succeeded, failed;
+};
+
+struct client_results client_count_results(const struct world *world, uint32_t id);
 
 #endif

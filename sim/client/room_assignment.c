@@ -99,6 +99,12 @@ bool seat_is_open(const struct world *world, uint32_t host, uint32_t seat)
     return member != NULL && member->state == MEMBER_OPEN;
 }
 
+bool seat_is_half_open(const struct world *world, uint32_t host, uint32_t seat)
+{
+    const uint32_t owner = find_member_owner(world, host, &seat);
+    return owner != 0 && offline_is_half_open(world, owner, seat);
+}
+
 uint32_t seat_socket(const struct world *world, uint32_t host, uint32_t seat, uint32_t *owner)
 {
     const struct member *member = find_member(world, host, seat, owner);

@@ -404,6 +404,8 @@ static void signal_cont(struct world *world, uint32_t id)
 void component_signal(struct world *world, uint32_t id, enum signal signal)
 {
     struct component *component = component_at(world, id);
+    if (signal == SIGNAL_STOP || signal == SIGNAL_CONT)
+        world->reachability_changed = 1;
     switch (signal) {
     case SIGNAL_START:
         container_notify(world, id, CONTAINER_STARTING);

@@ -68,7 +68,8 @@ enum metric_flag {
     METRIC_HEAP = 1 << 9,       /* It is a part of the heap, which has a maximum. */
     METRIC_ROWS = 1 << 10,      /* It counts committed rows, which add up during a run. */
     METRIC_PROGRESS = 1 << 11,  /* Any value but 0 shows that the process has done its work. */
-    METRIC_OUTAGE = 1 << 12     /* It shows whether requests are being served. */
+    METRIC_OUTAGE = 1 << 12,    /* It shows whether requests are being served. */
+    METRIC_UNSCRAPED = 1 << 13  /* Only the lab can measure it, so a monitor cannot scrape it. */
 };
 
 #define METRIC_NEEDS_MAX 3
@@ -245,6 +246,11 @@ struct kind {
     uint64_t (*payloads)(const struct world *world, uint32_t id);
     /* Is its connection with this number open?  For what clients hear of each other. */
     bool (*is_connected)(const struct world *world, uint32_t id, uint32_t number);
+    /* Reports deliveries of one of its chat messages that were missed, with an enum missed. */
+    void (*on_missed)(struct world *world, uint32_t id, unsigned cause, int64_t count,
+                      uint64_t sent_ns);
+    /* Returns whether its process is still starting, so that its own exporter does not listen. */
+    bool (*is_starting)(const struct world *world, uint32_t id);
     const struct protocol *const *protocols; /* that its process speaks (sim/net/protocol.h); ends
                                               * with NULL; may be NULL */
 };

@@ -172,6 +172,16 @@ struct ledger_loss ledger_compute_client_loss(const struct world *world, uint32_
 struct ledger_loss ledger_compute_total_loss(const struct world *world);
 /* This covers the same writes as ledger_kept_by(). */
 struct ledger_loss ledger_compute_store_loss(const struct world *world, uint32_t id);
+/* The metric `lost` of a data store. It covers its replicas too, so a failover does not reset it.
+ */
+bool ledger_read_group_loss(struct world *world, uint32_t id, struct value *value);
+#define LEDGER_LOST_METRIC_ROW                                                                     \
+    {                                                                                              \
+        "lost", UNIT_COUNT, METRIC_GAUGE, 0, ledger_read_group_loss,                               \
+            "Acknowledged writes to this store and its replication group that are lost as of now", \
+            "이 저장소와 같은 복제 그룹에서 현재까지 성공 응답 후 유실된 쓰기 수",                 \
+            .sense = SENSE_HARM, .flags = METRIC_UNSCRAPED                                         \
+    }
 /* Acked writes that this part answers for now.  Each write counts at one part only. */
 struct ledger_kept {
     uint64_t acked;

@@ -289,6 +289,21 @@ struct ledger_loss ledger_compute_member_loss(const struct world *world, uint32_
     return compute_selection_loss(world, &(struct selection){.authority = member}, causes);
 }
 
+bool ledger_read_group_loss(struct world *world, uint32_t id, struct value *value)
+{
+    const uint32_t first = ledger_member(world, id);
+    if (first == 0)
+        return metric_result(value, 0);
+
+    uint64_t lost = 0;
+    uint32_t member = first;
+    do {
+        lost += ledger_compute_member_loss(world, member, NULL).lost;
+        member = ledger_next_kin(world, member);
+    } while (member != first);
+    return metric_result(value, lost);
+}
+
 /* A write is lost when the last disk that held it is destroyed, and otherwise when its store
  * went down. */
 static uint64_t find_time_of_loss_ns(const struct world *world, uint32_t member,

@@ -86,7 +86,7 @@ static bool is_unused(const struct world *world, uint32_t component,
         return world->history == 0;
     if (kind == KIND_CLIENT && definition->offset == offsetof(struct client, logged_out))
         return client_of(world, component)->people.count == 0;
-    return (kind == KIND_CLIENT && client_hides_metric(definition)) ||
+    return (definition->flags & METRIC_UNSCRAPED) != 0 ||
            (kind == KIND_SERVER && server_keeps_quiet(world, component, definition)) ||
            (kind == KIND_WORKER && worker_hides_metric(world, component, definition)) ||
            is_unused_pool_or_policy_metric(world, component, definition) ||

@@ -81,9 +81,10 @@ static void count_missed_deliveries(struct world *world, ref id)
          record->missed_other--)
         record->missed_away++;
     deliveries_posted(world, record->sender.client, -(int64_t)record->undelivered);
-    deliveries_missed(world, record->sender.client, MISSED_AWAY, record->missed_away);
+    deliveries_missed(world, record->sender.client, MISSED_AWAY, record->missed_away,
+                      record->sent_ns);
     deliveries_missed(world, record->sender.client, (enum missed)record->missed_other_cause,
-                      record->missed_other);
+                      record->missed_other, record->sent_ns);
     if (client != 0)
         trace(world, client, TRACE_MESSAGE_ENDED, record->number,
               record->missed_away + record->missed_other);
@@ -92,9 +93,10 @@ static void count_missed_deliveries(struct world *world, ref id)
 static void undo_missed_deliveries(struct world *world, const struct bus_message *record)
 {
     deliveries_posted(world, record->sender.client, record->undelivered);
-    deliveries_missed(world, record->sender.client, MISSED_AWAY, -(uint64_t)record->missed_away);
+    deliveries_missed(world, record->sender.client, MISSED_AWAY, -(uint64_t)record->missed_away,
+                      record->sent_ns);
     deliveries_missed(world, record->sender.client, (enum missed)record->missed_other_cause,
-                      -(uint64_t)record->missed_other);
+                      -(uint64_t)record->missed_other, record->sent_ns);
 }
 
 static void bus_message_free(struct world *world, ref id)

@@ -32,6 +32,7 @@ struct bus_message {
     struct ws_who sender; /* the sender */
     struct ws_room room;
     uint64_t number, sent_ns;
+    uint64_t received_ns;   /* When the sender's server read it, or 0 if no server did. */
     uint32_t failure_cause; /* enum missed + 1 for the first copy that failed, or 0 */
     uint32_t
         bitmap_words;     /* trailing uint64_t words, with one bit per member who has received it */

@@ -35,7 +35,7 @@ uint64_t deliveries_missed_all(const struct delivery_sums *sums)
 
 uint64_t deliveries_still_missed(const struct delivery_sums *sums)
 {
-    uint64_t missed = deliveries_missed_all(sums);
+    uint64_t missed = deliveries_missed_all(sums) + sums->undeliverable;
     return missed > sums->recovered ? missed - sums->recovered : 0;
 }
 
@@ -54,19 +54,25 @@ void deliveries_sent(struct world *world, uint32_t client, uint64_t expected)
 
 void deliveries_made(struct world *world, uint32_t client)
 {
-    struct delivery_sums *sums = sums_need(world, client);
+    struct delivery_sums *sums = sums_at(world, client);
     if (sums != NULL)
         sums->delivered++;
 }
 
-void deliveries_missed(struct world *world, uint32_t client_key, enum missed why, uint64_t count)
+void deliveries_missed(struct world *world, uint32_t client_key, enum missed why, uint64_t count,
+                       uint64_t sent_ns)
 {
+    if (count == 0)
+        return;
     struct delivery_sums *sums = deliveries_edit(world, client_key);
     if (sums == NULL)
         return;
     sums->missed[why] += count;
     if (world->history != 0 && sums->missed_max < deliveries_missed_all(sums))
         sums->missed_max = deliveries_missed_all(sums);
+
+    const uint32_t client = ws_client_of(world, client_key);
+    component_kind(world, client)->on_missed(world, client, why, (int64_t)count, sent_ns);
 }
 
 void deliveries_posted(struct world *world, uint32_t client_key, int64_t more)
@@ -86,7 +92,7 @@ void deliveries_lost(struct world *world, const struct message *message)
 {
     uint64_t count = stands_for(message);
     if (count != 0)
-        deliveries_missed(world, message->ws.who.client, MISSED_LOST, count);
+        deliveries_missed(world, message->ws.who.client, MISSED_LOST, count, message->ws.sent_ns);
 }
 
 void deliveries_forget(struct world *world, uint32_t client)
@@ -127,56 +133,4 @@ uint64_t deliveries_in_kernels(const struct world *world, uint32_t client)
     struct found found = {.client = client};
     deliveries_find(world, count_one, &found);
     return found.count;
-}
-
-/* --- for people ------------------------------------------------------------------------------ */
-
-static const char *const cause_words[MISSED_CAUSES][2] = {
-    [MISSED_AWAY] = {"the recipient was disconnected at send time",
-                     "전송 시점에 수신자가 연결되어 있지 않음"},
-    [MISSED_DROPPED] = {"dropped because the send buffer was full", "송신 버퍼가 가득 차 폐기"},
-    [MISSED_CLOSED] = {"the recipient was disconnected as a slow consumer",
-                       "수신자가 느려 서버가 연결을 종료"},
-    [MISSED_FAILED] = {"a downstream call failed", "서버의 다운스트림 호출 실패"},
-    [MISSED_SERVER] = {"the server process died", "서버 프로세스 종료"},
-    [MISSED_LOST] = {"the connection closed during delivery", "전송 중 연결 종료"},
-    [MISSED_ELSEWHERE] = {"the message never reached the recipient's server",
-                          "수신자의 서버에 전달되지 않음"},
-    [MISSED_BUS] = {"publishing to the message bus failed", "메시지 버스에 발행 실패"},
-    [MISSED_BEHIND] = {"the bus disconnected the server as a slow subscriber",
-                       "수신이 느린 서버를 버스가 차단"},
-    [MISSED_RETURNED] = {"the route returned without broadcasting the message",
-                         "라우트가 메시지를 브로드캐스트하지 않고 종료"}};
-
-static void client_report(const struct world *world, struct text *text, enum language language,
-                          uint32_t client)
-{
-    const struct delivery_sums sums = deliveries_of(world, client);
-    unsigned ko = language == LANGUAGE_KO;
-    uint64_t missed = deliveries_still_missed(&sums), delivered = deliveries_completed(&sums);
-    text_printf(text, "%s\n", component_at(world, client)->name);
-    text_add_count(text, sums.expected,
-                   ko ? "전달 대상(메시지 수 x 방 인원)"
-                      : "expected deliveries (messages x room size)");
-    text_add_count(text, delivered, ko ? "전달 완료" : "delivered");
-    text_add_count(text, sums.expected - delivered - missed, ko ? "전송 중" : "in flight");
-    text_add_count(text, missed, ko ? "전달 실패" : "missed");
-    if (world->history != 0)
-        text_add_count(text, sums.recovered, ko ? "복구됨(전달 완료에 포함)" : "recovered");
-    if (sums.recovered != 0) /* The causes add up to this line. */
-        text_add_count(text, deliveries_missed_all(&sums),
-                       ko ? "첫 전송에서 실패" : "failed on the first attempt");
-    for (unsigned i = 0; i < MISSED_CAUSES; i++) {
-        if (sums.missed[i] == 0)
-            continue;
-        text_add(text, "  ");
-        text_add_count(text, sums.missed[i], cause_words[i][ko]);
-    }
-}
-
-void deliveries_report(const struct world *world, struct text *text, enum language language)
-{
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
-        if (deliveries_of(world, id).expected != 0)
-            client_report(world, text, language, id);
 }

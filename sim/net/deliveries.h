@@ -31,7 +31,8 @@ struct delivery_sums {
     uint64_t expected; /* messages x room */
     uint64_t delivered;
     uint64_t missed[MISSED_CAUSES];
-    uint64_t posted; /* under way by a bus: sim/net/bus_message.h */
+    uint64_t posted;        /* under way by a bus: sim/net/bus_message.h */
+    uint64_t undeliverable; /* These are under way, but from or to a half-open connection. */
     /* The members above count first transmissions only, and sim/sql/history.h counts these. */
     uint64_t recovered, duplicated, out_of_order;
     uint64_t recoveries_undone; /* The original arrived after all, so `recovered` was lowered. */
@@ -55,16 +56,14 @@ struct delivery_sums *deliveries_edit(struct world *world, uint32_t client_key);
 void deliveries_sent(struct world *world, uint32_t client, uint64_t expected);
 void deliveries_made(struct world *world, uint32_t client);
 /* By the key in the messages: a client that was removed has no sums any more. */
-void deliveries_missed(struct world *world, uint32_t client_key, enum missed why, uint64_t count);
+void deliveries_missed(struct world *world, uint32_t client_key, enum missed why, uint64_t count,
+                       uint64_t sent_ns);
 /* So many more, or fewer, are under way by a bus. */
 void deliveries_posted(struct world *world, uint32_t client_key, int64_t more);
 /* A message that nobody will read any more: its connection is gone. */
 void deliveries_lost(struct world *world, const struct message *message);
 /* The component is removed: another may get its index. */
 void deliveries_forget(struct world *world, uint32_t client);
-
-/* Each client's sums as a table for people, with the causes; nothing when no message was sent. */
-void deliveries_report(const struct world *world, struct text *text, enum language language);
 
 /* How many deliveries of a client's messages the kernels hold: all messages are looked at. */
 uint64_t deliveries_in_kernels(const struct world *world, uint32_t client);

@@ -68,12 +68,14 @@ void link_set_cut(struct world *world, uint32_t from, uint32_t to, bool cut)
     if (cut && way->cut == 0)
         way->epoch++;
     way->cut = cut ? 1 : 0;
+    world->reachability_changed = 1;
 }
 
 void link_heal_all(struct world *world)
 {
     for (uint32_t i = 1; i < world->links.count; i++)
         way_at(world, i)->cut = 0;
+    world->reachability_changed = 1;
 }
 
 void link_drop_next(struct world *world, uint32_t from, uint32_t to, unsigned kind, uint32_t count)

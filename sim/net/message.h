@@ -143,7 +143,10 @@ struct message {
         struct {
             uint64_t number; /* the client's message number */
             struct ws_room room;
-            uint64_t sent_ns;
+            union {
+                uint64_t sent_ns;
+                uint64_t heartbeat_ns; /* WS_CONNECT offers it, and WS_CONNECTED decides it. */
+            };
             struct ws_who who;
         } ws;
 

@@ -105,6 +105,7 @@ void way_reset(struct world *world, uint32_t index)
     for (unsigned i = 0; i <= PACKET_OTHER; i++)
         way->drop[i] = way->skip[i] = 0;
     way->link = 0;
+    world->reachability_changed |= way->cut;
     way->cut = 0;
 }
 

@@ -88,7 +88,8 @@ static void serialize_position_response(struct spelling *wire_bytes, const struc
 static bool is_masked(const struct message *message)
 {
     return message->type == WS_TEXT || message->type == WS_PONG || message->type == WS_CATCH_UP ||
-           (message->type == WS_CLOSE && message->bytes > WS_CLOSE_BYTES);
+           (message->type == WS_CLOSE && message->bytes > WS_CLOSE_BYTES) ||
+           (message->type == WS_HEARTBEAT && message->bytes == WS_MASKED_HEARTBEAT_BYTES);
 }
 
 static void append_frame_byte(struct text *head, uint64_t byte)
@@ -144,6 +145,7 @@ static const struct message_row ws_rows[] = {
                         "\x1"},
     [WS_CONNECT & 0xff] = {"CONNECT", MESSAGE_IS_REQUEST, NULL, serialize_ws_frame, "\x1"},
     [WS_CONNECTED & 0xff] = {"CONNECTED", MESSAGE_IS_RESPONSE, NULL, serialize_ws_frame, "\x1"},
+    [WS_HEARTBEAT & 0xff] = {"heartbeat", MESSAGE_EITHER, NULL, serialize_ws_frame, "\x1"},
 };
 
 static const struct message_row position_rows[] = {

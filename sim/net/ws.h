@@ -25,6 +25,7 @@ enum ws_type {
     WS_PAGE,     /* The reply to WS_CATCH_UP. */
     WS_CONNECT,  /* STOMP's CONNECT, and the SUBSCRIBE to `message.ws.room` that follows it. */
     WS_CONNECTED,
+    WS_HEARTBEAT, /* Either side sends this text frame, which holds one line feed. */
     WS_TYPES_END
 };
 enum position_type {
@@ -48,6 +49,9 @@ enum position_type {
 #define POSITION_ASK_BYTES     439u /* a browser's headers, with a cookie */
 #define POSITION_HEAD_BYTES    219u
 #define POSITION_BYTES         88u /* {"id":...,"lat":...,"lng":...,"t":...} */
+
+#define WS_HEARTBEAT_BYTES        3u
+#define WS_MASKED_HEARTBEAT_BYTES 7u
 
 /* WS_UPGRADE offers permessage-deflate with this flag, and WS_SWITCHED accepts it.  The lower bits
  * are HTTP's.  The headers are those of Chromium and Tomcat. */

@@ -34,10 +34,13 @@ enum lettuce_parameter {
 bool lettuce_handles_target(const struct world *world, uint32_t id, const char *names,
                             enum call_lookup lookup, bool was_served);
 
-/* Returns the delay before the reconnect attempt with this number, which counts from 1.  The timer
- * fires on ticks that count from `timer_start_ns`. */
+/* A subscription starts the client's timer before any command does. All connections share that
+ * timer, so a server resubscribes on the tick on which it sends its buffered publishes. */
+void lettuce_start_timer(struct world *world, uint32_t id);
+/* Returns the delay before the reconnect attempt with this number, which counts from 1. Unless the
+ * timer was started earlier, its ticks count from the connection's `created_ns`. */
 uint64_t lettuce_reconnect_delay(const struct world *world, uint32_t id, uint32_t attempt,
-                                 uint64_t timer_start_ns);
+                                 uint64_t created_ns);
 /* Makes a target look up its master again, unless it is connected to this one. */
 void lettuce_follow_master(struct world *world, uint32_t id, uint32_t target, uint32_t master);
 

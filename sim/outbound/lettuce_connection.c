@@ -68,15 +68,27 @@ uint64_t lettuce_connect_timeout(const struct world *world, uint32_t id, uint32_
     return timeout_ns < LETTUCE_CONNECT_TIMEOUT_NS ? timeout_ns : LETTUCE_CONNECT_TIMEOUT_NS;
 }
 
+void lettuce_start_timer(struct world *world, uint32_t id)
+{
+    /* Real JVMs never start in the same millisecond, so each server has its own phase. */
+    struct stream phase = stream_of(world->seed, component_at(world, id)->name, "timer");
+    lettuce_of(world, id)->timer_start_ns = 1 + stream_below(&phase, TIMER_TICK_NS);
+}
+
 /* TRUTH lettuce.backoff */
 uint64_t lettuce_reconnect_delay(const struct world *world, uint32_t id, uint32_t attempt,
-                                 uint64_t timer_start_ns)
+                                 uint64_t created_ns)
 {
     assert(attempt != 0);
+    uint64_t timer_start_ns = lettuce_of(world, id)->timer_start_ns;
+    if (timer_start_ns == 0)
+        timer_start_ns = created_ns;
+
     uint64_t max_ns = lettuce_of(world, id)->settings[LETTUCE_RECONNECT_DELAY];
     uint64_t delay_ns = attempt > 32 ? max_ns : MS_NS << (attempt - 1);
     delay_ns = delay_ns < max_ns ? delay_ns : max_ns;
-    return delay_ns + TIMER_TICK_NS - (world->now_ns + delay_ns - timer_start_ns) % TIMER_TICK_NS;
+    return delay_ns + TIMER_TICK_NS -
+           (world->now_ns + delay_ns + TIMER_TICK_NS - timer_start_ns) % TIMER_TICK_NS;
 }
 
 /* --- Connecting ------------------------------------------------------------------------------- */

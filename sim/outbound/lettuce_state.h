@@ -18,6 +18,7 @@ struct lettuce {
     uint64_t keepalive[KEEPALIVE_OPTIONS];
     uint64_t adaptive_timeout_ns; /* The minimum interval between adaptive refreshes. */
     uint64_t timeout_ns;          /* The command timeout of the routes' targets. */
+    uint64_t timer_start_ns;      /* The phase of a timer that a subscription has started, or 0. */
 };
 
 enum endpoint_role {

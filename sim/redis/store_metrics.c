@@ -5,6 +5,7 @@
 
 #include "sim/redis/store_state.h"
 #include "sim/redis/versions.h"
+#include "sim/ledger/ledger.h"
 
 static bool read_used_memory(struct world *world, uint32_t id, struct value *value)
 {
@@ -410,6 +411,7 @@ const struct metric store_metrics[] = {
     FIELD("restart_lost_keys", UNIT_COUNT, GAUGE, recovery.lost_keys,
           "How many fewer keys the store had after its last startup than before it went down",
           "마지막 시작 직후의 키 수가 다운되기 전보다 줄어든 개수", .sense = SENSE_NEUTRAL),
+    LEDGER_LOST_METRIC_ROW,
 };
 const unsigned store_metric_count = sizeof store_metrics / sizeof *store_metrics;
 

@@ -271,6 +271,7 @@ COLD static void other_event(struct world *world, uint32_t id, const struct even
         if (!server_stands(world, id)) {
             idle_time_out(world, id);
             ping_time_out(world, id);
+            stomp_heartbeat_run_task(world, id);
         }
         break;
     case SERVER_EVENT_PING:
@@ -437,6 +438,11 @@ static const char *server_metric_named(unsigned metric)
     return server_metrics[metric].read == mitigation_read_state ? BREAKER_STATES : NULL;
 }
 
+static bool server_is_starting(const struct world *world, uint32_t id)
+{
+    return !server_of(world, id)->ready;
+}
+
 const struct kind server_kind = {
     .name = "server",
     .role = ROLE_SERVICE,
@@ -472,4 +478,5 @@ const struct kind server_kind = {
     .leads_to = server_leads_to,
     .payloads = server_payloads,
     .protocols = server_protocols,
+    .is_starting = server_is_starting,
 };

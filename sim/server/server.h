@@ -128,6 +128,8 @@ enum server_bus server_bus_now(const struct world *world, uint32_t id);
 /* Does it give what its people say to a bus, or to a message server; and not write it to the room
  * by itself? */
 bool server_passes_on(const struct world *world, uint32_t server);
+/* Returns whether any server has this route as its history_route. */
+bool server_is_history_route(const struct world *world, uint32_t route);
 
 /* Does it publish at this store? */
 bool server_publishes_to(const struct world *world, uint32_t server, uint32_t store);

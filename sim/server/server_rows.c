@@ -413,6 +413,12 @@ const struct parameter server_parameters[] = {
                              "there, and the chat uses bus= or stays on this server",
                              "채팅 메시지도 publish=로 발행합니다. no이면 HTTP 요청만 발행하고, "
                              "채팅은 bus=를 쓰거나 이 서버 안에서만 전달합니다"},
+    [SERVER_HEARTBEAT] =
+        {"heartbeat", UNIT_DURATION, 0, YEAR_NS, "10s", "off=0", false,
+         "The broker's heartbeat interval for clients that have one. off is Spring without "
+         "setTaskScheduler, which disables the clients' heartbeats too (stack=stomp)",
+         "heartbeat를 켠 클라이언트에 대한 브로커의 하트비트 간격. off는 setTaskScheduler가 없는 "
+         "Spring에 해당하며, 클라이언트의 하트비트도 꺼집니다(stack=stomp)"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

@@ -75,6 +75,8 @@ struct channel {
     uint32_t heap_bytes;  /* as of the accept, or of the upgrade */
     uint32_t heap_taken;  /* for heap_give */
     struct deflate_streams deflate;
+    uint64_t heartbeat_ns; /* The interval that its STOMP session has negotiated, or 0. */
+    uint64_t written_ns;   /* When the last delivery was written. */
 };
 
 /* What a WebSocket is told of: pushed when it moves. */

@@ -84,13 +84,14 @@ void history_page_read(struct world *world, uint32_t room, uint32_t after, uint3
 
 /* --- Receiving -------------------------------------------------------------------------------- */
 
-/* Counts a WS_DELIVERY.  Returns false if the recipient had already been shown the message. */
+/* Counts a WS_DELIVERY.  Returns false if the recipient had already been shown the message. A
+ * resend names no client, so both functions set `sender` if the history knows the message. */
 bool history_receive_live(struct world *world, uint32_t host, uint32_t user,
-                          const struct message *delivery);
+                          const struct message *delivery, uint32_t *sender);
 /* Counts one message of a page.  Returns true, with the time when the message was sent, if it was
  * addressed to the recipient and had not been shown yet. */
 bool history_receive_stored(struct world *world, uint32_t room, uint32_t user, uint32_t id,
-                            uint64_t *sent_ns);
+                            uint64_t *sent_ns, uint32_t *sender);
 /* Records that a page has covered the IDs above `after`, up to and including `last_id`. */
 void history_close_gap(struct world *world, uint32_t room, uint32_t user, uint32_t after,
                        uint32_t last_id);

@@ -167,7 +167,7 @@ static bool receive_transmission(struct world *world, struct history_transmissio
 }
 
 bool history_receive_live(struct world *world, uint32_t host, uint32_t user,
-                          const struct message *delivery)
+                          const struct message *delivery, uint32_t *sender)
 {
     const struct history_transmission *transmission =
         history_transmission_find(world, ws_client_key(world, host), delivery->ws.number);
@@ -175,16 +175,18 @@ bool history_receive_live(struct world *world, uint32_t host, uint32_t user,
     if (transmission == NULL ||
         user < history_room_at(world, history_room_of(world, transmission->message))->first_user)
         return true;
+    *sender = ws_client_of(world, history_message_at(world, transmission->message)->sender_key);
     /* A copy that a bus repeats has no client either, so it is treated like a resend. */
     return receive_transmission(world, *transmission, user,
                                 delivery->ws.who.client != 0 ? HISTORY_LIVE : HISTORY_RESEND);
 }
 
 bool history_receive_stored(struct world *world, uint32_t room, uint32_t user, uint32_t id,
-                            uint64_t *sent_ns)
+                            uint64_t *sent_ns, uint32_t *sender)
 {
     const uint32_t message = history_row_at(world, room, id)->message;
     *sent_ns = history_message_at(world, message)->sent_ns;
+    *sender = ws_client_of(world, history_message_at(world, message)->sender_key);
     return receive_transmission(world, (struct history_transmission){message, id}, user,
                                 HISTORY_CATCH_UP);
 }

@@ -1,5 +1,6 @@
 /* Defines the metrics of a database. */
 #include "sim/sql/sql_internal.h"
+#include "sim/ledger/ledger.h"
 
 #define TENTH_NS (SECOND_NS / 10)
 
@@ -254,5 +255,6 @@ const struct metric sql_metrics[] = {
     {"memory", UNIT_SIZE, NOW(memory), "Memory used by all server processes",
      "DB 프로세스 전체의 메모리 사용량", .sense = SENSE_NEUTRAL},
     RESTART_METRIC_ROWS,
+    LEDGER_LOST_METRIC_ROW,
 };
 const unsigned sql_metric_count = sizeof sql_metrics / sizeof *sql_metrics;

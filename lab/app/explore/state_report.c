@@ -35,6 +35,8 @@ static const char *describe_offline_users(struct frame_context *frame)
     enum language language = frame->model->language;
     if (!users || !users->stays)
         return NULL;
+    if (snapshot->status.requests.stranded)
+        return caption_describe_stranded(frame, snapshot);
     int64_t connected = look_number(snapshot, users, "connections");
     int64_t offline =
         look_number(snapshot, users, "connecting") + look_number(snapshot, users, "gave_up");

@@ -77,6 +77,14 @@ static const struct system_status *status_second_ago(const struct look *snapshot
     return count ? &snapshot->tracks.status.samples[count - 1] : &start;
 }
 
+const char *caption_describe_stranded(struct frame_context *frame, const struct look *snapshot)
+{
+    const int64_t count = snapshot->status.requests.stranded;
+    if (count == 1)
+        return TR("One user is stranded on a dead connection.", "사용자 1명이 죽은 연결에 고립됐습니다.");
+    return SAY("%s users are stranded on dead connections.", "사용자 %s명이 죽은 연결에 고립됐습니다.", frame_context_count(frame, count));
+}
+
 const char *caption_describe_impact(struct frame_context *frame, const struct look *snapshot,
                                     enum caption_unit unit)
 {
@@ -88,6 +96,8 @@ const char *caption_describe_impact(struct frame_context *frame, const struct lo
     if (status->hidden[STATUS_FAILURES] || status->hidden[STATUS_LATENCY] ||
         status->hidden[STATUS_THROUGHPUT])
         return NULL;
+    if (status->requests.stranded)
+        return caption_describe_stranded(frame, snapshot);
     if (status->response == STATUS_ONLY_ERRORS)
         return SAY("Every %s is failing.", "모든 %s이 실패하고 있습니다.", one);
     if (status->response == STATUS_NO_RESPONSE)

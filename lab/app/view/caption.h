@@ -28,6 +28,8 @@ const char *caption_name_unit(enum caption_unit unit, int64_t count, enum langua
  * hidden. */
 const char *caption_describe_impact(struct frame_context *frame, const struct look *snapshot,
                                     enum caption_unit unit);
+/* At least one user must be stranded. */
+const char *caption_describe_stranded(struct frame_context *frame, const struct look *snapshot);
 /* Describes a system for which caption_describe_impact has found nothing. */
 const char *caption_describe_health(struct frame_context *frame, const struct look *snapshot,
                                     enum caption_unit unit);

@@ -9,6 +9,7 @@
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/snapshot/status.h"
 #include "sim/client/downtime.h"
+#include "sim/client/request_facts.h"
 #include "sim/engine/minmax.h"
 
 /* --- Commands --------------------------------------------------------------------------------- */
@@ -289,6 +290,8 @@ static bool is_downtime_growing(const struct experiment_run *run, int index)
     if (!(metric.flags & METRIC_DOWNTIME) || probe->before_fault ||
         run->result.values[index].number <= 0)
         return false;
+    if (strcmp(metric.name, "offline_max") == 0)
+        return request_facts_compute(world).offline != 0;
     return strcmp(metric.name, "downtime") == 0 ? downtime_is_ongoing(world)
                                                 : is_any_client_down(world);
 }

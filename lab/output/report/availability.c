@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "lab/output/report/chain.h"
+#include "sim/client/request_facts.h"
 #include "sim/engine/text_table.h"
 
 #define BILLION UINT64_C(1000000000) /* shares are counted in billionths */
@@ -96,19 +97,19 @@ static void append_client(struct text_table *table, struct world *world, uint32_
     struct text *text = table->text;
     struct chain chain;
     uint64_t product = BILLION;
-    int64_t acked =
-        metric_by_name(world, client, "acked") + metric_by_name(world, client, "deliveries");
-    int64_t all = acked + metric_by_name(world, client, "refused") +
-                  metric_by_name(world, client, "timed_out") +
-                  metric_by_name(world, client, "missed");
+    struct client_results results = {(uint64_t)metric_by_name(world, client, "acked"),
+                                     (uint64_t)(metric_by_name(world, client, "refused") +
+                                                metric_by_name(world, client, "timed_out"))};
+    if (component_at(world, client)->kind == KIND_CLIENT) /* A real app sends no chat messages. */
+        results = client_count_results(world, client);
+    const uint64_t acked = results.succeeded, all = results.succeeded + results.failed;
     text_printf(text,
                 tr(language, "%s: %s requests completed, %s succeeded\n",
                    "%s: 완료된 요청 %s건 중 %s건 성공\n"),
-                component_at(world, client)->name, GROUPED((uint64_t)all),
-                GROUPED((uint64_t)acked));
+                component_at(world, client)->name, GROUPED(all), GROUPED(acked));
     text_add(text_table_cell(table), tr(language, "measured availability", "측정한 가용성"));
     if (all > 0)
-        share_add(text_table_cell(table), (uint64_t)acked * BILLION / (uint64_t)all);
+        share_add(text_table_cell(table), acked * BILLION / all);
     else
         text_add_char(text_table_cell(table), '-');
     text_table_end_row(table);

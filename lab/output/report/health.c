@@ -25,6 +25,22 @@ static const struct failure_row {
     {KIND_MACHINE, "tcp_listen_overflows", "accept queue overflows", "accept 큐 오버플로"},
 };
 
+static void report_offline_users(struct world *world, uint32_t id, struct text *text,
+                                 enum language language)
+{
+    const uint64_t stranded = client_of(world, id)->crowd.offline.stranded;
+    if (stranded != 0)
+        text_add_count(text, stranded,
+                       tr(language, "of the connected users are stranded on a dead connection",
+                          "연결된 사용자 중 죽은 연결에 고립된 사용자"));
+
+    const uint64_t seconds = (offline_max_ns(world, id) + SECOND_NS / 2) / SECOND_NS;
+    if (seconds != 0)
+        text_add_count(text, seconds,
+                       tr(language, "s: the longest that a user was offline",
+                          "초: 한 사용자의 최장 중단 시간"));
+}
+
 void report_user_connections(struct world *world, struct text *text, enum language language)
 {
     static const char *const rows[][3] = {
@@ -44,6 +60,7 @@ void report_user_connections(struct world *world, struct text *text, enum langua
         for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
             text_add_count(text, (uint64_t)metric_by_name(world, id, rows[i][0]),
                            tr(language, rows[i][1], rows[i][2]));
+        report_offline_users(world, id, text, language);
     }
 }
 

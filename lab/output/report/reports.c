@@ -11,7 +11,7 @@
 #include "sim/engine/need.h"
 #include "sim/engine/text_table.h"
 #include "sim/ledger/ledger.h"
-#include "sim/net/deliveries.h"
+#include "sim/client/delivery_report.h"
 #include "sim/pool/view.h"
 
 static struct text begin_report_output(struct session *session)

@@ -8,6 +8,7 @@
 #include "lab/session/runner/runner.h"
 #include "sim/balancer/balancer.h"
 #include "sim/route/mix.h"
+#include "sim/server/server.h"
 
 #define LOG_MOST (256u << 20) /* bytes */
 
@@ -24,6 +25,7 @@ struct client {
     uint64_t answered; /* This and `connected` are from the run without a fault. */
     int64_t connected;
     bool is_route, is_requested; /* Routes are judged like clients, and follow them in the list. */
+    bool is_on_demand;           /* It runs only when a chat user fetches a gap. */
 };
 
 struct spof_search {
@@ -47,6 +49,8 @@ static uint64_t answered(const struct spof_client_tally *settled,
                          const struct spof_client_tally *end)
 {
     int64_t well = end->well - settled->well, ended = end->ended - settled->ended;
+    if (well > 0 && well > ended) /* Some of them were due before the interval. */
+        return 100 * PERCENT_ONE;
     if (ended > 0)
         return (uint64_t)(well * (int64_t)(100 * PERCENT_ONE) / ended);
     return end->waiting > 0 ? 0 : SPOF_UNKNOWN;
@@ -67,7 +71,8 @@ static uint64_t service_of(const struct client *client, const struct spof_client
  * theirs may have no run by chance, but a worker's or a scheduled one has then stopped. */
 static bool judge_route(struct spof_part *part, const struct client *route, uint64_t share)
 {
-    bool fails = share == SPOF_UNKNOWN ? !route->is_requested : share < SPOF_AVAILABILITY;
+    bool fails = share == SPOF_UNKNOWN ? !route->is_requested && !route->is_on_demand
+                                       : share < SPOF_AVAILABILITY;
     if (!fails || route->answered == SPOF_UNKNOWN || route->answered < SPOF_AVAILABILITY)
         return false;
     if (!part->route[0] || route->is_requested)
@@ -100,8 +105,12 @@ static void judge_clients(struct spof_search *search, const struct spof_run *run
             part->answered[i] = share;
             part->cut_off |= (uint32_t)cut_off << i;
         }
-        if (!part->victim[0] && (cut_off || (was_served && share < SPOF_AVAILABILITY &&
-                                             client->answered >= SPOF_AVAILABILITY)))
+        /* Users who await an acknowledgment stop sending, so the share understates their loss. */
+        bool is_stranded = !is_elsewhere && run->end[i].connected < client->connected &&
+                           run->end[i].stranded >= run->end[i].connected;
+        if (!part->victim[0] &&
+            (cut_off || is_stranded ||
+             (was_served && share < SPOF_AVAILABILITY && client->answered >= SPOF_AVAILABILITY)))
             memcpy(part->victim, client->name, NAME_BYTES);
     }
     /* If no request ended at all, the clients' own results decide. */
@@ -246,7 +255,9 @@ static void list_attempts(struct spof_search *search)
                NAME_BYTES);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_ROUTE)) != 0;) {
         struct client *route = &search->clients[search->client_count++];
-        *route = (struct client){.is_route = true, .is_requested = is_requested(world, id)};
+        *route = (struct client){.is_route = true,
+                                 .is_requested = is_requested(world, id),
+                                 .is_on_demand = server_is_history_route(world, id)};
         memcpy(route->name, component_at(world, id)->name, NAME_BYTES);
     }
 }

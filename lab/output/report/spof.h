@@ -47,6 +47,9 @@ enum spof_slice {
     SLICE_NONE  /* fewer than SPOF_AVAILABILITY were answered */
 };
 
+/* What would bring stranded users back. */
+enum spof_cure { SPOF_CURE_HEARTBEAT, SPOF_CURE_SHUTDOWN_SESSIONS };
+
 enum spof_fault { SPOF_KILL, SPOF_HANG, SPOF_POWER_CUT, SPOF_PARTITION, SPOF_FAULTS };
 
 /* The summary of one fault, which is kept even if another fault was worse. */
@@ -86,6 +89,8 @@ struct spof_part {
     uint64_t out_after_ns; /* until its balancer took it out, to a tenth of a second; TIME_NEVER: it
                               did not, or there is none */
     uint8_t slices[SPOF_SLICES]; /* enum spof_slice */
+    enum spof_cure cure;
+    uint64_t stranded; /* The users who are still on a dead connection at the end. */
 };
 
 struct spof {

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/client/client.h"
+#include "sim/client/deadlines.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
 #include "sim/route/route.h"
@@ -14,8 +15,6 @@
 #include "sim/server/server.h"
 
 enum counted_metric {
-    DELIVERIES,
-    MISSED,
     ACKED,
     REFUSED,
     TIMED_OUT,
@@ -32,9 +31,9 @@ enum counted_metric {
 static int metric_index_of(const struct world *world, uint32_t id,
                            enum counted_metric counted_metric)
 {
-    static const char *const names[COUNTED_METRICS] = {
-        "deliveries", "missed",       "acked",       "refused",  "timed_out",
-        "in_flight",  "calls_failed", "connections", "bus_sent", "appended"};
+    static const char *const names[COUNTED_METRICS] = {"acked",     "refused",      "timed_out",
+                                                       "in_flight", "calls_failed", "connections",
+                                                       "bus_sent",  "appended"};
     static _Thread_local bool is_cached[KIND_COUNT][COUNTED_METRICS];
     static _Thread_local int indexes[KIND_COUNT][COUNTED_METRICS];
     unsigned kind = component_at(world, id)->kind;
@@ -62,6 +61,8 @@ static void accumulate_client_counts(struct client_counts *sum, const struct cli
     sum->expected += factor * counts->expected;
     sum->delivered += factor * counts->delivered;
     sum->missed += factor * counts->missed;
+    sum->offline += factor * counts->offline;
+    sum->stranded += factor * counts->stranded;
     sum->calls_failed += factor * counts->calls_failed;
     sum->produced += factor * counts->produced;
     sum->appended += factor * counts->appended;
@@ -81,14 +82,23 @@ struct client_counts spof_replace_counts(const struct client_counts *total,
 
 static struct client_counts read_counts_of_client(struct world *world, uint32_t id)
 {
-    int64_t delivered = number_of(world, id, DELIVERIES), missed = number_of(world, id, MISSED);
-    return (struct client_counts){.acked = number_of(world, id, ACKED) + delivered,
-                                  .refused = number_of(world, id, REFUSED) + missed,
-                                  .timed_out = number_of(world, id, TIMED_OUT),
-                                  .in_flight = number_of(world, id, IN_FLIGHT),
-                                  .expected = (int64_t)deliveries_of(world, id).expected,
-                                  .delivered = delivered,
-                                  .missed = missed};
+    struct client_counts counts = {.acked = number_of(world, id, ACKED),
+                                   .refused = number_of(world, id, REFUSED),
+                                   .timed_out = number_of(world, id, TIMED_OUT),
+                                   .in_flight = number_of(world, id, IN_FLIGHT)};
+    if (component_kind(world, id) != &client_kind)
+        return counts;
+
+    const struct delivery_outcomes outcomes = deadlines_count_outcomes(world, id);
+    counts.acked += (int64_t)outcomes.on_time;
+    counts.refused += (int64_t)outcomes.missed;
+    counts.timed_out += (int64_t)(outcomes.late + outcomes.overdue);
+    counts.expected = (int64_t)deliveries_of(world, id).expected;
+    counts.delivered = (int64_t)outcomes.on_time;
+    counts.missed = (int64_t)deadlines_sum_failures(&outcomes);
+    counts.offline = client_of(world, id)->crowd.offline.count;
+    counts.stranded = client_of(world, id)->crowd.offline.stranded;
+    return counts;
 }
 
 static void add_to_island(const struct islands *islands, uint32_t id,
@@ -157,7 +167,9 @@ void spof_read_clients(struct world *world, struct spof_client_tally *clients, u
             .ended = counts.acked + counts.refused + counts.timed_out + (pending > 0 ? pending : 0),
             .waiting =
                 counts.in_flight + (is_websocket(world, id) ? client_unacknowledged(world, id) : 0),
-            .connected = is_websocket(world, id) ? number_of(world, id, CONNECTIONS) : 0};
+            .connected =
+                is_websocket(world, id) ? number_of(world, id, CONNECTIONS) - counts.stranded : 0,
+            .stranded = counts.stranded};
     }
     for (uint32_t id = 0; i < count && (id = component_next(world, id, KIND_ROUTE)) != 0; i++) {
         const struct route *route = route_of(world, id);

@@ -129,6 +129,29 @@ uint64_t spof_shown_availability(const struct spof *spof, const struct spof_part
                                                                     : part->availability;
 }
 
+/* Reconnecting helps only if something else can serve the users. */
+static bool spof_is_due_to_stranding(const struct spof_part *part)
+{
+    if (part->stranded == 0)
+        return false;
+    if (part->outcomes[SPOF_KILL].tried)
+        return !part->outcomes[SPOF_KILL].spof;
+    return part->availability != 0;
+}
+
+static void spof_append_stranded(struct text *text, const struct spof_part *part,
+                                 enum language language)
+{
+    static const struct words cures[] = {
+        [SPOF_CURE_HEARTBEAT] = {{"a client heartbeat", "클라이언트 heartbeat"}},
+        [SPOF_CURE_SHUTDOWN_SESSIONS] = {
+            {"on_marked_down=shutdown-sessions", "on_marked_down=shutdown-sessions"}}};
+    text_printf(text,
+                tr(language, "open WebSockets strand %s of the users; %s would close them",
+                   "열린 웹소켓에 사용자 %s명이 고립됩니다. %s 설정으로 끊을 수 있습니다"),
+                GROUPED(part->stranded), cures[part->cure].in[language]);
+}
+
 void spof_why(struct text *text, const struct spof *spof, const struct spof_part *part,
               enum language language)
 {
@@ -140,6 +163,8 @@ void spof_why(struct text *text, const struct spof *spof, const struct spof_part
     else if (!part->spof && spof->untouched == 0)
         text_add(text, tr(language, "unknown: no request succeeds in the baseline",
                           "판정 불가: 기준 실행에 성공한 요청이 없습니다"));
+    else if (spof_is_due_to_stranding(part))
+        spof_append_stranded(text, part, language);
     else if (part->spof && part->route[0] && !part->victim[0] &&
              part->availability >= SPOF_AVAILABILITY)
         text_printf(text,

@@ -6,6 +6,7 @@
 
 #include "lab/session/history/history.h"
 #include "lab/output/report/spof_run.h"
+#include "sim/balancer/balancer.h"
 
 #define MAX_REPAIR_NS       (300 * SECOND_NS) /* The time allowed for crash recovery. */
 #define MAX_RESUME_ATTEMPTS 10000 /* Limits the attempts to continue after a script line fails. */
@@ -19,6 +20,9 @@ static int64_t count_finished(const struct client_counts *from, const struct cli
 static uint64_t availability(const struct client_counts *from, const struct client_counts *to)
 {
     int64_t finished_count = count_finished(from, to), acked = to->acked - from->acked;
+    /* Clients can fetch messages that had counted as missed before the interval. */
+    if (acked > 0 && acked > finished_count)
+        return 100 * PERCENT_ONE;
     return finished_count > 0 && acked > 0
                ? (uint64_t)(acked * (int64_t)(100 * PERCENT_ONE) / finished_count)
                : 0;
@@ -147,14 +151,14 @@ static void update_target_slices(struct spof_watch *target, const struct client_
 }
 
 /* Processes one sample, and records the end of the last 0.1 s interval in which requests failed
- * or hung. */
+ * or hung, or users were offline. */
 static void update_target(struct spof_watch *target, const struct client_counts *now,
                           struct world *world, uint64_t now_ns)
 {
     int64_t finished_count = count_finished(&target->previous, now);
     bool is_stalled = finished_count == 0 && target->previous.in_flight > 0 && now->in_flight > 0;
     bool failed = finished_count > 0 && availability(&target->previous, now) < SPOF_AVAILABILITY;
-    if (is_stalled || failed)
+    if (is_stalled || failed || now->offline > target->at_fault.offline)
         target->last_failure_ns = now_ns;
     if (target->removed_ns == TIME_NEVER && backends_of(world, target->part) < target->backends)
         target->removed_ns = now_ns;
@@ -227,6 +231,17 @@ static void target_record_promotion(const struct spof_watch *target, const struc
     }
 }
 
+/* Only a balancer with health checks can notice a dead server on its users' behalf. */
+static enum spof_cure spof_choose_cure(const struct world *world, const struct spof_part *component)
+{
+    const uint32_t id = component_find(world, component->balancer);
+    if (id != 0 && component_at(world, id)->kind == KIND_BALANCER &&
+        parameter_get(world, id, BALANCER_CHECK) != 0 &&
+        parameter_get(world, id, BALANCER_ON_MARKED_DOWN) != BALANCER_SHUTS_SESSIONS)
+        return SPOF_CURE_SHUTDOWN_SESSIONS;
+    return SPOF_CURE_HEARTBEAT;
+}
+
 static void record_target_results(struct spof_watch *target, const struct world *world,
                                   uint64_t fault_ns, uint64_t end_ns)
 {
@@ -236,8 +251,10 @@ static void record_target_results(struct spof_watch *target, const struct world 
     component->spof = component->availability < SPOF_AVAILABILITY;
     target->undelivered =
         end->produced > target->settled.produced && end->appended == target->settled.appended;
-    component->refused = (uint64_t)(end->refused - target->at_fault.refused);
-    component->timed_out = (uint64_t)(end->timed_out - target->at_fault.timed_out);
+    component->refused = (uint64_t)increase_between(target->at_fault.refused, end->refused);
+    component->timed_out = (uint64_t)increase_between(target->at_fault.timed_out, end->timed_out);
+    component->stranded = (uint64_t)increase_between(target->at_fault.stranded, end->stranded);
+    component->cure = spof_choose_cure(world, component);
     component->recovered_after_ns = target->last_failure_ns - fault_ns;
     if (component->spof || target->last_failure_ns >= end_ns)
         component->recovered_after_ns = TIME_NEVER;

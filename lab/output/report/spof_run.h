@@ -12,7 +12,8 @@
 struct client_counts {
     int64_t acked, refused, timed_out, in_flight;
     int64_t expected; /* WebSocket messages that should arrive, including those still pending. */
-    int64_t delivered, missed;
+    int64_t delivered, missed; /* A late or overdue delivery counts as missed. */
+    int64_t offline, stranded;
     int64_t calls_failed;       /* Failed downstream calls of servers. */
     int64_t produced, appended; /* Records that servers sent to Kafka, and that brokers stored. */
     int64_t lost, unreachable;
@@ -21,7 +22,7 @@ struct client_counts {
 /* The counts of a single client, or of the runs of a route. */
 struct spof_client_tally {
     int64_t well, ended, waiting;
-    int64_t connected; /* WebSockets only. */
+    int64_t connected, stranded; /* WebSockets only. A stranded user is not connected. */
 };
 
 /* An island is an independent subsystem. A failure on one island does not affect the others, so

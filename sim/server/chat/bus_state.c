@@ -3,7 +3,7 @@
  * know.
  */
 #include "sim/net/tcp/tcp_state.h"
-#include "sim/net/way.h"
+#include "sim/net/tcp/tcp_reachability.h"
 #include "sim/sentinel/sentinel.h"
 #include "sim/server/server_state.h"
 
@@ -14,14 +14,11 @@ static enum state connection_state(const struct world *world, uint32_t socket)
 {
     if (socket == 0 || tcp_at(world, socket)->ends[0].state == TCP_SYN_SENT)
         return DISCONNECTED;
-    const struct connection *connection = tcp_at(world, socket);
-    const struct tcp_end *remote = &connection->ends[1];
-    const struct component *bus = component_at(world, remote->component);
-    if (!bus->up || bus->paused || way_at(world, connection->ways[0])->cut != 0 ||
-        way_at(world, connection->ways[1])->cut != 0)
+    if (tcp_is_unreachable(world, socket))
         return UNREACHABLE;
-    return remote->state == TCP_CLOSED || (remote->flags & END_FORGOTTEN) != 0 ? HALF_OPEN
-                                                                               : SUBSCRIBED;
+    if (tcp_is_half_open(world, socket))
+        return HALF_OPEN;
+    return SUBSCRIBED;
 }
 
 /* A Kafka consumer needs the leader of every partition. */

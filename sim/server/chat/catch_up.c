@@ -61,6 +61,14 @@ void catch_up_configure(struct world *world, uint32_t id, bool is_removed)
     history_set_table(world, table);
 }
 
+bool server_is_history_route(const struct world *world, uint32_t route)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (component_find(world, parameter_text(world, id, SERVER_HISTORY_ROUTE)) == route)
+            return true;
+    return false;
+}
+
 /* --- Messages --------------------------------------------------------------------------------- */
 
 static uint32_t host_key_of(const struct world *world, uint32_t id, const struct job *j)
@@ -99,7 +107,7 @@ static bool acknowledge_message(struct world *world, uint32_t id, uint32_t job)
     if (j->post != 0)
         bus_message_fails(world, j->post, MISSED_RETURNED);
     else
-        deliveries_missed(world, j->who.client, MISSED_RETURNED, j->room.count);
+        deliveries_missed(world, j->who.client, MISSED_RETURNED, j->room.count, j->sent_ns);
     work_over(world, id, job);
     return true;
 }

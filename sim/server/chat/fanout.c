@@ -123,6 +123,7 @@ static bool frame_send(struct world *world, uint32_t id, uint32_t channel,
     }
     if ((s->flags & CHANNEL_DEFLATE) != 0)
         deflate_sent(world, id, s, frame->bytes);
+    s->written_ns = world->now_ns;
     v->deliveries++;
     return true;
 }
@@ -144,7 +145,7 @@ static void frame_waits(struct world *world, uint32_t id, uint32_t channel,
     struct channel *s = channel_at(world, server_of(world, id), channel);
     uint32_t client = frame->ws.who.client;
     if (slow == SERVER_SLOW_DROP && (s->flags & CHANNEL_CHOKED) != 0) {
-        deliveries_missed(world, client, MISSED_DROPPED, 1);
+        deliveries_missed(world, client, MISSED_DROPPED, 1, frame->ws.sent_ns);
         trace(world, id, TRACE_MESSAGE_DROPPED, frame->ws.number, s->member);
         return;
     }
@@ -223,8 +224,14 @@ static void fanout_over(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     const struct job *j = job_at(world, v, job);
+
+    /* With a bus, the handler ran in an earlier job, possibly on another server. */
+    uint64_t received_ns = j->since_ns;
+    if (j->post != 0 && bus_message_at(world, j->post)->received_ns != 0)
+        received_ns = bus_message_at(world, j->post)->received_ns;
+
     if (j->end == 0)
-        histogram_record(&world->region, &v->latency, world->now_ns - j->since_ns);
+        histogram_record(&world->region, &v->latency, world->now_ns - received_ns);
     work_over(world, id, job);
 }
 
@@ -257,7 +264,8 @@ static void reader_missing(struct world *world, uint32_t id, uint32_t job)
     if (post != NULL) /* The post counts its missed deliveries when its last copy ends. */
         post->absent += !elsewhere;
     else
-        deliveries_missed(world, j->who.client, elsewhere ? MISSED_ELSEWHERE : MISSED_AWAY, 1);
+        deliveries_missed(world, j->who.client, elsewhere ? MISSED_ELSEWHERE : MISSED_AWAY, 1,
+                          j->sent_ns);
 }
 
 void fanout_write(struct world *world, uint32_t id, uint32_t job)
@@ -286,7 +294,7 @@ void fanout_write(struct world *world, uint32_t id, uint32_t job)
 void fanout_fail(struct world *world, uint32_t id, uint32_t job)
 {
     const struct job *j = job_at(world, server_of(world, id), job);
-    deliveries_missed(world, j->who.client, MISSED_FAILED, j->room.count);
+    deliveries_missed(world, j->who.client, MISSED_FAILED, j->room.count, j->sent_ns);
     work_over(world, id, job);
 }
 
@@ -361,7 +369,8 @@ void fanout_forget(struct world *world, uint32_t id, uint32_t channel)
     struct channel *s = channel_at(world, v, channel);
     enum missed why = (s->flags & CHANNEL_SLOW) != 0 ? MISSED_CLOSED : MISSED_LOST;
     while (s->kept.first != 0) {
-        deliveries_missed(world, kept_at(world, v, s->kept.first)->who.client, why, 1);
+        deliveries_missed(world, kept_at(world, v, s->kept.first)->who.client, why, 1,
+                          kept_at(world, v, s->kept.first)->sent_ns);
         kept_pop(world, v, s);
     }
     if ((s->flags & CHANNEL_STOMP) != 0)
@@ -370,7 +379,7 @@ void fanout_forget(struct world *world, uint32_t id, uint32_t channel)
         uint32_t job = channel_at(world, v, channel)->writing.jobs.first;
         const struct job *j = job_at(world, v, job);
         s = channel_at(world, v, channel);
-        deliveries_missed(world, frame_of(world, j, s).ws.who.client, why, 1);
+        deliveries_missed(world, frame_of(world, j, s).ws.who.client, why, 1, j->sent_ns);
         frame_over(world, j, s);
         job_unblocks(world, v, channel);
         fanout_write(world, id, job);
@@ -390,12 +399,13 @@ void fanout_end(struct world *world, uint32_t id)
         if (j->post != 0)
             bus_message_drop(world, j->post);
         else if (j->type == WS_TEXT)
-            deliveries_missed(world, j->who.client, MISSED_SERVER, job_end(j) - j->at);
+            deliveries_missed(world, j->who.client, MISSED_SERVER, job_end(j) - j->at, j->sent_ns);
     }
     for (uint32_t i = 1; i <= v->channels.used; i++)
         for (uint32_t at = channel_at(world, v, i)->kept.first; at != 0;
              at = kept_at(world, v, at)->next)
-            deliveries_missed(world, kept_at(world, v, at)->who.client, MISSED_SERVER, 1);
+            deliveries_missed(world, kept_at(world, v, at)->who.client, MISSED_SERVER, 1,
+                              kept_at(world, v, at)->sent_ns);
     rows_clear(&world->region, &v->kept, sizeof(struct kept));
     v->kept_bytes = 0;
     v->kept_count = 0;

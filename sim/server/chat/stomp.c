@@ -196,4 +196,5 @@ void stomp_end(struct world *world, uint32_t id)
     reset_pool(world, &stomp->outbound);
     broker_cache_clear(world, &stomp->cache);
     stomp->subscriptions = stomp->queued_bytes = stomp->blocked_writes = 0;
+    stomp->heartbeat_due_ns = 0;
 }

@@ -32,9 +32,10 @@ struct stomp {
     struct stomp_pool inbound, outbound;
     struct broker_cache cache;
     uint64_t subscriptions;
-    uint64_t queued_bytes;   /* The heap memory that both queues use. */
-    uint64_t blocked_writes; /* The outbound threads that wait for a stalled client. */
-    uint64_t cache_misses;   /* This counter outlives the process. */
+    uint64_t queued_bytes;     /* The heap memory that both queues use. */
+    uint64_t blocked_writes;   /* The outbound threads that wait for a stalled client. */
+    uint64_t cache_misses;     /* This counter outlives the process. */
+    uint64_t heartbeat_due_ns; /* The next run of the heartbeat task, or 0 if none needs it. */
 };
 
 /* --- stomp.c: the pools --- */
@@ -73,5 +74,15 @@ void stomp_session_closed(struct world *world, uint32_t id, uint32_t channel);
 bool broker_cache_add(struct world *world, struct broker_cache *cache, struct ws_who room,
                       uint64_t max_rooms);
 void broker_cache_clear(struct world *world, struct broker_cache *cache);
+
+/* --- stomp_heartbeat.c ------------------------------------------------------------------------ */
+
+/* Returns the session's interval, which is 0 unless both sides want heartbeats. */
+uint64_t stomp_heartbeat_negotiate(struct world *world, uint32_t id, uint32_t channel,
+                                   uint64_t client_ns);
+/* Returns TIME_NEVER if no session has asked for heartbeats. */
+uint64_t stomp_heartbeat_due_ns(const struct world *world, uint32_t id);
+void stomp_heartbeat_run_task(struct world *world, uint32_t id);
+void stomp_heartbeat_send(struct world *world, uint32_t id, uint32_t channel);
 
 #endif

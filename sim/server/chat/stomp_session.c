@@ -10,7 +10,7 @@
 
 void stomp_session_open(struct world *world, uint32_t id, uint32_t job)
 {
-    static const struct message connected = {.bytes = WS_CONNECTED_BYTES, .type = WS_CONNECTED};
+    struct message connected = {.bytes = WS_CONNECTED_BYTES, .type = WS_CONNECTED};
     struct server *server = server_of(world, id);
     const struct job *connect = job_at(world, server, job);
     struct channel *session = channel_at(world, server, connect->channel);
@@ -22,6 +22,8 @@ void stomp_session_open(struct world *world, uint32_t id, uint32_t job)
             broker_cache_add(world, &server->stomp.cache,
                              (struct ws_who){connect->who.client, connect->room.first},
                              parameter_get(world, id, SERVER_BROKER_CACHE_LIMIT));
+        connected.ws.heartbeat_ns =
+            stomp_heartbeat_negotiate(world, id, connect->channel, connect->every_ns);
         tcp_send(world, session->socket, id, &connected);
     }
     work_over(world, id, job);

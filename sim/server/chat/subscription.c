@@ -56,9 +56,7 @@ static uint64_t subscription_reconnect_delay(const struct world *world, uint32_t
 {
     if (!subscribes_with_lettuce(world, id))
         return RECONNECT_DELAY_NS;
-    /* The timer's phase is arbitrary, so buffered messages may be published before this attempt. */
-    struct stream phase = stream_of(world->seed, component_at(world, id)->name, "timer");
-    return lettuce_reconnect_delay(world, id, attempt, stream_below(&phase, SECOND_NS));
+    return lettuce_reconnect_delay(world, id, attempt, 0);
 }
 
 bool subscription_is_down(const struct world *world, uint32_t id)
@@ -101,6 +99,8 @@ static void subscription_connect(struct world *world, uint32_t id)
     struct subscription *subscription = subscription_of(world, id);
     subscription->state = SUBSCRIPTION_CONNECTING;
     subscription_set_timer(world, id, subscription_connect_timeout(world, id));
+    if (subscribes_with_lettuce(world, id))
+        lettuce_start_timer(world, id);
     if (call_is_exchange(world, component_named(world, connecting.to, 0)))
         exchange_open(world, &connecting, CALL_EXCHANGE, true, &subscription->link);
     else

@@ -103,6 +103,7 @@ COLD void idle_arm(struct world *world, uint32_t id)
     uint64_t due_ns =
         min_u64(ping_due(world, id), min_u64(idle_deadline(world, id, &v->idle),
                                              idle_deadline(world, id, &v->idle_streams)));
+    due_ns = min_u64(due_ns, stomp_heartbeat_due_ns(world, id));
     if (due_ns == TIME_NEVER)
         return; /* a timer that still waits finds nothing to do */
     if (due_ns < world->now_ns)
@@ -303,7 +304,7 @@ static void channel_frame(struct world *world, uint32_t id, uint32_t channel,
     if ((s->flags & CHANNEL_DEFLATE) != 0 && (frame->type == WS_TEXT || frame->type == WS_CATCH_UP))
         deflate_received(world, id, s, frame->bytes);
     if (frame->type == WS_TEXT || frame->type == WS_PONG || frame->type == WS_CATCH_UP ||
-        frame->type == WS_CONNECT)
+        frame->type == WS_CONNECT || frame->type == WS_HEARTBEAT)
         work_request(world, id, channel, frame);
     else
         channel_goodbye(world, id, channel);

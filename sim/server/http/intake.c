@@ -43,6 +43,7 @@ COLD static void job_init_from_frame(struct world *world, uint32_t id, struct jo
     if (message->type == WS_CONNECT) {
         j->who = message->ws.who;
         j->room = (struct ws_room){message->ws.room.first, 1}; /* A CONNECT gets one reply. */
+        j->every_ns = message->ws.heartbeat_ns;
     }
     if (message->type != WS_TEXT)
         return;
@@ -59,7 +60,8 @@ COLD static void job_init_from_frame(struct world *world, uint32_t id, struct jo
                                          .sender = j->who,
                                          .room = j->room,
                                          .number = j->number,
-                                         .sent_ns = j->sent_ns};
+                                         .sent_ns = j->sent_ns,
+                                         .received_ns = world->now_ns};
         j->post = bus_message_new(world, &post);
     }
     server_of(world, id)->messages_in++;

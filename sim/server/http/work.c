@@ -131,6 +131,7 @@ HOT uint64_t job_cost(struct world *world, uint32_t id, uint32_t job)
         return fanout_slice(world, id, job);
     case WS_CONNECT:
     case WS_PONG:
+    case WS_HEARTBEAT:
     case WS_CATCH_UP:
         return parameter_get(world, id, SERVER_MESSAGE_COST);
     case WS_POSITION: /* as a message to one */
@@ -360,6 +361,13 @@ void work_worked(struct world *world, uint32_t id, uint32_t job)
 {
     struct job *j = job_at(world, server_of(world, id), job);
     if (j->type == WS_PONG) {
+        work_over(world, id, job);
+        return;
+    }
+    if (j->type == WS_HEARTBEAT) {
+        /* Without a broker that has its own timer, the application echoes each heartbeat. */
+        if (!server_of(world, id)->usual.stomp)
+            stomp_heartbeat_send(world, id, j->channel);
         work_over(world, id, job);
         return;
     }

@@ -250,6 +250,11 @@ static void parse_haproxy_client_timeout(struct haproxy_reader *reader)
                           "올바른 타임아웃 값이 아닙니다");
 }
 
+static void parse_haproxy_check_timeout(struct haproxy_reader *reader)
+{
+    haproxy_parse_duration(reader, 2, "timeout_check", &reader->proxy->check_timeout_ns);
+}
+
 static void parse_haproxy_tunnel_timeout(struct haproxy_reader *reader)
 {
     haproxy_parse_duration(reader, 2, "timeout_tunnel", &reader->proxy->tunnel_timeout_ns);
@@ -295,6 +300,7 @@ static const struct {
                           {"srvtimeout", parse_haproxy_server_timeout},
                           {"timeout client", parse_haproxy_client_timeout},
                           {"clitimeout", parse_haproxy_client_timeout},
+                          {"timeout check", parse_haproxy_check_timeout},
                           {"timeout tunnel", parse_haproxy_tunnel_timeout},
                           {"option allbackups", parse_haproxy_allbackups},
                           {"server", haproxy_parse_server},
@@ -422,6 +428,7 @@ static void begin_proxy(struct haproxy_reader *reader, enum haproxy_section sect
                                   .client_timeout_ns = HAPROXY_UNSET,
                                   .server_timeout_ns = HAPROXY_UNSET,
                                   .tunnel_timeout_ns = HAPROXY_UNSET,
+                                  .check_timeout_ns = HAPROXY_UNSET,
                                   .retries = HAPROXY_UNSET,
                                   .maxconn = HAPROXY_UNSET,
                                   .default_server = server};

@@ -169,6 +169,7 @@ static void write_check_settings(struct maker *builder, const struct haproxy_pro
         return;
     }
     add_time(to, "inter", first->inter_ns);
+    add_time(to, "timeout_check", backend->check_timeout_ns);
     add_count(to, "fall", first->fall);
     add_count(to, "rise", first->rise);
     if (first->shutdown_sessions)

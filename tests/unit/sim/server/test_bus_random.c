@@ -13,6 +13,7 @@
 #include "tests/unit/fixtures/leak_checks.h"
 #include "tests/unit/fixtures/random_faults.h"
 
+#include "sim/client/delivery_report.h"
 #include "sim/net/deliveries.h"
 
 #define FAULTS 14

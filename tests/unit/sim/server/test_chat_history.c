@@ -1,6 +1,7 @@
 /* Tests reliable chat one rule at a time: stored messages, catch-up requests and resends. */
 #include "tests/unit/fixtures/server_fixture.h"
 
+#include "sim/client/delivery_report.h"
 #include "sim/client/client.h"
 #include "sim/monitor/exporter.h"
 #include "sim/sql/history.h"

@@ -1,0 +1,171 @@
+/* Finds stranded users, and measures how long users are offline. See offline.h. */
+#include "sim/client/offline.h"
+
+#include <assert.h>
+
+#include "sim/balancer/blocker.h"
+#include "sim/client/crowd.h"
+#include "sim/client/downtime.h"
+#include "sim/engine/minmax.h"
+#include "sim/net/tcp/tcp_reachability.h"
+
+struct offline_user {
+    uint32_t before, after;
+    uint64_t since_ns;
+    bool is_offline, is_stranded, is_half_open;
+};
+
+static struct offline_users *offline_users_of(const struct world *world, uint32_t id)
+{
+    return &client_of(world, id)->crowd.offline;
+}
+
+/* Returns NULL unless the user is offline. */
+static struct offline_user *offline_find(const struct world *world, uint32_t id, uint32_t number)
+{
+    const struct vector *users = &offline_users_of(world, id)->users;
+    if (number > users->count)
+        return NULL;
+
+    struct offline_user *user = vector_at(&world->region, users, number - 1);
+    if (!user->is_offline)
+        return NULL;
+    return user;
+}
+
+static struct row_links offline_links(const struct world *world, uint32_t id)
+{
+    struct offline_user *first = vector_at(&world->region, &offline_users_of(world, id)->users, 0);
+    return ROW_LINKS(struct offline_user, before, first);
+}
+
+static void offline_add(struct world *world, uint32_t id, uint32_t number, bool is_stranded,
+                        bool is_half_open)
+{
+    struct offline_users *offline = offline_users_of(world, id);
+    if (!vector_reach(&world->region, &offline->users, number - 1, sizeof(struct offline_user)))
+        return; /* The region is full, so the simulation stops. */
+
+    struct offline_user *user = vector_at(&world->region, &offline->users, number - 1);
+    if (!user->is_offline) {
+        user->is_offline = true;
+        user->since_ns = world->now_ns;
+        offline->count++;
+        row_list_put_last(offline_links(world, id), &offline->order, number);
+    }
+
+    offline->stranded += (uint32_t)is_stranded - user->is_stranded;
+    user->is_stranded = is_stranded;
+    if (is_half_open && !user->is_half_open) {
+        user->is_half_open = true;
+        downtime_state(world)->half_open_users++;
+    }
+}
+
+void offline_remove(struct world *world, uint32_t id, uint32_t number)
+{
+    struct offline_users *offline = offline_users_of(world, id);
+    struct offline_user *user = offline_find(world, id, number);
+    if (user == NULL)
+        return;
+
+    offline->max_ns = max_u64(offline->max_ns, world->now_ns - user->since_ns);
+    offline->count--;
+    offline->stranded -= user->is_stranded;
+    downtime_state(world)->half_open_users -= user->is_half_open;
+
+    row_list_take_out(offline_links(world, id), &offline->order, number);
+    user->is_offline = user->is_stranded = user->is_half_open = false;
+}
+
+void offline_clear(struct world *world, uint32_t id)
+{
+    struct offline_users *offline = offline_users_of(world, id);
+    while (offline->order.first != 0)
+        offline_remove(world, id, offline->order.first);
+
+    assert(offline->count == 0 && offline->stranded == 0);
+    vector_clear(&world->region, &offline->users);
+}
+
+/* A user who polls is between two connections most of the time. */
+static bool offline_is_tracked(const struct client *client)
+{
+    return client->is_crowd && (!client->crowd.is_location || client->crowd.mode == CLIENT_IS_TOLD);
+}
+
+/* Follows the user's connection through the balancers' tunnels to its server. */
+static void offline_examine(struct world *world, uint32_t id, uint32_t number)
+{
+    uint32_t caller = id, socket = member_at(world, client_of(world, id), number)->socket;
+    while (socket != 0) {
+        const uint32_t peer = tcp_peer(world, socket, caller);
+        if (tcp_is_unreachable(world, socket) || tcp_is_half_open(world, socket)) {
+            offline_users_of(world, id)->cause =
+                failure_cause_of_peer(world, caller, peer, REASON_UNAVAILABLE);
+            offline_add(world, id, number, true, tcp_is_half_open(world, socket));
+            return;
+        }
+
+        if (component_at(world, peer)->kind != KIND_BALANCER)
+            break;
+        socket = balancer_follow_tunnel(world, peer, socket);
+        caller = peer;
+    }
+    offline_remove(world, id, number);
+}
+
+void offline_find_stranded(struct world *world)
+{
+    world->reachability_changed = 0;
+    downtime_state(world)->may_strand = true;
+
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        const struct client *client = client_of(world, id);
+        if (!offline_is_tracked(client))
+            continue;
+
+        for (uint32_t number = 1; number <= client->crowd.begun; number++)
+            if (member_at(world, client, number)->state == MEMBER_OPEN)
+                offline_examine(world, id, number);
+        outage_seconds_sync_client(world, id);
+    }
+}
+
+void offline_record_open(struct world *world, uint32_t id, uint32_t number)
+{
+    offline_remove(world, id, number);
+
+    /* The server may have died while its response was on the wire. */
+    if (downtime_state(world)->may_strand && offline_is_tracked(client_of(world, id)))
+        offline_examine(world, id, number);
+}
+
+void offline_record_disconnect(struct world *world, uint32_t id, uint32_t number)
+{
+    if (offline_is_tracked(client_of(world, id)))
+        offline_add(world, id, number, false, false);
+}
+
+bool offline_is_stranded(const struct world *world, uint32_t id, uint32_t number)
+{
+    const struct offline_user *user = offline_find(world, id, number);
+    return user != NULL && user->is_stranded;
+}
+
+bool offline_is_half_open(const struct world *world, uint32_t id, uint32_t number)
+{
+    const struct offline_user *user = offline_find(world, id, number);
+    return user != NULL && user->is_half_open;
+}
+
+uint64_t offline_max_ns(const struct world *world, uint32_t id)
+{
+    const struct offline_users *offline = offline_users_of(world, id);
+    if (offline->order.first == 0)
+        return offline->max_ns;
+
+    const struct offline_user *oldest =
+        vector_at(&world->region, &offline->users, offline->order.first - 1);
+    return max_u64(offline->max_ns, world->now_ns - oldest->since_ns);
+}
