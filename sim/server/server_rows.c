@@ -414,7 +414,7 @@ const struct parameter server_parameters[] = {
                              "채팅 메시지도 publish=로 발행합니다. no이면 HTTP 요청만 발행하고, "
                              "채팅은 bus=를 쓰거나 이 서버 안에서만 전달합니다"},
     [SERVER_HEARTBEAT] =
-        {"heartbeat", UNIT_DURATION, 0, YEAR_NS, "10s", "off=0", false,
+        {"heartbeat", UNIT_DURATION, 0, YEAR_NS, "10s", "off=0", true,
          "The broker's heartbeat interval for clients that have one. off is Spring without "
          "setTaskScheduler, which disables the clients' heartbeats too (stack=stomp)",
          "heartbeat를 켠 클라이언트에 대한 브로커의 하트비트 간격. off는 setTaskScheduler가 없는 "

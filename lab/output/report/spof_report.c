@@ -44,11 +44,21 @@ static const char *uncalled_words(enum spof_use use, enum language language)
     return tr(language, "receives no requests in this run", "이 실행에서는 요청을 받지 않습니다");
 }
 
+/* Such a recovery lowers the measured availability, although nothing keeps failing. */
+static bool spof_has_recovered_late(const struct spof *spof, const struct spof_part *part)
+{
+    for (unsigned slice = SPOF_SLICES * 5 / 6; slice < SPOF_SLICES; slice++)
+        if (part->slices[slice] > SLICE_WELL)
+            return false;
+    return part->recovered_after_ns > spof->settle_ns && part->recovered_after_ns != TIME_NEVER;
+}
+
 static void survived_add(struct text *text, const struct spof *spof, const struct spof_part *part,
                          enum language language)
 {
     uint64_t failed = part->refused + part->timed_out;
-    if (part->availability + 5 * PERCENT_ONE < spof->untouched) {
+    if (part->availability + 5 * PERCENT_ONE < spof->untouched &&
+        !spof_has_recovered_late(spof, part)) {
         text_add(text, tr(language, "", "요청의 "));
         percent_add(text, 100 * PERCENT_ONE - part->availability);
         text_add(text, tr(language, " of requests keep failing", "가 계속 실패합니다"));
@@ -143,12 +153,13 @@ static void spof_append_stranded(struct text *text, const struct spof_part *part
                                  enum language language)
 {
     static const struct words cures[] = {
-        [SPOF_CURE_HEARTBEAT] = {{"a client heartbeat", "클라이언트 heartbeat"}},
-        [SPOF_CURE_SHUTDOWN_SESSIONS] = {
-            {"on_marked_down=shutdown-sessions", "on_marked_down=shutdown-sessions"}}};
+        [SPOF_CURE_HEARTBEAT] = {{"check the client's heartbeat",
+                                  "클라이언트의 heartbeat를 확인하세요"}},
+        [SPOF_CURE_SHUTDOWN_SESSIONS] = {{"set on_marked_down=shutdown-sessions",
+                                          "on_marked_down=shutdown-sessions를 설정하세요"}}};
     text_printf(text,
-                tr(language, "open WebSockets strand %s of the users; %s would close them",
-                   "열린 웹소켓에 사용자 %s명이 고립됩니다. %s 설정으로 끊을 수 있습니다"),
+                tr(language, "open WebSockets strand %s of the users; %s",
+                   "열린 웹소켓에 사용자 %s명이 고립됩니다. %s"),
                 GROUPED(part->stranded), cures[part->cure].in[language]);
 }
 
