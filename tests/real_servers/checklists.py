@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from answers import PASTE_CHECKS, Lab, PasteCheck, Step
-from workspace import SERVERS, TIMEOUT_S, Workspace, expect, expect_equal
+from workspace import SERVERS, TIMEOUT_S, Workspace, expect, expect_equal, expect_match
 
 StepId = tuple[str, int]
 CLAIM = re.compile(r"(?P<no>\b[Nn]o )?`(?P<text>[^`]+)`(?: is (?P<not>not )?(?:`(?P<value>[^`]+)`|(?P<empty>empty))|(?P<below> below it))?")
@@ -53,6 +53,15 @@ def meets_expectation(expectation: str, output: str) -> bool:
     return True
 
 
+def find_suggested_blocks(step: Step) -> list[str]:
+    """Returns the checklists to which the step's stop sends the reader."""
+    return expect_match(r"`outage checklist (.+?)`", step.otherwise)[1].split()
+
+
+def find_step(steps: list[Step], step_id: StepId) -> Step:
+    return next(step for step in steps if (step.block, step.number) == step_id)
+
+
 class Reader:
     """A subclass runs the commands, and makes the comparisons that a step states in prose."""
 
@@ -86,7 +95,7 @@ class Reader:
         for command in re.findall(r"\b[Rr]un `([^`]+)`", step.otherwise):
             self.run(step, command)
         if undo := re.search(r"\b[Rr]un step (\d+) with `(.+?)` instead of `(.+?)`", step.otherwise):
-            earlier = next(other for other in steps if (other.block, other.number) == (step.block, int(undo[1])))
+            earlier = find_step(steps, (step.block, int(undo[1])))
             self.run(earlier, earlier.code.replace(undo[3], undo[2]))
 
     def follow(self, steps: list[Step], stop: StepId | None = None) -> None:

@@ -1,55 +1,11 @@
 """Follows each nginx drill's checklist on real nginx and Spring Boot under traffic, and then runs that drill's test."""
-import re
 from collections.abc import Callable
 
 from answers import PASTE_CHECKS, Lab, PasteCheck, PasteFunction, Step
-from checklists import Reader
+from debian_nginx_reader import NginxReader
 from drill_replay import Record, Replay, get_folder, group_by_line, run_lab
 from drill_web import WebSystem
-from drill_web_hosts import NginxHost
-from workspace import Workspace, expect_equal, expect_match
-
-MAIN = "etc/nginx/nginx.conf"
-SITE = "etc/nginx/sites-enabled/default"
-# The start of a step's title names a file, and the lines in it that the step edits.
-PLACES = {
-    "In the location": (SITE, r"location / \{\n([^}]*\n)"),
-    "In the upstream": (SITE, r"upstream app \{\n([^}]*\n)"),
-    "In the events": (MAIN, r"events \{\n([^}]*\n)"),
-    "At the top": (MAIN, r"\A([^{]*\n)"),
-}
-
-
-def identify_directive(line: str) -> list[str]:
-    words = line.replace(";", " ").split()
-    return words[:2] if words[:1] in (["server"], ["proxy_set_header"]) else words[:1]
-
-
-class NginxReader(Reader):
-    def __init__(self, host: NginxHost) -> None:
-        super().__init__(host.workspace)
-        self.host = host
-
-    def _edit(self, step: Step) -> None:
-        path, pattern = PLACES[" ".join(step.place.split()[:3])]
-        text = (self.host.root / path).read_text()
-        block = expect_match(pattern, text)
-
-        new = step.code.splitlines()
-        kept = [line for line in block[1].splitlines() if identify_directive(line) not in map(identify_directive, new)]
-        self.host.write_files({path: text[:block.start(1)] + "\n".join([*kept, *new, text[block.end(1):]])})
-
-    def run(self, step: Step, command: str) -> list[str]:
-        if step.syntax == "nginx":
-            self._edit(step)
-            return []
-        return [self.host.paste(command)]
-
-    def judge(self, step: Step, output: str) -> bool:
-        if "is-active" in step.code:
-            return "inactive" not in output
-        minimum = re.search(r"`([^`]+)`, followed by (\d+) or more", step.expect)
-        return not minimum or int(expect_match(rf"{re.escape(minimum[1])}(\d+)", output)[1]) >= int(minimum[2])
+from workspace import Workspace, expect_equal
 
 
 class DrillSite:
@@ -69,9 +25,10 @@ class DrillSite:
         Replay(self.system, self._solution).play(line, actions, [])
 
 
-def followed_on_nginx(drill: str, *blocks: str) -> Callable[[PasteFunction], PasteFunction]:
+def followed_on_nginx(drill: str, *blocks: str, quick: bool = False) -> Callable[[PasteFunction], PasteFunction]:
     def register(function: PasteFunction) -> PasteFunction:
-        PASTE_CHECKS.append(PasteCheck(function, [drill], ("nginx-check", *blocks), quick=False, follows_checklist=True))
+        # These checks take the longest, so they start first.
+        PASTE_CHECKS.insert(0, PasteCheck(function, [drill], ("nginx-check", *blocks), quick, follows_checklist=True))
         return function
 
     return register
