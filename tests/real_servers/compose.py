@@ -12,6 +12,10 @@ from checklists import Reader, RedisBuild, find_value
 from workspace import Failure, Process, Workspace, expect_equal, expect_match
 
 PASSWORD = "secret"
+# `docker compose config` prints volumes in this form.
+NAMED_VOLUME = "  - type: volume\n    source: data\n    target: /data\n    volume: {}\n"
+ANONYMOUS_VOLUME = "  - type: volume\n    target: /data\n    volume: {}\n"
+BIND_MOUNT = "  - type: bind\n    source: /srv/redis\n    target: /data\n    bind: {}\n"
 # Like the image's modules, this one refuses to load twice.
 MODULE = """
 int RedisModule_OnLoad(int (**context)(const char *name, void *function))
@@ -34,7 +38,7 @@ def compile_module(workspace: Workspace) -> Path:
 
 
 class Compose:
-    """`command` is the text of compose.yaml. A container keeps the command with which it was created."""
+    """`command` is the text of compose.yaml, or "" if it has none. A container keeps the command with which it was created."""
 
     def __init__(self, workspace: Workspace, build: RedisBuild, flags: str = "") -> None:
         self.workspace = workspace
@@ -44,8 +48,9 @@ class Compose:
         self.volume.mkdir()
         self.wrapper: tuple[str, ...] = ()  # It enters the namespace in which the volume exists.
         self.command = f"redis-server --requirepass {PASSWORD} --repl-diskless-sync-delay 0 {flags}"
-        self.password = PASSWORD
-        self._created_command = ""
+        self.mounts = [NAMED_VOLUME]  # These are the volumes that compose.yaml lists.
+        self.password = PASSWORD  # The reader has exported it, unless it is empty.
+        self._created_command: str | None = None
         self._runs: list[Process] = []
 
     def _make_root(self) -> Path:
@@ -66,7 +71,7 @@ class Compose:
 
     def start(self) -> None:
         if not self._is_running():
-            process = self.workspace.start(*self._contain(self._root, shlex.split(self._created_command)))
+            process = self.workspace.start(*self._contain(self._root, shlex.split(self._created_command or "redis-server")))
             self._runs.append(process)
             self.workspace.wait_for_output(process, "Ready to accept")
             self._pid = int(self.workspace.run("pgrep", "-P", process.popen.pid))
@@ -93,7 +98,8 @@ class Compose:
         return ["nsenter", f"--target={self._pid}", "--net", "--pid", "--mount", "--root", "--wd", "/usr/bin/env", "PATH=/opt/bin:/usr/bin", *command]
 
     def client(self, command: str) -> list[object]:
-        return self.enter(f"REDISCLI_AUTH={PASSWORD}", "redis-cli", "-e", *shlex.split(command))
+        environment = [f"REDISCLI_AUTH={PASSWORD}"] if "--requirepass" in self.command else []
+        return self.enter(*environment, "redis-cli", "-e", *shlex.split(command))
 
     def call(self, command: str) -> str:
         return self.workspace.run(*self.client(command)).strip()
@@ -120,7 +126,10 @@ class Compose:
         expect_equal(words[:2], ["docker", "compose"], "the program")
         match words[2:]:
             case ["exec", "redis", *command]:
-                return self.workspace.run(*self.enter(*command), answer=self.password + "\n", status=None)
+                return self.workspace.run(*self.enter(*command), status=None)
+            case ["exec", "-e", "REDISCLI_AUTH", "redis", *command]:
+                environment = [f"REDISCLI_AUTH={self.password}"] if self.password else []
+                return self.workspace.run(*self.enter(*environment, *command), status=None)
             case ["run", "--rm", "--no-deps", "redis", *command]:
                 return self.workspace.run(*self._contain(self._make_root(), command), status=None)
             case ["--dry-run", "up", "-d", "--no-deps", "redis"]:
@@ -142,9 +151,10 @@ class Compose:
             case ["logs", "--tail", lines, "redis"]:
                 return "\n".join("".join(run.output() for run in self._runs).splitlines()[-int(lines):])
             case ["ps", "-a", "-q", "redis"]:
-                return "0123456789ab" if self._created_command else ""
+                return "0123456789ab" if self._created_command is not None else ""
             case ["config", "redis"]:
-                return "command:\n" + "".join(f"  - {word}\n" for word in shlex.split(self.command)) + "volumes:\n  - target: /data\n"
+                lists = {"command": [f"  - {word}\n" for word in shlex.split(self.command)], "volumes": self.mounts}
+                return "".join(f"{name}:\n{''.join(items)}" for name, items in lists.items() if items)
         raise Failure(f"the stand-in has no command `{line}`")
 
 
@@ -166,15 +176,23 @@ class ComposeReader(Reader):
     def __init__(self, compose: Compose) -> None:
         super().__init__(compose.workspace)
         self.compose = compose
+        self._covers = ""
 
     def run(self, step: Step, command: str) -> list[str]:
+        self._covers = step.covers or self._covers
         if added := re.match(r"Add `(.+?)` to the end of `command:`", step.place):
+            if not self.compose.command:
+                self.compose.command = expect_match(r"edit with `command: (.+?)`", self._covers)[1]
             self.compose.command += f" {added[1]}"
         if removed := re.match(r"Remove `(.+?)` from `command:`", step.place):
             self.compose.command = self.compose.command.replace(removed[1], "")
         return [self.compose.run(command)]
 
     def judge(self, step: Step, output: str) -> bool:
+        if "line directly above it" in step.expect and not re.search(r"source: .+\n *target: /data\n", output):
+            return False
+        if "starts with redis-server or a flag" in step.expect:
+            return not re.search(r"command:\n *- (?!redis-server\n|--)", output)
         if earlier := self.SAME_KEYS.get((step.block, step.number)):
             return count_keys(output) >= count_keys(self.outputs[earlier])
         if "`Avail` is at least five times" in step.expect:

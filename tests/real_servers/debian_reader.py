@@ -89,7 +89,6 @@ class DebianReader(Reader):
             "0 or more than used-mem": lambda: not 0 < int(settings["maxmemory"]) <= self._used_bytes,
             "same `redis_version`": lambda: find_value("redis_version", output) == find_value("redis_version", self._first_output),
             "same values everywhere": lambda: settings == read_settings(self._first_output),
-            "may be empty only if": lambda: settings["save"] or settings["appendonly"] == "yes",
             "private IP or 0.0.0.0": lambda: set(settings["bind"].split()) - {"127.0.0.1", "-::1"},
             "may be empty only when": lambda: settings["requirepass"] or settings["protected-mode"] == "no",
             "Only `default`": lambda: output.split() == ["default"],

@@ -52,9 +52,18 @@ def read_runbook(program: Path, drill: str) -> list[Step]:
 
 class Server(RedisHost):
     password = ""
+    new_password = ""
 
     def paste(self, code: str) -> str:
+        """Each call has its own shell, so this object keeps the reader's two variables."""
+        if code.startswith("export REDISCLI_AUTH="):
+            self.password = self._run_shell(f'{code}\nprintf %s "$REDISCLI_AUTH"')
+            return ""
+        return self._run_shell(code)
+
+    def _run_shell(self, code: str) -> str:
         environment = [f"REDISCLI_AUTH={self.password}"] if self.password else []
+        environment.append(f"NEW_PASSWORD={self.new_password}")
         return self.workspace.run(*self.login, *environment, "bash", "-c", f"cd\n{code}", status=None).replace("\r", "")
 
     def call(self, command: str) -> str:

@@ -98,7 +98,7 @@ class Review(unittest.TestCase):
         for language, form in (("en", "--all"), ("en", "--json"), ("ko", "--markdown")):
             text = self.outage("review", "--lang", language, "--cpu", "20ms", "--load", "20/s", "--all", form)
             # The steps of the tested block have their own checks on a real Redis.
-            prose, blocks = re.subn(r"(?s)redis-cli --askpass CONFIG SET appendonly yes.*?logs --tail.*?INFO persistence keyspace", "", text)
+            prose, blocks = re.subn(r"(?s)REDISCLI_AUTH redis redis-cli CONFIG SET appendonly yes.*?logs --tail.*?INFO persistence keyspace", "", text)
             self.assertTrue(blocks, text)
             *offers, _ = re.sub(r"[\s`]", "", prose).split("--appendonlyyes")
             self.assertTrue(offers, text)

@@ -4,8 +4,8 @@ import signal
 from pathlib import Path
 
 from answers import Lab, Step, read_blocks
-from checklists import RedisBuild, StepId, followed
-from compose import Compose, ComposeReader
+from checklists import RedisBuild, StepId, find_step, find_suggested_blocks, followed
+from compose import ANONYMOUS_VOLUME, BIND_MOUNT, Compose, ComposeReader
 from hosts import Disk
 from workspace import Workspace, expect, expect_equal, expect_match
 
@@ -158,6 +158,49 @@ def other_containers_stop_before_any_change(workspace: Workspace, lab: Lab, buil
     compose.command += " --dbfilename other.rdb"
     expect_stop(compose, steps, ("compose-check", 4))
     expect_stop(start(workspace, build, "--appendonly yes"), steps, ("compose-aof", 2))
+
+
+@followed("compose", "compose-check", "compose-backup", "compose-aof")
+def the_aof_needs_no_password_and_no_command(workspace: Workspace, lab: Lab, build: RedisBuild) -> None:
+    compose = Compose(workspace, build)
+    compose.command, compose.mounts = "", [BIND_MOUNT]
+    # The shell still has another server's password.
+    ComposeReader(start_with_keys(compose)).follow(aof_steps(lab), ("compose-check", 1))
+
+    compose.password = ""
+    ComposeReader(compose).follow(aof_steps(lab))
+    expect_durable(compose, KEYS)
+
+
+@followed("compose", "compose-check")
+def a_shell_or_a_quiet_log_stops_before_the_downtime(workspace: Workspace, lab: Lab, build: RedisBuild) -> None:
+    # bash replaces itself with its only command, so Redis is still process 1.
+    compose = Compose(workspace, build)
+    compose.command = f"bash -c '{compose.command}'"
+    expect_stop(start_with_keys(compose), aof_steps(lab), ("compose-check", 5))
+
+    compose = start(workspace, build, "--appendonly yes")
+    compose.call("CONFIG SET loglevel warning")
+    expect_stop(compose, aof_steps(lab), ("compose-check", 2))
+    expect("Calling fsync()" not in compose.run("docker compose logs --tail 100 redis"), "the stop's reason is false")
+
+
+@followed("compose", "compose-check", "compose-restore")
+def the_data_moves_out_of_an_anonymous_volume(workspace: Workspace, lab: Lab, build: RedisBuild) -> None:
+    source, target, stop = start(workspace, build), Compose(workspace, build), ("compose-check", 5)
+    back_up, restore = (read_blocks(lab.program, block) for block in find_suggested_blocks(find_step(aof_steps(lab), stop)))
+
+    # Redis 7's image mounts an anonymous volume even if compose.yaml lists none.
+    for mounts in ([], [ANONYMOUS_VOLUME], [BIND_MOUNT.replace("/data", "/backups"), ANONYMOUS_VOLUME]):
+        source.mounts = target.mounts = mounts
+        ComposeReader(source).follow(aof_steps(lab), stop)
+        ComposeReader(target).follow(restore, ("compose-restore", 2))
+
+    ComposeReader(source).follow(back_up)
+    shutil.copy(next(source.folder.glob("redis-*.rdb")), target.folder / "backup.rdb")
+    target.mounts = [BIND_MOUNT]
+    ComposeReader(target).follow(restore)
+    expect_unharmed(target)
 
 
 # A container of CI has no loop devices.

@@ -1,7 +1,9 @@
 """Follows the checklists for replicas, Sentinel and Cluster on Debian's package."""
 import re
+from dataclasses import replace
 
-from checklists import StepId
+from answers import read_blocks
+from checklists import StepId, find_step, find_suggested_blocks
 from debian_site import ORDERS, PASSWORD, READ_ONLY_CONFIG, Server, Site, for_each_setup, on_site, with_config
 from pasted_checks.debian_persistence import expect_durable
 from workspace import expect, expect_equal, expect_match
@@ -21,7 +23,7 @@ def start_servers(site: Site, numbers: tuple[int, ...], *config: str, password: 
 
 
 def start_replicated(site: Site, *numbers: int, password: str = PASSWORD) -> list[Server]:
-    master, *replicas = servers = start_servers(site, numbers, f'masterauth "{password}"', password=password)
+    master, *replicas = servers = start_servers(site, numbers, "appendonly yes", f'masterauth "{password}"', password=password)
     for replica in replicas:
         replica.configure(f"replicaof {master.address} 6379")
         replica.wait_for("INFO replication", "link_status:up")
@@ -64,7 +66,7 @@ def promotion_needs_no_password(site: Site) -> None:
 
 @for_each_setup(
     "replica", quick=("an_aof_on_the_master_only", "a_master_on_loopback"),
-    an_aof_on_the_master_only=("redis-cli CONFIG SET appendonly yes", "", ("redis-compare", 2)),
+    an_aof_on_the_master_only=("", with_config("appendonly no"), ("redis-compare", 4)),
     a_smaller_maxmemory=("", with_config("maxmemory 50mb"), ("redis-compare", 2)),
     acl_users=("redis-cli ACL SETUSER app", "", ("redis-compare", 3)),
     a_master_on_loopback=(LOOPBACK_ONLY, "", ("redis-replica", 1)),
@@ -74,9 +76,8 @@ def promotion_needs_no_password(site: Site) -> None:
     a_read_only_config=("", READ_ONLY_CONFIG, ("redis-replica", 5)),
     a_refused_sync=("redis-cli ACL SETUSER default -psync -sync", "", ("redis-replica", 7)))
 def replica_stops_at(site: Site, master_setup: str, replica_setup: str, stop: StepId) -> None:
-    master, replica = start_servers(site, (11, 12))
+    master, replica = start_servers(site, (11, 12), "appendonly yes")
     master.paste(master_setup)
-    master.wait_for("INFO persistence", "aof_rewrite_in_progress:0")
     replica.paste(replica_setup)
 
     site.follow("redis-replica", stop)
@@ -87,8 +88,47 @@ def replica_stops_at(site: Site, master_setup: str, replica_setup: str, stop: St
 @on_site("replica")
 def replica_stops_without_persistence(site: Site) -> None:
     master, _ = start_servers(site, (11, 12), 'save ""')
-    site.follow("redis-replica", ("redis-compare", 2))
+    site.follow("redis-replica", ("redis-compare", 4))
     expect_equal((master.keys(), master.call("SET probe 1")), (ORDERS, "OK"), "the master at the stop")
+
+
+@on_site("replica", "redis-compare", "redis-bind", quick=True)
+def stock_servers_get_a_replica_that_survives_a_crash_of_the_master(site: Site) -> None:
+    master, replica = servers = start_servers(site, (11, 12), "bind 127.0.0.1 -::1", "protected-mode yes", password="")
+    steps = read_blocks(site.lab.program, "redis-replica")
+
+    def stop_and_repair(stop: StepId, hosts: list[Server]) -> None:
+        site.reader.follow(steps, stop)
+        repair = read_blocks(site.lab.program, *find_suggested_blocks(find_step(steps, stop)))
+        for host in hosts:
+            host.new_password = PASSWORD
+            site.reader.roles["Redis host"] = [host]
+            site.reader.follow([replace(step, code=step.code.replace("10.0.0.11", host.address)) for step in repair])
+
+    stop_and_repair(("redis-compare", 4), [master])
+    replica.paste(expect_match("On an empty Redis, `(.+?)`", find_step(steps, ("redis-compare", 4)).otherwise)[1])
+    stop_and_repair(("redis-replica", 1), servers)
+    site.reader.follow(steps)
+
+    master.write_orders(6000)
+    expect_durable(master)
+    master.call("SET last 1")
+    replica.wait_for("EXISTS last", "1")
+    expect_equal(replica.keys(), master.keys(), "the replica's keys after the master's crash")
+    expect_match("^appendonly yes$", replica.paste("cat /etc/redis/redis.conf"))
+
+
+@on_site("sentinel")
+def snapshots_alone_stop_sentinel_because_a_crash_rolls_back_the_replica(site: Site) -> None:
+    master, replica = start_servers(site, (11, 12), password="")
+    replica.configure(f"replicaof {master.address} 6379")
+    site.follow("sentinel-monitor", ("redis-compare", 4))
+
+    master.call("SAVE")
+    master.write_orders(6000)
+    replica.wait_for("DBSIZE", "6000")
+    master.kill_and_restart()
+    replica.wait_for("DBSIZE", str(ORDERS))
 
 
 @for_each_setup("replica", replica=("redis-replica", "redis-replica"), promotion=("redis-promote", "redis-promote"),
@@ -248,6 +288,22 @@ def cluster_survives_three_failures(site: Site) -> None:
     observer.wait_for("CLUSTER INFO", "cluster_slots_fail:5461")
     # The key c belongs to the second shard.
     observer.wait_for("-c SET c 1", "OK")
+
+
+@on_site("cluster")
+def cluster_master_needs_the_aof_before_it_gets_a_replica(site: Site) -> None:
+    master, node = site.add_server(5, "cluster-enabled yes", f'masterauth "{PASSWORD}"'), site.add_server(7)
+    master.call("CLUSTER ADDSLOTSRANGE 0 16383")
+    master.wait_for("SET order paid", "OK")
+    site.reader.roles = {**dict.fromkeys(("Each Redis", "Each new node", "New node"), [node]),
+                         **dict.fromkeys(("Redis host", "Each node"), [master]), "Both nodes": [master, node]}
+    steps = [step for step in site.runbook("cluster") if step.block in ("redis-cluster-node", "redis-cluster-replica")]
+
+    site.reader.follow(steps, ("redis-cluster-replica", 3))
+    site.reader.follow([step for step in read_blocks(site.lab.program, "redis-aof") if step.block == "redis-aof" and step.number >= 2])
+    site.reader.follow(steps)
+    master.kill_and_restart()
+    expect_equal((master.keys(), node.keys()), (1, 1), "the keys after the master's crash")
 
 
 @for_each_setup("cluster", loopback=("bind 127.0.0.1",), protected_mode=("protected-mode yes",))

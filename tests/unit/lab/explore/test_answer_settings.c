@@ -93,7 +93,7 @@ static void each_step_scrolls_into_view_and_is_copied_alone(void **state)
     assert_string_equal(host.copied, "docker compose exec redis df -h /data\n");
 
     /* A digit counts within the checklist that is open. */
-    type(lab, "jj5y");
+    type(lab, "jjj5y");
     assert_string_equal(host.copied, "docker compose exec redis redis-check-rdb /tmp/backup.rdb\n");
     assert_shows(lab, "Expect: RDB looks OK");
     assert_shows(lab, "Otherwise: Stop.");
