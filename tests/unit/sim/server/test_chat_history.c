@@ -95,6 +95,7 @@ static void a_full_page_is_followed_by_another_request(void **unused)
     static const int64_t rows[][2] = {{99, 1}, {100, 2}, {250, 3}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct world *world = chat_open(INSERT, SELECT, "catch_up=reconnect");
+        run_and_wait(world, "set talker timeout=1min"); /* No recovery is late. */
         send_messages(world, 5); /* The phone keeps these IDs across its restart. */
         send_while_phone_offline(world, rows[i][0]);
         same(world, "talker.missed", rows[i][0]);
