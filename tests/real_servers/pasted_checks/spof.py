@@ -2,6 +2,7 @@
 import os
 import pwd
 import re
+import socket
 from concurrent.futures import ThreadPoolExecutor
 
 from answers import Answer, Lab, Step, pasted, read_blocks
@@ -10,8 +11,10 @@ from pasted_checks.replication import add_replica, add_sentinels, count_lost, ex
 from pasted_java import SpringApp, code_of
 from redis_server import Redis
 from staging import Machine, Staging, Users, compile_shop, debian_haproxy, debian_redis, shop_jars
-from web_servers import Backend, HaProxy, request
+from web_servers import Backend, HaProxy, request, wait_for_close
 from workspace import LOOPBACK, Workspace, expect, expect_equal, expect_match
+
+BACKEND_BLOCKS = ("haproxy-second-server", "haproxy-sticky", "haproxy-cookie", "haproxy-hash")
 
 
 def all_code(answer: Answer) -> str:
@@ -24,6 +27,13 @@ def start_haproxy(workspace: Workspace, answer: Answer, server: str, timeout: st
     port = workspace.port()
     code = code.replace("frontend users", "frontend pasted").replace("bind :80", f"bind {LOOPBACK}:{port}").replace(" 60s", f" {timeout}")
     return HaProxy(workspace, workspace.fill(code, {"10.0.0.1:8080": server, "10.0.0.2:8080": server})), port
+
+
+def open_websocket(workspace: Workspace, port: int) -> socket.socket:
+    # HAProxy tunnels every upgraded protocol in the same way, and this one needs no WebSocket keys.
+    upgrade = ("Connection: upgrade", "Upgrade: echo")
+    # On a busy machine, short timeouts can also fail the handshake.
+    return workspace.wait(lambda: user if request(user := workspace.connect(port), "/", *upgrade).status == 101 else None, "an upgrade")
 
 
 @pasted("spof", "spring-readiness", "haproxy-health-checks", "haproxy-second-server")
@@ -60,13 +70,30 @@ def haproxy_is_unchanged_if_the_app_reports_no_readiness(workspace: Workspace, l
 @pasted("spof", "haproxy-health-checks")
 def haproxy_keeps_an_idle_websocket(workspace: Workspace, lab: Lab) -> None:
     _, port = start_haproxy(workspace, lab.answer("spof"), Backend(workspace).address, timeout="2s")
-    # HAProxy tunnels every upgraded protocol in the same way, and this one needs no WebSocket keys.
-    upgrade = ("Connection: upgrade", "Upgrade: echo")
-    # On a busy machine, the shortened timeouts can also fail the handshake.
-    websocket = workspace.wait(lambda: user if request(user := workspace.connect(port), "/", *upgrade).status == 101 else None, "an upgrade")
+    websocket = open_websocket(workspace, port)
     workspace.sleep(5)
     websocket.sendall(b"hello\n")
     expect_equal(websocket.recv(100), b"hello\n", "the echo after the HTTP timeouts")
+
+
+@pasted("spof", "haproxy-health-checks", *BACKEND_BLOCKS)
+def haproxy_closes_the_websockets_of_a_silent_host(workspace: Workspace, lab: Lab) -> None:
+    """The host drops the SYNs of the health checks, and sends nothing on its open connections, so only HAProxy can close them."""
+    host, sections = Backend(workspace), []
+    for block in BACKEND_BLOCKS:
+        lines = expect_match(r"(?s)^backend \w+(.*)", "".join(code_of(read_blocks(lab.program, block), "haproxy")))[1]
+        sections.append(workspace.fill(f"backend chat{lines}", {"10.0.0.1:8080": host.address, "10.0.0.2:8080": host.address}))
+    websockets = [open_websocket(workspace, HaProxy(workspace, section).port) for section in sections]
+    control = HaProxy(workspace, workspace.fill(sections[0], {"default-server on-marked-down shutdown-sessions": ""}))
+    stranded = open_websocket(workspace, control.port)
+
+    host.go_silent()
+    for websocket in websockets:
+        wait_for_close(workspace, websocket)
+
+    control.wait_for("BACKEND", "status", "DOWN")
+    stranded.sendall(b"hello\n")
+    expect_equal(stranded.recv(100), b"hello\n", "the echo of a WebSocket without on-marked-down")
 
 
 @pasted("spof", "keepalived")
