@@ -3,6 +3,8 @@
 ---
 # A LettuceConnectionFactory bean of your own ignores this.
 # Blocking reads, such as BLPOP, need a longer timeout.
+# In a chat, this timeout turns a delay into silent loss,
+# unless the clients fetch gaps.
 spring.data.redis.timeout: 1s
 # By default, Lettuce does not refresh its slot map periodically.
 spring.data.redis.lettuce.cluster.refresh.period: 5s

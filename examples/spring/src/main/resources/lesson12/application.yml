@@ -8,6 +8,8 @@
 spring.data.redis.sentinel.master: mymaster
 spring.data.redis.sentinel.nodes: s1:26379,s2:26379,s3:26379
 # Blocking reads, such as BLPOP, need a longer timeout.
+# In a chat, this timeout turns a delay into silent loss,
+# unless the clients fetch gaps.
 spring.data.redis.timeout: 1s
 # Without read-from, Lettuce stays connected to a master that
 # lost power. Before Boot 3.5, call readFrom(ReadFrom.UPSTREAM)
