@@ -72,6 +72,19 @@
       <artifactId>micrometer-registry-prometheus</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The chat's pasted client runs in Node.js with these, so that these tests need no npm. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>stomp__stompjs</artifactId>
+      <version>7.2.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>ws</artifactId>
+      <version>8.18.0</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.redisson</groupId>
       <artifactId>redisson</artifactId>

@@ -1,4 +1,4 @@
-"""A STOMP chat, Prometheus and Alertmanager, which get their settings from the block prometheus-backlog."""
+"""A STOMP chat, Prometheus and Alertmanager, which get their settings from the blocks prometheus-backlog and prometheus-latency."""
 import json
 import signal
 from pathlib import Path
@@ -19,6 +19,10 @@ def code_at(steps: list[Step], place: str) -> str:
     """Returns the code of the only step whose place contains this text."""
     [code] = [step.code for step in steps if place in step.place]
     return code
+
+
+def alert_rules(steps: list[Step]) -> str:
+    return "".join(step.code for step in steps if "chat-alerts.yml" in step.place)
 
 
 def compile_monitored_chat(workspace: Workspace, *sources: str) -> Path:
@@ -43,10 +47,10 @@ class Monitoring:
         workspace.wait_for_output(prometheus, "Server is ready")
         workspace.wait_for_output(alertmanager, "Listening")
 
-        workspace.write("chat-alerts.yml", code_at(steps, "chat-alerts.yml"))
+        workspace.write("chat-alerts.yml", alert_rules(steps))
         job = app.workspace.fill(code_at(steps, "scrape_configs:"), {"10.0.0.1:8080": f"{LOOPBACK}:{app.port}"})
         self._write_configs(code_at(steps, "rule_files:"), job, code_at(steps, "routes:"))
-        expect_match("2 rules found", workspace.shell(code_at(steps, "folder of prometheus.yml")))
+        expect_match(f"{alert_rules(steps).count('- alert:')} rules found", workspace.shell(code_at(steps, "folder of prometheus.yml")))
         expect_match("SUCCESS", workspace.shell(code_at(steps, "folder of alertmanager.yml")))
 
         for program in (prometheus, alertmanager):

@@ -17,6 +17,8 @@ WEBFLUX_JARS = r"(netty|reactor-netty)-[\w-]+|reactor-core|reactive-streams|spri
 JDBC_JARS = r"spring-(jdbc|tx)|HikariCP|mysql-connector-j|spring-boot-(jdbc|sql|transaction|persistence)"
 R2DBC_JARS = r"spring-(r2dbc|tx)|r2dbc-\w+|reactor-pool|spring-boot-(r2dbc|sql|transaction|persistence)"
 STOMP_JARS = r"spring-messaging|jackson-[\w-]+|spring-boot-jackson"
+REDIS_JARS = (r"spring-(tx|oxm|data-(redis|keyvalue|commons))|lettuce-core|redis-authx-core|netty-[\w-]+|reactor-core|reactive-streams"
+              r"|spring-boot-(data-redis|data-commons|netty)")
 JPA_JARS = (r"spring-(orm|data-jpa|data-commons|aspects)|hibernate-[\w-]+|jakarta.(persistence|transaction|inject|xml.bind|activation)-api"
             r"|jboss-logging|classmate|byte-buddy|antlr4-runtime|jandex|jaxb-\w+|txw2|istack-commons-runtime|aspectjweaver"
             r"|spring-boot-(jpa|hibernate|data-jpa|data-commons)")

@@ -1,6 +1,7 @@
 """Users of a STOMP chat, who replay the handshake of Chromium and subscribe to one room each."""
 import collections
 import contextlib
+import itertools
 import random
 import selectors
 import socket
@@ -16,6 +17,8 @@ TEXT_BYTES = 100
 LARGE_TEXT_BYTES = 6000
 # Compression's buffers are full after a user has sent 32 KiB and received 64 KiB.
 LARGE_MESSAGES_TO_FILL = 6
+# Each group of users has its own rooms.
+FIRST_ROOMS = itertools.count(1_000_000, 1_000_000)
 
 
 @dataclass
@@ -51,7 +54,7 @@ class StompUsers:
         self._random = random.Random(1)
         self._words = ["".join(self._random.choices(string.ascii_lowercase, k=self._random.randint(2, 8))) for _ in range(3000)]
         self._selector = workspace.enter_context(selectors.DefaultSelector())
-        self._prefix = f"{id(self)}-"
+        self._first_room = next(FIRST_ROOMS)
 
     def connect(self, count: int, timeout_s: float = TIMEOUT_S) -> None:
         """Adds users. It raises TimeoutError or ConnectionError at the first one who gets no response."""
@@ -74,7 +77,7 @@ class StompUsers:
                 self.rooms.append(Room())
                 self._selector.register(user, selectors.EVENT_READ, self.rooms[-1])
             self.rooms[-1].members.append(user)
-            user.sendall(self.browsers.encode_frame(f"SUBSCRIBE\nid:sub-0\ndestination:/topic/{self._prefix}{len(self.rooms) - 1}\n\n\0".encode()))
+            user.sendall(self.browsers.encode_frame(f"SUBSCRIBE\nid:sub-0\ndestination:/topic/rooms/{self._first_room + len(self.rooms) - 1}\n\n\0".encode()))
             user.settimeout(None)
             self.count += 1
 
@@ -82,7 +85,7 @@ class StompUsers:
         """`handler` is "save" or "send". Latency counts from `due`, so that a late sender hides no delay."""
         number, seat = divmod(index, self.room_size)
         text = " ".join(self._random.choices(self._words, k=size // 4))[:size]
-        frame = f'SEND\ndestination:/app/{handler}/{self._prefix}{number}\ncontent-type:application/json\n\n{{"text":"{text}"}}\0'
+        frame = f'SEND\ndestination:/app/{handler}/{self._first_room + number}\ncontent-type:application/json\n\n{{"text":"{text}"}}\0'
         self.rooms[number].send_times.append(due or time.monotonic())
         self.rooms[number].members[seat].sendall(self.browsers.encode_frame(frame.encode()))
         self._under_way += 1

@@ -53,8 +53,8 @@ class Backend(http.server.ThreadingHTTPServer):
 
     request_queue_size = 64
 
-    def __init__(self, workspace: Workspace, name: str = "app") -> None:
-        self.port = workspace.port()
+    def __init__(self, workspace: Workspace, name: str = "app", port: int = 0) -> None:
+        self.port = port or workspace.port()
         super().__init__((LOOPBACK, self.port), Handler)
         self.workspace = workspace
         self.name = name
@@ -114,12 +114,12 @@ def start_nginx(workspace: Workspace, server: str, http: str = "") -> int:
 class HaProxy:
     """`backend` is the whole section of the backend `chat`."""
 
-    def __init__(self, workspace: Workspace, backend: str) -> None:
+    def __init__(self, workspace: Workspace, backend: str, max_connections: int = 200) -> None:
         self.workspace = workspace
         self.port, self._admin_port = workspace.port(), workspace.port()
         config = f"""global
             nbthread 1
-            maxconn 200
+            maxconn {max_connections}
             stats socket {LOOPBACK}:{self._admin_port} level admin
         defaults
             mode http

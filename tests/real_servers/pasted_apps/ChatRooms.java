@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** The handlers of a chat, and pages that show which threads do its work. A sleep stands for the database write. */
 @RestController
 public class ChatRooms {
-    /** Sends a text to a room. RedisBridge replaces it. */
+    /** Sends a text to a room. A check can replace it with the pasted RoomBus. */
     volatile BiConsumer<String, String> publisher;
 
     private final ApplicationContext context;
@@ -37,7 +37,7 @@ public class ChatRooms {
     ChatRooms(ApplicationContext context, SimpMessagingTemplate template, @Value("${write-millis}") long writeMillis) {
         this.context = context;
         this.writeMillis = writeMillis;
-        publisher = (room, text) -> template.convertAndSend("/topic/" + room, new Line(text));
+        publisher = (room, text) -> template.convertAndSend("/topic/rooms/" + room, new Line(text));
     }
 
     @MessageMapping("/save/{room}")
@@ -85,7 +85,7 @@ public class ChatRooms {
 
     @GetMapping("/members")
     int members(String room) {
-        var message = MessageBuilder.withPayload("").setHeader("simpDestination", "/topic/" + room)
+        var message = MessageBuilder.withPayload("").setHeader("simpDestination", "/topic/rooms/" + room)
             .setHeader("simpMessageType", SimpMessageType.MESSAGE).build();
         var broker = context.getBean(SimpleBrokerMessageHandler.class);
         return broker.getSubscriptionRegistry().findSubscriptions(message).size();

@@ -9,16 +9,15 @@ from answers import Lab, pasted
 from databases import MySql, Session
 from pasted_java import SpringApp, compile_java
 from redis_server import Redis
-from spring_programs import JDBC_JARS, JPA_JARS, STOMP_JARS, TOMCAT_JARS
+from spring_programs import JDBC_JARS, JPA_JARS, REDIS_JARS, TOMCAT_JARS
 from workspace import LOOPBACK, Workspace, expect_equal, expect_match
 
 SHOP = Path(__file__).parent / "shop"
-REDIS_JARS = r"spring-data-(redis|keyvalue)|spring-boot-data-redis|lettuce-core|redis-authx-core|netty-[\w-]+|reactor-core|reactive-streams"
-JARS = "|".join([TOMCAT_JARS, STOMP_JARS, JDBC_JARS, JPA_JARS, REDIS_JARS])
+JARS = "|".join([TOMCAT_JARS, JDBC_JARS, JPA_JARS, REDIS_JARS])
 # These steps are whole files.
 FILES = ("cache-dies shared single-flight 1", "coupon-locks jvm coupon-synchronized 1", "coupon-locks retry coupon-retry 1",
-         "missed-messages push chat-redis 3", "missed-messages reconnect chat-catch-up 2", "rate-limit fixed limit-fixed-window 1",
-         "rate-limit log limit-sliding-log 1", "unique-ids aof id-redis-counter 2", "unique-ids uuid7 id-uuid7 1", "unique-ids snowflake id-snowflake 2")
+         "rate-limit fixed limit-fixed-window 1", "rate-limit log limit-sliding-log 1",
+         "unique-ids aof id-redis-counter 2", "unique-ids uuid7 id-uuid7 1", "unique-ids snowflake id-snowflake 2")
 
 
 def step_code(lab: Lab, name: str) -> str:
@@ -35,7 +34,7 @@ def start_shop(workspace: Workspace, lab: Lab, mysql: MySql, sql: Session, redis
     sources = [feeds.removesuffix("}\n") + read + push + "}", *(step_code(lab, name) for name in FILES)]
     classes = compile_java(workspace, sources + [paste_into(path, lab) for path in SHOP.glob("*.java")], JARS)
     sql.run("CREATE TABLE coupon (id BIGINT PRIMARY KEY, stock INT); INSERT INTO coupon VALUES (1, 0); CREATE TABLE issued (id SERIAL, user_id BIGINT)")
-    sql.run(step_code(lab, "coupon-locks version coupon-version 1") + step_code(lab, "missed-messages reconnect chat-catch-up 1"))
+    sql.run(step_code(lab, "coupon-locks version coupon-version 1"))
     workspace.environment[expect_match(r"^(\w+)=N$", step_code(lab, "unique-ids snowflake id-snowflake 1"))[1]] = "7"
     timeout = step_code(lab, "rate-limit fixed limit-fixed-window 2")
     expect_equal(step_code(lab, "rate-limit log limit-sliding-log 2"), timeout, "the sliding log's timeout")
@@ -59,12 +58,6 @@ def check_coupons(shop: SpringApp, lab: Lab, sql: Session) -> None:
     sql.run("DELETE FROM issued; UPDATE coupon SET stock = 5")
     shop.get("/coupons/unprotected")
     expect_equal(sql.value("SELECT COUNT(*) FROM issued"), "8", "the coupons issued without any block")
-
-
-def check_chat(shop: SpringApp, lab: Lab, sql: Session) -> None:
-    sql.run(step_code(lab, "missed-messages id chat-unique-id 2"))
-    expect_equal(len(sql.rows(step_code(lab, "missed-messages id chat-unique-id 2").splitlines()[-1])), 2, "the columns of the index")
-    shop.workspace.run("node", shop.workspace.write("chat.mjs", paste_into(SHOP / "chat.mjs", lab)), f"http://{LOOPBACK}:{shop.port}")
 
 
 def check_feeds(shop: SpringApp, lab: Lab, redis: Redis) -> None:
@@ -96,9 +89,8 @@ def check_limiters(shop: SpringApp, redis: Redis) -> None:
     redis.call("CONFIG SET min-replicas-to-write 0")
 
 
-@pasted("cache-dies coupon-locks missed-messages news-feed rate-limit ten-connections two-servers unique-ids", *(name.split()[2] for name in FILES),
-        "coupon-row-lock", "coupon-version", "coupon-atomic-update", "chat-gap", "chat-resend", "chat-unique-id", "feed-read", "feed-push",
-        "jpa-open-in-view", "id-uuid4")
+@pasted("cache-dies coupon-locks news-feed rate-limit ten-connections unique-ids", *(name.split()[2] for name in FILES),
+        "coupon-row-lock", "coupon-version", "coupon-atomic-update", "feed-read", "feed-push", "jpa-open-in-view", "id-uuid4")
 def the_pasted_code_works_in_one_shop(workspace: Workspace, lab: Lab) -> None:
     mysql, redis = workspace.shared(MySql), Redis(workspace, "appendonly yes", "appendfsync always")
     [sql] = mysql.sessions(workspace, 1)
@@ -106,7 +98,6 @@ def the_pasted_code_works_in_one_shop(workspace: Workspace, lab: Lab) -> None:
     expect_equal(shop.get("/connections"), "0", "the connections that a controller holds after its query")
     expect_equal(shop.get("/single-flight"), "1", "the loads for concurrent misses")
     check_coupons(shop, lab, sql)
-    check_chat(shop, lab, sql)
     check_limiters(shop, redis)
     check_feeds(shop, lab, redis)
     check_ids(shop, lab, redis)

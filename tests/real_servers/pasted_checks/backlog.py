@@ -1,8 +1,8 @@
-"""Pastes the alert on the STOMP queue, and checks what its comments claim. tables/monitoring.py runs it under the answer's load."""
+"""Pastes the chat's alerts, and checks what their comments claim. tables/monitoring.py runs them under the answer's load."""
 import json
 
 from answers import Lab, pasted, read_blocks
-from chat_monitoring import JARS, QUEUE, Monitoring, code_at, compile_monitored_chat, start_monitored_chat
+from chat_monitoring import JARS, QUEUE, Monitoring, alert_rules, compile_monitored_chat, start_monitored_chat
 from pasted_checks.chat import Member
 from pasted_dependencies import expect_dependencies
 from pasted_java import SpringApp, code_of
@@ -55,7 +55,7 @@ def prometheus_sees_the_queue_of_a_healthy_looking_chat(workspace: Workspace, la
 
 @pasted("monitoring", "prometheus-backlog")
 def the_chat_alerts_wait_for_30_seconds(workspace: Workspace, lab: Lab) -> None:
-    workspace.write("chat-alerts.yml", code_at(read_blocks(lab.program, "prometheus-backlog"), "chat-alerts.yml"))
+    workspace.write("chat-alerts.yml", alert_rules(read_blocks(lab.program, "prometheus-backlog")))
     tests = []
     for alert, series, labels, good, bad in (("ChatBacklog", QUEUE, {"name": "clientInboundChannelExecutor"}, 600, 601),
                                              ("ChatDown", 'up{job="chat"}', {"job": "chat"}, 1, 0)):
@@ -87,3 +87,39 @@ def the_queue_metric_has_the_stated_limits(workspace: Workspace, lab: Lab) -> No
     app = start_monitored_chat(workspace, compile_monitored_chat(workspace, order), steps)
     queue_messages(app, DEFAULT_THREADS)
     expect_queue(app, SESSIONS)
+
+
+@pasted("monitoring", "prometheus-latency")
+def the_latency_alert_needs_two_slow_messages_a_minute(workspace: Workspace, lab: Lab) -> None:
+    steps = read_blocks(lab.program, "prometheus-latency")
+    workspace.write("chat-alerts.yml", alert_rules(steps))
+    expect_match("SUCCESS: 3 rules", workspace.shell(steps[-2].code))
+
+    tests = []
+    # A message arrives every 30 s. A single slow one must not page.
+    for slow_messages, pages in ((0, False), (1, False), (10, True)):
+        totals = [second // 30 for second in range(0, 300, 5)]
+        buckets = {"1.0": [max(0, total - slow_messages) for total in totals], "10.0": totals, "+Inf": totals}
+        series = [{"series": f'chat_message_seconds_bucket{{le="{bound}"}}', "values": " ".join(map(str, counts))} for bound, counts in buckets.items()]
+        cases = [{"eval_time": f"{second}s", "alertname": "ChatSlow", "exp_alerts": [{}] * (pages and second >= 90)} for second in range(0, 300, 5)]
+        tests.append({"interval": "5s", "input_series": series, "alert_rule_test": cases})
+    file = workspace.write("test.yml", json.dumps({"rule_files": ["chat-alerts.yml"], "evaluation_interval": "5s", "tests": tests}))
+    workspace.run("promtool", "test", "rules", file)
+
+
+@pasted("monitoring", "prometheus-latency", quick=False)
+def the_latency_alert_sees_the_wait_that_stomp_order_hides(workspace: Workspace, lab: Lab) -> None:
+    steps = read_blocks(lab.program, "stomp-threads", "prometheus-latency")
+    app = start_monitored_chat(workspace, compile_monitored_chat(workspace, *code_of(steps, "java")), steps)
+    monitoring = Monitoring(app, steps)
+
+    # Each handler is faster than the threshold, so only the time in the session's queue can page.
+    app.get("/write-millis?millis=500")
+    member = Member(app, "slow")
+    for number in range(2 * MESSAGES):
+        member.send(number)
+    workspace.wait(monitoring.first_page, "a page")
+
+    monitoring.wait_for('ALERTS{alertname="ChatSlow", alertstate="firing"}')
+    expect_equal(monitoring.query('ALERTS{alertname="ChatBacklog"}'), [], "the alerts on the queue")
+    expect_match(r'^chat_message_seconds_count\{.*job="chat".*\} => [1-9]', monitoring.shell(steps[-1].code))

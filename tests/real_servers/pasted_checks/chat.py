@@ -4,17 +4,16 @@ import re
 import statistics
 from pathlib import Path
 
-from answers import Answer, Lab, Step, pasted
+from answers import Answer, Lab, Step, pasted, read_blocks
 from browsers import LONG_LENGTH, receive_exactly
 from databases import MySql
 from pasted_java import SpringApp, code_of, compile_java, jvm_options, read_app
 from redis_server import Redis
-from spring_programs import JDBC_JARS, STOMP_JARS, TOMCAT_JARS
+from spring_programs import JDBC_JARS, REDIS_JARS, STOMP_JARS, TOMCAT_JARS
 from stomp_users import StompUsers
 from workspace import LOOPBACK, Failure, Workspace, expect, expect_equal, expect_match
 
 JARS = f"{TOMCAT_JARS}|{STOMP_JARS}"
-REDIS_JARS = rf"{JARS}|lettuce-core|redis-authx-core|netty-[\w-]+|reactor-core|reactive-streams"
 # Each kind of bean, and the threads that run the handlers before the block.
 BEANS = {"scheduler": "heartbeatScheduler-", "executor": "taskExecutor-", "none": "clientInboundChannel-"}
 LOAD_SECONDS = 10
@@ -24,6 +23,10 @@ OLD_FORMAT = """import org.springframework.messaging.simp.config.*;
 class Pasted implements org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer {
     public void configureClientInboundChannel(ChannelRegistration registration) { %s }
     public void configureMessageBroker(MessageBrokerRegistry registry) { %s }
+}"""
+USE_BUS = r"""@org.springframework.stereotype.Component
+class UseBus {
+    UseBus(ChatRooms rooms, RoomBus bus) { rooms.publisher = (room, text) -> bus.publish(Long.parseLong(room), "{\"text\":\"" + text + "\"}"); }
 }"""
 FIRST_QUERY = """@org.springframework.stereotype.Component
 class FirstQuery { FirstQuery(org.springframework.jdbc.core.JdbcTemplate jdbc) { jdbc.execute("SELECT 1"); } }"""
@@ -40,7 +43,7 @@ class Member:
         self._send_frame(f"CONNECT\naccept-version:1.2\nheart-beat:0,{heartbeat_ms}\n\n")
         while not self.receive().startswith("CONNECTED"):
             pass
-        self._send_frame(f"SUBSCRIBE\nid:0\ndestination:/topic/{room}\n\n")
+        self._send_frame(f"SUBSCRIBE\nid:0\ndestination:/topic/rooms/{room}\n\n")
         app.workspace.wait(lambda: app.get(f"/members?room={room}") == "1", "the subscription")
 
     def _send_frame(self, frame: str) -> None:
@@ -180,16 +183,17 @@ def the_stomp_threads_carry_the_tables_load(workspace: Workspace, lab: Lab) -> N
 def a_spare_chat_server_takes_over_as_the_notes_say(workspace: Workspace, lab: Lab) -> None:
     answer = lab.answer("websocket", "chat")
     expect_match("join .* Redis Pub/Sub", "\n".join(answer.json["caveats"]))
-    classes = compile_chat(workspace, answer.steps(), read_app("RedisBridge"), jars=REDIS_JARS)
-    properties = f"bean=scheduler\nredis=redis://{Redis(workspace).address}"
-    first, spare = (start_chat(workspace, answer, classes, answer.steps(), properties, REDIS_JARS) for _ in range(2))
-    reader = Member(spare, "shared")
-    Member(first, "shared").send("before")
+    jars = f"{JARS}|{REDIS_JARS}"
+    classes = compile_chat(workspace, answer.steps() + read_blocks(lab.program, "chat-redis"), USE_BUS, jars=jars)
+    properties = f"bean=scheduler\nspring.data.redis.url=redis://{Redis(workspace).address}"
+    first, spare = (start_chat(workspace, answer, classes, answer.steps(), properties, jars) for _ in range(2))
+    reader = Member(spare, "1")
+    Member(first, "1").send("before")
     expect_equal(reader.receive_text(), "before", "a message from the other server")
     first.process.kill()
     expect_load(spare, answer)
     first.start()
-    Member(first, "shared").send("after")
+    Member(first, "1").send("after")
     expect_equal(reader.receive_text(), "after", "a message from the restarted server")
     fill_threads_and_stop(spare, answer, "scheduler")
 

@@ -7,12 +7,11 @@ from browsers import RECORDED_HANDSHAKE, Browsers, receive_some
 from pasted_dependencies import expect_dependencies
 from pasted_java import YOUR_PACKAGE, SpringApp, code_of, compile_java
 from redis_server import Redis
-from spring_programs import STOMP_JARS, TOMCAT_JARS
+from spring_programs import REDIS_JARS, STOMP_JARS, TOMCAT_JARS
 from web_servers import Backend, HaProxy, request
 from workspace import LOOPBACK, Workspace, expect_equal, expect_match
 
-JARS = (rf"{TOMCAT_JARS}|{STOMP_JARS}|spring-(tx|oxm|data-(redis|keyvalue|commons))|lettuce-core|redis-authx-core|netty-[\w-]+|reactor-core"
-        r"|reactive-streams|spring-boot-(data-redis|data-commons|netty)")
+JARS = f"{TOMCAT_JARS}|{STOMP_JARS}|{REDIS_JARS}"
 CHAT = """
 import org.springframework.messaging.handler.annotation.*;
 
@@ -104,11 +103,11 @@ def two_chat_servers_share_a_room(workspace: Workspace, lab: Lab) -> None:
 @pasted("second-server", "chat-gateway", quick=False)
 def users_outlast_a_message_server(workspace: Workspace, lab: Lab) -> None:
     steps = lab.answer("second-server", "split").steps()
-    bus, controller, gateway = code_of(steps, "java")
+    *bus, controller, gateway = code_of(steps, "java")
     properties = redis_properties(workspace, steps)
     messages = SpringApp(workspace, compile_java(workspace, [controller], JARS), JARS, properties)
     gateway = workspace.fill(gateway, {"messages:8080": f"{LOOPBACK}:{messages.port}"})
-    user = User(SpringApp(workspace, compile_java(workspace, [simple_broker(lab), bus, gateway], JARS), JARS, properties))
+    user = User(SpringApp(workspace, compile_java(workspace, [simple_broker(lab), *bus, gateway], JARS), JARS, properties))
     user.reach(user, "before the deploy")
     messages.restart()
     user.reach(user, "after the deploy")

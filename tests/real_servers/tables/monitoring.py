@@ -4,11 +4,11 @@ import time
 from answers import Lab
 from cell_script import Script, quantity
 from chat_monitoring import QUEUE, Monitoring, compile_monitored_chat, start_monitored_chat
+from pasted_java import code_of
 from stomp_users import StompUsers
 from tradeoff_table import DOWN, Measured, Table, comparison, unmeasured
 from workspace import Failure, Workspace, expect_equal
 
-RULES = ("queue", "high", "wait", "long")
 # The queue depends only on the rate of the messages. A few users in rooms of one send them all, which needs little CPU.
 SESSIONS = 50
 WARM_UP_MESSAGES = 2000
@@ -22,12 +22,14 @@ for column in ("burst", "delay"):
 class MonitoredChat:
     def __init__(self, workspace: Workspace, table: Table) -> None:
         answer = Lab(table.program).answer(table.name, "paging")
-        self.app = start_monitored_chat(workspace, compile_monitored_chat(workspace), answer.steps())
+        rules = [option for option in answer.options if option != "basic"]
+        sources = {code for rule in rules for code in code_of(answer.steps(rule), "java")}
+        self.app = start_monitored_chat(workspace, compile_monitored_chat(workspace, *sources), answer.steps())
         self.users = StompUsers(workspace, self.app.port, 1, offer_compression=False)
         self.users.connect(SESSIONS)
         self.users.pump(WARM_UP_MESSAGES, "save")
 
-        self.monitors = {rule: Monitoring(self.app, answer.steps(rule)) for rule in RULES}
+        self.monitors = {rule: Monitoring(self.app, answer.steps(rule)) for rule in rules}
         for monitor in self.monitors.values():
             monitor.wait_for("up == 1")
 
@@ -65,10 +67,11 @@ def story_of_a_burst(workspace: Workspace, table: Table) -> list[Measured]:
     chat = MonitoredChat(workspace, table)
     pages = chat.play(Script(table.cell("long", "burst").script))
     peak = chat.monitors["high"].wait_for(f"max_over_time({QUEUE}[10m])")
-    return [Measured("burst", {rule: int(rule in pages) for rule in RULES}, close=True, note=f"the highest sample was {peak:,.0f} tasks")]
+    return [Measured("burst", {rule: int(rule in pages) for rule in chat.monitors}, close=True, note=f"the highest sample was {peak:,.0f} tasks")]
 
 
 @comparison("monitoring", question="paging")
 def story_of_a_slow_handler(workspace: Workspace, table: Table) -> list[Measured]:
-    pages = MonitoredChat(workspace, table).play(Script(table.cell("long", "delay").script))
-    return [Measured("delay", {rule: pages.get(rule, DOWN) for rule in RULES}, "s", close=True, noise=PAGE_NOISE_S)]
+    chat = MonitoredChat(workspace, table)
+    pages = chat.play(Script(table.cell("long", "delay").script))
+    return [Measured("delay", {rule: pages.get(rule, DOWN) for rule in chat.monitors}, "s", close=True, noise=PAGE_NOISE_S)]

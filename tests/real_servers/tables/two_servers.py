@@ -1,20 +1,19 @@
-"""The gap that a Redis restart leaves in a chat, on two Spring servers, Redis, MySQL and clients that are built from the answer's blocks."""
-import json
+"""The gap that a restart leaves in a chat, on two Spring servers, Redis, MySQL and clients that are built from the answer's blocks."""
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from answers import read_blocks
 from cell_script import Script, quantity
 from databases import MySql
 from lab_runs import fix_scripts, run_script
-from pasted_checks.second_server import JARS as BUS_JARS
-from pasted_java import SpringApp, code_of, compile_java, read_app
+from pasted_chat import BLOCKS, PastedChat
+from pasted_java import SpringApp
 from redis_server import Redis
-from spring_programs import JDBC_JARS
 from tradeoff_table import Measured, Table, comparison, unmeasured
+from web_servers import HaProxy
 from workspace import LOOPBACK, Workspace, expect, expect_match
 
-JARS = f"{BUS_JARS}|{JDBC_JARS}"
 # The first gap varies between runs by more than the reload adds, so doing nothing cannot be ranked against the reload.
 RESPONSES = ("aof", "fetch")
 # The lab's servers drop a message that they cannot publish. By default, Lettuce buffers it until it has reconnected.
@@ -32,41 +31,45 @@ unmeasured("two-servers", "missed", "this row has no Redis", "sticky")
 class StoredChat:
     def __init__(self, workspace: Workspace, program: Path, *sources: str) -> None:
         self.workspace = workspace
-        steps = read_blocks(program, "stomp-simple-broker", "chat-redis", "chat-catch-up", "chat-gap")
         self.redis, mysql = Redis(workspace, "appendonly yes"), MySql(workspace, "--innodb-flush-log-at-trx-commit=0", "--sync-binlog=0")
-        [self.sql] = mysql.sessions(workspace, 1)
-        self.sql.run("".join(code_of(steps, "sql")))
-
-        classes = compile_java(workspace, [read_app("StoredChat"), *sources, *code_of(steps, "java")], JARS)
-        properties = (f"spring.datasource.url=jdbc:mysql://{LOOPBACK}:{mysql.port}/{self.sql.value('SELECT DATABASE()')}?sslMode=DISABLED\n"
-                      f"spring.datasource.username=root\nspring.data.redis.url=redis://{self.redis.address}")
-        self.servers = [SpringApp(workspace, classes, JARS, properties) for _ in range(2)]
-
-        phones = (Path(__file__).parents[1] / "pasted_apps/phones.mjs").read_text()
-        for step in steps:
-            if step.syntax == "js":
-                phones = phones.replace(f"// paste: {step.block}\n", step.code)
-        self.phones = workspace.write("phones.mjs", phones)
+        self.chat = PastedChat(workspace, read_blocks(program, *BLOCKS), self.redis, mysql, *sources)
+        self.servers = {name: self.chat.start_server() for name in "ab"}
+        lines = [f"server {name} {LOOPBACK}:{server.port} check" for name, server in self.servers.items()]
+        self.proxy = HaProxy(workspace, "\n".join(["backend chat", "balance roundrobin", "option redispatch 1", *lines]), max_connections=1000)
 
     def count_missed(self, script: Script) -> int:
-        """Plays the script's load and Redis restarts in empty rooms, and returns the deliveries that never arrived."""
-        self.sql.run("DELETE FROM room_log; DELETE FROM room_seq")
+        """Plays the script's load and restarts in empty rooms, and returns the deliveries of stored messages that never arrived."""
+        self.chat.sql.run("DELETE FROM room_log; DELETE FROM room_seq")
+        for name in self.servers:
+            self.proxy.wait_for(name, "status", "UP")
+
         users, room_size = (int(script.components["users"].settings[name]) for name in ("connections", "room"))
-        plan = {"servers": [f"http://{LOOPBACK}:{server.port}" for server in self.servers], "rooms": users // room_size, "roomSize": room_size,
-                "rate": users * quantity(script.first("at")[1][-1].removeprefix("send=")), "seconds": script.length_s,
-                "fetchFrom": next((time_s for time_s, words in script.commands if "catch_up=gap" in words), script.length_s)}
-        phones = self.workspace.start("node", self.phones, json.dumps(plan))
+        rate = users * quantity(script.first("at")[1][-1].removeprefix("send="))
+        fetch_from = next((time_s for time_s, words in script.commands if "catch_up=gap" in words), script.length_s)
+        phones = self.chat.start_users("phones.mjs", self.proxy.port, rooms=users // room_size, roomSize=room_size, rate=rate,
+                                       seconds=script.length_s, fetchFrom=fetch_from)
         self.workspace.wait_for_output(phones, "^started")
 
-        start = time.monotonic()
-        for time_s, fault in script.faults():
-            self.workspace.sleep(start + time_s - time.monotonic())
-            match fault:
-                case ["restart", "hub", "after", duration]:
-                    self._restart_redis(quantity(duration))
-                case _:
-                    expect("catch_up=gap" in fault, f"the fault `{' '.join(fault)}` has no real counterpart")
-        return int(self.workspace.wait_for_output(phones, r"^missed (\d+)\n")[1])
+        # A JVM that is still starting must not delay the next fault.
+        with ThreadPoolExecutor(len(script.faults())) as pool:
+            list(pool.map(lambda fault: self._inject(*fault), script.faults()))
+        delivered = int(self.workspace.wait_for_output(phones, r"^delivered (\d+)\n")[1])
+        return int(self.chat.sql.value("SELECT COUNT(*) FROM room_log")) * room_size - delivered
+
+    def _inject(self, time_s: float, fault: list[str]) -> None:
+        self.workspace.sleep(time_s)
+        match fault:
+            case ["restart", "hub", "after", duration]:
+                self._restart_redis(quantity(duration))
+            case ["restart", name, "after", duration]:
+                self._restart_server(self.servers[name], quantity(duration))
+            case _:
+                expect("catch_up=gap" in fault, f"the fault `{' '.join(fault)}` has no real counterpart")
+
+    def _restart_server(self, server: SpringApp, down_s: float) -> None:
+        server.process.stop()
+        self.workspace.sleep(down_s)
+        server.start()
 
     def _restart_redis(self, down_s: float) -> None:
         self.redis.process.kill()

@@ -81,7 +81,7 @@ public class StompChat implements WebSocketMessageBrokerConfigurer {
 
         @MessageMapping("/send/{room}")
         void send(@DestinationVariable("room") String room, Line line) {
-            template.convertAndSend("/topic/" + room, line);
+            template.convertAndSend("/topic/rooms/" + room, line);
         }
 
         @GetMapping("/health")

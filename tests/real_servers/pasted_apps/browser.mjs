@@ -1,0 +1,12 @@
+// Gives Debian's Node.js the globals that the pasted client expects. The first argument is the page's URL.
+import { webcrypto } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import WebSocket from 'ws';
+
+globalThis.crypto ??= webcrypto;
+globalThis.location = new URL(process.argv[2]);
+globalThis.WebSocket = WebSocket;
+
+export async function until(condition) {
+  while (!condition()) await sleep(20);
+}
