@@ -16,7 +16,8 @@ TOMCAT_JARS = r"tomcat-embed-\w+|spring-(webmvc|websocket)|spring-boot-(tomcat|s
 WEBFLUX_JARS = r"(netty|reactor-netty)-[\w-]+|reactor-core|reactive-streams|spring-webflux|spring-boot-(reactor|reactor-netty|netty|webflux|http-codec)"
 JDBC_JARS = r"spring-(jdbc|tx)|HikariCP|mysql-connector-j|spring-boot-(jdbc|sql|transaction|persistence)"
 R2DBC_JARS = r"spring-(r2dbc|tx)|r2dbc-\w+|reactor-pool|spring-boot-(r2dbc|sql|transaction|persistence)"
-STOMP_JARS = r"spring-messaging|jackson-[\w-]+|spring-boot-jackson"
+JSON_JARS = r"jackson-[\w-]+|spring-boot-jackson"
+STOMP_JARS = f"spring-messaging|{JSON_JARS}"
 REDIS_JARS = (r"spring-(tx|oxm|data-(redis|keyvalue|commons))|lettuce-core|redis-authx-core|netty-[\w-]+|reactor-core|reactive-streams"
               r"|spring-boot-(data-redis|data-commons|netty)")
 JPA_JARS = (r"spring-(orm|data-jpa|data-commons|aspects)|hibernate-[\w-]+|jakarta.(persistence|transaction|inject|xml.bind|activation)-api"

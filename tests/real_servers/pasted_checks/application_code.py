@@ -9,11 +9,11 @@ from answers import Lab, pasted
 from databases import MySql, Session
 from pasted_java import SpringApp, compile_java
 from redis_server import Redis
-from spring_programs import JDBC_JARS, JPA_JARS, REDIS_JARS, TOMCAT_JARS
+from spring_programs import JDBC_JARS, JPA_JARS, JSON_JARS, REDIS_JARS, TOMCAT_JARS
 from workspace import LOOPBACK, Workspace, expect_equal, expect_match
 
 SHOP = Path(__file__).parent / "shop"
-JARS = "|".join([TOMCAT_JARS, JDBC_JARS, JPA_JARS, REDIS_JARS])
+JARS = "|".join([TOMCAT_JARS, JSON_JARS, JDBC_JARS, JPA_JARS, REDIS_JARS])
 # These steps are whole files.
 FILES = ("cache-dies shared single-flight 1", "coupon-locks jvm coupon-synchronized 1", "coupon-locks retry coupon-retry 1",
          "rate-limit fixed limit-fixed-window 1", "rate-limit log limit-sliding-log 1",
