@@ -1,5 +1,4 @@
 """The gap that a restart leaves in a chat, on two Spring servers, Redis, MySQL and clients that are built from the answer's blocks."""
-import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
