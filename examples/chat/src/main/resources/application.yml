@@ -11,6 +11,8 @@ spring.sql.init.mode: always
 spring.datasource.hikari.data-source-properties.socketTimeout: 5000
 spring.datasource.hikari.data-source-properties.connectTimeout: 2000
 spring.datasource.hikari.connection-timeout: 3000
+# The first connection of a busy JVM can take longer, so retry it.
+spring.datasource.hikari.initialization-fail-timeout: 60000
 
 spring.data.redis.sentinel.master: mymaster
 spring.data.redis.sentinel.nodes:
