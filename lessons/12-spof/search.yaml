@@ -6,7 +6,8 @@
     한 군데, high availability|highly available|고가용성, $dies|risk|vulnerable|safe|안전+just one|only one|two of|대씩|
     개씩|하나뿐|한 대뿐, 어디|어느|which component|which part+$dies+service|site|서비스, $whole+offline|$dies|$stalls|
     안 열+one|single|하나+site|service|$balancer|piece|사이트|서비스, single|only one|한 대|하나뿐+gateway|$balancer|
-    게이트웨이+$dies|break
+    게이트웨이+$dies|break, stranded|고립+user|users|사용자|$chat, chat host|채팅 호스트+dead|$dies,
+    heartbeat|heartbeats|하트비트+STOMP|stompjs, shutdown-sessions
 
 - en: >-
     single point of failure, SPOF, one component takes everything down, whole service went down, entire site,

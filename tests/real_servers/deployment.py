@@ -23,7 +23,8 @@ SPRING_PROPERTIES = {"calls_timeout": "timeout", "redis_timeout": "timeout", "le
                      "cluster.refresh.period": "lettuce.cluster.refresh.period"}
 # These are the lab's defaults, which a script leaves out.
 BALANCER_DEFAULTS = {"inter": "2s", "fall": "3", "rise": "2", "retries": "3", "redispatch": "yes", "timeout_connect": "1s",
-                     "timeout_server": "0s", "httpchk": "/", "advert_int": "1s", "on_marked_down": "none", "policy": "roundrobin"}
+                     "timeout_server": "0s", "httpchk": "/", "advert_int": "1s", "on_marked_down": "none", "policy": "roundrobin",
+                     "timeout_check": "0s"}
 CLIENT_DEFAULTS = {"connections": "50", "timeout": "1s", "start": "0s"}
 # The successes of the run's last seconds give its final throughput.
 THROUGHPUT_WINDOW_S = 3
@@ -158,6 +159,7 @@ class Deployment:
             mode http
             balance {settings['policy']}
             timeout connect {settings['timeout_connect']}
+            timeout check {settings['timeout_check']}
             timeout server {settings['timeout_server']}
             retries {settings['retries']}
             {'option redispatch 1' if settings['redispatch'] == 'yes' else ''}

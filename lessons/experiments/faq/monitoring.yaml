@@ -4,12 +4,12 @@
   en:
     question: "What should we monitor and alert on for a chat server?"
     conclusion: "A server can be up, nearly idle and unusable, because waiting threads use no CPU, so only an alert on its queue or latency reports the slowdown."
-    fix: "Page when `executor_queued_tasks` (three per message) exceeds one second of traffic, with `for: 30s`, and keep the `up == 0` alert."
+    fix: "Page when `executor_queued_tasks` (three per message) exceeds one second of traffic, with `for: 30s`, and also on latency and `up == 0`."
     words: "which metrics, monitoring, CPU alert enough, slow but no alert, queue length, detect a slowdown, users noticed first, symptom-based alerts, which metrics to watch"
   ko:
     question: "채팅 서버는 무엇을 모니터링하고 알림을 걸어야 하나요?"
     conclusion: "대기 중인 스레드는 CPU를 쓰지 않아 서버가 살아 있고 한가해 보여도 느릴 수 있으므로, 큐 길이나 지연 시간에 알림을 걸어야 알 수 있습니다."
-    fix: "`executor_queued_tasks`(메시지당 3개)가 1초 분량의 트래픽을 넘으면 `for: 30s`로 호출하고, `up == 0` 알림도 유지하세요."
+    fix: "`executor_queued_tasks`(메시지당 3개)가 1초 분량의 트래픽을 넘으면 `for: 30s`로 호출하고, 지연 시간과 `up == 0`에도 알림을 거세요."
     words: "어떤 지표, 모니터링 항목, CPU 알림만으로, 느린데 알람 없음, 큐 길이, 장애 감지, 사용자가 먼저 발견, 메트릭, 모니터링에서 봐야 할 지표"
 
 - id: threshold
@@ -39,3 +39,17 @@
     conclusion: "대기 시간이 없는 규칙은 저절로 풀리는 급증에도 울리고, 임계치만 높이면 긴 급증에는 여전히 울리면서 실제 장애의 호출은 늦어집니다."
     fix: "`for: 30s`처럼 일시적인 적체가 풀리는 시간보다 긴 `for`를 설정하세요."
     words: "오탐, 알림 피로, 알람 노이즈, 알림이 너무 많음, 스파이크, 잠깐 튀는 지표, 알람 무시, 거짓 알람, 일시적인 트래픽에 알림, 오탐 줄이기"
+
+- id: night
+  tour: story
+  table: monitoring/paging
+  en:
+    question: "Why does the queue alert miss a slow chat under light traffic?"
+    conclusion: "Light traffic builds no queue, and `StompOrder` hides one, so only the latency of messages shows the slowdown."
+    fix: "Add the latency rule `ChatSlow` (`outage checklist prometheus-latency`)."
+    words: "latency alert, light traffic, quiet hours, empty queue but slow, histogram_quantile, StompOrder, ChatSlow"
+  ko:
+    question: "트래픽이 적을 때 큐 알림은 왜 느린 채팅을 놓치나요?"
+    conclusion: "트래픽이 적으면 큐가 쌓이지 않고 `StompOrder`는 적체를 가리므로, 메시지의 지연 시간으로만 알 수 있습니다."
+    fix: "지연 시간 규칙인 `ChatSlow`를 추가하세요(`outage checklist prometheus-latency`)."
+    words: "지연 시간 알림, 적은 트래픽, 한산한 시간, 큐는 비었는데 느림, histogram_quantile, StompOrder, ChatSlow"

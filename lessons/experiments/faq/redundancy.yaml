@@ -38,3 +38,17 @@
     conclusion: "같은 호스트의 인스턴스는 함께 죽으므로, 예비 인스턴스는 같은 장애가 미치지 않는 곳에 있어야 효과가 있습니다."
     fix: "예비 인스턴스를 다른 호스트에 두고, 스테이징에서 호스트를 하나씩 꺼 보며, 공유하는 데이터 센터와 DNS도 점검하세요."
     words: "숨은 SPOF, 같은 호스트, 한 장비에 두 개, 컨테이너 2개, 장애 도메인, 이중화 검증, 이중화했는데 장애, SPOF 찾기, 이중화했는데 같이 죽음"
+
+- id: stranded
+  tour: story
+  table: redundancy/spof
+  en:
+    question: "Why are WebSocket users stranded when a chat host dies?"
+    conclusion: "A host without power closes no connection, so its WebSockets look open but deliver nothing, until the load balancer or a heartbeat closes them."
+    fix: "Set `on-marked-down shutdown-sessions` in HAProxy, or use STOMP heartbeats behind nginx (`outage checklist stomp-heartbeats`)."
+    words: "dead chat host, stranded users, STOMP heartbeats, half-open WebSocket, never reconnects, shutdown-sessions, detect a dead WebSocket"
+  ko:
+    question: "채팅 호스트가 죽으면 웹소켓 사용자는 왜 고립되나요?"
+    conclusion: "꺼진 호스트는 연결을 닫지 못하므로, 로드 밸런서나 하트비트가 닫을 때까지 웹소켓은 열린 것처럼 보이면서 아무것도 전달하지 않습니다."
+    fix: "HAProxy에는 `on-marked-down shutdown-sessions`를, nginx 뒤에서는 STOMP 하트비트를 설정하세요(`outage checklist stomp-heartbeats`)."
+    words: "죽은 채팅 호스트, 고립된 사용자, STOMP 하트비트, 좀비 웹소켓, 재접속을 안 함, shutdown-sessions, 끊긴 웹소켓 감지"

@@ -33,9 +33,9 @@
     question: "Can Redis Pub/Sub lose messages?"
     conclusion: "Pub/Sub stores nothing, even with the AOF on, so a subscriber misses every message that is published while it is disconnected."
     fix: "Number and save each message in a database before `PUBLISH`, and have clients fetch the gaps."
-    words: "Pub/Sub reliability, subscriber down, Redis restart, fire and forget, at most once, Pub/Sub persistence, delivery guarantee, no subscriber"
+    words: "Pub/Sub reliability, subscriber down, Redis restart, fire and forget, at most once, Pub/Sub persistence, delivery guarantee, no subscriber, gaps after a deploy"
   ko:
     question: "Redis Pub/Sub은 메시지를 유실할 수 있나요?"
     conclusion: "Pub/Sub은 AOF를 켜도 메시지를 저장하지 않으므로, 구독자는 연결이 끊긴 동안 발행된 메시지를 받지 못합니다."
     fix: "`PUBLISH` 전에 메시지에 순번을 붙여 DB에 저장하고, 클라이언트가 누락분을 조회하게 하세요."
-    words: "펍섭 유실, 구독자 다운, Redis 재시작, 구독이 끊기면, Pub/Sub 단점, Pub/Sub 저장, 전달 보장, 구독자가 없을 때"
+    words: "펍섭 유실, 구독자 다운, Redis 재시작, 구독이 끊기면, Pub/Sub 단점, Pub/Sub 저장, 전달 보장, 구독자가 없을 때, 배포 중 누락"

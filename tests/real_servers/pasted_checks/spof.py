@@ -207,7 +207,7 @@ def the_spof_answer_survives_a_power_cut_of_each_host(workspace: Workspace, lab:
     # The next load uses the same keys, so the old ones would hide a loss.
     chat.stores[0].run("redis-cli", "FLUSHALL")
     users = Users(chat.staging, recommended_cell(answer, "server")["script"], chat.address, 80)
-    expect_match("Cut the power of each host", answer.warning)
+    expect_match("Cut each host's power", " ".join(answer.json["caveats"]))
     # Each second fault hits the host that took over, so the service then depends on the one that has just restarted.
     for column, hosts in (("server", chat.apps), ("balancer", chat.edges), ("redis", chat.stores)):
         for number, host in enumerate(hosts, 1):

@@ -6,7 +6,7 @@ from cell_script import Script, quantity
 from chat_monitoring import QUEUE, Monitoring, compile_monitored_chat, start_monitored_chat
 from pasted_java import code_of
 from stomp_users import StompUsers
-from tradeoff_table import DOWN, Measured, Table, comparison, unmeasured
+from tradeoff_table import DOWN, LAB_UNITS, Measured, Table, comparison, unmeasured
 from workspace import Failure, Workspace, expect_equal
 
 # The queue depends only on the rate of the messages. A few users in rooms of one send them all, which needs little CPU.
@@ -15,7 +15,7 @@ WARM_UP_MESSAGES = 2000
 # Prometheus chooses the phase of each rule group itself, and Alertmanager needs a moment to send the page.
 PAGE_NOISE_S = 6
 
-for column in ("burst", "delay"):
+for column in ("burst", "delay", "night"):
     unmeasured("monitoring", column, "the host's CPU use depends on the machine; the other rows check that `up` stays 1", "basic")
 
 
@@ -65,7 +65,7 @@ class MonitoredChat:
 @comparison("monitoring", question="paging")
 def story_of_a_burst(workspace: Workspace, table: Table) -> list[Measured]:
     chat = MonitoredChat(workspace, table)
-    pages = chat.play(Script(table.cell("long", "burst").script))
+    pages = chat.play(Script(table.cell("latency", "burst").script))
     peak = chat.monitors["high"].wait_for(f"max_over_time({QUEUE}[10m])")
     return [Measured("burst", {rule: int(rule in pages) for rule in chat.monitors}, close=True, note=f"the highest sample was {peak:,.0f} tasks")]
 
@@ -75,3 +75,18 @@ def story_of_a_slow_handler(workspace: Workspace, table: Table) -> list[Measured
     chat = MonitoredChat(workspace, table)
     pages = chat.play(Script(table.cell("long", "delay").script))
     return [Measured("delay", {rule: pages.get(rule, DOWN) for rule in chat.monitors}, "s", close=True, noise=PAGE_NOISE_S)]
+
+
+@comparison("monitoring", question="paging")
+def story_of_a_slow_handler_at_night(workspace: Workspace, table: Table) -> list[Measured]:
+    chat = MonitoredChat(workspace, table)
+    pages = chat.play(Script(table.cell("latency", "night").script))
+    real = {rule: pages.get(rule, DOWN) for rule in chat.monitors}
+
+    # A cell without a page has no figure, but the real rule must stay silent too.
+    lab = dict.fromkeys(real, DOWN)
+    for rule in real:
+        cell = table.cell(rule, "night")
+        if cell.value is not None and not cell.failure:
+            lab[rule] = cell.value / LAB_UNITS["s"]
+    return [Measured("night", real, "s", close=True, noise=PAGE_NOISE_S, lab=lab)]

@@ -5,6 +5,8 @@ from workspace import Workspace
 
 unmeasured("spof", "cost", "a sum of list prices")
 unmeasured("spof", "mysql", "the real system has no MySQL, whose failover time depends on the tool that promotes the replica")
+for name in ("sockets", "stranded"):
+    unmeasured("spof", name, "this app has no WebSockets; tests/truth/ws/deadhost.haproxy.lab has the figures of a real chat")
 
 
 def measure_downtime(workspace: Workspace, table: Table, column: str) -> list[Measured]:

@@ -1,5 +1,5 @@
 """The gap that a restart leaves in a chat, on two Spring servers, Redis, MySQL and clients that are built from the answer's blocks."""
-import time
+import threading
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -8,7 +8,6 @@ from cell_script import Script, quantity
 from databases import MySql
 from lab_runs import fix_scripts, run_script
 from pasted_chat import BLOCKS, PastedChat
-from pasted_java import SpringApp
 from redis_server import Redis
 from tradeoff_table import Measured, Table, comparison, unmeasured
 from web_servers import HaProxy
@@ -16,6 +15,7 @@ from workspace import LOOPBACK, Workspace, expect, expect_match
 
 # The first gap varies between runs by more than the reload adds, so doing nothing cannot be ranked against the reload.
 RESPONSES = ("aof", "fetch")
+REDIS_STORY = ("setup=redis", "history=stored", "3@10s", "@20s")
 # The lab's servers drop a message that they cannot publish. By default, Lettuce buffers it until it has reconnected.
 NO_BUFFER = """import io.lettuce.core.ClientOptions;
 @org.springframework.stereotype.Component
@@ -25,7 +25,8 @@ class NoBuffer implements org.springframework.boot.autoconfigure.data.redis.Lett
 KNOWN_BUFFER_MISSES = ("redis differs by more than 20%",)
 
 unmeasured("two-servers", "delivered", "it follows from where the users connect; the pasted checks send messages between two servers")
-unmeasured("two-servers", "missed", "this row has no Redis", "sticky")
+for column in ("missed", "deploy"):
+    unmeasured("two-servers", column, "this row has no Redis", "sticky")
 
 
 class StoredChat:
@@ -34,6 +35,7 @@ class StoredChat:
         self.redis, mysql = Redis(workspace, "appendonly yes"), MySql(workspace, "--innodb-flush-log-at-trx-commit=0", "--sync-binlog=0")
         self.chat = PastedChat(workspace, read_blocks(program, *BLOCKS), self.redis, mysql, *sources)
         self.servers = {name: self.chat.start_server() for name in "ab"}
+        self._deploying = threading.Lock()
         lines = [f"server {name} {LOOPBACK}:{server.port} check" for name, server in self.servers.items()]
         self.proxy = HaProxy(workspace, "\n".join(["backend chat", "balance roundrobin", "option redispatch 1", *lines]), max_connections=1000)
 
@@ -61,15 +63,17 @@ class StoredChat:
         match fault:
             case ["restart", "hub", "after", duration]:
                 self._restart_redis(quantity(duration))
-            case ["restart", name, "after", duration]:
-                self._restart_server(self.servers[name], quantity(duration))
+            case ["restart", name, "clean"]:
+                self._restart_server(name)
             case _:
                 expect("catch_up=gap" in fault, f"the fault `{' '.join(fault)}` has no real counterpart")
 
-    def _restart_server(self, server: SpringApp, down_s: float) -> None:
-        server.process.stop()
-        self.workspace.sleep(down_s)
-        server.start()
+    def _restart_server(self, name: str) -> None:
+        """A rolling deploy waits for the previous server, however long its JVM needs."""
+        with self._deploying:
+            self.servers[name].process.stop()
+            self.servers[name].start()
+            self.proxy.wait_for(name, "status", "UP")
 
     def _restart_redis(self, down_s: float) -> None:
         self.redis.process.kill()
@@ -81,7 +85,7 @@ class StoredChat:
 
 @comparison("two-servers", question="rooms")
 def story_of_the_missing_messages(workspace: Workspace, table: Table) -> list[Measured]:
-    scripts, chat = fix_scripts(table), StoredChat(workspace, table.program, NO_BUFFER)
+    scripts, chat = fix_scripts(table, *REDIS_STORY), StoredChat(workspace, table.program, NO_BUFFER)
     real = {name: chat.count_missed(Script(scripts[name])) for name in RESPONSES}
     lab = {name: run_script(table, scripts[name])["users.missed"] for name in RESPONSES}
     return [Measured("missed deliveries", real, lab=lab, note="Lettuce rejects commands while it is disconnected")]
@@ -93,3 +97,10 @@ def redis_restarts_with_default_lettuce(workspace: Workspace, table: Table) -> l
     chat = StoredChat(workspace, table.program)
     real = {option: chat.count_missed(Script(table.cell(option, "missed").script)) for option in ("redis", "fetch")}
     return [Measured("missed", real, close=True, ranked=False, known_misses=KNOWN_BUFFER_MISSES)]
+
+
+@comparison("two-servers", question="rooms")
+def story_of_a_deploy(workspace: Workspace, table: Table) -> list[Measured]:
+    """The JVMs' startup time decides where the users reconnect, so only the ranking is compared."""
+    chat = StoredChat(workspace, table.program)
+    return [Measured("deploy", {option: chat.count_missed(Script(table.cell(option, "deploy").script)) for option in ("redis", "fetch")})]
