@@ -187,12 +187,17 @@ static void draw_broker(const struct grid *grid, struct canvas *canvas, int row,
     }
 }
 
-static const char *group_title(struct frame_context *frame, const struct phone_group *group)
+/* All rows are named alike, even if a deploy leaves only one phone on a server. */
+static const char *group_title(const struct grid *grid, const struct phone_group *group)
 {
+    struct frame_context *frame = grid->frame;
     if (!group->server)
         return SAY("offline", "미접속");
-    return group->count == 1 ? PRINT("phone on %s", "%s의 휴대폰", group->server->name)
-                             : PRINT("server %s", "서버 %s", group->server->name);
+
+    for (int i = 0; i < grid->group_count; i++)
+        if (grid->groups[i].count != 1)
+            return PRINT("server %s", "서버 %s", group->server->name);
+    return PRINT("phone on %s", "%s의 휴대폰", group->server->name);
 }
 
 /* The box of a single phone is about that phone, so it names no state of its server. */
@@ -200,7 +205,7 @@ static struct ui_box make_group_box(const struct grid *grid, const struct phone_
 {
     struct frame_context *frame = grid->frame;
     struct ui_box box =
-        endpoint_box(frame, grid->side, group->server, "receiver", group_title(frame, group));
+        endpoint_box(frame, grid->side, group->server, "receiver", group_title(grid, group));
     box.tag = PRINT("latest ID " UI_STRONG("%u"), "마지막 ID " UI_STRONG("%u"), group->latest_id);
     if (group->count > 1) {
         box.tag = PRINT("%d phones, %s", "휴대폰 %d대, %s", group->count, box.tag);
@@ -287,8 +292,7 @@ static void rows_draw(struct grid *grid, struct canvas *canvas, const struct par
     draw_ids(grid, canvas, 0);
     for (; row <= grid->group_count && row < canvas->rows; row++) {
         const struct phone_group *group = &grid->groups[row - 1];
-        draw_row_label(grid, canvas, row, 0, group_title(grid->frame, group), group->server,
-                       "receiver");
+        draw_row_label(grid, canvas, row, 0, group_title(grid, group), group->server, "receiver");
         draw_marks(grid, canvas, (struct rect){row, .rows = 1}, group, runs);
     }
     if (grid->frame->exploring && broker && row + 1 < canvas->rows)
