@@ -102,7 +102,7 @@ def two_chat_servers_share_a_room(workspace: Workspace, lab: Lab) -> None:
 
 @pasted("second-server", "chat-gateway", quick=False)
 def users_outlast_a_message_server(workspace: Workspace, lab: Lab) -> None:
-    steps = lab.answer("second-server", "split").steps()
+    steps = lab.answer("second-server", "split").steps("split")
     *bus, controller, gateway = code_of(steps, "java")
     properties = redis_properties(workspace, steps)
     messages = SpringApp(workspace, compile_java(workspace, [controller], JARS), JARS, properties)
