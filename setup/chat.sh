@@ -32,3 +32,13 @@ build_chat() {
     rm -rf "$chat/target"
     chat_maven package
 }
+
+install_chat_test_programs() {
+    install_packages python3 procps mount chromium
+    command -v npm >/dev/null || install_packages nodejs npm
+    if [ ! "$here/tests/chat/node_modules/.package-lock.json" -nt "$here/tests/chat/package-lock.json" ]; then
+        npm --prefix "$here/tests/chat" ci --ignore-scripts --no-audit --no-fund >&2
+    fi
+    # Debian 12 has only Compose 1. Without conda, tests/chat/run reports that it skips the case.
+    fetch_conda_packages compose 'docker-compose>=2.24' || true
+}

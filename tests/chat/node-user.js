@@ -1,0 +1,30 @@
+// A user who runs the page's own modules in Node.js.
+import {AsyncLocalStorage} from 'node:async_hooks';
+import {webcrypto} from 'node:crypto';
+import {pathToFileURL} from 'node:url';
+import WebSocket from 'ws';
+
+const frameListener = new AsyncLocalStorage();
+
+// Debian's Node.js 18 has neither of these globals.
+globalThis.crypto ??= webcrypto;
+globalThis.WebSocket = class extends WebSocket {
+  constructor(url, protocols) {
+    super(url, protocols, {origin: location.origin});
+    const onFrame = frameListener.getStore();
+    this.addEventListener('message', event => onFrame(event.data));
+  }
+};
+
+export async function joinInNode({origin, modules, room, record, onFrame}) {
+  globalThis.location = new URL(origin);
+  const {joinRoom} = await import(pathToFileURL(`${modules}/room.js`));
+
+  return new Promise(resolve => frameListener.run(onFrame, () => {
+    const {send} = joinRoom(room, entry => record('shown', entry), online => {
+      if (!online) return record('offline');
+      record('online');
+      resolve(send);
+    });
+  }));
+}
