@@ -118,7 +118,9 @@ uint64_t histogram_up_to(const struct region *region, const struct histogram *hi
     }
     const uint64_t *counts = arena_at(region, histogram->buckets);
     uint64_t up_to = 0;
-    for (uint32_t bucket = 0; bucket <= bucket_of(value); bucket++) {
+    /* As in a percentile, the middle of a bucket stands for all of its records. */
+    const uint32_t end = bucket_of(value) + (bucket_middle(bucket_of(value)) <= value);
+    for (uint32_t bucket = 0; bucket < end; bucket++) {
         up_to += counts[bucket];
     }
     return up_to;

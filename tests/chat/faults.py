@@ -10,8 +10,8 @@ from trial import Trial
 from workspace import expect_equal
 
 NIGHT = Load(count=2, room_size=2, interval_s=20)
-# ChatSlow needs a minute, so a false alert would have fired by then.
-ALERT_S = 100
+# ChatSlow needs 90 s, so a false alert would have fired by then.
+ALERT_S = 130
 
 
 def begin(site: Site, load: Load = Load()) -> Trial:

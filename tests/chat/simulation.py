@@ -34,7 +34,7 @@ SLOW = {0: 'edit send replace insert "insert messages id time=1s catch duplicate
 NO_HEARTBEATS, NO_KEEPALIVE, NO_GAPS = ("a.heartbeat=off", "b.heartbeat=off"), ("a.so_keepalive=no", "b.so_keepalive=no"), ("users.catch_up=no",)
 
 SCENARIOS = {
-    "deploy": Scenario(DEPLOY, length_s=100),
+    "deploy": Scenario(DEPLOY, length_s=130),
     "kill": Scenario(KILL),
     "silent-chat": Scenario(SILENT_CHAT),
     "chromium": Scenario(SILENT_CHAT),
@@ -44,7 +44,7 @@ SCENARIOS = {
     "no-heartbeats": Scenario(SILENT_CHAT, NO_HEARTBEATS),
     "no-keepalive": Scenario(SILENT_REDIS, NO_KEEPALIVE),
     "no-keepalive-reboot": Scenario(SILENT_REDIS, NO_KEEPALIVE, repairs={20: "power-on redis-1"}),
-    "no-gaps": Scenario(DEPLOY, NO_GAPS, length_s=100),
+    "no-gaps": Scenario(DEPLOY, NO_GAPS, length_s=130),
     "no-gaps-kill": Scenario(KILL, NO_GAPS),
     "slow-light": Scenario(SLOW, ("users.connections=2", "users.room=2", "users.send=0.05/s"), length_s=130),
     "slow-heavy": Scenario(SLOW, ("users.connections=150", "users.send=0.4/s"), length_s=130),
@@ -73,7 +73,8 @@ def sample(program, scenario):
     with tempfile.TemporaryDirectory() as folder:
         script = Path(folder, "chat.lab")
         script.write_text("\n".join(lines) + "\n")
-        table = subprocess.check_output([program, "run", script, "--csv", "--every", f"{STEP_S}s", *set_options(scenario)], text=True)
+        table = subprocess.run([program, "run", script, "--csv", "--every", f"{STEP_S}s", *set_options(scenario)],
+                               text=True, capture_output=True, check=True).stdout
 
     steps = defaultdict(dict)
     for row in csv.DictReader(table.splitlines()):

@@ -15,7 +15,7 @@ groups:
         expr: >
           histogram_quantile(0.9, rate(chat_message_seconds_bucket[1m]))
           > 1
-        for: 1m
+        for: 90s
       # A crashed server reports no queue, so it needs its own alert.
       - alert: ChatDown
         expr: up{job="chat"} == 0

@@ -101,7 +101,7 @@ def the_latency_alert_needs_two_slow_messages_a_minute(workspace: Workspace, lab
         totals = [second // 30 for second in range(0, 300, 5)]
         buckets = {"1.0": [max(0, total - slow_messages) for total in totals], "10.0": totals, "+Inf": totals}
         series = [{"series": f'chat_message_seconds_bucket{{le="{bound}"}}', "values": " ".join(map(str, counts))} for bound, counts in buckets.items()]
-        cases = [{"eval_time": f"{second}s", "alertname": "ChatSlow", "exp_alerts": [{}] * (pages and second >= 90)} for second in range(0, 300, 5)]
+        cases = [{"eval_time": f"{second}s", "alertname": "ChatSlow", "exp_alerts": [{}] * (pages and second >= 120)} for second in range(0, 300, 5)]
         tests.append({"interval": "5s", "input_series": series, "alert_rule_test": cases})
     file = workspace.write("test.yml", json.dumps({"rule_files": ["chat-alerts.yml"], "evaluation_interval": "5s", "tests": tests}))
     workspace.run("promtool", "test", "rules", file)
