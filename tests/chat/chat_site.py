@@ -34,6 +34,10 @@ def relocate(config: str) -> str:
 
 def copy_modules(workspace: Workspace) -> Path:
     """Returns a copy of the page's modules that Node.js can import."""
+    version = json.loads(Path(__file__).with_name("package.json").read_text())["devDependencies"]["@stomp/stompjs"]
+    with zipfile.ZipFile(EXAMPLE / "target/chat.jar") as jar:
+        expect(f"BOOT-INF/lib/stomp__stompjs-{version}.jar" in jar.namelist(), "pom.xml and package.json name different versions of stompjs")
+
     modules = shutil.copytree(EXAMPLE / "src/main/resources/static", workspace.folder / "modules")
     (modules / "package.json").write_text('{"type": "module"}')
     (modules / "node_modules").symlink_to(Path(__file__).with_name("node_modules"))

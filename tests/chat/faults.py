@@ -63,6 +63,19 @@ def start_before_redis(site: Site) -> Outcome:
     return trial.finish()
 
 
+def start_with_only_sentinels(site: Site) -> Outcome:
+    """The Sentinels name a master that is down. The recovery counts from its return."""
+    site.start_redis()
+    for name in REDISES:
+        site.processes[name].kill()
+    site.start_without_redis()
+
+    trial = Trial(site)
+    trial.mark_fault()
+    site.start(*REDISES)
+    return trial.finish()
+
+
 def quiet_room(site: Site) -> Outcome:
     """The room's second and last message is stored, but never published."""
     trial = begin(site, Load(count=2, room_size=2, interval_s=40))
@@ -173,6 +186,7 @@ CASES = {
     "chromium": Case(partial(silence, name="chat-1", load=Load(browsers=2)), survives_and_pages),
     "redis-quick-reboot": Case(partial(reboot, name="redis-1", down_s=2), survives),
     "redis-down": Case(start_before_redis, survives),
+    "only-sentinels": Case(start_with_only_sentinels, survives),
     "quiet-room": Case(quiet_room, only_fetches),
     "night-deploy": Case(partial(deploy, load=NIGHT), survives_quietly),
     "slow-light": Case(partial(slow_database, load=NIGHT, insert_s=1), pages_for_latency),
