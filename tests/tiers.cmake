@@ -36,7 +36,7 @@ label_tests(ledger IN sim/ledger NAMED at_risk repeated_losses "invariants.*" ra
 label_tests(persistence IN sim/redis/persistence NAMED persistence append_only everysec real_files "(world|truth)_.*(aof|rdb).*")
 label_tests(failover IN sim/redis/replication sim/sentinel NAMED failover_random "(world|truth)_.*(repl-|replica|sentinel|failover).*")
 label_tests(tcp NAMED "tcp.*" "net_truth_.*" "(truth_net|world_tcp).*")
-label_tests(chat IN sim/server/chat NAMED chat_history websocket bus_random "truth_ws.*" "world_(chat|bus|websocket).*")
+label_tests(chat IN sim/server/chat NAMED chat_example chat_history websocket bus_random "truth_ws.*" "world_(chat|bus|websocket).*")
 # An experiment's test plays its tours, and checks the tables and claims of its answers.
 string(JOIN "|" TOPIC_NAMES ${TOPIC_EXPERIMENTS} ${STORY_EXPERIMENTS})
 label_tests(topic NAMED "experiment_(${TOPIC_NAMES})" topics story captions repairs tradeoffs random_states
@@ -66,7 +66,7 @@ label_tests(costly NAMED "^experiment_.*" answers_page answer_size fix_stories p
 label_tests(costly NAMED released "released_(lessons?|pictures|map_questions)" earlier_scripts command_line content_paths shell
             warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time)
 label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|lesson|hidden|large|paste|flow|slow|rooms|menus)" status_bar
-            command_response mechanism_pictures stored_chat fix fix_progress at_work "sandbox(_view|_list|_figures)?" home
+            command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_list|_figures)?" home
             lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm)" clicks relevance chrome embed)
 label_tests(costly NAMED "(sql|sql_replicas|calls|messages)_random" quorum_limits kafka_broker cluster pipeline redis_steps
             "truth_queue.kafka.(order|group).1" truth_cures.storm truth_sql_anomalies world_waiting-room
