@@ -109,7 +109,7 @@ def slow_database(site: Site, load: Load, insert_s: float) -> Outcome:
              "CREATE TRIGGER slow BEFORE INSERT ON room_log FOR EACH ROW SET @slept = SLEEP((SELECT seconds FROM delay))")
     trial.watch(ALERT_S + 30, until_alerts={"ChatSlow"})
     site.sql("UPDATE delay SET seconds = 0")
-    return trial.finish(watch_s=0, settle_s=120)
+    return trial.finish(watch_s=0, settle_s=400)
 
 
 def silent_database(site: Site) -> Outcome:

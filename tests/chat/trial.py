@@ -3,7 +3,7 @@ import time
 
 from chat_site import Site
 from chat_users import Load, Users
-from outcomes import RECOVERY_LIMIT_S, Outcome, Stored, is_stored_as_typed, measure
+from outcomes import LIVE_S, RECOVERY_LIMIT_S, Outcome, Stored, is_stored_as_typed, measure
 from workspace import expect
 
 WARM_UP_S = 10
@@ -55,5 +55,10 @@ class Trial:
             stored, events = self.read_stored(), self.users.events()
             expect(is_stored_as_typed(events, stored), "MySQL has a message twice, changed, or out of its sender's order")
             outcome = measure(events, stored, self.fault_times, self.alerts_s)
-            if not (outcome.incomplete or outcome.unsent or outcome.stranded) or time.monotonic() > deadline:
+            if not (outcome.incomplete or outcome.unsent):
+                if not outcome.stranded:
+                    return outcome
+                # A fetch may have overtaken the last push.
+                deadline = min(deadline, time.monotonic() + LIVE_S)
+            if time.monotonic() > deadline:
                 return outcome
