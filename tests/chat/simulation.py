@@ -28,10 +28,12 @@ class Scenario:
     length_s: int = 60
 
 
-DEPLOY = {0: "restart a clean", 20: "restart b clean"}
-KILL, SILENT_CHAT, SILENT_REDIS = {0: "kill a"}, {0: "power-cut chat-1"}, {0: "power-cut redis-1"}
+DEPLOY = {0: "restart chat-a clean", 20: "restart chat-b clean"}
+KILL, SILENT_CHAT, SILENT_REDIS = {0: "kill chat-a"}, {0: "power-cut chat-1"}, {0: "power-cut redis-1"}
 SLOW = {0: 'edit send replace insert "insert messages id time=1s catch duplicate-key return ok"'}
-NO_HEARTBEATS, NO_KEEPALIVE, NO_GAPS = ("a.heartbeat=off", "b.heartbeat=off"), ("a.so_keepalive=no", "b.so_keepalive=no"), ("users.catch_up=no",)
+NO_HEARTBEATS = ("chat-a.heartbeat=off", "chat-b.heartbeat=off")
+NO_KEEPALIVE = ("chat-a.so_keepalive=no", "chat-b.so_keepalive=no")
+NO_GAPS = ("users.catch_up=no",)
 
 SCENARIOS = {
     "deploy": Scenario(DEPLOY, length_s=130),
@@ -127,7 +129,7 @@ def main(program):
         assert results[broken].availability < results[cured].availability and results[broken].missed > results[cured].missed, broken
 
     assert find_spofs(program, ()) == {"nginx", "db"}
-    assert find_spofs(program, NO_HEARTBEATS) == {"nginx", "db", "a", "b"}
+    assert find_spofs(program, NO_HEARTBEATS) == {"nginx", "db", "chat-a", "chat-b"}
     assert find_spofs(program, NO_KEEPALIVE) == {"nginx", "db", "redis"}
 
 
