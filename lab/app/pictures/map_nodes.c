@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "lab/session/snapshot/metric_history.h"
+#include "sim/balancer/balancer.h"
 #include "sim/net/sql.h"
 
 /* Whether a balancer has a setting that only nginx has. */
@@ -14,6 +15,10 @@ static bool is_nginx(const struct map_box *box)
 {
     static const char *const settings[] = {"limit_req", "limit_conn", "max_fails",
                                            "proxy_next_upstream"};
+    const uint64_t program = look_setting(box->snapshot, box->component, "program");
+    if (program != BALANCER_AUTO)
+        return program == BALANCER_NGINX;
+
     for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
         if (look_setting(box->snapshot, box->component, settings[i]))
             return true;

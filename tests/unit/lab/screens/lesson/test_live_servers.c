@@ -256,7 +256,7 @@ static void health_checks_detect_a_dead_server(void **state)
     struct scenario scenario = {.lesson = "12-spof",
                                 .view = "checks",
                                 .script = "set users connections=100 timeout=5s\n"
-                                          "set lb inter=2s fall=3 timeout_connect=5s timeout_check=off\n"
+                                          "set lb inter=2s fall=3 timeout_check=off\n"
                                           "variant killed at 20.5s kill chat-1\n"
                                           "variant unplugged at 20.5s power-cut app-1\n"
                                           "run 20.5s\n"
