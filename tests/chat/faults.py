@@ -191,6 +191,6 @@ CASES = {
     "night-deploy": Case(partial(deploy, load=NIGHT), survives_quietly),
     "slow-light": Case(partial(slow_database, load=NIGHT, insert_s=1), pages_for_latency),
     "slow-heavy": Case(partial(slow_database, load=Load(count=150, interval_s=2.5), insert_s=1), pages_for_latency),
-    "backlog": Case(partial(slow_database, load=Load(count=600, interval_s=10), insert_s=1), pages_for_backlog),
+    "backlog": Case(partial(slow_database, load=Load(count=600, room_size=2, interval_s=20), insert_s=2), pages_for_backlog),
     "silent-mysql": Case(silent_database, pages_for_latency),
 }
