@@ -233,7 +233,7 @@ static void a_typed_error_has_no_column(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "orders-never-lost");
-    type(lab, ":set orders heartbeat=10s");
+    type(lab, ":set orders appendonly=yes");
     enter(lab);
     assert_memory_equal(lab->model.message, "unknown parameter", strlen("unknown parameter"));
     close_lab(lab);
