@@ -47,7 +47,7 @@ install_mysql() {
         provide mysql-initialize 'exec "$servers/mysql/bin/mysqld" --no-defaults --initialize-insecure --user="$(id -un)" --datadir="$1"'
         return
     fi
-    echo "MySQL 8 is not available (it needs micromamba, mamba or conda), so the tests use MariaDB." >&2
+    echo "MySQL 8 is not available (it needs micromamba, mamba or conda), so MariaDB replaces it." >&2
     install_packages mariadb-server-core mariadb-client-core
     provide mysqld 'exec /usr/sbin/mariadbd "$@"'
     provide mysql 'exec /usr/bin/mariadb "$@"'

@@ -17,7 +17,8 @@ HERE = Path(__file__).resolve().parent
 WORLD = HERE.parents[1] / "examples/chat/chat.lab"
 STEP_S = 0.5
 ALERTS = {"ChatBacklog": "backlog", "ChatSlow": "slow", "ChatDown": "down"}
-METRICS = ["users.offline", "users.missed", "users.recovered", "users.overdue", "users.availability", *(f"{name}.pages" for name in ALERTS.values())]
+METRICS = ["users.offline", "users.missed", "users.recovered", "users.overdue", "users.availability", "users.deliveries",
+           *(f"{name}.pages" for name in ALERTS.values())]
 
 
 @dataclass(frozen=True)
@@ -57,7 +58,7 @@ CURES = {"no-heartbeats": "silent-chat", "no-keepalive": "silent-redis", "no-kee
 
 @dataclass(frozen=True)
 class Simulated:
-    recovery_s: float  # The time from a fault until nobody is offline and no more pushes fail, or infinity.
+    recovery_s: float  # The time from a fault until everyone gets pushes again, or infinity.
     missed: float
     availability: float
     alerts: set[str]
@@ -88,11 +89,16 @@ def simulate(program, name):
     scenario = SCENARIOS[name]
     rows = sample(program, scenario)
     unpushed = [row["users.missed"] + row["users.recovered"] + row["users.overdue"] for row in rows]
-    disturbed = [index * STEP_S for index in range(1, len(rows)) if rows[index]["users.offline"] or unpushed[index] > unpushed[index - 1]]
+    pushed = [row["users.deliveries"] - row["users.recovered"] for row in rows]
+    disturbed = [index for index in range(1, len(rows)) if rows[index]["users.offline"] or unpushed[index] > unpushed[index - 1]]
 
-    recovery_s = max((time_s - max(fault_s for fault_s in scenario.faults if fault_s < time_s) for time_s in disturbed), default=0)
-    if disturbed and disturbed[-1] > scenario.length_s - 5:
-        recovery_s = math.inf
+    # As in outcomes.py, a disturbance ends with the next push, which must follow the step in which the last user returns.
+    recovery_s = 0
+    for index in disturbed:
+        start = index + bool(rows[index]["users.offline"])
+        end_s = next((later * STEP_S for later in range(start + 1, len(rows)) if pushed[later] > pushed[start]), math.inf)
+        recovery_s = max(recovery_s, end_s - max(fault_s for fault_s in scenario.faults if fault_s < index * STEP_S))
+
     last = rows[-1]
     return Simulated(recovery_s, last["users.missed"], last["users.availability"], {rule for rule, alert in ALERTS.items() if last[f"{alert}.pages"]})
 
