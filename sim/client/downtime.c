@@ -39,12 +39,12 @@ static uint64_t connection_outage_ns(const struct world *world)
 uint64_t downtime_delivery_outage_ns(const struct world *world)
 {
     const struct delivery_gap *gap = &downtime_state(world)->deliveries;
-    uint64_t end_ns = world->now_ns;
+    uint64_t end_ns = min_u64(world->now_ns, gap->deadline_ns);
     if (gap->failed >= gap->due)
         end_ns = gap->last_failure_ns;
 
     const uint64_t gap_ns = end_ns - gap->start_ns;
-    if (gap->due == 0 || gap_ns < DOWNTIME_MIN_STALL_NS || gap_ns <= gap->tolerance_ns)
+    if (gap->due == 0 || gap_ns < DOWNTIME_MIN_STALL_NS || gap_ns < gap->tolerance_ns)
         return 0;
     return gap_ns;
 }

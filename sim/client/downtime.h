@@ -37,7 +37,8 @@ struct connection_gaps {
 struct delivery_gap {
     uint64_t due, failed; /* There is no gap if no delivery is due. */
     uint64_t start_ns, last_failure_ns;
-    uint64_t tolerance_ns; /* The gap is an outage once it is longer than this. */
+    uint64_t tolerance_ns; /* The gap is an outage once it is this long. */
+    uint64_t deadline_ns;  /* The newest message times out then, so only another extends the gap. */
     uint64_t last_client;
 };
 
@@ -100,6 +101,7 @@ static inline void downtime_record_message(struct world *world, uint32_t client,
     if (gap->due == 0)
         *gap = (struct delivery_gap){.start_ns = world->now_ns, .tolerance_ns = timeout_ns};
     gap->due += recipients;
+    gap->deadline_ns = world->now_ns + timeout_ns;
     gap->last_client = client;
 }
 
