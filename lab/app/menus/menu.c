@@ -177,7 +177,8 @@ bool menu_brief_allows(struct model *model)
     const struct menu *menu = menu_of(model);
     char reason[LINE_BYTES] = "";
     char *text = world_writer_merge(*menu->design.text, menu->plan.lines);
-    bool allowed = brief_allows(menu->design.brief, text, model->language, &TEXT(reason));
+    bool allowed = brief_allows_change(menu->design.brief, *menu->design.text, text,
+                                       model->language, &TEXT(reason));
     free(text);
     return allowed;
 }

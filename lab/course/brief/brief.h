@@ -99,6 +99,13 @@ bool brief_provides(const struct brief *brief, const char *name);
  * writes the reason to `error_text`. */
 bool brief_allows(const struct brief *brief, const char *text, enum language language,
                   struct text *error_text);
+/* Checks only that the design builds, which is enough to open it. */
+bool brief_builds(const struct brief *brief, const char *text, enum language language,
+                  struct text *error_text);
+/* Like brief_allows, for an edit. If the design already breaks a constraint, as one that an earlier
+ * version stored may do, the edit only has to build, so that it can be repaired step by step. */
+bool brief_allows_change(const struct brief *brief, const char *before, const char *after,
+                         enum language language, struct text *error_text);
 
 /* --- Trials ----------------------------------------------------------------------------------- */
 

@@ -266,3 +266,24 @@ bool brief_allows(const struct brief *brief, const char *text, enum language lan
     design_close(&design);
     return allowed;
 }
+
+bool brief_builds(const struct brief *brief, const char *text, enum language language,
+                  struct text *error_text)
+{
+    struct design design;
+    const bool builds = design_open(&design, brief, text, false,
+                                    &(struct message_writer){error_text, language, NULL});
+    design_close(&design);
+    return builds;
+}
+
+bool brief_allows_change(const struct brief *brief, const char *before, const char *after,
+                         enum language language, struct text *error_text)
+{
+    char ignored[1] = "";
+    if (brief_allows(brief, after, language, error_text))
+        return true;
+
+    return !brief_allows(brief, before, language, &TEXT(ignored)) &&
+           brief_builds(brief, after, language, &TEXT(ignored));
+}

@@ -87,7 +87,7 @@ bool design_screen_open(struct model *model, const char *folder)
         (struct menu_design){brief, &design->text, design_apply_plan, design_undo};
     design->text = stored_design_load(model, brief);
     bool is_restored =
-        design->text && brief_allows(brief, design->text, model->language, &reason_text);
+        design->text && brief_builds(brief, design->text, model->language, &reason_text);
     if (!is_restored) {
         free(design->text);
         design->text = world_writer_merge(brief->world, "");
@@ -161,7 +161,7 @@ static bool replace_design_text(struct model *model, char *text)
 {
     struct design *design = design_of(model);
     char reason[LINE_BYTES] = "";
-    if (!brief_allows(design->brief, text, model->language, &TEXT(reason))) {
+    if (!brief_allows_change(design->brief, design->text, text, model->language, &TEXT(reason))) {
         model_tell(model, "%s", reason);
         free(text);
         return false;

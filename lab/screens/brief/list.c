@@ -194,8 +194,13 @@ static enum plain_way run_plain_mode(struct model *model)
     enum plain_way outcome = plain_read(model, line, sizeof line, PLAIN_AT_HOME);
     if (outcome != PLAIN_LINE || !line[0])
         return outcome == PLAIN_OVER ? outcome : PLAIN_HOME;
-    if (lesson_guess_number(line, &number) && number > 0 && number <= briefs->count &&
-        !design_screen_open(model, briefs->entries[number - 1].folder))
+    if (!lesson_guess_number(line, &number) || number <= 0 || number > briefs->count)
+        return PLAIN_LINE;
+
+    /* The message also says whether a stored design was restored. */
+    model->message[0] = 0;
+    design_screen_open(model, briefs->entries[number - 1].folder);
+    if (model->message[0])
         printf("%s\n", model->message);
     return PLAIN_LINE;
 }

@@ -90,6 +90,24 @@ static void an_exported_text_is_taken_whole(void **state)
     }
 }
 
+static void a_stored_design_opens_although_verification_refuses_it(void **state)
+{
+    (void)state;
+    struct where place = released_copy();
+    outage(&place, "progress import design-0.12.0.txt", 0);
+    shell(&place, "printf 'd\\n1\\ny\\nset shop maxThreads=100\\n' >edit && printf 'd\\n1\\nset "
+                  "shop fallback=no\\ny\\n' >repair");
+
+    outage(&place, "--plain --lang en <edit", 0);
+    assert_says("sessions=hub fallback=yes");
+    assert_says("the brief requires shop.fallback to be no");
+
+    outage(&place, "--plain --lang en <repair", 0);
+    assert_says("maxThreads=100");
+    assert_says("of 7 requirements pass");
+    place_remove(&place);
+}
+
 /* The newest file has a record of each kind of its format, so that a migration can lose none
  * unseen.  The chosen language stands in no exported text. */
 static void the_newest_progress_file_has_something_of_everything(void **state)
@@ -535,6 +553,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_progress_file_keeps_every_record),
         cmocka_unit_test(an_exported_text_is_taken_whole),
+        cmocka_unit_test(a_stored_design_opens_although_verification_refuses_it),
         cmocka_unit_test(the_newest_progress_file_has_something_of_everything),
         cmocka_unit_test(a_finished_fix_and_an_unfinished_lesson_survive_the_home_screen),
         cmocka_unit_test(the_tried_options_of_an_unfinished_fix_survive_the_home_screen),
