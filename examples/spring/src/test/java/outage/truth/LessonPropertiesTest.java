@@ -91,7 +91,12 @@ class LessonPropertiesTest {
     private static boolean isSupported(String name) {
         return streamSupportedNames().anyMatch(known -> known.equals(name)
             || name.endsWith("*") && known.startsWith(name.substring(0, name.length() - 1))
-            || name.startsWith(known + ".") && METADATA.get(known).path("type").asText().startsWith("java.util.Map"));
+            || name.startsWith(known + ".") && acceptsAnyKey(known));
+    }
+
+    private static boolean acceptsAnyKey(String name) {
+        String type = METADATA.get(name).path("type").asText();
+        return type.startsWith("java.util.Map") || type.equals("java.util.Properties");
     }
 
     private static boolean endsSupportedName(String end) {
