@@ -16,6 +16,7 @@ struct lab_options {
     const char *file;    /* a world, a lesson's folder, or an address; NULL: home */
     const char *on_call; /* an incident to be on call for, by its name or file; NULL: none */
     unsigned finding;    /* The finding of a project to replay, from 1, or 0 for the list. */
+    unsigned level;      /* The level of a brief, from 1, or 0 to continue where the user was. */
     enum language language;
     bool language_told; /* by --lang or the locale: nobody needs to be asked */
     bool serves;        /* ports for apps outside are open from the beginning */

@@ -13,7 +13,7 @@
 
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
-#include "lab/course/brief/brief.h"
+#include "lab/course/brief/levels.h"
 #include "lab/output/export/json.h"
 #include "lab/base/paths/content_paths.h"
 #include "sim/engine/need.h"
@@ -22,7 +22,8 @@
 
 struct brief_arguments {
     struct brief_options options;
-    bool json, plain, replay;
+    const char *changes; /* NULL without --changes. */
+    bool json, plain, replay, has_level;
 };
 
 static bool apply_brief_option(void *user, const struct manual_row *option, const char *value)
@@ -30,6 +31,10 @@ static bool apply_brief_option(void *user, const struct manual_row *option, cons
     struct brief_arguments *brief_arguments = user;
     struct error error;
     uint64_t number = 0;
+    if (option->letter == 'c') {
+        brief_arguments->changes = value;
+        return true;
+    }
     if (value && !value_parse(value, UNIT_COUNT, NULL, &number, &error)) {
         char name[32];
         snprintf(name, sizeof name, "--%s", option->name);
@@ -40,6 +45,10 @@ static bool apply_brief_option(void *user, const struct manual_row *option, cons
     brief_arguments->plain = brief_arguments->plain || option->letter == 'l';
     if (option->letter == 's')
         brief_arguments->options.seed = number;
+    if (option->letter == 'e') {
+        brief_arguments->has_level = true;
+        brief_arguments->options.level = number > LEVELS_MAX ? 0 : (uint32_t)number;
+    }
     if (option->letter == 'n')
         brief_arguments->options.jobs = number > UINT16_MAX ? UINT16_MAX : (unsigned)number;
     brief_arguments->replay = brief_arguments->replay || option->letter == 'r';
@@ -75,7 +84,7 @@ static void print_brief(const struct brief *brief, const char *word, enum langua
     char line[200] = "";
     print_brief_line("", brief->text[language].title);
     print_brief_section(brief, SECTION_BRIEF, language);
-    brief_budget_add(&TEXT(line), brief, language);
+    brief_budget_add(&TEXT(line), brief, brief->budget, language);
     printf("\n%s\n", line);
     for (uint32_t i = 0; i < brief->requirement_count; i++) {
         const struct brief_trial *trial = &brief->trials[brief->requirements[i].trial];
@@ -109,7 +118,7 @@ static void print_requirement_results(const struct brief *brief, const struct br
     const char *failed_label = tr(language, "  FAIL   ", "  실패   ");
     char line[LINE_BYTES] = "";
     struct text text = TEXT(line);
-    brief_budget_add(&text, brief, language);
+    brief_budget_add(&text, brief, result->budget, language);
     print_brief_line(result->within_budget ? passed_label : failed_label, line);
     for (uint32_t i = 0; i < brief->requirement_count; i++) {
         print_brief_line(result->requirements[i].passed ? passed_label : failed_label,
@@ -221,13 +230,15 @@ static void write_result_json(const struct brief *brief, const struct brief_resu
 {
     char line[200] = "";
     struct json json = {.file = stdout};
-    brief_budget_add(&TEXT(line), brief, language);
+    brief_budget_add(&TEXT(line), brief, result->budget, language);
     json_open(&json, NULL, '{');
     json_string(&json, "schema", "outage.brief/1");
     json_string(&json, "brief", brief->id);
+    if (result->level)
+        json_u64(&json, "level", result->level);
     json_bool(&json, "passed", result->passed);
     write_money(&json, "cost", brief, result->cost);
-    write_money(&json, "budget", brief, brief->budget);
+    write_money(&json, "budget", brief, result->budget);
     json_string(&json, "currency", brief->currency);
     json_u64(&json, "machines", result->host_count);
     write_optional_string(&json, "too_large", result->unpriced_host);
@@ -246,7 +257,8 @@ static void write_result_json(const struct brief *brief, const struct brief_resu
         json_null(&json, *key);
     json_close(&json, '}');
     for (uint32_t i = 0; i < brief->requirement_count; i++)
-        write_requirement_json(&json, brief, result, i, language);
+        if (brief_trial_applies(&brief->trials[brief->requirements[i].trial], result->level))
+            write_requirement_json(&json, brief, result, i, language);
     json_close(&json, ']');
     json_close(&json, '}');
 }
@@ -256,7 +268,8 @@ static void print_replay_script(const struct brief *brief, const char *design,
                                 const struct brief_result *result)
 {
     uint32_t i = 0;
-    while (i < brief->requirement_count && result->requirements[i].since_ns == TIME_NEVER)
+    while (i < brief->requirement_count &&
+           (!result->requirements[i].done || result->requirements[i].since_ns == TIME_NEVER))
         i++;
     const struct brief_run *run =
         &result->runs[i < brief->requirement_count ? result->requirements[i].run : 0];
@@ -300,6 +313,75 @@ static int verify_design_file(const struct brief *brief, const char *file,
     return status;
 }
 
+/* --- Briefs with levels ----------------------------------------------------------------------- */
+
+static int report_level_usage(const char *format, const char *argument)
+{
+    char line[LINE_BYTES] = "";
+    TEXT_TEMPLATE(&TEXT(line), format, argument);
+    fprintf(stderr, "outage: %s\n", PRINTABLE(line));
+    return STATUS_WRONG;
+}
+
+static int verify_level(const struct brief *brief, struct brief_arguments *arguments)
+{
+    static struct brief_result result;
+    struct brief_options *options = &arguments->options;
+    const enum language language = options->language;
+    char report[4 * LINE_BYTES] = "", unknown[CHANGE_NAME_BYTES];
+    struct text text = TEXT(report);
+
+    options->changes = levels_parse_names(brief, options->level, arguments->changes, unknown);
+    if (unknown[0])
+        return report_level_usage(
+            tr(language, "no change named `{0}` is offered at this level or before it",
+               "`{0}` 변경은 이 레벨과 이전 레벨에서 제공하지 않습니다"),
+            unknown);
+    if (!brief_evaluate(brief, NULL, options, &result, &text))
+        return report_level_usage("{0}", report);
+
+    if (arguments->replay) {
+        print_replay_script(brief, NULL, &result);
+    } else if (arguments->json) {
+        write_result_json(brief, &result, language);
+    } else {
+        levels_append_report(&text, brief, &result, language);
+        if (result.passed)
+            text_add(&text, tr(language, "The design passes.\n", "설계가 통과했습니다.\n"));
+        language_clean(&text, 0);
+        fputs(report, stdout);
+    }
+    return batch_flush(result.passed ? STATUS_HELD : STATUS_FAILED, language);
+}
+
+static int run_levels(const struct brief *brief, struct brief_arguments *arguments, bool has_file)
+{
+    const enum language language = arguments->options.language;
+    uint32_t *level = &arguments->options.level;
+    if (has_file)
+        return report_level_usage(
+            tr(language, "{0} has levels, so give its design as --level NUMBER --changes LIST",
+               "{0} 과제에는 레벨이 있으므로 설계를 --level NUMBER --changes LIST로 지정하세요"),
+            brief->id);
+    if (arguments->has_level && (*level == 0 || *level > brief->levels->count))
+        return report_level_usage(tr(language, "--level must be a number from 1 to {0}",
+                                     "--level에는 1부터 {0}까지의 숫자를 지정하세요"),
+                                  GROUPED(brief->levels->count));
+
+    if (arguments->changes) {
+        if (!arguments->has_level)
+            *level = brief->levels->count;
+        batch_guard();
+        return verify_level(brief, arguments);
+    }
+    return lab_main(&(struct lab_options){
+        .file = brief->folder,
+        .level = *level,
+        .plain = arguments->plain || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO),
+        .language = language,
+        .language_told = true});
+}
+
 static int report_brief_not_found(const char *word, enum language language)
 {
     const char *best = NULL;
@@ -334,7 +416,7 @@ int brief_command(int argc, char **argv, enum language language)
                       &(struct option_taker){language, apply_brief_option, &brief_arguments});
     if (!first)
         return STATUS_WRONG;
-    if (first + 2 > argc && (brief_arguments.json || brief_arguments.replay))
+    if (first + 2 > argc && !brief_arguments.changes && (brief_arguments.json || brief_arguments.replay))
         return batch_usage("", "brief", language);
     if (first == argc) {
         list_shelf(SHELF_BRIEFS, LIST_UNIQUE_NAMES, language);
@@ -347,6 +429,13 @@ int brief_command(int argc, char **argv, enum language language)
     int status = STATUS_WRONG;
     if (!brief) {
         fprintf(stderr, "%s\n", PRINTABLE(line));
+    } else if (brief->levels) {
+        status = run_levels(brief, &brief_arguments, first + 1 < argc);
+    } else if (brief_arguments.changes || brief_arguments.has_level) {
+        report_level_usage(
+            tr(language, "{0} has no levels, so give its design as a world file",
+               "{0} 과제에는 레벨이 없으므로 설계를 시나리오 파일로 지정하세요"),
+            brief->id);
     } else if (first + 1 < argc) {
         batch_guard();
         status = verify_design_file(brief, argv[first + 1], &brief_arguments);

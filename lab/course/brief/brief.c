@@ -148,6 +148,29 @@ static bool load_brief_keys(struct reading *reader, struct brief *brief,
     return true;
 }
 
+static bool check_level_fences(struct reading *reader, const struct fence_state *fences)
+{
+    const struct brief *brief = fences->brief;
+    const uint32_t line = reader->to->step_line[SECTION_TRIALS];
+    if (fences->level_line_count != fences->outline->count)
+        return reading_fail(reader, line, 1, ERROR_LESSON_PARITY, "level", NULL);
+    if (!brief->levels)
+        return true;
+    if (fences->level_count == 0)
+        return reading_fail(reader, line, 1, ERROR_INCIDENT_LACKS, "```lab level", "1");
+    if (fences->budget_currencies != 1U << brief_is_in_won(brief))
+        return reading_fail(reader, line, 1, ERROR_LESSON_FRONT, "budget", NULL);
+
+    for (uint32_t level = 1, trial = 0; level <= fences->level_count; level++) {
+        while (trial < brief->trial_count && brief->trials[trial].first_level < level)
+            trial++;
+        if (trial == brief->trial_count || brief->trials[trial].first_level != level)
+            return reading_fail(reader, levels_get(brief, level)->line, 1, ERROR_INCIDENT_LACKS,
+                                "```lab trial", "1");
+    }
+    return true;
+}
+
 static bool check_brief_fences(struct reading *reader, const struct fence_state *fences)
 {
     const struct brief *brief = fences->brief;
@@ -162,11 +185,12 @@ static bool check_brief_fences(struct reading *reader, const struct fence_state 
 }
 
 static bool read_brief_text(struct brief *brief, enum language file_language,
-                            enum language language, struct text *error_text)
+                            struct level_outline *outline, enum language language,
+                            struct text *error_text)
 {
     char path[CONTENT_PATH_BYTES];
     struct front_line lines[KEYS] = {{0}};
-    struct fence_state fences = {.brief = brief, .language = file_language};
+    struct fence_state fences = {.brief = brief, .language = file_language, .outline = outline};
     const struct reading_more extension = {keys, lines, brief_parse_fence, error_message_override,
                                            &fences};
     struct reading reader = {.path = path,
@@ -179,7 +203,8 @@ static bool read_brief_text(struct brief *brief, enum language file_language,
     char *source = read_brief_file(brief->folder, text_files[file_language], path, &error);
     bool ok = source ? reading_text(&reader, source) &&
                            load_brief_keys(&reader, brief, file_language) &&
-                           check_brief_fences(&reader, &fences)
+                           check_brief_fences(&reader, &fences) &&
+                           check_level_fences(&reader, &fences)
                      : report_unread_brief_file(&reader, text_files[file_language], &error);
     if (ok && !reader.to->asks)
         reader.to->asks = "";
@@ -233,9 +258,17 @@ static bool load_brief_world(struct brief *brief, enum language language, struct
     struct reading reader = {
         .path = path, .language = language, .more = &extension, .why = error_text};
     struct error error = {0};
-    brief->world = read_brief_file(brief->folder, "world.lab", path, &error);
+    const char *file = brief->levels ? "world.template" : "world.lab";
+    brief->world = read_brief_file(brief->folder, file, path, &error);
     if (!brief->world)
-        return report_unread_brief_file(&reader, "world.lab", &error);
+        return report_unread_brief_file(&reader, file, &error);
+    if (brief->levels) {
+        brief->levels->template = brief->world;
+        brief->world = template_expand(brief->levels, brief->levels->template, 0,
+                                       &(struct message_writer){error_text, language, path});
+        if (!brief->world)
+            return false;
+    }
     visit_add_commands(brief, &provided, collect_given_host);
     visit_add_commands(brief, &provided, collect_given_component);
     brief->provided_names = brief_strdup(names);
@@ -248,8 +281,9 @@ struct brief *brief_open(const char *folder, enum language language, struct text
     struct text id = TEXT(brief->id);
     brief->folder = brief_strdup(folder);
     content_id(folder, &id);
-    if (read_brief_text(brief, LANGUAGE_EN, language, error_text) &&
-        read_brief_text(brief, LANGUAGE_KO, language, error_text) &&
+    struct level_outline outline = {0};
+    if (read_brief_text(brief, LANGUAGE_EN, &outline, language, error_text) &&
+        read_brief_text(brief, LANGUAGE_KO, &outline, language, error_text) &&
         load_brief_world(brief, language, error_text))
         return brief;
     brief_close(brief);
@@ -261,21 +295,37 @@ bool brief_provides(const struct brief *brief, const char *name)
     return word_listed(name, brief->provided_names);
 }
 
+static void release_trial(struct brief_trial *trial)
+{
+    for (unsigned language = 0; language < LANGUAGES; language++) {
+        free(trial->title[language]);
+        for (unsigned i = 0; i < BRIEF_MAX_CARDS; i++)
+            free(trial->cards[i].label[language]);
+        for (unsigned i = 0; i < BRIEF_MAX_NOTES; i++)
+            free(trial->notes[i].label[language]);
+    }
+
+    for (unsigned i = 0; i < BRIEF_MAX_CARDS; i++)
+        free(trial->cards[i].metrics);
+    free(trial->commands);
+    free(trial->hosted);
+}
+
 void brief_close(struct brief *brief)
 {
     if (!brief)
         return;
     for (unsigned language = 0; language < LANGUAGES; language++) {
         lesson_text_release(&brief->text[language]);
-        for (uint32_t i = 0; i < BRIEF_MAX_TRIALS; i++)
-            free(brief->trials[i].title[language]);
         for (uint32_t i = 0; i < BRIEF_MAX_REQUIREMENTS; i++) {
             free(brief->requirements[i].description[language]);
             free(brief->requirements[i].failure_text[language]);
+            free(brief->requirements[i].figure[language]);
         }
     }
     for (uint32_t i = 0; i < BRIEF_MAX_TRIALS; i++)
-        free(brief->trials[i].commands);
+        release_trial(&brief->trials[i]);
+    levels_free(brief->levels);
     for (uint32_t i = 0; i < BRIEF_MAX_REQUIREMENTS; i++) {
         free(brief->requirements[i].metrics);
         free(brief->requirements[i].threshold);

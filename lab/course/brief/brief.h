@@ -14,7 +14,9 @@
 #include "lab/session/session.h"
 
 #define BRIEF_MAX_TRIALS       12
-#define BRIEF_MAX_REQUIREMENTS 24
+#define BRIEF_MAX_REQUIREMENTS 48
+#define BRIEF_MAX_CARDS        3
+#define BRIEF_MAX_NOTES        4
 #define BRIEF_MAX_HOSTS        24 /* The maximum number of hosts in a design. */
 #define BRIEF_MAX_COMPONENTS   48
 #define BRIEF_MAX_SECONDS      3600 /* The maximum duration of a trial. */
@@ -31,11 +33,13 @@ enum brief_section {
     SECTIONS
 };
 
-enum brief_each { EACH_ONCE, EACH_MACHINE, EACH_SERVER, EACH_KIND };
+enum brief_each { EACH_ONCE, EACH_MACHINE, EACH_SERVER, EACH_KIND, EACH_HOST };
 
 struct brief_requirement {
     char *description[LANGUAGES];
     char *failure_text[LANGUAGES]; /* The explanation shown if the requirement fails, or NULL. */
+    char *figure[LANGUAGES];       /* How a table shows the value, as in "{0} lost", or NULL. */
+    bool continues_goal;           /* An `and` line shares the previous requirement's description. */
     char *metrics;                 /* As written, such as a.b+c.d, *.b or a.b.peak. */
     char *threshold;               /* The threshold, such as 200ms. */
     uint16_t operator;             /* An enum condition_operator. */
@@ -43,6 +47,19 @@ struct brief_requirement {
     uint32_t line; /* The line number in en.md. */
     /* The time of the preceding `mark` (or 0), and the time at which the requirement is checked. */
     uint64_t from_ns, check_ns;
+};
+
+/* A chart that replaces the default one at its position. */
+struct brief_card {
+    char *metrics; /* NULL keeps the default. */
+    char *label[LANGUAGES];
+    bool is_total; /* The bars show the increases of the value. */
+};
+
+/* Names an event on the trial's timeline. */
+struct brief_note {
+    uint64_t time_ns;
+    char *label[LANGUAGES];
 };
 
 struct brief_trial {
@@ -54,6 +71,11 @@ struct brief_trial {
     char *commands;
     uint32_t line;
     uint64_t end_ns;
+    char *hosted; /* For EACH_HOST, the names or kinds of the components whose hosts are tried. */
+    uint32_t first_level, last_level; /* Both are 0 in a brief without levels. */
+    struct brief_card cards[BRIEF_MAX_CARDS];
+    struct brief_note notes[BRIEF_MAX_NOTES];
+    uint32_t note_count;
 };
 
 struct brief {
@@ -73,7 +95,14 @@ struct brief {
     struct brief_trial trials[BRIEF_MAX_TRIALS];
     struct brief_requirement requirements[BRIEF_MAX_REQUIREMENTS];
     uint32_t trial_count, requirement_count;
+    struct brief_levels *levels; /* NULL unless the brief has levels (levels.h). */
 };
+
+/* `level` is 0 for a brief without levels. */
+static inline bool brief_trial_applies(const struct brief_trial *trial, uint32_t level)
+{
+    return trial->first_level <= level && level <= trial->last_level;
+}
 
 static inline bool brief_is_in_won(const struct brief *brief)
 {
@@ -112,6 +141,7 @@ bool brief_allows_change(const struct brief *brief, const char *before, const ch
 /* One run of a trial, with one component substituted for EACH. */
 struct brief_run {
     uint32_t trial;
+    uint64_t changes; /* The design, if the brief has levels. */
     char component[NAME_BYTES]; /* "" for EACH_ONCE. */
     /* The latest fault and its target, such as power-cut and redis-1, or "" if there is none
      * yet. */
@@ -139,6 +169,8 @@ struct brief_finding {
     struct value measured;
     uint64_t since_ns; /* TIME_NEVER if the requirement passed. */
     uint32_t run;      /* The index of the failing run. */
+    const struct level_cause *cause; /* The declared cause that the run confirmed, or NULL. */
+    struct value cause_value;        /* The figure that this cause quotes. */
 };
 
 struct brief_hosts {
@@ -148,6 +180,9 @@ struct brief_hosts {
 
 struct brief_result {
     bool done, passed;
+    uint32_t level;      /* 0 if the brief has no levels. */
+    uint64_t budget;     /* That of the level, or else the brief's. */
+    bool within_limit;   /* The design has no more changes than its level allows. */
     uint64_t cost;       /* Per month, in the brief's currency. */
     uint64_t cost_cents; /* The same in US cents, because lessons and answers use dollars. */
     uint32_t host_count;
@@ -176,6 +211,9 @@ struct brief_options {
     const char *file; /* The design's file name for error messages. May be NULL. */
     uint64_t seed;    /* 0 selects the seed of world.lab. */
     unsigned jobs;    /* The number of threads for brief_evaluate. 0 means one per core. */
+    /* A brief with levels takes these two instead of a design's text, which may then be NULL. */
+    uint32_t level;
+    uint64_t changes;
 };
 
 /* Executes all runs in parallel. Returns false and writes the reason to `error_text` if the
@@ -195,6 +233,12 @@ struct brief_trying *brief_evaluation_open(const struct brief *brief, const char
 enum brief_step brief_evaluation_step(struct brief_trying *evaluation, uint64_t budget,
                                       struct text *error_text);
 void brief_evaluation_close(struct brief_trying *evaluation);
+/* Returns a requirement's finding in one run of its trial, whereas the result combines all runs. */
+struct brief_finding brief_evaluation_get_finding(const struct brief_trying *evaluation,
+                                                  uint32_t run, uint32_t requirement);
+
+/* Returns the commands of the run's trial as it executes them. The caller frees them. */
+char *brief_write_commands(const struct brief *brief, const struct brief_run *run);
 
 /* Returns a world script that reproduces this run, or NULL if the design is rejected. The caller
  * frees it. */
@@ -207,21 +251,29 @@ uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
 
 /* --- Formatting results ----------------------------------------------------------------------- */
 
+/* A goal is a `need` line with the `and` lines after it. Given the index of that `need`, this
+ * returns the goal's first requirement that has failed, or else the `need` itself. */
+uint32_t brief_goal_choose_requirement(const struct brief *brief,
+                                       const struct brief_finding *findings, uint32_t goal);
 /* Appends a summary, such as "6 of 7 requirements pass. The design costs 40,000 won ($28) a
  * month for 4 hosts." */
 void brief_summary_add(struct text *to, const struct brief *brief,
                        const struct brief_result *result, enum language language);
 /* Appends the budget, such as "At most 45,000 won a month". */
-void brief_budget_add(struct text *to, const struct brief *brief, enum language language);
+void brief_budget_add(struct text *to, const struct brief *brief, uint64_t budget,
+                      enum language language);
+void brief_money_add(struct text *to, const struct brief *brief, uint64_t amount,
+                     enum language language);
 /* Appends a requirement's measured value, such as "800". */
-void brief_measured_add(struct text *to, const struct brief *brief,
-                        const struct brief_result *result, uint32_t requirement,
-                        enum language language);
-/* Like brief_measured_add, but for a table cell. In Korean, seconds and counts get their Korean
- * unit: 3초, 12건. */
-void brief_measured_cell_add(struct text *to, const struct brief *brief,
-                             const struct brief_result *result, uint32_t requirement,
-                             enum language language);
+void brief_measured_add(struct text *to, const struct brief_requirement *requirement,
+                        const struct brief_finding *finding, enum language language);
+/* Like brief_measured_add, but for a table cell, with the requirement's `figure`. In Korean,
+ * seconds and counts get their Korean unit: 3초, 12건. */
+void brief_measured_cell_add(struct text *to, const struct brief_requirement *requirement,
+                             const struct brief_finding *finding, enum language language);
+/* Appends the sentence of the finding's declared cause, which must exist. */
+void brief_cause_add(struct text *to, const struct brief_run *run,
+                     const struct brief_finding *finding, enum language language);
 /* Appends a requirement's result, such as "Sessions lost: 800. First detected at 31 s, after
  * redis-1 lost power." */
 void brief_finding_add(struct text *to, const struct brief *brief,

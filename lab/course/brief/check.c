@@ -49,7 +49,7 @@ static void report_failing_design(struct checker *checker, const char *file, con
     while (i < brief->requirement_count && checker->result.requirements[i].passed)
         i++;
     if (i == brief->requirement_count) {
-        brief_budget_add(&text, brief, language);
+        brief_budget_add(&text, brief, brief->budget, language);
     } else {
         text_printf(&text, "%s: ", brief->requirements[i].description[language]);
         brief_finding_add(&text, brief, &checker->result, i, language);
@@ -84,7 +84,8 @@ static bool evaluate_design(struct checker *checker, const char *file, const cha
     char path[CONTENT_PATH_BYTES], message[CONTENT_PATH_BYTES + 1024] = "", number[16];
     struct text error_text = TEXT(message);
     const struct brief *brief = checker->brief;
-    const struct brief_options options = {checker->check.language, path, seed > 1 ? seed : 0, 0};
+    const struct brief_options options = {
+        .language = checker->check.language, .file = path, .seed = seed > 1 ? seed : 0};
     bool must_pass = strncmp(file, "pass-", 5) == 0;
     snprintf(path, sizeof path, "%s/%s", brief->folder, file);
     snprintf(number, sizeof number, "%u", seed);
@@ -293,7 +294,10 @@ uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
     }
     check_setting_names(checker, brief->editable_settings);
     check_setting_names(checker, brief->fixed_names);
-    check_designs(checker, seeds);
+    if (brief->levels)
+        levels_check(brief, seeds, &checker->check);
+    else
+        check_designs(checker, seeds);
     for (unsigned i = 0; i < LANGUAGES; i++)
         check_brief_text(checker, (enum language)i);
     uint32_t failed = checker->check.failed;

@@ -38,6 +38,19 @@ static void design_inspect_host(const struct world *world, uint32_t host,
         memcpy(result->oversized_heap, component_at(world, largest)->name, NAME_BYTES);
 }
 
+uint64_t design_sum_prices(const struct brief *brief, const struct world *world)
+{
+    struct cost cost = {0};
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;)
+        if (!design_is_given(brief, world, id))
+            cost_add_host(&cost, cost_of_machine(prices_get(), world, id),
+                          component_at(world, id)->name);
+
+    if (brief_is_in_won(brief))
+        return cost.monthly.won;
+    return cost.monthly.cents;
+}
+
 bool design_cost(const struct brief *brief, const struct world *world, struct brief_result *result,
                  const struct message_writer *writer)
 {
@@ -53,11 +66,10 @@ bool design_cost(const struct brief *brief, const struct world *world, struct br
         result->host_count++;
         design_inspect_host(world, id, result);
         result->cost_cents += price ? price->monthly.cents : 0;
-        if (price)
-            result->cost += brief_is_in_won(brief) ? price->monthly.won : price->monthly.cents;
-        else if (!result->unpriced_host[0])
+        if (!price && !result->unpriced_host[0])
             memcpy(result->unpriced_host, component_at(world, id)->name, NAME_BYTES);
     }
-    result->within_budget = !result->unpriced_host[0] && result->cost <= brief->budget;
+    result->cost = design_sum_prices(brief, world);
+    result->within_budget = !result->unpriced_host[0] && result->cost <= result->budget;
     return true;
 }

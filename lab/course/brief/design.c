@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/language/script.h"
 
@@ -231,6 +232,22 @@ bool design_open(struct design *design, const struct brief *brief, const char *t
     free(copy);
     return filtered && (line_filter.lines <= MAX_DESIGN_LINES || report_too_large(writer)) &&
            design_build(design, writer);
+}
+
+bool design_open_changes(struct design *design, const struct brief *brief, uint64_t changes,
+                         const struct message_writer *writer)
+{
+    char path[CONTENT_PATH_BYTES] = "";
+    text_printf(&TEXT(path), "%s/world.template", brief->folder);
+    const struct message_writer template_writer = {writer->to, writer->language, path};
+    char *text = template_expand(brief->levels, brief->levels->template, changes, &template_writer);
+    *design = (struct design){0};
+
+    const bool is_built = text && design_open(design, brief, text, true, &template_writer);
+    if (is_built)
+        design->seed = design->world->seed;
+    free(text);
+    return is_built;
 }
 
 void design_close(struct design *design)

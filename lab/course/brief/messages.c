@@ -36,6 +36,17 @@ void brief_money_add(struct text *to, const struct brief *brief, uint64_t amount
     money_add_amount(to, amount, brief_is_in_won(brief), language);
 }
 
+uint32_t brief_goal_choose_requirement(const struct brief *brief,
+                                       const struct brief_finding *findings, uint32_t goal)
+{
+    uint32_t i = goal;
+    do {
+        if (findings[i].done && !findings[i].passed)
+            return i;
+    } while (++i < brief->requirement_count && brief->requirements[i].continues_goal);
+    return goal;
+}
+
 static void append_host_warning(struct text *to, const char *warning,
                                 const struct brief_hosts *hosts)
 {
@@ -90,10 +101,11 @@ void brief_summary_add(struct text *to, const struct brief *brief,
     append_design_warnings(to, result, language);
 }
 
-void brief_budget_add(struct text *to, const struct brief *brief, enum language language)
+void brief_budget_add(struct text *to, const struct brief *brief, uint64_t budget,
+                      enum language language)
 {
     char money[48] = "";
-    brief_money_add(&TEXT(money), brief, brief->budget, language);
+    brief_money_add(&TEXT(money), brief, budget, language);
     WRITE_MESSAGE(&((struct message_writer){to, language, NULL}), "At most {0} a month",
                   "월 {0} 이하", money);
 }
@@ -142,6 +154,28 @@ static void append_out_of_memory(const struct message_writer *writer, const stru
                       " 커넥션 {0}개가 각각 메모리를 쓰고 있었습니다.", connections);
 }
 
+/* In Korean, seconds get their Korean unit. */
+static void append_localized_value(struct text *to, const char *value, enum language language)
+{
+    /* Rounding decides the unit of a duration, so only its printed form has the unit. */
+    const size_t bytes = strlen(value);
+    const bool is_seconds =
+        language == LANGUAGE_KO && bytes > 2 && strcmp(value + bytes - 2, " s") == 0;
+    if (is_seconds)
+        text_printf(to, "%.*s초", (int)bytes - 2, value);
+    else
+        text_add(to, value);
+}
+
+void brief_cause_add(struct text *to, const struct brief_run *run,
+                     const struct brief_finding *finding, enum language language)
+{
+    char value[80] = "", figure[80] = "";
+    value_add_screen(&TEXT(value), &finding->cause_value);
+    append_localized_value(&TEXT(figure), value, language);
+    TEXT_TEMPLATE(to, finding->cause->sentence[language], figure, run->component);
+}
+
 void brief_explain_failure(const struct brief *brief, struct brief_result *result,
                            uint32_t requirement)
 {
@@ -152,7 +186,9 @@ void brief_explain_failure(const struct brief *brief, struct brief_result *resul
                                               (enum language)i, NULL};
         if (finding->passed || finding->since_ns == TIME_NEVER)
             continue;
-        if (run->oom_process[0] && run->oom_ns <= brief->requirements[requirement].check_ns)
+        if (finding->cause)
+            brief_cause_add(writer.to, run, finding, writer.language);
+        else if (run->oom_process[0] && run->oom_ns <= brief->requirements[requirement].check_ns)
             append_out_of_memory(&writer, run);
         else if (finding->is_idle)
             WRITE_MESSAGE(&writer,
@@ -206,13 +242,11 @@ static void append_measured_value(struct text *to, const struct brief_requiremen
         value_add_whole(to, &finding->measured);
 }
 
-void brief_measured_add(struct text *to, const struct brief *brief,
-                        const struct brief_result *result, uint32_t requirement,
-                        enum language language)
+void brief_measured_add(struct text *to, const struct brief_requirement *requirement,
+                        const struct brief_finding *finding, enum language language)
 {
-    if (result->requirements[requirement].known)
-        append_measured_value(to, &brief->requirements[requirement],
-                              &result->requirements[requirement]);
+    if (finding->known)
+        append_measured_value(to, requirement, finding);
     else
         text_add(to, tr(language, "no value", "없음"));
 }
@@ -246,23 +280,20 @@ static const struct subject *subject_of(const struct brief_requirement *requirem
     return NULL;
 }
 
-void brief_measured_cell_add(struct text *to, const struct brief *brief,
-                             const struct brief_result *result, uint32_t requirement,
-                             enum language language)
+void brief_measured_cell_add(struct text *to, const struct brief_requirement *requirement,
+                             const struct brief_finding *finding, enum language language)
 {
-    const struct brief_finding *finding = &result->requirements[requirement];
-    const struct subject *subject = subject_of(&brief->requirements[requirement]);
-    char value[80] = "";
-    struct text text = TEXT(value);
-    brief_measured_add(&text, brief, result, requirement, language);
-    bool korean = language == LANGUAGE_KO && finding->known;
-    /* Rounding decides the unit of a duration, so only its printed form has the unit. */
-    if (korean && text.used > 2 && strcmp(value + text.used - 2, " s") == 0)
-        text_printf(to, "%.*s초", (int)text.used - 2, value);
-    else if (korean && finding->measured.unit == UNIT_COUNT)
-        text_printf(to, "%s%s", value, subject ? subject->counter : "건");
+    const struct subject *subject = subject_of(requirement);
+    char value[80] = "", figure[80] = "";
+    brief_measured_add(&TEXT(value), requirement, finding, language);
+    append_localized_value(&TEXT(figure), value, language);
+
+    if (finding->known && requirement->figure[language])
+        TEXT_TEMPLATE(to, requirement->figure[language], figure);
+    else if (finding->known && language == LANGUAGE_KO && finding->measured.unit == UNIT_COUNT)
+        text_printf(to, "%s%s", figure, subject ? subject->counter : "건");
     else
-        text_add(to, value);
+        text_add(to, figure);
 }
 
 static void append_measurement_sentence(const struct message_writer *writer,
@@ -283,9 +314,13 @@ void brief_finding_add(struct text *to, const struct brief *brief,
     const struct message_writer writer = {to, language, NULL};
     char measured[80] = "", since[32] = "", fault_time[32] = "", fault[2 * NAME_BYTES] = "";
     if (!finding->passed && finding->since_ns == TIME_NEVER) {
-        WRITE_MESSAGE(&writer, "The design has no {0} for this trial.",
-                      "설계에 이 테스트의 대상({0})이 없습니다.",
-                      brief->trials[brief->requirements[requirement].trial].kind);
+        const struct brief_trial *trial = &brief->trials[brief->requirements[requirement].trial];
+        if (trial->each == EACH_HOST)
+            WRITE_MESSAGE(&writer, "This trial needs a host that runs {0}, but the design has none.",
+                          "이 테스트에는 {0} 호스트가 필요한데 설계에 없습니다.", trial->hosted);
+        else
+            WRITE_MESSAGE(&writer, "The design has no {0} for this trial.",
+                          "설계에 이 테스트의 대상({0})이 없습니다.", trial->kind);
         return;
     }
     if (run->stopped_early && brief->requirements[requirement].check_ns > run->now_ns) {
@@ -294,7 +329,7 @@ void brief_finding_add(struct text *to, const struct brief *brief,
                       "{0}초에 모든 서버가 다운되어 테스트를 중단했습니다.", since);
         return;
     }
-    brief_measured_add(&TEXT(measured), brief, result, requirement, language);
+    brief_measured_add(&TEXT(measured), &brief->requirements[requirement], finding, language);
     append_measurement_sentence(&writer, &brief->requirements[requirement], finding->known,
                                 measured);
     if (finding->passed)

@@ -10,19 +10,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define MAX_SUM_TERMS 64 /* The maximum number of metrics in one sum. */
 /* Event limits per simulated second and per run, which reject a design that sends requests in a
  * tight loop. A run of the chat for 50,000 users has about 8 million events. */
 #define MAX_EVENTS_PER_SECOND 2000000
 #define MAX_EVENTS_PER_RUN    50000000
-
-struct watch {
-    struct metric_ref terms[MAX_SUM_TERMS];
-    uint32_t count;
-    bool peak;
-    enum unit unit;
-    struct condition condition;
-};
 
 struct watched_server {
     uint32_t id;
@@ -39,6 +30,7 @@ struct running_trial {
     uint32_t design_lines;
     uint64_t sampled_ns, sampled_events;
     struct watch watches[BRIEF_MAX_REQUIREMENTS];
+    struct cause_finder *causes; /* NULL unless the brief has levels. */
     bool has_served; /* A client has had a response or a long-lived connection. */
     uint32_t server_count;
     struct watched_server servers[BRIEF_MAX_COMPONENTS];
@@ -55,78 +47,46 @@ static void append_with_each_replaced(struct text *to, const char *source, const
     text_add(to, source);
 }
 
-char *run_script(const struct brief *brief, const char *design, const struct brief_run *run)
+char *brief_write_commands(const struct brief *brief, const struct brief_run *run)
 {
     const char *lines = brief->trials[run->trial].commands;
-    size_t bytes = strlen(design) + strlen(lines) * (NAME_BYTES / 4) + 1;
-    struct text script = {xcalloc(bytes, 1), bytes, 0, false};
-    text_add(&script, design);
-    append_with_each_replaced(&script, lines, run->component);
-    return script.at;
+    const size_t bytes = strlen(lines) * (NAME_BYTES / 4) + 1;
+    struct text commands = {xcalloc(bytes, 1), bytes, 0, false};
+    append_with_each_replaced(&commands, lines, run->component);
+    if (!brief->levels)
+        return commands.at;
+
+    /* The conditions were checked when the brief was read. */
+    char discarded[1];
+    char *chosen = template_expand(brief->levels, commands.at, run->changes,
+                                   &(struct message_writer){&TEXT(discarded), LANGUAGE_EN, NULL});
+    if (!chosen)
+        return commands.at;
+    free(commands.at);
+    return chosen;
+}
+
+char *run_script(const struct brief *brief, const char *design, const struct brief_run *run)
+{
+    char *commands = brief_write_commands(brief, run);
+    const size_t bytes = strlen(design) + strlen(commands) + 1;
+    char *script = xmalloc(bytes);
+    snprintf(script, bytes, "%s%s", design, commands);
+    free(commands);
+    return script;
 }
 
 /* --- Resolving the metrics of a requirement --------------------------------------------------- */
-
-static bool add_term(struct world *world, struct watch *watch, const char *name,
-                     struct error *error)
-{
-    struct metric_ref metric;
-    if (!world_metric(world, name, &metric, error))
-        return false;
-    enum unit unit = world_metric_row(world, metric)->unit;
-    if (unit_is_words(unit))
-        return error_set(error, ERROR_NO_ORDER, 0, name);
-    if (watch->count && unit_family(unit) != unit_family(watch->unit))
-        return error_set(error, ERROR_UNLIKE_UNITS, 0,
-                         world_metric_row(world, watch->terms[0])->name, name);
-    if (watch->count == MAX_SUM_TERMS)
-        return error_set(error, ERROR_LESSON_MOST, 0, "+", "64");
-    if (metric.form == METRIC_PEAK) { /* Track the peak of the sum, rather than of each term. */
-        watch->peak = true;
-        metric.form = METRIC_NOW;
-    }
-    watch->unit = unit;
-    watch->terms[watch->count++] = metric;
-    return metric.form == METRIC_NOW || world_watch_peak(world, metric) ||
-           error_set(error, ERROR_WORLD_MEMORY, 0, NULL);
-}
-
-/* Expands *.METRIC to all servers or, if servers have no such metric, to all components that
- * have it. */
-static bool add_wildcard_terms(struct world *world, struct watch *watch, const char *rest,
-                               struct error *error)
-{
-    char metric[64], name[4 * NAME_BYTES];
-    bool exists = false;
-    snprintf(metric, sizeof metric, "%.*s", (int)strcspn(rest, "."), rest);
-    for (unsigned i = 1; i < KIND_COUNT; i++)
-        exists = exists || metric_find(catalog[i], metric) >= 0;
-    enum kind_id kind =
-        !exists || metric_find(catalog[KIND_SERVER], metric) >= 0 ? KIND_SERVER : KIND_NONE;
-    for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;) {
-        if (kind == KIND_NONE && (!component_is_process(world, id) ||
-                                  metric_find(component_kind(world, id), metric) < 0))
-            continue;
-        TEXT_TEMPLATE(&TEXT_CLEARED(name), "{0}.{1}", component_at(world, id)->name, rest);
-        if (!add_term(world, watch, name, error))
-            return false;
-    }
-    return true;
-}
 
 static bool resolve_requirement(struct running_trial *trial,
                                 const struct brief_requirement *requirement, struct watch *watch,
                                 struct error *error)
 {
-    char sum[COMMAND_BYTES] = "", *rest = NULL;
+    char sum[COMMAND_BYTES] = "";
     append_with_each_replaced(&TEXT(sum), requirement->metrics, trial->run->component);
-    for (char *term = strtok_r(sum, "+", &rest); term; term = strtok_r(NULL, "+", &rest))
-        if (!(strncmp(term, "*.", 2) == 0 ? add_wildcard_terms(trial->world, watch, term + 2, error)
-                                          : add_term(trial->world, watch, term, error)))
-            return false;
-    watch->condition.operator= requirement->operator;
-    return !watch->count ||
-           language_number(requirement->threshold, watch->unit, &watch->condition.number, error);
+    watch->allows_absent = trial->brief->levels != NULL;
+    return watch_resolve(watch, trial->world, sum, requirement->operator, requirement->threshold,
+                         error);
 }
 
 /* --- A design that serves nobody -------------------------------------------------------------- */
@@ -227,13 +187,8 @@ bool requirement_value_is_worse(const struct brief_requirement *requirement, int
 static void sample_requirement(struct world *world, const struct watch *watch,
                                struct brief_finding *finding)
 {
-    struct value value, sum = {.unit = watch->unit};
-    bool known = false;
-    for (uint32_t i = 0; i < watch->count; i++)
-        if (world_read(world, watch->terms[i], &value)) {
-            sum.number += value.number;
-            known = true;
-        }
+    struct value sum;
+    const bool known = watch_read(watch, world, &sum);
     if (!watch->peak || (known && (!finding->known || sum.number > finding->measured.number))) {
         finding->measured = sum;
         finding->known = known;
@@ -262,6 +217,10 @@ static void sample_requirements(struct running_trial *trial)
             continue;
         if (now_ns > requirement->from_ns && now_ns <= requirement->check_ns)
             sample_requirement(trial->world, &trial->watches[i], &trial->findings[i]);
+        if (trial->causes && now_ns == requirement->check_ns && !trial->findings[i].passed)
+            cause_finder_explain(trial->causes, trial->world, requirement,
+                                 trial->watches[i].terms[0].form == METRIC_SINCE,
+                                 &trial->findings[i]);
         if (trial->findings[i].since_ns < trial->run->failing_since_ns)
             trial->run->failing_since_ns = trial->findings[i].since_ns;
     }
@@ -273,6 +232,8 @@ static bool sample_before_command(void *user, const struct command *command)
     struct running_trial *trial = user;
     if (trial->world && (word_is(command, 0, "mark") || word_is(command, 0, "run")))
         sample_requirements(trial);
+    if (trial->causes && word_is(command, 0, "mark"))
+        cause_finder_mark(trial->causes, trial->world);
     return false;
 }
 
@@ -332,7 +293,13 @@ static bool run_build(struct running_trial *trial, const char *script, uint64_t 
         if (!resolve_requirement(trial, &brief->requirements[i], &trial->watches[i], &error))
             return report_trial_error(trial, brief->requirements[i].line, &error, writer);
     }
-    return true;
+    if (!brief->levels)
+        return true;
+
+    trial->causes = xcalloc(1, sizeof *trial->causes);
+    return cause_finder_init(trial->causes, brief, trial->run->changes, trial->world, &line,
+                             &error) ||
+           report_trial_error(trial, line, &error, writer);
 }
 
 struct running_trial *run_open(const struct brief *brief, const char *design, uint64_t seed,
@@ -406,7 +373,9 @@ enum brief_step run_step(struct running_trial *trial, uint64_t budget,
 
 void run_close(struct running_trial *trial)
 {
-    if (trial)
-        session_close(trial->session);
+    if (!trial)
+        return;
+    session_close(trial->session);
+    free(trial->causes);
     free(trial);
 }

@@ -37,29 +37,57 @@ static bool trial_targets_kind(const struct brief_trial *trial, const struct kin
     return kind_is_called(kind, trial->kind);
 }
 
-static void add_run(struct brief_result *result, const struct brief *brief, uint32_t trial,
-                    const char *component)
+static bool trial_targets_host(const struct brief_trial *trial, const struct world *world,
+                               uint32_t host)
 {
-    struct brief_run *run = &result->runs[result->run_count++];
-    *run = (struct brief_run){
-        .trial = trial, .end_ns = brief->trials[trial].end_ns, .failing_since_ns = TIME_NEVER};
-    snprintf(run->component, sizeof run->component, "%s", component);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct component *component = component_at(world, id);
+        if (component_is_process(world, id) && component->machine == host &&
+            (list_has(trial->hosted, component->name) ||
+             list_has(trial->hosted, component_kind(world, id)->name)))
+            return true;
+    }
+    return false;
 }
 
-static void plan_runs(struct brief_result *result, const struct brief *brief,
-                      const struct world *world)
+static bool trial_targets_component(const struct brief_trial *trial, const struct world *world,
+                                    uint32_t id)
 {
-    for (uint32_t i = 0; i < brief->trial_count; i++) {
-        const struct brief_trial *trial = &brief->trials[i];
-        if (trial->each == EACH_ONCE) {
-            add_run(result, brief, i, "");
-            continue;
-        }
-        for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-            if (trial_targets_kind(trial, component_kind(world, id)) &&
-                !design_is_given(brief, world, id))
-                add_run(result, brief, i, component_at(world, id)->name);
+    if (trial->each == EACH_HOST)
+        return trial_targets_host(trial, world, id);
+    return trial_targets_kind(trial, component_kind(world, id));
+}
+
+static void plan_trial(struct brief_result *result, const struct brief *brief, uint32_t index,
+                       const struct world *world, uint64_t changes)
+{
+    const struct brief_trial *trial = &brief->trials[index];
+    const struct brief_run run = {.trial = index,
+                                  .changes = changes,
+                                  .end_ns = trial->end_ns,
+                                  .failing_since_ns = TIME_NEVER};
+    if (trial->each == EACH_ONCE) {
+        result->runs[result->run_count++] = run;
+        return;
     }
+
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        if (!trial_targets_component(trial, world, id) || design_is_given(brief, world, id))
+            continue;
+        result->runs[result->run_count] = run;
+        text_add(&TEXT(result->runs[result->run_count++].component), component_at(world, id)->name);
+    }
+}
+
+/* A level's own trials come first, because they are the likeliest to fail. */
+static void plan_runs(struct brief_result *result, const struct brief *brief,
+                      const struct world *world, uint64_t changes)
+{
+    for (int is_earlier = 0; is_earlier <= 1; is_earlier++)
+        for (uint32_t i = 0; i < brief->trial_count; i++)
+            if (brief_trial_applies(&brief->trials[i], result->level) &&
+                (brief->trials[i].first_level < result->level) == is_earlier)
+                plan_trial(result, brief, i, world, changes);
 }
 
 /* Combines a requirement's findings from all runs. If its trial has no component to test, the
@@ -94,14 +122,26 @@ static void summarize_result(const struct brief_trying *evaluation)
     struct brief_result *result = evaluation->result;
     result->done = true;
     result->passed_count = result->within_budget;
-    result->total_count = evaluation->brief->requirement_count + 1;
+    result->total_count = 1;
     for (uint32_t i = 0; i < evaluation->brief->requirement_count; i++) {
+        const uint32_t trial = evaluation->brief->requirements[i].trial;
+        if (!brief_trial_applies(&evaluation->brief->trials[trial], result->level))
+            continue;
+        result->total_count++;
         result->requirements[i] = combine_findings(evaluation, i);
         brief_explain_failure(evaluation->brief, result, i);
         result->done = result->done && result->requirements[i].done;
         result->passed_count += result->requirements[i].done && result->requirements[i].passed;
     }
-    result->passed = result->passed_count == result->total_count;
+    result->passed = result->passed_count == result->total_count && result->within_limit;
+}
+
+static bool build_tried_design(struct design *built, const struct brief *brief, const char *design,
+                               uint64_t changes, const struct message_writer *writer)
+{
+    if (brief->levels)
+        return design_open_changes(built, brief, changes, writer);
+    return design_validate(built, brief, design, writer);
 }
 
 struct brief_trying *brief_evaluation_open(const struct brief *brief, const char *design,
@@ -111,14 +151,21 @@ struct brief_trying *brief_evaluation_open(const struct brief *brief, const char
     const struct message_writer writer = {error_text, options->language, options->file};
     struct design built;
     memset(result, 0, sizeof *result);
-    if (!design_validate(&built, brief, design, &writer) ||
+    result->budget = brief->budget;
+    result->within_limit = true;
+    if (brief->levels) {
+        result->level = options->level;
+        result->budget = levels_get(brief, options->level)->budget;
+        result->within_limit = levels_is_within_limit(brief, options->level, options->changes);
+    }
+    if (!build_tried_design(&built, brief, design, options->changes, &writer) ||
         !design_cost(brief, built.world, result, &writer)) {
         design_close(&built);
         return NULL;
     }
     result->ignored_line = built.ignored_line;
     design_find_startup_error(built.world, result);
-    plan_runs(result, brief, built.world);
+    plan_runs(result, brief, built.world, options->changes);
     struct brief_trying *evaluation = xcalloc(1, sizeof *evaluation);
     evaluation->outcomes = xcalloc(result->run_count + 1, sizeof *evaluation->outcomes);
     evaluation->brief = brief;
@@ -199,6 +246,15 @@ enum brief_step brief_evaluation_step(struct brief_trying *evaluation, uint64_t 
     return update_brief_result(evaluation, error_text);
 }
 
+struct brief_finding brief_evaluation_get_finding(const struct brief_trying *evaluation,
+                                                  uint32_t run, uint32_t requirement)
+{
+    struct brief_finding finding = evaluation->outcomes[run].findings[requirement];
+    finding.done = evaluation->result->runs[run].done;
+    finding.run = run;
+    return finding;
+}
+
 void brief_evaluation_close(struct brief_trying *evaluation)
 {
     if (!evaluation)
@@ -230,8 +286,8 @@ char *brief_replay(const struct brief *brief, const char *design, const struct b
     struct text error_text = TEXT(discarded);
     struct design built;
     char *replay = NULL;
-    if (design_validate(&built, brief, design,
-                        &(struct message_writer){&error_text, LANGUAGE_EN, NULL})) {
+    if (build_tried_design(&built, brief, design, run->changes,
+                           &(struct message_writer){&error_text, LANGUAGE_EN, NULL})) {
         char *script = run_script(brief, built.script, run);
         size_t bytes = strlen(script) + sizeof seed;
         snprintf(seed, sizeof seed, "seed %llu\n", (unsigned long long)built.seed);

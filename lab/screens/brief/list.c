@@ -26,7 +26,7 @@ static void list_entry_add(struct model *model, const char *folder, const struct
         text_add(&TEXT(entry->question[i]), text->asks ? text->asks : "");
         if (text->block_count[SECTION_BRIEF])
             text_add(&TEXT(entry->intro[i]), text->blocks[SECTION_BRIEF][0].words);
-        brief_budget_add(&requirements, brief, (enum language)i);
+        brief_budget_add(&requirements, brief, brief->budget, (enum language)i);
         for (uint32_t k = 0; k < brief->requirement_count; k++) {
             const struct brief_requirement *requirement = &brief->requirements[k];
             if (k == 0 || requirement->trial != requirement[-1].trial)

@@ -66,7 +66,7 @@ static const char *measured_text(struct frame_context *frame, uint32_t requireme
     if (verdict == FAILS ||
         (verdict == PASSES &&
          design->result.requirements[requirement - 1].measured.unit == UNIT_DURATION))
-        brief_measured_cell_add(&TEXT(value), design->brief, &design->result, requirement - 1,
+        brief_measured_cell_add(&TEXT(value), NULL, NULL,
                                 frame->model->language);
     return frame_context_print(frame, "%s", value);
 }
@@ -83,7 +83,7 @@ static void draw_row(struct frame_context *frame, struct canvas *canvas, struct 
     bool selected = design->is_verified && requirement == design->cursor;
     int column = area.column + indent, end = area.column + area.columns - 1;
     char budget[120] = "";
-    brief_budget_add(&TEXT(budget), design->brief, model->language);
+    brief_budget_add(&TEXT(budget), design->brief, 0, model->language);
     const char *text =
         requirement ? design->brief->requirements[requirement - 1].description[model->language]
                     : budget;

@@ -286,14 +286,25 @@ void status_take(struct system_status *status, struct world *world,
     status_take_visiting(status, world, history, NULL);
 }
 
+/* A probe may be a sum such as a.b+c.d, in which a term without a value counts 0. */
 static int64_t read_status_probe(struct world *world, const char *name, int64_t fallback)
 {
-    struct metric_ref metric;
-    struct error error;
-    struct value value = {0};
-    bool is_known =
-        name[0] && world_metric(world, name, &metric, &error) && world_read(world, metric, &value);
-    return is_known ? value.number : fallback;
+    int64_t sum = 0;
+    bool is_known = false;
+
+    for (size_t bytes; *name; name += bytes + (name[bytes] != 0)) {
+        char term[3 * NAME_BYTES] = "";
+        struct metric_ref metric;
+        struct error error;
+        struct value value;
+        bytes = strcspn(name, "+");
+        text_add_bytes(&TEXT(term), name, bytes);
+        if (!world_metric(world, term, &metric, &error) || !world_read(world, metric, &value))
+            continue;
+        sum += value.number;
+        is_known = true;
+    }
+    return is_known ? sum : fallback;
 }
 
 void status_take_visiting(struct system_status *status, struct world *world,
