@@ -102,7 +102,7 @@ bool home_numbered(const struct model *model, uint32_t number, uint32_t *at)
 uint32_t home_next(const struct model *model)
 {
     if (!home_of(model)->by_chapter && home_get_loaded_experiments(model)->count)
-        return path_find_next(model, PATH_END);
+        return path_choose_home_cursor(model, path_find_next(model, PATH_END));
     for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
         if (!home_of(model)->done[i])
             return i;

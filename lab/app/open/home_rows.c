@@ -68,6 +68,7 @@ uint32_t home_move(struct home *home, uint32_t *cursor, int by)
 void home_select(struct model *model, uint32_t cursor)
 {
     struct home *home = home_of(model);
+    cursor = path_choose_home_cursor(model, cursor);
     const struct path_topic *topic = path_find_topic(model, cursor, NULL);
     bool lists_only_lessons = home->by_chapter || !home_get_loaded_experiments(model)->count;
     home->cursor = cursor;

@@ -10,6 +10,8 @@
 
 #define QUESTION_MINUTES 2 /* A further question does not state its length. */
 
+static const struct words path_brief_title = {{"Grow a chat", "채팅 서비스 키우기"}};
+
 /* --- The kinds of steps ----------------------------------------------------------------------- */
 
 static struct path_step_info describe_lesson_step(const struct model *model, uint32_t index,
@@ -67,6 +69,14 @@ static struct path_step_info describe_on_call_step(const struct model *model, ui
         .title = tr(language, "Get paged, and find the cause", "호출을 받고 원인 찾기")};
 }
 
+static struct path_step_info describe_brief_step(const struct model *model, uint32_t index,
+                                                 enum language language)
+{
+    (void)index;
+    return (struct path_step_info){.title = path_brief_title.in[language],
+                                   .is_done = path_has_passed_brief(model)};
+}
+
 static struct path_step_info describe_takeaways_step(const struct model *model, uint32_t index,
                                                      enum language language)
 {
@@ -104,6 +114,7 @@ static const struct {
                        "experiment",
                        describe_answer_step},
     [PATH_ON_CALL] = {{{"On call", "온콜"}}, {{"On call", "온콜"}}, "calls", describe_on_call_step},
+    [PATH_BRIEF] = {{{"Design", "설계"}}, {{"Next", "다음"}}, "briefs", describe_brief_step},
     [PATH_TAKEAWAYS] = {
         {{"Finish", "마무리"}}, {{"Finish", "마무리"}}, NULL, describe_takeaways_step}};
 
@@ -253,6 +264,21 @@ int path_count_done(const struct model *model, const struct path_topic *topic)
     return count;
 }
 
+int path_count_stories_if_finished(const struct model *model)
+{
+    const struct path *path = path_list_topics(model);
+    int count = 0;
+    for (const struct path_topic *topic = path->topics; topic < path->topics + path->topic_count;
+         topic++) {
+        if (topic->takeaways == PATH_END)
+            continue;
+        if (path_count_done(model, topic) < topic->required_count)
+            return 0;
+        count++;
+    }
+    return count;
+}
+
 uint32_t path_choose_step(const struct model *model, const struct path_topic *topic)
 {
     int chosen = 0, max_priority = 0;
@@ -277,6 +303,25 @@ uint32_t path_choose_topic_step(const struct model *model, const struct path_top
     return topic->takeaways;
 }
 
+/* Returns PATH_END if no topic has takeaways, as with an older `lessons/order`. */
+static uint32_t find_last_takeaways(const struct model *model)
+{
+    const struct path *path = path_list_topics(model);
+    for (int i = path->topic_count; i-- > 0;)
+        if (path->topics[i].takeaways != PATH_END)
+            return path->topics[i].takeaways;
+    return PATH_END;
+}
+
+uint32_t path_choose_home_cursor(const struct model *model, uint32_t step)
+{
+    if (step != PATH_BRIEF_STEP)
+        return step;
+    if (path_get_kind(home_of(model)->cursor) == PATH_TAKEAWAYS)
+        return home_of(model)->cursor;
+    return find_last_takeaways(model);
+}
+
 /* --- The next step ---------------------------------------------------------------------------- */
 
 static uint32_t find_unfinished_step(const struct model *model, uint32_t step)
@@ -296,7 +341,7 @@ static uint32_t find_unfinished_step(const struct model *model, uint32_t step)
 
 /* The search wraps around, because a learner may start with any topic. It does not return to an
  * earlier topic whose answer has been seen, because the learner chose to skip that tour. */
-static uint32_t find_step_after_takeaways(const struct model *model, const struct path_topic *after)
+static uint32_t find_unfinished_story(const struct model *model, const struct path_topic *after)
 {
     const struct path *path = path_list_topics(model);
     int first = after ? (int)(after - path->topics) + 1 : 0;
@@ -309,8 +354,21 @@ static uint32_t find_step_after_takeaways(const struct model *model, const struc
             if (!is_step_done(model, topic->steps[k]))
                 return topic->steps[k];
     }
+    return PATH_END;
+}
 
-    uint32_t step = find_unfinished_step(model, PATH_END);
+/* `from` is the takeaways of a topic, the brief, or PATH_END. */
+static uint32_t find_step_after_story(const struct model *model, uint32_t from)
+{
+    uint32_t step = find_unfinished_story(model, path_find_topic(model, from, NULL));
+    if (step != PATH_END)
+        return step;
+
+    if (from != PATH_BRIEF_STEP && find_last_takeaways(model) != PATH_END &&
+        path_has_brief(model) && !path_has_passed_brief(model))
+        return PATH_BRIEF_STEP;
+
+    step = find_unfinished_step(model, PATH_END);
     while (path_get_kind(step) == PATH_TOUR &&
            path_find_topic(model, step, NULL)->takeaways != PATH_END)
         step = find_unfinished_step(model, step);
@@ -339,8 +397,8 @@ uint32_t path_find_next(const struct model *model, uint32_t step)
 {
     int position = 0;
     const struct path_topic *topic = path_find_topic(model, step, &position);
-    if (step == PATH_END || path_get_kind(step) == PATH_TAKEAWAYS)
-        return find_step_after_takeaways(model, topic);
+    if (step == PATH_END || step == PATH_BRIEF_STEP || path_get_kind(step) == PATH_TAKEAWAYS)
+        return find_step_after_story(model, step);
     if (!topic || topic->takeaways == PATH_END)
         return find_unfinished_step(model, step);
     if (position >= topic->required_count)
@@ -352,10 +410,23 @@ uint32_t path_find_next(const struct model *model, uint32_t step)
     return topic->takeaways;
 }
 
+/* "Next" alone would not say where the button leads, so the short label is the title. */
+static struct path_link make_link_to_brief(void)
+{
+    struct path_link link = {.step = PATH_BRIEF_STEP, .short_label = &path_brief_title};
+    for (enum language language = 0; language < LANGUAGES; language++)
+        text_printf(&TEXT(link.label[language]), "%s: %s",
+                    path_kinds[PATH_BRIEF].button.in[language], path_brief_title.in[language]);
+    return link;
+}
+
 struct path_link path_make_link(const struct model *model, uint32_t from, uint32_t to)
 {
     static const struct words next_topic = {{"Next topic", "다음 주제"}};
     static const struct words finish = {{"Finish and go home", "마치고 홈으로"}};
+    if (to == PATH_BRIEF_STEP)
+        return make_link_to_brief();
+
     int position = 0;
     const struct path_topic *topic = path_find_topic(model, to, &position);
     const struct path_topic *previous = path_find_topic(model, from, NULL);

@@ -6,7 +6,7 @@
  * a struct path_item.
  *
  * A topic's story is its tour and its answer, and ends on home with the takeaways. Its other steps
- * are optional, so the path leads through all stories first.
+ * are optional, so the path leads through all stories first, and then through a design brief.
  */
 #ifndef LAB_APP_OPEN_PATH_H
 #define LAB_APP_OPEN_PATH_H
@@ -23,6 +23,7 @@ enum path_kind {
     PATH_DRILL,
     PATH_QUESTION,  /* A further question, with its tour if it has one. */
     PATH_ON_CALL,   /* A link, which is never finished. Its index is the topic's number. */
+    PATH_BRIEF,     /* The brief after the stories. It belongs to no topic, and its index is 0. */
     PATH_TAKEAWAYS, /* It belongs to a topic, but is not listed among the steps. */
     PATH_KINDS
 };
@@ -32,6 +33,8 @@ enum path_kind {
 #define PATH_TOPICS      (MAX_TOPICS + EXPERIMENTS_BUILT_IN_MAX + 1)
 #define PATH_TOPIC_STEPS (HOME_LESSONS + 32)
 #define PATH_TOUR_STEP   "try" /* The `step=` of a tour's address. */
+#define PATH_BRIEF_ID    "grow-a-chat"
+#define PATH_BRIEF_STEP  path_make_step(PATH_BRIEF, 0)
 
 /* The screen of a step receives this plus the step, which tells it that the path has led there. */
 #define PATH_ENTRY (UINT64_C(1) << 32)
@@ -98,10 +101,15 @@ const struct experiment *path_get_experiment(const struct model *model, uint32_t
 const struct drill_listing *path_get_drill(const struct model *model, uint32_t step);
 /* Counts only the required steps. */
 int path_count_done(const struct model *model, const struct path_topic *topic);
+/* Returns the number of topics with takeaways if all of them are finished, and otherwise 0. */
+int path_count_stories_if_finished(const struct model *model);
 /* Returns a started lesson, a due review, the first unfinished step, or else the first step. */
 uint32_t path_choose_step(const struct model *model, const struct path_topic *topic);
 /* Does the same for the topic's row on home, where a finished story shows its takeaways. */
 uint32_t path_choose_topic_step(const struct model *model, const struct path_topic *topic);
+/* Returns the value of home.cursor that stands for a step. The brief has no row on home, so the
+ * takeaways, whose button leads to it, stand for it. */
+uint32_t path_choose_home_cursor(const struct model *model, uint32_t step);
 /* Returns the next unfinished step, the takeaways, or PATH_END. The path starts after PATH_END. */
 uint32_t path_find_next(const struct model *model, uint32_t step);
 
@@ -125,6 +133,15 @@ uint32_t path_find_story(const struct model *model, const char *name);
 /* Returns false unless the selected question is a further one whose tour is in another experiment.
  * Otherwise it opens that tour, which frees the open experiment. */
 bool path_open_question_tour(struct model *model, const struct experiment *experiment);
+
+/* --- The brief after the stories (path_brief.c) ----------------------------------------------- */
+
+bool path_has_brief(const struct model *model); /* A copy of the data may lack the brief. */
+bool path_has_passed_brief(const struct model *model);
+/* These are the label and the action of the main button at the brief's ending. It leads to an
+ * unfinished story, or else to the drills and lessons. */
+struct path_link path_make_link_after_brief(const struct model *model);
+void path_continue_after_brief(struct model *model);
 
 /* --- Tours and answers that were seen (path_seen.c) ------------------------------------------- */
 

@@ -146,6 +146,8 @@ static void handle_input_line(struct model *model, const char *line)
         screen_enter(model, "sandbox", 0);
     else if (strcmp(line, "d") == 0)
         screen_enter(model, "briefs", 0);
+    else if (strcmp(line, "w") == 0 && home_get_loaded_experiments(model)->count)
+        takeaways_save_markdown(model);
     else if (strcmp(line, "r") == 0 && home_of(model)->review)
         screen_enter(model, "review", home_of(model)->review - 1);
     else if (strcmp(line, "r") == 0)
@@ -161,7 +163,7 @@ static void handle_input_line(struct model *model, const char *line)
         plain_say(model, WORD_NO_SUCH_LESSON);
     else
         plain_say(model, WORD_PLAIN_CHOOSE);
-    /* The message says why it could not be opened. */
+    /* The message says why it could not be opened, or where the takeaways were saved. */
     if (model->screen == PLACE_HOME && model->message[0])
         printf("%s\n", model->message);
 }

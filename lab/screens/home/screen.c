@@ -195,8 +195,14 @@ static void open_due_review(struct model *model)
 static void open_selected_row(struct model *model)
 {
     const struct home *home = home_of(model);
-    if (takeaways_are_selected(model))
-        home_select(model, path_find_next(model, home->cursor));
+    if (takeaways_are_selected(model)) {
+        const uint32_t next = path_find_next(model, home->cursor);
+        if (next == PATH_BRIEF_STEP) {
+            path_open(model, next);
+            return;
+        }
+        home_select(model, next);
+    }
 
     if (home->cursor == HOME_ALL_QUESTIONS)
         open_all_questions(model);
@@ -371,6 +377,11 @@ static const struct action keys[] = {
      IN_HELP,
      {"all questions", "모든 질문"},
      .call = open_all_questions,
+     .here = has_questions},
+    {"w",
+     IN_HELP,
+     {"save the takeaways", "배운 내용 저장"},
+     .call = takeaways_save_markdown,
      .here = has_questions},
     {"]",
      IN_HELP,

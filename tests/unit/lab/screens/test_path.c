@@ -89,6 +89,8 @@ static void after_the_stories_enter_visits_every_step_once_and_names_the_next(vo
     char names[16384] = "";
     struct text shown = TEXT(names);
     mark_stories_played(lab);
+    path_continue_after_brief(&lab->model); /* test_path_brief checks the way to the brief. */
+    path_select(&lab->model, path->topics[0].takeaways);
     for (int i = 0; i < path->topic_count; i++) {
         const struct path_topic *topic = &path->topics[i];
         for (int k = 0; k < topic->step_count; k++) {

@@ -111,7 +111,10 @@ static void play_all_stories(int columns, int rows)
             play_story(lab, &path->topics[i], &is_p99_explained);
 
     assert_hides(lab, "Next topic");
+    assert_shows(lab, "You have finished all 7 topics.");
     press(lab, KEY_CODE_ENTER);
+    if (path_has_brief(&lab->model))
+        path_continue_after_brief(&lab->model);
     assert_int_equal(home_of(&lab->model)->cursor,
                      path->topics[0].steps[path->topics[0].required_count]);
     close_lab(lab);
