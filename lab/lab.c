@@ -173,8 +173,12 @@ static bool open_first(struct model *model, const struct lab_options *options,
         return on_call_open(model, options->on_call);
     if (options->finding && !address && open_is_project(options->file))
         return project_view_open(model, options->file, options->finding);
-    return address ? open_address(model, address) || !options->plain
-                   : open_word(model, options->file);
+    if (address)
+        return open_address(model, address) || !options->plain;
+    if (!open_word(model, options->file))
+        return false;
+    level_follow_link(model, options->level, NULL);
+    return true;
 }
 
 static int lab_run(const struct lab_options *options, const struct address *address)

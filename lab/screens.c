@@ -12,7 +12,7 @@
 const struct screen *const screens[] = {
     &home_screen, &language_screen, &sandbox_screen,
     /* Design briefs, which receive a build command before the world screen does. */
-    &briefs_screen, &design_screen, &reading_screen,
+    &briefs_screen, &design_screen, &level_screen,
     /* Any world. */
     &world_screen, &event_log_screen, &menu_screen, &found_screen, &search_entry, &passage_screen,
     /* On call. */

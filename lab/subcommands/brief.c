@@ -348,8 +348,9 @@ static int verify_level(const struct brief *brief, struct brief_arguments *argum
         levels_append_report(&text, brief, &result, language);
         if (result.passed)
             text_add(&text, tr(language, "The design passes.\n", "설계가 통과했습니다.\n"));
-        language_clean(&text, 0);
-        fputs(report, stdout);
+        char *rest = NULL;
+        for (char *line = strtok_r(report, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
+            print_brief_line("", line);
     }
     return batch_flush(result.passed ? STATUS_HELD : STATUS_FAILED, language);
 }

@@ -7,25 +7,9 @@
 #include <string.h>
 
 #include "lab/session/snapshot/metric_history.h"
-#include "sim/balancer/balancer.h"
 #include "sim/net/sql.h"
 
 /* Whether a balancer has a setting that only nginx has. */
-static bool is_nginx(const struct map_box *box)
-{
-    static const char *const settings[] = {"limit_req", "limit_conn", "max_fails",
-                                           "proxy_next_upstream"};
-    const uint64_t program = look_setting(box->snapshot, box->component, "program");
-    if (program != BALANCER_AUTO)
-        return program == BALANCER_NGINX;
-
-    for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
-        if (look_setting(box->snapshot, box->component, settings[i]))
-            return true;
-    const uint64_t connections = look_setting(box->snapshot, box->component, "worker_connections");
-    return connections != 0 && connections != UINT64_MAX;
-}
-
 static const char *kind_label(const struct map_box *box)
 {
     static const char *const products[KIND_COUNT] = {[KIND_STORE] = "Redis",
@@ -44,7 +28,7 @@ static const char *kind_label(const struct map_box *box)
     const char *stack = server_stack_name(look_setting(box->snapshot, box->component, "stack"));
     if (box->component->kind == KIND_SERVER)
         return stack ? stack : tr(box->language, "server", "서버");
-    if (box->component->kind == KIND_BALANCER && is_nginx(box))
+    if (box->component->kind == KIND_BALANCER && look_is_nginx(box->snapshot, box->component))
         return "nginx";
     if (box->component->kind == KIND_WORKER)
         return tr(box->language, "worker", "워커");

@@ -79,6 +79,11 @@ static void parse_address_parameter(const char *at, const char *end, struct addr
         snprintf(address->tour, sizeof address->tour, "%.31s", parameter + 5);
     } else if (strncmp(parameter, "stop=", 5) == 0) {
         address->stop = (uint32_t)strtoul(parameter + 5, NULL, 10);
+    } else if (strncmp(parameter, "level=", 6) == 0) {
+        address->level = (uint32_t)strtoul(parameter + 6, NULL, 10);
+    } else if (strncmp(parameter, "changes=", 8) == 0) {
+        address->has_changes = true;
+        snprintf(address->changes, sizeof address->changes, "%s", parameter + 8);
     } else if (strcmp(parameter, "embed") == 0) {
         address->embed = true;
     } else if (!address->name[0] && !strchr(parameter, '=')) {

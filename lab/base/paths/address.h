@@ -32,6 +32,10 @@ struct address {
     uint32_t part, question, round; /* They count from 1, and are 0 if absent. */
     uint32_t stop; /* `stop=` of the Explore tour, counted from 1, or 0 if absent. */
     char tour[32]; /* `tour=` names a tour other than the first, or is "". */
+    /* `level=` of a brief, or 0 if absent, and the comma-separated `changes=` of its design. */
+    uint32_t level;
+    bool has_changes;
+    char changes[ADDRESS_LIST_BYTES];
     bool embed;
     bool language_told;
     enum language language;

@@ -5,6 +5,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/course/lesson/check.h"
+#include "lab/session/language/script.h"
 
 #define LEVEL_PROBLEM_BYTES 4096
 
@@ -115,12 +116,35 @@ static void level_checker_try_free_rows(struct level_checker *checker, uint64_t 
     }
 }
 
+static bool level_checker_has_all_lines(const char *script, const char *other)
+{
+    struct script_line line;
+    for (struct script_cursor cursor = {.rest = other}; script_next(&cursor, &line);)
+        if (!script_has_line(script, &line.command))
+            return false;
+    return true;
+}
+
+/* Every command that takes a brief's world reads world.lab, so it must not fall behind. */
+static void level_checker_compare_start(const struct level_checker *checker)
+{
+    const struct brief *brief = checker->brief;
+    char *world = brief_read_reference_design(brief, "world.lab");
+    if (!world || !level_checker_has_all_lines(world, brief->world) ||
+        !level_checker_has_all_lines(brief->world, world))
+        level_checker_report(checker, 1,
+                             "world.lab must have the lines of world.template without any change",
+                             "world.lab은 변경을 적용하지 않은 world.template과 같아야 합니다", NULL);
+    free(world);
+}
+
 void levels_check(const struct brief *brief, unsigned seeds, struct check *check)
 {
     struct level_checker *checker = xcalloc(1, sizeof *checker);
     checker->brief = brief;
     checker->check = check;
     checker->options.language = check->language;
+    level_checker_compare_start(checker);
 
     for (uint32_t number = 1; seeds && number <= brief->levels->count; number++) {
         const struct level *level = levels_get(brief, number);

@@ -20,6 +20,8 @@ static void release_open_design(struct model *model)
         return;
     while (design->undo_count)
         free(design->undo_stack[--design->undo_count]);
+    attempt_close(&design->attempt);
+    level_release(&design->levels);
     free(design->text);
     free(design->reference_text);
     free(design->saved_text);
@@ -48,9 +50,27 @@ bool design_show(struct model *model, const char *script)
 void design_restart(struct model *model)
 {
     struct design *design = design_of(model);
-    design->is_replaying = false;
+    if (design->stage == STAGE_RUN)
+        design->stage = STAGE_CHANGE;
     design_show(model, design->text);
-    drive_play(model, true);
+
+    /* A level's design has no load of its own, so there is nothing to watch. */
+    drive_play(model, !design->brief->levels);
+}
+
+void design_enter_stage(struct model *model, enum design_stage stage)
+{
+    struct design *design = design_of(model);
+    if (design->stage == STAGE_RUN && stage != STAGE_RUN)
+        design_restart(model);
+
+    design->stage = stage;
+    design->shows_hint &= stage == STAGE_CHANGE;
+    if (stage == STAGE_RUN && design->brief->levels)
+        design->hint = 0;
+    design_write_page(model);
+    model->scroll = 0;
+    model->redraw = true;
 }
 
 /* Selects one of the user's own components, because the first component may be a third party's,
@@ -70,6 +90,19 @@ static void design_select_own_component(struct model *model)
     }
 }
 
+static bool design_open_levels(struct model *model)
+{
+    stored_levels_load(model);
+    level_open(model, design_of(model)->levels.level);
+    if (!model->session) {
+        release_open_design(model);
+        return false;
+    }
+
+    model_show_first(model, PLACE_LEVEL);
+    return true;
+}
+
 bool design_screen_open(struct model *model, const char *folder)
 {
     struct design *design = design_of(model);
@@ -83,6 +116,9 @@ bool design_screen_open(struct model *model, const char *folder)
     model_home(model);
     design->brief = brief;
     model->hides_script_lines = true;
+    if (brief->levels)
+        return design_open_levels(model);
+
     menu_of(model)->design =
         (struct menu_design){brief, &design->text, design_apply_plan, design_undo};
     design->text = stored_design_load(model, brief);
@@ -101,12 +137,11 @@ bool design_screen_open(struct model *model, const char *folder)
     }
     design_select_own_component(model);
     model_show_first(model, PLACE_DESIGN);
+    design_enter_stage(model, is_restored ? STAGE_CHANGE : STAGE_STORY);
     if (is_restored)
         model_tell(model, "%s",
                    tr(model->language, "Your previous design was restored. Press u to start over.",
                       "이전 설계를 불러왔습니다. u를 누르면 새로 시작합니다."));
-    else
-        model_show(model, PLACE_READING);
     if (*reason)
         model_tell(model,
                    tr(model->language, "Your stored design no longer fits this brief: %s",
@@ -148,9 +183,10 @@ static void activate_design_text(struct model *model, char *text)
 {
     struct design *design = design_of(model);
     design->text = text;
-    design->is_verified = design->shows_hint = false;
-    design->cursor = 0;
+    design->shows_hint = false;
+    attempt_close(&design->attempt);
     design_restart(model);
+    design_enter_stage(model, STAGE_CHANGE);
     if (!design_is_reference(design))
         stored_design_save(model, false);
 }
@@ -206,7 +242,7 @@ bool design_apply_plan(struct model *model, const struct plan *source_plan)
 void design_undo(struct model *model)
 {
     struct design *design = design_of(model);
-    if (design->is_replaying) {
+    if (design->stage == STAGE_RUN) {
         design_restart(model);
         /* Undoes a typed fault, or reports that there is nothing to undo. */
     } else if (typed_count(model->session) || !design->undo_count) {
@@ -284,6 +320,12 @@ static bool guard_typed_command(struct model *model, const char *line)
     struct command command;
     struct error error;
     design->was_changed = false;
+    if (design->brief && design->brief->levels && session_would_change(line)) {
+        model_tell(model, "%s",
+                   tr(model->language, "A level's design changes only through its list.",
+                      "레벨의 설계는 변경 목록에서만 바꿀 수 있습니다."));
+        return true;
+    }
     if (!design->brief || !language_split(&command, line, 0, &error) || command.count < 2 ||
         !command_has_build_effect(&command) || names_unknown_component(model, &command))
         return false;
@@ -307,6 +349,19 @@ static bool consume_typed_command(struct model *model, const char *line)
     return changed;
 }
 
+static bool design_has_work(const struct model *model)
+{
+    return design_of(model)->attempt.is_verifying || design_of(model)->levels.trimming;
+}
+
+static bool design_work(struct model *model)
+{
+    return attempt_work(model) || level_work(model);
+}
+
 const struct listener design_listener = {.closed = release_open_design,
+                                         .on_snapshot = attempt_follow_clock,
                                          .rejects_command = guard_typed_command,
-                                         .intercept_command = consume_typed_command};
+                                         .intercept_command = consume_typed_command,
+                                         .moves = design_has_work,
+                                         .work = design_work};

@@ -1,334 +1,321 @@
-/* Lays out the design screen and the overlay that shows the brief's text. */
-#include <string.h>
-
+/* Lays out the stages of the design screen. */
+#include "lab/app/pictures/bands.h"
+#include "lab/app/view/live_layout.h"
 #include "lab/app/view/live_panel.h"
-#include "lab/app/pictures/map.h"
-#include "lab/app/view/caption.h"
 #include "lab/screens/brief/state.h"
-#include "lab/session/language/script.h"
 
-#define SETTLED_NS (3 * SECOND_NS)
-
-enum { MIN_MAP_ROWS = 5, LOW_MAP_ROWS = 7, ROOMY_MAP_ROWS = 9, TEXT_COLUMNS = 92 };
+#define DESIGN_PAGE_ROWS   400 /* The most rows that a page can scroll through. */
+#define DESIGN_MAX_BUTTONS 5
 
 const char *design_amount(struct frame_context *frame, uint64_t amount)
 {
     char text[64] = "";
-    money_add_amount(&TEXT(text), amount, brief_is_in_won(design_of(frame->model)->brief),
-                     frame->model->language);
+    brief_money_add(&TEXT(text), design_of(frame->model)->brief, amount, frame->model->language);
     return frame_context_print(frame, "%s", text);
 }
 
-/* The trials measure after warm-up, so the numbers from a slow start would seem to contradict a
- * pass. */
-static bool is_warming_up(const struct model *model)
+static const char *design_price_host(struct frame_context *frame, const struct part *host)
 {
-    return !design_of(model)->is_replaying && model->look.now_ns < SETTLED_NS;
-}
-
-/* Returns true if a replay has just ended its fault. Each component's rate then covers a
- * different mix of the outage and the recovery, so the rates would contradict each other. */
-static bool is_recovering(const struct model *model, struct trial_event *event)
-{
-    const struct design *design = design_of(model);
-    const char *lines =
-        design->is_replaying
-            ? design->brief->trials[design->result.runs[design->replayed_run].trial].commands
-            : "";
-    while (trials_next_event(&lines, event))
-        if (event->is_recovery && model->look.now_ns - (uint64_t)event->at_ns < SETTLED_NS)
-            return true;
-    return false;
-}
-
-/* The first component on each paid host shows the host's price, in the currency of the budget. */
-static void add_price(struct frame_context *frame, const struct part *component, struct ui_box *box)
-{
-    const struct look *snapshot = &frame->model->look;
     const struct brief *brief = design_of(frame->model)->brief;
-    const struct part *host = NULL;
-    for (const struct part *other = snapshot->parts; other < snapshot->parts + snapshot->part_count;
-         other++)
-        if (other->id == component->machine)
-            host = other;
-        else if (other->machine == component->machine && other < component)
-            return;
-    const struct price *price = host && !brief_provides(brief, host->name)
-                                    ? cost_of_snapshot_machine(prices_get(), snapshot, host).price
-                                    : NULL;
-    if (price)
-        box->legend = design_amount(frame, brief_is_in_won(brief) ? price->monthly.won
-                                                                  : price->monthly.cents);
-}
-
-static bool is_named_by_card(const struct model *model, const struct part *host)
-{
-    const struct design *design = design_of(model);
-    if (!design->cursor || trials_are_running(model) ||
-        trials_verdict(model, design->cursor) != FAILS)
-        return false;
-    const struct brief_finding *finding = &design->result.requirements[design->cursor - 1];
-    return finding->since_ns != TIME_NEVER &&
-           strcmp(host->name, design->result.runs[finding->run].component) == 0;
-}
-
-/* Moves the host from the third line of a Redis box to the second, because the card names the
- * host and a short box has only two lines. */
-static bool raise_host_line(const struct part *component, struct ui_box *box)
-{
-    if (component->kind != KIND_STORE || box->meter.total || box->state || !box->lines[2])
-        return false;
-    const char *line = box->lines[1], *short_line = box->short_lines[1];
-    enum ui_topic topic = box->topics[1];
-    box->topics[1] = box->topics[2];
-    box->topics[2] = topic;
-    box->lines[1] = box->lines[2];
-    box->short_lines[1] = box->short_lines[2];
-    box->lines[2] = line;
-    box->short_lines[2] = short_line;
-    return true;
-}
-
-static void edit_box(void *user, struct frame_context *frame, const struct part *component,
-                     struct ui_box *box)
-{
-    const struct model *model = frame->model;
-    const struct design *design = design_of(model);
-    const struct part *host = NULL;
-    struct trial_event event;
-    bool recovering = is_recovering(model, &event);
-    const char *label = trials_are_running(model) ? tr(model->language, "paused", "일시 정지")
-                        : recovering              ? tr(model->language, "measuring", "집계 중")
-                                     : tr(model->language, "warming up", "워밍업 중");
-    (void)user;
-    for (uint32_t i = 0; i < model->look.part_count; i++)
-        host = model->look.parts[i].id == component->machine ? &model->look.parts[i] : host;
-    if (!design->is_replaying) {
-        add_price(frame, component, box);
-        if (host && is_named_by_card(model, host) && !raise_host_line(component, box))
-            box->tag = host->name;
-    } else if (host &&
-               strcmp(host->name, design->result.runs[design->replayed_run].component) == 0) {
-        if (!raise_host_line(component, box))
-            box->legend = host->name;
-    }
-    /* The value is not stable yet. */
-    if ((recovering || is_warming_up(model)) && box->meter.total) {
-        box->meter.used = 0;
-        box->meter.value = "-";
-    }
-    for (int i = 0; i < UI_BOX_LINES; i++) {
-        enum ui_topic topic = box->topics[i];
-        if (component->kind == KIND_CLIENT && topic == UI_TOPIC_HOST) {
-            /* The clients' host is not part of the design. */
-            box->lines[i] = box->short_lines[i] = NULL;
-        } else if ((recovering || is_warming_up(model)) &&
-                   (topic == UI_TOPIC_RATE || topic == UI_TOPIC_LATENCY)) {
-            box->lines[i] = box->short_lines[i] = label;
-            label = " ";
-        }
-    }
-}
-
-static bool has_sessions(const char *design)
-{
-    struct script_line line;
-    for (struct script_cursor cursor = {.rest = design}; script_next(&cursor, &line);)
-        if (command_value_of(&line.command, "sessions"))
-            return true;
-    return false;
-}
-
-/* Returns a note about which run the live numbers belong to, or NULL if that is obvious. */
-static const char *status_note(const struct model *model)
-{
-    const struct design *design = design_of(model);
-    if (design->is_replaying && has_sessions(design->text))
-        return tr(model->language,
-                  "This is a replay of the trial. LOST counts writes, not sessions.",
-                  "테스트 재생입니다. 아래 유실 건수는 쓰기만 집계하며 세션은 제외합니다.");
-    if (design->is_replaying || !design->is_verified)
+    const struct price *price = cost_of_snapshot_machine(prices_get(), frame->looks[0], host).price;
+    if (!price || brief_provides(brief, host->name))
         return NULL;
-    return tr(model->language,
-              "The diagram and these numbers show a live run, not the verification.",
-              "구성도와 아래 수치는 검증이 아닌 현재 실행 기준입니다.");
+    if (brief_is_in_won(brief) && frame->model->language == LANGUAGE_EN)
+        return frame_context_print(frame, "%s", GROUPED(price->monthly.won));
+    return design_amount(frame, brief_is_in_won(brief) ? price->monthly.won : price->monthly.cents);
 }
 
-static const char *recovery_text(struct frame_context *frame, const struct trial_event *event)
+/* --- The header and the buttons --------------------------------------------------------------- */
+
+static const char *design_describe_cost(struct frame_context *frame, bool is_short)
 {
     const struct design *design = design_of(frame->model);
-    enum language language = frame->model->language;
-    return frame_context_print(
-        frame,
-        event->verb->target == ACTS_ON_HOST && (event->verb->flags & VERB_STARTS)
-            ? tr(language, "Power returned to %s at %u s.", "%s 전원이 %u초에 복구됐습니다.")
-            : tr(language, "The fault on %s ended at %u s.", "%s 장애가 %u초에 끝났습니다."),
-        design->result.runs[design->replayed_run].fault_target,
-        (unsigned)((uint64_t)event->at_ns / SECOND_NS));
+    const enum language language = frame->model->language;
+    const struct cost cost = design_monthly_cost(frame->model);
+    const uint64_t amount = brief_is_in_won(design->brief) ? cost.monthly.won : cost.monthly.cents;
+    uint64_t budget = design->brief->budget;
+    if (design->brief->levels)
+        budget = levels_get(design->brief, design->levels.level)->budget;
+
+    const char *figure = design_amount(frame, amount);
+    if (cost.too_large_count)
+        figure = tr(language, "no price", "요금 미정");
+    const enum style style =
+        cost.too_large_count || amount > budget ? STYLE_BAD | STYLE_BOLD : STYLE_STRONG;
+    figure = frame_context_print(frame, UI_STYLED("%s"), UI_LETTER(style), figure);
+
+    const char *format = tr(language, "%s of %s a month", "월 %s / 예산 %s");
+    return frame_context_print(frame, is_short ? "%s/%s" : format, figure,
+                               design_amount(frame, budget));
 }
 
-static void draw_status(struct frame_context *frame, struct canvas *canvas, struct rect *body)
+static struct rect design_draw_header(struct frame_context *frame, struct canvas *canvas)
+{
+    const struct design *design = design_of(frame->model);
+    const struct brief *brief = design->brief;
+    const enum language language = frame->model->language;
+    struct page_header header = {.title = brief->text[language].title,
+                                 .right = design_describe_cost(frame, canvas->phone)};
+    if (!brief->levels || design->stage == STAGE_ENDING)
+        return page_header(canvas, &header);
+
+    const char *title = levels_get(brief, design->levels.level)->title[language];
+    if (canvas->phone)
+        header.title = frame_context_print(frame, "%u/%u %s", design->levels.level,
+                                           brief->levels->count, title);
+    else
+        header.note =
+            frame_context_print(frame, tr(language, "Level %u of %u: %s", "레벨 %u/%u: %s"),
+                                design->levels.level, brief->levels->count, title);
+    return page_header(canvas, &header);
+}
+
+static const char *design_name_next_step(struct frame_context *frame, bool is_short)
+{
+    const struct design *design = design_of(frame->model);
+    const struct brief_levels *levels = design->brief->levels;
+    const enum language language = frame->model->language;
+
+    if (design->stage == STAGE_STORY && !levels)
+        return tr(language, "Start designing", "설계 시작");
+    if (design->stage == STAGE_STORY || design->stage == STAGE_CHANGE)
+        return is_short ? tr(language, "Run", "실행")
+                        : tr(language, "Run this design", "이 설계 실행");
+    if (design->stage == STAGE_RUN && !design->attempt.is_revealed)
+        return tr(language, "Skip to the result", "결과로 건너뛰기");
+    if (design->stage == STAGE_RUN && attempt_has_passed(&design->attempt))
+        return tr(language, "Review the design", "해설 보기");
+    if (design->stage == STAGE_RUN || !levels)
+        return tr(language, "Change the design", "설계 변경");
+    if (design->stage == STAGE_ENDING)
+        return tr(language, "Continue", "계속");
+    if (design->levels.level < levels->count)
+        return tr(language, "Next level", "다음 레벨");
+    return tr(language, "Finish", "마무리");
+}
+
+static int design_list_buttons(struct frame_context *frame, const struct canvas *canvas,
+                               struct ui_button buttons[DESIGN_MAX_BUTTONS])
 {
     const struct model *model = frame->model;
-    struct rect area = live_take_last_rows(body, live_summary_rows(canvas));
-    const char *note = status_note(model);
-    struct trial_event event;
-    if (trials_are_running(model))
-        return;
-    if (is_recovering(model, &event) || is_warming_up(model)) {
-        ui_paragraph(
-            canvas, (struct rect){area.row + (area.rows - 1) / 2, area.column, 2, area.columns}, 0,
-            STYLE_MUTED,
-            is_warming_up(model) && design_of(model)->is_verified &&
-                    (!canvas->large || !design_of(model)->brief->text[model->language].asks)
-                ? tr(model->language,
-                     "The diagram shows a new run, not the verification. Rates appear after 3 s.",
-                     "구성도는 검증과 별개인 새 실행을 보여 줍니다. 처리량은 3초부터 표시합니다.")
-            : is_warming_up(model)
-                ? tr(model->language,
-                     "Warming up. Rates, latency and CPU appear after 3 s of simulated time.",
-                     "워밍업 중입니다. 처리량, 응답 시간, CPU는 시뮬레이션 3초부터 표시합니다.")
-                : frame_context_print(frame,
-                                      tr(model->language, "%s Rates appear 3 s later.",
-                                         "%s 처리량은 그 3초 뒤부터 표시합니다."),
-                                      recovery_text(frame, &event)));
+    const struct design *design = design_of(model);
+    const enum language language = model->language;
+    const bool has_levels = design->brief->levels;
+    int count = 0;
+    buttons[count++] =
+        (struct ui_button){"Enter", design_name_next_step(frame, canvas->phone), .primary = true};
+
+    if (design_offers_hint(model))
+        buttons[count++] = (struct ui_button){.key = "h", .label = tr(language, "Hint", "힌트")};
+    if (design->stage == STAGE_CHANGE && design->levels.level > 1 && canvas->phone)
+        buttons[count++] = (struct ui_button){.key = "Tab", .label = tr(language, "Earlier", "이전 레벨")};
+    if (design_offers_reference(model))
+        buttons[count++] =
+            (struct ui_button){.key = "o", .label = tr(language, "Open the reference design", "참고 설계 열기")};
+    if (design->stage == STAGE_REVIEW && has_levels && !canvas->phone)
+        buttons[count++] = (struct ui_button){.key = "e", .label = tr(language, "Change the design", "설계 변경")};
+    if (design->stage == STAGE_ENDING && !canvas->phone) {
+        buttons[count++] = (struct ui_button){.key = "s", .label = tr(language, "Sandbox", "샌드박스")};
+        buttons[count++] = (struct ui_button){.key = "y", .label = tr(language, "Copy a link", "링크 복사")};
+        buttons[count++] = (struct ui_button){.key = "w", .label = tr(language, "Save a summary", "요약 저장")};
+    }
+    if (canvas->phone)
+        buttons[count++] = (struct ui_button){"M", "···", .columns = TAP_COLUMNS};
+    return count;
+}
+
+/* On a phone, the first button takes the width that the others leave. */
+static void design_draw_buttons(struct frame_context *frame, struct canvas *canvas,
+                                struct rect area)
+{
+    struct ui_button buttons[DESIGN_MAX_BUTTONS];
+    const int count = design_list_buttons(frame, canvas, buttons), gap = 2 - canvas->phone;
+    const bool is_padded = area.rows >= TAP_ROWS;
+    area.row += is_padded;
+
+    if (canvas->phone && canvas->scroll_most) {
+        const bool is_at_end = frame->model->scroll >= canvas->scroll_most;
+        page_scroll_button(canvas, &area, is_at_end ? "Home" : "PgDn", is_at_end);
+    }
+    if (canvas->phone) {
+        buttons[0].columns = area.columns;
+        for (int i = 1; i < count; i++)
+            buttons[0].columns -= ui_button_width(canvas, &buttons[i]) + gap;
+    }
+
+    for (int i = 0, column = area.column; i < count; i++) {
+        buttons[i].padded = is_padded;
+        column = ui_button(canvas, area.row, column, &buttons[i]) + gap;
+    }
+}
+
+static struct rect design_take_button_rows(const struct canvas *canvas, struct rect *body)
+{
+    return live_take_last_rows(body, canvas->phone || canvas->large ? TAP_ROWS : 1);
+}
+
+/* --- Run and Change --------------------------------------------------------------------------- */
+
+static int design_count_caption_rows(const struct canvas *canvas, struct rect body,
+                                     const char *caption)
+{
+    return ui_max(live_layout_get_caption_rows(canvas), ui_paragraph_rows(body.columns, caption));
+}
+
+static void design_draw_run(struct frame_context *frame, struct canvas *canvas, struct rect body)
+{
+    const struct bands_options bands = {0};
+    const char *caption = design_write_caption(frame);
+    const int table_rows = goals_count_rows(frame->model, canvas, false);
+    const bool has_panel = live_panel_get_inherited(frame->model);
+    struct panel panel;
+    if (has_panel)
+        replay_make_panel(&panel, frame);
+
+    const struct live_layout layout = live_layout_divide(
+        canvas, body,
+        &(struct live_content){
+            .caption_rows = design_count_caption_rows(canvas, body, caption),
+            .compact_picture_rows = bands_count_rows(frame, body.columns, false, &bands),
+            .full_picture_rows = bands_count_rows(frame, body.columns, !canvas->phone, &bands),
+            .panel = has_panel ? &panel : NULL,
+            .table_rows = table_rows,
+            .spaced_table_rows = table_rows,
+            .has_buttons = true});
+
+    ui_paragraph(canvas, layout.areas[LIVE_CAPTION], 0, STYLE_TEXT, caption);
+    bands_draw(frame, canvas, layout.areas[LIVE_PICTURE], &bands);
+    if (has_panel)
+        panel_draw(canvas, layout.areas[LIVE_CARDS], &panel);
+    goals_draw(frame, canvas, layout.areas[LIVE_TABLE], false);
+    design_draw_buttons(frame, canvas, layout.areas[LIVE_BUTTONS]);
+}
+
+static void design_draw_change(struct frame_context *frame, struct canvas *canvas, struct rect body)
+{
+    const struct model *model = frame->model;
+    const bool has_levels = design_of(model)->brief->levels;
+    struct bands_options bands = {.price = design_price_host, .selected = model->selected};
+    int list_rows = goals_count_rows(model, canvas, true);
+    if (has_levels) {
+        bands = (struct bands_options){design_price_host, level_is_new, .omits_traffic = true};
+        list_rows = changes_count_rows(model, canvas, body.columns);
+    }
+
+    const char *caption = design_write_caption(frame);
+    design_draw_buttons(frame, canvas, design_take_button_rows(canvas, &body));
+    ui_paragraph(canvas, live_take_rows(&body, design_count_caption_rows(canvas, body, caption)), 0,
+                 STYLE_TEXT, caption);
+
+    /* The picture takes precedence over a long table of goals, but not over the changes. */
+    int rows = bands_count_rows(frame, body.columns, false, &bands);
+    rows = ui_min(rows, ui_max(body.rows - list_rows, has_levels ? 0 : body.rows / 2));
+    const int spare = body.rows - list_rows - rows;
+    const int spaced_rows = bands_count_rows(frame, body.columns, true, &bands);
+    if (!canvas->phone && canvas->rows >= LIVE_GAP_ROWS && spare >= spaced_rows - rows + 3)
+        rows = spaced_rows;
+
+    live_take_rows(&body, spare > 1 && !canvas->phone);
+    bands_draw(frame, canvas, live_take_rows(&body, rows), &bands);
+    live_take_rows(&body, spare > 0);
+    if (has_levels) {
+        changes_draw(frame, canvas, body);
         return;
     }
-    if (note)
-        ui_text(canvas, live_take_last_rows(body, 1).row, area.column, 0, STYLE_MUTED, note);
-    live_summary_draw(frame, canvas, area);
+
+    if (body.rows > list_rows + live_fault_bar_rows(canvas))
+        live_fault_bar(frame, canvas, live_take_rows(&body, live_fault_bar_rows(canvas)), false);
+    live_take_rows(&body, body.rows > list_rows + 1);
+    goals_draw(frame, canvas, body, true);
 }
 
-static void draw_caption(struct frame_context *frame, struct canvas *canvas, struct rect *body)
+/* --- Pages ------------------------------------------------------------------------------------ */
+
+static void design_add_text(struct canvas *sheet, struct rect *room, const char *text)
 {
-    struct system_caption caption = caption_of_system(frame, 0, body->columns, true);
-    const char *question = design_of(frame->model)->brief->text[frame->model->language].asks;
-    struct trial_event event;
-    if (is_recovering(frame->model, &event))
-        live_caption(canvas, body, recovery_text(frame, &event), "");
-    else if (design_of(frame->model)->is_replaying || !question)
-        live_caption(canvas, body, caption.headline, caption.detail);
-    else if (trials_are_running(frame->model))
-        live_caption(canvas, body, question, "");
-    else if (design_of(frame->model)->is_verified && is_warming_up(frame->model))
-        live_caption(canvas, body, question,
-                     tr(frame->model->language,
-                        "The diagram and the clock show a new run, not the verification.",
-                        "구성도는 검증 결과가 아니라 새로 시작한 시뮬레이션을 보여 줍니다."));
-    else
-        live_caption(canvas, body, question,
-                     is_warming_up(frame->model)
-                         ? tr(frame->model->language, "The system has just started.",
-                              "시스템이 방금 시작되었습니다.")
-                         : caption.headline);
+    struct rect area = *room;
+    area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
+    live_take_rows(room, ui_paragraph(sheet, area, 0, STYLE_TEXT, text) + 1);
 }
 
-void view_design(const struct model *model, struct canvas *canvas)
+static void design_add_picture(struct frame_context *frame, struct canvas *sheet, struct rect *room,
+                               bool is_spaced)
+{
+    const struct bands_options bands = {
+        .price = design_price_host,
+        .omits_traffic = design_of(frame->model)->stage != STAGE_STORY};
+    const int rows = bands_count_rows(frame, room->columns, is_spaced, &bands);
+    bands_draw(frame, sheet, live_take_rows(room, rows), &bands);
+    live_take_rows(room, 1);
+}
+
+static void design_add_ending(struct frame_context *frame, struct canvas *sheet, struct rect *room)
+{
+    const struct design *design = design_of(frame->model);
+    const enum language language = frame->model->language;
+    if (design->levels.first_design) {
+        frame->looks[0] = design->levels.first_design;
+        ui_text(sheet, live_take_rows(room, 1).row, 0, 0, STYLE_YOU | STYLE_BOLD,
+                tr(language, "Your first design", "처음 설계"));
+        design_add_picture(frame, sheet, room, false);
+        frame->looks[0] = &frame->model->look;
+    }
+
+    ui_text(sheet, live_take_rows(room, 1).row, 0, 0, STYLE_YOU | STYLE_BOLD,
+            tr(language, "Your last design", "최종 설계"));
+    design_add_picture(frame, sheet, room, false);
+    design_add_text(sheet, room, design->page[language]);
+}
+
+/* Returns the number of rows that the page fills. */
+static int design_fill_page(struct frame_context *frame, struct canvas *sheet, bool is_spaced)
+{
+    const struct design *design = design_of(frame->model);
+    struct rect room = ui_whole(sheet);
+    if (design->stage == STAGE_ENDING) {
+        design_add_ending(frame, sheet, &room);
+        return room.row - 1;
+    }
+
+    design_add_text(sheet, &room, design->page[frame->model->language]);
+    if (!design->brief->levels)
+        return room.row - 1;
+    design_add_picture(frame, sheet, &room, is_spaced);
+    if (design->stage != STAGE_STORY)
+        return room.row - 1;
+
+    goals_draw(frame, sheet, live_take_rows(&room, goals_count_rows(frame->model, sheet, false)),
+               false);
+    return room.row;
+}
+
+static void design_draw_page(struct frame_context *frame, struct canvas *canvas, struct rect body)
+{
+    const struct rect buttons = design_take_button_rows(canvas, &body);
+    struct canvas sheet;
+    if (!ui_part_begin(&sheet, canvas, (struct rect){0, 0, DESIGN_PAGE_ROWS, body.columns}))
+        return;
+
+    const int rows = design_fill_page(frame, &sheet, canvas->large);
+    const int first = ui_max(0, ui_min((int)frame->model->scroll, rows - body.rows));
+    canvas_scrolls(canvas, rows, body.rows);
+    page_draw_window(canvas, body, &sheet, first);
+    ui_scrollbar(canvas, body.row, body.column + body.columns, body.rows, first, body.rows, rows);
+    canvas_release(&sheet);
+    design_draw_buttons(frame, canvas, buttons);
+}
+
+void design_draw(const struct model *model, struct canvas *canvas)
 {
     /* This is static because it is large, and only one screen is drawn at a time. */
     static struct frame_context frame;
-    const struct design *design = design_of(model);
-    const struct map_options map = {.selected = model->selected, .hosts = true, .edit = edit_box};
     frame_context_init(&frame, model);
-    struct rect body = live_header(
-        &frame, canvas,
-        &(struct live_header){
-            .title = design->brief->text[model->language].title,
-            .note = design->is_replaying ? tr(model->language, "replay of a trial", "테스트 재생")
-                    : canvas->large      ? tr(model->language, "system design", "시스템 설계")
-                                         : requirements_score(&frame)});
-    draw_status(&frame, canvas, &body);
-    design_card_draw(&frame, canvas, &body);
-    if (canvas->large) {
-        draw_caption(&frame, canvas, &body);
-        live_take_last_rows(&body, 1);
-        live_fault_bar(&frame, canvas, live_take_last_rows(&body, live_fault_bar_rows(canvas)),
-                       false);
-        int columns = ui_min(requirements_columns(model), body.columns / 2);
-        body.columns -= columns + 1;
-        requirements_draw(
-            &frame, canvas,
-            (struct rect){body.row, body.column + body.columns + 1, body.rows, columns}, true);
-    } else {
-        int rows = ui_min((int)design->brief->requirement_count + 1, body.rows - MIN_MAP_ROWS);
-        /* A heading separates the list from the diagram if there is a row to spare. */
-        rows += body.rows - rows >
-                ui_min(LOW_MAP_ROWS, map_height(&frame, body.columns, body.rows - rows, &map));
-        requirements_draw(&frame, canvas, live_take_last_rows(&body, rows), false);
-        if (body.rows >= ROOMY_MAP_ROWS + 4)
-            draw_caption(&frame, canvas, &body);
-        if (body.rows > ui_min(ROOMY_MAP_ROWS, map_height(&frame, body.columns, body.rows, &map)))
-            live_fault_bar(&frame, canvas, live_take_last_rows(&body, 1), false);
-    }
-    map_show(&frame, canvas, body, &map);
-}
+    const struct rect body = design_draw_header(&frame, canvas);
 
-/* --- the brief's text ------------------------------------------------------------------------- */
-
-static void section_add(struct text *out, const struct lesson_text *text,
-                        enum brief_section section)
-{
-    for (uint32_t i = 0; i < text->block_count[section]; i++) {
-        const struct block *block = &text->blocks[section][i];
-        bool is_item = block->kind == BLOCK_ITEM;
-        text_printf(out, "%s%s%s",
-                    !out->used ? ""
-                    : is_item  ? "\n"
-                               : "\n\n",
-                    is_item ? "· " : "", block->words);
-    }
-}
-
-static void reading_add(struct text *out, const struct design *design, enum language language)
-{
-    const struct lesson_text *text = &design->brief->text[language];
-    if (!design->shows_review) {
-        section_add(out, text, SECTION_BRIEF);
-        return;
-    }
-    text_add(out, "\x01");
-    brief_summary_add(out, design->brief, &design->result, language);
-    text_add(out, "\x02");
-    section_add(out, text, SECTION_PASSED);
-    if (text->block_count[SECTION_TALK])
-        text_printf(out, "\n\n" UI_STRONG("%s"),
-                    tr(language, "Questions to discuss", "토론할 질문"));
-    section_add(out, text, SECTION_TALK);
-}
-
-void view_reading(const struct model *model, struct canvas *canvas)
-{
-    static char content[ANSWER_BYTES];
-    const struct design *design = design_of(model);
-    enum language language = model->language;
-    content[0] = 0;
-    reading_add(&TEXT(content), design, language);
-    view_design(model, canvas);
-    int columns = ui_min(TEXT_COLUMNS, canvas->columns - 2);
-    int total = ui_paragraph_rows(columns - (canvas->large ? 8 : 4), content);
-    int rows = ui_min(total, canvas->rows - 10);
-    struct rect area =
-        ui_overlay(canvas,
-                   (struct rect){(canvas->rows - rows - 8) / 2, (canvas->columns - columns) / 2,
-                                 rows + 7, columns},
-                   &(struct ui_frame){.title = design->brief->text[language].title,
-                                      .tag = design->shows_review ? tr(language, "passed", "통과")
-                                                                  : tr(language, "brief", "과제")});
-    area = (struct rect){area.row + 1, area.column, rows, area.columns};
-    canvas_scrolls(canvas, total, rows);
-    int first = ui_min((int)model->scroll, total - rows);
-    ui_paragraph(canvas, area, first, STYLE_TEXT, content);
-    ui_scrollbar(canvas, area.row, area.column + area.columns, rows, first, rows, total);
-    int column =
-        ui_button(canvas, area.row + rows + 2, area.column,
-                  &(struct ui_button){"Enter",
-                                      design->shows_review
-                                          ? tr(language, "Back to the design", "설계로 돌아가기")
-                                          : tr(language, "Start designing", "설계 시작"),
-                                      .primary = true, .padded = true});
-    if (design->shows_review && design->brief->cheaper_design && !design_is_reference(design))
-        ui_button(canvas, area.row + rows + 2, column + 2,
-                  &(struct ui_button){"o",
-                                      tr(language, "Open the reference design", "참고 설계 열기"),
-                                      .padded = true});
+    if (design_of(model)->stage == STAGE_RUN)
+        design_draw_run(&frame, canvas, body);
+    else if (design_of(model)->stage == STAGE_CHANGE)
+        design_draw_change(&frame, canvas, body);
+    else
+        design_draw_page(&frame, canvas, body);
 }

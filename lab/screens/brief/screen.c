@@ -1,29 +1,113 @@
-/* Handles the keys of the design screen and its overlay, and implements both in --plain mode. */
+/* Handles the keys that every brief has, and those that edit a design with the menus. */
 #include "lab/screens/brief/screen.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "lab/app/input/keys.h"
 #include "lab/app/menus/faults.h"
 #include "lab/app/open/open.h"
-#include "lab/world_edit/remove.h"
-#include "lab/app/plain/plain_say.h"
+#include "lab/app/open/path.h"
+#include "lab/app/panel/panel.h"
 #include "lab/screens/brief/state.h"
+#include "lab/world_edit/remove.h"
+
+/* --- Every brief ------------------------------------------------------------------------------ */
+
+bool design_is_replaying(const struct model *model)
+{
+    return design_of(model)->stage == STAGE_RUN;
+}
+
+static bool design_is_changing(const struct model *model)
+{
+    return design_of(model)->stage == STAGE_CHANGE;
+}
+
+bool design_is_on_page(const struct model *model)
+{
+    return !design_is_replaying(model) && !design_is_changing(model);
+}
+
+bool design_offers_hint(const struct model *model)
+{
+    const struct design *design = design_of(model);
+    if (!design->brief || (!design->brief->levels && !design_hint(model, 0)))
+        return false;
+    if (design_is_replaying(model))
+        return design->attempt.is_revealed && !attempt_has_passed(&design->attempt);
+    return design_is_changing(model);
+}
+
+bool design_offers_reference(const struct model *model)
+{
+    const struct design *design = design_of(model);
+    return design->stage == STAGE_REVIEW && design->brief->cheaper_design &&
+           !design->brief->levels && !design_is_reference(design);
+}
+
+void design_take_next_step(struct model *model)
+{
+    const struct design *design = design_of(model);
+    const bool has_levels = design->brief->levels;
+
+    if (design->stage == STAGE_CHANGE || (design->stage == STAGE_STORY && has_levels))
+        attempt_begin(model);
+    else if (design->stage == STAGE_RUN && !design->attempt.is_revealed)
+        attempt_skip(model);
+    else if (design->stage == STAGE_RUN && attempt_has_passed(&design->attempt))
+        design_enter_stage(model, STAGE_REVIEW);
+    else if (design->stage == STAGE_REVIEW && has_levels)
+        level_continue(model);
+    else if (design->stage == STAGE_ENDING)
+        path_continue_after_brief(model);
+    else
+        design_enter_stage(model, STAGE_CHANGE);
+}
+
+void design_return_to_list(struct model *model)
+{
+    model_home(model);
+    screen_enter(model, "briefs", 0);
+}
+
+static const char *design_name_play_key(const struct model *model, uint32_t scroll_most)
+{
+    (void)scroll_most;
+    if (drive_moving(&model->drive))
+        return tr(model->language, "pause", "일시 정지");
+    return NULL;
+}
+
+const struct action design_replay_keys[] = {
+    {"Space", ON_LINE, {"play", "재생"}, .call = attempt_toggle_play, .says = design_name_play_key},
+    PANEL_KEYS_TIME(ON_LINE, panel_step_session, .group = KEYS_TIME),
+    {"<-", UNLISTED, .step = panel_step_session, .by = -1},
+    {"->", UNLISTED, .step = panel_step_session, .by = 1},
+    PANEL_KEY_CHART(.group = KEYS_TIME),
+    {0}};
+
+const struct action design_page_keys[] = {
+    {"Down",
+     ON_LINE,
+     {"scroll", "스크롤"},
+     .step = screen_step,
+     .by = 1,
+     .second = 'j',
+     .only_scrolls = true,
+     .shown = "↑↓"},
+    {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
+    {.also = page_keys, .line = UNLISTED},
+    {0}};
+
+/* --- A brief without levels ------------------------------------------------------------------- */
 
 static void show_brief(struct model *model)
 {
-    design_of(model)->shows_review = false;
-    model_show(model, PLACE_READING);
-}
-
-static bool has_hints(const struct model *model)
-{
-    return design_of(model)->brief && design_hint(model, 0) != NULL;
+    design_enter_stage(model, STAGE_STORY);
 }
 
 /* After the last hint, it wraps around to the first. */
-static void next_hint(struct model *model)
+void design_show_hint(struct model *model)
 {
     struct design *design = design_of(model);
     design->hint = design_hint(model, design->hint) ? design->hint + 1 : 1;
@@ -35,17 +119,11 @@ static bool has_selected_component(const struct model *model)
     return look_part(&model->look, model->selected) != NULL;
 }
 
-static bool is_replaying(const struct model *model)
-{
-    return design_of(model)->is_replaying;
-}
-
 /* Ends any replay, because a change must be planned on the design itself and not on a replay
  * with its faults. */
 static void end_replay(struct model *model)
 {
-    if (is_replaying(model))
-        design_restart(model);
+    design_enter_stage(model, STAGE_CHANGE);
 }
 
 static void add_design_component(struct model *model)
@@ -94,42 +172,17 @@ static void remove_design_component(struct model *model)
     design_apply_plan(model, &plan);
 }
 
-static void take_next_step(struct model *model)
+static void design_step_vertically(struct model *model, int by)
 {
-    static void (*const steps[])(struct model *) = {[DESIGN_VERIFY] = trials_begin,
-                                                    [DESIGN_REPLAY] = trials_replay,
-                                                    [DESIGN_NEXT_FAILURE] = trials_select_failure,
-                                                    [DESIGN_EDIT] = edit_design_component,
-                                                    [DESIGN_REVIEW] = show_brief};
-    enum design_step step = trials_next_step(model);
-    design_of(model)->shows_hint = false;
-    steps[step](model);
-    design_of(model)->shows_review = step == DESIGN_REVIEW;
+    if (design_is_replaying(model))
+        attempt_show_trial(model, by);
+    else
+        scroll_step(model, by);
 }
 
-static bool is_verified(const struct model *model)
+static bool design_has_other_trials(const struct model *model)
 {
-    return design_of(model)->is_verified;
-}
-
-static void select_requirement(struct model *model, int delta)
-{
-    struct design *design = design_of(model);
-    if (design->is_verified)
-        design->cursor = step_within(design->cursor, delta, design->brief->requirement_count);
-    design->shows_hint = false;
-}
-
-/* A click only selects a requirement, because the card then explains it. */
-static void row_clicked(struct model *model)
-{
-    model->redraw = true;
-}
-
-static void back_to_list(struct model *model)
-{
-    model_home(model);
-    screen_enter(model, "briefs", 0);
+    return design_is_replaying(model) && design_of(model)->brief->trial_count > 1;
 }
 
 static const struct action build_keys[] = {
@@ -146,133 +199,52 @@ static const struct action build_keys[] = {
     {"w", IF_ROOM, {"save", "저장"}, .call = design_save},
     {0}};
 
-static const struct action keys[] = {
-    {"Enter", IN_HELP, {"next step", "다음 단계"}, .call = take_next_step},
-    {.also = tab_keys},
-    {.also = build_keys, .group = KEYS_BUILD},
+static const struct action design_change_keys[] = {
+    {.also = tab_keys}, {.also = fault_keys}, {.also = clock_keys, .line = IN_HELP}, {0}};
+
+static const struct action design_trial_keys[] = {
     {"Down",
      ON_LINE,
-     {"requirement", "요구 사항"},
+     {"other trials", "다른 테스트"},
      .step = screen_step,
      .by = 1,
      .second = 'j',
-     .shown = "↑↓",
-     .here = is_verified},
+     .shown = "↑↓"},
     {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
-    {"d", ON_LINE, {"brief", "과제"}, .call = show_brief},
-    {"h", IN_HELP, {"hint", "힌트"}, .call = next_hint, .here = has_hints},
+    {0}};
+
+static const struct action keys[] = {
+    {"Enter", IN_HELP, {"next step", "다음 단계"}, .call = design_take_next_step},
+    {.also = design_change_keys, .here = design_is_changing},
+    {.also = design_trial_keys, .here = design_has_other_trials},
+    {.also = design_replay_keys, .here = design_is_replaying},
+    {.also = design_page_keys, .here = design_is_on_page},
+    {.also = build_keys, .group = KEYS_BUILD, .here = design_is_changing},
+    {.also = build_keys, .group = KEYS_BUILD, .line = IN_HELP},
+    {"d", IF_ROOM, {"brief", "과제"}, .call = show_brief},
+    {"h", IN_HELP, {"hint", "힌트"}, .call = design_show_hint, .here = design_offers_hint},
+    {"o",
+     IN_HELP,
+     {"open the reference design", "참고 설계 열기"},
+     .call = design_open_reference,
+     .here = design_offers_reference},
     {"i",
      IN_HELP,
      {"inspect", "상세 보기"},
      .call = keys_open_selected,
      .here = has_selected_component},
-    {.also = fault_keys},
-    {.also = clock_keys, .line = IN_HELP},
-    {"Esc", ON_LINE, {"end the replay", "재생 종료"}, .call = design_restart, .here = is_replaying},
-    {"Esc", ON_LINE, {"list", "목록"}, .call = back_to_list},
+    {"Esc", ON_LINE, {"end the replay", "재생 종료"}, .call = end_replay, .here = design_is_replaying},
+    {"Esc", ON_LINE, {"list", "목록"}, .call = design_return_to_list},
     {0}};
-
-/* --- Plain mode ------------------------------------------------------------------------------- */
-
-static void print_brief_section(const struct model *model, enum brief_section section)
-{
-    const struct lesson_text *text = &design_of(model)->brief->text[model->language];
-    for (uint32_t i = 0; i < text->block_count[section]; i++)
-        printf("%s\n", text->blocks[section][i].words);
-}
-
-static void print_verification_result(const struct model *model)
-{
-    const struct design *design = design_of(model);
-    char text[LINE_BYTES] = "";
-    brief_summary_add(&TEXT(text), design->brief, &design->result, model->language);
-    printf("%s\n", text);
-    for (uint32_t i = 0; i < design->brief->requirement_count; i++) {
-        const struct brief_requirement *requirement = &design->brief->requirements[i];
-        if (design->result.requirements[i].passed)
-            continue;
-        brief_finding_add(&TEXT_CLEARED(text), design->brief, &design->result, i, model->language);
-        printf("  %s: %s\n", requirement->description[model->language], text);
-        const char *reason =
-            brief_failure_reason(design->brief, &design->result, i, model->language);
-        if (reason)
-            printf("    %s\n", reason);
-    }
-    if (!design->result.passed)
-        return;
-    print_brief_section(model, SECTION_PASSED);
-    print_brief_section(model, SECTION_TALK);
-}
-
-static bool handle_design_command(struct model *model, const char *line)
-{
-    if (strcmp(line, "h") == 0 && has_hints(model)) {
-        next_hint(model);
-        printf("%s\n", design_hint(model, design_of(model)->hint - 1));
-        return true;
-    }
-    if (strcmp(line, "y") != 0)
-        return false;
-    trials_begin(model);
-    if (design_of(model)->is_verified && design_of(model)->result.done)
-        print_verification_result(model);
-    else
-        printf("%s\n", model->message);
-    return true;
-}
-
-static enum plain_way lines(struct model *model)
-{
-    enum plain_way outcome;
-    model_show_first(model, PLACE_DESIGN);
-    printf("%s\n", design_of(model)->brief->text[model->language].title);
-    print_brief_section(model, SECTION_BRIEF);
-    printf("%s%s\n", design_of(model)->text,
-           tr(model->language,
-              "Edit the design with add, set and remove. Type y to verify it, or h for a hint.",
-              "add, set, remove로 설계를 고치세요. y를 입력하면 검증하고, h를 입력하면 힌트가 "
-              "나옵니다."));
-    do
-        outcome = plain_commands(model, 0, handle_design_command);
-    while (outcome == PLAIN_LINE);
-    return outcome;
-}
 
 const struct screen design_screen = {.name = "design",
                                      .bytes = sizeof(struct design),
                                      .shows = SHOWS_COMPONENTS | SHOWS_CLOCK | SHOWS_WORK,
                                      .back = TO_HOME,
-                                     .draw = view_design,
+                                     .draw = design_draw,
                                      .keys = keys,
-                                     .step = select_requirement,
-                                     .row_clicked = row_clicked,
+                                     .step = design_step_vertically,
+                                     .seek = attempt_seek,
                                      .again = design_restart,
                                      .listener = &design_listener,
-                                     .lines = lines};
-
-/* --- The brief's text ------------------------------------------------------------------------- */
-
-static bool offers_reference_design(const struct model *model)
-{
-    const struct design *design = design_of(model);
-    return design->shows_review && design->brief->cheaper_design && !design_is_reference(design);
-}
-
-static const struct action reading_keys[] = {
-    {"Enter", IN_HELP, {"go to the design", "설계로 이동"}, .call = model_back},
-    {"o",
-     IN_HELP,
-     {"open the reference design", "참고 설계 열기"},
-     .call = design_open_reference,
-     .here = offers_reference_design},
-    {.also = scroll_keys},
-    {.also = escape_keys},
-    {0}};
-
-const struct screen reading_screen = {.name = "reading",
-                                      .shows = SHOWS_WORK,
-                                      .back = TO_BELOW,
-                                      .draw = view_reading,
-                                      .keys = reading_keys,
-                                      .step = scroll_step,
-                                      .lines = lines};
+                                     .lines = design_run_plain};

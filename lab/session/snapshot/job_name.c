@@ -36,6 +36,11 @@ static const struct job_noun {
     [KIND_ASG] = {{{"Auto Scaling group", "Auto Scaling 그룹"}}, true},
 };
 
+const char *job_name_of_kind(unsigned kind, enum language language)
+{
+    return job_nouns[kind].words.in[language];
+}
+
 static enum job_role job_find_role(const struct look *snapshot, const struct part *component)
 {
     bool is_original = component->family == component->id;

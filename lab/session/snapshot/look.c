@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/balancer/balancer.h"
 #include "sim/warnings/warnings.h"
 #include "sim/kubernetes/fleet.h"
 #include "sim/machine/machine.h"
@@ -421,4 +422,19 @@ bool look_is_booting(const struct look *look, const struct part *part)
 {
     const struct part *host = look_part_id(look, part->machine);
     return host && !host->up && look_number(look, host, "boot_left") > 0;
+}
+
+bool look_is_nginx(const struct look *look, const struct part *balancer)
+{
+    static const char *const settings[] = {"limit_req", "limit_conn", "max_fails",
+                                           "proxy_next_upstream"};
+    const uint64_t program = look_setting(look, balancer, "program");
+    if (program != BALANCER_AUTO)
+        return program == BALANCER_NGINX;
+
+    for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
+        if (look_setting(look, balancer, settings[i]))
+            return true;
+    const uint64_t connections = look_setting(look, balancer, "worker_connections");
+    return connections != 0 && connections != UINT64_MAX;
 }

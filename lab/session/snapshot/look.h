@@ -192,5 +192,6 @@ int64_t look_number(const struct look *look, const struct part *part, const char
 
 /* Returns whether the component's host, or the host itself, has power but is not up yet. */
 bool look_is_booting(const struct look *look, const struct part *part);
+bool look_is_nginx(const struct look *look, const struct part *balancer);
 
 #endif
