@@ -264,9 +264,14 @@ static const char *bands_name_tier(struct frame_context *frame, const struct ban
 
 static bool bands_is_spare(const struct look *snapshot, const struct part *component)
 {
-    if (component->kind != KIND_BALANCER)
-        return look_number(snapshot, component, "role") != 0;
-    return component->family != component->id && look_number(snapshot, component, "addresses") < 2;
+    if (component->kind == KIND_BALANCER)
+        return component->family != component->id &&
+               look_number(snapshot, component, "addresses") < 2;
+
+    for (uint32_t i = 0; i < snapshot->call_count; i++)
+        if (snapshot->calls[i].copies && snapshot->calls[i].to == component->id)
+            return true;
+    return false;
 }
 
 /* Stranded users belong to a dead server only if nothing before it is dead too. */
@@ -322,7 +327,7 @@ static const char *bands_describe_role(struct frame_context *frame, const struct
     if (tier != TIER_SERVER || !bands_is_chat(snapshot) || snapshot->now_ns == 0)
         return UI_FIT(columns, component->name, short_roles[0].in[language]);
 
-    const char *count = frame_context_count(frame, look_number(snapshot, component, "connections"));
+    const char *count = frame_context_count(frame, server_count_websockets(model_world(frame->model), component->id));
     return UI_FIT(columns, frame_context_print(frame, tr(language, "%s users", "%s명"), count),
                   count);
 }
@@ -336,7 +341,7 @@ static void bands_draw_component(struct frame_context *frame, struct canvas *can
     const char *label = component->name;
     enum style style = STYLE_TEXT;
 
-    if (!options->selected && is_dead && tier != TIER_OTHER)
+    if (!options->selected && is_dead)
         label = bands_describe_failure(frame, component, cell.columns);
     else if (!options->selected)
         label = bands_describe_role(frame, component, tier, cell.columns);

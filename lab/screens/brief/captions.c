@@ -3,24 +3,44 @@
 #include "lab/screens/brief/state.h"
 
 #define CAPTION_TEXT_BYTES 1024
+#define CAPTION_SLOW_NS SECOND_NS
 
-static enum caption_unit design_choose_unit(const struct look *snapshot)
+/* A chat's failed requests are only handshakes, so its users and messages say more. */
+static const char *design_describe_chat(struct frame_context *frame, const struct part *users)
 {
-    if (look_user(snapshot) && look_user(snapshot)->stays)
-        return CAPTION_MESSAGES;
-    return CAPTION_REQUESTS;
+    const struct look *snapshot = frame->looks[0];
+    const struct system_status *status = &snapshot->status;
+    const enum language language = frame->model->language;
+    const int64_t connecting = look_number(snapshot, users, "connecting");
+
+    if (status->requests.stranded)
+        return caption_describe_stranded(frame, snapshot);
+    if (connecting)
+        return frame_context_print(
+            frame, tr(language, "Users who are trying to connect: %s", "접속을 시도 중인 사용자: %s명"),
+            frame_context_count(frame, connecting));
+    if (status->response > STATUS_RESPONDING)
+        return tr(language, "No message is being delivered.", "메시지가 전달되지 않고 있습니다.");
+    if (status->response == STATUS_RESPONDING &&
+        status->values[STATUS_LATENCY] > (int64_t)CAPTION_SLOW_NS)
+        return tr(language, "Messages are arriving late.", "메시지가 늦게 도착하고 있습니다.");
+    if (status->is_underserving)
+        return tr(language, "Some messages are late or missing.",
+                  "일부 메시지가 늦거나 전달되지 않고 있습니다.");
+    if (status->response == STATUS_RESPONDING)
+        return caption_describe_health(frame, snapshot, CAPTION_MESSAGES);
+    return tr(language, "The chat is quiet.", "오가는 메시지가 없습니다.");
 }
 
 static const char *design_describe_system(struct frame_context *frame)
 {
     const struct look *snapshot = frame->looks[0];
-    const enum caption_unit unit = design_choose_unit(snapshot);
-    const char *impact = caption_describe_impact(frame, snapshot, unit);
-    if (!impact && snapshot->status.requests.offline)
-        impact = tr(frame->model->language, "Users are reconnecting.", "사용자가 재접속 중입니다.");
-    if (!impact)
-        return caption_describe_health(frame, snapshot, unit);
+    if (snapshot->crowd.client && !snapshot->crowd.is_location)
+        return design_describe_chat(frame, look_part_id(snapshot, snapshot->crowd.client));
 
+    const char *impact = caption_describe_impact(frame, snapshot, CAPTION_REQUESTS);
+    if (!impact)
+        return caption_describe_health(frame, snapshot, CAPTION_REQUESTS);
     const char *cause = fact_text_describe_cause(frame, 0).sentence;
     return frame_context_print(frame, "%s %s", impact, cause ? cause : "");
 }
@@ -57,7 +77,7 @@ static const char *design_explain_failure(struct frame_context *frame, uint32_t 
                !design->brief->levels) {
         text_add(&text, brief_failure_reason(design->brief, &attempt->result, index, language));
     } else if (is_on_screen && fact_text_describe_cause(frame, 0).sentence) {
-        text_add(&text, design_describe_system(frame));
+        text_add(&text, fact_text_describe_cause(frame, 0).sentence);
     } else {
         text_printf(&text, tr(language, "The goal \"%s\" failed: ", "\"%s\" 목표 실패: "),
                     design->brief->requirements[index].description[language]);
@@ -178,6 +198,7 @@ const char *design_write_caption(struct frame_context *frame)
 
     const char *goal = design->brief->text[language].asks;
     if (design->brief->levels)
-        goal = levels_get(design->brief, design->levels.level)->goal[language];
+        goal = frame_context_print(frame, tr(language, "Goal: %s", "목표: %s"),
+                                   levels_get(design->brief, design->levels.level)->goal[language]);
     return frame_context_print(frame, UI_STRONG("%s") "\n%s", goal, design_describe_last_run(frame));
 }

@@ -1,5 +1,6 @@
 /* Draws a level's list of changes, and what the selected one does. */
 #include "lab/app/view/live.h"
+#include "lab/app/view/live_layout.h"
 #include "lab/screens/brief/state.h"
 
 #define CHANGES_LIST_COLUMNS 62
@@ -129,7 +130,8 @@ void changes_draw(struct frame_context *frame, struct canvas *canvas, struct rec
     const struct design *design = design_of(model);
     const int count = (int)levels_get(design->brief, design->levels.listed_level)->offer_count;
     const int spare = area.rows - changes_count_rows(model, canvas, area.columns);
-    const int row_height = 1 + ui_max(0, ui_min(spare / count, canvas->phone ? TAP_ROWS - 1 : 1));
+    const int max_height = canvas->phone ? TAP_ROWS : 1 + (canvas->rows >= LIVE_GAP_ROWS);
+    const int row_height = ui_max(1, ui_min(1 + (spare - !canvas->phone) / count, max_height));
     char explanation[ANSWER_BYTES] = "";
     changes_append_explanation(&TEXT(explanation), model, design->levels.cursor);
 

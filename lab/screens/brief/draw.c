@@ -204,18 +204,21 @@ static void design_draw_change(struct frame_context *frame, struct canvas *canva
 
     const char *caption = design_write_caption(frame);
     design_draw_buttons(frame, canvas, design_take_button_rows(canvas, &body));
-    ui_paragraph(canvas, live_take_rows(&body, design_count_caption_rows(canvas, body, caption)), 0,
-                 STYLE_TEXT, caption);
+    int rows = bands_count_rows(frame, body.columns, false, &bands);
+
+    /* The caption's gap is also its room to grow, so that a hint does not move the list. */
+    const int caption_rows =
+        ui_max(ui_paragraph_rows(body.columns, caption),
+               ui_min(live_layout_get_caption_rows(canvas) + 1, body.rows - list_rows - rows - 1));
+    ui_paragraph(canvas, live_take_rows(&body, caption_rows), 0, STYLE_TEXT, caption);
 
     /* The picture takes precedence over a long table of goals, but not over the changes. */
-    int rows = bands_count_rows(frame, body.columns, false, &bands);
     rows = ui_min(rows, ui_max(body.rows - list_rows, has_levels ? 0 : body.rows / 2));
     const int spare = body.rows - list_rows - rows;
     const int spaced_rows = bands_count_rows(frame, body.columns, true, &bands);
     if (!canvas->phone && canvas->rows >= LIVE_GAP_ROWS && spare >= spaced_rows - rows + 3)
         rows = spaced_rows;
 
-    live_take_rows(&body, spare > 1 && !canvas->phone);
     bands_draw(frame, canvas, live_take_rows(&body, rows), &bands);
     live_take_rows(&body, spare > 0);
     if (has_levels) {

@@ -108,6 +108,15 @@ uint32_t room_channel(const struct world *world, const struct server *v, uint32_
 
 /* --- for who looks at them -------------------------------------------------------------------- */
 
+uint32_t server_count_websockets(const struct world *world, uint32_t id)
+{
+    const struct server *server = server_of(world, id);
+    uint32_t count = 0;
+    for (uint32_t i = 1; i <= server->channels.used; i++)
+        count += (channel_at(world, server, i)->flags & CHANNEL_WS) != 0;
+    return count;
+}
+
 bool server_seats(const struct world *world, uint32_t id, uint32_t client, uint32_t number)
 {
     const struct server *v = server_of(world, id);

@@ -36,7 +36,7 @@ static bool is_item_open(struct lab *lab, const char *kind, const char *name, co
     if (strcmp(kind, "incident") == 0)
         return strcmp(oncall_incident(on_call_of(model)->oncall)->id, name) == 0;
     if (strcmp(kind, "brief") == 0)
-        return model->screen == PLACE_READING && shows(lab, title);
+        return (model->screen == PLACE_DESIGN || model->screen == PLACE_LEVEL) && shows(lab, title);
     location_title_add(&TEXT(open_title), model);
     return strcmp(open_title, title) == 0 &&
            (model->screen == &experiment_screen) == (strcmp(kind, "explore") == 0);

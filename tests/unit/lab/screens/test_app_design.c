@@ -2,7 +2,6 @@
 #include "tests/unit/fixtures/design_screen_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
-#include "lab/app/clock/task.h"
 #include "lab/session/language/text_file.h"
 #include "lab/screens/brief/state.h"
 #include "lab/screens/lesson/flow/save.h"
@@ -16,7 +15,7 @@ static uint64_t clock_ms(void)
 static void assert_passes(struct lab *lab)
 {
     enter(lab);
-    if (!design_of(&lab->model)->result.passed)
+    if (!design_of(&lab->model)->attempt.result.passed)
         print_message("%s", design_of(&lab->model)->text);
     assert_shows(lab, "Your design passes");
 }
@@ -35,7 +34,7 @@ static void assert_saved_design_passes(struct lab *lab)
     assert_true(brief_evaluate(design->brief, file, &(struct brief_options){.jobs = 1}, &result,
                                &TEXT(error_text)));
     assert_true(result.passed);
-    assert_int_equal(result.cost, design->result.cost);
+    assert_int_equal(result.cost, design->attempt.result.cost);
     free(file);
 }
 
@@ -51,8 +50,6 @@ static void a_new_user_solves_the_sessions_brief(void **state)
     open_brief(lab, "shop-sessions");
     assert_true(lab->model.drive.playing);
     assert_shows(lab, "No sessions lost in a deploy");
-    assert_shows(lab, "Warming up.");
-    assert_shows(lab, "warming up"); /* in the client's box */
     type(lab, "h");
     assert_shows(lab, "Which component could");
     type(lab, "a1");
@@ -61,17 +58,20 @@ static void a_new_user_solves_the_sessions_brief(void **state)
     enter(lab);
     add(lab, "Redis", "New host");
     enter(lab);
-    assert_shows(lab, "First detected at 31 s; redis-1 lost power at 20 s.");
     assert_shows(lab, "The sessions existed only in memory");
-    assert_shows(lab, "Sessions lost: 1,000."); /* Each of the 1,000 users counts once. */
-    enter(lab);
-    assert_shows(lab, "Power returned to redis-1 at 30 s.");
-    assert_shows(lab, "measuring");
-    assert_shows(lab, "Resume");
-    assert_shows(lab, "Replay again");
+    assert_shows(lab, "3/3 10 s power cut (redis-1)");
+    assert_shows(lab, "redis-1: Power cut");
+    assert_shows(lab, "Sessions lost");
     const struct design *design = design_of(&lab->model);
-    assert_int_equal(now_ns(lab), design->result.requirements[design->cursor - 1].since_ns);
-    assert_true(now_ns(lab) >= 30 * SECOND_NS);
+    const struct brief_finding *loss = &design->attempt.findings[attempt_find_failure(design)];
+    assert_int_equal(loss->measured.number, 1000); /* Each of the 1,000 users counts once. */
+    assert_int_equal(loss->since_ns, 31 * SECOND_NS);
+    assert_int_equal(now_ns(lab), 33 * SECOND_NS);
+    assert_int_equal(lab->model.look.status.probes[0], 1000);
+    press(lab, KEY_CODE_UP);
+    assert_shows(lab, "This trial passes, but another one fails.");
+    enter(lab);
+    assert_shows(lab, "Run this design");
     change(lab, "hub", "Persistence", "AOF");
     assert_passes(lab);
     assert_shows(lab, "40,000 won");
@@ -128,18 +128,37 @@ static void fixed_components_stay_and_a_change_can_be_undone(void **state)
     close_lab(lab);
 }
 
-static void the_check_runs_in_slices_and_can_be_stopped(void **state)
+static void the_check_runs_in_slices_and_an_edit_ends_it(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct attempt *attempt = &design_of(&lab->model)->attempt;
     lab->model.slices = true;
     open_brief(lab, "shop-sessions");
     enter(lab);
     assert_true(update_work(&lab->model));
-    assert_true(task_is_on(&lab->model));
+    assert_true(attempt->is_verifying);
     assert_shows(lab, "Running the trials");
+
     press(lab, KEY_CODE_ESCAPE);
-    assert_shows(lab, "not verified");
+    assert_shows(lab, "Run this design");
+    type(lab, ":add store more on new-1");
+    enter(lab);
+    assert_false(attempt->is_verifying);
+    assert_null(attempt->evaluation);
+    close_lab(lab);
+}
+
+static void a_failed_trial_stops_while_the_picture_shows_the_failure(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    open_brief(lab, "shop-sessions");
+    enter(lab);
+    assert_shows(lab, "2/3 Deploy: server restart (shop)");
+    assert_shows(lab, "× down");
+    assert_false(look_part(&lab->model.look, "shop")->up);
+    assert_no_flaw(lab);
     close_lab(lab);
 }
 
@@ -150,7 +169,8 @@ static void all_requirements_are_visible(void **state)
     for (int language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab((enum language)language);
         type(lab, "d");
-        uint32_t count = briefs_of(&lab->model)->count;
+        const struct briefs *briefs = briefs_of(&lab->model);
+        uint32_t count = briefs->entries[briefs->count - 1].number;
         assert_true(count >= 6);
         for (uint32_t i = 0; i < count; i++) {
             type(lab, (char[]){(char)('1' + i), 0});
@@ -180,7 +200,7 @@ static void a_long_plan_is_shown_in_full(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     set_size(lab, 24, 80);
-    type(lab, "d");
+    type(lab, "d1");
     press(lab, KEY_CODE_ENTER);
     press(lab, KEY_CODE_ENTER);
     type(lab, "a1");
@@ -243,17 +263,16 @@ static void a_near_miss_is_shown_with_just_enough_digits(void **state)
 {
     (void)state;
     static char limit[] = "1s";
-    static struct brief brief = {.requirements = {{.threshold = limit}}};
-    static struct brief_result result = {
-        .requirements = {{.known = true, .measured.unit = UNIT_DURATION}}};
+    const struct brief_requirement requirement = {.threshold = limit};
+    struct brief_finding finding = {.known = true, .measured.unit = UNIT_DURATION};
     static const struct {
         int64_t ns;
         const char *formatted;
     } cases[] = {{1079393885, "1.08 s"}, {1000412345, "1.0004 s"}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char shown[40] = "";
-        result.requirements[0].measured.number = cases[i].ns;
-        brief_measured_add(&TEXT(shown), &brief, &result, 0, LANGUAGE_EN);
+        finding.measured.number = cases[i].ns;
+        brief_measured_add(&TEXT(shown), &requirement, &finding, LANGUAGE_EN);
         assert_string_equal(shown, cases[i].formatted);
     }
 }
@@ -288,7 +307,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_new_user_solves_the_sessions_brief),
         cmocka_unit_test(fixed_components_stay_and_a_change_can_be_undone),
-        cmocka_unit_test(the_check_runs_in_slices_and_can_be_stopped),
+        cmocka_unit_test(the_check_runs_in_slices_and_an_edit_ends_it),
+        cmocka_unit_test(a_failed_trial_stops_while_the_picture_shows_the_failure),
         cmocka_unit_test(a_long_plan_is_shown_in_full),
         cmocka_unit_test(each_primary_has_its_own_replica_row),
         cmocka_unit_test(all_requirements_are_visible),

@@ -13,7 +13,8 @@ static void for_each_brief(void (*check)(struct lab *lab))
     for (uint32_t i = 0, count = 1; i < count; i++) {
         struct lab *lab = open_lab(LANGUAGE_EN);
         type(lab, (char[]){'d', (char)('1' + i), 0});
-        count = briefs_of(&lab->model)->count;
+        const struct briefs *briefs = briefs_of(&lab->model);
+        count = briefs->entries[briefs->count - 1].number;
         assert_true(count >= 7);
         enter(lab);
         enter(lab);
