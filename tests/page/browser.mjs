@@ -162,6 +162,31 @@ export class Tab {
     }, value);
   }
 
+  /**
+   * Waits until `find` returns a place on the screen, calls `press` with it, and returns it.
+   * A result or a picture can move any target, so the tab is hidden in between, which stops the lab's frames.
+   */
+  aim(find, press, failure) {
+    return until(async () => {
+      if (!(await find())) return undefined;
+      const wasVisible = await this.page.evaluate(() => document.visibilityState === 'visible');
+      await this.setVisibility('hidden');
+      const place = await find();
+      if (place) await press(place);
+      if (wasVisible) await this.setVisibility('visible');
+      return place;
+    }, async () => `${failure} in:\n${await this.text()}`);
+  }
+
+  /** These press the last place where the Latin words stand, even if it is not a target. */
+  clickText(words) {
+    return this.aim(() => this.findPoint(words), point => this.page.mouse.click(...point), `no ${words}`);
+  }
+
+  tapText(words) {
+    return this.aim(() => this.findPoint(words), point => this.page.touchscreen.tap(...point), `no ${words}`);
+  }
+
   /** Types a line at the lab's prompt. */
   async command(line) {
     await this.press(':');
@@ -171,11 +196,17 @@ export class Tab {
     await this.press('Enter');
   }
 
-  /** The point of the page where these Latin words stand last. */
-  async pointOf(words) {
-    const rows = (await this.shows(words)).split('\n'), cell = await this.size();
+  /** The point of the page where these Latin words stand last, if the screen has them. */
+  async findPoint(words) {
+    const rows = await this.rows(), cell = await this.size();
     const row = rows.findLastIndex(line => line.includes(words));
+    if (row < 0) return undefined;
     return [cell.left + (rows[row].indexOf(words) + 0.5) * cell.width, cell.top + (row + 0.5) * cell.height];
+  }
+
+  /** Waits for the words, and returns their point. */
+  pointOf(words) {
+    return until(() => this.findPoint(words), async () => `no ${words} in:\n${await this.text()}`);
   }
 
   /** Drops files, given as {name: text}. */

@@ -153,7 +153,7 @@ export default {
 
   async 'a click presses a key, and the cells fill the window'({open}) {
     const tab = await open('#one-redis');
-    await tab.page.mouse.click(...(await tab.pointOf('Space pause')));
+    await tab.clickText('Space pause');
     await tab.shows('Space run');
     for (const [width, height] of [[1920, 1080], [700, 480]]) {
       await tab.page.setViewportSize({width, height});

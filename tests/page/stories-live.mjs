@@ -110,7 +110,7 @@ export default {
     await tab.shows(/^ +(?!Throughput)\w.* › {2}/m);
     await learner.pressSecondary('Copy a link');
     const link = await until(() => tab.page.evaluate(() => navigator.clipboard.readText()), () => 'nothing was copied');
-    await tab.page.touchscreen.tap(...(await tab.pointOf('Esc close')));
+    await tab.tapText('Esc close');
     await learner.keepFix();
     await tab.page.close();
     const reopened = await stage.open(link, tab.page.context());

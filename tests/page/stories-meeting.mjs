@@ -23,8 +23,8 @@ const copied = (tab, words) => until(async () => {
   const text = await tab.page.evaluate(() => navigator.clipboard.readText());
   return text.includes(words) && text;
 }, () => `${words} was not copied`);
-const click = async (tab, words) => tab.page.mouse.click(...(await tab.pointOf(words)));
-const tap = async (tab, words) => tab.page.touchscreen.tap(...(await tab.pointOf(words)));
+const click = (tab, words) => tab.clickText(words);
+const tap = (tab, words) => tab.tapText(words);
 
 /** Gives a name and a guess, and returns the line for the chat. */
 async function guessAs(tab, press, name, guess) {
@@ -92,8 +92,8 @@ export default {
     const host = await open('', await profile(CLIPBOARD));
     let clicks = 0;
     const clickButton = async name => {
-      const {x, y, width, height} = await host.page.getByRole('button', {name}).first().boundingBox();
-      await host.page.mouse.click(x + width / 2, y + height / 2);
+      const find = () => host.page.getByRole('button', {name}).evaluateAll(([button]) => button?.getBoundingClientRect().toJSON());
+      await host.aim(find, ({x, y, width, height}) => host.page.mouse.click(x + width / 2, y + height / 2), `no button ${name}`);
       clicks++;
     };
     const paste = async lines => {

@@ -30,13 +30,10 @@ export function waitForWords(tab, ...texts) {
     async () => `no target ${texts.join(' or ')} in:\n${await tab.text()}`);
 }
 
-export async function tapWords(tab, words) {
-  const found = await waitForWords(tab, words);
-  await tab.page.touchscreen.tap(found.x, found.y);
-  return found;
+export function tapWords(tab, words) {
+  return tab.aim(() => findWords(tab, words), ({x, y}) => tab.page.touchscreen.tap(x, y), `no target ${words}`);
 }
 
-export async function clickWords(tab, words) {
-  const {x, y} = await waitForWords(tab, words);
-  await tab.page.mouse.click(x, y);
+export function clickWords(tab, words) {
+  return tab.aim(() => findWords(tab, words), ({x, y}) => tab.page.mouse.click(x, y), `no target ${words}`);
 }
