@@ -36,7 +36,7 @@ label_tests(ledger IN sim/ledger NAMED at_risk repeated_losses "invariants.*" ra
 label_tests(persistence IN sim/redis/persistence NAMED persistence append_only everysec real_files "(world|truth)_.*(aof|rdb).*")
 label_tests(failover IN sim/redis/replication sim/sentinel NAMED failover_random "(world|truth)_.*(repl-|replica|sentinel|failover).*")
 label_tests(tcp NAMED "tcp.*" "net_truth_.*" "(truth_net|world_tcp).*")
-label_tests(chat IN sim/server/chat NAMED chat_example chat_outcomes_random chat_history websocket bus_random "truth_ws.*" "world_(chat|bus|websocket).*")
+label_tests(chat IN sim/server/chat NAMED chat_example chat_cards chat_outcomes_random chat_history websocket bus_random "truth_ws.*" "world_(chat|bus|websocket).*")
 # An experiment's test plays its tours, and checks the tables and claims of its answers.
 string(JOIN "|" TOPIC_NAMES ${TOPIC_EXPERIMENTS} ${STORY_EXPERIMENTS})
 label_tests(topic NAMED "experiment_(${TOPIC_NAMES})" topics story captions repairs tradeoffs random_states
