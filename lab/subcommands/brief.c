@@ -333,10 +333,10 @@ static int verify_level(const struct brief *brief, struct brief_arguments *argum
 
     options->changes = levels_parse_names(brief, options->level, arguments->changes, unknown);
     if (unknown[0])
-        return report_level_usage(
-            tr(language, "no change named `{0}` is offered at this level or before it",
-               "`{0}` 변경은 이 레벨과 이전 레벨에서 제공하지 않습니다"),
-            unknown);
+        return report_level_usage(tr(language,
+                                     "no change named `{0}` is offered at this level or before it",
+                                     "`{0}` 변경은 이 레벨과 이전 레벨에서 제공하지 않습니다"),
+                                  unknown);
     if (!brief_evaluate(brief, NULL, options, &result, &text))
         return report_level_usage("{0}", report);
 
@@ -375,12 +375,12 @@ static int run_levels(const struct brief *brief, struct brief_arguments *argumen
         batch_guard();
         return verify_level(brief, arguments);
     }
-    return lab_main(&(struct lab_options){
-        .file = brief->folder,
-        .level = *level,
-        .plain = arguments->plain || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO),
-        .language = language,
-        .language_told = true});
+    return lab_main(&(struct lab_options){.file = brief->folder,
+                                          .level = *level,
+                                          .plain = arguments->plain || !isatty(STDIN_FILENO) ||
+                                                   !isatty(STDOUT_FILENO),
+                                          .language = language,
+                                          .language_told = true});
 }
 
 static int report_brief_not_found(const char *word, enum language language)
@@ -417,7 +417,8 @@ int brief_command(int argc, char **argv, enum language language)
                       &(struct option_taker){language, apply_brief_option, &brief_arguments});
     if (!first)
         return STATUS_WRONG;
-    if (first + 2 > argc && !brief_arguments.changes && (brief_arguments.json || brief_arguments.replay))
+    if (first + 2 > argc && !brief_arguments.changes &&
+        (brief_arguments.json || brief_arguments.replay))
         return batch_usage("", "brief", language);
     if (first == argc) {
         list_shelf(SHELF_BRIEFS, LIST_UNIQUE_NAMES, language);
@@ -433,10 +434,9 @@ int brief_command(int argc, char **argv, enum language language)
     } else if (brief->levels) {
         status = run_levels(brief, &brief_arguments, first + 1 < argc);
     } else if (brief_arguments.changes || brief_arguments.has_level) {
-        report_level_usage(
-            tr(language, "{0} has no levels, so give its design as a world file",
-               "{0} 과제에는 레벨이 없으므로 설계를 시나리오 파일로 지정하세요"),
-            brief->id);
+        report_level_usage(tr(language, "{0} has no levels, so give its design as a world file",
+                              "{0} 과제에는 레벨이 없으므로 설계를 시나리오 파일로 지정하세요"),
+                           brief->id);
     } else if (first + 1 < argc) {
         batch_guard();
         status = verify_design_file(brief, argv[first + 1], &brief_arguments);

@@ -111,7 +111,8 @@ uint64_t server_deliveries(const struct world *world, uint32_t server, uint32_t 
 /* --- rooms, for who looks at them: `client` is the one whose connections' numbers they are ------
  */
 
-/* Unlike the metric `connections`, this leaves out scrapes and checks. It visits every connection. */
+/* Unlike the metric `connections`, this leaves out scrapes and checks. It visits every connection.
+ */
 uint32_t server_count_websockets(const struct world *world, uint32_t server);
 /* Has it the open WebSocket with this number? */
 bool server_seats(const struct world *world, uint32_t server, uint32_t client, uint32_t number);

@@ -52,6 +52,10 @@ function instrumentWorker() {
   };
 }
 
+function serveInstrumented(folder) {
+  return serve(folder, (response, bytes, name) => response.end(name === 'worker.js' ? `(${instrumentWorker})();\n${bytes}` : bytes));
+}
+
 /** Runs in the page. Both times count from the key's event until the terminal has the frame. */
 async function timeKeys(key) {
   const [{onState, state}, {terminal}] = await Promise.all([import('./main/state.js'), import('./main/terminal.js')]);
@@ -122,8 +126,26 @@ async function reportMemory(browser, url, name, minutes) {
   await page.context().close();
 }
 
+/** The last level runs the most trials beside its replay. */
+async function reportLevelMemory(browser, url) {
+  const changes = 'bus,sockets,threads,second,aof,autostart,fetch,standby,heartbeat,sentinel,follow,mysql,witness,slow,down';
+  const tab = await Tab.open(await browser.newContext({...DESKTOP, serviceWorkers: 'block'}), `${url}#grow-a-chat&level=6&changes=${changes}`);
+  await tab.shows('Level 6 of 6');
+  const startMs = performance.now();
+  await tab.press('Enter', 'Your design passes');
+  const mebibytes = await tab.page.workers()[0].evaluate(() => globalThis.measureMemoryAfter(0));
+  console.log(`grow-a-chat, level 6: ${Math.round(mebibytes)} MiB, and ${Math.round((performance.now() - startMs) / 1000)} s until the replay has ended`);
+  await tab.page.context().close();
+}
+
+export async function measureLevels(folder) {
+  const browser = await launch();
+  await reportLevelMemory(browser, await serveInstrumented(folder));
+  await browser.close();
+}
+
 export async function measureExplore(folder, minutes) {
-  const url = await serve(folder, (response, bytes, name) => response.end(name === 'worker.js' ? `(${instrumentWorker})();\n${bytes}` : bytes));
+  const url = await serveInstrumented(folder);
   const browser = await launch();
   console.log(`Until the trade-off table is complete, as the median (range) of ${ROUNDS} visits:`);
   for (const {name} of STORIES) await reportTradeoffs(browser, url, name);

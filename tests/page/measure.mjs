@@ -2,6 +2,7 @@
 // With --network after the folder: the time until a lesson is readable and playable on a slow connection.
 // With --live: the CPU of each core experiment while it runs, and of one that is paused or hidden.
 // With --compare OLD-FOLDER [en|ko]: the CPU of each core experiment in both pages, which take turns.
+// With --levels: the memory that the last level of "Grow a chat" needs.
 // With --explore [MINUTES]: how soon Explore answers a changed setting, and its memory after that many minutes.
 import {readdirSync, readFileSync} from 'node:fs';
 import {loadavg} from 'node:os';
@@ -9,7 +10,7 @@ import {join, resolve} from 'node:path';
 import {setTimeout as pass} from 'node:timers/promises';
 import {gzipSync} from 'node:zlib';
 import {DESKTOP, launch, serve, Tab} from './browser.mjs';
-import {measureExplore} from './measure-explore.mjs';
+import {measureExplore, measureLevels} from './measure-explore.mjs';
 import {measureNetwork} from './measure-network.mjs';
 
 const VISITS = 5, CPU_SECONDS = 10;
@@ -20,6 +21,10 @@ const REAL_TIME_TOPIC = 'replication';
 const folder = resolve(process.argv[2] ?? 'build/page');
 if (process.argv[3] === '--network') {
   await measureNetwork(folder);
+  process.exit();
+}
+if (process.argv[3] === '--levels') {
+  await measureLevels(folder);
   process.exit();
 }
 if (process.argv[3] === '--explore') {

@@ -61,7 +61,7 @@ export default {
   async 'a brief opens by its address'({open}) {
     const tab = await open('#shop-sessions');
     assert.match(await tab.shows('Start designing'), /Where should sessions be stored/);
-    await tab.press('Enter', 'a add');
+    await tab.press('Enter', 'Run this design');
   },
 
   async 'a changed address opens anew: an incident, a lesson by number, a meeting'({open}) {

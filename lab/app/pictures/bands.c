@@ -293,7 +293,8 @@ static const char *bands_describe_failure(struct frame_context *frame, const str
     const char *down = tr(language, "down", "다운");
     if (bands_strands_users(frame, component)) {
         const char *count = frame_context_count(frame, frame->looks[0]->status.requests.stranded);
-        return UI_FIT(columns, frame_context_print(frame, tr(language, "%s stuck", "%s명 고립"), count),
+        return UI_FIT(columns,
+                      frame_context_print(frame, tr(language, "%s stuck", "%s명 고립"), count),
                       down);
     }
     if (component->up && component->paused)
@@ -327,7 +328,8 @@ static const char *bands_describe_role(struct frame_context *frame, const struct
     if (tier != TIER_SERVER || !bands_is_chat(snapshot) || snapshot->now_ns == 0)
         return UI_FIT(columns, component->name, short_roles[0].in[language]);
 
-    const char *count = frame_context_count(frame, server_count_websockets(model_world(frame->model), component->id));
+    const char *count = frame_context_count(
+        frame, server_count_websockets(model_world(frame->model), component->id));
     return UI_FIT(columns, frame_context_print(frame, tr(language, "%s users", "%s명"), count),
                   count);
 }
@@ -388,16 +390,14 @@ static void bands_draw_host(struct frame_context *frame, struct canvas *canvas, 
 static const char *bands_name_users(struct frame_context *frame, const struct bands_layout *layout,
                                     const struct bands_options *options)
 {
-    const struct part *users = layout->columns[TIER_USERS].first;
-    if (!options->selected && layout->is_compact)
-        return tr(frame->model->language, "Users→", "사용자");
-    if (!options->selected || !users)
-        return tr(frame->model->language, "Users", "사용자");
-
-    const struct part *selected = look_part(frame->looks[0], options->selected);
+    const enum language language = frame->model->language;
+    const struct part *selected =
+        options->selected ? look_part(frame->looks[0], options->selected) : NULL;
     if (selected && part_is_user(selected))
         return frame_context_print(frame, UI_YOU("%s"), selected->name);
-    return users->name;
+    if (layout->is_compact)
+        return tr(language, "Users→", "사용자");
+    return tr(language, "Users", "사용자");
 }
 
 static void bands_draw_headings(struct frame_context *frame, struct canvas *canvas,
@@ -411,6 +411,8 @@ static void bands_draw_headings(struct frame_context *frame, struct canvas *canv
     for (uint32_t i = 0; i < frame->looks[0]->part_count; i++)
         if (layout->cells[i].tier == TIER_USERS)
             layout->cells[i].end = end - area.column;
+    if (options->selected && users->first)
+        canvas_spot(canvas, area.row, start, 1, end - start, spot_part(users->first->name));
 
     for (enum bands_tier tier = TIER_BALANCER; tier < TIERS; tier++)
         if (layout->columns[tier].first)

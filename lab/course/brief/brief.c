@@ -201,11 +201,10 @@ static bool read_brief_text(struct brief *brief, enum language file_language,
                              .why = error_text};
     struct error error = {0};
     char *source = read_brief_file(brief->folder, text_files[file_language], path, &error);
-    bool ok = source ? reading_text(&reader, source) &&
-                           load_brief_keys(&reader, brief, file_language) &&
-                           check_brief_fences(&reader, &fences) &&
-                           check_level_fences(&reader, &fences)
-                     : report_unread_brief_file(&reader, text_files[file_language], &error);
+    bool ok =
+        source ? reading_text(&reader, source) && load_brief_keys(&reader, brief, file_language) &&
+                     check_brief_fences(&reader, &fences) && check_level_fences(&reader, &fences)
+               : report_unread_brief_file(&reader, text_files[file_language], &error);
     if (ok && !reader.to->asks)
         reader.to->asks = "";
     for (unsigned i = 0; i < KEYS; i++)

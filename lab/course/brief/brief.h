@@ -39,10 +39,10 @@ struct brief_requirement {
     char *description[LANGUAGES];
     char *failure_text[LANGUAGES]; /* The explanation shown if the requirement fails, or NULL. */
     char *figure[LANGUAGES];       /* How a table shows the value, as in "{0} lost", or NULL. */
-    bool continues_goal;           /* An `and` line shares the previous requirement's description. */
-    char *metrics;                 /* As written, such as a.b+c.d, *.b or a.b.peak. */
-    char *threshold;               /* The threshold, such as 200ms. */
-    uint16_t operator;             /* An enum condition_operator. */
+    bool continues_goal; /* An `and` line shares the previous requirement's description. */
+    char *metrics;       /* As written, such as a.b+c.d, *.b or a.b.peak. */
+    char *threshold;     /* The threshold, such as 200ms. */
+    uint16_t operator;   /* An enum condition_operator. */
     uint32_t trial;
     uint32_t line; /* The line number in en.md. */
     /* The time of the preceding `mark` (or 0), and the time at which the requirement is checked. */
@@ -141,7 +141,7 @@ bool brief_allows_change(const struct brief *brief, const char *before, const ch
 /* One run of a trial, with one component substituted for EACH. */
 struct brief_run {
     uint32_t trial;
-    uint64_t changes; /* The design, if the brief has levels. */
+    uint64_t changes;           /* The design, if the brief has levels. */
     char component[NAME_BYTES]; /* "" for EACH_ONCE. */
     /* The latest fault and its target, such as power-cut and redis-1, or "" if there is none
      * yet. */
@@ -167,8 +167,8 @@ struct brief_finding {
     bool is_idle; /* It failed only because no client was served, so nothing could go wrong. */
     /* The value in the first failing run, or else the worst value of all runs. */
     struct value measured;
-    uint64_t since_ns; /* TIME_NEVER if the requirement passed. */
-    uint32_t run;      /* The index of the failing run. */
+    uint64_t since_ns;               /* TIME_NEVER if the requirement passed. */
+    uint32_t run;                    /* The index of the failing run. */
     const struct level_cause *cause; /* The declared cause that the run confirmed, or NULL. */
     struct value cause_value;        /* The figure that this cause quotes. */
 };

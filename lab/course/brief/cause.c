@@ -140,10 +140,10 @@ void cause_finder_explain(const struct cause_finder *finder, struct world *world
 {
     const struct write_totals writes = write_totals_compute(world);
     const struct request_facts requests = request_facts_compute(world);
-    const uint32_t recorded[] = {
-        [FACT_MISSED] = cause_find_missed(finder, world, counts_from_mark),
-        [FACT_LOST] = 1U << write_totals_find_cause(&writes, NULL),
-        [FACT_WAITING] = 1U << requests.blocker.reason | 1U << requests.failure.reason};
+    const uint32_t recorded[] = {[FACT_MISSED] = cause_find_missed(finder, world, counts_from_mark),
+                                 [FACT_LOST] = 1U << write_totals_find_cause(&writes, NULL),
+                                 [FACT_WAITING] =
+                                     1U << requests.blocker.reason | 1U << requests.failure.reason};
     char metric[3 * NAME_BYTES] = "", unknown[CHANGE_NAME_BYTES];
     text_add_bytes(&TEXT(metric), requirement->metrics, strcspn(requirement->metrics, "+"));
 

@@ -132,9 +132,9 @@ static void level_checker_compare_start(const struct level_checker *checker)
     char *world = brief_read_reference_design(brief, "world.lab");
     if (!world || !level_checker_has_all_lines(world, brief->world) ||
         !level_checker_has_all_lines(brief->world, world))
-        level_checker_report(checker, 1,
-                             "world.lab must have the lines of world.template without any change",
-                             "world.lab은 변경을 적용하지 않은 world.template과 같아야 합니다", NULL);
+        level_checker_report(
+            checker, 1, "world.lab must have the lines of world.template without any change",
+            "world.lab은 변경을 적용하지 않은 world.template과 같아야 합니다", NULL);
     free(world);
 }
 

@@ -107,7 +107,8 @@ static bool parse_need_line(struct fence *fence)
 
     bool same = requirement->metrics && word_is(line, first, requirement->metrics) &&
                 word_is(line, first + 2, requirement->threshold) &&
-                requirement->operator== operator&& requirement->continues_goal == continues_goal &&
+                requirement->operator== operator&&
+                requirement->continues_goal == continues_goal &&
                 requirement->trial == state->trial_count && requirement->check_ns == fence->now_ns;
     return same || fence_fail(fence, ERROR_LESSON_PARITY, command_word(line, first), NULL);
 }

@@ -62,7 +62,8 @@ static bool level_fence_read_text(struct fence *fence, char *texts[LANGUAGES],
     return !text.cut || fence_fail(fence, ERROR_LESSON_LONG, "text", NULL);
 }
 
-/* Returns the index of a change that an earlier fence has declared, or reports it and returns -1. */
+/* Returns the index of a change that an earlier fence has declared, or reports it and returns -1.
+ */
 static int level_fence_find_change(const struct level_fence *parser, const char *name)
 {
     const int change = levels_find_change(parser->levels, name);

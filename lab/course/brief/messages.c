@@ -316,7 +316,8 @@ void brief_finding_add(struct text *to, const struct brief *brief,
     if (!finding->passed && finding->since_ns == TIME_NEVER) {
         const struct brief_trial *trial = &brief->trials[brief->requirements[requirement].trial];
         if (trial->each == EACH_HOST)
-            WRITE_MESSAGE(&writer, "This trial needs a host that runs {0}, but the design has none.",
+            WRITE_MESSAGE(&writer,
+                          "This trial needs a host that runs {0}, but the design has none.",
                           "이 테스트에는 {0} 호스트가 필요한데 설계에 없습니다.", trial->hosted);
         else
             WRITE_MESSAGE(&writer, "The design has no {0} for this trial.",

@@ -31,7 +31,7 @@ struct running_trial {
     uint64_t sampled_ns, sampled_events;
     struct watch watches[BRIEF_MAX_REQUIREMENTS];
     struct cause_finder *causes; /* NULL unless the brief has levels. */
-    bool has_served; /* A client has had a response or a long-lived connection. */
+    bool has_served;             /* A client has had a response or a long-lived connection. */
     uint32_t server_count;
     struct watched_server servers[BRIEF_MAX_COMPONENTS];
 };

@@ -79,8 +79,8 @@ bool watch_resolve(struct watch *watch, struct world *world, const char *metrics
 
     /* Without a term the unit is unknown, and only a plain count can be compared with 0. */
     watch->unit = UNIT_COUNT;
-    watch->allows_absent &= language_number(threshold, UNIT_COUNT, &watch->condition.number,
-                                            &(struct error){0});
+    watch->allows_absent &=
+        language_number(threshold, UNIT_COUNT, &watch->condition.number, &(struct error){0});
     return true;
 }
 

@@ -22,14 +22,21 @@ bool attempt_has_passed(const struct attempt *attempt)
     return attempt->evaluation && attempt->is_decided && attempt->result.passed;
 }
 
+/* A level lists its most important goal first. Other briefs stop at the earliest failure. */
 int attempt_find_failure(const struct design *design)
 {
     const struct attempt *attempt = &design->attempt;
-    for (uint32_t i = 0; attempt->is_decided && i < design->brief->requirement_count; i++)
-        if (design->brief->requirements[i].trial == attempt->trial && attempt->findings[i].done &&
-            !attempt->findings[i].passed)
-            return (int)i;
-    return -1;
+    int found = -1;
+    for (uint32_t i = 0; attempt->is_decided && i < design->brief->requirement_count; i++) {
+        const struct brief_finding *finding = &attempt->findings[i];
+        if (design->brief->requirements[i].trial != attempt->trial || !finding->done ||
+            finding->passed)
+            continue;
+        if (found < 0 ||
+            (!design->brief->levels && finding->since_ns < attempt->findings[found].since_ns))
+            found = (int)i;
+    }
+    return found;
 }
 
 /* A level's trial is short, and ends with its checks. Other trials may recover long before theirs,
@@ -122,8 +129,8 @@ void attempt_follow_clock(struct model *model)
 {
     struct design *design = design_of(model);
     struct attempt *attempt = &design->attempt;
-    if (design->brief && design->stage == STAGE_RUN && attempt->is_decided && !design->is_reopening &&
-        model->look.now_ns >= attempt_get_stop_ns(design))
+    if (design->brief && design->stage == STAGE_RUN && attempt->is_decided &&
+        !design->is_reopening && model->look.now_ns >= attempt_get_stop_ns(design))
         attempt->is_revealed = true;
 }
 
@@ -209,9 +216,9 @@ void attempt_show_trial(struct model *model, int by)
         return;
 
     if (attempt_judge_trial(design, trial, &run) == OUTCOME_UNKNOWN)
-        model_tell(model, "%s",
-                   tr(model->language, "That trial is still running.",
-                      "그 테스트는 아직 실행 중입니다."));
+        model_tell(
+            model, "%s",
+            tr(model->language, "That trial is still running.", "그 테스트는 아직 실행 중입니다."));
     else
         attempt_play_run(model, trial, run, 0);
 }
@@ -302,6 +309,19 @@ void attempt_close(struct attempt *attempt)
     attempt->is_verifying = false;
 }
 
+/* If the design passes, the user sees it survive the run that it failed last time. */
+static uint32_t attempt_choose_first_run(const struct design *design,
+                                         const struct brief_run *failed)
+{
+    const struct brief_result *result = &design->attempt.result;
+    for (uint32_t i = 0; failed && i < result->run_count; i++)
+        if (result->runs[i].trial == failed->trial &&
+            design->brief->trials[failed->trial].first_level == result->level &&
+            strcmp(result->runs[i].component, failed->component) == 0)
+            return i;
+    return result->run_count ? 0 : DESIGN_NO_RUN;
+}
+
 void attempt_begin(struct model *model)
 {
     struct design *design = design_of(model);
@@ -309,6 +329,8 @@ void attempt_begin(struct model *model)
     const struct brief_options options = {.language = model->language,
                                           .level = design->levels.level,
                                           .changes = design->levels.changes};
+    const bool had_failed = attempt->has_failed && attempt->run != DESIGN_NO_RUN;
+    const struct brief_run failed = attempt->result.runs[had_failed ? attempt->run : 0];
     char reason[LINE_BYTES] = "";
 
     attempt_close(attempt);
@@ -326,10 +348,8 @@ void attempt_begin(struct model *model)
         level_remember_placements(model);
     design_enter_stage(model, STAGE_RUN);
     attempt->is_verifying = true;
-    if (attempt->result.run_count)
-        attempt_play_run(model, attempt->result.runs[0].trial, 0, 0);
-    else
-        attempt_play_run(model, 0, DESIGN_NO_RUN, 0);
+    const uint32_t run = attempt_choose_first_run(design, had_failed ? &failed : NULL);
+    attempt_play_run(model, run == DESIGN_NO_RUN ? 0 : attempt->result.runs[run].trial, run, 0);
 
     while (!model->slices && (attempt_work(model) || level_work(model)))
         continue;

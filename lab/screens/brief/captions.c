@@ -3,7 +3,7 @@
 #include "lab/screens/brief/state.h"
 
 #define CAPTION_TEXT_BYTES 1024
-#define CAPTION_SLOW_NS SECOND_NS
+#define CAPTION_SLOW_NS    SECOND_NS
 
 /* A chat's failed requests are only handshakes, so its users and messages say more. */
 static const char *design_describe_chat(struct frame_context *frame, const struct part *users)
@@ -17,7 +17,8 @@ static const char *design_describe_chat(struct frame_context *frame, const struc
         return caption_describe_stranded(frame, snapshot);
     if (connecting)
         return frame_context_print(
-            frame, tr(language, "Users who are trying to connect: %s", "접속을 시도 중인 사용자: %s명"),
+            frame,
+            tr(language, "Users who are trying to connect: %s", "접속을 시도 중인 사용자: %s명"),
             frame_context_count(frame, connecting));
     if (status->response > STATUS_RESPONDING)
         return tr(language, "No message is being delivered.", "메시지가 전달되지 않고 있습니다.");
@@ -125,14 +126,13 @@ static const char *design_qualify_verdict(struct frame_context *frame)
 
     if (design->shows_hint)
         return design_describe_hint(frame);
-    if (!attempt->has_failed && attempt->result.run_count > 1)
-        return frame_context_print(frame,
-                                   tr(language, "It met the goals in all %u runs of the trials.",
-                                      "%u번의 테스트 실행에서 목표를 모두 달성했습니다."),
-                                   attempt->result.run_count);
+    if (attempt->result.passed && design->levels.level > 1)
+        return tr(language, "It passes every trial so far, including those of earlier levels.",
+                  "이전 레벨을 포함해 지금까지의 모든 테스트를 통과합니다.");
     if (level < design->levels.level)
         return frame_context_print(frame,
-                                   tr(language, "This is a goal of level %u, which must still pass.",
+                                   tr(language,
+                                      "This is a goal of level %u, which must still pass.",
                                       "레벨 %u의 목표이며, 지금도 통과해야 합니다."),
                                    level);
     if (attempt->has_failed)
@@ -167,8 +167,8 @@ static const char *design_describe_last_run(struct frame_context *frame)
     const struct design *design = design_of(frame->model);
     const enum language language = frame->model->language;
     const int failure = attempt_find_failure(design);
-    const char *format = tr(language, UI_BAD_BOLD("×") " Last run: %s",
-                            UI_BAD_BOLD("×") " 직전 실행: %s");
+    const char *format =
+        tr(language, UI_BAD_BOLD("×") " Last run: %s", UI_BAD_BOLD("×") " 직전 실행: %s");
 
     if (design->shows_hint)
         return design_describe_hint(frame);
@@ -180,13 +180,7 @@ static const char *design_describe_last_run(struct frame_context *frame)
                                    design_explain_failure(frame, (uint32_t)failure, false));
     if (design->attempt.is_decided && design_describe_excess(frame)[0])
         return frame_context_print(frame, format, design_describe_excess(frame));
-    if (design->brief->levels)
-        return "";
-    if (design_has_routes(frame->model))
-        return tr(language, "Press c to edit the code, or a to add a component.",
-                  "코드(c)를 고치거나 구성 요소를 추가(a)하세요.");
-    return tr(language, "Press a to add a component, or e to edit the selected one.",
-              "구성 요소를 추가(a)하거나 선택한 구성 요소를 편집(e)하세요.");
+    return "";
 }
 
 const char *design_write_caption(struct frame_context *frame)
@@ -200,5 +194,6 @@ const char *design_write_caption(struct frame_context *frame)
     if (design->brief->levels)
         goal = frame_context_print(frame, tr(language, "Goal: %s", "목표: %s"),
                                    levels_get(design->brief, design->levels.level)->goal[language]);
-    return frame_context_print(frame, UI_STRONG("%s") "\n%s", goal, design_describe_last_run(frame));
+    return frame_context_print(frame, UI_STRONG("%s") "\n%s", goal,
+                               design_describe_last_run(frame));
 }

@@ -118,8 +118,8 @@ static void changes_draw_list(const struct model *model, struct canvas *canvas, 
 
     if (row_height > 1 && !canvas->phone)
         live_take_rows(area, 1);
-    for (uint32_t i = 0; i < levels_get(design->brief, design->levels.listed_level)->offer_count &&
-                         area->rows > 0;
+    for (uint32_t i = 0;
+         i < levels_get(design->brief, design->levels.listed_level)->offer_count && area->rows > 0;
          i++)
         changes_draw_row(model, canvas, live_take_rows(area, row_height), i);
 }
@@ -150,9 +150,9 @@ void changes_draw(struct frame_context *frame, struct canvas *canvas, struct rec
     area.columns = CHANGES_LIST_COLUMNS;
     changes_draw_list(model, canvas, &area, row_height);
 
-    const char *title = frame_context_print(
-        frame, tr(model->language, "What change %u does", "%u번 변경의 내용"),
-        design->levels.cursor + 1);
+    const char *title =
+        frame_context_print(frame, tr(model->language, "What change %u does", "%u번 변경의 내용"),
+                            design->levels.cursor + 1);
     ui_paragraph(canvas, ui_frame(canvas, card, 2, &(struct ui_frame){.title = title}), 0,
                  STYLE_TEXT, explanation);
 }

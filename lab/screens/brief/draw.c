@@ -20,8 +20,6 @@ static const char *design_price_host(struct frame_context *frame, const struct p
     const struct price *price = cost_of_snapshot_machine(prices_get(), frame->looks[0], host).price;
     if (!price || brief_provides(brief, host->name))
         return NULL;
-    if (brief_is_in_won(brief) && frame->model->language == LANGUAGE_EN)
-        return frame_context_print(frame, "%s", GROUPED(price->monthly.won));
     return design_amount(frame, brief_is_in_won(brief) ? price->monthly.won : price->monthly.cents);
 }
 
@@ -105,19 +103,31 @@ static int design_list_buttons(struct frame_context *frame, const struct canvas 
     buttons[count++] =
         (struct ui_button){"Enter", design_name_next_step(frame, canvas->phone), .primary = true};
 
+    if (design->stage == STAGE_CHANGE && !has_levels) {
+        buttons[count++] = (struct ui_button){.key = "a", .label = tr(language, "Add", "추가")};
+        buttons[count++] = (struct ui_button){.key = "e", .label = tr(language, "Edit", "편집")};
+    }
+    if (design->stage == STAGE_CHANGE && !has_levels && design_has_routes(model))
+        buttons[count++] =
+            (struct ui_button){.key = "c", .label = tr(language, "Edit the code", "코드 편집")};
     if (design_offers_hint(model))
         buttons[count++] = (struct ui_button){.key = "h", .label = tr(language, "Hint", "힌트")};
     if (design->stage == STAGE_CHANGE && design->levels.level > 1 && canvas->phone)
-        buttons[count++] = (struct ui_button){.key = "Tab", .label = tr(language, "Earlier", "이전 레벨")};
-    if (design_offers_reference(model))
         buttons[count++] =
-            (struct ui_button){.key = "o", .label = tr(language, "Open the reference design", "참고 설계 열기")};
+            (struct ui_button){.key = "Tab", .label = tr(language, "Earlier", "이전 레벨")};
+    if (design_offers_reference(model))
+        buttons[count++] = (struct ui_button){
+            .key = "o", .label = tr(language, "Open the reference design", "참고 설계 열기")};
     if (design->stage == STAGE_REVIEW && has_levels && !canvas->phone)
-        buttons[count++] = (struct ui_button){.key = "e", .label = tr(language, "Change the design", "설계 변경")};
+        buttons[count++] =
+            (struct ui_button){.key = "e", .label = tr(language, "Change the design", "설계 변경")};
     if (design->stage == STAGE_ENDING && !canvas->phone) {
-        buttons[count++] = (struct ui_button){.key = "s", .label = tr(language, "Sandbox", "샌드박스")};
-        buttons[count++] = (struct ui_button){.key = "y", .label = tr(language, "Copy a link", "링크 복사")};
-        buttons[count++] = (struct ui_button){.key = "w", .label = tr(language, "Save a summary", "요약 저장")};
+        buttons[count++] =
+            (struct ui_button){.key = "s", .label = tr(language, "Sandbox", "샌드박스")};
+        buttons[count++] =
+            (struct ui_button){.key = "y", .label = tr(language, "Copy a link", "링크 복사")};
+        buttons[count++] =
+            (struct ui_button){.key = "w", .label = tr(language, "Save a summary", "요약 저장")};
     }
     if (canvas->phone)
         buttons[count++] = (struct ui_button){"M", "···", .columns = TAP_COLUMNS};
@@ -221,15 +231,10 @@ static void design_draw_change(struct frame_context *frame, struct canvas *canva
 
     bands_draw(frame, canvas, live_take_rows(&body, rows), &bands);
     live_take_rows(&body, spare > 0);
-    if (has_levels) {
+    if (has_levels)
         changes_draw(frame, canvas, body);
-        return;
-    }
-
-    if (body.rows > list_rows + live_fault_bar_rows(canvas))
-        live_fault_bar(frame, canvas, live_take_rows(&body, live_fault_bar_rows(canvas)), false);
-    live_take_rows(&body, body.rows > list_rows + 1);
-    goals_draw(frame, canvas, body, true);
+    else
+        goals_draw(frame, canvas, body, true);
 }
 
 /* --- Pages ------------------------------------------------------------------------------------ */
@@ -245,8 +250,7 @@ static void design_add_picture(struct frame_context *frame, struct canvas *sheet
                                bool is_spaced)
 {
     const struct bands_options bands = {
-        .price = design_price_host,
-        .omits_traffic = design_of(frame->model)->stage != STAGE_STORY};
+        .price = design_price_host, .omits_traffic = design_of(frame->model)->stage != STAGE_STORY};
     const int rows = bands_count_rows(frame, room->columns, is_spaced, &bands);
     bands_draw(frame, sheet, live_take_rows(room, rows), &bands);
     live_take_rows(room, 1);

@@ -18,9 +18,8 @@ void ending_prepare(struct model *model)
     if (design->levels.first_design)
         return;
 
-    struct session *session = session_open(script, strlen(script),
-                                           &(struct session_options){.alone = true},
-                                           &(struct error){0});
+    struct session *session = session_open(
+        script, strlen(script), &(struct session_options){.alone = true}, &(struct error){0});
     if (session && session_build(session) != SESSION_FAILED) {
         design->levels.first_design = xcalloc(1, sizeof *design->levels.first_design);
         look_take(design->levels.first_design, session_variant(session, 0)->world, NULL, NULL);

@@ -2,9 +2,9 @@
 #include "lab/app/view/live.h"
 #include "lab/screens/brief/state.h"
 
-#define GOALS_MAX_PER_LEVEL 3 /* A level with no more goals than this shows them together. */
+#define GOALS_MAX_PER_LEVEL  3 /* A level with no more goals than this shows them together. */
 #define GOALS_FIGURE_COLUMNS 15
-#define GOALS_MAX_COLUMNS   96
+#define GOALS_MAX_COLUMNS    96
 
 struct goal_table {
     uint32_t goals[BRIEF_MAX_REQUIREMENTS], count; /* The index of each goal's `need` line. */
@@ -100,7 +100,17 @@ static void goals_draw_row(struct frame_context *frame, struct canvas *canvas, s
     const char *previous = goals_format_figure(frame, attempt->previous, goal);
     enum style style = STYLE_TEXT;
 
-    if (table->has_figures && finding->done) {
+    /* A replay that has stopped early must not quote a total that its cards have yet to reach. */
+    const uint64_t now_ns = frame->looks[0]->now_ns;
+    const bool is_early = design->stage == STAGE_RUN && !design->brief->levels &&
+                          attempt->run != DESIGN_NO_RUN &&
+                          now_ns < design->brief->requirements[goal].check_ns;
+    if (table->has_figures && is_early && finding->since_ns <= now_ns) {
+        mark = UI_BAD_BOLD("×");
+        style = STYLE_BAD;
+        figure = frame_context_print(frame, tr(frame->model->language, "from %s", "%s부터"),
+                                     frame_context_age(frame, finding->since_ns));
+    } else if (table->has_figures && finding->done && !is_early) {
         mark = finding->passed ? UI_GOOD("✓") : UI_BAD_BOLD("×");
         style = finding->passed ? STYLE_TEXT : STYLE_BAD;
         figure = goals_format_figure(frame, attempt->findings, goal);
@@ -110,10 +120,11 @@ static void goals_draw_row(struct frame_context *frame, struct canvas *canvas, s
     if (canvas->phone) {
         const int column = ui_text(canvas, line.row + 1, line.column + 2, end, style, figure);
         if (table->has_previous && previous[0])
-            ui_right(canvas, line.row + 1, end, STYLE_MUTED,
-                     UI_FIT(end - column - 1,
-                            frame_context_print(
-                                frame, tr(frame->model->language, "before: %s", "이전: %s"), previous)));
+            ui_right(
+                canvas, line.row + 1, end, STYLE_MUTED,
+                UI_FIT(end - column - 1,
+                       frame_context_print(
+                           frame, tr(frame->model->language, "before: %s", "이전: %s"), previous)));
     } else {
         if (table->has_previous) {
             ui_right(canvas, line.row, end, STYLE_MUTED, previous);
@@ -128,7 +139,7 @@ static void goals_draw_row(struct frame_context *frame, struct canvas *canvas, s
 }
 
 static void goals_draw_heading(struct frame_context *frame, struct canvas *canvas, struct rect line,
-                              const struct goal_table *table, bool lists_all)
+                               const struct goal_table *table, bool lists_all)
 {
     const struct design *design = design_of(frame->model);
     const enum language language = frame->model->language;
@@ -137,16 +148,12 @@ static void goals_draw_heading(struct frame_context *frame, struct canvas *canva
     if (table->has_previous && !canvas->phone) {
         ui_right(canvas, line.row, end, STYLE_MUTED, tr(language, "Previous run", "이전 실행"));
         end -= GOALS_FIGURE_COLUMNS;
-        end = ui_right(canvas, line.row, end, STYLE_MUTED, 
- design->brief->levels ? tr(language, "This run", "이번 실행") : tr(language, "Whole run", "전체 실행"));
+        end = ui_right(canvas, line.row, end, STYLE_MUTED, tr(language, "This run", "이번 실행"));
     } else if (table->has_figures && design->stage == STAGE_CHANGE) {
         end = ui_right(canvas, line.row, end, STYLE_MUTED, tr(language, "Last run", "직전 실행"));
-    } else if (table->has_figures && !design->brief->levels) {
-        /* The replay may have stopped early, so the cards can show less than these figures. */
-        end = ui_right(canvas, line.row, end, STYLE_MUTED, tr(language, "Whole run", "전체 실행"));
     }
     ui_text_ellipsis(canvas, line.row, line.column, end - 1, STYLE_YOU | STYLE_BOLD,
-                            goals_write_heading(frame, lists_all));
+                     goals_write_heading(frame, lists_all));
 }
 
 /* Writes each trial's title beside its first goal, and returns the columns that the titles take. */

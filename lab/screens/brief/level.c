@@ -43,7 +43,8 @@ static bool level_set_changes(struct model *model, uint64_t changes)
     char *text = levels_write_world(design->brief, changes);
     if (!text) {
         model_tell(model, "%s",
-                   tr(model->language, "This design cannot be built. Run outage check on the brief.",
+                   tr(model->language,
+                      "This design cannot be built. Run outage check on the brief.",
                       "이 설계는 만들 수 없습니다. outage check로 과제를 검사하세요."));
         return false;
     }

@@ -153,9 +153,9 @@ static void draw_row(const struct model *model, struct canvas *canvas, struct re
         ui_printf(canvas, area.row, area.column + indent, 0, STYLE_YOU | STYLE_BOLD, "%2u",
                   entry->number);
     ui_text(canvas, area.row, area.column + indent + 3 + !canvas->phone, 0, STYLE_TEXT,
-              entry->has_passed   ? UI_GOOD("✓")
-              : entry->is_started ? UI_YOU("●")
-                                  : UI_LINE("○"));
+            entry->has_passed   ? UI_GOOD("✓")
+            : entry->is_started ? UI_YOU("●")
+                                : UI_LINE("○"));
     int end = ui_right(canvas, area.row, area.column + area.columns - 2, STYLE_MUTED,
                        canvas->phone ? "" : state);
     ui_text_ellipsis(canvas, area.row, area.column + indent + 5 + !canvas->phone, end - 1,
@@ -176,7 +176,8 @@ static void draw_rows(const struct model *model, struct canvas *canvas, struct r
 
     for (int i = first; i < first + visible_count; i++) {
         if (briefs->entries[i].number == 1) {
-            live_take_rows(&area, i > first && area.rows > (visible_count - i + first) * height + 1);
+            live_take_rows(&area,
+                           i > first && area.rows > (visible_count - i + first) * height + 1);
             ui_heading(canvas, live_take_rows(&area, 1).row, area.column, area.columns,
                        tr(language, "Advanced", "심화"),
                        canvas->phone ? NULL

@@ -120,8 +120,9 @@ static void level_append_cost(struct text *to, const struct model *model)
                     levels_compute_cost(design->brief, design->levels.changes), model->language);
     brief_money_add(&TEXT(budget), design->brief,
                     levels_get(design->brief, design->levels.level)->budget, model->language);
-    text_printf(to, tr(model->language, "The design costs %s of %s a month:\n",
-                       "설계 비용은 월 %s, 예산은 %s입니다.\n"),
+    text_printf(to,
+                tr(model->language, "The design costs %s of %s a month:\n",
+                   "설계 비용은 월 %s, 예산은 %s입니다.\n"),
                 cost, budget);
     level_append_hosts(to, model);
 }
@@ -180,8 +181,9 @@ static void level_print_stage(const struct model *model)
                            "(1-6: 변경 켜기와 끄기, Enter: 실행, h: 힌트, t: 이전 레벨의 변경, "
                            "u: 되돌리기, y: 링크)"}},
         [STAGE_REVIEW] = {{"(Enter continues; y prints a link)", "(Enter: 계속, y: 링크)"}},
-        [STAGE_ENDING] = {{"(Enter goes home; s opens the sandbox; y prints a link; w saves a summary)",
-                           "(Enter: 홈으로, s: 샌드박스, y: 링크, w: 요약 저장)"}}};
+        [STAGE_ENDING] = {
+            {"(Enter goes home; s opens the sandbox; y prints a link; w saves a summary)",
+             "(Enter: 홈으로, s: 샌드박스, y: 링크, w: 요약 저장)"}}};
     char text[2 * ANSWER_BYTES] = "";
     level_describe(model, &TEXT(text));
     putchar('\n');

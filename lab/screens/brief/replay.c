@@ -120,6 +120,9 @@ void replay_make_panel(struct panel *panel, struct frame_context *frame)
     live_panel_make(panel, frame, 0, &source->window);
     panel->speed = drive_speed(&frame->model->drive);
 
+    if (!design_of(frame->model)->attempt.is_decided && !panel->is_playing)
+        panel->state = tr(panel->language, "waiting", "대기 중");
+
     /* A card stays even if the design lacks its component, as it may lack a monitor. */
     for (int i = 0; i < BRIEF_MAX_CARDS; i++)
         if (inherited->in->charts[i].field == STATUS_FIELDS)

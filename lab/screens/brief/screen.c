@@ -186,9 +186,9 @@ static bool design_has_other_trials(const struct model *model)
 }
 
 static const struct action build_keys[] = {
-    {"a", ON_LINE, {"add", "추가"}, .call = add_design_component},
-    {"e", ON_LINE, {"edit", "편집"}, .call = edit_design_component, .here = has_selected_component},
-    {"c", ON_LINE, {"code", "코드"}, .call = edit_code, .here = design_has_routes},
+    {"a", IN_HELP, {"add", "추가"}, .call = add_design_component},
+    {"e", IN_HELP, {"edit", "편집"}, .call = edit_design_component, .here = has_selected_component},
+    {"c", IN_HELP, {"code", "코드"}, .call = edit_code, .here = design_has_routes},
     {"Delete",
      IF_ROOM,
      {"remove", "삭제"},
@@ -199,8 +199,10 @@ static const struct action build_keys[] = {
     {"w", IF_ROOM, {"save", "저장"}, .call = design_save},
     {0}};
 
-static const struct action design_change_keys[] = {
-    {.also = tab_keys}, {.also = fault_keys}, {.also = clock_keys, .line = IN_HELP}, {0}};
+static const struct action design_change_keys[] = {{.also = tab_keys},
+                                                   {.also = fault_keys, .line = IN_HELP},
+                                                   {.also = clock_keys, .line = IN_HELP},
+                                                   {0}};
 
 static const struct action design_trial_keys[] = {
     {"Down",
@@ -233,7 +235,11 @@ static const struct action keys[] = {
      {"inspect", "상세 보기"},
      .call = keys_open_selected,
      .here = has_selected_component},
-    {"Esc", ON_LINE, {"end the replay", "재생 종료"}, .call = end_replay, .here = design_is_replaying},
+    {"Esc",
+     ON_LINE,
+     {"end the replay", "재생 종료"},
+     .call = end_replay,
+     .here = design_is_replaying},
     {"Esc", ON_LINE, {"list", "목록"}, .call = design_return_to_list},
     {0}};
 

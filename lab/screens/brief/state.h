@@ -23,12 +23,12 @@ struct attempt {
     struct brief_trying *evaluation; /* NULL once the design has changed. */
     struct brief_result result;
     bool is_verifying;
-    bool is_decided;       /* The first failing run is known, or every run has passed. */
-    bool has_failed;       /* A goal has failed. The budget does not count here. */
-    bool is_skipping;      /* The user wants the verdict without watching the replay. */
-    bool is_revealed;      /* The replay has reached its stop, so the verdict is shown. */
-    uint32_t trial, run;   /* `run` is DESIGN_NO_RUN if the design lacks the trial's target. */
-    uint64_t hold_ns;      /* Until it is decided, the replay waits here, before its first event. */
+    bool is_decided;     /* The first failing run is known, or every run has passed. */
+    bool has_failed;     /* A goal has failed. The budget does not count here. */
+    bool is_skipping;    /* The user wants the verdict without watching the replay. */
+    bool is_revealed;    /* The replay has reached its stop, so the verdict is shown. */
+    uint32_t trial, run; /* `run` is DESIGN_NO_RUN if the design lacks the trial's target. */
+    uint64_t hold_ns;    /* Until it is decided, the replay waits here, before its first event. */
     /* The played run's findings for its own trial, and the combined ones for the others. */
     struct brief_finding findings[BRIEF_MAX_REQUIREMENTS];
     struct brief_finding previous[BRIEF_MAX_REQUIREMENTS]; /* Those of the attempt before. */
@@ -127,7 +127,7 @@ void stored_design_save(struct model *model, bool passed);
 void stored_levels_load(struct model *model);
 
 /* --- attempt.c -------------------------------------------------------------------------------- */
-/* Verifies the design in the background, and plays its first failing run or else its first run.
+/* Verifies the design in the background, and plays its first failing run if it has one.
  * Without a main loop, it returns at the verdict. */
 void attempt_begin(struct model *model);
 /* Ends the verification, because the design has changed. Its findings remain. */

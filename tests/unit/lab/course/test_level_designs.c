@@ -111,8 +111,9 @@ static void hints_end_at_a_declared_solution(void **state)
         const struct level *definition = levels_get(brief, level);
         uint64_t changes = draw_design(level, &random);
         for (int step = 0;; step++) {
-            const struct level_hint hint = levels_choose_hint(
-                brief, level, changes, &brief->levels->causes[cause++ % brief->levels->cause_count]);
+            const struct level_hint hint =
+                levels_choose_hint(brief, level, changes,
+                                   &brief->levels->causes[cause++ % brief->levels->cause_count]);
             if (hint.change < 0)
                 break;
             assert_true(step < MAX_HINTS);

@@ -58,7 +58,7 @@ static void a_new_user_solves_the_sessions_brief(void **state)
     enter(lab);
     add(lab, "Redis", "New host");
     enter(lab);
-    assert_shows(lab, "The sessions existed only in memory");
+    assert_shows(lab, "exist only in memory");
     assert_shows(lab, "3/3 10 s power cut (redis-1)");
     assert_shows(lab, "redis-1: Power cut");
     assert_shows(lab, "Sessions lost");
@@ -157,6 +157,8 @@ static void a_failed_trial_stops_while_the_picture_shows_the_failure(void **stat
     enter(lab);
     assert_shows(lab, "2/3 Deploy: server restart (shop)");
     assert_shows(lab, "× down");
+    assert_shows(lab, "from 21 s");
+    assert_hides(lab, "× No sessions lost"); /* They are lost only when the server is back. */
     assert_false(look_part(&lab->model.look, "shop")->up);
     assert_no_flaw(lab);
     close_lab(lab);
@@ -230,7 +232,7 @@ static void edits_in_the_code_tab_change_the_design(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "first-come-coupons");
-    assert_shows(lab, "Press c to edit the code");
+    assert_shows(lab, "Edit the code");
     type(lab, "c");
     assert_shows(lab, "restarts the system at 0 s");
     press(lab, KEY_CODE_DELETE);
