@@ -113,7 +113,7 @@ uint64_t server_deliveries(const struct world *world, uint32_t server, uint32_t 
 
 /* Unlike the metric `connections`, this leaves out scrapes and checks. It visits every connection.
  */
-uint32_t server_count_websockets(const struct world *world, uint32_t server);
+uint32_t server_count_websockets(const struct world *world, uint32_t id);
 /* Has it the open WebSocket with this number? */
 bool server_seats(const struct world *world, uint32_t server, uint32_t client, uint32_t number);
 /* Marks for whom of the room its process holds this message; a bus's is not looked for.  `waits`

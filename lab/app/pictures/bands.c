@@ -334,9 +334,10 @@ static const char *bands_describe_role(struct frame_context *frame, const struct
                   count);
 }
 
-static void bands_draw_component(struct frame_context *frame, struct canvas *canvas,
-                                 struct rect cell, const struct part *component,
-                                 const struct bands_options *options)
+/* Returns the column after the label. */
+static int bands_draw_component(struct frame_context *frame, struct canvas *canvas,
+                                struct rect cell, const struct part *component,
+                                const struct bands_options *options)
 {
     const enum bands_tier tier = bands_find_tier(component, options);
     const bool is_dead = frame_context_is_dead(frame, 0, component);
@@ -361,9 +362,11 @@ static void bands_draw_component(struct frame_context *frame, struct canvas *can
         ui_text(canvas, cell.row, cell.column - 1, 0, STYLE_YOU, "›");
     }
 
-    ui_text_ellipsis(canvas, cell.row, cell.column, cell.column + cell.columns, style, label);
+    const int end =
+        ui_text_ellipsis(canvas, cell.row, cell.column, cell.column + cell.columns, style, label);
     if (options->selected)
         canvas_spot(canvas, cell.row, cell.column, 1, cell.columns, spot_part(component->name));
+    return end;
 }
 
 static void bands_draw_host(struct frame_context *frame, struct canvas *canvas, struct rect label,
@@ -395,6 +398,8 @@ static const char *bands_name_users(struct frame_context *frame, const struct ba
         options->selected ? look_part(frame->looks[0], options->selected) : NULL;
     if (selected && part_is_user(selected))
         return frame_context_print(frame, UI_YOU("%s"), selected->name);
+    if (options->omits_traffic) /* Without its wire, the word would head the column of hosts. */
+        return "";
     if (layout->is_compact)
         return tr(language, "Users→", "사용자");
     return tr(language, "Users", "사용자");
@@ -452,11 +457,12 @@ void bands_draw(struct frame_context *frame, struct canvas *canvas, struct rect 
         if (cell->row <= 0 || cell->tier == TIER_NONE)
             continue;
         const struct bands_column *column = &layout.columns[cell->tier];
-        bands_draw_component(
-            frame, canvas,
-            (struct rect){area.row + cell->row, area.column + column->start, 1, column->width},
-            &snapshot->parts[i], options);
-        cell->end = column->start + column->width;
+        cell->end =
+            bands_draw_component(
+                frame, canvas,
+                (struct rect){area.row + cell->row, area.column + column->start, 1, column->width},
+                &snapshot->parts[i], options) -
+            area.column;
     }
 
     if (layout.omitted_hosts)

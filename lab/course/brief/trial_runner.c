@@ -74,8 +74,9 @@ static void plan_trial(struct brief_result *result, const struct brief *brief, u
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         if (!trial_targets_component(trial, world, id) || design_is_given(brief, world, id))
             continue;
-        result->runs[result->run_count] = run;
-        text_add(&TEXT(result->runs[result->run_count++].component), component_at(world, id)->name);
+        struct brief_run *planned = &result->runs[result->run_count++];
+        *planned = run;
+        text_add(&TEXT(planned->component), component_at(world, id)->name);
     }
 }
 

@@ -349,14 +349,17 @@ static bool consume_typed_command(struct model *model, const char *line)
     return changed;
 }
 
+/* A verdict may replace the session, which must not happen below another screen. */
 static bool design_has_work(const struct model *model)
 {
+    if (model->screen != PLACE_DESIGN && model->screen != PLACE_LEVEL)
+        return false;
     return design_of(model)->attempt.is_verifying || design_of(model)->levels.trimming;
 }
 
 static bool design_work(struct model *model)
 {
-    return attempt_work(model) || level_work(model);
+    return design_has_work(model) && (attempt_work(model) || level_work(model));
 }
 
 const struct listener design_listener = {.closed = release_open_design,

@@ -1,4 +1,5 @@
 /* Lays out the stages of the design screen. */
+#include "lab/app/open/path.h"
 #include "lab/app/pictures/bands.h"
 #include "lab/app/view/live_layout.h"
 #include "lab/app/view/live_panel.h"
@@ -86,7 +87,7 @@ static const char *design_name_next_step(struct frame_context *frame, bool is_sh
     if (design->stage == STAGE_RUN || !levels)
         return tr(language, "Change the design", "설계 변경");
     if (design->stage == STAGE_ENDING)
-        return tr(language, "Continue", "계속");
+        return path_make_link_after_brief(frame->model).short_label->in[language];
     if (design->levels.level < levels->count)
         return tr(language, "Next level", "다음 레벨");
     return tr(language, "Finish", "마무리");

@@ -4,7 +4,7 @@
 
 #define GOALS_MAX_PER_LEVEL  3 /* A level with no more goals than this shows them together. */
 #define GOALS_FIGURE_COLUMNS 15
-#define GOALS_MAX_COLUMNS    96
+#define GOALS_MAX_COLUMNS    84
 
 struct goal_table {
     uint32_t goals[BRIEF_MAX_REQUIREMENTS], count; /* The index of each goal's `need` line. */

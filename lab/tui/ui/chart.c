@@ -1,4 +1,4 @@
-/* Sparklines, charts, the timeline and the guess bar, which share their ticks and markers. */
+/* Sparklines, charts and the guess bar, which share their ticks and markers. */
 #include "lab/tui/ui/chart.h"
 
 #include <stdio.h>
@@ -382,51 +382,7 @@ struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_ch
     return plot;
 }
 
-/* --- The timeline and the guess bar ----------------------------------------------------------- */
-
-void ui_timeline(struct canvas *canvas, struct rect area, const struct ui_timeline *timeline)
-{
-    int indent =
-            timeline->clock ? ui_max(canvas->large ? 13 : 11, ui_width(timeline->clock) + 1) : 0,
-        track = area.row + 1;
-    struct axis axis = {area.column + indent, area.columns - indent, 0, (int64_t)timeline->end_ns};
-    /* Without ticks, the track is followed by its length. */
-    char length[LABEL_BYTES];
-    ui_format_time(length, sizeof length, timeline->end_ns, timeline->language);
-    bool shows_length = area.rows == 2 && timeline->clock;
-    axis.columns -= shows_length ? ui_width(length) + 1 : 0;
-    if (area.rows < 2 || axis.columns < 2)
-        return;
-    int now = axis_column(&axis, (int64_t)timeline->now_ns);
-    ui_text(canvas, track, area.column, 0, STYLE_STRONG, timeline->clock);
-    for (int i = 0; i < axis.columns; i++) {
-        int column = axis.column + i;
-        enum style style = column == now ? STYLE_STRONG : column < now ? STYLE_FLOW : STYLE_LINE;
-        canvas_write(canvas, track, column, 0, style,
-                     column == now  ? "●"
-                     : column < now ? "━"
-                                    : "─");
-    }
-    for (int i = 0; i < timeline->span_count; i++) {
-        const struct ui_span *span = &timeline->spans[i];
-        int first = axis_column(&axis, (int64_t)span->start_ns);
-        int end = ui_max(first + 1, axis_column(&axis, (int64_t)span->end_ns));
-        ui_repeat(canvas, track, first, ui_min(end, now) - first, span->style, "━");
-    }
-    if (shows_length)
-        ui_right(canvas, track, area.column + area.columns, STYLE_MUTED, length);
-    for (int i = 0; i < axis.columns; i++)
-        canvas_spot(
-            canvas, track, axis.column + i, 1, 1,
-            (struct spot){SPOT_TIME, (int32_t)(axis.max / NS_PER_MS * i / (axis.columns - 1))});
-    draw_markers(canvas, area.row, &axis, area.column, area.column + area.columns, timeline->events,
-                 timeline->event_count);
-    if (area.rows > 2) {
-        ui_text(canvas, track + 1, area.column + 2, 0, STYLE_MUTED,
-                UI_FIT(indent - 3, timeline->speed));
-        draw_time_ticks(canvas, track + 1, &axis, 9, timeline->language);
-    }
-}
+/* --- The guess bar ---------------------------------------------------------------------------- */
 
 bool ui_guess_bar(struct canvas *canvas, int row, int column, int columns,
                   const struct ui_guess_bar *bar)

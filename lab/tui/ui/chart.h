@@ -1,4 +1,4 @@
-/* Widgets with a scale: sparklines, charts, the timeline and the guess bar. */
+/* Widgets with a scale: sparklines, charts and the guess bar. */
 #ifndef LAB_TUI_UI_CHART_H
 #define LAB_TUI_UI_CHART_H
 
@@ -37,12 +37,6 @@ struct ui_marker {
     enum style style; /* The style of the triangle, and the default for its label. */
 };
 
-/* A period of time.  However short it is, it gets a column. */
-struct ui_span {
-    uint64_t start_ns, end_ns;
-    enum style style;
-};
-
 struct ui_chart {
     /* Its max is rounded up for the gridlines, or computed if it is not set. */
     struct ui_series series;
@@ -57,19 +51,6 @@ struct ui_chart {
 /* Needs at least 4 rows.  The first has the top gridline and the markers, and the last two have the
  * x axis and its labels.  Returns the area of the bars. */
 struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_chart *chart);
-
-struct ui_timeline {
-    uint64_t now_ns, end_ns;
-    const char *clock, *speed; /* At the left of the track and below that; NULL leaves no room. */
-    const struct ui_marker *events;
-    int event_count;
-    const struct ui_span *spans; /* They color the track behind the playhead; later ones win. */
-    int span_count;
-    enum language language;
-};
-/* The rows are the events, the track and, if there is a third, the ticks.  A click on the track is
- * a SPOT_TIME. */
-void ui_timeline(struct canvas *canvas, struct rect area, const struct ui_timeline *timeline);
 
 struct ui_guess_bar {
     int64_t value, max; /* The value may be UI_NO_VALUE. */

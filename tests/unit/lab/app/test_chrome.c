@@ -32,8 +32,8 @@ static void draw(const struct model *model, struct canvas *canvas)
 {
     (void)model;
     ui_text(canvas, 0, 0, 0, STYLE_STRONG, "title");
-    ui_timeline(canvas, (struct rect){1, 0, 2, 31},
-                &(struct ui_timeline){.end_ns = 30 * SECOND_NS});
+    for (int second = 0; second <= 30; second++)
+        canvas_spot(canvas, 2, second, 1, 1, (struct spot){SPOT_TIME, second * 1000});
 }
 
 #define KEY(label, words, ...)                                                                     \

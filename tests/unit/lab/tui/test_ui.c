@@ -136,16 +136,6 @@ static void a_button_is_clickable_and_gets_brackets_without_greys(void **state)
     assert_int_equal(canvas_spot_at(&canvas, 0, end - 1).kind, SPOT_NONE);
 }
 
-static void the_timeline_maps_columns_to_times(void **state)
-{
-    (void)state;
-    reset_canvas(3, 61);
-    ui_timeline(&canvas, ui_whole(&canvas),
-                &(struct ui_timeline){.now_ns = 20 * SECOND, .end_ns = 60 * SECOND});
-    assert_string_equal(cell(1, 20)->bytes, "●");
-    assert_true(spot_is(canvas_spot_at(&canvas, 1, 45), (struct spot){SPOT_TIME, 45000}));
-}
-
 static void a_guess_is_drawn_at_its_value_or_at_the_end(void **state)
 {
     (void)state;
@@ -232,14 +222,6 @@ static void draw_chart(struct rect area)
                                 .marker_count = 3});
 }
 
-static void draw_timeline(struct rect area)
-{
-    ui_timeline(&canvas, area,
-                &(struct ui_timeline){(uint64_t)random_amount() * 1000,
-                                      (uint64_t)random_in(1, 4000) * SECOND, .clock = "■ 44.3 s",
-                                      .speed = "0.25× speed", .events = events, .event_count = 3});
-}
-
 static void draw_guess_bar(struct rect area)
 {
     ui_guess_bar(&canvas, area.row, area.column, area.columns,
@@ -280,8 +262,8 @@ static void assert_within_area(struct rect area, size_t widget)
 static void widgets_stay_in_bounds_and_truncate_nothing_at_any_size(void **state)
 {
     (void)state;
-    static void (*const widgets[])(struct rect) = {draw_chain,     draw_chart, draw_timeline,
-                                                   draw_guess_bar, draw_field, draw_paragraph};
+    static void (*const widgets[])(struct rect) = {draw_chain, draw_chart, draw_guess_bar,
+                                                   draw_field, draw_paragraph};
     for (int round = 0; round < 400; round++)
         for (size_t i = 0; i < sizeof widgets / sizeof *widgets; i++) {
             struct rect area = {1, 2, random_in(3, 12), random_in(18, round % 2 ? 40 : 194)};
@@ -316,7 +298,6 @@ int main(void)
         cmocka_unit_test(a_single_row_of_dots_becomes_a_bar),
         cmocka_unit_test(a_hidden_meter_reveals_nothing),
         cmocka_unit_test(a_button_is_clickable_and_gets_brackets_without_greys),
-        cmocka_unit_test(the_timeline_maps_columns_to_times),
         cmocka_unit_test(a_guess_is_drawn_at_its_value_or_at_the_end),
         cmocka_unit_test(a_low_chart_ends_its_tallest_bar_at_the_top_gridline),
         cmocka_unit_test(widgets_stay_in_bounds_and_truncate_nothing_at_any_size),
