@@ -111,9 +111,9 @@ uint64_t server_deliveries(const struct world *world, uint32_t server, uint32_t 
 /* --- rooms, for who looks at them: `client` is the one whose connections' numbers they are ------
  */
 
-/* Unlike the metric `connections`, this leaves out scrapes and checks. It visits every connection.
- */
-uint32_t server_count_websockets(const struct world *world, uint32_t id);
+/* Counts each user in a room once, unlike the metric `connections`, which also has scrapes and the
+ * WebSockets that users have abandoned. It visits every connection. */
+uint32_t server_count_users(const struct world *world, uint32_t id);
 /* Has it the open WebSocket with this number? */
 bool server_seats(const struct world *world, uint32_t server, uint32_t client, uint32_t number);
 /* Marks for whom of the room its process holds this message; a bus's is not looked for.  `waits`

@@ -328,10 +328,15 @@ static const char *bands_describe_role(struct frame_context *frame, const struct
     if (tier != TIER_SERVER || !bands_is_chat(snapshot) || snapshot->now_ns == 0)
         return UI_FIT(columns, component->name, short_roles[0].in[language]);
 
-    const char *count = frame_context_count(
-        frame, server_count_websockets(model_world(frame->model), component->id));
+    const char *count =
+        frame_context_count(frame, server_count_users(model_world(frame->model), component->id));
     return UI_FIT(columns, frame_context_print(frame, tr(language, "%s users", "%s명"), count),
                   count);
+}
+
+static bool bands_was_struck(const struct part *component, const struct bands_options *options)
+{
+    return options->struck && strcmp(options->struck, component->name) == 0;
 }
 
 /* Returns the column after the label. */
@@ -353,6 +358,8 @@ static int bands_draw_component(struct frame_context *frame, struct canvas *canv
         style = component->up ? STYLE_WARN : STYLE_BAD;
     else if (component->kind == KIND_MONITOR && look_number(frame->looks[0], component, "firing"))
         style = STYLE_WARN | STYLE_BOLD;
+    if (!is_dead && bands_was_struck(component, options))
+        ui_text(canvas, cell.row, cell.column - 1, 0, STYLE_BAD, "▼");
     if (options->is_new && options->is_new(frame, component)) {
         style = STYLE_YOU | STYLE_BOLD;
         ui_text(canvas, cell.row, cell.column - 1, 0, style, "+");
@@ -376,6 +383,8 @@ static void bands_draw_host(struct frame_context *frame, struct canvas *canvas, 
     const char *note = bands_format_price(frame, host, options);
     enum style style = STYLE_STRONG, note_style = STYLE_MUTED;
 
+    if (host->up && bands_was_struck(host, options))
+        ui_text(canvas, label.row, label.column - 1, 0, STYLE_BAD, "▼");
     if (!host->up) {
         note = tr(language, "DEAD", "다운");
         style = note_style = STYLE_BAD | STYLE_BOLD;

@@ -15,6 +15,8 @@ struct bands_options {
     bool (*is_new)(const struct frame_context *frame, const struct part *component);
     /* If this is set, every component appears under its name, and a click selects it. */
     const char *selected;
+    /* This host or component gets the timeline's mark of a fault while it runs. May be NULL. */
+    const char *struck;
     bool omits_traffic;
 };
 

@@ -95,9 +95,9 @@ static const char *error_message_override(const struct error_code *id, enum lang
                      "talk";
     if (id == ERROR_LESSON_FILE)
         return is_korean ? "`{0}` 파일을 읽을 수 없습니다. 설계 과제에는 ko.md, en.md, world.lab이 "
-                           "있어야 "
-                           "합니다"
-                         : "`{0}` cannot be read; a brief needs ko.md, en.md and world.lab";
+                           "있어야 하고, 레벨이 있으면 world.template도 필요합니다"
+                         : "`{0}` cannot be read; a brief needs ko.md, en.md and world.lab, and "
+                           "world.template if it has levels";
     if (id == ERROR_LESSON_FRONT)
         return is_korean
                    ? "머리말의 `{0}` 줄이 없거나 잘못됐습니다. --- 두 줄 사이에 id title minutes "

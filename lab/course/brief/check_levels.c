@@ -14,6 +14,7 @@ struct level_checker {
     struct check *check;
     struct brief_options options;
     struct brief_result result;
+    bool is_ticking; /* The design consists of the free rows from the top of the list. */
 };
 
 static void level_checker_report(const struct level_checker *checker, uint32_t line, const char *en,
@@ -23,6 +24,8 @@ static void level_checker_report(const struct level_checker *checker, uint32_t l
     const struct message_writer writer = {&TEXT(problem), checker->check->language,
                                           checker->brief->text[LANGUAGE_EN].path};
     levels_append_names(&TEXT(names), checker->brief, checker->options.changes);
+    if (!names[0])
+        text_add(&TEXT(names), "world.lab");
 
     brief_write_location(&writer, line);
     WRITE_MESSAGE(&writer, en, ko, names, GROUPED(checker->options.seed), detail);
@@ -69,6 +72,15 @@ static bool level_checker_verify(struct level_checker *checker, const struct lev
     if (checker->result.passed == design->is_solution)
         return true;
 
+    if (checker->is_ticking) {
+        level_checker_report(checker, design->line,
+                             "ticking the free rows from the top gives `{0}`, which passes; put a "
+                             "change that does not help higher in `offer`",
+                             "무료 항목을 위에서부터 고른 `{0}` 설계가 통과합니다. 도움이 되지 "
+                             "않는 변경을 offer 앞쪽에 두세요",
+                             NULL);
+        return false;
+    }
     if (!design->is_solution) {
         level_checker_report(checker, design->line,
                              "the design `{0}` must fail, but passes with seed {1}",
@@ -112,7 +124,9 @@ static void level_checker_try_free_rows(struct level_checker *checker, uint64_t 
                 levels_compute_cost(checker->brief, design.changes))
             continue;
         design.changes = next;
+        checker->is_ticking = true;
         level_checker_try_seeds(checker, &design, 1);
+        checker->is_ticking = false;
     }
 }
 

@@ -12,9 +12,6 @@
 #include "lab/screens/brief/state.h"
 #include "sim/engine/minmax.h"
 
-/* A replay stops this long after a failure began, so that the cards already show it. */
-#define ATTEMPT_AFTERMATH_NS (2 * SECOND_NS)
-
 enum attempt_outcome { OUTCOME_UNKNOWN, OUTCOME_PASSED, OUTCOME_FAILED };
 
 bool attempt_has_passed(const struct attempt *attempt)
@@ -22,37 +19,25 @@ bool attempt_has_passed(const struct attempt *attempt)
     return attempt->evaluation && attempt->is_decided && attempt->result.passed;
 }
 
-/* A level lists its most important goal first. Other briefs stop at the earliest failure. */
 int attempt_find_failure(const struct design *design)
 {
     const struct attempt *attempt = &design->attempt;
-    int found = -1;
-    for (uint32_t i = 0; attempt->is_decided && i < design->brief->requirement_count; i++) {
-        const struct brief_finding *finding = &attempt->findings[i];
-        if (design->brief->requirements[i].trial != attempt->trial || !finding->done ||
-            finding->passed)
-            continue;
-        if (found < 0 ||
-            (!design->brief->levels && finding->since_ns < attempt->findings[found].since_ns))
-            found = (int)i;
-    }
-    return found;
+    for (uint32_t i = 0; attempt->is_decided && i < design->brief->requirement_count; i++)
+        if (design->brief->requirements[i].trial == attempt->trial && attempt->findings[i].done &&
+            !attempt->findings[i].passed)
+            return (int)i;
+    return -1;
 }
 
-/* A level's trial is short, and ends with its checks. Other trials may recover long before theirs,
- * so they stop while the picture still shows the failure. */
+/* The replay ends where its run did, so that the cards agree with the goals' figures. */
 uint64_t attempt_get_stop_ns(const struct design *design)
 {
     const struct attempt *attempt = &design->attempt;
-    const uint64_t end_ns = design->brief->trials[attempt->trial].end_ns;
-    const int failure = attempt_find_failure(design);
     if (attempt->run == DESIGN_NO_RUN)
         return 0;
     if (!attempt->is_decided)
         return attempt->hold_ns;
-    if (design->brief->levels || failure < 0)
-        return end_ns;
-    return min_u64(end_ns, attempt->findings[failure].since_ns + ATTEMPT_AFTERMATH_NS);
+    return attempt->result.runs[attempt->run].now_ns;
 }
 
 /* --- Choosing the run ------------------------------------------------------------------------- */
@@ -167,20 +152,14 @@ static void attempt_play_run(struct model *model, uint32_t trial, uint32_t run, 
 void attempt_toggle_play(struct model *model)
 {
     const struct design *design = design_of(model);
-    const uint64_t end_ns = design->brief->trials[design->attempt.trial].end_ns;
-    if (drive_moving(&model->drive) || design->attempt.run == DESIGN_NO_RUN) {
+    if (drive_moving(&model->drive)) {
         drive_play(model, false);
         return;
     }
 
-    if (session_now(model->session) >= end_ns)
+    if (design->attempt.is_decided && session_now(model->session) >= attempt_get_stop_ns(design))
         drive_rewind(model, 0);
-    if (session_now(model->session) < attempt_get_stop_ns(design) || !design->attempt.is_decided) {
-        attempt_resume(model, false);
-        return;
-    }
-    drive_play(model, true);
-    model->drive.pause_ns = end_ns;
+    attempt_resume(model, false);
 }
 
 void attempt_seek(struct model *model, uint64_t time_ns)
@@ -189,15 +168,15 @@ void attempt_seek(struct model *model, uint64_t time_ns)
     if (design->stage != STAGE_RUN || design->attempt.run == DESIGN_NO_RUN)
         return;
 
-    uint64_t max_ns = design->brief->trials[design->attempt.trial].end_ns;
-    if (!design->attempt.is_revealed)
-        max_ns = attempt_get_stop_ns(design);
-    time_ns = min_u64(time_ns, max_ns);
-    if (time_ns <= session_tip(model->session))
-        drive_rewind(model, time_ns);
-    else
+    const uint64_t stop_ns = attempt_get_stop_ns(design);
+    time_ns = min_u64(time_ns, stop_ns);
+    if (time_ns > session_tip(model->session)) {
         drive_skip(model, time_ns - session_now(model->session));
-    if (!model->drive.rushing && time_ns >= attempt_get_stop_ns(design))
+        return;
+    }
+
+    drive_rewind(model, time_ns);
+    if (time_ns == stop_ns)
         drive_play(model, false);
 }
 

@@ -70,13 +70,17 @@ static const char *design_explain_failure(struct frame_context *frame, uint32_t 
     char sentence[CAPTION_TEXT_BYTES] = "";
     struct text text = TEXT(sentence);
 
+    /* The result's own reason may be a level's cause from another run of the same trial. */
+    const char *reason = design->brief->requirements[index].failure_text[language];
+    if (!design->brief->levels)
+        reason = brief_failure_reason(design->brief, &attempt->result, index, language);
+
     if (finding->cause) {
         brief_cause_add(&text, &attempt->result.runs[attempt->run], finding, language);
     } else if (attempt->run == DESIGN_NO_RUN) {
         brief_finding_add(&text, design->brief, &attempt->result, index, language);
-    } else if (brief_failure_reason(design->brief, &attempt->result, index, language) &&
-               !design->brief->levels) {
-        text_add(&text, brief_failure_reason(design->brief, &attempt->result, index, language));
+    } else if (reason) {
+        text_add(&text, reason);
     } else if (is_on_screen && fact_text_describe_cause(frame, 0).sentence) {
         text_add(&text, fact_text_describe_cause(frame, 0).sentence);
     } else {
@@ -135,9 +139,14 @@ static const char *design_qualify_verdict(struct frame_context *frame)
                                       "This is a goal of level %u, which must still pass.",
                                       "레벨 %u의 목표이며, 지금도 통과해야 합니다."),
                                    level);
-    if (attempt->has_failed)
-        return design_describe_excess(frame);
-    return "";
+    if (!attempt->has_failed)
+        return "";
+
+    /* A `miss` text has to suit every design, whereas this cause belongs to the present one. */
+    const char *cause = fact_text_describe_cause(frame, 0).sentence;
+    if (cause && !design->brief->levels && attempt_find_failure(design) >= 0)
+        return cause;
+    return design_describe_excess(frame);
 }
 
 static const char *design_write_run_caption(struct frame_context *frame)

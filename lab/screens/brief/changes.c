@@ -76,7 +76,10 @@ static void changes_draw_row(const struct model *model, struct canvas *canvas, s
     const int line = area.row + (area.rows == TAP_ROWS);
     const enum style style = is_selected ? STYLE_STRONG : STYLE_TEXT;
     char price[48] = "";
-    changes_append_price(&TEXT(price), model, row);
+
+    /* Two changes that share a host are each free, although the host is not. */
+    if (levels->prices[row] || !(levels->changes & levels_bit(change)))
+        changes_append_price(&TEXT(price), model, row);
 
     if (is_selected)
         ui_fill_panel(canvas,

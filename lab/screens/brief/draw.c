@@ -173,9 +173,18 @@ static int design_count_caption_rows(const struct canvas *canvas, struct rect bo
     return ui_max(live_layout_get_caption_rows(canvas), ui_paragraph_rows(body.columns, caption));
 }
 
+/* A system may have recovered by the end of a failed trial, so the picture marks what was hit. */
+static const char *design_find_struck(const struct design *design)
+{
+    const struct attempt *attempt = &design->attempt;
+    if (!attempt->is_revealed || attempt->run == DESIGN_NO_RUN || attempt_find_failure(design) < 0)
+        return NULL;
+    return attempt->result.runs[attempt->run].fault_target;
+}
+
 static void design_draw_run(struct frame_context *frame, struct canvas *canvas, struct rect body)
 {
-    const struct bands_options bands = {0};
+    const struct bands_options bands = {.struck = design_find_struck(design_of(frame->model))};
     const char *caption = design_write_caption(frame);
     const int table_rows = goals_count_rows(frame->model, canvas, false);
     const bool has_panel = live_panel_get_inherited(frame->model);

@@ -56,6 +56,16 @@ void level_share_link(struct model *model)
                     address);
 }
 
+static void ending_write_settings(FILE *file, const char *settings)
+{
+    char *copy = xstrdup(settings ? settings : ""), *rest = NULL;
+    for (const char *line = strtok_r(copy, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+        fputs("\n  - ", file);
+        markdown_write(file, line, MARKDOWN_CODE_SPAN);
+    }
+    free(copy);
+}
+
 static void ending_write_changes(FILE *file, const struct design *design, enum language language)
 {
     const struct brief_levels *levels = design->brief->levels;
@@ -68,10 +78,7 @@ static void ending_write_changes(FILE *file, const struct design *design, enum l
         markdown_write(file, change->title[language], MARKDOWN_INLINE);
         fputs("**: ", file);
         markdown_write(file, change->effect[language], MARKDOWN_INLINE);
-        if (change->settings[language]) {
-            fputc(' ', file);
-            markdown_write(file, change->settings[language], MARKDOWN_CODE_SPAN);
-        }
+        ending_write_settings(file, change->settings[language]);
         fputc('\n', file);
     }
 }

@@ -3,7 +3,7 @@
 #include "lab/screens/brief/state.h"
 
 #define GOALS_MAX_PER_LEVEL  3 /* A level with no more goals than this shows them together. */
-#define GOALS_FIGURE_COLUMNS 15
+#define GOALS_FIGURE_COLUMNS 16
 #define GOALS_MAX_COLUMNS    84
 
 struct goal_table {
@@ -100,17 +100,7 @@ static void goals_draw_row(struct frame_context *frame, struct canvas *canvas, s
     const char *previous = goals_format_figure(frame, attempt->previous, goal);
     enum style style = STYLE_TEXT;
 
-    /* A replay that has stopped early must not quote a total that its cards have yet to reach. */
-    const uint64_t now_ns = frame->looks[0]->now_ns;
-    const bool is_early = design->stage == STAGE_RUN && !design->brief->levels &&
-                          attempt->run != DESIGN_NO_RUN &&
-                          now_ns < design->brief->requirements[goal].check_ns;
-    if (table->has_figures && is_early && finding->since_ns <= now_ns) {
-        mark = UI_BAD_BOLD("×");
-        style = STYLE_BAD;
-        figure = frame_context_print(frame, tr(frame->model->language, "from %s", "%s부터"),
-                                     frame_context_age(frame, finding->since_ns));
-    } else if (table->has_figures && finding->done && !is_early) {
+    if (table->has_figures && finding->done) {
         mark = finding->passed ? UI_GOOD("✓") : UI_BAD_BOLD("×");
         style = finding->passed ? STYLE_TEXT : STYLE_BAD;
         figure = goals_format_figure(frame, attempt->findings, goal);

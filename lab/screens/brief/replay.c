@@ -26,8 +26,8 @@ static void replay_add_events(struct panel *panel, const struct brief_trial *tri
             continue;
 
         char label[PANEL_LABEL_BYTES] = "";
-        text_printf(&TEXT(label), "%s: %s", command_word(&line.command, 1),
-                    words->label.in[panel->language]);
+        text_printf(&TEXT(label), tr(panel->language, "%s: %s", "%s %s"),
+                    command_word(&line.command, 1), words->label.in[panel->language]);
         const bool is_repair = command_effect(&line.command) == EFFECT_RECOVERY;
         panel_add_event(panel, line.time_ns, is_repair ? PANEL_REPAIR : PANEL_FAULT, label);
     }

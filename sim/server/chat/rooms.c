@@ -108,12 +108,16 @@ uint32_t room_channel(const struct world *world, const struct server *v, uint32_
 
 /* --- for who looks at them -------------------------------------------------------------------- */
 
-uint32_t server_count_websockets(const struct world *world, uint32_t id)
+uint32_t server_count_users(const struct world *world, uint32_t id)
 {
     const struct server *server = server_of(world, id);
     uint32_t count = 0;
-    for (uint32_t i = 1; i <= server->channels.used; i++)
-        count += (channel_at(world, server, i)->flags & CHANNEL_WS) != 0;
+    for (uint32_t i = 1; i <= server->channels.used; i++) {
+        const struct channel *channel = channel_at(world, server, i);
+        count += (channel->flags & (CHANNEL_WS | CHANNEL_ENDED)) == CHANNEL_WS &&
+                 channel->audience != 0 &&
+                 room_channel(world, server, channel->audience, channel->member) == i;
+    }
     return count;
 }
 

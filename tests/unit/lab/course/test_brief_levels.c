@@ -183,7 +183,7 @@ static void check_reports_mistakes(void **state)
     static const char *const mistakes[][4] = {
         {".md", "solution aof\ntrap big", "solution aof\ntrap aof", "`aof` must fail"},
         {".md", "<= 0", "< 0", "`aof` must pass, but fails with seed 1: Kept"},
-        {".md", "offer big spare aof", "offer big aof spare", "`aof` must fail"},
+        {".md", "offer big spare aof", "offer big aof spare", "from the top gives `aof`"},
         {".md", "offer big spare aof", "offer big fast", "declares a change named `fast`"},
         {".md", "offer big spare aof", "offer big", "no level has offered `aof`"},
         {".md", "if spare:", "if sparse:", "declares a change named `sparse`"},

@@ -66,7 +66,7 @@ static void a_new_user_solves_the_sessions_brief(void **state)
     const struct brief_finding *loss = &design->attempt.findings[attempt_find_failure(design)];
     assert_int_equal(loss->measured.number, 1000); /* Each of the 1,000 users counts once. */
     assert_int_equal(loss->since_ns, 31 * SECOND_NS);
-    assert_int_equal(now_ns(lab), 33 * SECOND_NS);
+    assert_int_equal(now_ns(lab), 70 * SECOND_NS);
     assert_int_equal(lab->model.look.status.probes[0], 1000);
     press(lab, KEY_CODE_UP);
     assert_shows(lab, "This trial passes, but another one fails.");
@@ -149,17 +149,18 @@ static void the_check_runs_in_slices_and_an_edit_ends_it(void **state)
     close_lab(lab);
 }
 
-static void a_failed_trial_stops_while_the_picture_shows_the_failure(void **state)
+static void the_picture_and_the_cards_show_the_failed_trial(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "shop-sessions");
     enter(lab);
     assert_shows(lab, "2/3 Deploy: server restart (shop)");
+    assert_shows(lab, "▼shop");
+    assert_int_equal(lab->model.look.status.probes[0], 1000);
+
+    lab->model.screen->seek(&lab->model, 25 * SECOND_NS);
     assert_shows(lab, "× down");
-    assert_shows(lab, "from 21 s");
-    assert_hides(lab, "× No sessions lost"); /* They are lost only when the server is back. */
-    assert_false(look_part(&lab->model.look, "shop")->up);
     assert_no_flaw(lab);
     close_lab(lab);
 }
@@ -310,7 +311,7 @@ int main(void)
         cmocka_unit_test(a_new_user_solves_the_sessions_brief),
         cmocka_unit_test(fixed_components_stay_and_a_change_can_be_undone),
         cmocka_unit_test(the_check_runs_in_slices_and_an_edit_ends_it),
-        cmocka_unit_test(a_failed_trial_stops_while_the_picture_shows_the_failure),
+        cmocka_unit_test(the_picture_and_the_cards_show_the_failed_trial),
         cmocka_unit_test(a_long_plan_is_shown_in_full),
         cmocka_unit_test(each_primary_has_its_own_replica_row),
         cmocka_unit_test(all_requirements_are_visible),

@@ -46,7 +46,7 @@ static void a_learner_passes_a_level_and_finds_it_after_a_kill(void **state)
     assert_shows(lab, "766 users");
 
     type(lab, "h");
-    assert_shows(lab, "(Topic 4)");
+    assert_shows(lab, "WebSocket limits");
     type(lab, "h ");
     assert_shows(lab, "[✓] Raise nginx's connection limit");
     enter(lab);
@@ -107,10 +107,10 @@ static void the_first_failing_trial_is_played_even_if_its_level_is_earlier(void 
     }
     assert_shows(lab, "nothing has restarted the containers");
     assert_shows(lab, "This is a goal of level 2");
-    assert_int_equal(now_ns(lab), 60 * SECOND_NS);
+    assert_int_equal(now_ns(lab), 65 * SECOND_NS);
 
     type(lab, "<");
-    assert_true(now_ns(lab) < 60 * SECOND_NS);
+    assert_true(now_ns(lab) < 65 * SECOND_NS);
     type(lab, "hh");
     assert_shows(lab, "Changes of level 2");
     assert_shows(lab, "Turn on \"Restart containers automatically\".");
