@@ -45,14 +45,6 @@ static enum bands_tier bands_find_tier(const struct part *component,
     return TIER_NONE;
 }
 
-enum bands_tier bands_find_next_tier(const struct bands_layout *layout, enum bands_tier tier)
-{
-    do
-        tier++;
-    while (tier < TIERS && !layout->columns[tier].first);
-    return tier;
-}
-
 /* --- Layout ----------------------------------------------------------------------------------- */
 
 static const char *bands_format_price(struct frame_context *frame, const struct part *host,

@@ -38,7 +38,15 @@ struct bands_layout {
 };
 
 /* Returns the next tier that the system has. */
-enum bands_tier bands_find_next_tier(const struct bands_layout *layout, enum bands_tier tier);
+static inline enum bands_tier bands_find_next_tier(const struct bands_layout *layout,
+                                                   enum bands_tier tier)
+{
+    do
+        tier++;
+    while (tier < TIERS && !layout->columns[tier].first);
+    return tier;
+}
+
 /* The labels must have been drawn, because the wires begin where they end. */
 void bands_draw_wires(const struct frame_context *frame, struct canvas *canvas, struct rect area,
                       const struct bands_layout *layout);
