@@ -382,7 +382,6 @@ void page_bridge_report(struct screen_loop *screen)
               model->session && !model->guide && model->screen->shows & SHOWS_CLOCK &&
                   model_place(model) == model->screen);
     json_bool(&json, "usesTab", uses_tab(model));
-    json_bool(&json, "hasUnfinishedDrill", drill_screen_has_unfinished_work(model));
     write_experiment(&json, model);
     write_code(&json, model);
     write_guess_departures(&json, model);

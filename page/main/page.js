@@ -2,7 +2,6 @@
 import {followArticles} from './articles.js';
 import {showControls} from './controls.js';
 import {showCopyButtons} from './copy.js';
-import {guardUnfinishedDrill} from './drill.js';
 import {listenToField} from './field.js';
 import {downloadProgress, takeFiles} from './files.js';
 import {takeChosenFolder, takeDroppedFolder} from './folder.js';
@@ -99,7 +98,6 @@ function begin() {
   followForReaders();
   showControls(type);
   showCopyButtons();
-  if (!isEmbedded()) guardUnfinishedDrill();
   dialog.addEventListener('close', () => isEmbedded() || takeKeys());
   addEventListener('beforeunload', event => hasUnsaved() && event.preventDefault());
   addEventListener('popstate', followAddress);

@@ -53,7 +53,6 @@
  * @property {boolean} isRunning The clock is running.
  * @property {boolean} hasRun The screen shows a run that a link can replay.
  * @property {boolean} usesTab A key of this screen is Tab.
- * @property {boolean} hasUnfinishedDrill Leaving would discard the commands of a drill.
  * @property {Experiment | null} experiment It is null unless the screen is Explore.
  * @property {string} code The routes that Guess lists, or '' on any other screen.
  * @property {string} changed How the case of Guess departs from its topic's system, or ''.
@@ -66,7 +65,7 @@
 /** @type {State} */
 export const state = {
   address: null, place: null, article: '', title: '', language: 'en', screen: '', isPhoneLayout: false, isRunning: false, hasRun: false,
-  usesTab: false, hasUnfinishedDrill: false, experiment: null, code: '', changed: '', field: null, text: '', targets: [], commands: [],
+  usesTab: false, experiment: null, code: '', changed: '', field: null, text: '', targets: [], commands: [],
 };
 
 /** @type {((state: State) => void)[]} */

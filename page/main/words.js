@@ -42,10 +42,6 @@ const WORDS = {
   storageFull: [
     'The browser\'s storage is full, so new progress and files are not saved. Free some space, or export your progress.',
     '브라우저 저장 공간이 가득 차서 새 진도와 파일을 저장하지 못했습니다. 공간을 비우거나 진도를 내보내세요.'],
-  drillRestarted: ['The drill has started over', '실습을 처음부터 다시 시작합니다'],
-  drillRestartedHelp: [
-    'The page was reloaded, so the simulated servers no longer have your changes.',
-    '페이지를 새로 불러와서, 시뮬레이션 서버에 적용한 변경이 초기화되었습니다.'],
   link: ['This link opens your run', '이 링크로 현재 실행을 열 수 있습니다'],
   linkHelp: [
     'Anyone who opens it can replay the run and continue from there.',

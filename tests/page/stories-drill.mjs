@@ -45,20 +45,22 @@ async function closeKeyboard(tab) {
 }
 
 export default {
-  async 'drill: a reload asks before it discards commands, and explains the restart'({open, profile}) {
-    const tab = await open('#drill=aof', await profile(TALL_PHONE)), dialogs = [];
-    tab.page.on('dialog', dialog => {
-      dialogs.push(dialog.type());
-      dialog.accept();
-    });
+  async 'drill: a reload, Back and Forward keep the commands'({open, profile}) {
+    const tab = await open('#list=on-call', await profile(TALL_PHONE));
+    await tab.waitForState(({screen}) => screen === 'calls');
+    await tab.page.evaluate(() => (location.hash = '#drill=aof'));
     for (const label of ['Show a hint', 'Show the command', 'Run the command']) await tapWords(tab, label);
-    await tab.waitForState(({hasUnfinishedDrill}) => hasUnfinishedDrill);
-    await tab.page.reload();
-    await tab.notice('has started over');
+    await tab.shows('appendonlydir');
+
+    await tab.page.goBack();
+    await tab.waitForState(({screen}) => screen === 'calls');
+    await tab.page.goForward();
+    await tab.shows('undo all');
+    await tab.shows('appendonlydir');
 
     await tab.page.reload();
-    await waitForWords(tab, 'Show a hint');
-    assert.deepEqual([dialogs, await tab.page.isVisible('#notice')], [['beforeunload'], false]);
+    await tab.shows('undo all');
+    await tab.shows('appendonlydir');
   },
 
   async 'on call: the field of a phone covers no command, and Back does not ask for Esc'({open, profile}) {

@@ -62,6 +62,7 @@ void drill_view_update(struct model *model)
     drill_caption(view->drill, &view->caption);
     if (drill_verdict(view->drill) == DRILL_PASSED && view->index >= 0)
         home_mark_drill_passed(model, (uint32_t)view->index);
+    drill_storage_save(model);
     model->redraw = true;
 }
 
@@ -195,13 +196,8 @@ static bool drill_view_is_line_empty(const struct model *model)
     return !model->field.used;
 }
 
-bool drill_screen_has_unfinished_work(const struct model *model)
-{
-    const struct drill *drill = drill_view_of(model)->drill;
-    return drill && drill_can_undo(drill) && drill_verdict(drill) != DRILL_PASSED;
-}
-
-/* Esc first clears the line, and then warns once. Returns false if it should leave. */
+/* Esc first clears the line, and warns once about unsaved work. Returns false if it should leave.
+ */
 static bool drill_view_hold(struct model *model, const struct key *key)
 {
     struct drill_view *view = drill_view_of(model);
@@ -212,7 +208,7 @@ static bool drill_view_hold(struct model *model, const struct key *key)
     }
     if (drill_discard_incomplete(view->drill))
         return true;
-    if (view->has_warned || !drill_screen_has_unfinished_work(model))
+    if (view->has_warned || !drill_storage_has_unsaved_work(model))
         return false;
     view->has_warned = true;
     model_tell(model,
@@ -286,6 +282,7 @@ bool drill_screen_open(struct model *model, const char *name)
     view->index = drill_view_find_index(model, name, drill_about(drill)->id);
     view->is_running = true;
     drill_screen_show_console(model);
+    drill_storage_restore(model);
     drill_view_update(model);
     return true;
 }
@@ -323,8 +320,21 @@ static void drill_view_draw_preview(const struct model *model, struct canvas *ca
 
 static enum plain_way drill_view_run_plain(struct model *model)
 {
-    plain_drill_run(drill_view_of(model)->drill, model->language, NULL, false);
-    drill_view_update(model);
+    /* A script's result must not depend on earlier work, so it gets a drill of its own. */
+    struct drill_view *view = drill_view_of(model);
+    const struct oncall_options options = {.language = model->language};
+    if (drill_can_undo(view->drill)) {
+        struct drill *fresh =
+            drill_open(drill_about(view->drill)->id, &options, &TEXT_CLEARED(model->message));
+        if (!fresh)
+            return PLAIN_HOME;
+        drill_allow_pauses(fresh);
+        drill_close(view->drill);
+        view->drill = fresh;
+    }
+
+    if (plain_drill_run(view->drill, model->language, NULL, false) && view->index >= 0)
+        home_mark_drill_passed(model, (uint32_t)view->index);
     return feof(stdin) ? PLAIN_OVER : PLAIN_HOME;
 }
 

@@ -19,6 +19,8 @@ struct drill_view {
     bool is_running;      /* The simulated clock advanced in the last frame. */
     bool is_from_list;    /* It was opened in the On call list, to which Esc returns. */
     bool has_warned;      /* The next Esc abandons the work. */
+    bool is_saved;        /* The last attempt to save the journal has succeeded. */
+    size_t saved_bytes;   /* The journal's length at that attempt. */
     bool has_submitted;   /* The result of the last line has not been checked yet. */
     bool is_field_pasted; /* The field holds the last line of a paste. */
     bool offers_edit;     /* Enter opens the editor with the next edit made. */
@@ -39,8 +41,6 @@ static inline struct drill_view *drill_view_of(const struct model *model)
 /* Opens a drill by name or path. Returns false with the reason in model->message. */
 bool drill_screen_open(struct model *model, const char *name);
 void drill_screen_show_console(struct model *model);
-/* Returns whether leaving now would discard commands of a drill that is not passed yet. */
-bool drill_screen_has_unfinished_work(const struct model *model);
 /* Runs the queued lines that can run now, and reads everything that the screen shows. */
 void drill_view_update(struct model *model);
 
@@ -48,6 +48,13 @@ void drill_view_update(struct model *model);
 
 void drill_editing_sync(struct model *model);
 void drill_editing_show_edit(struct model *model);
+
+/* --- storage.c -------------------------------------------------------------------------------- */
+
+void drill_storage_save(struct model *model);
+void drill_storage_restore(struct model *model);
+/* Returns whether leaving now would discard commands of a drill that is not passed yet. */
+bool drill_storage_has_unsaved_work(const struct model *model);
 
 /* --- result.c --------------------------------------------------------------------------------- */
 

@@ -133,6 +133,7 @@ void drill_close(struct drill *drill)
     free(drill->rules);
     free(drill->followed_log);
     free(drill->records);
+    free(drill->journal.at);
     free(drill);
 }
 
@@ -163,6 +164,7 @@ static void drill_abort(struct drill *drill)
 
 void drill_tick(struct drill *drill)
 {
+    drill->tick_count++;
     if (!session_advance(drill_session(drill), drill_now(drill) + DRILL_TICK_NS, 0)) {
         drill_abort(drill);
         return;
@@ -181,7 +183,7 @@ void drill_tick(struct drill *drill)
         drill_start_due_event(drill);
 }
 
-static bool drill_is_clock_running(const struct drill *drill)
+bool drill_is_clock_running(const struct drill *drill)
 {
     return drill_busy(drill) ||
            (drill_in_progress(drill) && session_state(drill_session(drill)) != SESSION_FAILED);

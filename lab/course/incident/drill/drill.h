@@ -11,8 +11,9 @@
 #include "lab/advice/advice.h"
 #include "lab/course/incident/play/on_call.h"
 
-#define DRILLS_MAX       32
-#define DRILL_TEXT_BYTES 1024
+#define DRILLS_MAX          32
+#define DRILL_JOURNAL_BYTES 262144
+#define DRILL_TEXT_BYTES    1024
 
 /* --- Finding drills --------------------------------------------------------------------------- */
 
@@ -85,6 +86,13 @@ void drill_show_hint(struct drill *drill);
 bool drill_append_shown_hint(const struct drill *drill, struct text *to);
 /* Returns true if the next command only changes one file, and gives that file's new text. */
 bool drill_preview_edit(const struct drill *drill, struct shell_editor *edit);
+
+/* --- Resuming --------------------------------------------------------------------------------- */
+
+/* Returns the inputs so far. Its `cut` is set once they no longer fit. */
+const struct text *drill_journal_get(const struct drill *drill);
+/* Repeats the inputs in a drill that has just been opened, up to the first damaged one. */
+void drill_journal_replay(struct drill *drill, const char *journal);
 
 /* --- What the screen shows -------------------------------------------------------------------- */
 

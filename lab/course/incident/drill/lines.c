@@ -88,14 +88,14 @@ uint32_t drill_undo_count(const struct drill *drill)
     return drill->checkpoint_count - index;
 }
 
-static void drill_run_undo(struct drill *drill)
+static void drill_undo_lines(struct drill *drill, uint32_t count)
 {
     if (!drill_can_undo(drill)) {
         drill_refuse(drill,
                      DRILL_TR(drill, "There is nothing to undo.", "되돌릴 명령이 없습니다."));
         return;
     }
-    uint32_t index = drill->checkpoint_count - drill_undo_count(drill);
+    uint32_t index = drill->checkpoint_count - count;
     const struct drill_checkpoint *checkpoint = drill->checkpoints[index];
     if (drill_advises(drill, "undo") && !checkpoint->precedes_test) {
         drill->blamed_index = drill_find_blamed_checkpoint(drill);
@@ -122,6 +122,11 @@ static void drill_run_undo(struct drill *drill)
 }
 
 /* --- The drill's own commands ----------------------------------------------------------------- */
+
+static void drill_run_undo(struct drill *drill)
+{
+    drill_undo_lines(drill, drill_undo_count(drill));
+}
 
 static void drill_run_wait(struct drill *drill)
 {
@@ -175,7 +180,8 @@ static const struct drill_builtin {
      {{"lets the work in progress finish", "진행 중인 작업이 끝나기를 기다립니다"}},
      drill_run_wait},
     {{{"undo", "되돌리기"}},
-     {{"takes back the last command", "마지막 명령을 되돌립니다"}},
+     {{"takes back the last command, and `undo all` starts over",
+       "마지막 명령을 되돌립니다. `undo all`은 처음으로 돌아갑니다"}},
      drill_run_undo},
     {{{"test", "테스트"}},
      {{"tests your work with a fault", "장애를 일으켜 작업을 검증합니다"}},
@@ -221,6 +227,8 @@ static bool drill_run_builtin(struct drill *drill, const char *line)
         drill_save_checkpoint(drill, shell);
     if (sleeps)
         drill_run_sleep(drill, argument);
+    else if (row->run == drill_run_undo && strcmp(argument, "all") == 0)
+        drill_undo_lines(drill, drill->checkpoint_count);
     else if (row->run && (!has_argument || row->run == drill_run_help))
         row->run(drill);
     else
@@ -375,6 +383,7 @@ bool drill_submit_line(struct drill *drill, const char *line)
 {
     if (drill_busy(drill))
         return false;
+    drill_journal_append_line(drill, line);
 
     char offer[LINE_MAX_BYTES];
     drill_next_command_add(drill, &TEXT_CLEARED(offer));
@@ -416,11 +425,16 @@ bool drill_was_refused(const struct drill *drill)
 bool drill_discard_incomplete(struct drill *drill)
 {
     const struct console console = drill_make_console(drill);
-    return console_discard_incomplete(&console);
+    if (!console_discard_incomplete(&console))
+        return false;
+
+    drill_journal_append(drill, DRILL_INPUT_DISCARD, "");
+    return true;
 }
 
 void drill_cancel(struct drill *drill)
 {
+    drill_journal_append(drill, DRILL_INPUT_CANCEL, "");
     shell_discard_input(drill_shell(drill));
     transcript_add(drill->console, ONCALL_OUTPUT, "^C");
     if (!drill_busy(drill) || !drill->line.is_builtin)

@@ -147,6 +147,15 @@ struct drill_action_record {
     bool failed;
 };
 
+/* The letters are stored with the learner's progress. */
+enum drill_input_kind {
+    DRILL_INPUT_LINE = 'l',
+    DRILL_INPUT_CANCEL = 'c',
+    DRILL_INPUT_DISCARD = 'd',
+    DRILL_INPUT_BUFFER = 'b',
+    DRILL_INPUT_MODIFIED_BUFFER = 'm'
+};
+
 struct drill {
     struct drill_listing about;
     struct incident *incident; /* The console owns it, once that is open. */
@@ -177,6 +186,8 @@ struct drill {
     uint64_t login_ns, unspent_ns;
     struct drill_action_record *records;
     uint32_t record_count, record_capacity;
+    uint64_t tick_count; /* Unlike the simulated clock, it is not rewound by `undo`. */
+    struct text journal;
 };
 
 #define DRILL_TR(drill, en, ko) ONCALL_TR((drill)->console, en, ko)
@@ -251,10 +262,16 @@ void drill_start_following(struct drill *drill);
 void drill_count_restarts(struct drill *drill);
 void drill_print_live_output(struct drill *drill);
 
+/* --- journal.c -------------------------------------------------------------------------------- */
+
+void drill_journal_append(struct drill *drill, enum drill_input_kind kind, const char *text);
+void drill_journal_append_line(struct drill *drill, const char *line);
+
 /* --- lines.c, drill.c ------------------------------------------------------------------------- */
 
 void drill_continue_line(struct drill *drill);
 void drill_tick(struct drill *drill);
+bool drill_is_clock_running(const struct drill *drill);
 struct shell *drill_shell(const struct drill *drill);
 uint64_t drill_now(const struct drill *drill);
 

@@ -293,6 +293,79 @@ static void a_link_opens_a_drill_and_the_on_call_list_shows_the_pass(void **stat
     place_remove(&place);
 }
 
+static struct lab *open_saved_drill(const char *id, struct progress *progress)
+{
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    save_open(&lab->model, progress, NULL);
+    assert_true(drill_screen_open(&lab->model, id));
+    return lab;
+}
+
+static uint64_t digest_settled_drill(struct lab *lab)
+{
+    while (drill_view_of(&lab->model)->is_running)
+        update_time(&lab->model, SECOND_NS / 4);
+    return session_digest(drill_session(drill_view_of(&lab->model)->drill));
+}
+
+static void unfinished_work_is_restored_until_the_drill_is_passed(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct progress *progress = open_good(&place);
+    struct lab *lab = open_saved_drill("aof", progress);
+    run_drill_lines(lab, "redis-cli flushall\nundo\n");
+    update_time(&lab->model, SECOND_NS / 2);
+    paste_lines(lab, "wait 60\n");
+    update_time(&lab->model, SECOND_NS / 2);
+    send_key(lab, &(struct key){.code = KEY_CODE_CONTROL, .letter = 'c'});
+    run_drill_lines(lab, "nano /tmp/note\n");
+    type(lab, "an edited line");
+    file_editor_submit(&lab->model, "wq");
+    run_drill_lines(lab, "redis-cli config set appendonly yes\n");
+    const uint64_t digest = digest_settled_drill(lab);
+    press(lab, KEY_CODE_ESCAPE);
+    assert_null(drill_view_of(&lab->model)->drill);
+    close_lab(lab);
+
+    lab = open_saved_drill("aof", progress);
+    assert_shows(lab, "undo all");
+    assert_int_equal(digest_settled_drill(lab), digest);
+    run_drill_lines(lab, "cat /tmp/note\n");
+    assert_shows(lab, "an edited line");
+    run_drill_lines(lab, "wait\nredis-cli config rewrite\ntest\n");
+    assert_int_equal(drill_verdict(drill_view_of(&lab->model)->drill), DRILL_PASSED);
+    close_lab(lab);
+
+    lab = open_saved_drill("aof", progress);
+    assert_false(drill_can_undo(drill_view_of(&lab->model)->drill));
+    run_drill_lines(lab, "redis-cli config set appendonly yes\nredis-cli ping\nundo all\n");
+    assert_shows(lab, "step 1 of");
+    close_lab(lab);
+
+    lab = open_saved_drill("aof", progress);
+    assert_hides(lab, "undo all");
+    close_lab(lab);
+    progress_close(progress);
+    place_remove(&place);
+}
+
+static void a_damaged_journal_restores_its_intact_start(void **state)
+{
+    (void)state;
+    static const char *const endings[] = {"l 5 9999999999999\nx\n", "l 5 20\nshort\n", "l", "l 5",
+                                          "? 99999999999999 0\n\n"};
+    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
+        char journal[LINE_BYTES];
+        text_printf(&TEXT(journal), "l 1 14\nredis-cli ping\n%s", endings[i]);
+        struct lab *lab = open_drill("aof", 80, 24);
+        drill_journal_replay(drill_view_of(&lab->model)->drill, journal);
+        drill_view_update(&lab->model);
+        assert_shows(lab, "PONG");
+        close_lab(lab);
+    }
+}
+
 static void search_puts_the_drill_first_when_asked_for_its_job(void **state)
 {
     (void)state;
@@ -339,6 +412,8 @@ int main(void)
         cmocka_unit_test(the_console_edits_scrolls_and_interrupts),
         cmocka_unit_test(the_console_names_its_host_and_shows_no_trace_of_the_setup),
         cmocka_unit_test(a_link_opens_a_drill_and_the_on_call_list_shows_the_pass),
+        cmocka_unit_test(unfinished_work_is_restored_until_the_drill_is_passed),
+        cmocka_unit_test(a_damaged_journal_restores_its_intact_start),
         cmocka_unit_test(search_puts_the_drill_first_when_asked_for_its_job),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
