@@ -71,7 +71,7 @@ void drill_storage_restore(struct model *model)
     if (view->is_saved)
         model_tell(model, "%s",
                    tr(model->language, "Restored. Type undo all to start over.",
-                      "복원했습니다. 처음부터: undo all"));
+                      "작업을 복원했습니다. 처음부터 하려면 undo all을 입력하세요."));
 }
 
 bool drill_storage_has_unsaved_work(const struct model *model)
