@@ -58,6 +58,7 @@ export default {
     await tab.shows('undo all');
     await tab.shows('appendonlydir');
 
+    await tab.stored();
     await tab.page.reload();
     await tab.shows('undo all');
     await tab.shows('appendonlydir');

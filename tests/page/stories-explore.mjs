@@ -104,6 +104,7 @@ export default {
     const entries = await countEntries(tab);
     await tab.press('Enter');
     await tab.isAt('#1&step=explore&stop=2');
+    await tab.stored();
     await tab.page.reload();
     await tab.shows('Replay with RDB');
     await tab.press('Enter', 'Replay with the AOF');

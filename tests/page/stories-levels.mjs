@@ -35,6 +35,7 @@ export default {
     await tapWords(tab, 'Next level');
     await tab.isAt('#grow-a-chat&level=2&changes=sockets,threads');
 
+    await tab.stored();
     await tab.page.reload();
     await tab.shows('2/6 Power cut');
     await runDesign(tab, 'nothing has');

@@ -131,6 +131,7 @@ export default {
     await page.tap('a[href*="step=guess"]');
     await page.waitForSelector('.xterm');
     await tab.shows(wrapped(readLesson('19-coupons', 'ko').questions[0].text));
+    await tab.stored();
     await page.goto(new URL('lessons/en/index.html', page.url()).href);
     await page.tap('.start');
     await page.waitForSelector('.xterm');
