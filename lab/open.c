@@ -296,7 +296,7 @@ bool open_address(struct model *model, const struct address *address)
                                            : open_path(model, path);
     if (opened && model->slices)
         location_restore(model, address);
-    if (opened && model->screen == PLACE_LEVEL)
+    if (opened && model->screen == &level_screen)
         level_follow_link(model, address->level, address->has_changes ? address->changes : NULL);
     else if (opened)
         warn_version_mismatch(model, address);
@@ -407,7 +407,7 @@ bool location_address_add(struct text *out, const struct model *model)
     } else if (current_drill(model)) {
         text_printf(out, "#drill=%s", current_drill(model)->id);
         return drill_view_of(model)->index >= 0;
-    } else if (model->screen == PLACE_LEVEL) {
+    } else if (model->screen == &level_screen) {
         text_add_char(out, '#');
         level_append_address(out, model, true);
     } else if (current_list_screen(model)) {
@@ -442,7 +442,7 @@ bool location_address_add(struct text *out, const struct model *model)
 bool location_append_history_key(struct text *out, const struct model *model)
 {
     const struct flow *flow = flow_of(model);
-    if (model->screen == PLACE_LEVEL) {
+    if (model->screen == &level_screen) {
         text_add_char(out, '#');
         level_append_address(out, model, false);
         return true;
@@ -473,7 +473,7 @@ void location_title_add(struct text *out, const struct model *model)
                     oncall_incident(current_incident(model))->id);
     else if (current_drill(model))
         text_add(out, current_drill(model)->title[model->language]);
-    else if (model->screen == PLACE_LEVEL)
+    else if (model->screen == &level_screen)
         level_append_title(out, model);
     else if (current_list_screen(model))
         text_add(out, model_say(model, &current_list_screen(model)->title));

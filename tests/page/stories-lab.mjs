@@ -60,7 +60,7 @@ export default {
 
   async 'a brief opens by its address'({open}) {
     const tab = await open('#shop-sessions');
-    assert.match(await tab.shows('Start designing'), /Where should sessions be stored/);
+    assert.match(await tab.shows('Start designing'), /Goal: keep users logged in/);
     await tab.press('Enter', 'Run this design');
   },
 

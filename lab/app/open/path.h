@@ -161,6 +161,8 @@ void path_store_guess(struct model *model, const struct experiment *experiment,
                       const struct tour_guess *guess, int choice);
 /* Stores a tick, and tells the user if that fails. */
 void path_store_result(struct model *model, const struct saved_result *result);
+bool path_store_result_text(struct model *model, const struct saved_result *result,
+                            const char *text);
 void path_restore_seen(struct model *model);
 
 #endif

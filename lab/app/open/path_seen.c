@@ -136,14 +136,22 @@ bool path_has_covered(const struct model *model, const struct lesson *lesson, co
     return false;
 }
 
-void path_store_result(struct model *model, const struct saved_result *result)
+bool path_store_result_text(struct model *model, const struct saved_result *result,
+                            const char *text)
 {
-    progress_result(model->progress, result, model->wall_ms ? model->wall_ms() : 0);
+    const bool is_stored =
+        progress_result_text(model->progress, result, text, model->wall_ms ? model->wall_ms() : 0);
     char trouble[sizeof model->trouble] = "";
     if (progress_words(model->progress, model->language, &TEXT(trouble))) {
         memcpy(model->trouble, trouble, sizeof trouble);
         model_tell(model, "%s", trouble);
     }
+    return is_stored;
+}
+
+void path_store_result(struct model *model, const struct saved_result *result)
+{
+    path_store_result_text(model, result, result->words);
 }
 
 void path_store_guess(struct model *model, const struct experiment *experiment,

@@ -320,8 +320,7 @@ static const char *bands_describe_role(struct frame_context *frame, const struct
     if (tier != TIER_SERVER || !bands_is_chat(snapshot) || snapshot->now_ns == 0)
         return UI_FIT(columns, component->name, short_roles[0].in[language]);
 
-    const char *count =
-        frame_context_count(frame, server_count_users(model_world(frame->model), component->id));
+    const char *count = frame_context_count(frame, component->user_count);
     return UI_FIT(columns, frame_context_print(frame, tr(language, "%s users", "%s명"), count),
                   count);
 }

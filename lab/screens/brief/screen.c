@@ -101,6 +101,11 @@ const struct action design_page_keys[] = {
 
 /* --- A brief without levels ------------------------------------------------------------------- */
 
+static bool is_brief_hidden(const struct model *model)
+{
+    return design_of(model)->stage != STAGE_STORY;
+}
+
 static void show_brief(struct model *model)
 {
     design_enter_stage(model, STAGE_STORY);
@@ -223,7 +228,7 @@ static const struct action keys[] = {
     {.also = design_page_keys, .here = design_is_on_page},
     {.also = build_keys, .group = KEYS_BUILD, .here = design_is_changing},
     {.also = build_keys, .group = KEYS_BUILD, .line = IN_HELP},
-    {"d", IF_ROOM, {"brief", "과제"}, .call = show_brief},
+    {"d", IF_ROOM, {"brief", "과제"}, .call = show_brief, .useful = is_brief_hidden},
     {"h", IN_HELP, {"hint", "힌트"}, .call = design_show_hint, .here = design_offers_hint},
     {"o",
      IN_HELP,

@@ -3,8 +3,8 @@
 
 #include <stdlib.h>
 
+#include "lab/app/open/path.h"
 #include "lab/base/files/alloc.h"
-#include "lab/screens/lesson/flow/save.h"
 
 static struct saved_result drill_storage_make_key(const struct drill *drill)
 {
@@ -16,14 +16,7 @@ static struct saved_result drill_storage_make_key(const struct drill *drill)
 static bool drill_storage_write(struct model *model, const char *journal)
 {
     const struct saved_result key = drill_storage_make_key(drill_view_of(model)->drill);
-    uint64_t now_ms = 0;
-    if (model->wall_ms)
-        now_ms = model->wall_ms();
-
-    const bool is_written = progress_result_text(model->progress, &key, journal, now_ms);
-    if (!is_written)
-        save_trouble(model);
-    return is_written;
+    return path_store_result_text(model, &key, journal);
 }
 
 static bool drill_storage_has_work(const struct drill *drill)

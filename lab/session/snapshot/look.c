@@ -229,6 +229,8 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
         part->destroyed = kind->process && !part->up && is_host_destroyed(world, id);
         part->awaited = !part->up && fleet_awaits(world, id);
         part->is_starting = part->kind == KIND_SERVER && part->up && !server_of(world, id)->ready;
+        if (part->kind == KIND_SERVER)
+            part->user_count = server_count_users(world, id);
         part->id = id;
         part->machine = component->machine;
         part->kept = ledger_kept_by(world, id);

@@ -63,6 +63,7 @@ struct part {
     /* The utilization of its busiest resource of each type, as in CAPACITY; -1 if it has none. */
     int8_t percent[RESOURCE_TYPES];
     uint32_t max_threads; /* 0 without a thread pool */
+    uint32_t user_count;  /* The users who are in one of a chat server's rooms. */
     /* The slots of a Redis Cluster master.  The count is 0 unless they are a single range. */
     uint16_t first_slot, slot_count;
 };
