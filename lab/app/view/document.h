@@ -11,7 +11,8 @@ struct document {
     struct canvas *canvas;
     struct rect area;
     int first, lines;
-    int anchor; /* The line that is at the top, as far as possible, until the user scrolls. */
+    int anchor;       /* The line that is at the top, as far as possible, until the user scrolls. */
+    const void *user; /* For the callback. */
 };
 /* Calls `write` to measure, and again to draw. `scroll` counts lines from the anchor, and is kept
  * in range. Returns the document as it was drawn. */
