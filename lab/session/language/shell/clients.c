@@ -143,6 +143,8 @@ static uint32_t client_connect(struct job *job, const struct client *client, con
                                                                : 0;
     job_print(job, client->connect_error, address, reasons[reason][client == &mysql]);
     job->shell->delay_ns = reach.delay_ns;
+    job->shell->unreached = id ? id : machine;
+    job->shell->unreached_status = reach.status;
     return 0;
 }
 

@@ -84,6 +84,8 @@ static bool ssh_connect(struct job *job, uint32_t machine)
     job->shell->failed = true;
     job->shell->exit_status = 255;
     job->shell->delay_ns = reach.delay_ns;
+    job->shell->unreached = machine;
+    job->shell->unreached_status = reach.status;
     return false;
 }
 
@@ -519,6 +521,7 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
     shell->failed = shell->is_stderr = false;
     shell->clears_screen = shell->prints_log = shell->follows = false;
     shell->delay_ns = shell->exit_status = 0;
+    shell->unreached = 0;
     snprintf(shell->line, sizeof shell->line, "%s", line);
     if (edits) {
         shell_cancel_step(shell);

@@ -104,6 +104,8 @@ struct shell {
     char line[COMMAND_BYTES];
     char output[2048]; /* With SHELL_EXECUTE, a remark to print before the output, or "". */
     uint64_t delay_ns;
+    /* The host or server to which a client could not connect, or 0, and its reachability_status. */
+    uint32_t unreached, unreached_status;
     uint64_t kill_at_ns; /* When `timeout` ends the command, or 0. */
     /* The host of an `ssh HOST`, which shell_complete_login logs in to once it has responded. */
     char login[NAME_BYTES];
