@@ -1,10 +1,12 @@
 /* Plays a drill from standard input or from one of its variants, and prints text or JSON. */
 #include "lab/app/plain/plain_drill.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "lab/base/words/printable.h"
+#include "lab/course/incident/drill/diagnosis.h"
 #include "lab/course/incident/drill/record.h"
 #include "lab/course/incident/play/program_prompt.h"
 #include "lab/session/language/commands.h"
@@ -22,6 +24,7 @@ struct drill_player {
     uint32_t entry_count, done_steps;
     const char *caption;
     enum drill_verdict verdict;
+    bool needs_test;
 };
 
 static void drill_print_prompt(const char *host, const char *prompt)
@@ -45,6 +48,9 @@ static void drill_print_text(const char *text)
 
 static void drill_print_verdict(const struct drill_player *player)
 {
+    if (drill_about(player->drill)->is_incident) /* Its caption has the verdict. */
+        return;
+
     if (player->verdict == DRILL_FAILED)
         puts(tr(player->language, "The drill failed.", "실습에 실패했습니다."));
     if (player->verdict != DRILL_PASSED)
@@ -72,18 +78,19 @@ static void drill_print_changes(struct drill_player *player)
     for (uint32_t i = 0; i < drill_step_count(drill); i++) {
         struct drill_step step = drill_step(drill, i);
         done_steps |= (uint32_t)step.is_done << i;
-        if (!player->caption || ((done_steps ^ player->done_steps) >> i & 1))
+        if ((!player->caption && !drill_about(drill)->is_incident) ||
+            ((done_steps ^ player->done_steps) >> i & 1))
             printf("[%c] %s\n", step.is_done ? 'x' : ' ', PRINTABLE(step.title));
     }
     player->done_steps = done_steps;
     drill_caption(drill, &caption);
-    const bool has_new_verdict =
-        player->verdict == DRILL_UNTESTED && drill_verdict(drill) != DRILL_UNTESTED;
+    const bool has_new_verdict = player->needs_test && !drill_needs_test(drill);
+    player->needs_test = drill_needs_test(drill);
     if (has_new_verdict || !player->caption || strcmp(player->caption, caption.name) != 0)
         printf("%s %s%s%s\n", caption.is_mistake ? "!!" : "--", PRINTABLE(caption.headline),
                *caption.detail ? "\n   " : "", PRINTABLE(caption.detail));
     player->caption = caption.name;
-    if (player->verdict != drill_verdict(drill)) {
+    if (has_new_verdict || player->verdict != drill_verdict(drill)) {
         player->verdict = drill_verdict(drill);
         drill_print_verdict(player);
     }
@@ -121,10 +128,68 @@ static bool drill_read_input(struct drill_player *player, struct text *line, con
     return !lab_is_quit_command(line->at) || *shell_prompt(shell) || strcmp(line->at, "exit") == 0;
 }
 
+static bool drill_awaits_answer(const struct drill_player *player)
+{
+    return drill_about(player->drill)->is_incident && drill_verdict(player->drill) == DRILL_PASSED;
+}
+
+/* Any other input, or none, skips the question. */
+static void drill_ask_cause(const struct drill_player *player)
+{
+    struct diagnosis_answer answer;
+    const uint32_t count = diagnosis_count_answers(player->drill);
+    puts(tr(player->language, "\nWhat was it?", "\n원인은 무엇이었나요?"));
+    for (uint32_t i = 0; i < count; i++) {
+        diagnosis_get_answer(player->drill, i, &answer);
+        printf("  %u  %s\n", i + 1, PRINTABLE(answer.choice));
+    }
+
+    char line[NAME_BYTES];
+    struct stdin_reader reader = {.line = line, .size = sizeof line, .skip_long = true};
+    if (player->variant || stdin_read_line(&reader) != STDIN_LINE)
+        return;
+
+    const unsigned long number = strtoul(line, NULL, 10);
+    if (number < 1 || number > count)
+        return;
+
+    diagnosis_get_answer(player->drill, (uint32_t)number - 1, &answer);
+    if (answer.is_right)
+        puts(tr(player->language, "Right.", "정답입니다."));
+    else
+        drill_print_text(answer.feedback);
+}
+
+static void drill_print_ending(const struct drill_player *player)
+{
+    for (enum diagnosis_part part = 0; part < DIAGNOSIS_PARTS; part++) {
+        char text[4 * DRILL_TEXT_BYTES];
+        diagnosis_append_part(&TEXT_CLEARED(text), player->drill, part);
+        printf("\n%s\n", diagnosis_part_types[part].heading.in[player->language]);
+        drill_print_text(text);
+    }
+}
+
+static void drill_print_title(const struct drill_listing *about, enum language language)
+{
+    if (about->is_incident)
+        printf(tr(language,
+                  "On call: %s\nEnter gives a hint, `help` lists the commands, and `quit` ends the "
+                  "incident.\n",
+                  "온콜: %s\nEnter는 힌트, `help`는 명령 목록, `quit`은 종료입니다.\n"),
+               PRINTABLE(about->title[language]));
+    else
+        printf(tr(language,
+                  "Drill: %s\nGoal: %s\nEnter gives a hint, `help` lists the commands, and `quit` "
+                  "ends the drill.\n",
+                  "실습: %s\n목표: %s\nEnter는 힌트, `help`는 명령 목록, `quit`은 종료입니다.\n"),
+               PRINTABLE(about->title[language]), PRINTABLE(about->goal[language]));
+}
+
 static void drill_play_input(struct drill_player *player)
 {
     char line[COMMAND_BYTES], offer[DRILL_TEXT_BYTES] = "";
-    while (drill_read_input(player, &TEXT_CLEARED(line), offer)) {
+    while (!drill_awaits_answer(player) && drill_read_input(player, &TEXT_CLEARED(line), offer)) {
         if (line[0] || offer[0] || oncall_is_command_incomplete(drill_console(player->drill))) {
             drill_play_line(player, line[0] ? line : offer);
             offer[0] = 0;
@@ -136,10 +201,11 @@ static void drill_play_input(struct drill_player *player)
         if (!player->json.file)
             drill_print_changes(player);
     }
+
     player->is_interactive = false;
     if (drill_discard_incomplete(player->drill) && !player->json.file)
         drill_print_changes(player);
-    if (drill_verdict(player->drill) == DRILL_UNTESTED) {
+    if (drill_needs_test(player->drill)) {
         drill_play_line(player, "wait");
         drill_play_line(player, "test");
     }
@@ -163,13 +229,14 @@ bool plain_drill_run(struct drill *drill, enum language language, const char *va
         json_close(json, '}');
     } else {
         player->is_interactive = !player->variant && isatty(STDIN_FILENO);
-        printf(tr(language,
-                  "Drill: %s\nGoal: %s\nEnter gives a hint, `help` lists the commands, and `quit` "
-                  "ends the drill.\n",
-                  "실습: %s\n목표: %s\nEnter는 힌트, `help`는 명령 목록, `quit`은 종료입니다.\n"),
-               PRINTABLE(about->title[language]), PRINTABLE(about->goal[language]));
+        drill_print_title(about, language);
         drill_print_changes(player);
         drill_play_input(player);
+    }
+
+    if (!json->file && drill_awaits_answer(player)) {
+        drill_ask_cause(player);
+        drill_print_ending(player);
     }
     return drill_verdict(player->drill) == DRILL_PASSED;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "lab/course/incident/drill/diagnosis.h"
 #include "lab/course/incident/drill/state.h"
 
 #define DRILL_ENTERS_MAX    120
@@ -46,6 +47,36 @@ static void drill_check_block(struct check *check, const struct drill *drill,
         check_fail(check, spot, ERROR_LESSON_LONG, title + 2, NULL, NULL);
 }
 
+static bool drill_needs_section(const struct drill *drill, enum drill_section section)
+{
+    if (section == DRILL_SECTION_STEPS || section == DRILL_SECTION_RUNBOOK)
+        return !drill->about.is_incident;
+    if (section == DRILL_SECTION_ANSWERS || section == DRILL_SECTION_ENDING)
+        return drill->about.is_incident;
+    return true;
+}
+
+static void drill_check_incident_text(struct check *check, const struct drill *drill,
+                                      const struct lesson_text *text)
+{
+    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++) {
+        char label[2 * NAME_BYTES];
+        text_printf(&TEXT(label), DRILL_LABEL_FORMAT, rule->name);
+        if (rule->kind == DRILL_SYMPTOM)
+            drill_require_item(check, text, DRILL_SECTION_CAPTIONS, label);
+    }
+
+    for (enum diagnosis_part part = 0; part < DIAGNOSIS_PARTS; part++)
+        if (diagnosis_part_types[part].item)
+            drill_require_item(check, text, DRILL_SECTION_ENDING, diagnosis_part_types[part].item);
+    if (!*drill_find_evidence(text))
+        check_fail(check, spot_text(text, text->step_line[DRILL_SECTION_ENDING], NULL),
+                   ERROR_DRILL_MISSING, "```", NULL, NULL);
+    if (text->block_count[DRILL_SECTION_ANSWERS] > DIAGNOSIS_ANSWERS_MAX)
+        check_fail(check, spot_text(text, text->step_line[DRILL_SECTION_ANSWERS], NULL),
+                   ERROR_LESSON_MOST, "answers", GROUPED(DIAGNOSIS_ANSWERS_MAX), NULL);
+}
+
 static void drill_check_text(struct check *check, const struct drill *drill, enum language language)
 {
     const struct lesson_text *text = &drill->incident->text[language];
@@ -54,20 +85,24 @@ static void drill_check_text(struct check *check, const struct drill *drill, enu
     if (strcmp(id, drill->about.id) != 0)
         check_fail(check, front, ERROR_LESSON_ID, id, drill->about.id, NULL);
     for (enum drill_section section = 0; section < DRILL_SECTIONS; section++) {
-        if (!text->block_count[section])
+        if (!text->block_count[section] && drill_needs_section(drill, section))
             check_fail(check, front, ERROR_INCIDENT_EMPTY, drill_form.headings[section], NULL,
                        NULL);
         for (uint32_t i = 0; i < text->block_count[section]; i++)
             drill_check_block(check, drill, language, section, &text->blocks[section][i]);
     }
-    drill_require_item(check, text, DRILL_SECTION_CAPTIONS, "ready");
+    if (drill->about.is_incident)
+        drill_check_incident_text(check, drill, text);
+    else
+        drill_require_item(check, text, DRILL_SECTION_CAPTIONS, "ready");
     drill_require_item(check, text, DRILL_SECTION_CAPTIONS, "passed");
     for (const struct drill_rule *rule = drill->rules; rule->kind; rule++) {
         if (rule->kind == DRILL_STEP || rule->kind == DRILL_TEST)
             drill_require_item(check, text, DRILL_SECTION_STEPS, rule->name);
         if (rule->kind < DRILL_CASE || rule->kind > DRILL_MISTAKE)
             continue;
-        if (!*drill_get_default_caption(drill, rule->name))
+        const bool is_hidden = drill->about.is_incident && rule->kind == DRILL_CASE;
+        if (!is_hidden && !*drill_get_default_caption(drill, rule->name))
             drill_require_item(check, text, DRILL_SECTION_CAPTIONS, rule->name);
         if (rule[1].kind == DRILL_SHELL && !word_listed(drill_word(&rule[1], 1), "wait undo test"))
             drill_require_item(check, text, DRILL_SECTION_HINTS, rule->name);
@@ -82,6 +117,12 @@ static bool drill_has_seen(const struct drill *drill, const char *mistake)
         if (drill->seen[i] && strcmp(drill->rules[i].name, mistake) == 0)
             return true;
     return false;
+}
+
+static bool drill_has_failed_with(const struct drill *drill, const char *caption)
+{
+    const char *failure = drill->progress.failure;
+    return strcmp(drill->advice.name, caption) == 0 || (failure && strcmp(failure, caption) == 0);
 }
 
 static bool drill_last_output_has(const struct drill *drill, const char *sign)
@@ -109,8 +150,8 @@ static void drill_check_enter(struct check *check, struct drill *drill,
         drill_submit_line(drill, line);
         drill_advance_until_ready(drill);
         /* The filled-in commands alone must never lead to a failed test. */
-        if (drill->line.is_refused ||
-            (from == drill->rules && drill_verdict(drill) == DRILL_FAILED))
+        if (drill->line.is_refused || (from == drill->rules && !drill->line.uses_shell &&
+                                       drill_verdict(drill) == DRILL_FAILED))
             break;
     }
     if (drill_verdict(drill) != DRILL_PASSED)
@@ -139,9 +180,8 @@ static void drill_check_variant(struct check *check, struct drill *drill,
     drill_finish(drill);
     for (unsigned i = 2; i < variant->words->count; i++) {
         const char *claim = drill_word(variant, i);
-        bool holds = i == 2
-                         ? (drill_verdict(drill) == DRILL_PASSED) == variant->has_option
-                         : drill_has_seen(drill, claim) || strcmp(drill->advice.name, claim) == 0;
+        bool holds = i == 2 ? (drill_verdict(drill) == DRILL_PASSED) == variant->has_option
+                            : drill_has_seen(drill, claim) || drill_has_failed_with(drill, claim);
         if (!holds)
             check_fail(check, drill_spot(drill, variant), ERROR_DRILL_UNMET, claim,
                        drill->advice.name, variant->name);

@@ -233,6 +233,24 @@ static bool drill_compare(struct drill_evaluation *run, const struct drill_rule 
 
 static bool drill_evaluate(struct drill_evaluation *run, const struct drill_rule *rule);
 
+/* Evaluates the KIND:PROGRAM of `seen.`. */
+static bool drill_evaluate_seen(struct drill_evaluation *run, const char *name)
+{
+    char kind_name[DRILL_NAME_BYTES], *program = kind_name;
+    uint64_t kind;
+    text_add(&TEXT_CLEARED(kind_name), name);
+    strsep(&program, ":");
+    if (!value_parse(kind_name, UNIT_CHOICE, EVIDENCE_KIND_NAMES, &kind, &run->error))
+        return false;
+    if (!program)
+        return error_set(&run->error, ERROR_MISSING_WORD, 0, name, "seen.KIND:PROGRAM");
+
+    const uint32_t id = component_find(drill_world(run->drill), program);
+    if (!id)
+        return error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, program, "add");
+    return evidence_has_seen(&run->drill->evidence, id, (enum evidence_kind)kind);
+}
+
 static bool drill_evaluate_name(struct drill_evaluation *run, const struct drill_rule *rule,
                                 const char *name)
 {
@@ -241,6 +259,8 @@ static bool drill_evaluate_name(struct drill_evaluation *run, const struct drill
         return drill->is_working;
     if (drill->traffic && strcmp(name, "excess") == 0)
         return drill_find_excess(drill) != NULL;
+    if (strncmp(name, "seen.", 5) == 0)
+        return drill_evaluate_seen(run, name + 5);
     if (strncmp(name, "done.", 5) == 0) {
         for (const struct drill_rule *other = drill->rules; other->kind; other++)
             if ((other->kind == DRILL_STEP || other->kind == DRILL_EVENT ||

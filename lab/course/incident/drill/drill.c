@@ -130,6 +130,8 @@ void drill_close(struct drill *drill)
         free(drill->rules[i].words);
     for (uint32_t i = 0; i < drill->checkpoint_count; i++)
         free(drill->checkpoints[i]);
+    for (uint32_t i = 0; i < DRILL_CORRECTIONS_MAX; i++)
+        free(drill->corrections[i].command);
     free(drill->rules);
     free(drill->followed_log);
     free(drill->records);
@@ -162,15 +164,23 @@ static void drill_abort(struct drill *drill)
     drill_refresh(drill);
 }
 
+bool drill_advance_world(struct drill *drill)
+{
+    if (!session_advance(drill_session(drill), drill_now(drill) + DRILL_TICK_NS, 0))
+        return false;
+
+    drill_count_stopped_app(drill);
+    drill_refresh(drill);
+    return true;
+}
+
 void drill_tick(struct drill *drill)
 {
     drill->tick_count++;
-    if (!session_advance(drill_session(drill), drill_now(drill) + DRILL_TICK_NS, 0)) {
+    if (!drill_advance_world(drill)) {
         drill_abort(drill);
         return;
     }
-    drill_count_stopped_app(drill);
-    drill_refresh(drill);
     drill_print_live_output(drill);
     if (drill->event)
         drill_continue_event(drill);
@@ -217,7 +227,7 @@ void drill_advance_until_ready(struct drill *drill)
 void drill_finish(struct drill *drill)
 {
     drill_advance_until_ready(drill);
-    if (drill_verdict(drill) != DRILL_UNTESTED)
+    if (!drill_needs_test(drill))
         return;
     drill_discard_incomplete(drill);
     drill_submit_line(drill, "wait");

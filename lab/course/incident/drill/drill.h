@@ -21,6 +21,7 @@ struct drill_listing {
     char id[48]; /* For example, "aof". */
     char title[LANGUAGES][160], goal[LANGUAGES][200];
     uint32_t minutes;
+    bool is_incident; /* It hides its cause. See diagnosis.h. */
 };
 /* Lists the drills in the order of the course, without building their worlds. */
 uint32_t drill_list(struct drill_listing *listings, uint32_t max_count);
@@ -62,8 +63,9 @@ void drill_cancel(struct drill *drill); /* Interrupts a command or a wait, like 
 /* Reports that this much real time has passed. Returns false if the simulated clock is stopped,
  * because nothing is in progress. */
 bool drill_advance(struct drill *drill, uint64_t elapsed_ns);
+bool drill_is_clock_running(const struct drill *drill);
 void drill_advance_until_ready(struct drill *drill); /* Advances until it is no longer busy. */
-/* Lets the work in progress finish and runs the final fault, unless there is a verdict already. */
+/* Lets the work in progress finish, and runs the final fault if the drill needs a test. */
 void drill_finish(struct drill *drill);
 bool drill_can_undo(const struct drill *drill);
 uint32_t drill_undo_count(const struct drill *drill); /* The lines that `undo` would take back. */
@@ -100,7 +102,8 @@ struct drill_step {
     const char *title;
     bool is_done, is_current;
 };
-uint32_t drill_step_count(const struct drill *drill); /* The last step is the final fault. */
+/* A drill's last step is the final fault. An incident's steps are the method of diagnosis. */
+uint32_t drill_step_count(const struct drill *drill);
 struct drill_step drill_step(const struct drill *drill, uint32_t index);
 
 /* Describes the present state, the running event, a mistake or the verdict. */
@@ -113,6 +116,8 @@ void drill_caption(const struct drill *drill, struct drill_caption *caption);
 
 enum drill_verdict { DRILL_UNTESTED, DRILL_PASSED, DRILL_FAILED };
 enum drill_verdict drill_verdict(const struct drill *drill);
+/* Returns whether there is no verdict, or a correction has outdated it. */
+bool drill_needs_test(const struct drill *drill);
 /* Appends the lost writes, failed requests and downtime, if the drill measures its traffic. */
 void drill_append_totals(const struct drill *drill, struct text *to);
 /* Appends a line for each fragile setting with which the drill was passed. */

@@ -151,7 +151,9 @@ void drill_start_event(struct drill *drill, const struct drill_rule *event)
             drill_run_action(drill, drill->action);
     drill_item_add(drill, &TEXT_CLEARED(announcement), DRILL_SECTION_CAPTIONS, event->name);
     transcript_add(drill->console, ONCALL_ALERT, announcement);
-    if (event->kind == DRILL_TEST)
+    if (drill->about.is_incident)
+        evidence_forget_findings(&drill->evidence, drill_world(drill), 0);
+    else if (event->kind == DRILL_TEST)
         drill->progress.frozen = drill->rule_count;
     else if (!event->has_option)
         drill->progress.frozen = (uint32_t)(event - drill->rules);

@@ -92,6 +92,20 @@ static bool drill_fact_invalid_config(struct world *world, uint32_t id, const ch
     return drill_fact_name(world, drill_kinds_find_invalid(world), value);
 }
 
+/* A process that systemd will restart does not count. */
+static bool drill_fact_stopped(struct world *world, uint32_t id, const char *argument,
+                               struct value *value)
+{
+    (void)argument;
+    for (id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct component *process = component_at(world, id);
+        if (component_kind(world, id)->process && process->kind != KIND_CLIENT && !process->up &&
+            !process->restart.timer)
+            break;
+    }
+    return drill_fact_name(world, id, value);
+}
+
 static bool drill_fact_aof_ready(struct world *world, uint32_t id, const char *argument,
                                  struct value *value)
 {
@@ -133,6 +147,7 @@ const struct drill_fact drill_basic_facts[] = {
     {"file", DRILL_FACT_ANY, UNIT_TEXT, .read = drill_fact_file, drill_check_setting},
     {"number", DRILL_FACT_ANY, UNIT_COUNT, .read = drill_fact_number, drill_check_setting},
     {"invalid_config", DRILL_FACT_WORLD, UNIT_TEXT, .read = drill_fact_invalid_config},
+    {"stopped", DRILL_FACT_WORLD, UNIT_TEXT, .read = drill_fact_stopped},
     {"has_aof", KIND_STORE, UNIT_COUNT, .read = drill_fact_has_aof},
     {"aof_ready", KIND_STORE, UNIT_COUNT, .read = drill_fact_aof_ready},
     {0}};

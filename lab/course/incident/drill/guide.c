@@ -1,6 +1,7 @@
 /* Derives a drill's steps, caption, hint, next command and verdict from the simulated state. */
 #include <string.h>
 
+#include "lab/course/incident/drill/diagnosis.h"
 #include "lab/course/incident/drill/kinds.h"
 #include "lab/course/incident/drill/state.h"
 
@@ -40,6 +41,9 @@ static const struct drill_rule *drill_current_step(const struct drill *drill)
 
 uint32_t drill_step_count(const struct drill *drill)
 {
+    if (drill->about.is_incident)
+        return DIAGNOSIS_METHOD_STEPS;
+
     uint32_t count = 1;
     for (const struct drill_rule *rule = drill->rules; rule->kind; rule++)
         count += rule->kind == DRILL_STEP;
@@ -48,6 +52,9 @@ uint32_t drill_step_count(const struct drill *drill)
 
 struct drill_step drill_step(const struct drill *drill, uint32_t index)
 {
+    if (drill->about.is_incident)
+        return diagnosis_get_method_step(drill, index);
+
     const struct drill_rule *current = drill_current_step(drill);
     bool has_passed = drill_verdict(drill) == DRILL_PASSED;
     struct drill_step step = {"test", has_passed, !current && !has_passed};
@@ -84,7 +91,9 @@ static struct drill_advice drill_choose_advice(struct drill *drill)
         return (struct drill_advice){drill->event->name, "", "", false};
     if (drill_verdict(drill) == DRILL_PASSED)
         return (struct drill_advice){"passed", "", "", false};
-    if (drill->progress.failure)
+    if (drill->progress.is_corrected)
+        return (struct drill_advice){"corrected", "", "test", false};
+    if (drill->progress.failure && !drill->about.is_incident)
         return (struct drill_advice){drill->progress.failure, "", "undo", true};
     const struct drill_rule *rule = drill_first_holding(drill, DRILL_MISTAKE);
     if (rule) {
@@ -92,7 +101,7 @@ static struct drill_advice drill_choose_advice(struct drill *drill)
         return drill_advice_of(rule);
     }
     rule = drill_current_step(drill);
-    if (!rule && drill->has_failed_here)
+    if (!rule && (drill->has_failed_here || drill->progress.failure))
         return (struct drill_advice){"failed-before", "", "undo", true};
     if (!rule)
         return (struct drill_advice){"ready", "", "test", false};
@@ -116,8 +125,16 @@ bool drill_in_progress(const struct drill *drill)
 {
     /* A command's effect may begin only at a server's next cron, so one second always passes. */
     uint64_t quiet_ns = drill_now(drill) - drill->progress.acted_ns;
+    uint64_t settle_ns = DRILL_SETTLE_NS;
+    if (drill->about.is_incident)
+        settle_ns = DRILL_INCIDENT_SETTLE_NS;
     return quiet_ns <= SECOND_NS ||
-           (quiet_ns < DRILL_SETTLE_NS && (drill->is_working || drill_awaits_work(drill)));
+           (quiet_ns < settle_ns && (drill->is_working || drill_awaits_work(drill)));
+}
+
+bool drill_is_served(const struct drill *drill)
+{
+    return drill->symptom->condition == drill->symptom->condition_end;
 }
 
 /* Returns whether the advice is a command that has already been run twice without success. */
@@ -134,6 +151,11 @@ void drill_refresh(struct drill *drill)
 {
     drill->is_working = drill_kinds_are_busy(drill_world(drill));
     drill->is_working = drill->is_working || drill_first_holding(drill, DRILL_BUSY);
+    if (drill->about.is_incident) {
+        drill->symptom = drill_first_holding(drill, DRILL_SYMPTOM);
+        drill->is_working = drill->is_working || !drill_is_served(drill);
+    }
+
     drill_tick_steps(drill);
     drill->paused = drill_find_paused_event(drill);
     drill->advice = drill_choose_advice(drill);
@@ -142,10 +164,26 @@ void drill_refresh(struct drill *drill)
         drill->advice = drill_stuck;
 }
 
+/* An incident's advice would give the cause away, so its caption is the symptom or an effect. */
+static void drill_choose_incident_caption(const struct drill *drill, struct drill_caption *caption)
+{
+    if (drill->event || drill_verdict(drill) == DRILL_PASSED ||
+        drill_find_rule(drill, DRILL_MISTAKE, drill->advice.name))
+        return;
+
+    caption->is_mistake = drill->progress.failure != NULL;
+    caption->name = drill->symptom->name;
+    if (caption->is_mistake)
+        caption->name = drill->progress.failure;
+}
+
 void drill_caption(const struct drill *drill, struct drill_caption *caption)
 {
     *caption =
         (struct drill_caption){.name = drill->advice.name, .is_mistake = drill->advice.is_mistake};
+    if (drill->about.is_incident)
+        drill_choose_incident_caption(drill, caption);
+
     struct text text = TEXT(caption->headline);
     drill_item_add(drill, &text, DRILL_SECTION_CAPTIONS, caption->name);
     if (!text.used)
@@ -166,11 +204,7 @@ void drill_caption(const struct drill *drill, struct drill_caption *caption)
         text_add(&text,
                  DRILL_TR(drill, "Work is still in progress. `wait` lets it finish.",
                           "작업이 아직 진행 중입니다. `wait`로 끝날 때까지 기다릴 수 있습니다."));
-    char *end = strstr(caption->headline, ". ");
-    if (end) {
-        text_add(&TEXT(caption->detail), end + 2);
-        end[1] = 0;
-    }
+    drill_split_first_sentence(caption->headline, &TEXT(caption->detail));
 }
 
 /* --- Hints and filled-in commands ------------------------------------------------------------- */
@@ -270,7 +304,9 @@ void drill_show_hint(struct drill *drill)
     char hint[DRILL_TEXT_BYTES], command[LINE_MAX_BYTES];
     struct text text = TEXT_CLEARED(hint);
     drill_next_command_add(drill, &TEXT_CLEARED(command));
-    if (strcmp(drill->hinted, drill->advice.name) != 0 && drill_verdict(drill) == DRILL_UNTESTED)
+    const bool is_guided = drill_verdict(drill) == DRILL_UNTESTED ||
+                           (drill_verdict(drill) == DRILL_FAILED && drill->about.is_incident);
+    if (strcmp(drill->hinted, drill->advice.name) != 0 && is_guided)
         drill_hint_add(drill, &text, command);
     if (drill_verdict(drill) == DRILL_PASSED)
         drill_item_add(drill, &text, DRILL_SECTION_CAPTIONS, "passed");

@@ -37,13 +37,13 @@ static void drill_save_checkpoint(struct drill *drill, const struct shell *shell
     }
     drill_save_totals(drill);
     struct drill_checkpoint *checkpoint = xmalloc(sizeof *checkpoint);
-    *checkpoint = (struct drill_checkpoint){drill_now(drill),
-                                            drill->progress,
-                                            *shell,
-                                            drill->line.text,
-                                            drill_advises(drill, "undo") && !drill->has_failed_here,
-                                            false,
-                                            drill->line.was_offered};
+    *checkpoint = (struct drill_checkpoint){.time_ns = drill_now(drill),
+                                            .progress = drill->progress,
+                                            .shell = *shell,
+                                            .line = drill->line.text,
+                                            .needs_undo = drill_advises(drill, "undo") &&
+                                                          !drill->has_failed_here,
+                                            .was_offered = drill->line.was_offered};
     drill->has_failed_here = false;
     drill->checkpoints[drill->checkpoint_count++] = checkpoint;
     drill->line.has_checkpoint = true;
@@ -59,6 +59,10 @@ static uint32_t drill_find_blamed_checkpoint(const struct drill *drill)
     /* The lines that only followed a mistake are taken back with it. */
     uint32_t index = drill->checkpoint_count - 1;
     while (index && drill_advises(drill, "undo") && drill->checkpoints[index]->needs_undo)
+        index--;
+    /* Reading changes nothing in an incident, so there is nothing in it to take back. */
+    while (index && drill->about.is_incident && !drill->checkpoints[index]->is_change &&
+           !drill->checkpoints[index]->is_test)
         index--;
     /* From just below a limit, the remaining steps would only exceed it again. */
     while (index && drill_advises(drill, "undo") &&
@@ -111,6 +115,7 @@ static void drill_undo_lines(struct drill *drill, uint32_t count)
     drill->progress = checkpoint->progress;
     *drill_shell(drill) = checkpoint->shell;
     drill->hinted = "";
+    evidence_forget_findings(&drill->evidence, drill_world(drill), 0);
     transcript_printf(
         drill->console, ONCALL_STATUS,
         DRILL_TR(drill, "Restored the state before `%s`.", "`%s` 실행 전으로 되돌렸습니다."),
@@ -128,8 +133,17 @@ static void drill_run_undo(struct drill *drill)
     drill_undo_lines(drill, drill_undo_count(drill));
 }
 
+static void drill_start_over(struct drill *drill)
+{
+    drill->evidence = (struct evidence){0};
+    drill_undo_lines(drill, drill->checkpoint_count);
+}
+
 static void drill_run_wait(struct drill *drill)
 {
+    /* An incident's clock has stopped although its system is still changing. */
+    if (drill->about.is_incident)
+        drill->progress.acted_ns = drill_now(drill);
     drill_pass_time(drill, DRILL_SETTLING, SECOND_NS);
 }
 
@@ -150,7 +164,8 @@ static void drill_run_sleep(struct drill *drill, const char *argument)
 
 static void drill_run_test(struct drill *drill)
 {
-    if (drill_verdict(drill) != DRILL_UNTESTED) {
+    if (drill_verdict(drill) == DRILL_PASSED ||
+        (drill_verdict(drill) == DRILL_FAILED && !drill_retest_prepare(drill))) {
         drill_refuse(
             drill, DRILL_TR(drill, "The test has already run. Use `undo` to go back to before it.",
                             "이미 테스트했습니다. `undo`로 테스트 전으로 되돌릴 수 있습니다."));
@@ -162,7 +177,9 @@ static void drill_run_test(struct drill *drill)
         drill->line.text = "test";
     }
     drill_save_checkpoint(drill, drill_shell(drill));
-    drill->checkpoints[drill->checkpoint_count - 1]->precedes_test = !drill->is_working;
+    struct drill_checkpoint *checkpoint = drill->checkpoints[drill->checkpoint_count - 1];
+    checkpoint->is_test = true;
+    checkpoint->precedes_test = !drill->is_working || drill->about.is_incident;
     drill_pass_time(drill, DRILL_SLEEPING, 0);
     drill_start_event(drill, drill_find_rule(drill, DRILL_TEST, NULL));
 }
@@ -197,7 +214,10 @@ static void drill_run_help(struct drill *drill)
         text_printf(&text, "`%s`  %s\n", row->name.in[LANGUAGE_EN],
                     row->summary.in[drill->console->options.language]);
     text_add(&text, DRILL_TR(drill, "The shell has ", "셸 명령: "));
-    text_add(&text, drill_kinds_find_main(drill_world(drill))->tools);
+    if (drill->about.is_incident)
+        text_add(&text, "curl, nc, tail, ps, top, free, df, du, dmesg, jstack, redis-cli, mysql");
+    else
+        text_add(&text, drill_kinds_find_main(drill_world(drill))->tools);
     text_add(&text,
              ", nano, vi, systemctl, journalctl, ssh, scp, ls, cat, grep, sed, echo, cp, mv, "
              "rm, chown, ...");
@@ -228,7 +248,7 @@ static bool drill_run_builtin(struct drill *drill, const char *line)
     if (sleeps)
         drill_run_sleep(drill, argument);
     else if (row->run == drill_run_undo && strcmp(argument, "all") == 0)
-        drill_undo_lines(drill, drill->checkpoint_count);
+        drill_start_over(drill);
     else if (row->run && (!has_argument || row->run == drill_run_help))
         row->run(drill);
     else
@@ -274,6 +294,36 @@ static bool drill_report_no_response(struct drill *drill)
     return true;
 }
 
+static bool drill_is_change(const struct world *world, const struct command *command)
+{
+    if (strcmp(command_word(command, 0), "tell") == 0)
+        return rules_tell_changes(world, command);
+    return !word_listed(command_word(command, 0), "show print");
+}
+
+/* Records what the shell's lab command has inspected or changed. */
+static void drill_observe_command(struct drill *drill)
+{
+    struct world *world = drill_world(drill);
+    struct command command;
+    if (!language_split(&command, drill_shell(drill)->line, 0, &(struct error){0}))
+        return;
+
+    const bool is_change = drill_is_change(world, &command);
+    drill_retest_record(drill, drill_shell(drill)->line, is_change);
+    if (!is_change) {
+        evidence_record(&drill->evidence, world, &command);
+        return;
+    }
+
+    const uint32_t id = component_find(world, command_word(&command, 1));
+    if (id)
+        evidence_forget_findings(&drill->evidence, world, component_at(world, id)->machine);
+    if (drill->checkpoint_count)
+        drill->checkpoints[drill->checkpoint_count - 1]->is_change = true;
+    drill->line.has_changed = true;
+}
+
 /* Runs the lab command into which the shell has translated a line. */
 static void drill_execute(struct drill *drill)
 {
@@ -287,6 +337,7 @@ static void drill_execute(struct drill *drill)
     bool ok = session_line(console->session, shell->line, &error);
     console->capture = NULL;
     if (ok) {
+        drill_observe_command(drill);
         shell_filter(shell, &output);
         shell->failed = shell_has_failed(shell);
         shell_complete_login(shell, &output, console->options.language);
@@ -332,7 +383,8 @@ static void drill_run_command(void *owner, const char *command)
     /* An answer is undone together with the command that asked for it. */
     drill->line.has_checkpoint = drill->line.has_checkpoint || shell_is_asking(&drill->line.before);
     drill_save_checkpoint(drill, &drill->line.before);
-    drill->progress.acted_ns = drill_now(drill);
+    if (!drill->about.is_incident) /* There, only a change starts the clock. */
+        drill->progress.acted_ns = drill_now(drill);
     if (shell->action == SHELL_PRINT) {
         drill_pass_time(drill, DRILL_PRINTING, min_u64(shell->delay_ns, DRILL_WAIT_MAX_NS));
         return;
@@ -372,6 +424,8 @@ void drill_continue_line(struct drill *drill)
     }
     if (line->activity == DRILL_RUNNING && shell_is_blocked(shell, drill_world(drill)))
         return;
+    if (drill->about.is_incident && line->activity == DRILL_RUNNING && line->has_changed)
+        drill->progress.acted_ns = drill_now(drill);
     line->activity = DRILL_IDLE;
     line->failed = shell->failed;
     const struct console console = drill_make_console(drill);

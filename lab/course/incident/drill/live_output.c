@@ -84,7 +84,8 @@ void drill_print_live_output(struct drill *drill)
     if (drill_is_following(drill))
         drill_print_new_log_lines(drill);
 
-    if (drill->event || !drill->line.text) /* The event's caption describes its own restarts. */
+    /* An event's caption describes its own restarts, and an incident's must be found. */
+    if (drill->event || !drill->line.text || drill->about.is_incident)
         drill_count_restarts(drill);
     else
         drill_print_restarts(drill);

@@ -10,6 +10,7 @@ struct drill_parser {
     struct command command;
     struct error error;
     enum drill_rule_kind parent; /* The last rule that does not belong to another one. */
+    uint32_t step_count;
 };
 
 static const struct drill_syntax {
@@ -23,6 +24,7 @@ static const struct drill_syntax {
     [DRILL_ALLOW] = {"allow", "allow lost|failed|downtime VALUE", NULL, 3, 0, DRILL_END},
     [DRILL_STEP] = {"step", "step NAME [once] CONDITION", "once", 3, 2, DRILL_END},
     [DRILL_CASE] = {"case", "case NAME [CONDITION]", NULL, 2, 2, DRILL_STEP},
+    [DRILL_SYMPTOM] = {"symptom", "symptom NAME [CONDITION]", NULL, 2, 2, DRILL_END},
     [DRILL_EVENT] = {"event", "event NAME [anytime|pause] [CONDITION]", "anytime", 2, 2, DRILL_END},
     [DRILL_TEST] = {"test", "test", NULL, 1, 0, DRILL_END},
     [DRILL_GOAL] = {"goal", "goal NAME CONDITION", NULL, 3, 2, DRILL_END},
@@ -115,7 +117,7 @@ static bool drill_read_keyword(struct drill_parser *parser, enum drill_rule_kind
         return error_set(error, ERROR_LESSON_TWICE, kind != DRILL_TEST, name);
     if (kind == DRILL_VARIANT && !word_listed(option, "passes fails"))
         return error_set(error, ERROR_NOT_A_CHOICE, 2, option, "passes|fails");
-    if (kind == DRILL_STEP && drill_step_count(parser->drill) > DRILL_STEPS_MAX)
+    if (kind == DRILL_STEP && ++parser->step_count > DRILL_STEPS_MAX)
         return error_set(error, ERROR_LESSON_MOST, 0, "step", GROUPED(DRILL_STEPS_MAX));
     if (kind == DRILL_TRAFFIC && !drill_check_traffic(parser))
         return false;
@@ -158,8 +160,8 @@ static bool drill_read_action(struct drill_parser *parser)
     struct drill_rule rule = {.kind = DRILL_ACTION};
     if (parser->drill->rule_count && parser->parent != DRILL_EVENT && parser->parent != DRILL_TEST)
         return error_set(error, ERROR_NOT_A_CHOICE, 0, command_word(command, 0),
-                         "define|busy|traffic|allow|step|case|event|test|goal|remark|mistake|"
-                         "variant|expect|sign|$");
+                         "define|busy|traffic|allow|step|case|symptom|event|test|goal|remark|"
+                         "mistake|variant|expect|sign|$");
     if (strcmp(command_word(command, 0), "if") == 0) {
         rule.condition = rule.condition_end = 1;
         while (rule.condition_end < command->count &&
@@ -218,6 +220,16 @@ static bool drill_read_line(struct drill_parser *parser, char *line, uint32_t nu
     return drill_read_action(parser);
 }
 
+/* The last symptom has no condition, so that one of them always holds. */
+static bool drill_has_default_symptom(const struct drill *drill)
+{
+    bool is_unconditional = false;
+    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++)
+        if (rule->kind == DRILL_SYMPTOM)
+            is_unconditional = rule->condition == rule->condition_end;
+    return is_unconditional;
+}
+
 static bool drill_is_complete(struct drill_parser *parser)
 {
     static const enum drill_rule_kind required[] = {DRILL_STEP, DRILL_TEST, DRILL_GOAL};
@@ -225,6 +237,8 @@ static bool drill_is_complete(struct drill_parser *parser)
         if (!drill_find_rule(parser->drill, required[i], NULL))
             return error_set(&parser->error, ERROR_DRILL_MISSING, 0,
                              drill_syntaxes[required[i]].usage);
+    if (parser->drill->about.is_incident && !drill_has_default_symptom(parser->drill))
+        return error_set(&parser->error, ERROR_DRILL_MISSING, 0, "symptom served");
     for (const struct drill_rule *rule = parser->drill->rules; rule->kind; rule++)
         if (rule->kind == DRILL_CASE && rule[1].kind != DRILL_SHELL) {
             command_unpack(&parser->command, rule->words);

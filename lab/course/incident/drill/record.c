@@ -192,7 +192,9 @@ void drill_write_result(struct json *json, const struct drill *drill)
     json_close(json, ']');
     text_add_hex(&TEXT(digest), session_digest(drill_session(drill)), 16);
     json_string(json, "digest", digest);
-    if (drill_verdict(drill) != DRILL_PASSED)
+    if (drill->progress.failure)
+        json_string(json, "failure", drill->progress.failure);
+    if (drill_verdict(drill) != DRILL_PASSED || drill->about.is_incident)
         return;
 
     struct advice runbook = drill_make_runbook(drill);

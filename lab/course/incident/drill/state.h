@@ -3,6 +3,7 @@
 #define LAB_COURSE_INCIDENT_DRILL_STATE_H
 
 #include "lab/course/incident/drill/drill.h"
+#include "lab/course/incident/drill/evidence.h"
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/session/shell.h"
 
@@ -16,6 +17,10 @@
 #define DRILL_SAVED_MAX   8
 #define DRILL_CLIENTS_MAX 8
 #define DRILL_UNDO_MAX    200
+/* A broken system never settles, so an incident's clock stops sooner. */
+#define DRILL_INCIDENT_SETTLE_NS (30 * SECOND_NS)
+#define DRILL_CORRECTIONS_MAX    200
+#define DRILL_LABEL_FORMAT       "%s.label" /* The caption item for a symptom in the users' box. */
 
 enum drill_section {
     DRILL_SECTION_GOAL,
@@ -24,6 +29,8 @@ enum drill_section {
     DRILL_SECTION_CAPTIONS,
     DRILL_SECTION_HINTS,
     DRILL_SECTION_RUNBOOK,
+    DRILL_SECTION_ANSWERS,
+    DRILL_SECTION_ENDING,
     DRILL_SECTIONS
 };
 extern const struct lesson_form drill_form;
@@ -36,6 +43,7 @@ enum drill_rule_kind {
     DRILL_ALLOW,
     DRILL_STEP,
     DRILL_CASE,
+    DRILL_SYMPTOM,
     DRILL_EVENT,
     DRILL_TEST,
     DRILL_GOAL,
@@ -95,16 +103,25 @@ struct drill_progress {
     int64_t stopped_ns; /* How long none of the traffic's clients has been running. */
     bool is_measured;   /* A `measure` action has run. */
     struct drill_probe probe;
+    uint32_t correction_count;
+    bool is_corrected; /* A command has changed the system since the failed test. */
+};
+
+/* A lab command that has run since a failed test. */
+struct drill_correction {
+    char *command;
+    uint64_t time_ns;
 };
 
 struct drill_checkpoint {
     uint64_t time_ns;
     struct drill_progress progress;
     struct shell shell;
-    const char *line; /* The line that was typed next, which the transcript owns. */
-    bool needs_undo;  /* The mistake had already been made. */
-    bool precedes_test;
-    bool was_offered; /* The line was the one that Enter offered. */
+    const char *line;        /* The line that was typed next, which the transcript owns. */
+    bool needs_undo;         /* The mistake had already been made. */
+    bool is_test, is_change; /* What the line was. */
+    bool precedes_test;      /* The test began in a settled state. */
+    bool was_offered;        /* The line was the one that Enter offered. */
 };
 
 /* What the learner should do next. */
@@ -131,6 +148,7 @@ struct drill_line {
     enum drill_activity activity;
     uint64_t started_ns, until_ns;
     bool has_checkpoint, is_refused, is_canceled, uses_shell, failed, was_offered;
+    bool has_changed;                 /* One of its commands has changed the system. */
     const struct drill_rule *resumed; /* The paused event that its `wait` has released. */
 
     bool is_builtin;                      /* The last command was one of the drill's own. */
@@ -169,6 +187,7 @@ struct drill {
     uint32_t checkpoint_count;
     /* The checkpoints that the last advised `undo` blamed and restored. */
     uint32_t blamed_index, restored_index;
+    struct drill_correction corrections[DRILL_CORRECTIONS_MAX];
     struct drill_line line;
     char *followed_log;                      /* Its last reading. */
     const struct drill_rule *event, *action; /* The running event, or NULL, and its next action. */
@@ -181,8 +200,10 @@ struct drill {
     bool is_futile;       /* Enter would offer that line once more. */
     bool is_working;      /* The value of `busy`. */
     struct drill_advice advice;
-    const char *hinted;         /* The name of the advice whose hint has been shown. */
-    bool seen[DRILL_RULES_MAX]; /* The mistakes that have appeared. */
+    const struct drill_rule *symptom; /* NULL unless this is an incident. */
+    struct evidence evidence;         /* `undo` keeps it, because the learner remembers it. */
+    const char *hinted;               /* The name of the advice whose hint has been shown. */
+    bool seen[DRILL_RULES_MAX];       /* The mistakes that have appeared. */
     uint64_t login_ns, unspent_ns;
     struct drill_action_record *records;
     uint32_t record_count, record_capacity;
@@ -207,6 +228,10 @@ struct incident *drill_read_folder(const char *folder, struct drill_listing *abo
 /* Returns the text of the item "NAME: text", or NULL. */
 const char *drill_find_item(const struct lesson_text *text, enum drill_section section,
                             const char *name);
+/* Returns the code fence of an incident's ending, or "". */
+const char *drill_find_evidence(const struct lesson_text *text);
+/* Ends the text after its first sentence, and appends the others to `rest`. */
+void drill_split_first_sentence(char *text, struct text *rest);
 bool drill_runbook_block_add(struct advice *to, const struct block *block, enum language language,
                              struct error *error);
 
@@ -228,6 +253,8 @@ bool drill_validate_text(const struct drill *drill, const char *text, struct err
 void drill_refresh(struct drill *drill); /* Ticks the steps and chooses the advice. */
 void drill_next_command_add(const struct drill *drill, struct text *line);
 bool drill_in_progress(const struct drill *drill);
+/* Returns whether an incident's users notice nothing, which its last symptom stands for. */
+bool drill_is_served(const struct drill *drill);
 bool drill_advises(const struct drill *drill, const char *command);
 
 /* --- traffic.c, verdict.c --------------------------------------------------------------------- */
@@ -256,6 +283,12 @@ const struct drill_rule *drill_find_paused_event(const struct drill *drill);
 void drill_start_due_event(struct drill *drill);
 void drill_continue_event(struct drill *drill);
 
+/* --- retest.c --------------------------------------------------------------------------------- */
+
+void drill_retest_record(struct drill *drill, const char *command, bool is_change);
+/* Makes a failed drill untested again. Returns false if only `undo` can do that. */
+bool drill_retest_prepare(struct drill *drill);
+
 /* --- live_output.c ---------------------------------------------------------------------------- */
 
 void drill_start_following(struct drill *drill);
@@ -271,7 +304,8 @@ void drill_journal_append_line(struct drill *drill, const char *line);
 
 void drill_continue_line(struct drill *drill);
 void drill_tick(struct drill *drill);
-bool drill_is_clock_running(const struct drill *drill);
+/* Advances only the system, by one tick. Returns false if its session has failed. */
+bool drill_advance_world(struct drill *drill);
 struct shell *drill_shell(const struct drill *drill);
 uint64_t drill_now(const struct drill *drill);
 

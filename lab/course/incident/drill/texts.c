@@ -9,8 +9,8 @@
 
 #define DRILL_MINUTES 5 /* The limit on steps keeps every drill at about this length. */
 
-static const char *const drill_headings[] = {"goal",  "service", "steps", "captions",
-                                             "hints", "runbook", NULL};
+static const char *const drill_headings[] = {"goal",    "service", "steps",  "captions", "hints",
+                                             "runbook", "answers", "ending", NULL};
 const struct lesson_form drill_form = {drill_headings, ERROR_DRILL_HEADING, ERROR_DRILL_BEFORE,
                                        ERROR_INCIDENT_FRONT};
 
@@ -66,6 +66,7 @@ struct incident *drill_read_folder(const char *folder, struct drill_listing *abo
                 drill_convert_marks(text->blocks[section][k].words);
         for (uint32_t k = 0; k < text->block_count[DRILL_SECTION_HINTS]; k++)
             drill_split_directives(text->blocks[DRILL_SECTION_HINTS][k].words);
+        about->is_incident = about->is_incident || text->block_count[DRILL_SECTION_ANSWERS];
         text_add(&TEXT(about->title[i]), text->title);
         if (text->block_count[DRILL_SECTION_GOAL])
             text_add(&TEXT(about->goal[i]), text->blocks[DRILL_SECTION_GOAL][0].words);
@@ -84,6 +85,24 @@ const char *drill_find_item(const struct lesson_text *text, enum drill_section s
             return item + bytes + 2;
     }
     return NULL;
+}
+
+const char *drill_find_evidence(const struct lesson_text *text)
+{
+    for (uint32_t i = 0; i < text->block_count[DRILL_SECTION_ENDING]; i++)
+        if (text->blocks[DRILL_SECTION_ENDING][i].kind == BLOCK_CODE)
+            return text->blocks[DRILL_SECTION_ENDING][i].words;
+    return "";
+}
+
+void drill_split_first_sentence(char *text, struct text *rest)
+{
+    char *end = strstr(text, ". ");
+    if (!end)
+        return;
+
+    text_add(rest, end + 2);
+    end[1] = 0;
 }
 
 /* --- Finding drills --------------------------------------------------------------------------- */
@@ -109,8 +128,21 @@ char *drill_find(const char *name)
 
 static int drill_course_position(const struct content *item)
 {
-    static const char *const course[] = {"/aof",     "/backup", "/replica", "/sentinel", "/cluster",
-                                         "/upgrade", "/spare",  "/reuse",   NULL};
+    static const char *const course[] = {"/aof",
+                                         "/backup",
+                                         "/replica",
+                                         "/sentinel",
+                                         "/cluster",
+                                         "/upgrade",
+                                         "/spare",
+                                         "/reuse",
+                                         "/site-down",
+                                         "/site-down-again",
+                                         "/logins-fail",
+                                         "/logins-fail-again",
+                                         "/chat-lags",
+                                         "/chat-lags-again",
+                                         NULL};
     int position = 0;
     while (course[position] &&
            (item->own || strcmp(course[position], strrchr(item->path, '/')) != 0))

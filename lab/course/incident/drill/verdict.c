@@ -7,6 +7,9 @@ static const struct {
     const char *name;
     struct words text;
 } drill_default_captions[] = {
+    {"corrected",
+     {{"You have changed the system since the failed test. Type `test` to test it again.",
+       "테스트에 실패한 뒤 시스템을 변경했습니다. `test`로 다시 검증하세요."}}},
     {"unavailable",
      {{"The service does not work after the fault. The app's requests still fail.",
        "장애 뒤에 서비스가 동작하지 않습니다. 앱의 요청이 계속 실패합니다."}}},
@@ -71,15 +74,28 @@ void drill_decide_verdict(struct drill *drill)
         }
     }
 
+    /* An incident reports its cost on its last page. */
+    if (drill->about.is_incident)
+        return;
+
     char report[2 * DRILL_TEXT_BYTES];
     struct text text = TEXT_CLEARED(report);
     drill_append_totals(drill, &text);
     drill_append_remarks(drill, &text);
     if (text.used)
         transcript_add(drill->console, ONCALL_STATUS, report);
+    if (progress->failure)
+        transcript_add(drill->console, ONCALL_STATUS,
+                       DRILL_TR(drill, "You can fix the cause and `test` again.",
+                                "원인을 고친 뒤 `test`로 다시 검증할 수 있습니다."));
 }
 
 enum drill_verdict drill_verdict(const struct drill *drill)
 {
     return drill->progress.verdict;
+}
+
+bool drill_needs_test(const struct drill *drill)
+{
+    return drill->progress.verdict == DRILL_UNTESTED || drill->progress.is_corrected;
 }
