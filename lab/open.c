@@ -346,7 +346,9 @@ static const struct oncall *current_incident(const struct model *model)
 
 static const struct drill_listing *current_drill(const struct model *model)
 {
-    bool is_shown = model->screen == &drill_screen || model->screen == &drill_result_screen;
+    bool is_shown = model->screen == &drill_screen || model->screen == &drill_result_screen ||
+                    model->screen == &drill_question_screen ||
+                    model->screen == &drill_ending_screen;
     return is_shown ? drill_about(drill_view_of(model)->drill) : NULL;
 }
 

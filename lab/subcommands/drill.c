@@ -29,8 +29,9 @@ static void drill_print_list(struct drill_request *request)
     struct json *json = &request->json;
     if (!json->file) {
         for (uint32_t i = 0; i < count; i++)
-            printf("%-10s %s\n", PRINTABLE(drills[i].id),
-                   PRINTABLE(drills[i].title[request->language]));
+            if (!drills[i].is_incident) /* `outage on-call` lists those. */
+                printf("%-10s %s\n", PRINTABLE(drills[i].id),
+                       PRINTABLE(drills[i].title[request->language]));
         return;
     }
     json_open(json, NULL, '{');
@@ -42,6 +43,7 @@ static void drill_print_list(struct drill_request *request)
         json_open(json, NULL, '{');
         json_string(json, "id", drills[i].id);
         json_string(json, "title", drills[i].title[request->language]);
+        json_bool(json, "incident", drills[i].is_incident);
         if (drill)
             drill_write_variants(json, drill);
         else

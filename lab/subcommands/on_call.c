@@ -4,7 +4,9 @@
 #include <unistd.h>
 
 #include "lab/tui/term/wall_clock.h"
+#include "lab/base/words/printable.h"
 #include "lab/cli/batch.h"
+#include "lab/course/incident/drill/drill.h"
 #include "lab/lab.h"
 #include "lab/subcommands/subcommands.h"
 #include "lab/course/incident/play/incident_list.h"
@@ -14,6 +16,12 @@
 
 static int print_incident_list(enum language language)
 {
+    static struct drill_listing drills[DRILLS_MAX];
+    const uint32_t drill_count = drill_list(drills, DRILLS_MAX);
+    for (uint32_t i = 0; i < drill_count; i++)
+        if (drills[i].is_incident)
+            printf("%-18s %s\n", PRINTABLE(drills[i].id), PRINTABLE(drills[i].title[language]));
+
     static struct oncall_listing incidents[LISTED_INCIDENTS_MAX];
     uint32_t count = oncall_list_incidents(incidents, LISTED_INCIDENTS_MAX);
     for (uint32_t i = 0; i < count; i++)
@@ -39,6 +47,10 @@ int on_call_command(int argc, char **argv, enum language language)
             name = argv[i];
     if (!name)
         return print_incident_list(language);
+    if (drill_names_incident(name)) {
+        argv[0] = "drill";
+        return drill_command(argc, argv, language);
+    }
     if (!plain)
         return lab_main(
             &(struct lab_options){.on_call = name, .language = language, .language_told = true});

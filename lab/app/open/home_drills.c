@@ -55,6 +55,13 @@ bool home_has_passed_drill(const struct model *model, const struct drill_listing
 void home_append_drill_teaser(struct text *to, const struct drill_listing *drill,
                               enum language language)
 {
+    if (drill->is_incident) {
+        text_printf(to, "%s\n" UI_STRONG("%s"), drill->goal[language],
+                    tr(language, "Find the cause with real commands, and repair it.",
+                       "실제 명령으로 원인을 찾아 복구하세요."));
+        return;
+    }
+
     text_printf(
         to,
         tr(language,

@@ -141,6 +141,12 @@ const struct drill_listing *path_get_drill(const struct model *model, uint32_t s
     return &home_get_drills(model)->items[step % PATH_KIND_STEPS];
 }
 
+static bool is_incident_step(const struct model *model, uint32_t step)
+{
+    const struct drill_listing *drill = path_get_drill(model, step);
+    return drill && drill->is_incident;
+}
+
 static bool is_step_done(const struct model *model, uint32_t step)
 {
     return path_describe_step(model, step, LANGUAGE_EN).is_done;
@@ -315,7 +321,7 @@ static uint32_t find_last_takeaways(const struct model *model)
 
 uint32_t path_choose_home_cursor(const struct model *model, uint32_t step)
 {
-    if (step != PATH_BRIEF_STEP)
+    if (step != PATH_BRIEF_STEP && !is_incident_step(model, step))
         return step;
     if (path_get_kind(home_of(model)->cursor) == PATH_TAKEAWAYS)
         return home_of(model)->cursor;
@@ -357,7 +363,22 @@ static uint32_t find_unfinished_story(const struct model *model, const struct pa
     return PATH_END;
 }
 
-/* `from` is the takeaways of a topic, the brief, or PATH_END. */
+/* An incident never leads back to an earlier one, because the learner chose to skip that. */
+static uint32_t find_unfinished_incident(const struct model *model, uint32_t from)
+{
+    uint32_t index = 0;
+    if (is_incident_step(model, from))
+        index = from % PATH_KIND_STEPS + 1;
+
+    for (; index < home_get_drills(model)->count; index++) {
+        const uint32_t step = path_make_step(PATH_DRILL, index);
+        if (is_incident_step(model, step) && !is_step_done(model, step))
+            return step;
+    }
+    return PATH_END;
+}
+
+/* `from` is the takeaways of a topic, the brief, the last incident, or PATH_END. */
 static uint32_t find_step_after_story(const struct model *model, uint32_t from)
 {
     uint32_t step = find_unfinished_story(model, path_find_topic(model, from, NULL));
@@ -367,6 +388,10 @@ static uint32_t find_step_after_story(const struct model *model, uint32_t from)
     if (from != PATH_BRIEF_STEP && find_last_takeaways(model) != PATH_END &&
         path_has_brief(model) && !path_has_passed_brief(model))
         return PATH_BRIEF_STEP;
+
+    step = find_unfinished_incident(model, from);
+    if (step != PATH_END && find_last_takeaways(model) != PATH_END)
+        return step;
 
     step = find_unfinished_step(model, PATH_END);
     while (path_get_kind(step) == PATH_TOUR &&
@@ -397,7 +422,10 @@ uint32_t path_find_next(const struct model *model, uint32_t step)
 {
     int position = 0;
     const struct path_topic *topic = path_find_topic(model, step, &position);
-    if (step == PATH_END || step == PATH_BRIEF_STEP || path_get_kind(step) == PATH_TAKEAWAYS)
+    if (is_incident_step(model, step) && find_unfinished_incident(model, step) != PATH_END)
+        return find_unfinished_incident(model, step);
+    if (step == PATH_END || step == PATH_BRIEF_STEP || path_get_kind(step) == PATH_TAKEAWAYS ||
+        is_incident_step(model, step))
         return find_step_after_story(model, step);
     if (!topic || topic->takeaways == PATH_END)
         return find_unfinished_step(model, step);
@@ -420,12 +448,23 @@ static struct path_link make_link_to_brief(void)
     return link;
 }
 
+static struct path_link make_link_to_incident(const struct model *model, uint32_t step)
+{
+    struct path_link link = {.step = step, .short_label = &path_kinds[PATH_ON_CALL].button};
+    for (enum language language = 0; language < LANGUAGES; language++)
+        text_printf(&TEXT(link.label[language]), "%s: %s", link.short_label->in[language],
+                    path_get_drill(model, step)->title[language]);
+    return link;
+}
+
 struct path_link path_make_link(const struct model *model, uint32_t from, uint32_t to)
 {
     static const struct words next_topic = {{"Next topic", "다음 주제"}};
     static const struct words finish = {{"Finish and go home", "마치고 홈으로"}};
     if (to == PATH_BRIEF_STEP)
         return make_link_to_brief();
+    if (is_incident_step(model, to))
+        return make_link_to_incident(model, to);
 
     int position = 0;
     const struct path_topic *topic = path_find_topic(model, to, &position);

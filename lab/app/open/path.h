@@ -6,7 +6,8 @@
  * a struct path_item.
  *
  * A topic's story is its tour and its answer, and ends on home with the takeaways. Its other steps
- * are optional, so the path leads through all stories first, and then through a design brief.
+ * are optional, so the path leads through all stories first, and then through a design brief
+ * and the incidents. Those are drills that belong to no topic.
  */
 #ifndef LAB_APP_OPEN_PATH_H
 #define LAB_APP_OPEN_PATH_H
@@ -107,8 +108,8 @@ int path_count_stories_if_finished(const struct model *model);
 uint32_t path_choose_step(const struct model *model, const struct path_topic *topic);
 /* Does the same for the topic's row on home, where a finished story shows its takeaways. */
 uint32_t path_choose_topic_step(const struct model *model, const struct path_topic *topic);
-/* Returns the value of home.cursor that stands for a step. The brief has no row on home, so the
- * takeaways, whose button leads to it, stand for it. */
+/* Returns the value of home.cursor that stands for a step. The brief and the incidents have no
+ * row on home, so the takeaways, whose button leads to them, stand for them. */
 uint32_t path_choose_home_cursor(const struct model *model, uint32_t step);
 /* Returns the next unfinished step, the takeaways, or PATH_END. The path starts after PATH_END. */
 uint32_t path_find_next(const struct model *model, uint32_t step);
@@ -139,7 +140,7 @@ bool path_open_question_tour(struct model *model, const struct experiment *exper
 bool path_has_brief(const struct model *model); /* A copy of the data may lack the brief. */
 bool path_has_passed_brief(const struct model *model);
 /* These are the label and the action of the main button at the brief's ending. It leads to an
- * unfinished story, or else to the drills and lessons. */
+ * unfinished story, or else to the incidents, drills and lessons. */
 struct path_link path_make_link_after_brief(const struct model *model);
 void path_continue_after_brief(struct model *model);
 

@@ -18,6 +18,12 @@ enum drill_match search_match_drill(const struct drill_listing *drill, const cha
             return DRILL_MATCH_JOB;
         is_subject |= match_count(drill->title[language], typed) > 0;
     }
+    /* An incident teaches nothing until it is solved, so only its name or title finds it. */
+    if (drill->is_incident && match_whole(drill->id, typed))
+        return DRILL_MATCH_JOB;
+    if (drill->is_incident)
+        return DRILL_MATCH_NONE;
+
     cues_read_question(&query, typed);
 
     const struct search_terms *terms = search_terms_get();

@@ -2,6 +2,7 @@
 #include "lab/screens/drill/screen.h"
 
 #include "lab/app/view/console_page.h"
+#include "lab/app/view/incident_picture.h"
 #include "lab/course/incident/play/program_prompt.h"
 #include "lab/session/shell.h"
 
@@ -18,6 +19,23 @@ struct drill_header_texts {
     char title[LINE_BYTES], progress[64];
 };
 
+static void drill_view_append_progress(struct text *to, const struct model *model)
+{
+    const struct drill *drill = drill_view_of(model)->drill;
+    const enum language language = model->language;
+    if (drill_verdict(drill) == DRILL_PASSED)
+        text_printf(to, UI_GOOD("✓ %s"), tr(language, "passed", "통과"));
+    else if (!drill_needs_test(drill))
+        text_printf(to, UI_BAD("× %s"), tr(language, "failed", "실패"));
+    else if (!drill_about(drill)->is_incident)
+        text_printf(to, tr(language, "step %u of %u", "%u/%u단계"), drill_view_find_step(drill) + 1,
+                    drill_step_count(drill));
+    else if (drill_is_clock_running(drill))
+        text_add(to, tr(language, "the system is reacting", "변경이 반영되는 중"));
+    else
+        text_add(to, tr(language, "the clock waits for you", "시간은 멈춰 있습니다"));
+}
+
 static struct page_header drill_view_make_header(const struct model *model,
                                                  const struct canvas *canvas,
                                                  struct drill_header_texts *texts)
@@ -28,14 +46,12 @@ static struct page_header drill_view_make_header(const struct model *model,
     if (canvas->phone)
         return (struct page_header){.title = title};
 
+    drill_view_append_progress(&TEXT_CLEARED(texts->progress), model);
+    if (drill_about(drill)->is_incident)
+        return (struct page_header){tr(language, "On call", "온콜"), title,
+                                    .right = texts->progress};
+
     text_printf(&TEXT(texts->title), tr(language, "Drill: %s", "실습: %s"), title);
-    if (drill_verdict(drill) == DRILL_PASSED)
-        text_printf(&TEXT(texts->progress), UI_GOOD("✓ %s"), tr(language, "passed", "통과"));
-    else if (drill_verdict(drill) == DRILL_FAILED)
-        text_printf(&TEXT(texts->progress), UI_BAD("× %s"), tr(language, "failed", "실패"));
-    else
-        text_printf(&TEXT(texts->progress), tr(language, "step %u of %u", "%u/%u단계"),
-                    drill_view_find_step(drill) + 1, drill_step_count(drill));
     return (struct page_header){texts->title, .right = texts->progress};
 }
 
@@ -62,10 +78,12 @@ int drill_screen_draw_caption(const struct model *model, struct canvas *canvas, 
     return console_page_draw_caption(&caption, canvas, area);
 }
 
-static int drill_view_draw_picture(const struct model *model, struct canvas *canvas,
-                                   struct rect area)
+int drill_screen_draw_picture(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    return scene_draw(&drill_view_of(model)->scene, canvas, area);
+    const struct drill_view *view = drill_view_of(model);
+    if (drill_about(view->drill)->is_incident)
+        return incident_picture_draw(&view->picture, canvas, area);
+    return scene_draw(&view->scene, canvas, area);
 }
 
 static void drill_view_list_steps(struct console_page *page, const struct drill *drill)
@@ -73,10 +91,12 @@ static void drill_view_list_steps(struct console_page *page, const struct drill 
     page->step_count = ui_min((int)drill_step_count(drill), CONSOLE_PAGE_STEPS);
     for (int i = 0; i < page->step_count; i++) {
         const struct drill_step step = drill_step(drill, (uint32_t)i);
-        page->steps[i] = (struct console_step){step.title, step.is_done, step.is_current,
-                                               .has_failed = i + 1 == page->step_count &&
-                                                             drill_verdict(drill) == DRILL_FAILED};
+        page->steps[i] = (struct console_step){step.title, step.is_done, step.is_current, false};
     }
+
+    if (!drill_about(drill)->is_incident)
+        page->steps[page->step_count - 1].has_failed =
+            drill_verdict(drill) == DRILL_FAILED && !drill_needs_test(drill);
 }
 
 static void drill_view_list_completions(const struct model *model, const char *line,
@@ -113,6 +133,8 @@ static const char *drill_view_get_enter_label(const struct model *model)
         return tr(model->language, "Skip ahead", "건너뛰기");
     if (drill_view_of(model)->offers_edit)
         return tr(model->language, "Show the edit", "수정 내용 보기");
+    if (drill_about(drill)->is_incident && drill_verdict(drill) == DRILL_PASSED)
+        return tr(model->language, "Name the cause", "원인 고르기");
     return model_say(model, &labels[drill_next_enter(drill)]);
 }
 
@@ -121,10 +143,24 @@ static struct console_button drill_view_make_undo_button(const struct model *mod
     const struct drill *drill = drill_view_of(model)->drill;
     struct console_button undo = {
         "undo", tr(model->language, "Take back the last command", "마지막 명령 되돌리기"),
-        tr(model->language, "Undo", "되돌리기"), DRILL_UNDO_ITEM, !drill_can_undo(drill)};
-    if (drill_undo_count(drill) > 1)
+        tr(model->language, "Undo", "되돌리기"), DRILL_UNDO_ITEM, !drill_undo_count(drill)};
+    if (drill_about(drill)->is_incident)
+        undo.label = tr(model->language, "Take back", "되돌리기");
+    else if (drill_undo_count(drill) > 1)
         undo.label = tr(model->language, "Go back to before the mistake", "실수 전으로 되돌리기");
     return undo;
+}
+
+static void drill_view_describe_incident(struct console_page *page, const struct model *model)
+{
+    const struct drill *drill = drill_view_of(model)->drill;
+    page->goal = NULL;
+    page->heading = tr(model->language, "Where you have looked", "확인한 곳");
+    page->buttons[1] = page->buttons[0];
+    page->buttons[0] =
+        (struct console_button){"test", tr(model->language, "Test my repair", "복구 검증하기"),
+                                tr(model->language, "Test", "검증"), DRILL_TEST_ITEM,
+                                drill_busy(drill) || drill_verdict(drill) == DRILL_PASSED};
 }
 
 void drill_screen_draw(const struct model *model, struct canvas *canvas)
@@ -137,7 +173,7 @@ void drill_screen_draw(const struct model *model, struct canvas *canvas)
 
     struct console_page page = {.header = drill_view_make_header(model, canvas, &texts),
                                 .caption = drill_view_make_caption(view),
-                                .draw_picture = drill_view_draw_picture,
+                                .draw_picture = drill_screen_draw_picture,
                                 .goal = goal,
                                 .console = drill_console(view->drill),
                                 .scroll = &view->scroll,
@@ -147,5 +183,7 @@ void drill_screen_draw(const struct model *model, struct canvas *canvas)
                                 .enter_label = drill_view_get_enter_label(model),
                                 .buttons = {drill_view_make_undo_button(model)}};
     drill_view_list_steps(&page, view->drill);
+    if (drill_about(view->drill)->is_incident)
+        drill_view_describe_incident(&page, model);
     console_page_draw(&page, model, canvas);
 }

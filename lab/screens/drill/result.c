@@ -8,15 +8,6 @@
 #include "lab/app/view/markdown_file.h"
 #include "lab/app/view/page.h"
 
-static struct path_link drill_result_make_link(const struct model *model)
-{
-    int index = drill_view_of(model)->index;
-    if (index < 0)
-        return path_make_link(model, PATH_END, PATH_END);
-    uint32_t step = path_make_step(PATH_DRILL, (uint32_t)index);
-    return path_make_link(model, step, path_find_next(model, step));
-}
-
 /* Draws the totals and the remarks, and returns the number of rows. */
 static int drill_result_draw_report(const struct model *model, struct canvas *canvas,
                                     struct rect area)
@@ -55,7 +46,7 @@ static struct advice_page drill_result_make_page(const struct model *model)
 
 static void drill_result_draw(const struct model *model, struct canvas *canvas)
 {
-    const struct path_link link = drill_result_make_link(model);
+    const struct path_link link = drill_view_make_link(model);
     const struct advice_page page = drill_result_make_page(model);
     const struct rect area = advice_page_draw(&page, model, canvas);
 
@@ -98,11 +89,6 @@ static void drill_result_open(struct model *model, uint64_t unused)
     drill_result_load_runbook(view);
     model->asking = FIELD_NONE;
     model_show_first(model, &drill_result_screen);
-}
-
-static void drill_result_continue(struct model *model)
-{
-    path_open(model, drill_result_make_link(model).step);
 }
 
 static void drill_result_act(struct model *model, enum advice_action action, int argument)
@@ -152,7 +138,7 @@ static void drill_result_save(struct model *model)
 }
 
 static const struct action drill_result_keys[] = {
-    {"Enter", IN_HELP, {"continue", "계속"}, .call = drill_result_continue},
+    {"Enter", IN_HELP, {"continue", "계속"}, .call = drill_view_continue},
     {"y", IN_HELP, {"copy", "복사"}, .call = drill_result_copy},
     {"Ctrl-C", UNLISTED, {"copy", "복사"}, .call = drill_result_copy},
     {"Tab", ON_LINE, {"next step", "다음 단계"}, .call = drill_result_select_next},

@@ -58,7 +58,10 @@ void drill_view_update(struct model *model)
         view->scroll = 0;
     view->entry_count = entry_count;
     view->scene.language = model->language;
-    scene_read(&view->scene, drill_world(view->drill));
+    if (drill_about(view->drill)->is_incident)
+        diagnosis_describe_picture(view->drill, &view->picture);
+    else
+        scene_read(&view->scene, drill_world(view->drill));
     drill_caption(view->drill, &view->caption);
     if (drill_verdict(view->drill) == DRILL_PASSED && view->index >= 0)
         home_mark_drill_passed(model, (uint32_t)view->index);
@@ -93,8 +96,11 @@ static void drill_view_submit_field(struct model *model)
 
 static bool drill_view_moves(const struct model *model)
 {
-    return model->screen == &drill_screen &&
-           (drill_view_of(model)->is_running || !model->reduces_motion);
+    if (model->screen != &drill_screen)
+        return false;
+
+    const struct drill_view *view = drill_view_of(model);
+    return view->is_running || (!model->reduces_motion && !drill_about(view->drill)->is_incident);
 }
 
 static void drill_view_advance(struct model *model, uint64_t elapsed_ns)
@@ -135,6 +141,8 @@ static void drill_view_press_enter(struct model *model)
         drill_advance_until_ready(view->drill);
     else if (oncall_is_command_incomplete(drill_console(view->drill)))
         drill_discard_incomplete(view->drill);
+    else if (drill_verdict(view->drill) == DRILL_PASSED && drill_about(view->drill)->is_incident)
+        drill_question_screen.open(model, 0);
     else if (drill_verdict(view->drill) == DRILL_PASSED)
         drill_result_screen.open(model, 0);
     else if (view->offers_edit)
@@ -159,12 +167,16 @@ static void drill_view_clear(struct model *model)
     model->clear = true;
 }
 
-static void drill_view_click_undo(struct model *model, int32_t item)
+static void drill_view_click_button(struct model *model, int32_t item)
 {
-    if (item != DRILL_UNDO_ITEM)
+    static const char *const commands[] = {[DRILL_UNDO_ITEM] = "undo", [DRILL_TEST_ITEM] = "test"};
+    if (item != DRILL_UNDO_ITEM && item != DRILL_TEST_ITEM)
         return;
+
     drill_view_of(model)->queue[0] = 0;
-    field_set(&model->field, drill_discard_incomplete(drill_view_of(model)->drill) ? "" : "undo");
+    field_clear(&model->field);
+    if (!drill_discard_incomplete(drill_view_of(model)->drill))
+        field_set(&model->field, commands[item]);
     drill_view_submit_field(model);
 }
 
@@ -287,6 +299,20 @@ bool drill_screen_open(struct model *model, const char *name)
     return true;
 }
 
+struct path_link drill_view_make_link(const struct model *model)
+{
+    int index = drill_view_of(model)->index;
+    if (index < 0)
+        return path_make_link(model, PATH_END, PATH_END);
+    uint32_t step = path_make_step(PATH_DRILL, (uint32_t)index);
+    return path_make_link(model, step, path_find_next(model, step));
+}
+
+void drill_view_continue(struct model *model)
+{
+    path_open(model, drill_view_make_link(model).step);
+}
+
 static void drill_view_open_listed(struct model *model, uint64_t item)
 {
     if (item % PATH_KIND_STEPS < home_get_drills(model)->count)
@@ -315,7 +341,7 @@ static void drill_view_set_language(struct model *model)
 
 static void drill_view_draw_preview(const struct model *model, struct canvas *canvas)
 {
-    scene_draw(&drill_view_of(model)->scene, canvas, ui_whole(canvas));
+    drill_screen_draw_picture(model, canvas, ui_whole(canvas));
 }
 
 static enum plain_way drill_view_run_plain(struct model *model)
@@ -349,7 +375,7 @@ const struct screen drill_screen = {.name = "drill",
                                     .back = TO_HOME,
                                     .draw = drill_screen_draw,
                                     .draw_preview = drill_view_draw_preview,
-                                    .item_clicked = drill_view_click_undo,
+                                    .item_clicked = drill_view_click_button,
                                     .open = drill_view_open_listed,
                                     .listener = &drill_listener,
                                     .lines = drill_view_run_plain};

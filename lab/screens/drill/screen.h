@@ -1,17 +1,19 @@
-/* Declares the two screens of a drill: the console with its picture, and the result. */
+/* Declares the screens of a drill: the console with its picture, and the result or the ending. */
 #ifndef LAB_SCREENS_DRILL_SCREEN_H
 #define LAB_SCREENS_DRILL_SCREEN_H
 
 #include "lab/app/model/screens.h"
-#include "lab/course/incident/drill/drill.h"
+#include "lab/app/open/path.h"
+#include "lab/course/incident/drill/diagnosis.h"
 #include "lab/screens/drill/scene.h"
 
-#define DRILL_UNDO_ITEM 1
+enum { DRILL_UNDO_ITEM = 1, DRILL_TEST_ITEM };
 
 struct drill_view {
     struct drill *drill; /* NULL if no drill is open. */
     int index;           /* Among home's drills, or -1 for a folder that is not listed. */
     struct drill_scene scene;
+    struct incident_picture picture; /* An incident has this in place of the scene. */
     struct drill_caption caption;
     uint64_t shown_ns;    /* The real time since the drill was opened. */
     uint32_t entry_count; /* The transcript's length at the last update. */
@@ -28,10 +30,13 @@ struct drill_view {
     const char *previous_caption; /* The name of the caption before the last line. */
     struct advice runbook;
     int selected_step; /* The step of the runbook that `y` copies. */
+    uint32_t answer;   /* The selected answer to an incident's closing question. */
+    bool has_answered;
 };
 
 /* The first opens with a drill's index among home's drills, or with its step of the path. */
 extern const struct screen drill_screen, drill_result_screen;
+extern const struct screen drill_question_screen, drill_ending_screen;
 
 static inline struct drill_view *drill_view_of(const struct model *model)
 {
@@ -43,6 +48,9 @@ bool drill_screen_open(struct model *model, const char *name);
 void drill_screen_show_console(struct model *model);
 /* Runs the queued lines that can run now, and reads everything that the screen shows. */
 void drill_view_update(struct model *model);
+/* These are the label and the action of the main button on the last screen. */
+struct path_link drill_view_make_link(const struct model *model);
+void drill_view_continue(struct model *model);
 
 /* --- editing.c -------------------------------------------------------------------------------- */
 
@@ -68,7 +76,8 @@ const char *drill_result_get_code(const struct model *model);
 void drill_screen_draw(const struct model *model, struct canvas *canvas);
 /* Returns the page's body. */
 struct rect drill_screen_draw_header(const struct model *model, struct canvas *canvas);
-/* Returns the number of rows. */
+/* Both return the number of rows. */
+int drill_screen_draw_picture(const struct model *model, struct canvas *canvas, struct rect area);
 int drill_screen_draw_caption(const struct model *model, struct canvas *canvas, struct rect area);
 
 #endif

@@ -10,13 +10,43 @@
 #include "lab/base/paths/content_paths.h"
 #include "lab/screens/on_call/draw.h"
 
-enum { GROUP_ROWS = 3 };
-
-/* The drills follow the incidents. Returns NULL for the row of an incident. */
+/* The list has three groups: the incidents that are drills, the other drills, and the numbered
+ * incidents. Returns NULL for a row of the last group. */
 static const struct drill_listing *get_listed_drill(const struct model *model, uint32_t index)
 {
-    uint32_t first = on_call_of(model)->incident_count;
-    return index < first ? NULL : &home_get_drills(model)->items[index - first];
+    if (index >= home_get_drills(model)->count)
+        return NULL;
+    return &home_get_drills(model)->items[index];
+}
+
+static uint32_t get_incident_index(const struct model *model, uint32_t row)
+{
+    return row - home_get_drills(model)->count;
+}
+
+const struct oncall_listing *on_call_get_selected(const struct model *model)
+{
+    const struct on_call *call = on_call_of(model);
+    if (get_listed_drill(model, call->cursor) || !call->incident_count)
+        return NULL;
+    return &call->incidents[get_incident_index(model, call->cursor)];
+}
+
+enum list_group { LIST_INCIDENTS, LIST_DRILLS, LIST_ADVANCED };
+
+static enum list_group get_list_group(const struct model *model, uint32_t row)
+{
+    const struct drill_listing *drill = get_listed_drill(model, row);
+    if (!drill)
+        return LIST_ADVANCED;
+    if (drill->is_incident)
+        return LIST_INCIDENTS;
+    return LIST_DRILLS;
+}
+
+static bool starts_list_group(const struct model *model, uint32_t row)
+{
+    return row == 0 || get_list_group(model, row) != get_list_group(model, row - 1);
 }
 
 static uint32_t count_listed_rows(const struct model *model)
@@ -31,9 +61,11 @@ static const char *note_add(struct text *to, const struct model *model, uint32_t
     enum language language = model->language;
     const struct drill_listing *drill = get_listed_drill(model, index);
     if (drill) {
-        text_printf(to, tr(language, "guided, %u min", "안내 있음, %u분"), drill->minutes);
+        text_printf(to, tr(language, "%u min", "%u분"), drill->minutes);
         return home_has_passed_drill(model, drill) ? UI_GOOD("✓") : UI_LINE("○");
     }
+
+    index = get_incident_index(model, index);
     if (call->outcomes[index] > 0) {
         text_printf(to, tr(language, "resolved within %d min", "%d분 만에 해결"),
                     call->outcomes[index]);
@@ -55,18 +87,16 @@ static void row_draw(const struct model *model, struct canvas *canvas, struct re
     const struct on_call *call = on_call_of(model);
     const struct drill_listing *drill = get_listed_drill(model, index);
     const char *title =
-        drill ? drill->title[model->language] : call->incidents[index].title[model->language];
+        drill ? drill->title[model->language]
+              : call->incidents[get_incident_index(model, index)].title[model->language];
     char note[160] = "";
     const char *mark = note_add(&TEXT(note), model, index);
     int end = area.column + area.columns - 2;
     if (index == call->cursor)
         ui_selection(canvas, area);
-    if (drill)
-        ui_text(canvas, area.row, area.column + 1, 0, STYLE_MUTED,
-                tr(model->language, "Drill", "실습"));
-    else
+    if (!drill)
         ui_right(canvas, area.row, area.column + 5, STYLE_YOU | STYLE_BOLD,
-                 GROUPED(call->incidents[index].number));
+                 GROUPED(call->incidents[get_incident_index(model, index)].number));
     ui_text(canvas, area.row, area.column + 7, 0, STYLE_TEXT, mark);
     int column =
         ui_text_ellipsis(canvas, area.row, area.column + 9, end,
@@ -76,32 +106,70 @@ static void row_draw(const struct model *model, struct canvas *canvas, struct re
                 spot_row((int)index - (int)call->cursor));
 }
 
+static void draw_group_heading(const struct model *model, struct canvas *canvas, struct rect area,
+                               uint32_t row)
+{
+    static const struct {
+        struct words title, note;
+    } headings[] = {
+        [LIST_INCIDENTS] = {{{"Incidents", "장애"}},
+                            {{"listed by symptom; finding the cause is up to you",
+                              "증상만 보여 줍니다. 원인은 직접 찾아보세요"}}},
+        [LIST_DRILLS] = {{{"Drills", "실습"}},
+                         {{"routine jobs, step by step", "단계별로 따라 하는 운영 작업"}}},
+        [LIST_ADVANCED] = {{{"Advanced", "심화"}},
+                           {{"larger systems and other stacks", "더 큰 시스템과 다른 기술 스택"}}}};
+    const enum list_group group = get_list_group(model, row);
+    ui_heading(canvas, area.row, area.column, area.columns,
+               headings[group].title.in[model->language], headings[group].note.in[model->language]);
+}
+
+/* Returns the row after the last one that fits. The first one always has its group's heading. */
+static int find_visible_end(const struct model *model, int first, int rows)
+{
+    int end = first;
+    for (; end < (int)count_listed_rows(model); end++) {
+        rows -= 1 + (end == first || starts_list_group(model, (uint32_t)end));
+        if (rows < 0)
+            break;
+    }
+    return end;
+}
+
 /* The area's last row counts the hidden incidents and the outcomes. */
 static void rows_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const struct on_call *call = on_call_of(model);
-    enum language language = model->language;
-    int count = (int)count_listed_rows(model), visible = ui_min(count, area.rows - 1),
-        last = area.row + area.rows - 1;
-    int first = ui_max(0, ui_min((int)call->cursor - visible / 2, count - visible));
-    int resolved = 0, escalated = 0, spaced = count + count / GROUP_ROWS < area.rows;
+    const enum language language = model->language;
+    const int count = (int)count_listed_rows(model), last = area.row + area.rows - 1;
+    int first = ui_max(0, (int)call->cursor - ui_max(0, area.rows - 4) / 2);
+    while (first && find_visible_end(model, first - 1, area.rows - 1) == count)
+        first--;
+
+    const int end = find_visible_end(model, first, area.rows - 1);
+    struct rect line = {area.row, area.column, 1, area.columns};
+    for (int i = first; i < end; i++, line.row++) {
+        if (i == first || starts_list_group(model, (uint32_t)i)) {
+            draw_group_heading(model, canvas, line, (uint32_t)i);
+            line.row++;
+        }
+        row_draw(model, canvas, line, (uint32_t)i);
+    }
+
+    if (end < count)
+        ui_printf(canvas, last, area.column + 2, 0, STYLE_MUTED,
+                  tr(language, "↓ %d more", "↓ %d개 더"), count - end);
+    else if (first)
+        ui_printf(canvas, last, area.column + 2, 0, STYLE_MUTED,
+                  tr(language, "↑ %d more", "↑ %d개 더"), first);
+
     char legend[160] = "";
     struct text text = TEXT(legend);
-    for (int i = 0; i < count; i++) {
-        int outcome = i < (int)call->incident_count ? call->outcomes[i] : 0;
-        resolved += outcome > 0;
-        escalated += outcome == ONCALL_ESCALATED;
-        if (i >= first && i < first + visible)
-            row_draw(model, canvas,
-                     (struct rect){area.row + i - first + spaced * i / GROUP_ROWS, area.column, 1,
-                                   area.columns},
-                     (uint32_t)i);
+    int resolved = 0, escalated = 0;
+    for (uint32_t i = 0; i < call->incident_count; i++) {
+        resolved += call->outcomes[i] > 0;
+        escalated += call->outcomes[i] == ONCALL_ESCALATED;
     }
-    int below = count - first - visible;
-    if (visible < count)
-        ui_printf(canvas, last, area.column + 2, 0, STYLE_MUTED,
-                  tr(language, "%s %d more", "%s %d개 더"), below ? "↓" : "↑",
-                  below ? below : first);
     if (resolved)
         text_printf(&text, tr(language, UI_GOOD("✓") " %d resolved", UI_GOOD("✓") " 해결 %d건"),
                     resolved);
@@ -121,13 +189,15 @@ static int selected_card_draw(const struct model *model, struct canvas *canvas, 
     enum language language = model->language;
     char text[512];
     if (drill) {
+        const char *button = tr(language, "Start the drill", "실습 시작");
+        if (drill->is_incident)
+            button = tr(language, "Go on call", "온콜 시작");
         home_append_drill_teaser(&TEXT(text), drill, language);
         return incident_card_draw(
             model, canvas, body,
-            &(struct incident_card){drill->title[language], .text = text,
-                                    .button = tr(language, "Start the drill", "실습 시작")});
+            &(struct incident_card){drill->title[language], .text = text, .button = button});
     }
-    const struct oncall_listing *incident = &call->incidents[call->cursor];
+    const struct oncall_listing *incident = on_call_get_selected(model);
     text_printf(&TEXT(text), "%s%s%s" UI_STRONG("%s"),
                 incident->user_owned ? ""
                                      : tr(language, "This is based on a real outage. ",
@@ -158,10 +228,6 @@ static void view_incident_list(const struct model *model, struct canvas *canvas)
         return;
     }
     int row = canvas->large + selected_card_draw(model, canvas, body);
-    ui_heading(canvas, row, body.column, body.columns, tr(language, "Incidents", "장애 목록"),
-               tr(language, "listed by symptom; finding the cause is up to you",
-                  "증상만 보여 줍니다. 원인은 직접 찾아보세요"));
-    row += 1 + canvas->large;
     rows_draw(
         model, canvas,
         (struct rect){row, body.column, body.row + body.rows - row - canvas->large, body.columns});
@@ -178,13 +244,14 @@ static void select_step(struct model *model, int delta)
 }
 
 /* Selects the first incident whose number starts with these digits. */
-static bool select_number(struct on_call *call, uint32_t digits)
+static bool select_number(struct model *model, uint32_t digits)
 {
+    struct on_call *call = on_call_of(model);
     for (uint32_t scale = 1; digits && scale <= 100; scale *= 10)
         for (uint32_t i = 0; i < call->incident_count; i++)
             if (call->incidents[i].number / scale == digits) {
                 call->typed_number = digits;
-                call->cursor = i;
+                call->cursor = home_get_drills(model)->count + i;
                 return true;
             }
     return false;
@@ -194,23 +261,26 @@ static bool press_digit(struct model *model, const struct key *key)
 {
     struct on_call *call = on_call_of(model);
     uint32_t digit = key->letter - '0';
-    return select_number(call, call->typed_number * 10 + digit) || select_number(call, digit);
+    return select_number(model, call->typed_number * 10 + digit) || select_number(model, digit);
 }
 
 static void open_selected(struct model *model)
 {
     const struct on_call *call = on_call_of(model);
     if (get_listed_drill(model, call->cursor)) {
-        screen_enter(model, "drill", call->cursor - call->incident_count);
+        screen_enter(model, "drill", call->cursor);
         return;
     }
-    const struct oncall_listing incident = call->incidents[call->cursor];
+    const struct oncall_listing incident = *on_call_get_selected(model);
     on_call_open(model, incident.id); /* The entry was copied, because opening frees the list. */
 }
 
 static void select_first_drill(struct model *model)
 {
-    on_call_of(model)->cursor = on_call_of(model)->incident_count;
+    uint32_t row = 0;
+    while (get_list_group(model, row) == LIST_INCIDENTS)
+        row++;
+    on_call_of(model)->cursor = row;
 }
 
 static bool has_drills(const struct model *model)
@@ -224,14 +294,15 @@ static void copy_link(struct model *model)
     if (drill) {
         char address[LINE_BYTES];
         text_printf(&TEXT(address), "drill=%s", drill->id);
-        share_text_invitation(
-            model,
-            tr(model->language, "This link opens the drill.", "이 링크를 열면 실습이 시작됩니다."),
-            address);
+        const char *note =
+            tr(model->language, "This link opens the drill.", "이 링크를 열면 실습이 시작됩니다.");
+        if (drill->is_incident)
+            note = tr(model->language, "Everyone who opens this link gets the same incident.",
+                      "이 링크를 열면 모두 같은 장애를 겪습니다.");
+        share_text_invitation(model, note, address);
         return;
     }
-    const struct oncall_listing *incident =
-        &on_call_of(model)->incidents[on_call_of(model)->cursor];
+    const struct oncall_listing *incident = on_call_get_selected(model);
     on_call_copy_link(model, incident->id, incident->seed);
 }
 

@@ -253,8 +253,7 @@ static bool is_simulating_responses(const struct on_call *call)
 static bool wants_preview(const struct model *model)
 {
     const struct on_call *call = on_call_of(model);
-    return model->slices && model->screen == PLACE_INCIDENT_LIST &&
-           call->cursor < call->incident_count &&
+    return model->slices && model->screen == PLACE_INCIDENT_LIST && on_call_get_selected(model) &&
            (call->preview_number != call->cursor + 1 ||
             (call->preview && oncall_stage(call->preview) == ONCALL_BEFORE_PAGE));
 }
@@ -266,7 +265,7 @@ static void preview_work(struct model *model)
     struct error error;
     if (call->preview_number != call->cursor + 1) {
         struct incident *incident =
-            oncall_find(call->incidents[call->cursor].id, model->language, &TEXT(reason));
+            oncall_find(on_call_get_selected(model)->id, model->language, &TEXT(reason));
         oncall_close(call->preview);
         call->preview =
             incident ? oncall_open(incident, &(struct oncall_options){.language = model->language},

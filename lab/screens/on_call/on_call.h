@@ -12,6 +12,8 @@ bool on_call_open(struct model *model, const char *name);
 bool on_call_open_with_seed(struct model *model, const char *name, uint64_t seed);
 void on_call_retry(struct model *model, int64_t predicted_failures);
 void on_call_list(struct model *model);
+/* Returns the numbered incident that is selected in the list, or NULL. */
+const struct oncall_listing *on_call_get_selected(const struct model *model);
 /* Uses the participants of the last meeting as the group, unless a group is already known. */
 void on_call_group_find(struct model *model);
 void on_call_copy_link(struct model *model, const char *id, uint64_t seed);

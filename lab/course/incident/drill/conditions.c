@@ -320,6 +320,9 @@ static bool drill_evaluate(struct drill_evaluation *run, const struct drill_rule
 
 bool drill_holds(const struct drill *drill, const struct drill_rule *rule)
 {
+    if (rule->kind == DRILL_MISTAKE && rule->has_option &&
+        drill->progress.done[rule - drill->rules])
+        return true;
     return drill_evaluate(&(struct drill_evaluation){.drill = drill}, rule);
 }
 

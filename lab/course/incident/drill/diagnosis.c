@@ -46,20 +46,57 @@ struct drill_step diagnosis_get_method_step(const struct drill *drill, uint32_t 
 
 /* --- The picture ------------------------------------------------------------------------------ */
 
-enum evidence_tone diagnosis_append_symptom(struct text *to, const struct drill *drill)
+static const struct diagnosis_tier {
+    enum kind_id kind;
+    int column;
+    const char *program; /* NULL stands for the component's name. */
+} diagnosis_tiers[] = {{KIND_BALANCER, 1, NULL},
+                       {KIND_SERVER, 2, NULL},
+                       {KIND_STORE, 3, "Redis"},
+                       {KIND_MYSQL, 3, "MySQL"}};
+
+static void diagnosis_describe_users(const struct drill *drill, struct incident_box *box)
 {
     char item[2 * NAME_BYTES];
     text_printf(&TEXT(item), DRILL_LABEL_FORMAT, drill->symptom->name);
-    drill_item_add(drill, to, DRILL_SECTION_CAPTIONS, item);
+    text_add(&TEXT(box->title), DRILL_TR(drill, "users", "사용자"));
+    drill_item_add(drill, &TEXT(box->lines[0].text), DRILL_SECTION_CAPTIONS, item);
 
+    box->lines[0].tone = INCIDENT_TONE_BAD;
     if (drill_is_served(drill))
-        return EVIDENCE_NORMAL;
-    return EVIDENCE_BAD;
+        box->lines[0].tone = INCIDENT_TONE_GOOD;
 }
 
-enum evidence_tone diagnosis_append_finding(struct text *to, const struct drill *drill, uint32_t id)
+static void diagnosis_add_box(const struct drill *drill, struct incident_picture *picture,
+                              const struct diagnosis_tier *tier, uint32_t id)
 {
-    return evidence_append_finding(to, &drill->evidence, id, diagnosis_get_language(drill));
+    const struct world *world = drill_world(drill);
+    const struct component *component = component_at(world, id);
+    const char *program = tier->program;
+    if (!program)
+        program = component->name;
+
+    struct incident_box *box = &picture->boxes[picture->box_count];
+    box->column = tier->column;
+    for (int i = 0; i < picture->box_count; i++)
+        box->callers |= (uint32_t)(picture->boxes[i].column + 1 == box->column) << i;
+    picture->box_count++;
+
+    text_printf(&TEXT(box->title), "%s %s", component_at(world, component->machine)->name, program);
+    box->lines[0].tone = evidence_append_finding(&TEXT(box->lines[0].text), &drill->evidence, id,
+                                                 diagnosis_get_language(drill));
+}
+
+void diagnosis_describe_picture(const struct drill *drill, struct incident_picture *picture)
+{
+    *picture = (struct incident_picture){.box_count = 1};
+    diagnosis_describe_users(drill, &picture->boxes[0]);
+
+    for (size_t i = 0; i < sizeof diagnosis_tiers / sizeof *diagnosis_tiers; i++)
+        for (uint32_t id = 0;
+             picture->box_count < INCIDENT_PICTURE_BOXES &&
+             (id = component_next(drill_world(drill), id, diagnosis_tiers[i].kind));)
+            diagnosis_add_box(drill, picture, &diagnosis_tiers[i], id);
 }
 
 /* --- The ending ------------------------------------------------------------------------------- */

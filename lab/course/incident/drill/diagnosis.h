@@ -15,10 +15,8 @@
 
 /* A step is done once a command has looked there. No step is ever the current one. */
 struct drill_step diagnosis_get_method_step(const struct drill *drill, uint32_t index);
-/* These append a few words for a box of the picture, and return their tone. */
-enum evidence_tone diagnosis_append_symptom(struct text *to, const struct drill *drill);
-enum evidence_tone diagnosis_append_finding(struct text *to, const struct drill *drill,
-                                            uint32_t id);
+/* The users' box shows the present symptom, and the other boxes what commands have found. */
+void diagnosis_describe_picture(const struct drill *drill, struct incident_picture *picture);
 
 struct diagnosis_answer {
     char choice[DRILL_TEXT_BYTES], feedback[DRILL_TEXT_BYTES];

@@ -23,10 +23,13 @@ struct drill_listing {
     uint32_t minutes;
     bool is_incident; /* It hides its cause. See diagnosis.h. */
 };
-/* Lists the drills in the order of the course, without building their worlds. */
+/* Lists the incidents and then the drills, in the order of the course, without building their
+ * worlds. */
 uint32_t drill_list(struct drill_listing *listings, uint32_t max_count);
 /* Returns the folder for a name or a path, or NULL. The caller frees it. */
 char *drill_find(const char *name);
+/* Returns whether the name or path leads to a drill that hides its cause. */
+bool drill_names_incident(const char *name);
 bool drill_is_folder(const char *path);
 /* Checks a drill as incident_check checks an incident, and returns the number of problems. */
 uint32_t drill_check(const char *folder, unsigned seeds, enum language language,

@@ -31,20 +31,21 @@ enum evidence_label {
 };
 
 static const struct {
-    enum evidence_tone tone;
+    enum incident_tone tone;
     struct words format;
-} evidence_labels[] = {[LABEL_NOT_CHECKED] = {EVIDENCE_UNKNOWN, {{"not checked", "확인 전"}}},
-                       [LABEL_RUNNING] = {EVIDENCE_NORMAL, {{"running", "실행 중"}}},
-                       [LABEL_NOT_LISTENING] = {EVIDENCE_WARNING, {{"not ready", "준비 안 됨"}}},
-                       [LABEL_RESTARTING] = {EVIDENCE_BAD, {{"restarting", "재시작 대기"}}},
-                       [LABEL_STOPPED] = {EVIDENCE_BAD, {{"stopped", "중지됨"}}},
-                       [LABEL_RESPONDS] = {EVIDENCE_NORMAL, {{"responds", "응답함"}}},
-                       [LABEL_REFUSES] = {EVIDENCE_BAD, {{"port closed", "포트 닫힘"}}},
-                       [LABEL_NO_ERRORS] = {EVIDENCE_NORMAL, {{"no new errors", "새 에러 없음"}}},
-                       [LABEL_HAS_WARNINGS] = {EVIDENCE_WARNING, {{"has warnings", "경고 로그"}}},
-                       [LABEL_HAS_ERRORS] = {EVIDENCE_WARNING, {{"has errors", "에러 로그"}}},
-                       [LABEL_DISK] = {EVIDENCE_NORMAL, {{"disk %u%% used", "디스크 %u%%"}}},
-                       [LABEL_WAS_KILLED] = {EVIDENCE_BAD, {{"OOM kill", "OOM 강제 종료"}}}};
+} evidence_labels[] = {
+    [LABEL_NOT_CHECKED] = {INCIDENT_TONE_UNKNOWN, {{"not checked", "확인 전"}}},
+    [LABEL_RUNNING] = {INCIDENT_TONE_NORMAL, {{"running", "실행 중"}}},
+    [LABEL_NOT_LISTENING] = {INCIDENT_TONE_WARNING, {{"not ready", "준비 안 됨"}}},
+    [LABEL_RESTARTING] = {INCIDENT_TONE_BAD, {{"restarting", "재시작 대기"}}},
+    [LABEL_STOPPED] = {INCIDENT_TONE_BAD, {{"stopped", "중지됨"}}},
+    [LABEL_RESPONDS] = {INCIDENT_TONE_NORMAL, {{"responds", "응답함"}}},
+    [LABEL_REFUSES] = {INCIDENT_TONE_BAD, {{"port closed", "포트 닫힘"}}},
+    [LABEL_NO_ERRORS] = {INCIDENT_TONE_NORMAL, {{"no new errors", "새 에러 없음"}}},
+    [LABEL_HAS_WARNINGS] = {INCIDENT_TONE_WARNING, {{"has warnings", "경고 로그"}}},
+    [LABEL_HAS_ERRORS] = {INCIDENT_TONE_WARNING, {{"has errors", "에러 로그"}}},
+    [LABEL_DISK] = {INCIDENT_TONE_NORMAL, {{"disk %u%% used", "디스크 %u%%"}}},
+    [LABEL_WAS_KILLED] = {INCIDENT_TONE_BAD, {{"OOM kill", "OOM 강제 종료"}}}};
 
 static struct evidence_finding evidence_make_finding(enum evidence_label label)
 {
@@ -110,7 +111,7 @@ static struct evidence_finding evidence_judge_disk(struct world *world, uint32_t
     /* df rounds up too. */
     finding.percent = (unsigned)((100 * used + size - 1) / size);
     if (finding.percent >= EVIDENCE_HIGH_PERCENT)
-        finding.tone = EVIDENCE_WARNING;
+        finding.tone = INCIDENT_TONE_WARNING;
     return finding;
 }
 
@@ -198,7 +199,7 @@ bool evidence_has_seen(const struct evidence *evidence, uint32_t id, enum eviden
     return index < EVIDENCE_PROGRAMS_MAX && (evidence->programs[index].seen_kinds >> kind & 1);
 }
 
-enum evidence_tone evidence_append_finding(struct text *to, const struct evidence *evidence,
+enum incident_tone evidence_append_finding(struct text *to, const struct evidence *evidence,
                                            uint32_t id, enum language language)
 {
     const size_t index = evidence_find_index(evidence, id);

@@ -3,6 +3,7 @@
 #define LAB_COURSE_INCIDENT_DRILL_EVIDENCE_H
 
 #include "lab/base/words/words.h"
+#include "lab/course/incident/picture.h"
 #include "sim/sim.h"
 
 #define EVIDENCE_PROGRAMS_MAX 16
@@ -25,11 +26,9 @@ enum evidence_kind {
     EVIDENCE_KERNEL
 };
 
-enum evidence_tone { EVIDENCE_UNKNOWN, EVIDENCE_NORMAL, EVIDENCE_WARNING, EVIDENCE_BAD };
-
 /* The state that a command could see when it ran. */
 struct evidence_finding {
-    enum evidence_tone tone;
+    enum incident_tone tone;
     enum evidence_kind kind;
     const struct words *format; /* It may have a %u for `percent`. */
     unsigned percent;
@@ -50,7 +49,7 @@ void evidence_forget_findings(struct evidence *evidence, const struct world *wor
                               uint32_t machine);
 bool evidence_has_seen(const struct evidence *evidence, uint32_t id, enum evidence_kind kind);
 /* Appends a few words such as "has errors" or "not checked", and returns their tone. */
-enum evidence_tone evidence_append_finding(struct text *to, const struct evidence *evidence,
+enum incident_tone evidence_append_finding(struct text *to, const struct evidence *evidence,
                                            uint32_t id, enum language language);
 
 #endif

@@ -161,7 +161,29 @@ static bool read_access(struct world *world, uint32_t id, const char *argument, 
     return true;
 }
 
+static bool is_live_dump(const struct world *world, uint32_t file)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
+        if (store_dump_summary(world, id).file == file)
+            return true;
+    return false;
+}
+
+/* A backup counts on any host, because moving it away is as good as keeping it. */
+static bool read_backups(struct world *world, uint32_t id, const char *argument,
+                         struct value *value)
+{
+    (void)argument;
+    value->number = 0;
+    for (id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;)
+        for (uint32_t file = 0; (file = file_next(world, id, file)) != 0;)
+            value->number +=
+                file_snapshot_summary(world, file).keys > 0 && !is_live_dump(world, file);
+    return true;
+}
+
 const struct drill_fact drill_backup_facts[] = {
+    {"backups", KIND_WORLD, UNIT_COUNT, .read = read_backups},
     {"snapshot_keys", KIND_MACHINE, UNIT_COUNT, .read = read_snapshot_keys},
     {"snapshot_path", KIND_MACHINE, UNIT_TEXT, .read = read_snapshot_path},
     {"snapshot_lag", KIND_MACHINE, UNIT_COUNT, .read = read_snapshot_lag},

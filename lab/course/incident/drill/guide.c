@@ -31,6 +31,14 @@ static void drill_tick_steps(struct drill *drill)
     }
 }
 
+/* A loss cannot be repaired, so a mistake with `once` holds until `undo` takes it back. */
+static void drill_latch_mistakes(struct drill *drill)
+{
+    for (uint32_t i = 0; i < drill->rule_count; i++)
+        if (drill->rules[i].kind == DRILL_MISTAKE && drill->rules[i].has_option)
+            drill->progress.done[i] = drill_holds(drill, &drill->rules[i]);
+}
+
 static const struct drill_rule *drill_current_step(const struct drill *drill)
 {
     for (uint32_t i = 0; i < drill->rule_count; i++)
@@ -157,10 +165,15 @@ void drill_refresh(struct drill *drill)
     }
 
     drill_tick_steps(drill);
+    drill_latch_mistakes(drill);
     drill->paused = drill_find_paused_event(drill);
     drill->advice = drill_choose_advice(drill);
     drill->is_futile = drill_advice_is_futile(drill);
-    if (drill->is_futile || (drill_awaits_work(drill) && !drill_in_progress(drill)))
+
+    /* In an incident, `wait` starts a clock that has stopped. */
+    const bool waits_in_vain =
+        drill_awaits_work(drill) && !drill_in_progress(drill) && !drill->about.is_incident;
+    if (drill->is_futile || waits_in_vain)
         drill->advice = drill_stuck;
 }
 

@@ -54,15 +54,20 @@ bool drill_can_undo(const struct drill *drill)
     return drill->checkpoint_count > 0;
 }
 
+/* Most of an incident's lines only read, and `undo` skips those. */
+static bool drill_has_only_read(const struct drill *drill, uint32_t index)
+{
+    const struct drill_checkpoint *checkpoint = drill->checkpoints[index];
+    return drill->about.is_incident && !checkpoint->is_change && !checkpoint->is_test;
+}
+
 static uint32_t drill_find_blamed_checkpoint(const struct drill *drill)
 {
     /* The lines that only followed a mistake are taken back with it. */
     uint32_t index = drill->checkpoint_count - 1;
     while (index && drill_advises(drill, "undo") && drill->checkpoints[index]->needs_undo)
         index--;
-    /* Reading changes nothing in an incident, so there is nothing in it to take back. */
-    while (index && drill->about.is_incident && !drill->checkpoints[index]->is_change &&
-           !drill->checkpoints[index]->is_test)
+    while (index && drill_has_only_read(drill, index))
         index--;
     /* From just below a limit, the remaining steps would only exceed it again. */
     while (index && drill_advises(drill, "undo") &&
@@ -86,15 +91,19 @@ uint32_t drill_undo_count(const struct drill *drill)
     if (drill_advises(drill, "undo") && index == drill->blamed_index && drill->restored_index &&
         drill->checkpoints[index]->was_offered && !drill->checkpoints[index]->precedes_test) {
         index = drill->restored_index - 1;
-        while (index && drill->checkpoints[index]->was_offered)
+        while (index &&
+               (drill->checkpoints[index]->was_offered || drill_has_only_read(drill, index)))
             index--;
     }
+
+    if (drill_has_only_read(drill, index))
+        return 0;
     return drill->checkpoint_count - index;
 }
 
 static void drill_undo_lines(struct drill *drill, uint32_t count)
 {
-    if (!drill_can_undo(drill)) {
+    if (!count) {
         drill_refuse(drill,
                      DRILL_TR(drill, "There is nothing to undo.", "되돌릴 명령이 없습니다."));
         return;

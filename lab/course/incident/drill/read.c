@@ -29,7 +29,7 @@ static const struct drill_syntax {
     [DRILL_TEST] = {"test", "test", NULL, 1, 0, DRILL_END},
     [DRILL_GOAL] = {"goal", "goal NAME CONDITION", NULL, 3, 2, DRILL_END},
     [DRILL_REMARK] = {"remark", "remark NAME CONDITION", NULL, 3, 2, DRILL_END},
-    [DRILL_MISTAKE] = {"mistake", "mistake NAME CONDITION", NULL, 3, 2, DRILL_END},
+    [DRILL_MISTAKE] = {"mistake", "mistake NAME [once] CONDITION", "once", 3, 2, DRILL_END},
     [DRILL_VARIANT] = {"variant", "variant NAME passes|fails [MISTAKE...]", "passes", 3, 0,
                        DRILL_END},
     [DRILL_EXPECT] = {"expect", "expect CONDITION", NULL, 2, 1, DRILL_VARIANT},
@@ -107,7 +107,9 @@ static bool drill_read_keyword(struct drill_parser *parser, enum drill_rule_kind
                               .has_option = syntax->option && strcmp(option, syntax->option) == 0};
     rule.pauses = kind == DRILL_EVENT && strcmp(option, "pause") == 0;
     bool is_open_ended = syntax->condition || kind == DRILL_VARIANT || kind == DRILL_TRAFFIC;
-    if (!need_count(command, syntax->min_words + (kind == DRILL_STEP && rule.has_option),
+    if (!need_count(command,
+                    syntax->min_words +
+                        ((kind == DRILL_STEP || kind == DRILL_MISTAKE) && rule.has_option),
                     is_open_ended ? COMMAND_WORDS : syntax->min_words, syntax->usage, error))
         return false;
     if (syntax->parent && syntax->parent != parser->parent)

@@ -90,7 +90,8 @@ struct drill_probe {
 
 /* What `undo` restores, apart from the world and the shell. */
 struct drill_progress {
-    bool done[DRILL_RULES_MAX]; /* The ticked steps, finished events and remarks made, by rule. */
+    bool done[DRILL_RULES_MAX]; /* By rule: ticked steps, finished events, remarks and lasting
+                                   mistakes. */
     uint32_t frozen;            /* The steps before this rule no longer change. */
     struct {
         const char *name;

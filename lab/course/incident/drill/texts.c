@@ -128,7 +128,13 @@ char *drill_find(const char *name)
 
 static int drill_course_position(const struct content *item)
 {
-    static const char *const course[] = {"/aof",
+    static const char *const course[] = {"/site-down",
+                                         "/site-down-again",
+                                         "/logins-fail",
+                                         "/logins-fail-again",
+                                         "/chat-lags",
+                                         "/chat-lags-again",
+                                         "/aof",
                                          "/backup",
                                          "/replica",
                                          "/sentinel",
@@ -136,12 +142,6 @@ static int drill_course_position(const struct content *item)
                                          "/upgrade",
                                          "/spare",
                                          "/reuse",
-                                         "/site-down",
-                                         "/site-down-again",
-                                         "/logins-fail",
-                                         "/logins-fail-again",
-                                         "/chat-lags",
-                                         "/chat-lags-again",
                                          NULL};
     int position = 0;
     while (course[position] &&
@@ -172,4 +172,16 @@ uint32_t drill_list(struct drill_listing *listings, uint32_t max_count)
     }
     content_paths_free(items, count);
     return listed;
+}
+
+bool drill_names_incident(const char *name)
+{
+    char ignored[DRILL_TEXT_BYTES];
+    struct drill_listing listing = {0};
+    char *folder = drill_find(name);
+    if (folder)
+        incident_close(drill_read_folder(folder, &listing, LANGUAGE_EN, &TEXT(ignored)));
+
+    free(folder);
+    return listing.is_incident;
 }

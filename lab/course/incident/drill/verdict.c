@@ -34,9 +34,12 @@ const char *drill_get_default_caption(const struct drill *drill, const char *nam
 /* Returns the caption of the first requirement that fails, or NULL. */
 static const char *drill_find_failure(const struct drill *drill)
 {
-    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++)
+    for (const struct drill_rule *rule = drill->rules; rule->kind; rule++) {
         if (rule->kind == DRILL_GOAL && !drill_holds(drill, rule))
             return rule->name;
+        if (rule->kind == DRILL_MISTAKE && rule->has_option && drill_holds(drill, rule))
+            return rule->name;
+    }
 
     if (!drill_probe_has_passed(drill))
         return "unavailable";
