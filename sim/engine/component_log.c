@@ -13,15 +13,17 @@ struct log_entry {
     ref console_text;
     char text[LOG_BYTES];
 };
+struct log_tags {
+    uint8_t severity;
+    uint8_t source : 7, is_rare : 1;
+    char role;
+};
 struct log_ring {
     uint64_t count;
     struct log_entry lines[COMPONENT_LOG_LINES];
     /* Inside the entries, these would be padded, and the ring would exceed 16 KiB. */
     uint32_t pids[COMPONENT_LOG_LINES];
-    struct {
-        uint8_t severity, source;
-        char role;
-    } tags[COMPONENT_LOG_LINES];
+    struct log_tags tags[COMPONENT_LOG_LINES];
 };
 
 static struct log_ring *ring_of(const struct world *world, uint32_t id)
@@ -35,6 +37,28 @@ static uint32_t log_writer_pid(const struct world *world, uint32_t id, struct lo
     return facts.pid != 0 ? facts.pid : component_pid(world, id);
 }
 
+/* Moves the oldest line that may be dropped to the slot that the next line overwrites. */
+static void log_keep_rare_lines(struct log_ring *ring)
+{
+    unsigned rare_count = 0, age = 0;
+    for (unsigned i = 0; i < COMPONENT_LOG_LINES; i++)
+        rare_count += ring->tags[i].is_rare;
+    if (rare_count > COMPONENT_LOG_LINES / 2)
+        return;
+
+    while (ring->tags[(ring->count + age) % COMPONENT_LOG_LINES].is_rare)
+        age++;
+    for (; age > 0; age--) {
+        const uint64_t newer = (ring->count + age) % COMPONENT_LOG_LINES,
+                       older = (ring->count + age - 1) % COMPONENT_LOG_LINES;
+        const ref dropped_text = ring->lines[newer].console_text;
+        ring->lines[newer] = ring->lines[older];
+        ring->pids[newer] = ring->pids[older];
+        ring->tags[newer] = ring->tags[older];
+        ring->lines[older].console_text = dropped_text;
+    }
+}
+
 void component_log_with(struct world *world, uint32_t id, struct log_facts facts, const char *line)
 {
     struct component *component = component_at(world, id);
@@ -43,6 +67,9 @@ void component_log_with(struct world *world, uint32_t id, struct log_facts facts
     struct log_ring *ring = ring_of(world, id);
     if (ring == NULL)
         return;
+
+    if (ring->count >= COMPONENT_LOG_LINES && ring->tags[ring->count % COMPONENT_LOG_LINES].is_rare)
+        log_keep_rare_lines(ring);
 
     const uint64_t slot = ring->count++ % COMPONENT_LOG_LINES;
     struct log_entry *entry = &ring->lines[slot];
@@ -54,7 +81,8 @@ void component_log_with(struct world *world, uint32_t id, struct log_facts facts
 
     ring->pids[slot] = log_writer_pid(world, id, facts);
     ring->tags[slot].severity = (uint8_t)facts.severity;
-    ring->tags[slot].source = (uint8_t)facts.source;
+    ring->tags[slot].source = facts.source & 0x7f;
+    ring->tags[slot].is_rare = facts.is_rare || facts.source >= LOG_SOURCE_SYSTEMD;
     ring->tags[slot].role = facts.role;
 }
 

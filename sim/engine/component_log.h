@@ -28,6 +28,9 @@ struct log_facts {
     enum log_source source;
     uint32_t pid; /* A writer passes 0 for the component's main process. */
     char role;    /* Redis prints M, S or C after the PID. */
+    /* Rare lines, and those of systemd, are dropped from a full log only if they fill over half of
+     * it, so that a flood of errors cannot push them out. */
+    bool is_rare;
     /* The text for the console, if it differs from the line on the lab's screens, or NULL. */
     const char *console_text;
 };

@@ -2,7 +2,7 @@
  * Why a request failed or is waiting, and the component at which that began.
  *
  * A process determines the cause when one of its calls fails, and its error response passes the
- * cause on. The client therefore learns of the dead database behind a 502. Causes take no bytes on
+ * cause on. The client therefore learns of the dead database behind a 500. Causes take no bytes on
  * the wire, and never influence the simulation.
  */
 #ifndef SIM_NET_FAILURE_CAUSE_H

@@ -13,17 +13,24 @@
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/payload.h"
+#include "sim/outbound/exceptions.h"
 #include "sim/pool/view.h"
 
 /* --- Attempts --------------------------------------------------------------------------------- */
 
+static inline uint64_t attempt_timeout_ns(const struct call_settings *settings,
+                                          const struct outgoing_call *c)
+{
+    if (!call_has_flag(c, CALL_GENERATED))
+        return c->request.timeout_ns;
+    /* A database's health check is limited only by connectionTimeout and socketTimeout. */
+    return settings->is_sql && call_has_flag(c, CALL_HEALTH) ? 0 : settings->timeout_ns;
+}
+
 HOT void timer_start(struct world *world, uint32_t id, const struct call_settings *settings,
                      struct outgoing_call *c, uint32_t call)
 {
-    uint64_t timeout_ns = c->request.timeout_ns;
-    /* A database's health check is limited only by connectionTimeout and socketTimeout. */
-    if (call_has_flag(c, CALL_GENERATED))
-        timeout_ns = settings->is_sql && call_has_flag(c, CALL_HEALTH) ? 0 : settings->timeout_ns;
+    const uint64_t timeout_ns = attempt_timeout_ns(settings, c);
     const struct payload payload = {.u32 = {call}};
     if (timeout_ns != 0)
         c->timer =
@@ -282,8 +289,9 @@ bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_re
             "org.redisson.client.RedisResponseTimeoutException: Redis server response timeout");
     } else if (c->state >= ATTEMPT_BUFFERED) {
         lettuce_withdraw(world, id, call); /* TRUTH lettuce.timed-out */
-        component_log_often_at(world, id, SEVERITY_ERROR,
-                               "io.lettuce.core.RedisCommandTimeoutException: Command timed out");
+        exception_log_lettuce_timeout(
+            world, id,
+            attempt_timeout_ns(&call_target_at(world, id, c->request.target)->settings, c));
     }
     return call_finish(world, id, call, REFUSED_TIMED_OUT, result);
 }

@@ -41,7 +41,8 @@ struct calls {
     uint32_t lettuce_has_work;
     ref lettuce;              /* Lettuce's state, or 0 until redis_client=lettuce is set. */
     uint16_t read_mode;       /* enum read_mode */
-    uint16_t uses_redisson;   /* One of Redisson's parameters is set. */
+    uint8_t is_java;          /* The owner sets this, so that failures are logged as exceptions. */
+    uint8_t uses_redisson;    /* One of Redisson's parameters is set. */
     uint64_t started, failed; /* Calls with CALL_COUNTED. */
     uint64_t
         heartbeat_ns; /* When an AMQP connection needs a heartbeat, or 0; the owner clears it. */

@@ -7,7 +7,7 @@
 #include "sim/outbound/redisson.h"
 #include "sim/outbound/replica_reads.h"
 #include "sim/ledger/ledger.h"
-#include "sim/net/failure.h"
+#include "sim/outbound/exceptions.h"
 #include "sim/net/http.h"
 #include "sim/net/resp.h"
 #include "sim/net/resp_target.h"
@@ -154,8 +154,8 @@ bool call_connection_time_out(struct world *world, uint32_t id, uint32_t index,
 {
     const struct call_connection *connection = call_connection_at(world, id, index);
     bool opening = connection->state == CONNECTION_IS_OPENING;
-    failure_log(world, id, &connection->connector, opening ? REFUSED_CONNECT : REFUSED_TIMED_OUT,
-                NULL);
+    exception_log_connection(world, id, connection, opening ? REFUSED_CONNECT : REFUSED_TIMED_OUT,
+                             NULL);
     connector_skip_discovery_node(&connection->connector,
                                   &call_target_at(world, id, connection->target)->discovery);
     skip_broker(world, id, connection);
@@ -182,7 +182,7 @@ COLD static bool connection_lost(struct world *world, uint32_t id, uint32_t inde
         return false;
     }
     if (connection->call != 0)
-        failure_log(world, id, &connection->connector, refusal, NULL);
+        exception_log_connection(world, id, connection, refusal, NULL);
     return connection_fail(world, id, index, refusal, result);
 }
 
@@ -200,7 +200,7 @@ COLD static bool handle_error_response(struct world *world, uint32_t id, uint32_
     if (refusal == REFUSED_STATUS)
         mitigations_of(world, id)->status = (uint16_t)response->http.status;
     if (refusal != REFUSED_MOVED)
-        failure_log(world, id, &connection->connector, (enum refusal)refusal, response);
+        exception_log_connection(world, id, connection, (enum refusal)refusal, response);
     /* After a master has become a replica, a new connection queries the Sentinels again. */
     call_connection_release(world, id, index,
                             refusal == REFUSED_STATUS
@@ -305,7 +305,7 @@ static bool handle_discovery_event(struct world *world, uint32_t id, uint32_t in
     const struct connecting params = connection_params(world, id, index);
     uint32_t socket = connection->connector.socket;
     if (!connector_handle_discovery(world, &params, &connection->connector, event)) {
-        failure_log(world, id, &connection->connector, REFUSED_CONNECT, NULL);
+        exception_log_connection(world, id, connection, REFUSED_CONNECT, NULL);
         mitigations_note_cause(world, id, (struct failure_cause){REASON_NO_MASTER, id});
         return connection_fail(world, id, index, REFUSED_CONNECT, result);
     }

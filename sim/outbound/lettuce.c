@@ -2,7 +2,7 @@
 #include "sim/outbound/lettuce_state.h"
 #include "sim/engine/component_log.h"
 #include "sim/ledger/ledger.h"
-#include "sim/net/failure.h"
+#include "sim/outbound/exceptions.h"
 #include "sim/net/resp.h"
 #include "sim/outbound/blocker.h"
 
@@ -202,7 +202,7 @@ static bool handle_redis_reply(struct world *world, uint32_t id, struct lettuce_
     result->write =
         refusal == 0 && c->write != 0 ? call_record_write_reply(world, id, c, c->write, result) : 0;
     if (refusal != 0) {
-        failure_log(world, id, &endpoint->connector, (enum refusal)refusal, &result->response);
+        exception_log_lettuce_reply(world, id, &endpoint->connector, &result->response);
         mitigations_note_cause(world, id,
                                failure_cause_of_refusal(id, result->peer, refusal, NULL));
     }

@@ -3,7 +3,7 @@
 
 #include "sim/engine/component_log.h"
 #include "sim/outbound/lettuce_state.h"
-#include "sim/net/failure.h"
+#include "sim/outbound/exceptions.h"
 #include "sim/net/resp.h"
 #include "sim/sentinel/sentinel.h"
 
@@ -263,10 +263,9 @@ void lettuce_on_socket(struct world *world, uint32_t id, uint32_t index, uint32_
     } else if (event == SOCKET_CLOSED) {
         endpoint->socket_lost = 1;
     } else if (event == SOCKET_FAILED || event == SOCKET_RESET) {
-        if (endpoint_has_commands(endpoint))
-            failure_log(world, id, &endpoint->connector,
-                        endpoint->state == ENDPOINT_CONNECTING ? REFUSED_CONNECT : REFUSED_BROKEN,
-                        NULL);
+        if (endpoint_has_commands(endpoint) && endpoint->last_peer != 0 &&
+            endpoint->state == ENDPOINT_CONNECTING)
+            exception_log_lettuce_reconnect(world, id, &endpoint->connector);
         endpoint->connector.socket = endpoint->is_readable = 0;
         endpoint->socket_lost = endpoint->was_reset = 1;
     }
@@ -310,7 +309,7 @@ void lettuce_advance_connection(struct world *world, uint32_t id, uint32_t index
     if (endpoint->state == ENDPOINT_HANDSHAKING && endpoint->is_readable &&
         tcp_receive(world, endpoint->connector.socket, id, &reply)) {
         if (reply.type == RESP_MAXCLIENTS) {
-            failure_log(world, id, &endpoint->connector, REFUSED_CONNECT, &reply);
+            exception_log_lettuce_reply(world, id, &endpoint->connector, &reply);
             endpoint->socket_lost = 1;
             return;
         }

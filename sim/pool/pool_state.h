@@ -77,6 +77,8 @@ struct sql_pool {
     uint32_t pending_adds; /* The number of connections requested from the adder. */
     uint32_t dialect;      /* The last known dialect of the database. */
     uint32_t started;      /* 1 once the pool has opened a connection. */
+    /* A bit for each of the last 64 checkouts, which is set if it timed out. */
+    uint64_t recent_timeouts;
     uint64_t backoff_ns;
     struct pool_limit max_lifetime, keepalive, leak_threshold,
         idle_timeout; /* The effective time settings. */
@@ -181,6 +183,8 @@ void pool_timer_set(struct world *world, uint32_t id, struct pool_timer *timer,
 void pool_timer_stop(struct world *world, struct pool_timer *timer);
 /* Returns 0 if there is no such pool. */
 uint32_t pool_for_name(const struct world *world, uint32_t id, const char *name);
+/* Also finds a pool that only routes use. Returns 0 if there is none. */
+uint32_t pool_find_for_lease(const struct world *world, uint32_t id, const char *name);
 /* Finds or opens the pool for a lease.  Returns 0 if the region is full. */
 uint32_t pool_require(struct world *world, uint32_t id, const char *name);
 /* Picks the next read_from pool, round robin, for a select addressed to `pool`. Returns `pool`

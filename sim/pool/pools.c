@@ -214,14 +214,21 @@ uint32_t pool_for_name(const struct world *world, uint32_t id, const char *name)
     return find_pool(world, id, name, pools_of(world, id)->named);
 }
 
-uint32_t pool_require(struct world *world, uint32_t id, const char *name)
+uint32_t pool_find_for_lease(const struct world *world, uint32_t id, const char *name)
 {
-    struct pools *pools = pools_of(world, id);
+    const struct pools *pools = pools_of(world, id);
     uint32_t pool = pool_for_name(world, id, name);
     for (uint32_t i = pools->named + pools->standby_count + 1; pool == 0 && i <= pools->list.count;
          i++)
         if (strcmp(sql_pool_at(world, id, i)->name, name) == 0)
             pool = i;
+    return pool;
+}
+
+uint32_t pool_require(struct world *world, uint32_t id, const char *name)
+{
+    struct pools *pools = pools_of(world, id);
+    uint32_t pool = pool_find_for_lease(world, id, name);
     if (pool != 0)
         return pool;
     struct pool_target *target = vector_push(&world->region, &pools->lease_targets, sizeof *target);

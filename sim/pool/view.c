@@ -3,6 +3,7 @@
 
 #include "sim/pool/pool_state.h"
 #include "sim/engine/resource.h"
+#include "sim/sql/table.h"
 
 bool pools_exist_in(const struct world *world, uint32_t id)
 {
@@ -68,25 +69,56 @@ bool pools_read_active_mean(struct world *world, uint32_t id, struct value *valu
                                                   world->now_ns / POOL_MEAN_SECONDS));
 }
 
-uint64_t pool_expected_wait(const struct world *world, uint32_t id, const char *name,
-                            uint64_t *timeout_ns)
+/* Returns whether the connection has waited for so long in a database with blocked statements that
+ * it is probably one of them. */
+static bool pool_connection_is_blocked(const struct world *world,
+                                       const struct pool_connection *conn)
 {
-    uint32_t pool = pool_for_name(world, id, name), progressing = 0;
-    *timeout_ns = pool_setting(world, id, POOL_CONNECTION_TIMEOUT) * MS_NS;
-    const struct sql_pool *p = pool != 0 ? sql_pool_at(world, id, pool) : NULL;
-    if (p == NULL || p->idle_count != 0)
-        return 0;
-    /* A connection that has been stuck for a whole timeout is not expected to be returned. */
-    for (uint32_t connection = 1; connection <= pools_of(world, id)->connections.used;
-         connection++) {
-        const struct pool_connection *conn = pool_connection_at(world, id, connection);
-        progressing += conn->pool == pool && conn->state > POOL_CONN_IDLE &&
-                       conn->state != POOL_CONN_LEAKED &&
-                       (*timeout_ns == 0 || world->now_ns - conn->state_since_ns < *timeout_ns);
+    const uint32_t database = sql_resolve_database(world, conn->database);
+    uint32_t session = 0;
+    struct origin origin;
+    return conn->state == POOL_CONN_QUERYING && world->now_ns - conn->state_since_ns > SECOND_NS &&
+           sql_is_database(component_at(world, database)->kind) &&
+           sql_next_lock_waiter(world, database, &session, &origin);
+}
+
+/* A connection that has been stuck for a whole timeout is not expected to be returned. */
+static bool pool_is_stuck(const struct world *world, uint32_t id, uint32_t pool,
+                          uint64_t timeout_ns)
+{
+    const struct sql_pool *p = sql_pool_at(world, id, pool);
+    uint32_t progressing = 0, blocked = 0;
+    for (uint32_t i = 1; i <= pools_of(world, id)->connections.used; i++) {
+        const struct pool_connection *conn = pool_connection_at(world, id, i);
+        if (conn->pool != pool || conn->state <= POOL_CONN_IDLE || conn->state == POOL_CONN_LEAKED)
+            continue;
+        if (pool_connection_is_blocked(world, conn))
+            blocked++;
+        else if (timeout_ns == 0 || world->now_ns - conn->state_since_ns < timeout_ns)
+            progressing++;
     }
-    bool cannot_connect = p->rules == POOL_HIKARI && p->failure.kind != POOL_FAILURE_NONE;
-    if (progressing == 0 && (p->total >= p->size || cannot_connect))
+
+    const bool cannot_connect = p->rules == POOL_HIKARI && p->failure.kind != POOL_FAILURE_NONE;
+    if (p->total < p->size && !cannot_connect)
+        return false;
+    /* The callers ahead in the queue take what is returned, and then block on the same lock. */
+    return progressing == 0 || (blocked > progressing && p->waiting_count >= progressing);
+}
+
+uint64_t pool_expected_wait(const struct world *world, uint32_t id, const char *name,
+                            struct stream *random, uint64_t *timeout_ns)
+{
+    const uint32_t pool = pool_find_for_lease(world, id, name);
+    *timeout_ns = pool_setting(world, id, POOL_CONNECTION_TIMEOUT) * MS_NS;
+    if (pool == 0 || sql_pool_at(world, id, pool)->idle_count != 0)
+        return 0;
+    if (pool_is_stuck(world, id, pool, *timeout_ns))
         return TIME_NEVER;
-    uint32_t first = p->waiting.first;
-    return first != 0 ? world->now_ns - pool_call_at(world, id, first)->requested_ns : 0;
+
+    const struct sql_pool *p = sql_pool_at(world, id, pool);
+    if (p->waiting.first == 0)
+        return 0;
+    if ((p->recent_timeouts >> stream_below(random, 64) & 1) != 0)
+        return TIME_NEVER;
+    return world->now_ns - pool_call_at(world, id, p->waiting.first)->requested_ns;
 }

@@ -172,10 +172,16 @@ static uint32_t key_to_drop(struct world *world, uint32_t id, uint64_t policy)
     }
 }
 
+static bool evict_has_candidates(const struct store *store, uint64_t policy)
+{
+    return policy != POLICY_NOEVICTION && store->keys.keys != 0 &&
+           (!is_volatile(policy) || store->keys.expires != 0);
+}
+
 static bool evict_one(struct world *world, uint32_t id, uint64_t policy)
 {
     struct store *store = store_at(world, id);
-    if (store->keys.keys == 0 || (is_volatile(policy) && store->keys.expires == 0))
+    if (!evict_has_candidates(store, policy))
         return false;
     uint32_t key = key_to_drop(world, id, policy);
     if (key == UINT32_MAX)
@@ -209,10 +215,19 @@ bool evict_for_room(struct world *world, uint32_t id)
             store->wants |= WANT_EVICT;
             return true;
         }
-        if (policy == POLICY_NOEVICTION || !evict_one(world, id, policy))
+        if (!evict_one(world, id, policy))
             return false;
     }
     return true;
+}
+
+bool evict_is_out_of_room(const struct world *world, uint32_t id)
+{
+    const struct store *store = store_at(world, id);
+    const uint64_t max_bytes = parameter_get(world, id, STORE_MAXMEMORY);
+    return max_bytes != 0 && store->repl.master == 0 &&
+           used_memory(world, id) - memory_not_evicted(world, id) > max_bytes &&
+           !evict_has_candidates(store, parameter_get(world, id, STORE_MAXMEMORY_POLICY));
 }
 
 void evict_lowered(struct world *world, uint32_t id)

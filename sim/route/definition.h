@@ -152,7 +152,9 @@ struct route_step {
     uint16_t flags;         /* enum step_flag */
     uint16_t given_options; /* Bit i is set if option i was written. */
     uint16_t limit;         /* The N of `limit N`, or 0. */
-    name_id name;    /* The table, the ITEM's name, or the outcome (NAME_OK for a bare `return`). */
+    /* The table, the ITEM's name, the outcome (NAME_OK for a bare `return`), or the words after
+     * `log`. */
+    name_id name;
     name_id targets; /* REDIS, QUEUE or SERVER as it was written, such as "s1,s2,s3". */
     /* The table component, or the first of `targets`: read it with route_step_target.  A `begin`
      * has the table of its first statement, and an `unlock` has the targets of its `lock`. */

@@ -3,12 +3,15 @@
  * run inside the process.
  */
 #include <assert.h>
+#include <string.h>
 
+#include "sim/engine/component_log.h"
 #include "sim/machine/machine.h"
 #include "sim/net/http.h"
 #include "sim/route/interpreter.h"
+#include "sim/route/print.h"
 
-/* --- =, work, sleep, return and throw --------------------------------------------------------- */
+/* --- =, work, sleep, log, return and throw ---------------------------------------------------- */
 
 static void local_trace_start(const struct world *world, const struct run *run)
 {
@@ -33,6 +36,20 @@ static void return_start(struct world *world, struct run *run, const struct rout
     local_trace_start(world, run);
     run->outcome = step->name;
     run->in_cleanup = 1;
+    run_done(world, run, (struct sql_value){0});
+}
+
+static void log_step_start(struct world *world, struct run *run, const struct route_step *step)
+{
+    char line[ROUTE_LINE_BYTES + 2];
+    const char *words = name_text(world, step->name);
+    const int logger_bytes = (int)strcspn(words, " ");
+    text_printf(&TEXT(line), "%.*s :%s", logger_bytes, words, words + logger_bytes);
+
+    local_trace_start(world, run);
+    const bool is_scheduled = run->tag == 0;
+    component_log_often_with(world, run->process, (struct log_facts){.is_rare = is_scheduled},
+                             line);
     run_done(world, run, (struct sql_value){0});
 }
 
@@ -129,6 +146,7 @@ static void http_result(struct world *world, struct run *run, const struct route
 
 static const struct step_executor assign_executor = {.start = assign_start};
 static const struct step_executor return_executor = {.start = return_start};
+static const struct step_executor log_executor = {.start = log_step_start};
 static const struct step_executor throw_executor = {.start = throw_start};
 static const struct step_executor sleep_executor = {.start = sleep_start, .timer = local_timer};
 static const struct step_executor cpu_executor = {.start = cpu_step_start, .timer = local_timer};
@@ -171,6 +189,8 @@ const struct step_executor *run_explicit_executor(const struct route_step *step)
         return &return_executor;
     case STEP_THROW:
         return &throw_executor;
+    case STEP_LOG:
+        return &log_executor;
     case STEP_ABSENT:
     case STEP_TYPES:
         break;

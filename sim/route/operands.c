@@ -6,6 +6,9 @@
 #include "sim/route/parser.h"
 #include "sim/route/syntax.h"
 
+ROUTE_ERROR(LOG_NEEDS_WORDS,
+            "write the text of `log` without double quotes, backslashes or control characters",
+            "`log`의 내용은 큰따옴표, 백슬래시, 제어 문자 없이 쓰세요");
 ROUTE_ERROR(NEEDS_SPACES, "operators need spaces around them; write `{0}`",
             "연산자 양쪽에는 공백이 필요합니다. `{0}`처럼 쓰세요");
 ROUTE_ERROR(UNKNOWN_STEP, "unknown step `{0}`; `help route` lists the steps",
@@ -362,10 +365,11 @@ bool parser_assign(struct parser *p, const char *word, enum shape shape,
     char spaced[DRAFT_LINE_BYTES + 2];
     unsigned i = find_variable(p, word);
     text_printf(&TEXT(spaced), " %s ", word);
-    /* A variable may be named `now` or `expire`, because released routes use those names. */
+    /* A variable may be named `now`, `expire` or `log`, because released routes use those names. */
+    const enum step_type step = step_by_keyword(word);
     if (!consists_of(word, LOWER DIGITS "_") || consists_of(word, DIGITS) ||
         strstr(keywords, spaced) ||
-        (step_by_keyword(word) && step_by_keyword(word) != STEP_EXPIRE) ||
+        (step != STEP_ABSENT && step != STEP_EXPIRE && step != STEP_LOG) ||
         (term_by_keyword(word) && term_by_keyword(word) != TERM_NOW))
         return parser_fail(p, word, BAD_VARIABLE, NULL);
     if (i == ROUTE_VARIABLES_MAX)
@@ -489,4 +493,22 @@ bool parse_outcome(struct parser *p, struct route_step *step)
         step->name < NAME_ERROR && (step->name != NAME_OK || step->type == STEP_RETURN);
     return is_builtin || metric_find(catalog[KIND_ROUTE], word) < 0 ||
            parser_fail(p, word, IS_METRIC, NULL);
+}
+
+bool parse_log_words(struct parser *p, struct route_step *step)
+{
+    char words[DRAFT_LINE_BYTES];
+    struct text text = TEXT_CLEARED(words);
+    if (p->next + 2 > p->count)
+        return parser_fail(p, p->words[p->count - 1], ERROR_MISSING_WORD, p->usage);
+
+    for (; p->next < p->count; p->next++) {
+        for (const char *at = peek(p, 0); *at != 0; at++)
+            if (*at == '"' || *at == '\\' || (unsigned char)*at < ' ' || *at == 0x7f)
+                return parser_fail(p, peek(p, 0), LOG_NEEDS_WORDS, NULL);
+        if (text.used != 0)
+            text_add_char(&text, ' ');
+        text_add(&text, peek(p, 0));
+    }
+    return parse_name(p, words, &step->name);
 }

@@ -217,6 +217,8 @@ static bool parse_operands(struct parser *p, struct route_step *step)
     case STEP_RETURN:
     case STEP_THROW:
         return parse_outcome(p, step);
+    case STEP_LOG:
+        return parse_log_words(p, step);
     case STEP_COMMIT:
     case STEP_ABSENT:
     case STEP_ASSIGN: /* An assignment has no keyword, so parse_assignment reads it. */

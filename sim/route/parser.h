@@ -82,5 +82,6 @@ bool parse_components(struct parser *p, enum kind_id wanted, const struct error_
 bool parse_target(struct parser *p, enum kind_id wanted, struct route_step *step);
 bool parse_item(struct parser *p, struct route_step *step);
 bool parse_outcome(struct parser *p, struct route_step *step);
+bool parse_log_words(struct parser *p, struct route_step *step);
 
 #endif

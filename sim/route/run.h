@@ -85,7 +85,9 @@ enum run_status {
     RUN_FINISHED /* The result is filled in, and the run's index is free. */
 };
 struct run_result {
-    uint16_t status;  /* 200, 500 after `throw`, 504 after a timeout, and otherwise 502. */
+    /* 200, 500 after `throw`, or else a gateway's status: 504 after a timeout, and otherwise 502.
+     */
+    uint16_t status;
     uint16_t outcome; /* The name of the outcome, as sim/route/definition.h numbers it. */
     uint16_t refusal; /* enum refusal; 0 for success. */
     uint16_t flags;   /* The bits that executors have set in the run's `result_flags`. */

@@ -14,6 +14,7 @@
 #include "sim/server/server_state.h"
 
 #include "sim/engine/component_log.h"
+#include "sim/server/spring_log.h"
 
 /* --- Startup ---------------------------------------------------------------------------------- */
 
@@ -25,6 +26,10 @@ static void lifetime_listen(struct world *world, uint32_t id)
         subscription_begin(world, id);
     if (server_of(world, id)->topic_event == 0)
         bus_topic_begin(world, id);
+    if (!server_of(world, id)->ready) {
+        spring_log_started(world, id);
+        stomp_stats_start(world, id);
+    }
     server_of(world, id)->ready = 1;
     server_update_scheduler(world, id);
 }
@@ -115,6 +120,7 @@ static bool start_draining(struct world *world, uint32_t id)
     if (server->life_event != 0)
         world_cancel(world, server->life_event);
     server->draining = 1;
+    spring_log_shutdown(world, id, SHUTDOWN_BEGUN);
     server_update_scheduler(world, id);
     server->life_event = world_after(world, parameter_get(world, id, SERVER_SHUTDOWN_TIMEOUT), id,
                                      SERVER_EVENT_LIFE, &empty_payload);
@@ -148,8 +154,11 @@ void lifetime_settle(struct world *world, uint32_t id)
         if (channel_at(world, server, i)->state != CHANNEL_FREE &&
             channel_at(world, server, i)->socket != 0)
             close_for_shutdown(world, id, i);
-    if (server->connections == 0)
-        exit_server_process(world, id, 0);
+    if (server->connections != 0)
+        return;
+
+    spring_log_shutdown(world, id, SHUTDOWN_COMPLETE);
+    exit_server_process(world, id, 0);
 }
 
 /* Exits the process after the current event. */
@@ -191,6 +200,7 @@ void lifetime_due(struct world *world, uint32_t id)
     } else if (component_at(world, id)->paused) {
         server->starts_late = 1;
     } else if (server->draining != 0) {
+        spring_log_shutdown(world, id, SHUTDOWN_ABORTED);
         exit_server_process(world, id, 0);
     } else {
         server->starts_late = 0;

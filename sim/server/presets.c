@@ -147,6 +147,23 @@ bool server_stack_is_tomcat(uint64_t stack)
     return stack == STACK_TOMCAT || stack == STACK_STOMP;
 }
 
+bool server_stack_is_spring(uint64_t stack)
+{
+    return server_stack_is_tomcat(stack) || stack == STACK_WEBFLUX;
+}
+
+bool server_stack_is_java(uint64_t stack)
+{
+    return server_stack_is_spring(stack) || stack == STACK_NETTY;
+}
+
+uint32_t server_failure_status(const struct world *world, uint32_t id, uint32_t gateway_status)
+{
+    if (parameter_get(world, id, SERVER_STACK) == STACK_CUSTOM)
+        return gateway_status;
+    return 500;
+}
+
 uint64_t server_loop_count(uint64_t loops, uint64_t cores)
 {
     return loops == LOOPS_AUTO ? max_u64(cores, REACTOR_MIN_LOOPS) : loops;

@@ -169,6 +169,7 @@ static void usual_read(struct world *world, uint32_t id)
                             parameter_get(world, id, SERVER_MODEL) != SERVER_EVENTLOOP;
     v->usual.stomp = speaks_stomp(parameter_get(world, id, SERVER_STACK),
                                   parameter_get(world, id, SERVER_MODEL));
+    v->calls.is_java = server_stack_is_java(parameter_get(world, id, SERVER_STACK));
     v->may_accept = 1; /* its limits may be others */
     catch_up_configure(world, id, false);
 }
@@ -311,6 +312,9 @@ COLD static void other_event(struct world *world, uint32_t id, const struct even
     case SERVER_EVENT_SCANNED:
         stomp_queue_outbound(world, id, event->payload.u32[0]);
         break;
+    case SERVER_EVENT_STATS:
+        stomp_stats_due(world, id);
+        break;
     case SERVER_EVENT_POOL:
         pools_event(world, id, event);
         break;
@@ -384,6 +388,9 @@ static void server_changed(struct world *world, uint32_t id, unsigned parameter)
     if (parameter == SERVER_ACCEPT_COUNT || parameter == SERVER_HTTP)
         lifetime_listens_anew(world, id);
     bus_changed(world, id, parameter);
+    if ((parameter == SERVER_STATS_PERIOD || parameter == SERVER_STACK) &&
+        server_of(world, id)->ready)
+        stomp_stats_start(world, id);
     if ((parameter == SERVER_MODEL || parameter == SERVER_LOOPS) && work_idle(world, id)) {
         work_end(world, id);
         work_begin(world, id);

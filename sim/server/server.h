@@ -85,6 +85,13 @@ enum server_stack {
 };
 /* Whether Tomcat serves the connections, which it also does for STOMP. */
 bool server_stack_is_tomcat(uint64_t stack);
+/* Whether the application is a Spring Boot one. */
+bool server_stack_is_spring(uint64_t stack);
+/* Whether it runs on a JVM. */
+bool server_stack_is_java(uint64_t stack);
+/* Returns the server's status for a failed call, for which a gateway would respond with
+ * `gateway_status`. An application's uncaught exception is a 500, whatever caused it. */
+uint32_t server_failure_status(const struct world *world, uint32_t id, uint32_t gateway_status);
 /* Returns the product's name, or NULL if the stack is not a product. */
 const char *server_stack_name(uint64_t stack);
 /* Returns the number of event loops for a value of `loops`, in which 0 means auto. */

@@ -120,15 +120,15 @@ const struct parameter server_parameters[] = {
     [SERVER_CALLS_TIMEOUT] =
         {"calls_timeout", UNIT_DURATION, US_NS, YEAR_NS, "1s", NULL, true,
          "Timeout per call, including pool wait and connection time. If it expires, the request "
-         "fails with 504. It applies to database calls only if set explicitly",
-         "풀 대기와 연결 시간을 포함한 호출 타임아웃. 초과하면 504를 반환합니다. DB 호출에는 이 "
+         "fails. It applies to database calls only if set explicitly",
+         "풀 대기와 연결 시간을 포함한 호출 타임아웃. 초과하면 요청이 실패합니다. DB 호출에는 이 "
          "값을 직접 지정했을 때만 적용됩니다"},
     [SERVER_CALLS_OPTIONAL] =
         {"calls_optional", UNIT_TEXT, 0, 0, "no", NULL, true,
          "Calls that may fail without failing the request: target names, yes for all targets, or "
-         "no. If any other call fails, the server returns 502 or 504",
+         "no. If any other call fails, the server returns 500 (stack=custom: 502 or 504)",
          "호출에 실패해도 요청을 정상 처리할 대상의 이름. yes이면 모든 대상에 적용됩니다. 그 밖의 "
-         "대상 호출에 실패하면 502나 504를 반환합니다"},
+         "대상 호출에 실패하면 500(stack=custom은 502나 504)을 반환합니다"},
     [SERVER_NOFILE] = {"nofile", UNIT_COUNT, 16, 1073741816, "1048576", NULL, true,
                        "File descriptor limit. Each connection uses one",
                        "파일 디스크립터 한도. 커넥션마다 하나를 사용합니다"},
@@ -419,6 +419,12 @@ const struct parameter server_parameters[] = {
          "setTaskScheduler, which disables the clients' heartbeats too (stack=stomp)",
          "heartbeat를 켠 클라이언트에 대한 브로커의 하트비트 간격. off는 setTaskScheduler가 없는 "
          "Spring에 해당하며, 클라이언트의 하트비트도 꺼집니다(stack=stomp)"},
+    [SERVER_STATS_PERIOD] =
+        {"stats_period", UNIT_DURATION, 0, YEAR_NS, "30min", "off=0", true,
+         "Interval at which WebSocketMessageBrokerStats logs the thread pools, starting a minute "
+         "after startup (stack=stomp)",
+         "WebSocketMessageBrokerStats가 스레드 풀 상태를 로그에 남기는 간격. 첫 기록은 시작 1분 "
+         "뒤입니다(stack=stomp)"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

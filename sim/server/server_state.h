@@ -194,6 +194,7 @@ struct server {
     uint64_t accepted_before, requests_before; /* of earlier lives: stub_status counts this one */
     struct last_answer {
         uint64_t at_ns, took_ns, status; /* 0: there was none */
+        uint64_t timed_out;              /* Its route failed with `timeout`. */
     } last_answer;                       /* to a request for the usual page: curl is told of it */
     struct histogram latency;
     struct stream services;
@@ -273,7 +274,8 @@ enum server_event {
     SERVER_EVENT_QUEUE, /* queue_timeout of the first that waits */
     SERVER_EVENT_POOL,
     SERVER_EVENT_RUN,
-    SERVER_EVENT_SCANNED /* The broker has found the subscribers for the job u32[0]. */
+    SERVER_EVENT_SCANNED, /* The broker has found the subscribers for the job u32[0]. */
+    SERVER_EVENT_STATS
 };
 
 /* What the upper half of a socket's cookie says it is; the lower one is its row. */
@@ -540,6 +542,8 @@ void ping_send(struct world *world, uint32_t id, uint32_t channel, uint32_t sock
 /* False: the words are none of them. */
 bool jvm_tell(const struct world *world, uint32_t id, const struct command *words,
               struct text *answer);
+
+void jstack_append(struct text *text, const struct world *world, uint32_t id);
 
 /* --- server_admin.c ------------------------------------------------------------------------- */
 bool server_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,

@@ -2,7 +2,12 @@
 #include "sim/shell_tools/internal.h"
 
 #include "sim/balancer/balancer.h"
+#include "sim/engine/minmax.h"
 #include "sim/server/server.h"
+
+#define PAGE_PATH_BYTES                                                                            \
+    80u /* The body has room for this much of a path, even if it is escaped.                       \
+         */
 
 struct status_text {
     uint32_t status;
@@ -27,6 +32,28 @@ static const struct status_text *page_find_status(uint32_t status)
     while (row->status != 0 && row->status != status)
         row++;
     return row;
+}
+
+/* Spring Boot's error page does not say which dependency has failed, so only the log does. An
+ * outcome of the route's own logic is shown as the message. */
+static void page_append_spring_error(struct text *body, const struct probe_request *request,
+                                     const struct status_text *status, name_id outcome)
+{
+    const uint64_t time_ns = request->probe->world->now_ns + request->probe->elapsed_ns;
+    shell_append_date(body, "{\"timestamp\":\"%Y-%m-%dT%H:%M:%S", time_ns);
+    text_printf(body, ".%03u+00:00\",\"status\":%u,\"error\":\"%s\",",
+                (unsigned)(time_ns / MS_NS % 1000), status->status, status->reason);
+    if (outcome > NAME_TIMEOUT && outcome != NAME_REFUSED)
+        text_printf(body, "\"message\":\"%s\",", name_text(request->probe->world, outcome));
+
+    text_add(body, "\"path\":\"");
+    const size_t path_bytes = min_u64(strcspn(request->path, "?"), PAGE_PATH_BYTES);
+    for (size_t i = 0; i < path_bytes; i++) {
+        if (request->path[i] == '"' || request->path[i] == '\\')
+            text_add_char(body, '\\');
+        text_add_char(body, request->path[i]);
+    }
+    text_add(body, "\"}");
 }
 
 /* An app's responses have no simulated content, so their body shows the status. */
@@ -57,6 +84,12 @@ const char *http_page_append_body(struct text *body, const struct probe_request 
         (response.status == 200 || response.status == 503)) {
         text_printf(body, "{\"status\":\"%s\"}\n", response.status == 200 ? "UP" : "DOWN");
         return "application/vnd.spring-boot.actuator.v3+json";
+    }
+
+    if (response.status >= 400 &&
+        server_stack_is_spring(parameter_get(world, response.responder, SERVER_STACK))) {
+        page_append_spring_error(body, request, row, response.outcome);
+        return "application/json";
     }
 
     text_printf(body, "%u %s\n", response.status, row->reason);

@@ -263,6 +263,10 @@ enum probe_result probe_connect_to_component(struct probe *probe, uint32_t from,
 bool probe_times_out(struct probe *probe, bool no_response, uint64_t start_ns,
                      uint64_t max_wait_ns);
 uint64_t probe_timeout_ns(uint64_t setting_ns); /* Returns TIME_NEVER for a setting of 0. */
+/* Waits for a pooled connection of the server, and connects to the database. Returns 200, the
+ * status of a gateway, or STATUS_SILENT. */
+uint32_t probe_borrow_connection(struct probe *probe, uint32_t server, const char *name,
+                                 uint32_t *database, uint64_t max_wait_ns);
 /* Returns the response of a route on this server (route.c). */
 struct probe_response probe_route(struct probe_request *request, uint32_t server, uint32_t route);
 /* Returns the response of nginx, and writes its logs (nginx_request.c). */

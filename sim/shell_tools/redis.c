@@ -5,6 +5,11 @@
 #include "sim/redis/store_state.h"
 #include "sim/shell_tools/internal.h"
 
+bool redis_refuses_for_memory(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->kind == KIND_STORE && evict_is_out_of_room(world, id);
+}
+
 bool redis_refuses(const struct world *world, uint32_t id, bool is_write)
 {
     enum resp_type error;

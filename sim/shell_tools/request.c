@@ -6,6 +6,7 @@
 #include "sim/shell_tools/internal.h"
 
 #include "sim/balancer/balancer_state.h"
+#include "sim/engine/minmax.h"
 #include "sim/pool/view.h"
 #include "sim/redis/cluster_view.h"
 #include "sim/route/mix.h"
@@ -41,65 +42,140 @@ bool probe_times_out(struct probe *probe, bool no_response, uint64_t start_ns, u
     return true;
 }
 
+uint32_t probe_borrow_connection(struct probe *probe, uint32_t server, const char *name,
+                                 uint32_t *database, uint64_t max_wait_ns)
+{
+    const struct world *world = probe->world;
+    const uint64_t start_ns = probe->elapsed_ns;
+    uint64_t timeout_ns;
+    const uint64_t wait_ns = pool_expected_wait(world, server, name, &probe->random, &timeout_ns);
+    timeout_ns = min_u64(probe_timeout_ns(timeout_ns), max_wait_ns);
+
+    const bool is_open = probe_connect_to_component(probe, component_at(world, server)->machine,
+                                                    database, timeout_ns) == PROBE_OPEN &&
+                         *database != 0;
+    /* HikariCP keeps reconnecting until connectionTimeout, even if the database refuses. */
+    if (!is_open && parameter_get(world, server, SERVER_POOL + POOL_RULES) != POOL_HIKARI)
+        return 502;
+
+    const bool gets_none = !is_open || wait_ns == TIME_NEVER;
+    if (!gets_none)
+        probe->elapsed_ns += wait_ns;
+    if (probe_times_out(probe, gets_none, start_ns, timeout_ns))
+        return 504;
+    return gets_none ? STATUS_SILENT : 200;
+}
+
+/* Returns 200 if the server gets a connection to *to, which becomes the component that listens. */
+static uint32_t call_connect_status(struct probe *probe, uint32_t id,
+                                    const struct call_settings *call, uint32_t *to,
+                                    uint64_t max_wait_ns)
+{
+    if (call->is_sql)
+        return probe_borrow_connection(probe, id, call->name, to, max_wait_ns);
+
+    const enum probe_result result =
+        probe_connect_to_component(probe, component_at(probe->world, id)->machine, to, max_wait_ns);
+    if (result == PROBE_TIMED_OUT)
+        return 504;
+    return result == PROBE_OPEN && *to != 0 ? 200 : 502;
+}
+
+/* Returns 200, STATUS_SILENT, or the status with which a gateway would report the failure. */
 static uint32_t call_status(struct probe_request *request, uint32_t id,
-                            const struct call_target *call)
+                            const struct call_target *call, enum call_op op)
 {
     struct probe *probe = request->probe;
     const struct world *world = probe->world;
-    uint32_t machine = component_at(world, id)->machine,
-             to = call_target_destination(world, id, call, 0);
-    uint64_t start_ns = probe->elapsed_ns,
-             max_wait_ns = probe_timeout_ns(call->settings.timeout_ns);
-    enum probe_result result = probe_connect_to_component(probe, machine, &to, max_wait_ns);
-    uint32_t status = result == PROBE_TIMED_OUT ? 504 : 502;
+    const uint64_t start_ns = probe->elapsed_ns,
+                   max_wait_ns = probe_timeout_ns(call->settings.timeout_ns);
+    uint32_t to = call_target_destination(world, id, call, 0);
+    uint32_t status = call_connect_status(probe, id, &call->settings, &to, max_wait_ns);
+    if (status != 200)
+        return status;
+
+    const bool is_write = op == CALL_OP_SET || op == CALL_OP_INCR;
     request->route = 0;
-    if (result == PROBE_OPEN && to != 0 && call->settings.op == CALL_OP_HTTP)
-        status = probe_http_request(request, machine, to).status;
-    else if (result == PROBE_OPEN && to != 0)
-        status = component_at(world, to)->paused                               ? STATUS_SILENT
-                 : redis_refuses(world, to, call_op_is_write(&call->settings)) ? 502
-                                                                               : 200;
+    if (op == CALL_OP_HTTP)
+        status = probe_http_request(request, component_at(world, id)->machine, to).status;
+    else if (component_at(world, to)->paused)
+        status = STATUS_SILENT;
+    else if (redis_refuses(world, to, is_write) ||
+             (is_write && redis_refuses_for_memory(world, to)))
+        status = 502;
+
     if (probe_times_out(probe, status == STATUS_SILENT, start_ns, max_wait_ns))
         return 504;
-    return status == 200 || status == STATUS_SILENT || result != PROBE_OPEN ? status : 502;
+    return status == 200 || status == STATUS_SILENT ? status : 502;
 }
 
-/* Evaluates one health indicator of /actuator/health (sim/server/http/actuator.c). */
-static uint32_t indicator_status(struct probe *probe, uint32_t id, uint32_t pool)
+/* Evaluates one health indicator of /actuator/health (sim/server/http/actuator.c). Redis's only
+ * reads, so it stays up while Redis refuses writes. */
+static uint32_t indicator_status(struct probe *probe, uint32_t id, const struct call_settings *call,
+                                 uint32_t to)
 {
     const struct world *world = probe->world;
-    const struct call_target *call = server_target(world, id, pool);
-    uint32_t to = actuator_target(world, id, pool);
-    uint64_t start_ns = probe->elapsed_ns, timeout_ns = call->settings.timeout_ns, wait_ns = 0;
-    if (call->settings.is_sql)
-        wait_ns = pool_expected_wait(world, id, call->settings.name, &timeout_ns);
-    enum probe_result result = probe_connect_to_component(probe, component_at(world, id)->machine,
-                                                          &to, probe_timeout_ns(timeout_ns));
-    bool open = result == PROBE_OPEN && to != 0;
-    /* HikariCP keeps reconnecting until connectionTimeout, even if the database refuses. */
-    bool retries =
-        call->settings.is_sql && parameter_get(world, id, SERVER_POOL + POOL_RULES) == POOL_HIKARI;
-    if (open ? is_cluster_node(world, to) && !cluster_state_is_ok(world, to) : !retries)
+    const uint64_t start_ns = probe->elapsed_ns;
+    const uint64_t max_wait_ns = call->is_sql ? TIME_NEVER : probe_timeout_ns(call->timeout_ns);
+    const uint32_t status = call_connect_status(probe, id, call, &to, max_wait_ns);
+    if (status != 200)
+        return status == STATUS_SILENT ? status : 503;
+    if (is_cluster_node(world, to) && !cluster_state_is_ok(world, to))
         return 503;
-    bool no_response = !open || component_at(world, to)->paused || wait_ns == TIME_NEVER;
-    probe->elapsed_ns += no_response ? 0 : wait_ns;
-    if (probe_times_out(probe, no_response, start_ns, probe_timeout_ns(timeout_ns)))
+    if (!component_at(world, to)->paused)
+        return 200;
+
+    /* A frozen database fails the validation of each connection until connectionTimeout. */
+    const uint64_t pool_timeout_ns =
+        probe_timeout_ns(parameter_get(world, id, SERVER_POOL + POOL_CONNECTION_TIMEOUT) * MS_NS);
+    if (probe_times_out(probe, true, start_ns, call->is_sql ? pool_timeout_ns : max_wait_ns))
         return 503;
-    return no_response ? STATUS_SILENT : 200;
+    return STATUS_SILENT;
+}
+
+/* Evaluates the indicator of a target that only the server's routes use. */
+static uint32_t route_indicator_status(struct probe *probe, uint32_t id, const char *names)
+{
+    const struct world *world = probe->world;
+    struct call_settings call = {
+        .is_sql = pools_accepts_sql(world, component_find(world, names)),
+        .timeout_ns = calls_redis_timeout(world, id, runs_of(world, id)->timeout_ns)};
+    text_add(&TEXT(call.name), names);
+    return indicator_status(probe, id, &call, call_names_destination(world, id, names, NULL, 0));
 }
 
 static uint32_t actuator_status(struct probe *probe, uint32_t id)
 {
-    uint32_t status = actuator_bus_is_down(probe->world, id) ? 503 : 200;
-    for (uint32_t pool = 0; pool < server_of(probe->world, id)->calls_end; pool++) {
-        uint32_t indicator = actuator_has_indicator(probe->world, id, pool)
-                                 ? indicator_status(probe, id, pool)
-                                 : 200;
-        if (indicator == STATUS_SILENT)
-            return indicator;
-        status = indicator != 200 ? indicator : status;
+    struct world *world = probe->world;
+    struct route_targets targets;
+    route_targets_of(world, id, &targets);
+
+    const uint32_t pools = server_of(world, id)->calls_end;
+    bool is_down = actuator_disk_is_down(world, id) || actuator_bus_is_down(world, id);
+    for (uint32_t i = 0; i < pools + targets.count; i++) {
+        uint32_t status = 200;
+        if (i < pools && actuator_has_indicator(world, id, i))
+            status = indicator_status(probe, id, &server_target(world, id, i)->settings,
+                                      actuator_target(world, id, i));
+        else if (i >= pools &&
+                 actuator_checks_route_target(world, id, targets.items[i - pools].names))
+            status = route_indicator_status(probe, id, targets.items[i - pools].names);
+        if (status == STATUS_SILENT)
+            return status;
+        is_down |= status != 200;
     }
-    return status;
+    return is_down ? 503 : 200;
+}
+
+/* curl sends no cookie, so it is a new visitor, whose session is written to Redis. */
+static uint32_t session_status(struct probe_request *request, uint32_t id)
+{
+    const struct world *world = request->probe->world;
+    if (request->flags != 0 || sessions_redis_name(world, id)[0] == 0)
+        return 200;
+
+    struct probe_request write = *request;
+    return call_status(&write, id, server_target(world, id, POOL_SESSIONS), CALL_OP_SET);
 }
 
 /* Returns 200 if the server would accept a request. */
@@ -132,7 +208,7 @@ static struct probe_response route_response(struct probe_request *request, uint3
     struct probe_response response = probe_route(request, id, route);
     if (server->queued > 0 && probe->elapsed_ns < start_ns + last->took_ns)
         probe->elapsed_ns = start_ns + last->took_ns;
-    if (server->queued > 0 && response.status == 200 && last->status == 504)
+    if (server->queued > 0 && response.status == 200 && last->timed_out)
         return (struct probe_response){504, id, NAME_TIMEOUT};
     return response;
 }
@@ -153,7 +229,7 @@ static uint32_t server_status(struct probe_request *request, uint32_t id)
         const struct call_target *call = server_target(world, id, pool);
         if (call->settings.at_start || (call->settings.cached && is_recent))
             continue; /* The last request reflects whether the cache hits. */
-        uint32_t status = call_status(request, id, call);
+        uint32_t status = call_status(request, id, call, (enum call_op)call->settings.op);
         if (status != 200 && (!call->settings.optional || status == STATUS_SILENT))
             return status;
     }
@@ -216,6 +292,7 @@ static struct probe_response app_response(struct probe_request *request, uint32_
     if (verdict.status != 0 &&
         (request->route == 0 || request->head.upgrade[0] != 0 || request->head.has_invalid_host)) {
         request->handshake_body = verdict.body;
+        handshake_log(request->probe->world, id, &verdict);
         return (struct probe_response){verdict.status, id, NAME_NONE};
     }
     if (request->is_unknown_path && has_only_routes(world, id))
@@ -231,11 +308,13 @@ static struct probe_response app_response(struct probe_request *request, uint32_
                                   .head.host = "localhost",
                                   .deadline_ns = TIME_NEVER};
     const uint32_t route = request->route != 0 ? request->route : route_mix_of(world, id).routes[0];
-    struct probe_response response = {.responder = id, .outcome = NAME_NONE};
-    if (request->flags == 0 && route != 0)
+    struct probe_response response = {session_status(&inner, id), id, NAME_NONE};
+    if (response.status == 200 && request->flags == 0 && route != 0)
         response = route_response(&inner, id, route);
-    else
+    else if (response.status == 200)
         response.status = server_status(&inner, id);
+    if (response.status == 502 || response.status == 504)
+        response.status = server_failure_status(world, id, response.status);
     request->hops = inner.hops;
     return response;
 }

@@ -27,6 +27,8 @@ struct dry_run {
     struct sql_value variables[ROUTE_VARIABLES_MAX]; /* A list is only its length. */
     struct sql_value result;
     name_id outcome;
+    unsigned depth;      /* The number of open transactions. */
+    bool has_connection; /* They have borrowed a connection. */
 };
 
 /* The request has the next id, which is also its `user`, and its `key` is 1. */
@@ -107,7 +109,10 @@ static name_id run_redis_command(struct dry_run *run, const struct route_step *s
     int64_t number = 0;
     text_printf(&TEXT(name), step->key.type != TERM_ABSENT ? "%s:%" PRId64 : "%s",
                 name_text(run->world, step->name), term_value(run, &step->key).number);
-    if (redis_refuses(run->world, redis, step->type != STEP_GET))
+    const bool needs_memory =
+        step->type != STEP_GET && step->type != STEP_DEL && step->type != STEP_EXPIRE;
+    if (redis_refuses(run->world, redis, step->type != STEP_GET) ||
+        (needs_memory && redis_refuses_for_memory(run->world, redis)))
         return NAME_REFUSED;
     const bool exists = store_peek_number(run->world, redis, name, &number);
     const int64_t increment =
@@ -123,6 +128,29 @@ static name_id run_redis_command(struct dry_run *run, const struct route_step *s
     else if (exists)
         run->result = sql_number(number);
     return NAME_NONE;
+}
+
+/* Returns NAME_NONE if the step gets a connection to *to, which becomes the listener. */
+static name_id dry_run_connect(struct dry_run *run, const char *database, uint32_t *to,
+                               uint64_t timeout_ns)
+{
+    struct probe *probe = run->request->probe;
+    if (database != NULL && !run->has_connection) {
+        const uint32_t status =
+            probe_borrow_connection(probe, run->server, database, to, timeout_ns);
+        run->has_connection = status == 200 && run->depth != 0;
+        if (status == 200)
+            return NAME_NONE;
+        if (status == STATUS_SILENT)
+            return NO_RESPONSE;
+        return status == 504 ? NAME_TIMEOUT : NAME_REFUSED;
+    }
+
+    const enum probe_result result = probe_connect_to_component(
+        probe, component_at(run->world, run->server)->machine, to, timeout_ns);
+    if (result == PROBE_TIMED_OUT)
+        return NAME_TIMEOUT;
+    return result == PROBE_OPEN && *to != 0 ? NAME_NONE : NAME_REFUSED;
 }
 
 /* Returns the error of a step that leaves the process, or NAME_NONE. */
@@ -144,11 +172,11 @@ static name_id run_remote_step(struct dry_run *run, const struct route_step *ste
         return NAME_REFUSED;
     if (component_at(world, target)->kind == KIND_KAFKA && !step_option(step, OPTION_CONFIRMS, 0))
         return NAME_NONE; /* The producer only buffers the record. */
-    uint32_t to = call_names_destination(world, run->server,
-                                         is_sql ? table_target(world, target) : names, NULL, 0);
-    const enum probe_result result = probe_connect_to_component(probe, machine, &to, timeout_ns);
-    if (result != PROBE_OPEN || to == 0)
-        return result == PROBE_TIMED_OUT ? NAME_TIMEOUT : NAME_REFUSED;
+    const char *database = is_sql ? table_target(world, target) : NULL;
+    uint32_t to = call_names_destination(world, run->server, is_sql ? database : names, NULL, 0);
+    const name_id error = dry_run_connect(run, database, &to, timeout_ns);
+    if (error != NAME_NONE)
+        return error;
     struct probe_response response = {component_at(world, to)->paused ? STATUS_SILENT : 200, to, 0};
     if (step->type == STEP_CALL) {
         run->request->route = step->route;
@@ -200,9 +228,16 @@ static name_id step_run(struct dry_run *run, const struct route_step *step)
     case STEP_PUBLISH:
     case STEP_CALL:
         return step->target != 0 ? run_remote_step(run, step) : NAME_NONE;
-    case STEP_BEGIN: /* A dry run holds no transaction and no lock. */
+    case STEP_BEGIN:
+        run->depth++;
+        break;
     case STEP_COMMIT:
-    case STEP_UNLOCK:
+        if (run->depth <= 1)
+            run->has_connection = false;
+        run->depth -= run->depth != 0;
+        break;
+    case STEP_UNLOCK: /* A dry run holds no lock, and writes nothing. */
+    case STEP_LOG:
     case STEP_ABSENT:
     case STEP_TYPES:
         break;

@@ -194,6 +194,16 @@ static bool uses_one_kafka_cluster(const struct world *world, uint32_t id)
                   kafka_broker_cluster(world, published)) == 0;
 }
 
+static bool port_is_shared(const struct world *world, uint32_t id)
+{
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;)
+        if (other != id && component_is_process(world, other) && component_at(world, other)->up &&
+            component_at(world, other)->machine == component_at(world, id)->machine &&
+            component_port(world, other) == component_port(world, id))
+            return true;
+    return false;
+}
+
 static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
 {
     const char *scaled = names_in(world, id, "target");
@@ -217,6 +227,8 @@ static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
         return hosts_kind(world, id, KIND_SERVER) || hosts_kind(world, id, KIND_WORKER);
     if (strcmp(fact, "@one_kafka") == 0)
         return uses_one_kafka_cluster(world, id);
+    if (strcmp(fact, "@shared_port") == 0)
+        return port_is_shared(world, id);
     if (strcmp(fact, "@labels") == 0)
         return monitor_labels_are_valid(world, id);
     if (strcmp(fact, "@deployment") == 0)

@@ -101,7 +101,7 @@ static const char *spring_name(const struct world *world, const struct route_def
         [STEP_UPDATE] = "setter, flush", [STEP_DELETE] = "delete",   [STEP_GET] = "@Cacheable",
         [STEP_SET] = "cache put",        [STEP_INCR] = "increment",  [STEP_DEL] = "@CacheEvict",
         [STEP_LOCK] = "synchronized",    [STEP_PUBLISH] = "send",    [STEP_CALL] = "RestClient",
-        [STEP_THROW] = "throw"};
+        [STEP_THROW] = "throw",          [STEP_LOG] = "log.info"};
     const struct route_line *line = &definition->lines[index];
     const struct route_step *step = &line->step;
     const bool is_plain_redis = step_class_of(step->type) == STEP_CLASS_REDIS &&

@@ -156,7 +156,7 @@ bool bus_topic_settle(struct world *world, uint32_t id)
     job_pop(world, server, &server->publishing);
     call_finish(world, id, j->call, fits ? 0 : REFUSED_ERROR, &result);
     job_at(world, server, result.caller)->call = 0;
-    work_back(world, id, result.caller, fits ? 200 : 502);
+    work_back(world, id, result.caller, fits ? 200 : server_failure_status(world, id, 502));
     return true;
 }
 

@@ -40,6 +40,9 @@ uint32_t sessions_lookup(struct world *world, uint32_t id, struct job *job);
 /* Calls work_back when it is done. */
 void sessions_query_redis(struct world *world, uint32_t id, uint32_t job);
 /* Converts the Redis reply into the status 200 or 401. */
+/* Returns whether a request that has been handled must still write its session's access time. */
+bool sessions_must_save(const struct world *world, uint32_t id, const struct job *job);
+void sessions_save(struct world *world, uint32_t id, uint32_t job);
 uint32_t sessions_status(struct world *world, uint32_t id, const struct job *job,
                          const struct message *response);
 bool sessions_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);

@@ -76,6 +76,7 @@ static void start_inbound(struct world *world, uint32_t id)
     struct job *frame = job_at(world, server, job);
     release_heap(server, frame, MESSAGE_OVERHEAD_BYTES + frame->body);
     frame->thread = THREAD_INBOUND;
+    server->stomp.inbound.taken++;
     acquire_thread(world, &server->stomp.inbound);
     work_run(world, id, job);
 }
@@ -123,6 +124,7 @@ void stomp_requeue(struct world *world, uint32_t id, uint32_t job)
     struct job *slice = job_at(world, server, job);
     stomp_release_thread(world, &server->stomp, slice);
     hold_heap(world, id, slice, delivery_bytes(slice));
+    server->stomp.outbound.taken -= job_end(slice) - slice->at;
     slice->next = waiting->jobs.first;
     waiting->jobs.first = job;
     if (waiting->count++ == 0)
@@ -158,6 +160,7 @@ static void start_outbound(struct world *world, uint32_t id)
         return;
     const struct job *slice = job_at(world, server, job);
     release_heap(server, slice, delivery_bytes(slice));
+    server->stomp.outbound.taken += job_end(slice) - slice->at;
     stomp_acquire_outbound_thread(world, id, job);
     if (slice->type == WS_CONNECT)
         stomp_session_open(world, id, job);
@@ -197,4 +200,5 @@ void stomp_end(struct world *world, uint32_t id)
     broker_cache_clear(world, &stomp->cache);
     stomp->subscriptions = stomp->queued_bytes = stomp->blocked_writes = 0;
     stomp->heartbeat_due_ns = 0;
+    world_cancel_timer(world, &stomp->stats_timer);
 }

@@ -17,6 +17,7 @@ struct stomp_pool {
     struct job_queue waiting;
     uint32_t started; /* The maximum number of threads that were busy at the same time. */
     uint64_t busy;
+    uint64_t taken; /* The frames or deliveries that have left the queue of this process. */
     struct busy_time time;
 };
 
@@ -36,6 +37,7 @@ struct stomp {
     uint64_t blocked_writes;   /* The outbound threads that wait for a stalled client. */
     uint64_t cache_misses;     /* This counter outlives the process. */
     uint64_t heartbeat_due_ns; /* The next run of the heartbeat task, or 0 if none needs it. */
+    event_id stats_timer;
 };
 
 /* --- stomp.c: the pools --- */
@@ -67,6 +69,14 @@ bool stomp_session_buffered(struct world *world, uint32_t id, uint32_t job, uint
 void stomp_session_flushed(struct world *world, uint32_t id, uint32_t channel);
 void stomp_session_write_timed_out(struct world *world, uint32_t id, uint32_t writer);
 void stomp_session_closed(struct world *world, uint32_t id, uint32_t channel);
+
+/* --- stomp_stats.c: WebSocketMessageBrokerStats --- */
+
+/* Returns the threads of the pool. Each task starts another one until the pool is complete. */
+uint64_t stomp_pool_size(const struct world *world, uint32_t id, bool is_inbound);
+/* Schedules the first report, and cancels an earlier schedule. */
+void stomp_stats_start(struct world *world, uint32_t id);
+void stomp_stats_due(struct world *world, uint32_t id);
 
 /* --- broker_cache.c --- */
 

@@ -9,6 +9,7 @@
 #include "sim/server/server_state.h"
 
 #include "sim/engine/component_log.h"
+#include "sim/server/spring_log.h"
 
 #define FILES_OWN 8u /* standard streams, listener, epoll, log */
 
@@ -18,6 +19,18 @@ static void turn_away(struct world *world, uint32_t id)
         return;
     for (uint32_t socket = tcp_accept(world, id); socket != 0; socket = tcp_accept(world, id))
         tcp_close(world, socket, id);
+}
+
+static void accept_log_failure(struct world *world, uint32_t id)
+{
+    if (!server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK))) {
+        component_log_at(world, id, SEVERITY_ERROR, "accept() failed (24: Too many open files)");
+        return;
+    }
+
+    spring_log(world, id, SEVERITY_ERROR, "org.apache.tomcat.util.net.Acceptor",
+               "Socket accept failed");
+    component_log_often_at(world, id, SEVERITY_ERROR, "java.io.IOException: Too many open files");
 }
 
 static bool is_below_limits(struct world *world, uint32_t id)
@@ -30,7 +43,7 @@ static bool is_below_limits(struct world *world, uint32_t id)
         return true;
     }
     if (v->files_full == 0)
-        component_log_at(world, id, SEVERITY_ERROR, "accept() failed (24: Too many open files)");
+        accept_log_failure(world, id);
     v->files_full = 1;
     turn_away(world, id);
     return false;

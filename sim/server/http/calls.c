@@ -124,7 +124,7 @@ uint32_t job_run_continue(struct world *world, uint32_t id, uint32_t job)
             j->failure = j->part == 0 ? result.outcome : 0;
         if (result.status != 200) {
             j->cause = failure_cause_pack(mitigations_get_cause(world, id));
-            return result.status;
+            return server_failure_status(world, id, result.status);
         }
         if (j->part != 0 && v->shorthand.parts[j->part] != 0)
             part_start(world, id, v, j, job);
@@ -225,7 +225,8 @@ static void own_call_ended(struct world *world, uint32_t id, const struct call_r
     if (j->stage == STAGE_BUS)
         bus_topic_leave(world, id, job);
     if (result->why != 0)
-        work_back(world, id, job, result->why == REFUSED_TIMED_OUT ? 504 : 502);
+        work_back(world, id, job,
+                  server_failure_status(world, id, result->why == REFUSED_TIMED_OUT ? 504 : 502));
     else if (j->stage == STAGE_SESSION)
         work_back(world, id, job, sessions_status(world, id, j, &result->response));
     else

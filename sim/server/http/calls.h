@@ -46,7 +46,8 @@
 #define SERVER_WS_PATH            (SERVER_ALLOWED_ORIGINS + 1)
 #define SERVER_PUBLISH_CHAT       (SERVER_WS_PATH + 1)
 #define SERVER_HEARTBEAT          (SERVER_PUBLISH_CHAT + 1)
-#define SERVER_PARAMETERS         (SERVER_HEARTBEAT + 1)
+#define SERVER_STATS_PERIOD       (SERVER_HEARTBEAT + 1)
+#define SERVER_PARAMETERS         (SERVER_STATS_PERIOD + 1)
 
 enum actuator_port { ACTUATOR_PORT_OWN, ACTUATOR_PORT_SHARED };
 
@@ -80,7 +81,14 @@ static inline struct call_target *server_target(const struct world *world, uint3
 }
 
 /* The purpose of a call that the job makes itself, outside a route. */
-enum job_stage { STAGE_NONE, STAGE_DIRECT, STAGE_SESSION, STAGE_BUS, STAGE_HEALTH };
+enum job_stage {
+    STAGE_NONE,
+    STAGE_DIRECT,
+    STAGE_SESSION,
+    STAGE_BUS,
+    STAGE_HEALTH,
+    STAGE_SESSION_SAVE
+};
 
 struct job;
 
@@ -119,11 +127,15 @@ bool calls_at_start(struct world *world, uint32_t id);
 
 /* Returns whether the target of this call has a health indicator. */
 bool actuator_has_indicator(const struct world *world, uint32_t id, uint32_t pool);
+/* Returns whether a route's target has an indicator that no setting of the server has added. */
+bool actuator_checks_route_target(const struct world *world, uint32_t id, const char *names);
 /* Returns 0 if there is none. */
 uint32_t actuator_target(const struct world *world, uint32_t id, uint32_t pool);
 /* Returns whether the server subscribes to a bus that has an indicator, and is disconnected from
  * it. */
 bool actuator_bus_is_down(const struct world *world, uint32_t id);
+/* Returns whether the disk has too little free space, and then logs that. */
+bool actuator_disk_is_down(struct world *world, uint32_t id);
 /* Runs the job's next indicator, or responds if there is none. */
 void actuator_continue(struct world *world, uint32_t id, uint32_t job);
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/server/server_state.h"
+#include "sim/server/spring_log.h"
 
 /* Tomcat's page also has a style sheet. */
 static const char tomcat_bad_request[] =
@@ -14,17 +15,34 @@ static const char tomcat_bad_request[] =
 struct handshake_verdict handshake_judge(const struct world *world, uint32_t id, uint16_t flags)
 {
     if ((flags & HEAD_INVALID_HOST) != 0)
-        return (struct handshake_verdict){400, tomcat_bad_request};
+        return (struct handshake_verdict){400, tomcat_bad_request, NULL};
     if (parameter_get(world, id, SERVER_WEBSOCKET) == 0)
-        return (struct handshake_verdict){400, ""};
+        return (struct handshake_verdict){400, "", NULL};
     if ((flags & HEAD_CROSS_ORIGIN) != 0 &&
         parameter_get(world, id, SERVER_ALLOWED_ORIGINS) == ORIGINS_SAME)
-        return (struct handshake_verdict){403, ""};
+        return (struct handshake_verdict){403, "", NULL};
     if ((flags & HEAD_NO_UPGRADE) != 0)
-        return (struct handshake_verdict){400, "Can \"Upgrade\" only to \"WebSocket\"."};
+        return (struct handshake_verdict){400, "Can \"Upgrade\" only to \"WebSocket\".",
+                                          "Handshake failed due to invalid Upgrade header: null"};
     if ((flags & HEAD_NO_CONNECTION) != 0)
-        return (struct handshake_verdict){400, "\"Connection\" must be \"upgrade\"."};
-    return (struct handshake_verdict){101, ""};
+        return (struct handshake_verdict){
+            400, "\"Connection\" must be \"upgrade\".",
+            "Handshake failed due to invalid Connection header[close]"};
+    return (struct handshake_verdict){101, "", NULL};
+}
+
+uint32_t handshake_respond(struct world *world, uint32_t id, uint16_t flags)
+{
+    const struct handshake_verdict verdict = handshake_judge(world, id, flags);
+    handshake_log(world, id, &verdict);
+    return verdict.status;
+}
+
+void handshake_log(struct world *world, uint32_t id, const struct handshake_verdict *verdict)
+{
+    if (verdict->error != NULL && server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)))
+        spring_log(world, id, SEVERITY_ERROR, "o.s.w.s.s.s.DefaultHandshakeHandler", "\"%s\"",
+                   verdict->error);
 }
 
 static bool handshake_is_endpoint(const struct world *world, uint32_t id, const char *path)
@@ -40,7 +58,7 @@ struct handshake_verdict handshake_judge_head(const struct world *world, uint32_
 {
     const uint16_t flags = request_head_flags(head);
     if ((flags & HEAD_INVALID_HOST) == 0 && !handshake_is_endpoint(world, id, path))
-        return (struct handshake_verdict){0, ""};
+        return (struct handshake_verdict){0, "", NULL};
 
     /* Only curl can omit these headers, which Spring checks last. */
     struct handshake_verdict verdict = handshake_judge(world, id, flags);

@@ -6,6 +6,9 @@
  * (spring.session.store-type=redis). A request with an unknown session gets 401, and the user's
  * next request logs in again, which ends the previous login. The setting may name Sentinels instead
  * of a Redis server, and each new connection then asks them for the master (sim/outbound).
+ *
+ * Spring Session saves the access time after the handler, so even a request that only reads its
+ * session fails while Redis refuses writes.
  */
 #include "sim/net/resp.h"
 #include "sim/server/server_state.h"
@@ -85,18 +88,36 @@ static uint64_t session_key(const struct job *job)
     return (uint64_t)1 << 62 | ((user * 0x9e3779b97f4a7c15u ^ job->login) >> 2);
 }
 
+static void sessions_call_redis(struct world *world, uint32_t id, uint32_t job,
+                                enum job_stage stage, enum resp_type type)
+{
+    const uint64_t key = session_key(job_at(world, server_of(world, id), job));
+    const uint64_t value = type == RESP_SET ? SESSION_BYTES : 0;
+    struct call_request request = {.target = server_target_index(POOL_SESSIONS),
+                                   .message = {.bytes = resp_request_bytes(type, key, value),
+                                               .type = (uint16_t)type,
+                                               .command = {.key = key, .value_bytes = value}}};
+    job_call_start(world, id, job, stage, &request);
+}
+
 void sessions_query_redis(struct world *world, uint32_t id, uint32_t job)
 {
-    const struct job *j = job_at(world, server_of(world, id), job);
-    bool is_new_login = (j->flags & HTTP_FLAG_SESSION) != 0;
-    enum resp_type type = is_new_login ? RESP_SET : RESP_GET;
-    uint64_t value = is_new_login ? SESSION_BYTES : 0;
-    struct call_request request = {
-        .target = server_target_index(POOL_SESSIONS),
-        .message = {.bytes = resp_request_bytes(type, session_key(j), value),
-                    .type = (uint16_t)type,
-                    .command = {.key = session_key(j), .value_bytes = value}}};
-    job_call_start(world, id, job, STAGE_SESSION, &request);
+    const bool is_new_login =
+        (job_at(world, server_of(world, id), job)->flags & HTTP_FLAG_SESSION) != 0;
+    sessions_call_redis(world, id, job, STAGE_SESSION, is_new_login ? RESP_SET : RESP_GET);
+}
+
+bool sessions_must_save(const struct world *world, uint32_t id, const struct job *job)
+{
+    return job->stage != STAGE_SESSION_SAVE && sessions_wanted(job) &&
+           (job->flags & HTTP_FLAG_SESSION) == 0 &&
+           server_stack_is_spring(parameter_get(world, id, SERVER_STACK)) &&
+           sessions_redis_name(world, id)[0] != 0;
+}
+
+void sessions_save(struct world *world, uint32_t id, uint32_t job)
+{
+    sessions_call_redis(world, id, job, STAGE_SESSION_SAVE, RESP_SET);
 }
 
 uint32_t sessions_status(struct world *world, uint32_t id, const struct job *job,

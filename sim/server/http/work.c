@@ -173,7 +173,7 @@ COLD static void job_finish(struct world *world, uint32_t id, uint32_t job, uint
     else if (j->type == WS_TEXT)
         fanout_fail(world, id, job);
     else if (j->type == WS_UPGRADE && status == 200)
-        answer_begin(world, id, job, handshake_judge(world, id, j->flags).status);
+        answer_begin(world, id, job, handshake_respond(world, id, j->flags));
     else if (status != 200 || !position_parks(world, id, job))
         answer_begin(world, id, job, status);
 }
@@ -211,6 +211,10 @@ static void job_goes_on(struct world *world, uint32_t id, uint32_t job, uint32_t
     } else if (j->post != 0 && j->stage == STAGE_NONE && status == 200 &&
                server_of(world, id)->usual.publishes) {
         bus_publish_job(world, id, job);
+        work_away(world, id, job);
+    } else if (server_of(world, id)->usual.sessions && status == 200 &&
+               sessions_must_save(world, id, j)) {
+        sessions_save(world, id, job);
         work_away(world, id, job);
     } else if (j->type == HTTP_REQUEST && j->post == 0) {
         answer_begin(world, id, job, status == 200 ? injected_fault_status(world, id) : status);
@@ -486,8 +490,8 @@ void work_answered(struct world *world, uint32_t id, uint32_t job)
     if (j->left == 0) {
         v->responses++;
         if (j->type == HTTP_REQUEST && (j->flags & HTTP_FLAG_HEALTH) == 0 && j->status >= 200)
-            v->last_answer =
-                (struct last_answer){world->now_ns, world->now_ns - j->since_ns, j->status};
+            v->last_answer = (struct last_answer){world->now_ns, world->now_ns - j->since_ns,
+                                                  j->status, j->failure == NAME_TIMEOUT};
         histogram_record(&world->region, &v->latency, world->now_ns - j->since_ns);
         trace(world, id, TRACE_REQUEST_ANSWERED, j->number, j->status);
     }

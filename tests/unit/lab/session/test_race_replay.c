@@ -339,19 +339,20 @@ static void curl_follows_a_route(void **state)
     static const char *const steps[][2] = {
         {"tell phones curl shop/buy", "200 OK\nbought"},
         {"route again \"insert stock 1\"", ""},
-        {"tell phones curl shop/again", "502 Bad Gateway\nduplicate-key"},
+        {"tell phones curl shop/again",
+         "\"status\":500,\"error\":\"Internal Server Error\",\"message\":\"duplicate-key\""},
         {"tell phones curl shop/nope", "200 OK"},
         {"add client one on phones to=shop route=again rate=1/s count=1", ""},
-        {"tell phones curl shop/nope", "404 Not Found"},
+        {"tell phones curl shop/nope", "\"status\":404"},
         {"tell phones curl shop/actuator/health", "UP"},
         {"run 3s", ""},
         {"report route again", "1 run, 1 failed"},
         {"tell redis SET closed 1", "OK"},
-        {"tell phones curl shop/buy", "500 Internal Server Error\nclosed"},
+        {"tell phones curl shop/buy", "\"message\":\"closed\""},
         {"kill redis", ""},
         {"tell phones curl shop/buy", "200 OK\nbought"},
         {"kill db", ""},
-        {"tell phones curl shop/buy", "502 Bad Gateway\nrefused"},
+        {"tell phones curl shop/buy", "\"error\":\"Internal Server Error\",\"path\":\"/buy\""},
         {"tell phones curl shop", "200 OK"}};
     struct session *session = run_to_end(
         SHOP

@@ -1,0 +1,182 @@
+/* Logs failed calls as Java exceptions. See exceptions.h. */
+#include "sim/outbound/exceptions.h"
+
+#include "sim/engine/component_log.h"
+#include "sim/net/failure.h"
+#include "sim/net/http.h"
+#include "sim/net/protocol.h"
+#include "sim/net/resp.h"
+
+#define EXCEPTION_BYTES 256
+
+static const char *exception_host(const struct world *world, const struct connector *connector)
+{
+    return component_at(world, component_at(world, connector->to)->machine)->name;
+}
+
+static bool exception_knows_peer(const struct world *world, const struct connector *connector)
+{
+    return connector->asks == 0 && connector->to != 0 &&
+           component_kind(world, connector->to) != NULL;
+}
+
+/* Returns the message of the socket's own exception. */
+static const char *exception_socket_message(const struct world *world,
+                                            const struct connector *connector, enum refusal refusal)
+{
+    if (refusal == REFUSED_TIMED_OUT)
+        return "Read timed out";
+    if (refusal != REFUSED_CONNECT)
+        return "Connection reset";
+    if (connector->socket == 0 || quic_is(connector->socket) ||
+        tcp_failure(world, connector->socket) == TCP_FINE)
+        return "Connect timed out";
+    return failure_strerror(tcp_failure(world, connector->socket));
+}
+
+/* Returns a Redis error without the sign that the protocol puts before it. */
+static const char *exception_reply_text(const struct message *reply)
+{
+    const char *wire = message_row_of(reply)->wire;
+    return wire + (wire[0] == '-');
+}
+
+/* --- Pooled connections ----------------------------------------------------------------------- */
+
+static void exception_append_jedis(struct text *text, const struct world *world,
+                                   const struct connector *connector, enum refusal refusal,
+                                   const struct message *reply)
+{
+    text_add(text, "redis.clients.jedis.exceptions.");
+    if (reply != NULL)
+        text_printf(text, "JedisDataException: %s", exception_reply_text(reply));
+    else if (refusal == REFUSED_CONNECT)
+        text_printf(text, "JedisConnectionException: Failed to connect to %s:%u.",
+                    exception_host(world, connector), component_port(world, connector->to));
+    else if (refusal == REFUSED_TIMED_OUT)
+        text_add(text, "JedisConnectionException: java.net.SocketTimeoutException: Read timed out");
+    else
+        text_add(text, "JedisConnectionException: Unexpected end of stream.");
+}
+
+static void exception_append_redisson(struct text *text, const struct world *world,
+                                      const struct connector *connector, enum refusal refusal,
+                                      const struct message *reply)
+{
+    text_add(text, "org.redisson.client.");
+    if (reply == NULL && refusal == REFUSED_CONNECT)
+        text_printf(text, "RedisConnectionException: Unable to connect to Redis server: %s:%u",
+                    exception_host(world, connector), component_port(world, connector->to));
+    else if (reply == NULL)
+        text_add(text, "RedisResponseTimeoutException: Redis server response timeout");
+    else if (reply->type == RESP_OOM)
+        text_add(text, "RedisOutOfMemoryException: command not allowed when used memory > "
+                       "'maxmemory'.");
+    else
+        text_printf(text, "RedisException: %s", exception_reply_text(reply));
+}
+
+static void exception_append_http(struct text *text, const struct world *world,
+                                  const struct connector *connector, enum refusal refusal,
+                                  const struct message *response)
+{
+    char url[NAME_BYTES + 16];
+    text_printf(&TEXT(url), "http://%s:%u/", exception_host(world, connector),
+                component_port(world, connector->to));
+
+    text_add(text, "org.springframework.web.client.");
+    if (response == NULL)
+        text_printf(text, "ResourceAccessException: I/O error on GET request for \"%s\": %s", url,
+                    exception_socket_message(world, connector, refusal));
+    else
+        text_printf(text, "Http%sErrorException: %u on GET request for \"%s\"",
+                    response->http.status < 500 ? "Client" : "Server", response->http.status, url);
+}
+
+void exception_log_connection(struct world *world, uint32_t id,
+                              const struct call_connection *connection, enum refusal refusal,
+                              const struct message *response)
+{
+    const struct connector *connector = &connection->connector;
+    char line[EXCEPTION_BYTES] = "";
+    if (calls_of(world, id)->is_java && exception_knows_peer(world, connector)) {
+        const struct call_target *target = call_target_at(world, id, connection->target);
+        const bool is_redis =
+            call_names_are_redis(world, call_target_names(world, target), target->settings.lookup);
+        const unsigned kind = component_at(world, connector->to)->kind;
+
+        if (is_redis && calls_of(world, id)->uses_redisson)
+            exception_append_redisson(&TEXT(line), world, connector, refusal, response);
+        else if (is_redis)
+            exception_append_jedis(&TEXT(line), world, connector, refusal, response);
+        else if (response != NULL ? response->type == HTTP_RESPONSE
+                                  : kind == KIND_SERVER || kind == KIND_BALANCER)
+            exception_append_http(&TEXT(line), world, connector, refusal, response);
+    }
+
+    if (line[0] != 0)
+        component_log_often_at(world, id, SEVERITY_ERROR, line);
+    else
+        failure_log(world, id, connector, refusal, response);
+}
+
+/* --- Lettuce ---------------------------------------------------------------------------------- */
+
+void exception_log_lettuce_reply(struct world *world, uint32_t id,
+                                 const struct connector *connector, const struct message *reply)
+{
+    if (message_protocol(reply) != PROTOCOL_RESP) {
+        failure_log(world, id, connector, REFUSED_BROKEN, reply);
+        return;
+    }
+
+    const char *name = "RedisCommandExecutionException";
+    if (reply->type == RESP_READONLY)
+        name = "RedisReadOnlyException";
+    else if (reply->type == RESP_LOADING)
+        name = "RedisLoadingException";
+
+    char line[EXCEPTION_BYTES];
+    text_printf(&TEXT(line), "io.lettuce.core.%s: %s", name, exception_reply_text(reply));
+    component_log_often_at(world, id, SEVERITY_ERROR, line);
+}
+
+void exception_log_lettuce_timeout(struct world *world, uint32_t id, uint64_t timeout_ns)
+{
+    static const struct {
+        uint64_t ns;
+        const char *name;
+    } units[] = {{60 * SECOND_NS, "minute(s)"},
+                 {SECOND_NS, "second(s)"},
+                 {MS_NS, "millisecond(s)"},
+                 {1, "ns"}};
+    size_t unit = 0;
+    while (timeout_ns % units[unit].ns != 0)
+        unit++;
+
+    char line[EXCEPTION_BYTES];
+    text_printf(&TEXT(line),
+                "io.lettuce.core.RedisCommandTimeoutException: Command timed out after %" PRIu64
+                " %s",
+                timeout_ns / units[unit].ns, units[unit].name);
+    component_log_often_at(world, id, SEVERITY_ERROR, line);
+}
+
+void exception_log_lettuce_reconnect(struct world *world, uint32_t id,
+                                     const struct connector *connector)
+{
+    if (!exception_knows_peer(world, connector))
+        return;
+
+    char line[EXCEPTION_BYTES];
+    struct text text = TEXT(line);
+    const unsigned port = component_port(world, connector->to);
+    text_printf(&text,
+                "i.l.core.protocol.ConnectionWatchdog : Cannot reconnect to [%s/<unresolved>:%u]: "
+                "%s: /",
+                exception_host(world, connector), port,
+                exception_socket_message(world, connector, REFUSED_CONNECT));
+    text_add_ip(&text, tcp_address(world, component_at(world, connector->to)->machine));
+    text_printf(&text, ":%u", port);
+    component_log_often_at(world, id, SEVERITY_WARN, line);
+}
