@@ -17,8 +17,9 @@
 
 #define NGINX_STOP_TIMEOUT_NS (5 * SECOND_NS) /* Debian's nginx.service: --retry QUIT/5 */
 
-#define BACKLOG                                                                                    \
-    4096u /* HAProxy listens with the frontend's maxconn, the kernel cuts it to somaxconn */
+/* HAProxy listens with the frontend's maxconn, which the kernel cuts to somaxconn. */
+#define HAPROXY_BACKLOG 4096u
+#define NGINX_BACKLOG   511u /* NGX_LISTEN_BACKLOG on Linux */
 
 static struct row_links front_links(const struct world *world, const struct balancer *b)
 {
@@ -104,7 +105,7 @@ static void balancer_start(struct world *world, uint32_t id)
         return;
     nginx_load_settings(world, id);
     backends_read(world, id);
-    tcp_listen(world, id, BACKLOG);
+    tcp_listen(world, id, balancer_is_nginx(world, id) ? NGINX_BACKLOG : HAPROXY_BACKLOG);
     health_begin(world, id);
     standby_changed(world, id); /* Its file may name another standby than before. */
 }
@@ -340,10 +341,16 @@ static void balancer_resources(struct world *world, uint32_t id, struct resource
                                          .limit = workers.limit});
 }
 
+static const char *balancer_process_name(const struct world *world, uint32_t id)
+{
+    return balancer_is_nginx(world, id) ? "nginx" : NULL;
+}
+
 const struct kind balancer_kind = {
     .name = "balancer",
     .also = "haproxy",
     .program = "haproxy",
+    .process_name = balancer_process_name,
     .role = ROLE_SERVICE,
     .taken_by = "kill",
     .passes_on = true,

@@ -344,6 +344,13 @@ const char *component_program(const struct world *world, uint32_t id)
     return program != NULL ? program : component_at(world, id)->name;
 }
 
+const char *component_process_name(const struct world *world, uint32_t id)
+{
+    const struct kind *kind = component_kind(world, id);
+    const char *name = kind->process_name != NULL ? kind->process_name(world, id) : NULL;
+    return name != NULL ? name : component_program(world, id);
+}
+
 /* --- signals ---------------------------------------------------------------------------------- */
 
 static void stops(const struct world *world, struct component *component)

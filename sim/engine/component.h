@@ -251,6 +251,8 @@ struct kind {
                       uint64_t sent_ns);
     /* Returns whether its process is still starting, so that its own exporter does not listen. */
     bool (*is_starting)(const struct world *world, uint32_t id);
+    /* Returns the process name if parameters replace `program`, as with java, or else NULL. */
+    const char *(*process_name)(const struct world *world, uint32_t id);
     const struct protocol *const *protocols; /* that its process speaks (sim/net/protocol.h); ends
                                               * with NULL; may be NULL */
 };
@@ -413,6 +415,8 @@ void component_crash(struct world *world, uint32_t id, uint64_t status);
 /* Of its process, in this life. */
 uint32_t component_pid(const struct world *world, uint32_t id);
 const char *component_program(const struct world *world, uint32_t id);
+/* Returns the name that the kernel knows, such as nginx or java. */
+const char *component_process_name(const struct world *world, uint32_t id);
 
 /* How long its process did not run, or was paused, since it was first started. */
 uint64_t component_out_ns(const struct world *world, uint32_t id);

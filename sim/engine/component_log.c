@@ -3,6 +3,9 @@
 
 #include <string.h>
 
+#include "sim/engine/minmax.h"
+#include "sim/engine/unit_events.h"
+
 #define LOG_BYTES               224 /* HAProxy's longest lines fit, and a ring stays within 16 KiB. */
 #define LOG_REPEAT_WINDOW_NS    (10 * SECOND_NS)
 #define LOG_REPEAT_SEARCH_LINES 8u /* how many recent lines are searched for a repeat */
@@ -24,7 +27,10 @@ struct log_ring {
     /* Inside the entries, these would be padded, and the ring would exceed 16 KiB. */
     uint32_t pids[COMPONENT_LOG_LINES];
     struct log_tags tags[COMPONENT_LOG_LINES];
+    ref events; /* An array of UNIT_EVENTS_MAX, used as a ring, or 0. */
+    uint32_t event_count;
 };
+#define LOG_EVENTS_BYTES (UNIT_EVENTS_MAX * sizeof(struct unit_event))
 
 static struct log_ring *ring_of(const struct world *world, uint32_t id)
 {
@@ -59,12 +65,18 @@ static void log_keep_rare_lines(struct log_ring *ring)
     }
 }
 
-void component_log_with(struct world *world, uint32_t id, struct log_facts facts, const char *line)
+/* Returns NULL if the region is full. */
+static struct log_ring *log_ring_ensure(struct world *world, uint32_t id)
 {
     struct component *component = component_at(world, id);
     if (component->log == 0)
         component->log = arena_take(&world->region, sizeof(struct log_ring));
-    struct log_ring *ring = ring_of(world, id);
+    return ring_of(world, id);
+}
+
+void component_log_with(struct world *world, uint32_t id, struct log_facts facts, const char *line)
+{
+    struct log_ring *ring = log_ring_ensure(world, id);
     if (ring == NULL)
         return;
 
@@ -134,6 +146,8 @@ void component_log_forget(struct world *world, uint32_t id)
 
     for (unsigned i = 0; i < COMPONENT_LOG_LINES; i++)
         string_give(world, ring_of(world, id)->lines[i].console_text);
+    if (ring_of(world, id)->events != 0)
+        arena_give(&world->region, ring_of(world, id)->events, LOG_EVENTS_BYTES);
     arena_give(&world->region, component->log, sizeof(struct log_ring));
     component->log = 0;
 }
@@ -189,4 +203,39 @@ void component_log_add(const struct world *world, uint32_t id, struct text *text
         }
         text_add_char(text, '\n');
     }
+}
+
+void unit_event_add(struct world *world, uint32_t id, enum unit_event_type type, uint32_t value)
+{
+    struct log_ring *ring = log_ring_ensure(world, id);
+    if (ring != NULL && ring->events == 0)
+        ring->events = arena_take(&world->region, LOG_EVENTS_BYTES);
+    if (ring == NULL || ring->events == 0)
+        return;
+
+    uint64_t lines_before = 0;
+    for (uint64_t i = 0; i < min_u64(ring->count, COMPONENT_LOG_LINES); i++)
+        lines_before += ring->lines[i].time_ns == world->now_ns;
+
+    struct unit_event *events = arena_at(&world->region, ring->events);
+    events[ring->event_count++ % UNIT_EVENTS_MAX] =
+        (struct unit_event){world->now_ns, lines_before, type, value};
+}
+
+uint32_t unit_events_read(const struct world *world, uint32_t id,
+                          struct unit_event events[UNIT_EVENTS_MAX])
+{
+    const struct log_ring *ring = ring_of(world, id);
+    const uint32_t total = ring == NULL ? 0 : ring->event_count;
+    uint32_t count = 0;
+    if (total < UNIT_EVENTS_MAX && component_at(world, id)->life != 0)
+        events[count++] =
+            (struct unit_event){component_at(world, id)->began_ns, 0, UNIT_STARTED, 0};
+    if (total == 0)
+        return count;
+
+    const struct unit_event *stored = arena_at(&world->region, ring->events);
+    for (uint32_t i = total - (uint32_t)min_u64(total, UNIT_EVENTS_MAX); i < total; i++)
+        events[count++] = stored[i % UNIT_EVENTS_MAX];
+    return count;
 }

@@ -20,7 +20,8 @@ enum log_source {
     LOG_SOURCE_NGINX, /* The line has the format of nginx's error.log. */
     /* These lines appear in the journal, but not in the log file. */
     LOG_SOURCE_SYSTEMD, /* The journal puts the unit's name before the line. */
-    LOG_SOURCE_SYSTEMD_JOB
+    LOG_SOURCE_SYSTEMD_JOB,
+    LOG_SOURCE_UNIT_EVENT /* Only the lab's screens show it, because the journal has the event. */
 };
 
 struct log_facts {

@@ -4,6 +4,7 @@
 #include "sim/engine/component_log.h"
 #include "sim/engine/ready.h"
 #include "sim/engine/restart_job.h"
+#include "sim/engine/unit_events.h"
 
 enum { POLICY_NO, POLICY_ALWAYS, POLICY_ON_FAILURE, POLICY_UNLESS_STOPPED };
 enum { MANUAL_STOP = 1, MANUAL_RESTART };                    /* values of restart.manual_action */
@@ -225,6 +226,7 @@ static void schedule_for_this_generation(struct world *world, uint32_t id, uint6
 void restart_stop(struct world *world, uint32_t id)
 {
     uint64_t timeout_ns = restart_stop_timeout(world, id);
+    unit_event_add(world, id, UNIT_STOPPING, 0);
     component_signal(world, id, SIGNAL_TERM);
     if (component_at(world, id)->up && timeout_ns != TIME_NEVER)
         schedule_for_this_generation(world, id, timeout_ns, TIMER_STOP_TIMEOUT);
@@ -245,14 +247,32 @@ static void schedule_manual_restart(struct world *world, uint32_t id)
 
 void restart_cleanly(struct world *world, uint32_t id)
 {
-    if (component_at(world, id)->up)
+    if (component_at(world, id)->up) {
+        unit_event_add(world, id, UNIT_STOPPING, 0);
         component_signal(world, id, SIGNAL_TERM);
+    }
     if (component_at(world, id)->paused)
         component_signal(world, id, SIGNAL_CONT);
     if (component_at(world, id)->up)
         schedule_manual_restart(world, id);
     else
         component_signal(world, id, SIGNAL_START);
+}
+
+void restart_without_timeout(struct world *world, uint32_t id)
+{
+    restart_cleanly(world, id);
+    if (component_at(world, id)->up && restart_of(world, id)->manual_action == MANUAL_RESTART &&
+        restart_stop_timeout(world, id) == TIME_NEVER)
+        cancel_pending_restart(world, id);
+}
+
+static void kill_after_stop_timeout(struct world *world, uint32_t id)
+{
+    if (!component_at(world, id)->up)
+        return;
+    unit_event_add(world, id, UNIT_STOP_TIMED_OUT, component_pid(world, id));
+    component_signal(world, id, SIGNAL_KILL);
 }
 
 /* Formats whole milliseconds like Go's time.Duration: 800ms, 1.6s, 1m20s, 5m0s. */
@@ -293,12 +313,12 @@ static void log_supervisor_message(struct world *world, uint32_t id, const char 
 
 /* The journal names the unit itself, because a packaged unit is not named after its component. */
 static void log_systemd_message(struct world *world, uint32_t id, enum log_severity severity,
-                                const char *message)
+                                enum log_source source, const char *message)
 {
     char line[240];
     text_printf(&TEXT(line), "systemd[1]: %s.service: %s", component_at(world, id)->name, message);
     const struct log_facts facts = {
-        .severity = severity, .source = LOG_SOURCE_SYSTEMD, .pid = 1, .console_text = message};
+        .severity = severity, .source = source, .pid = 1, .console_text = message};
     component_log_with(world, id, facts, line);
 }
 
@@ -334,6 +354,8 @@ void restart_started(struct world *world, uint32_t id)
 {
     struct restart *restart = restart_of(world, id);
     cancel_pending_restart(world, id);
+    if (component_at(world, id)->life > 1)
+        unit_event_add(world, id, UNIT_STARTED, 0);
     if (!restart->is_automatic)
         restart->wait_ns = restart->consecutive_restarts = 0;
     if (restart->starts == 0 || window_is_over(world, id)) {
@@ -380,6 +402,7 @@ void restart_ended(struct world *world, uint32_t id, bool failed)
              supervisor = setting(world, id, RESTART_SUPERVISOR);
     uint64_t max_retries = setting(world, id, RESTART_MAX_RETRIES);
     failed = failed || restart->unhealthy;
+    unit_event_add(world, id, UNIT_EXITED, restart->exited);
     notify_probes_of_state(world, id);
     if (restart->manual_action == MANUAL_RESTART)
         schedule_manual_restart(world, id);
@@ -415,7 +438,7 @@ static void handle_deadline(struct world *world, const struct payload *payload)
     if (process->kind == KIND_NONE || process->life != payload->u32[1])
         return;
     if (payload->u32[2] == TIMER_STOP_TIMEOUT) {
-        component_signal(world, id, SIGNAL_KILL);
+        kill_after_stop_timeout(world, id);
     } else if (!process->restart.unready) {
         process->restart.unready = 1;
         log_supervisor_message(world, id, "node-controller: NodeNotReady: Node is not ready");
@@ -436,14 +459,18 @@ void restart_due(struct world *world, const struct event *event)
     }
     restart->timer = 0;
     if (restart->manual_action == MANUAL_RESTART) {
-        component_signal(world, id, component_at(world, id)->up ? SIGNAL_KILL : SIGNAL_START);
+        if (component_at(world, id)->up)
+            kill_after_stop_timeout(world, id);
+        else
+            component_signal(world, id, SIGNAL_START);
         return;
     }
     if (!restart_is_set(world, id) || component_at(world, id)->up ||
         !component_at(world, component_at(world, id)->machine)->up)
         return;
     if (start_limit_is_hit(world, id)) {
-        log_systemd_message(world, id, SEVERITY_WARN, "Start request repeated too quickly.");
+        log_systemd_message(world, id, SEVERITY_WARN, LOG_SOURCE_SYSTEMD,
+                            "Start request repeated too quickly.");
         return;
     }
     restart->count++;
@@ -453,7 +480,8 @@ void restart_due(struct world *world, const struct event *event)
         char message[80];
         text_printf(&TEXT(message), "Scheduled restart job, restart counter is at %u.",
                     (unsigned)restart->consecutive_restarts);
-        log_systemd_message(world, id, SEVERITY_INFO, message);
+        log_systemd_message(world, id, SEVERITY_INFO, LOG_SOURCE_UNIT_EVENT, message);
+        unit_event_add(world, id, UNIT_RESTART_SCHEDULED, restart->consecutive_restarts);
     } else {
         log_supervisor_message(world, id, log_templates[setting(world, id, RESTART_SUPERVISOR)]);
     }

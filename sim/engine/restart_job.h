@@ -12,6 +12,8 @@ void restart_stop(struct world *world, uint32_t id);
 void restart_terminate(struct world *world, uint32_t id);
 /* Stops the process and starts it once it has exited. */
 void restart_cleanly(struct world *world, uint32_t id);
+/* Does the same for a unit with TimeoutStopSec=0, so only a configured timeout sends SIGKILL. */
+void restart_without_timeout(struct world *world, uint32_t id);
 
 /* These deliver SIGNAL_POWER and, if the supervisor starts the process at boot, SIGNAL_START. */
 void restart_power_off(struct world *world, uint32_t id);

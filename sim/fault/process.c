@@ -118,7 +118,8 @@ bool fault_restart(struct world *world, const struct command *command, struct te
 {
     uint64_t after_ns = 0;
     struct command start;
-    bool clean = command->count == 3 && text_same_key(command_word(command, 2), "clean");
+    const bool waits = text_same_key(command_word(command, 3), "no-timeout");
+    bool clean = command->count == 3u + waits && text_same_key(command_word(command, 2), "clean");
     (void)answer;
     if (!need_count(command, 2, 4, fault_usage(command), error) ||
         (!clean && !fault_duration(command, 2, "after", &after_ns, error)))
@@ -127,7 +128,7 @@ bool fault_restart(struct world *world, const struct command *command, struct te
     if (id == 0 || !machine_has_power(world, id, error))
         return false;
     if (clean) {
-        restart_cleanly(world, id);
+        (waits ? restart_without_timeout : restart_cleanly)(world, id);
         return true;
     }
     end_of(&start, "start", world, id);

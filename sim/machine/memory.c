@@ -9,6 +9,7 @@
  * they never bring the OOM killer (Linux reclaims them first).  There is no swap.
  */
 #include "sim/machine/inside.h"
+#include "sim/engine/unit_events.h"
 #include "sim/machine/log.h"
 #include "sim/machine/workers.h"
 
@@ -221,7 +222,8 @@ static bool is_out(const struct world *world, uint32_t machine)
     return memory_used(world, machine) > parameter_get(world, machine, MACHINE_RAM);
 }
 
-/* __oom_kill_process in mm/oom_kill.c, as far as there is a model. */
+/* __oom_kill_process in mm/oom_kill.c, as far as there is a model. A page of 4 KiB takes 8
+ * bytes in the page tables. */
 static void kernel_killed(struct world *world, uint32_t machine, const struct tenant *victim,
                           uint32_t cgroup)
 {
@@ -229,9 +231,9 @@ static void kernel_killed(struct world *world, uint32_t machine, const struct te
     uint32_t pid = victim->pid != 0 ? victim->pid : component_pid(world, victim->component);
     log_printf_at(world, machine, SEVERITY_ERROR,
                   "%s: Killed process %u (%s) total-vm:%" PRIu64 "kB, anon-rss:%" PRIu64
-                  "kB, file-rss:0kB, shmem-rss:0kB, UID:0 oom_score_adj:0",
+                  "kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:%" PRIu64 "kB oom_score_adj:0",
                   cgroup != 0 ? "Memory cgroup out of memory" : "Out of memory", pid,
-                  component_program(world, victim->component), kib, kib);
+                  component_process_name(world, victim->component), kib, kib, kib / 512);
 }
 
 /* Out of the sums before its kind is told, so that nothing in there kills it twice.  False: there
@@ -257,6 +259,7 @@ static bool kill_largest(struct world *world, uint32_t machine, uint32_t cgroup)
     }
     trace(world, victim.component, TRACE_OOM_KILL, victim.bytes, 0);
     kernel_killed(world, machine, &victim, cgroup);
+    unit_event_add(world, victim.component, UNIT_OOM_KILLED, 0);
     memory_give_all(world, victim.component);
     if (victim.what != 0)
         machine_answer(world, victim.component, (uint8_t)victim.what, &(struct payload){0});

@@ -450,8 +450,17 @@ static bool server_is_starting(const struct world *world, uint32_t id)
     return !server_of(world, id)->ready;
 }
 
+static const char *server_process_name(const struct world *world, uint32_t id)
+{
+    const uint64_t stack = parameter_get(world, id, SERVER_STACK);
+    if (server_stack_is_tomcat(stack) || stack == STACK_NETTY || stack == STACK_WEBFLUX)
+        return "java";
+    return stack == STACK_NODE ? "node" : NULL;
+}
+
 const struct kind server_kind = {
     .name = "server",
+    .process_name = server_process_name,
     .role = ROLE_SERVICE,
     .taken_by = "kill",
     .asks = server_asks,

@@ -53,29 +53,3 @@ void shell_append_size(struct text *text, unsigned width, uint64_t bytes, bool r
     text_add(&cell, power != 0 ? suffix : *suffix != 0 ? "B" : "");
     append_padded(text, buffer, width, ' ');
 }
-
-void shell_append_date(struct text *text, const char *format, uint64_t time_ns)
-{
-    static const uint8_t days[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-    static const char fields[] = "demHMSY";
-    uint64_t second = time_ns / SECOND_NS, day = second / 86400 % 365;
-    size_t month = 0;
-    while (day >= days[month])
-        day -= days[month++];
-    const uint64_t values[] = {day + 1,
-                               day + 1,
-                               month + 1,
-                               second / 3600 % 24,
-                               second / 60 % 60,
-                               second % 60,
-                               2026 + second / 86400 / 365};
-    for (; *format != 0; format++)
-        if (*format != '%')
-            text_add_char(text, *format);
-        else if (*++format == 'a')
-            text_add_bytes(text, &"ThuFriSatSunMonTueWed"[second / 86400 % 7 * 3], 3);
-        else if (*format == 'b')
-            text_add_bytes(text, &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * month], 3);
-        else
-            SAY(text, *format == 'e' ? "{2}" : "{02}", N(values[strchr(fields, *format) - fields]));
-}

@@ -15,10 +15,10 @@ bool file_change_run(const struct shell_run *run, const char *letters, unsigned 
                      void (*apply)(struct file_change *change))
 {
     struct file_change change = {.run = run, .is_dry_run = true};
-    if (!shell_parse_options(
-            run->words, letters,
-            "recursive=R force=f verbose=v archive=a parents=p preserve=p no-clobber=n rdb=O",
-            &change.options) ||
+    if (!shell_parse_options(run->words, letters,
+                             "recursive=R force=f verbose=v archive=a parents=p preserve=p "
+                             "no-clobber=n rdb=O date=d",
+                             &change.options) ||
         change.options.operand_count < min_operands)
         return false;
     const char *const *flags = change.options.values;
@@ -240,7 +240,8 @@ bool file_change_open(struct file_change *change, struct file_operand *target,
 static bool rm_entry(struct file_change *change, const struct file_operand *file)
 {
     bool is_empty = true;
-    if (!file_change_check_removable(change, file))
+    const bool is_filler = file->entry.source == TREE_FILLER;
+    if (!is_filler && !file_change_check_removable(change, file))
         return false;
     for (struct tree_entry next = {0}; file_tree_next(file->tree, file->entry.path, &next);) {
         const struct file_operand child = file_operand_child(file, tree_entry_name(&next));
@@ -251,7 +252,10 @@ static bool rm_entry(struct file_change *change, const struct file_operand *file
         return file_change_fail(change, "cannot remove '%s': %s", file->name, reason);
     if (change->is_dry_run || !is_empty)
         return is_empty;
-    data_file_unlink(change->run->world, file->entry.id);
+    if (is_filler)
+        disk_free_fill(change->run->world, file->tree.machine);
+    else
+        data_file_unlink(change->run->world, file->entry.id);
     if (change->options.values['v'])
         text_printf(change->run->text, "removed %s'%s'\n",
                     tree_entry_is_directory(&file->entry) ? "directory " : "", file->name);

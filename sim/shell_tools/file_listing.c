@@ -1,17 +1,13 @@
-/* Implements ls and du. */
+/* Implements ls. */
 #include "sim/engine/minmax.h"
-#include "sim/redis/cluster_view.h"
 #include "sim/redis/replication/repl.h"
-#include "sim/shell_tools/config_files.h"
-#include "sim/shell_tools/file_tree.h"
+#include "sim/shell_tools/file_size.h"
 #include "sim/shell_tools/internal.h"
-
-#define BLOCK_BYTES 4096u
 
 struct listed_file {
     struct tree_entry entry;
     char name[FILE_PATH_BYTES]; /* This is "" for no file. */
-    uint64_t bytes, modified_ns;
+    struct file_size size;
 };
 
 /* A listing has no memory for its rows, so each pass over the files finds the next row. */
@@ -35,47 +31,15 @@ static struct label listing_format_size(const struct listing *listing, uint64_t 
     return size;
 }
 
-/* Sets the file's size and time, and returns the size of its blocks. */
-static uint64_t listed_file_measure(struct listed_file *file, const struct shell_run *run)
-{
-    const struct tree_entry *entry = &file->entry;
-    file->modified_ns = booted_ns(run->world, run->machine);
-    if (entry->source == TREE_DISK) {
-        file->bytes = file_at(run->world, entry->id)->length;
-        file->modified_ns = file_at(run->world, entry->id)->modified_ns;
-    } else if (entry->source == TREE_ACCESS_LOG) {
-        file->bytes = shell_append_access_log(run->world, entry->id, NULL, &file->modified_ns);
-    } else if (entry->source == TREE_LOG) {
-        file->bytes = shell_append_log(run->world, entry->id, NULL, &file->modified_ns);
-    } else if (!tree_entry_is_directory(entry)) {
-        char contents[CONFIG_TEXT_BYTES];
-        struct text text = TEXT_CLEARED(contents);
-        struct shell_run reader = *run;
-        reader.text = &text;
-        if (entry->source == TREE_CONFIG)
-            file->modified_ns = config_files_read(run->world, entry->id, &text);
-        else if (entry->source == TREE_GENERATED)
-            config_files_open(run->world, run->machine, entry->path, &text);
-        else if (entry->source == TREE_NODES)
-            cluster_append_nodes_file(&text, run->world, entry->id);
-        else
-            shell_append_system_file(&reader, entry->path);
-        file->bytes = text.used + (entry->source == TREE_DEBIAN ? entry->id : 0);
-    }
-    if (tree_entry_is_directory(entry))
-        file->bytes = BLOCK_BYTES;
-    return (file->bytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
-}
-
 static bool listing_precedes(const struct listing *listing, const struct listed_file *a,
                              const struct listed_file *b)
 {
     const char *const *flags = listing->options->values;
     int order = strcmp(a->name, b->name);
-    if (flags['S'] && a->bytes != b->bytes)
-        order = a->bytes > b->bytes ? -1 : 1;
-    else if (flags['t'] && a->modified_ns != b->modified_ns)
-        order = a->modified_ns > b->modified_ns ? -1 : 1;
+    if (flags['S'] && a->size.bytes != b->size.bytes)
+        order = a->size.bytes > b->size.bytes ? -1 : 1;
+    else if (flags['t'] && a->size.modified_ns != b->size.modified_ns)
+        order = a->size.modified_ns > b->size.modified_ns ? -1 : 1;
     return flags['r'] ? order > 0 : order < 0;
 }
 
@@ -98,15 +62,16 @@ static void listing_consider(struct listing *listing, const struct tree_entry *e
 {
     struct listed_file file = {.entry = *entry};
     text_add(&TEXT(file.name), name);
-    listing->total_bytes += listed_file_measure(&file, listing->run);
+    file.size = file_size_of(listing->run, entry);
+    listing->total_bytes += file.size.allocated;
     if (listing->last.name[0] == 0 && listing_count_links(listing, entry) >= 10)
         listing->links_width = 2;
     listing->user_width =
         max_u64(listing->user_width, strlen(file_tree_user_name(entry->attributes.user, false)));
     listing->group_width =
         max_u64(listing->group_width, strlen(file_tree_user_name(entry->attributes.group, true)));
-    listing->size_width =
-        max_u64(listing->size_width, strlen(listing_format_size(listing, file.bytes, 1).string));
+    listing->size_width = max_u64(listing->size_width,
+                                  strlen(listing_format_size(listing, file.size.bytes, 1).string));
     if ((listing->last.name[0] == 0 || listing_precedes(listing, &listing->last, &file)) &&
         (listing->next.name[0] == 0 || listing_precedes(listing, &file, &listing->next)))
         listing->next = file;
@@ -120,17 +85,9 @@ static void listing_visit(void *user, const struct tree_entry *entry)
         listing_consider(listing, entry, tree_entry_name(entry));
 }
 
-/* Other programs' directories are not simulated, so /var/lib/postgresql and the like all show the
- * files in /var/lib. */
 static struct tree_entry listing_find_operand(const struct listing *listing, unsigned index)
 {
-    const struct tree_entry entry =
-        file_tree_find(listing->tree, listing->run->directory, listing->options->operands[index]);
-    if (entry.source == TREE_NONE && file_tree_contains("/var/lib", entry.path) &&
-        !file_tree_contains("/var/lib/redis", entry.path) &&
-        file_tree_has_other_data(listing->tree))
-        return file_tree_find(listing->tree, "/", "/var/lib");
-    return entry;
+    return file_size_find(listing->run, listing->options->operands[index]);
 }
 
 static void listing_advance(struct listing *listing)
@@ -171,8 +128,13 @@ static void listing_append_details(const struct listing *listing, const struct l
                 listing_count_links(listing, &file->entry), (int)listing->user_width,
                 file_tree_user_name(attributes.user, false), (int)listing->group_width,
                 file_tree_user_name(attributes.group, true), (int)listing->size_width,
-                listing_format_size(listing, file->bytes, 1).string);
-    shell_append_date(listing->run->text, " %b %e %H:%M ", file->modified_ns);
+                listing_format_size(listing, file->size.bytes, 1).string);
+
+    /* ls shows the year of a file that is older than six months, or from the future. */
+    const int64_t age_ns = (int64_t)listing->run->world->now_ns - file->size.modified_ns;
+    const bool is_recent = age_ns >= 0 && age_ns < 365 * CALENDAR_DAY_NS / 2;
+    shell_append_date(listing->run->text, is_recent ? " %b %e %H:%M " : " %b %e  %Y ",
+                      (uint64_t)file->size.modified_ns);
 }
 
 static void listing_append_rows(const struct listing *empty, const char *directory)
@@ -210,14 +172,14 @@ static void listing_append_directory(const struct listing *listing, const char *
     }
 }
 
-static void listing_report_missing(const struct listing *listing, uint8_t status)
+static void listing_report_missing(const struct listing *listing)
 {
     for (unsigned i = 0; i < listing->options->operand_count; i++) {
         if (listing_find_operand(listing, i).source != TREE_NONE)
             continue;
         text_printf(listing->run->text, "%s: cannot access '%s': No such file or directory\n",
                     command_word(listing->run->words, 0), listing->options->operands[i]);
-        error_exit(listing->run->error, status);
+        error_exit(listing->run->error, 2);
     }
 }
 
@@ -229,48 +191,19 @@ bool shell_ls(const struct shell_run *run)
     if (!shell_parse_options(run->words, "lhaAtrS1RdF",
                              "reverse=r human-readable=h all=a recursive=R color=1", &options))
         return false;
+    if (options.operand_count == 1 && descriptors_list(run, &options))
+        return true;
     if (options.operand_count == 0) { /* `tell MACHINE ls` lists the data files. */
         const bool has_only_redis = store_next_on_machine(run->world, run->machine, 0) != 0 &&
                                     !file_tree_has_other_data(listing.tree);
         options.operands[options.operand_count++] = has_only_redis ? "/var/lib/redis" : "/var/lib";
     }
-    listing_report_missing(&listing, 2);
+    listing_report_missing(&listing);
     listing_append_rows(&listing, NULL);
     for (unsigned i = 0; i < options.operand_count && !options.values['d']; i++) {
         const struct tree_entry entry = listing_find_operand(&listing, i);
         if (tree_entry_is_directory(&entry))
             listing_append_directory(&listing, entry.path, options.operands[i]);
-    }
-    return true;
-}
-
-static void add_disk_usage(void *user, const struct tree_entry *entry)
-{
-    struct listing *listing = user;
-    if (file_tree_contains(listing->directory, entry->path))
-        listing->total_bytes +=
-            listed_file_measure(&(struct listed_file){.entry = *entry}, listing->run);
-}
-
-bool shell_du(const struct shell_run *run)
-{
-    struct shell_options options;
-    struct listing listing = {.run = run, .tree = {run->world, run->machine}, .options = &options};
-    if (!shell_parse_options(run->words, "sh", "", &options) || options.operand_count == 0)
-        return false;
-    listing_report_missing(&listing, 1);
-    for (unsigned i = 0; i < options.operand_count; i++) {
-        const struct tree_entry entry = listing_find_operand(&listing, i);
-        if (entry.source == TREE_NONE)
-            continue;
-        listing.directory = entry.path;
-        listing.total_bytes = 0;
-        if (file_tree_contains(entry.path, "/var/lib")) /* A filled disk has no file to list. */
-            listing.total_bytes = machine_state_of(run->world, run->machine)->disk_filled;
-        file_tree_visit(listing.tree, NULL, add_disk_usage, &listing);
-        text_printf(run->text, "%s\t%s\n",
-                    listing_format_size(&listing, listing.total_bytes, 1024).string,
-                    options.operands[i]);
     }
     return true;
 }

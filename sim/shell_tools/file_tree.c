@@ -183,6 +183,9 @@ void file_tree_visit(struct file_tree tree, const char *directory, tree_visitor 
     walk_debian(&walk);
     walk_processes(&walk);
     walk_nginx_package(&walk);
+    if (machine_state_of(tree.world, tree.machine)->disk_filled != 0)
+        walk_emit(&walk, "/var/log/syslog.1", TREE_FILLER, 0,
+                  (struct file_attributes){.mode = 0640});
     for (uint32_t file = 0; (file = file_next(tree.world, tree.machine, file)) != 0;) {
         char path[FILE_PATH_BYTES];
         if (file_at(tree.world, file)->unlinked != 0)

@@ -10,6 +10,10 @@
 #define FILE_TREE_PATH_MAX   120 /* The longest path that a user may create, in bytes. */
 #define FILE_TREE_COPIES_MAX 100 /* The entries that users may add to one machine. */
 
+/* In the output of `cat --named`, this byte starts a line with the name of the next file. An empty
+ * name announces an error message. */
+#define FILE_NAME_MARK "\x1c"
+
 enum tree_source {
     TREE_NONE,
     TREE_DEBIAN,
@@ -19,6 +23,7 @@ enum tree_source {
     TREE_NODES,
     TREE_IMPLIED,
     TREE_DISK,
+    TREE_FILLER,   /* The file that stands for the space that `fill-disk` took. */
     TREE_GENERATED /* An entry of /etc/nginx that is not stored yet. */
 };
 struct tree_entry {

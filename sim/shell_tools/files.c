@@ -138,7 +138,9 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
         return FILE_NOT_SIMULATED;
     }
     if (entry.attributes.format == DATA_TEXT) {
-        config_files_open(run->world, run->machine, entry.path, run->text);
+        char contents[CONFIG_TEXT_BYTES]; /* Opening a file replaces the text. */
+        config_files_open(run->world, run->machine, entry.path, &TEXT_CLEARED(contents));
+        text_add(run->text, contents);
         return FILE_FOUND;
     }
     if (entry.source == TREE_NONE && file_tree_contains("/etc/nginx", entry.path))
@@ -147,8 +149,8 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
         cluster_append_nodes_file(run->text, run->world, entry.id);
         return FILE_FOUND;
     }
-    if (entry.source == TREE_DISK || tree_entry_is_directory(&entry) ||
-        file_tree_contains("/var/log/apt", entry.path) ||
+    if (entry.source == TREE_DISK || entry.source == TREE_FILLER ||
+        tree_entry_is_directory(&entry) || file_tree_contains("/var/log/apt", entry.path) ||
         file_tree_contains("/var/log/journal", entry.path))
         return FILE_NOT_SIMULATED;
     uint64_t modified_ns;
@@ -167,7 +169,9 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
     if (id != 0 && config_files_inode(run->world, id)->is_missing)
         return FILE_MISSING;
     if (id != 0) {
-        config_files_read(run->world, id, run->text);
+        char contents[CONFIG_TEXT_BYTES];
+        config_files_read(run->world, id, &TEXT_CLEARED(contents));
+        text_add(run->text, contents);
         return FILE_FOUND;
     }
     if (entry.source == TREE_DEBIAN && file_tree_contains("/var/log", entry.path))
@@ -182,22 +186,68 @@ static bool cat_is_too_long(const struct shell_run *run, const char *path)
            file_at(run->world, entry.id)->length > CAT_AOF_BYTES_MAX;
 }
 
-/* The console runs `head` as `cat --head`, which needs only the start of a file. */
+static void cat_append_named(const struct shell_run *run, const char *path, bool is_recursive,
+                             bool is_operand)
+{
+    const struct file_tree tree = {run->world, run->machine};
+    const struct tree_entry entry = file_read_find(run, path);
+    if (tree_entry_is_directory(&entry) && is_recursive) {
+        for (struct tree_entry child = {0}; file_tree_next(tree, entry.path, &child);) {
+            char name[2 * FILE_PATH_BYTES];
+            file_tree_join(&TEXT(name), path, tree_entry_name(&child));
+            /* As in grep -r, a symbolic link is followed only as an operand. */
+            if (str_equals(file_read_find(run, name).path, child.path))
+                cat_append_named(run, name, true, false);
+        }
+        return;
+    }
+
+    const size_t start = run->text->used;
+    text_printf(run->text, FILE_NAME_MARK "%s\n", path);
+    enum file_lookup result = FILE_NOT_SIMULATED;
+    if (!cat_is_too_long(run, path))
+        result = append_file(run, path, (struct line_selection){"", UINT64_MAX});
+    run->error->id = ERROR_NONE; /* A binary file has no lines to match. */
+    if (run->text->used != 0 && run->text->at[run->text->used - 1] != '\n')
+        text_add_char(run->text, '\n');
+    if (result == FILE_FOUND || run->text->cut)
+        return;
+
+    run->text->at[run->text->used = start] = 0;
+    if (is_operand && (result == FILE_MISSING || tree_entry_is_directory(&entry)))
+        text_printf(run->text, FILE_NAME_MARK "\n%s: %s\n", path,
+                    result == FILE_MISSING ? "No such file or directory" : "Is a directory");
+}
+
+/* The console runs its filters on the output of cat. `cat --head` needs only the start of a file,
+ * and `cat --named` and `cat --recursive` put FILE_NAME_MARK before each file. */
 bool shell_cat(const struct shell_run *run)
 {
-    const bool is_head = str_equals(command_word(run->words, 1), "--head");
+    const char *mode = command_word(run->words, 1);
+    if (shell_is_one_of(mode, "--named --recursive")) {
+        for (unsigned i = 2; i < run->words->count; i++)
+            cat_append_named(run, command_word(run->words, i), mode[2] == 'r', true);
+        return true;
+    }
+
+    const bool is_head = str_equals(mode, "--head");
     for (unsigned i = 1u + is_head; i < run->words->count; i++) {
         const char *path = command_word(run->words, i);
         if (!is_head && cat_is_too_long(run, path))
             return error_set(run->error, &aof_too_long, 0, path);
 
-        enum file_lookup result =
-            path[0] == '-' ? FILE_NOT_SIMULATED
-                           : append_file(run, path, (struct line_selection){"", UINT64_MAX});
+        const struct tree_entry entry = file_read_find(run, path);
+        enum file_lookup result = FILE_MISSING;
+        if (path[0] == '-')
+            return false;
+        if (!tree_entry_is_directory(&entry))
+            result = append_file(run, path, (struct line_selection){"", UINT64_MAX});
         if (result == FILE_NOT_SIMULATED)
             return false;
         if (result == FILE_MISSING) {
-            SAY(run->text, "cat: {}: No such file or directory\n", W(path));
+            SAY(run->text, "cat: {}: {}\n", W(path),
+                W(tree_entry_is_directory(&entry) ? "Is a directory"
+                                                  : "No such file or directory"));
             error_exit(run->error, 1);
         }
     }
@@ -231,32 +281,46 @@ bool shell_grep(const struct shell_run *run)
     return true;
 }
 
-/* With -f, tail prints the current contents and exits. */
-bool shell_tail(const struct shell_run *run)
+static bool tail_append_file(const struct shell_run *run, const char *path, uint64_t lines)
 {
     struct text *text = run->text;
-    struct shell_options options;
-    const char *first = command_word(run->words, 1);
-    uint64_t lines = 10;
-    size_t from = text->used;
-    if (!shell_parse_options(run->words, "fFn:0123456789", "follow=f lines=n", &options) ||
-        options.operand_count != 1 || !shell_parse_number(options.values['n'], UINT32_MAX, &lines))
-        return false;
-    /* The short form, as in tail -20f. */
-    if (first[0] == '-' && first[1] >= '0' && first[1] <= '9')
-        for (lines = 0; *++first >= '0' && *first <= '9' && lines < UINT32_MAX;)
-            lines = lines * 10 + (uint64_t)(*first - '0');
-    enum file_lookup result =
-        append_file(run, options.operands[0], (struct line_selection){"", lines});
+    const size_t from = text->used;
+    const enum file_lookup result = append_file(run, path, (struct line_selection){"", lines});
     if (result == FILE_MISSING)
-        SAY(text, "tail: cannot open '{}' for reading: No such file or directory\n",
-            W(options.operands[0]));
+        SAY(text, "tail: cannot open '{}' for reading: No such file or directory\n", W(path));
     if (result != FILE_FOUND)
         return result == FILE_MISSING && error_exit(run->error, 1);
+
     size_t at = text->used;
     while (at > from && (text->at[at - 1] != '\n' || lines-- > 0))
         at--;
     memmove(text->at + from, text->at + at, text->used - at + 1);
     text->used -= at - from;
+    return true;
+}
+
+/* With -f, tail prints the current contents and exits. */
+bool shell_tail(const struct shell_run *run)
+{
+    struct shell_options options;
+    uint64_t lines = 10;
+    if (!shell_parse_options(run->words, "fFn:0123456789", "follow=f lines=n", &options) ||
+        options.operand_count == 0 || !shell_parse_number(options.values['n'], UINT32_MAX, &lines))
+        return false;
+
+    /* The short form, as in tail -20f. */
+    for (unsigned i = 1; i < run->words->count; i++) {
+        const char *word = command_word(run->words, i);
+        if (word[0] == '-' && word[1] >= '0' && word[1] <= '9')
+            for (lines = 0; *++word >= '0' && *word <= '9' && lines < UINT32_MAX;)
+                lines = lines * 10 + (uint64_t)(*word - '0');
+    }
+
+    for (unsigned i = 0; i < options.operand_count; i++) {
+        if (options.operand_count > 1)
+            text_printf(run->text, "%s==> %s <==\n", i != 0 ? "\n" : "", options.operands[i]);
+        if (!tail_append_file(run, options.operands[i], lines))
+            return false;
+    }
     return true;
 }

@@ -8,9 +8,11 @@
 #include <string.h>
 
 #include "sim/engine/names.h"
+#include "sim/machine/calendar.h"
 #include "sim/machine/machine.h"
 #include "sim/net/handshake.h"
 #include "sim/net/tcp/tcp.h"
+#include "sim/net/tcp/tcp_tell.h"
 
 #define MIB (1ull << 20)
 
@@ -101,9 +103,10 @@ void shell_format(struct text *text, const char *format, const struct shell_cell
  * 10. df rounds up, and free rounds down. */
 void shell_append_size(struct text *text, unsigned width, uint64_t bytes, bool round_up,
                        const char *suffix);
-/* Formats a time with these fields of strftime(3): %a %b %d %e %m %H %M %S %Y. The simulation
- * starts at midnight on January 1. */
-void shell_append_date(struct text *text, const char *format, uint64_t time_ns);
+static inline void shell_append_date(struct text *text, const char *format, uint64_t time_ns)
+{
+    calendar_append(text, format, (int64_t)time_ns);
+}
 
 /* --- resource_usage.c ------------------------------------------------------------------------- */
 
@@ -126,7 +129,7 @@ struct cpu_shares shell_cpu_usage(const struct world *world, uint32_t machine);
 struct process {
     uint32_t pid, parent;
     const char *user, *state, *name;
-    char command_line[96]; /* The command line. */
+    char command_line[256];
     uint64_t virtual_kib, resident_kib;
     uint64_t started_ns, cpu_ns;
     /* CPU usage over the last second, in tenths of a percent of one core, as top shows it. */
@@ -134,6 +137,7 @@ struct process {
     uint64_t lifetime_cpu_tenths; /* The same over the process's lifetime, as ps shows it. */
     bool has_terminal;
     const char *app_name; /* pgrep also finds an app by its component's name. May be NULL. */
+    uint32_t component;   /* This is 0 for Debian's own processes. */
 };
 struct process_order {
     enum { BY_PID, BY_CPU, BY_LIFETIME_CPU, BY_MEMORY, BY_TIME, BY_START } key;
@@ -145,6 +149,9 @@ bool shell_process_next(const struct shell_run *run, uint32_t *cursor, struct pr
 /* Replaces `last` with the next process in this order. Start with pid 0. */
 bool shell_process_after(const struct shell_run *run, struct process_order order,
                          struct process *last);
+/* Finds the process of a path such as /proc/1234/fd. Returns the rest of the path, or NULL. */
+const char *shell_process_of_path(const struct shell_run *run, const char *path,
+                                  struct process *process);
 void shell_component_process(const struct world *world, uint32_t id, struct process *process);
 /* Describes one of nginx's workers, the current ones first. Returns false after the last. */
 bool shell_worker_process(const struct world *world, uint32_t id, uint32_t index,
@@ -162,6 +169,15 @@ static inline uint64_t shell_memory_tenths(const struct shell_run *run,
            (parameter_get(run->world, run->machine, MACHINE_RAM) / 1024);
 }
 
+/* --- sockets.c, descriptors.c ----------------------------------------------------------------- */
+
+void shell_each_open_socket(const struct shell_run *run, uint32_t pid, ss_row_callback *visit,
+                            void *user);
+void shell_append_socket_state(struct text *text, const struct ss_row *row); /* As in netstat. */
+/* Prints the output of ls if its operand is /proc/PID/fd, and otherwise returns false. */
+bool descriptors_list(const struct shell_run *run, const struct shell_options *options);
+void descriptors_append_limits(const struct shell_run *run, const struct process *process);
+
 /* --- logs.c, kernel.c ------------------------------------------------------------------------- */
 
 /* Appends a component's whole log file and returns its size. `text` may be NULL. */
@@ -170,8 +186,11 @@ uint64_t shell_append_log(const struct world *world, uint32_t id, struct text *t
 uint64_t shell_append_access_log(const struct world *world, uint32_t id, struct text *text,
                                  uint64_t *modified_ns);
 struct log_facts;
+/* Appends one line of the log file. If `repeats` is not 0, the line stands for that many. */
+void shell_append_log_line(const struct world *world, uint32_t id, struct text *text,
+                           uint64_t time_ns, uint64_t repeats, const struct log_facts *facts);
 void shell_append_nginx_prefix(struct text *text, uint64_t time_ns, const struct log_facts *facts);
-void shell_append_boot_journal(const struct shell_run *run, uint64_t since_ns);
+void shell_append_boot_journal(const struct shell_run *run);
 
 /* --- system_files.c --------------------------------------------------------------------------- */
 

@@ -1,225 +1,278 @@
 /* Implements the journal and journalctl of systemd 252. */
 #include "sim/shell_tools/services.h"
 
-#include "sim/balancer/nginx_files.h"
-#include "sim/engine/component_log.h"
-#include "sim/shell_tools/programs.h"
+#include "sim/engine/minmax.h"
 
-#define JOURNAL_LINES 200u
+#define JOURNAL_ENTRIES     256u
+#define JOURNAL_ENTRY_BYTES 8192u /* A stack trace is one entry. */
 
-/* Pseudo line numbers for systemd's messages about a unit's last start and exit. */
-enum { LINE_STARTED = COMPONENT_LOG_LINES, LINE_EXITED, LINE_RESULT };
-
-struct entry {
+struct journal_entry {
     uint64_t time_ns;
-    uint32_t id, line;
+    uint32_t id, index; /* The index counts the component's log lines or its events. */
+    uint32_t position;  /* This orders the lines and events of one instant. */
+    bool is_event;
     bool is_repeat; /* The entry represents the line's repeats, at the time of the last one. */
 };
 
-static bool is_before(struct entry a, struct entry b)
+struct journal {
+    const struct shell_run *run;
+    uint32_t unit; /* 0 selects all components on the machine. */
+    int64_t since_ns, until_ns;
+    enum log_severity min_severity;
+    bool omits_prefix;                                 /* -o cat */
+    struct journal_entry entries[JOURNAL_ENTRIES + 1]; /* The newest comes first. */
+    size_t count;
+};
+
+static bool journal_is_before(struct journal_entry a, struct journal_entry b)
 {
-    return a.time_ns != b.time_ns ? a.time_ns < b.time_ns
-           : a.id != b.id         ? a.id < b.id
-           : a.line != b.line     ? a.line < b.line
-                                  : b.is_repeat;
+    if (a.time_ns != b.time_ns)
+        return a.time_ns < b.time_ns;
+    if (a.id != b.id)
+        return a.id < b.id;
+    if (a.position != b.position)
+        return a.position < b.position;
+    return a.is_event ? a.index < b.index : b.is_repeat;
 }
 
-static bool has_failed(const struct component *service)
+static void journal_insert(struct journal *journal, struct journal_entry entry,
+                           enum log_severity severity)
 {
-    return !service->restart.manual_action && service->restart.exited != 1;
+    if ((int64_t)entry.time_ns < journal->since_ns || (int64_t)entry.time_ns > journal->until_ns ||
+        severity < journal->min_severity)
+        return;
+
+    size_t at = journal->count;
+    for (; at > 0 && journal_is_before(journal->entries[at - 1], entry); at--)
+        journal->entries[at] = journal->entries[at - 1];
+    journal->entries[at] = entry;
+    journal->count += journal->count < JOURNAL_ENTRIES;
 }
 
-/* nginx's unit tests the files in ExecStartPre, so an invalid one never starts a main process. */
-static void append_failed_start(struct text *text, const struct world *world, uint32_t id,
-                                uint32_t line)
+static void journal_collect_lines(struct journal *journal, uint32_t id)
 {
-    const char *unit = service_unit_name(world, id);
-    if (line == LINE_STARTED)
-        SAY(text, "systemd[1]: {}.service: Control process exited, code=exited, status=1/FAILURE\n",
-            W(unit));
-    else if (line == LINE_EXITED)
-        SAY(text, "systemd[1]: {}.service: Failed with result 'exit-code'.\n", W(unit));
-    else
-        SAY(text, "systemd[1]: Failed to start {}.service{}.\n", W(unit),
-            W(service_description_suffix(world, id)));
+    const struct world *world = journal->run->world;
+    struct log_line line;
+    uint64_t instant_ns = 0;
+    for (uint32_t i = 0, first_of_instant = 0; component_log_line(world, id, i, &line); i++) {
+        if (line.time_ns != instant_ns)
+            first_of_instant = i;
+        instant_ns = line.time_ns;
+
+        struct log_facts facts = component_log_facts(world, id, i);
+        /* nginx writes to error.log, and only its configuration errors go to standard error. */
+        if (facts.source == LOG_SOURCE_UNIT_EVENT ||
+            (facts.source == LOG_SOURCE_NGINX && facts.severity != SEVERITY_EMERG))
+            continue;
+
+        /* The journal gives all of a service's own output the priority info. */
+        if (id != journal->run->machine && facts.source < LOG_SOURCE_SYSTEMD)
+            facts.severity = SEVERITY_INFO;
+        struct journal_entry entry = {line.time_ns, id,   i, 2 * (i - first_of_instant) + 1,
+                                      false,        false};
+        journal_insert(journal, entry, facts.severity);
+        entry.time_ns = line.last_ns;
+        entry.is_repeat = true;
+        if (line.again != 0)
+            journal_insert(journal, entry, facts.severity);
+    }
 }
 
-static void append_systemd_message(struct text *text, const struct world *world, uint32_t id,
-                                   uint32_t line)
+static void journal_collect(struct journal *journal)
 {
-    const struct component *service = component_at(world, id);
-    unsigned exited = service->restart.exited;
-    if (nginx_files_failed_start(world, id))
-        append_failed_start(text, world, id, line);
-    else if (line == LINE_STARTED)
-        SAY(text, "systemd[1]: Started {}.service{}.\n", W(service_unit_name(world, id)),
-            W(service_description_suffix(world, id)));
-    else if (!has_failed(service))
-        SAY(text, "systemd[1]: {}.service: Deactivated successfully.\n",
-            W(service_unit_name(world, id)));
-    else if (line == LINE_RESULT)
-        SAY(text, "systemd[1]: {}.service: Failed with result '{}'.\n",
-            W(service_unit_name(world, id)), W(exited != 0 ? "exit-code" : "signal"));
-    else
-        SAY(text, "systemd[1]: {}.service: Main process exited, code={}, status={}/{}\n",
-            W(service_unit_name(world, id)), W(exited != 0 ? "exited" : "killed"),
-            N(exited != 0 ? exited - 1 : 9),
-            W(exited == 0   ? "KILL"
-              : exited == 2 ? "FAILURE"
-                            : "n/a"));
+    const struct shell_run *run = journal->run;
+    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
+        if (component_at(run->world, id)->machine != run->machine ||
+            (journal->unit != 0 && id != journal->unit))
+            continue;
+        journal_collect_lines(journal, id);
+        if (!is_process_on_machine(run->world, id, run->machine))
+            continue;
+
+        struct unit_event events[UNIT_EVENTS_MAX];
+        const uint32_t count = unit_events_read(run->world, id, events);
+        for (uint32_t i = 0; i < count; i++) {
+            const struct journal_entry entry = {
+                events[i].time_ns, id, i, 2 * (uint32_t)events[i].lines_before, true, false};
+            journal_insert(journal, entry, unit_event_severity(&events[i]));
+        }
+    }
 }
 
-static void append_journal_entry(const struct shell_run *run, struct entry entry)
+/* Appends the entry's lines to `message`, and the name of their writer to `writer`. */
+static void journal_render(const struct shell_run *run, struct journal_entry entry,
+                           struct text *writer, struct text *message)
 {
     const struct world *world = run->world;
+    if (entry.is_event) {
+        text_add(writer, "systemd[1]");
+        unit_append_messages(message, world, entry.id, entry.index);
+        return;
+    }
+
     struct log_line line;
-    shell_append_date(run->text, "%b %d %H:%M:%S ", entry.time_ns);
-    SAY(run->text, "{} ", W(component_at(world, run->machine)->name));
-    if (!component_log_line(world, entry.id, entry.line, &line)) {
-        append_systemd_message(run->text, world, entry.id, entry.line);
-        return;
-    }
-    const struct log_facts facts = component_log_facts(world, entry.id, entry.line);
-    if (facts.source == LOG_SOURCE_SYSTEMD) {
-        SAY(run->text, "systemd[1]: {}.service: {}\n", W(service_unit_name(world, entry.id)),
-            W(facts.console_text));
-        return;
-    }
+    component_log_line(world, entry.id, entry.index, &line);
+    const struct log_facts facts = component_log_facts(world, entry.id, entry.index);
+    const uint64_t repeats = entry.is_repeat && line.again > 1 ? line.again : 0;
     if (entry.id == run->machine)
-        text_add(run->text, "kernel: ");
-    else if (facts.source == LOG_SOURCE_SYSTEMD_JOB)
-        text_add(run->text, "systemd[1]: ");
+        text_add(writer, "kernel");
+    else if (facts.source >= LOG_SOURCE_SYSTEMD)
+        text_add(writer, "systemd[1]");
     else
-        SAY(run->text, "{}[{}]: ", W(shell_program_name(world, entry.id)), N(facts.pid));
-    if (facts.source == LOG_SOURCE_NGINX)
-        shell_append_nginx_prefix(run->text, entry.time_ns, &facts);
-    if (entry.is_repeat && line.again > 1)
-        SAY(run->text, "message repeated {} times: [ {}]\n", N(line.again), W(line.words));
+        text_printf(writer, "%s[%u]", component_process_name(world, entry.id), facts.pid);
+
+    const unsigned kind = component_at(world, entry.id)->kind;
+    if (facts.source == LOG_SOURCE_SYSTEMD)
+        text_printf(message, "%s.service: %s\n", service_unit_name(world, entry.id),
+                    facts.console_text);
+    else if (facts.source == LOG_SOURCE_NGINX ||
+             (facts.source == LOG_SOURCE_PROCESS &&
+              (kind == KIND_SERVER || kind == KIND_WORKER || kind == KIND_CLIENT)))
+        shell_append_log_line(world, entry.id, message, entry.time_ns, repeats, &facts);
+    else if (repeats != 0)
+        SAY(message, "message repeated {} times: [ {}]\n", N(repeats), W(line.words));
     else
-        SAY(run->text, "{}\n", W(line.words));
+        text_printf(message, "%s\n", line.words);
 }
 
-/* Inserts an entry into `newest`, which is sorted newest first and has room for max_lines + 1
- * entries. Returns the new count. */
-static size_t insert_journal_entry(struct entry *newest, size_t count, uint64_t max_lines,
-                                   struct entry entry)
+/* Appends at most the entry's last `max_lines` lines, and returns how many it has. The journal
+ * drops empty lines. */
+static uint64_t journal_append_entry(const struct journal *journal, size_t index,
+                                     uint64_t max_lines)
 {
-    size_t at = count;
-    for (; at > 0 && is_before(newest[at - 1], entry); at--)
-        newest[at] = newest[at - 1];
-    newest[at] = entry;
-    return count + (count < max_lines);
-}
+    const struct shell_run *run = journal->run;
+    char writer[NAME_BYTES + 16], message[JOURNAL_ENTRY_BYTES];
+    journal_render(run, journal->entries[index], &TEXT_CLEARED(writer), &TEXT_CLEARED(message));
 
-static bool is_in_journal(const struct shell_run *run, struct entry entry,
-                          struct journal_filter filter)
-{
-    const struct log_facts facts = component_log_facts(run->world, entry.id, entry.line);
-    if (entry.id == run->machine || facts.source >= LOG_SOURCE_SYSTEMD)
-        return !filter.warnings_only || facts.severity >= SEVERITY_WARN;
+    uint64_t count = 0;
+    for (const char *at = message; *(at += strspn(at, "\n")) != 0; at += strcspn(at, "\n"))
+        count++;
 
-    /* nginx writes to error.log, and only its configuration errors also go to standard error. */
-    return !filter.warnings_only &&
-           (facts.source != LOG_SOURCE_NGINX || facts.severity == SEVERITY_EMERG);
-}
-
-size_t shell_append_journal(const struct shell_run *run, uint32_t unit, uint64_t max_lines,
-                            struct journal_filter journal_filter)
-{
-    struct entry newest[JOURNAL_LINES + 1]; /* Newest first. */
-    struct log_line line;
-    size_t count = 0;
-    max_lines = max_lines < JOURNAL_LINES ? max_lines : JOURNAL_LINES;
-    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
-        if (unit != 0 ? id != unit : component_at(run->world, id)->machine != run->machine)
+    uint64_t left = count;
+    for (const char *at = message; *(at += strspn(at, "\n")) != 0; at += strcspn(at, "\n")) {
+        if (left-- > max_lines)
             continue;
-        for (uint32_t i = 0; component_log_line(run->world, id, i / 2, &line); i++) {
-            const struct entry entry = {i % 2 ? line.last_ns : line.time_ns, id, i / 2, i % 2};
-            if ((entry.is_repeat && line.again == 0) || entry.time_ns < journal_filter.since_ns ||
-                !is_in_journal(run, entry, journal_filter))
-                continue;
-            count = insert_journal_entry(newest, count, max_lines, entry);
+        if (!journal->omits_prefix) {
+            shell_append_date(run->text, "%b %d %H:%M:%S ", journal->entries[index].time_ns);
+            text_printf(run->text, "%s %s: ", component_at(run->world, run->machine)->name, writer);
         }
-        const struct component *service = component_at(run->world, id);
-        if (journal_filter.warnings_only || service->life == 0 ||
-            !is_process_on_machine(run->world, id, run->machine))
-            continue;
-        uint32_t end = service->up ? LINE_STARTED : has_failed(service) ? LINE_RESULT : LINE_EXITED;
-        for (uint32_t i = LINE_STARTED; i <= end; i++) {
-            uint64_t at_ns = i == LINE_STARTED ? service->restart.started_ns : service->stopped_ns;
-            if (at_ns >= journal_filter.since_ns)
-                count = insert_journal_entry(newest, count, max_lines,
-                                             (struct entry){at_ns, id, i, false});
-        }
+        text_printf(run->text, "%.*s\n", (int)strcspn(at, "\n"), at);
     }
-    for (size_t i = count; i > 0; i--)
-        append_journal_entry(run, newest[i - 1]);
     return count;
 }
 
-/* Parses a time as in systemd.time(7): "10 min ago", "-1h", "today", "00:04" or "2026-01-01
- * 00:04:30". */
-static bool parse_since(const char *value, uint64_t now_ns, uint64_t *since_ns)
+/* Appends the last lines of the newest `max_entries` entries. */
+static void journal_append_tail(const struct journal *journal, size_t max_entries,
+                                uint64_t max_lines, bool newest_first)
 {
-    const uint64_t day_ns = 86400 * SECOND_NS;
-    const char *clock = strchr(value, ':') && strchr(value, ' ') ? strchr(value, ' ') + 1 : value;
-    char word[24];
-    uint64_t number;
-    *since_ns = str_equals(value, "yesterday") ? 0 : now_ns / day_ns * day_ns;
-    if (shell_is_one_of(value, "today yesterday"))
-        return true;
-    for (uint64_t unit_s = 3600; strchr(value, ':') && unit_s != 0; unit_s /= 60) {
-        text_add_bytes(&TEXT(word), clock, strcspn(clock, ":"));
-        if (!shell_parse_number(word, 59, &number))
-            return false;
-        *since_ns += number * unit_s * SECOND_NS;
-        if (*(clock += strcspn(clock, ":")) == 0)
-            return true;
-        clock++;
+    size_t count = 0;
+    uint64_t oldest_lines = 0;
+    for (uint64_t left = max_lines; count < max_entries && left != 0; count++) {
+        oldest_lines = min_u64(left, journal_append_entry(journal, count, 0));
+        left -= oldest_lines;
     }
-    const char *at = value + (*value == '-');
-    size_t digits = strspn(at, "0123456789");
-    text_add_bytes(&TEXT(word), at, digits);
-    if (!shell_parse_number(word, 100000, &number))
-        return false;
-    at += digits + (at[digits] == ' ');
-    text_add_bytes(&TEXT(word), at, strcspn(at, " "));
-    uint64_t unit_s = shell_is_one_of(word, "s sec second seconds")   ? 1
-                      : shell_is_one_of(word, "m min minute minutes") ? 60
-                      : shell_is_one_of(word, "h hr hour hours")      ? 3600
-                      : shell_is_one_of(word, "d day days")           ? 86400
-                                                                      : 0;
-    uint64_t age_ns = number * unit_s * SECOND_NS;
-    *since_ns = age_ns < now_ns ? now_ns - age_ns : 0;
-    return unit_s != 0 && str_equals(at + strcspn(at, " "), *value == '-' ? "" : " ago");
+
+    for (size_t i = 0; i < count; i++) {
+        const size_t index = newest_first ? i : count - 1 - i;
+        journal_append_entry(journal, index, index + 1 == count ? oldest_lines : UINT64_MAX);
+    }
+}
+
+/* The real command shows only the last lines, in which a new process soon hides why systemd has
+ * restarted it. Here the lines of that restart stay, and the newest lines fill the rest. */
+void journal_append_status_lines(const struct shell_run *run, uint32_t unit, uint64_t max_lines)
+{
+    struct journal journal = {.run = run, .unit = unit, .until_ns = INT64_MAX};
+    struct unit_event events[UNIT_EVENTS_MAX];
+    const uint32_t count = unit_events_read(run->world, unit, events);
+    journal_collect(&journal);
+
+    uint32_t start = count;
+    while (start > 0 && events[--start].type != UNIT_STARTED)
+        continue;
+    if (start < 2 || events[start - 1].type != UNIT_RESTART_SCHEDULED) {
+        journal_append_tail(&journal, journal.count, max_lines, false);
+        return;
+    }
+
+    /* A process that is down again has its own exit in the last lines. */
+    uint32_t first = start - 1;
+    while (component_at(run->world, unit)->up && first > 0 &&
+           events[first - 1].type != UNIT_STARTED)
+        first--;
+    size_t newer = journal.count;
+    for (size_t i = journal.count; i-- > 0;) {
+        const struct journal_entry *entry = &journal.entries[i];
+        if (!entry->is_event || entry->index < first || entry->index > start)
+            continue;
+        max_lines -= min_u64(max_lines, journal_append_entry(&journal, i, max_lines));
+        newer = i;
+    }
+    journal_append_tail(&journal, newer, max_lines, false);
+}
+
+static bool journal_parse_priority(const char *word, enum log_severity *severity)
+{
+    static const char *const names[] = {
+        [SEVERITY_INFO] = "info 6 debug 7", [SEVERITY_NOTICE] = "notice 5",
+        [SEVERITY_WARN] = "warning warn 4", [SEVERITY_ERROR] = "err error 3",
+        [SEVERITY_CRIT] = "crit 2",         [SEVERITY_ALERT] = "alert 1",
+        [SEVERITY_EMERG] = "emerg 0"};
+    /* Of a range such as emerg..err, only the less severe end matters in practice. */
+    if (strstr(word, "..") != NULL)
+        word = strstr(word, "..") + 2;
+    for (*severity = SEVERITY_INFO; *severity < SEVERITY_EMERG; ++*severity)
+        if (shell_is_one_of(word, names[*severity]))
+            return true;
+    return shell_is_one_of(word, names[SEVERITY_EMERG]);
+}
+
+static bool journal_parse_time(const struct shell_run *run, const char *word, int64_t *time_ns)
+{
+    if (word == NULL || calendar_parse(word, run->world->now_ns, true, time_ns))
+        return true;
+    text_printf(run->text, "Failed to parse timestamp: %s\n", word);
+    error_exit(run->error, 1);
+    return false;
 }
 
 bool shell_journalctl(const struct shell_run *run)
 {
     struct shell_options options;
-    if (!shell_parse_options(run->words, "u:n:S:p:fexkblP",
-                             "since=S priority=p unit=u lines=n follow=f no-pager=P dmesg=k",
+    struct journal journal = {.run = run, .until_ns = INT64_MAX};
+    const char *const *flags = options.values;
+    if (!shell_parse_options(run->words, "u:n:S:U:p:o:fexkblrqaP",
+                             "since=S until=U priority=p unit=u lines=n follow=f no-pager=P "
+                             "dmesg=k reverse=r output=o boot=b full=l pager-end=e",
                              &options) ||
         options.operand_count != 0)
         return false;
-    uint64_t lines = options.values['f'] ? 10 : JOURNAL_LINES;
-    uint32_t unit = options.values['u']   ? service_find_unit(run, options.values['u'])
-                    : options.values['k'] ? run->machine
-                                          : 0;
-    if (!shell_parse_number(options.values['n'], UINT32_MAX, &lines))
+
+    uint64_t lines = flags['f'] ? 10 : UINT64_MAX;
+    if (!shell_parse_number(flags['n'], UINT32_MAX, &lines) ||
+        (flags['p'] && !journal_parse_priority(flags['p'], &journal.min_severity)) ||
+        (flags['o'] && !shell_is_one_of(flags['o'], "short cat")))
         return false;
-    struct journal_filter journal_filter = {
-        0, options.values['p'] && !shell_is_one_of(options.values['p'], "info debug 6 7")};
-    if (options.values['S'] &&
-        !parse_since(options.values['S'], run->world->now_ns, &journal_filter.since_ns))
-        SAY(run->text, "Failed to parse timestamp: {}\n", W(options.values['S']));
-    else if (unit == run->machine && !journal_filter.warnings_only && !options.values['n'] &&
-             journal_filter.since_ns <= booted_ns(run->world, unit)) {
-        shell_append_boot_journal(run, journal_filter.since_ns);
-        shell_append_journal(run, unit, lines,
-                             (struct journal_filter){booted_ns(run->world, unit), false});
-    } else if ((options.values['u'] && unit == 0) ||
-               shell_append_journal(run, unit, lines, journal_filter) == 0)
+    if (!journal_parse_time(run, flags['S'], &journal.since_ns) ||
+        !journal_parse_time(run, flags['U'], &journal.until_ns))
+        return true;
+    journal.omits_prefix = flags['o'] && str_equals(flags['o'], "cat");
+    if (flags['u'])
+        journal.unit = service_find_unit(run, flags['u']);
+    else if (flags['k'])
+        journal.unit = run->machine;
+
+    const int64_t boot_ns = (int64_t)booted_ns(run->world, run->machine);
+    const bool shows_boot = journal.unit == run->machine && journal.min_severity == SEVERITY_INFO &&
+                            !flags['n'] && !flags['r'] && journal.since_ns <= boot_ns;
+    if (shows_boot) {
+        shell_append_boot_journal(run);
+        journal.since_ns = boot_ns;
+    }
+    if (!flags['u'] || journal.unit != 0)
+        journal_collect(&journal);
+    journal_append_tail(&journal, journal.count, lines, flags['r'] != NULL);
+    if (journal.count == 0 && !shows_boot)
         text_add(run->text, "-- No entries --\n");
     return true;
 }

@@ -54,13 +54,12 @@ static bool get_boot_line(const struct shell_run *run, unsigned i, uint64_t *aft
     return true;
 }
 
-void shell_append_boot_journal(const struct shell_run *run, uint64_t since_ns)
+void shell_append_boot_journal(const struct shell_run *run)
 {
     uint64_t boot_ns = booted_ns(run->world, run->machine), after_us;
     enum level level;
     char message[160];
-    for (unsigned i = 0;
-         boot_ns >= since_ns && get_boot_line(run, i, &after_us, &level, &TEXT(message)); i++) {
+    for (unsigned i = 0; get_boot_line(run, i, &after_us, &level, &TEXT(message)); i++) {
         shell_append_date(run->text, "%b %d %H:%M:%S ", boot_ns + after_us * US_NS);
         SAY(run->text, "{} {}{}\n", W(component_at(run->world, run->machine)->name),
             W(strstr(message, "systemd[") ? "" : "kernel: "), W(message));

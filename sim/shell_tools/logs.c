@@ -96,6 +96,17 @@ static void append_log_prefix(const struct world *world, uint32_t id, struct tex
     }
 }
 
+void shell_append_log_line(const struct world *world, uint32_t id, struct text *text,
+                           uint64_t time_ns, uint64_t repeats, const struct log_facts *facts)
+{
+    append_log_prefix(world, id, text, (struct written){time_ns, repeats, *facts});
+    if (repeats != 0) /* Repeats are folded as rsyslog does. */
+        SAY(text, "message repeated {} times: [ {}]", N(repeats), W(facts->console_text));
+    else
+        text_add(text, facts->console_text);
+    text_add_char(text, '\n');
+}
+
 /* Collects the lines in time order. Messages from systemd are left out, because they appear only
  * in the journal. */
 static size_t collect_log_lines(const struct world *world, uint32_t id, struct written *lines)
@@ -127,13 +138,8 @@ uint64_t shell_append_log(const struct world *world, uint32_t id, struct text *t
     for (size_t i = 0; i < count; i++) {
         char buffer[800];
         struct text line = TEXT(buffer);
-        append_log_prefix(world, id, &line, lines[i]);
-        if (lines[i].repeats != 0) /* Repeats are folded as rsyslog does. */
-            SAY(&line, "message repeated {} times: [ {}]", N(lines[i].repeats),
-                W(lines[i].facts.console_text));
-        else
-            text_add(&line, lines[i].facts.console_text);
-        text_add_char(&line, '\n');
+        shell_append_log_line(world, id, &line, lines[i].time_ns, lines[i].repeats,
+                              &lines[i].facts);
         bytes += line.used;
         if (text != NULL)
             text_add(text, buffer);

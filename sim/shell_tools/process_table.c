@@ -59,8 +59,10 @@ void shell_component_process(const struct world *world, uint32_t id, struct proc
     *process = (struct process){
         .pid = component_pid(world, id),
         .parent = 1,
+        .component = id,
         .user = service->kind == KIND_STORE || service->kind == KIND_SENTINEL     ? "redis"
                 : service->kind == KIND_POSTGRES                                  ? "postgres"
+                : service->kind == KIND_MYSQL || service->kind == KIND_MARIADB    ? "mysql"
                 : service->kind == KIND_BALANCER && !balancer_is_nginx(world, id) ? "haproxy"
                                                                                   : "root",
         .state = service->paused     ? "Tl"
@@ -194,6 +196,19 @@ bool shell_process_next(const struct shell_run *run, uint32_t *cursor, struct pr
             return true;
         }
     return false;
+}
+
+const char *shell_process_of_path(const struct shell_run *run, const char *path,
+                                  struct process *process)
+{
+    for (uint32_t cursor = 0; shell_process_next(run, &cursor, process);) {
+        char directory[24];
+        struct text text = TEXT(directory);
+        text_printf(&text, "/proc/%u/", process->pid);
+        if (strncmp(path, directory, text.used) == 0)
+            return path + text.used;
+    }
+    return NULL;
 }
 
 static bool is_before(const struct process *a, const struct process *b, struct process_order order)

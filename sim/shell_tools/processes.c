@@ -1,5 +1,7 @@
-/* Implements top, pgrep, w and uptime of procps 4.0. */
+/* Implements top, pgrep, w and uptime of procps 4.0, and the JDK's jps. */
 #include "sim/shell_tools/internal.h"
+
+#include "sim/shell_tools/programs.h"
 
 static void append_uptime(const struct world *world, uint32_t machine, struct text *text)
 {
@@ -86,6 +88,32 @@ bool shell_pgrep(const struct shell_run *run)
     if (options.values['c'])
         SAY(run->text, "{}\n", N(count));
     run->error->exit_status = count == 0;
+    return true;
+}
+
+/* jps prints a jar's name, and with -v the options that precede it on the command line. */
+static void jps_append_row(const struct shell_run *run, uint32_t id,
+                           const struct shell_options *options)
+{
+    text_printf(run->text, "%u ", component_pid(run->world, id));
+    shell_append_jar(run->text, run->world, id, options->values['l'] != NULL);
+    if (options->values['v'])
+        shell_append_java_options(run->text, run->world, id);
+    text_add_char(run->text, '\n');
+}
+
+bool shell_jps(const struct shell_run *run)
+{
+    struct shell_options options;
+    if (!shell_parse_options(run->words, "lvm", "", &options) || options.operand_count != 0)
+        return false;
+
+    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_SERVER)) != 0;)
+        if (is_process_on_machine(run->world, id, run->machine) &&
+            component_at(run->world, id)->up && shell_is_java_app(run->world, id))
+            jps_append_row(run, id, &options);
+    text_printf(run->text, "%u %s\n", shell_login_pid(run->world, run->machine) + 2,
+                options.values['l'] ? "jdk.jcmd/sun.tools.jps.Jps" : "Jps");
     return true;
 }
 

@@ -17,15 +17,35 @@ bool shell_is_java_app(const struct world *world, uint32_t id)
     return server_stack_is_tomcat(stack) || stack == STACK_NETTY || stack == STACK_WEBFLUX;
 }
 
+/* An app ends without an error only after SIGTERM, for which a JVM exits with 128 + 15. */
+unsigned shell_exited(const struct world *world, uint32_t id)
+{
+    const unsigned exited = component_at(world, id)->restart.exited;
+    return exited == 1 && shell_is_java_app(world, id) ? 143 + 1 : exited;
+}
+
 const char *shell_program_name(const struct world *world, uint32_t id)
 {
-    if (balancer_is_nginx(world, id))
-        return "nginx";
-    if (shell_is_java_app(world, id))
-        return "java";
-    if (program_stack(world, id) == STACK_NODE)
-        return "node";
-    return component_program(world, id);
+    return component_process_name(world, id);
+}
+
+void shell_append_jar(struct text *text, const struct world *world, uint32_t id, bool with_path)
+{
+    (void)with_path;
+    text_printf(text, "%s.jar", component_at(world, id)->name);
+}
+
+void shell_append_java_options(struct text *text, const struct world *world, uint32_t id)
+{
+    if (parameter_is_written(world, id, SERVER_HEAP))
+        text_printf(text, " -Xmx%" PRIu64 "m", parameter_get(world, id, SERVER_HEAP) >> 20);
+}
+
+static void append_java_arguments(struct text *text, const struct world *world, uint32_t id)
+{
+    shell_append_java_options(text, world, id);
+    text_add(text, " -jar ");
+    shell_append_jar(text, world, id, true);
 }
 
 void shell_append_command_line(struct text *text, const struct world *world, uint32_t id)
@@ -36,7 +56,7 @@ void shell_append_command_line(struct text *text, const struct world *world, uin
     if (balancer_is_nginx(world, id))
         text_add(text, ": master process /usr/sbin/nginx -g daemon on; master_process on;");
     else if (shell_is_java_app(world, id))
-        text_printf(text, " -jar %s.jar", service->name);
+        append_java_arguments(text, world, id);
     else if (program_stack(world, id) == STACK_NODE)
         text_printf(text, " %s.js", service->name);
     else if (service->kind == KIND_STORE || service->kind == KIND_SENTINEL)

@@ -5,6 +5,7 @@
 #include "sim/shell_tools/internal.h"
 
 #include "sim/machine/cpu_use.h"
+#include "sim/shell_tools/file_tree.h"
 
 /* The page cache holds the data that was read or written, up to the memory that processes leave
  * free. */
@@ -61,24 +62,53 @@ bool shell_free(const struct shell_run *run)
     return true;
 }
 
+/* mke2fs makes one inode for each 16 KiB. */
+static void df_append_inodes(const struct shell_run *run, const struct shell_options *options)
+{
+    const uint64_t total = parameter_get(run->world, run->machine, MACHINE_DISK_SIZE) / 16384 + 1;
+    uint64_t used = 0;
+    for (struct tree_entry entry = {0};
+         used < total &&
+         file_tree_next((struct file_tree){run->world, run->machine}, NULL, &entry);)
+        used++;
+
+    const uint64_t cells[] = {total, used, total - used};
+    text_add(run->text, "   Inodes    IUsed    IFree IUse% Mounted on\n/dev/vda1     ");
+    text_add(run->text, options->values['T'] ? " ext4" : "");
+    for (unsigned i = 0; i < 3; i++)
+        if (options->values['h'])
+            shell_append_size(run->text, 9, cells[i], true, "");
+        else
+            SAY(run->text, "{9}", N(cells[i]));
+    SAY(run->text, "{5}% /\n", N((used * 100 + total - 1) / total));
+}
+
 bool shell_df(const struct shell_run *run)
 {
-    uint64_t size = parameter_get(run->world, run->machine, MACHINE_DISK_SIZE);
-    uint64_t used = machine_state_of(run->world, run->machine)->disk_used;
-    uint64_t available = size > used ? size - used : 0;
+    const uint64_t size = parameter_get(run->world, run->machine, MACHINE_DISK_SIZE);
+    const uint64_t used = machine_state_of(run->world, run->machine)->disk_used;
+    const uint64_t available = size > used ? size - used : 0;
     struct shell_options options;
-    if (!shell_parse_options(run->words, "hk", "", &options))
+    if (!shell_parse_options(run->words, "hkmiTP", "human-readable=h inodes=i", &options))
         return false;
+    text_add(run->text, options.values['T'] ? "Filesystem     Type" : "Filesystem    ");
+    if (options.values['i']) {
+        df_append_inodes(run, &options);
+        return true;
+    }
+
+    const char *type = options.values['T'] ? " ext4" : "";
     if (options.values['h']) {
-        text_add(run->text, "Filesystem      Size  Used Avail Use% Mounted on\n/dev/vda1     ");
+        text_printf(run->text, "  Size  Used Avail Use%% Mounted on\n/dev/vda1     %s", type);
         shell_append_size(run->text, 6, size, true, "");
         shell_append_size(run->text, 6, used, true, "");
         shell_append_size(run->text, 6, available, true, "");
     } else {
+        const uint64_t unit = options.values['m'] ? MIB : 1024;
         SAY(run->text,
-            "Filesystem      1K-blocks       Used  Available Use% Mounted on\n/dev/vda1      {10} "
-            "{10} {10}",
-            N(size >> 10), N((used + 1023) >> 10), N(available >> 10));
+            "  1{}-blocks       Used  Available Use% Mounted on\n/dev/vda1     {} {10} {10} {10}",
+            W(options.values['m'] ? "M" : "K"), W(type), N(size / unit),
+            N((used + unit - 1) / unit), N(available / unit));
     }
     SAY(run->text, "{4}% /\n",
         N(used + available == 0 ? 0

@@ -84,17 +84,26 @@ static void append_exec_start(struct text *text, const struct world *world, uint
 
 /* --- systemctl -------------------------------------------------------------------------------- */
 
-enum unit_state { SERVICE_RUNNING, SERVICE_RESTARTING, SERVICE_FAILED, SERVICE_DEAD };
+enum unit_state {
+    SERVICE_RUNNING,
+    SERVICE_RESTARTING,
+    SERVICE_FAILED,
+    SERVICE_DEAD,
+    SERVICE_STOPPING
+};
 static const struct {
     const char *symbol, *active, *detail;
 } states[] = {{"●", "active", " (running)"},
               {"●", "activating", " (auto-restart)"},
               {"×", "failed", ""},
-              {"○", "inactive", " (dead)"}};
+              {"○", "inactive", " (dead)"},
+              {"●", "deactivating", " (stop-sigterm)"}};
 
 static enum unit_state unit_state(const struct world *world, uint32_t id)
 {
     const struct component *service = component_at(world, id);
+    if (service->up && service->restart.manual_action)
+        return SERVICE_STOPPING;
     return service->up                                                      ? SERVICE_RUNNING
            : restart_is_waiting(world, id)                                  ? SERVICE_RESTARTING
            : service->restart.manual_action || service->restart.exited == 1 ? SERVICE_DEAD
@@ -134,8 +143,10 @@ static void append_timespan(struct text *text, const char *label, uint64_t ns)
     text_add_char(text, '\n');
 }
 
-static void append_exit_status(struct text *text, unsigned exited, enum unit_state state)
+static void append_exit_status(struct text *text, const struct world *world, uint32_t id)
 {
+    const enum unit_state state = unit_state(world, id);
+    const unsigned exited = shell_exited(world, id);
     if (exited != 0)
         SAY(text, "(code=exited, status={}{})\n", N(exited - 1),
             W(exited == 1   ? "/SUCCESS"
@@ -178,13 +189,27 @@ static void append_running_status(const struct shell_run *run, uint32_t id)
     }
 }
 
+/* Appends the result of a failure, and the time of the last change of state. */
+static void append_state_details(struct text *text, const struct world *world, uint32_t id)
+{
+    struct unit_event events[UNIT_EVENTS_MAX];
+    const uint32_t last = unit_events_read(world, id, events) - 1;
+    const struct component *service = component_at(world, id);
+    const enum unit_state state = unit_state(world, id);
+    if ((state == SERVICE_RESTARTING || state == SERVICE_FAILED) &&
+        events[last].type == UNIT_EXITED && unit_exit_result(events, last) != NULL)
+        text_printf(text, " (Result: %s)", unit_exit_result(events, last));
+
+    append_since(text, " since", service->up ? events[last].time_ns : service->stopped_ns,
+                 world->now_ns);
+}
+
 /* Follows print_status_info of systemctl-show.c. */
-static void append_unit_status(const struct shell_run *run, uint32_t id)
+static void append_unit_status(const struct shell_run *run, uint32_t id, uint64_t lines)
 {
     const struct world *world = run->world;
     const struct component *service = component_at(world, id);
     enum unit_state state = unit_state(world, id);
-    unsigned exited = service->restart.exited;
     SAY(run->text,
         "{} {}.service{}\n"
         "     Loaded: loaded (/{}/systemd/system/{}.service; enabled; preset: enabled)\n"
@@ -197,10 +222,7 @@ static void append_unit_status(const struct shell_run *run, uint32_t id)
         text_add_char(run->text, '\n');
         return;
     }
-    if ((state == SERVICE_RESTARTING || state == SERVICE_FAILED) && exited != 1)
-        SAY(run->text, " (Result: {})", W(exited != 0 ? "exit-code" : "signal"));
-    append_since(run->text, " since",
-                 service->up ? service->restart.started_ns : service->stopped_ns, world->now_ns);
+    append_state_details(run->text, world, id);
     if (is_packaged(world, id))
         SAY(run->text,
             "       Docs: http://redis.io/documentation,\n"
@@ -214,7 +236,7 @@ static void append_unit_status(const struct shell_run *run, uint32_t id)
         SAY(run->text,
             "    Process: {} ExecStartPre=/usr/sbin/nginx -t -q -g daemon on; master_process on; ",
             N(component_pid(world, id)));
-        append_exit_status(run->text, exited, state);
+        append_exit_status(run->text, world, id);
     } else {
         if (state != SERVICE_RESTARTING && service->stopped_ns >= service->restart.started_ns)
             append_timespan(run->text,
@@ -222,13 +244,13 @@ static void append_unit_status(const struct shell_run *run, uint32_t id)
         SAY(run->text, "    Process: {} ", N(component_pid(world, id)));
         append_exec_start(run->text, world, id);
         text_add_char(run->text, ' ');
-        append_exit_status(run->text, exited, state);
+        append_exit_status(run->text, world, id);
         SAY(run->text, "   Main PID: {} ", N(component_pid(world, id)));
-        append_exit_status(run->text, exited, state);
+        append_exit_status(run->text, world, id);
         append_timespan(run->text, "        CPU:", service->cpu_ns);
     }
     text_add_char(run->text, '\n');
-    shell_append_journal(run, id, 10, (struct journal_filter){0});
+    journal_append_status_lines(run, id, lines);
 }
 
 /* Prints the unit file, with the current restart settings. */
@@ -265,6 +287,8 @@ static void append_unit_file(const struct shell_run *run, uint32_t id)
                       parameter_get(world, id, (unsigned)first + i));
         text_add_char(run->text, '\n');
     }
+    if (shell_is_java_app(world, id))
+        text_add(run->text, "SuccessExitStatus=143\n");
     SAY(run->text,
         packaged ? "PIDFile=/run/{}/{}.pid\nTimeoutStopSec=0\n"
                    "User=redis\nGroup=redis\nLimitNOFILE=65535\n"
@@ -303,7 +327,8 @@ static void append_machine_status(const struct shell_run *run)
 /* `state_filter` is the state to list, or NULL for no filter. */
 static void append_unit_list(const struct shell_run *run, const char *state_filter, bool all)
 {
-    static const char *const sub_states[] = {"running", "auto-restart", "failed", "dead"};
+    static const char *const sub_states[] = {"running", "auto-restart", "failed", "dead",
+                                             "stop-sigterm"};
     uint64_t count = 0;
     SAY(run->text, "  {-24} LOAD   {-10} {-12} DESCRIPTION\n", W("UNIT"), W("ACTIVE"), W("SUB"));
     for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
@@ -390,9 +415,11 @@ bool shell_systemctl(const struct shell_run *run)
 {
     struct shell_options options;
     char line[sizeof run->error->arguments[0]];
-    if (!shell_parse_options(
-            run->words, "lPFat:S:p:", "property=p full=l no-pager=P failed=F all=a type=t state=S",
-            &options))
+    uint64_t lines = 10;
+    if (!shell_parse_options(run->words, "lPFat:S:p:n:",
+                             "property=p full=l no-pager=P failed=F all=a type=t state=S lines=n",
+                             &options) ||
+        !shell_parse_number(options.values['n'], UINT32_MAX, &lines))
         return false;
     if (options.operand_count == 0 || str_equals(options.operands[0], "list-units")) {
         append_unit_list(run, options.values['F'] ? "failed" : options.values['S'],
@@ -435,7 +462,7 @@ bool shell_systemctl(const struct shell_run *run)
             SAY(run->text, "Unit {}{} could not be found.\n", W(name),
                 W(strstr(name, ".service") ? "" : ".service"));
         else
-            append_unit_status(run, id);
+            append_unit_status(run, id, lines);
     }
     return true;
 }

@@ -2,22 +2,29 @@
 #ifndef SIM_SHELL_TOOLS_SERVICES_H
 #define SIM_SHELL_TOOLS_SERVICES_H
 
+#include "sim/engine/component_log.h"
+#include "sim/engine/unit_events.h"
 #include "sim/shell_tools/internal.h"
+#include "sim/shell_tools/programs.h"
 
-const char *service_unit_name(const struct world *world, uint32_t id);
 uint32_t service_find_unit(const struct shell_run *run, const char *name);
 /* Returns the machine's first nginx, which has the unit and paths of Debian's package, or 0. */
 uint32_t service_find_nginx(const struct world *world, uint32_t machine);
 /* Returns the description suffix that systemd prints after a unit's name. */
 const char *service_description_suffix(const struct world *world, uint32_t id);
 
-struct journal_filter {
-    uint64_t since_ns;
-    bool warnings_only; /* -p warning or higher. A service's own output has priority info. */
-};
-/* Appends the last lines of one component, or of all components on the machine if `unit` is 0.
- * Returns their number. */
-size_t shell_append_journal(const struct shell_run *run, uint32_t unit, uint64_t max_lines,
-                            struct journal_filter journal_filter);
+/* --- unit_messages.c -------------------------------------------------------------------------- */
+
+/* Returns the result of the exit in events[index], such as "oom-kill", or NULL for a success. */
+const char *unit_exit_result(const struct unit_event *events, uint32_t index);
+/* Appends systemd's lines, without a prefix, for an event of unit_events_read. */
+void unit_append_messages(struct text *text, const struct world *world, uint32_t id,
+                          uint32_t index);
+enum log_severity unit_event_severity(const struct unit_event *event);
+
+/* --- journalctl.c ----------------------------------------------------------------------------- */
+
+/* Appends the end of the unit's journal, as `systemctl status` shows it. */
+void journal_append_status_lines(const struct shell_run *run, uint32_t unit, uint64_t max_lines);
 
 #endif

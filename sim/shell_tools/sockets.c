@@ -98,6 +98,36 @@ static uint32_t owner_pid(const struct world *world, const struct ss_row *row)
                                             : component_pid(world, row->owner);
 }
 
+struct open_socket_walk {
+    const struct world *world;
+    uint32_t pid;
+    ss_row_callback *visit;
+    void *user;
+};
+
+static void visit_open_socket(void *user, const struct ss_row *row)
+{
+    const struct open_socket_walk *walk = user;
+    if (component_at(walk->world, row->owner)->up && owner_pid(walk->world, row) == walk->pid &&
+        !str_equals(row->words[SS_STATE], "TIME-WAIT"))
+        walk->visit(walk->user, row);
+}
+
+void shell_each_open_socket(const struct shell_run *run, uint32_t pid, ss_row_callback *visit,
+                            void *user)
+{
+    for_each_socket(run, NULL, visit_open_socket,
+                    &(struct open_socket_walk){run->world, pid, visit, user});
+}
+
+void shell_append_socket_state(struct text *text, const struct ss_row *row)
+{
+    const char *state = row->words[SS_STATE];
+    for (state = str_equals(state, "ESTAB") ? "ESTABLISHED" : state; *state != 0; state++)
+        if (*state != '-' || state[1] > '9') /* FIN-WAIT-1 becomes FIN_WAIT1. */
+            text_add_char(text, (char)(*state == '-' ? '_' : *state));
+}
+
 struct netstat {
     const struct shell_run *run;
     struct shell_options options;
@@ -107,17 +137,13 @@ static void append_netstat_row(void *user, const struct ss_row *row)
 {
     const struct netstat *netstat = user;
     const struct world *world = netstat->run->world;
-    const char *state = row->words[SS_STATE];
-    bool is_listening = str_equals(state, "LISTEN");
+    bool is_listening = str_equals(row->words[SS_STATE], "LISTEN");
     char local[48], peer[48], name[24], program[20];
     if (!netstat->options.values['a'] && is_listening != (netstat->options.values['l'] != NULL))
         return;
     SAY(&TEXT(local), "{}{}", W(row->words[SS_LOCAL]), W(row->words[SS_LOCAL_PORT]));
     SAY(&TEXT(peer), "{}{}", W(row->words[SS_PEER]), W(row->words[SS_PEER_PORT]));
-    struct text text = TEXT(name);
-    for (state = str_equals(state, "ESTAB") ? "ESTABLISHED" : state; *state != 0; state++)
-        if (*state != '-' || state[1] > '9') /* FIN-WAIT-1 becomes FIN_WAIT1. */
-            text_add_char(&text, (char)(*state == '-' ? '_' : *state));
+    shell_append_socket_state(&TEXT(name), row);
     SAY(netstat->run->text, "tcp   {6} {6} {-23} {-23} {-11}", W(row->words[SS_RECV]),
         W(is_listening ? "0" : row->words[SS_SEND]), W(local), W(peer), W(name));
     bool has_owner = component_at(world, row->owner)->up && !str_equals(name, "TIME_WAIT");

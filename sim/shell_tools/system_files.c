@@ -75,24 +75,20 @@ static void append_process_status(struct text *text, const struct process *proce
             N(process->virtual_kib), N(process->resident_kib));
 }
 
-/* `path` is the part after /proc/, and begins with a digit. */
 static enum file_lookup append_process_file(const struct shell_run *run, const char *path)
 {
-    size_t digits = strspn(path, "0123456789");
     struct process process;
-    uint64_t pid = 0;
-    char word[24];
-    text_add_bytes(&TEXT(word), path, digits);
-    shell_parse_number(word, UINT32_MAX, &pid);
-    for (uint32_t cursor = 0; shell_process_next(run, &cursor, &process);) {
-        if (process.pid != pid)
-            continue;
-        if (!str_equals(path + digits, "/status"))
-            return FILE_NOT_SIMULATED;
+    const char *name = shell_process_of_path(run, path, &process);
+    if (name == NULL)
+        return FILE_MISSING;
+
+    if (str_equals(name, "status"))
         append_process_status(run->text, &process);
-        return FILE_FOUND;
-    }
-    return FILE_MISSING;
+    else if (str_equals(name, "limits"))
+        descriptors_append_limits(run, &process);
+    else
+        return FILE_NOT_SIMULATED;
+    return FILE_FOUND;
 }
 
 enum file_lookup shell_append_system_file(const struct shell_run *run, const char *path)
@@ -113,7 +109,7 @@ enum file_lookup shell_append_system_file(const struct shell_run *run, const cha
             return FILE_FOUND;
         }
     if (strncmp(path, "/proc/", 6) == 0 && path[6] >= '0' && path[6] <= '9')
-        return append_process_file(run, path + 6);
+        return append_process_file(run, path);
     bool is_system_path =
         strncmp(path, "/proc/", 6) == 0 || strncmp(path, "/sys/", 5) == 0 ||
         (strncmp(path, "/etc/", 5) == 0 && shell_contains_any(path + 4, debian_etc_prefixes));

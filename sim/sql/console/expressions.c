@@ -1,5 +1,6 @@
 /* Evaluates an expression for one row, and parses, compares and prints values. */
 #include "sim/engine/ascii.h"
+#include "sim/machine/calendar.h"
 #include "sim/sql/console/internal.h"
 
 #define MINUTE_NS (60 * SECOND_NS)
@@ -52,6 +53,11 @@ void datum_append(const struct console *console, struct text *text, const struct
         text_add_char(text, (console->mysql ? "01" : "ft")[datum->number != 0]);
         break;
     case DATUM_TIME:
+        if (console->mysql)
+            calendar_append(text, "%Y-%m-%d %H:%M:%S", datum->number);
+        else
+            append_interval(text, datum->number);
+        break;
     case DATUM_INTERVAL:
         append_interval(text, datum->number);
         break;
@@ -107,7 +113,11 @@ bool datum_convert(struct datum *datum, enum datum_type type)
     const char *string = datum->text;
     if (datum->type != DATUM_TEXT || type == DATUM_TEXT || type == DATUM_NULL)
         return true;
-    if (type == DATUM_TIME || type == DATUM_INTERVAL) {
+    int64_t date_ns;
+    if (type == DATUM_TIME && string[strcspn(string, "-")] != 0 &&
+        calendar_parse(string, 0, true, &date_ns)) {
+        number = (uint64_t)date_ns;
+    } else if (type == DATUM_TIME || type == DATUM_INTERVAL) {
         if (!parse_interval(string, &number))
             return false;
     } else if (type == DATUM_BOOLEAN) {

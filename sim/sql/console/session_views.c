@@ -26,6 +26,7 @@ enum field {
     FIELD_TIME,
     FIELD_THREAD_STATE,
     FIELD_INFO,
+    FIELD_TRX_ID,
     FIELD_TRX_STATE,
     FIELD_WAIT_START,
     FIELD_ROWS_LOCKED,
@@ -243,6 +244,15 @@ static const char *session_text_field(const struct console *console,
     }
 }
 
+/* The simulator does not number transactions. This stands for trx_id, because it grows with the
+ * start time and differs between sessions. */
+static uint64_t transaction_number(const struct sql_session *session)
+{
+    const uint64_t start_ns =
+        session->in_transaction ? session->transaction_ns : session->statement_ns;
+    return start_ns / MS_NS * 1000 + session->pid % 1000;
+}
+
 static void session_cell(struct console *console, uint64_t row, unsigned field, struct datum *datum)
 {
     const struct sql_session session = session_of(console, row);
@@ -251,6 +261,8 @@ static void session_cell(struct console *console, uint64_t row, unsigned field, 
     console->last_session = (uint32_t)row;
     if (field == FIELD_PID)
         datum_set(datum, DATUM_NUMBER, session.pid);
+    else if (field == FIELD_TRX_ID)
+        datum_set(datum, DATUM_NUMBER, transaction_number(&session));
     else if (field == FIELD_OPENED)
         datum_set(datum, DATUM_TIME, session.opened_ns);
     else if (field == FIELD_TRANSACTION_START && (is_active || session.in_transaction))
@@ -357,7 +369,8 @@ static const struct view_column processes[] = {{"Id", FIELD_PID, false},
                                                {"State", FIELD_THREAD_STATE, false},
                                                {"Info", FIELD_INFO, false},
                                                {0}};
-static const struct view_column transactions[] = {{"trx_state", FIELD_TRX_STATE, false},
+static const struct view_column transactions[] = {{"trx_id", FIELD_TRX_ID, true},
+                                                  {"trx_state", FIELD_TRX_STATE, false},
                                                   {"trx_started", FIELD_TRANSACTION_START, false},
                                                   {"trx_wait_started", FIELD_WAIT_START, false},
                                                   {"trx_mysql_thread_id", FIELD_PID, false},

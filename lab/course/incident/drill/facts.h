@@ -28,6 +28,7 @@ extern const struct drill_fact drill_backup_facts[];
 extern const struct drill_fact drill_basic_facts[];
 extern const struct drill_fact drill_replication_facts[];
 extern const struct drill_fact drill_cluster_facts[];
+extern const struct drill_fact drill_sql_facts[];
 extern const struct drill_fact drill_balancer_facts[];
 extern const struct drill_fact drill_server_facts[];
 

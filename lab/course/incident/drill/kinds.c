@@ -64,6 +64,10 @@ const struct drill_kind drill_kinds[] = {
      .tools = "curl, ss",
      .facts = {drill_server_facts},
      .is_busy = kinds_listener_is_busy},
+    {.kind = KIND_MYSQL,
+     .picture = DRILL_PICTURE_WEB,
+     .tools = "mysql",
+     .facts = {drill_sql_facts}},
     {.kind = KIND_NONE}};
 
 const struct drill_kind *drill_kinds_find_main(const struct world *world)

@@ -28,13 +28,11 @@ static const struct program_alternative {
     {"telnet nmap ufw iptables firewall-cmd", "nc -zv HOST PORT", false},
     {"nslookup host getent", "dig +short HOST", false},
     {"ifconfig", "ip a", false},
-    {"lsof", "ss -tlnp", false},
     {"wget", "curl URL", false},
     {"man", "help", false},
     {"while until", "sleep 5; COMMAND", false},
     {"if [ [[", "COMMAND && COMMAND", false},
     {"for do done xargs", "for n in 1 2 3; do ssh HOST-$n COMMAND; done", false},
-    {"jps", "ssh HOST ps aux", false},
     {"jmap jstat jcmd", "tell NAME jcmd GC.heap_info", true},
     {"pg_dump mysqldump", "dump NAME to=HOST", true},
     {"pg_restore", "restore NAME from=dump on=HOST", true}};

@@ -109,13 +109,36 @@ bool basic_is_known(const char *program)
                        "if do done then fi");
 }
 
+/* The kernel allows one process for each 256 KiB of memory. */
+static void print_all_limits(struct job *job, uint32_t open_files)
+{
+    const uint64_t processes = parameter_get(job->world, job->machine, MACHINE_RAM) >> 18;
+    struct text text = TEXT_CLEARED(job->shell->output);
+    text_printf(&text,
+                "core file size              (blocks, -c) 0\n"
+                "data seg size               (kbytes, -d) unlimited\n"
+                "file size                   (blocks, -f) unlimited\n"
+                "pending signals                     (-i) %" PRIu64 "\n"
+                "max memory size             (kbytes, -m) unlimited\n"
+                "open files                          (-n) %u\n"
+                "pipe size                (512 bytes, -p) 8\n"
+                "stack size                  (kbytes, -s) 8192\n"
+                "cpu time                   (seconds, -t) unlimited\n"
+                "max user processes                  (-u) %" PRIu64 "\n"
+                "virtual memory              (kbytes, -v) unlimited\n"
+                "file locks                          (-x) unlimited\n",
+                processes, open_files, processes);
+    shell_filter(job->shell, &text);
+    job->shell->action = SHELL_PRINT;
+}
+
 /* The limit belongs to the login shell, so it never reaches a service that systemd starts. */
 static void run_ulimit(struct job *job)
 {
     static const uint32_t defaults[2] = {1024, 1048576}; /* The hard limit is also fs.nr_open. */
     const char *option = job_word(job, 1), *value = job_word(job, 2);
-    if (!word_listed(option, "-n -Sn -Hn") || job->words.count > 3) {
-        job_suggest(job, "ulimit", "ulimit -n|-Sn|-Hn [NUMBER]");
+    if (!word_listed(option, "-a -n -Sn -Hn") || job->words.count > 3) {
+        job_suggest(job, "ulimit", "ulimit -a, ulimit -n|-Sn|-Hn [NUMBER]");
         return;
     }
 
@@ -124,6 +147,10 @@ static void run_ulimit(struct job *job)
     for (unsigned i = 0; i < 2; i++)
         limits[i] =
             is_login && job->shell->file_limits[i] != 0 ? job->shell->file_limits[i] : defaults[i];
+    if (option[1] == 'a') {
+        print_all_limits(job, limits[0]);
+        return;
+    }
     if (!*value) {
         char output[16];
         text_add_u64(&TEXT(output), limits[option[1] == 'H']);

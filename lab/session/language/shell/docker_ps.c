@@ -40,7 +40,7 @@ static void docker_append_status(struct text *text, const struct world *world, u
     }
 
     /* A process that did not exit by itself got SIGKILL, which is reported as 128 + 9. */
-    const unsigned status = service->restart.exited != 0 ? service->restart.exited - 1u : 137;
+    const unsigned status = service->restart.exited != 0 ? shell_exited(world, id) - 1u : 137;
     text_printf(text, "%s (%u) ", restart_is_waiting(world, id) ? "Restarting" : "Exited", status);
     docker_append_age(text, world->now_ns - service->stopped_ns);
     text_add(text, " ago");

@@ -174,8 +174,8 @@ void run_touch(struct job *job)
 {
     char contents[CONFIG_TEXT_BYTES];
     struct text text = TEXT_CLEARED(contents);
-    if (job->words.count != 2 || job_word(job, 1)[0] == '-')
-        job_reject(job, "Usage: {0}", "사용법: {0}", "touch FILE", NULL);
+    if (job->words.count != 2 || job_word(job, 1)[0] == '-' || job_has_file(job, job_word(job, 1)))
+        run_file_tool(job);
     else if (edit_open(job, job_word(job, 1), true, &text))
         edit_save(job, job_word(job, 1), contents, &text);
 }

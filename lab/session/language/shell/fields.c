@@ -51,7 +51,8 @@ static bool parse_field_list(struct shell_filter *filter, const char *at)
 static bool parse_filter_flags(struct shell_filter *filter, const char *word, const char *allowed)
 {
     filter->invert = filter->invert || strchr(word, 'r');
-    filter->numeric = filter->numeric || strchr(word, 'n');
+    filter->numeric = filter->numeric || strpbrk(word, "nh");
+    filter->has_units = filter->has_units || strchr(word, 'h');
     filter->unique = filter->unique || strchr(word, 'u');
     filter->count_only = filter->count_only || strchr(word, 'c');
     return !word[strspn(word, allowed)];
@@ -78,10 +79,12 @@ bool field_filter_parse(const struct job *job, struct shell_filter *filter)
         } else if (awk) {
             ok = !filter->field_count && parse_awk_program(filter, word);
         } else if (sort && (value = job_option(job, &i, "-k", "--key")) != NULL) {
-            ok = !filter->field_count && parse_field_number(filter, &value) &&
-                 parse_filter_flags(filter, value, "nr");
+            ok = !filter->field_count && parse_field_number(filter, &value);
+            if (ok && *value == ',') /* The key's last field is taken to be its first. */
+                value += 1 + strspn(value + 1, "0123456789");
+            ok = ok && parse_filter_flags(filter, value, "nrh");
         } else {
-            ok = word[0] == '-' && parse_filter_flags(filter, word + 1, sort ? "nru" : "c");
+            ok = word[0] == '-' && parse_filter_flags(filter, word + 1, sort ? "nruh" : "c");
         }
     }
     return ok && (filter->field_count || !(cut || awk));
@@ -157,6 +160,13 @@ static int line_order(const void *a, const void *b)
     return order ? order : strcmp(((const struct line *)a)->text, ((const struct line *)b)->text);
 }
 
+static double size_suffix_factor(char suffix)
+{
+    static const char suffixes[] = "KMGTP";
+    const char *found = suffix ? strchr(suffixes, suffix) : NULL;
+    return found ? (double)(1ull << 10 * (found - suffixes + 1)) : 1;
+}
+
 /* Sorts as in the C locale. */
 static void apply_sort(const struct shell_filter *sort, struct line *lines, size_t count,
                        struct text *text)
@@ -169,6 +179,8 @@ static void apply_sort(const struct shell_filter *sort, struct line *lines, size
         key += strspn(key, " \t");
         text_add_bytes(&TEXT(digits), key, strspn(key, "-.0123456789"));
         lines[i].number = strtod(digits, NULL);
+        if (sort->has_units)
+            lines[i].number *= size_suffix_factor(key[strlen(digits)]);
     }
     qsort(lines, count, sizeof *lines, line_order);
     for (size_t i = 0; i < count; i++) {

@@ -1,102 +1,15 @@
 /*
- * Implements the filters of a pipeline: grep, head, tail and wc -l. The others are in fields.c and
- * sed.c.
+ * Implements the filters of a pipeline: head, tail and wc -l. The others are in grep.c, fields.c
+ * and sed.c.
  */
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/internal.h"
 
-#include <regex.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define COPIES_MAX 256 /* Limit on copies of a subpattern, since regcomp expands repetitions. */
-
 /* --- Parsing arguments ------------------------------------------------------------------------ */
-
-static bool pattern_compile(regex_t *regex, const struct shell_filter *grep)
-{
-    return regcomp(regex, grep->pattern,
-                   REG_NOSUB | (grep->extended ? REG_EXTENDED : 0) |
-                       (grep->ignore_case ? REG_ICASE : 0)) == 0;
-}
-
-/* Rejects back references and large or nested repetitions, which can take unbounded time. */
-bool pattern_is_cheap(const char *pattern)
-{
-    unsigned long copies = 1;
-    for (const char *at = pattern; *at && copies <= COPIES_MAX; at++) {
-        if (at[0] == '\\' && at[1] >= '1' && at[1] <= '9')
-            return false;
-        if (*at == '+')
-            copies *= 2;
-        if (*at != '{')
-            continue;
-        char *end;
-        unsigned long min_count = strtoul(at + 1, &end, 10);
-        unsigned long max_count = *end == ',' ? strtoul(end + 1, NULL, 10) : 0;
-        if (min_count > COPIES_MAX || max_count > COPIES_MAX)
-            return false;
-        copies *= (max_count > min_count ? max_count : min_count) + 1;
-    }
-    return copies <= COPIES_MAX;
-}
-
-static bool set_grep_pattern(struct shell_filter *grep, const char *source, bool fixed,
-                             bool whole_word)
-{
-    struct text pattern = TEXT(grep->pattern);
-    regex_t regex;
-    grep->extended = grep->extended && !fixed;
-    text_add(&pattern, !whole_word ? "" : grep->extended ? "\\<(" : "\\<\\(");
-    for (; *source; source++) {
-        if (fixed && strchr(".[\\*^$", *source))
-            text_add_char(&pattern, '\\');
-        if (*source == '\n') /* A newline separates the patterns of several -e options. */
-            text_add(&pattern, grep->extended ? "|" : "\\|");
-        else
-            text_add_char(&pattern, *source);
-    }
-    text_add(&pattern, !whole_word ? "" : grep->extended ? ")\\>" : "\\)\\>");
-    if (pattern.cut || !pattern_is_cheap(grep->pattern) || !pattern_compile(&regex, grep))
-        return false;
-    regfree(&regex);
-    return true;
-}
-
-static bool parse_grep(const struct job *job, struct shell_filter *grep)
-{
-    char patterns[PATTERN_BYTES];
-    struct text text = TEXT_CLEARED(patterns);
-    const char *pattern = NULL, *value;
-    bool fixed = false, whole_word = false, ok = true;
-    grep->extended = strcmp(job_word(job, 0), "egrep") == 0;
-    for (unsigned i = 1; ok && i < job->words.count; i++) {
-        const char *word = job_word(job, i);
-        if ((value = job_option(job, &i, "-A", "--after-context")) != NULL) {
-            ok = word_parse_number(value, &grep->after);
-        } else if ((value = job_option(job, &i, "-B", "--before-context")) != NULL) {
-            ok = word_parse_number(value, &grep->before);
-        } else if ((value = job_option(job, &i, "-C", "--context")) != NULL) {
-            ok = word_parse_number(value, &grep->after) && word_parse_number(value, &grep->before);
-        } else if ((value = job_option(job, &i, "-e", "--regexp")) != NULL || word[0] != '-') {
-            ok = !pattern || value;
-            text_printf(&text, "%s%s", pattern ? "\n" : "", value ? value : word);
-            pattern = patterns;
-        } else if (strncmp(word, "--color", 7) != 0) {
-            ok = !word[1 + strspn(word + 1, "ivcEFwnq")];
-            grep->numbers_lines = grep->numbers_lines || strchr(word, 'n');
-            grep->quiet = grep->quiet || strchr(word, 'q');
-            grep->ignore_case = grep->ignore_case || strchr(word, 'i');
-            grep->invert = grep->invert || strchr(word, 'v');
-            grep->count_only = grep->count_only || strchr(word, 'c');
-            grep->extended = grep->extended || strchr(word, 'E');
-            fixed = fixed || strchr(word, 'F');
-            whole_word = whole_word || strchr(word, 'w');
-        }
-    }
-    return ok && pattern && !text.cut && set_grep_pattern(grep, pattern, fixed, whole_word);
-}
 
 static bool parse_line_count(const struct job *job, struct shell_filter *filter)
 {
@@ -117,6 +30,33 @@ bool filter_is_known(const char *program)
     return word_listed(program, "grep egrep head tail wc less more cat sort uniq awk sed cut");
 }
 
+static void reject_filter(struct job *job)
+{
+    static const char *const usages[][2] = {
+        {"grep egrep", "grep [-ivcnqwlorEF] [-A|-B|-C|-m N] PATTERN [FILE...]"},
+        {"head", "head [-n N]"},
+        {"tail", "tail [-n N]"},
+        {"wc", "wc -l"},
+        {"sort", "sort [-nhru] [-t C] [-k N]"},
+        {"uniq", "uniq [-c]"},
+        {"cut", "cut -d C -f N"},
+        {"awk", "awk [-F C] '[/REGEX/|$N==VALUE] {print $N}'"},
+        {"sed", "sed [-nE] 'A,Bp|d|q|s/OLD/NEW/g'"}};
+    for (size_t i = 0; i < sizeof usages / sizeof *usages; i++)
+        if (word_listed(job_word(job, 0), usages[i][0]) && job->shell->filter_count < FILTERS_MAX) {
+            job_reject(job, "This use of `{0}` is not supported. Use: {1}",
+                       "`{0}` 명령은 이 형식으로 쓸 수 없습니다. 지원하는 형식: {1}",
+                       job_word(job, 0), usages[i][1]);
+            return;
+        }
+    job_reject(
+        job,
+        "This use of `{0}` is not supported. A pipeline can have up to eight of these filters: {1}",
+        "`{0}` 명령은 이 형식으로 쓸 수 없습니다. 파이프 뒤에는 다음 필터를 최대 8개까지 쓸 수 "
+        "있습니다: {1}",
+        job_word(job, 0), "grep, head, tail, wc, sort, uniq, cut, awk, sed");
+}
+
 bool filter_parse(struct job *job)
 {
     struct shell *shell = job->shell;
@@ -125,6 +65,7 @@ bool filter_parse(struct job *job)
                                              : strcmp(program, "head") == 0     ? FILTER_HEAD
                                              : strcmp(program, "tail") == 0     ? FILTER_TAIL
                                                                                 : FILTER_COUNT};
+    struct grep_files files;
     if (word_listed(program, "less more cat"))
         return true;
     if (*program && !filter_is_known(program) && !basic_is_known(program) &&
@@ -134,7 +75,8 @@ bool filter_parse(struct job *job)
     }
     bool ok = strcmp(program, "sed") == 0                 ? sed_parse(job, &filter)
               : word_listed(program, "sort uniq cut awk") ? field_filter_parse(job, &filter)
-              : filter.program == FILTER_GREP             ? parse_grep(job, &filter)
+              : filter.program == FILTER_GREP
+                  ? grep_parse(job, &filter, &files) && !files.paths.count && !files.is_recursive
               : filter.program != FILTER_COUNT
                   ? parse_line_count(job, &filter)
                   : strcmp(program, "wc") == 0 && job->words.count == 2 &&
@@ -143,100 +85,110 @@ bool filter_parse(struct job *job)
         shell->filters[shell->filter_count++] = filter;
         return true;
     }
-    job_reject(
-        job,
-        "This use of `{0}` is not supported. A pipeline can have up to eight of these filters: {1}",
-        "`{0}` 명령은 이 형식으로 쓸 수 없습니다. 파이프 뒤에는 다음 필터를 최대 8개까지 쓸 수 "
-        "있습니다: {1}",
-        program,
-        "grep [-ivcnqwEF] [-A|-B|-C N] PATTERN, head [-N], tail [-N], wc -l, "
-        "sort [-nru] [-k N], uniq [-c], cut -d C -f N, awk [-F C] '{print $N}', "
-        "sed [-nE] 'A,Bp|d|q|s/OLD/NEW/g'");
+    reject_filter(job);
     return false;
+}
+
+static bool is_grep(const struct job *job)
+{
+    return word_listed(job_word(job, 0), "grep egrep");
 }
 
 bool filter_has_file(const struct job *job)
 {
     const char *last = job_word(job, job->words.count - 1u);
-    bool grep = word_listed(job_word(job, 0), "grep egrep");
-    /* A machine's own grep matches only fixed strings. */
-    bool has_regex = job->words.count == 3 && strpbrk(job_word(job, 1), "^$.*[\\");
-    return (grep ? has_regex || job->words.count > 3 || job_word(job, 0)[0] == 'e'
-                 : word_listed(job_word(job, 0), "head wc less more sort uniq") ||
-                       (job->words.count > 2 && word_listed(job_word(job, 0), "sed awk cut"))) &&
+    /* A machine's own grep matches only a fixed string in one file. */
+    if (is_grep(job))
+        return job->words.count != 3 || job_word(job, 0)[0] == 'e' || job_word(job, 1)[0] == '-' ||
+               strpbrk(job_word(job, 1), "^$.*[\\");
+
+    const bool takes_file = word_listed(job_word(job, 0), "head wc less more sort uniq") ||
+                            (job->words.count > 2 && word_listed(job_word(job, 0), "sed awk cut"));
+    return takes_file && job->words.count > 1 &&
            (last[0] == '/' || strstr(last, ".aof") || strstr(last, ".log") ||
-            strstr(last, ".conf"));
+            strstr(last, ".conf") || strstr(last, ".yml") || job_has_file(job, last));
 }
 
-void run_filter(struct job *job)
+/* Moves the filter that was parsed last to the front of the pipeline, and runs the job's `cat`. */
+static void run_first_filter(struct job *job, const char *name, uint32_t previous_count)
 {
     struct shell *shell = job->shell;
-    const struct command words = job->words;
-    uint32_t previous_count = shell->filter_count;
-    job->words.count--;
-    if (!filter_parse(job))
-        return;
-    if (shell->filter_count > previous_count) { /* This filter runs before the pipeline. */
+    if (shell->filter_count > previous_count) {
         const struct shell_filter first = shell->filters[previous_count];
         memmove(shell->filters + 1, shell->filters, previous_count * sizeof first);
         shell->filters[0] = first;
     }
-    snprintf(shell->file_filter, sizeof shell->file_filter, "%.7s", command_word(&words, 0));
-    const char *path = command_word(&words, words.count - 1u);
-    if (strcmp(shell->file_filter, "head") == 0 && strstr(path, ".aof"))
-        command_of(&job->words, "cat", "--head", path, (const char *)NULL);
-    else
-        command_of(&job->words, "cat", path, (const char *)NULL);
+    snprintf(shell->file_filter, sizeof shell->file_filter, "%.7s", name);
     job_add_default_path(job);
     run_tool(job);
 }
 
-/* --- Filtering -------------------------------------------------------------------------------- */
-
-/* Marks the lines to keep and returns the number of matches. */
-static size_t grep_mark(const struct shell_filter *grep, struct line *lines, size_t count)
+static void run_grep_on_files(struct job *job)
 {
-    regex_t regex;
-    size_t match_count = 0;
-    if (!pattern_compile(&regex, grep))
-        return 0;
-    for (size_t i = 0, context_left = 0; i < count; i++) {
-        lines[i].matches = (regexec(&regex, lines[i].text, 0, NULL, 0) == 0) != grep->invert;
-        match_count += lines[i].matches;
-        context_left = lines[i].matches ? grep->after + 1u : context_left - (context_left > 0);
-        lines[i].is_selected = context_left > 0;
+    struct shell *shell = job->shell;
+    struct shell_filter grep;
+    struct grep_files files;
+    if (!grep_parse(job, &grep, &files) || shell->filter_count == FILTERS_MAX) {
+        reject_filter(job);
+        return;
     }
-    for (size_t i = count, left = 0; i-- > 0;) {
-        left = lines[i].matches ? grep->before + 1u : left - (left > 0);
-        lines[i].is_selected = lines[i].is_selected || left > 0;
+    if (files.paths.count == 0 && !files.is_recursive) {
+        job_reject(job, "Usage: {0}", "사용법: {0}", "grep PATTERN FILE, COMMAND | grep PATTERN",
+                   NULL);
+        return;
     }
-    regfree(&regex);
-    return match_count;
+
+    grep.reads_files =
+        grep.names_files || grep.lists_files || files.is_recursive || files.paths.count > 1;
+    command_of(&job->words, "cat", (const char *)NULL);
+    if (grep.reads_files)
+        word_append(&job->words, files.is_recursive ? "--recursive" : "--named", false);
+    if (files.paths.count == 0)
+        word_append(&job->words, ".", false);
+    for (unsigned i = 0; i < files.paths.count; i++)
+        word_append(&job->words, command_word(&files.paths, i), false);
+    shell->filters[shell->filter_count++] = grep;
+    run_first_filter(job, "grep", shell->filter_count - 1);
 }
 
-/* Returns whether any line matched. */
-static bool apply_line_filter(const struct shell_filter *filter, struct line *lines, size_t count,
-                              struct text *text)
+void run_filter(struct job *job)
 {
-    size_t match_count = filter->program == FILTER_GREP ? grep_mark(filter, lines, count) : count;
-    if (filter->count_only || filter->program == FILTER_COUNT) {
-        text_printf(text, "%zu\n", match_count);
-        return match_count != 0;
+    if (is_grep(job)) {
+        run_grep_on_files(job);
+        return;
     }
-    for (size_t i = 0; i < count && !filter->quiet; i++) {
-        bool is_selected = filter->program == FILTER_GREP   ? lines[i].is_selected
-                           : filter->program == FILTER_HEAD ? i < filter->lines
-                           : filter->from_start             ? i + 1 >= filter->lines
-                                                            : count - i <= filter->lines;
-        if (!is_selected)
-            continue;
-        if ((filter->before || filter->after) && text->used && !lines[i - 1].is_selected)
-            text_add(text, "--\n");
-        if (filter->numbers_lines)
-            text_printf(text, "%zu%c", i + 1, lines[i].matches ? ':' : '-');
-        text_printf(text, "%s\n", lines[i].text);
+
+    const struct command words = job->words;
+    const char *name = command_word(&words, 0), *path = command_word(&words, words.count - 1u);
+    const uint32_t previous_count = job->shell->filter_count;
+    job->words.count--;
+    if (!filter_parse(job))
+        return;
+    if (strcmp(name, "head") == 0 && strstr(path, ".aof"))
+        command_of(&job->words, "cat", "--head", path, (const char *)NULL);
+    else
+        command_of(&job->words, "cat", path, (const char *)NULL);
+    run_first_filter(job, name, previous_count);
+}
+
+/* --- Filtering -------------------------------------------------------------------------------- */
+
+static void apply_line_filter(const struct shell_filter *filter, const struct line *lines,
+                              size_t count, struct text *text)
+{
+    if (filter->program == FILTER_COUNT) {
+        text_printf(text, "%zu\n", count);
+        return;
     }
-    return match_count != 0;
+    for (size_t i = 0; i < count; i++) {
+        bool is_selected = count - i <= filter->lines;
+        if (filter->program == FILTER_HEAD)
+            is_selected = i < filter->lines;
+        else if (filter->from_start)
+            is_selected = i + 1 >= filter->lines;
+        if (is_selected)
+            text_printf(text, "%s\n", lines[i].text);
+    }
 }
 
 static void filter_apply(struct shell *shell, const struct shell_filter *filter, struct text *text)
@@ -259,8 +211,10 @@ static void filter_apply(struct shell *shell, const struct shell_filter *filter,
         sed_apply(filter, 1, lines, count, text);
     else if (filter->program >= FILTER_SORT)
         field_filter_apply(filter, lines, count, text);
+    else if (filter->program == FILTER_GREP)
+        shell->has_match = grep_apply(filter, lines, count, text);
     else
-        shell->has_match = apply_line_filter(filter, lines, count, text);
+        apply_line_filter(filter, lines, count, text);
     free(lines);
     free(copy);
 }
@@ -275,7 +229,7 @@ static void rename_cat_in_error(const struct shell *shell, struct text *text)
         return;
     memcpy(message, text->at, text->used + 1);
     text_clear(text);
-    text_add(text, strcmp(shell->file_filter, "egrep") == 0 ? "grep" : shell->file_filter);
+    text_add(text, shell->file_filter);
     text_add(text, message + 3);
 }
 

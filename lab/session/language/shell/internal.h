@@ -96,7 +96,6 @@ void run_echo(struct job *job);
 
 /* --- filters.c -------------------------------------------------------------------------------- */
 
-bool pattern_is_cheap(const char *pattern);
 bool filter_has_file(const struct job *job); /* True for a line such as `grep -i x FILE`. */
 void run_filter(struct job *job);            /* Runs it as `cat FILE | grep -i x`. */
 bool filter_is_known(const char *program);
@@ -113,6 +112,18 @@ struct line {
 bool field_filter_parse(const struct job *job, struct shell_filter *filter);
 void field_filter_apply(const struct shell_filter *filter, struct line *lines, size_t count,
                         struct text *text);
+
+/* --- grep.c ----------------------------------------------------------------------------------- */
+
+struct grep_files {
+    struct command paths;
+    bool is_recursive;
+};
+bool pattern_is_cheap(const char *pattern);
+bool grep_parse(const struct job *job, struct shell_filter *grep, struct grep_files *files);
+/* Returns whether any line matched. */
+bool grep_apply(const struct shell_filter *grep, struct line *lines, size_t count,
+                struct text *text);
 
 /* --- edit.c ----------------------------------------------------------------------------------- */
 
@@ -172,6 +183,8 @@ void run_pidof(struct job *job);
 
 /* Appends the files that match a glob pattern. Returns false if there are none. */
 bool glob_append(struct command *words, const struct job *job, const char *word);
+/* Returns true if the job runs on a machine that has this file or directory. */
+bool job_has_file(const struct job *job, const char *path);
 void run_find(struct job *job);
 
 /* --- chains.c --------------------------------------------------------------------------------- */

@@ -23,6 +23,12 @@ void job_resolve_path(const struct job *job, const char *path, struct text *text
     file_tree_resolve(text, job_directory(job), path);
 }
 
+bool job_has_file(const struct job *job, const char *path)
+{
+    return job->machine &&
+           file_tree_find(job_tree(job), job_directory(job), path).source != TREE_NONE;
+}
+
 void run_cd(struct job *job)
 {
     struct shell *shell = job->shell;
@@ -59,7 +65,10 @@ void job_add_default_path(struct job *job)
     if (!job->machine || !word_listed(job_word(job, 0), "ls du cat tail grep"))
         return;
     for (unsigned i = 1; i < job->words.count; i++)
-        has_path = has_path || job_word(job, i)[0] != '-';
+        has_path =
+            has_path ||
+            (job_word(job, i)[0] != '-' &&
+             !(job_word(job, 0)[0] == 'd' && word_listed(job_word(job, i - 1), "-d --max-depth")));
     /* A database's dumps have no simulated directory, so `ls` shows them in an empty home. */
     const bool shows_data = strcmp(job_directory(job), "/root") == 0 &&
                             file_tree_has_other_data(job_tree(job)) &&

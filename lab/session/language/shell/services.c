@@ -15,7 +15,8 @@
 #include "sim/redis/store_state.h"
 #include "sim/shell_tools/programs.h"
 
-#define UNIT_TIMEOUT_NS (90 * SECOND_NS) /* systemd's default for starting and stopping. */
+#define STUCK_UNIT_WAIT_NS (15 * SECOND_NS)
+#define UNIT_TIMEOUT_NS    (90 * SECOND_NS) /* systemd's default for starting and stopping. */
 
 static bool is_local_process(const struct job *job, uint32_t id)
 {
@@ -95,6 +96,12 @@ static const char *next_operand(const struct job *job, unsigned *at)
     return job_word(job, (*at)++);
 }
 
+static bool is_redis_unit(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->kind == KIND_STORE ||
+           component_at(world, id)->kind == KIND_SENTINEL;
+}
+
 static void change_process_state(struct job *job, const char *verb, uint32_t id)
 {
     const struct component *component = component_at(job->world, id);
@@ -112,7 +119,9 @@ static void change_process_state(struct job *job, const char *verb, uint32_t id)
         job_run_command(job, verb, id, COMMAND_WORDS);
         return;
     }
-    command_of(&job->words, "clean", (const char *)NULL);
+    /* Debian's Redis units have TimeoutStopSec=0, so systemd never sends SIGKILL. */
+    command_of(&job->words, "clean", is_redis_unit(job->world, id) ? "no-timeout" : NULL,
+               (const char *)NULL);
     job_run_command(job, "restart", id, 0);
 }
 
@@ -174,12 +183,6 @@ static void run_unit_query(struct job *job, const char *unit)
     run_tool(job);
 }
 
-static bool is_redis_unit(const struct world *world, uint32_t id)
-{
-    return component_at(world, id)->kind == KIND_STORE ||
-           component_at(world, id)->kind == KIND_SENTINEL;
-}
-
 static bool unit_has_stopped(const struct world *world, uint32_t id)
 {
     return !component_at(world, id)->up || !component_at(world, id)->restart.manual_action;
@@ -189,7 +192,7 @@ static bool unit_has_stopped(const struct world *world, uint32_t id)
 static bool unit_start_has_ended(const struct world *world, uint32_t id)
 {
     const struct component *service = component_at(world, id);
-    if (service->restart.manual_action && restart_is_waiting(world, id))
+    if (service->restart.manual_action && (service->up || restart_is_waiting(world, id)))
         return false;
     return !service->up || service->kind != KIND_STORE ||
            store_at(world, id)->loading == LOADING_NO;
@@ -201,7 +204,7 @@ static void interrupt_unit_job(struct job *job)
         job,
         tr(job->language, "^C\n(systemctl was still waiting. See `journalctl -u {0}`)",
            "^C\n(systemctl이 끝나지 않아 중단했습니다. `journalctl -u {0}` 명령으로 확인하세요)"),
-        shell_program_name(job->world, job->subject), NULL);
+        service_unit_name(job->world, job->subject), NULL);
     job->shell->rest[0] = 0;
 }
 
@@ -234,6 +237,50 @@ static void finish_unit_start(struct job *job)
         job_print(job, "", NULL, NULL);
 }
 
+/* Returns true if Redis has given up its shutdown, and systemd will wait for it forever. */
+static bool unit_is_stuck(const struct world *world, uint32_t id)
+{
+    const struct component *service = component_at(world, id);
+    if (service->kind != KIND_STORE || !service->up || !service->restart.manual_action ||
+        restart_stop_timeout(world, id) < UNIT_TIMEOUT_NS)
+        return false;
+
+    const struct store *store = store_at(world, id);
+    return !store->term && !store->exiting && !(store->wants & WANT_EXIT) &&
+           store->repl.shutdown_until_ns == 0;
+}
+
+static bool unit_stop_is_decided(const struct world *world, uint32_t id)
+{
+    return unit_has_stopped(world, id) || unit_is_stuck(world, id);
+}
+
+static bool unit_start_is_decided(const struct world *world, uint32_t id)
+{
+    return unit_start_has_ended(world, id) || unit_is_stuck(world, id);
+}
+
+/* The real command would hang until Ctrl-C, so the prompt lets it hang for a while. */
+static void unit_linger(struct job *job, shell_condition *is_done, job_step *finish)
+{
+    if (!unit_is_stuck(job->world, job->subject)) {
+        finish(job);
+        return;
+    }
+    job_wait(job, is_done, job->subject, STUCK_UNIT_WAIT_NS, finish);
+    job_print(job, "", NULL, NULL);
+}
+
+static void unit_after_stop(struct job *job)
+{
+    unit_linger(job, unit_has_stopped, finish_unit_stop);
+}
+
+static void unit_after_start(struct job *job)
+{
+    unit_linger(job, unit_start_has_ended, finish_unit_start);
+}
+
 /* systemctl returns when the job is complete, so the next command sees the final save. */
 static void run_unit_job(struct job *job, const char *verb, uint32_t id)
 {
@@ -242,9 +289,9 @@ static void run_unit_job(struct job *job, const char *verb, uint32_t id)
     if (job->shell->action != SHELL_EXECUTE || !blocks)
         return;
     if (is_stop)
-        job_wait(job, unit_has_stopped, id, UNIT_TIMEOUT_NS, finish_unit_stop);
+        job_wait(job, unit_stop_is_decided, id, UNIT_TIMEOUT_NS, unit_after_stop);
     else /* A restart may first use up the whole stop timeout. */
-        job_wait(job, unit_start_has_ended, id, 2 * UNIT_TIMEOUT_NS, finish_unit_start);
+        job_wait(job, unit_start_is_decided, id, 2 * UNIT_TIMEOUT_NS, unit_after_start);
     job->shell->step.is_optional = true;
 }
 

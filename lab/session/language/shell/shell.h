@@ -29,10 +29,14 @@ struct shell_filter {
     } program;
     bool ignore_case, invert, count_only, extended;
     bool from_start;               /* tail -n +2 */
-    uint32_t lines, before, after; /* The line count of head and tail, and grep's -B and -A. */
+    uint32_t lines, before, after; /* The line count of head and tail, and grep's -m, -B and -A. */
     bool quiet;                    /* sed -n, grep -q */
     bool numbers_lines;            /* grep -n */
     bool numeric, unique;          /* sort */
+    bool has_units;                /* sort -h */
+    bool only_matches;             /* grep -o */
+    bool names_files, lists_files; /* grep -H and -l */
+    bool reads_files;              /* The input is the output of `cat --named`. */
     char delimiter;                /* The field delimiter, or 0 for whitespace. */
     uint32_t fields[FIELDS_MAX], field_count;
     char pattern[PATTERN_BYTES];

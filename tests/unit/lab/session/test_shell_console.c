@@ -1,85 +1,11 @@
 /* Tests the shell as a console drives it: the redis-cli prompt, expansions, waits and refusals. */
-#include "tests/unit/fixtures/session_fixture.h"
-
-#include "lab/session/shell.h"
+#include "tests/unit/fixtures/shell_dialogue.h"
 
 static const char three_hosts[] =
     "machine redis-1\nmachine redis-2\nmachine redis-3\n"
     "add store a on redis-1 config-file=/etc/redis/redis.conf restart=always\n"
     "add store b on redis-2 config-file=/etc/redis/redis.conf restart=always\n"
     "add sentinel s on redis-2 watch=a\n";
-
-struct test_console {
-    struct session *session;
-    struct shell *shell;
-    struct text output;
-    char buffer[16384];
-};
-
-static void capture_output(void *user, int variant, const char *words)
-{
-    struct test_console *console = user;
-    (void)variant;
-    text_add(&console->output, words);
-}
-
-static void open_console(struct test_console *console, const char *script)
-{
-    struct error error;
-    const struct session_options options = {.output = {.user = console, .text = capture_output}};
-    console->output = TEXT_CLEARED(console->buffer);
-    console->session = session_open(script, strlen(script), &options, &error);
-    assert_non_null(console->session);
-    assert_int_not_equal(session_build(console->session), SESSION_FAILED);
-    assert_true(session_advance(console->session, 3 * SECOND_NS, 0));
-    session_pipe(console->session, true);
-    console->shell = session_shell(console->session);
-    console->shell->allows_lists = console->shell->allows_sleep = true;
-    console->shell->rejects_lab_commands = true;
-    shell_login(console->shell, "redis-1");
-}
-
-/* Returns the line's output and the next prompt. A refusal starts with `!`. */
-static const char *type_line(struct test_console *console, const char *typed)
-{
-    char line[COMMAND_BYTES];
-    struct session *session = console->session;
-    struct shell *shell = console->shell;
-    struct error error;
-    text_add(&TEXT_CLEARED(line), typed);
-    text_clear(&console->output);
-    do {
-        shell_translate(shell, session_variant(session, 0)->world, line, LANGUAGE_EN);
-        text_printf(&console->output, "%s%s", shell->action == SHELL_REJECT ? "!" : "",
-                    shell->output);
-        if (shell->action == SHELL_REJECT)
-            break;
-        if (shell->action == SHELL_EXECUTE)
-            shell->failed = !session_line(session, shell->line, &error) || shell_has_failed(shell);
-        assert_true(session_advance(session, session_now(session) + shell->delay_ns, 0));
-        assert_true(session_wait_for_shell(session));
-    } while (shell_next(shell, &TEXT(line)));
-    text_add(&console->output, shell_prompt(shell));
-    return console->buffer;
-}
-
-/* Each row has a line and its whole output, in which one `*` matches any text. */
-static void assert_dialogue(const char *script, const char *const rows[][2], size_t count)
-{
-    struct test_console console;
-    open_console(&console, script);
-    for (size_t i = 0; i < count; i++) {
-        const char *output = type_line(&console, rows[i][0]), *star = strchr(rows[i][1], '*');
-        bool matches = strcmp(output, rows[i][1]) == 0;
-        if (star && strlen(output) + 1 >= strlen(rows[i][1]))
-            matches = strncmp(output, rows[i][1], (size_t)(star - rows[i][1])) == 0 &&
-                      strcmp(output + strlen(output) - strlen(star + 1), star + 1) == 0;
-        if (!matches)
-            fail_msg("`%s` printed:\n%s", rows[i][0], output);
-    }
-    session_close(console.session);
-}
-#define ASSERT_DIALOGUE(script, rows) assert_dialogue(script, rows, sizeof(rows) / sizeof *(rows))
 
 static void the_redis_prompt_follows_its_connection(void **state)
 {

@@ -158,7 +158,7 @@ static void an_invalid_file_fails_a_start_but_spares_a_running_nginx(void **unus
     run_more_ms(world, 1000);
     same(world, "web.up", 0);
     edit_type(world, "journalctl -u nginx", "Failed to start nginx.service");
-    edit_type(world, "journalctl -u nginx", "!Started");
+    edit_type(world, "journalctl -u nginx -n 5", "!Started");
 
     edit_type(world, "cp /root/saved" SITE, "");
     edit_type(world, "mv /root/saved" SITE ".bak", "");

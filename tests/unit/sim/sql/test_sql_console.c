@@ -105,7 +105,7 @@ static void mysql_shows_who_waits(void **state)
                           "Command: Sleep\n   Time: 3\n  State: \n   Info: NULL\n");
     assert_sql_output_has(
         world, "SELECT trx_mysql_thread_id, trx_started FROM information_schema.innodb_trx",
-        " 4 | 00:00:01.000 |\n+---------------------+--------------+\n1 row in set");
+        " 4 | 2026-01-01 00:00:01 |\n+---------------------+---------------------+\n1 row in set");
     assert_sql_output_has(world, "SHOW GLOBAL STATUS LIKE 'threads_con%'",
                           "| Threads_connected | 6 ");
     assert_sql_output_has(world, "SHOW REPLICA STATUS", "Empty set");
