@@ -213,6 +213,7 @@ bool act_file(struct world *world, const struct command *command, struct text *a
         text_add_char(&text, '\n');
     }
 
+    config_files_make_parent(world, machine, command_word(command, 2));
     if (config_files_save(world, machine, command_word(command, 2), &text, error))
         return true;
     error->word = 2;

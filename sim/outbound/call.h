@@ -50,6 +50,10 @@ struct calls {
     uint64_t resends_max;      /* retryAttempts (sim/outbound/redisson.h) */
     uint64_t redis_timeout_ns; /* redis_timeout, or 0 if it is not set. */
     struct idle_eviction eviction;
+    /* The address from the owner's configuration file.  The owner frees the host, which may be 0.
+     */
+    ref redis_host;
+    uint32_t redis_port;
 };
 
 static inline struct calls *calls_of(const struct world *world, uint32_t id)
@@ -70,6 +74,10 @@ static inline uint64_t calls_redis_timeout(const struct world *world, uint32_t i
  * at first use and keeps its index as long as the owner exists.  Returns 0 if the region is full.
  */
 uint32_t call_target(struct world *world, uint32_t id, const char *names);
+
+/* Connects to a target without discovery.  A configured address replaces that of a Redis server.
+ * Returns 0 if nothing will respond. */
+uint32_t call_connect_directly(struct world *world, uint32_t id, uint32_t to);
 
 enum call_origin { CALL_FROM_ROUTE, CALL_FROM_OWNER };
 

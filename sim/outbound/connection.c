@@ -35,7 +35,8 @@ static struct connecting connection_params(const struct world *world, uint32_t i
         .via = connection->node == 0 && target->settings.lookup == LOOKUP_SENTINELS ? names : "",
         .guide = &sentinel_guide,
         .route = &target->discovery,
-        .open = connector_connect,
+        .open =
+            target->settings.lookup == LOOKUP_DIRECT ? call_connect_directly : connector_connect,
         .cookie = CALL_COOKIE_BIT | index};
 }
 

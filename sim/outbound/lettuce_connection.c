@@ -106,7 +106,8 @@ static struct connecting endpoint_connect_params(const struct world *world, uint
         .guide = &sentinel_guide,
         .first_reply_is_final = true,
         .route = &endpoint->discovery,
-        .open = connector_connect,
+        .open =
+            target->settings.lookup == LOOKUP_DIRECT ? call_connect_directly : connector_connect,
         .cookie = CALL_COOKIE_BIT | LETTUCE_COOKIE_BIT | index};
 }
 

@@ -5,6 +5,7 @@
 #include "sim/outbound/replica_reads.h"
 #include "sim/engine/depend.h"
 #include "sim/engine/resource.h"
+#include "sim/net/resolver.h"
 #include "sim/net/resp_target.h"
 #include "sim/sentinel/sentinel.h"
 
@@ -80,6 +81,25 @@ uint32_t call_target(struct world *world, uint32_t id, const char *names)
     target->settings.max_connections =
         target->settings.op == CALL_OP_HTTP ? calls->http_connections_max : calls->connections_max;
     return index;
+}
+
+uint32_t call_connect_directly(struct world *world, uint32_t id, uint32_t to)
+{
+    const struct calls *calls = calls_of(world, id);
+    if (calls->redis_host == 0 || component_at(world, to)->kind != KIND_STORE)
+        return connector_connect(world, id, to);
+
+    const struct tcp_options options = {.nodelay = true, .port = (uint16_t)calls->redis_port};
+    struct resolution address =
+        resolver_resolve(world, id, string_at(world, calls->redis_host), calls->redis_port);
+    /* A failed lookup ends the attempt at once, as a refusal by the process's own host does. */
+    if (address.kind == RESOLVED_UNKNOWN_HOST)
+        address = (struct resolution){RESOLVED_CLOSED_PORT, component_at(world, id)->machine};
+
+    if (address.kind == RESOLVED_UNUSED_IP ||
+        (address.kind == RESOLVED_PROCESS && !resp_is_target(world, address.component)))
+        return 0;
+    return tcp_connect(world, id, address.component, &options);
 }
 
 void call_target_reconnect(struct world *world, uint32_t id, uint32_t target)

@@ -4,7 +4,9 @@
  * The driver reads its socket only while it waits for a response. If the database closes an idle
  * connection, the next user of that connection is the first to notice.
  */
+#include "sim/engine/names.h"
 #include "sim/net/connector.h"
+#include "sim/pool/jdbc_url.h"
 #include "sim/pool/pool_state.h"
 
 bool pools_accepts_sql(const struct world *world, uint32_t component)
@@ -59,6 +61,47 @@ void driver_set_state(struct world *world, uint32_t id, uint32_t connection,
 
 /* --- Opening and closing ---------------------------------------------------------------------- */
 
+static bool driver_follows_url(const struct world *world, uint32_t id, uint32_t pool)
+{
+    const struct pools *pools = pools_of(world, id);
+    return pools->url != 0 && (pool <= pools->named || pool > pools->named + pools->standby_count);
+}
+
+static struct pool_failure driver_name_failure(struct world *world, enum pool_failure_kind kind,
+                                               const char *name)
+{
+    return (struct pool_failure){.kind = (uint16_t)kind, .error = name_intern(world, name)};
+}
+
+/* Connects to whatever the URL names.  A failure that is certain waits in `close_error`. */
+static void driver_connect_to_url(struct world *world, uint32_t id, struct pool_connection *conn,
+                                  struct tcp_options options)
+{
+    struct jdbc_url url;
+    const char *text = string_at(world, pools_of(world, id)->url);
+    jdbc_url_parse(text, &url);
+    conn->dialect = (uint16_t)url.dialect;
+    if (url.status != JDBC_URL_OK) {
+        conn->close_error = driver_name_failure(world, POOL_FAILURE_BAD_URL, text);
+        return;
+    }
+
+    const struct resolution address = jdbc_url_resolve(world, id, &url);
+    options.port = (uint16_t)url.port;
+    if (address.kind == RESOLVED_UNKNOWN_HOST) {
+        conn->close_error = driver_name_failure(world, POOL_FAILURE_UNKNOWN_HOST, url.host);
+    } else if (address.kind == RESOLVED_CLOSED_PORT) {
+        conn->socket = tcp_connect(world, id, address.component, &options);
+    } else if (address.kind == RESOLVED_PROCESS) {
+        conn->database = dns_resolve(world, id, address.component);
+        conn->socket = connector_connect_with(world, id, conn->database, &options);
+        dns_record_connection(world, id, address.component, conn->socket);
+        if (!jdbc_url_database_exists(world, id, &url))
+            conn->close_error =
+                driver_name_failure(world, POOL_FAILURE_UNKNOWN_DATABASE, url.database);
+    }
+}
+
 uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool)
 {
     struct pools *pools = pools_of(world, id);
@@ -84,8 +127,14 @@ uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool)
     conn->dialect =
         (uint16_t)(conn->database != 0 ? sql_dialect_of(world, conn->database) : p->dialect);
     p->dialect = conn->dialect;
-    conn->socket = connector_connect_with(world, id, conn->database, &options);
-    dns_record_connection(world, id, configured, conn->socket);
+    if (driver_follows_url(world, id, pool)) {
+        driver_connect_to_url(world, id, conn, options);
+    } else {
+        conn->socket = connector_connect_with(world, id, conn->database, &options);
+        dns_record_connection(world, id, configured, conn->socket);
+    }
+    if (conn->socket == 0 && conn->close_error.kind != POOL_FAILURE_NONE)
+        timeout_ns = MS_NS;
     if (conn->socket != 0)
         tcp_set_cookie(world, conn->socket, id, POOL_COOKIE | connection);
     set_connection_state(world, id, connection, POOL_CONN_CONNECTING);
@@ -193,6 +242,9 @@ void driver_handle_timer(struct world *world, uint32_t id, uint32_t connection)
     const struct pool_connection *conn = pool_connection_at(world, id, connection);
     if (conn->state == POOL_CONN_HELD)
         transaction_send_next(world, id, connection);
+    else if (conn->state == POOL_CONN_CONNECTING && conn->socket == 0 &&
+             conn->close_error.kind != POOL_FAILURE_NONE)
+        fail_pool_connection(world, id, connection, conn->close_error);
     else
         fail_pool_connection(world, id, connection,
                              (struct pool_failure){.kind = conn->awaiting_response != 0
@@ -228,8 +280,10 @@ static void handle_login_response(struct world *world, uint32_t id, uint32_t con
     if (login != SQL_LOGIN_DONE)
         return;
     pool_timer_stop(world, &conn->timer);
-    if (conn->rules != POOL_CLIENT_MANAGED &&
-        component_at(world, conn->database)->kind == KIND_PGBOUNCER)
+    if (conn->close_error.kind == POOL_FAILURE_UNKNOWN_DATABASE)
+        fail_pool_connection(world, id, connection, conn->close_error);
+    else if (conn->rules != POOL_CLIENT_MANAGED &&
+             component_at(world, conn->database)->kind == KIND_PGBOUNCER)
         driver_send(world, id, connection, &setup,
                     pool_setting(world, id, POOL_SOCKET_TIMEOUT) * MS_NS);
     else

@@ -232,6 +232,9 @@ unsigned pool_throw_exception(struct world *world, uint32_t id, uint32_t call, u
     case POOL_FAILURE_NOT_AVAILABLE:
         return is_lease ? REFUSED_TIMED_OUT : REFUSED_CONNECT;
     case POOL_FAILURE_REFUSED:
+    case POOL_FAILURE_UNKNOWN_HOST:
+    case POOL_FAILURE_UNKNOWN_DATABASE:
+    case POOL_FAILURE_BAD_URL:
         return REFUSED_CONNECT;
     default:
         return REFUSED_BROKEN;

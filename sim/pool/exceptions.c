@@ -1,6 +1,7 @@
 /* Formats error messages as the database's own tools and the Java drivers print them. */
 #include <string.h>
 
+#include "sim/engine/names.h"
 #include "sim/pool/pool_state.h"
 
 /* --- Native database messages ----------------------------------------------------------------- */
@@ -70,7 +71,11 @@ bool exception_add_native(struct text *text, const struct world *world, const st
     "received any packets from the server."
 #define READ_TIMED_OUT    "\nCaused by: java.net.SocketTimeoutException: Read timed out"
 #define CONNECT_TIMED_OUT "\nCaused by: java.net.SocketTimeoutException: Connect timed out"
-#define WAS_RESET         NON_TRANSIENT "(conn={3}) Connection reset by peer"
+#define UNKNOWN_HOST      "\nCaused by: java.net.UnknownHostException: {2}"
+#define UNKNOWN_DATABASE  "java.sql.SQLSyntaxErrorException: Unknown database '{2}'"
+#define BAD_URL(driver)                                                                            \
+    "java.lang.RuntimeException: Driver " driver " claims to not accept jdbcUrl, {2}"
+#define WAS_RESET NON_TRANSIENT "(conn={3}) Connection reset by peer"
 
 /* {0} and {1} are the milliseconds since the last packet was received and sent, {2} is the host
  * and port, and {3} is the connection number. */
@@ -93,10 +98,17 @@ static const char *const templates[POOL_FAILURE_NOT_AVAILABLE][SQL_DIALECTS] = {
                               LINK_FAILURE NO_PACKETS
                               "\nCaused by: java.net.ConnectException: Connection refused",
                               NON_TRANSIENT "Socket fail to connect to {2}. Connection refused"},
-    [POOL_FAILURE_NO_CONNECTION] = {
-        PSQL "The connection attempt failed." CONNECT_TIMED_OUT,
-        LINK_FAILURE NO_PACKETS CONNECT_TIMED_OUT,
-        "java.sql.SQLTimeoutException: Socket timeout when connecting to {2}. Connect timed out"}};
+    [POOL_FAILURE_NO_CONNECTION] =
+        {PSQL "The connection attempt failed." CONNECT_TIMED_OUT,
+         LINK_FAILURE NO_PACKETS CONNECT_TIMED_OUT,
+         "java.sql.SQLTimeoutException: Socket timeout when connecting to {2}. Connect timed out"},
+    [POOL_FAILURE_UNKNOWN_HOST] = {PSQL "The connection attempt failed." UNKNOWN_HOST,
+                                   LINK_FAILURE NO_PACKETS UNKNOWN_HOST,
+                                   NON_TRANSIENT "Socket fail to connect to {2}." UNKNOWN_HOST},
+    [POOL_FAILURE_UNKNOWN_DATABASE] = {PSQL "FATAL: database \"{2}\" does not exist",
+                                       UNKNOWN_DATABASE, UNKNOWN_DATABASE},
+    [POOL_FAILURE_BAD_URL] = {BAD_URL("org.postgresql.Driver"), BAD_URL("com.mysql.cj.jdbc.Driver"),
+                              BAD_URL("org.mariadb.jdbc.Driver")}};
 
 static const char *java_exception_class(struct pool_failure failure)
 {
@@ -183,7 +195,9 @@ void exception_add_java(struct text *text, const struct world *world, const stru
     text_add_grouped(&received, e->waited_ms);
     text_add_grouped(&sent, e->since_send_ms);
     text_add_u64(&number, e->connection_number);
-    if (component_is_process(world, e->database)) {
+    if (e->failure.kind >= POOL_FAILURE_UNKNOWN_HOST) {
+        text_add(&host, name_text(world, (name_id)e->failure.error));
+    } else if (component_is_process(world, e->database)) {
         text_add(&host, component_at(world, component_at(world, e->database)->machine)->name);
         text_add_char(&host, ':');
         text_add_u64(&host, component_port(world, e->database));

@@ -78,6 +78,9 @@ struct pools {
     struct row_list finished_calls;
     struct row_list ready_leases; /* Leases that have a result for pools_next_lease. */
     ref last_writes; /* The rows that the component has written, for the `stale` metric. */
+    /* The JDBC URL from the owner's configuration file, which the owner frees, or 0.  It replaces
+     * the address of every database except the standbys. */
+    ref url;
     uint32_t last_writes_count, last_writes_limit;
     uint16_t table;
     /* The owner may set this and the related options for new sockets (struct tcp_options). */

@@ -38,6 +38,10 @@ enum pool_failure_kind {
     POOL_FAILURE_SOCKET_TIMEOUT, /* socketTimeout expired. */
     POOL_FAILURE_REFUSED,        /* The connection was refused. */
     POOL_FAILURE_NO_CONNECTION,
+    /* For these three, `error` is the name_id of the wrong host, database or URL. */
+    POOL_FAILURE_UNKNOWN_HOST,
+    POOL_FAILURE_UNKNOWN_DATABASE,
+    POOL_FAILURE_BAD_URL,
     POOL_FAILURE_NOT_AVAILABLE /* connectionTimeout expired. */
 };
 struct pool_failure {

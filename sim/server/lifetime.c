@@ -13,14 +13,15 @@
  */
 #include "sim/server/server_state.h"
 
-#include "sim/engine/component_log.h"
 #include "sim/server/spring_log.h"
+#include "sim/server/app/app.h"
 
 /* --- Startup ---------------------------------------------------------------------------------- */
 
 static void lifetime_listen(struct world *world, uint32_t id)
 {
-    tcp_listen(world, id, (uint32_t)parameter_get(world, id, SERVER_ACCEPT_COUNT));
+    tcp_listen_at(world, id, (uint32_t)parameter_get(world, id, SERVER_ACCEPT_COUNT),
+                  app_moved_port(world, id));
     quic_listen(world, id, parameter_get(world, id, SERVER_HTTP) == HTTP_3);
     if (server_of(world, id)->subscription.state == SUBSCRIPTION_NONE)
         subscription_begin(world, id);
@@ -60,6 +61,13 @@ void lifetime_begin(struct world *world, uint32_t id)
             world_after(world, startup_ns, id, SERVER_EVENT_LIFE, &empty_payload);
     else
         lifetime_started(world, id);
+}
+
+void lifetime_begin_failing(struct world *world, uint32_t id)
+{
+    static const struct payload empty_payload;
+    server_of(world, id)->life_event =
+        world_after(world, app_failure_delay_ns(world, id), id, SERVER_EVENT_LIFE, &empty_payload);
 }
 
 /* --- Shutdown --------------------------------------------------------------------------------- */
@@ -181,8 +189,7 @@ void lifetime_aborts(struct world *world, uint32_t id)
 
 void lifetime_asked(struct world *world, uint32_t id, bool well)
 {
-    if (!well) {
-        component_log_at(world, id, SEVERITY_ERROR, "Application run failed");
+    if (!well && !app_survives_failed_calls(world, id)) {
         schedule_server_exit(world, id, 1);
     } else if (component_at(world, id)->life > 1) {
         lifetime_listens_anew(world, id);
@@ -202,6 +209,9 @@ void lifetime_due(struct world *world, uint32_t id)
     } else if (server->draining != 0) {
         spring_log_shutdown(world, id, SHUTDOWN_ABORTED);
         exit_server_process(world, id, 0);
+    } else if (app_is_failing(world, id)) {
+        app_log_failure(world, id);
+        exit_server_process(world, id, 1);
     } else {
         server->starts_late = 0;
         lifetime_started(world, id);

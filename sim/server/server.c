@@ -9,6 +9,7 @@
 #include "sim/net/process.h"
 #include "sim/net/protocol.h"
 #include "sim/pool/pool_parameters.h"
+#include "sim/server/app/app.h"
 #include "sim/server/server_state.h"
 
 static struct row_links noted_links(const struct world *world, const struct server *v)
@@ -125,6 +126,7 @@ static bool server_values(struct world *world, uint32_t id, const uint64_t *valu
     const struct server *v = server_of(world, id);
     if (!calls_check(world, id, values, error) || !bus_check(world, id, values, error) ||
         !sessions_check(world, id, values, error) || !catch_up_check(world, id, values, error) ||
+        !app_check_parameters(world, values, error) ||
         !mitigations_check(world, values, SERVER_MITIGATIONS, error))
         return false;
     if (!component_at(world, id)->up || (v->connections == 0 && work_idle(world, id)))
@@ -177,6 +179,7 @@ static void usual_read(struct world *world, uint32_t id)
 static void server_start(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
+    const bool is_configured = app_start(world, id);
     usual_read(world, id);
     v->oom_killed = 0;
     v->accepted_before = v->accepted;
@@ -185,6 +188,10 @@ static void server_start(struct world *world, uint32_t id)
     heap_start(world, id);
     work_begin(world, id);
     mitigations_start(world, id);
+    if (!is_configured) {
+        lifetime_begin_failing(world, id);
+        return;
+    }
     calls_read(world, id);
     lifetime_begin(world, id);
 }
@@ -194,6 +201,7 @@ void server_gone(struct world *world, uint32_t id)
     struct server *v = server_of(world, id);
     world_cancel_timer(world, &v->timer);
     v->timer_ns = 0;
+    dropped_count_unfinished(world, id);
     admit_end(world, id);
     lifetime_forget(world, id);
     subscription_end(world, id);
@@ -395,7 +403,8 @@ static void server_changed(struct world *world, uint32_t id, unsigned parameter)
         work_end(world, id);
         work_begin(world, id);
     }
-    if (parameter == SERVER_BASE_HEAP || parameter == SERVER_HEAP || parameter == SERVER_GC)
+    if (parameter == SERVER_BASE_HEAP || parameter == SERVER_HEAP ||
+        parameter == SERVER_INITIAL_HEAP || parameter == SERVER_GC)
         heap_changed(world, id);
     server_settle(world, id);
 }
@@ -405,6 +414,7 @@ static void server_removed(struct world *world, uint32_t id)
     server_gone(world, id);
     catch_up_configure(world, id, true);
     shorthand_removed(world, id);
+    app_removed(world, id);
     calls_removed(world, id);
     histogram_release(&world->region, &server_of(world, id)->latency);
 }

@@ -303,6 +303,16 @@ const struct metric server_metrics[] = {
     {"broker_cache_misses", UNIT_COUNT, METRIC_COUNTER, 0, read_broker_misses,
      "Messages for which the simple broker scanned all subscriptions",
      "심플 브로커가 모든 구독을 탐색한 메시지 수", .sense = SENSE_NEUTRAL},
+    {"messages_dropped", UNIT_COUNT, METRIC_COUNTER, offsetof(struct server, messages_dropped),
+     NULL,
+     "Accepted chat messages whose handler failed, or had not finished when the process ended",
+     "수신했지만 핸들러가 실패했거나 프로세스 종료 전에 처리하지 못한 채팅 메시지 수",
+     .sense = SENSE_HARM, .flags = METRIC_UNSCRAPED},
+    {"messages_without_database", UNIT_COUNT, METRIC_COUNTER,
+     offsetof(struct server, messages_without_database), NULL,
+     "The part of messages_dropped for which the server could not reach its database",
+     "messages_dropped 중 서버가 DB에 연결할 수 없었던 메시지 수", .sense = SENSE_HARM,
+     .flags = METRIC_UNSCRAPED},
     RESTART_METRIC_ROWS,
 };
 const unsigned server_metric_count = sizeof server_metrics / sizeof *server_metrics;

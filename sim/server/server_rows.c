@@ -425,6 +425,23 @@ const struct parameter server_parameters[] = {
          "after startup (stack=stomp)",
          "WebSocketMessageBrokerStats가 스레드 풀 상태를 로그에 남기는 간격. 첫 기록은 시작 1분 "
          "뒤입니다(stack=stomp)"},
+    [SERVER_INITIAL_HEAP] =
+        {"initial_heap", UNIT_JVM, 1 << 20, TIB, "heap", "heap=max", true,
+         "Initial heap size (-Xms). A smaller heap is collected more often, and "
+         "grows until 40% of its space for live data is free",
+         "초기 힙 크기(-Xms). 작게 시작한 힙은 GC가 더 잦으며, 라이브 데이터 "
+         "공간의 40%가 빌 때까지 커집니다"},
+    [SERVER_CONFIG_FILE] = {"config-file", UNIT_TEXT, 0, 0, "", NULL, false,
+                            "Path of Spring Boot's application.yml. Each start reads it, and its "
+                            "values replace the parameters",
+                            "Spring Boot의 application.yml 경로. 시작할 때마다 읽으며, 파일의 값이 "
+                            "파라미터보다 우선합니다"},
+    [SERVER_ENVIRONMENT_FILE] =
+        {"EnvironmentFile", UNIT_TEXT, 0, 0, "", NULL, false,
+         "Path of systemd's environment file, whose JAVA_OPTS sets the heap "
+         "and the collector at each start. It needs config-file",
+         "systemd 환경 파일의 경로. 시작할 때마다 JAVA_OPTS로 힙과 가비지 "
+         "컬렉터를 정합니다. config-file이 필요합니다"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

@@ -252,6 +252,8 @@ struct server {
     uint64_t oom_killed; /* The OOM killer has ended the process, which has not started since. */
     struct server_memory memory_at_kill;
     struct stomp stomp;
+    uint64_t messages_dropped, messages_without_database;
+    ref app; /* What the process has read from its files (app/start.c), or 0. */
 };
 
 /* The numbers of its events. */
@@ -348,8 +350,10 @@ void server_gone(struct world *world, uint32_t id); /* the process is gone, in w
 
 void lifetime_begin(struct world *world, uint32_t id);
 void lifetime_listens_anew(struct world *world, uint32_t id); /* acceptCount= or http= changed */
-void lifetime_end(struct world *world, uint32_t id);          /* SIGTERM */
-void lifetime_aborts(struct world *world, uint32_t id);       /* SIGABRT, when this event is over */
+/* Replaces lifetime_begin if the configuration files will stop the process. */
+void lifetime_begin_failing(struct world *world, uint32_t id);
+void lifetime_end(struct world *world, uint32_t id);    /* SIGTERM */
+void lifetime_aborts(struct world *world, uint32_t id); /* SIGABRT, when this event is over */
 void lifetime_asked(struct world *world, uint32_t id, bool well); /* calls_at_start= is over */
 void lifetime_due(struct world *world, uint32_t id);
 void lifetime_thaw(struct world *world, uint32_t id);
@@ -500,6 +504,12 @@ void fanout_forget(struct world *world, uint32_t id, uint32_t channel);
 void fanout_end(struct world *world, uint32_t id); /* the process is gone with what it holds */
 /* Does a frame with this message wait for the channel's reader? */
 bool kept_has(const struct world *world, const struct server *v, uint32_t channel, uint64_t number);
+
+/* --- dropped.c: chat messages that were accepted, but not handled ----------------------------- */
+
+void dropped_count_failure(struct world *world, uint32_t id, const struct job *message);
+/* Call this when the process ends, before its jobs and connections are released. */
+void dropped_count_unfinished(struct world *world, uint32_t id);
 
 /* --- catch_up.c: reliable chat ---------------------------------------------------------------- */
 

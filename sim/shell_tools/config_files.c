@@ -6,7 +6,10 @@
 #include "sim/redis/config_file.h"
 #include "sim/redis/store_state.h"
 #include "sim/sentinel/sentinel_conf.h"
+#include "sim/server/app/app.h"
 #include "sim/shell_tools/file_change.h"
+
+#define DEFAULTS_DIRECTORY "/etc/default"
 
 _Static_assert(TEXT_FILE_BYTES_MAX < CONFIG_TEXT_BYTES, "one buffer holds either kind of file");
 
@@ -71,7 +74,8 @@ static bool config_files_may_create(struct file_tree tree, const struct tree_ent
     if (parent.source == TREE_DISK && file_at(tree.world, parent.id)->owner == 0 &&
         !file_tree_contains("/etc", parent.path))
         return true;
-    return file_tree_contains(NGINX_DIRECTORY, parent.path) ||
+    return file_tree_contains(DEFAULTS_DIRECTORY, parent.path) ||
+           file_tree_contains(NGINX_DIRECTORY, parent.path) ||
            file_tree_contains("/etc/redis", parent.path) ||
            file_tree_contains("/root", parent.path) || file_tree_contains("/tmp", parent.path);
 }
@@ -221,9 +225,23 @@ bool config_files_save(struct world *world, uint32_t machine, const char *path,
         return error_set(error, ERROR_PATH_LIMIT, 0, GROUPED(FILE_TREE_COPIES_MAX),
                          GROUPED(FILE_TREE_PATH_MAX));
 
+    if (!app_check_edit(world, &(struct app_edit){machine, entry.path, text->at}, error))
+        return false;
+
     const enum file_error failure = config_files_write_text(world, machine, entry.path, text->at);
     return failure == FILE_OK ||
            error_set(error, &config_write_failed, 0, path, file_strerror(failure));
+}
+
+void config_files_make_parent(struct world *world, uint32_t machine, const char *path)
+{
+    const struct file_tree tree = {world, machine};
+    const struct tree_entry parent = file_tree_find(tree, path, "..");
+    if (path[0] == '/' && parent.source == TREE_NONE && strlen(path) <= FILE_TREE_PATH_MAX &&
+        file_change_count_user_files(tree) + 1 < FILE_TREE_COPIES_MAX &&
+        (str_equals(parent.path, DEFAULTS_DIRECTORY) ||
+         str_equals(file_tree_find(tree, parent.path, "..").path, "/opt")))
+        text_file_create(world, machine, parent.path, DATA_FOLDER);
 }
 
 void config_files_unescape(struct text *text, const char *word)

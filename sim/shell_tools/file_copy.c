@@ -4,6 +4,7 @@
  */
 #include "sim/redis/store_state.h"
 #include "sim/redis/server_log.h"
+#include "sim/server/app/app.h"
 #include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/file_change.h"
 
@@ -36,18 +37,22 @@ static bool check_same_type(struct file_change *change, const struct file_operan
     return file_change_fail(change, "cannot overwrite directory '%s' with non-directory", to->name);
 }
 
-/* Refuses the command if it would give Redis or Sentinel a file that cannot be simulated. */
+/* Refuses the command if it would give a program a file that cannot be simulated. */
 static bool transfer_check_config(struct file_change *change, const struct file_operand *from,
                                   const struct file_operand *to)
 {
     struct world *world = change->run->world;
     const uint32_t id = config_files_find(world, to->tree.machine, to->entry.path);
-    if (id == 0 || !change->is_dry_run)
+    if (!change->is_dry_run ||
+        (id == 0 && app_find_reader(world, to->tree.machine, to->entry.path) == 0))
         return true;
 
     char contents[CONFIG_TEXT_BYTES];
     struct text text = TEXT_CLEARED(contents);
     config_files_open(world, from->tree.machine, from->entry.path, &text);
+    if (id == 0)
+        return app_check_edit(world, &(struct app_edit){to->tree.machine, to->entry.path, contents},
+                              change->run->error);
     return config_files_accepts(world, id, &text, change->run->error);
 }
 

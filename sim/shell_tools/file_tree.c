@@ -3,11 +3,13 @@
 
 #include "sim/balancer/nginx_package.h"
 #include "sim/redis/cluster_view.h"
+#include "sim/server/app/app.h"
 #include "sim/shell_tools/config_files.h"
 #include "sim/shell_tools/internal.h"
 #include "sim/shell_tools/services.h"
 
 #define GROUP_UTMP FILE_USERS
+#define JAR_BYTES  68214731u
 
 const char *file_tree_user_name(unsigned user, bool is_group)
 {
@@ -151,6 +153,8 @@ static void walk_processes(const struct tree_walk *walk)
         if (config_files_path(world, id)[0] == '/' && !config_files_inode(world, id)->is_missing)
             walk_emit(walk, config_files_path(world, id), TREE_CONFIG, id,
                       config_inode_attributes(config_files_inode(world, id)));
+        if (app_append_jar_path(&TEXT_CLEARED(path), world, id))
+            walk_emit(walk, path, TREE_DEBIAN, JAR_BYTES, (struct file_attributes){.mode = 0644});
         if (is_store)
             walk_implied_directories(walk, id);
         if (is_cluster_node(world, id)) {

@@ -89,7 +89,10 @@ static void apply_keepalive(struct world *world, uint32_t id, uint32_t socket)
 
 uint32_t bus_open(struct world *world, uint32_t id, uint32_t to)
 {
-    uint32_t socket = connector_connect(world, id, to);
+    const bool is_direct =
+        call_lookup_of(world, bus_names(world, id), LOOKUP_DIRECT) == LOOKUP_DIRECT;
+    uint32_t socket =
+        is_direct ? call_connect_directly(world, id, to) : connector_connect(world, id, to);
     if (socket != 0 && parameter_get(world, id, SERVER_SO_KEEPALIVE) != 0)
         apply_keepalive(world, id, socket);
     return socket;

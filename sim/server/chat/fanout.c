@@ -295,6 +295,7 @@ void fanout_fail(struct world *world, uint32_t id, uint32_t job)
 {
     const struct job *j = job_at(world, server_of(world, id), job);
     deliveries_missed(world, j->who.client, MISSED_FAILED, j->room.count, j->sent_ns);
+    dropped_count_failure(world, id, j);
     work_over(world, id, job);
 }
 

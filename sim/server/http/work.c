@@ -151,6 +151,8 @@ static bool server_has_steps(const struct server *v)
 COLD static void message_over(struct world *world, uint32_t id, uint32_t job, uint32_t status)
 {
     const struct job *j = job_at(world, server_of(world, id), job);
+    if (status != 200 && j->stage != STAGE_BUS)
+        dropped_count_failure(world, id, j);
     if (status != 200)
         bus_message_fails(world, j->post, j->stage == STAGE_BUS ? MISSED_BUS : MISSED_FAILED);
     else if (!server_of(world, id)->usual.publishes && !server_has_steps(server_of(world, id)))

@@ -14,6 +14,10 @@
  * G1 collects its young regions, in about a millisecond whatever else is live, as long as it has
  * regions to copy to; without them it compacts the whole heap.  Its concurrent marking is taken to
  * keep up and to cost no CPU.  TRUTH ws.gc.curve, ws.gc.cliff-position.
+ *
+ * A heap that starts below its maximum has smaller spaces.  When the old generation cannot take
+ * what survives, a full collection grows it until MinHeapFreeRatio of it is free, and the young
+ * generation follows.  G1 does the same for the whole heap after each collection.
  */
 #include "sim/engine/minmax.h"
 #include "sim/server/server_state.h"
@@ -23,8 +27,8 @@
 #define G1_ROOM_PERCENT 30u   /* of what is free; ws.gc.curve: 22 to 46 % between two pauses */
 #define G1_LEAST        6u    /* regions; with fewer free it compacts: ws.gc.cliff-position */
 
-/* MinHeapFreeRatio: G1 grows the heap until this share is free (TRUTH ws.deflate.resident). */
-#define G1_MIN_FREE_PERCENT 40u
+/* MinHeapFreeRatio: the heap grows until this share is free (TRUTH ws.deflate.resident). */
+#define HEAP_MIN_FREE_PERCENT 40u
 
 struct gc_spaces gc_spaces(enum collector collector, uint64_t size)
 {
@@ -71,7 +75,11 @@ static bool is_full(const struct heap *heap, enum collector collector, uint64_t 
         return true;
     if (collector == GC_G1)
         return above(size, heap_live(heap)) < G1_LEAST * gc_region(size);
-    return above(spaces.old, heap->tenured) < spaces.eden;
+
+    const struct gc_spaces committed = gc_spaces(collector, heap->size);
+    if (heap->size < size && heap->tenured + heap->fresh > committed.old)
+        return true;
+    return above(spaces.old, heap->tenured) < committed.eden;
 }
 
 void gc_plan(const struct world *world, uint32_t id, const struct heap *heap, struct gc_plan *plan)
@@ -108,7 +116,7 @@ static uint64_t generations_room(const struct heap *heap, enum collector collect
 uint64_t gc_room(const struct world *world, uint32_t id, const struct heap *heap)
 {
     enum collector collector = (enum collector)parameter_get(world, id, SERVER_GC);
-    uint64_t size = parameter_get(world, id, SERVER_HEAP), free = above(size, heap->used);
+    uint64_t size = heap->size, free = above(size, heap->used);
     struct gc_spaces spaces = gc_spaces(collector, size);
     if (collector == GC_NONE)
         return free;
@@ -122,19 +130,35 @@ uint64_t gc_steady_state_bytes(enum collector collector, uint64_t size, uint64_t
     if (collector != GC_G1)
         return min_u64(size, live + gc_spaces(collector, size).eden);
     const uint64_t before_collection = live + above(size, live) * G1_ROOM_PERCENT / 100;
-    return min_u64(size, max_u64(before_collection, live * 100 / (100 - G1_MIN_FREE_PERCENT)));
+    return min_u64(size, max_u64(before_collection, live * 100 / (100 - HEAP_MIN_FREE_PERCENT)));
 }
 
 static void g1_done(struct heap *heap)
 {
     heap->used = heap_live(heap);
-    heap->expanded = heap->used * 100 / (100 - G1_MIN_FREE_PERCENT);
+    heap->expanded = heap->used * 100 / (100 - HEAP_MIN_FREE_PERCENT);
+}
+
+void gc_grow(const struct world *world, uint32_t id, struct heap *heap)
+{
+    const enum collector collector = (enum collector)parameter_get(world, id, SERVER_GC);
+    uint64_t wanted = heap_live(heap) * 100 / (100 - HEAP_MIN_FREE_PERCENT);
+    if (collector == GC_NONE)
+        wanted = UINT64_MAX;
+    else if (collector != GC_G1)
+        wanted += wanted / 2; /* The young generation is half as large as the old one. */
+
+    wanted = max_u64(wanted, parameter_get(world, id, SERVER_INITIAL_HEAP));
+    heap->size = min_u64(max_u64(heap->size, wanted), parameter_get(world, id, SERVER_HEAP));
 }
 
 void gc_done(const struct world *world, uint32_t id, struct heap *heap)
 {
     enum collector collector = (enum collector)parameter_get(world, id, SERVER_GC);
-    struct gc_spaces spaces = gc_spaces(collector, parameter_get(world, id, SERVER_HEAP));
+    if (heap->full != 0 || collector == GC_G1)
+        gc_grow(world, id, heap);
+
+    struct gc_spaces spaces = gc_spaces(collector, heap->size);
     if (collector == GC_SERIAL || collector == GC_PARALLEL)
         generations_done(heap, &spaces);
     else if (collector == GC_G1)

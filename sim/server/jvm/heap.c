@@ -83,12 +83,11 @@ void heap_add_garbage(struct world *world, uint32_t id, uint64_t bytes)
 void heap_touch_steady_state(struct world *world, uint32_t id)
 {
     struct heap *heap = heap_of(world, id);
+    gc_grow(world, id, heap);
     if (collector_of(world, id) != GC_NONE && !heap_stands(heap))
         gc_done(world, id, heap);
-    heap->touched =
-        max_u64(heap->touched,
-                gc_steady_state_bytes(collector_of(world, id),
-                                      parameter_get(world, id, SERVER_HEAP), heap_live(heap)));
+    heap->touched = max_u64(
+        heap->touched, gc_steady_state_bytes(collector_of(world, id), heap->size, heap_live(heap)));
 }
 
 /* --- the process ---------------------------------------------------------------------------- */
@@ -102,6 +101,7 @@ void heap_start(struct world *world, uint32_t id)
     heap_take(world, id, heap->base);
     heap->fresh = 0; /* the program is loaded, and old */
     heap->tenured = heap->base;
+    gc_grow(world, id, heap);
     heap->room = gc_room(world, id, heap);
     heap->due = heap->lacking != 0;
 }
@@ -125,6 +125,7 @@ void heap_changed(struct world *world, uint32_t id)
     else
         heap_give(heap, heap->base - base, heap->life);
     heap->base = base;
+    gc_grow(world, id, heap);
     heap->room = gc_room(world, id, heap);
     if (heap_live(heap) > most)
         heap->due = 1;

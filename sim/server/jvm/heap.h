@@ -37,6 +37,7 @@ struct heap {
     uint64_t used;     /* live and garbage */
     uint64_t touched;  /* the most that was ever used: pages that the process has */
     uint64_t expanded; /* G1 has grown to this size, and allocation touches all of it in time. */
+    uint64_t size;     /* The committed size, which grows from initial_heap to heap. */
     uint64_t room;     /* bytes that may be allocated before the next collection */
     uint64_t fresh;    /* of kept: taken since the last collection */
     uint64_t tenured;  /* serial, parallel: in the old generation, live or dead */
@@ -112,6 +113,8 @@ void gc_plan(const struct world *world, uint32_t server, const struct heap *heap
              struct gc_plan *plan);
 /* It was done: what is used, what is old, and the room until the next one. */
 void gc_done(const struct world *world, uint32_t server, struct heap *heap);
+/* Grows the heap for its live data, as the JVM does after a collection. */
+void gc_grow(const struct world *world, uint32_t server, struct heap *heap);
 /* The spaces of a heap with generations (serial, parallel). */
 struct gc_spaces {
     uint64_t old, eden, survivor;

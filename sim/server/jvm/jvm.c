@@ -45,7 +45,7 @@ static void heap_info(const struct world *world, uint32_t id, struct text *text)
 {
     const struct heap *heap = &server_of(world, id)->heap;
     enum collector collector = (enum collector)parameter_get(world, id, SERVER_GC);
-    uint64_t size = parameter_get(world, id, SERVER_HEAP), region = gc_region(size);
+    uint64_t size = heap->size, region = gc_region(parameter_get(world, id, SERVER_HEAP));
     uint64_t live = heap_live(heap), young = heap->used > live ? heap->used - live : 0;
     text_add(text, "1:\n");
     if (collector == GC_SERIAL || collector == GC_PARALLEL) {
@@ -100,7 +100,7 @@ static void gc_log(const struct world *world, uint32_t id, struct text *text)
         [GC_G1] = "G1", [GC_PARALLEL] = "Parallel", [GC_SERIAL] = "Serial", [GC_NONE] = "Epsilon"};
     const struct heap *heap = &server_of(world, id)->heap;
     enum collector collector = (enum collector)parameter_get(world, id, SERVER_GC);
-    uint64_t size = parameter_get(world, id, SERVER_HEAP);
+    uint64_t size = heap->size;
     log_head(text, 8 * MS_NS);
     text_printf(text, "Using %s\n", names[collector]);
     uint32_t first = heap->life > HEAP_COLLECTIONS ? heap->life - HEAP_COLLECTIONS : 0;

@@ -10,6 +10,7 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/store_state.h"
+#include "sim/server/app/app.h"
 
 static bool drill_fact_host(struct world *world, uint32_t id, const char *argument,
                             struct value *value)
@@ -172,7 +173,11 @@ static const struct drill_fact *drill_fact_search(const struct drill_fact *table
 const struct drill_fact *drill_fact_find(const struct world *world, uint32_t id, const char *name)
 {
     const uint32_t subject = component_at(world, id)->kind;
-    const struct drill_fact *fact = drill_fact_search(drill_basic_facts, subject, name);
+    const struct drill_fact *fact = NULL;
+    if (app_has_files(world, id))
+        fact = drill_fact_search(drill_app_setting_facts, subject, name);
+    if (!fact)
+        fact = drill_fact_search(drill_basic_facts, subject, name);
     for (const struct drill_kind *row = drill_kinds; row->kind != KIND_NONE; row++)
         for (size_t i = 0; !fact && i < DRILL_KIND_FACT_TABLES; i++)
             fact = drill_fact_search(row->facts[i], subject, name);

@@ -24,6 +24,7 @@ struct drill_fact {
     const char *arguments, *values;
 };
 
+extern const struct drill_fact drill_app_facts[];
 extern const struct drill_fact drill_backup_facts[];
 extern const struct drill_fact drill_basic_facts[];
 extern const struct drill_fact drill_replication_facts[];
@@ -31,6 +32,11 @@ extern const struct drill_fact drill_cluster_facts[];
 extern const struct drill_fact drill_sql_facts[];
 extern const struct drill_fact drill_balancer_facts[];
 extern const struct drill_fact drill_server_facts[];
+
+/* These replace `running`, `file` and `number` for a server that reads its files at startup. */
+extern const struct drill_fact drill_app_setting_facts[];
+/* Returns whether such a server's files would let it start.  Any other server has none. */
+bool drill_app_has_valid_files(struct world *world, uint32_t id);
 
 /* Makes a component's name the value. Returns false if `id` is 0. */
 bool drill_fact_name(const struct world *world, uint32_t id, struct value *value);

@@ -10,6 +10,7 @@
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/paths.h"
 #include "sim/balancer/nginx_package.h"
+#include "sim/server/app/app.h"
 #include "sim/shell_tools/config_files.h"
 
 #define EDIT_PART_BYTES (COMMAND_BYTES - 400u) /* The rest holds the host's name and the paths. */
@@ -60,6 +61,9 @@ bool edit_open(struct job *job, const char *name, bool may_create, struct text *
         if (component_at(job->world, id)->machine == job->machine &&
             *config_files_path(job->world, id))
             text_printf(text, "%s%s", text->used ? ", " : "", config_files_path(job->world, id));
+    for (uint32_t id = 0; (id = component_next(job->world, id, KIND_SERVER)) != 0;)
+        if (component_at(job->world, id)->machine == job->machine)
+            app_append_paths(text, job->world, id);
     if (text->used)
         job_reject(job, "Only these files can be edited here: {0}",
                    "여기서는 다음 파일만 편집할 수 있습니다: {0}", text->at, NULL);
@@ -139,6 +143,16 @@ static struct edit_range edit_find_change(const char *old, const struct text *ed
     return range;
 }
 
+static void edit_note_ignored_settings(struct job *job, const char *path, const char *contents)
+{
+    char names[400];
+    app_append_ignored(&TEXT_CLEARED(names), job->world,
+                       &(struct app_edit){job->machine, path, contents});
+    if (names[0] != '\0')
+        job_print_remark(job, "Note: these settings have no effect in the lab: {0}",
+                         "참고: 다음 설정은 시뮬레이션에 반영되지 않습니다: {0}", names, NULL);
+}
+
 /* Ends the job with the command that turns `old` into `edited`. */
 void edit_save(struct job *job, const char *name, const char *old, const struct text *edited)
 {
@@ -168,6 +182,7 @@ void edit_save(struct job *job, const char *name, const char *old, const struct 
     command_of(&job->words, "edit", upload->path, line, count, NULL);
     word_append(&job->words, escaped, true);
     run_tool(job);
+    edit_note_ignored_settings(job, upload->path, edited->at);
 }
 
 void run_touch(struct job *job)
