@@ -173,9 +173,10 @@ void exception_log_lettuce_reconnect(struct world *world, uint32_t id,
     const unsigned port = component_port(world, connector->to);
     text_printf(&text,
                 "i.l.core.protocol.ConnectionWatchdog : Cannot reconnect to [%s/<unresolved>:%u]: "
-                "%s: /",
+                "%s: %s/",
                 exception_host(world, connector), port,
-                exception_socket_message(world, connector, REFUSED_CONNECT));
+                exception_socket_message(world, connector, REFUSED_CONNECT),
+                exception_host(world, connector));
     text_add_ip(&text, tcp_address(world, component_at(world, connector->to)->machine));
     text_printf(&text, ":%u", port);
     component_log_often_at(world, id, SEVERITY_WARN, line);

@@ -86,6 +86,17 @@ const char *http_page_append_body(struct text *body, const struct probe_request 
         return "application/vnd.spring-boot.actuator.v3+json";
     }
 
+    /* Spring Boot's error page needs the session too, so Tomcat's own appears. Its style sheet is
+     * left out. */
+    if (request->session_failed &&
+        server_stack_is_tomcat(parameter_get(world, response.responder, SERVER_STACK))) {
+        text_printf(
+            body,
+            "<!doctype html><html lang=\"en\"><head><title>HTTP Status %u – %s</title></head>"
+            "<body><h1>HTTP Status %u – %s</h1></body></html>",
+            response.status, row->reason, response.status, row->reason);
+        return "text/html;charset=utf-8";
+    }
     if (response.status >= 400 &&
         server_stack_is_spring(parameter_get(world, response.responder, SERVER_STACK))) {
         page_append_spring_error(body, request, row, response.outcome);

@@ -271,6 +271,7 @@ struct probe_request {
     uint64_t deadline_ns;       /* The client gives up when the probe's time reaches this. */
     uint64_t earlier_requests;  /* The client's connection has already carried this many. */
     const char *handshake_body; /* The server sets this if the headers decided its response. */
+    bool session_failed;        /* The server sets this if it could not store the session. */
 };
 /* Returns the response to a request on a connection from a machine to a component. */
 struct probe_response probe_http_request(struct probe_request *request, uint32_t from, uint32_t id);

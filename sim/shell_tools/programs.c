@@ -13,8 +13,7 @@ static uint64_t program_stack(const struct world *world, uint32_t id)
 
 bool shell_is_java_app(const struct world *world, uint32_t id)
 {
-    const uint64_t stack = program_stack(world, id);
-    return server_stack_is_tomcat(stack) || stack == STACK_NETTY || stack == STACK_WEBFLUX;
+    return server_stack_is_java(program_stack(world, id));
 }
 
 /* An app ends without an error only after SIGTERM, for which a JVM exits with 128 + 15. */

@@ -309,6 +309,7 @@ static struct probe_response app_response(struct probe_request *request, uint32_
                                   .deadline_ns = TIME_NEVER};
     const uint32_t route = request->route != 0 ? request->route : route_mix_of(world, id).routes[0];
     struct probe_response response = {session_status(&inner, id), id, NAME_NONE};
+    request->session_failed = response.status != 200;
     if (response.status == 200 && request->flags == 0 && route != 0)
         response = route_response(&inner, id, route);
     else if (response.status == 200)

@@ -8,7 +8,8 @@
  * of a Redis server, and each new connection then asks them for the master (sim/outbound).
  *
  * Spring Session saves the access time after the handler, so even a request that only reads its
- * session fails while Redis refuses writes.
+ * session fails while Redis refuses writes. Only redis_client=lettuce, which stands for Spring
+ * Boot, does so: released designs size the pooled client for one command per request.
  */
 #include "sim/net/resp.h"
 #include "sim/server/server_state.h"
@@ -111,7 +112,7 @@ bool sessions_must_save(const struct world *world, uint32_t id, const struct job
 {
     return job->stage != STAGE_SESSION_SAVE && sessions_wanted(job) &&
            (job->flags & HTTP_FLAG_SESSION) == 0 &&
-           server_stack_is_spring(parameter_get(world, id, SERVER_STACK)) &&
+           parameter_get(world, id, SERVER_LETTUCE + LETTUCE_CLIENT) != 0 &&
            sessions_redis_name(world, id)[0] != 0;
 }
 

@@ -120,7 +120,8 @@ static bool words_are(const struct command *words, const char *first, const char
 bool jvm_tell(const struct world *world, uint32_t id, const struct command *words,
               struct text *answer)
 {
-    bool dump = words_are(words, "jstack", NULL), info = words_are(words, "jcmd", "GC.heap_info");
+    bool dump = words_are(words, "jstack", NULL) || words_are(words, "jstack", "-l");
+    bool info = words_are(words, "jcmd", "GC.heap_info");
     bool log = words_are(words, "-Xlog:gc", NULL) || words_are(words, "gc", "log");
     bool jcmd = strcmp(command_word(words, 0), "jcmd") == 0;
     if (!dump && !info && !log && !jcmd)

@@ -113,7 +113,8 @@ static void a_logged_in_user_fails_while_redis_refuses_writes(void **state)
     const int64_t acked = read_metric(world, "people.acked");
     run_more_ms(world, 3000);
     assert_int_equal(read_metric(world, "people.acked"), acked);
-    assert_has(world, STATUS "localhost", "500");
+    assert_has(world, "tell box curl localhost",
+               "<h1>HTTP Status 500 – Internal Server Error</h1>");
 
     plain_say(world, "set redis maxmemory=0");
     run_more_ms(world, 3000);
