@@ -50,7 +50,7 @@ label_tests(lua IN lab/lua)
 label_tests(meeting NAMED "meeting.*" share_text)
 label_tests(analysis IN lab/search NAMED app_limit app_twins spof_pairs)
 label_tests(design IN lab/world_edit NAMED "brief.*" "app_(design|levels|building)" design_menus mitigation_menu)
-label_tests(on-call NAMED "incident.*" "(app_)?on_?call.*" "verdicts.*")
+label_tests(on-call NAMED "incident.*" "diagnosis.*" "(app_)?on_?call.*" "verdicts.*")
 label_tests(smoke NAMED import test_serve sweep brief level_designs incident verdicts "incident_01-.*")
 
 # These repeat a check for every lesson, screen size or seed, where the first tier has examples.

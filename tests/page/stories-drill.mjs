@@ -6,15 +6,15 @@ import {findWords, readState, tapWords, waitForWords} from './touch.mjs';
 const MAX_TAPS = 40;
 const HEIGHT_ABOVE_KEYBOARD = 480;
 // "Skip ahead" is left out, so the story also checks that the clock runs by itself.
-const MAIN_LABELS = ['Show a hint', 'Show the command', 'Show the edit', 'Save and close', 'Run the command', 'Wait', 'Test your work', 'See the runbook'];
+const MAIN_LABELS = ['Show a hint', 'Show the command', 'Show the edit', 'Save and close', 'Run the command', 'Wait', 'Test your work', 'See the runbook', 'Name the cause'];
 
-async function tapUntilRunbook(tab) {
+async function tapMainButtonUntil(tab, lastLabel) {
   const findMainLabel = async () => {
     const found = await Promise.all(MAIN_LABELS.map(label => findWords(tab, label)));
     return MAIN_LABELS.find((_, index) => found[index]?.top > TALL_PHONE.viewport.height * 0.75);
   };
   let previous = '';
-  for (let taps = 0; previous !== 'See the runbook'; taps++) {
+  for (let taps = 0; previous !== lastLabel; taps++) {
     assert.ok(taps < MAX_TAPS, await tab.text());
     // The rewrite ends by itself, so "Wait" could be gone before a tap arrives.
     previous = await until(async () => {
@@ -64,6 +64,30 @@ export default {
     await tab.shows('appendonlydir');
   },
 
+  async 'on call: a finger finishes an incident at 390x844, after Back and Forward in its middle'({open, profile}) {
+    const tab = await open('#list=on-call', await profile(TALL_PHONE));
+    await tab.waitForState(({screen}) => screen === 'calls');
+    await tab.page.evaluate(() => (location.hash = '#drill=logins-fail-again'));
+    await tab.shows('not checked');
+    for (const label of ['Show a hint', 'Show the command', 'Run the command']) await tapWords(tab, label);
+    await tab.shows('responds');
+
+    await tab.page.goBack();
+    await tab.waitForState(({screen}) => screen === 'calls');
+    await tab.page.goForward();
+    await tab.shows('undo all');
+    await tab.shows('responds');
+
+    await tapMainButtonUntil(tab, 'Name the cause');
+    await tab.waitForState(({screen}) => screen === 'cause-question');
+    const {height} = await tapWords(tab, 'Redis reached');
+    assert.ok(height >= 44, `the answer has ${height} px`);
+    await tab.shows('Right.');
+    await tab.isAt('#drill=logins-fail-again');
+    await tab.page.tap('#more');
+    assert.match(await tab.exported(), /topic="drill" subject="logins-fail-again"/);
+  },
+
   async 'on call: the field of a phone covers no command, and Back does not ask for Esc'({open, profile}) {
     const tab = await open('#list=on-call', await profile(TALL_PHONE));
     await tab.waitForState(({screen}) => screen === 'calls');
@@ -85,7 +109,7 @@ export default {
     await tab.shows('appendonlydir');
     await tapWords(tab, 'Undo');
     await until(async () => !(await tab.text()).includes('appendonlydir'), () => tab.text());
-    await tapUntilRunbook(tab);
+    await tapMainButtonUntil(tab, 'See the runbook');
     await waitForWords(tab, 'read its state');
     await tapWords(tab, 'Copy');
     await until(async () => /^redis-cli INFO server persistence\n?$/.test(await tab.page.evaluate(() => navigator.clipboard.readText())), () => tab.text());
@@ -122,7 +146,7 @@ export default {
     for (const label of ['Save', 'Close', 'Show a hint', 'Show the command', 'Run the command']) await tapWords(tab, label);
     await tab.shows('✓▶'); // The typed lines alone have completed the first step.
 
-    await tapUntilRunbook(tab);
+    await tapMainButtonUntil(tab, 'See the runbook');
     await page.tap('#more');
     assert.match(await tab.exported(), /topic="drill" subject="upgrade"/);
   },

@@ -423,6 +423,42 @@ static void play_random_lines(const char *name)
     drill_close(drill);
 }
 
+static void a_correction_after_a_failed_test_is_tested_again(void **state)
+{
+    struct drill *drill = open_drill("aof");
+    (void)state;
+    type_line(drill, "test");
+    assert_true(drill_get_total(drill, DRILL_LOST) > 0);
+    type_line(drill, "redis-cli INFO persistence");
+    assert_enter_fills(drill, "undo");
+
+    type_line(drill, "redis-cli CONFIG SET appendonly yes; wait");
+    assert_enter_fills(drill, "test");
+    type_line(drill, "test");
+    assert_int_equal(drill_verdict(drill), DRILL_FAILED);
+
+    /* The second correction builds on the first, and neither failed test costs any order. */
+    type_line(drill, "undo");
+    type_line(drill, "redis-cli CONFIG REWRITE");
+    type_line(drill, "test");
+    assert_int_equal(drill_verdict(drill), DRILL_PASSED);
+    assert_int_equal(drill_get_total(drill, DRILL_LOST), 0);
+    drill_close(drill);
+}
+
+static void a_correction_that_was_undone_is_not_tested(void **state)
+{
+    struct drill *drill = open_drill("aof");
+    (void)state;
+    type_line(drill, "test");
+    type_line(drill, "redis-cli CONFIG SET appendonly yes; wait");
+    type_line(drill, "redis-cli CONFIG REWRITE");
+    type_line(drill, "undo");
+    type_line(drill, "test");
+    assert_int_equal(drill_verdict(drill), DRILL_FAILED);
+    drill_close(drill);
+}
+
 /* DRILL_SEEDS sets the number of seeds, and DRILL_TRACE prints the lines. */
 static void random_lines_end_and_undo_restores_the_digest(void **state)
 {
@@ -431,6 +467,11 @@ static void random_lines_end_and_undo_restores_the_digest(void **state)
     uint64_t seeds = setting ? strtoull(setting, NULL, 10) : 1;
     uint32_t count = drill_list(drills, DRILLS_MAX);
     (void)state;
+
+    /* Incidents take long, so they are played only with DRILL_SEEDS. */
+    for (uint32_t i = count; !setting && i-- > 0;)
+        if (drills[i].is_incident)
+            memmove(&drills[i], &drills[i + 1], (--count - i) * sizeof *drills);
     for (uint32_t i = 0; i < count; i++) {
         struct drill *drill = open_drill(drills[i].id);
         pool_add_lines(drill);
@@ -452,6 +493,8 @@ int main(void)
         cmocka_unit_test(the_clock_stops_when_nothing_is_in_progress),
         cmocka_unit_test(undo_returns_to_before_the_mistake),
         cmocka_unit_test(a_test_that_has_failed_is_not_offered_again),
+        cmocka_unit_test(a_correction_after_a_failed_test_is_tested_again),
+        cmocka_unit_test(a_correction_that_was_undone_is_not_tested),
         cmocka_unit_test(a_command_that_keeps_failing_is_not_offered_again),
         cmocka_unit_test(a_refused_line_changes_nothing),
         cmocka_unit_test(routes_that_hide_their_damage_fail),

@@ -1,0 +1,84 @@
+/* Plays the six incidents on their screen with the main button alone, in the order of the path. */
+#include "tests/unit/fixtures/host_fixture.h"
+
+#include "tests/unit/fixtures/phone_fixture.h"
+
+#include "lab/app/file_editor/editor.h"
+#include "lab/screens/drill/screen.h"
+
+#define MAX_INCIDENT_TAPS 80
+
+/* The last size is the smallest phone, on which the test then taps. */
+static void check_incident_sizes(struct lab *lab)
+{
+    static const int sizes[][2] = {{120, 40}, {80, 24}, {PHONE_COLUMNS, PHONE_ROWS}};
+    for (int i = 0; i < 3 * LANGUAGES; i++) {
+        model_set_language(&lab->model, (enum language)(i / 3));
+        page_resize(lab, sizes[i % 3][0], sizes[i % 3][1]);
+        page_assert_nothing_cut(lab);
+    }
+}
+
+static void follow_hints(struct lab *lab)
+{
+    const struct drill_view *view = drill_view_of(&lab->model);
+    for (int taps = 0; lab->model.screen == &drill_screen; taps++) {
+        assert_true(taps < MAX_INCIDENT_TAPS);
+        assert_int_not_equal(drill_verdict(view->drill), DRILL_FAILED);
+        check_incident_sizes(lab);
+        tap(lab, spot_key("Enter"));
+    }
+}
+
+static void hints_alone_finish_each_incident_and_lead_to_the_next(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct home_drills *drills = home_get_drills(&lab->model);
+    const struct drill_view *view = drill_view_of(&lab->model);
+    screen_enter(&lab->model, "calls", 0);
+    press(lab, KEY_CODE_ENTER);
+
+    for (int i = 0; i < 6; i++) {
+        assert_int_equal(view->index, i);
+        assert_true(drills->items[i].is_incident);
+        follow_hints(lab);
+        assert_true(drills->is_passed[i]);
+
+        struct diagnosis_answer answer;
+        assert_ptr_equal(lab->model.screen, &drill_question_screen);
+        check_incident_sizes(lab);
+        diagnosis_get_answer(view->drill, 0, &answer);
+        tap(lab, (struct spot){SPOT_ITEM, 0});
+
+        check_incident_sizes(lab);
+        assert_int_equal(shows(lab, "정답입니다"), answer.is_right);
+        assert_int_equal(shows(lab, "오답입니다"), !answer.is_right);
+        tap(lab, spot_key("Enter"));
+    }
+    assert_ptr_not_equal(lab->model.screen, &drill_screen);
+    close_lab(lab);
+}
+
+static void the_method_is_shown_only_on_a_wide_screen(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    assert_true(drill_screen_open(&lab->model, "logins-fail"));
+    assert_shows(lab, "Where you have looked");
+    assert_shows(lab, "the clock waits for you");
+
+    page_resize(lab, 80, 24);
+    assert_false(shows(lab, "The status code"));
+    assert_shows(lab, "db-1 MySQL");
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(hints_alone_finish_each_incident_and_lead_to_the_next),
+        cmocka_unit_test(the_method_is_shown_only_on_a_wide_screen),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
