@@ -9,7 +9,6 @@
 #include "lab/session/snapshot/metric_history.h"
 #include "sim/net/sql.h"
 
-/* Whether a balancer has a setting that only nginx has. */
 static const char *kind_label(const struct map_box *box)
 {
     static const char *const products[KIND_COUNT] = {[KIND_STORE] = "Redis",

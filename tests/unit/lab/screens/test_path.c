@@ -89,7 +89,10 @@ static void after_the_stories_enter_visits_every_step_once_and_names_the_next(vo
     char names[16384] = "";
     struct text shown = TEXT(names);
     mark_stories_played(lab);
-    path_continue_after_brief(&lab->model); /* test_path_brief checks the way to the brief. */
+    /* test_path_brief checks the way through the brief and the incidents. */
+    for (uint32_t i = 0; home_get_drills(&lab->model)->items[i].is_incident; i++)
+        home_mark_drill_passed(&lab->model, i);
+    path_continue_after_brief(&lab->model);
     path_select(&lab->model, path->topics[0].takeaways);
     for (int i = 0; i < path->topic_count; i++) {
         const struct path_topic *topic = &path->topics[i];

@@ -1,4 +1,4 @@
-/* Checks what follows the last topic: the takeaways as Markdown, the brief, and then the drills. */
+/* Checks what follows the last topic: the takeaways as Markdown, the brief, and the incidents. */
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
@@ -56,7 +56,12 @@ static uint32_t get_first_drill(struct lab *lab)
     return first->steps[first->required_count];
 }
 
-static void only_the_last_topic_leads_to_the_brief_and_then_to_a_drill(void **state)
+static uint32_t get_incident(struct lab *lab, const char *id)
+{
+    return path_make_step(PATH_DRILL, (uint32_t)home_find_drill(&lab->model, id));
+}
+
+static void only_the_last_topic_leads_to_the_brief_and_then_to_the_incidents(void **state)
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
@@ -73,10 +78,16 @@ static void only_the_last_topic_leads_to_the_brief_and_then_to_a_drill(void **st
 
     model_home(&lab->model);
     assert_shows(lab, "Enter  Next: Grow a chat");
-    assert_int_equal(path_make_link_after_brief(&lab->model).step, get_first_drill(lab));
+    assert_int_equal(path_make_link_after_brief(&lab->model).step, get_incident(lab, "site-down"));
     path_continue_after_brief(&lab->model);
     assert_string_equal(lab->model.screen->name, "drill");
-    assert_int_equal(path_find_next(&lab->model, PATH_END), get_first_drill(lab));
+    assert_int_equal(path_find_next(&lab->model, get_incident(lab, "site-down")),
+                     get_incident(lab, "site-down-again"));
+
+    for (uint32_t i = 0; home_get_drills(&lab->model)->items[i].is_incident; i++)
+        home_mark_drill_passed(&lab->model, i);
+    assert_int_equal(path_find_next(&lab->model, get_incident(lab, "chat-lags-again")),
+                     get_first_drill(lab));
     close_lab(lab);
 }
 
@@ -109,13 +120,13 @@ static void home_offers_the_brief_until_a_passed_design_is_stored(void **state)
     design.passed = true;
     assert_true(progress_design(progress, &design, "machine two\n", NOW + 1));
     lab = open_with_progress(progress);
-    assert_int_equal(home_of(&lab->model)->cursor, get_first_drill(lab));
+    assert_shows(lab, "Enter  On call: The site shows 502");
     close_lab(lab);
     progress_close(progress);
     place_remove(&place);
 }
 
-static void data_without_the_brief_leads_to_a_drill(void **state)
+static void data_without_the_brief_leads_to_an_incident(void **state)
 {
     (void)state;
     assert_int_equal(
@@ -124,7 +135,7 @@ static void data_without_the_brief_leads_to_a_drill(void **state)
     finish_topics(lab, STORY_COUNT);
     assert_shows(lab, "You have finished all 7 topics.");
     press(lab, KEY_CODE_ENTER);
-    assert_int_equal(home_of(&lab->model)->cursor, get_first_drill(lab));
+    assert_shows(lab, "The site shows 502");
     close_lab(lab);
 }
 
@@ -217,10 +228,10 @@ static void plain_mode_offers_the_markdown_and_the_brief(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        brief_test(only_the_last_topic_leads_to_the_brief_and_then_to_a_drill),
+        brief_test(only_the_last_topic_leads_to_the_brief_and_then_to_the_incidents),
         brief_test(a_brief_that_was_played_early_leads_to_the_next_topic),
         brief_test(home_offers_the_brief_until_a_passed_design_is_stored),
-        brief_test(data_without_the_brief_leads_to_a_drill),
+        brief_test(data_without_the_brief_leads_to_an_incident),
         brief_test(the_ending_fits_below_the_takeaways_of_each_topic),
         brief_test(w_saves_every_takeaway_and_overwrites_no_file),
         brief_test(plain_mode_offers_the_markdown_and_the_brief),

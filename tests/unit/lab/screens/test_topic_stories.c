@@ -115,8 +115,8 @@ static void play_all_stories(int columns, int rows)
     press(lab, KEY_CODE_ENTER);
     if (path_has_brief(&lab->model))
         path_continue_after_brief(&lab->model);
-    assert_int_equal(home_of(&lab->model)->cursor,
-                     path->topics[0].steps[path->topics[0].required_count]);
+    assert_string_equal(lab->model.screen->name, "drill");
+    assert_shows(lab, "The site shows 502");
     close_lab(lab);
 }
 
