@@ -236,7 +236,7 @@ static bool change_system_command(struct system_expansion *expansion, struct com
 {
     char owner[SYSTEM_OWNER_BYTES] = "";
     const char *verb = command_word(command, 0);
-    if (!word_listed(verb, "seed network machine link add route alert set")) {
+    if (!word_listed(verb, "seed network machine link file add route alert set")) {
         error_set(error, SYSTEM_ONLY_BUILDS, 0, GROUPED(command->line));
         return place_system_error(error, expansion->line, 1);
     }
