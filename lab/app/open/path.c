@@ -141,7 +141,7 @@ const struct drill_listing *path_get_drill(const struct model *model, uint32_t s
     return &home_get_drills(model)->items[step % PATH_KIND_STEPS];
 }
 
-static bool is_incident_step(const struct model *model, uint32_t step)
+bool path_is_incident(const struct model *model, uint32_t step)
 {
     const struct drill_listing *drill = path_get_drill(model, step);
     return drill && drill->is_incident;
@@ -321,7 +321,7 @@ static uint32_t find_last_takeaways(const struct model *model)
 
 uint32_t path_choose_home_cursor(const struct model *model, uint32_t step)
 {
-    if (step != PATH_BRIEF_STEP && !is_incident_step(model, step))
+    if (step != PATH_BRIEF_STEP && !path_is_incident(model, step))
         return step;
     if (path_get_kind(home_of(model)->cursor) == PATH_TAKEAWAYS)
         return home_of(model)->cursor;
@@ -367,12 +367,12 @@ static uint32_t find_unfinished_story(const struct model *model, const struct pa
 static uint32_t find_unfinished_incident(const struct model *model, uint32_t from)
 {
     uint32_t index = 0;
-    if (is_incident_step(model, from))
+    if (path_is_incident(model, from))
         index = from % PATH_KIND_STEPS + 1;
 
     for (; index < home_get_drills(model)->count; index++) {
         const uint32_t step = path_make_step(PATH_DRILL, index);
-        if (is_incident_step(model, step) && !is_step_done(model, step))
+        if (path_is_incident(model, step) && !is_step_done(model, step))
             return step;
     }
     return PATH_END;
@@ -422,10 +422,10 @@ uint32_t path_find_next(const struct model *model, uint32_t step)
 {
     int position = 0;
     const struct path_topic *topic = path_find_topic(model, step, &position);
-    if (is_incident_step(model, step) && find_unfinished_incident(model, step) != PATH_END)
+    if (path_is_incident(model, step) && find_unfinished_incident(model, step) != PATH_END)
         return find_unfinished_incident(model, step);
     if (step == PATH_END || step == PATH_BRIEF_STEP || path_get_kind(step) == PATH_TAKEAWAYS ||
-        is_incident_step(model, step))
+        path_is_incident(model, step))
         return find_step_after_story(model, step);
     if (!topic || topic->takeaways == PATH_END)
         return find_unfinished_step(model, step);
@@ -463,7 +463,7 @@ struct path_link path_make_link(const struct model *model, uint32_t from, uint32
     static const struct words finish = {{"Finish and go home", "마치고 홈으로"}};
     if (to == PATH_BRIEF_STEP)
         return make_link_to_brief();
-    if (is_incident_step(model, to))
+    if (path_is_incident(model, to))
         return make_link_to_incident(model, to);
 
     int position = 0;

@@ -100,6 +100,7 @@ struct path_step_info path_describe_step(const struct model *model, uint32_t ste
 const struct experiment *path_get_experiment(const struct model *model, uint32_t step);
 /* Returns NULL unless the step is a drill. */
 const struct drill_listing *path_get_drill(const struct model *model, uint32_t step);
+bool path_is_incident(const struct model *model, uint32_t step);
 /* Counts only the required steps. */
 int path_count_done(const struct model *model, const struct path_topic *topic);
 /* Returns the number of topics with takeaways if all of them are finished, and otherwise 0. */

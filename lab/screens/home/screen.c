@@ -197,7 +197,7 @@ static void open_selected_row(struct model *model)
     const struct home *home = home_of(model);
     if (takeaways_are_selected(model)) {
         const uint32_t next = path_find_next(model, home->cursor);
-        if (next == PATH_BRIEF_STEP) {
+        if (next == PATH_BRIEF_STEP || path_is_incident(model, next)) {
             path_open(model, next);
             return;
         }

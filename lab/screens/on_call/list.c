@@ -92,8 +92,15 @@ static void row_draw(const struct model *model, struct canvas *canvas, struct re
     char note[160] = "";
     const char *mark = note_add(&TEXT(note), model, index);
     int end = area.column + area.columns - 2;
+    const struct rect target = area;
     if (index == call->cursor)
         ui_selection(canvas, area);
+
+    area.row += area.rows / 2;
+    if (canvas->phone) {
+        note[0] = 0;
+        area.column -= 2;
+    }
     if (!drill)
         ui_right(canvas, area.row, area.column + 5, STYLE_YOU | STYLE_BOLD,
                  GROUPED(call->incidents[get_incident_index(model, index)].number));
@@ -102,7 +109,7 @@ static void row_draw(const struct model *model, struct canvas *canvas, struct re
         ui_text_ellipsis(canvas, area.row, area.column + 9, end,
                          index == call->cursor ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, title);
     ui_right(canvas, area.row, end, STYLE_MUTED, UI_FIT(end - column - 2, note));
-    canvas_spot(canvas, area.row, area.column, 1, area.columns,
+    canvas_spot(canvas, target.row, target.column, target.rows, target.columns,
                 spot_row((int)index - (int)call->cursor));
 }
 
@@ -120,20 +127,36 @@ static void draw_group_heading(const struct model *model, struct canvas *canvas,
         [LIST_ADVANCED] = {{{"Advanced", "심화"}},
                            {{"larger systems and other stacks", "더 큰 시스템과 다른 기술 스택"}}}};
     const enum list_group group = get_list_group(model, row);
+    const char *note = headings[group].note.in[model->language];
+    if (canvas->phone)
+        note = NULL;
     ui_heading(canvas, area.row, area.column, area.columns,
-               headings[group].title.in[model->language], headings[group].note.in[model->language]);
+               headings[group].title.in[model->language], note);
 }
 
 /* Returns the row after the last one that fits. The first one always has its group's heading. */
-static int find_visible_end(const struct model *model, int first, int rows)
+static int find_visible_end(const struct model *model, int first, int rows, int height)
 {
     int end = first;
     for (; end < (int)count_listed_rows(model); end++) {
-        rows -= 1 + (end == first || starts_list_group(model, (uint32_t)end));
+        rows -= height + (end == first || starts_list_group(model, (uint32_t)end));
         if (rows < 0)
             break;
     }
     return end;
+}
+
+/* Says how many rows are hidden in one direction. A click selects the nearest of them. */
+static void draw_page_link(const struct model *model, struct canvas *canvas, struct rect area,
+                           const char *arrow, int hidden_count, int nearest)
+{
+    if (!hidden_count)
+        return;
+
+    ui_printf(canvas, area.row + area.rows / 2, area.column + 2, 0, STYLE_MUTED,
+              tr(model->language, "%s %d more", "%s %d개 더"), arrow, hidden_count);
+    canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
+                spot_row(nearest - (int)on_call_of(model)->cursor));
 }
 
 /* The area's last row counts the hidden incidents and the outcomes. */
@@ -141,14 +164,19 @@ static void rows_draw(const struct model *model, struct canvas *canvas, struct r
 {
     const struct on_call *call = on_call_of(model);
     const enum language language = model->language;
-    const int count = (int)count_listed_rows(model), last = area.row + area.rows - 1;
-    int first = ui_max(0, (int)call->cursor - ui_max(0, area.rows - 4) / 2);
-    while (first && find_visible_end(model, first - 1, area.rows - 1) == count)
+    const int count = (int)count_listed_rows(model);
+    int height = 1;
+    if (canvas->phone)
+        height = TAP_ROWS;
+
+    const int rows = area.rows - height, last = area.row + rows + height / 2;
+    int first = ui_max(0, (int)call->cursor - ui_max(0, (rows - 3) / height - 1) / 2);
+    while (first && find_visible_end(model, first - 1, rows, height) == count)
         first--;
 
-    const int end = find_visible_end(model, first, area.rows - 1);
-    struct rect line = {area.row, area.column, 1, area.columns};
-    for (int i = first; i < end; i++, line.row++) {
+    const int end = find_visible_end(model, first, rows, height);
+    struct rect line = {area.row, area.column, height, area.columns};
+    for (int i = first; i < end; i++, line.row += height) {
         if (i == first || starts_list_group(model, (uint32_t)i)) {
             draw_group_heading(model, canvas, line, (uint32_t)i);
             line.row++;
@@ -156,12 +184,18 @@ static void rows_draw(const struct model *model, struct canvas *canvas, struct r
         row_draw(model, canvas, line, (uint32_t)i);
     }
 
+    const struct rect more = {area.row + rows, area.column, height, area.columns / 2};
+    if (canvas->phone) {
+        draw_page_link(model, canvas, more, "↑", first, first - 1);
+        draw_page_link(model, canvas,
+                       (struct rect){more.row, more.column + more.columns, height, more.columns},
+                       "↓", count - end, end);
+        return;
+    }
     if (end < count)
-        ui_printf(canvas, last, area.column + 2, 0, STYLE_MUTED,
-                  tr(language, "↓ %d more", "↓ %d개 더"), count - end);
-    else if (first)
-        ui_printf(canvas, last, area.column + 2, 0, STYLE_MUTED,
-                  tr(language, "↑ %d more", "↑ %d개 더"), first);
+        draw_page_link(model, canvas, more, "↓", count - end, end);
+    else
+        draw_page_link(model, canvas, more, "↑", first, first - 1);
 
     char legend[160] = "";
     struct text text = TEXT(legend);
@@ -355,6 +389,7 @@ static const struct action offers[] = {
 
 const struct screen incident_list_screen = {.name = "calls",
                                             .bytes = sizeof(struct on_call),
+                                            .shows = SHOWS_PHONE,
                                             .back = TO_HOME,
                                             .draw = view_incident_list,
                                             .keys = keys,

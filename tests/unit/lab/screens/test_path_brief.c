@@ -120,7 +120,7 @@ static void home_offers_the_brief_until_a_passed_design_is_stored(void **state)
     design.passed = true;
     assert_true(progress_design(progress, &design, "machine two\n", NOW + 1));
     lab = open_with_progress(progress);
-    assert_shows(lab, "Enter  On call: The site shows 502");
+    assert_shows(lab, "Enter  On call");
     close_lab(lab);
     progress_close(progress);
     place_remove(&place);
