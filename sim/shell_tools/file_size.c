@@ -40,6 +40,14 @@ struct file_size file_size_of(const struct shell_run *run, const struct tree_ent
     return (struct file_size){bytes, blocks * FILE_BLOCK_BYTES, (int64_t)modified_ns};
 }
 
+struct file_size file_tree_measure(struct file_tree tree, const struct tree_entry *entry)
+{
+    /* Measuring only reads the world. */
+    const struct shell_run run = {.world = (struct world *)(uintptr_t)tree.world,
+                                  .machine = tree.machine};
+    return file_size_of(&run, entry);
+}
+
 struct tree_entry file_size_find(const struct shell_run *run, const char *path)
 {
     const struct file_tree tree = {run->world, run->machine};

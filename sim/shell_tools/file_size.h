@@ -5,12 +5,6 @@
 #include "sim/shell_tools/file_tree.h"
 #include "sim/shell_tools/internal.h"
 
-struct file_size {
-    uint64_t bytes;
-    uint64_t allocated;  /* The size of its blocks. */
-    int64_t modified_ns; /* This is negative for a date before the run began. */
-};
-
 struct file_size file_size_of(const struct shell_run *run, const struct tree_entry *entry);
 /* Looks up an operand. Other programs' directories are not simulated, so /var/lib/postgresql and
  * the like all stand for /var/lib. */

@@ -128,6 +128,7 @@ static void walk_processes(const struct tree_walk *walk)
     const struct world *world = walk->tree.world;
     struct file_attributes packaged = {DATA_OTHER, 0, 0640, FILE_USER_REDIS, FILE_USER_REDIS};
     bool has_package[2] = {false}; /* The first Redis and Sentinel use the packages' paths. */
+    bool has_mysql = false;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         if (!is_process_on_machine(world, id, walk->tree.machine))
             continue;
@@ -146,6 +147,12 @@ static void walk_processes(const struct tree_walk *walk)
                       (struct file_attributes){.format = DATA_FOLDER, .mode = 0755});
             walk_emit(walk, "/var/log/nginx/access.log", TREE_ACCESS_LOG, id, log);
             walk_emit(walk, "/var/log/nginx/error.log", TREE_LOG, id, log);
+        } else if (component_at(world, id)->kind == KIND_MYSQL && !has_mysql) {
+            has_mysql = true;
+            walk_emit(walk, "/var/log/mysql", TREE_DEBIAN, 0,
+                      (struct file_attributes){.format = DATA_FOLDER, .mode = 0750});
+            walk_emit(walk, "/var/log/mysql/error.log", TREE_LOG, id,
+                      (struct file_attributes){.mode = 0640});
         } else {
             text_printf(&TEXT(path), "/var/log/%s.log", component_at(world, id)->name);
             walk_emit(walk, path, TREE_LOG, id, (struct file_attributes){.mode = 0644});
@@ -188,7 +195,7 @@ void file_tree_visit(struct file_tree tree, const char *directory, tree_visitor 
     walk_processes(&walk);
     walk_nginx_package(&walk);
     if (machine_state_of(tree.world, tree.machine)->disk_filled != 0)
-        walk_emit(&walk, "/var/log/syslog.1", TREE_FILLER, 0,
+        walk_emit(&walk, "/var/log/debug.log.1", TREE_FILLER, 0,
                   (struct file_attributes){.mode = 0640});
     for (uint32_t file = 0; (file = file_next(tree.world, tree.machine, file)) != 0;) {
         char path[FILE_PATH_BYTES];

@@ -62,6 +62,12 @@ struct tree_entry file_tree_find(struct file_tree tree, const char *directory, c
 /* Replaces *entry, which starts as zeros, with the directory's next entry in order of names. The
  * tree may change between calls. */
 bool file_tree_next(struct file_tree tree, const char *directory, struct tree_entry *entry);
+struct file_size {
+    uint64_t bytes;
+    uint64_t allocated;  /* The size of its blocks. */
+    int64_t modified_ns; /* This is negative for a date before the run began. */
+};
+struct file_size file_tree_measure(struct file_tree tree, const struct tree_entry *entry);
 /* Returns true if programs other than Redis have files on the disk. */
 bool file_tree_has_other_data(struct file_tree tree);
 /* Returns the name of an enum file_user. */

@@ -60,6 +60,11 @@ static const struct error_code snapshot_is_binary = {
     .message = {{"an RDB snapshot is a binary file; inspect it with `redis-check-rdb {0}`",
                  "RDB 스냅샷은 바이너리 파일입니다. `redis-check-rdb {0}` 명령으로 확인하세요"}}};
 
+static const struct error_code syslog_is_in_journal = {
+    .message = {{"{0}: No such file or directory. Debian 12 has only `journalctl` and `dmesg`",
+                 "{0}: No such file or directory. Debian 12에서는 `journalctl`이나 `dmesg`를 "
+                 "사용하세요"}}};
+
 /* The console cuts longer output, so a pipeline would silently miss the end of the file. */
 #define CAT_AOF_BYTES_MAX 250000u
 static const struct error_code aof_too_long = {
@@ -145,6 +150,11 @@ static enum file_lookup append_file(const struct shell_run *run, const char *pat
     }
     if (entry.source == TREE_NONE && file_tree_contains("/etc/nginx", entry.path))
         return FILE_MISSING;
+    if (entry.source == TREE_NONE &&
+        shell_is_one_of(entry.path, "/var/log/syslog /var/log/messages /var/log/kern.log")) {
+        error_set(run->error, &syslog_is_in_journal, 0, entry.path);
+        return FILE_NOT_SIMULATED;
+    }
     if (entry.source == TREE_NODES) {
         cluster_append_nodes_file(run->text, run->world, entry.id);
         return FILE_FOUND;

@@ -2,6 +2,7 @@
 #include "sim/shell_tools/programs.h"
 
 #include "sim/balancer/balancer.h"
+#include "sim/server/app/app.h"
 #include "sim/server/server.h"
 
 static uint64_t program_stack(const struct world *world, uint32_t id)
@@ -30,13 +31,15 @@ const char *shell_program_name(const struct world *world, uint32_t id)
 
 void shell_append_jar(struct text *text, const struct world *world, uint32_t id, bool with_path)
 {
-    (void)with_path;
-    text_printf(text, "%s.jar", component_at(world, id)->name);
+    if (!with_path || !app_append_jar_path(text, world, id))
+        text_printf(text, "%s.jar", component_at(world, id)->name);
 }
 
 void shell_append_java_options(struct text *text, const struct world *world, uint32_t id)
 {
-    if (parameter_is_written(world, id, SERVER_HEAP))
+    if (app_has_files(world, id))
+        app_append_java_options(text, world, id);
+    else if (parameter_is_written(world, id, SERVER_HEAP))
         text_printf(text, " -Xmx%" PRIu64 "m", parameter_get(world, id, SERVER_HEAP) >> 20);
 }
 
@@ -50,6 +53,9 @@ static void append_java_arguments(struct text *text, const struct world *world, 
 void shell_append_command_line(struct text *text, const struct world *world, uint32_t id)
 {
     const struct component *service = component_at(world, id);
+    if (app_append_command_line(text, world, id))
+        return;
+
     text_add(text, shell_program_name(world, id));
 
     if (balancer_is_nginx(world, id))

@@ -5,7 +5,7 @@
 #include "sim/balancer/nginx_files.h"
 #include "sim/engine/component_log.h"
 #include "sim/redis/store_state.h"
-#include "sim/shell_tools/programs.h"
+#include "sim/server/app/app.h"
 
 /* A machine's first Redis and first Sentinel have the units of Debian's packages. */
 static bool is_packaged(const struct world *world, uint32_t id)
@@ -67,7 +67,7 @@ static void append_exec_start(struct text *text, const struct world *world, uint
         return;
     }
     if (component_at(world, id)->kind == KIND_SERVER) {
-        text_add(text, "ExecStart=/usr/bin/");
+        text_add(text, app_has_files(world, id) ? "ExecStart=" : "ExecStart=/usr/bin/");
         shell_append_command_line(text, world, id);
         return;
     }
@@ -98,6 +98,9 @@ static const struct {
               {"×", "failed", ""},
               {"○", "inactive", " (dead)"},
               {"●", "deactivating", " (stop-sigterm)"}};
+
+static const char *const sub_states[] = {"running", "auto-restart", "failed", "dead",
+                                         "stop-sigterm"};
 
 static enum unit_state unit_state(const struct world *world, uint32_t id)
 {
@@ -277,8 +280,10 @@ static void append_unit_file(const struct shell_run *run, uint32_t id)
     else
         SAY(run->text, "# /etc/systemd/system/{}.service\n[Service]\n",
             W(service_unit_name(world, id)));
-    append_exec_start(run->text, world, id);
-    text_add_char(run->text, '\n');
+    if (!app_append_unit_lines(run->text, world, id)) {
+        append_exec_start(run->text, world, id);
+        text_add_char(run->text, '\n');
+    }
     for (unsigned i = 0; first >= 0 && i < sizeof keys / sizeof *keys; i++) {
         if (keys[i] == NULL)
             continue;
@@ -327,8 +332,6 @@ static void append_machine_status(const struct shell_run *run)
 /* `state_filter` is the state to list, or NULL for no filter. */
 static void append_unit_list(const struct shell_run *run, const char *state_filter, bool all)
 {
-    static const char *const sub_states[] = {"running", "auto-restart", "failed", "dead",
-                                             "stop-sigterm"};
     uint64_t count = 0;
     SAY(run->text, "  {-24} LOAD   {-10} {-12} DESCRIPTION\n", W("UNIT"), W("ACTIVE"), W("SUB"));
     for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
@@ -393,21 +396,38 @@ static bool service_reload(const struct shell_run *run, const char *name)
 }
 
 /* Of ExecStart's record, only the command line is printed. */
+static bool append_unit_property(struct text *text, const struct world *world, uint32_t id,
+                                 const char *name)
+{
+    const enum unit_state state = id != 0 ? unit_state(world, id) : SERVICE_DEAD;
+    const bool is_up = id != 0 && component_at(world, id)->up;
+    if (str_equals(name, "ActiveState")) {
+        text_printf(text, "ActiveState=%s\n", states[state].active);
+    } else if (str_equals(name, "SubState")) {
+        text_printf(text, "SubState=%s\n", sub_states[state]);
+    } else if (str_equals(name, "MainPID")) {
+        text_printf(text, "MainPID=%u\n", is_up ? component_pid(world, id) : 0);
+    } else if (str_equals(name, "NRestarts")) {
+        text_printf(text, "NRestarts=%u\n",
+                    id != 0 ? component_at(world, id)->restart.consecutive_restarts : 0);
+    } else if (!str_equals(name, "ExecStart")) {
+        return false;
+    } else if (id != 0) {
+        append_exec_start(text, world, id);
+        text_add_char(text, '\n');
+    }
+    return true;
+}
+
 static bool append_unit_properties(const struct shell_run *run, const struct shell_options *options)
 {
     const uint32_t id = service_find_unit(run, options->operands[1]);
-    const enum unit_state state = id != 0 ? unit_state(run->world, id) : SERVICE_DEAD;
-    for (unsigned i = 0; i < options->argument_count; i++) {
-        const char *property = options->arguments[i].value;
-        if (str_equals(property, "ActiveState")) {
-            text_printf(run->text, "ActiveState=%s\n", states[state].active);
-        } else if (!str_equals(property, "ExecStart")) {
-            return false;
-        } else if (id != 0) {
-            append_exec_start(run->text, run->world, id);
-            text_add_char(run->text, '\n');
-        }
-    }
+    char name[24];
+    for (unsigned i = 0; i < options->argument_count; i++)
+        for (const char *list = options->arguments[i].value;
+             text_list_next(&list, name, sizeof name);)
+            if (!append_unit_property(run->text, run->world, id, name))
+                return false;
     return options->values['p'] != NULL;
 }
 

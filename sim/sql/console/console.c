@@ -91,6 +91,7 @@ static bool run_mysql_show(struct console *console)
                  {"STATUS", "global_status", ON_INNODB, NULL},
                  {"VARIABLES", "global_variables", ON_INNODB, NULL},
                  {"TABLES", "all tables", ON_INNODB, NULL},
+                 {"DATABASES", "all databases", ON_INNODB, NULL},
                  {"REPLICA STATUS", "replica status", ON_INNODB, NULL},
                  {"SLAVE STATUS", "slave status", ON_MARIADB, "SHOW REPLICA STATUS"},
                  {"REPLICAS", "replica hosts", ON_MYSQL, "SHOW SLAVE HOSTS"},
@@ -98,6 +99,8 @@ static bool run_mysql_show(struct console *console)
                  {"MASTER STATUS", "binlog status", ON_MARIADB, "SHOW BINARY LOG STATUS"},
                  {"BINLOG STATUS", "binlog status", ON_MARIADB, "SHOW BINARY LOG STATUS"},
                  {"BINARY LOG STATUS", "binlog status", ON_MYSQL, "SHOW BINLOG STATUS"}};
+    if (console_accept(console, "ENGINE INNODB STATUS"))
+        return console_expect_end(console) && console_print_innodb_status(console);
     if (console_is_one_of(console, "GLOBAL SESSION FULL"))
         console_next(console);
     for (size_t i = 0; i < sizeof shows / sizeof shows[0]; i++) {
@@ -200,6 +203,16 @@ static bool drop_run(struct console *console)
     return start_table_change(console, SQL_DROP);
 }
 
+/* A server has one simulated schema, which answers to whatever name an application's URL has. */
+static bool use_run(struct console *console)
+{
+    char name[CONSOLE_NAME_BYTES];
+    if (!console_parse_name(console, name) || !console_expect_end(console))
+        return false;
+    text_add(console->output, "Database changed\n");
+    return true;
+}
+
 static bool show_tables(struct console *console)
 {
     return show_view(console, "tables");
@@ -222,6 +235,7 @@ static bool statement_run(struct console *console)
                       {"START", ON_INNODB, console_run_start},
                       {"STOP", ON_INNODB, console_run_stop},
                       {"KILL", ON_INNODB, kill_run},
+                      {"USE", ON_INNODB, use_run},
                       {"CHECKPOINT", ON_POSTGRES, run_checkpoint}};
     char word[CONSOLE_NAME_BYTES];
     console->statement = console->token.at;

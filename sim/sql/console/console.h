@@ -12,6 +12,9 @@
 bool sql_tell(struct world *world, uint32_t id, const struct command *args, struct text *output,
               struct error *error);
 
+/* This replaces ERROR_SQL_NOT_SIMULATED for MySQL and MariaDB. */
+extern const struct error_code mysql_not_simulated;
+
 /* Example statements for kind->tells. */
 #define POSTGRES_EXAMPLE_STATEMENTS                                                                \
     "SELECT * FROM pg_stat_activity|SELECT * FROM pg_locks|SELECT * FROM pg_stat_replication|"     \

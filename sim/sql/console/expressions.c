@@ -15,7 +15,7 @@ void datum_set_text(struct datum *datum, const char *string)
         datum->type = DATUM_NULL;
 }
 
-static void append_interval(struct text *text, int64_t number)
+static void append_interval(struct text *text, int64_t number, bool has_fraction)
 {
     uint64_t ns = number < 0 ? 0 - (uint64_t)number : (uint64_t)number;
     text_add(text, number < 0 ? "-" : "");
@@ -24,6 +24,8 @@ static void append_interval(struct text *text, int64_t number)
     text_add_padded(text, ns % HOUR_NS / MINUTE_NS, 2);
     text_add_char(text, ':');
     text_add_padded(text, ns % MINUTE_NS / SECOND_NS, 2);
+    if (!has_fraction)
+        return;
     text_add_char(text, '.');
     text_add_padded(text, ns % SECOND_NS / MS_NS, 3);
 }
@@ -56,10 +58,10 @@ void datum_append(const struct console *console, struct text *text, const struct
         if (console->mysql)
             calendar_append(text, "%Y-%m-%d %H:%M:%S", datum->number);
         else
-            append_interval(text, datum->number);
+            append_interval(text, datum->number, true);
         break;
     case DATUM_INTERVAL:
-        append_interval(text, datum->number);
+        append_interval(text, datum->number, !console->mysql);
         break;
     case DATUM_LSN:
         append_hex(text, (uint32_t)((uint64_t)datum->number >> 32));

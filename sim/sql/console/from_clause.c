@@ -30,11 +30,30 @@ static void table_cell(struct console *console, uint64_t row, unsigned field, st
         datum_set(datum, DATUM_NUMBER, table_rows(console, (uint32_t)row - 1));
 }
 
+static const char *const database_names[] = {"app", "information_schema", "mysql",
+                                             "performance_schema", "sys"};
+
+static uint64_t database_next(struct console *console, uint64_t row)
+{
+    (void)console;
+    return row < sizeof database_names / sizeof *database_names ? row + 1 : 0;
+}
+
+static void database_cell(struct console *console, uint64_t row, unsigned field,
+                          struct datum *datum)
+{
+    (void)console;
+    (void)field;
+    datum_set_text(datum, database_names[row - 1]);
+}
+
+static const struct view_column database_columns[] = {{"Database", 0, false}, {0}};
 static const struct view_column show_tables_columns[] = {{"Tables_in_app", 0, false}, {0}};
 static const struct view_column table_name_columns[] = {{"table_name", 0, false}, {0}};
 static const struct view_column table_stats_columns[] = {
     {"relname", 0, false}, {"n_live_tup", 1, false}, {0}};
 static const struct view table_views[] = {
+    {"all databases", ON_INNODB, database_columns, database_next, database_cell},
     {"all tables", ON_INNODB, show_tables_columns, table_next, table_cell},
     {"tables", ON_ALL_DIALECTS, table_name_columns, table_next, table_cell},
     {"pg_stat_user_tables", ON_POSTGRES, table_stats_columns, table_next, table_cell},
@@ -43,7 +62,8 @@ static const struct view table_views[] = {
 const struct view *console_find_view(const struct console *console, const char *name)
 {
     static const struct view *const lists[] = {console_session_views, console_setting_views,
-                                               console_replication_views, table_views};
+                                               console_replication_views, console_lock_wait_views,
+                                               table_views};
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
         for (const struct view *view = lists[i]; view->name != NULL; view++)
             if (console_has_dialect(console, view->dialects) &&

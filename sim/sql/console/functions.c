@@ -230,6 +230,34 @@ static void call_age(struct query *query, const struct datum *arguments, struct 
                   (uint64_t)arguments[0].number - (uint64_t)arguments[1].number);
 }
 
+/* MySQL's times have whole seconds. */
+static void call_timediff(struct query *query, const struct datum *arguments, struct datum *result)
+{
+    (void)query;
+    if (arguments[0].type == DATUM_TIME && arguments[1].type == DATUM_TIME)
+        datum_set(result, DATUM_INTERVAL,
+                  ((uint64_t)arguments[0].number / SECOND_NS -
+                   (uint64_t)arguments[1].number / SECOND_NS) *
+                      SECOND_NS);
+}
+
+static void call_time_to_sec(struct query *query, const struct datum *arguments,
+                             struct datum *result)
+{
+    (void)query;
+    if (arguments[0].type == DATUM_INTERVAL)
+        datum_set(result, DATUM_NUMBER, (uint64_t)(arguments[0].number / (int64_t)SECOND_NS));
+}
+
+/* The parser has read the unit, which can only be SECOND. */
+static void call_timestampdiff(struct query *query, const struct datum *arguments,
+                               struct datum *result)
+{
+    struct datum difference = {0};
+    call_timediff(query, (const struct datum[]){arguments[1], arguments[0]}, &difference);
+    call_time_to_sec(query, &difference, result);
+}
+
 static void call_size_pretty(struct query *query, const struct datum *arguments,
                              struct datum *result)
 {
@@ -251,6 +279,9 @@ const struct function *console_find_function(const struct console *console, cons
         {"now", ON_ALL_DIALECTS, 0, 0, false, call_now},
         {"version", ON_ALL_DIALECTS, 0, 0, false, call_version},
         {"connection_id", ON_INNODB, 0, 0, false, call_backend_pid},
+        {"time_to_sec", ON_INNODB, 1, 1, false, call_time_to_sec},
+        {"timediff", ON_INNODB, 2, 2, false, call_timediff},
+        {"timestampdiff", ON_INNODB, 2, 2, false, call_timestampdiff},
         {"age", ON_POSTGRES, 2, 2, false, call_age},
         {"cardinality", ON_POSTGRES, 1, 1, false, call_cardinality},
         {"clock_timestamp", ON_POSTGRES, 0, 0, false, call_now},

@@ -160,8 +160,13 @@ struct function {
 
 /* Each array ends with a NULL name. */
 extern const struct view console_session_views[], console_setting_views[],
-    console_replication_views[];
+    console_replication_views[], console_lock_wait_views[];
 extern const struct view_column console_variable_columns[];
+
+/* Reads a column of a view of sessions, such as innodb_trx, whose rows are the sessions. */
+void console_read_column(struct console *console, const char *view, const char *column,
+                         uint64_t session, struct datum *datum);
+bool console_print_innodb_status(struct console *console);
 
 /* Returns the session with this pid, or 0 if there is none or the pid is the console's own. */
 uint32_t console_session_of(const struct console *console, uint64_t pid);

@@ -1,5 +1,6 @@
 /* Splits a statement into tokens, and prints errors as psql and the mysql client do. */
 #include "sim/engine/ascii.h"
+#include "sim/sql/console/console.h"
 #include "sim/sql/console/internal.h"
 
 #define NEAR_BYTES 80u /* How much of the input MySQL quotes after a syntax error. */
@@ -180,12 +181,21 @@ bool console_fail(struct console *console, const char *at, const char *postgres,
     return false;
 }
 
+const struct error_code mysql_not_simulated = {
+    .message = {
+        {"`{0}` is not simulated; use SHOW PROCESSLIST|STATUS|VARIABLES, KILL, or SELECT from "
+         "information_schema.innodb_trx or sys.innodb_lock_waits",
+         "`{0}` 구문은 지원하지 않습니다. SHOW PROCESSLIST|STATUS|VARIABLES, KILL을 쓰거나 "
+         "information_schema.innodb_trx, sys.innodb_lock_waits를 조회하세요"}}};
+
 bool console_fail_unsupported(struct console *console, const struct error_code *id,
                               const char *word)
 {
     if (console->failed)
         return false;
     console->failed = true;
+    if (console->mysql && id == ERROR_SQL_NOT_SIMULATED) /* A drill has no `help tell`. */
+        id = &mysql_not_simulated;
     return error_set(&console->error, id, 0, word, NULL,
                      component_at(console->world, console->id)->name);
 }

@@ -95,6 +95,10 @@ static uint8_t parse_function_call(struct query *query, const char *name, const 
     for (unsigned i = 0; i < sizeof aggregates / sizeof aggregates[0]; i++)
         if (console_equals_nocase(name, strlen(name), aggregates[i]))
             return parse_aggregate_call(query, (enum node_type)(NODE_COUNT + i));
+    if (console->mysql && text_same_key(name, "timestampdiff") &&
+        !console_accept(console, "SECOND ,"))
+        return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED,
+                                        "TIMESTAMPDIFF(UNIT <> SECOND)");
     while (!console->failed && !console_is(console, ")") &&
            (count == 0 || console_expect(console, ",")))
         arguments[count++ != 0] = query_parse_expression(query);

@@ -273,8 +273,8 @@ void drill_next_command_add(const struct drill *drill, struct text *line)
         text_add(line, shell->editor.is_modified && drill->repeats < 2 ? "wq" : "q!");
     else if (shell_is_asking(shell) && !drill_advises(drill, "undo"))
         text_add(line, "yes");
-    else if (!is_builtin && shell_in_redis_cli(shell))
-        text_add(line, prefix ? command + prefix : "exit");
+    else if (!is_builtin && shell_in_client(shell))
+        text_add(line, prefix && shell_in_redis_cli(shell) ? command + prefix : "exit");
     else if (!is_builtin && strcmp(host, shell->host) != 0)
         drill_ssh_add(line, host, command);
     else
@@ -298,7 +298,7 @@ enum drill_enter drill_next_enter(const struct drill *drill)
 static void drill_hint_add(const struct drill *drill, struct text *to, const char *next_command)
 {
     char hint[DRILL_TEXT_BYTES], host[NAME_BYTES];
-    bool is_at_prompt = shell_in_redis_cli(drill_shell(drill));
+    bool is_at_prompt = shell_in_client(drill_shell(drill));
     bool needs_shell = is_at_prompt && strcmp(next_command, "exit") == 0;
     drill_item_add(drill, &TEXT_CLEARED(hint), DRILL_SECTION_HINTS, drill->advice.name);
     drill_advice_host_add(drill, &TEXT_CLEARED(host));

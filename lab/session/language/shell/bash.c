@@ -14,8 +14,10 @@ void job_append_pids(const struct job *job, const char *name, bool is_exact, str
     for (uint32_t id = 0; (id = component_next(job->world, id, KIND_NONE)) != 0;) {
         const struct component *component = component_at(job->world, id);
         const char *program = shell_program_name(job->world, id);
+        char command_line[256];
+        shell_append_command_line(&TEXT_CLEARED(command_line), job->world, id);
         if (component->kind == KIND_SERVER && !strstr(program, name))
-            program = component->name;
+            program = !is_exact && strstr(command_line, name) ? command_line : component->name;
         if (!component_kind(job->world, id)->process || component->machine != job->machine ||
             !component->up || (is_exact ? strcmp(program, name) != 0 : !strstr(program, name)))
             continue;
@@ -38,12 +40,21 @@ void job_strip_watch(struct job *job)
     job_skip(job, at);
 }
 
+/* The flag may be combined with others, as in -100f and -fu. */
+static bool is_follow_option(const char *word)
+{
+    if (word[0] != '-')
+        return false;
+    const char flag = word[1 + strspn(word + 1, "0123456789xe")];
+    return flag == 'f' || flag == 'F' || strcmp(word, "--follow") == 0;
+}
+
 void job_detect_log(struct job *job)
 {
     struct shell *shell = job->shell;
     shell->prints_log = word_listed(job_word(job, 0), "tail journalctl");
     for (unsigned i = 1; shell->prints_log && i < job->words.count; i++)
-        shell->follows |= word_listed(job_word(job, i), "-f -F -fu -fn -ef --follow");
+        shell->follows |= is_follow_option(job_word(job, i));
 }
 
 void run_sleep(struct job *job)

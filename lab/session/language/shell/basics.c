@@ -196,7 +196,7 @@ void run_basic(struct job *job)
         return;
     }
     text_clear(&text);
-    append_program_list(&text, job->language);
+    job_append_program_list(job, &text);
     job_reject(job, "This use of `{0}` is not simulated.\n{1}",
                "`{0}` 명령은 이 형식으로 사용할 수 없습니다.\n{1}", job_word(job, 0), output);
 }

@@ -197,11 +197,37 @@ void run_sql(struct job *job)
         }
     }
     uint32_t id = client_connect(job, client, host, port);
-    if (id && !text.used) {
+    if (id && !text.used && !is_psql) {
+        mysql_prompt_open(job, id);
+    } else if (id && !text.used) {
         reject_interactive(job, client->example);
     } else if (id) {
         command_of(&job->words, statement, (const char *)NULL);
         job_run_command(job, "tell", id, 0);
+    }
+}
+
+uint32_t mysql_connect(struct job *job, const char *host, uint32_t port)
+{
+    return client_connect(job, &mysql, host, port);
+}
+
+void run_jcmd(struct job *job)
+{
+    const uint32_t id = job_find_process(job, job_word(job, 1));
+    if (!job->machine || job->words.count == 1) {
+        command_of(&job->words, "jps", "-l", (const char *)NULL);
+        run_tool(job);
+    } else if (!id || component_at(job->world, id)->kind != KIND_SERVER) {
+        job_print(job, "{0}:\njava.io.IOException: No such process", job_word(job, 1), NULL);
+    } else if (strcmp(job_word(job, 2), "Thread.print") == 0) {
+        command_of(&job->words, "jstack", (const char *)NULL);
+        job_run_command(job, "tell", id, 0);
+    } else if (strcmp(job_word(job, 2), "GC.heap_info") == 0) {
+        command_of(&job->words, "jcmd", "GC.heap_info", (const char *)NULL);
+        job_run_command(job, "tell", id, 0);
+    } else {
+        job_reject(job, "Usage: {0}", "사용법: {0}", "jcmd PID GC.heap_info|Thread.print", NULL);
     }
 }
 

@@ -218,6 +218,10 @@ bool shell_complete(const struct shell *shell, const struct language_names *name
     skip_command_prefixes(&completion, &words);
     if (shell_is_asking(shell)) {
         offer_words(&completion, "yes no");
+    } else if (shell->mysql.server[0]) {
+        offer_words(&completion, prefix == line ? "SHOW SELECT KILL exit"
+                                                : "PROCESSLIST; information_schema.innodb_trx; "
+                                                  "sys.innodb_lock_waits\\G");
     } else if (shell_in_redis_cli(shell)) {
         offer_redis_commands(&completion, shell->redis.host, shell->redis.port == 26379, 0);
         offer_words(&completion, prefix == line ? "exit" : "");

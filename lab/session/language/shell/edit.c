@@ -20,18 +20,9 @@
 /* Explains how to change the settings of a host that has no configuration file. */
 static void edit_reject_host(struct job *job)
 {
-    char command[NAME_BYTES + 32] = "redis-cli CONFIG SET";
-    for (uint32_t id = 0; (id = component_next(job->world, id, KIND_NONE)) != 0;) {
-        const struct component *component = component_at(job->world, id);
-        if (component->machine != job->machine || !component_kind(job->world, id)->process ||
-            id == job->machine)
-            continue;
-        if (component->kind != KIND_STORE && job->shell->rejects_lab_commands)
-            text_add(&TEXT(command), "ssh HOST");
-        else if (component->kind != KIND_STORE)
-            text_printf(&TEXT(command), "set %s key=value", component->name);
-        break;
-    }
+    char command[512];
+    if (!job_append_setting_advice(job, 0, &TEXT_CLEARED(command)))
+        text_add(&TEXT(command), "ssh HOST");
     job_reject(job, "This host has no configuration file to edit. Use `{0}`",
                "이 호스트에는 편집할 설정 파일이 없습니다. `{0}` 명령을 사용하세요", command, NULL);
 }

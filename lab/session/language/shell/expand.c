@@ -88,13 +88,20 @@ static bool append_sequence(struct text *text, const struct job *seq)
     return true;
 }
 
+static bool takes_first_line(const char *rest)
+{
+    return strcmp(rest, "| head -1") == 0 || strcmp(rest, "| head -n 1") == 0 ||
+           strcmp(rest, "| head -n1") == 0;
+}
+
 /* Appends the output of the command inside $(). Returns false if it is not supported. */
 static bool append_command_output(struct text *text, const struct job *job, const char *line)
 {
     struct job inner = *job;
     const char *rest = shell_split(&inner.words, line);
     const char *name = job_word(&inner, 0), *last = job_word(&inner, inner.words.count - 1u);
-    if (!rest || *rest)
+    const bool takes_first = rest && word_listed(name, "pgrep") && takes_first_line(rest);
+    if (!rest || (*rest && !takes_first))
         return false;
     if (strcmp(name, "seq") == 0)
         return append_sequence(text, &inner);
@@ -108,7 +115,11 @@ static bool append_command_output(struct text *text, const struct job *job, cons
     if (!job->machine || !word_listed(name, "pgrep pidof") ||
         inner.words.count != (word_listed(option, "-f -x") ? 3 : 2))
         return false;
-    job_append_pids(job, last, strcmp(name, "pidof") == 0 || strcmp(option, "-x") == 0, text);
+
+    char pids[400];
+    job_append_pids(job, last, strcmp(name, "pidof") == 0 || strcmp(option, "-x") == 0,
+                    &TEXT_CLEARED(pids));
+    text_add_bytes(text, pids, strcspn(pids, takes_first ? " " : ""));
     return true;
 }
 

@@ -1,5 +1,5 @@
 /*
- * Implements the filters that work on the fields of a line: sort, uniq, cut and awk '{print $N}'.
+ * Implements the filters that work on the fields of a line: sort, uniq and cut. awk is in awk.c.
  */
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/internal.h"
@@ -7,11 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define FIELD_LAST UINT32_MAX /* $NF */
-
 /* --- Parsing arguments ------------------------------------------------------------------------ */
 
-static bool parse_field_number(struct shell_filter *filter, const char **at)
+bool field_parse_number(struct shell_filter *filter, const char **at)
 {
     size_t digits = strspn(*at, "0123456789");
     bool last = filter->program == FILTER_AWK && strncmp(*at, "NF", 2) == 0;
@@ -22,27 +20,9 @@ static bool parse_field_number(struct shell_filter *filter, const char **at)
     return true;
 }
 
-/* Parses an awk program that prints fields, ignoring spaces. It may begin with NR>N. */
-static bool parse_awk_program(struct shell_filter *awk, const char *program)
-{
-    char compact[PATTERN_BYTES], *end = compact;
-    struct text text = TEXT(compact);
-    text_clear(&text);
-    for (; *program; program++)
-        text_add_bytes(&text, program, *program != ' ');
-    if (strncmp(compact, "NR>", 3) == 0)
-        awk->lines = (uint32_t)strtoul(compact + 3, &end, 10);
-    if (text.cut || strncmp(end, "{print$", 7) != 0)
-        return false;
-    for (const char *at = end + 7; parse_field_number(awk, &at); at += 2)
-        if (strncmp(at, ",$", 2) != 0)
-            return word_listed(at, "} ;}");
-    return false;
-}
-
 static bool parse_field_list(struct shell_filter *filter, const char *at)
 {
-    for (; parse_field_number(filter, &at) && filter->fields[filter->field_count - 1]; at++)
+    for (; field_parse_number(filter, &at) && filter->fields[filter->field_count - 1]; at++)
         if (*at != ',')
             return !*at;
     return false;
@@ -77,9 +57,9 @@ bool field_filter_parse(const struct job *job, struct shell_filter *filter)
             value = job_option(job, &i, "-f", "--fields");
             ok = value && parse_field_list(filter, value);
         } else if (awk) {
-            ok = !filter->field_count && parse_awk_program(filter, word);
+            ok = !filter->field_count && awk_parse(filter, word);
         } else if (sort && (value = job_option(job, &i, "-k", "--key")) != NULL) {
-            ok = !filter->field_count && parse_field_number(filter, &value);
+            ok = !filter->field_count && field_parse_number(filter, &value);
             if (ok && *value == ',') /* The key's last field is taken to be its first. */
                 value += 1 + strspn(value + 1, "0123456789");
             ok = ok && parse_filter_flags(filter, value, "nrh");
@@ -92,9 +72,7 @@ bool field_filter_parse(const struct job *job, struct shell_filter *filter)
 
 /* --- Filtering -------------------------------------------------------------------------------- */
 
-/* Finds a field, counting from 1, where 0 is the whole line. Returns NULL if the line has fewer
- * fields. */
-static const char *field_find(const char *line, char delimiter, uint32_t number, size_t *bytes)
+const char *field_find(const char *line, char delimiter, uint32_t number, size_t *bytes)
 {
     const char delimiters[] = {(char)(delimiter ? delimiter : ' '), delimiter ? 0 : '\t', 0},
                *last = NULL;
@@ -136,16 +114,6 @@ static void apply_cut(const struct shell_filter *cut, const char *line, struct t
         if (!line[bytes])
             return;
         line += bytes + 1;
-    }
-}
-
-static void apply_awk(const struct shell_filter *awk, const char *line, struct text *text)
-{
-    for (uint32_t i = 0; i < awk->field_count; i++) {
-        size_t bytes;
-        const char *field = field_find(line, awk->delimiter, awk->fields[i], &bytes);
-        text_add(text, i ? " " : "");
-        text_add_bytes(text, field ? field : "", field ? bytes : 0);
     }
 }
 
@@ -214,13 +182,15 @@ void field_filter_apply(const struct shell_filter *filter, struct line *lines, s
         apply_sort(filter, lines, count, text);
         return;
     }
-    for (size_t i = filter->lines; i < count; i++) {
+    if (filter->program == FILTER_AWK) {
+        awk_apply(filter, lines, count, text);
+        return;
+    }
+    for (size_t i = 0; i < count; i++) {
         if (filter->program == FILTER_UNIQ)
             i += apply_uniq(filter, lines + i, count - i, text) - 1;
-        else if (filter->program == FILTER_CUT)
-            apply_cut(filter, lines[i].text, text);
         else
-            apply_awk(filter, lines[i].text, text);
+            apply_cut(filter, lines[i].text, text);
         text_add_char(text, '\n');
     }
 }

@@ -101,7 +101,7 @@ void run_filter(struct job *job);            /* Runs it as `cat FILE | grep -i x
 bool filter_is_known(const char *program);
 bool filter_parse(struct job *job); /* Returns false if the job has ended with an error. */
 
-/* --- fields.c: sort, uniq, cut, awk ----------------------------------------------------------- */
+/* --- fields.c: sort, uniq, cut ---------------------------------------------------------------- */
 
 struct line {
     const char *text;
@@ -109,9 +109,21 @@ struct line {
     const char *key; /* The sort key, or NULL to sort by `number`. */
     double number;
 };
+#define FIELD_LAST UINT32_MAX /* $NF */
+/* Adds the number at *at to the filter's fields, and advances *at. */
+bool field_parse_number(struct shell_filter *filter, const char **at);
+/* Finds a field, counting from 1, where 0 is the whole line. Returns NULL if the line has fewer
+ * fields. */
+const char *field_find(const char *line, char delimiter, uint32_t number, size_t *bytes);
 bool field_filter_parse(const struct job *job, struct shell_filter *filter);
 void field_filter_apply(const struct shell_filter *filter, struct line *lines, size_t count,
                         struct text *text);
+
+/* --- awk.c ------------------------------------------------------------------------------------ */
+
+bool awk_parse(struct shell_filter *awk, const char *program);
+void awk_apply(const struct shell_filter *awk, const struct line *lines, size_t count,
+               struct text *text);
 
 /* --- grep.c ----------------------------------------------------------------------------------- */
 
@@ -153,6 +165,19 @@ bool program_has_alternative(const char *name);
 void job_suggest(struct job *job, const char *refused, const char *command);
 void run_unknown_program(struct job *job);
 
+/* --- advice.c --------------------------------------------------------------------------------- */
+
+/* Returns the first process of one of these kinds on the job's machine, or 0. */
+uint32_t job_find_kind(const struct job *job, const char *kinds);
+const char *job_main_unit(const struct job *job); /* Returns "NAME" if the host has none. */
+/* Appends the commands that change a setting of this process, or of the host's first one if `id`
+ * is 0. Returns false if there are none. */
+bool job_append_setting_advice(const struct job *job, uint32_t id, struct text *text);
+/* Appends the tools that only this host's programs have, each followed by a comma. */
+void job_append_own_programs(const struct job *job, struct text *text);
+void append_program_list(struct text *text, const char *own_programs, enum language language);
+void job_append_program_list(const struct job *job, struct text *text);
+
 /* --- scope.c ---------------------------------------------------------------------------------- */
 
 /* These return true if they have refused the job. */
@@ -167,6 +192,13 @@ void run_redis_cli(struct job *job);
 bool redis_cli_read_line(struct job *job, const char *line);
 /* Appends the output of `redis-cli CLUSTER MYID`. Returns false for any other command. */
 bool redis_cli_append_node_id(struct text *text, struct job *job);
+
+/* --- mysql.c ---------------------------------------------------------------------------------- */
+
+bool word_starts_sql(const char *word);
+void mysql_prompt_open(struct job *job, uint32_t id);
+void mysql_prompt_read_line(struct job *job, const char *line);
+void run_mysqladmin(struct job *job);
 
 /* --- bash.c ----------------------------------------------------------------------------------- */
 
@@ -185,6 +217,9 @@ void run_pidof(struct job *job);
 bool glob_append(struct command *words, const struct job *job, const char *word);
 /* Returns true if the job runs on a machine that has this file or directory. */
 bool job_has_file(const struct job *job, const char *path);
+
+/* --- find.c ----------------------------------------------------------------------------------- */
+
 void run_find(struct job *job);
 
 /* --- chains.c --------------------------------------------------------------------------------- */
@@ -200,7 +235,9 @@ struct reachability job_reachability(const struct job *job, uint32_t id);
 /* Returns the Redis or Sentinel at the address, or prints redis-cli's error and returns 0. A NULL
  * host and a port of 0 are the defaults. */
 uint32_t redis_cli_connect(struct job *job, const char *host, uint32_t port);
+uint32_t mysql_connect(struct job *job, const char *host, uint32_t port); /* Likewise. */
 void run_sql(struct job *job);
+void run_jcmd(struct job *job);
 void run_admin(struct job *job); /* rabbitmqctl, kafka-topics, jstack */
 void run_socat(struct job *job); /* Sends the job's input to HAProxy. */
 
@@ -239,8 +276,6 @@ void programs_offer(enum language language, bool is_on_host, language_candidate 
                     void *user);
 /* Ends the ssh session to the job's machine, which no longer responds. */
 void job_lose_connection(struct job *job);
-/* Appends the list of programs that a machine has. */
-void append_program_list(struct text *text, enum language language);
 /* Like run_tool, but from the workstation it picks a machine that responds. */
 void run_probe(struct job *job);
 void run_tool(struct job *job); /* Runs one of the machine's own tools. */

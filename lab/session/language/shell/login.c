@@ -44,6 +44,6 @@ void shell_complete_login(struct shell *shell, struct text *text, enum language 
     shell->login[0] = 0;
     shell_reset_environment(shell);
     prepend_banner(text, shell->host, language);
-    append_program_list(text, language);
+    append_program_list(text, shell->login_programs, language);
     text_add(text, tr(language, ". `exit` logs out.\n", ". 로그아웃하려면 exit를 입력하세요.\n"));
 }

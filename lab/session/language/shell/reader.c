@@ -276,7 +276,7 @@ static bool reader_add_lab_line(const struct shell *shell, struct text *command,
         return false;
 
     text_add(command, line);
-    if (!last || !word_listed(last + 1, "&& || |") || shell_in_redis_cli(shell))
+    if (!last || !word_listed(last + 1, "&& || |") || shell_in_client(shell))
         return true;
     text_add_char(command, ' ');
     return false;
@@ -286,7 +286,7 @@ static bool reader_is_lab_line(const struct shell *shell, const char *line)
 {
     char name[NAME_BYTES];
     text_add_bytes(&TEXT_CLEARED(name), line, strcspn(line, " "));
-    if (shell_in_redis_cli(shell))
+    if (shell_in_client(shell))
         return true;
     if (shell->rejects_lab_commands)
         return false;

@@ -24,8 +24,9 @@ static const struct scope_topic {
     {"crontab cron anacron",
      "",
      "",
-     {{"cron is not simulated. Run the job's command yourself, such as `redis-cli BGSAVE`",
-       "cron은 시뮬레이션하지 않습니다. `redis-cli BGSAVE`처럼 예약할 명령을 직접 실행하세요"}}},
+     {{"cron is not simulated, and this host has no cron job. Run a job's command yourself",
+       "cron은 시뮬레이션하지 않으며, 이 호스트에는 cron 작업이 없습니다. 예약할 명령은 직접 "
+       "실행하세요"}}},
     {.programs = NULL}};
 
 static bool scope_refuse(struct job *job, const struct scope_topic *topic)

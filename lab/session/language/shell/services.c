@@ -302,6 +302,20 @@ static bool is_nginx_unit(const struct job *job, const char *unit)
     return id != 0 && balancer_is_nginx(job->world, id);
 }
 
+static void reject_unit_verb(struct job *job, const char *verb, const char *unit)
+{
+    char advice[512];
+    bool is_ambiguous;
+    if (job_append_setting_advice(job, unit_find(job, unit, &is_ambiguous), &TEXT_CLEARED(advice)))
+        job_reject(job, "`systemctl {0}` is not supported. To change a setting, use: {1}",
+                   "`systemctl {0}` 명령은 지원하지 않습니다. 설정을 바꾸는 명령: {1}", verb,
+                   advice);
+    else
+        job_reject(job, "`systemctl {0}` is not supported. Use: {1}",
+                   "`systemctl {0}` 명령은 지원하지 않습니다. 대신 사용할 명령: {1}", verb,
+                   "systemctl status|start|stop|restart NAME");
+}
+
 void run_systemctl(struct job *job)
 {
     unsigned at = 1;
@@ -316,13 +330,7 @@ void run_systemctl(struct job *job)
         job_print(job, "", NULL,
                   NULL); /* Unit files never change, and a manual start has no limit. */
     } else if (word_listed(verb, "reload force-reload disable mask unmask edit reboot poweroff")) {
-        job_reject(
-            job,
-            "`systemctl {0}` is not supported. Use status, start, stop, restart or kill, and `{1}` "
-            "to change a setting",
-            "`systemctl {0}` 명령은 지원하지 않습니다. status, start, stop, restart, kill을 쓸 수 "
-            "있고, 설정은 `{1}` 명령으로 바꿉니다",
-            verb, job->shell->rejects_lab_commands ? "redis-cli CONFIG SET" : "set NAME key=value");
+        reject_unit_verb(job, verb, unit);
     } else if (!word_listed(verb, "start stop restart kill enable")) {
         run_unit_query(job, unit);
     } else if (!*unit || !queue_other_operands(job, at - 1)) {
@@ -349,6 +357,10 @@ void run_systemctl(struct job *job)
 void run_service(struct job *job)
 {
     const struct command words = job->words;
+    if (words.count < 3) {
+        job_suggest(job, "service --status-all", "systemctl list-units, service NAME status");
+        return;
+    }
     command_of(&job->words, "systemctl", command_word(&words, 2), command_word(&words, 1),
                (const char *)NULL);
     run_systemctl(job);
@@ -518,8 +530,9 @@ void run_containers(struct job *job)
     if (word_listed(name, "deployment deploy statefulset pod"))
         name = next_operand(job, &at);
     if (job->shell->rejects_lab_commands && !has_containers(job)) {
-        job_suggest(job, job_word(job, 0),
-                    "systemctl status|start|stop redis-server, redis-cli -h HOST");
+        char advice[NAME_BYTES + 40];
+        text_printf(&TEXT(advice), "systemctl status|start|stop %s", job_main_unit(job));
+        job_suggest(job, job_word(job, 0), advice);
         return;
     }
     if (docker && strcmp(verb, "ps") == 0) {

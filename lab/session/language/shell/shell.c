@@ -133,6 +133,7 @@ static void run_ssh(struct job *job, unsigned hops)
         job_print(job, "", NULL, NULL);
     } else {
         snprintf(job->shell->login, NAME_BYTES, "%s", job_name(job, job->machine));
+        job_append_own_programs(job, &TEXT_CLEARED(job->shell->login_programs));
         job_run_command(job, "show", job->machine, COMMAND_WORDS);
     }
 }
@@ -162,6 +163,8 @@ static const struct program programs[] = {
     {"kafka-consumer-groups", run_admin, NULL, NULL},
     {"kafka-consumer-groups.sh", run_admin, NULL, NULL},
     {"jstack", run_admin, NULL, NULL},
+    {"jcmd", run_jcmd, NULL, NULL},
+    {"mysqladmin", run_mysqladmin, NULL, NULL},
     {"socat", run_socat, NULL, NULL},
     {"logs", run_logs, "shows a component's log", "구성 요소의 로그를 출력합니다"},
     {"journalctl", run_journalctl, "journalctl -u NAME", "journalctl -u NAME"},
@@ -205,14 +208,6 @@ static const struct program *program_for_job(const struct job *job)
 bool shell_has_program(const char *name)
 {
     return program_find(name) || is_tool(name);
-}
-
-void append_program_list(struct text *text, enum language language)
-{
-    text_add(text, tr(language, "Commands on this host: ", "이 호스트에서 쓸 수 있는 명령: "));
-    text_add(text, "top, ps, uptime, free, df, ls, vmstat, iostat, ss, netstat, ip, dmesg, tail, "
-                   "journalctl, systemctl, kill, ping, curl, dig, nc, redis-cli, cat, grep, sed, "
-                   "tee, cp, scp, mv, rm, mkdir, chown, chmod");
 }
 
 const char *program_nearest(const char *typo)
@@ -534,7 +529,9 @@ void shell_translate(struct shell *shell, const struct world *world, const char 
         shell->filter_count = 0;
         shell->has_match = shell->discards_output = false;
         if (is_valid_utf8_line(line)) {
-            if (!shell_in_redis_cli(shell) || !redis_cli_read_line(&job, line))
+            if (shell->mysql.server[0])
+                mysql_prompt_read_line(&job, line);
+            else if (!shell_in_redis_cli(shell) || !redis_cli_read_line(&job, line))
                 translate_bash_line(&job, line);
         } else if (shell->rejects_lab_commands) {
             job_reject(&job, "The line contains an invalid character",

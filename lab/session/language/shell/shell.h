@@ -9,10 +9,11 @@
 #include "lab/session/language/shell/editor.h"
 #include "lab/session/language/shell/reader.h"
 
-#define FILTERS_MAX   8
-#define FIELDS_MAX    8
-#define PATTERN_BYTES 200
-#define SHELL_POLL_NS (20 * MS_NS) /* How often an owner checks shell_is_blocked. */
+#define FILTERS_MAX       8
+#define FIELDS_MAX        8
+#define FIELD_LINE_NUMBER (UINT32_MAX - 1)
+#define PATTERN_BYTES     200
+#define SHELL_POLL_NS     (20 * MS_NS) /* How often an owner checks shell_is_blocked. */
 
 /* One filter in a pipeline. */
 struct shell_filter {
@@ -40,6 +41,8 @@ struct shell_filter {
     char delimiter;                /* The field delimiter, or 0 for whitespace. */
     uint32_t fields[FIELDS_MAX], field_count;
     char pattern[PATTERN_BYTES];
+    char comparison[3];    /* awk compares its tested field with `pattern`, unless this is "". */
+    uint32_t tested_field; /* This is FIELD_LINE_NUMBER for NR. */
 };
 
 enum shell_action {
@@ -81,11 +84,19 @@ struct redis_connection {
     bool follows_redirects;       /* -c */
 };
 
+/* The prompt of mysql, which also reconnects for each statement. */
+struct mysql_connection {
+    char server[NAME_BYTES];      /* "" unless mysql is interactive. */
+    char client_host[NAME_BYTES]; /* Where mysql runs, or "" for the workstation. */
+    char statement[1024];         /* The lines that still lack their `;`. */
+};
+
 struct shell {
     /* The host that the user is logged in to, or "" for the user's workstation. */
     char host[NAME_BYTES];
     char home[NAME_BYTES]; /* The host that `exit` returns to, or "" for the workstation. */
     struct redis_connection redis;
+    struct mysql_connection mysql;
     struct shell_upload upload;
     uint64_t line_ns;        /* The time that the owner adds to each line, which `sleep` deducts. */
     char directory[128];     /* The working directory on that host. "" means /root. */
@@ -112,7 +123,7 @@ struct shell {
     uint32_t unreached, unreached_status;
     uint64_t kill_at_ns; /* When `timeout` ends the command, or 0. */
     /* The host of an `ssh HOST`, which shell_complete_login logs in to once it has responded. */
-    char login[NAME_BYTES];
+    char login[NAME_BYTES], login_programs[64];
     struct shell_filter filters[FILTERS_MAX];
     uint32_t filter_count;
     char file_filter[8];      /* The filter whose file argument is read by `cat` instead, or "". */
@@ -149,12 +160,17 @@ bool shell_next(struct shell *shell, struct text *line);
 /* Returns true while the last command waits. The owner advances the clock until it returns
  * false, and then calls shell_next. Every wait has a timeout. */
 bool shell_is_blocked(struct shell *shell, const struct world *world);
-/* Returns redis-cli's prompt, a program's question, "> " within a command, or else "". */
+/* Returns a client's prompt, a program's question, "> " within a command, or else "". */
 const char *shell_prompt(const struct shell *shell);
 bool shell_is_asking(const struct shell *shell);
 static inline bool shell_in_redis_cli(const struct shell *shell)
 {
     return shell->redis.prompt[0] != 0;
+}
+/* Returns true at the prompt of redis-cli or mysql, where a line has no shell syntax. */
+static inline bool shell_in_client(const struct shell *shell)
+{
+    return shell_in_redis_cli(shell) || shell->mysql.server[0] != 0;
 }
 /* Drops the remaining steps of a program whose lab command did not run. */
 void shell_cancel_step(struct shell *shell);

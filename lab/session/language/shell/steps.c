@@ -95,7 +95,11 @@ const char *shell_prompt(const struct shell *shell)
         return "> ";
     if (shell_is_editing(shell))
         return SHELL_EDITOR_PROMPT;
-    return shell_is_asking(shell) ? shell->step.question : shell->redis.prompt;
+    if (shell_is_asking(shell))
+        return shell->step.question;
+    if (shell->mysql.server[0])
+        return shell->mysql.statement[0] ? "    -> " : "mysql> ";
+    return shell->redis.prompt;
 }
 
 void shell_cancel_step(struct shell *shell)
@@ -114,5 +118,6 @@ void shell_interrupt(struct shell *shell)
     shell->editor.is_open = false;
     shell_cancel_step(shell);
     shell->redis = (struct redis_connection){0};
+    shell->mysql = (struct mysql_connection){0};
     shell->rest[0] = 0;
 }

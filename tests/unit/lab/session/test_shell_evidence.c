@@ -54,13 +54,13 @@ static void the_journal_keeps_the_levels_of_an_app(void **state)
 static void systemd_waits_for_a_redis_that_cannot_save(void **state)
 {
     static const char *const rows[][2] = {
-        {"du -sh /var/log/* | sort -rh | head -1", "7.5G\t/var/log/syslog.1\n"},
+        {"du -sh /var/log/* | sort -rh | head -1", "7.5G\t/var/log/debug.log.1\n"},
         {"du -h --max-depth=1 /var | sort -h | tail -2", "7.5G\t/var\n7.5G\t/var/log\n"},
         {"df -hi | head -1", "Filesystem       Inodes    IUsed    IFree IUse% Mounted on\n"},
         {"systemctl restart redis; echo never", "^C\n(systemctl was still waiting*"},
         {"grep -c \"can't exit\" /var/log/redis/redis-server.log", "1\n"},
         {"sleep 120; systemctl is-active redis", "deactivating\n"},
-        {"rm /var/log/syslog.1; redis-cli shutdown; sleep 2; systemctl is-active redis",
+        {"rm /var/log/debug.log.1; redis-cli shutdown; sleep 2; systemctl is-active redis",
          "*active\n"},
         {"journalctl -u redis | grep -c 'Started\\|Killing'", "2\n"}};
     (void)state;
@@ -84,7 +84,16 @@ static void files_have_dates_and_grep_reads_several(void **state)
         {"grep -c a new old gone", "new:1\nold:0\ngrep: gone: No such file or directory\n"},
         {"grep -l x *", "older\n"},
         {"tail -1 new old", "==> new <==\na=1\n\n==> old <==\nA=2\n"},
+        {"find . -type f -mtime +3", "./old\n"},
+        {"find -mtime -1 -size 4c -exec ls -l {} \\;",
+         "-rw-r--r-- 1 root root 4 Jan  1 00:00 ./new\n"},
+        {"find . -delete -name old", "!`find` searches only*"},
+        {"printf 'a 9\\nb 500\\nc 502\\n' | awk '$2 >= 500 {print $1}'", "b\nc\n"},
+        {"printf 'a 9\\nb 500\\n' | awk '/^a/'", "a 9\n"},
+        {"printf 'a 9\\nb 500\\n' | awk '$1 != \"a\" {print $2, $1}'", "500 b\n"},
+        {"awk '/a' new", "!This use of `awk`*"},
         {"du -a", "4\t./new\n4\t./old\n4\t./older\n16\t.\n"},
+        {"find . -type f -mtime +1 -delete; ls", "new\n"},
         {"ulimit -a | grep open", "open files                          (-n) 1024\n"}};
     (void)state;
     ASSERT_DIALOGUE("machine redis-1\n", rows);
@@ -98,12 +107,65 @@ static void nginx_listens_with_its_own_backlog(void **state)
                     rows);
 }
 
+static void mysql_names_the_connection_that_blocks(void **state)
+{
+    static const char *const rows[][2] = {
+        {"show processlist;", "!`show` is SQL*mysql -e \"show processlist\""},
+        {"mysqladmin -u root -p processlist | grep -c INSERT", "1\n"},
+        {"mysql -e 'SHOW ENGINE INNODB STATUS\\G' | grep -c 'TRX HAS BEEN WAITING'", "1\n"},
+        {"mysql -u root -p", "Welcome*mysql> "},
+        {"use app", "Database changed\nmysql> "},
+        {"select locked_table, blocking_query, sql_kill_blocking_connection", "    -> "},
+        {"from sys.innodb_lock_waits\\G",
+         "*locked_table: `app`.`messages`\n"
+         "              blocking_query: NULL\n"
+         "sql_kill_blocking_connection: KILL 2\n1 row in set\nmysql> "},
+        {"select timestampdiff(second, trx_started, now()) as s from information_schema.innodb_trx "
+         "where trx_state = 'RUNNING' and trx_started < '2026-01-02'\\G",
+         "*s: 2\n1 row in set\nmysql> "},
+        {"ls", "!`ls` is a shell command*"},
+        {"kill 2;", "Query OK*"},
+        {"select * from sys.innodb_lock_waits;", "Empty set\nmysql> "},
+        {"exit", "Bye"},
+        {"grep -c ready /var/log/mysql/error.log", "1\n"}};
+    (void)state;
+    ASSERT_DIALOGUE(
+        "machine redis-1\nadd mysql db on redis-1\nadd table messages on db rows=10\n"
+        "route hold \"begin; select count messages where value == 1 for update; sleep 90s; "
+        "commit\"\n"
+        "route send \"insert messages\"\n" APP "route=send maximumPoolSize=2\nrun 1s\n"
+        "add client job on redis-1 to=chat op=http route=hold count=1 timeout=100s\nrun 1s\n"
+        "add client user on redis-1 to=chat op=http count=1 timeout=100s\n",
+        rows);
+}
+
+static void advice_fits_the_programs_of_the_host(void **state)
+{
+    static const char *const rows[][2] = {
+        {"systemctl edit nginx", "!*nano /etc/nginx/nginx.conf; systemctl reload nginx"},
+        {"apt install nginx", "!*Use: systemctl status nginx"},
+        {"docker ps", "!*Use: systemctl status|start|stop nginx"},
+        {"dbsize", "!bash: dbsize: command not found\nCommands on this host: nginx, systemctl*"},
+        {"htop", "!bash: htop: command not found\nUse: top"},
+        {"ssh app-1 nohup java", "!*Use: systemctl start chat"},
+        {"ssh app-1 frob",
+         "!bash: frob: command not found\nCommands on this host: jps, jstack, jcmd, systemctl*"},
+        {"ssh db-1 systemctl reload mysql", "!*mysql -e 'SET GLOBAL NAME = VALUE'"}};
+    (void)state;
+    ASSERT_DIALOGUE("machine redis-1\nmachine app-1\nmachine db-1\nadd mysql db on db-1\n"
+                    "add server chat on app-1 stack=tomcat\n"
+                    "add balancer lb on redis-1 to=chat program=nginx\n",
+                    rows);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(the_journal_says_why_a_process_died),
                                        cmocka_unit_test(the_journal_keeps_the_levels_of_an_app),
                                        cmocka_unit_test(systemd_waits_for_a_redis_that_cannot_save),
                                        cmocka_unit_test(files_have_dates_and_grep_reads_several),
+                                       cmocka_unit_test(mysql_names_the_connection_that_blocks),
+                                       cmocka_unit_test(advice_fits_the_programs_of_the_host),
                                        cmocka_unit_test(nginx_listens_with_its_own_backlog)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

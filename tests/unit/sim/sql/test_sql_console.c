@@ -4,6 +4,8 @@
 #include "sim/sql/sql.h"
 #include "sim/sql/console/console.h"
 
+#include "sim/sql/console/console.h"
+
 static struct world *open_with(const char *kind, const char *settings)
 {
     char line[200];
@@ -217,9 +219,10 @@ static void errors_are_the_real_ones(void **state)
         struct world *world = open_with(is_mysql ? "mysql" : "postgres", "");
         for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
             assert_sql_output_has(world, cases[i][0], cases[i][1 + is_mysql]);
-        assert_int_equal(plain_try(world, "tell db DELETE FROM data").id, ERROR_SQL_NOT_SIMULATED);
-        assert_int_equal(plain_try(world, "tell db SELECT coalesce(1, 2)").id,
-                         ERROR_SQL_NOT_SIMULATED);
+        const struct error_code *refusal =
+            is_mysql ? &mysql_not_simulated : ERROR_SQL_NOT_SIMULATED;
+        assert_int_equal(plain_try(world, "tell db DELETE FROM data").id, refusal);
+        assert_int_equal(plain_try(world, "tell db SELECT coalesce(1, 2)").id, refusal);
         assert_int_equal(plain_try(world, "tell db BEGIN").id, ERROR_SQL_NO_TRANSACTION);
         assert_int_equal(plain_try(world, "tell db SELECT * FROM data").id, ERROR_SQL_ONLY_COUNT);
         plain_close(world);
@@ -397,8 +400,9 @@ static void malformed_statements_get_a_result_or_an_error(void **state)
                 text_add(&text, repeated[n / 50 % (sizeof repeated / sizeof repeated[0])]);
             struct error error = plain_try(world, line);
             assert_true(error.id == ERROR_NONE || error.id == ERROR_SQL_NOT_SIMULATED ||
-                        error.id == ERROR_SQL_NO_TRANSACTION || error.id == ERROR_SQL_TOO_LONG ||
-                        error.id == ERROR_SQL_ONLY_COUNT || error.id == ERROR_SQL_SESSION_SETTING ||
+                        error.id == &mysql_not_simulated || error.id == ERROR_SQL_NO_TRANSACTION ||
+                        error.id == ERROR_SQL_TOO_LONG || error.id == ERROR_SQL_ONLY_COUNT ||
+                        error.id == ERROR_SQL_SESSION_SETTING ||
                         error.id == ERROR_SQL_TOO_MANY_TABLES || error.id == ERROR_SQL_WOULD_WAIT);
         }
         same(world, "db.waiting", 4);
