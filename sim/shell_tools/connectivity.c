@@ -146,6 +146,35 @@ bool shell_nc(const struct shell_run *run)
     return true;
 }
 
+/* Only the connection is simulated, so the session ends at once, as after Ctrl-] and `quit`. */
+bool shell_telnet(const struct shell_run *run)
+{
+    struct shell_host host;
+    struct probe probe = probe_begin(run);
+    uint64_t port = 0;
+    uint32_t id;
+    const char *name = command_word(run->words, 1);
+    if (run->words->count != 3 || !shell_parse_number(command_word(run->words, 2), 65535, &port))
+        return false;
+    if (!probe_resolve(run->world, run->machine, name, &host)) {
+        SAY(run->text, "Server lookup failure:  {}:{}, Name or service not known\n", W(name),
+            N(port));
+        return error_exit(run->error, 1);
+    }
+
+    SAY(run->text, "Trying {a}...\n", N(host.address));
+    const enum probe_result result =
+        probe_connect(&probe, run->machine, &host, port, TIME_NEVER, &id);
+    if (result != PROBE_OPEN) {
+        text_printf(run->text, "telnet: Unable to connect to remote host: %s\n",
+                    probe_strerror(result));
+        return error_exit(run->error, 1);
+    }
+    text_printf(run->text, "Connected to %s.\nEscape character is '^]'.\nConnection closed.\n",
+                name);
+    return true;
+}
+
 bool shell_dig(const struct shell_run *run)
 {
     const char *name = NULL;

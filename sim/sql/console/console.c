@@ -67,6 +67,8 @@ static bool show_view(struct console *console, const char *name)
         .console = console, .view = console_find_view(console, name), .limit = UINT64_MAX};
     if (!query_add_all_columns(&query))
         return false;
+    if (strcmp(name, "all tables") == 0)
+        text_printf(&TEXT(query.columns.items[0].name), "Tables_in_%s", console_app_name(console));
     if (console_accept(console, "LIKE") &&
         (console->token.type == TOKEN_STRING || console_fail_syntax(console)))
         query.where = query_add_node(&query, NODE_LIKE, query.columns.items[0].node,

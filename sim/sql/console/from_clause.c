@@ -30,7 +30,17 @@ static void table_cell(struct console *console, uint64_t row, unsigned field, st
         datum_set(datum, DATUM_NUMBER, table_rows(console, (uint32_t)row - 1));
 }
 
-static const char *const database_names[] = {"app", "information_schema", "mysql",
+/* An application with a configuration file names its database and its account after itself. */
+const char *console_app_name(const struct console *console)
+{
+    const struct world *world = console->world;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (string_at(world, (ref)parameter_by_name(world, id, "config-file"))[0] != 0)
+            return component_at(world, id)->name;
+    return "app";
+}
+
+static const char *const database_names[] = {NULL, "information_schema", "mysql",
                                              "performance_schema", "sys"};
 
 static uint64_t database_next(struct console *console, uint64_t row)
@@ -42,9 +52,8 @@ static uint64_t database_next(struct console *console, uint64_t row)
 static void database_cell(struct console *console, uint64_t row, unsigned field,
                           struct datum *datum)
 {
-    (void)console;
     (void)field;
-    datum_set_text(datum, database_names[row - 1]);
+    datum_set_text(datum, row == 1 ? console_app_name(console) : database_names[row - 1]);
 }
 
 static const struct view_column database_columns[] = {{"Database", 0, false}, {0}};
@@ -83,7 +92,7 @@ uint16_t console_find_table(struct console *console, const char *name, const cha
              : console_like(name, "pg\\_stat%s", true) || console_like(name, "pg\\_class", true)))
         console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED, name);
     console_fail(console, at, "relation \"{0}\" does not exist",
-                 "1146 (42S02): Table 'app.{0}' doesn't exist", name, NULL);
+                 "1146 (42S02): Table '{1}.{0}' doesn't exist", name, console_app_name(console));
     return SQL_NO_NUMBER;
 }
 

@@ -168,6 +168,7 @@ void console_read_column(struct console *console, const char *view, const char *
                          uint64_t session, struct datum *datum);
 bool console_print_innodb_status(struct console *console);
 
+const char *console_app_name(const struct console *console); /* Its database and account. */
 /* Returns the session with this pid, or 0 if there is none or the pid is the console's own. */
 uint32_t console_session_of(const struct console *console, uint64_t pid);
 /* Returns the table's number. On failure, reports the error and returns SQL_NO_NUMBER. */

@@ -88,7 +88,8 @@ static void lock_wait_cell(struct console *console, uint64_t row, unsigned field
     else if (format != WAIT_TABLE)
         text_printf(&text, "KILL %s%" PRId64, format == WAIT_KILL_QUERY ? "QUERY " : "", number);
     else if (lock_wait_is_for_row(console, row, &wait))
-        text_printf(&text, "`app`.`%s`", sql_table_name(console->world, wait.table));
+        text_printf(&text, "`%s`.`%s`", console_app_name(console),
+                    sql_table_name(console->world, wait.table));
 }
 
 const struct view console_lock_wait_views[] = {
@@ -129,9 +130,9 @@ static void monitor_append_transaction(struct console *console, uint64_t session
     if (is_waiting)
         text_printf(text,
                     "------- TRX HAS BEEN WAITING %" PRIu64 " SEC FOR THIS LOCK TO BE GRANTED:\n"
-                    "RECORD LOCKS of table `app`.`%s` waiting\n------------------\n",
+                    "RECORD LOCKS of table `%s`.`%s` waiting\n------------------\n",
                     lock_wait_seconds_since(console, (int64_t)wait.since_ns),
-                    sql_table_name(console->world, wait.table));
+                    console_app_name(console), sql_table_name(console->world, wait.table));
 }
 
 /* Only the section of transactions is printed, without the pages and memory that InnoDB lists. */

@@ -209,9 +209,9 @@ static const char *session_text_field(const struct console *console,
         return field == FIELD_USER && console->mysql ? "system user" : "";
     switch (field) {
     case FIELD_DATABASE:
-        return "app";
+        return console_app_name(console);
     case FIELD_USER:
-        return !is_admin ? "app" : console->mysql ? "root" : "postgres";
+        return !is_admin ? console_app_name(console) : console->mysql ? "root" : "postgres";
     case FIELD_APPLICATION:
         return session->is_dump ? "pg_dump" : is_admin ? "psql" : peer->name;
     case FIELD_HOST:

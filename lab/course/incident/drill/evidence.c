@@ -299,7 +299,7 @@ static void evidence_record_host_tool(struct evidence *evidence, struct world *w
 
     if (strcmp(tool, "curl") == 0)
         evidence_record_probe(evidence, world, machine, command, EVIDENCE_RESPONSE);
-    else if (strcmp(tool, "nc") == 0)
+    else if (word_listed(tool, "nc telnet"))
         evidence_record_probe(evidence, world, machine, command, EVIDENCE_PORT);
     else if (word_listed(tool, "cat tail grep"))
         evidence_record_files(evidence, world, machine, command);

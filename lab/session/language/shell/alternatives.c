@@ -30,7 +30,7 @@ static const struct program_alternative {
     {"lsblk mount fdisk", "df -h", false},
     {"swapon", "free -h", false},
     {"zcat zgrep", "grep PATTERN FILE", false},
-    {"telnet nmap ufw iptables firewall-cmd", "nc -zv HOST PORT", false},
+    {"nmap ufw iptables firewall-cmd", "nc -zv HOST PORT", false},
     {"nslookup host getent", "dig +short HOST", false},
     {"ifconfig", "ip a", false},
     {"wget", "curl URL", false},

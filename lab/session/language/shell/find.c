@@ -168,7 +168,12 @@ void run_find(struct job *job)
     const char *start = has_path ? job_word(job, 1) : ".";
     const struct tree_entry root = file_tree_find(tree, job_directory(job), start);
     struct find_search search = {.max_depth = UINT32_MAX};
-    if (!find_parse(job, 1u + has_path, &search) || root.source == TREE_NONE ||
+    if (root.source == TREE_NONE) {
+        job_print(job, "find: '{0}': No such file or directory", start, NULL);
+        job->shell->filter_count = 0;
+        return;
+    }
+    if (!find_parse(job, 1u + has_path, &search) ||
         word_listed(root.path, "/bin /boot /dev /lib /proc /sbin /sys /usr")) {
         job_reject(job, "`find` searches only configuration files, logs and data: {0}",
                    "`find`는 설정 파일, 로그, 데이터 파일만 검색합니다: {0}",

@@ -37,6 +37,11 @@ static bool scope_refuse(struct job *job, const struct scope_topic *topic)
 
 bool scope_refuse_program(struct job *job)
 {
+    if (strcmp(job_word(job, 0), "crontab") == 0 && strcmp(job_word(job, 1), "-l") == 0) {
+        job_print(job, "no crontab for root", NULL, NULL);
+        return true;
+    }
+
     const bool is_redis_cli = strcmp(job_word(job, 0), "redis-cli") == 0;
     for (const struct scope_topic *topic = scope_topics; topic->programs; topic++) {
         if (word_listed(job_word(job, 0), topic->programs))

@@ -153,6 +153,7 @@ static const struct program programs[] = {
     {"curl", run_probe, "sends one HTTP request", "HTTP 요청을 하나 보냅니다"},
     {"dig", run_probe, "resolves a host name", "호스트 이름으로 주소를 조회합니다"},
     {"nc", run_probe, "checks whether a port is open", "포트가 열려 있는지 확인합니다"},
+    {"telnet", run_probe, NULL, NULL},
     {"redis-cli", run_redis_cli, "redis-cli -h NAME COMMAND", "redis-cli -h NAME COMMAND"},
     {"psql", run_sql, "psql -h NAME -c \"SQL\"", "psql -h NAME -c \"SQL\""},
     {"mysql", run_sql, "mysql -h NAME -e \"SQL\"", "mysql -h NAME -e \"SQL\""},
