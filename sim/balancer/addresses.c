@@ -5,6 +5,7 @@
 #include "sim/balancer/nginx_parameters.h"
 #include "sim/engine/ascii.h"
 #include "sim/engine/minmax.h"
+#include "sim/server/app/app.h"
 
 #define ARP_FAILURE_NS (3 * SECOND_NS)
 
@@ -62,6 +63,8 @@ static uint32_t addresses_resolve(struct world *world, uint32_t id, const char *
     text_add_ip(&TEXT(host), address);
     const uint32_t from = component_at(world, id)->machine;
     uint32_t target = nginx_parameters_find_server(world, from, host, port);
+    if (target == 0)
+        target = app_find_on_machine(world, nginx_parameters_find_machine(world, from, host));
     if (target == 0)
         target = nginx_parameters_find_machine(world, from, host);
 

@@ -18,6 +18,7 @@ enum log_severity {
 enum log_source {
     LOG_SOURCE_PROCESS,
     LOG_SOURCE_NGINX, /* The line has the format of nginx's error.log. */
+    LOG_SOURCE_BARE,  /* It has no prefix, like the lines of an exception or of the JVM itself. */
     /* These lines appear in the journal, but not in the log file. */
     LOG_SOURCE_SYSTEMD, /* The journal puts the unit's name before the line. */
     LOG_SOURCE_SYSTEMD_JOB,

@@ -2,6 +2,7 @@
 #include "sim/server/spring_log.h"
 
 #include "sim/engine/minmax.h"
+#include "sim/server/app/app.h"
 #include "sim/server/server_state.h"
 
 #define SPRING_MESSAGE_BYTES 320
@@ -44,10 +45,10 @@ void spring_log_started(struct world *world, uint32_t id)
     if (server_stack_is_tomcat(stack))
         spring_log(world, id, SEVERITY_INFO, "o.s.b.w.embedded.tomcat.TomcatWebServer",
                    "Tomcat started on port %u (%s) with context path '/'",
-                   component_port(world, id), scheme);
+                   app_listening_port(world, id), scheme);
     else
         spring_log(world, id, SEVERITY_INFO, "o.s.b.web.embedded.netty.NettyWebServer",
-                   "Netty started on port %u (%s)", component_port(world, id), scheme);
+                   "Netty started on port %u (%s)", app_listening_port(world, id), scheme);
 
     char name[NAME_BYTES], logger[NAME_BYTES + 8], seconds[32];
     const struct component *server = component_at(world, id);

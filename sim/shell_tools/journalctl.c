@@ -125,7 +125,7 @@ static void journal_render(const struct shell_run *run, struct journal_entry ent
     if (facts.source == LOG_SOURCE_SYSTEMD)
         text_printf(message, "%s.service: %s\n", service_unit_name(world, entry.id),
                     facts.console_text);
-    else if (facts.source == LOG_SOURCE_NGINX ||
+    else if (facts.source == LOG_SOURCE_NGINX || facts.source == LOG_SOURCE_BARE ||
              (facts.source == LOG_SOURCE_PROCESS &&
               (kind == KIND_SERVER || kind == KIND_WORKER || kind == KIND_CLIENT)))
         shell_append_log_line(world, entry.id, message, entry.time_ns, repeats, &facts);

@@ -99,7 +99,8 @@ static void append_log_prefix(const struct world *world, uint32_t id, struct tex
 void shell_append_log_line(const struct world *world, uint32_t id, struct text *text,
                            uint64_t time_ns, uint64_t repeats, const struct log_facts *facts)
 {
-    append_log_prefix(world, id, text, (struct written){time_ns, repeats, *facts});
+    if (facts->source != LOG_SOURCE_BARE)
+        append_log_prefix(world, id, text, (struct written){time_ns, repeats, *facts});
     if (repeats != 0) /* Repeats are folded as rsyslog does. */
         SAY(text, "message repeated {} times: [ {}]", N(repeats), W(facts->console_text));
     else

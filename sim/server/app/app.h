@@ -23,8 +23,13 @@ bool app_append_unit_lines(struct text *text, const struct world *world, uint32_
 bool app_append_jar_path(struct text *text, const struct world *world, uint32_t id);
 /* Appends the paths of the files to a list with commas. */
 void app_append_paths(struct text *list, const struct world *world, uint32_t id);
+/* Returns the first server with files, which may move it to any port of the machine, or 0. */
+uint32_t app_find_on_machine(const struct world *world, uint32_t machine);
 /* Returns the server that reads this absolute path, or 0. */
 uint32_t app_find_reader(const struct world *world, uint32_t machine, const char *path);
+
+/* Returns the port of any component's process, which the files may have changed. */
+uint16_t app_listening_port(const struct world *world, uint32_t id);
 
 /* Reads the files as a start would now, and returns false if they would stop it. */
 bool app_read_files(const struct world *world, uint32_t id, struct app_config *config);

@@ -29,18 +29,26 @@ bool app_has_files(const struct world *world, uint32_t id)
 
 bool app_check_parameters(const struct world *world, const uint64_t *values, struct error *error)
 {
-    for (uint16_t row = SERVER_CONFIG_FILE; row <= SERVER_ENVIRONMENT_FILE; row++) {
+    for (unsigned row = SERVER_CONFIG_FILE; row <= SERVER_ENVIRONMENT_FILE; row++) {
         const char *path = string_at(world, (ref)values[row]);
         if (path[0] == '\0')
             continue;
 
         if (path[0] != '/' || strstr(path, "/./") || strstr(path, "/../") || strstr(path, "//"))
-            return error_set(error, &app_path_not_absolute, row, path);
+            return error_set(error, &app_path_not_absolute, (uint16_t)row, path);
         if (values[SERVER_REPLICAS] > 1 ||
             string_at(world, (ref)values[SERVER_CONFIG_FILE])[0] == '\0')
-            return error_set(error, &app_needs_config_file, row, NULL);
+            return error_set(error, &app_needs_config_file, (uint16_t)row, NULL);
     }
     return true;
+}
+
+uint32_t app_find_on_machine(const struct world *world, uint32_t machine)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (component_at(world, id)->machine == machine && app_has_files(world, id))
+            return id;
+    return 0;
 }
 
 uint32_t app_find_reader(const struct world *world, uint32_t machine, const char *path)
@@ -186,12 +194,13 @@ void app_append_ignored(struct text *list, const struct world *world, const stru
     if (id == 0)
         return;
 
-    /* If the old file is unreadable, its settings are unknown, so the note would repeat them. */
-    if (!app_read_files(world, id, &config) && config.problem == APP_PROBLEM_YAML)
+    /* If the old files stop a start early, their settings are unknown, and all would seem new. */
+    if (!app_read_files(world, id, &config) && config.problem <= APP_PROBLEM_YAML)
         return;
     memcpy(before, config.ignored, sizeof before);
 
-    app_read_edited(world, id, edit, &config);
+    if (!app_read_edited(world, id, edit, &config) && config.problem == APP_PROBLEM_UNSUPPORTED)
+        return;
     for (const char *line = config.ignored; *line != '\0'; line += *line == '\n') {
         const size_t bytes = strcspn(line, "\n");
         if (!app_has_line(before, line, bytes)) {

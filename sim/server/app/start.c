@@ -3,16 +3,14 @@
 
 #include "sim/engine/component_log.h"
 #include "sim/engine/minmax.h"
+#include "sim/net/tcp/tcp_tell.h"
 #include "sim/pool/pool_state.h"
 #include "sim/server/app/app.h"
 #include "sim/server/app/config.h"
 #include "sim/server/server_state.h"
 
 #define JVM_FAILURE_NS (50 * MS_NS)
-#define NO_DIALECT                                                                                 \
-    "Unable to determine Dialect without JDBC metadata (please set "                               \
-    "'jakarta.persistence.jdbc.url' for common cases or 'hibernate.dialect' when a custom "        \
-    "Dialect implementation must be provided)"
+#define SSH_PORT       22u
 
 /* What a process has read.  It stays until the next start. */
 struct app_process {
@@ -60,6 +58,14 @@ uint16_t app_moved_port(const struct world *world, uint32_t id)
     if (settings == NULL || settings->port == component_port(world, id))
         return 0;
     return (uint16_t)settings->port;
+}
+
+uint16_t app_listening_port(const struct world *world, uint32_t id)
+{
+    const uint16_t moved = app_moved_port(world, id);
+    if (moved != 0)
+        return moved;
+    return component_port(world, id);
 }
 
 void app_removed(struct world *world, uint32_t id)
@@ -111,6 +117,18 @@ static void app_publish_port(struct world *world, uint32_t id, uint32_t port)
     parameter_mark_written(world, id, SERVER_PORT);
 }
 
+static bool app_bind_socket(const struct world *world, uint32_t id, struct app_config *config)
+{
+    const uint32_t port = config->settings.port;
+    bool is_taken = port == SSH_PORT || port == TCP_EXPORTER_PORT;
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;)
+        if (other != id && component_at(world, other)->machine == component_at(world, id)->machine)
+            is_taken = is_taken || tcp_listens_at(world, other, port);
+    return !is_taken ||
+           app_config_fail(config, APP_PROBLEM_ANALYZED,
+                           "Web server failed to start. Port %u was already in use.", port);
+}
+
 bool app_start(struct world *world, uint32_t id)
 {
     struct app_config config;
@@ -118,7 +136,7 @@ bool app_start(struct world *world, uint32_t id)
     if (!app_has_files(world, id))
         return true;
 
-    const bool is_valid = app_read_files(world, id, &config);
+    const bool is_valid = app_read_files(world, id, &config) && app_bind_socket(world, id, &config);
     if (config.problem == APP_PROBLEM_UNSUPPORTED)
         error_add(&TEXT_CLEARED(config.message), &config.unsupported, LANGUAGE_EN);
     app_publish_port(world, id, config.settings.port);
@@ -162,28 +180,48 @@ uint64_t app_failure_delay_ns(const struct world *world, uint32_t id)
 static void app_log_lines(struct world *world, uint32_t id, enum log_source source,
                           const char *lines)
 {
+    struct log_facts facts = {.severity = SEVERITY_ERROR, .source = source, .is_rare = true};
+    facts.pid = source == LOG_SOURCE_SYSTEMD;
     while (*lines != '\0') {
         char line[APP_MESSAGE_BYTES];
         const size_t bytes = strcspn(lines, "\n");
         text_add_bytes(&TEXT_CLEARED(line), lines, bytes);
-        struct log_facts facts = {
-            .severity = SEVERITY_ERROR, .source = source, .is_rare = true, .console_text = line};
-        facts.pid = source == LOG_SOURCE_SYSTEMD;
+        facts.console_text = line;
         component_log_with(world, id, facts, line);
         lines += bytes + (lines[bytes] != '\0');
     }
 }
 
+/* Only the first line of a message has the time, the level and the logger. */
+static void app_log(struct world *world, uint32_t id, enum log_severity severity,
+                    const char *logger, const char *message)
+{
+    char line[APP_MESSAGE_BYTES], console_line[APP_MESSAGE_BYTES];
+    const size_t bytes = strcspn(message, "\n");
+    text_add_bytes(&TEXT_CLEARED(line), message, bytes);
+    text_printf(&TEXT(console_line), "%s : %s", logger, line);
+    const struct log_facts facts = {
+        .severity = severity, .is_rare = true, .console_text = console_line};
+    component_log_with(world, id, facts, line);
+    app_log_lines(world, id, LOG_SOURCE_BARE, message + bytes + (message[bytes] != '\0'));
+}
+
+static void app_log_run_failed(struct world *world, uint32_t id)
+{
+    app_log(world, id, SEVERITY_ERROR, "o.s.boot.SpringApplication", "Application run failed");
+}
+
 void app_log_failure(struct world *world, uint32_t id)
 {
     const struct app_process *process = app_process_of(world, id);
-    enum log_source source = LOG_SOURCE_PROCESS;
+    enum log_source source = LOG_SOURCE_BARE;
     if (process->problem == APP_PROBLEM_ENVIRONMENT)
         source = LOG_SOURCE_SYSTEMD;
     else if (process->problem == APP_PROBLEM_ANALYZED)
-        app_log_lines(world, id, source, "APPLICATION FAILED TO START");
+        app_log(world, id, SEVERITY_ERROR, "o.s.b.d.LoggingFailureAnalysisReporter",
+                "APPLICATION FAILED TO START");
     else if (process->problem != APP_PROBLEM_JVM)
-        app_log_lines(world, id, source, "Application run failed");
+        app_log_run_failed(world, id);
     app_log_lines(world, id, source, string_at(world, process->message));
 }
 
@@ -198,17 +236,21 @@ bool app_survives_failed_calls(struct world *world, uint32_t id)
     }
 
     char cause[APP_MESSAGE_BYTES];
-    const struct exception exception = {.failure = sql_pool_at(world, id, 1)->failure,
-                                        .database =
-                                            component_find(world, sql_pool_at(world, id, 1)->name)};
+    const struct sql_pool *pool = sql_pool_at(world, id, 1);
+    const struct exception exception = {.failure = pool->failure,
+                                        .database = component_find(world, pool->name)};
     exception_add_java(&TEXT_CLEARED(cause), world, &exception);
-    app_log_lines(world, id, LOG_SOURCE_PROCESS, cause);
-    component_log_at(world, id, SEVERITY_WARN,
-                     "HHH000342: Could not obtain connection to query metadata");
+    app_log(world, id, SEVERITY_ERROR, "o.h.engine.jdbc.spi.SqlExceptionHelper", cause);
+    app_log(world, id, SEVERITY_WARN, "o.h.e.j.e.i.JdbcEnvironmentInitiator",
+            "HHH000342: Could not obtain connection to query metadata");
     if (settings->has_dialect)
         return true;
-    app_log_lines(world, id, LOG_SOURCE_PROCESS,
-                  "Failed to initialize JPA EntityManagerFactory: " NO_DIALECT
-                  "\nApplication run failed");
+
+    app_log(world, id, SEVERITY_ERROR, "j.LocalContainerEntityManagerFactoryBean",
+            "Failed to initialize JPA EntityManagerFactory: Unable to create requested service "
+            "[org.hibernate.engine.jdbc.env.spi.JdbcEnvironment] due to: Unable to determine "
+            "Dialect without JDBC metadata (please set 'jakarta.persistence.jdbc.url' for common "
+            "cases or 'hibernate.dialect' when a custom Dialect implementation must be provided)");
+    app_log_run_failed(world, id);
     return false;
 }

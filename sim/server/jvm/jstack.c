@@ -10,6 +10,7 @@
 #include "sim/outbound/state.h"
 #include "sim/pool/pool_state.h"
 #include "sim/route/run_state.h"
+#include "sim/server/app/app.h"
 #include "sim/server/server_state.h"
 #include "sim/server/spring_log.h"
 #include "sim/sql/table.h"
@@ -198,7 +199,8 @@ static void jstack_begin_pool(struct jstack_dump *dump, const char *name)
 
 static void jstack_begin_tomcat_pool(struct jstack_dump *dump, const char *suffix)
 {
-    text_printf(&TEXT(dump->name), "http-nio-%u-%s", component_port(dump->world, dump->id), suffix);
+    text_printf(&TEXT(dump->name), "http-nio-%u-%s", app_listening_port(dump->world, dump->id),
+                suffix);
     dump->count = 0;
 }
 

@@ -8,6 +8,7 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/tcp/tcp_tell.h"
 #include "sim/shell_tools/file_tree.h"
+#include "sim/server/app/app.h"
 
 /* Older log lines say nothing about the present state. */
 #define EVIDENCE_RECENT_NS    (60 * SECOND_NS)
@@ -55,7 +56,7 @@ static struct evidence_finding evidence_make_finding(enum evidence_label label)
 
 static bool evidence_is_listening(struct world *world, uint32_t id)
 {
-    return component_at(world, id)->up && tcp_listens_at(world, id, component_port(world, id));
+    return component_at(world, id)->up && tcp_listens_at(world, id, app_listening_port(world, id));
 }
 
 static enum evidence_label evidence_judge_process(struct world *world, uint32_t id)

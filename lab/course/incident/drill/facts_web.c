@@ -8,6 +8,7 @@
 #include "sim/balancer/nginx_files.h"
 #include "sim/balancer/nginx_view.h"
 #include "sim/net/tcp/tcp_tell.h"
+#include "sim/server/app/app.h"
 
 /* These follow the order of enum nginx_files_problem and of enum upstream_state. */
 #define WEB_PROBLEMS        "none|invalid|unsupported|location|host|upstream"
@@ -94,7 +95,7 @@ static bool web_read_listening(struct world *world, uint32_t id, const char *arg
                                struct value *value)
 {
     (void)argument;
-    value->number = tcp_listens_at(world, id, component_port(world, id));
+    value->number = tcp_listens_at(world, id, app_listening_port(world, id));
     return true;
 }
 

@@ -6,6 +6,7 @@
 #include "sim/redis/config_file.h"
 #include "sim/redis/store_state.h"
 #include "sim/sentinel/sentinel_conf.h"
+#include "sim/server/app/app.h"
 
 static bool kinds_check_redis_files(struct world *world, uint32_t id)
 {
@@ -39,7 +40,7 @@ static bool kinds_redis_is_busy(struct world *world, uint32_t id)
 /* A process that runs without listening is either starting or shutting down. */
 static bool kinds_listener_is_busy(struct world *world, uint32_t id)
 {
-    return component_at(world, id)->up && !tcp_listens_at(world, id, component_port(world, id));
+    return component_at(world, id)->up && !tcp_listens_at(world, id, app_listening_port(world, id));
 }
 
 const struct drill_kind drill_kinds[] = {

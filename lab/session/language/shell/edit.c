@@ -139,9 +139,17 @@ static void edit_note_ignored_settings(struct job *job, const char *path, const 
     char names[400];
     app_append_ignored(&TEXT_CLEARED(names), job->world,
                        &(struct app_edit){job->machine, path, contents});
-    if (names[0] != '\0')
-        job_print_remark(job, "Note: these settings have no effect in the lab: {0}",
-                         "참고: 다음 설정은 시뮬레이션에 반영되지 않습니다: {0}", names, NULL);
+    if (names[0] == '\0')
+        return;
+
+    struct text output = TEXT(job->shell->output);
+    output.used = strlen(output.at);
+    if (output.used != 0)
+        text_add_char(&output, '\n');
+    text_printf(&output,
+                tr(job->language, "Note: these settings have no effect in the lab: %s",
+                   "참고: 다음 설정은 시뮬레이션에 반영되지 않습니다: %s"),
+                names);
 }
 
 /* Ends the job with the command that turns `old` into `edited`. */
@@ -159,6 +167,8 @@ void edit_save(struct job *job, const char *name, const char *old, const struct 
         return;
     }
 
+    edit_note_ignored_settings(job, upload->path, edited->at);
+
     char escaped[COMMAND_BYTES], line[24], count[24];
     const struct edit_range range = edit_find_change(old, edited);
     if (edit_escape(&TEXT_CLEARED(escaped), edited->at + range.start, range.bytes) < range.bytes) {
@@ -173,7 +183,6 @@ void edit_save(struct job *job, const char *name, const char *old, const struct 
     command_of(&job->words, "edit", upload->path, line, count, NULL);
     word_append(&job->words, escaped, true);
     run_tool(job);
-    edit_note_ignored_settings(job, upload->path, edited->at);
 }
 
 void run_touch(struct job *job)
@@ -199,8 +208,10 @@ void run_tee(struct job *job)
     if (!edit_open(job, name, true, &TEXT_CLEARED(old)))
         return;
     size_t bytes = strlen(job->input);
-    text_add_bytes(&TEXT(job->shell->output), job->input,
-                   bytes - (bytes && job->input[bytes - 1] == '\n'));
+    if (!job->shell->discards_output)
+        text_add_bytes(&TEXT(job->shell->output), job->input,
+                       bytes - (bytes && job->input[bytes - 1] == '\n'));
+    job->shell->discards_output = false; /* A note about the file is not the program's output. */
     text_printf(&text, "%s%s", appends ? old : "", job->input);
     edit_save(job, name, old, &text);
 }
