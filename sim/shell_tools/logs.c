@@ -4,6 +4,7 @@
 #include "sim/balancer/access_log.h"
 #include "sim/balancer/balancer.h"
 #include "sim/engine/component_log.h"
+#include "sim/engine/minmax.h"
 #include "sim/shell_tools/programs.h"
 
 /* A line of the log file. */
@@ -96,16 +97,28 @@ static void append_log_prefix(const struct world *world, uint32_t id, struct tex
     }
 }
 
+/* nginx and an application write their own files, without rsyslog to fold the repeats. */
+static bool log_has_every_line(const struct world *world, uint32_t id)
+{
+    return balancer_is_nginx(world, id) || component_at(world, id)->kind == KIND_SERVER;
+}
+
 void shell_append_log_line(const struct world *world, uint32_t id, struct text *text,
                            uint64_t time_ns, uint64_t repeats, const struct log_facts *facts)
 {
-    if (facts->source != LOG_SOURCE_BARE)
-        append_log_prefix(world, id, text, (struct written){time_ns, repeats, *facts});
-    if (repeats != 0) /* Repeats are folded as rsyslog does. */
+    append_log_prefix(world, id, text, (struct written){time_ns, repeats, *facts});
+    if (repeats != 0 && !log_has_every_line(world, id))
         SAY(text, "message repeated {} times: [ {}]", N(repeats), W(facts->console_text));
     else
         text_add(text, facts->console_text);
     text_add_char(text, '\n');
+}
+
+static void insert_log_line(struct written *lines, size_t count, struct written line)
+{
+    for (; count > 0 && lines[count - 1].time_ns > line.time_ns; count--)
+        lines[count] = lines[count - 1];
+    lines[count] = line;
 }
 
 /* Collects the lines in time order. Messages from systemd are left out, because they appear only
@@ -120,11 +133,44 @@ static size_t collect_log_lines(const struct world *world, uint32_t id, struct w
             continue;
         const struct written occurrences[] = {
             {line.time_ns, 0, facts}, {line.last_ns, line.again > 1 ? line.again : 0, facts}};
-        for (unsigned k = 0; k <= (line.again != 0); k++) {
-            size_t at = count++;
-            for (; at > 0 && lines[at - 1].time_ns > occurrences[k].time_ns; at--)
-                lines[at] = lines[at - 1];
-            lines[at] = occurrences[k];
+        for (unsigned k = 0; k <= (line.again != 0); k++)
+            insert_log_line(lines, count++, occurrences[k]);
+    }
+    return count;
+}
+
+/* A log stores only the number of repeats and the time of the last. */
+#define UNFOLDED_LINES_MAX 400u
+
+/* Returns how many repeats of each line fit in the output, which must have room for the end. */
+static uint64_t unfolded_repeats_max(const struct world *world, uint32_t id)
+{
+    for (uint64_t max = UNFOLDED_LINES_MAX;; max--) {
+        struct log_line line;
+        uint64_t total = 0;
+        for (uint32_t i = 0; component_log_line(world, id, i, &line); i++)
+            total += 1 + min_u64(line.again, max);
+        if (total <= UNFOLDED_LINES_MAX)
+            return max;
+    }
+}
+
+/* Spreads the repeats evenly over their time. */
+static size_t collect_unfolded_lines(const struct world *world, uint32_t id, struct written *lines)
+{
+    const uint64_t repeats_max = unfolded_repeats_max(world, id);
+    struct log_line line;
+    size_t count = 0;
+    for (uint32_t i = 0; component_log_line(world, id, i, &line); i++) {
+        struct written written = {line.time_ns, 0, component_log_facts(world, id, i)};
+        const uint64_t repeats = min_u64(line.again, repeats_max);
+        if (written.facts.source >= LOG_SOURCE_SYSTEMD)
+            continue;
+
+        insert_log_line(lines, count++, written);
+        for (uint64_t k = 1; k <= repeats; k++) {
+            written.time_ns = line.time_ns + (line.last_ns - line.time_ns) * k / repeats;
+            insert_log_line(lines, count++, written);
         }
     }
     return count;
@@ -133,8 +179,10 @@ static size_t collect_log_lines(const struct world *world, uint32_t id, struct w
 uint64_t shell_append_log(const struct world *world, uint32_t id, struct text *text,
                           uint64_t *modified_ns)
 {
-    struct written lines[2 * COMPONENT_LOG_LINES];
-    size_t count = collect_log_lines(world, id, lines);
+    _Static_assert(UNFOLDED_LINES_MAX >= 2 * COMPONENT_LOG_LINES, "both kinds of log fit");
+    struct written lines[UNFOLDED_LINES_MAX];
+    const size_t count = log_has_every_line(world, id) ? collect_unfolded_lines(world, id, lines)
+                                                       : collect_log_lines(world, id, lines);
     uint64_t bytes = 0;
     for (size_t i = 0; i < count; i++) {
         char buffer[800];

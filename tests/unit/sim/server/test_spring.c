@@ -84,6 +84,7 @@ static void a_failed_dependency_gives_500_and_an_exception(void **state)
                    "\"status\":500,\"error\":\"Internal Server Error\",\"path\":\"/login\"}");
         assert_has(world, "tell box curl -I localhost:8080/login", "HTTP/1.1 500");
         assert_has(world, LOG, rows[i].exception);
+        assert_null(strstr(plain_answer(world, LOG), "message repeated"));
         assert_has(world, STATUS "localhost:8080/actuator/health", rows[i].health);
         plain_close(world);
     }
