@@ -106,7 +106,8 @@ static bool log_has_every_line(const struct world *world, uint32_t id)
 void shell_append_log_line(const struct world *world, uint32_t id, struct text *text,
                            uint64_t time_ns, uint64_t repeats, const struct log_facts *facts)
 {
-    append_log_prefix(world, id, text, (struct written){time_ns, repeats, *facts});
+    if (facts->source != LOG_SOURCE_BARE)
+        append_log_prefix(world, id, text, (struct written){time_ns, repeats, *facts});
     if (repeats != 0 && !log_has_every_line(world, id))
         SAY(text, "message repeated {} times: [ {}]", N(repeats), W(facts->console_text));
     else
