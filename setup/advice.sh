@@ -50,9 +50,10 @@ install_tradeoff_programs() {
 # The hosts of tests/real_servers/drills.
 install_drill_programs() {
     # shellcheck disable=SC2086
-    install_packages python3 iproute2 procps mount e2fsprogs hostname openssh-client redis-tools curl $JAVA_PACKAGES
+    install_packages python3 iproute2 procps mount e2fsprogs hostname openssh-client redis-tools curl netcat-openbsd $JAVA_PACKAGES
     unpack_with_libraries openssh-server nginx
     unpack_packages redis-server redis-sentinel nginx-common
+    install_mysql
     # Debian 12 has Redis 7.0.
     fetch_conda_packages redis8 'redis-server>=8,<9' ||
         echo "Redis 8 is not available (it needs micromamba, mamba or conda), so the checklists run only on Debian's Redis." >&2

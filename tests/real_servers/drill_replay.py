@@ -41,9 +41,13 @@ def get_folder(drill: str) -> Path:
     return ROOT / "on-call/drills" / drill
 
 
-def read_world(drill: str) -> list[str]:
-    lines = (get_folder(drill) / "world.lab").read_text().replace("\\\n", "").splitlines()
+def read_lines(path: Path) -> list[str]:
+    lines = path.read_text().replace("\\\n", "").splitlines()
     return [line for line in map(str.strip, lines) if line and not line.startswith("#")]
+
+
+def read_world(drill: str) -> list[str]:
+    return read_lines(get_folder(drill) / "world.lab")
 
 
 def read_signs(drill: str, variant: str) -> list[list[str]]:
