@@ -1,6 +1,8 @@
 /* The end of an incident: the question "What was it?", and then one page about its cause. */
 #include "lab/screens/drill/screen.h"
 
+#include <string.h>
+
 #include "lab/app/input/keys.h"
 #include "lab/app/open/path.h"
 #include "lab/app/view/console.h"
@@ -122,26 +124,42 @@ static void ending_write_feedback(struct document *document)
     document_paragraph(document, 0, STYLE_TEXT, text);
 }
 
+/* Returns the row of the first line, or -1. */
+static int ending_write_evidence(struct document *document, int indent, char *lines)
+{
+    const int row = document_paragraph(document, indent, STYLE_MUTED, strsep(&lines, "\n"));
+    for (const char *line; (line = strsep(&lines, "\n"));) {
+        if (line[0] == '$')
+            document_paragraph(document, indent, STYLE_MUTED, line);
+        else
+            document_paragraph(document, indent + 2, STYLE_CODE, line);
+    }
+    return row;
+}
+
 static void ending_write_part(struct document *document, enum diagnosis_part part)
 {
-    static const enum style styles[DIAGNOSIS_PARTS] = {
-        [DIAGNOSIS_EVIDENCE] = STYLE_CODE, [DIAGNOSIS_TAKEAWAY] = STYLE_STRONG};
+    static const enum style styles[DIAGNOSIS_PARTS] = {[DIAGNOSIS_TAKEAWAY] = STYLE_STRONG};
     const struct model *model = document->model;
     const char *heading = diagnosis_part_types[part].heading.in[model->language];
     char text[ENDING_TEXT_BYTES];
     diagnosis_append_part(&TEXT_CLEARED(text), drill_view_of(model)->drill, part);
-    if (part != DIAGNOSIS_EVIDENCE)
-        console_style_code(text);
 
+    int indent = ENDING_LABEL_COLUMNS, row;
     document_row(document);
     if (document->canvas->phone) {
-        document_paragraph(document, 0, STYLE_MUTED, heading);
-        document_paragraph(document, 0, styles[part], text);
-        return;
+        document_paragraph(document, 0, STYLE_YOU, heading);
+        indent = 0;
     }
 
-    const int row = document_paragraph(document, ENDING_LABEL_COLUMNS, styles[part], text);
-    ui_text(document->canvas, row, document->area.column, 0, STYLE_MUTED, heading);
+    if (part == DIAGNOSIS_EVIDENCE) {
+        row = ending_write_evidence(document, indent, text);
+    } else {
+        console_style_code(text);
+        row = document_paragraph(document, indent, styles[part], text);
+    }
+    if (indent)
+        ui_text(document->canvas, row, document->area.column, 0, STYLE_YOU, heading);
 }
 
 static void ending_write_page(struct document *document)

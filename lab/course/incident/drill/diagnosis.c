@@ -83,6 +83,12 @@ static void diagnosis_add_box(const struct drill *drill, struct incident_picture
     picture->box_count++;
 
     text_printf(&TEXT(box->title), "%s %s", component_at(world, component->machine)->name, program);
+    if (drill_verdict(drill) == DRILL_PASSED) {
+        box->lines[0].tone = INCIDENT_TONE_NORMAL;
+        text_add(&TEXT(box->lines[0].text), DRILL_TR(drill, "tested", "검증됨"));
+        return;
+    }
+
     box->lines[0].tone = evidence_append_finding(&TEXT(box->lines[0].text), &drill->evidence, id,
                                                  diagnosis_get_language(drill));
 }

@@ -29,7 +29,7 @@ void diagnosis_get_answer(const struct drill *drill, uint32_t index,
 
 enum diagnosis_part {
     DIAGNOSIS_CAUSE,
-    DIAGNOSIS_EVIDENCE, /* Lines of output, without markup. */
+    DIAGNOSIS_EVIDENCE, /* Commands after "$ ", and lines of their output. It has no markup. */
     DIAGNOSIS_COST,
     DIAGNOSIS_TAKEAWAY,
     DIAGNOSIS_PARTS

@@ -179,7 +179,7 @@ static void assert_trail_shows_evidence(const struct drill *drill)
 
     assert_true(evidence[0]);
     for (const char *line; (line = strsep(&rest, "\n"));)
-        if (!strstr(trail, line))
+        if (line[0] != '$' && !strstr(trail, line))
             fail_msg("%s never prints %s", drill_about(drill)->id, line);
 }
 
