@@ -21,10 +21,9 @@ struct drill_player {
     const char *variant;
     uint32_t line_count;
     /* These record what has been printed. */
-    uint32_t entry_count, done_steps;
+    uint32_t entry_count, done_steps, verdict_count;
     const char *caption;
     enum drill_verdict verdict;
-    bool needs_test;
 };
 
 static void drill_print_prompt(const char *host, const char *prompt)
@@ -84,8 +83,8 @@ static void drill_print_changes(struct drill_player *player)
     }
     player->done_steps = done_steps;
     drill_caption(drill, &caption);
-    const bool has_new_verdict = player->needs_test && !drill_needs_test(drill);
-    player->needs_test = drill_needs_test(drill);
+    const bool has_new_verdict = player->verdict_count != drill_count_verdicts(drill);
+    player->verdict_count = drill_count_verdicts(drill);
     if (has_new_verdict || !player->caption || strcmp(player->caption, caption.name) != 0)
         printf("%s %s%s%s\n", caption.is_mistake ? "!!" : "--", PRINTABLE(caption.headline),
                *caption.detail ? "\n   " : "", PRINTABLE(caption.detail));

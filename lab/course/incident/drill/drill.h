@@ -119,6 +119,7 @@ void drill_caption(const struct drill *drill, struct drill_caption *caption);
 
 enum drill_verdict { DRILL_UNTESTED, DRILL_PASSED, DRILL_FAILED };
 enum drill_verdict drill_verdict(const struct drill *drill);
+uint32_t drill_count_verdicts(const struct drill *drill); /* Undone tests count too. */
 /* Returns whether there is no verdict, or a correction has outdated it. */
 bool drill_needs_test(const struct drill *drill);
 /* Appends the lost writes, failed requests and downtime, if the drill measures its traffic. */

@@ -218,6 +218,14 @@ void drill_caption(const struct drill *drill, struct drill_caption *caption)
                  DRILL_TR(drill, "Work is still in progress. `wait` lets it finish.",
                           "작업이 아직 진행 중입니다. `wait`로 끝날 때까지 기다릴 수 있습니다."));
     drill_split_first_sentence(caption->headline, &TEXT(caption->detail));
+
+    /* A restart looks like an outage at first, which must not suggest that the change was wrong. */
+    if (drill->symptom && caption->name == drill->symptom->name && drill_in_progress(drill) &&
+        !drill_is_served(drill))
+        text_add(
+            &TEXT_CLEARED(caption->detail),
+            DRILL_TR(drill, "A change may need time to take effect. `wait` skips ahead.",
+                     "변경이 반영되려면 시간이 걸릴 수 있습니다. `wait`로 건너뛸 수 있습니다."));
 }
 
 /* --- Hints and filled-in commands ------------------------------------------------------------- */

@@ -208,7 +208,8 @@ struct drill {
     uint64_t login_ns, unspent_ns;
     struct drill_action_record *records;
     uint32_t record_count, record_capacity;
-    uint64_t tick_count; /* Unlike the simulated clock, it is not rewound by `undo`. */
+    uint32_t verdict_count; /* `undo` does not lower it. */
+    uint64_t tick_count;    /* Unlike the simulated clock, it is not rewound by `undo`. */
     struct text journal;
 };
 

@@ -61,6 +61,7 @@ void drill_decide_verdict(struct drill *drill)
 {
     struct drill_progress *progress = &drill->progress;
     drill_save_totals(drill);
+    drill->verdict_count++;
 
     progress->failure = drill_find_failure(drill);
     progress->verdict = progress->failure ? DRILL_FAILED : DRILL_PASSED;
@@ -101,4 +102,9 @@ enum drill_verdict drill_verdict(const struct drill *drill)
 bool drill_needs_test(const struct drill *drill)
 {
     return drill->progress.verdict == DRILL_UNTESTED || drill->progress.is_corrected;
+}
+
+uint32_t drill_count_verdicts(const struct drill *drill)
+{
+    return drill->verdict_count;
 }
