@@ -90,7 +90,8 @@ bool act_goal(struct session *session, struct call *call)
 {
     const char *usage = lab_command_find("goal")->usage;
     bool in_all = strcmp(command_word(call->command, 4), "in-all") == 0; /* of an incident */
-    if (call->command->count == 4 + in_all && !call->command->words[1].quoted)
+    bool is_lasting = strcmp(command_word(call->command, 4), "lasting") == 0;
+    if (call->command->count == 4 + (in_all || is_lasting) && !call->command->words[1].quoted)
         return true;
     if (call->command->count < 5)
         return error_set(call->error, ERROR_MISSING_WORD, (uint16_t)(call->command->count - 1),

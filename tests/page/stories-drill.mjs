@@ -88,16 +88,15 @@ export default {
     assert.match(await tab.exported(), /topic="drill" subject="logins-fail-again"/);
   },
 
-  async 'on call: the field of a phone covers no command, and Back does not ask for Esc'({open, profile}) {
+  async 'on call: a phone has the layout of a drill, and Back does not ask for Esc'({open, profile}) {
     const tab = await open('#list=on-call', await profile(TALL_PHONE));
     await tab.waitForState(({screen}) => screen === 'calls');
     await tab.page.evaluate(() => (location.hash = '#error-pages'));
     await tab.waitForState(({screen}) => screen !== 'calls');
     await until(async () => (await readState(tab)).screen === 'call' || void (await tab.press('Enter')), () => tab.text());
-    await tab.page.waitForSelector('#field.one-row');
-    const [{field}, {top, height}, box] = await Promise.all([readState(tab), tab.size(), tab.page.locator('#field').boundingBox()]);
-    assert.ok(box.y + box.height <= top + (field.row + 1) * height + 1);
-    assert.ok(box.x + box.width <= TALL_PHONE.viewport.width + 1);
+    assert.ok((await readState(tab)).isPhoneLayout);
+    await tapWords(tab, 'Show a hint');
+    await tab.shows('Hint:');
     await tab.page.goBack();
     await tab.shows('Press Back again');
   },

@@ -212,7 +212,7 @@ void console_page_draw(const struct console_page *page, const struct model *mode
 
     struct rect picture = area, below = area;
     picture.rows = ui_min(canvas->phone ? area.rows / 2 : CONSOLE_MAX_PICTURE_ROWS,
-                          area.rows - CONSOLE_MIN_ROWS - 3 * canvas->phone - page->footer_rows);
+                          area.rows - CONSOLE_MIN_ROWS - 3 * canvas->phone);
     console_page_take_rows(&below, picture.rows);
     if (!console_page_needs_reading_room(page, below))
         console_page_take_rows(&area, large + page->draw_picture(model, canvas, picture));
@@ -220,6 +220,8 @@ void console_page_draw(const struct console_page *page, const struct model *mode
     area = console_page_draw_column(page, model, canvas, area);
     if (file_editor_is_open(model))
         file_editor_draw(model, canvas, area);
+    else if (page->draw_briefing)
+        page->draw_briefing(model, canvas, area);
     else
         console_transcript_draw(page, model, canvas, area);
 }

@@ -54,10 +54,12 @@ struct console_page {
     int *scroll; /* In lines from the position that the console chooses. Drawing limits it. */
     console_completer *complete;
     bool is_busy;
+    bool shows_incomplete_command; /* For a transcript that gets a command only once it is whole. */
     bool is_reading; /* The last output is shown from its start, and may cover the picture. */
-    /* If it is set, it fills the last `footer_rows` rows of the console, below the prompt. */
+    console_page_part *draw_briefing; /* If it is set, it replaces the console. */
+    /* If it is set, it fills the last rows of the console, below the prompt. */
     console_page_part *draw_footer;
-    int footer_rows;
+    int (*count_footer_rows)(const struct model *model, const struct canvas *canvas, int columns);
     /* If it is set, it adds click targets to the drawn transcript. */
     void (*add_links)(const struct model *model, struct canvas *canvas, struct rect area);
 

@@ -95,6 +95,17 @@ static void transcript_view_write_entry(struct document *document, struct oncall
     console_write_message(document, styles[entry.kind], message);
 }
 
+static void transcript_view_write_incomplete(struct document *document)
+{
+    const struct shell_reader *reader =
+        &session_shell(oncall_shell_session(document->oncall))->reader;
+    transcript_view_write_command(
+        document, (struct oncall_entry){ONCALL_TYPED, .text = reader->command, .author = "",
+                                        .host = oncall_host(document->oncall), .prompt = ""});
+    if (reader->is_in_document)
+        console_write_output(document, reader->documents + reader->document_start);
+}
+
 /* Long output is shown from its first line, and a log from its end. */
 static void transcript_view_write_entries(struct document *document)
 {
@@ -114,6 +125,8 @@ static void transcript_view_write_entries(struct document *document)
         if (i == 0 && is_short_phone && page->goal)
             console_write_message(document, STYLE_TEXT, page->goal);
     }
+    if (page->shows_incomplete_command && oncall_is_command_incomplete(page->console))
+        transcript_view_write_incomplete(document);
     if (!page->is_reading || session_shell(oncall_shell_session(page->console))->prints_log)
         document->anchor = document->lines;
 }
@@ -148,8 +161,11 @@ void console_transcript_draw(const struct console_page *page, const struct model
     struct rect inside = ui_frame(canvas, area, 1 + canvas->large, &frame);
     inside.rows = ui_max(1, inside.rows - 2 * canvas->phone);
 
-    const int footer_rows = ui_min(page->footer_rows, inside.rows - 1);
-    if (page->draw_footer && footer_rows > 0) {
+    int footer_rows = 0;
+    if (page->draw_footer)
+        footer_rows =
+            ui_min(page->count_footer_rows(model, canvas, inside.columns), inside.rows - 1);
+    if (footer_rows > 0) {
         inside.rows -= footer_rows;
         page->draw_footer(
             model, canvas,

@@ -6,7 +6,7 @@ enum {
     KNOWN_BOX_ROWS = 3,
     KNOWN_BOX_MARGIN = 4, /* The borders and their padding. */
     KNOWN_MIN_WIDTH = 15,
-    KNOWN_EVEN_WIDTH = 17, /* All boxes reach this width before a long line widens one. */
+    KNOWN_EVEN_WIDTH = 17, /* All boxes reach this width before the arrows grow. */
     KNOWN_ROOMY_WIDTH = 22,
     KNOWN_MIN_GAP = 3,
     KNOWN_MAX_GAP = 10
@@ -62,7 +62,9 @@ static bool known_divide_columns(struct known_layout *layout, int columns)
         layout->column_count = ui_max(layout->column_count, box->column + 1);
         layout->widths[box->column] =
             ui_max(layout->widths[box->column],
-                   ui_max(KNOWN_MIN_WIDTH, ui_width(box->title) + KNOWN_BOX_MARGIN + 1));
+                   ui_max(KNOWN_MIN_WIDTH, ui_width(box->title) + KNOWN_BOX_MARGIN));
+        wanted[box->column] =
+            ui_max(wanted[box->column], ui_width(box->title) + KNOWN_BOX_MARGIN + 2);
         for (int k = 0; k < known_count_lines(box); k++)
             wanted[box->column] =
                 ui_max(wanted[box->column], ui_width(box->lines[k].text) + KNOWN_BOX_MARGIN);
@@ -75,8 +77,8 @@ static bool known_divide_columns(struct known_layout *layout, int columns)
     if (spare < 0)
         return false;
 
-    spare = known_widen(layout, NULL, KNOWN_EVEN_WIDTH, spare);
     spare = known_widen(layout, wanted, 0, spare);
+    spare = known_widen(layout, NULL, KNOWN_EVEN_WIDTH, spare);
     layout->gap = KNOWN_MIN_GAP;
     if (gap_count > 0 && spare >= gap_count) { /* A branching arrow needs one more column. */
         layout->gap++;

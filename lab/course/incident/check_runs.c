@@ -270,10 +270,11 @@ static void check_mitigation(const struct seed_check *seed_check,
 
 /* Checks that each goal's condition can be evaluated. All components still exist before the
  * fault. */
-static void check_goal_conditions(const struct seed_check *seed_check)
+static void check_goal_conditions(const struct seed_check *seed_check,
+                                  const struct incident_goal *goals, uint32_t count)
 {
-    for (uint32_t i = 0; i < seed_check->incident->goal_count; i++) {
-        const struct incident_goal *goal = &seed_check->incident->goals[i];
+    for (uint32_t i = 0; i < count; i++) {
+        const struct incident_goal *goal = &goals[i];
         struct value found;
         struct error error;
         bool passed;
@@ -316,7 +317,10 @@ void incident_check_run(struct incident_check *check, uint64_t seed)
     text_add_u64(&TEXT(seed_check.seed), seed ? seed : check->incident->seed);
     if (run_until_fault(&seed_check, seed)) {
         seed_check.fault_ns = session_now(seed_check.healthy_session);
-        check_goal_conditions(&seed_check);
+        check_goal_conditions(&seed_check, seed_check.incident->goals,
+                              seed_check.incident->goal_count);
+        check_goal_conditions(&seed_check, seed_check.incident->lasting_goals,
+                              seed_check.incident->lasting_goal_count);
         if (run_until_page(&seed_check)) {
             session_advance(seed_check.healthy_session, session_now(seed_check.paged_session), 0);
             check_page_delay(&seed_check);

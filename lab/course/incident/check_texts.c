@@ -63,6 +63,9 @@ static bool names_mitigation_or_goal(const struct incident *incident, const char
     for (uint32_t i = 0; i < incident->mitigation_count; i++)
         if (strcmp(incident->mitigations[i].name, name) == 0)
             return true;
+    for (uint32_t i = 0; i < incident->lasting_goal_count; i++)
+        if (incident_goal_uses_metric(&incident->lasting_goals[i], name))
+            return true;
     for (uint32_t i = 0; i < incident->goal_count; i++)
         if (incident_goal_uses_metric(&incident->goals[i], name))
             return true;

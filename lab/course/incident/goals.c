@@ -59,7 +59,7 @@ void judge_goal_add(struct text *to, const struct incident *incident, uint32_t i
     if (index < incident->goal_count)
         incident_goal_add(to, &incident->goals[index], language);
     else if (index == incident->goal_count)
-        text_add(to, tr(language, "Restore normal service", "서비스 정상화"));
+        text_add(to, tr(language, "Serve all requests again", "모든 요청 처리 재개"));
     else
         text_add(to, tr(language, "Keep monitoring on", "모니터링 유지"));
 }

@@ -46,6 +46,25 @@ static char *copy_plain_text(const char *from, const char *end)
     return text.at;
 }
 
+static void free_incident_goals(struct incident_goal *goals, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        free(goals[i].condition);
+        for (unsigned language = 0; language < LANGUAGES; language++)
+            free(goals[i].description[language]);
+    }
+    free(goals);
+}
+
+static struct incident_goal *find_undescribed_goal(struct incident_goal *goals, uint32_t count,
+                                                   const char *metric, enum language language)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (incident_goal_uses_metric(&goals[i], metric) && !goals[i].description[language])
+            return &goals[i];
+    return NULL;
+}
+
 /* Parses a "NAME: sentence" item of the list under `## ways`. NAME is a variant or a goal's
  * metric. */
 static void parse_mitigation_description(struct incident *incident, enum language language,
@@ -62,13 +81,13 @@ static void parse_mitigation_description(struct incident *incident, enum languag
             continue;
         mitigation->description[language] = copy_plain_text(sentence, sentence + strlen(sentence));
     }
-    for (uint32_t i = 0; *sentence && i < incident->goal_count; i++) {
-        struct incident_goal *goal = &incident->goals[i];
-        if (incident_goal_uses_metric(goal, name) && !goal->description[language]) {
-            goal->description[language] = copy_plain_text(sentence, sentence + strlen(sentence));
-            break;
-        }
-    }
+    struct incident_goal *goal =
+        find_undescribed_goal(incident->goals, incident->goal_count, name, language);
+    if (!goal)
+        goal = find_undescribed_goal(incident->lasting_goals, incident->lasting_goal_count, name,
+                                     language);
+    if (goal && *sentence)
+        goal->description[language] = copy_plain_text(sentence, sentence + strlen(sentence));
     free(name);
 }
 
@@ -220,12 +239,8 @@ void incident_close(struct incident *incident)
     free(incident->secrets);
     free(incident->signs);
     free(incident->delays);
-    for (uint32_t i = 0; i < incident->goal_count; i++) {
-        free(incident->goals[i].condition);
-        for (unsigned language = 0; language < LANGUAGES; language++)
-            free(incident->goals[i].description[language]);
-    }
-    free(incident->goals);
+    free_incident_goals(incident->goals, incident->goal_count);
+    free_incident_goals(incident->lasting_goals, incident->lasting_goal_count);
     free(incident->path);
     free(incident->world);
     free(incident->script);

@@ -39,8 +39,9 @@ enum incident_loss {
 #define INCIDENT_GOALS 32
 struct incident_losses {
     int64_t totals[INCIDENT_LOSSES];
-    uint32_t unmet_goals; /* A bit for each goal whose condition is false at the end. */
-    uint64_t defects;     /* What is not back to normal at the end (judge.h). */
+    uint32_t unmet_goals;         /* A bit for each goal whose condition is false at the end. */
+    uint32_t unmet_lasting_goals; /* The same for the lasting goals. */
+    uint64_t defects;             /* What is not back to normal at the end (judge.h). */
 };
 
 /* A goal is a limit on a loss or a condition. `goal world.acked_lost <= 500` counts only the
@@ -97,6 +98,10 @@ struct incident {
     char *hints[LANGUAGES][INCIDENT_HINT_COUNT]; /* NULL if fewer hints were written. */
     struct incident_goal *goals;
     uint32_t goal_count;
+    /* `goal api-c3.requests > 0 lasting` is not needed to pass. It tells a repair from mere relief,
+     * and its description says what is left to do. */
+    struct incident_goal *lasting_goals;
+    uint32_t lasting_goal_count;
     /* The metric for each kind of loss, such as world.acked_lost. */
     char loss_metrics[INCIDENT_LOSSES][72];
     /* With `goal ... in-all`, writes that were lost before the page also count. */
@@ -173,6 +178,8 @@ struct incident_trial *incident_trial_open(const struct incident *incident,
  * marked as correct stops as soon as it has irreversibly missed a goal, and its result has the
  * losses up to that point. */
 void incident_trial_verdicts_only(struct incident_trial *trial);
+/* Returns the losses before the first command of every mitigation, once the first has started. */
+struct incident_losses incident_trial_investigation_losses(const struct incident_trial *trial);
 /* Returns the defects that a correct mitigation leaves, which count against no response. */
 uint64_t incident_trial_accepted_defects(const struct incident_trial *trial);
 /* Advances by about `budget` events, or to the end if that is 0. Returns false when every

@@ -77,21 +77,31 @@ static int64_t judge_read_loss(const struct incident *incident, struct session *
     return loss == INCIDENT_FAILED ? total + failed_connects(incident, session) : total;
 }
 
+/* Returns a bit for each of the goals whose condition is false. */
+static uint32_t judge_find_unmet(struct session *session, const struct incident_goal *goals,
+                                 uint32_t count)
+{
+    uint32_t unmet = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        struct value found;
+        struct error error; /* If the component no longer exists, the condition is not met. */
+        bool passed = false;
+        if (goals[i].condition &&
+            !(session_holds(session, goals[i].condition, &passed, &found, &error) && passed))
+            unmet |= 1u << goals[i].index;
+    }
+    return unmet;
+}
+
 void incident_measure_losses(const struct incident *incident, struct session *session,
                              struct incident_losses *losses)
 {
     *losses = (struct incident_losses){0};
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
         losses->totals[loss] = judge_read_loss(incident, session, loss);
-    for (uint32_t i = 0; i < incident->goal_count; i++) {
-        const struct incident_goal *goal = &incident->goals[i];
-        struct value found;
-        struct error error; /* If the component no longer exists, the condition is not met. */
-        bool passed = false;
-        if (goal->condition &&
-            !(session_holds(session, goal->condition, &passed, &found, &error) && passed))
-            losses->unmet_goals |= 1u << goal->index;
-    }
+    losses->unmet_goals = judge_find_unmet(session, incident->goals, incident->goal_count);
+    losses->unmet_lasting_goals =
+        judge_find_unmet(session, incident->lasting_goals, incident->lasting_goal_count);
 }
 
 void incident_measure_baseline(const struct incident *incident, struct session *session,

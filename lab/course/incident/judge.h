@@ -42,7 +42,8 @@ void judge_measure(struct judge *judge, struct session *session, struct incident
 
 /* --- goals.c ---------------------------------------------------------------------------------- */
 
-/* Every incident has two standard goals after the author's: normal service, and monitoring. */
+/* Every incident has two standard goals after the author's: serving all requests, and monitoring.
+ */
 #define JUDGE_STANDARD_GOALS 2
 /* `index` is below the incident's goal_count + JUDGE_STANDARD_GOALS. */
 bool judge_goal_met(const struct incident *incident, uint32_t index,

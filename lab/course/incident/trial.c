@@ -174,6 +174,15 @@ void incident_trial_verdicts_only(struct incident_trial *trial)
     trial->verdict_only = true;
 }
 
+struct incident_losses incident_trial_investigation_losses(const struct incident_trial *trial)
+{
+    struct incident_losses losses;
+    struct judge *judge = judge_copy(trial->start_judge);
+    judge_measure(judge, trial->start_session, &losses);
+    judge_close(judge);
+    return losses;
+}
+
 uint64_t incident_trial_accepted_defects(const struct incident_trial *trial)
 {
     return trial->accepted_defects;

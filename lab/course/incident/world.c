@@ -50,15 +50,17 @@ static char *join_words_from(const struct command *command, unsigned from)
     return xstrdup(line);
 }
 
-static bool add_goal(struct world_parser *parser, struct incident_goal *goal)
+static bool add_goal(struct world_parser *parser, struct incident_goal *goal,
+                     struct incident_goal **goals, uint32_t *count)
 {
-    struct incident *incident = parser->incident;
-    if (incident->goal_count == INCIDENT_GOALS)
+    if (*count == INCIDENT_GOALS) {
+        free(goal->condition);
         return error_set(&parser->error, ERROR_LESSON_MOST, 0, "goal", "32");
-    goal->index = incident->goal_count;
+    }
+    goal->index = *count;
     goal->line = parser->command.line;
-    incident->goals = incident_grow(incident->goals, incident->goal_count, sizeof *goal);
-    incident->goals[incident->goal_count++] = *goal;
+    *goals = incident_grow(*goals, *count, sizeof *goal);
+    (*goals)[(*count)++] = *goal;
     return true;
 }
 
@@ -77,13 +79,18 @@ static bool read_goal(struct world_parser *parser)
     while (loss < INCIDENT_LOSSES && (!dot || strcmp(dot + 1, rows[loss].name) != 0))
         loss++;
     bool in_all = loss == INCIDENT_LOST && strcmp(word(parser, at + 3), "in-all") == 0;
+    const bool is_lasting = loss == INCIDENT_LOSSES && parser->command.count == at + 4 &&
+                            strcmp(word(parser, at + 3), "lasting") == 0;
+    parser->command.count = (uint16_t)(parser->command.count - is_lasting);
     if (!need_count(&parser->command, at + 3, at + 3 + in_all, "goal METRIC OP VALUE",
                     &parser->error))
         return false;
     incident->counts_earlier_losses = incident->counts_earlier_losses || in_all;
     if (loss == INCIDENT_LOSSES && dot && strncmp(metric, "world.", 6) != 0) {
         goal.condition = join_words_from(&parser->command, at);
-        return add_goal(parser, &goal);
+        if (is_lasting)
+            return add_goal(parser, &goal, &incident->lasting_goals, &incident->lasting_goal_count);
+        return add_goal(parser, &goal, &incident->goals, &incident->goal_count);
     }
     if (loss == INCIDENT_LOSSES || strlen(metric) >= sizeof incident->loss_metrics[0])
         return error_set(&parser->error, ERROR_INCIDENT_GOAL, (uint16_t)at, metric);
@@ -91,7 +98,7 @@ static bool read_goal(struct world_parser *parser)
     if (!read_goal_limit(parser, at + 1, rows[loss].unit, &goal.max))
         return false;
     strcpy(incident->loss_metrics[loss], metric);
-    return add_goal(parser, &goal);
+    return add_goal(parser, &goal, &incident->goals, &incident->goal_count);
 }
 
 static bool read_sign(struct world_parser *parser)

@@ -137,8 +137,7 @@ static bool parse_retro_chat_line(const struct model *model, struct chat_entry *
     const char *text = message->text, *rest = message->text;
     if (result_line_next(&rest, &(struct result_line){0}))
         return set_chat_line_preview(
-            message,
-            tr(model->language, "paste it after the questions", "질문이 끝난 뒤에 붙여 넣으세요"),
+            message, tr(model->language, "paste it on the Result tab", "결과 탭에 붙여 넣으세요"),
             false);
     uint32_t question = oncall_retro_match_question(call->oncall, message->name, &text);
     bool has_question = text != message->text ||
@@ -181,6 +180,7 @@ static void apply_retro_chat(struct model *model, const struct chat_entry *messa
         oncall_group_join(oncall_group(oncall), messages[i].name);
     if (oncall_retro_current_question(oncall) == ONCALL_QUESTIONS)
         model->asking = FIELD_NONE;
+    on_call_store_progress(model);
     on_call_of(model)->scroll = 0;
 }
 

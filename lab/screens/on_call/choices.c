@@ -54,7 +54,7 @@ static void add_value_tokens(struct choices *choices, bool is_redis_setting)
         return;
     add_choice(choices, ",", "", 0);
     for (uint32_t i = 0; i < choices->call->component_count; i++)
-        add_choice(choices, choices->call->components[i].name, "", 0);
+        add_choice(choices, choices->call->components[i], "", 0);
 }
 
 void choices_collect(struct choices *choices, const struct model *model)
@@ -65,7 +65,7 @@ void choices_collect(struct choices *choices, const struct model *model)
     choices->call = call;
     choices->last_word = space ? space + 1 : field->text;
     choices->count = 0;
-    if (call->stage != ONCALL_WORKING ||
+    if (!call->is_choosing || call->stage != ONCALL_WORKING ||
         oncall_prompt_state(call->oncall) != ONCALL_PROMPT_COMMAND ||
         field->cursor != field->used || field->text[0] == '#' || (!space && !call->first_choice))
         return;

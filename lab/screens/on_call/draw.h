@@ -6,8 +6,7 @@
 #ifndef LAB_SCREENS_ON_CALL_DRAW_H
 #define LAB_SCREENS_ON_CALL_DRAW_H
 
-#include "lab/app/view/console.h"
-#include "lab/app/view/page.h"
+#include "lab/app/view/console_page.h"
 #include "lab/screens/on_call/screen.h"
 
 /* Each link in the console is a row target (spot_row) whose number is an offset from one of
@@ -21,6 +20,9 @@ enum {
     LINK_MORE = LINK_CHOICE + MAX_CHOICES /* The offset is the first choice to show next. */
 };
 
+/* The buttons beside Enter. */
+enum { CALL_ITEM_WAIT = 1, CALL_ITEM_RESOLVE, CALL_ITEM_LINK };
+
 void view_pager(const struct model *model, struct canvas *canvas);
 void view_console(const struct model *model, struct canvas *canvas);
 void view_retro(const struct model *model, struct canvas *canvas);
@@ -32,12 +34,17 @@ struct document document_show(const struct model *model, struct canvas *canvas, 
                               void (*write)(struct document *document));
 void document_section(struct document *document, enum incident_section part);
 
-/* --- dashboard.c: the monitoring dashboard ---------------------------------------------------- */
+/* --- briefing.c and footer.c ------------------------------------------------------------------ */
 
-struct rect incident_header(const struct model *model, struct canvas *canvas);
-void alerts_draw(const struct model *model, struct canvas *canvas, struct rect area);
-void graphs_draw(const struct model *model, struct canvas *canvas, struct rect area);
-/* A card with text and buttons at the left, and the page's alert with its graph at the right.
+console_page_part briefing_draw, footer_draw;
+int footer_count_rows(const struct model *model, const struct canvas *canvas, int columns);
+/* Appends the person who has the role, and the role's current task. */
+void on_call_append_role(struct text *to, const struct oncall *oncall, int role);
+
+/* --- graph_cards.c ---------------------------------------------------------------------------- */
+
+console_page_part graph_cards_draw_column, graph_cards_draw_summary;
+/* A card with text and buttons at the left, and the graph of the page's alert at the right.
  * `oncall` may be NULL. incident_card_draw() returns the row after the card. */
 struct incident_card {
     const char *title, *tag, *text, *button;
@@ -45,11 +52,6 @@ struct incident_card {
 };
 int incident_card_draw(const struct model *model, struct canvas *canvas, struct rect body,
                        const struct incident_card *card);
-
-/* --- service_diagram.c ------------------------------------------------------------------------ */
-
-/* Draws boxes if the area has at least four rows, and otherwise lines. Returns the rows used. */
-int service_diagram_draw(const struct model *model, struct canvas *canvas, struct rect area);
 
 /* --- choices.c: the words that a click can add to the command -------------------------------- */
 
@@ -73,14 +75,11 @@ void link_record_click(struct model *model, int delta);
 void link_follow(struct model *model);
 void console_submit(struct model *model); /* Handles Enter. It is defined in screen.c. */
 
-/* --- revealed_facts.c: facts that commands have revealed -------------------------------------- */
-
 /* Returns -1 if the name has not appeared yet. */
 int known_component_index(const struct on_call *call, const char *name);
-/* Updates the known facts from the transcript, starting at entry `first`. */
-void known_components_update(struct on_call *call, uint32_t first, enum language language);
-void known_components_draw(const struct model *model, struct canvas *canvas, struct rect area);
+/* Collects the names in the transcript, starting at entry `first`. */
+void known_components_update(struct on_call *call, uint32_t first);
 /* Makes the known names in the area clickable, and the commands that are styled as code. */
-void links_add(const struct on_call *call, struct canvas *canvas, struct rect area);
+void links_add(const struct model *model, struct canvas *canvas, struct rect area);
 
 #endif

@@ -9,6 +9,7 @@
 #include "lab/app/open/home_drills.h"
 #include "lab/app/open/open.h"
 #include "lab/base/files/alloc.h"
+#include "lab/course/incident/play/inspections.h"
 #include "lab/course/incident/play/program_prompt.h"
 #include "lab/screens/on_call/draw.h"
 
@@ -101,7 +102,8 @@ bool on_call_open_with_seed(struct model *model, const char *name, uint64_t seed
     char reason[sizeof model->message];
     struct text text = TEXT_CLEARED(reason);
     struct error error = {0};
-    const struct oncall_options options = {.language = model->language, .seed = seed};
+    const struct oncall_options options = {
+        .language = model->language, .seed = seed, .clock_waits = true};
     struct incident *incident = oncall_find(name, model->language, &text);
     if (!incident) {
         model_tell(model, "%s", reason);
@@ -122,6 +124,7 @@ bool on_call_open_with_seed(struct model *model, const char *name, uint64_t seed
     on_call_of(model)->stage = ONCALL_BEFORE_PAGE;
     on_call_of(model)->started_ms = now_ms(model);
     model_show(model, PLACE_PAGER);
+    inspections_describe_picture(on_call_of(model)->oncall, &on_call_of(model)->picture);
     return true;
 }
 
@@ -136,11 +139,20 @@ void on_call_retry(struct model *model, int64_t predicted_failures)
     on_call_sync_screen(model);
 }
 
+void on_call_store_progress(struct model *model)
+{
+    struct on_call *call = on_call_of(model);
+    if (call->responses_simulated)
+        oncall_store_progress(call->oncall, model->progress, call->started_ms, now_ms(model));
+}
+
 static void on_language_changed(struct model *model)
 {
     on_call_of(model)->preview_number = 0;
-    if (on_call_of(model)->oncall)
-        oncall_set_language(on_call_of(model)->oncall, model->language);
+    if (!on_call_of(model)->oncall)
+        return;
+    oncall_set_language(on_call_of(model)->oncall, model->language);
+    inspections_describe_picture(on_call_of(model)->oncall, &on_call_of(model)->picture);
 }
 
 /* --- Following the incident's stage ----------------------------------------------------------- */
@@ -181,7 +193,6 @@ static void sync_stage(struct model *model)
     case ONCALL_WORKING:
     case ONCALL_WAITING:
     case ONCALL_RESOLVED:
-    case ONCALL_PAUSED:
         model->screen = PLACE_CONSOLE;
         field_open(model);
         break;
@@ -190,7 +201,7 @@ static void sync_stage(struct model *model)
         call->step = RETRO_RESULT;
         call->scroll = 0;
         field_clear(&model->field);
-        model->asking = FIELD_RETRO; /* The three questions come first. */
+        model->asking = FIELD_NONE;
         break;
     case ONCALL_SCRIPT_FAILED:
         leave_broken_incident(model);
@@ -232,10 +243,12 @@ void on_call_sync_screen(struct model *model)
     oncall_chat_run_queued(call->oncall);
     sync_stage(model);
     file_editor_sync(model, &on_call_editor_console);
+    if (call->oncall && call->stage != ONCALL_RETROSPECTIVE)
+        inspections_describe_picture(call->oncall, &call->picture);
     uint32_t transcript_count = call->oncall ? oncall_entry_count(call->oncall) : 0;
     if (transcript_count == call->transcript_count || model->screen != PLACE_CONSOLE)
         return;
-    known_components_update(call, call->transcript_count, model->language);
+    known_components_update(call, call->transcript_count);
     call->transcript_count = transcript_count;
     call->scroll = 0;
     model->message[0] = 0;
@@ -245,8 +258,7 @@ void on_call_sync_screen(struct model *model)
 
 static bool is_simulating_responses(const struct on_call *call)
 {
-    return call->stage == ONCALL_RETROSPECTIVE && !call->responses_simulated &&
-           oncall_retro_current_question(call->oncall) == ONCALL_QUESTIONS;
+    return call->stage == ONCALL_RETROSPECTIVE && !call->responses_simulated;
 }
 
 /* The preview takes about a second, so it runs only if the event loop works in time slices. */
@@ -278,17 +290,26 @@ static void preview_work(struct model *model)
     model->redraw = model->redraw || !wants_preview(model);
 }
 
+/* Lines may be queued behind a command that has just ended. */
+static bool on_call_is_advancing(const struct on_call *call)
+{
+    const bool has_next_line =
+        call->typeahead[0] || (oncall_chat_queued_count(call->oncall) &&
+                               oncall_prompt_state(call->oncall) != ONCALL_PROMPT_PREDICTION);
+    return oncall_is_clock_moving(call->oncall) || (call->stage == ONCALL_WORKING && has_next_line);
+}
+
 static bool moves(const struct model *model)
 {
     const struct on_call *call = on_call_of(model);
     return wants_preview(model) ||
-           (call->oncall && (call->stage < ONCALL_PAUSED || is_simulating_responses(call)));
+           (call->oncall && (on_call_is_advancing(call) || is_simulating_responses(call)));
 }
 
 static void time_passed(struct model *model, uint64_t elapsed_ns)
 {
     struct on_call *call = on_call_of(model);
-    if (!call->oncall || call->stage >= ONCALL_PAUSED)
+    if (!call->oncall || !on_call_is_advancing(call))
         return;
     oncall_advance(call->oncall, elapsed_ns, SLICE_EVENTS);
     if (call->typeahead[0] && !oncall_busy(call->oncall) &&
@@ -312,8 +333,7 @@ static bool do_work(struct model *model)
     if (is_simulating_responses(call)) {
         take_system_snapshot(call);
         call->responses_simulated = !oncall_retro_step(call->oncall, SLICE_EVENTS);
-        if (call->responses_simulated)
-            oncall_store_progress(call->oncall, model->progress, call->started_ms, now_ms(model));
+        on_call_store_progress(model);
         model->redraw = true;
         return !call->responses_simulated;
     }

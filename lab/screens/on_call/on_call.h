@@ -11,6 +11,8 @@ bool on_call_open(struct model *model, const char *name);
 /* Like on_call_open(), but with a seed. A seed of 0 selects the incident's own seed. */
 bool on_call_open_with_seed(struct model *model, const char *name, uint64_t seed);
 void on_call_retry(struct model *model, int64_t predicted_failures);
+/* Stores the retrospective once its results are known. A later call updates it. */
+void on_call_store_progress(struct model *model);
 void on_call_list(struct model *model);
 /* Returns the numbered incident that is selected in the list, or NULL. */
 const struct oncall_listing *on_call_get_selected(const struct model *model);

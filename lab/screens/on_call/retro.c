@@ -1,4 +1,5 @@
-/* Draws the retrospective: three questions, the result, the root cause and the timeline. */
+/* Draws the retrospective: the result, the root cause, the timeline and three optional questions.
+ */
 #include "lab/screens/on_call/draw.h"
 
 #include <string.h>
@@ -39,15 +40,11 @@ static void write_timeline_events(struct document *document)
     for (const struct oncall_timeline_entry *event = events; event < events + count; event++) {
         char time[24], text[TEXT_BYTES];
         oncall_relative_time_add(&TEXT(time), event->from_page_ns);
-        text_printf(
-            &TEXT(text), UI_YOU("%s") "%s" UI_STYLED("%s") "   " UI_MUTED("%s"), event->author,
-            author_separator(event->author), UI_LETTER(event->is_fault ? STYLE_BAD : STYLE_TEXT),
-            *event->text
-                ? event->text
-                : tr(language, UI_HIDDEN UI_MUTED(" the fault, revealed after the questions"),
-                     UI_HIDDEN UI_MUTED(" 장애 원인 (질문에 답하면 공개)")),
-            event->is_fault && *event->text ? tr(language, "(the fault)", "(장애 원인)")
-                                            : event->graph_change);
+        text_printf(&TEXT(text), UI_YOU("%s") "%s" UI_STYLED("%s") "   " UI_MUTED("%s"),
+                    event->author, author_separator(event->author),
+                    UI_LETTER(event->is_fault ? STYLE_BAD : STYLE_TEXT), event->text,
+                    event->is_fault ? tr(language, "(the fault)", "(장애 원인)")
+                                    : event->graph_change);
         document_item(document, time, 8, text);
     }
 }
@@ -56,7 +53,6 @@ static void write_answers(struct document *document, const char *heading)
 {
     const struct oncall *oncall = document->oncall;
     char text[TEXT_BYTES];
-    write_timeline_events(document);
     document_heading(document, heading);
     for (uint32_t i = 0; i < ONCALL_QUESTIONS; i++) {
         const char *author = oncall_retro_writer(oncall, i),
@@ -72,16 +68,16 @@ static void write_answers(struct document *document, const char *heading)
 
 static void write_questions(struct document *document)
 {
+    write_timeline_events(document);
     write_answers(document,
-                  tr(document->model->language, "Three questions before you see the root cause",
-                     "근본 원인을 보기 전에 답할 세 가지 질문"));
+                  tr(document->model->language, "Three optional questions", "세 가지 질문 (선택)"));
     document->anchor = document->lines;
 }
 
 static void write_timeline(struct document *document)
 {
     write_lines(document, STYLE_TEXT, oncall_credits_add);
-    write_answers(document, tr(document->model->language, "Your answers", "질문에 대한 답"));
+    write_timeline_events(document);
 }
 
 /* --- The result ------------------------------------------------------------------------------- */
@@ -99,6 +95,10 @@ static void cells_draw(const struct document *document, int row, enum style styl
 static void write_table_heading(struct document *document, const char *title)
 {
     enum language language = document->model->language;
+    if (document->canvas->phone) {
+        document_heading(document, title);
+        return;
+    }
     document->area.columns -= INCIDENT_LOSSES * LOSS_COLUMNS + 3;
     int row = document_heading(document, title);
     document->area.columns += INCIDENT_LOSSES * LOSS_COLUMNS + 3;
@@ -113,6 +113,18 @@ static void write_table_row(struct document *document, const char *mark, const c
 {
     char downtime[40];
     struct document probe = *document;
+    if (document->canvas->phone) { /* It has no room for columns. */
+        char line[TEXT_BYTES];
+        const struct incident_losses row = {.totals = {losses[INCIDENT_LOST],
+                                                       losses[INCIDENT_FAILED],
+                                                       (int64_t)(downtime_s * SECOND_NS)}};
+        ui_text(document->canvas,
+                document_paragraph(document, 4, is_own ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, text),
+                document->area.column + 2, 0, STYLE_TEXT, mark);
+        oncall_losses_add(&TEXT_CLEARED(line), &row, document->model->language);
+        document_paragraph(document, 6, STYLE_MUTED, line);
+        return;
+    }
     if (is_own)
         ui_selection(document->canvas, (struct rect){document_row(&probe), document->area.column, 1,
                                                      document->area.columns});
@@ -158,6 +170,23 @@ static void write_prediction(struct document *document, const char *author, int6
     document_paragraph(document, 0, STYLE_TEXT, text);
 }
 
+/* The missed goals come first, because a low-ranking row is below the fold of a small window.
+ * While the alternatives run, a defect may still turn out to be one that the author accepts. */
+static void write_verdict(struct document *document)
+{
+    struct oncall_response player;
+    char missed[TEXT_BYTES];
+    if (!oncall_list_responses(document->oncall, &player, 1) || !player.known ||
+        (player.losses.defects && !on_call_of(document->model)->responses_simulated))
+        return;
+
+    write_lines(document, STYLE_STRONG, oncall_verdict_add);
+    if (player.goals_met)
+        return;
+    oncall_missed_goals_add(document->oncall, &TEXT_CLEARED(missed), &player);
+    document_paragraph(document, 0, STYLE_TEXT, missed);
+}
+
 /* While the other responses are being simulated, only their names are listed, so that the user
  * can guess. */
 static void write_progress(struct document *document)
@@ -166,6 +195,7 @@ static void write_progress(struct document *document)
     enum language language = document->model->language;
     char percent[16];
     unsigned done = oncall_retro_percent(document->oncall);
+    write_verdict(document);
     text_printf(&TEXT(percent), "%u%%", done);
     ui_meter(document->canvas, document_row(document), document->area.column,
              document->area.columns,
@@ -179,18 +209,6 @@ static void write_progress(struct document *document)
                       incident->mitigations[i].description[language]
                           ? incident->mitigations[i].description[language]
                           : incident->mitigations[i].name);
-}
-
-/* The missed goals come first, because a low-ranking row is below the fold of a small window. */
-static void write_verdict(struct document *document)
-{
-    struct oncall_response player;
-    char missed[TEXT_BYTES];
-    write_lines(document, STYLE_STRONG, oncall_verdict_add);
-    if (!oncall_list_responses(document->oncall, &player, 1) || player.goals_met)
-        return;
-    oncall_missed_goals_add(document->oncall, &TEXT_CLEARED(missed), &player);
-    document_paragraph(document, 0, STYLE_TEXT, missed);
 }
 
 static void write_result(struct document *document)
@@ -316,42 +334,42 @@ static void question_draw(const struct model *model, struct canvas *canvas, stru
                                ? tr(language, "How many requests will fail this time?",
                                     "이번에는 요청이 몇 건 실패할까요?")
                                : oncall_retro_question(call->oncall, question_index);
+    const bool padded = canvas->large || canvas->phone;
     struct ui_button button = {"Enter",
                                call->is_predicting ? tr(language, "Retry", "다시 도전")
                                : model->field.used ? tr(language, "Submit", "제출")
                                                    : tr(language, "Continue", "계속"),
-                               .primary = true, .padded = canvas->large, .columns = 19};
+                               .primary = true, .padded = padded,
+                               .columns = canvas->phone ? 12 : 19};
     struct rect inside =
         ui_frame(canvas, area, 1 + canvas->large,
                  &(struct ui_frame){question, oncall_retro_writer(call->oncall, question_index),
                                     .border = STYLE_YOU});
-    int row = inside.row + canvas->large, columns = inside.columns - button.columns;
+    int row = inside.row + padded, columns = inside.columns - button.columns;
     input_draw(canvas, (struct rect){row, inside.column, 1, columns - 2}, "›", &model->field);
     ui_button(canvas, row, inside.column + columns, &button);
 }
 
 void view_retro(const struct model *model, struct canvas *canvas)
 {
-    static void (*const writers[RETRO_STEPS])(struct document *) = {write_questions, write_result,
-                                                                    write_cause, write_timeline};
+    static void (*const writers[RETRO_STEPS])(struct document *) = {
+        write_result, write_cause, write_timeline, write_questions};
     const struct on_call *call = on_call_of(model);
     enum language language = model->language;
+    const bool has_keys = call->responses_simulated && !model->asking;
     const struct page_tab tabs[RETRO_STEPS] = {
-        {tr(language, "Questions", "질문"), NULL},
-        {tr(language, "Result", "결과"), call->responses_simulated && !model->asking ? "1" : NULL},
-        {tr(language, "Root cause", "근본 원인"),
-         call->responses_simulated && !model->asking ? "2" : NULL},
-        {tr(language, "Timeline", "타임라인"),
-         call->responses_simulated && !model->asking ? "3" : NULL}};
-    const char *const next[RETRO_STEPS] = {NULL,
-                                           tr(language, "See the root cause", "근본 원인 보기"),
+        {tr(language, "Result", "결과"), has_keys ? "1" : NULL},
+        {canvas->phone ? tr(language, "Cause", "원인") : tr(language, "Root cause", "근본 원인"),
+         has_keys ? "2" : NULL},
+        {tr(language, "Timeline", "타임라인"), has_keys ? "3" : NULL},
+        {tr(language, "Questions", "질문"), has_keys ? "4" : NULL}};
+    const char *const next[RETRO_STEPS] = {tr(language, "See the root cause", "근본 원인 보기"),
                                            tr(language, "See the timeline", "타임라인 보기"),
+                                           tr(language, "Next incident", "다음 장애"),
                                            tr(language, "Next incident", "다음 장애")};
-    enum retro_step step = oncall_retro_current_question(call->oncall) < ONCALL_QUESTIONS
-                               ? RETRO_QUESTIONS
-                               : call->step;
+    const enum retro_step step = call->step;
     struct rect body = home_body(canvas);
-    int large = canvas->large, end = body.row + body.rows,
+    int large = canvas->large || canvas->phone, end = body.row + body.rows,
         rows = model->asking == FIELD_RETRO ? 3 + 2 * large : 1 + 2 * large;
     page_header(canvas, &(struct page_header){tr(language, "Retrospective", "회고"),
                                               oncall_incident(call->oncall)->text[language].title,
@@ -371,8 +389,10 @@ void view_retro(const struct model *model, struct canvas *canvas)
             ui_button(canvas, end - 1 - large, body.column,
                       &(struct ui_button){"Enter", next[step], .primary = true, .padded = large});
         ui_button(canvas, end - 1 - large, column + 2,
-                  &(struct ui_button){"R",
-                                      tr(language, "Retry this incident", "이 장애에 다시 도전"),
-                                      .padded = large});
+                  &(struct ui_button){
+                      "R",
+                      canvas->phone ? tr(language, "Retry", "다시 도전")
+                                    : tr(language, "Retry this incident", "이 장애에 다시 도전"),
+                      .padded = large});
     }
 }

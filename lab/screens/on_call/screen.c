@@ -49,11 +49,7 @@ static bool submit_console_line(struct model *model, const char *line)
     }
     if (!accepted) {
         model_tell(model, "%s",
-                   call->stage == ONCALL_PAUSED
-                       ? tr(model->language,
-                            "The incident is paused. Press Space on an empty line to resume.",
-                            "일시 정지 중입니다. 빈 줄에서 Space를 누르면 재개합니다.")
-                   : call->stage != ONCALL_WORKING
+                   call->stage != ONCALL_WORKING
                        ? tr(model->language,
                             "You cannot run commands while the clock is fast-forwarding.",
                             "빨리 감는 동안에는 명령을 실행할 수 없습니다.")
@@ -64,6 +60,7 @@ static bool submit_console_line(struct model *model, const char *line)
     }
     field_clear(&model->field);
     call->first_choice = 0;
+    call->is_choosing = false;
     on_call_sync_screen(model);
     return true;
 }
@@ -85,6 +82,7 @@ static void submit_retro_field(struct model *model)
         return;
     }
     oncall_retro_write(call->oncall, model->field.text);
+    on_call_store_progress(model);
     field_clear(&model->field);
     if (oncall_retro_current_question(call->oncall) == ONCALL_QUESTIONS) {
         model->asking = FIELD_NONE;
@@ -97,8 +95,7 @@ static void expand_output(struct model *model)
 {
     const struct oncall *oncall = on_call_of(model)->oncall;
     const char *output = NULL;
-    for (uint32_t i = oncall_entry_count(oncall);
-         i-- > 0 && oncall_stage(oncall) != ONCALL_PAUSED;) {
+    for (uint32_t i = oncall_entry_count(oncall); i-- > 0;) {
         struct oncall_entry entry = oncall_entry(oncall, i);
         output = !output && entry.kind == ONCALL_OUTPUT ? entry.text : output;
         if (output && entry.kind == ONCALL_TYPED) {
@@ -113,13 +110,29 @@ static void expand_output(struct model *model)
 
 void console_submit(struct model *model)
 {
+    const struct oncall *oncall = on_call_of(model)->oncall;
     char line[LINE_BYTES];
     snprintf(line, sizeof line, "%s", model->field.text);
-    if (!line[strspn(line, " ")] && !oncall_is_command_incomplete(on_call_of(model)->oncall) &&
-        oncall_prompt_state(on_call_of(model)->oncall) == ONCALL_PROMPT_COMMAND)
-        expand_output(model);
-    else if (submit_console_line(model, line))
-        prompt_history_append(model, line);
+    if (line[strspn(line, " ")] || oncall_is_command_incomplete(oncall) ||
+        oncall_prompt_state(oncall) != ONCALL_PROMPT_COMMAND) {
+        if (submit_console_line(model, line))
+            prompt_history_append(model, line);
+    } else if (oncall_stage(oncall) == ONCALL_WORKING && !oncall_busy(oncall)) {
+        oncall_show_hint(on_call_of(model)->oncall);
+        on_call_sync_screen(model);
+    }
+}
+
+/* A line that was being typed stays in the field. */
+static void click_call_button(struct model *model, int32_t item)
+{
+    const struct field typed = model->field;
+    if (item == CALL_ITEM_LINK) {
+        copy_link(model);
+        return;
+    }
+    submit_console_line(model, item == CALL_ITEM_WAIT ? "wait" : "resolve");
+    model->field = typed;
 }
 
 /* A prediction is entered with a single key. */
@@ -132,27 +145,7 @@ static bool press_prediction(struct model *model, const struct key *key)
     return true;
 }
 
-static bool is_typing_command(const struct model *model)
-{
-    return model->field.used || oncall_is_command_incomplete(on_call_of(model)->oncall);
-}
-
-/* Space and ? are shortcuts only on an empty line. Otherwise they are typed as text. */
-static bool press_console_pause(struct model *model, const struct key *key)
-{
-    (void)key;
-    struct on_call *call = on_call_of(model);
-    uint64_t now_ms = model->wall_ms ? model->wall_ms() : 0;
-    if (is_typing_command(model) || oncall_prompt_state(call->oncall) != ONCALL_PROMPT_COMMAND)
-        return false;
-    if (call->stage == ONCALL_PAUSED)
-        oncall_resume(call->oncall, now_ms);
-    else if (!oncall_pause(call->oncall, now_ms))
-        return false;
-    on_call_sync_screen(model);
-    return true;
-}
-
+/* ? is a shortcut only on an empty line. Otherwise it is typed as text. */
 static bool press_console_help(struct model *model, const struct key *key)
 {
     (void)key;
@@ -221,18 +214,19 @@ static void press_leave(struct model *model)
     if (model->field.used || call->first_choice) {
         field_clear(&model->field);
         call->first_choice = 0;
+        call->is_choosing = false;
         return;
     }
     if (in_console && oncall_dismiss_question(call->oncall)) {
         on_call_sync_screen(model);
         return;
     }
-    if (call->is_predicting) {
+    if (model->asking == FIELD_RETRO) {
         call->is_predicting = false;
         model->asking = FIELD_NONE;
         return;
     }
-    if (warn_before_abandoning(model, "Esc"))
+    if (warn_before_abandoning(model, model->columns < CANVAS_PHONE_COLUMNS ? "‹" : "Esc"))
         return;
     model_home(model);
     on_call_list(model); /* Offer the next incident. */
@@ -251,19 +245,24 @@ static void change_step(struct model *model, int delta)
 {
     struct on_call *call = on_call_of(model);
     call->step =
-        (enum retro_step)ui_max(RETRO_RESULT, ui_min((int)call->step + delta, RETRO_TIMELINE));
+        (enum retro_step)ui_max(RETRO_RESULT, ui_min((int)call->step + delta, RETRO_QUESTIONS));
     call->scroll = 0;
+    if (call->step == RETRO_QUESTIONS &&
+        oncall_retro_current_question(call->oncall) < ONCALL_QUESTIONS) {
+        field_clear(&model->field);
+        model->asking = FIELD_RETRO;
+    }
 }
 
 static bool choose_step(struct model *model, const struct key *key)
 {
-    change_step(model, (int)(key->letter - '0') - (int)on_call_of(model)->step);
+    change_step(model, (int)(key->letter - '1') - (int)on_call_of(model)->step);
     return true;
 }
 
 static void press_next(struct model *model)
 {
-    if (on_call_of(model)->step == RETRO_TIMELINE)
+    if (on_call_of(model)->step >= RETRO_TIMELINE)
         press_leave(model);
     else
         change_step(model, 1);
@@ -305,28 +304,6 @@ static bool is_asking_prediction(const struct model *model)
 static bool is_group(const struct model *model)
 {
     return oncall_role_person(on_call_of(model)->oncall, ONCALL_OPERATOR)[0] != 0;
-}
-
-static const char *console_enter_label(const struct model *model, uint32_t max_scroll)
-{
-    (void)max_scroll;
-    const struct oncall *oncall = on_call_of(model)->oncall;
-    bool has_output = oncall_entry(oncall, oncall_entry_count(oncall) - 1).kind == ONCALL_OUTPUT;
-    return prompt_kind(model) > ONCALL_PROMPT_PREDICTION ? tr(model->language, "next", "다음")
-           : !has_open_question(model) && !is_typing_command(model) && has_output
-               ? tr(model->language, "expand the output", "출력 크게 보기")
-               : NULL;
-}
-
-static const char *console_pause_label(const struct model *model, uint32_t max_scroll)
-{
-    (void)max_scroll;
-    return on_call_of(model)->stage == ONCALL_PAUSED ? tr(model->language, "resume", "재개") : NULL;
-}
-
-static bool can_pause(const struct model *model)
-{
-    return !has_open_question(model) && !is_typing_command(model);
 }
 
 static bool has_link(const struct model *model)
@@ -371,25 +348,16 @@ static const struct action leave_keys[] = {
     {"Esc", ON_LINE, {"leave", "나가기"}, .call = press_leave}, {0}};
 
 static const struct action console_keys[] = {
-    {"Enter",
-     ON_LINE,
-     {"run the command", "명령 실행"},
-     .call = console_submit,
-     .says = console_enter_label},
+    {"Enter", IN_HELP, {"run, or get a hint", "실행 또는 힌트"}, .call = console_submit},
     {"0-4", /* The question lists the numbers that can be chosen. */
      IN_HELP,
      {"predict a graph", "그래프 예측"},
      .act = press_prediction,
      .here = is_asking_prediction},
     {"Esc", ON_LINE, {"cancel", "취소"}, .call = press_leave, .here = has_open_question},
-    {.also = history_keys, .line = IF_ROOM},
-    {"Space",
-     ON_LINE,
-     {"pause", "일시 정지"},
-     .act = press_console_pause,
-     .useful = can_pause,
-     .says = console_pause_label},
-    {"Tab", IN_HELP, {"complete", "자동 완성"}, .call = press_complete},
+    {"Tab", ON_LINE, {"complete", "자동 완성"}, .call = press_complete},
+    {.also = history_keys},
+    {"Ctrl-O", IF_ROOM, {"expand the output", "출력 크게 보기"}, .call = expand_output},
     {"Shift Tab",
      IF_ROOM,
      {"rotate roles", "역할 교대"},
@@ -409,6 +377,7 @@ static const struct action retro_field_keys[] = {
     {0}};
 
 const struct screen console_field = {.shows = SHOWS_SHELL,
+                                     .label = {"Command", "명령"},
                                      .keys = console_keys,
                                      .line_pasted = queue_pasted_line,
                                      .chat = &console_chat,
@@ -418,7 +387,7 @@ const struct screen retro_field = {.keys = retro_field_keys, .chat = &retro_chat
 
 static const struct action pager_keys[] = {
     {"Enter",
-     ON_LINE,
+     IN_HELP,
      {"acknowledge", "호출 확인"},
      .call = press_acknowledge,
      .useful = is_paging},
@@ -429,22 +398,26 @@ static const struct action pager_keys[] = {
     {0}};
 
 const struct screen phone_screen = {.name = "phone",
-                                    .shows = SHOWS_WORK,
+                                    .shows = SHOWS_WORK | SHOWS_PHONE,
                                     .back = TO_HOME,
                                     .draw = view_pager,
+                                    .item_clicked = click_call_button,
                                     .keys = pager_keys,
                                     .chat = &console_chat,
                                     .step = scroll_document,
                                     .is_scroll_step = only_scrolls};
 
-const struct screen call_screen = {
-    .name = "call", .shows = SHOWS_WORK, .back = TO_HOME, .draw = view_console};
+const struct screen call_screen = {.name = "call",
+                                   .shows = SHOWS_WORK | SHOWS_PHONE,
+                                   .back = TO_HOME,
+                                   .draw = view_console,
+                                   .item_clicked = click_call_button};
 
 static const struct action result_keys[] = {
     {"Enter", ON_LINE, {"continue", "계속"}, .call = press_next},
     {"[", IF_ROOM, {"previous tab", "이전 탭"}, .step = change_step, .by = -1},
     {"]", IN_HELP, {"next tab", "다음 탭"}, .step = change_step, .by = 1},
-    {"1-3", UNLISTED, {"choose a tab", "탭 선택"}, .act = choose_step},
+    {"1-4", UNLISTED, {"choose a tab", "탭 선택"}, .act = choose_step},
     {"R", IN_HELP, {"retry this incident", "다시 도전"}, .call = press_retry},
     {"w", ON_LINE, {"save as Markdown", "Markdown 저장"}, .act = press_save},
     {"W", IN_HELP, {"save a replay file", "재현 파일 저장"}, .act = press_save},
@@ -455,7 +428,7 @@ static const struct action retro_keys[] = {
     {.also = result_keys, .here = has_results}, {.also = scroll_keys}, {.also = leave_keys}, {0}};
 
 const struct screen retro_screen = {.name = "retro",
-                                    .shows = SHOWS_WORK,
+                                    .shows = SHOWS_WORK | SHOWS_PHONE,
                                     .back = TO_HOME,
                                     .draw = view_retro,
                                     .keys = retro_keys,

@@ -6,6 +6,7 @@
 #define LAB_SCREENS_ON_CALL_SCREEN_H
 
 #include "lab/app/model/screens.h"
+#include "lab/course/incident/picture.h"
 #include "lab/course/incident/play/group.h"
 #include "lab/course/incident/play/retro.h"
 #include "lab/course/incident/play/incident_list.h"
@@ -13,14 +14,7 @@
 #define ONCALL_INCIDENTS_MAX 64
 #define KNOWN_COMPONENTS_MAX 48
 
-/* A component whose name has appeared on the screen, and what commands have printed about it. */
-struct known_component {
-    char name[NAME_BYTES], kind[2 * NAME_BYTES], upstream[NAME_BYTES], facts[2][64];
-    uint64_t inspected_ns; /* 0 if no command has printed anything about the component. */
-    bool is_unresponsive;
-};
-
-enum retro_step { RETRO_QUESTIONS, RETRO_RESULT, RETRO_CAUSE, RETRO_TIMELINE, RETRO_STEPS };
+enum retro_step { RETRO_RESULT, RETRO_CAUSE, RETRO_TIMELINE, RETRO_QUESTIONS, RETRO_STEPS };
 
 struct on_call {
     struct oncall_listing *incidents;
@@ -41,8 +35,10 @@ struct on_call {
     int scroll;                 /* Lines from the document's anchor. Drawing keeps it in range. */
     int clicked_link;           /* The link that was clicked. See LINK_COMMAND. */
     int first_choice; /* The index + 1 of the first choice shown after a click on "more", or 0. */
-    struct known_component components[KNOWN_COMPONENTS_MAX];
+    bool is_choosing; /* The line was begun with a click, so the console offers its next words. */
+    char components[KNOWN_COMPONENTS_MAX][NAME_BYTES]; /* The names that have been on the screen. */
     uint32_t component_count;
+    struct incident_picture picture;
 
     enum retro_step step;
     bool responses_simulated;     /* The other responses have been simulated. */

@@ -120,6 +120,8 @@ bool goals_parse(struct goals *goals, const struct command *goal, struct error *
 {
     struct command condition;
     bool has_description = goal->count > 1 && (goal->words[1].quoted || goal->count == 5);
+    if (goal->count == 5 && !goal->words[1].quoted && strcmp(command_word(goal, 4), "lasting") == 0)
+        return true; /* An incident does not require it. */
     if (goal->count == 5 && strcmp(command_word(goal, 4), "in-all") == 0)
         has_description = goal->words[1].quoted;
     command_tail(&condition, goal, has_description ? 2 : 1);

@@ -128,6 +128,7 @@ bool change_apply(struct oncall *oncall, const struct command *command)
         return false;
     }
     repair_record_change(oncall, command);
+    inspections_record_command(oncall, command);
     warn_if_via_overrides_calls(oncall, command);
     if (strcmp(verb, "heal") == 0)
         isolation_end(oncall, command_word(command, 1));
@@ -157,6 +158,11 @@ static void schedule_change(struct oncall *oncall, const struct command *command
                       ONCALL_TR(oncall, "In progress. The change takes effect at %s.",
                                 "진행 중입니다. %s에 적용됩니다."),
                       when);
+    if (oncall->options.clock_waits && total_delay_ns > SHORT_WAIT_NS)
+        transcript_printf(oncall, ONCALL_STATUS,
+                          ONCALL_TR(oncall, "`wait %us` skips to that time.",
+                                    "`wait %us` 명령으로 그때까지 건너뛸 수 있습니다."),
+                          (unsigned)((total_delay_ns + SECOND_NS - 1) / SECOND_NS));
 }
 
 static enum command_kind command_kind_of(const struct command *command)

@@ -223,12 +223,11 @@ static void run_chat_line(struct oncall *oncall, const struct queued_line *line)
 
 void oncall_chat_run_queued(struct oncall *oncall)
 {
-    while (oncall->stage == ONCALL_WORKING || oncall->stage == ONCALL_PAUSED) {
+    while (oncall->stage == ONCALL_WORKING) {
         if (oncall->prompt_state == ONCALL_PROMPT_PREDICTION)
             collect_predictions(oncall);
         /* Notes never wait. */
-        bool must_wait =
-            oncall->stage == ONCALL_PAUSED || oncall->prompt_state == ONCALL_PROMPT_PREDICTION;
+        bool must_wait = oncall->prompt_state == ONCALL_PROMPT_PREDICTION;
         if (!oncall->chat_queue_count || oncall->diagnostic.busy ||
             (must_wait && oncall->chat_queue[0].kind != ONCALL_LINE_NOTE))
             return;

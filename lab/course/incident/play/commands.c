@@ -6,29 +6,50 @@
 #include "lab/session/language/help.h"
 
 const struct words oncall_purposes[ONCALL_PURPOSES] = {
-    {{"Inspect", "조회"}}, {{"Change", "변경"}}, {{"Get help or finish", "도움 요청과 종료"}}};
+    {{"As on a real server", "실제 서버와 같은 명령"}},
+    {{"Lab commands that inspect", "조회용 자체 명령"}},
+    {{"Lab commands that change", "변경용 자체 명령"}},
+    {{"Get help or finish", "도움 요청과 종료"}}};
 
 const struct oncall_command oncall_commands[] = {
-    {ONCALL_INSPECT, "show", "NAME", {{"settings, log", "설정과 로그"}}},
-    {ONCALL_INSPECT, "logs", "NAME", {{"full log", "전체 로그"}}},
-    {ONCALL_INSPECT, "print", "NAME[.METRIC]", {{"metrics", "지표"}}},
-    {ONCALL_INSPECT, "tell", "NAME COMMAND", {{"admin command", "관리 명령 실행"}}},
-    {ONCALL_CHANGE, "set", "NAME KEY=VALUE", {{"parameters", "설정 변경"}}},
-    {ONCALL_CHANGE, "restart", "NAME", {{"a process", "재시작"}}},
-    {ONCALL_CHANGE, "stop", "NAME", {{"a process", "중지"}}},
-    {ONCALL_CHANGE, "isolate", "HOST", {{"a host", "호스트 격리"}}},
-    {ONCALL_MANAGE, "hint", "", {{"ask a colleague", "동료에게 질문"}}},
-    {ONCALL_MANAGE, "help", "", {{"list all commands", "전체 명령 보기"}}},
-    {ONCALL_MANAGE, "resolve", "", {{"when fixed", "복구 선언"}}},
-    {ONCALL_MANAGE, "escalate", "", {{"to the owner", "에스컬레이션"}}},
-    /* The console has room for four commands of each group. */
-    {ONCALL_INSPECT, "page", "", {{"the alerts and the service overview", "알림과 서비스 개요"}}},
-    {ONCALL_CHANGE, "start", "NAME", {{"a stopped process", "중지된 프로세스 시작"}}},
-    {ONCALL_MANAGE,
-     "wait",
-     "",
-     {{"fast-forward until something happens", "변화가 생길 때까지 빨리 감기"}}},
+    {ONCALL_SHELL, "ssh", "NAME [COMMAND]",
+     .summary = {{"log in to a component's host", "구성 요소의 호스트에 접속"}}},
+    {ONCALL_SHELL, "journalctl", "-n 20",
+     .summary = {{"the logs of this host", "이 호스트의 로그"}}},
+    {ONCALL_SHELL, "top", "",
+     .summary = {{"CPU and memory; also free, df, ss, ps",
+                  "CPU와 메모리 (free, df, ss, ps도 가능)"}}},
+    {ONCALL_SHELL, "curl", "NAME",
+     .summary = {{"an HTTP request; also ping, nc", "HTTP 요청 (ping, nc도 가능)"}}, KIND_SERVER},
+    {ONCALL_SHELL, "redis-cli", "-h NAME INFO", .summary = {{"a Redis command", "Redis 명령 실행"}},
+     KIND_STORE},
+    {ONCALL_SHELL, "psql", "-h NAME -c SQL", .summary = {{"an SQL statement", "SQL 실행"}},
+     KIND_POSTGRES},
+    {ONCALL_SHELL, "systemctl", "VERB NAME",
+     .summary = {{"status, start, stop or restart", "status, start, stop, restart"}}},
+    {ONCALL_INSPECT, "show", "NAME", .summary = {{"settings, log", "설정과 로그"}}},
+    {ONCALL_INSPECT, "logs", "NAME", .summary = {{"full log", "전체 로그"}}},
+    {ONCALL_INSPECT, "print", "NAME[.METRIC]", .summary = {{"metrics", "지표"}}},
+    {ONCALL_INSPECT, "tell", "NAME COMMAND", .summary = {{"admin command", "관리 명령 실행"}}},
+    {ONCALL_CHANGE, "set", "NAME KEY=VALUE", .summary = {{"parameters", "설정 변경"}}},
+    {ONCALL_CHANGE, "restart", "NAME", .summary = {{"a process", "재시작"}}},
+    {ONCALL_CHANGE, "stop", "NAME", .summary = {{"a process", "중지"}}},
+    {ONCALL_CHANGE, "isolate", "HOST", .summary = {{"a host", "호스트 격리"}}},
+    {ONCALL_MANAGE, "hint", "", .summary = {{"ask a colleague", "동료에게 질문"}}},
+    {ONCALL_MANAGE, "help", "", .summary = {{"list all commands", "전체 명령 보기"}}},
+    {ONCALL_MANAGE, "resolve", "", .summary = {{"when fixed", "복구 선언"}}},
+    {ONCALL_MANAGE, "escalate", "", .summary = {{"to the owner", "에스컬레이션"}}},
+    {ONCALL_INSPECT, "page", "",
+     .summary = {{"the alerts and the service overview", "알림과 서비스 개요"}}},
+    {ONCALL_CHANGE, "start", "NAME", .summary = {{"a stopped process", "중지된 프로세스 시작"}}},
+    {ONCALL_MANAGE, "wait", "",
+     .summary = {{"fast-forward until something happens", "변화가 생길 때까지 빨리 감기"}}},
     {0}};
+
+bool oncall_lists_command(const struct oncall *oncall, const struct oncall_command *command)
+{
+    return !command->kind || component_next(oncall_world(oncall), 0, command->kind) != 0;
+}
 
 const char *command_summary(const struct oncall *oncall, const char *name)
 {
@@ -45,21 +66,17 @@ void commands_show_help(struct oncall *oncall)
     for (unsigned purpose = 0; purpose < ONCALL_PURPOSES; purpose++) {
         text_printf(&text, "%s\n", oncall_purposes[purpose].in[oncall->options.language]);
         for (const struct oncall_command *command = oncall_commands; command->name; command++)
-            if (command->purpose == purpose)
+            if (command->purpose == purpose && oncall_lists_command(oncall, command))
                 text_printf(&text, "  %-10s %-15s %s\n", command->name, command->arguments,
                             command->summary.in[oncall->options.language]);
     }
     text_add(
         &text,
-        ONCALL_TR(
-            oncall,
-            "A line that starts with # is a note. `print` also accepts an alert or a PromQL "
-            "expression.\n"
-            "Shell commands work too: ssh HOST, ping, curl, redis-cli -h NAME, systemctl, | grep\n",
-            "#으로 시작하는 줄은 메모입니다. `print`에는 알림 이름이나 PromQL 식도 쓸 수 "
-            "있습니다.\n"
-            "셸 명령도 쓸 수 있습니다: ssh HOST, ping, curl, redis-cli -h NAME, systemctl, | "
-            "grep\n"));
+        ONCALL_TR(oncall,
+                  "A line that starts with # is a note. `print` also accepts an alert or a PromQL "
+                  "expression.\n",
+                  "#으로 시작하는 줄은 메모입니다. `print`에는 알림 이름이나 PromQL 식도 쓸 수 "
+                  "있습니다.\n"));
     if (rules_has_routes(oncall))
         text_printf(&text,
                     "%s: show ROUTE, edit ROUTE move LINE before|after LINE, edit ROUTE replace "

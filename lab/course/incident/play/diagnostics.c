@@ -13,6 +13,7 @@
 #include "lab/output/report/report.h"
 #include "lab/session/query.h"
 #include "lab/session/shell.h"
+#include "sim/engine/minmax.h"
 #include "sim/engine/need.h"
 #include "sim/engine/text_table.h"
 #include "sim/reachability.h"
@@ -303,6 +304,8 @@ void diagnostic_begin(struct oncall *oncall, const struct command *command, enum
     if (diagnostic_is_unreachable(oncall, command, kind, &reach))
         duration_ns =
             reach.delay_ns == TIME_NEVER ? NO_RESPONSE_TIMEOUT_NS : reach.delay_ns + SECOND_NS;
+    if (oncall->options.clock_waits)
+        duration_ns = min_u64(duration_ns, GIVE_UP_NS);
     oncall->diagnostic = (struct diagnostic){
         .busy = true, .kind = kind, .until_ns = oncall_now(oncall) + duration_ns};
     oncall->diagnostic.command = *command;
@@ -326,9 +329,9 @@ static bool append_unreachable_error(struct oncall *oncall, const struct diagnos
     if (reach.status == REACHABILITY_NO_RESPONSE)
         text_add(text, ONCALL_TR(oncall, "(no response; interrupted with Ctrl-C)",
                                  "(응답이 없어 Ctrl-C로 중단했습니다)"));
-    reachability_append_error(
-        text, oncall_world(oncall),
-        command_target_to_reach(oncall, &diagnostic->command, diagnostic->kind), reach.status);
+    const uint32_t target = command_target_to_reach(oncall, &diagnostic->command, diagnostic->kind);
+    reachability_append_error(text, oncall_world(oncall), target, reach.status);
+    inspections_record_failure(oncall, target, reach.status);
     return true;
 }
 
@@ -372,6 +375,9 @@ void diagnostic_end(struct oncall *oncall)
         append_show_output(oncall, &diagnostic.command, &text);
     else
         change_apply(oncall, &diagnostic.command);
+    if (!unanswered &&
+        (diagnostic.kind == COMMAND_KIND_TELL || diagnostic.kind == COMMAND_KIND_SHOW))
+        inspections_record_command(oncall, &diagnostic.command);
     if (!unanswered) {
         shell_filter(shell, &text);
         shell->failed = shell_has_failed(shell);
@@ -379,12 +385,8 @@ void diagnostic_end(struct oncall *oncall)
     }
     shell->failed = shell->failed || (unanswered && diagnostic.kind != COMMAND_KIND_UNAVAILABLE);
     transcript_last_command(oncall)->took_effect = transcript_last_command(oncall)->is_change;
-    if (text.used) {
+    if (text.used)
         transcript_add(oncall, ONCALL_OUTPUT, text.at);
-        struct transcript_entry *entry = &oncall->transcript[oncall->transcript_count - 1];
-        entry->subject = rules_find_target(oncall_world(oncall), &diagnostic.command);
-        entry->unreachable = unanswered && diagnostic.kind != COMMAND_KIND_UNAVAILABLE;
-    }
     free(text.at);
     diagnostic_explain_port(oncall, &diagnostic.command);
     prompt_continue_chain(oncall);

@@ -174,32 +174,51 @@ void oncall_graph_value_add(struct text *to, const struct oncall_graph *graph, i
 
 /* --- Detecting abnormal graphs ---------------------------------------------------------------- */
 
-#define BASELINE_WINDOW_NS (90 * SECOND_NS)
-#define IDLE_CPU           10000 /* 10%, in thousandths of a percent. */
+#define BASELINE_WINDOW_NS    (90 * SECOND_NS)
+#define NOTICEABLE_LATENCY_NS (100 * MS_NS)
+#define SLOW_FACTOR           2
+#define IDLE_CPU              10000 /* 10%, in thousandths of a percent. */
 
 uint64_t graphs_fault_ns(const struct oncall *oncall)
 {
     return oncall->script_event_count ? oncall->script_events[0].at_ns : 0;
 }
 
-/* Returns whether the value is within the range of the scrapes before the fault, with a margin
- * for random variation. */
-static bool is_graph_normal(struct oncall *oncall, const struct oncall_graph *graph)
+bool graphs_find_baseline(struct oncall *oncall, const struct oncall_graph *graph, int64_t *low,
+                          int64_t *high)
 {
     struct graph_point points[LAST_POINTS];
     uint64_t to_ns = graphs_fault_ns(oncall),
              from_ns = to_ns > BASELINE_WINDOW_NS ? to_ns - BASELINE_WINDOW_NS : 0;
     uint32_t count =
         read_graph_points(oncall_world(oncall), graph->metric, from_ns, to_ns, points, LAST_POINTS);
-    int64_t low = INT64_MAX, high = INT64_MIN;
+    *low = INT64_MAX;
+    *high = INT64_MIN;
     for (uint32_t i = 0; i < count; i++) {
         if (!points[i].has_value)
             continue;
-        low = points[i].number < low ? points[i].number : low;
-        high = points[i].number > high ? points[i].number : high;
+        *low = points[i].number < *low ? points[i].number : *low;
+        *high = points[i].number > *high ? points[i].number : *high;
     }
-    if (low > high || !graph->known)
-        return low > high && !graph->known;
+    return *low <= *high;
+}
+
+bool graphs_is_slow(struct oncall *oncall, const struct oncall_graph *graph)
+{
+    int64_t low, high;
+    return graph->measure == ONCALL_LATENCY && graph->known &&
+           graph->number >= (int64_t)NOTICEABLE_LATENCY_NS &&
+           graphs_find_baseline(oncall, graph, &low, &high) && graph->number / SLOW_FACTOR > high;
+}
+
+/* Returns whether the value is within the range of the scrapes before the fault, with a margin
+ * for random variation. */
+static bool is_graph_normal(struct oncall *oncall, const struct oncall_graph *graph)
+{
+    int64_t low, high;
+    const bool has_baseline = graphs_find_baseline(oncall, graph, &low, &high);
+    if (!has_baseline || !graph->known)
+        return !has_baseline && !graph->known;
     return graph->number >= low - low / 4 && graph->number <= high + high / 2;
 }
 

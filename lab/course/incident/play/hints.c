@@ -46,7 +46,9 @@ static const struct incident_mitigation *hints_choose_response(struct oncall *on
             incident->mitigations[i].step_count > HINT_STEPS_MAX)
             continue;
         repair_measure(oncall, i, &progress);
-        unsigned score = progress.started + 1;
+        /* Real commands decide a tie, unless the author's order may prefer a lasting repair. */
+        unsigned score = 2 * (progress.started + 1);
+        score += !incident->lasting_goal_count && !progress.has_lab_command;
         if (progress.started && !progress.commands[0])
             score = hints_is_recovery_overdue(oncall) ? 0 : UINT32_MAX;
         if (progress.started) /* The questions lead to what the player has already found. */
@@ -94,11 +96,14 @@ static void hints_add_stopped(struct oncall *oncall, struct text *to)
             component_at(oncall_world(oncall), oncall->map.components[i]);
         if ((oncall->hints.stopped >> i & 1) && process->kind != KIND_NONE && !process->up &&
             !hints_is_stopped_by_response(oncall->incident, process->name))
-            text_printf(to,
-                        ONCALL_TR(oncall, "\nYou stopped %s. If it is needed, run `start %s`.",
-                                  "\n%s 프로세스를 중지한 상태입니다. 필요하면 `start %s` 명령을 "
-                                  "실행하세요."),
-                        process->name, process->name);
+            text_printf(
+                to,
+                ONCALL_TR(oncall,
+                          "\nYou stopped %s. If it is needed, run `ssh %s systemctl start %s`.",
+                          "\n%s 프로세스를 중지한 상태입니다. 필요하면 `ssh %s systemctl start %s` "
+                          "명령을 "
+                          "실행하세요."),
+                process->name, process->name, process->name);
     }
 }
 
@@ -128,13 +133,14 @@ static void hints_add_repair(struct oncall *oncall, struct text *to,
     oncall->hints.has_named_repair = true;
 }
 
-static void hints_deliver(struct oncall *oncall)
+void oncall_show_hint(struct oncall *oncall)
 {
     char hint[4 * LINE_MAX_BYTES];
     struct text text = TEXT_CLEARED(hint);
     struct repair_progress progress = {0};
     const struct incident_mitigation *response = hints_choose_response(oncall, &progress);
-    text_add(&text, ONCALL_TR(oncall, "Colleague: ", "동료: "));
+    if (!oncall->options.clock_waits) /* A screen labels its hints itself. */
+        text_add(&text, ONCALL_TR(oncall, "Colleague: ", "동료: "));
     if (hints_is_recovered(oncall) && !(progress.started && progress.has_follow_up)) {
         text_add(&text,
                  ONCALL_TR(oncall,
@@ -163,6 +169,10 @@ void hints_request(struct oncall *oncall, const char *rest)
 {
     const uint64_t delay_ns = oncall->hint_count ? HINT_FOLLOW_UP_NS : HINT_DELAY_NS;
     (void)rest;
+    if (oncall->options.clock_waits) {
+        oncall_show_hint(oncall);
+        return;
+    }
     if (oncall->hint_ns != TIME_NEVER) {
         transcript_add(oncall, ONCALL_STATUS,
                        ONCALL_TR(oncall, "Your colleague has not replied yet.",
@@ -195,7 +205,7 @@ void hints_deliver_due(struct oncall *oncall)
     if (oncall_now(oncall) >= oncall->hint_ns) {
         oncall->hint_ns = TIME_NEVER;
         if (oncall->stage != ONCALL_RESOLVED)
-            hints_deliver(oncall);
+            oncall_show_hint(oncall);
     }
     if (oncall_now(oncall) < hints_offer_ns(oncall))
         return;

@@ -16,6 +16,7 @@
 struct hint_progress {
     uint64_t applied[HINT_RESPONSES_MAX]; /* A bit for each command that the player has run. */
     uint64_t stopped; /* A bit for each of the service map's components that the player stopped. */
+    uint64_t restarted;    /* The same for those that the player restarted. */
     uint32_t questions;    /* The number of questions asked. */
     bool has_named_repair; /* A hint has named a setting or a command. */
 };
@@ -34,8 +35,9 @@ struct repair_progress {
     /* The next setting to change and its component, if the next command changes a setting. */
     const struct parameter *setting;
     uint32_t component;
-    bool has_follow_up;  /* It still has to fence a host, or to end a temporary measure. */
-    char commands[1500]; /* The remaining commands, each in backticks after a line break. */
+    bool has_follow_up;   /* It still has to fence a host, or to end a temporary measure. */
+    bool has_lab_command; /* One of the remaining commands has no real equivalent. */
+    char commands[1500];  /* The remaining commands, each in backticks after a line break. */
 };
 void repair_measure(struct oncall *oncall, uint32_t response, struct repair_progress *progress);
 /* Call this after each of the player's changes has taken effect. */

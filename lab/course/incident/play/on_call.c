@@ -8,10 +8,11 @@
 
 #define STEP_NS SECOND_NS /* The interval between alert checks. */
 #define BEFORE_PAGE_STEP_NS                                                                        \
-    (60 * SECOND_NS)      /* The time that each call advances before the page.                     \
-                           */
-#define WAITING_SPEED  60 /* A speed factor that is slow enough to see the graphs move. */
-#define RESOLVED_SPEED 240
+    (60 * SECOND_NS)        /* The time that each call advances before the page.                   \
+                             */
+#define WAITING_SPEED    60 /* A speed factor that is slow enough to see the graphs move. */
+#define RESOLVED_SPEED   240
+#define COMMAND_SLICE_NS (15 * SECOND_NS)
 
 struct world *oncall_world(const struct oncall *oncall)
 {
@@ -170,7 +171,7 @@ uint64_t oncall_paged_ns(const struct oncall *oncall)
 
 static bool is_clock_running(const struct oncall *oncall)
 {
-    return oncall->stage < ONCALL_PAUSED;
+    return oncall->stage < ONCALL_RETROSPECTIVE;
 }
 
 void oncall_end_wait(struct oncall *oncall)
@@ -242,15 +243,47 @@ static bool advance_until(struct oncall *oncall, uint64_t until_ns, uint64_t bud
     return true;
 }
 
+static bool oncall_is_running_command(const struct oncall *oncall)
+{
+    return oncall->stage == ONCALL_WORKING && oncall->diagnostic.busy;
+}
+
+bool oncall_is_clock_moving(const struct oncall *oncall)
+{
+    const bool is_at_prompt = oncall->stage == ONCALL_RINGING || oncall->stage == ONCALL_WORKING;
+    if (oncall->options.clock_waits && is_at_prompt)
+        return oncall_is_running_command(oncall);
+    return is_clock_running(oncall);
+}
+
+static void oncall_finish_command(struct oncall *oncall, uint64_t budget)
+{
+    /* A long `sleep` returns to the caller in between, so that Ctrl-C can interrupt it. */
+    const uint64_t end_ns = oncall_now(oncall) + COMMAND_SLICE_NS;
+    while (oncall_is_running_command(oncall) && oncall_now(oncall) < end_ns) {
+        const uint64_t due_ns = max_u64(oncall->diagnostic.until_ns, oncall_now(oncall) + 1);
+        if (!advance_until(oncall, min_u64(due_ns, end_ns), budget))
+            return;
+    }
+}
+
 void oncall_advance(struct oncall *oncall, uint64_t elapsed_ns, uint64_t budget)
 {
-    uint64_t speed = oncall->stage == ONCALL_WAITING    ? WAITING_SPEED
-                     : oncall->stage == ONCALL_RESOLVED ? RESOLVED_SPEED
-                                                        : 1;
-    uint64_t step_ns =
-        oncall->stage == ONCALL_BEFORE_PAGE ? BEFORE_PAGE_STEP_NS : elapsed_ns * speed;
-    if (is_clock_running(oncall))
-        advance_until(oncall, oncall_now(oncall) + step_ns, budget);
+    if (!oncall_is_clock_moving(oncall))
+        return;
+    if (oncall->options.clock_waits && oncall_is_running_command(oncall)) {
+        oncall_finish_command(oncall, budget);
+        return;
+    }
+
+    uint64_t step_ns = elapsed_ns;
+    if (oncall->stage == ONCALL_BEFORE_PAGE)
+        step_ns = BEFORE_PAGE_STEP_NS;
+    else if (oncall->stage == ONCALL_WAITING)
+        step_ns *= WAITING_SPEED;
+    else if (oncall->stage == ONCALL_RESOLVED)
+        step_ns *= RESOLVED_SPEED;
+    advance_until(oncall, oncall_now(oncall) + step_ns, budget);
 }
 
 void oncall_advance_until_ready(struct oncall *oncall)
@@ -259,28 +292,4 @@ void oncall_advance_until_ready(struct oncall *oncall)
            oncall->stage == ONCALL_RESOLVED ||
            (oncall->stage == ONCALL_WORKING && oncall->diagnostic.busy))
         advance_until(oncall, oncall_now(oncall) + STEP_NS, 0);
-}
-
-/* --- Pauses ----------------------------------------------------------------------------------- */
-
-bool oncall_pause(struct oncall *oncall, uint64_t wall_ms)
-{
-    if (oncall->stage != ONCALL_WORKING && oncall->stage != ONCALL_WAITING)
-        return false;
-    oncall->stage_before_pause = oncall->stage;
-    oncall->stage = ONCALL_PAUSED;
-    if (oncall->pause_count < PAUSES_MAX)
-        oncall->pauses[oncall->pause_count] =
-            (struct pause_span){oncall_now(oncall), wall_ms, wall_ms};
-    oncall->pause_count++;
-    return true;
-}
-
-void oncall_resume(struct oncall *oncall, uint64_t wall_ms)
-{
-    if (oncall->stage != ONCALL_PAUSED)
-        return;
-    oncall->stage = oncall->stage_before_pause;
-    if (oncall->pause_count <= PAUSES_MAX)
-        oncall->pauses[oncall->pause_count - 1].ended_ms = wall_ms;
 }

@@ -22,6 +22,9 @@ struct oncall;
 struct oncall_options {
     enum language language;
     uint64_t seed; /* 0 selects the world's own seed. */
+    /* For a screen: the clock stops at the prompt, hints come at once, and no question holds up a
+     * lone player's change or the verdict. Scripts leave it off, and keep their timing. */
+    bool clock_waits;
 };
 
 /* Builds the incident's world, without running its normal period yet. It takes ownership of the
@@ -34,14 +37,12 @@ void oncall_set_language(struct oncall *oncall,
 
 enum oncall_stage {
     ONCALL_BEFORE_PAGE, /* Fast-forwarding through the normal period and the fault. */
-    ONCALL_RINGING,     /* The page is waiting to be acknowledged, and the simulation continues. */
+    ONCALL_RINGING,     /* The page is waiting to be acknowledged. */
     ONCALL_WORKING,     /* The prompt is open. */
     /* After `wait`: time runs fast until an alert changes or a pending change takes effect. */
     ONCALL_WAITING,
     /* After `resolve`: time runs fast until the end of the incident or the next page. */
     ONCALL_RESOLVED,
-    /* The simulation is paused. Graphs and command output are hidden, but notes stay visible. */
-    ONCALL_PAUSED,
     ONCALL_RETROSPECTIVE, /* The retrospective. */
     ONCALL_SCRIPT_FAILED  /* The world's script failed. oncall_script_error returns the error. */
 };
@@ -51,20 +52,19 @@ const struct error *oncall_script_error(const struct oncall *oncall);
 /* --- Time ------------------------------------------------------------------------------------- */
 
 /* Reports that this much real time has passed. Simulated time advances by the same amount, or
- * faster in some stages. Processes at most about `budget` events, or any number if that is 0. */
+ * faster in some stages. With `clock_waits`, it stands at the prompt and jumps to the end of a
+ * running command. Processes at most about `budget` events, or any number if that is 0. */
 void oncall_advance(struct oncall *oncall, uint64_t elapsed_ns, uint64_t budget);
 /* Advances the clock until the player can act: the page fires, a command returns, or a wait
  * ends. This is for line mode and tests, in which only commands consume time. */
 void oncall_advance_until_ready(struct oncall *oncall);
 
+/* Returns whether oncall_advance would move the clock. */
+bool oncall_is_clock_moving(const struct oncall *oncall);
+
 uint64_t oncall_now(const struct oncall *oncall); /* The simulated time. */
 /* The time of the first page, or TIME_NEVER before it. */
 uint64_t oncall_paged_ns(const struct oncall *oncall);
-
-/* Pauses the simulation. `wall_ms` is the caller's clock, used to measure the pause, or 0 if it
- * is not measured. Returns false if there is nothing to pause. */
-bool oncall_pause(struct oncall *oncall, uint64_t wall_ms);
-void oncall_resume(struct oncall *oncall, uint64_t wall_ms);
 
 /* --- The page --------------------------------------------------------------------------------- */
 
@@ -129,6 +129,8 @@ uint32_t oncall_points(struct oncall *oncall, uint32_t graph, uint64_t from_ns, 
  * `# a note`, or the answer to the open question. All output goes to the transcript
  * (oncall_entry). Returns false without accepting the line if the prompt is busy or closed. */
 bool oncall_submit_line(struct oncall *oncall, const char *line);
+/* Adds the next hint to the transcript, even while a program such as redis-cli has the prompt. */
+void oncall_show_hint(struct oncall *oncall);
 const char *oncall_host(const struct oncall *oncall); /* The host after `ssh HOST`, or "". */
 /* Returns whether the previous command is still running. oncall_cancel interrupts it, like
  * Ctrl-C. */
@@ -146,19 +148,21 @@ enum oncall_prompt_state {
     ONCALL_PROMPT_DISPROOF
 };
 enum oncall_prompt_state oncall_prompt_state(const struct oncall *oncall);
-/* Returns the text of the open question, or "" if a command is expected. */
+/* Returns the text of the open question, which may be an optional one, or "". */
 const char *oncall_question(const struct oncall *oncall);
 
 /* Returns whether all paging alerts have cleared, so that `resolve` is accepted. */
 bool oncall_alerts_cleared(struct oncall *oncall);
 
 /* The commands that `help` and the console explain, by group. */
-enum oncall_purpose { ONCALL_INSPECT, ONCALL_CHANGE, ONCALL_MANAGE, ONCALL_PURPOSES };
+enum oncall_purpose { ONCALL_SHELL, ONCALL_INSPECT, ONCALL_CHANGE, ONCALL_MANAGE, ONCALL_PURPOSES };
 struct oncall_command {
     enum oncall_purpose purpose;
     const char *name, *arguments;
     struct words summary;
+    enum kind_id kind; /* If it is set, only a service with such a component lists the command. */
 };
+bool oncall_lists_command(const struct oncall *oncall, const struct oncall_command *command);
 extern const struct oncall_command oncall_commands[]; /* Ends with a NULL name. */
 extern const struct words oncall_purposes[ONCALL_PURPOSES];
 
@@ -179,7 +183,7 @@ enum oncall_kind {
     ONCALL_COMPLETED,    /* A pending change took effect or failed. */
     ONCALL_GRAPH_CHANGE, /* How a graph changed after a prediction. */
     ONCALL_HINT,         /* A colleague's hint. */
-    ONCALL_STATUS /* A short status message, for example about a pause, a wait or `resolve`. */
+    ONCALL_STATUS        /* A short status message, for example about a wait or `resolve`. */
 };
 struct oncall_entry {
     enum oncall_kind kind;
@@ -188,9 +192,7 @@ struct oncall_entry {
     const char *text; /* Valid until the session is closed. */
     /* The author of a command or note from the chat, or "". Valid until the transcript grows. */
     const char *author;
-    const char *subject; /* The component that the output is about, or "". */
-    bool unreachable;    /* That component could not be reached. */
-    /* Where a drill's line was typed. The prompt is that of a program, or "" in the shell. */
+    /* Where the line was typed. The prompt is that of a program, or "" in the shell. */
     const char *host, *prompt;
 };
 /* Returns whether a component other than an alert has this name. The console uses it to make

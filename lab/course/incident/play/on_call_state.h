@@ -5,6 +5,7 @@
 #ifndef LAB_COURSE_INCIDENT_PLAY_ON_CALL_STATE_H
 #define LAB_COURSE_INCIDENT_PLAY_ON_CALL_STATE_H
 
+#include "lab/course/incident/play/inspections.h"
 #include "lab/course/incident/play/group.h"
 #include "lab/course/incident/play/hints.h"
 #include "lab/course/incident/play/retro.h"
@@ -17,7 +18,6 @@
 #define PENDING_CHANGES_MAX 8
 #define PREDICTIONS_MAX     64
 #define PREDICTED_KINDS_MAX 32
-#define PAUSES_MAX          64
 #define TICKETS_MAX         4
 #define DELAYS_MAX          12
 #define AFTER_RESOLVE_NS                                                                           \
@@ -30,6 +30,10 @@
 #define STUCK_NS        (240 * SECOND_NS)
 #define PAGE_REPEAT_NS  (300 * SECOND_NS) /* An unacknowledged page repeats at this interval. */
 #define DEFAULT_WAIT_NS (300 * SECOND_NS)
+/* These two apply with `clock_waits`. The second is the time after which a player would interrupt
+ * a command whose host does not respond, which nobody can do when the command answers at once. */
+#define SHORT_WAIT_NS (30 * SECOND_NS)
+#define GIVE_UP_NS    (10 * SECOND_NS)
 
 /* --- page.c ----------------------------------------------------------------------------------- */
 
@@ -59,8 +63,7 @@ struct transcript_entry {
     char *text;
     char author[ONCALL_NAME_BYTES];
     char host[NAME_BYTES], prompt[80];
-    bool canceled, unreachable;
-    uint32_t subject; /* The component that the output is about, or 0. */
+    bool canceled;
 };
 struct transcript_entry *
 transcript_last_command(struct oncall *oncall); /* Returns the last command, or NULL. */
@@ -146,10 +149,6 @@ struct loss_event {
     char description[120];
 };
 
-struct pause_span {
-    uint64_t at_ns, began_ms, ended_ms;
-};
-
 /* Periodic samples of the losses so far. The player's row in the comparison may end at any of
  * them. */
 #define LOSS_SAMPLES_MAX 1024
@@ -182,11 +181,11 @@ struct oncall {
     struct oncall_options options;
     struct session *session;
     struct error script_error;
-    enum oncall_stage stage,
-        stage_before_pause; /* The current stage, and the stage to resume after a pause. */
+    enum oncall_stage stage;
 
     uint32_t first_visible_entry; /* `clear` has hidden the earlier ones. */
     bool is_next_step;            /* The running command continues a program, and was not typed. */
+    char typed_host[NAME_BYTES], typed_prompt[80]; /* Where the running command was typed. */
     struct transcript_entry *transcript;
     uint32_t transcript_count, transcript_capacity;
     /* The lines as typed. In contrast, the transcript has an entry for each command of a chain. */
@@ -229,6 +228,9 @@ struct oncall {
     bool needs_confirmation;     /* Only Enter runs the waiting command. */
     unsigned predictable_graphs; /* A bit for each graph that can be chosen in a prediction. */
     char question[400];
+    /* The last change has run, and the player may still predict its effect. */
+    bool offers_prediction;
+    uint32_t pending_before_offer; /* `pending_count` before that change. */
     /* The entries from `first_open_prediction` on are about the waiting command. */
     struct oncall_prediction predictions[PREDICTIONS_MAX];
     uint32_t prediction_count, first_open_prediction;
@@ -245,8 +247,7 @@ struct oncall {
     bool hint_offered, escalated;
     struct hint_progress hints;
     struct service_map map;
-    struct pause_span pauses[PAUSES_MAX];
-    uint32_t pause_count;
+    struct inspection inspections[SERVICE_MAP_COMPONENTS]; /* For each of the map's components. */
 
     /* The session at the first change, or else at the page. The alternative mitigations start
      * from it. */
@@ -333,6 +334,8 @@ void spring_address_translate(const struct world *world, struct command *command
 /* --- repair_predictions.c: predicting which graph will recover -------------------------------- */
 /* Returns true if the command now waits for a prediction. */
 bool prediction_request(struct oncall *oncall, const struct command *command);
+/* Takes the answer to a question that did not hold up its change. */
+void prediction_accept_offer(struct oncall *oncall, uint32_t graph);
 void prediction_read_line(struct oncall *oncall, const char *line);
 void prediction_hold_command(struct oncall *oncall,
                              unsigned graphs); /* Asks about the last command. */
@@ -344,10 +347,27 @@ void prediction_discard(struct oncall *oncall);
 /* --- outcome_summary.c ------------------------------------------------------------------------ */
 void record_unrelated_tickets(struct oncall *oncall); /* Called at the first page. */
 
+/* --- assessment.c: the sentences of the verdict that go beyond the goals
+ * --------------------------- */
+/* Appends "Only relief: ..." if lasting goals are unmet. */
+void assessment_append_relief(const struct oncall *oncall, struct text *to,
+                              const struct incident_losses *losses);
+/* These append a space before each sentence. */
+void assessment_append_comparison(struct oncall *oncall, struct text *to,
+                                  const struct oncall_response *player,
+                                  const struct oncall_response *responses, uint32_t count);
+void assessment_append_remarks(struct oncall *oncall, struct text *to,
+                               const struct oncall_response *player);
+
 /* --- graphs.c --------------------------------------------------------------------------------- */
 uint64_t graphs_fault_ns(const struct oncall *oncall); /* 0 if the script marks no fault. */
 /* Returns a bit for each graph that differs from its state before the fault. */
 unsigned graphs_find_abnormal(struct oncall *oncall);
+/* Gets the range of the scrapes before the fault. Returns false if none had a value. */
+bool graphs_find_baseline(struct oncall *oncall, const struct oncall_graph *graph, int64_t *low,
+                          int64_t *high);
+/* Returns whether a latency graph is so far above its baseline that users notice it. */
+bool graphs_is_slow(struct oncall *oncall, const struct oncall_graph *graph);
 /* Like graphs_find_abnormal, but returns 0 if only CPU graphs differ, because those do not show the
  * impact on users. */
 unsigned graphs_find_predictable(struct oncall *oncall);
@@ -376,6 +396,6 @@ void comparison_start_at_page(struct oncall *oncall);
 void comparison_start_at_change(struct oncall *oncall);
 void comparison_sample_losses(struct oncall *oncall);
 void comparison_close(struct oncall *oncall);
-bool retro_is_revealed(const struct oncall *oncall); /* All three questions are done. */
+bool retro_is_revealed(const struct oncall *oncall); /* The cause may be shown. */
 
 #endif

@@ -72,23 +72,11 @@ void oncall_verdict_add(struct oncall *oncall, struct text *to)
                     (unsigned)((oncall->ended_ns - oncall->paged_ns) / (60 * SECOND_NS) + 1));
     text_add(to, ONCALL_TR(oncall, " Your response", ""));
     text_add(to, responses[rank].goals_met
-                     ? ONCALL_TR(oncall, " met every goal", " 목표를 모두 달성했고,")
-                     : ONCALL_TR(oncall, " missed a goal", " 목표를 일부 달성하지 못했고,"));
-    bool tied = rank + 1 < count && !judge_prefers(oncall->incident, &responses[rank].losses,
-                                                   &responses[rank + 1].losses);
-    /* The player's response may be one of the others, so it is not counted as one more. */
-    if (rank)
-        text_printf(to,
-                    ONCALL_TR(oncall, ", and %u of the %u alternatives did better.",
-                              " 더 나은 대응이 %u가지 있습니다(총 %u가지 비교)."),
-                    rank, count - 1);
-    else
-        text_printf(to,
-                    tied ? ONCALL_TR(oncall, " and matched the best of the %u alternatives.",
-                                     " 비교한 대응 %u가지 중 가장 좋은 결과와 같습니다.")
-                         : ONCALL_TR(oncall, " and beat all %u alternatives.",
-                                     " 비교한 대응 %u가지보다 결과가 좋습니다."),
-                    count - 1);
+                     ? ONCALL_TR(oncall, " met every goal.", " 목표를 모두 달성했습니다.")
+                     : ONCALL_TR(oncall, " missed a goal.", " 목표를 일부 달성하지 못했습니다."));
+    assessment_append_remarks(oncall, to, &responses[rank]);
+    if (oncall->comparison_done)
+        assessment_append_comparison(oncall, to, &responses[rank], responses, count);
     fragile_append_remarks(to, oncall->fragile_remarks & fragile_find(oncall_world(oncall)),
                            oncall->options.language);
 }
@@ -121,7 +109,7 @@ void oncall_remarks_add(struct oncall *oncall, struct text *to)
         to,
         ONCALL_TR(
             oncall,
-            "Each response includes its investigation, which takes %s s in the alternatives.\n",
+            "The table includes each investigation, which takes %s s in the alternatives.\n",
             "각 대응의 수치에는 원인을 찾는 동안의 피해가 포함됩니다. 비교용 대응은 호출 %s초 뒤에 "
             "시작합니다.\n"),
         GROUPED(oncall->incident->investigation_ns / SECOND_NS));

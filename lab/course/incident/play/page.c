@@ -18,6 +18,13 @@ void oncall_acknowledge(struct oncall *oncall)
         oncall->acknowledged_ns = oncall_now(oncall);
     transcript_add(oncall, ONCALL_ACKNOWLEDGED,
                    ONCALL_TR(oncall, "Page acknowledged.", "호출을 확인했습니다."));
+    if (oncall->options.clock_waits) {
+        transcript_add(
+            oncall, ONCALL_STATUS,
+            ONCALL_TR(oncall, "Log in with `ssh NAME`, and try `top` or `journalctl -n 20`.",
+                      "`ssh NAME`으로 접속해 `top`이나 `journalctl -n 20`으로 살펴보세요."));
+        return;
+    }
     transcript_add(
         oncall, ONCALL_STATUS,
         ONCALL_TR(
@@ -255,6 +262,36 @@ void oncall_goals_add(const struct oncall *oncall, struct text *to)
     text_add(to, ONCALL_TR(oncall, "Goals:", "목표:"));
     for (uint32_t i = 0, count = oncall_list_goals(oncall, goals); i < count; i++)
         text_printf(to, " %s.", goals[i].text);
+}
+
+void oncall_append_spent_goals(const struct oncall *oncall, struct text *to)
+{
+    const struct incident *incident = oncall->incident;
+    struct incident_losses spent = {0};
+    if (oncall->loss_sample_count) {
+        spent = oncall->loss_samples[oncall->loss_sample_count - 1].losses;
+        incident_losses_subtract(&spent, &oncall->page_losses);
+    }
+
+    bool has_condition = false;
+    text_add(to, ONCALL_TR(oncall, "Goals:", "목표:"));
+    for (uint32_t i = 0; i < incident->goal_count; i++) {
+        const struct incident_goal *goal = &incident->goals[i];
+        has_condition |= goal->condition != NULL;
+        if (goal->condition)
+            continue;
+
+        text_add_char(to, ' ');
+        incident_goal_add(to, goal, oncall->options.language);
+        /* No monitor can count lost writes. A limit that is exceeded never shows as 100%. */
+        if (goal->loss != INCIDENT_LOST && goal->max > 0)
+            text_printf(
+                to, ONCALL_TR(oncall, " (%s%% spent)", " (%s%% 소진)"),
+                GROUPED((uint64_t)((spent.totals[goal->loss] * 100 + goal->max - 1) / goal->max)));
+        text_add_char(to, '.');
+    }
+    if (has_condition)
+        text_add(to, ONCALL_TR(oncall, " Fix the cause.", " 원인 해결."));
 }
 
 void page_append_text(struct oncall *oncall, struct text *text)

@@ -14,6 +14,7 @@
 #include "lab/session/language/help.h"
 #include "lab/session/language/pasted.h"
 #include "lab/session/console.h"
+#include "sim/engine/minmax.h"
 
 #define HELP_BYTES 65536
 
@@ -21,7 +22,7 @@
 
 static void start_wait(struct oncall *oncall, const char *rest)
 {
-    uint64_t duration_ns = DEFAULT_WAIT_NS;
+    uint64_t duration_ns = oncall->options.clock_waits ? SHORT_WAIT_NS : DEFAULT_WAIT_NS;
     struct error error;
     char duration[32]; /* Accept "90" and "2m", as `sleep` does. */
     size_t bytes = strlen(rest);
@@ -205,10 +206,11 @@ enum oncall_prompt_state oncall_prompt_state(const struct oncall *oncall)
 
 const char *oncall_question(const struct oncall *oncall)
 {
-    return oncall->prompt_state == ONCALL_PROMPT_COMMAND ? ""
-           : oncall->prompt_state == ONCALL_PROMPT_PREDICTION
-               ? oncall->question
-               : note_questions[oncall->prompt_state].in[oncall->options.language];
+    if (oncall->prompt_state > ONCALL_PROMPT_PREDICTION)
+        return note_questions[oncall->prompt_state].in[oncall->options.language];
+    if (oncall->prompt_state == ONCALL_PROMPT_PREDICTION || oncall->offers_prediction)
+        return oncall->question;
+    return "";
 }
 
 /* --- Handling a line -------------------------------------------------------------------------- */
@@ -338,7 +340,10 @@ static void prompt_run_command(void *owner, const char *line)
     else if (!shell->output[0])
         return;
     if (shell->action == SHELL_PRINT) {
-        diagnostic_wait(oncall, shell->delay_ns);
+        const bool gives_up = shell->unreached && oncall->options.clock_waits;
+        if (shell->unreached)
+            inspections_record_failure(oncall, shell->unreached, shell->unreached_status);
+        diagnostic_wait(oncall, min_u64(shell->delay_ns, gives_up ? GIVE_UP_NS : TIME_NEVER));
         return;
     }
 
@@ -393,6 +398,8 @@ static bool prompt_intercept_command(void *owner, const char *line)
         return true;
     }
 
+    text_add(&TEXT_CLEARED(oncall->typed_host), oncall_host(oncall));
+    text_add(&TEXT_CLEARED(oncall->typed_prompt), oncall_program_prompt(oncall));
     transcript_add(oncall, ONCALL_TYPED, line);
     if (!is_redis_wait(oncall, line) && prompt_run_builtin(oncall, line))
         return true;
@@ -491,8 +498,7 @@ bool oncall_busy(const struct oncall *oncall)
 
 bool oncall_submit_line(struct oncall *oncall, const char *line)
 {
-    bool is_open = oncall->stage == ONCALL_WORKING,
-         accepts_notes = is_open || oncall->stage == ONCALL_PAUSED;
+    const bool is_open = oncall->stage == ONCALL_WORKING;
     if (is_open && oncall_is_command_incomplete(oncall)) {
         if (oncall->pasted && !oncall->chain.text[0])
             snprintf(oncall->chain.text, sizeof oncall->chain.text, "%s", line);
@@ -501,11 +507,11 @@ bool oncall_submit_line(struct oncall *oncall, const char *line)
     }
 
     line += strspn(line, " ");
-    if (accepts_notes && oncall->prompt_state > ONCALL_PROMPT_PREDICTION) {
+    if (is_open && oncall->prompt_state > ONCALL_PROMPT_PREDICTION) {
         answer_note_question(oncall, line);
         return true;
     }
-    if (accepts_notes && line[0] == '#' && oncall->prompt_state == ONCALL_PROMPT_COMMAND) {
+    if (is_open && line[0] == '#' && oncall->prompt_state == ONCALL_PROMPT_COMMAND) {
         start_note(oncall, line + 1);
         return true;
     }
@@ -517,8 +523,12 @@ bool oncall_submit_line(struct oncall *oncall, const char *line)
         return true;
     }
     /* Ignore a prediction that was not requested. */
-    if (!*line || (line[0] >= '0' && line[0] <= '9' && !line[1]))
+    const bool is_digit = line[0] >= '0' && line[0] <= '9' && !line[1];
+    if (is_digit && oncall->offers_prediction)
+        prediction_accept_offer(oncall, (uint32_t)(line[0] - '0'));
+    if (!*line || is_digit)
         return true;
+    oncall->offers_prediction = false;
     snprintf(oncall->chain.author, sizeof oncall->chain.author, "%s", oncall->speaker);
     snprintf(oncall->chain.text, sizeof oncall->chain.text, "%s", oncall->pasted ? line : "");
     append_to_history(oncall, line);

@@ -270,8 +270,7 @@ static bool start_trial(struct oncall *oncall)
 
 struct world *oncall_retro_world(struct oncall *oncall)
 {
-    bool is_available = oncall->stage == ONCALL_RETROSPECTIVE &&
-                        oncall_retro_current_question(oncall) == ONCALL_QUESTIONS;
+    bool is_available = oncall->stage == ONCALL_RETROSPECTIVE && retro_is_revealed(oncall);
     return is_available && oncall->start_session ? session_variant(oncall->start_session, 0)->world
                                                  : NULL;
 }
@@ -352,6 +351,11 @@ uint32_t oncall_list_responses(struct oncall *oncall, struct oncall_response *re
 void oncall_missed_goals_add(const struct oncall *oncall, struct text *to,
                              const struct oncall_response *response)
 {
+    if (response->goals_met) {
+        assessment_append_relief(oncall, to, &response->losses);
+        return;
+    }
+
     const char *separator = ONCALL_TR(oncall, "Missed: ", "미달성 목표: ");
     for (uint32_t i = 0; i < oncall->incident->goal_count + JUDGE_STANDARD_GOALS; i++) {
         if (judge_goal_met(oncall->incident, i, &response->losses))
@@ -418,8 +422,7 @@ void oncall_result(struct oncall *oncall, struct oncall_result *result)
                                      .first_change_ns = TIME_NEVER,
                                      .recovered_ns = TIME_NEVER,
                                      .changes = oncall->change_count,
-                                     .hints = oncall->hint_count,
-                                     .pauses = oncall->pause_count};
+                                     .hints = oncall->hint_count};
     result->investigation = repaired ? oncall->start_losses : oncall->player_losses;
     if (repaired)
         incident_losses_subtract(&result->investigation, &oncall->page_losses);
@@ -431,6 +434,4 @@ void oncall_result(struct oncall *oncall, struct oncall_result *result)
         result->first_change_ns = oncall->first_change_ns - paged_ns;
     if (oncall->recovered_ns != TIME_NEVER)
         result->recovered_ns = oncall->recovered_ns - paged_ns;
-    for (uint32_t i = 0; i < oncall->pause_count && i < PAUSES_MAX; i++)
-        result->paused_ms += oncall->pauses[i].ended_ms - oncall->pauses[i].began_ms;
 }

@@ -4,7 +4,8 @@
  * The question is asked before the first change and before each change of a new kind, and offers
  * only the abnormal graphs. Answering is optional. One minute later, a message reports how that
  * graph changed, while the change can still be undone. A change from the chat always waits here
- * until Enter is pressed.
+ * until Enter is pressed. With `clock_waits`, a lone player's change runs at once, and the question
+ * stays open until the next command.
  */
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/session/shell.h"
@@ -66,6 +67,7 @@ void prediction_hold_command(struct oncall *oncall, unsigned graphs)
     oncall->predictable_graphs = graphs;
     oncall->needs_confirmation = oncall->pasted || oncall_role_person(oncall, ONCALL_OPERATOR)[0];
     oncall->prompt_state = ONCALL_PROMPT_PREDICTION;
+    oncall->offers_prediction = false;
     build_question(oncall);
 }
 
@@ -75,6 +77,28 @@ static bool was_kind_predicted(const struct oncall *oncall, const char *kind)
         if (strcmp(oncall->predicted_kinds[i], kind) == 0)
             return true;
     return oncall->predicted_kind_count == PREDICTED_KINDS_MAX;
+}
+
+static void prediction_offer(struct oncall *oncall, const char *kind, unsigned graphs)
+{
+    struct oncall_graph listed[ONCALL_GRAPHS];
+    struct text text = TEXT_CLEARED(oncall->question);
+    text_add(&text, ONCALL_TR(oncall, "Optional: which graph will recover?",
+                              "선택: 어느 그래프가 회복될까요?"));
+    const char *separator = " ";
+    for (uint32_t i = 0, count = oncall_graphs(oncall, listed); i < count; i++) {
+        if (graphs >> i & 1) {
+            text_printf(&text, "%s%u (%s)", separator, i + 1, listed[i].title);
+            separator = ", ";
+        }
+    }
+
+    text_add(&TEXT(oncall->predicted_kinds[oncall->predicted_kind_count]), kind);
+    oncall->predicted_kind_count++;
+    oncall->held_entry = (uint32_t)(transcript_last_command(oncall) - oncall->transcript);
+    oncall->predictable_graphs = graphs;
+    oncall->pending_before_offer = oncall->pending_count;
+    oncall->offers_prediction = true;
 }
 
 bool prediction_request(struct oncall *oncall, const struct command *command)
@@ -88,6 +112,11 @@ bool prediction_request(struct oncall *oncall, const struct command *command)
     unsigned graphs = wants_prediction ? graphs_find_predictable(oncall) : 0;
     if (!graphs && !oncall->pasted)
         return false;
+    if (oncall->options.clock_waits && !oncall->pasted &&
+        !oncall_role_person(oncall, ONCALL_OPERATOR)[0]) {
+        prediction_offer(oncall, kind, graphs);
+        return false;
+    }
     oncall->held_command = *command;
     prediction_hold_command(oncall, graphs);
     return true;
@@ -95,6 +124,8 @@ bool prediction_request(struct oncall *oncall, const struct command *command)
 
 unsigned oncall_predictable_graphs(const struct oncall *oncall)
 {
+    if (oncall->prompt_state == ONCALL_PROMPT_COMMAND && oncall->offers_prediction)
+        return oncall->predictable_graphs;
     return oncall->prompt_state == ONCALL_PROMPT_PREDICTION ? oncall->predictable_graphs : 0;
 }
 
@@ -161,6 +192,27 @@ static void schedule_graph_checks(struct oncall *oncall, const struct oncall_gra
     if (pending)
         pending->predicted_graph = typed->predicted_graph;
     oncall->first_open_prediction = oncall->prediction_count;
+}
+
+void prediction_accept_offer(struct oncall *oncall, uint32_t graph)
+{
+    prediction_record(oncall, "", graph);
+    if (!can_predict(oncall, graph))
+        return;
+
+    struct oncall_graph graphs[ONCALL_GRAPHS];
+    struct pending_change *pending = NULL;
+    if (oncall->pending_count > oncall->pending_before_offer)
+        pending = &oncall->pending_changes[oncall->pending_before_offer];
+    oncall_graphs(oncall, graphs);
+    schedule_graph_checks(oncall, graphs, pending);
+    oncall->offers_prediction = false;
+    if (graph)
+        transcript_printf(oncall, ONCALL_STATUS,
+                          ONCALL_TR(oncall,
+                                    "Prediction: %s. The result comes a minute after the change.",
+                                    "예측: %s. 결과는 변경 1분 뒤에 나옵니다."),
+                          graphs[graph - 1].title);
 }
 
 /* Runs the waiting on-call command, which is already in the transcript under its author's name. */
@@ -251,6 +303,7 @@ void prediction_discard(struct oncall *oncall)
     struct transcript_entry *typed = transcript_last_command(oncall);
     if (!typed || !typed->is_change)
         return;
+    oncall->offers_prediction = false;
     typed->is_change = false;
     typed->predicted_graph = 0;
     uint32_t entry_index = (uint32_t)(typed - oncall->transcript);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/base/words/words.h"
+#include "sim/balancer/balancer.h"
 #include "sim/engine/minmax.h"
 #include "sim/pairs.h"
 
@@ -27,14 +28,33 @@ static bool repair_add_client_command(struct text *to, const struct world *world
     else if ((kind == KIND_STORE || kind == KIND_SENTINEL) && !strpbrk(words, "'$`\\;|&<>(){}*#"))
         text_printf(to, "redis-cli -h %s %s%s", name, kind == KIND_SENTINEL ? "-p 26379 " : "",
                     words);
+    else if (kind == KIND_BALANCER && !balancer_is_nginx(world, id) && !strpbrk(words, "\"$`\\"))
+        text_printf(to, "echo \"%s\" | ssh %s socat stdio /run/haproxy/admin.sock", words, name);
     else
         return false;
     return true;
 }
 
+/* The lab's `restart` kills the process, whereas systemctl lets a data store save first. */
+static bool repair_add_service_command(struct text *to, const struct world *world,
+                                       const struct command *command)
+{
+    const char *verb = command_word(command, 0), *name = command_word(command, 1);
+    const uint32_t id = component_find(world, name);
+    if (!id || command->count != 2 || !word_listed(verb, "start stop restart") ||
+        !component_kind(world, id)->process)
+        return false;
+    if (strcmp(verb, "restart") == 0 && component_kind(world, id)->keeps)
+        return false;
+
+    text_printf(to, "ssh %s systemctl %s %s", name, verb, name);
+    return true;
+}
+
 /* The console does not wait for a slow change, so `after` keeps the commands in order. `due_ns` is
- * the time from now at which the previous command takes effect, and is updated. */
-static void repair_add_command(const struct oncall *oncall, struct text *to,
+ * the time from now at which the previous command takes effect, and is updated. Returns whether a
+ * real server would accept the command. */
+static bool repair_add_command(const struct oncall *oncall, struct text *to,
                                const struct incident_step *step, uint64_t *due_ns)
 {
     const struct world *world = oncall_world(oncall);
@@ -42,9 +62,11 @@ static void repair_add_command(const struct oncall *oncall, struct text *to,
     *due_ns = max_u64(*due_ns, step->after_ns + delay_ns);
     if (*due_ns > delay_ns)
         text_printf(to, "after %us ", (unsigned)((*due_ns - delay_ns + SECOND_NS - 1) / SECOND_NS));
-    else if (repair_add_client_command(to, world, &step->command))
-        return;
+    else if (repair_add_client_command(to, world, &step->command) ||
+             repair_add_service_command(to, world, &step->command))
+        return true;
     language_join(to, &step->command);
+    return false;
 }
 
 void oncall_response_commands_add(const struct oncall *oncall, struct text *to,
@@ -65,9 +87,10 @@ static bool repair_is_same_command(const struct command *a, const struct command
     for (unsigned side = 0; side < 2; side++) {
         const struct command *command = side ? b : a;
         struct text line = TEXT_CLEARED(lines[side]);
-        /* A statement is the same as one word or as many, and with or without its client. */
+        /* A statement is the same as one word or as many, and with or without its client.
+         * systemctl adds `clean` to a restart. */
         for (unsigned i = 0; i < command->count; i++)
-            if (!word_listed(command_word(command, i), "psql -c"))
+            if (!word_listed(command_word(command, i), "psql -c clean"))
                 text_printf(&line, "%s ", command_word(command, i));
     }
     return text_same_key(lines[0], lines[1]);
@@ -77,10 +100,13 @@ void repair_record_change(struct oncall *oncall, const struct command *command)
 {
     const struct incident *incident = oncall->incident;
     uint32_t target = rules_find_target(oncall_world(oncall), command);
-    for (uint32_t i = 0; i < oncall->map.component_count; i++)
-        if (oncall->map.components[i] == target &&
-            word_listed(command_word(command, 0), "stop kill"))
-            oncall->hints.stopped |= UINT64_C(1) << i;
+    const char *verb = command_word(command, 0);
+    const uint64_t bit = service_map_find_bit(&oncall->map, target);
+    if (word_listed(verb, "stop kill"))
+        oncall->hints.stopped |= bit;
+    if (strcmp(verb, "restart") == 0 || (strcmp(verb, "start") == 0 && oncall->hints.stopped & bit))
+        oncall->hints.restarted |= bit;
+
     for (uint32_t i = 0; i < incident->mitigation_count && i < HINT_RESPONSES_MAX; i++)
         for (uint32_t k = 0; k < incident->mitigations[i].step_count && k < HINT_STEPS_MAX; k++)
             if (repair_is_same_command(command, &incident->mitigations[i].steps[k].command))
@@ -255,7 +281,7 @@ void repair_measure(struct oncall *oncall, uint32_t response, struct repair_prog
         remaining |= UINT64_C(1) << i;
         step.after_ns -= elapsed_ns;
         text_add(&commands, "\n  `");
-        repair_add_command(oncall, &commands, &step, &due_ns);
+        progress->has_lab_command |= !repair_add_command(oncall, &commands, &step, &due_ns);
         text_add_char(&commands, '`');
     }
 }

@@ -17,6 +17,7 @@ void oncall_begin_retro(struct oncall *oncall)
     oncall->stage = ONCALL_RETROSPECTIVE;
     oncall->diagnostic.busy = false;
     oncall->prompt_state = ONCALL_PROMPT_COMMAND;
+    oncall->offers_prediction = false;
     oncall->chat_queue_count = 0;
     if (oncall->ended_ns == TIME_NEVER)
         oncall->ended_ns = oncall_now(oncall);
@@ -66,6 +67,8 @@ void oncall_retro_write(struct oncall *oncall, const char *answer)
 
 bool retro_is_revealed(const struct oncall *oncall)
 {
+    if (oncall->options.clock_waits)
+        return oncall->stage == ONCALL_RETROSPECTIVE;
     return oncall->answered_count == ONCALL_QUESTIONS;
 }
 
@@ -203,9 +206,6 @@ static uint32_t build_timeline(struct oncall *oncall)
         rows[count++] = (struct timeline_entry){.at_ns = oncall->script_events[i].at_ns,
                                                 .text = oncall->script_events[i].line,
                                                 .is_fault = true};
-    for (uint32_t i = 0; i < oncall->pause_count && i < PAUSES_MAX; i++)
-        rows[count++] = (struct timeline_entry){.at_ns = oncall->pauses[i].at_ns,
-                                                .text = ONCALL_TR(oncall, "Paused", "일시 정지")};
     for (uint32_t i = 0; i < oncall->loss_event_count; i++)
         rows[count++] = (struct timeline_entry){.at_ns = oncall->loss_events[i].at_ns,
                                                 .text = oncall->loss_events[i].description};

@@ -2,9 +2,9 @@
  * The retrospective of an on-call session: the timeline, the player's answers, and then the
  * alternative mitigations and the cause.
  *
- * Three questions come first. Until each has been answered or skipped, everything that reveals the
- * cause stays blank: the fault in the timeline, the names of the mitigations, and the author's
- * texts.
+ * In a script, three questions come first. Until each has been answered or skipped, everything that
+ * reveals the cause stays blank: the fault in the timeline, the names of the mitigations, and the
+ * author's texts. With `clock_waits`, the questions are optional and hide nothing.
  */
 #ifndef LAB_COURSE_INCIDENT_PLAY_RETRO_H
 #define LAB_COURSE_INCIDENT_PLAY_RETRO_H
@@ -27,7 +27,8 @@ void oncall_retro_write(struct oncall *oncall, const char *answer);
  * the end if that is 0. Returns false when all are done. */
 bool oncall_retro_step(struct oncall *oncall, uint64_t budget);
 /* Returns the world as it was at the first change, or else at the page. It is available only
- * between the last question and the first oncall_retro_step, and is NULL otherwise. */
+ * between the moment when the cause is revealed and the first oncall_retro_step, and is NULL
+ * otherwise. */
 struct world *oncall_retro_world(struct oncall *oncall);
 unsigned oncall_retro_percent(const struct oncall *oncall);
 
@@ -52,8 +53,7 @@ struct oncall_result {
         total; /* The total since the page, which is checked against the goals. */
     /* Relative to the page, or TIME_NEVER if it did not happen. */
     uint64_t first_change_ns, recovered_ns;
-    uint32_t changes, hints, pauses;
-    uint64_t paused_ms; /* Measured with the caller's clock. */
+    uint32_t changes, hints;
 };
 void oncall_result(struct oncall *oncall, struct oncall_result *result);
 
@@ -84,7 +84,7 @@ struct oncall_response {
 };
 uint32_t oncall_list_responses(struct oncall *oncall, struct oncall_response *responses,
                                uint32_t max_count);
-/* Appends "Missed: GOAL; GOAL", or nothing if the response met every goal. */
+/* Appends "Missed: GOAL; GOAL", or else what a response that was only relief leaves undone. */
 void oncall_missed_goals_add(const struct oncall *oncall, struct text *to,
                              const struct oncall_response *response);
 

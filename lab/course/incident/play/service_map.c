@@ -24,10 +24,10 @@ static const struct component *service_component(const struct service_graph *gra
     return component_at(graph->world, graph->map->components[i]);
 }
 
-static uint64_t service_bit_of(const struct service_graph *graph, uint32_t id)
+uint64_t service_map_find_bit(const struct service_map *map, uint32_t id)
 {
-    for (uint32_t i = 0; i < graph->count; i++)
-        if (graph->map->components[i] == id)
+    for (uint32_t i = 0; i < map->component_count; i++)
+        if (map->components[i] == id)
             return SERVICE_BIT(i);
     return 0;
 }
@@ -45,13 +45,13 @@ static uint64_t service_targets_of(const struct service_graph *graph, uint32_t i
     struct dependencies dependencies;
     uint64_t targets = 0;
     if (component_at(world, id)->kind == KIND_SENTINEL)
-        return service_bit_of(graph,
-                              component_find(world, parameter_text_by_name(world, id, "watch")));
+        return service_map_find_bit(
+            graph->map, component_find(world, parameter_text_by_name(world, id, "watch")));
     dependencies_of(world, id, &dependencies);
     for (uint32_t i = 0; i < dependencies.count; i++)
         if (component_at(world, dependencies.at[i].part)->kind != KIND_SENTINEL)
-            targets |= service_bit_of(graph, dependencies.at[i].part);
-    return targets & ~service_bit_of(graph, id);
+            targets |= service_map_find_bit(graph->map, dependencies.at[i].part);
+    return targets & ~service_map_find_bit(graph->map, id);
 }
 
 /* A caller that could fail over to a replica is drawn with its primary only. */
@@ -59,7 +59,8 @@ static void service_link_replica(struct service_graph *graph, uint32_t replica)
 {
     uint32_t id = graph->map->components[replica];
     const struct kind *kind = component_kind(graph->world, id);
-    uint64_t primary = kind->copy_of ? service_bit_of(graph, kind->copy_of(graph->world, id)) : 0;
+    uint64_t primary =
+        kind->copy_of ? service_map_find_bit(graph->map, kind->copy_of(graph->world, id)) : 0;
     if (!primary)
         return;
     graph->replicas |= SERVICE_BIT(replica);
@@ -132,6 +133,7 @@ static void service_add_box(struct service_graph *graph, uint32_t group, enum se
         char expected[2 * NAME_BYTES];
         if (graph->group[i] != group)
             continue;
+        box->members |= SERVICE_BIT(i);
         text_printf(&TEXT(expected), "%.*s%u", (int)stem, first, number + count++);
         is_range = is_range && strcmp(expected, service_component(graph, i)->name) == 0;
         text_printf(&names, "%s%s", names.used ? " " : "", service_component(graph, i)->name);
@@ -190,11 +192,6 @@ void service_map_take(struct service_map *map, const struct world *world)
     for (uint32_t i = 0; i < graph.count; i++)
         if (graph.group[i] == i && !graph.targets[i] && !graph.incoming[i])
             service_add_box(&graph, i, SERVICE_LINK_NONE);
-}
-
-const struct service_map *oncall_service_map(const struct oncall *oncall)
-{
-    return &oncall->map;
 }
 
 void oncall_service_names_add(const struct oncall *oncall, struct text *to)

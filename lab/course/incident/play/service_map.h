@@ -23,7 +23,8 @@ enum service_link {
 struct service_box {
     enum service_link link;
     bool is_replica;
-    char names[160]; /* For example, "db-1 redis-1" or "api-1..4". */
+    uint64_t members; /* A bit for each of the map's `components`. */
+    char names[160];  /* For example, "db-1 redis-1" or "api-1..4". */
 };
 
 struct service_map {
@@ -34,12 +35,16 @@ struct service_map {
 };
 
 void service_map_take(struct service_map *map, const struct world *world);
-const struct service_map *oncall_service_map(const struct oncall *oncall);
+/* Returns the bit of a component's index in the map, or 0 if the map lacks it. */
+uint64_t service_map_find_bit(const struct service_map *map, uint32_t id);
 /* Appends the name of every component in the diagram, each after a space. */
 void oncall_service_names_add(const struct oncall *oncall, struct text *to);
 /* Appends a line for each chain, such as "users -> lb-1 -> api-1 api-2". */
 void oncall_service_map_add(const struct oncall *oncall, struct text *to);
 /* Appends the goals that are shown with the diagram, as one paragraph. */
 void oncall_goals_add(const struct oncall *oncall, struct text *to);
+
+/* Appends the author's goals, with the share of each limit that is spent so far. */
+void oncall_append_spent_goals(const struct oncall *oncall, struct text *to);
 
 #endif

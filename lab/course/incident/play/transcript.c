@@ -20,6 +20,10 @@ void transcript_add(struct oncall *oncall, enum oncall_kind kind, const char *te
         (struct transcript_entry){.kind = kind, .at_ns = oncall_now(oncall), .text = xstrdup(text)};
     if (kind == ONCALL_TYPED || kind == ONCALL_NOTE)
         memcpy(entry->author, oncall->speaker, sizeof entry->author);
+    if (kind == ONCALL_TYPED) {
+        text_add(&TEXT(entry->host), oncall->typed_host);
+        text_add(&TEXT(entry->prompt), oncall->typed_prompt);
+    }
     size_t bytes = strlen(entry->text);
     while (bytes > 0 && entry->text[bytes - 1] == '\n')
         entry->text[--bytes] = 0;
@@ -85,20 +89,16 @@ uint32_t oncall_entry_count(const struct oncall *oncall)
 struct oncall_entry oncall_entry(const struct oncall *oncall, uint32_t i)
 {
     if (i >= oncall->transcript_count)
-        return (struct oncall_entry){
-            .text = "", .author = "", .subject = "", .host = "", .prompt = ""};
+        return (struct oncall_entry){.text = "", .author = "", .host = "", .prompt = ""};
     const struct transcript_entry *entry = &oncall->transcript[i];
     bool held = oncall->prompt_state == ONCALL_PROMPT_PREDICTION && i == oncall->held_entry;
-    return (struct oncall_entry){
-        .kind = entry->kind,
-        .at_ns = entry->at_ns,
-        .is_change = entry->is_change && !held,
-        .text = entry->text,
-        .author = entry->author,
-        .host = entry->host,
-        .prompt = entry->prompt,
-        .subject = entry->subject ? component_at(oncall_world(oncall), entry->subject)->name : "",
-        .unreachable = entry->unreachable};
+    return (struct oncall_entry){.kind = entry->kind,
+                                 .at_ns = entry->at_ns,
+                                 .is_change = entry->is_change && !held,
+                                 .text = entry->text,
+                                 .author = entry->author,
+                                 .host = entry->host,
+                                 .prompt = entry->prompt};
 }
 
 struct transcript_entry *transcript_last_command(struct oncall *oncall)

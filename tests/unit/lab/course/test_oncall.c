@@ -290,24 +290,32 @@ static void failed_connects_count_as_failures(void **state)
     oncall_close(oncall);
 }
 
-static void a_pause_accepts_notes_but_no_commands(void **state)
+static void on_a_screen_only_commands_move_the_clock(void **state)
 {
-    struct oncall *oncall = open_test_oncall();
-    struct oncall_result result;
+    char message[256];
+    const struct oncall_options options = {.clock_waits = true};
+    struct oncall *oncall = oncall_open(incident_open(incident_folder, LANGUAGE_EN, &TEXT(message)),
+                                        &options, &(struct error){0});
     (void)state;
-    assert_false(oncall_pause(oncall, 0)); /* The page is still unacknowledged. */
+    oncall_advance_until_ready(oncall);
+    const uint64_t paged_ns = oncall_now(oncall);
+    oncall_advance(oncall, 3600 * SECOND_NS, 0);
     oncall_acknowledge(oncall);
-    uint64_t now_ns = oncall_now(oncall);
-    assert_true(oncall_pause(oncall, 1000));
-    oncall_advance(oncall, 60 * SECOND_NS, 0);
-    assert_int_equal(oncall_now(oncall), now_ns);
-    assert_false(oncall_submit_line(oncall, "start api-1"));
-    assert_true(oncall_submit_line(oncall, "# the doorbell"));
-    oncall_resume(oncall, 61000);
-    oncall_advance(oncall, 2 * SECOND_NS, 0);
-    assert_int_equal(oncall_now(oncall), now_ns + 2 * SECOND_NS);
-    oncall_result(oncall, &result);
-    assert_int_equal(result.paused_ms, 60000);
+    oncall_advance(oncall, 3600 * SECOND_NS, 0);
+    assert_says(run_oncall_command(oncall, "hint"), "Which servers?");
+    assert_int_equal(oncall_now(oncall), paged_ns);
+
+    assert_true(oncall_submit_line(oncall, "tell redis-1 PING"));
+    oncall_advance(oncall, 1, 0);
+    assert_false(oncall_busy(oncall));
+    assert_int_equal(oncall_now(oncall), paged_ns + 3 * SECOND_NS);
+    run_oncall_command(oncall, "wait");
+    assert_int_equal(oncall_now(oncall), paged_ns + 33 * SECOND_NS);
+
+    /* ssh itself would wait for two minutes. */
+    run_oncall_command(oncall, "isolate host-1");
+    assert_says(run_oncall_command(oncall, "ssh host-1"), "Connection timed out");
+    assert_int_equal(oncall_now(oncall), paged_ns + 44 * SECOND_NS);
     oncall_close(oncall);
 }
 
@@ -381,7 +389,7 @@ static void a_flush_loses_every_queued_job(void **state)
     oncall_missed_goals_add(oncall, &TEXT_CLEARED(missed),
                             &(struct oncall_response){.losses = result.total});
     assert_string_equal(missed, "Missed: No acknowledged writes lost; The workers are running at "
-                                "the end; Restore normal service");
+                                "the end; Serve all requests again");
     oncall_close(oncall);
 }
 
@@ -437,7 +445,7 @@ static void the_result_agrees_with_the_console(void **state)
     assert_int_equal(timeline[count - 1].from_page_ns, resolved_ns);
     oncall_markdown(oncall, &TEXT_CLEARED(page));
     assert_says(page, "- Before you were paged: lost 0, failed ");
-    assert_says(page, ",000 failed requests; Restore normal service |");
+    assert_says(page, ",000 failed requests; Serve all requests again |");
     oncall_close(oncall);
 }
 
@@ -451,7 +459,7 @@ int main(void)
         cmocka_unit_test(a_slow_command_is_credited_when_it_completes),
         cmocka_unit_test(the_timeline_and_the_table_report_the_same_loss),
         cmocka_unit_test(failed_connects_count_as_failures),
-        cmocka_unit_test(a_pause_accepts_notes_but_no_commands),
+        cmocka_unit_test(on_a_screen_only_commands_move_the_clock),
         cmocka_unit_test(the_same_input_gives_the_same_output),
         cmocka_unit_test(p99_has_a_value_whenever_requests_succeed),
         cmocka_unit_test(a_flush_loses_every_queued_job),

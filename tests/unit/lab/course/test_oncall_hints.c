@@ -158,7 +158,7 @@ static void false_leads_name_the_next_step(void **state)
     assert_in_range(strlen(run_oncall_command(oncall, "help balancer")), 300, 1600);
     assert_mentions(run_oncall_command(oncall, "help queue"), "server: queue=");
     type_lines(oncall, "stop sentinel-1");
-    assert_mentions(ask_colleague(oncall), "`start sentinel-1`");
+    assert_mentions(ask_colleague(oncall), "`ssh sentinel-1 systemctl start sentinel-1`");
     assert_mentions(run_oncall_command(oncall, "set api-1 loops=8"), "`stop api-1`");
     oncall_close(oncall);
 }

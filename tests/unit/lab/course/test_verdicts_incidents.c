@@ -15,7 +15,8 @@ static struct incident_losses try_stopping(const struct attempt *from, enum kind
     for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;) {
         char text[NAME_BYTES + 8];
         snprintf(text, sizeof text, "stop %s", component_at(world, id)->name);
-        attempt_line(&attempt, text);
+        if (component_at(world, id)->up) /* A correct response may have stopped a batch job. */
+            attempt_line(&attempt, text);
     }
     return finish_attempt(&attempt, length_ns);
 }
@@ -185,9 +186,12 @@ static void the_console_gives_the_same_verdicts(void **state)
     static const struct {
         const char *lines[4], *verdict;
         bool missed_goal;
-    } rows[] = {{{"start api-1"}, "met every goal and beat all 4", false},
-                {{"wait 4min", "start api-1"}, "met every goal, and 2 of the 4", false},
-                {{"wait 3min", "wait 3min", "start api-1"}, "missed a goal, and 2 of the 4", true},
+    } rows[] = {{{"start api-1"}, "met every goal. From its first change on, it matched", false},
+                {{"wait 4min", "start api-1"},
+                 "met every goal. From its first change on, it matched",
+                 false},
+                {{"wait 3min", "wait 3min", "start api-1"}, "missed a goal. 2 of the 4", true},
+                {{"start api-1", "restart api-2"}, "You did not need to restart api-2.", false},
                 {{"start api-1", "stop prom", "resolve"}, "Closed without a full recovery.", true}};
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -214,11 +218,42 @@ static void the_console_gives_the_same_verdicts(void **state)
     }
 }
 
+static void a_passing_response_may_be_only_relief(void **state)
+{
+    static const struct {
+        const char *folder, *line, *remark, *other_remark;
+    } rows[] = {
+        {"01-error-pages", "start api-b7", "Only relief, not a repair: The backend list",
+         "not back to normal"},
+        {"01-error-pages", "set lb-1 to=api-c3,api-h8,api-m4,api-r5", "met every goal", "relief"},
+        {"13-slow-shop", "edit checkout move 5 after 6", "not back to normal", "relief"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char text[1024];
+        struct oncall_response player = {0};
+        text_printf(&TEXT(text), OUTAGE_SOURCE_DIR "/on-call/%s", rows[i].folder);
+        struct oncall *oncall = open_oncall_at(text);
+        oncall_acknowledge(oncall);
+        run_oncall_command(oncall, rows[i].line);
+        run_oncall_command(oncall, "");
+        run_oncall_command(oncall, "escalate");
+        while (!player.known && oncall_retro_step(oncall, 5000))
+            oncall_list_responses(oncall, &player, 1);
+
+        oncall_verdict_add(oncall, &TEXT_CLEARED(text));
+        if (!player.goals_met || !strstr(text, rows[i].remark) ||
+            strstr(text, rows[i].other_remark))
+            fail_msg("%s: %s", rows[i].line, text);
+        oncall_close(oncall);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_incident_rewards_waiting_or_switching_off),
         cmocka_unit_test(a_change_must_preserve_the_work_and_the_alerts),
+        cmocka_unit_test(a_passing_response_may_be_only_relief),
         cmocka_unit_test(the_visible_goals_hide_the_cause),
         cmocka_unit_test(the_console_gives_the_same_verdicts)};
     return cmocka_run_group_tests(tests, incident_setup, incident_teardown);

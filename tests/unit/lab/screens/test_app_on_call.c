@@ -68,26 +68,20 @@ static void an_incident_can_be_played_by_keys(void **state)
     assert_shows(lab, "DOWN");
     assert_reveals_nothing(lab);
     enter_line(lab, "set lb-1 to=api-2");
-    assert_shows(lab, "Which graph will return to normal");
-    assert_shows(lab, "(Throughput),");
-    assert_hides(lab, "0-4");
-    type(lab, "1"); /* One key is enough, without Enter. */
-    pass_seconds(lab, 1);
-    assert_hides(lab, "Which graph");
+    assert_shows(lab, "Done."); /* The question does not hold up the change. */
+    assert_shows(lab, "Optional: which graph will recover?");
+    type(lab, "2"); /* One key is enough, without Enter. */
+    assert_shows(lab, "Prediction: Throughput.");
+    assert_hides(lab, "which graph");
     enter_line(lab, "wait");
     pass_seconds(lab, 30);
     assert_shows(lab, "Alert cleared: errors-high");
+    assert_reveals_nothing(lab);
     enter_line(lab, "resolve");
     pass_seconds(lab, 60);
     assert_int_equal(lab->model.screen, PLACE_RETRO);
-    assert_reveals_nothing(lab);
-    enter_line(lab, "its server was DOWN");
-    enter_line(lab, "");
-    assert_reveals_nothing(lab);
-    enter_line(lab, "");
-    pass_seconds(lab, 10);
     assert_shows(lab, "Start it again");
-    assert_shows(lab, "  start api-1");
+    assert_shows(lab, "  ssh api-1 systemctl start api-1");
     assert_shows(lab, "Resolved within 1 min. Your response m");
     assert_shows(lab, "Lost writes");
     assert_shows(lab, "Missed: At most ");
@@ -98,6 +92,10 @@ static void an_incident_can_be_played_by_keys(void **state)
     assert_shows(lab, "A plug.");
     assert_shows(lab, "The system before your first change");
     assert_shows(lab, "api-2");
+    type(lab, "4");
+    enter_line(lab, "its server was DOWN");
+    press(lab, KEY_CODE_ESCAPE); /* The other two questions stay unanswered. */
+    assert_shows(lab, "decision on? its server was DOWN");
     type(lab, "R");
     assert_shows(lab, "How many requests will fail this time?");
     enter_line(lab, "20");
@@ -118,61 +116,65 @@ static void every_typed_command_gets_a_response(void **state)
     enter_line(lab, "print api-2.up");
     assert_string_equal(lab->model.field.text, "");
     pass_seconds(lab, 30);
-    assert_shows(lab, "› print api-2.up");
+    assert_shows(lab, "$ print api-2.up");
     enter_line(lab, "stop api-2");
-    if (oncall_prompt_state(on_call_of(&lab->model)->oncall) == ONCALL_PROMPT_PREDICTION)
-        enter_line(lab, "");
     assert_shows(lab, "Done.");
     close_lab(lab);
 }
 
-static void a_pause_hides_everything_but_the_notes(void **state)
+static void reading_costs_nothing_and_the_goal_shows_what_is_spent(void **state)
 {
     (void)state;
     struct lab *lab = open_acknowledged_incident();
-    uint64_t at_ns;
-    enter_line(lab, "# errors, no slow answers");
-    assert_shows(lab, "Refused");
-    type(lab, " "); /* On an empty line, Space is a shortcut. */
-    at_ns = oncall_now(on_call_of(&lab->model)->oncall);
-    pass_seconds(lab, 5);
-    assert_true(at_ns == oncall_now(on_call_of(&lab->model)->oncall));
-    assert_hides(lab, "Refused");
-    assert_shows(lab, "# errors, no slow answers");
-    type(lab, " ");
-    assert_shows(lab, "Refused");
-    type(lab, "print x ?"); /* Within a line, these are ordinary characters. */
+    assert_false(on_call_listener.moves(&lab->model));
+    assert_shows(lab, "clock stopped at +0:00");
+    assert_shows(lab, "failed requests (0% spent)");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "Hint: Which servers?");
+
+    page_click_on(lab, "Wait 30 s");
+    pass_seconds(lab, 60);
+    assert_shows(lab, "clock stopped at +0:30");
+    assert_shows(lab, "failed requests (11% spent)"); /* The limit is five minutes of outage. */
+    type(lab, "print x ?"); /* Within a line, ? is an ordinary character. */
     assert_string_equal(lab->model.field.text, "print x ?");
     close_lab(lab);
 }
 
-static void the_screen_shows_only_what_the_output_has_revealed(void **state)
+static void run_line(struct lab *lab, const char *line)
+{
+    enter_line(lab, line);
+    pass_seconds(lab, 5);
+}
+
+static void the_picture_shows_only_what_commands_have_found(void **state)
 {
     (void)state;
-    struct lab *lab = open_acknowledged_incident();
-    page_resize(lab, 120, 40);
-    assert_shows(lab, "Goals: At most ");
-    assert_shows(lab, "scraped ");
-    assert_shows(lab, "Click to inspect: lb-1");
-    assert_shows(lab, "│ users │──▶│ lb-1 │──▶│ api-1 api-2 │");
-    assert_hides(lab, "DOWN");
-    enter_line(lab, "show lb-1");
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    assert_true(on_call_open(&lab->model, OUTAGE_SOURCE_DIR "/on-call/03-no-login"));
     pass_seconds(lab, 10);
-    assert_shows(lab, "balancer, host-3");
-    assert_shows(lab, "to api-1");
-    assert_hides(lab, "─ api-1 "); /* It has been named, but not inspected. */
-    enter_line(lab, "tell redis-1 INFO replication");
-    const struct on_call *call = on_call_of(&lab->model);
-    struct oncall_entry typed = oncall_entry(call->oncall, oncall_entry_count(call->oncall) - 1);
-    assert_int_equal(typed.kind, ONCALL_TYPED);
-    pass_seconds(lab, 4);
-    uint32_t redis = 0;
-    while (redis + 1 < call->component_count &&
-           strcmp(call->components[redis].name, "redis-1") != 0)
-        redis++;
-    assert_int_equal(call->components[redis].inspected_ns, typed.at_ns); /* as in the timeline */
-    assert_shows(lab, "│ role:master   ");
-    assert_shows(lab, "─ redis-1 ");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "│ errors      │──▶│ not checked │──▶│ not checked");
+    assert_shows(lab, "redis-2 replica");
+    assert_hides(lab, " down ");
+
+    page_resize(lab, 120, 40);
+    run_line(lab, "ssh api-1");
+    assert_shows(lab, "│ api-1 down ");
+    assert_shows(lab, "│ api-2 not checked ");
+    run_line(lab, "ssh api-2 systemctl status api-2");
+    assert_shows(lab, "│ api-2 running ");
+    run_line(lab, "redis-cli -h redis-1 ping");
+    assert_shows(lab, "▶│ down ");
+    run_line(lab, "redis-cli -h redis-2 ping");
+    assert_shows(lab, "redis-2 replica");
+    run_line(lab, "redis-cli -h redis-2 replicaof no one");
+    assert_shows(lab, "│ master ");
+    assert_hides(lab, "redis-2 replica ");
+
+    page_resize(lab, 40, 44);
+    assert_shows(lab, "▶ redis-2 ");
+    assert_shows(lab, "api-1 down");
     close_lab(lab);
 }
 
@@ -180,23 +182,17 @@ static void commands_and_names_can_be_clicked(void **state)
 {
     (void)state;
     struct lab *lab = open_acknowledged_incident();
-    struct oncall *oncall = on_call_of(&lab->model)->oncall;
     page_resize(lab, 120, 40);
-    page_click_on(lab, "lb-1 and"); /* The baseline is prose, not a link. */
-    assert_false(oncall_busy(oncall));
-    struct key position = page_find(lab, "inspect: lb-1");
-    page_click(lab, position.row, position.column + 10);
+    page_click_on(lab, "lb-1 ─");
     pass_seconds(lab, 6);
-    assert_shows(lab, "› show lb-1");
-    page_click_on(lab, "restart  a process");
-    page_click_on(lab, "balancer, host-3");
-    assert_string_equal(lab->model.field.text, "restart lb-1");
-    page_click_on(lab, "ask a colleague");
-    assert_shows(lab, "You messaged a colleague");
-    page_click_on(lab, "to the owner"); /* It cannot be undone, so it waits for Enter. */
-    assert_int_equal(oncall_stage(oncall), ONCALL_WORKING);
-    page_click_on(lab, "run the command");
-    assert_int_equal(lab->model.screen, PLACE_RETRO);
+    assert_shows(lab, "$ show lb-1");
+    assert_shows(lab, "│ running ");
+    page_click_on(lab, "ssh  journalctl");
+    page_click_on(lab, "lb-1 ─");
+    assert_string_equal(lab->model.field.text, "ssh lb-1");
+    page_click_on(lab, "Run the command");
+    pass_seconds(lab, 6);
+    assert_shows(lab, "host-3$");
     close_lab(lab);
 }
 
@@ -212,37 +208,34 @@ static void choose(struct lab *lab, const char *word)
     page_click(lab, position.row, position.column + 1);
 }
 
+static void choose_command(struct lab *lab, const char *command)
+{
+    page_click_on(lab, "all commands");
+    choose(lab, command);
+}
+
 static void an_incident_is_resolved_by_mouse_alone(void **state)
 {
     (void)state;
     struct lab *lab = open_acknowledged_incident();
-    page_click_on(lab, "show: settings");
-    choose(lab, "lb-1");
-    pass_seconds(lab, 6);
-    assert_shows(lab, "› show lb-1");
-    choose(lab, "set");
+    choose_command(lab, "set");
     choose(lab, "lb-1");
     choose(lab, "to=");
     choose(lab, "api-1");
     assert_string_equal(lab->model.field.text, "set lb-1 to=api-1");
     page_click_on(lab, "erase");
     assert_string_equal(lab->model.field.text, "set lb-1 ");
-    choose(lab, "start");
-    choose(lab, "api-1");
-    page_click_on(lab, "run the command");
-    assert_int_equal(oncall_prompt_state(on_call_of(&lab->model)->oncall),
-                     ONCALL_PROMPT_PREDICTION);
-    page_click_on(lab, "0 (");
-    assert_int_equal(oncall_prompt_state(on_call_of(&lab->model)->oncall), ONCALL_PROMPT_COMMAND);
+    choose(lab, "to=");
+    choose(lab, "api-2");
+    page_click_on(lab, "Run the command");
+    page_click_on(lab, "2 (");
+    assert_shows(lab, "Prediction: Throughput.");
     for (int i = 0; i < 5 && !shows(lab, "The alert has cleared."); i++) {
-        choose(lab, "wait");
+        page_click_on(lab, "Wait 30 s");
         pass_seconds(lab, 20);
     }
-    choose(lab, "resolve");
+    page_click_on(lab, "Resolve");
     pass_seconds(lab, 60);
-    for (int i = 0; i < ONCALL_QUESTIONS; i++)
-        page_click_on(lab, "Continue");
-    pass_seconds(lab, 10);
     assert_shows(lab, "Another list");
     assert_shows(lab, "See the root cause");
     close_lab(lab);
@@ -255,14 +248,14 @@ static void a_redis_setting_and_its_value_can_be_clicked(void **state)
     (void)state;
     struct lab *lab = open_acknowledged_incident();
     struct oncall *oncall = on_call_of(&lab->model)->oncall;
-    page_click_on(lab, "tell: admin");
+    choose_command(lab, "tell");
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         choose(lab, words[i]);
-    page_click_on(lab, "run the command");
-    page_click_on(lab, "0 (");
+    page_click_on(lab, "Run the command");
     assert_non_null(strstr(run_oncall_command(oncall, "tell redis-1 CONFIG GET client-output*"),
                            "1073741824 536870912 120"));
-    type(lab, "set lb-1 policy=");
+    choose_command(lab, "set");
+    type(lab, "lb-1 policy=");
     choose(lab, "leastconn");
     assert_string_equal(lab->model.field.text, "set lb-1 policy=leastconn ");
     close_lab(lab);
@@ -273,9 +266,10 @@ static void a_click_keeps_the_line_that_is_being_typed(void **state)
     (void)state;
     struct lab *lab = open_acknowledged_incident();
     type(lab, "# my note");
-    page_click_on(lab, "hint: ask");
+    page_click_on(lab, "Wait 30 s");
+    pass_seconds(lab, 5);
     assert_string_equal(lab->model.field.text, "# my note");
-    page_click_on(lab, "logs: full");
+    page_click_on(lab, "journalctl  top");
     press(lab, KEY_CODE_UP);
     assert_string_equal(lab->model.field.text, "# my note");
     press(lab, KEY_CODE_ESCAPE);
@@ -327,6 +321,8 @@ static void assert_fits(struct lab *lab)
                             {119, 39},
                             {120, 40},
                             {200, 60},
+                            {40, 28},
+                            {40, 44},
                             {80 + (int)(random % 121), 23 + (int)(random / 121 % 38)}};
     random = random * 1103515245 + 12345;
     for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
@@ -337,8 +333,8 @@ static void assert_fits(struct lab *lab)
 
 static void no_text_is_truncated(void **state)
 {
-    static const char *const lines[] = {
-        "show lb-1", "help", "start api-1", "", "wait", "escalate", "", "", "", "", ""};
+    static const char *const lines[] = {"show lb-1", "help", "start api-1", "", "wait", "escalate",
+                                        "",          ""};
     (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab(language);
@@ -408,12 +404,12 @@ static void escape_cancels_the_three_questions(void **state)
     (void)state;
     struct lab *lab = open_acknowledged_incident();
     enter_line(lab, "#");
-    assert_shows(lab, "Enter next");
+    assert_shows(lab, "Next");
     assert_shows(lab, "Esc cancel");
     press(lab, KEY_CODE_ESCAPE);
     enter_line(lab, "help add");
     assert_shows(lab, "more lines");
-    press(lab, KEY_CODE_ENTER); /* On an empty line, it expands the output. */
+    update_key(&lab->model, &(struct key){.code = KEY_CODE_CONTROL, .letter = 'o'});
     assert_non_null(strstr(lab->model.answer, "takes effect after 3 min"));
     close_lab(lab);
 }
@@ -427,7 +423,7 @@ static void an_alert_shows_its_threshold(void **state)
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "error rate of lb-1 is above 5%");
     enter_line(lab, "wait");
-    assert_shows(lab, "Fast-forwarding to the next event.");
+    assert_shows(lab, "▶▶ +0:00");
     close_lab(lab);
 }
 
@@ -436,8 +432,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_incident_can_be_played_by_keys),
         cmocka_unit_test(every_typed_command_gets_a_response),
-        cmocka_unit_test(a_pause_hides_everything_but_the_notes),
-        cmocka_unit_test(the_screen_shows_only_what_the_output_has_revealed),
+        cmocka_unit_test(reading_costs_nothing_and_the_goal_shows_what_is_spent),
+        cmocka_unit_test(the_picture_shows_only_what_commands_have_found),
         cmocka_unit_test(two_digits_choose_an_incident),
         cmocka_unit_test(escape_cancels_the_three_questions),
         cmocka_unit_test(commands_and_names_can_be_clicked),

@@ -154,7 +154,7 @@ static void the_sandbox_has_the_editor(void **state)
     close_lab(lab);
 }
 
-static void on_call_asks_for_a_prediction_before_it_saves(void **state)
+static void on_call_saves_a_file_without_a_question(void **state)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     (void)state;
@@ -165,12 +165,6 @@ static void on_call_asks_for_a_prediction_before_it_saves(void **state)
     page_wait(lab, 2 * SECOND_NS);
 
     send_bytes(lab, CTRL_X "y\r");
-    assert_shows(lab, ":wq " REDIS_CONF);
-    send_bytes(lab, ESC);
-    page_wait(lab, SECOND_NS);
-    assert_shows(lab, "not saved");
-
-    send_bytes(lab, CTRL_X "y\r\r");
     page_wait(lab, 2 * SECOND_NS);
     send_bytes(lab, "ssh host-2 grep -n note " REDIS_CONF "\r");
     page_wait(lab, 4 * SECOND_NS);
@@ -302,7 +296,7 @@ int main(void)
         cmocka_unit_test(a_file_of_the_largest_size_is_saved),
         cmocka_unit_test(a_hint_makes_the_edit_and_a_finger_saves_it),
         cmocka_unit_test(the_sandbox_has_the_editor),
-        cmocka_unit_test(on_call_asks_for_a_prediction_before_it_saves),
+        cmocka_unit_test(on_call_saves_a_file_without_a_question),
         cmocka_unit_test(on_call_takes_indented_and_empty_lines_of_a_here_document),
         cmocka_unit_test(line_commands_edit_without_a_screen),
         cmocka_unit_test(undo_restores_the_file_after_random_input)};

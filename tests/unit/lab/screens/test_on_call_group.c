@@ -7,6 +7,7 @@
 
 #include "lab/screens/on_call/on_call.h"
 #include "tests/unit/fixtures/chat_fixture.h"
+#include "tests/unit/fixtures/page_fixture.h"
 
 enum form { KAKAO, ZOOM, DISCORD, NO_NAMES };
 
@@ -84,7 +85,7 @@ static void repair_via_chat(struct lab *lab, enum form format)
 {
     PASTE_CHAT(lab, format, "minsu", "# here", "jiyeon", "show lb-1", "현우",
                "the balancer looks odd", "minsu", "ㅋㅋ");
-    assert_shows(lab, "jiyeon › show lb-1");
+    assert_shows(lab, "jiyeon $ show lb-1");
     assert_shows(lab, "minsu: reads the alert aloud");
     pass_seconds(lab, 6);
     assert_shows(lab, "현우 # the balancer looks odd");
@@ -103,7 +104,10 @@ static void repair_via_chat(struct lab *lab, enum form format)
     assert_int_equal(count_changes(lab), 0);
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(count_changes(lab), 1);
-    pass_seconds(lab, 62);
+    for (int i = 0; i < 4 && !shows(lab, "correctly:"); i++) {
+        page_click_on(lab, "Wait 30 s");
+        pass_seconds(lab, 5);
+    }
     assert_shows(lab, "correctly: jiyeon, 현우");
     PASTE_CHAT(lab, format, "minsu", "resolve");
     assert_int_equal(oncall_stage(oncall_of(lab)), ONCALL_WORKING);
@@ -113,17 +117,17 @@ static void repair_via_chat(struct lab *lab, enum form format)
 
 static void play_retrospective(struct lab *lab, enum form format)
 {
+    assert_shows(lab, "Your response met every goal.");
+    type(lab, "4");
     assert_shows(lab, "현우: What helped?");
     PASTE_CHAT(lab, format, "minsu",
                "outage night | minsu | a | changed nothing | v0.6.0 | seed 1 | check 0000");
-    assert_shows(lab, "paste it after the questions");
+    assert_shows(lab, "paste it on the Result tab");
     press(lab, KEY_CODE_ESCAPE);
     PASTE_CHAT(lab, format, "minsu", "an alert on the list", "현우", "the stats page", "jiyeon",
                "one server was gone");
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "Meanwhile: which of these");
-    pass_seconds(lab, 10);
-    type(lab, "]]");
+    type(lab, "[");
     assert_shows(lab, "First note that named the cause: minsu");
     assert_page_has(lab, "First evidence of the cause: ");
     assert_page_has(lab,
@@ -205,29 +209,13 @@ static void the_meetings_participants_carry_over_to_on_call(void **state)
     assert_shows(lab, "민수: reads the alert aloud");
     PASTE_CHAT(lab, ZOOM, "Hyunwoo Park", "the balancer looks odd", "iPhone", "show lb-1");
     assert_shows(lab, "Who is iPhone?");
-    assert_hides(lab, "› show lb-1");
+    assert_hides(lab, "$ show lb-1");
     type(lab, "2");
     assert_shows(lab, "Hyunwoo # the balancer looks odd");
-    assert_shows(lab, "지연 › show lb-1");
+    assert_shows(lab, "지연 $ show lb-1");
     assert_int_equal(oncall_group(oncall_of(lab))->count, 3);
     kill_lab(lab);
     place_remove(&location);
-}
-
-static void a_pasted_command_is_queued_during_a_pause(void **state)
-{
-    (void)state;
-    struct lab *lab = open_paged_incident();
-    press(lab, KEY_CODE_ENTER);
-    type(lab, " ");
-    PASTE_CHAT(lab, DISCORD, "minsu", "it may be a server", "jiyeon", "tell redis-1 PING");
-    assert_int_equal(oncall_stage(oncall_of(lab)), ONCALL_PAUSED);
-    assert_shows(lab, "it may be a server");
-    assert_int_equal(oncall_chat_queued_count(oncall_of(lab)), 1);
-    type(lab, " ");
-    pass_seconds(lab, 6);
-    assert_shows(lab, "PONG");
-    close_lab(lab);
 }
 
 static void conversation_is_not_treated_as_a_command(void **state)
@@ -314,7 +302,6 @@ int main(void)
         cmocka_unit_test(two_pasted_commands_both_run),
         cmocka_unit_test(the_questions_of_a_note_accept_a_pasted_chat),
         cmocka_unit_test(the_meetings_participants_carry_over_to_on_call),
-        cmocka_unit_test(a_pasted_command_is_queued_during_a_pause),
         cmocka_unit_test(conversation_is_not_treated_as_a_command),
         cmocka_unit_test(no_prediction_is_requested_for_normal_graphs),
         cmocka_unit_test(an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend),
