@@ -157,9 +157,34 @@ int graph_cards_draw_summary(const struct model *model, struct canvas *canvas, s
 
 /* --- The list's card -------------------------------------------------------------------------- */
 
+/* A phone's card has no graph, and one height for every incident so that the list stays put. */
+static int incident_card_draw_narrow(const struct model *model, struct canvas *canvas,
+                                     struct rect body, const struct incident_card *card)
+{
+    enum { TEXT_ROWS = 5, LINK_COLUMNS = 10 };
+    body.rows = TEXT_ROWS + TAP_ROWS + 2;
+    const struct rect inside =
+        ui_frame(canvas, body, 1, &(struct ui_frame){card->title, card->tag, .border = STYLE_YOU});
+    ui_paragraph(canvas, (struct rect){inside.row, inside.column, TEXT_ROWS, inside.columns}, 0,
+                 STYLE_TEXT, card->text);
+
+    const int row = inside.row + TEXT_ROWS + 1;
+    const int column =
+        ui_button(canvas, row, inside.column,
+                  &(struct ui_button){"Enter", card->button, .primary = true, .padded = true,
+                                      .columns = inside.columns - LINK_COLUMNS - 1});
+    ui_button(canvas, row, column + 1,
+              &(struct ui_button){"y", tr(model->language, "Link", "링크"), .padded = true,
+                                  .columns = LINK_COLUMNS});
+    return body.row + body.rows;
+}
+
 int incident_card_draw(const struct model *model, struct canvas *canvas, struct rect body,
                        const struct incident_card *card)
 {
+    if (canvas->phone)
+        return incident_card_draw_narrow(model, canvas, body, card);
+
     int large = canvas->large, graph_columns = large ? 43 : 28,
         columns = body.columns - graph_columns - (large ? 12 : 7);
     int text_rows = ui_min(ui_paragraph_rows(columns, card->text), 8);

@@ -80,8 +80,7 @@ static bool hints_is_stopped_by_response(const struct incident *incident, const 
     for (uint32_t i = 0; i < incident->mitigation_count; i++)
         for (uint32_t k = 0; k < incident->mitigations[i].step_count; k++) {
             const struct command *command = &incident->mitigations[i].steps[k].command;
-            if (incident->mitigations[i].is_correct &&
-                strcmp(command_word(command, 0), "stop") == 0 &&
+            if (incident->mitigations[i].is_correct && repair_is_stop(command) &&
                 strcmp(command_word(command, 1), name) == 0)
                 return true;
         }

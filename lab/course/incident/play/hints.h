@@ -40,6 +40,8 @@ struct repair_progress {
     char commands[1500];  /* The remaining commands, each in backticks after a line break. */
 };
 void repair_measure(struct oncall *oncall, uint32_t response, struct repair_progress *progress);
+/* Returns whether the command stops a process, or all the load of a job. */
+bool repair_is_stop(const struct command *command);
 /* Call this after each of the player's changes has taken effect. */
 void repair_record_change(struct oncall *oncall, const struct command *command);
 

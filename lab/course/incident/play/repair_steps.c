@@ -35,14 +35,24 @@ static bool repair_add_client_command(struct text *to, const struct world *world
     return true;
 }
 
+bool repair_is_stop(const struct command *command)
+{
+    if (strcmp(command_word(command, 0), "set") == 0)
+        return command->count == 3 && strcmp(command_word(command, 2), "rate=0/s") == 0;
+    return strcmp(command_word(command, 0), "stop") == 0 && command->count == 2;
+}
+
 /* The lab's `restart` kills the process, whereas systemctl lets a data store save first. */
 static bool repair_add_service_command(struct text *to, const struct world *world,
                                        const struct command *command)
 {
     const char *verb = command_word(command, 0), *name = command_word(command, 1);
     const uint32_t id = component_find(world, name);
-    if (!id || command->count != 2 || !word_listed(verb, "start stop restart") ||
-        !component_kind(world, id)->process)
+    if (!id || !component_kind(world, id)->process)
+        return false;
+    if (repair_is_stop(command))
+        verb = "stop";
+    else if (command->count != 2 || !word_listed(verb, "start restart"))
         return false;
     if (strcmp(verb, "restart") == 0 && component_kind(world, id)->keeps)
         return false;
@@ -223,6 +233,8 @@ static bool repair_is_done(struct oncall *oncall, struct repair_check *check,
         return component_find(check->now, command_word(command, verb[0] == 'a' ? 2 : 1)) != 0;
     if (!check->target || check->target != rules_find_target(check->before, command))
         return was_applied;
+    if (repair_is_stop(command) && !component_at(check->now, check->target)->up)
+        verb = "stop";
     if (!word_listed(verb, "start restart stop kill"))
         return repair_has_effect_in_place(oncall, check, command, was_applied);
     const struct component *now = component_at(check->now, check->target);

@@ -15,8 +15,7 @@ static struct incident_losses try_stopping(const struct attempt *from, enum kind
     for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;) {
         char text[NAME_BYTES + 8];
         snprintf(text, sizeof text, "stop %s", component_at(world, id)->name);
-        if (component_at(world, id)->up) /* A correct response may have stopped a batch job. */
-            attempt_line(&attempt, text);
+        attempt_line(&attempt, text);
     }
     return finish_attempt(&attempt, length_ns);
 }
