@@ -162,6 +162,66 @@ static void no_upgrade_finding_add(struct review *review, const struct fact *fac
         ->is_recommended = true;
 }
 
+#define REJECTION_HOST_FIX "proxy_set_header Host $host;"
+
+static const struct {
+    struct words consequence, fix;
+} proxy_rejections[] = {
+    [REJECTION_HOST] = {{{"Tomcat responds to every request with 400, because its Host is invalid.",
+                          "Host가 올바르지 않아 Tomcat이 모든 요청에 400으로 응답합니다."}},
+                        {{REJECTION_HOST_FIX, REJECTION_HOST_FIX}}},
+    [REJECTION_HANDSHAKE_HOST] =
+        {{{"Tomcat responds to every WebSocket handshake with 400, because its Host is invalid.",
+           "Host가 올바르지 않아 Tomcat이 모든 WebSocket 핸드셰이크에 400으로 응답합니다."}},
+         {{REJECTION_HOST_FIX, REJECTION_HOST_FIX}}},
+    [REJECTION_PATH] =
+        {{{"No WebSocket handshake reaches the endpoint, because the app receives another path.",
+           "앱이 다른 경로를 받으므로 WebSocket 핸드셰이크가 엔드포인트에 도달하지 못합니다."}},
+         {{"Remove the path, including a single /, from proxy_pass",
+           "proxy_pass에서 끝의 /를 포함한 경로 삭제"}}},
+    [REJECTION_ORIGIN] =
+        {{{"Spring responds to every browser's WebSocket handshake with 403, because it compares "
+           "Origin with Host.",
+           "Spring이 Origin과 Host를 비교하므로 브라우저의 모든 WebSocket 핸드셰이크에 403으로 "
+           "응답합니다."}},
+         {{"proxy_set_header Host $http_host;", "proxy_set_header Host $http_host;"}}},
+    [REJECTION_SCHEME] =
+        {{{"Spring responds to every browser's WebSocket handshake with 403, because its origin "
+           "check includes the scheme.",
+           "Spring이 Origin의 스킴까지 비교하므로 브라우저의 모든 WebSocket 핸드셰이크에 403으로 "
+           "응답합니다."}},
+         {{"proxy_set_header X-Forwarded-Proto $scheme; and server.forward-headers-strategy=native",
+           "proxy_set_header X-Forwarded-Proto $scheme; 및 "
+           "server.forward-headers-strategy=native"}}},
+    [REJECTION_KEY] = {
+        {{"Spring rejects every WebSocket handshake without the browser's key and version.",
+          "브라우저가 보낸 키와 버전이 없으면 Spring이 모든 WebSocket 핸드셰이크를 거절합니다."}},
+        {{"Delete the proxy_set_header lines for Sec-WebSocket headers",
+          "Sec-WebSocket 헤더의 proxy_set_header 줄 삭제"}}}};
+
+static void proxy_rejected_finding_add(struct review *review, const struct fact *fact)
+{
+    const enum language language = review->options.language;
+    struct review_finding *finding = finding_add(review, FINDING_PROXY_REJECTED, fact->component);
+    TEXT_TEMPLATE(&TEXT(finding->title),
+                  TR("{1} rejects requests from {0}", "{1}: {0}에서 전달한 요청 거절"),
+                  review_label(review, fact->component), review_label(review, fact->target));
+    finding_cite(finding, fact);
+    if (finding->is_question)
+        text_add(&TEXT(finding->question),
+                 TR("Do browsers use this location, with no filter in the app that corrects it?",
+                    "브라우저가 이 location을 사용하며, 앱에 이를 보정하는 필터가 없습니까?"));
+
+    text_add(&TEXT(finding->consequence), proxy_rejections[fact->number].consequence.in[language]);
+    finding_add_fix(finding, proxy_rejections[fact->number].fix.in[language],
+                    TR("This location sets each header only once.",
+                       "이 location에서 각 헤더를 한 번만 설정해야 합니다."),
+                    TR("A location that sets any header inherits none, so repeat the others there.",
+                       "헤더를 하나라도 설정한 location은 상위 헤더를 상속하지 않으므로 나머지도 "
+                       "다시 적어야 합니다."))
+        ->is_recommended = true;
+}
+
 static void no_chat_bus_finding_add(struct review *review, const struct fact *fact)
 {
     struct review_finding *finding = finding_add(review, FINDING_NO_CHAT_BUS, fact->component);
@@ -230,6 +290,7 @@ void file_findings_collect(struct review *review)
                       {FACT_NO_VOLUME, no_volume_finding_add, false},
                       {FACT_EMPTY_DIR, empty_dir_finding_add, false},
                       {FACT_BACKGROUND_CALL, background_finding_add, false},
+                      {FACT_PROXY_REJECTED, proxy_rejected_finding_add, true},
                       {FACT_NO_UPGRADE, no_upgrade_finding_add, true},
                       {FACT_NO_CHAT_BUS, no_chat_bus_finding_add, true},
                       {FACT_EXPORTER_UP, exporter_up_finding_add, true}};

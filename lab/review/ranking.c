@@ -8,6 +8,7 @@ static const struct {
     const char *name, *lesson;
     enum review_severity severity;
 } finding_kinds[FINDING_KINDS] = {
+    [FINDING_PROXY_REJECTED] = {"proxy-rejected", "taxi", SEVERITY_HIGH},
     [FINDING_NO_UPGRADE] = {"no-upgrade-header", "taxi", SEVERITY_HIGH},
     [FINDING_NO_CHAT_BUS] = {"no-chat-bus", "second-server", SEVERITY_HIGH},
     [FINDING_EXPORTER_UP] = {"exporter-up", "alarm", SEVERITY_MEDIUM},
@@ -33,10 +34,10 @@ const char *review_scope(enum language language)
 {
     return tr(
         language,
-        "This review checks timeouts, Redis persistence, single points of failure and three chat "
+        "This review checks timeouts, Redis persistence, single points of failure and four chat "
         "and alert mistakes. It finds no other kind of problem, and misses @Transactional calls "
         "through another bean.",
-        "이 검토는 타임아웃, Redis 영속화, 단일 장애 지점, 채팅과 알림의 실수 세 가지를 "
+        "이 검토는 타임아웃, Redis 영속화, 단일 장애 지점, 채팅과 알림의 실수 네 가지를 "
         "확인합니다. 다른 종류의 문제와 @Transactional에서 다른 빈을 거치는 호출은 찾지 못합니다.");
 }
 

@@ -78,6 +78,7 @@ enum review_severity {
 
 /* Among findings of the same severity, the earlier kind comes first. */
 enum finding_kind {
+    FINDING_PROXY_REJECTED,
     FINDING_NO_UPGRADE,
     FINDING_NO_CHAT_BUS,
     FINDING_EXPORTER_UP,

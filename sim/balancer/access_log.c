@@ -6,6 +6,7 @@
 
 struct access_ring {
     uint64_t count;
+    struct access_errors errors;
     struct access_entry entries[ACCESS_LOG_ENTRIES];
 };
 
@@ -44,6 +45,8 @@ static struct access_entry *access_log_append(struct world *world, uint32_t id,
     string_give(world, slot->curl_request);
     *slot = entry;
     slot->time_ns = world->now_ns;
+    if (entry.status >= 500 && entry.type != 0)
+        ring->errors = (struct access_errors){entry.status, ring->errors.count + 1};
     return slot;
 }
 
@@ -78,6 +81,14 @@ const struct access_entry *access_log_entry(const struct world *world, uint32_t 
         return NULL;
     const uint64_t oldest = ring->count < ACCESS_LOG_ENTRIES ? 0 : ring->count;
     return &ring->entries[(oldest + index) % ACCESS_LOG_ENTRIES];
+}
+
+struct access_errors access_log_errors(const struct world *world, uint32_t id)
+{
+    const ref log = balancer_of(world, id)->nginx.access_log;
+    if (log == 0)
+        return (struct access_errors){0};
+    return ((const struct access_ring *)arena_at(&world->region, log))->errors;
 }
 
 void access_log_free(struct world *world, uint32_t id)

@@ -22,6 +22,7 @@ struct access_entry {
 struct access_log_entry {
     const char *method, *version;
     const char *host; /* It is NULL for a simulated user, whose messages have no Host header. */
+    const char *forwarded_path; /* It is NULL if the backend receives `path`. */
     char path[128];
 };
 
@@ -37,6 +38,11 @@ void access_log_record_curl(struct world *world, uint32_t id, struct access_entr
 
 /* The oldest entry has the index 0. Returns NULL after the newest. */
 const struct access_entry *access_log_entry(const struct world *world, uint32_t id, uint32_t index);
+/* The last status of 500 or more that a user got, and how many got one since the log began. */
+struct access_errors {
+    uint64_t last_status, count;
+};
+struct access_errors access_log_errors(const struct world *world, uint32_t id);
 void access_log_free(struct world *world, uint32_t id);
 
 #endif

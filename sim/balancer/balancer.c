@@ -106,6 +106,7 @@ static void balancer_start(struct world *world, uint32_t id)
     nginx_load_settings(world, id);
     backends_read(world, id);
     tcp_listen(world, id, balancer_is_nginx(world, id) ? NGINX_BACKLOG : HAPROXY_BACKLOG);
+    nginx_files_bind(world, id);
     health_begin(world, id);
     standby_changed(world, id); /* Its file may name another standby than before. */
 }

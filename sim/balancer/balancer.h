@@ -65,6 +65,7 @@ enum balancer_parameter {
     BALANCER_HTTP_HOST,
     BALANCER_LOCATIONS,
     BALANCER_TIMEOUT_CHECK, /* With 0, `inter` limits the whole check. */
+    BALANCER_WS_LIMITS,
     BALANCER_PARAMETERS
 };
 
@@ -83,6 +84,8 @@ enum balancer_server_ids { BALANCER_IDS_FIXED, BALANCER_IDS_BY_POSITION };
 enum balancer_track_script { BALANCER_TRACK_PROCESS, BALANCER_TRACK_HTTP, BALANCER_TRACK_NONE };
 enum balancer_close { BALANCER_CLOSE_BY_SERVER, BALANCER_CLOSE_BY_BALANCER };
 enum balancer_mode { BALANCER_HTTP, BALANCER_TCP };
+/* The choices of ws_limits= are the combinations of these bits. */
+enum balancer_ws_limits { BALANCER_WS_SKIPS_LIMIT_CONN = 1, BALANCER_WS_SKIPS_LIMIT_REQ = 2 };
 enum balancer_limit_key { BALANCER_ALL_TOGETHER, BALANCER_BY_ADDRESS };
 
 /* Of worker_connections, over all workers. */

@@ -224,9 +224,16 @@ bool balancer_tell(struct world *world, uint32_t id, const struct command *words
     bool server = text_same_key(second, "server");
     if (!component_at(world, id)->up)
         return error_set(error, ERROR_NOT_UP, 0, component_at(world, id)->name);
-    if (text_same_key(first, "reload") && words->count == 1 && balancer_is_nginx(world, id)) {
+    const bool is_signal = words->count == 2 && text_same_key(second, "SIGHUP");
+    if (text_same_key(first, "reload") && (words->count == 1 || is_signal) &&
+        balancer_is_nginx(world, id)) {
         if (component_at(world, id)->paused)
             return error_set(error, ERROR_IS_PAUSED, 0, component_at(world, id)->name);
+        /* The sender of a signal gets no result, so an error appears only in error.log. */
+        if (is_signal) {
+            nginx_files_reload(world, id, &TEXT((char[1]){0}));
+            return true;
+        }
         return nginx_files_reload(world, id, answer) || error_exit(error, 1);
     }
     if (balancer_shows(world, id, words, answer))

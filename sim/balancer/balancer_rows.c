@@ -301,6 +301,9 @@ const struct parameter balancer_parameters[] = {
          "shorter of timeout_connect and inter. With off, inter limits the whole check",
          "연결된 헬스 체크가 응답을 기다리는 시간. 이때 연결에는 timeout_connect와 inter 중 짧은 "
          "쪽이 적용됩니다. off이면 체크 전체가 inter 안에 끝나야 합니다"},
+    [BALANCER_WS_LIMITS] = {"ws_limits", UNIT_CHOICE, 0, 0, "all", "all|limit_req|limit_conn|none",
+                            true, "The limits that also apply to WebSocket handshakes",
+                            "WebSocket 핸드셰이크에도 적용할 제한"},
     RESTART_PARAMETER_ROWS(BALANCER_PARAMETERS),
 };
 _Static_assert(sizeof balancer_parameters / sizeof balancer_parameters[0] ==

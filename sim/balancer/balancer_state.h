@@ -154,6 +154,14 @@ struct stand_by {
     uint8_t unused[2];
 };
 
+/* What nginx's files do with one class of requests, beyond what the parameters say. */
+struct loaded_route {
+    uint32_t flags; /* The HEAD_ flags that the backend receives. */
+    /* The path that the backend receives.  If no location proxies the request, this is the file
+     * that error.log reports as missing, or "". */
+    char path[124];
+};
+
 struct balancer {
     uint64_t checks_failed, retries, redispatched, errors;
     uint64_t connections; /* of clients, open */
@@ -177,6 +185,9 @@ struct balancer {
     ref loaded_conf; /* The configuration that nginx read from its files, or 0. */
     uint32_t has_failed_start;
     char server_name[64], upstream_name[64]; /* These come from loaded_conf, for error.log. */
+    struct loaded_route page, handshake;
+    uint32_t reuse_obstacle;   /* enum nginx_reuse_obstacle */
+    uint32_t listen_addresses; /* enum listen_address */
     uint64_t connection_serial;
     struct vector ring; /* policy=consistent: sorted uint64_t, hash << 32 | backend index */
     uint64_t ring_is_nginx;

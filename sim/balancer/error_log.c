@@ -1,7 +1,10 @@
 /* See error_log.h. */
 #include "sim/balancer/error_log.h"
 
+#include <string.h>
+
 #include "sim/balancer/balancer_state.h"
+#include "sim/net/handshake.h"
 
 static void error_log_append_upstream(struct text *text, const struct world *world, uint32_t id,
                                       uint32_t server)
@@ -24,15 +27,19 @@ static void error_log_append_upstream(struct text *text, const struct world *wor
 /* Follows ngx_http_log_error_handler. */
 static void error_log_append_context(struct text *text, const struct world *world, uint32_t id,
                                      const struct front *front,
-                                     const struct access_log_entry *request)
+                                     const struct access_log_entry *request, bool is_proxied)
 {
     text_add(text, ", client: ");
     text_add_ip(text, (uint32_t)front->address);
-    text_printf(text, ", server: %s, request: \"%s %s HTTP/%s\", upstream: \"http://",
+    text_printf(text, ", server: %s, request: \"%s %s HTTP/%s\"",
                 balancer_of(world, id)->server_name, request->method, request->path,
                 request->version);
-    error_log_append_upstream(text, world, id, front->server);
-    text_printf(text, "%s\"", request->path);
+    if (is_proxied) {
+        text_add(text, ", upstream: \"http://");
+        error_log_append_upstream(text, world, id, front->server);
+        text_printf(text, "%s\"",
+                    request->forwarded_path ? request->forwarded_path : request->path);
+    }
     if (request->host != NULL)
         text_printf(text, ", host: \"%s\"", request->host);
 }
@@ -40,7 +47,7 @@ static void error_log_append_context(struct text *text, const struct world *worl
 /* The lab's screens show a short line that names the server, and repeats are folded by it. */
 static void error_log_write(struct world *world, uint32_t id, const struct front *front,
                             const struct access_log_entry *curl, enum log_severity severity,
-                            const char *reason)
+                            const char *reason, bool is_proxied)
 {
     const struct balancer *balancer = balancer_of(world, id);
     struct text line = TEXT((char[200]){0});
@@ -63,11 +70,16 @@ static void error_log_write(struct world *world, uint32_t id, const struct front
     uint64_t serial = front->serial;
     if (front->connection != 0)
         serial = front_at(world, balancer, front->connection)->serial;
-    const struct access_log_entry own = access_log_describe(
+    struct access_log_entry own = access_log_describe(
         world, id, front->request.type, front->request.flags, http_route(&front->request));
+    const struct loaded_route *route =
+        front->request.type == WS_UPGRADE ? &balancer->handshake : &balancer->page;
+    if ((route->flags & (HEAD_UNKNOWN_PATH | HEAD_PAGE_PATH)) != 0)
+        own.forwarded_path = route->path;
+
     struct text full = TEXT((char[680]){0});
     text_printf(&full, "*%" PRIu64 " %s", serial, reason);
-    error_log_append_context(&full, world, id, front, curl != NULL ? curl : &own);
+    error_log_append_context(&full, world, id, front, curl != NULL ? curl : &own, is_proxied);
     if (!balancer_is_tcp(world, id))
         facts.console_text = full.at;
     if (curl != NULL)
@@ -99,12 +111,27 @@ void error_log_failure(struct world *world, uint32_t id, const struct front *fro
         reason = "upstream prematurely closed connection while reading upstream";
 
     error_log_write(world, id, front, curl,
-                    failure == FAILURE_NO_PORT ? SEVERITY_CRIT : SEVERITY_ERROR, reason);
+                    failure == FAILURE_NO_PORT ? SEVERITY_CRIT : SEVERITY_ERROR, reason, true);
 }
 
 void error_log_no_live_upstreams(struct world *world, uint32_t id, const struct front *front,
                                  const struct access_log_entry *curl)
 {
     error_log_write(world, id, front, curl, SEVERITY_ERROR,
-                    "no live upstreams while connecting to upstream");
+                    "no live upstreams while connecting to upstream", true);
+}
+
+void error_log_missing_file(struct world *world, uint32_t id, const struct front *front,
+                            const struct access_log_entry *curl, const char *file)
+{
+    if (file[0] == 0)
+        return;
+
+    char reason[200];
+    if (file[strlen(file) - 1] == '/')
+        text_printf(&TEXT(reason),
+                    "\"%.140sindex.html\" is not found (2: No such file or directory)", file);
+    else
+        text_printf(&TEXT(reason), "open() \"%.140s\" failed (2: No such file or directory)", file);
+    error_log_write(world, id, front, curl, SEVERITY_ERROR, reason, false);
 }

@@ -1,4 +1,4 @@
-/* Writes a failed attempt to nginx's error.log, with its client, request and upstream server. */
+/* Writes a failed request to nginx's error.log, with its client, request and upstream server. */
 #ifndef SIM_BALANCER_ERROR_LOG_H
 #define SIM_BALANCER_ERROR_LOG_H
 
@@ -10,5 +10,8 @@ void error_log_failure(struct world *world, uint32_t id, const struct front *fro
                        const struct access_log_entry *curl, enum next_failure failure);
 void error_log_no_live_upstreams(struct world *world, uint32_t id, const struct front *front,
                                  const struct access_log_entry *curl);
+/* Logs the file that a request without a proxy_pass has asked for, unless it is "". */
+void error_log_missing_file(struct world *world, uint32_t id, const struct front *front,
+                            const struct access_log_entry *curl, const char *file);
 
 #endif

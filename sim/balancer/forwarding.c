@@ -4,10 +4,11 @@
 #include <string.h>
 
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/nginx_parameters.h"
 #include "sim/nginx_conf/nginx_conf.h"
 
 #define BROWSER_HOST "site.example"
-#define HEAD_HEADERS 4
+#define HEAD_HEADERS 6
 
 static const struct request_head browser_request = {.host = BROWSER_HOST,
                                                     .connection = "keep-alive"};
@@ -21,10 +22,12 @@ static const struct request_head browser_handshake = {.host = BROWSER_HOST,
 static struct nginx_request forwarding_request(const char *path, const struct request_head *head,
                                                struct nginx_header headers[HEAD_HEADERS])
 {
-    const struct nginx_header all[HEAD_HEADERS] = {{"Host", head->host},
-                                                   {"Origin", head->origin},
-                                                   {"Upgrade", head->upgrade},
-                                                   {"Connection", head->connection}};
+    const char *key = head->lacks_key ? "" : "dGhlIHNhbXBsZSBub25jZQ==";
+    const char *version = head->lacks_version ? "" : "13";
+    const struct nginx_header all[HEAD_HEADERS] = {
+        {"Host", head->host},       {"Origin", head->origin},
+        {"Upgrade", head->upgrade}, {"Connection", head->connection},
+        {"Sec-WebSocket-Key", key}, {"Sec-WebSocket-Version", version}};
     struct nginx_request request = {.path = path, .headers = headers, .port = 80};
     for (unsigned i = 0; i < HEAD_HEADERS; i++)
         if (all[i].value[0] != 0)
@@ -32,24 +35,27 @@ static struct nginx_request forwarding_request(const char *path, const struct re
     return request;
 }
 
-static const struct nginx_directive *forwarding_find_pass(const struct nginx_conf *conf,
-                                                          const char *path,
-                                                          const struct request_head *head)
+const struct nginx_directive *forwarding_select_pass(const struct nginx_conf *conf,
+                                                     const char *address, const char *path)
 {
     struct nginx_header headers[HEAD_HEADERS];
-    const struct nginx_request request = forwarding_request(path, head, headers);
+    struct nginx_request request = forwarding_request(path, &browser_request, headers);
+    request.local_addr = address;
     return nginx_conf_select_pass(conf, &request);
 }
 
-const struct nginx_directive *forwarding_select_pass(const struct nginx_conf *conf,
-                                                     const char *path)
+void forwarding_missing_file(const struct nginx_conf *conf, const char *address, const char *path,
+                             struct text *file)
 {
-    return forwarding_find_pass(conf, path, &browser_request);
+    struct nginx_header headers[HEAD_HEADERS];
+    struct nginx_request request = forwarding_request(path, &browser_request, headers);
+    request.local_addr = address;
+    nginx_conf_missing_file(conf, &request, file);
 }
 
 static struct request_head forwarding_evaluate(const struct nginx_conf *conf,
                                                const struct nginx_directive *pass, const char *path,
-                                               const struct request_head *head)
+                                               const struct request_head *head, struct text *target)
 {
     if (pass == NULL)
         return *head;
@@ -63,8 +69,9 @@ static struct request_head forwarding_evaluate(const struct nginx_conf *conf,
     if (sent.upgrade.count > 1)
         sent.upgrade.value[strcspn(sent.upgrade.value, ",")] = 0;
 
-    struct request_head result = {.lacks_key = head->lacks_key,
-                                  .lacks_version = head->lacks_version};
+    struct request_head result = {.lacks_key = sent.key.count == 0,
+                                  .lacks_version = strcmp(sent.version.value, "13") != 0};
+    text_add(target, sent.path);
     text_add(&TEXT(result.host), sent.host.value);
     text_add(&TEXT(result.origin), sent.origin.value);
     text_add(&TEXT(result.upgrade), sent.upgrade.value);
@@ -85,22 +92,43 @@ static enum forwarded_host forwarding_classify_host(const struct request_head *h
     return FORWARDED_HOST_CLIENT;
 }
 
+static bool forwarding_is_path(const char *target, const char *path)
+{
+    const size_t bytes = strcspn(target, "?");
+    return bytes == strlen(path) && strncmp(target, path, bytes) == 0;
+}
+
+/* A simulated app has its pages at / and its WebSocket endpoint, and nothing else. */
+static uint16_t forwarding_classify_path(const char *target, const char *path)
+{
+    if (target[0] == 0 || forwarding_is_path(target, path))
+        return 0;
+    if (forwarding_is_path(target, "/"))
+        return HEAD_PAGE_PATH;
+    return HEAD_UNKNOWN_PATH;
+}
+
 struct forwarding forwarding_of_conf(const struct nginx_conf *conf,
                                      const struct nginx_directive *http_pass,
                                      const struct nginx_directive *ws_pass, const char *ws_path)
 {
+    struct forwarding result = {0};
     const struct request_head handshake =
-        forwarding_evaluate(conf, ws_pass, ws_path, &browser_handshake);
+        forwarding_evaluate(conf, ws_pass, ws_path, &browser_handshake, &TEXT(result.ws_path));
     const uint16_t flags = request_head_flags(&handshake);
 
     /* An ordinary request has no Origin, so its Host is compared with that of the page. */
-    struct request_head request = forwarding_evaluate(conf, http_pass, "/", &browser_request);
+    struct request_head request =
+        forwarding_evaluate(conf, http_pass, "/", &browser_request, &TEXT(result.http_path));
     text_add(&TEXT(request.origin), browser_handshake.origin);
 
-    struct forwarding result = {.ws_upgrade = (flags & HEAD_NO_UPGRADE) == 0,
-                                .ws_connection = (flags & HEAD_NO_CONNECTION) == 0,
-                                .ws_host = forwarding_classify_host(&handshake),
-                                .http_host = forwarding_classify_host(&request)};
+    result.ws_upgrade = (flags & HEAD_NO_UPGRADE) == 0;
+    result.ws_connection = (flags & HEAD_NO_CONNECTION) == 0;
+    result.ws_host = forwarding_classify_host(&handshake);
+    result.http_host = forwarding_classify_host(&request);
+    result.http_flags = forwarding_classify_path(result.http_path, "/");
+    result.ws_flags = forwarding_classify_path(result.ws_path, ws_path) |
+                      (flags & (HEAD_NO_KEY | HEAD_NO_VERSION));
     if (ws_pass == NULL)
         result.locations |= LOCATION_NO_WS;
     if (http_pass == NULL)
@@ -108,17 +136,42 @@ struct forwarding forwarding_of_conf(const struct nginx_conf *conf,
     return result;
 }
 
-static bool forwarding_rewrite_by_conf(const char *loaded, const char *path,
-                                       struct request_head *head)
+struct forwarding_host {
+    const struct world *world;
+    uint32_t machine;
+};
+
+static void forwarding_resolve(void *user, const char *name, struct text *address)
 {
+    const struct forwarding_host *host = user;
+    nginx_parameters_resolve(host->world, host->machine, name, address);
+}
+
+static bool forwarding_rewrite_by_conf(const struct world *world, uint32_t id, uint32_t address,
+                                       const char *path, struct request_head *head,
+                                       struct text *target)
+{
+    const char *loaded = string_at(world, balancer_of(world, id)->loaded_conf);
+    struct forwarding_host host = {world, component_at(world, id)->machine};
     uint64_t storage[NGINX_STORAGE_BYTES / sizeof(uint64_t)];
-    struct nginx_conf conf = {.storage = storage, .storage_bytes = sizeof storage};
+    struct nginx_conf conf = {.storage = storage,
+                              .storage_bytes = sizeof storage,
+                              .resolve = forwarding_resolve,
+                              .user = &host};
     nginx_conf_add_file(&conf, "", loaded, strlen(loaded));
     if (!nginx_conf_check(&conf))
         return false;
 
-    const struct nginx_directive *pass = forwarding_find_pass(&conf, path, head);
-    *head = forwarding_evaluate(&conf, pass, path, head);
+    char local_addr[16];
+    struct nginx_header headers[HEAD_HEADERS];
+    struct nginx_request request = forwarding_request(path, head, headers);
+    text_add_ip(&TEXT(local_addr), address);
+    request.local_addr = local_addr;
+
+    const struct nginx_directive *pass = nginx_conf_select_pass(&conf, &request);
+    if (pass == NULL)
+        nginx_conf_missing_file(&conf, &request, target);
+    *head = forwarding_evaluate(&conf, pass, path, head, target);
     return pass != NULL;
 }
 
@@ -140,6 +193,7 @@ bool forwarding_rewrite_message(const struct world *world, uint32_t id, struct m
 {
     const uint64_t missing = parameter_get(world, id, BALANCER_LOCATIONS);
     if (request->type != WS_UPGRADE) {
+        request->flags |= (uint16_t)balancer_of(world, id)->page.flags;
         if (parameter_get(world, id, BALANCER_HTTP_HOST) == FORWARDED_HOST_INVALID)
             request->flags |= HEAD_INVALID_HOST;
         return (missing & LOCATION_NO_HTTP) == 0;
@@ -148,6 +202,7 @@ bool forwarding_rewrite_message(const struct world *world, uint32_t id, struct m
     static const uint16_t host_flags[] = {
         [FORWARDED_HOST_OTHER] = HEAD_CROSS_ORIGIN, [FORWARDED_HOST_INVALID] = HEAD_INVALID_HOST};
     request->flags |= host_flags[parameter_get(world, id, BALANCER_WS_HOST)];
+    request->flags |= (uint16_t)balancer_of(world, id)->handshake.flags;
     if (parameter_get(world, id, BALANCER_WS_UPGRADE) == 0)
         request->flags |= HEAD_NO_UPGRADE;
     if (parameter_get(world, id, BALANCER_WS_CONNECTION) == 0)
@@ -155,14 +210,11 @@ bool forwarding_rewrite_message(const struct world *world, uint32_t id, struct m
     return (missing & LOCATION_NO_WS) == 0;
 }
 
-bool forwarding_rewrite_head(const struct world *world, uint32_t id, const char *path,
-                             struct request_head *head)
+bool forwarding_rewrite_head(const struct world *world, uint32_t id, uint32_t address,
+                             const char *path, struct request_head *head, struct text *target)
 {
-    const ref loaded = balancer_of(world, id)->loaded_conf;
-    if (balancer_is_tcp(world, id))
-        return true;
-    if (loaded != 0)
-        return forwarding_rewrite_by_conf(string_at(world, loaded), path, head);
+    if (balancer_of(world, id)->loaded_conf != 0)
+        return forwarding_rewrite_by_conf(world, id, address, path, head, target);
 
     const char *ws_path = forwarding_ws_path(world, id);
     struct message request = {.type = HTTP_REQUEST};
@@ -178,5 +230,7 @@ bool forwarding_rewrite_head(const struct world *world, uint32_t id, const char 
         head->upgrade[0] = 0;
     if ((request.flags & HEAD_NO_CONNECTION) != 0)
         text_add(&TEXT(head->connection), "close");
+    if (has_location)
+        text_add(target, path);
     return has_location;
 }

@@ -19,16 +19,28 @@ enum forwarded_host { FORWARDED_HOST_CLIENT, FORWARDED_HOST_OTHER, FORWARDED_HOS
 /* The choices of locations= are the combinations of these bits. */
 enum missing_location { LOCATION_NO_WS = 1, LOCATION_NO_HTTP = 2 };
 
-/* The values of the parameters with the same names. */
+/* The addresses at which port 80 is open, as bits.  With none of them, it is open at all. */
+enum listen_address { LISTEN_LOOPBACK = 1, LISTEN_HOST = 2 };
+
+#define FORWARDED_PATH_BYTES 256u
+
 struct forwarding {
+    /* These are the values of the parameters with the same names. */
     bool ws_upgrade, ws_connection;
     enum forwarded_host ws_host, http_host;
     unsigned locations;
+
+    /* The paths that the backend receives, and the HEAD_ flags that no parameter stands for. */
+    char http_path[FORWARDED_PATH_BYTES], ws_path[FORWARDED_PATH_BYTES];
+    uint16_t http_flags, ws_flags;
 };
 
-/* Returns the proxy_pass of the default server on port 80 for a path, or NULL. */
+/* Returns the proxy_pass that takes a browser's request at port 80 of an address, or NULL. */
 const struct nginx_directive *forwarding_select_pass(const struct nginx_conf *conf,
-                                                     const char *path);
+                                                     const char *address, const char *path);
+/* Appends the file that nginx would look for instead, if it logs that. */
+void forwarding_missing_file(const struct nginx_conf *conf, const char *address, const char *path,
+                             struct text *file);
 /* Sends a browser's requests through two proxy_pass directives, either of which may be NULL. */
 struct forwarding forwarding_of_conf(const struct nginx_conf *conf,
                                      const struct nginx_directive *http_pass,
@@ -36,10 +48,12 @@ struct forwarding forwarding_of_conf(const struct nginx_conf *conf,
 /* Returns the ws_path of the balancer's first backend. */
 const char *forwarding_ws_path(const struct world *world, uint32_t id);
 
-/* These change a request into what the backend receives.  They return false if no location proxies
- * it, so that the balancer responds with 404. */
+/* Changes a request into what the backend receives.  Returns false if no location proxies it, so
+ * that the balancer responds with 404. */
 bool forwarding_rewrite_message(const struct world *world, uint32_t id, struct message *request);
-bool forwarding_rewrite_head(const struct world *world, uint32_t id, const char *path,
-                             struct request_head *head);
+/* Does the same for curl's request to an address.  It appends to `target` the path that the backend
+ * receives, or the missing file if it returns false. */
+bool forwarding_rewrite_head(const struct world *world, uint32_t id, uint32_t address,
+                             const char *path, struct request_head *head, struct text *target);
 
 #endif

@@ -17,6 +17,7 @@
 #include "sim/balancer/access_log.h"
 #include "sim/balancer/addresses.h"
 #include "sim/balancer/balancer_state.h"
+#include "sim/balancer/error_log.h"
 #include "sim/balancer/forwarding.h"
 #include "sim/net/address.h"
 #include "sim/net/payload.h"
@@ -339,6 +340,9 @@ void front_costed(struct world *world, uint32_t id, uint32_t front)
     }
     f->state = FRONT_CHOOSES;
     if (!balancer_is_tcp(world, id) && !forwarding_rewrite_message(world, id, &f->request)) {
+        const struct balancer *b = balancer_of(world, id);
+        error_log_missing_file(world, id, f, NULL,
+                               f->request.type == WS_UPGRADE ? b->handshake.path : b->page.path);
         front_answer(world, id, front, 404, (f->flags & FRONT_LAST) != 0,
                      (struct failure_cause){REASON_ERROR, id});
         return;

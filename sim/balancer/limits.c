@@ -127,8 +127,18 @@ static void limit_log(struct world *world, uint32_t id, const struct front *f,
     nginx_log_error(world, id, severity, message);
 }
 
+static bool limit_skips(const struct world *world, uint32_t id, const struct front *f,
+                        enum balancer_ws_limits limit)
+{
+    return f->request.type == WS_UPGRADE &&
+           (parameter_get(world, id, BALANCER_WS_LIMITS) & limit) != 0;
+}
+
 static void limit_requests(struct world *world, uint32_t id, struct front *f)
 {
+    if (limit_skips(world, id, f, BALANCER_WS_SKIPS_LIMIT_REQ))
+        return;
+
     struct nginx *n = &balancer_of(world, id)->nginx;
     const struct limit_req *limit = &n->limit_req;
     struct limit_key *key = limit->rate != 0 ? limit_key_find_or_insert(world, n, f) : NULL;
@@ -157,6 +167,8 @@ static void limit_connections(struct world *world, uint32_t id, struct front *f)
 {
     struct nginx *n = &balancer_of(world, id)->nginx;
     uint64_t max_connections = parameter_get(world, id, BALANCER_LIMIT_CONN);
+    if (limit_skips(world, id, f, BALANCER_WS_SKIPS_LIMIT_CONN))
+        max_connections = 0;
     struct limit_key *key = max_connections != 0 ? limit_key_find_or_insert(world, n, f) : NULL;
     if (key != NULL && key->in_progress >= max_connections) {
         n->rate_limited++;

@@ -14,6 +14,8 @@
 #define PACKAGE_NO_TIMEOUT_NS (SECOND_NS * 86400 * 24)
 
 #define PACKAGE_DEFAULT_TIMEOUT_NS (60 * SECOND_NS)
+#define PACKAGE_SITE_FILE          NGINX_DIRECTORY "/sites-available/default"
+#define PACKAGE_LINKS_MAX          40u
 #define PACKAGE_INDENT             "        "
 
 static uint64_t package_limit(const struct world *world, uint32_t id, unsigned parameter)
@@ -264,16 +266,25 @@ static void package_generate_site(struct text *text, const struct world *world, 
 
 /* --- The directory ---------------------------------------------------------------------------- */
 
+static void package_generate_link(struct text *text, const struct world *world, uint32_t id)
+{
+    (void)world;
+    (void)id;
+    text_add(text, PACKAGE_SITE_FILE);
+}
+
 const struct nginx_package_file nginx_package_files[] = {
-    {NGINX_DIRECTORY, NULL},
-    {NGINX_DIRECTORY "/conf.d", NULL},
-    {NGINX_DIRECTORY "/mime.types", package_generate_types},
-    {NGINX_DIRECTORY "/modules-enabled", NULL},
-    {NGINX_MAIN_FILE, package_generate_main},
-    {NGINX_DIRECTORY "/proxy_params", package_generate_params},
-    {NGINX_DIRECTORY "/sites-enabled", NULL},
-    {NGINX_DIRECTORY "/sites-enabled/default", package_generate_site},
-    {NULL, NULL}};
+    {NGINX_DIRECTORY, DATA_FOLDER, NULL},
+    {NGINX_DIRECTORY "/conf.d", DATA_FOLDER, NULL},
+    {NGINX_DIRECTORY "/mime.types", DATA_TEXT, package_generate_types},
+    {NGINX_DIRECTORY "/modules-enabled", DATA_FOLDER, NULL},
+    {NGINX_MAIN_FILE, DATA_TEXT, package_generate_main},
+    {NGINX_DIRECTORY "/proxy_params", DATA_TEXT, package_generate_params},
+    {NGINX_DIRECTORY "/sites-available", DATA_FOLDER, NULL},
+    {PACKAGE_SITE_FILE, DATA_TEXT, package_generate_site},
+    {NGINX_DIRECTORY "/sites-enabled", DATA_FOLDER, NULL},
+    {NGINX_DIRECTORY "/sites-enabled/default", DATA_LINK, package_generate_link},
+    {NULL, DATA_OTHER, NULL}};
 
 uint32_t nginx_package_owner(const struct world *world, uint32_t machine)
 {
@@ -302,8 +313,7 @@ enum file_error nginx_package_store(struct world *world, uint32_t machine)
     enum file_error error = disk_check_write(world, machine, UINT64_C(2) * TEXT_FILE_BYTES_MAX);
     for (const struct nginx_package_file *row = nginx_package_files;
          error == FILE_OK && row->path != NULL; row++) {
-        const uint32_t file =
-            text_file_create(world, machine, row->path, row->generate ? DATA_TEXT : DATA_FOLDER);
+        const uint32_t file = text_file_create(world, machine, row->path, row->format);
         if (file == 0)
             return FILE_FULL;
         if (row->generate == NULL)
@@ -316,11 +326,11 @@ enum file_error nginx_package_store(struct world *world, uint32_t machine)
     return error;
 }
 
-bool nginx_package_read(const struct world *world, uint32_t machine, const char *path,
-                        struct text *text)
+static bool package_read(const struct world *world, uint32_t machine, const char *path,
+                         enum data_format format, struct text *text)
 {
     const uint32_t file = file_find_path(world, machine, path);
-    if (file != 0 && file_at(world, file)->attributes.format == DATA_TEXT) {
+    if (file != 0 && file_at(world, file)->attributes.format == format) {
         size_t bytes = 0;
         const char *contents = text_file_contents(world, file, &bytes);
         text_add_bytes(text, contents, bytes);
@@ -330,9 +340,42 @@ bool nginx_package_read(const struct world *world, uint32_t machine, const char 
         return false;
 
     for (const struct nginx_package_file *row = nginx_package_files; row->path != NULL; row++)
-        if (row->generate != NULL && strcmp(row->path, path) == 0) {
+        if (row->format == format && strcmp(row->path, path) == 0) {
             row->generate(text, world, nginx_package_owner(world, machine));
             return true;
         }
     return false;
+}
+
+bool nginx_package_read_link(const struct world *world, uint32_t machine, const char *path,
+                             struct text *text)
+{
+    return package_read(world, machine, path, DATA_LINK, text);
+}
+
+void nginx_package_follow(const struct world *world, uint32_t machine, const char *path,
+                          struct text *text)
+{
+    char target[NGINX_PATH_BYTES];
+    text_clear(text);
+    text_add(text, path);
+    for (unsigned i = 0; i < PACKAGE_LINKS_MAX &&
+                         nginx_package_read_link(world, machine, text->at, &TEXT_CLEARED(target));
+         i++) {
+        if (target[0] == '/')
+            text_clear(text);
+        else
+            file_path_append(text, "..");
+        file_path_append(text, target);
+    }
+    if (text->used == 0)
+        text_add_char(text, '/');
+}
+
+bool nginx_package_read(const struct world *world, uint32_t machine, const char *path,
+                        struct text *text)
+{
+    char target[NGINX_PATH_BYTES];
+    nginx_package_follow(world, machine, path, &TEXT(target));
+    return package_read(world, machine, target, DATA_TEXT, text);
 }

@@ -10,6 +10,7 @@
 #include "sim/engine/minmax.h"
 #include "sim/net/tcp/tcp_tell.h"
 #include "sim/nginx_conf/nginx_conf.h"
+#include "sim/server/server.h"
 
 #define UPSTREAM_WEIGHT_MAX 256u
 #define SERVER_LIST_BYTES   (BACKENDS_MAX * NAME_BYTES)
@@ -21,14 +22,22 @@ struct proxied_site {
     struct forwarding forwarding;
 };
 
-static void proxied_site_read(struct proxied_site *site, const struct nginx_conf *conf,
-                              const char *ws_path)
+static void proxied_site_read(struct proxied_site *site, const struct world *world, uint32_t id,
+                              const struct nginx_conf *conf)
 {
-    const struct nginx_directive *http = forwarding_select_pass(conf, "/");
-    const struct nginx_directive *handshake = forwarding_select_pass(conf, ws_path);
+    const char *ws_path = forwarding_ws_path(world, id);
+    char address[16];
+    nginx_parameters_user_address(world, id, conf, &TEXT(address));
+    const struct nginx_directive *http = forwarding_select_pass(conf, address, "/");
+    const struct nginx_directive *handshake = forwarding_select_pass(conf, address, ws_path);
     nginx_conf_settings(conf, http ? http : handshake, &site->http);
     nginx_conf_settings(conf, handshake ? handshake : http, &site->handshake);
+
     site->forwarding = forwarding_of_conf(conf, http, handshake, ws_path);
+    if (http == NULL)
+        forwarding_missing_file(conf, address, "/", &TEXT(site->forwarding.http_path));
+    if (handshake == NULL)
+        forwarding_missing_file(conf, address, ws_path, &TEXT(site->forwarding.ws_path));
 }
 
 /* --- Addresses -------------------------------------------------------------------------------- */
@@ -64,6 +73,45 @@ uint32_t nginx_parameters_find_server(const struct world *world, uint32_t from, 
             found = id;
     }
     return found;
+}
+
+void nginx_parameters_resolve(const struct world *world, uint32_t from, const char *host,
+                              struct text *address)
+{
+    const uint32_t machine = nginx_parameters_find_machine(world, from, host);
+    if (machine != 0)
+        text_add_ip(address, tcp_address(world, machine));
+}
+
+static bool site_listens_on(const struct nginx_conf *conf, uint32_t address)
+{
+    char bound[16];
+    text_add_ip(&TEXT(bound), address);
+    return nginx_conf_select_bound(conf, &(struct nginx_request){.path = "/", .port = 80}, bound);
+}
+
+unsigned nginx_parameters_listen_addresses(const struct world *world, uint32_t id,
+                                           const struct nginx_conf *conf)
+{
+    unsigned addresses = 0;
+    if (site_listens_on(conf, 0))
+        return addresses;
+
+    if (site_listens_on(conf, TCP_LOOPBACK))
+        addresses |= LISTEN_LOOPBACK;
+    if (site_listens_on(conf, tcp_address(world, component_at(world, id)->machine)))
+        addresses |= LISTEN_HOST;
+    return addresses;
+}
+
+/* Only users on the same machine reach an nginx that listens on the loopback address alone. */
+void nginx_parameters_user_address(const struct world *world, uint32_t id,
+                                   const struct nginx_conf *conf, struct text *address)
+{
+    if (nginx_parameters_listen_addresses(world, id, conf) == LISTEN_LOOPBACK)
+        text_add_ip(address, TCP_LOOPBACK);
+    else
+        text_add_ip(address, tcp_address(world, component_at(world, id)->machine));
 }
 
 /* --- What a balancer cannot represent --------------------------------------------------------- */
@@ -140,10 +188,36 @@ static bool site_check_servers(const struct world *world, uint32_t id, struct ng
     return true;
 }
 
+/* A socket for all addresses also serves the other `listen` lines of its port. */
+static bool site_check_listens(const struct world *world, uint32_t id, struct nginx_conf *conf)
+{
+    char own[16];
+    text_add_ip(&TEXT(own), tcp_address(world, component_at(world, id)->machine));
+    for (uint32_t i = 0; i < conf->count && !site_listens_on(conf, 0); i++) {
+        const struct nginx_directive *listen = &conf->directives[i];
+        char address[NGINX_NAME];
+        if (!nginx_directive_is(listen, "listen") ||
+            nginx_conf_listen_address(conf, listen, &TEXT_CLEARED(address)) != 80 ||
+            strcmp(address, own) == 0 || strcmp(address, "127.0.0.1") == 0)
+            continue;
+        if (strncmp(address, "127.", 4) == 0)
+            return site_refuse(conf, listen, "a loopback address other than 127.0.0.1");
+
+        conf->error = (struct nginx_problem){.kind = NGINX_INVALID, .directive = listen};
+        text_printf(&TEXT(conf->error.message),
+                    "bind() to %s:80 failed (99: Cannot assign requested address)", address);
+        return false;
+    }
+    return true;
+}
+
 bool nginx_parameters_check(const struct world *world, uint32_t id, struct nginx_conf *conf)
 {
     if (nginx_conf_select_server(conf, &(struct nginx_request){.path = "/", .port = 80}) == NULL)
         return site_refuse(conf, NULL, "a configuration without a server on port 80");
+
+    if (!site_check_listens(world, id, conf))
+        return false;
 
     char previous[SERVER_LIST_BYTES] = "";
     for (uint32_t i = 0; i < conf->count; i++) {
@@ -273,6 +347,25 @@ static void site_put_names(struct balancer *balancer, const struct nginx_conf *c
     text_add(&TEXT(balancer->upstream_name), settings->target);
 }
 
+static void site_put_routes(struct balancer *balancer, const struct forwarding *forwarding)
+{
+    balancer->page = (struct loaded_route){.flags = forwarding->http_flags};
+    balancer->handshake = (struct loaded_route){.flags = forwarding->ws_flags};
+    text_add(&TEXT(balancer->page.path), forwarding->http_path);
+    text_add(&TEXT(balancer->handshake.path), forwarding->ws_path);
+}
+
+static bool site_proxies_to_tomcat(const struct world *world, uint32_t id)
+{
+    const char *names = parameter_text(world, id, BALANCER_TO);
+    for (char name[NAME_BYTES]; text_list_next(&names, name, sizeof name);) {
+        const uint32_t server = component_find(world, name);
+        if (server != 0 && component_at(world, server)->kind == KIND_SERVER)
+            return server_stack_is_tomcat(parameter_get(world, server, SERVER_STACK));
+    }
+    return false;
+}
+
 void nginx_parameters_apply(struct world *world, uint32_t id, const struct nginx_conf *conf)
 {
     /* The servers come first, because they decide the path of a handshake.  Every proxy_pass has
@@ -285,7 +378,12 @@ void nginx_parameters_apply(struct world *world, uint32_t id, const struct nginx
         site_put_servers(world, id, conf, &site.http);
         break;
     }
-    proxied_site_read(&site, conf, forwarding_ws_path(world, id));
+    proxied_site_read(&site, world, id, conf);
+    if (site_proxies_to_tomcat(world, id))
+        nginx_settings_assume_chunked(&site.http);
+    balancer_of(world, id)->reuse_obstacle = site.http.obstacle;
+    balancer_of(world, id)->listen_addresses = nginx_parameters_listen_addresses(world, id, conf);
+    site_put_routes(balancer_of(world, id), &site.forwarding);
     site_put_names(balancer_of(world, id), conf, &site.http);
 
     uint64_t workers = site.http.worker_processes;

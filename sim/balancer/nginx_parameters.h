@@ -16,4 +16,14 @@ bool nginx_parameters_check(const struct world *world, uint32_t id, struct nginx
 /* Sets every parameter that has a directive, so a removed directive returns to nginx's default. */
 void nginx_parameters_apply(struct world *world, uint32_t id, const struct nginx_conf *conf);
 
+/* Appends the IPv4 address of a host name, if it has one. */
+void nginx_parameters_resolve(const struct world *world, uint32_t from, const char *host,
+                              struct text *address);
+/* Returns the bits of enum listen_address for a configuration. */
+unsigned nginx_parameters_listen_addresses(const struct world *world, uint32_t id,
+                                           const struct nginx_conf *conf);
+/* Appends the address to which the simulated users connect. */
+void nginx_parameters_user_address(const struct world *world, uint32_t id,
+                                   const struct nginx_conf *conf, struct text *address);
+
 #endif

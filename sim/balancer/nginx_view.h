@@ -21,6 +21,13 @@ struct upstream_view nginx_view_upstream(const struct world *world, uint32_t id,
 /* Returns whether proxy_next_upstream has this argument, and a second attempt is allowed. */
 bool nginx_view_retries_on(const struct world *world, uint32_t id, const char *argument);
 
+/* Returns the port with which `upstream` lists the server's host instead of its own, or 0. */
+uint32_t nginx_view_wrong_port(const struct world *world, uint32_t id, uint32_t server);
+/* Returns the enum nginx_reuse_obstacle of the loaded files. */
+unsigned nginx_view_reuse_obstacle(const struct world *world, uint32_t id);
+/* Returns the path that the app receives for a handshake or for /, or "" without a proxy_pass. */
+const char *nginx_view_forwarded_path(const struct world *world, uint32_t id, bool is_handshake);
+
 /* The WebSockets that fit in each limit of all workers together, or INT64_MAX without a limit. */
 struct websocket_limits {
     int64_t by_connections, by_files;

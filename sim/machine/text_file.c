@@ -5,6 +5,19 @@
 
 #include "sim/engine/minmax.h"
 
+void file_path_append(struct text *text, const char *path)
+{
+    for (size_t bytes; *(path += strspn(path, "/")) != 0 && !text->cut; path += bytes) {
+        bytes = strcspn(path, "/");
+        if (bytes > 2 || strspn(path, ".") < bytes) {
+            text_printf(text, "/%.*s", (int)bytes, path);
+        } else if (bytes == 2 && text->used != 0) {
+            text->used = (size_t)(strrchr(text->at, '/') - text->at);
+            text->at[text->used] = 0;
+        }
+    }
+}
+
 uint32_t file_find_path(const struct world *world, uint32_t machine, const char *path)
 {
     for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)

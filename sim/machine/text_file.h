@@ -19,16 +19,21 @@ enum data_format {
     DATA_AOF_BASE,
     DATA_AOF_INCR,
     DATA_MANIFEST,
-    DATA_TEXT
+    DATA_TEXT,
+    DATA_LINK /* A symbolic link, whose contents are the path of its target. */
 };
 
-/* Returns the attributes with which root creates a text file or a directory. */
+/* Returns the attributes with which root creates a text file, a link or a directory. */
 static inline struct file_attributes text_file_attributes(enum data_format format)
 {
+    if (format == DATA_LINK)
+        return (struct file_attributes){.format = DATA_LINK, .mode = 0777};
     return (struct file_attributes){.format = (uint16_t)format,
                                     .mode = format == DATA_FOLDER ? 0755 : 0644};
 }
 
+/* Appends the components of a path to an absolute one, and applies each `.` and `..`. */
+void file_path_append(struct text *text, const char *path);
 /* Finds a file that stores this path, or returns 0. */
 uint32_t file_find_path(const struct world *world, uint32_t machine, const char *path);
 /* Creates an empty text file or directory for root at a free path.  Returns 0 if the world is

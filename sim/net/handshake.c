@@ -49,5 +49,9 @@ uint16_t request_head_flags(const struct request_head *head)
         flags |= HEAD_NO_CONNECTION;
     if (!head_is_same_origin(head))
         flags |= HEAD_CROSS_ORIGIN;
+    if (head->lacks_key)
+        flags |= HEAD_NO_KEY;
+    if (head->lacks_version)
+        flags |= HEAD_NO_VERSION;
     return flags;
 }

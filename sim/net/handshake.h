@@ -12,7 +12,12 @@
 
 /* Any request may have this flag.  It shares its bit with HTTP_FLAG_LAST of a response. */
 #define HEAD_INVALID_HOST 16u
+/* Any request may have this flag, too.  It shares its bit with HTTP_FLAG_SESSION of a response. */
+#define HEAD_UNKNOWN_PATH 64u
 /* Only WS_UPGRADE has these, because other requests keep their cookie in the same bits. */
+#define HEAD_PAGE_PATH     256u /* The handshake asks for an ordinary page. */
+#define HEAD_NO_VERSION    512u
+#define HEAD_NO_KEY        2048u
 #define HEAD_NO_UPGRADE    8192u
 #define HEAD_NO_CONNECTION 16384u
 #define HEAD_CROSS_ORIGIN  32768u

@@ -20,7 +20,10 @@ enum nginx_rule_flag {
     RULE_BLOCK = 1,
     RULE_ONCE = 2,      /* A block may have it only once. */
     RULE_INHERITED = 4, /* It applies in nested blocks that have no directive with this name. */
-    RULE_SETTING = RULE_ONCE | RULE_INHERITED
+    RULE_NOTED = 8,     /* Its effect is not simulated, and the user is told so. */
+    RULE_SETTING = RULE_ONCE | RULE_INHERITED,
+    RULE_NOTED_SETTING = RULE_NOTED | RULE_SETTING,
+    RULE_NOTED_LIST = RULE_NOTED | RULE_INHERITED
 };
 
 struct nginx_rule {
@@ -126,14 +129,29 @@ static bool check_error_log(struct nginx_conf *conf, const struct nginx_directiv
     return true;
 }
 
+static bool log_format_precedes(const struct nginx_conf *conf, const struct nginx_directive *log)
+{
+    const struct nginx_directive *format = NULL;
+    while ((format = nginx_conf_next_anywhere(conf, format, "log_format")) && format < log)
+        if (nginx_same_name(nginx_directive_word(format, 1), log->words[2]))
+            return true;
+    return strcmp(log->words[2], "combined") == 0;
+}
+
+static bool check_add_header(struct nginx_conf *conf, const struct nginx_directive *directive)
+{
+    if (directive->count == 4 && strcmp(directive->words[3], "always") != 0)
+        return NGINX_REFUSE(conf, directive, "invalid parameter \"%s\"", directive->words[3]);
+    return nginx_check_variable_syntax(conf, directive);
+}
+
 static bool check_access_log(struct nginx_conf *conf, const struct nginx_directive *directive)
 {
     if (directive->count == 2)
         return true;
     if (strcmp(directive->words[1], "off") == 0)
         return NGINX_REFUSE(conf, directive, "invalid parameter \"%s\"", directive->words[2]);
-    if (strcmp(directive->words[2], "combined") != 0 && !conf->is_partial &&
-        !nginx_conf_find(conf, directive->parent, "log_format"))
+    if (!conf->is_partial && !log_format_precedes(conf, directive))
         return NGINX_REFUSE(conf, directive, "unknown log format \"%s\"", directive->words[2]);
     if (directive->count > 3)
         return nginx_report_unsupported(conf, directive, directive->words[3], "parameter");
@@ -207,6 +225,9 @@ static bool check_directive(struct nginx_conf *conf, const struct nginx_directiv
         nginx_conf_next(conf, directive->parent, NULL, name) != directive)
         return refuse_directive(conf, directive, "is duplicate");
 
+    if ((rule->flags & RULE_NOTED) && nginx_conf_next_anywhere(conf, NULL, name) == directive)
+        nginx_notify(conf, nginx_problem_at(NGINX_IGNORED, directive),
+                     "\"%s\" directive has no effect on the simulated nginx", name);
     if (rule->choices)
         return check_choices(conf, directive, rule->choices);
     return !rule->check || rule->check(conf, directive);
@@ -233,8 +254,10 @@ static unsigned context_inside(const struct nginx_directive *block)
 
 static void check_block_end(struct nginx_conf *conf, const struct nginx_directive *block)
 {
-    if (nginx_directive_is(block, "http"))
+    if (nginx_directive_is(block, "http")) {
         nginx_check_references(conf, block->end);
+        nginx_warn_of_server_names(conf);
+    }
     if (!nginx_directive_is(block, "upstream") || nginx_conf_next(conf, block, NULL, "server"))
         return;
     if (conf->is_partial && nginx_conf_next(conf, block, NULL, "include"))

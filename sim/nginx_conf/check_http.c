@@ -83,6 +83,53 @@ bool nginx_check_server_name(struct nginx_conf *conf, const struct nginx_directi
     return true;
 }
 
+/* A server without a `server_name` has the empty name. */
+static bool server_has_name(const struct nginx_conf *conf, const struct nginx_directive *server,
+                            const char *name)
+{
+    const struct nginx_directive *names = nginx_conf_next(conf, server, NULL, "server_name");
+    if (!names)
+        return name[0] == 0;
+
+    for (; names; names = nginx_conf_next(conf, server, names, "server_name"))
+        for (uint32_t i = 1; i < names->count; i++)
+            if (nginx_same_name(names->words[i], name))
+                return true;
+    return false;
+}
+
+static void warn_of_server_name(struct nginx_conf *conf, const struct nginx_directive *listen,
+                                const char *name)
+{
+    const struct nginx_directive *other = NULL;
+    while ((other = next_same_listen(conf, listen, other))) {
+        if (!server_has_name(conf, other->parent, name))
+            continue;
+
+        struct nginx_address address;
+        nginx_parse_listen(nginx_directive_word(listen, 1), &address);
+        nginx_notify(conf, (struct nginx_problem){.kind = NGINX_WARNING},
+                     "conflicting server name \"%s\" on %s:%u, ignored", name, address.host,
+                     address.port);
+        return;
+    }
+}
+
+/* A second site with the same name never gets a request, and this warning is the only sign. */
+void nginx_warn_of_server_names(struct nginx_conf *conf)
+{
+    const struct nginx_directive *listen = NULL;
+    while (conf->notice && (listen = nginx_conf_next_anywhere(conf, listen, "listen"))) {
+        const struct nginx_directive *names =
+            nginx_conf_next(conf, listen->parent, NULL, "server_name");
+        if (!names)
+            warn_of_server_name(conf, listen, "");
+        for (; names; names = nginx_conf_next(conf, listen->parent, names, "server_name"))
+            for (uint32_t i = 1; i < names->count; i++)
+                warn_of_server_name(conf, listen, names->words[i]);
+    }
+}
+
 bool nginx_check_location(struct nginx_conf *conf, const struct nginx_directive *directive)
 {
     const char *path, *outer;
@@ -148,6 +195,19 @@ bool nginx_check_upstream(struct nginx_conf *conf, const struct nginx_directive 
             nginx_same_name(address.host, name))
             return NGINX_REFUSE(conf, pass, "upstream \"%s\" may not have port %u", name,
                                 address.port);
+    }
+    return true;
+}
+
+/* `keepalive` counts as a method here, because it wraps the one that precedes it. */
+bool nginx_check_method(struct nginx_conf *conf, const struct nginx_directive *directive)
+{
+    for (const struct nginx_directive *other = directive->parent + 1; other < directive; other++) {
+        if (nginx_list_has("least_conn ip_hash hash random keepalive", other->words[0])) {
+            nginx_notify(conf, nginx_problem_at(NGINX_WARNING, directive),
+                         "load balancing method redefined");
+            break;
+        }
     }
     return true;
 }
@@ -391,7 +451,8 @@ static void check_variables_exist(struct nginx_conf *conf, const struct nginx_di
     else if (nginx_directive_is(directive, "proxy_set_header") &&
              is_header_compiled(conf, directive))
         check_word_variables(conf, directive, nginx_directive_word(directive, 2));
-    else if (nginx_list_has("proxy_cache_bypass proxy_redirect root index try_files",
+    else if (nginx_list_has("proxy_cache_bypass proxy_redirect root index try_files add_header "
+                            "log_format",
                             directive->words[0]))
         for (uint32_t i = 1; i < directive->count; i++)
             check_word_variables(conf, directive, directive->words[i]);

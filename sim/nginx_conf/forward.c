@@ -1,4 +1,4 @@
-/* Evaluates proxy_set_header, with its variables and maps, for one request. */
+/* Computes the path and the headers that a proxy_pass sends for one request. */
 #include <string.h>
 
 #include "sim/engine/ascii.h"
@@ -76,8 +76,9 @@ static void expand_forwarded_for(const struct nginx_evaluation *evaluation, stru
 
 static void expand_scheme(const struct nginx_evaluation *evaluation, struct text *text)
 {
-    (void)evaluation;
     text_add(text, "http");
+    if (evaluation->request->is_https)
+        text_add_char(text, 's');
 }
 
 static void expand_server_port(const struct nginx_evaluation *evaluation, struct text *text)
@@ -205,6 +206,24 @@ static void forward_header(struct nginx_evaluation *evaluation, const char *name
         add_header_line(evaluation, default_value, header);
 }
 
+/* A URI in proxy_pass replaces the part of the path that the location has matched. */
+static void forward_path(struct nginx_evaluation *evaluation, struct text *text)
+{
+    const char *url = nginx_directive_word(evaluation->pass, 1);
+    const char *path = evaluation->request->path, *prefix = "";
+    const char *uri = strstr(url, "://");
+    if (uri)
+        uri = strpbrk(uri + strlen("://"), "/?");
+    if (evaluation->pass->parent)
+        nginx_parse_location(evaluation->pass->parent, &prefix);
+
+    if (uri && !strchr(url, '$') && !strstr(url, "://unix:") && nginx_after_prefix(path, prefix)) {
+        text_add(text, uri);
+        path += strlen(prefix);
+    }
+    text_add(text, path);
+}
+
 void nginx_conf_forward(const struct nginx_conf *conf, const struct nginx_directive *pass,
                         const struct nginx_request *request, struct nginx_forwarded *forwarded)
 {
@@ -220,7 +239,19 @@ void nginx_conf_forward(const struct nginx_conf *conf, const struct nginx_direct
     forward_header(&evaluation, "Connection", conf->has_default_keepalive ? "" : "close",
                    &forwarded->connection);
     forward_header(&evaluation, "Origin", "$http_origin", &forwarded->origin);
+    forward_header(&evaluation, "Sec-WebSocket-Key", "$http_sec_websocket_key", &forwarded->key);
+    forward_header(&evaluation, "Sec-WebSocket-Version", "$http_sec_websocket_version",
+                   &forwarded->version);
+    forward_path(&evaluation, &TEXT(forwarded->path));
     forwarded->is_uncertain = evaluation.is_uncertain;
+
+    /* Only an import reads this header, and a value that cannot be computed is likely right. */
+    evaluation.is_uncertain = false;
+    forward_header(&evaluation, "X-Forwarded-Proto", "$http_x_forwarded_proto", &forwarded->proto);
+    if (evaluation.is_uncertain) {
+        forwarded->proto.count = 1;
+        expand_scheme(&evaluation, &TEXT(forwarded->proto.value));
+    }
 }
 
 bool nginx_directive_is_evaluated(const struct nginx_directive *directive)
@@ -228,7 +259,8 @@ bool nginx_directive_is_evaluated(const struct nginx_directive *directive)
     char header[NGINX_NAME];
     text_add_lower(&TEXT_CLEARED(header), nginx_directive_word(directive, 1));
     if (nginx_directive_is(directive, "proxy_set_header"))
-        return nginx_list_has("host upgrade connection origin", header);
+        return nginx_list_has(
+            "host upgrade connection origin sec-websocket-key sec-websocket-version", header);
     return nginx_directive_is(directive, "map") || nginx_directive_is(directive->parent, "map");
 }
 

@@ -16,6 +16,7 @@
 #define NGINX_MAX_CHECKED    4096u        /* A longer configuration can only be read leniently. */
 #define NGINX_STORAGE_BYTES  (128u << 10) /* This holds about 1,000 directives. */
 #define NGINX_NAME           128
+#define NGINX_ANY_ADDRESS    "0.0.0.0"
 
 /* Directives are listed in the order in which nginx reads them, with included files in place. */
 struct nginx_directive {
@@ -39,7 +40,10 @@ enum nginx_problem_kind {
     NGINX_UNKNOWN,     /* Debian's nginx has no such directive or variable. */
     NGINX_UNSUPPORTED, /* Real nginx has this feature, but the lab does not. */
     NGINX_TOO_DEEP,
-    NGINX_TOO_LARGE
+    NGINX_TOO_LARGE,
+    /* The remaining kinds do not stop nginx. */
+    NGINX_WARNING,
+    NGINX_IGNORED /* The lab loads the directive, but does not simulate its effect. */
 };
 
 struct nginx_problem {
@@ -60,9 +64,16 @@ struct nginx_conf {
     bool (*include)(struct nginx_conf *conf, const char *pattern);
     /* Returns whether a host name resolves.  If this is NULL, every name does. */
     bool (*has_host)(void *user, const char *name);
+    /* Appends the IPv4 address of a host name in a `listen`.  It may be NULL. */
+    void (*resolve)(void *user, const char *name, struct text *address);
     /* If this is set, reading is lenient: fragments and unsupported features are accepted, and
      * only broken syntax and the limits are errors.  It receives what else nginx would refuse. */
     void (*warn)(void *user, const struct nginx_problem *problem);
+    /* Receives each NGINX_WARNING and NGINX_IGNORED.  It may be NULL. */
+    void (*notice)(void *user, const struct nginx_problem *problem);
+    /* Returns whether a location's regular expression matches a path.  If this is NULL, none does.
+     */
+    bool (*matches)(const struct nginx_directive *location, const char *path);
     void *user;
     bool has_default_keepalive; /* The defaults are those of nginx 1.29.7 or later. */
 
@@ -116,6 +127,9 @@ struct nginx_request {
     const struct nginx_header *headers; /* They include Host. */
     uint32_t header_count;
     uint32_t port;
+    /* The numeric address at which it arrives.  If this is NULL, every `listen` accepts it. */
+    const char *local_addr;
+    bool is_https;
 };
 
 struct nginx_forwarded_header {
@@ -124,17 +138,28 @@ struct nginx_forwarded_header {
 };
 
 struct nginx_forwarded {
+    char path[2 * NGINX_NAME]; /* It includes the query. */
     struct nginx_forwarded_header host, upgrade, connection, origin;
+    struct nginx_forwarded_header key, version; /* Sec-WebSocket-Key and Sec-WebSocket-Version. */
+    struct nginx_forwarded_header proto;        /* X-Forwarded-Proto. */
     bool is_http_1_1;
     bool is_uncertain; /* A value depends on something that only lenient reading accepts. */
 };
 
 /* Returns the port of a server block's first `listen`, which is 80 by default. */
 uint32_t nginx_conf_port(const struct nginx_conf *conf, const struct nginx_directive *server);
+/* Appends the IPv4 address of a `listen`, which is 0.0.0.0 for all of them, and returns its port.
+ * Returns 0 for another kind of address. */
+uint32_t nginx_conf_listen_address(const struct nginx_conf *conf,
+                                   const struct nginx_directive *listen, struct text *address);
+/* Returns the server block that has this very address in a `listen`, or NULL. */
+const struct nginx_directive *nginx_conf_select_bound(const struct nginx_conf *conf,
+                                                      const struct nginx_request *request,
+                                                      const char *bound);
 /* Returns the server block for a request, or NULL if none listens on its port. */
 const struct nginx_directive *nginx_conf_select_server(const struct nginx_conf *conf,
                                                        const struct nginx_request *request);
-/* Returns the exact or longest prefix location of a server block, or NULL. */
+/* Returns the location of a server block that handles a path, or NULL. */
 const struct nginx_directive *nginx_conf_select_location(const struct nginx_conf *conf,
                                                          const struct nginx_directive *server,
                                                          const char *path);
@@ -143,6 +168,9 @@ bool nginx_location_redirects(const struct nginx_directive *location, const char
 /* Returns the proxy_pass that handles a request, or NULL if nginx does not proxy it. */
 const struct nginx_directive *nginx_conf_select_pass(const struct nginx_conf *conf,
                                                      const struct nginx_request *request);
+/* Appends the file that nginx logs as missing for a request that it does not proxy, if any. */
+void nginx_conf_missing_file(const struct nginx_conf *conf, const struct nginx_request *request,
+                             struct text *file);
 /* Whether the directive's value can affect a `struct nginx_forwarded`. */
 bool nginx_directive_is_evaluated(const struct nginx_directive *directive);
 /* Computes what a proxy_pass sends to the backend. */
@@ -153,6 +181,15 @@ bool nginx_header_has_token(const struct nginx_forwarded_header *header, const c
 /* --- Effective settings ----------------------------------------------------------------------- */
 
 enum nginx_reuse { NGINX_REUSED, NGINX_CLOSED_BY_SERVER, NGINX_CLOSED_BY_NGINX };
+
+/* The first thing that keeps nginx from reusing its connections. */
+enum nginx_reuse_obstacle {
+    NGINX_OBSTACLE_NONE,
+    NGINX_OBSTACLE_HEADER,  /* The request has Connection: close. */
+    NGINX_OBSTACLE_VERSION, /* The request is HTTP/1.0. */
+    NGINX_OBSTACLE_POOL,
+    NGINX_OBSTACLE_ORDER /* A balancing method follows `keepalive`, and replaces it. */
+};
 
 /* Times are at most a year.  Whatever the files do not set has nginx's default. */
 struct nginx_settings {
@@ -174,6 +211,8 @@ struct nginx_settings {
     uint64_t keepalive; /* The idle connections that each worker keeps. */
     uint64_t keepalive_ns, keepalive_requests;
     enum nginx_reuse reuse; /* What happens to the connection after an ordinary request. */
+    enum nginx_reuse_obstacle obstacle;
+    bool is_http_1_0;
 };
 
 struct nginx_server {
@@ -189,6 +228,9 @@ struct nginx_server {
  * no target and no servers. */
 void nginx_conf_settings(const struct nginx_conf *conf, const struct nginx_directive *pass,
                          struct nginx_settings *settings);
+/* Adjusts the settings for a backend whose responses have no Content-Length, like Spring's JSON.
+ * HTTP/1.0 has no chunks, so only closing the connection can end such a response. */
+void nginx_settings_assume_chunked(struct nginx_settings *settings);
 /* Finds a directive of the same module, such as fastcgi_read_timeout for "read_timeout". */
 const struct nginx_directive *nginx_conf_find_for_pass(const struct nginx_conf *conf,
                                                        const struct nginx_directive *pass,

@@ -27,6 +27,18 @@ bool nginx_report(struct nginx_conf *conf, struct nginx_problem problem, const c
     return false;
 }
 
+void nginx_notify(struct nginx_conf *conf, struct nginx_problem problem, const char *format, ...)
+{
+    if (!conf->notice || conf->error.kind != NGINX_VALID)
+        return;
+
+    va_list list;
+    va_start(list, format);
+    text_vprintf(&TEXT(problem.message), format, list);
+    va_end(list);
+    conf->notice(conf->user, &problem);
+}
+
 bool nginx_report_unsupported(struct nginx_conf *conf, const struct nginx_directive *directive,
                               const char *word, const char *noun)
 {

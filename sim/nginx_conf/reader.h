@@ -13,6 +13,9 @@ bool nginx_report(struct nginx_conf *conf, struct nginx_problem problem, const c
     nginx_report(conf, nginx_problem_at(NGINX_INVALID, directive), __VA_ARGS__)
 bool nginx_report_unsupported(struct nginx_conf *conf, const struct nginx_directive *directive,
                               const char *word, const char *noun);
+/* Reports something that does not stop nginx. */
+void nginx_notify(struct nginx_conf *conf, struct nginx_problem problem, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
 struct nginx_problem nginx_problem_at(enum nginx_problem_kind kind,
                                       const struct nginx_directive *directive);
 
@@ -43,8 +46,10 @@ typedef bool nginx_directive_check(struct nginx_conf *conf,
                                    const struct nginx_directive *directive);
 nginx_directive_check nginx_check_listen, nginx_check_server_name, nginx_check_location,
     nginx_check_upstream, nginx_check_upstream_server, nginx_check_proxy_pass,
-    nginx_check_proxy_redirect, nginx_check_map, nginx_check_map_entry, nginx_check_variable_syntax;
+    nginx_check_proxy_redirect, nginx_check_map, nginx_check_map_entry, nginx_check_variable_syntax,
+    nginx_check_method;
 uint32_t nginx_count_listening_sockets(const struct nginx_conf *conf);
+void nginx_warn_of_server_names(struct nginx_conf *conf);
 /* Checks the names that nginx resolves at the end of the http block, up to index `end`. */
 void nginx_check_references(struct nginx_conf *conf, uint32_t end);
 

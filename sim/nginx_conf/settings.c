@@ -107,22 +107,55 @@ static void read_upstream_settings(const struct nginx_conf *conf, struct nginx_s
     }
 }
 
-static bool requests_are_persistent(const struct nginx_conf *conf,
-                                    const struct nginx_directive *pass)
+/* Returns what makes the backend close the connection after its response. */
+static enum nginx_reuse_obstacle read_request_obstacle(const struct nginx_conf *conf,
+                                                       struct nginx_settings *settings)
 {
-    if (nginx_directive_is(pass, "fastcgi_pass"))
-        return nginx_same_name(
-            nginx_directive_word(nginx_conf_find_for_pass(conf, pass, "keep_conn"), 1), "on");
+    const struct nginx_directive *pass = settings->pass;
+    const struct nginx_directive *keep_conn = nginx_conf_find_for_pass(conf, pass, "keep_conn");
+    if (nginx_directive_is(pass, "grpc_pass") ||
+        (nginx_directive_is(pass, "fastcgi_pass") &&
+         nginx_same_name(nginx_directive_word(keep_conn, 1), "on")))
+        return NGINX_OBSTACLE_NONE;
     if (!nginx_directive_is(pass, "proxy_pass"))
-        return nginx_directive_is(pass, "grpc_pass");
+        return NGINX_OBSTACLE_HEADER;
 
     const struct nginx_header browser = {"Connection", "keep-alive"};
     const struct nginx_request request = {.path = "/", .headers = &browser, .header_count = 1};
     struct nginx_forwarded forwarded;
     nginx_conf_forward(conf, pass, &request, &forwarded);
+    settings->is_http_1_0 = !forwarded.is_http_1_1;
+
     if (nginx_header_has_token(&forwarded.connection, "close"))
-        return false;
-    return forwarded.is_http_1_1 || nginx_header_has_token(&forwarded.connection, "keep-alive");
+        return NGINX_OBSTACLE_HEADER;
+    if (settings->is_http_1_0 && !nginx_header_has_token(&forwarded.connection, "keep-alive"))
+        return NGINX_OBSTACLE_VERSION;
+    return NGINX_OBSTACLE_NONE;
+}
+
+static void read_reuse(const struct nginx_conf *conf, struct nginx_settings *settings)
+{
+    settings->obstacle = read_request_obstacle(conf, settings);
+    if (settings->obstacle != NGINX_OBSTACLE_NONE) {
+        settings->reuse = NGINX_CLOSED_BY_SERVER;
+        return;
+    }
+    if (settings->keepalive != 0)
+        return;
+
+    settings->reuse = NGINX_CLOSED_BY_NGINX;
+    settings->obstacle = NGINX_OBSTACLE_POOL;
+    if (settings->upstream &&
+        number_or_default(nginx_conf_next(conf, settings->upstream, NULL, "keepalive"), 0) != 0)
+        settings->obstacle = NGINX_OBSTACLE_ORDER;
+}
+
+void nginx_settings_assume_chunked(struct nginx_settings *settings)
+{
+    if (!settings->is_http_1_0 || settings->reuse == NGINX_CLOSED_BY_SERVER)
+        return;
+    settings->reuse = NGINX_CLOSED_BY_SERVER;
+    settings->obstacle = NGINX_OBSTACLE_VERSION;
 }
 
 void nginx_conf_settings(const struct nginx_conf *conf, const struct nginx_directive *pass,
@@ -155,11 +188,7 @@ void nginx_conf_settings(const struct nginx_conf *conf, const struct nginx_direc
     }
     if (settings->upstream)
         read_upstream_settings(conf, settings);
-
-    if (!requests_are_persistent(conf, pass))
-        settings->reuse = NGINX_CLOSED_BY_SERVER;
-    else if (settings->keepalive == 0)
-        settings->reuse = NGINX_CLOSED_BY_NGINX;
+    read_reuse(conf, settings);
 }
 
 bool nginx_conf_next_server(const struct nginx_conf *conf, const struct nginx_settings *settings,

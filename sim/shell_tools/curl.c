@@ -10,6 +10,7 @@ struct curl_connection {
     char host[NAME_BYTES];
     uint64_t port, requests;
     uint32_t listener; /* This is 0 once the connection is closed. */
+    uint32_t address;
     unsigned number;
 };
 
@@ -85,6 +86,7 @@ static uint32_t curl_connect(const struct shell_run *run, struct transfer *trans
         curl_print_error(run, transfer, 6, buffer);
         return 0;
     }
+    transfer->connection->address = host.address;
     /* In the simulator, TLS and plain HTTP share one port. */
     uint64_t port = transfer->port;
     if (port == 443 && (host.component == 0 || component_port(run->world, host.component) != 443))
@@ -202,12 +204,23 @@ static uint32_t route_of_path(const struct world *world, const char *path)
     return id != 0 && component_at(world, id)->kind == KIND_ROUTE ? id : 0;
 }
 
+void probe_request_set_path(struct probe_request *request, const char *path)
+{
+    request->path = path;
+    request->route = route_of_path(request->probe->world, path);
+    request->flags = 0;
+    request->is_unknown_path = false;
+    if (request->route == 0 && strstr(path, "health") != NULL)
+        request->flags = http_path_flags(path);
+    else
+        request->is_unknown_path = request->route == 0 && strcspn(path + 1, "?") != 0;
+}
+
 static struct probe_request curl_build_request(struct transfer *transfer)
 {
     struct probe_request request = {.probe = &transfer->probe,
-                                    .route = route_of_path(transfer->probe.world, transfer->path),
+                                    .address = transfer->connection->address,
                                     .method = "GET",
-                                    .path = transfer->path,
                                     .deadline_ns = transfer->max_time_ns,
                                     .earlier_requests = transfer->connection->requests++};
     if (curl_has_option(transfer, 'X'))
@@ -217,11 +230,7 @@ static struct probe_request curl_build_request(struct transfer *transfer)
     else if (curl_has_option(transfer, 'd'))
         request.method = "POST";
 
-    if (request.route == 0 && strstr(transfer->path, "health") != NULL)
-        request.flags = http_path_flags(transfer->path);
-    else
-        request.is_unknown_path = request.route == 0 && strcspn(transfer->path + 1, "?") != 0;
-
+    probe_request_set_path(&request, transfer->path);
     text_add(&TEXT(request.head.host), curl_header(transfer, "Host", transfer->authority));
     text_add(&TEXT(request.head.origin), curl_header(transfer, "Origin", ""));
     text_add(&TEXT(request.head.upgrade), curl_header(transfer, "Upgrade", ""));

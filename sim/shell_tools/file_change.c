@@ -17,7 +17,7 @@ bool file_change_run(const struct shell_run *run, const char *letters, unsigned 
     struct file_change change = {.run = run, .is_dry_run = true};
     if (!shell_parse_options(run->words, letters,
                              "recursive=R force=f verbose=v archive=a parents=p preserve=p "
-                             "no-clobber=n rdb=O date=d",
+                             "no-clobber=n rdb=O date=d symbolic=s",
                              &change.options) ||
         change.options.operand_count < min_operands)
         return false;
@@ -76,7 +76,7 @@ struct file_operand file_change_find(struct file_change *change, uint32_t machin
         nginx_package_store(world, machine);
     if (!change->is_dry_run)
         config_files_expose(world, machine, file.entry.path);
-    file.entry = file_tree_find(file.tree, directory, name);
+    file.entry = file_tree_find_link(file.tree, directory, name);
     text_add(&TEXT(file.name), name);
     return file;
 }
@@ -91,9 +91,18 @@ struct file_operand file_operand_child(const struct file_operand *directory, con
 {
     char path[2 * FILE_PATH_BYTES];
     file_tree_join(&TEXT(path), directory->entry.path, name);
-    struct file_operand child = {directory->tree, file_tree_find(directory->tree, "/", path), ""};
+    struct file_operand child = {directory->tree, file_tree_find_link(directory->tree, "/", path),
+                                 ""};
     file_tree_join(&TEXT(child.name), directory->name, name);
     return child;
+}
+
+void file_change_follow(struct file_change *change, struct file_operand *file)
+{
+    if (file->entry.attributes.format != DATA_LINK)
+        return;
+    const struct tree_entry target = file_tree_follow(file->tree, &file->entry);
+    file->entry = file_change_find(change, file->tree.machine, "/", target.path).entry;
 }
 
 bool file_operand_is_dots(const struct file_operand *file)
@@ -397,6 +406,8 @@ static void edit_entry_attributes(struct file_change *change, const struct file_
                                   attribute_editor *edit)
 {
     const struct file_attributes old = file->entry.attributes;
+    if (old.format == DATA_LINK)
+        return; /* A link has no permissions of its own. */
     struct file_attributes edited = old;
     const enum file_user user = change->run->user;
     edit(change->options.operands[0], &edited);
@@ -429,7 +440,8 @@ static void attributes_apply(struct file_change *change)
         return;
     }
     for (unsigned i = 1; i < change->options.operand_count; i++) {
-        const struct file_operand file = file_change_operand(change, i);
+        struct file_operand file = file_change_operand(change, i);
+        file_change_follow(change, &file);
         if (file.entry.source == TREE_NONE)
             file_change_fail(change, "cannot access '%s': " NO_SUCH_FILE, file.name);
         else

@@ -42,6 +42,8 @@ struct file_operand file_change_find(struct file_change *change, uint32_t machin
                                      const char *directory, const char *name);
 struct file_operand file_change_operand(struct file_change *change, unsigned index);
 struct file_operand file_operand_child(const struct file_operand *directory, const char *name);
+/* Replaces a symbolic link with its target.  The functions above return the link itself. */
+void file_change_follow(struct file_change *change, struct file_operand *file);
 /* Returns true if the last component of the name is `.` or `..`. */
 bool file_operand_is_dots(const struct file_operand *file);
 

@@ -71,7 +71,7 @@ static void copy_contents(struct file_change *change, const struct file_operand 
     copy->attributes = from->entry.attributes;
     if (preserves)
         copy->modified_ns = file_at(world, from->entry.id)->modified_ns;
-    else
+    else if (copy->attributes.format != DATA_LINK)
         copy->attributes.mode = to->entry.attributes.mode;
     if (!preserves || is_scp || change->run->user != FILE_USER_ROOT) {
         copy->attributes.user = to->entry.attributes.user;
@@ -122,6 +122,16 @@ static void copy_entry(struct file_change *change, const struct file_operand *fr
     if (change->options.values['n'] && to->entry.source != TREE_NONE &&
         attributes.format != DATA_FOLDER)
         return;
+    if (attributes.format == DATA_LINK && change_is(change, "scp")) {
+        struct file_operand target = *from;
+        file_change_follow(change, &target);
+        if (target.entry.attributes.format == DATA_TEXT)
+            copy_entry(change, &target, to);
+        return;
+    }
+    if (attributes.format != DATA_LINK && !change_is(change, "install"))
+        file_change_follow(change, to);
+
     const bool is_config_directory = str_equals(from->entry.path, "/etc/redis");
     if ((!is_config_directory && !file_change_check_data(change, from)) ||
         !transfer_check_config(change, from, to) || !check_same_type(change, from, to) ||
@@ -223,7 +233,7 @@ static void install_operand(struct file_change *change, const struct file_operan
         data_file_unlink(change->run->world, to->entry.id);
     }
 
-    to->entry = file_tree_find(to->tree, "/", to->entry.path);
+    to->entry = file_tree_find_link(to->tree, "/", to->entry.path);
     copy_entry(change, from, to);
     if (!change->is_dry_run && to->entry.source == TREE_DISK)
         file_at(change->run->world, to->entry.id)->attributes = attributes;
@@ -283,6 +293,18 @@ static bool transfer_check_source(struct file_change *change, const struct file_
                             from->name);
 }
 
+/* mv and a recursive cp handle a link itself, and install replaces a link at its target. */
+static void transfer_follow_links(struct file_change *change, struct file_operand *from,
+                                  struct file_operand *to)
+{
+    if (change_is(change, "mv"))
+        return;
+    if (!change->is_recursive)
+        file_change_follow(change, from);
+    if (from->entry.attributes.format != DATA_LINK && !change_is(change, "install"))
+        file_change_follow(change, to);
+}
+
 static void transfer_apply(struct file_change *change)
 {
     const unsigned sources = change->options.operand_count - 1;
@@ -298,12 +320,16 @@ static void transfer_apply(struct file_change *change)
         return;
     }
     for (unsigned i = 0; i < sources; i++) {
-        if (!transfer_find(change, i, &from) || !transfer_check_source(change, &from))
+        if (!transfer_find(change, i, &from))
             continue;
         struct file_operand to = target;
         if (is_directory)
             to = file_operand_child(
                 &target, file_operand_is_dots(&from) ? "." : tree_entry_name(&from.entry));
+        transfer_follow_links(change, &from, &to);
+        if (!transfer_check_source(change, &from))
+            continue;
+
         const bool is_inside = from.tree.machine == to.tree.machine &&
                                file_tree_contains(from.entry.path, to.entry.path);
         if (is_inside && str_equals(from.entry.path, to.entry.path))

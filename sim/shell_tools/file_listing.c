@@ -1,4 +1,5 @@
 /* Implements ls. */
+#include "sim/balancer/nginx_package.h"
 #include "sim/engine/minmax.h"
 #include "sim/redis/replication/repl.h"
 #include "sim/shell_tools/file_size.h"
@@ -117,6 +118,8 @@ static void listing_append_details(const struct listing *listing, const struct l
     char mode[] = "-rwxrwxrwx";
     if (tree_entry_is_directory(&file->entry))
         mode[0] = 'd';
+    if (attributes.format == DATA_LINK)
+        mode[0] = 'l';
     for (unsigned i = 1; i <= 9; i++) {
         const bool is_set = (attributes.mode & 01000u >> i) != 0;
         if (i % 3 == 0 && (attributes.mode & 010000u >> i / 3) != 0)
@@ -150,8 +153,15 @@ static void listing_append_rows(const struct listing *empty, const char *directo
     for (; listing.next.name[0] != 0 && !text->cut; listing_advance(&listing)) {
         if (flags['l'])
             listing_append_details(&listing, &listing.next);
-        text_printf(text, "%s%s\n", listing.next.name,
-                    flags['F'] && tree_entry_is_directory(&listing.next.entry) ? "/" : "");
+        text_add(text, listing.next.name);
+        if (flags['F'] && tree_entry_is_directory(&listing.next.entry))
+            text_add_char(text, '/');
+        if (flags['l'] && listing.next.entry.attributes.format == DATA_LINK) {
+            text_add(text, " -> ");
+            nginx_package_read_link(listing.tree.world, listing.tree.machine,
+                                    listing.next.entry.path, text);
+        }
+        text_add_char(text, '\n');
     }
 }
 

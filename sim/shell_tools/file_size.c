@@ -1,6 +1,7 @@
 /* Measures the entries of the directory tree, and implements du. */
 #include "sim/shell_tools/file_size.h"
 
+#include "sim/balancer/nginx_package.h"
 #include "sim/redis/cluster_view.h"
 #include "sim/shell_tools/config_files.h"
 
@@ -25,6 +26,8 @@ struct file_size file_size_of(const struct shell_run *run, const struct tree_ent
         reader.text = &text;
         if (entry->source == TREE_CONFIG)
             modified_ns = config_files_read(run->world, entry->id, &text);
+        else if (entry->attributes.format == DATA_LINK)
+            nginx_package_read_link(run->world, run->machine, entry->path, &text);
         else if (entry->source == TREE_GENERATED)
             config_files_open(run->world, run->machine, entry->path, &text);
         else if (entry->source == TREE_NODES)
@@ -36,6 +39,8 @@ struct file_size file_size_of(const struct shell_run *run, const struct tree_ent
 
     if (tree_entry_is_directory(entry))
         bytes = FILE_BLOCK_BYTES;
+    if (entry->attributes.format == DATA_LINK) /* A short target is stored in the inode. */
+        return (struct file_size){bytes, 0, (int64_t)modified_ns};
     const uint64_t blocks = (bytes + FILE_BLOCK_BYTES - 1) / FILE_BLOCK_BYTES;
     return (struct file_size){bytes, blocks * FILE_BLOCK_BYTES, (int64_t)modified_ns};
 }
@@ -51,7 +56,7 @@ struct file_size file_tree_measure(struct file_tree tree, const struct tree_entr
 struct tree_entry file_size_find(const struct shell_run *run, const char *path)
 {
     const struct file_tree tree = {run->world, run->machine};
-    const struct tree_entry entry = file_tree_find(tree, run->directory, path);
+    const struct tree_entry entry = file_tree_find_link(tree, run->directory, path);
     if (entry.source == TREE_NONE && file_tree_contains("/var/lib", entry.path) &&
         !file_tree_contains("/var/lib/redis", entry.path) && file_tree_has_other_data(tree))
         return file_tree_find(tree, "/", "/var/lib");

@@ -19,26 +19,13 @@ const char *file_tree_user_name(unsigned user, bool is_group)
 
 /* --- Paths ------------------------------------------------------------------------------------ */
 
-static void append_path_components(struct text *text, const char *path)
-{
-    for (size_t bytes; *(path += strspn(path, "/")) != 0 && !text->cut; path += bytes) {
-        bytes = strcspn(path, "/");
-        if (bytes > 2 || strspn(path, ".") < bytes) {
-            text_printf(text, "/%.*s", (int)bytes, path);
-        } else if (bytes == 2 && text->used != 0) {
-            text->used = (size_t)(strrchr(text->at, '/') - text->at);
-            text->at[text->used] = 0;
-        }
-    }
-}
-
 void file_tree_resolve(struct text *text, const char *directory, const char *path)
 {
     const bool is_home = path[0] == '~' && (path[1] == 0 || path[1] == '/');
     text_clear(text);
     if (path[0] != '/')
-        append_path_components(text, is_home ? "/root" : directory);
-    append_path_components(text, path + is_home);
+        file_path_append(text, is_home ? "/root" : directory);
+    file_path_append(text, path + is_home);
     if (text->used == 0)
         text_add_char(text, '/');
 }
@@ -184,8 +171,7 @@ static void walk_nginx_package(const struct tree_walk *walk)
     if (!nginx_package_is_generated(walk->tree.world, walk->tree.machine))
         return;
     for (const struct nginx_package_file *row = nginx_package_files; row->path != NULL; row++)
-        walk_emit(walk, row->path, TREE_GENERATED, 0,
-                  text_file_attributes(row->generate ? DATA_TEXT : DATA_FOLDER));
+        walk_emit(walk, row->path, TREE_GENERATED, 0, text_file_attributes(row->format));
 }
 
 void file_tree_visit(struct file_tree tree, const char *directory, tree_visitor *visit, void *user)
@@ -213,13 +199,34 @@ static void keep_same_path(void *user, const struct tree_entry *entry)
         *found = *entry;
 }
 
-struct tree_entry file_tree_find(struct file_tree tree, const char *directory, const char *path)
+struct tree_entry file_tree_find_link(struct file_tree tree, const char *directory,
+                                      const char *path)
 {
     struct tree_entry found = {0};
     file_tree_resolve(&TEXT(found.path), directory, path);
     if (path[0] != 0)
         file_tree_visit(tree, NULL, keep_same_path, &found);
     return found;
+}
+
+struct tree_entry file_tree_follow(struct file_tree tree, const struct tree_entry *entry)
+{
+    if (entry->attributes.format != DATA_LINK)
+        return *entry;
+
+    char target[FILE_PATH_BYTES];
+    nginx_package_follow(tree.world, tree.machine, entry->path, &TEXT(target));
+    struct tree_entry found = file_tree_find_link(tree, "/", target);
+    if (found.attributes.format ==
+        DATA_LINK) /* A loop leads to no file, and none can be created. */
+        found = (struct tree_entry){.path = "/proc/loop"};
+    return found;
+}
+
+struct tree_entry file_tree_find(struct file_tree tree, const char *directory, const char *path)
+{
+    const struct tree_entry entry = file_tree_find_link(tree, directory, path);
+    return file_tree_follow(tree, &entry);
 }
 
 struct tree_successor {

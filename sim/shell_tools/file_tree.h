@@ -59,6 +59,11 @@ typedef void tree_visitor(void *user, const struct tree_entry *entry);
 void file_tree_visit(struct file_tree tree, const char *directory, tree_visitor *visit, void *user);
 /* Looks up a path from `directory`. A missing entry has its absolute path and TREE_NONE. */
 struct tree_entry file_tree_find(struct file_tree tree, const char *directory, const char *path);
+/* Does the same, but returns a symbolic link itself instead of its target. */
+struct tree_entry file_tree_find_link(struct file_tree tree, const char *directory,
+                                      const char *path);
+/* Returns the target of a link, and any other entry unchanged. */
+struct tree_entry file_tree_follow(struct file_tree tree, const struct tree_entry *entry);
 /* Replaces *entry, which starts as zeros, with the directory's next entry in order of names. The
  * tree may change between calls. */
 bool file_tree_next(struct file_tree tree, const char *directory, struct tree_entry *entry);

@@ -266,6 +266,8 @@ struct probe_request {
     uint32_t route; /* 0 for the server's own route. */
     unsigned hops;
     bool is_unknown_path;
+    bool is_misrouted; /* A proxy has turned one of the app's paths into one that it lacks. */
+    uint32_t address;  /* The client has connected to this address, or 0 if it used a name. */
     const char *method, *path;
     struct request_head head;
     uint64_t deadline_ns;       /* The client gives up when the probe's time reaches this. */
@@ -273,6 +275,8 @@ struct probe_request {
     const char *handshake_body; /* The server sets this if the headers decided its response. */
     bool session_failed;        /* The server sets this if it could not store the session. */
 };
+/* Sets the path, and the route or health check that it stands for (curl.c). */
+void probe_request_set_path(struct probe_request *request, const char *path);
 /* Returns the response to a request on a connection from a machine to a component. */
 struct probe_response probe_http_request(struct probe_request *request, uint32_t from, uint32_t id);
 /* Connects to a component by its name, and replaces *to with the component that listens there. */

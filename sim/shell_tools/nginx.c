@@ -4,6 +4,18 @@
 #include "sim/balancer/nginx_package.h"
 #include "sim/shell_tools/internal.h"
 
+/* Debian's output, without the compiler's flags, the temporary paths and the dynamic modules. */
+static const char nginx_command_build[] =
+    "built with OpenSSL 3.0.19 27 Jan 2026\nTLS SNI support enabled\n"
+    "configure arguments: --prefix=/usr/share/nginx --conf-path=/etc/nginx/nginx.conf "
+    "--http-log-path=/var/log/nginx/access.log --error-log-path=stderr "
+    "--lock-path=/var/lock/nginx.lock --pid-path=/run/nginx.pid "
+    "--modules-path=/usr/lib/nginx/modules --with-compat --with-debug --with-pcre-jit "
+    "--with-http_ssl_module --with-http_stub_status_module --with-http_realip_module "
+    "--with-http_auth_request_module --with-http_v2_module --with-http_dav_module "
+    "--with-http_slice_module --with-threads --with-http_gunzip_module "
+    "--with-http_gzip_static_module --with-http_sub_module\n";
+
 /* Debian's build logs to standard error in the format of error.log. */
 static void nginx_command_log(const struct shell_run *run, const char *severity, const char *line)
 {
@@ -12,10 +24,16 @@ static void nginx_command_log(const struct shell_run *run, const char *severity,
     text_printf(run->text, " [%s] %u#%u: %s\n", severity, pid, pid, line);
 }
 
+static void nginx_command_notice(void *user, const char *level, const char *message)
+{
+    nginx_command_log(user, level, message);
+}
+
 static bool nginx_command_check(const struct shell_run *run, uint32_t id)
 {
     char message[512];
-    if (nginx_files_test(run->world, id, &TEXT(message)))
+    struct shell_run printer = *run;
+    if (nginx_files_test(run->world, id, &TEXT(message), nginx_command_notice, &printer))
         return true;
     nginx_command_log(run, "emerg", message);
     error_exit(run->error, 1);
@@ -76,16 +94,19 @@ bool shell_nginx(const struct shell_run *run)
         return error_set(run->error, &nginx_command_absent, 0, NULL);
 
     struct shell_options options;
-    if (!shell_parse_options(run->words, "tTqvs:", "", &options) || options.operand_count != 0)
+    if (!shell_parse_options(run->words, "tTqvVs:", "", &options) || options.operand_count != 0)
         return false;
 
-    if (options.values['v'])
+    const bool shows_version = options.values['v'] || options.values['V'];
+    if (shows_version)
         text_add(run->text, "nginx version: nginx/1.22.1\n");
+    if (options.values['V'])
+        text_add(run->text, nginx_command_build);
     if (options.values['t'] || options.values['T']) {
         nginx_command_test(run, id, &options);
         return true;
     }
-    if (options.values['v'])
+    if (shows_version)
         return true;
     return options.values['s'] && shell_is_one_of(options.values['s'], "reload stop quit") &&
            nginx_command_signal(run, id, options.values['s']);

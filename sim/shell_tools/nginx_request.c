@@ -5,6 +5,7 @@
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/error_log.h"
 #include "sim/balancer/forwarding.h"
+#include "sim/net/tcp/tcp_tell.h"
 
 /* Sends the request to one server. Returns false and sets *failure if no response arrives. */
 static bool probe_try_upstream(struct probe_request *request, uint32_t id,
@@ -49,20 +50,12 @@ static bool probe_try_upstream(struct probe_request *request, uint32_t id,
     return response->status != STATUS_CLOSED;
 }
 
-static struct probe_response probe_upstreams(struct probe_request *request, uint32_t from,
-                                             uint32_t id, const char *host)
+static struct probe_response probe_upstreams(struct probe_request *request, uint32_t id,
+                                             struct front front,
+                                             const struct access_log_entry *logged)
 {
     struct world *world = request->probe->world;
     struct balancer *balancer = balancer_of(world, id);
-    struct front front = {.address = tcp_address(world, from),
-                          .serial = ++balancer->connection_serial,
-                          .tries = next_retries(world, id),
-                          .request.type = HTTP_REQUEST};
-    if (shell_is_one_of(request->method, "POST PATCH LOCK"))
-        front.request.flags = HTTP_FLAG_POST;
-    struct access_log_entry logged = {.method = request->method, .version = "1.1", .host = host};
-    text_add(&TEXT(logged.path), request->path);
-
     for (front.server = backend_pick(world, id, &front, 0); front.server != 0;
          front.server = backend_pick_untried(world, id, &front)) {
         struct probe_response response = {0};
@@ -75,7 +68,7 @@ static struct probe_response probe_upstreams(struct probe_request *request, uint
         uint32_t retry_case = next_case_for_status(response.status);
         if (!has_response) {
             const bool timed_out = failure == FAILURE_UNREACHED || failure == FAILURE_SILENT;
-            error_log_failure(world, id, &front, &logged, failure);
+            error_log_failure(world, id, &front, logged, failure);
             retry_case = timed_out ? NEXT_TIMEOUT : NEXT_ERROR;
             response = (struct probe_response){timed_out ? 504 : 502, id, NAME_NONE};
         }
@@ -85,8 +78,49 @@ static struct probe_response probe_upstreams(struct probe_request *request, uint
             return response;
     }
 
-    error_log_no_live_upstreams(world, id, &front, &logged);
+    error_log_no_live_upstreams(world, id, &front, logged);
     return (struct probe_response){502, id, NAME_NONE};
+}
+
+/* Sends the request on with the path and the headers that the configuration gives it. */
+static struct probe_response probe_proxy(struct probe_request *request, uint32_t from, uint32_t id)
+{
+    struct world *world = request->probe->world;
+    struct front front = {.address = tcp_address(world, from),
+                          .serial = ++balancer_of(world, id)->connection_serial,
+                          .tries = next_retries(world, id),
+                          .request.type = HTTP_REQUEST};
+    if (shell_is_one_of(request->method, "POST PATCH LOCK"))
+        front.request.flags = HTTP_FLAG_POST;
+
+    char target[FORWARDED_PATH_BYTES];
+    struct access_log_entry logged = {.method = request->method,
+                                      .version = "1.1",
+                                      .host = request->head.host,
+                                      .forwarded_path = target};
+    text_add(&TEXT(logged.path), request->path);
+
+    struct probe_request sent = *request;
+    uint32_t address = tcp_address(world, component_at(world, id)->machine);
+    if (request->address >> 24 == TCP_LOOPBACK >> 24)
+        address = TCP_LOOPBACK;
+    if (!forwarding_rewrite_head(world, id, address, request->path, &sent.head,
+                                 &TEXT_CLEARED(target))) {
+        error_log_missing_file(world, id, &front, &logged, target);
+        return (struct probe_response){404, id, NAME_NONE};
+    }
+
+    sent.address = 0;
+    if (!str_equals(target, request->path)) {
+        const char *ws_path = forwarding_ws_path(world, id);
+        sent.is_misrouted =
+            !request->is_unknown_path || strncmp(request->path, ws_path, strlen(ws_path)) == 0;
+        probe_request_set_path(&sent, target);
+    }
+    const struct probe_response response = probe_upstreams(&sent, id, front, &logged);
+    request->hops = sent.hops;
+    request->handshake_body = sent.handshake_body;
+    return response;
 }
 
 struct probe_response probe_nginx_request(struct probe_request *request, uint32_t from, uint32_t id)
@@ -100,15 +134,13 @@ struct probe_response probe_nginx_request(struct probe_request *request, uint32_
     if (connections == 0)
         return (struct probe_response){STATUS_CLOSED, id, NAME_NONE};
 
-    const struct request_head received = request->head;
-    struct probe_response response = {404, id, NAME_NONE};
-    if (received.has_invalid_host)
+    struct probe_response response = {0, id, NAME_NONE};
+    if (request->head.has_invalid_host)
         response.status = 400;
     else if (files == 1 || connections == 1)
         response.status = 500;
-    else if (forwarding_rewrite_head(world, id, request->path, &request->head))
-        response = probe_upstreams(request, from, id, received.host);
-    request->head = received;
+    else
+        response = probe_proxy(request, from, id);
 
     /* nginx logs 499 if the client gives up before the response. */
     struct access_entry entry = {.address = tcp_address(world, from), .status = 499};

@@ -9,8 +9,7 @@
 #include "sim/net/tcp/tcp_tell.h"
 #include "sim/redis/store_state.h"
 
-#define ARP_NS   (3 * SECOND_NS)
-#define LOOPBACK (127u << 24 | 1u)
+#define ARP_NS (3 * SECOND_NS)
 
 static bool parse_address(const char *name, uint32_t *address)
 {
@@ -53,7 +52,7 @@ bool probe_resolve(const struct world *world, uint32_t from, const char *name,
     uint32_t id = component_find(world, name);
     if (id != 0 && component_at(world, id)->kind == KIND_ENDPOINT)
         id = dns_target(world, id);
-    *host = (struct shell_host){from, 0, LOOPBACK};
+    *host = (struct shell_host){from, 0, TCP_LOOPBACK};
     if (id != 0 && component_at(world, id)->machine != 0) {
         host->component = address_responder(world, from, id);
         host->machine = component_at(world, host->component)->machine;
@@ -162,6 +161,9 @@ enum probe_result probe_connect(struct probe *probe, uint32_t from, const struct
     uint64_t linear = parameter_get(world, from, MACHINE_TCP_SYN_LINEAR_TIMEOUTS);
     enum probe_result result = PROBE_TIMED_OUT;
     *listener = host->machine != 0 ? listener_at(world, host, port) : 0;
+    const uint32_t bound = tcp_bound_address(world, *listener);
+    if (bound != 0 && bound != host->address)
+        *listener = 0;
     for (uint64_t i = 0; i <= retries + linear && result == PROBE_TIMED_OUT; i++) {
         uint64_t rtt_ns, doublings = i > linear ? i - linear : 0;
         result = probe_echo(probe, from, host->machine, &rtt_ns);

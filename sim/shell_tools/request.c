@@ -295,7 +295,7 @@ static struct probe_response app_response(struct probe_request *request, uint32_
         handshake_log(request->probe->world, id, &verdict);
         return (struct probe_response){verdict.status, id, NAME_NONE};
     }
-    if (request->is_unknown_path && has_only_routes(world, id))
+    if (request->is_unknown_path && (request->is_misrouted || has_only_routes(world, id)))
         return (struct probe_response){404, id, NAME_NONE};
 
     /* The server's own calls pass on neither the path nor the headers. */

@@ -1,5 +1,6 @@
 /* Generates the files under /proc and /etc that the simulator can provide. */
 #include "sim/shell_tools/internal.h"
+#include "sim/shell_tools/services.h"
 
 #include "sim/net/way.h"
 
@@ -108,6 +109,12 @@ enum file_lookup shell_append_system_file(const struct shell_run *run, const cha
             files[i].append(run);
             return FILE_FOUND;
         }
+    const uint32_t nginx = service_find_nginx(run->world, run->machine);
+    if (shell_is_one_of(path, "/run/nginx.pid /var/run/nginx.pid") && nginx != 0 &&
+        component_at(run->world, nginx)->up) {
+        text_printf(run->text, "%u\n", component_pid(run->world, nginx));
+        return FILE_FOUND;
+    }
     if (strncmp(path, "/proc/", 6) == 0 && path[6] >= '0' && path[6] <= '9')
         return append_process_file(run, path);
     bool is_system_path =

@@ -42,7 +42,11 @@ static void require_message(void *user, const struct nginx_problem *problem)
 static void evaluate(const struct nginx_conf *conf)
 {
     const struct nginx_header headers[] = {{"Host", "a.example:80"}, {"Upgrade", "websocket"}};
-    const struct nginx_request request = {"/ws/a?b", "10.0.0.1", headers, 2, 80};
+    const struct nginx_request request = {.path = "/ws/a?b",
+                                          .remote_addr = "10.0.0.1",
+                                          .headers = headers,
+                                          .header_count = 2,
+                                          .port = 80};
     struct nginx_settings settings;
     nginx_conf_settings(conf, nginx_conf_select_pass(conf, &request), &settings);
 

@@ -43,7 +43,7 @@ def settings(rng: random.Random) -> list[str]:
 def location(rng: random.Random, path: str, backend: str) -> list[str]:
     lines = settings(rng)
     if rng.random() < 0.9:
-        lines.insert(rng.randint(0, len(lines)), f"proxy_pass http://{rng.choice(['app', 'app/', backend])};")
+        lines.insert(rng.randint(0, len(lines)), f"proxy_pass http://{rng.choice(['app', 'app/', 'app/v2', 'app/v2/', backend])};")
     if path == "/ws/" and rng.random() < 0.5:
         lines += location(rng, "/ws/room", backend)
     return [f"location {path} {{", *lines, "}"]

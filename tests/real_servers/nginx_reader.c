@@ -50,8 +50,8 @@ static void print_forwarded(const struct nginx_conf *conf, int count, char **wor
     }
     struct nginx_forwarded sent;
     nginx_conf_forward(conf, pass, &request, &sent);
-    printf("HTTP/1.%d|%s|%s|%s\n", sent.is_http_1_1, sent.host.value, sent.upgrade.value,
-           sent.connection.value);
+    printf("%s|HTTP/1.%d|%s|%s|%s\n", sent.path, sent.is_http_1_1, sent.host.value,
+           sent.upgrade.value, sent.connection.value);
 }
 
 int main(int count, char **words)

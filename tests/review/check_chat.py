@@ -36,6 +36,11 @@ expect talk.deliveries.since > 0
 expect talk.missed.since == 0
 expect web.failed.since == 0
 """
+REFUSED = """machine phones
+add client talk on phones to=nginx op=ws people=4
+run 3s
+expect talk.connections == 0
+"""
 COUNT = "http_server_requests_seconds_count"
 
 
@@ -123,6 +128,34 @@ class Chats(unittest.TestCase):
                 (SITE, []), (SITE.replace("/talk", "/ws"), ["high"]), (overridden, ["high"]),
                 (f"location / {{ {PASS} include unread.conf; }}", ["question"])):
             self.assertEqual(verdicts(chat(STOMP, 1, site), "no-upgrade-header"), expected)
+
+    def test_the_app_must_accept_what_nginx_forwards(self) -> None:
+        no_host = SITE.replace("proxy_set_header Host $host;", "")
+        moved = SITE.replace(f"/talk {{ {PASS}", "/talk { proxy_pass http://app:8080/;")
+        secure = f"listen 443 ssl; {SITE}"
+        for site in (no_host, moved, secure):
+            self.assertEqual(verdicts(chat(STOMP, 1, site), "proxy-rejected"), ["high"])
+            run(chat(STOMP, 1, site), REFUSED)
+
+        twice = f"location / {{ {PASS} {UPGRADE} proxy_set_header Host $host; }}"
+        self.assertEqual(verdicts(chat(STOMP, 1, twice), "proxy-rejected"), ["high"])
+        cured = chat(STOMP, 1, secure.replace("$host;", "$host; proxy_set_header X-Forwarded-Proto $scheme;"))
+        cured["src/main/resources/application.properties"] += "server.forward-headers-strategy=native\n"
+        self.assertEqual(verdicts(cured, "proxy-rejected"), [])
+        run(cured, TALK)
+
+    def test_a_matching_regular_expression_beats_a_prefix(self) -> None:
+        regex = f"location ~ ^/(?:talk|api) {{ {PASS} }}"
+        run(chat(STOMP, 1, SITE + regex), REFUSED)
+        run(chat(STOMP, 1, SITE + regex.replace("talk", "walk")), TALK)
+        run(chat(STOMP, 1, SITE.replace("/talk", "^~ /talk") + regex), TALK)
+        for extra in (regex.replace("?:", "?!"), "rewrite ^/old /talk;"):
+            self.assertIn("can change the result", outage(chat(STOMP, 1, SITE + extra), "import", "."))
+
+    def test_a_limit_stays_in_its_location(self) -> None:
+        files = chat(STOMP, 1, SITE.replace("/ {", "/ { limit_req zone=pages;"))
+        files["site.conf"] += "limit_req_zone $binary_remote_addr zone=pages:1m rate=1r/m;"
+        run(files, REFUSED.replace("== 0", "== 4"))
 
     def test_the_shorter_haproxy_timeout_closes_a_tunnel(self) -> None:
         for extra, expected in (("", "9s"), ("timeout tunnel 1h", "1h")):

@@ -76,7 +76,18 @@ struct source_line {
 
 /* The location is a proxy_pass that breaks the target's WebSocket handshake. The number is 1 if
  * SockJS can fall back to HTTP. */
-#define FACT_NO_UPGRADE  "no-upgrade"
+#define FACT_NO_UPGRADE "no-upgrade"
+/* The location is a proxy_pass whose requests the target rejects, and the number is the cause. */
+#define FACT_PROXY_REJECTED "proxy-rejected"
+enum proxy_rejection {
+    REJECTION_NONE,
+    REJECTION_HOST, /* This one concerns all requests, and the others only handshakes. */
+    REJECTION_HANDSHAKE_HOST,
+    REJECTION_PATH,
+    REJECTION_ORIGIN,
+    REJECTION_SCHEME,
+    REJECTION_KEY
+};
 #define FACT_NO_CHAT_BUS "no-chat-bus" /* Several instances each have their own simple broker. */
 /* The location is an alert on the `up` of this component's exporter, and the target is the metric
  * that no rule uses, such as redis_up. */

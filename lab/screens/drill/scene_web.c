@@ -69,10 +69,11 @@ static uint32_t web_find_status(const struct web_reader *reader, bool is_handsha
     return status;
 }
 
-static void web_add_status(struct scene_web_box *box, const char *label, uint32_t status)
+static void web_add_status(struct scene_web_box *box, const char *label, uint32_t status,
+                           uint32_t expected)
 {
     struct text value = web_add_row(box, label);
-    if (status >= 400) {
+    if (status != 0 && status != expected) {
         text_printf(&value, UI_BAD_BOLD("%u"), status);
         box->border = STYLE_BAD;
     } else if (status != 0) {
@@ -96,8 +97,16 @@ static void web_read_users(const struct web_reader *reader, struct scene_web_box
 {
     const enum language language = reader->language;
     text_add(&TEXT(box->title), tr(language, "users", "사용자"));
+    if (reader->scene->subject == SCENE_REUSE && reader->proxy != 0 &&
+        access_log_errors(reader->world, reader->proxy).count != 0) {
+        /* These errors are rare, so the status of the last half second would hide them. */
+        const struct access_errors errors = access_log_errors(reader->world, reader->proxy);
+        web_add_status(box, "HTTP", (uint32_t)errors.last_status, 200);
+        web_add_count(box, tr(language, "failed", "실패"), errors.count);
+        return;
+    }
     if (reader->scene->subject != SCENE_WEBSOCKETS) {
-        web_add_status(box, "HTTP", web_find_status(reader, false));
+        web_add_status(box, "HTTP", web_find_status(reader, false), 200);
         if (reader->scene->subject == SCENE_UPSTREAMS)
             web_add_count(box, tr(language, "waiting", "응답 대기"),
                           web_sum_clients(reader->world, "in_flight", false));
@@ -107,8 +116,8 @@ static void web_read_users(const struct web_reader *reader, struct scene_web_box
     const uint64_t connected = web_sum_clients(reader->world, "connections", true);
     const uint64_t arrived = web_sum_clients(reader->world, "arrived", true);
     /* nginx logs a successful handshake only when its WebSocket closes. */
-    web_add_status(box, "WebSocket", connected != 0 ? 101 : web_find_status(reader, true));
-    web_add_status(box, "HTTP", web_find_status(reader, false));
+    web_add_status(box, "WebSocket", connected != 0 ? 101 : web_find_status(reader, true), 101);
+    web_add_status(box, "HTTP", web_find_status(reader, false), 200);
     web_add_count(box, tr(language, "in chat", "채팅 접속"), connected);
     box->dots = (struct ui_dots){
         {{(int64_t)connected, STYLE_GOOD}, {(int64_t)(arrived - connected), STYLE_BAD}},

@@ -26,7 +26,7 @@ static void row_of_listener(const struct world *world, uint32_t component, uint1
     text_add(&TEXT(row->words[SS_STATE]), "LISTEN");
     text_add_u64(&TEXT(row->words[SS_RECV]), tcp_accept_queue(world, component));
     text_add_u64(&TEXT(row->words[SS_SEND]), tcp_backlog(world, component));
-    text_add(&TEXT(row->words[SS_LOCAL]), "0.0.0.0:");
+    put_address(row->words[SS_LOCAL], tcp_bound_address(world, component));
     text_add_u64(&TEXT(row->words[SS_LOCAL_PORT]), port);
     text_add(&TEXT(row->words[SS_PEER]), "0.0.0.0:");
     text_add(&TEXT(row->words[SS_PEER_PORT]), "*");

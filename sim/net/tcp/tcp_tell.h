@@ -32,6 +32,11 @@ void tcp_ss_summary_add(const struct world *world, uint32_t machine, uint64_t li
 void tcp_nstat_add(const struct world *world, uint32_t machine, struct text *text);
 
 bool tcp_listens_at(const struct world *world, uint32_t component, uint64_t port);
+
+#define TCP_LOOPBACK (127u << 24 | 1u)
+/* Restricts a listener to TCP_LOOPBACK or to its machine's address.  0 means all addresses. */
+void tcp_bind(struct world *world, uint32_t component, uint32_t address);
+uint32_t tcp_bound_address(const struct world *world, uint32_t component);
 /* The component must be listening. */
 bool tcp_accept_queue_is_full(const struct world *world, uint32_t component);
 bool tcp_can_accept(const struct world *world, uint32_t component); /* A connection is waiting. */

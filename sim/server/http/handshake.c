@@ -16,6 +16,10 @@ struct handshake_verdict handshake_judge(const struct world *world, uint32_t id,
 {
     if ((flags & HEAD_INVALID_HOST) != 0)
         return (struct handshake_verdict){400, tomcat_bad_request, NULL};
+    if ((flags & HEAD_UNKNOWN_PATH) != 0)
+        return (struct handshake_verdict){404, "", NULL};
+    if ((flags & HEAD_PAGE_PATH) != 0)
+        return (struct handshake_verdict){200, "", NULL};
     if (parameter_get(world, id, SERVER_WEBSOCKET) == 0)
         return (struct handshake_verdict){400, "", NULL};
     if ((flags & HEAD_CROSS_ORIGIN) != 0 &&
@@ -28,6 +32,10 @@ struct handshake_verdict handshake_judge(const struct world *world, uint32_t id,
         return (struct handshake_verdict){
             400, "\"Connection\" must be \"upgrade\".",
             "Handshake failed due to invalid Connection header[close]"};
+    if ((flags & HEAD_NO_KEY) != 0)
+        return (struct handshake_verdict){400, "", NULL};
+    if ((flags & HEAD_NO_VERSION) != 0)
+        return (struct handshake_verdict){426, "", NULL};
     return (struct handshake_verdict){101, "", NULL};
 }
 
@@ -59,12 +67,5 @@ struct handshake_verdict handshake_judge_head(const struct world *world, uint32_
     const uint16_t flags = request_head_flags(head);
     if ((flags & HEAD_INVALID_HOST) == 0 && !handshake_is_endpoint(world, id, path))
         return (struct handshake_verdict){0, "", NULL};
-
-    /* Only curl can omit these headers, which Spring checks last. */
-    struct handshake_verdict verdict = handshake_judge(world, id, flags);
-    if (verdict.status == 101 && head->lacks_key)
-        verdict.status = 400;
-    if (verdict.status == 101 && head->lacks_version)
-        verdict.status = 426;
-    return verdict;
+    return handshake_judge(world, id, flags);
 }

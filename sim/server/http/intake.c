@@ -4,6 +4,7 @@
  */
 #include "sim/net/bus_message.h"
 #include "sim/net/handshake.h"
+#include "sim/server/http/handshake.h"
 #include "sim/server/server_state.h"
 
 static void job_init_from_request(struct world *world, uint32_t id, struct job *j,
@@ -109,8 +110,8 @@ void work_request(struct world *world, uint32_t id, uint32_t channel, const stru
     } else {
         job_init_from_request(world, id, j, connection, request);
     }
-    if (!is_frame && (request->flags & HEAD_INVALID_HOST) != 0) {
-        answer_begin(world, id, job, 400);
+    if (!is_frame && (request->flags & (HEAD_INVALID_HOST | HEAD_UNKNOWN_PATH)) != 0) {
+        answer_begin(world, id, job, handshake_judge(world, id, request->flags).status);
         return;
     }
     if (!is_frame && work_is_full(world, id, connection)) {

@@ -71,6 +71,16 @@ static bool sentinel_is_misnamed(const struct world *world, uint32_t id)
                   parameter_text(world, first, SENTINEL_WATCH)) != 0;
 }
 
+/* An earlier Sentinel has its ID, so each takes the other's messages for its own. */
+static bool sentinel_repeats_id(const struct world *world, uint32_t id)
+{
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_SENTINEL)) != id;)
+        if (sentinel_answers(world, id) && sentinel_answers(world, other) &&
+            sentinel_at(world, other)->myid == sentinel_at(world, id)->myid)
+            return true;
+    return false;
+}
+
 /* It has yet to discover a replica or a peer, or to finish a failover. */
 static bool sentinel_is_converging(const struct world *world, uint32_t id)
 {
@@ -156,6 +166,7 @@ static const struct {
                       {"watching-loopback", KIND_SENTINEL, sentinel_watches_loopback},
                       {"watching-replica", KIND_SENTINEL, sentinel_watches_replica},
                       {"misnamed", KIND_SENTINEL, sentinel_is_misnamed},
+                      {"same-id", KIND_SENTINEL, sentinel_repeats_id},
                       {"converging", KIND_SENTINEL, sentinel_is_converging}};
 
 /* Returns the next process after `id` that is in this state, or 0. */

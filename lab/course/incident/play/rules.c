@@ -151,7 +151,8 @@ bool rules_tell_changes(const struct world *world, const struct command *command
     if (rules_is_sql(world, command))
         return sql_has_side_effects(command);
     unsigned at = admin_command_index(command);
-    if (word_listed(command_word(command, at), "cp scp mv rm rmdir mkdir touch chown chmod edit"))
+    if (word_listed(command_word(command, at),
+                    "cp scp mv rm ln unlink install rmdir mkdir touch chown chmod edit"))
         return true;
     for (unsigned i = 2; i < command->count; i++) {
         if (strcmp(command_word(command, i), "--rdb") == 0)

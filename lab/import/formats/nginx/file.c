@@ -124,6 +124,7 @@ void nginx_file_init(struct nginx_file *file, struct import *import, struct plan
     file->conf = (struct nginx_conf){.storage_bytes = NGINX_IMPORT_STORAGE_BYTES,
                                      .include = include_imported_files,
                                      .warn = note_nginx_refusal,
+                                     .matches = nginx_regex_matches,
                                      .user = file};
 }
 

@@ -12,6 +12,7 @@ enum handshake_rank {
     HANDSHAKE_ELSEWHERE,
     HANDSHAKE_ONLY_CANDIDATE, /* It forwards Upgrade, but for another path. */
     HANDSHAKE_BLOCKED,        /* The path selects it, but it drops Upgrade. */
+    HANDSHAKE_MOVED,          /* The path selects it, but it forwards another path. */
     HANDSHAKE_UNDECIDED,      /* It may take the path, and may forward Upgrade. */
     HANDSHAKE_POSSIBLE_ROOT,
     HANDSHAKE_POSSIBLE,
@@ -63,8 +64,9 @@ struct nginx_handshake nginx_pass_handshake(const struct nginx_conf *conf,
         return (struct nginx_handshake){.pass = pass, .is_uncertain = true};
 
     const struct forwarding forwarding = forwarding_of_conf(conf, NULL, pass, "/");
-    struct nginx_handshake handshake = {pass, forwarding.ws_upgrade, forwarding.ws_connection,
-                                        false};
+    struct nginx_handshake handshake = {.pass = pass,
+                                        .has_upgrade = forwarding.ws_upgrade,
+                                        .has_connection = forwarding.ws_connection};
     if (!handshake.has_upgrade || !handshake.has_connection)
         handshake.is_uncertain = forward_browser_handshake(conf, pass).is_uncertain;
     return handshake;
@@ -86,6 +88,25 @@ static bool may_take_any_path(const struct nginx_conf *conf, const struct nginx_
     return uri && strcmp(uri, prefix) != 0;
 }
 
+/* Ranks a location that the endpoint's own path selects, and that forwards Upgrade. */
+static enum handshake_rank rank_selected_location(const struct nginx_conf *conf,
+                                                  const struct nginx_directive *pass,
+                                                  const char *path)
+{
+    const struct forwarding forwarding = forwarding_of_conf(conf, NULL, pass, path);
+    if (strcmp(forwarding.ws_path, path) == 0 || nginx_conf_find(conf, pass->parent, "rewrite"))
+        return HANDSHAKE_SELECTED;
+
+    /* With `location /api/` and `proxy_pass http://app/`, browsers may connect to /api/ws. */
+    const char *prefix;
+    nginx_parse_location(pass->parent, &prefix);
+    const size_t bytes = strlen(prefix), rest_bytes = strlen(path) - bytes;
+    if (bytes > 0 && prefix[bytes - 1] == '/' &&
+        strncmp(forwarding.ws_path, path, strlen(forwarding.ws_path) - rest_bytes) == 0)
+        return HANDSHAKE_POSSIBLE;
+    return HANDSHAKE_MOVED;
+}
+
 static enum handshake_rank rank_for_handshake(const struct nginx_conf *conf,
                                               const struct nginx_location *location,
                                               const char *path)
@@ -96,7 +117,8 @@ static enum handshake_rank rank_for_handshake(const struct nginx_conf *conf,
         nginx_conf_select_location(conf, enclosing_nginx_block(pass, "server"), path) ==
             pass->parent) {
         if (!nginx_location_redirects(pass->parent, path))
-            return location->is_websocket ? HANDSHAKE_SELECTED : HANDSHAKE_BLOCKED;
+            return location->is_websocket ? rank_selected_location(conf, pass, path)
+                                          : HANDSHAKE_BLOCKED;
         is_possible = true; /* The client may add the slash. */
     }
 
@@ -141,34 +163,42 @@ struct nginx_handshake nginx_site_handshake(const struct nginx_site *site,
     }
 
     struct nginx_handshake handshake = nginx_pass_handshake(&site->file.conf, pass);
-    if (path[0] && best != HANDSHAKE_SELECTED && best != HANDSHAKE_ELSEWHERE)
+    handshake.is_moved = best == HANDSHAKE_MOVED;
+    if (path[0] && best != HANDSHAKE_SELECTED && best != HANDSHAKE_ELSEWHERE && !handshake.is_moved)
         handshake.is_uncertain |= handshake.has_upgrade && handshake.has_connection;
     return handshake;
 }
 
-static void write_forwarded_host(FILE *to, const char *parameter, const struct nginx_site *site,
-                                 const struct nginx_directive *pass, enum forwarded_host host,
-                                 const struct nginx_app *app)
+enum forwarded_host nginx_pass_host(const struct nginx_conf *conf,
+                                    const struct nginx_directive *pass, enum forwarded_host host,
+                                    const struct nginx_app *app)
 {
-    const struct nginx_conf *conf = &site->file.conf;
     const struct nginx_forwarded sent = forward_browser_handshake(conf, pass);
     if (host == FORWARDED_HOST_CLIENT || sent.is_uncertain)
-        return;
+        return FORWARDED_HOST_CLIENT;
 
     /* A fixed Host is the browser's if it names this server. */
     const struct nginx_directive *names =
         nginx_conf_next(conf, enclosing_nginx_block(pass, "server"), NULL, "server_name");
     for (uint32_t i = 1; host == FORWARDED_HOST_OTHER && names && i < names->count; i++)
         if (nginx_same_name(names->words[i], sent.host.value))
-            return;
+            return FORWARDED_HOST_CLIENT;
 
     /* Other servers accept names that Tomcat rejects. */
-    const bool is_invalid =
-        host == FORWARDED_HOST_INVALID && (app->is_spring || sent.host.count != 1);
-    if (!is_invalid) {
+    if (host == FORWARDED_HOST_INVALID && (app->is_spring || sent.host.count != 1))
+        return FORWARDED_HOST_INVALID;
+    return FORWARDED_HOST_OTHER;
+}
+
+static void write_forwarded_host(FILE *to, const char *parameter, const struct nginx_site *site,
+                                 const struct nginx_directive *pass, enum forwarded_host host,
+                                 const struct nginx_app *app)
+{
+    host = nginx_pass_host(&site->file.conf, pass, host, app);
+    if (host == FORWARDED_HOST_OTHER)
         fprintf(to, " %s=other", parameter);
+    if (host != FORWARDED_HOST_INVALID)
         return;
-    }
 
     /* A review would lose all of its findings if no request succeeded. */
     struct import *import = site->file.import;
@@ -182,6 +212,26 @@ static void write_forwarded_host(FILE *to, const char *parameter, const struct n
                     path_base(pass->file), pass->line);
     else
         fprintf(to, " %s=invalid", parameter);
+}
+
+/* These causes have no parameter of their own, so one with the same result stands for each. */
+static void write_rejection(FILE *to, const struct nginx_site *site,
+                            const struct nginx_route *route, const struct nginx_app *app)
+{
+    static const char *const settings[] = {[REJECTION_PATH] = "locations=http",
+                                           [REJECTION_SCHEME] = "ws_host=other",
+                                           [REJECTION_KEY] = "ws_upgrade=no"};
+    const struct nginx_rejection rejection = nginx_find_rejection(site, route, app);
+    struct import *import = site->file.import;
+    if (!settings[rejection.cause])
+        return;
+
+    fprintf(to, " %s", settings[rejection.cause]);
+    import_note(import,
+                tr(import->language, "%s makes WebSocket handshakes fail, because %s (%s:%u).",
+                   "%s 설정으로 WebSocket 핸드셰이크의 실패를 재현합니다. 원인: %s(%s:%u)."),
+                settings[rejection.cause], rejection.description, path_base(rejection.pass->file),
+                rejection.pass->line);
 }
 
 void nginx_write_headers(FILE *to, const struct nginx_site *site, const struct nginx_route *route,
@@ -210,4 +260,5 @@ void nginx_write_headers(FILE *to, const struct nginx_site *site, const struct n
         fputs(" ws_upgrade=no", to);
     if (!handshake.has_connection)
         fputs(" ws_connection=no", to);
+    write_rejection(to, site, route, app);
 }

@@ -53,13 +53,23 @@ static const char *reason_for_no_reuse(const struct nginx_site *site,
               "백엔드가 응답 후 커넥션을 닫으므로");
 }
 
+static struct nginx_settings settings_for_app(struct nginx_settings settings,
+                                              const struct nginx_app *app)
+{
+    if (app->is_spring)
+        nginx_settings_assume_chunked(&settings);
+    return settings;
+}
+
 void nginx_keepalive_explain(FILE *to, const struct nginx_site *site,
-                             const struct nginx_route *route, const char *balancer)
+                             const struct nginx_route *route, const struct nginx_app *app,
+                             const char *balancer)
 {
     struct import *import = site->file.import;
     if (route->settings.is_stream)
         return;
-    if (route->settings.reuse != NGINX_REUSED)
+    const enum nginx_reuse reuse = settings_for_app(route->settings, app).reuse;
+    if (reuse != NGINX_REUSED)
         fprintf(to,
                 tr(import->language, "# %s: each request opens a backend connection, because %s\n",
                    "# %s: %s 요청마다 백엔드 커넥션을 새로 엽니다.\n"),
@@ -69,7 +79,7 @@ void nginx_keepalive_explain(FILE *to, const struct nginx_site *site,
     struct nginx_settings other;
     other_version.has_default_keepalive = !other_version.has_default_keepalive;
     nginx_conf_settings(&other_version, route->settings.pass, &other);
-    if (site->is_version_known || other.reuse == route->settings.reuse)
+    if (site->is_version_known || settings_for_app(other, app).reuse == reuse)
         return;
     import_assume_setting(
         import, "keepalive",
@@ -82,12 +92,12 @@ void nginx_keepalive_explain(FILE *to, const struct nginx_site *site,
             : tr(import->language, "before 1.29.7", "1.29.7 미만"));
 }
 
-void nginx_write_keepalive(FILE *to, const struct nginx_route *route)
+void nginx_write_keepalive(FILE *to, const struct nginx_route *route, const struct nginx_app *app)
 {
     if (route->settings.is_stream)
         return;
     const struct nginx_settings *settings = &route->settings;
-    switch (settings->reuse) {
+    switch (settings_for_app(*settings, app).reuse) {
     case NGINX_REUSED:
         plan_write_setting(to, "keepalive_timeout", max_u64(settings->keepalive_ns, MS_NS),
                            UNIT_DURATION);

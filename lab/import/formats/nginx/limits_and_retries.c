@@ -171,12 +171,35 @@ static void write_worker_limits(FILE *to, const struct nginx_settings *settings)
                            UNIT_DURATION);
 }
 
+static bool handshake_skips_limit(const struct nginx_conf *conf, const struct nginx_route *route,
+                                  const struct nginx_directive *handshake_pass, const char *name)
+{
+    return nginx_conf_find(conf, route->settings.pass->parent, name) &&
+           !nginx_conf_find(conf, handshake_pass->parent, name);
+}
+
+static void write_handshake_limits(FILE *to, const struct nginx_conf *conf,
+                                   const struct nginx_route *route,
+                                   const struct nginx_directive *handshake_pass)
+{
+    const bool skips_requests = handshake_skips_limit(conf, route, handshake_pass, "limit_req");
+    const bool skips_connections = handshake_skips_limit(conf, route, handshake_pass, "limit_conn");
+    if (skips_requests && nginx_conf_find(conf, handshake_pass->parent, "limit_conn"))
+        fputs(" ws_limits=limit_conn", to);
+    else if (skips_connections && nginx_conf_find(conf, handshake_pass->parent, "limit_req"))
+        fputs(" ws_limits=limit_req", to);
+    else if (skips_requests || skips_connections)
+        fputs(" ws_limits=none", to);
+}
+
 void nginx_write_limits_and_retries(FILE *to, const struct nginx_site *site,
-                                    const struct nginx_route *route)
+                                    const struct nginx_route *route,
+                                    const struct nginx_directive *handshake_pass)
 {
     /* In `stream`, only a failed connect is retried, which retries= already covers. */
     if (!route->settings.is_stream)
         write_next_upstream(to, site, &route->settings);
     write_nginx_limits(to, site, route->settings.pass->parent);
+    write_handshake_limits(to, &site->file.conf, route, handshake_pass);
     write_worker_limits(to, &route->settings);
 }

@@ -125,8 +125,8 @@ static void write_nginx_settings(FILE *to, const struct nginx_builder *builder,
         plan_write_setting(to, "timeout_tunnel", tunnel.read_ns, UNIT_DURATION);
     nginx_note_overridden_locations(site, route, tunnel.read_ns);
 
-    nginx_write_keepalive(to, route);
-    nginx_write_limits_and_retries(to, site, route);
+    nginx_write_keepalive(to, route, &builder->app);
+    nginx_write_limits_and_retries(to, site, route, tunnel.pass);
     if (settings->client_keepalive_ns != 75 * SECOND_NS)
         plan_write_setting(to, "client_keepalive_timeout", settings->client_keepalive_ns,
                            UNIT_DURATION);
@@ -185,7 +185,7 @@ static void balancer_make(struct nginx_builder *builder, const struct nginx_rout
         builder->write_host(builder->user, builder->host);
     else
         plan_name(site->file.plan, name, qualified_name, "lb");
-    nginx_keepalive_explain(to, site, route, name);
+    nginx_keepalive_explain(to, site, route, &builder->app, name);
     fprintf(to, "add balancer %s on %s", name, builder->host);
     write_nginx_backends(to, &backends);
     write_nginx_settings(to, builder, route, &backends);

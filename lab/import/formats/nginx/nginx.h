@@ -4,6 +4,8 @@
 
 #include "lab/import/common/expand.h"
 #include "lab/import/common/plan.h"
+#include "lab/import/common/facts.h"
+#include "sim/balancer/forwarding.h"
 #include "sim/nginx_conf/nginx_conf.h"
 
 #define NGINX_MAX_ENTRY_POINTS 9u /* The maximum number of balancers that clients connect to. */
@@ -79,12 +81,15 @@ void nginx_note_overridden_locations(const struct nginx_site *site, const struct
 /* What the other imported files say about a route's backends. */
 struct nginx_app {
     char ws_path[NGINX_NAME]; /* The path of a handshake, or "" if it is unknown. */
-    bool is_spring;
+    bool is_spring, is_chat;
+    bool allows_other_origins;
+    bool reads_forwarded_proto; /* It takes the request's scheme from X-Forwarded-Proto. */
 };
 
 struct nginx_handshake {
     const struct nginx_directive *pass;
     bool has_upgrade, has_connection; /* The backend receives these headers with valid values. */
+    bool is_moved;     /* The URI in proxy_pass replaces the path, so it misses the endpoint. */
     bool is_uncertain; /* The files do not decide, so the import lets handshakes through. */
 };
 
@@ -93,13 +98,39 @@ struct nginx_handshake nginx_pass_handshake(const struct nginx_conf *conf,
 /* Finds the location that takes WebSockets to a route's servers.  `path` is "" if it is unknown. */
 struct nginx_handshake nginx_site_handshake(const struct nginx_site *site,
                                             const struct nginx_route *route, const char *path);
+/* Returns the Host that the backend receives from a browser.  If the files do not decide it, that
+ * is the client's. */
+enum forwarded_host nginx_pass_host(const struct nginx_conf *conf,
+                                    const struct nginx_directive *pass, enum forwarded_host host,
+                                    const struct nginx_app *app);
 void nginx_write_headers(FILE *to, const struct nginx_site *site, const struct nginx_route *route,
                          const struct nginx_app *app);
+
+/* --- rejections.c: requests that the app rejects because of nginx ----------------------------- */
+
+struct nginx_rejection {
+    enum proxy_rejection cause;
+    const struct nginx_directive *pass;
+    const char *description; /* A phrase in the import's language. */
+    bool is_uncertain;
+};
+
+/* Finds the first cause other than a missing Upgrade or Connection header. */
+struct nginx_rejection nginx_find_rejection(const struct nginx_site *site,
+                                            const struct nginx_route *route,
+                                            const struct nginx_app *app);
+
+/* --- regex.c: regular expressions in locations ------------------------------------------------ */
+
+/* Returns whether the location's expression uses only the syntax that the import evaluates. */
+bool nginx_regex_is_supported(const struct nginx_directive *location);
+bool nginx_regex_matches(const struct nginx_directive *location, const char *path);
 
 /* --- limits_and_retries.c: limits and retries ------------------------------------------------- */
 
 void nginx_write_limits_and_retries(FILE *to, const struct nginx_site *site,
-                                    const struct nginx_route *route);
+                                    const struct nginx_route *route,
+                                    const struct nginx_directive *handshake_pass);
 
 /* --- keepalive.c: reuse of backend connections ------------------------------------------------ */
 
@@ -107,8 +138,9 @@ void nginx_write_limits_and_retries(FILE *to, const struct nginx_site *site,
 void nginx_version_read(struct nginx_site *site, const char *image);
 /* Writes a comment with the reason if the balancer does not reuse connections. */
 void nginx_keepalive_explain(FILE *to, const struct nginx_site *site,
-                             const struct nginx_route *route, const char *balancer);
-void nginx_write_keepalive(FILE *to, const struct nginx_route *route);
+                             const struct nginx_route *route, const struct nginx_app *app,
+                             const char *balancer);
+void nginx_write_keepalive(FILE *to, const struct nginx_route *route, const struct nginx_app *app);
 
 /* --- nginx.c: balancers ----------------------------------------------------------------------- */
 

@@ -221,6 +221,39 @@ static const char *without_module_prefix(const struct nginx_directive *directive
     return "";
 }
 
+static bool block_has_pass(const struct nginx_conf *conf, const struct nginx_directive *block)
+{
+    for (const struct nginx_directive *inner = block + 1; inner < conf->directives + block->end;
+         inner++)
+        if (strcmp(without_module_prefix(inner), "pass") == 0)
+            return true;
+    return false;
+}
+
+/* Whether the directive can redirect, refuse or answer a request that the model proxies. */
+static bool may_change_result(const struct nginx_conf *conf,
+                              const struct nginx_directive *directive)
+{
+    const struct nginx_directive *block = directive->parent;
+    while (nginx_directive_is(block, "if"))
+        block = block->parent;
+
+    return block &&
+           nginx_list_has("rewrite return deny auth_basic auth_request internal limit_except "
+                          "try_files proxy_cache proxy_method proxy_intercept_errors "
+                          "proxy_pass_request_headers proxy_next_upstream_timeout",
+                          directive->words[0]) &&
+           block_has_pass(conf, block);
+}
+
+static void skip_decisive_directive(const struct nginx_site *site,
+                                    const struct nginx_directive *directive)
+{
+    nginx_skip_directive(site, directive, directive->words[0],
+                         "not simulated, but it can change the result",
+                         "시뮬레이션하지 않지만 결과를 바꿀 수 있음");
+}
+
 static void skip_unless_imported(const struct nginx_site *site,
                                  const struct nginx_directive *directive)
 {
@@ -255,6 +288,10 @@ static void skip_unless_imported(const struct nginx_site *site,
 
     if (nginx_directive_is_evaluated(directive))
         return;
+    if (may_change_result(&site->file.conf, directive)) {
+        skip_decisive_directive(site, directive);
+        return;
+    }
     if (!nginx_list_has("next_upstream http_version keep_conn buffering include listen set "
                         "server_name upstream "
                         "limit_req limit_req_zone limit_req_status limit_conn limit_conn_zone "
@@ -267,6 +304,12 @@ static void read_nginx_block(struct nginx_site *site, const struct nginx_directi
 {
     const struct nginx_directive *directive = NULL;
     while ((directive = nginx_conf_next(&site->file.conf, block, directive, NULL))) {
+        const char *path;
+        if (nginx_directive_is(directive, "location") &&
+            nginx_parse_location(directive, &path) == NGINX_REGEX &&
+            !nginx_regex_is_supported(directive))
+            skip_decisive_directive(site, directive);
+
         if (strcmp(without_module_prefix(directive), "pass") == 0)
             read_pass_directive(site, directive);
         else if (directive->is_block &&

@@ -328,6 +328,14 @@ static unsigned rank_of(const struct compose_service *service)
                : 1;
 }
 
+static bool compose_builds_service(const struct compose *compose)
+{
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        if (compose->services[i].context)
+            return true;
+    return false;
+}
+
 /* Reports a service that receives no requests. Its callers may have its address in files that
  * were not read. */
 static void report_uncalled_service(const struct compose *compose,
@@ -341,6 +349,13 @@ static void report_uncalled_service(const struct compose *compose,
         has_caller = has_caller ||
                      (compose->services[i].background &&
                       compose_uses(&compose->services[i], (uint32_t)(service - compose->services)));
+    if (is_idle && !has_caller && !compose->import->project && compose_builds_service(compose))
+        import_note(compose->import,
+                    TR("No service in this file calls %s. Import the project's folder to search "
+                       "the app's build file and sources too.",
+                       "이 파일에는 %s 서비스를 호출하는 서비스가 없습니다. 프로젝트 폴더를 "
+                       "가져오면 앱의 빌드 파일과 소스 코드에서도 찾습니다."),
+                    service->address);
     if (is_idle && !has_caller && compose->import->project)
         import_note(compose->import,
                     TR("No caller of %s was found, so its failure does not affect any simulated "

@@ -98,6 +98,32 @@ static void check_chat_handshake(const struct container *container, const struct
         fact->basis = BASIS_UNKNOWN;
 }
 
+static void check_rejection(const struct container *container, const struct nginx_route *route,
+                            const struct compose_service *app)
+{
+    const struct nginx_site *site = container->service->nginx;
+    const struct nginx_rejection rejection = nginx_find_rejection(site, route, container->app);
+    if (rejection.cause == REJECTION_NONE)
+        return;
+
+    struct fact *fact =
+        import_fact(container->compose->import, FACT_PROXY_REJECTED, app->address,
+                    (struct source_line){rejection.pass->file, rejection.pass->line}, "%s",
+                    rejection.description);
+    fact->number = rejection.cause;
+    if (rejection.is_uncertain || (app->published && !site->locations[route->location].is_root))
+        fact->basis = BASIS_UNKNOWN;
+}
+
+static bool app_reads_forwarded_proto(const struct compose_service *app)
+{
+    char value[PROPERTY_VALUE_BYTES];
+    return import_has(spring_value(app, "server.forward-headers-strategy", value),
+                      "native|framework|NATIVE|FRAMEWORK|$") ||
+           strcmp(spring_value(app, "server.use-forward-headers", value), "true") == 0 ||
+           spring_value(app, "server.tomcat.remoteip.protocol-header", value)[0];
+}
+
 static uint32_t find_nginx_backends(void *user, const struct nginx_route *route,
                                     const struct nginx_server *server,
                                     char (*names)[PLAN_NAME_BYTES], uint32_t capacity)
@@ -118,8 +144,14 @@ static uint32_t find_nginx_backends(void *user, const struct nginx_route *route,
     container->app->is_spring |= service->spring != NULL;
     if (spring_chat_is_enabled(service)) {
         spring_chat_append_path(service, &TEXT_CLEARED(container->app->ws_path));
+        container->app->is_chat = true;
+        container->app->allows_other_origins =
+            spring_feature(service, FEATURE_ALLOWED_ORIGINS).file != NULL;
+        container->app->reads_forwarded_proto = app_reads_forwarded_proto(service);
         check_chat_handshake(container, route, service);
     }
+    if (service->spring)
+        check_rejection(container, route, service);
     if (!container->workload && count > 0)
         container->workload = is_redis ? "op=get" : "op=http";
     return count;

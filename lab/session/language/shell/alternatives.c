@@ -23,7 +23,7 @@ static const struct program_alternative {
     {"cmp", "diff FILE FILE", false},
     {"stat file tree", "ls -l FILE", false},
     {"rsync sftp ftp aws", "scp FILE HOST:DIRECTORY", false},
-    {"ln dd tar gzip zip", "cp FILE COPY, scp FILE HOST:DIRECTORY", false},
+    {"dd tar gzip zip", "cp FILE COPY, scp FILE HOST:DIRECTORY", false},
     {"chgrp", "chown USER:GROUP FILE", false},
     {"truncate", "cp FILE COPY, rm FILE, echo 'LINE' >> FILE", false},
     {"lscpu", "nproc", false},

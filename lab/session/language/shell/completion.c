@@ -176,7 +176,8 @@ static bool offer_program_arguments(struct shell_completion *completion)
         offer_words(completion, "redis:redis");
     else if (completion->host[0] && completion->prefix[0] != '-' &&
              (filter_is_known(name) || word_listed(word_from_end(completion, 1), "> >>") ||
-              word_listed(name, "ls cd du find cp scp mv rm rmdir mkdir chown chmod tee")))
+              word_listed(name,
+                          "ls cd du find cp scp mv rm ln unlink rmdir mkdir chown chmod tee")))
         offer_paths(completion);
     else if (program_find(name) && !verb_find(name))
         offer_hosts(completion, "");

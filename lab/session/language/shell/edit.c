@@ -12,6 +12,7 @@
 #include "sim/balancer/nginx_package.h"
 #include "sim/server/app/app.h"
 #include "sim/shell_tools/config_files.h"
+#include "sim/shell_tools/file_tree.h"
 
 #define EDIT_PART_BYTES (COMMAND_BYTES - 400u) /* The rest holds the host's name and the paths. */
 #define EDIT_SWAP_FILE  "/tmp/.edit.swp"
@@ -289,7 +290,27 @@ static void edit_make_backup(struct job *job, const char *name, unsigned option)
     run_file_tool(job);
 }
 
-void run_sed_in_place(struct job *job)
+static void sed_edit_file(struct job *job);
+
+/* sed -i renames a new file over its operand, so a symbolic link becomes a copy of its target.
+ * Returns false if the operand is no link. */
+static bool edit_replace_link(struct job *job, const char *name)
+{
+    const struct file_tree tree = {job->world, job->machine};
+    const struct tree_entry link = file_tree_find_link(tree, job_directory(job), name);
+    if (link.attributes.format != DATA_LINK || job->shell->editor.is_preview)
+        return false;
+
+    const struct tree_entry target = file_tree_follow(tree, &link);
+    job_then(job, sed_edit_file);
+    command_of(&job->words, "install", "-m", "644", NULL);
+    word_append(&job->words, target.path, false);
+    word_append(&job->words, link.path, false);
+    run_file_tool(job);
+    return true;
+}
+
+static void sed_run(struct job *job, bool replaces_link)
 {
     char old[CONFIG_TEXT_BYTES], edited[CONFIG_TEXT_BYTES];
     struct text text = TEXT_CLEARED(edited);
@@ -321,10 +342,20 @@ void run_sed_in_place(struct job *job)
 
     if (ok && backup_option != 0)
         edit_make_backup(job, operands[count - 1], backup_option);
-    else if (ok)
+    else if (ok && (!replaces_link || !edit_replace_link(job, operands[count - 1])))
         edit_save(job, operands[count - 1], old, &text);
-    else
+    else if (!ok)
         job_reject(job, "Use `{0}` or `{1}`, with one -e for each of several commands",
                    "`{0}` 또는 `{1}` 형식으로 입력하세요. 명령이 여러 개이면 각각 -e를 붙입니다",
                    "sed -i 's/OLD/NEW/' FILE", "sed -i '/PATTERN/d' FILE");
+}
+
+static void sed_edit_file(struct job *job)
+{
+    sed_run(job, false);
+}
+
+void run_sed_in_place(struct job *job)
+{
+    sed_run(job, true);
 }

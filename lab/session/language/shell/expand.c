@@ -5,6 +5,7 @@
 
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/paths.h"
+#include "sim/balancer/nginx_package.h"
 #include "sim/engine/ascii.h"
 
 #define BRACE_DEPTH_MAX  4 /* Brace groups in one word. */
@@ -94,6 +95,15 @@ static bool takes_first_line(const char *rest)
            strcmp(rest, "| head -n1") == 0;
 }
 
+/* The file is missing while nginx is stopped, so the result is empty. */
+static bool append_nginx_pid(struct text *text, const struct job *job)
+{
+    const uint32_t id = nginx_package_owner(job->world, job->machine);
+    if (id != 0 && component_at(job->world, id)->up)
+        text_add_u64(text, component_pid(job->world, id));
+    return id != 0;
+}
+
 /* Appends the output of the command inside $(). Returns false if it is not supported. */
 static bool append_command_output(struct text *text, const struct job *job, const char *line)
 {
@@ -111,6 +121,9 @@ static bool append_command_output(struct text *text, const struct job *job, cons
         job_append_date(job, last + 1, text);
         return true;
     }
+    if (strcmp(name, "cat") == 0 && inner.words.count == 2 &&
+        word_listed(last, "/run/nginx.pid /var/run/nginx.pid"))
+        return append_nginx_pid(text, job);
     const char *option = job_word(&inner, 1);
     if (!job->machine || !word_listed(name, "pgrep pidof") ||
         inner.words.count != (word_listed(option, "-f -x") ? 3 : 2))

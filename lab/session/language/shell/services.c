@@ -126,8 +126,30 @@ static void change_process_state(struct job *job, const char *verb, uint32_t id)
 }
 
 /* A signal bypasses the supervisor, so SIGTERM has no stop timeout and does not end restarts. */
+static void reject_signal(struct job *job, const char *signal)
+{
+    job_reject(job, "Signal {0} is not supported. Use TERM, KILL, STOP or CONT",
+               "{0} 시그널은 지원하지 않습니다. TERM, KILL, STOP, CONT를 쓸 수 있습니다", signal,
+               NULL);
+}
+
+/* Only nginx's master handles SIGHUP. */
+static void signal_reload(struct job *job, uint32_t id)
+{
+    if (!balancer_is_nginx(job->world, id)) {
+        reject_signal(job, "HUP");
+        return;
+    }
+    command_of(&job->words, "reload", "SIGHUP", (const char *)NULL);
+    job_run_command(job, "tell", id, 0);
+}
+
 static void signal_send(struct job *job, const char *verb, uint32_t id)
 {
+    if (strcmp(verb, "reload") == 0) {
+        signal_reload(job, id);
+        return;
+    }
     if (strcmp(verb, "stop") != 0 || !component_at(job->world, id)->up ||
         (!restart_is_set(job->world, id) && restart_stop_timeout(job->world, id) == TIME_NEVER)) {
         change_process_state(job, verb, id);
@@ -135,6 +157,14 @@ static void signal_send(struct job *job, const char *verb, uint32_t id)
     }
     command_of(&job->words, "allow-restart", (const char *)NULL);
     job_run_command(job, "stop", id, 0);
+}
+
+static bool job_names_sighup(const struct job *job)
+{
+    for (unsigned i = 1; i < job->words.count; i++)
+        if (strstr(job_word(job, i), "HUP") != NULL)
+            return true;
+    return false;
 }
 
 static void reject_operand_count(struct job *job)
@@ -345,7 +375,9 @@ void run_systemctl(struct job *job)
                                        ? "Failed to {1} {0}: Unit {0} not found."
                                        : "Failed to {1} {0}.service: Unit {0}.service not found.",
                                    verb);
-        if (id && verb[0] == 'k')
+        if (id && verb[0] == 'k' && job_names_sighup(job))
+            signal_reload(job, id);
+        else if (id && verb[0] == 'k')
             signal_send(job, is_sigkill ? "kill" : "stop", id);
         else if (id && strcmp(verb, "enable") == 0)
             job_print(job, "", NULL, NULL); /* Every unit is already enabled. */
@@ -392,20 +424,16 @@ uint32_t job_find_process(const struct job *job, const char *pid)
 /* Returns the lab command that corresponds to the signal, or NULL if there is none. */
 static const char *signal_verb(const char *signal)
 {
-    static const char *const rows[][2] = {
-        {"9 KILL", "kill"}, {"15 TERM 2 INT", "stop"}, {"19 STOP", "pause"}, {"18 CONT", "resume"}};
+    static const char *const rows[][2] = {{"9 KILL", "kill"},
+                                          {"15 TERM 2 INT", "stop"},
+                                          {"19 STOP", "pause"},
+                                          {"18 CONT", "resume"},
+                                          {"1 HUP", "reload"}};
     signal += strncmp(signal, "SIG", 3) == 0 ? 3 : 0;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         if (word_listed(signal, rows[i][0]))
             return rows[i][1];
     return NULL;
-}
-
-static void reject_signal(struct job *job, const char *signal)
-{
-    job_reject(job, "Signal {0} is not supported. Use TERM, KILL, STOP or CONT",
-               "{0} 시그널은 지원하지 않습니다. TERM, KILL, STOP, CONT를 쓸 수 있습니다", signal,
-               NULL);
 }
 
 /* pkill signals every match, so `pkill redis` also reaches a Sentinel. This replaces a pattern
@@ -511,6 +539,8 @@ static void container_kill(struct job *job, uint32_t id)
     const char *verb = signal_verb(signal);
     if (!verb) {
         reject_signal(job, signal);
+    } else if (strcmp(verb, "reload") == 0) {
+        signal_reload(job, id);
     } else if (strcmp(verb, "kill") == 0 && restart_is_set(job->world, id)) {
         command_of(&job->words, "no-restart", (const char *)NULL);
         job_run_command(job, verb, id, 0);

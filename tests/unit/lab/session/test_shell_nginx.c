@@ -268,6 +268,65 @@ static void generated_files_keep_the_settings(void **unused)
     plain_close(world);
 }
 
+static void the_app_receives_the_path_that_nginx_sends(void **unused)
+{
+    (void)unused;
+    struct world *world = nginx_declared_world();
+    nginx_reload_after(world, ADD_TO_LOCATION(UPGRADE "\\n" CONNECTION));
+    nginx_admits(world, 5, 5);
+
+    nginx_reload_after(world, "sed -i 's|//app;|//app/chat/;|'" SITE);
+    edit_type(world, "curl -i http://a/", "HTTP/1.1 404");
+    edit_type(world, BROWSER, "HTTP/1.1 404");
+    nginx_admits(world, 5, 0);
+    edit_type(world, "tail -n 1 /var/log/nginx/access.log", "\"GET /ws HTTP/1.1\" 404");
+
+    nginx_reload_after(world, "sed -i '/proxy_pass/d'" SITE);
+    nginx_admits(world, 5, 0);
+    edit_type(world, "grep -c 'open() \"/usr/share/nginx/html/ws\" failed'" ERRORS, "5");
+    plain_close(world);
+}
+
+static void a_loopback_address_fails_a_reload_and_refuses_users(void **unused)
+{
+    (void)unused;
+    struct world *world = nginx_declared_world();
+    nginx_reload_after(world, ADD_TO_LOCATION(UPGRADE "\\n" CONNECTION));
+    nginx_reload_after(world, "sed -i 's/listen 80/listen 127.0.0.1:80/'" SITE);
+    edit_type(world, "cat" ERRORS, "bind() to 127.0.0.1:80 failed (98: Address already in use)");
+    nginx_admits(world, 5, 5);
+
+    plain_say(world, "restart web");
+    run_more_ms(world, 1000);
+    edit_type(world, "ss -tln", "127.0.0.1:80");
+    edit_type(world, "curl -i localhost", "HTTP/1.1 200");
+    edit_type(world, "curl http://a/", "Couldn't connect to server");
+    nginx_admits(world, 5, 0);
+    plain_close(world);
+}
+
+static void sites_are_enabled_by_links(void **unused)
+{
+    (void)unused;
+    struct world *world = nginx_declared_world();
+    edit_type(world, "ls -l /etc/nginx/sites-enabled", "-> /etc/nginx/sites-available/default");
+    edit_type(world, "cp" SITE " /etc/nginx/sites-available/chat", "");
+    edit_type(world, "ln -s ../sites-available/chat /etc/nginx/sites-enabled/", "");
+    edit_type(world, "nginx -t",
+              "duplicate upstream \"app\" in /etc/nginx/sites-enabled/default:1");
+    edit_type(world, "unlink" SITE, "");
+    edit_type(world, "sed -i '/listen/a charset utf-8;' /etc/nginx/sites-available/chat", "");
+    edit_type(world, "nginx -t", "\"charset\" directive has no effect");
+    edit_type(world, "nginx -t", "test is successful");
+
+    edit_type(world, "rm /etc/nginx/sites-available/chat", "");
+    edit_type(world, "nginx -t",
+              "open() \"/etc/nginx/sites-enabled/chat\" failed (2: No such file");
+    edit_type(world, "ln -sf chat /etc/nginx/sites-enabled/chat", "");
+    edit_type(world, "nginx -t", "(40: Too many levels of symbolic links)");
+    plain_close(world);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -278,6 +337,9 @@ int main(void)
         cmocka_unit_test(a_wrong_address_loads_and_gives_502),
         cmocka_unit_test(a_repeated_server_is_a_second_peer),
         cmocka_unit_test(quit_waits_for_websockets_but_stop_does_not),
+        cmocka_unit_test(the_app_receives_the_path_that_nginx_sends),
+        cmocka_unit_test(a_loopback_address_fails_a_reload_and_refuses_users),
+        cmocka_unit_test(sites_are_enabled_by_links),
         cmocka_unit_test(generated_files_keep_the_settings)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -89,7 +89,7 @@ static void common_mistakes_get_the_real_messages(void **unused)
 
 static void other_real_features_are_unsupported(void **unused)
 {
-    static const char *const cases[] = {SITE("", "return 301 /;"), SITE("", "proxy_buffers 8 4k;"),
+    static const char *const cases[] = {SITE("", "return 301 /;"), SITE("", "rewrite ^ /a;"),
                                         SITE("", "location ~ a {}"),
                                         HTTP("server { listen 443 ssl; }")};
     (void)unused;
@@ -120,7 +120,8 @@ static void a_location_with_a_header_inherits_only_the_other_settings(void **unu
     struct nginx_forwarded sent;
     (void)unused;
     nginx_conf_forward(&conf, settings.pass,
-                       &(struct nginx_request){.headers = &upgrade, .header_count = 1}, &sent);
+                       &(struct nginx_request){.path = "/", .headers = &upgrade, .header_count = 1},
+                       &sent);
     assert_int_equal(settings.read_ns, 90 * SECOND_NS);
     assert_int_equal(sent.upgrade.count, 0);
     assert_string_equal(sent.host.value, "app-1:8080");
