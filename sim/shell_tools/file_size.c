@@ -47,9 +47,12 @@ struct file_size file_size_of(const struct shell_run *run, const struct tree_ent
 
 struct file_size file_tree_measure(struct file_tree tree, const struct tree_entry *entry)
 {
-    /* Measuring only reads the world. */
-    const struct shell_run run = {.world = (struct world *)(uintptr_t)tree.world,
-                                  .machine = tree.machine};
+    /* A run has a mutable world, although measuring only reads it. */
+    const union {
+        const struct world *constant;
+        struct world *mutable;
+    } world = {tree.world};
+    const struct shell_run run = {.world = world.mutable, .machine = tree.machine};
     return file_size_of(&run, entry);
 }
 
