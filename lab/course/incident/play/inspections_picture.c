@@ -133,7 +133,7 @@ static void inspections_describe_member(struct oncall *oncall, uint32_t index,
         enum incident_tone tone;
         struct words text;
     } states[] = {[INSPECTION_NOT_CHECKED] = {INCIDENT_TONE_UNKNOWN, {{"not checked", "확인 전"}}},
-                  [INSPECTION_HOST_UP] = {INCIDENT_TONE_NORMAL, {{"host is up", "호스트 정상"}}},
+                  [INSPECTION_HOST_UP] = {INCIDENT_TONE_NORMAL, {{"host is up", "접속 가능"}}},
                   [INSPECTION_RUNNING] = {INCIDENT_TONE_NORMAL, {{"running", "실행 중"}}},
                   [INSPECTION_STARTED] = {INCIDENT_TONE_NORMAL, {{"started", "시작함"}}},
                   [INSPECTION_STOPPED] = {INCIDENT_TONE_BAD, {{"stopped", "중지됨"}}},
