@@ -1,6 +1,8 @@
 /* Logs failed calls as Java exceptions. See exceptions.h. */
 #include "sim/outbound/exceptions.h"
 
+#include <string.h>
+
 #include "sim/engine/component_log.h"
 #include "sim/net/failure.h"
 #include "sim/net/http.h"
@@ -41,6 +43,37 @@ static const char *exception_reply_text(const struct message *reply)
     return wire + (wire[0] == '-');
 }
 
+/* The class that each client throws for a Redis error. The last row is for all other errors. */
+static const struct exception_classes {
+    uint16_t reply_type;
+    const char *jedis, *lettuce, *redisson;
+} exception_redis_classes[] = {{RESP_OOM, "Data", "CommandExecution", "OutOfMemory"},
+                               {RESP_READONLY, "Data", "ReadOnly", "Readonly"},
+                               {RESP_LOADING, "Data", "Loading", "Loading"},
+                               {RESP_NOREPLICAS, "Data", "CommandExecution", "NoReplicas"},
+                               {RESP_MASTERDOWN, "Data", "CommandExecution", "MasterDown"},
+                               {RESP_CLUSTERDOWN, "Cluster", "CommandExecution", "ClusterDown"},
+                               {RESP_UNSERVED, "Cluster", "CommandExecution", "ClusterDown"},
+                               {RESP_BUSY, "Busy", "Busy", "Busy"},
+                               {0, "Data", "CommandExecution", ""}};
+
+static const struct exception_classes *exception_classes_of(const struct message *reply)
+{
+    const struct exception_classes *row = exception_redis_classes;
+    while (row->reply_type != 0 && row->reply_type != reply->type)
+        row++;
+    return row;
+}
+
+/* Appends the peer as Java prints a resolved InetSocketAddress. */
+static void exception_append_address(struct text *text, const struct world *world,
+                                     const struct connector *connector)
+{
+    text_printf(text, "%s/", exception_host(world, connector));
+    text_add_ip(text, tcp_address(world, component_at(world, connector->to)->machine));
+    text_printf(text, ":%u", component_port(world, connector->to));
+}
+
 /* --- Pooled connections ----------------------------------------------------------------------- */
 
 static void exception_append_jedis(struct text *text, const struct world *world,
@@ -49,7 +82,8 @@ static void exception_append_jedis(struct text *text, const struct world *world,
 {
     text_add(text, "redis.clients.jedis.exceptions.");
     if (reply != NULL)
-        text_printf(text, "JedisDataException: %s", exception_reply_text(reply));
+        text_printf(text, "Jedis%sException: %s", exception_classes_of(reply)->jedis,
+                    exception_reply_text(reply));
     else if (refusal == REFUSED_CONNECT)
         text_printf(text, "JedisConnectionException: Failed to connect to %s:%u.",
                     exception_host(world, connector), component_port(world, connector->to));
@@ -59,21 +93,49 @@ static void exception_append_jedis(struct text *text, const struct world *world,
         text_add(text, "JedisConnectionException: Unexpected end of stream.");
 }
 
+/* Redisson continues each message with its channel and command, which are left out. */
 static void exception_append_redisson(struct text *text, const struct world *world,
                                       const struct connector *connector, enum refusal refusal,
                                       const struct message *reply)
 {
     text_add(text, "org.redisson.client.");
-    if (reply == NULL && refusal == REFUSED_CONNECT)
-        text_printf(text, "RedisConnectionException: Unable to connect to Redis server: %s:%u",
-                    exception_host(world, connector), component_port(world, connector->to));
-    else if (reply == NULL)
+    if (reply == NULL && refusal == REFUSED_CONNECT) {
+        text_add(text, "RedisConnectionException: Unable to connect to Redis server: ");
+        exception_append_address(text, world, connector);
+    } else if (reply == NULL) {
         text_add(text, "RedisResponseTimeoutException: Redis server response timeout");
-    else if (reply->type == RESP_OOM)
-        text_add(text, "RedisOutOfMemoryException: command not allowed when used memory > "
-                       "'maxmemory'.");
-    else
-        text_printf(text, "RedisException: %s", exception_reply_text(reply));
+    } else {
+        const char *error = exception_reply_text(reply);
+        if (reply->type == RESP_OOM)
+            error += strlen("OOM ");
+        text_printf(text, "Redis%sException: %s", exception_classes_of(reply)->redisson, error);
+    }
+}
+
+/* RestTemplate has a nested class for each common status. The response's body is left out. */
+static void exception_append_http_status(struct text *text, unsigned status, const char *url)
+{
+    static const struct {
+        unsigned status;
+        const char *nested_class, *reason;
+    } rows[] = {{400, "$BadRequest", "Bad Request"},
+                {401, "$Unauthorized", "Unauthorized"},
+                {403, "$Forbidden", "Forbidden"},
+                {404, "$NotFound", "Not Found"},
+                {409, "$Conflict", "Conflict"},
+                {429, "$TooManyRequests", "Too Many Requests"},
+                {500, "$InternalServerError", "Internal Server Error"},
+                {502, "$BadGateway", "Bad Gateway"},
+                {503, "$ServiceUnavailable", "Service Unavailable"},
+                {504, "$GatewayTimeout", "Gateway Timeout"},
+                {0, "", ""}};
+    size_t row = 0;
+    while (rows[row].status != 0 && rows[row].status != status)
+        row++;
+
+    text_printf(text, "Http%sErrorException%s: %u %s on GET request for \"%s\"",
+                status < 500 ? "Client" : "Server", rows[row].nested_class, status,
+                rows[row].reason, url);
 }
 
 static void exception_append_http(struct text *text, const struct world *world,
@@ -89,8 +151,7 @@ static void exception_append_http(struct text *text, const struct world *world,
         text_printf(text, "ResourceAccessException: I/O error on GET request for \"%s\": %s", url,
                     exception_socket_message(world, connector, refusal));
     else
-        text_printf(text, "Http%sErrorException: %u on GET request for \"%s\"",
-                    response->http.status < 500 ? "Client" : "Server", response->http.status, url);
+        exception_append_http_status(text, response->http.status, url);
 }
 
 void exception_log_connection(struct world *world, uint32_t id,
@@ -130,14 +191,9 @@ void exception_log_lettuce_reply(struct world *world, uint32_t id,
         return;
     }
 
-    const char *name = "RedisCommandExecutionException";
-    if (reply->type == RESP_READONLY)
-        name = "RedisReadOnlyException";
-    else if (reply->type == RESP_LOADING)
-        name = "RedisLoadingException";
-
     char line[EXCEPTION_BYTES];
-    text_printf(&TEXT(line), "io.lettuce.core.%s: %s", name, exception_reply_text(reply));
+    text_printf(&TEXT(line), "io.lettuce.core.Redis%sException: %s",
+                exception_classes_of(reply)->lettuce, exception_reply_text(reply));
     component_log_often_at(world, id, SEVERITY_ERROR, line);
 }
 
@@ -170,14 +226,11 @@ void exception_log_lettuce_reconnect(struct world *world, uint32_t id,
 
     char line[EXCEPTION_BYTES];
     struct text text = TEXT(line);
-    const unsigned port = component_port(world, connector->to);
     text_printf(&text,
                 "i.l.core.protocol.ConnectionWatchdog : Cannot reconnect to [%s/<unresolved>:%u]: "
-                "%s: %s/",
-                exception_host(world, connector), port,
-                exception_socket_message(world, connector, REFUSED_CONNECT),
-                exception_host(world, connector));
-    text_add_ip(&text, tcp_address(world, component_at(world, connector->to)->machine));
-    text_printf(&text, ":%u", port);
+                "%s: ",
+                exception_host(world, connector), component_port(world, connector->to),
+                exception_socket_message(world, connector, REFUSED_CONNECT));
+    exception_append_address(&text, world, connector);
     component_log_often_at(world, id, SEVERITY_WARN, line);
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/engine/names.h"
+#include "sim/pool/jdbc_url.h"
 #include "sim/pool/pool_state.h"
 
 /* --- Native database messages ----------------------------------------------------------------- */
@@ -72,10 +73,10 @@ bool exception_add_native(struct text *text, const struct world *world, const st
 #define READ_TIMED_OUT    "\nCaused by: java.net.SocketTimeoutException: Read timed out"
 #define CONNECT_TIMED_OUT "\nCaused by: java.net.SocketTimeoutException: Connect timed out"
 #define UNKNOWN_HOST      "\nCaused by: java.net.UnknownHostException: {2}"
-#define UNKNOWN_DATABASE  "java.sql.SQLSyntaxErrorException: Unknown database '{2}'"
-#define BAD_URL(driver)                                                                            \
-    "java.lang.RuntimeException: Driver " driver " claims to not accept jdbcUrl, {2}"
-#define WAS_RESET NON_TRANSIENT "(conn={3}) Connection reset by peer"
+#define SYNTAX_ERROR      "java.sql.SQLSyntaxErrorException: "
+#define WAS_RESET         NON_TRANSIENT "(conn={3}) Connection reset by peer"
+
+#define MARIADB_UNPRINTED_PORT 3306u /* The driver omits its default port from an address. */
 
 /* {0} and {1} are the milliseconds since the last packet was received and sent, {2} is the host
  * and port, and {3} is the connection number. */
@@ -104,11 +105,10 @@ static const char *const templates[POOL_FAILURE_NOT_AVAILABLE][SQL_DIALECTS] = {
          "java.sql.SQLTimeoutException: Socket timeout when connecting to {2}. Connect timed out"},
     [POOL_FAILURE_UNKNOWN_HOST] = {PSQL "The connection attempt failed." UNKNOWN_HOST,
                                    LINK_FAILURE NO_PACKETS UNKNOWN_HOST,
-                                   NON_TRANSIENT "Socket fail to connect to {2}." UNKNOWN_HOST},
+                                   NON_TRANSIENT "Socket fail to connect to {2}. {2}" UNKNOWN_HOST},
     [POOL_FAILURE_UNKNOWN_DATABASE] = {PSQL "FATAL: database \"{2}\" does not exist",
-                                       UNKNOWN_DATABASE, UNKNOWN_DATABASE},
-    [POOL_FAILURE_BAD_URL] = {BAD_URL("org.postgresql.Driver"), BAD_URL("com.mysql.cj.jdbc.Driver"),
-                              BAD_URL("org.mariadb.jdbc.Driver")}};
+                                       SYNTAX_ERROR "Unknown database '{2}'",
+                                       SYNTAX_ERROR "(conn={3}) Unknown database '{2}'"}};
 
 static const char *java_exception_class(struct pool_failure failure)
 {
@@ -180,6 +180,32 @@ static void append_pool_timeout_exception(struct text *text, const struct except
     text_add_char(text, ')');
 }
 
+/* HikariCP asks the driver whether it accepts the URL. PgJDBC then parses all of it, whereas the
+ * other two check only the scheme, and fail when they connect. */
+static void append_bad_url_exception(struct text *text, const char *written)
+{
+    struct jdbc_url url;
+    jdbc_url_parse(written, &url);
+    const bool has_bad_port = url.status == JDBC_URL_BAD_PORT;
+
+    if (url.dialect == SQL_MYSQL && has_bad_port)
+        text_printf(text,
+                    NON_TRANSIENT "Cannot load connection class because of underlying exception: "
+                                  "com.mysql.cj.exceptions.WrongArgumentException: Failed to parse "
+                                  "the host:port pair '%s:%s'.",
+                    url.host, url.port_text);
+    else if (url.dialect == SQL_MARIADB && has_bad_port)
+        text_printf(text, "java.sql.SQLException: Incorrect port value : %s", url.port_text);
+    else if (url.dialect == SQL_MARIADB && strstr(written, "//") == NULL)
+        text_printf(text,
+                    "java.sql.SQLException: error parsing url: url parsing error : '//' is not "
+                    "present in the url %s",
+                    written);
+    else
+        text_printf(text, "java.lang.RuntimeException: Driver %s claims to not accept jdbcUrl, %s",
+                    jdbc_url_driver(url.dialect), written);
+}
+
 void exception_add_java(struct text *text, const struct world *world, const struct exception *e)
 {
     struct text received = TEXT((char[32]){0}), sent = TEXT((char[32]){0});
@@ -192,6 +218,10 @@ void exception_add_java(struct text *text, const struct world *world, const stru
         append_database_exception(text, world, e);
         return;
     }
+    if (e->failure.kind == POOL_FAILURE_BAD_URL) {
+        append_bad_url_exception(text, name_text(world, (name_id)e->failure.error));
+        return;
+    }
     text_add_grouped(&received, e->waited_ms);
     text_add_grouped(&sent, e->since_send_ms);
     text_add_u64(&number, e->connection_number);
@@ -199,8 +229,9 @@ void exception_add_java(struct text *text, const struct world *world, const stru
         text_add(&host, name_text(world, (name_id)e->failure.error));
     } else if (component_is_process(world, e->database)) {
         text_add(&host, component_at(world, component_at(world, e->database)->machine)->name);
-        text_add_char(&host, ':');
-        text_add_u64(&host, component_port(world, e->database));
+        const unsigned port = component_port(world, e->database);
+        if (e->failure.dialect != SQL_MARIADB || port != MARIADB_UNPRINTED_PORT)
+            text_printf(&host, ":%u", port);
     }
     TEXT_TEMPLATE(text, templates[e->failure.kind][e->failure.dialect], received.at, sent.at,
                   host.at, number.at);

@@ -30,11 +30,14 @@ static enum jdbc_url_status jdbc_url_parse_address(const char *at, struct jdbc_u
     if (host_bytes == 0)
         text_add(&TEXT(url->host), "localhost");
 
-    if (at + host_bytes + 1 < end)
+    const char *port = at + host_bytes + 1;
+    if (port < end)
         url->port = 0;
-    for (at += host_bytes + 1; at < end; at++) {
-        if (!ascii_is_digit(*at))
-            return JDBC_URL_MALFORMED;
+    for (at = port; at < end; at++) {
+        if (!ascii_is_digit(*at)) {
+            text_add_bytes(&TEXT(url->port_text), port, (size_t)(end - port));
+            return JDBC_URL_BAD_PORT;
+        }
         url->port = url->port * 10 + (uint32_t)(*at - '0');
         if (url->port > UINT16_MAX)
             return JDBC_URL_MALFORMED;

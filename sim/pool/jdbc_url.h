@@ -11,6 +11,7 @@ enum jdbc_url_status {
     JDBC_URL_OK,
     JDBC_URL_NO_DRIVER,  /* The scheme is none of the three. */
     JDBC_URL_MALFORMED,  /* The driver rejects the URL each time that it connects. */
+    JDBC_URL_BAD_PORT,   /* The same, because the port is not a number. */
     JDBC_URL_UNSUPPORTED /* It has several hosts, an IPv6 address, a user, or no database. */
 };
 
@@ -19,6 +20,7 @@ struct jdbc_url {
     enum sql_dialect dialect;
     uint32_t port;
     char host[JDBC_URL_BYTES], database[JDBC_URL_BYTES];
+    char port_text[JDBC_URL_BYTES]; /* This is set only for JDBC_URL_BAD_PORT. */
     const char *options; /* The text after the question mark, inside the given URL, or "". */
 };
 

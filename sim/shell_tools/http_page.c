@@ -34,26 +34,40 @@ static const struct status_text *page_find_status(uint32_t status)
     return row;
 }
 
-/* Spring Boot's error page does not say which dependency has failed, so only the log does. An
- * outcome of the route's own logic is shown as the message. */
-static void page_append_spring_error(struct text *body, const struct probe_request *request,
-                                     const struct status_text *status, name_id outcome)
+static void page_append_path_field(struct text *body, const char *path)
 {
+    text_add(body, ",\"path\":\"");
+    const size_t path_bytes = min_u64(strcspn(path, "?"), PAGE_PATH_BYTES);
+    for (size_t i = 0; i < path_bytes; i++) {
+        if (path[i] == '"' || path[i] == '\\')
+            text_add_char(body, '\\');
+        text_add_char(body, path[i]);
+    }
+    text_add_char(body, '"');
+}
+
+/* Spring Boot's error page does not say which dependency has failed, so only the log does. An
+ * outcome of the route's own logic is shown as the message. WebFlux puts the path first, and
+ * its requestId is left out. */
+static void page_append_spring_error(struct text *body, const struct probe_request *request,
+                                     const struct status_text *status,
+                                     struct probe_response response)
+{
+    const name_id outcome = response.outcome;
+    const bool is_webflux =
+        parameter_get(request->probe->world, response.responder, SERVER_STACK) == STACK_WEBFLUX;
     const uint64_t time_ns = request->probe->world->now_ns + request->probe->elapsed_ns;
     shell_append_date(body, "{\"timestamp\":\"%Y-%m-%dT%H:%M:%S", time_ns);
-    text_printf(body, ".%03u+00:00\",\"status\":%u,\"error\":\"%s\",",
-                (unsigned)(time_ns / MS_NS % 1000), status->status, status->reason);
-    if (outcome > NAME_TIMEOUT && outcome != NAME_REFUSED)
-        text_printf(body, "\"message\":\"%s\",", name_text(request->probe->world, outcome));
+    text_printf(body, ".%03u+00:00\"", (unsigned)(time_ns / MS_NS % 1000));
+    if (is_webflux)
+        page_append_path_field(body, request->path);
 
-    text_add(body, "\"path\":\"");
-    const size_t path_bytes = min_u64(strcspn(request->path, "?"), PAGE_PATH_BYTES);
-    for (size_t i = 0; i < path_bytes; i++) {
-        if (request->path[i] == '"' || request->path[i] == '\\')
-            text_add_char(body, '\\');
-        text_add_char(body, request->path[i]);
-    }
-    text_add(body, "\"}");
+    text_printf(body, ",\"status\":%u,\"error\":\"%s\"", status->status, status->reason);
+    if (outcome > NAME_TIMEOUT && outcome != NAME_REFUSED)
+        text_printf(body, ",\"message\":\"%s\"", name_text(request->probe->world, outcome));
+    if (!is_webflux)
+        page_append_path_field(body, request->path);
+    text_add_char(body, '}');
 }
 
 /* An app's responses have no simulated content, so their body shows the status. */
@@ -99,7 +113,7 @@ const char *http_page_append_body(struct text *body, const struct probe_request 
     }
     if (response.status >= 400 &&
         server_stack_is_spring(parameter_get(world, response.responder, SERVER_STACK))) {
-        page_append_spring_error(body, request, row, response.outcome);
+        page_append_spring_error(body, request, row, response);
         return "application/json";
     }
 

@@ -238,6 +238,7 @@ bool app_survives_failed_calls(struct world *world, uint32_t id)
     char cause[APP_MESSAGE_BYTES];
     const struct sql_pool *pool = sql_pool_at(world, id, 1);
     const struct exception exception = {.failure = pool->failure,
+                                        .connection_number = 1,
                                         .database = component_find(world, pool->name)};
     exception_add_java(&TEXT_CLEARED(cause), world, &exception);
     app_log(world, id, SEVERITY_ERROR, "o.h.engine.jdbc.spi.SqlExceptionHelper", cause);

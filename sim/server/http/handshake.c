@@ -46,6 +46,7 @@ uint32_t handshake_respond(struct world *world, uint32_t id, uint16_t flags)
     return verdict.status;
 }
 
+/* Spring Boot 3.5.6 logs this at ERROR, whereas 3.5.16 does so only at DEBUG. */
 void handshake_log(struct world *world, uint32_t id, const struct handshake_verdict *verdict)
 {
     if (verdict->error != NULL && server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)))

@@ -97,6 +97,7 @@ static void a_wrong_address_stops_the_start(void **unused)
         {"localhost/chat", "ConnectException: Connection refused"},
         {"db-1:3307/chat", "ConnectException: Connection refused"},
         {"db-9/chat", "UnknownHostException: db-9"},
+        {"db-1:33o6/chat", "Failed to parse the host:port pair 'db-1:33o6'."},
         {"db-1/chats", "Unknown database 'chats'"}};
     (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {

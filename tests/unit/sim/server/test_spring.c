@@ -3,6 +3,8 @@
 #include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/engine/component_log.h"
+#include "sim/engine/names.h"
+#include "sim/pool/pool_state.h"
 
 #define STATUS "tell box curl -s -o /dev/null -w %{http_code} "
 #define LOG    "tell box cat /var/log/app.log"
@@ -88,6 +90,68 @@ static void a_failed_dependency_gives_500_and_an_exception(void **state)
         assert_has(world, STATUS "localhost:8080/actuator/health", rows[i].health);
         plain_close(world);
     }
+}
+
+static void each_client_throws_its_own_exception(void **state)
+{
+    static const char *const rows[][3] = {
+        {"calls=redis retryAttempts=1", "kill redis",
+         "Unable to connect to Redis server: data/10.0.0.3:6379"},
+        {"route=login retryAttempts=1", "set redis min-replicas-to-write=1",
+         "RedisNoReplicasException: NOREPLICAS"},
+        {"route=login retryAttempts=1", "set redis maxmemory=100kb",
+         "RedisOutOfMemoryException: command not allowed"},
+        {"",
+         "add server api on data port=81 stack=webflux calls=redis\nset app calls=api\nkill redis",
+         "HttpServerErrorException$InternalServerError: 500 Internal Server Error on GET request "
+         "for \"http://data:81/\""}};
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char settings[120];
+        text_printf(&TEXT(settings), "stack=tomcat %s", rows[i][0]);
+        struct world *world = open_app(settings);
+        run_lines(world, rows[i][1]);
+        plain_say(world, "add client people on phones to=app op=http rate=5/s timeout=10s");
+        run_more_ms(world, 6000);
+        assert_has(world, LOG, rows[i][2]);
+        plain_close(world);
+    }
+}
+
+static void webflux_puts_the_path_before_the_status(void **state)
+{
+    (void)state;
+    struct world *world = open_app("stack=webflux calls=redis");
+    plain_say(world, "kill redis");
+    assert_has(world, "tell box curl localhost:8080",
+               "\"path\":\"/\",\"status\":500,\"error\":\"Internal Server Error\"}");
+    plain_close(world);
+}
+
+static void mariadb_has_its_own_wording(void **state)
+{
+    static const struct {
+        enum pool_failure_kind kind;
+        const char *name, *expected;
+    } rows[] = {
+        {POOL_FAILURE_BAD_URL, "jdbc:mariadb://db:x/app", "SQLException: Incorrect port value : x"},
+        {POOL_FAILURE_BAD_URL, "jdbc:mariadb:db/app", "'//' is not present in the url"},
+        {POOL_FAILURE_UNKNOWN_DATABASE, "shop", "(conn=7) Unknown database 'shop'"},
+        {POOL_FAILURE_UNKNOWN_HOST, "db-9", "Socket fail to connect to db-9. db-9\n"},
+        {POOL_FAILURE_REFUSED, "db", "Socket fail to connect to data. Connection refused"}};
+    (void)state;
+    struct world *world = open_app("");
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char message[256];
+        const struct exception exception = {
+            .failure = {(uint16_t)rows[i].kind, SQL_MARIADB, name_intern(world, rows[i].name)},
+            .database = component_find(world, "db"),
+            .connection_number = 7};
+        exception_add_java(&TEXT_CLEARED(message), world, &exception);
+        if (strstr(message, rows[i].expected) == NULL)
+            fail_msg("no `%s` in %s", rows[i].expected, message);
+    }
+    plain_close(world);
 }
 
 static void only_a_custom_stack_responds_like_a_gateway(void **state)
@@ -221,6 +285,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_failed_dependency_gives_500_and_an_exception),
+        cmocka_unit_test(each_client_throws_its_own_exception),
+        cmocka_unit_test(webflux_puts_the_path_before_the_status),
+        cmocka_unit_test(mariadb_has_its_own_wording),
         cmocka_unit_test(only_a_custom_stack_responds_like_a_gateway),
         cmocka_unit_test(a_logged_in_user_fails_while_redis_refuses_writes),
         cmocka_unit_test(a_full_disk_fails_only_the_health_check),
