@@ -227,11 +227,11 @@ static void write_rejection(FILE *to, const struct nginx_site *site,
         return;
 
     fprintf(to, " %s", settings[rejection.cause]);
-    import_note(import,
-                tr(import->language, "%s makes WebSocket handshakes fail, because %s (%s:%u).",
-                   "%s 설정으로 WebSocket 핸드셰이크의 실패를 재현합니다. 원인: %s(%s:%u)."),
-                settings[rejection.cause], rejection.description, path_base(rejection.pass->file),
-                rejection.pass->line);
+    import_assume(import,
+                  tr(import->language, "%s makes WebSocket handshakes fail, because %s (%s:%u).",
+                     "%s 설정으로 WebSocket 핸드셰이크의 실패를 재현합니다. 원인: %s(%s:%u)."),
+                  settings[rejection.cause], rejection.description, path_base(rejection.pass->file),
+                  rejection.pass->line);
 }
 
 void nginx_write_headers(FILE *to, const struct nginx_site *site, const struct nginx_route *route,

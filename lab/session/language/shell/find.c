@@ -122,6 +122,7 @@ static bool find_matches(const struct job *job, const struct find_search *search
         depth += *relative == '/';
     if (depth < search->min_depth || depth > search->max_depth ||
         (search->type && tree_entry_is_directory(entry) != (search->type == 'd')) ||
+        (search->type && entry->attributes.format == DATA_LINK) ||
         (search->name && fnmatch(search->name, strrchr(entry->path, '/') + 1,
                                  search->ignore_case ? FNM_CASEFOLD : 0) != 0))
         return false;
