@@ -5,8 +5,11 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
+#include "sim/engine/minmax.h"
 
-#define CONSOLE_TAB_COLUMNS 8
+#define CONSOLE_TAB_COLUMNS   8
+#define CONSOLE_TABLE_COLUMNS 160 /* A wider table cannot be narrowed enough. */
+#define CONSOLE_WIDE_GAP      2
 
 void console_style_code(char *text)
 {
@@ -44,9 +47,65 @@ char *console_expand_tabs(const char *output)
     return text.at;
 }
 
+/* Returns whether every line of the block has a space or has ended in this column and the next. */
+static bool console_has_wide_gap(const char *block, const char *end, size_t column)
+{
+    for (const char *line = block; line < end; line += strcspn(line, "\n") + 1) {
+        const size_t length = strcspn(line, "\n");
+        for (size_t i = column; i < column + CONSOLE_WIDE_GAP && i < length; i++)
+            if (line[i] != ' ')
+                return false;
+    }
+    return true;
+}
+
+/* Copies the lines of a table, and narrows its gaps if that saves them from being wrapped. */
+static void console_append_narrowed(struct text *to, const char *block, const char *end,
+                                    size_t columns)
+{
+    size_t width = 0;
+    for (const char *line = block; line < end; line += strcspn(line, "\n") + 1)
+        width = max_u64(width, strcspn(line, "\n"));
+
+    bool is_dropped[CONSOLE_TABLE_COLUMNS] = {false};
+    size_t narrowed = width;
+    for (size_t i = 0; width < CONSOLE_TABLE_COLUMNS && i < width && narrowed > columns; i++) {
+        is_dropped[i] = console_has_wide_gap(block, end, i);
+        narrowed -= is_dropped[i];
+    }
+
+    if (narrowed > columns || narrowed == width) {
+        text_add_bytes(to, block, (size_t)(end - block));
+        return;
+    }
+
+    for (const char *at = block, *line = block; at < end; at++) {
+        if (*at == '\n' || !is_dropped[at - line])
+            text_add_char(to, *at);
+        if (*at == '\n')
+            line = at + 1;
+    }
+}
+
+void console_narrow_tables(char *output, int columns)
+{
+    char *original = xstrdup(output);
+    struct text text = {.at = output, .bytes = strlen(output) + 1};
+    for (const char *block = original, *end; *block; block = end) {
+        end = strstr(block, "\n\n");
+        if (end)
+            end += 2;
+        else
+            end = block + strlen(block);
+        console_append_narrowed(&text, block, end, (size_t)columns);
+    }
+    free(original);
+}
+
 void console_write_output(struct document *document, const char *output)
 {
     char *expanded = console_expand_tabs(output);
+    console_narrow_tables(expanded, document->area.columns);
     document_paragraph(document, 0, STYLE_TEXT, expanded);
     free(expanded);
 }

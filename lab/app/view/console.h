@@ -12,6 +12,8 @@ void console_style_code(char *text);
 void console_write_message(struct document *document, enum style style, const char *message);
 /* Returns a copy with spaces up to a terminal's tab stops. The caller frees it. */
 char *console_expand_tabs(const char *output);
+/* Removes spaces between the columns of each table that is too wide, as `free` is at 80 columns. */
+void console_narrow_tables(char *output, int columns);
 void console_write_output(struct document *document, const char *output);
 
 /* Draws an input line with its cursor. Returns the column after the text. */

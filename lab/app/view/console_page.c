@@ -7,7 +7,7 @@
 enum {
     CONSOLE_MAX_PICTURE_ROWS = 9,
     CONSOLE_MIN_ROWS = 8,
-    CONSOLE_READING_ROWS = 14, /* A lower console covers the picture to show long output. */
+    CONSOLE_READING_ROWS = 20, /* A lower console covers the picture to show long output. */
     CONSOLE_LEFT_COLUMNS = 32,
     CONSOLE_MIN_COLUMNS = 76, /* Beside the left column. */
     CONSOLE_PHONE_BUTTON_COLUMNS = 11

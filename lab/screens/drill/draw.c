@@ -135,6 +135,8 @@ static const char *drill_view_get_enter_label(const struct model *model)
         return tr(model->language, "Show the edit", "수정 내용 보기");
     if (drill_about(drill)->is_incident && drill_verdict(drill) == DRILL_PASSED)
         return tr(model->language, "Name the cause", "원인 고르기");
+    if (drill_about(drill)->is_incident && drill_next_enter(drill) == DRILL_ENTER_TEST)
+        return tr(model->language, "Test my repair", "복구 검증하기");
     return model_say(model, &labels[drill_next_enter(drill)]);
 }
 

@@ -326,7 +326,8 @@ static void drill_observe_command(struct drill *drill)
     }
 
     const uint32_t id = component_find(world, command_word(&command, 1));
-    if (id)
+    /* Saving a file changes nothing until its program reads it. */
+    if (id && strcmp(command_word(&command, 2), "edit") != 0)
         evidence_forget_findings(&drill->evidence, world, component_at(world, id)->machine);
     if (drill->checkpoint_count)
         drill->checkpoints[drill->checkpoint_count - 1]->is_change = true;

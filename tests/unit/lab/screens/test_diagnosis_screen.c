@@ -74,11 +74,23 @@ static void the_method_is_shown_only_on_a_wide_screen(void **state)
     close_lab(lab);
 }
 
+static void a_table_is_narrowed_instead_of_wrapped(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    const char *line = "ssh app-1 free -m\n";
+    assert_true(drill_screen_open(&lab->model, "site-down"));
+    send_key(lab, &(struct key){.code = KEY_CODE_PASTE, .text = line, .length = strlen(line)});
+    assert_shows(lab, "buff/cache   available");
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(hints_alone_finish_each_incident_and_lead_to_the_next),
         cmocka_unit_test(the_method_is_shown_only_on_a_wide_screen),
+        cmocka_unit_test(a_table_is_narrowed_instead_of_wrapped),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
