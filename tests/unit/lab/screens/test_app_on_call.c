@@ -379,6 +379,10 @@ static void the_list_shows_only_symptoms(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "c");
+    assert_shows(lab, "The site shows 502 again");
+    assert_hides(lab, "MySQL");
+    type(lab, "1");
+    assert_shows(lab, "Advanced");
     assert_shows(lab, "Pages fail to load and show an error.");
     assert_hides(lab, "Slack");
     press(lab, KEY_CODE_DOWN);
