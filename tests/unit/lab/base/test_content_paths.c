@@ -9,7 +9,7 @@
 #include "lab/base/paths/content_paths.h"
 #include "tests/unit/fixtures/shell.h"
 
-static char root[64], said[8192];
+static char root[64], said[32768];
 
 /* Runs a shell command in the test's folder, where $o is the program and $s the checkout. */
 static int shell(const char *line)
