@@ -120,6 +120,7 @@ static struct probe_response probe_proxy(struct probe_request *request, uint32_t
     const struct probe_response response = probe_upstreams(&sent, id, front, &logged);
     request->hops = sent.hops;
     request->handshake_body = sent.handshake_body;
+    request->session_failed = sent.session_failed;
     return response;
 }
 
