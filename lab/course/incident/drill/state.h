@@ -285,6 +285,13 @@ const struct drill_rule *drill_find_paused_event(const struct drill *drill);
 void drill_start_due_event(struct drill *drill);
 void drill_continue_event(struct drill *drill);
 
+/* --- undo.c ----------------------------------------------------------------------------------- */
+
+/* Saves the state before a line's first command. The session's history restores the world. */
+void drill_save_checkpoint(struct drill *drill, const struct shell *shell);
+/* Takes back this many lines, or refuses if the count is 0. */
+void drill_undo_lines(struct drill *drill, uint32_t count);
+
 /* --- retest.c --------------------------------------------------------------------------------- */
 
 void drill_retest_record(struct drill *drill, const char *command, bool is_change);
@@ -304,6 +311,7 @@ void drill_journal_append_line(struct drill *drill, const char *line);
 
 /* --- lines.c, drill.c ------------------------------------------------------------------------- */
 
+void drill_refuse(void *owner, const char *reason); /* The owner is the drill. */
 void drill_continue_line(struct drill *drill);
 void drill_tick(struct drill *drill);
 /* Advances only the system, by one tick. Returns false if its session has failed. */
