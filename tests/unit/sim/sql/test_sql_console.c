@@ -2,7 +2,6 @@
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/plain_world.h"
 #include "sim/sql/sql.h"
-#include "sim/sql/console/console.h"
 
 #include "sim/sql/console/console.h"
 
