@@ -103,33 +103,22 @@ static bool read_overwritten(struct world *world, uint32_t id, const char *argum
     return true;
 }
 
-/* A key without a SET in the journal belongs to the preloaded dataset. */
-static bool was_created_by_hand(const struct world *world, uint64_t position)
+static bool alters_preloaded_key(const struct world *world, const struct journal_entry *entry)
 {
-    const struct journal_entry *entry = journal_entry(world, position);
-    if (entry->op == OP_DEL)
-        return entry->previous != 0 && !follows_app_write(world, entry);
-
-    for (const uint32_t key = entry->key; --position > 0;) {
-        entry = journal_entry(world, position);
-        if (entry->op == OP_SET && entry->key == key)
-            return entry->write == 0;
-    }
-    return false;
+    const bool alters_key = entry->op == OP_SET || entry->op == OP_EDIT || entry->op == OP_INCR ||
+                            entry->op == OP_DEL || entry->op == OP_EXPIRE;
+    return alters_key && !entry_is_intended(entry) && entry->key < journal_range_keys(world);
 }
 
-/* The ledger does not follow preloaded keys, so it misses their deletion. */
-static bool read_has_deleted(struct world *world, uint32_t id, const char *argument,
-                             struct value *value)
+/* The ledger does not follow preloaded keys, so it misses the learner's changes to them. */
+static bool read_has_altered_keys(struct world *world, uint32_t id, const char *argument,
+                                  struct value *value)
 {
     (void)id;
     (void)argument;
     value->number = 0;
-    for (uint64_t position = journal_end(world); position > 0 && !value->number; position--) {
-        const struct journal_entry *entry = journal_entry(world, position);
-        if ((entry->op == OP_DEL || entry->op == OP_EXPIRE) && !entry_is_intended(entry))
-            value->number = !was_created_by_hand(world, position);
-    }
+    for (uint64_t position = journal_end(world); position > 0 && !value->number; position--)
+        value->number = alters_preloaded_key(world, journal_entry(world, position));
     return true;
 }
 
@@ -219,7 +208,7 @@ const struct drill_fact drill_backup_facts[] = {
     {"snapshot_lag", KIND_MACHINE, UNIT_COUNT, .read = read_snapshot_lag},
     {"snapshot_missed", KIND_MACHINE, UNIT_COUNT, .read = read_snapshot_missed},
     {"has_directory", KIND_MACHINE, UNIT_COUNT, .read = read_has_directory},
-    {"has_deleted", KIND_WORLD, UNIT_COUNT, .read = read_has_deleted},
+    {"has_altered_keys", KIND_WORLD, UNIT_COUNT, .read = read_has_altered_keys},
     {"overwritten", KIND_WORLD, UNIT_COUNT, .read = read_overwritten},
     {"dump_keys", KIND_STORE, UNIT_COUNT, .read = read_dump_keys},
     {"files_changed", KIND_STORE, UNIT_COUNT, .read = read_files_changed},
