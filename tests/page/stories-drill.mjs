@@ -6,7 +6,7 @@ import {findWords, readState, tapWords, waitForWords} from './touch.mjs';
 const MAX_TAPS = 40;
 const HEIGHT_ABOVE_KEYBOARD = 480;
 // "Skip ahead" is left out, so the story also checks that the clock runs by itself.
-const MAIN_LABELS = ['Show a hint', 'Show the command', 'Show the edit', 'Save and close', 'Run the command', 'Wait', 'Test your work', 'See the runbook', 'Name the cause'];
+const MAIN_LABELS = ['Show a hint', 'Show the command', 'Show the edit', 'Save and close', 'Run the command', 'Wait', 'Test your work', 'Test my repair', 'See the runbook', 'Name the cause'];
 
 async function tapMainButtonUntil(tab, lastLabel) {
   const findMainLabel = async () => {
