@@ -137,6 +137,14 @@ static struct rect console_page_draw_column(const struct console_page *page,
 
 /* --- The screen ------------------------------------------------------------------------------- */
 
+/* Two buttons of the full width would leave too little room for the main button's label. */
+static int console_page_measure_phone_button(const struct console_button *button, int count)
+{
+    if (count == 1)
+        return CONSOLE_PHONE_BUTTON_COLUMNS;
+    return ui_max(TAP_COLUMNS, ui_width(button->phone_label)) + 2;
+}
+
 /* The main button has one width, so that a repeated click never lands on its neighbor. */
 static void console_page_draw_buttons(const struct console_page *page, const struct model *model,
                                       struct canvas *canvas, struct rect area)
@@ -153,7 +161,9 @@ static void console_page_draw_buttons(const struct console_page *page, const str
     struct ui_button enter = {"Enter", page->enter_label, .primary = true, .padded = padded,
                               .columns = 25 + 2 * canvas->large};
     if (canvas->phone)
-        enter.columns = area.columns - count * (CONSOLE_PHONE_BUTTON_COLUMNS + 1);
+        enter.columns = area.columns;
+    for (int i = 0; canvas->phone && i < count; i++)
+        enter.columns -= console_page_measure_phone_button(&page->buttons[i], count) + 1;
     int end = ui_button(canvas, area.row + padded, area.column, &enter);
 
     for (const struct console_button *at = page->buttons; at < page->buttons + count; at++) {
@@ -161,7 +171,7 @@ static void console_page_draw_buttons(const struct console_page *page, const str
                                    .padded = padded};
         const int column = end + 1 + canvas->large;
         if (canvas->phone)
-            button.columns = CONSOLE_PHONE_BUTTON_COLUMNS;
+            button.columns = console_page_measure_phone_button(at, count);
         if (canvas->phone || column + ui_button_width(canvas, &button) > area.column + area.columns)
             button.label = at->phone_label;
         end = ui_button(canvas, area.row + padded, column, &button);

@@ -74,6 +74,17 @@ static void the_method_is_shown_only_on_a_wide_screen(void **state)
     close_lab(lab);
 }
 
+static void a_phone_has_room_for_the_main_label(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, PHONE_ROWS);
+    assert_true(drill_screen_open(&lab->model, "site-down"));
+    tap(lab, spot_key("Enter"));
+    assert_shows(lab, "Show the command");
+    assert_target(lab, (struct spot){SPOT_ITEM, DRILL_TEST_ITEM});
+    close_lab(lab);
+}
+
 static void a_table_is_narrowed_instead_of_wrapped(void **state)
 {
     (void)state;
@@ -91,6 +102,7 @@ int main(void)
         cmocka_unit_test(hints_alone_finish_each_incident_and_lead_to_the_next),
         cmocka_unit_test(the_method_is_shown_only_on_a_wide_screen),
         cmocka_unit_test(a_table_is_narrowed_instead_of_wrapped),
+        cmocka_unit_test(a_phone_has_room_for_the_main_label),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
