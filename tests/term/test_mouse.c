@@ -114,7 +114,7 @@ static void list_rows_can_be_clicked(void **state)
 {
     (void)state;
     click_row("s", "One web server", "capacity used");
-    click_row("c", "log in", "not checked");
+    click_row("c1", "Posts fail", "Acknowledge");
 }
 
 static void the_clock_follows_a_drag_before_its_release(void **state)

@@ -79,6 +79,7 @@ static void a_phone_has_room_for_the_main_label(void **state)
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, PHONE_ROWS);
     assert_true(drill_screen_open(&lab->model, "site-down"));
+    assert_shows(lab, "Show a hint");
     tap(lab, spot_key("Enter"));
     assert_shows(lab, "Show the command");
     assert_target(lab, (struct spot){SPOT_ITEM, DRILL_TEST_ITEM});
