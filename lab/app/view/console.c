@@ -87,16 +87,22 @@ static void console_append_narrowed(struct text *to, const char *block, const ch
     }
 }
 
+/* A block of lines ends with an empty line, or with the output. */
+static const char *console_find_block_end(const char *line)
+{
+    for (size_t length = 1; *line && length;) {
+        length = strcspn(line, "\n");
+        line += length + (line[length] != 0);
+    }
+    return line;
+}
+
 void console_narrow_tables(char *output, int columns)
 {
     char *original = xstrdup(output);
     struct text text = {.at = output, .bytes = strlen(output) + 1};
     for (const char *block = original, *end; *block; block = end) {
-        end = strstr(block, "\n\n");
-        if (end)
-            end += 2;
-        else
-            end = block + strlen(block);
+        end = console_find_block_end(block);
         console_append_narrowed(&text, block, end, (size_t)columns);
     }
     free(original);
