@@ -33,7 +33,7 @@ static bool is_item_open(struct lab *lab, const char *kind, const char *name, co
     char open_title[LINE_BYTES] = "";
     if (strcmp(kind, "lesson") == 0)
         return flow_of(model)->lesson && strcmp(flow_of(model)->lesson->id, name) == 0;
-    if (strcmp(kind, "incident") == 0)
+    if (strcmp(kind, "incident") == 0 && strcmp(model->screen->name, "drill") != 0)
         return strcmp(oncall_incident(on_call_of(model)->oncall)->id, name) == 0;
     if (strcmp(kind, "brief") == 0)
         return (model->screen == PLACE_DESIGN || model->screen == PLACE_LEVEL) && shows(lab, title);
