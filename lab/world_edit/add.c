@@ -1,5 +1,5 @@
 /*
- * Plans the additions of clients, servers, load balancers, Redis and Prometheus: where each goes in
+ * Plans the additions of clients, servers, load balancers and Prometheus: where each goes in
  * a world, and which commands add it.
  */
 #include <stdio.h>
@@ -7,20 +7,11 @@
 
 #include "lab/world_edit/add_plans.h"
 #include "lab/world_edit/calls.h"
-#include "lab/world_edit/spring.h"
 #include "lab/world_edit/wiring.h"
 
 static const char *plan_http_client(struct plan *plan, const char *to)
 {
     return plan_component_with(plan, "client", "users", "users-1", "to", to, "op=http rate=200/s");
-}
-
-static const char *plan_chat_client(struct plan *plan, const char *to)
-{
-    return plan_component_with(
-        plan, "client", "people", "phones-1", "to", to,
-        "op=ws connections=200 room=10 send=0.2/s retry=unlimited retry_delay=1s "
-        "jitter=full permessage-deflate=yes");
 }
 
 #define ORDER_RATE "100/s"
@@ -102,9 +93,13 @@ static void plan_load_balancer(struct plan *plan, uint32_t server, const char *l
 {
     static const char *const keys[] = {"to", "calls"};
     const struct world *world = plan->world;
-    bool is_websocket = setting_is(world, server, "websocket", "yes");
-    const char *balancer = plan_component_with(plan, "balancer", "lb", "edge-1", "to", list,
-                                               is_websocket ? "policy=leastconn" : "");
+    const char *settings = "";
+    if (is_chat_server(world, server) && plan->is_design)
+        settings = "policy=leastconn";
+    else if (is_chat_server(world, server)) /* Otherwise, a dead host would strand its users. */
+        settings = "policy=leastconn on_marked_down=shutdown-sessions";
+    const char *balancer =
+        plan_component_with(plan, "balancer", "lb", "edge-1", "to", list, settings);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         for (unsigned i = 0; i < sizeof keys / sizeof *keys; i++)
             if (strcmp(setting_text(world, id, keys[i]), name_of(world, server)) == 0)
@@ -166,9 +161,8 @@ const char *thread_setting_for_calls(const struct world *world, uint32_t server)
     return parameter_get(world, server, (unsigned)threads) < 50 ? " maxThreads=50" : "";
 }
 
-/* Makes the server and its peers call the new component and nothing else. */
-static void redirect_peer_calls(struct plan *plan, uint32_t server, const char *callee,
-                                const char *op, const char *keys)
+void redirect_peer_calls(struct plan *plan, uint32_t server, const char *callee, const char *op,
+                         const char *keys)
 {
     static const char *const other_keys[] = {"via", "cache", "read_from"};
     const struct world *world = plan->world;
@@ -221,7 +215,8 @@ static void remove_placeholder_clients(struct plan *plan, uint32_t backend)
     const struct world *world = plan->world;
     for (uint32_t id = 0; backend && (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         uint32_t host = component_at(world, id)->machine;
-        if (first_target_of(world, id) != backend || !setting_is(world, id, "placeholder", "yes") ||
+        if (find_first_listed(world, id, "to") != backend ||
+            !setting_is(world, id, "placeholder", "yes") ||
             !setting_is(world, id, "rate", ORDER_RATE) || !is_alone_on_host(world, id))
             continue;
         plan_line(plan, "remove %s", name_of(world, id));
@@ -252,6 +247,25 @@ static uint32_t find_backend(const struct world *world, uint32_t chosen,
     return found ? master_of(world, found) : 0;
 }
 
+struct backends plan_adopt_backends(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    const bool is_first_server = !component_next(world, 0, KIND_SERVER);
+    struct backends backends = {0};
+    if (is_first_server || speaks_sql(world, chosen))
+        backends.database = find_backend(world, chosen, speaks_sql);
+    if (is_database(world, backends.database) && find_endpoint_for(world, backends.database))
+        backends.database = find_endpoint_for(world, backends.database);
+    if (is_first_server || is_plain_redis(world, chosen))
+        backends.redis = find_backend(world, chosen, is_plain_redis);
+
+    if (is_first_server) {
+        remove_placeholder_clients(plan, backends.database);
+        remove_placeholder_clients(plan, backends.redis);
+    }
+    return backends;
+}
+
 /* A web server with its own users.  The first one uses the database, Redis and queue that exist, so
  * the order in which they were added does not matter. */
 static const char *plan_new_site(struct plan *plan, uint32_t target)
@@ -260,19 +274,12 @@ static const char *plan_new_site(struct plan *plan, uint32_t target)
     char settings[LIST_BYTES / 2] = "", brokers[LIST_BYTES / 4] = "";
     struct text text = TEXT(settings);
     bool is_first_server = !component_next(world, 0, KIND_SERVER);
-    uint32_t database =
-        is_first_server || speaks_sql(world, target) ? find_backend(world, target, speaks_sql) : 0;
-    uint32_t redis = is_first_server || is_plain_redis(world, target)
-                         ? find_backend(world, target, is_plain_redis)
-                         : 0;
     uint32_t queue = is_first_server ? find_backend(world, target, is_first_broker) : 0;
     if (queue)
         list_cluster_members(&TEXT(brokers), world, queue);
-    if (is_first_server) {
-        remove_placeholder_clients(plan, queue);
-        remove_placeholder_clients(plan, database);
-        remove_placeholder_clients(plan, redis);
-    }
+    remove_placeholder_clients(plan, queue);
+    const struct backends backends = plan_adopt_backends(plan, target);
+    const uint32_t database = backends.database, redis = backends.redis;
     if (is_first_server && database && redis)
         plan_empty_redis(plan, redis);
     if (database)
@@ -305,167 +312,14 @@ void add_web(struct plan *plan, uint32_t chosen)
     }
 }
 
-void add_chat(struct plan *plan, uint32_t chosen)
-{
-    const struct world *world = plan->world;
-    bool is_redis_chosen = is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen);
-    const char *broker = is_redis_chosen
-                             ? name_of(world, master_of(world, chosen))
-                             : plan_new_component(plan, "store", "hub", "redis-1", "save=\"\"");
-    plan_choose(plan, plan_component_with(plan, "server", "chat", "app-1", "bus", broker,
-                                          "stack=tomcat websocket=yes"));
-    plan_chat_client(plan, plan->chosen);
-}
-
-/* --- Redis ------------------------------------------------------------------------------------ */
-
-#define NO_SYNC_DELAY                                                                              \
-    "repl-diskless-sync-delay=0" /* Otherwise a new replica waits five seconds.                    \
-                                  */
-
-static const char *plan_redis_cache(struct plan *plan, uint32_t chosen)
-{
-    const struct world *world = plan->world;
-    const char *cache = plan_new_component(plan, "store", "cache", "redis-1", "");
-    uint32_t hop = find_nearest(world, chosen, KIND_SERVER);
-    if (is_kind(world, chosen, KIND_WORKER) && has_no_calls(world, chosen)) {
-        plan_set(plan, name_of(world, chosen), "calls", cache);
-        return cache;
-    }
-    if (plan_cache_in_front(plan, find_related_database(world, chosen ? chosen : hop), cache))
-        return cache;
-    for (unsigned i = 0; hop && i < CALL_CHAIN_MAX_HOPS; i++, hop = first_target_of(world, hop))
-        if (is_kind(world, hop, KIND_SERVER) && has_no_calls(world, hop)) {
-            redirect_peer_calls(plan, hop, cache, "set", "unique");
-            return cache;
-        }
-    plan_placeholder_client(plan, "to", cache, "set");
-    return cache;
-}
-
-void add_cache(struct plan *plan, uint32_t chosen)
-{
-    plan_choose(plan, plan_redis_cache(plan, chosen));
-}
-
-/* Returns the name of the master that gets a replica or Sentinels, adding one if necessary. *id
- * is 0 if it is new. */
-static const char *find_or_add_master(struct plan *plan, uint32_t chosen, uint32_t *id)
-{
-    static const char *const in_cluster[LANGUAGES] = {
-        "A Redis Cluster has its own replicas and failover. Select another Redis instance.",
-        "Redis Cluster는 레플리카와 페일오버를 직접 관리합니다. 다른 Redis를 선택하세요."};
-    uint32_t redis = find_nearest(plan->world, chosen, KIND_STORE);
-    if (is_clustered(plan->world, redis))
-        plan->refusal = in_cluster;
-    *id = redis ? master_of(plan->world, redis) : 0;
-    return *id ? name_of(plan->world, *id) : plan_redis_cache(plan, chosen);
-}
-
-static const char *plan_redis_replica(struct plan *plan, const char *master, uint32_t id)
-{
-    char extra_settings[NAME_BYTES + 60];
-    snprintf(extra_settings, sizeof extra_settings, " replicaof=%s", master);
-    if (!id || !setting_is(plan->world, id, "repl-diskless-sync-delay", "0"))
-        plan_line(plan, "set %s " NO_SYNC_DELAY, master);
-    return id ? plan_component_copy(plan, id, "replicaof,config-file", extra_settings)
-              : plan_new_component(plan, "store", master, "redis-1", extra_settings + 1);
-}
-
-void add_replica(struct plan *plan, uint32_t chosen)
-{
-    const struct world *world = plan->world;
-    uint32_t id =
-        find_related_database(world, chosen ? chosen : component_next(world, 0, KIND_SERVER));
-    if (id) {
-        plan_database_replica(plan, id);
-        if (!plan->is_design)
-            spring_prepare_for_replica(plan, id);
-        return;
-    }
-    const char *master = find_or_add_master(plan, chosen, &id);
-    plan_redis_replica(plan, master, id);
-    plan_choose(plan, master); /* The user will want to break the master next. */
-}
-
-static void route_callers_via_sentinels(struct plan *plan, const char *master,
-                                        const char *sentinels)
-{
-    static const char *const redis_keys[] = {"bus", "subscribe", "publish", "cache", "sessions"};
-    const struct world *world = plan->world;
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
-        const char *key = is_kind(world, id, KIND_CLIENT)   ? "to"
-                          : is_kind(world, id, KIND_SERVER) ? "calls"
-                                                            : NULL;
-        if (key && list_has(setting_text(world, id, key), master) &&
-            !*setting_text(world, id, "via"))
-            plan_set(plan, name_of(world, id), "via", sentinels);
-        for (unsigned i = 0; i < sizeof redis_keys / sizeof *redis_keys; i++)
-            if (strcmp(setting_text(world, id, redis_keys[i]), master) == 0)
-                plan_set(plan, name_of(world, id), redis_keys[i], sentinels);
-    }
-}
-
-void add_sentinels(struct plan *plan, uint32_t chosen)
-{
-    static const char *const already_monitored[LANGUAGES] = {
-        "Sentinel already monitors this Redis instance.",
-        "이 Redis는 이미 Sentinel이 감시하고 있습니다."};
-    static const char *const no_redis[LANGUAGES] = {
-        "Add a Redis cache first. Sentinel needs one to monitor.",
-        "감시할 Redis 캐시를 먼저 추가하세요."};
-    const struct world *world = plan->world;
-    char list[3 * NAME_BYTES] = "";
-    struct text text = TEXT(list);
-    uint32_t master;
-    bool has_replica = false;
-    const char *name = find_or_add_master(plan, chosen, &master);
-    if (!master) {
-        plan->refusal = no_redis;
-        return;
-    }
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_SENTINEL)) != 0;)
-        if (first_target_of(world, id) && master_of(world, first_target_of(world, id)) == master)
-            plan->refusal = already_monitored;
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
-        has_replica = has_replica || (id != master && master_of(world, id) == master);
-    if (!has_replica)
-        plan_redis_replica(plan, name, master);
-    for (unsigned i = 0; i < 3; i++) {
-        text_add(&text, i ? "," : "");
-        text_add(&text, plan_component_with(plan, "sentinel", "s1", "sentinel-1", "watch", name,
-                                            "quorum=2 down-after-milliseconds=5000"));
-    }
-    route_callers_via_sentinels(plan, name, list);
-    plan_choose(plan, name);
-}
-
-void add_cluster(struct plan *plan, uint32_t chosen)
-{
-    static const char *const already_exists[LANGUAGES] = {
-        "This system already has a Redis Cluster.", "이미 Redis Cluster가 있습니다."};
-    const struct world *world = plan->world;
-    const char *nodes[6];
-    char masters[3 * NAME_BYTES];
-    uint32_t server = find_nearest(world, chosen, KIND_SERVER);
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
-        if (is_clustered(world, id))
-            plan->refusal = already_exists;
-    for (unsigned i = 0; i < 6; i++)
-        nodes[i] = plan_new_component(plan, "store", "n1", "redis-1",
-                                      "cluster-enabled=yes cluster-node-timeout=5s " NO_SYNC_DELAY);
-    snprintf(masters, sizeof masters, "%s,%s,%s", nodes[0], nodes[1], nodes[2]);
-    plan_line(plan, "cluster create %s replicas=%s,%s,%s", masters, nodes[3], nodes[4], nodes[5]);
-    if (!server || !has_no_calls(world, server))
-        plan_placeholder_client(plan, "via", masters, "set");
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
-        if (has_no_calls(world, server) && is_peer(world, server, id))
-            plan_line(plan, "set %s via=%s calls_op=set calls_keys=unique", name_of(world, id),
-                      masters);
-    plan_choose(plan, nodes[0]);
-}
-
 /* --- Prometheus ------------------------------------------------------------------------------- */
+
+void plan_prometheus(struct plan *plan)
+{
+    plan_tiny_host(plan, "ops-1");
+    plan_new_component(plan, "monitor", "prom", NULL,
+                       "scrape_interval=5s scrape_timeout=2s evaluation_interval=5s group_wait=5s");
+}
 
 void add_monitor(struct plan *plan, uint32_t chosen)
 {
@@ -474,7 +328,6 @@ void add_monitor(struct plan *plan, uint32_t chosen)
     (void)chosen;
     if (component_next(plan->world, 0, KIND_MONITOR))
         plan->refusal = already_exists;
-    plan_new_component(plan, "monitor", "prom", "ops-1",
-                       "scrape_interval=5s scrape_timeout=2s evaluation_interval=5s group_wait=5s");
+    plan_prometheus(plan);
     plan_line(plan, "alert %s \"up == 0\" for=10s", plan_new_name(plan, "down"));
 }

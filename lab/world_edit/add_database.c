@@ -19,6 +19,9 @@ uint32_t find_related_database(const struct world *world, uint32_t chosen)
 {
     for (unsigned i = 0; chosen && i < CALL_CHAIN_MAX_HOPS; i++) {
         uint32_t callee = find_called_database(world, chosen);
+        uint32_t history = find_first_listed(world, chosen, "history");
+        if (is_kind(world, history, KIND_TABLE))
+            chosen = table_host(world, history);
         if (is_database(world, chosen))
             return master_of(world, chosen);
         if (is_kind(world, chosen, KIND_STORE))
@@ -102,7 +105,7 @@ static void convert_redis_to_cache(struct text *pairs, struct callees *calls,
     callees_remove(calls, 0);
 }
 
-static void connect_servers_to_database(struct plan *plan, uint32_t chosen, const char *database)
+static void connect_web_servers(struct plan *plan, uint32_t chosen, const char *database)
 {
     const struct world *world = plan->world;
     uint32_t server = server_for_database(world, chosen);
@@ -130,16 +133,27 @@ static void connect_servers_to_database(struct plan *plan, uint32_t chosen, cons
     }
 }
 
+/* `address` is the database itself, or the endpoint or PgBouncer in front of it. */
+static void connect_servers_to_database(struct plan *plan, uint32_t chosen, const char *database,
+                                        const char *address)
+{
+    uint32_t server = find_nearest(plan->world, chosen, KIND_SERVER);
+    if (is_chat_server(plan->world, server))
+        plan_chat_database(plan, server, database, address);
+    else
+        connect_web_servers(plan, chosen, address);
+}
+
 void add_mysql(struct plan *plan, uint32_t chosen)
 {
     plan_choose(plan, plan_new_component(plan, "mysql", "db", "mysql-1", DATABASE_SETTINGS));
-    connect_servers_to_database(plan, chosen, plan->chosen);
+    connect_servers_to_database(plan, chosen, plan->chosen, plan->chosen);
 }
 
 void add_postgres(struct plan *plan, uint32_t chosen)
 {
     plan_choose(plan, plan_new_component(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS));
-    connect_servers_to_database(plan, chosen, plan->chosen);
+    connect_servers_to_database(plan, chosen, plan->chosen, plan->chosen);
 }
 
 void plan_database_replica(struct plan *plan, uint32_t primary)
@@ -155,7 +169,7 @@ void plan_database_replica(struct plan *plan, uint32_t primary)
 
 /* --- PgBouncer and endpoints ------------------------------------------------------------------ */
 
-static void redirect_callers(struct plan *plan, const char *from, const char *to)
+void plan_redirect_callers(struct plan *plan, const char *from, const char *to)
 {
     const struct world *world = plan->world;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
@@ -176,14 +190,12 @@ static void redirect_callers(struct plan *plan, const char *from, const char *to
     }
 }
 
-/* Returns the endpoint whose target is this database, or 0. */
-static uint32_t find_endpoint_for(const struct world *world, const char *database)
+uint32_t find_endpoint_for(const struct world *world, uint32_t database)
 {
-    uint32_t id = 0;
-    while ((id = component_next(world, id, KIND_ENDPOINT)) != 0 &&
-           !refers_to_component(world, id, database))
-        continue;
-    return id;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_ENDPOINT)) != 0;)
+        if (find_related_database(world, id) == master_of(world, database))
+            return id;
+    return 0;
 }
 
 void add_endpoint(struct plan *plan, uint32_t chosen)
@@ -202,19 +214,24 @@ void add_endpoint(struct plan *plan, uint32_t chosen)
     const char *primary =
         id ? name_of(world, id)
            : plan_new_component(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS);
-    if (id && find_endpoint_for(world, primary))
+    if (id && find_endpoint_for(world, id))
         plan->refusal = already_exists;
     if (!id)
         plan_component_with(plan, "postgres", "db", "pg-1", "replicaof", primary,
                             DATABASE_SETTINGS);
     else if (!replica)
         plan_database_replica(plan, id);
+    /* The failover tool must survive the primary, so it shares the replica's host. */
+    if (!plan->is_design && !replica)
+        plan->next_host = plan->last_host;
+    else if (!plan->is_design && component_at(world, replica)->up)
+        plan->next_host = name_of(world, component_at(world, replica)->machine);
     const char *endpoint = plan_component_with(plan, "endpoint", "writer", "dns-1", "to", primary,
                                                "failover_after=10s");
     if (id)
-        redirect_callers(plan, primary, endpoint);
+        plan_redirect_callers(plan, primary, endpoint);
     else
-        connect_servers_to_database(plan, chosen, endpoint);
+        connect_servers_to_database(plan, chosen, primary, endpoint);
     plan_choose(plan, primary); /* The user will want to break the primary next. */
 }
 
@@ -231,17 +248,17 @@ void add_pgbouncer(struct plan *plan, uint32_t chosen)
     const char *database =
         id ? name_of(world, master_of(world, id))
            : plan_new_component(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS);
-    if (id && find_endpoint_for(world, database))
-        database = name_of(world, find_endpoint_for(world, database));
+    if (id && find_endpoint_for(world, id))
+        database = name_of(world, find_endpoint_for(world, id));
     for (uint32_t other = 0; (other = component_next(world, other, KIND_PGBOUNCER)) != 0;)
         if (id && refers_to_component(world, other, database))
             plan->refusal = already_exists;
     plan_choose(plan, plan_component_with(plan, "pgbouncer", "bouncer", "pooler-1", "to", database,
                                           "pool_mode=transaction"));
     if (id)
-        redirect_callers(plan, database, plan->chosen);
+        plan_redirect_callers(plan, database, plan->chosen);
     else
-        connect_servers_to_database(plan, chosen, plan->chosen);
+        connect_servers_to_database(plan, chosen, database, plan->chosen);
 }
 
 /* --- A cache in front of the database --------------------------------------------------------- */

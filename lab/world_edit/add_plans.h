@@ -29,6 +29,31 @@ void add_endpoint(struct plan *plan, uint32_t chosen);
 
 /* --- Helpers shared by the plans -------------------------------------------------------------- */
 
+struct backends {
+    uint32_t database, redis; /* Each may be 0. The database may be an endpoint or PgBouncer. */
+};
+/* Finds the backends of a new server. The first server uses those that exist, and replaces their
+ * placeholder clients, so the order of the additions does not matter. */
+struct backends plan_adopt_backends(struct plan *plan, uint32_t chosen);
+
+const char *plan_chat_client(struct plan *plan, const char *to);
+bool chat_lacks_broker(const struct world *world, uint32_t id);
+/* Connects the server's tier through Redis Pub/Sub, and returns the name of that Redis. */
+const char *plan_chat_bus(struct plan *plan, uint32_t server);
+/* Makes the server's tier store its messages in `database`, which it reaches at `address`. */
+void plan_chat_database(struct plan *plan, uint32_t server, const char *database,
+                        const char *address);
+/* Reverses plan_chat_database. Returns false if the database holds anything but a chat's messages,
+ * or has a replica. */
+bool plan_remove_chat_database(struct plan *plan, uint32_t database);
+
+/* Makes the server and its peers call the new component and nothing else. */
+void redirect_peer_calls(struct plan *plan, uint32_t server, const char *callee, const char *op,
+                         const char *keys);
+void plan_prometheus(struct plan *plan);
+void plan_redirect_callers(struct plan *plan, const char *from, const char *to);
+/* Returns the endpoint in front of this database or its replicas, or 0. */
+uint32_t find_endpoint_for(const struct world *world, uint32_t database);
 /* Adds three joined RabbitMQ nodes or Kafka brokers, selects the first, and lists their names. */
 void plan_brokers(struct plan *plan, enum kind_id kind, const char *settings, struct text *names);
 /* Adds a web server and its client. `settings` must begin with a space. */

@@ -144,6 +144,7 @@ static bool would_be_used(const struct world *world, enum addition_id addition_i
     uint32_t primaries[MAX_PRIMARIES];
     switch (addition_id) {
     case ADD_WEB:
+    case ADD_CHAT:
     case ADD_MYSQL:
     case ADD_POSTGRES:
     case ADD_CLUSTER:
@@ -308,7 +309,6 @@ static const struct edit design_settings[KIND_COUNT][DESIGN_EDITS_MAX] = {
                      {"maxThreads", {"10", "50", "200", "1000"}},
                      {"maxConnections", {"8192", "30000", "60000", "unlimited"}}},
     [KIND_WORKER] = {{"threads", {"10", "25", "50", "100", "200"}}},
-    [KIND_BALANCER] = {{"on_marked_down", {"none", "shutdown-sessions"}}},
     [KIND_MACHINE] = {{"ip_local_port_range", {"32768 60999", "1024 65535"}}},
 };
 /* clang-format on */
@@ -361,23 +361,10 @@ unsigned design_edits(const struct world *world, uint32_t id, struct edit edits[
     return add_or_replace_edit(edits, count, edit_for_replica(world, id));
 }
 
-static bool shares_settings_with(const struct world *world, uint32_t id, uint32_t other)
-{
-    if (is_kind(world, id, KIND_SERVER))
-        return is_peer(world, id, other);
-    if (is_kind(world, id, KIND_STORE))
-        return master_of(world, id) == master_of(world, other);
-    if (is_kind(world, id, KIND_SENTINEL) || is_kind(world, id, KIND_WORKER))
-        return first_target_of(world, id) == first_target_of(world, other);
-    return other == edit_owner(world, id);
-}
-
 void design_set(struct plan *plan, const struct world *world, uint32_t id, const char *key,
                 const char *value)
 {
-    enum kind_id kind = (enum kind_id)component_at(world, id)->kind;
     plan_begin(plan, world);
-    for (uint32_t other = 0; (other = component_next(world, other, kind)) != 0;)
-        if (shares_settings_with(world, id, other))
-            edit_plan_setting(plan, other, key, value);
+    plan->is_design = true;
+    edit_plan_tier(plan, id, key, value);
 }

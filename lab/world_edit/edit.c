@@ -6,6 +6,8 @@
 #include "lab/world_edit/calls.h"
 #include "lab/world_edit/persistence.h"
 #include "lab/world_edit/wiring.h"
+#include "sim/pairs.h"
+#include "sim/server/server.h"
 
 /* clang-format off */
 #define INNODB_EDITS {{"innodb_flush_log_at_trx_commit", {"1", "2", "0"}}, \
@@ -34,7 +36,8 @@ static const struct edit edits_by_kind[KIND_COUNT][EDITS_MAX] = {
                        {"inter", {"500ms", "1s", "2s", "5s", "30s"}},
                        {"fall", {"1", "2", "3", "5"}},
                        {"retries", {"0", "1", "3"}},
-                       {"check", {"yes", "no"}}},
+                       {"check", {"yes", "no"}},
+                       {"on_marked_down", {"none", "shutdown-sessions"}}},
     [KIND_RABBITMQ] = {{"max-length", {"0", "100", "1000", "100000"}},
                        {"overflow", {"drop-head", "reject-publish"}},
                        {"message-ttl", {"0s", "5s", "1min", "1h"}},
@@ -84,6 +87,9 @@ static const struct edit edits_by_kind[KIND_COUNT][EDITS_MAX] = {
                    {"jitter", {"0s", "1ms", "20ms"}},
                    {"bandwidth", {"1Mbit", "100Mbit", "1Gbit"}}},
 };
+static const struct edit nginx_edits[EDITS_MAX] = {
+    {"policy", {"roundrobin", "leastconn", "hash"}}, {"worker_connections", {"512", "768", "8192"}},
+    {"timeout_connect", {"2s", "10s", "60s"}}, {"max_fails", {"0", "1", "3"}}};
 static const struct edit chat_client_edits[EDITS_MAX] = {
     {"connections", {"200", "1000", "5000", "20000"}}, {"send", {"0.1/s", "0.2/s", "1/s", "3/s"}},
     {"room", {"2", "10", "100"}}, {"jitter", {"none", "full"}}};
@@ -123,12 +129,20 @@ static const struct edit stomp_server_edits[EDITS_MAX] = {
 static const struct edit stomp_database_caller_edits[EDITS_MAX] = {
     WEBSOCKET_EDITS, INBOUND_THREADS, CHAT_STACKS, {"maximumPoolSize", {"2", "10", "50", "200"}},
     {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"permessage-deflate", {"yes", "no"}}};
+static const struct edit stomp_history_edits[EDITS_MAX] = {
+    WEBSOCKET_EDITS, INBOUND_THREADS, CHAT_STACKS, {"maximumPoolSize", {"2", "10", "50", "200"}},
+    {"permessage-deflate", {"yes", "no"}}};
 /* clang-format on */
 
 static const struct edit *edit_table_of(const struct world *world, uint32_t id)
 {
     if (is_kind(world, id, KIND_WORKER) && is_kind(world, first_target_of(world, id), KIND_KAFKA))
         return kafka_consumer_edits;
+    if (is_nginx(world, id))
+        return nginx_edits;
+    if (is_kind(world, id, KIND_SERVER) && setting_is(world, id, "stack", "stomp") &&
+        *setting_text(world, id, "history"))
+        return stomp_history_edits;
     if (is_kind(world, id, KIND_WORKER) && !setting_is(world, id, "concurrency", "no"))
         return listener_edits;
     if (is_kind(world, id, KIND_SERVER) && setting_is(world, id, "stack", "stomp"))
@@ -179,7 +193,7 @@ bool edit_has_effect(const struct world *world, uint32_t id, const char *key)
         return setting_is(world, id, "op", "http");
     if (strcmp(key, "calls_optional") == 0)
         return !has_no_calls(world, id);
-    if (strcmp(key, "inter") == 0 || strcmp(key, "fall") == 0)
+    if (list_has("inter,fall,on_marked_down", key))
         return setting_is(world, id, "check", "yes");
     return true;
 }
@@ -200,14 +214,55 @@ static void set_on_all_nodes(struct plan *plan, uint32_t first, const char *key,
             plan_set(plan, name_of(plan->world, id), key, value);
 }
 
-void edit_plan_setting(struct plan *plan, uint32_t id, const char *key, const char *value)
+static bool is_preset_by_stack(const struct preset *preset, uint64_t stack, unsigned parameter)
 {
-    if (strcmp(key, PERSISTENCE_KEY) == 0)
+    for (; preset->choice; preset++)
+        if (preset->parameter == SERVER_STACK && preset->choice == stack &&
+            preset->sets == parameter)
+            return true;
+    return false;
+}
+
+/* `set` keeps the old stack's values wherever the new stack has none, so they are unset here. */
+static void edit_plan_stack(struct plan *plan, uint32_t server, const char *value)
+{
+    const struct kind *kind = catalog[KIND_SERVER];
+    char pairs[LIST_BYTES] = "";
+    struct text text = TEXT(pairs);
+    uint64_t stack = 0;
+    value_parse(value, UNIT_CHOICE, kind->parameters[SERVER_STACK].named, &stack,
+                &(struct error){0});
+
+    for (unsigned i = 0; i < kind->parameter_count; i++)
+        if (i != SERVER_WEBSOCKET && is_set_by_preset(plan->world, server, i) &&
+            !is_preset_by_stack(kind->presets, stack, i))
+            pair_append(&text, kind->parameters[i].name, PARAMETER_UNSET);
+    if (is_chat_server(plan->world, server))
+        pair_append(&text, "websocket", "yes");
+    plan_line(plan, "set %s stack=%s%s", name_of(plan->world, server), value, pairs);
+}
+
+static void edit_plan_setting(struct plan *plan, uint32_t id, const char *key, const char *value)
+{
+    if (strcmp(key, PERSISTENCE_KEY) == 0 && strcmp(value, "none") == 0 && !plan->is_design)
+        persistence_plan_disable(plan, id);
+    else if (strcmp(key, PERSISTENCE_KEY) == 0)
         persistence_plan_mode_change(plan, id, value);
+    else if (strcmp(key, "stack") == 0 && !plan->is_design)
+        edit_plan_stack(plan, id, value);
     else if (is_kind(plan->world, id, KIND_RABBITMQ) && strcmp(key, "heartbeat") == 0)
         set_on_all_nodes(plan, edit_owner(plan->world, id), key, value);
     else
         plan_set(plan, name_of(plan->world, id), key, value);
+}
+
+void edit_plan_tier(struct plan *plan, uint32_t id, const char *key, const char *value)
+{
+    const struct world *world = plan->world;
+    const enum kind_id kind = (enum kind_id)component_at(world, id)->kind;
+    for (uint32_t other = 0; (other = component_next(world, other, kind)) != 0;)
+        if (is_same_tier(world, edit_owner(world, id), other))
+            edit_plan_setting(plan, other, key, value);
 }
 
 /* The values are "" and the first components of the kind. */
@@ -255,10 +310,9 @@ void plan_edit(struct plan *plan, const struct world *world, uint32_t id, const 
                const char *value)
 {
     plan_begin(plan, world);
-    if (strcmp(key, PERSISTENCE_KEY) == 0 && strcmp(value, "none") == 0)
-        persistence_plan_disable(plan, id);
-    else
-        edit_plan_setting(plan, edit_owner(world, id), key, value);
+    /* An open WebSocket keeps the protocol and the compression of its handshake. */
+    plan->restarts = list_has("stack,permessage-deflate", key);
+    edit_plan_tier(plan, id, key, value);
 }
 
 bool edit_has_value(const struct world *world, uint32_t id, const char *key, const char *value)

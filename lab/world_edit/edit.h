@@ -28,8 +28,8 @@ bool edit_has_effect(const struct world *world, uint32_t id, const char *key);
 bool client_has_connected_users(const struct world *world, uint32_t id);
 /* Appends the current value as a user would type it. */
 void edit_append_value(struct text *to, const struct world *world, uint32_t id, const char *key);
-/* Appends the line that gives this one component the value. */
-void edit_plan_setting(struct plan *plan, uint32_t id, const char *key, const char *value);
+/* Appends the lines that give the value to the component and to the rest of its tier. */
+void edit_plan_tier(struct plan *plan, uint32_t id, const char *key, const char *value);
 /* Returns true if the setting has this value, in any notation. For example, 2mb equals 2097152. */
 bool edit_has_value(const struct world *world, uint32_t id, const char *key, const char *value);
 void plan_edit(struct plan *plan, const struct world *world, uint32_t id, const char *key,

@@ -9,6 +9,7 @@
 #include "lab/world_edit/calls.h"
 #include "lab/world_edit/spring.h"
 #include "lab/world_edit/wiring.h"
+#include "sim/kubernetes/fleet.h"
 #include "sim/machine/machine.h"
 #include "sim/server/server.h"
 
@@ -173,7 +174,7 @@ static uint32_t choose_server(struct plan *plan, uint32_t chosen)
     return server;
 }
 
-/* Applies a setting to the component and to its peers behind the same balancer. `extra_settings`
+/* Applies a setting to the component and to the rest of its tier. `extra_settings`
  * must begin with a space. */
 static void plan_setting_for_peers(struct plan *plan, uint32_t component, const char *key,
                                    const char *value, const char *extra_settings)
@@ -182,7 +183,8 @@ static void plan_setting_for_peers(struct plan *plan, uint32_t component, const 
     char pair[COMMAND_BYTES / 2] = "";
     pair_append(&TEXT(pair), key, value);
     for (uint32_t id = 0; component && (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (id == component || (is_kind(world, id, KIND_SERVER) && is_peer(world, component, id)))
+        if (component_at(world, id)->kind == component_at(world, component)->kind &&
+            is_same_tier(world, component, id))
             plan_line(plan, "set %s%s%s", name_of(world, id), pair, extra_settings);
     if (component && setting_is(world, component, key, value))
         plan->refusal = already_applied;
@@ -411,9 +413,17 @@ static void plan_bad_deploy(struct plan *plan, uint32_t chosen)
 
 static void plan_rollback(struct plan *plan, uint32_t chosen)
 {
+    static const char *const no_deploy[LANGUAGES] = {"Nothing has been deployed yet.",
+                                                     "아직 배포한 적이 없습니다."};
     uint32_t server = choose_server(plan, chosen);
-    if (server)
-        plan_line(plan, "rollback %s", name_of(plan->world, server));
+    if (!server)
+        return;
+
+    const struct fleet *fleet = fleet_containing(plan->world, server);
+    if (fleet && fleet->previous.number)
+        plan_line(plan, "rollback %s", name_of(plan->world, fleet->first));
+    else
+        plan->refusal = no_deploy;
 }
 
 /* clang-format off */

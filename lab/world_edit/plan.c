@@ -140,9 +140,7 @@ const char *plan_new_name(struct plan *plan, const char *base_name)
 
 /* --- Settings --------------------------------------------------------------------------------- */
 
-/* Reads the configuration file's value for a process that is down, because changes take effect
- * only at its next start. */
-static uint64_t setting_value(const struct world *world, uint32_t id, unsigned index)
+uint64_t setting_value(const struct world *world, uint32_t id, unsigned index)
 {
     const struct component *component = component_at(world, id);
     const uint64_t *file = arena_at(&world->region, component->file);

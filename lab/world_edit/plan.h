@@ -38,6 +38,13 @@ struct plan {
     bool changes_hosts; /* It may add, remove or resize a host, and so change the cost. */
     /* The design's requirements define the app, so Spring's defaults do not apply. */
     bool is_design;
+    /* The lines need a system that has not run yet, so the run starts again at 0 s. */
+    bool restarts;
+    /* The lines cannot run in sequence, so they are merged into the system's script. */
+    bool rebuilds;
+
+    const char *next_host; /* If it is set, the next new component shares this host. */
+    const char *last_host; /* The host of the latest new component. */
 };
 
 void plan_begin(struct plan *plan, const struct world *world);
@@ -61,6 +68,9 @@ void plan_choose(struct plan *plan, const char *name);
  * app-2). */
 const char *plan_new_name(struct plan *plan, const char *base_name);
 
+/* Reads the configuration file's value for a process that is down, because changes take effect
+ * only at its next start. */
+uint64_t setting_value(const struct world *world, uint32_t id, unsigned index);
 /* Returns the configured value of a text setting, or "" if the component's kind has no such
  * setting. */
 const char *setting_text(const struct world *world, uint32_t id, const char *key);

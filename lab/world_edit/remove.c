@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "lab/world_edit/add_plans.h"
 #include "lab/world_edit/calls.h"
 #include "lab/world_edit/spring.h"
 #include "lab/world_edit/wiring.h"
@@ -287,7 +288,8 @@ void plan_remove(struct plan *plan, const struct world *world, const char *name)
     }
     collect_removals(&removal, first);
     for (const uint32_t *id = removal.ids; id < removal.ids + removal.count; id++)
-        if (route_user(world, *id) || (is_database(world, *id) && table_user(world, *id))) {
+        if (route_user(world, *id) || (is_database(world, *id) && table_user(world, *id) &&
+                                       !plan_remove_chat_database(plan, *id))) {
             plan->refusal = in_use;
             return;
         }

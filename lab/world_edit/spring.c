@@ -283,6 +283,8 @@ bool uses_lettuce(const struct world *world, uint32_t id)
 
 const char *lettuce_timeout_key(const struct world *world, uint32_t id)
 {
+    if (runs_routes(world, id) && *setting_text(world, id, "bus"))
+        return "redis_timeout";
     return *setting_text(world, id, "cache") ? "cache_timeout" : "calls_timeout";
 }
 

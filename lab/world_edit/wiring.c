@@ -4,19 +4,26 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/kubernetes/fleet.h"
 #include "sim/route/process_routes.h"
 
 /* --- Finding components ----------------------------------------------------------------------- */
 
-uint32_t first_target_of(const struct world *world, uint32_t id)
+uint32_t find_first_listed(const struct world *world, uint32_t id, const char *key)
 {
     char name[NAME_BYTES];
-    for (const char *const *key = reference_keys; *key; key++) {
-        const char *list = setting_text(world, id, *key);
-        if (text_list_next(&list, name, sizeof name) && component_find(world, name))
-            return component_find(world, name);
-    }
-    return 0;
+    const char *list = setting_text(world, id, key);
+    if (!text_list_next(&list, name, sizeof name))
+        return 0;
+    return component_find(world, name);
+}
+
+uint32_t first_target_of(const struct world *world, uint32_t id)
+{
+    uint32_t target = 0;
+    for (const char *const *key = reference_keys; *key && !target; key++)
+        target = find_first_listed(world, id, *key);
+    return target;
 }
 
 bool refers_to_component(const struct world *world, uint32_t id, const char *name)
@@ -52,6 +59,39 @@ bool is_peer(const struct world *world, uint32_t server, uint32_t other)
     uint32_t balancer = find_balancer_for(world, server);
     return other == server ||
            (balancer && list_has(setting_text(world, balancer, "to"), name_of(world, other)));
+}
+
+bool is_same_tier(const struct world *world, uint32_t id, uint32_t other)
+{
+    if (id == other)
+        return true;
+    if (is_kind(world, id, KIND_SERVER))
+        return is_peer(world, id, other);
+    if (is_kind(world, id, KIND_BALANCER))
+        return find_first_listed(world, id, "standby") == other ||
+               find_first_listed(world, other, "standby") == id;
+    if (is_kind(world, id, KIND_STORE))
+        return master_of(world, id) == master_of(world, other) ||
+               (is_clustered(world, id) && is_clustered(world, other));
+    if (is_kind(world, id, KIND_SENTINEL) || is_kind(world, id, KIND_WORKER))
+        return first_target_of(world, id) == first_target_of(world, other);
+    return false;
+}
+
+bool is_scaled_instance(const struct world *world, uint32_t id)
+{
+    return is_kind(world, id, KIND_SERVER) && fleet_containing(world, id) &&
+           !fleet_led_by(world, id);
+}
+
+bool is_chat_server(const struct world *world, uint32_t id)
+{
+    return is_kind(world, id, KIND_SERVER) && setting_is(world, id, "websocket", "yes");
+}
+
+bool is_nginx(const struct world *world, uint32_t id)
+{
+    return is_kind(world, id, KIND_BALANCER) && setting_is(world, id, "program", "nginx");
 }
 
 bool is_clustered(const struct world *world, uint32_t id)
@@ -97,15 +137,63 @@ void list_cluster_members(struct text *list, const struct world *world, uint32_t
         }
 }
 
+void list_sentinels_of(struct text *list, const struct world *world, uint32_t master)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SENTINEL)) != 0;) {
+        const uint32_t watched = first_target_of(world, id);
+        if (!watched || master_of(world, watched) != master)
+            continue;
+        if (list->used)
+            text_add_char(list, ',');
+        text_add(list, name_of(world, id));
+    }
+}
+
+uint32_t find_replica_of(const struct world *world, uint32_t primary)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (id != primary && master_of(world, id) == primary)
+            return id;
+    return 0;
+}
+
 /* --- Adding components ------------------------------------------------------------------------ */
+
+void plan_set_tier(struct plan *plan, uint32_t id, const char *pairs)
+{
+    const struct world *world = plan->world;
+    const enum kind_id kind = (enum kind_id)component_at(world, id)->kind;
+    for (uint32_t other = 0; (other = component_next(world, other, kind)) != 0;)
+        if (is_same_tier(world, id, other))
+            plan_line(plan, "set %s %s", name_of(world, other), pairs);
+}
+
+static void plan_host(struct plan *plan, const char *name, const char *settings)
+{
+    plan_line(plan, "machine %s%s", name, settings);
+    plan->next_host = name;
+}
+
+void plan_tiny_host(struct plan *plan, const char *base_name)
+{
+    plan_host(plan, plan_new_name(plan, base_name), " ram=512MiB");
+}
+
+static const char *plan_use_next_host(struct plan *plan)
+{
+    plan->last_host = plan->next_host;
+    plan->next_host = NULL;
+    return plan->last_host;
+}
 
 const char *plan_new_component(struct plan *plan, const char *kind, const char *base_name,
                                const char *host_base_name, const char *settings)
 {
-    const char *name = plan_new_name(plan, base_name),
-               *machine = plan_new_name(plan, host_base_name);
-    plan_line(plan, "machine %s", machine);
-    plan_line(plan, "add %s %s on %s%s%s", kind, name, machine, *settings ? " " : "", settings);
+    const char *name = plan_new_name(plan, base_name);
+    if (!plan->next_host)
+        plan_host(plan, plan_new_name(plan, host_base_name), "");
+    plan_line(plan, "add %s %s on %s%s%s", kind, name, plan_use_next_host(plan),
+              *settings ? " " : "", settings);
     return name;
 }
 
@@ -119,6 +207,16 @@ const char *plan_component_with(struct plan *plan, const char *kind, const char 
     return plan_new_component(plan, kind, base_name, host_base_name, all_settings);
 }
 
+bool is_set_by_preset(const struct world *world, uint32_t id, unsigned index)
+{
+    const struct preset *preset = component_kind(world, id)->presets;
+    for (; preset && preset->choice; preset++)
+        if (preset->sets == index && preset->value == setting_value(world, id, index) &&
+            preset->choice == setting_value(world, id, preset->parameter))
+            return true;
+    return false;
+}
+
 /* Appends the settings that commands have given the component, except for those in
  * `excluded_keys`. */
 static void append_explicit_settings(struct text *text, const struct world *world, uint32_t id,
@@ -127,7 +225,7 @@ static void append_explicit_settings(struct text *text, const struct world *worl
     const struct kind *kind = component_kind(world, id);
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         char value[LIST_BYTES] = "";
-        if (!parameter_is_written(world, id, i) ||
+        if (!parameter_is_written(world, id, i) || is_set_by_preset(world, id, i) ||
             list_has(excluded_keys, kind->parameters[i].name))
             continue;
         setting_append(&TEXT(value), world, id, kind->parameters[i].name);
@@ -156,9 +254,10 @@ const char *plan_component_copy(struct plan *plan, uint32_t id, const char *excl
     struct text text = TEXT(settings);
     uint32_t source_host = component_at(world, id)->machine;
     const char *name = plan_new_name(plan, name_of(world, id));
-    const char *machine = new_host_name(plan, name, name_of(world, source_host));
     append_explicit_settings(&text, world, source_host, "");
-    plan_line(plan, "machine %s%s", machine, settings);
+    if (!plan->next_host)
+        plan_host(plan, new_host_name(plan, name, name_of(world, source_host)), settings);
+    const char *machine = plan_use_next_host(plan);
     text_clear(&text);
     append_explicit_settings(&text, world, id, excluded_keys);
     plan_line(plan, "add %s %s on %s%s%s", component_kind(world, id)->name, name, machine, settings,

@@ -10,6 +10,8 @@
 #define CALL_CHAIN_MAX_HOPS 8 /* Maximum hops along a call chain, since calls may form a cycle. */
 #define LIST_BYTES          (COMMAND_BYTES / 2)
 
+/* Returns the first component in the list that a setting of `id` holds, or 0. */
+uint32_t find_first_listed(const struct world *world, uint32_t id, const char *key);
 /* Returns the first component that `id` calls, monitors or consumes from, or 0. */
 uint32_t first_target_of(const struct world *world, uint32_t id);
 bool refers_to_component(const struct world *world, uint32_t id, const char *name);
@@ -20,6 +22,12 @@ uint32_t find_balancer_for(const struct world *world, uint32_t server);
 /* Returns true for the same server or for two servers behind one balancer, which do the same
  * work. */
 bool is_peer(const struct world *world, uint32_t server, uint32_t other);
+/* Whether two components of one kind do the same job, and so must have the same settings. */
+bool is_same_tier(const struct world *world, uint32_t id, uint32_t other);
+/* Whether a deploy or an autoscaler created the server, so that the script does not name it. */
+bool is_scaled_instance(const struct world *world, uint32_t id);
+bool is_chat_server(const struct world *world, uint32_t id);
+bool is_nginx(const struct world *world, uint32_t id);
 bool is_clustered(const struct world *world, uint32_t id);
 /* Routes replace calls=, cache= and publish=, so a plan must not rely on those settings. */
 bool runs_routes(const struct world *world, uint32_t id);
@@ -27,7 +35,16 @@ bool has_no_calls(const struct world *world, uint32_t id);
 bool is_alone_on_host(const struct world *world, uint32_t id);
 /* Lists all brokers of a RabbitMQ or Kafka cluster, or all nodes of a Redis Cluster. */
 void list_cluster_members(struct text *list, const struct world *world, uint32_t member);
-/* Adds a component on a new machine and returns its name. */
+void list_sentinels_of(struct text *list, const struct world *world, uint32_t master);
+/* Returns the first replica of a Redis master or a primary database, or 0. */
+uint32_t find_replica_of(const struct world *world, uint32_t primary);
+/* Whether a choice such as stack=stomp has given the parameter its present value. */
+bool is_set_by_preset(const struct world *world, uint32_t id, unsigned index);
+/* Gives the pairs to the component and to the rest of its tier. */
+void plan_set_tier(struct plan *plan, uint32_t id, const char *pairs);
+/* Adds the cheapest host for the next new component. */
+void plan_tiny_host(struct plan *plan, const char *base_name);
+/* Adds a component on plan->next_host or else on a new machine, and returns its name. */
 const char *plan_new_component(struct plan *plan, const char *kind, const char *base_name,
                                const char *host_base_name, const char *settings);
 /* Like plan_new_component, with one setting that refers to other components. */

@@ -418,6 +418,14 @@ static void merge_lines(struct world_writer *writer, const char *lines)
             merge_command(writer, &line.whole);
 }
 
+char *world_writer_write_edited(struct session *session, uint32_t variant, const char *extra_lines)
+{
+    struct world_writer writer = {0};
+    merge_session(&writer, session, variant, true);
+    merge_lines(&writer, extra_lines);
+    return finish_world_text(&writer, session);
+}
+
 char *world_writer_merge(const char *script, const char *extra_lines)
 {
     struct world_writer writer = {0};

@@ -16,6 +16,9 @@ bool command_has_build_effect(const struct command *command);
  * caller frees the result. */
 char *world_writer_write(struct session *session, uint32_t variant, bool include_typed);
 
+/* Like world_writer_write with the typed commands, but also merges further lines. */
+char *world_writer_write_edited(struct session *session, uint32_t variant, const char *extra_lines);
+
 /* Returns the world text for a script plus further lines. They need not be executable in
  * sequence, because each `set` is merged into the line that creates its component. The caller
  * frees the result. */

@@ -22,6 +22,80 @@ struct building *building_of(const struct model *model)
     return model_state(model, &type);
 }
 
+/* --- Reopening -------------------------------------------------------------------------------- */
+
+struct earlier_script {
+    struct earlier_script *next;
+    char *body;
+};
+
+/* Returns the script of the components as they are in the file, or as they were last saved. */
+static const char *get_saved_script(struct model *model)
+{
+    if (!building_of(model)->saved_script)
+        building_of(model)->saved_script = world_writer_write(model->session, 0, false);
+    return building_of(model)->saved_script;
+}
+
+/* Opens a new session with these components, which discards the branches. */
+static void reopen_with_script(struct model *model, const char *script_body)
+{
+    char file[sizeof model->file], head[2 * COMMAND_BYTES] = "";
+    struct command title;
+    command_of(&title, "world", model->look.title, (const char *)NULL);
+    language_join(&TEXT(head), &title);
+    size_t bytes = strlen(head) + strlen(script_body) + 2;
+    char *script = xmalloc(bytes), *saved_script = xstrdup(get_saved_script(model));
+    snprintf(script, bytes, "%s\n%s", head, script_body);
+    memcpy(file, model->file, sizeof file);
+    struct earlier_script *earlier = building_of(model)->earlier;
+    building_of(model)->earlier = NULL; /* Closing the session would free it. */
+    model_open_script(model, file, script, bytes - 1);
+    building_of(model)->earlier = earlier;
+    free(building_of(model)->saved_script);
+    building_of(model)->saved_script = saved_script;
+    free(script);
+}
+
+/* A new session has no history, so the earlier script is kept for undo. */
+static bool building_rebuild(struct model *model, const struct plan *plan)
+{
+    const bool was_playing = model->drive.playing;
+    struct earlier_script *earlier = xmalloc(sizeof *earlier);
+    *earlier = (struct earlier_script){building_of(model)->earlier,
+                                       world_writer_write(model->session, 0, true)};
+    building_of(model)->earlier = earlier;
+
+    char *body = world_writer_write_edited(model->session, 0, plan->lines);
+    reopen_with_script(model, body);
+    free(body);
+
+    memcpy(model->selected, plan->chosen, sizeof model->selected);
+    drive_play(model, was_playing);
+    model_look(model);
+    return true;
+}
+
+static void building_drop_earlier_script(struct building *building)
+{
+    struct earlier_script *earlier = building->earlier;
+    building->earlier = earlier->next;
+    free(earlier->body);
+    free(earlier);
+}
+
+static void building_undo_rebuild(struct model *model)
+{
+    const bool was_playing = model->drive.playing;
+    reopen_with_script(model, building_of(model)->earlier->body);
+    building_drop_earlier_script(building_of(model));
+
+    drive_play(model, was_playing);
+    model_tell(model, "%s",
+               tr(model->language, "Rewound to 0 s and undid the move.",
+                  "0초 시점으로 되돌리고 이동을 취소했습니다."));
+}
+
 /* --- Applying and undoing a plan -------------------------------------------------------------- */
 
 /* Undoes the last key's commands and removes their events from the event list. */
@@ -76,12 +150,17 @@ static void show_plan_commands(struct model *model, const struct plan *plan, con
 bool building_apply_plan(struct model *model, const struct plan *plan)
 {
     char line[COMMAND_BYTES], typed[COMMAND_BYTES + 40], prefix[40];
-    uint32_t first = typed_count(model->session), count = 0;
     bool ok = true, was_empty = !component_next_in(model_world(model), 0, ROLE_GROUND);
     if (plan->refusal) {
         model_tell(model, "%s", plan->refusal[model->language]);
         return false;
     }
+    if (plan->rebuilds)
+        return building_rebuild(model, plan);
+    if (plan->restarts)
+        building_restart_for_edit(model);
+
+    uint32_t first = typed_count(model->session), count = 0;
     twins_prefix(model, prefix);
     for (size_t at = 0; ok && plan_next(plan, &at, line); count += ok) {
         snprintf(typed, sizeof typed, "%s%s", prefix, line);
@@ -121,6 +200,8 @@ void building_undo(struct model *model)
     } else if (session_forked(model->session) && !session_fork_of_file(model->session)) {
         twins_undo(model);
         model_look(model);
+    } else if (building_of(model)->earlier) {
+        building_undo_rebuild(model);
     } else {
         model_tell(model, "%s",
                    tr(model->language, "There is nothing to undo.", "되돌릴 작업이 없습니다."));
@@ -128,31 +209,6 @@ void building_undo(struct model *model)
 }
 
 /* --- Starting over ---------------------------------------------------------------------------- */
-
-/* Returns the script of the components as they are in the file, or as they were last saved. */
-static const char *get_saved_script(struct model *model)
-{
-    if (!building_of(model)->saved_script)
-        building_of(model)->saved_script = world_writer_write(model->session, 0, false);
-    return building_of(model)->saved_script;
-}
-
-/* Opens a new session with these components, which discards the branches. */
-static void reopen_with_script(struct model *model, const char *script_body)
-{
-    char file[sizeof model->file], head[2 * COMMAND_BYTES] = "";
-    struct command title;
-    command_of(&title, "world", model->look.title, (const char *)NULL);
-    language_join(&TEXT(head), &title);
-    size_t bytes = strlen(head) + strlen(script_body) + 2;
-    char *script = xmalloc(bytes), *saved_script = xstrdup(get_saved_script(model));
-    snprintf(script, bytes, "%s\n%s", head, script_body);
-    memcpy(file, model->file, sizeof file);
-    model_open_script(model, file, script, bytes - 1);
-    free(building_of(model)->saved_script);
-    building_of(model)->saved_script = saved_script;
-    free(script);
-}
 
 static bool history_has_build_command(const struct input_history *history)
 {
@@ -198,6 +254,17 @@ void building_start_over(struct model *model)
                "구성 요소와 설정은 유지하고 0초로 돌아갔습니다. Space를 누르면 실행됩니다."));
     input_history_release(&history);
     free(script_body);
+}
+
+void building_restart_for_edit(struct model *model)
+{
+    const bool was_playing = model->drive.playing;
+    if (!session_now(model->session))
+        return;
+
+    building_start_over(model);
+    model->message[0] = 0;
+    drive_play(model, was_playing);
 }
 
 void building_advance_to_components(struct model *model)
@@ -285,6 +352,8 @@ bool building_autosave(struct model *model)
 
 void building_release(struct model *model)
 {
+    while (building_of(model)->earlier)
+        building_drop_earlier_script(building_of(model));
     free(building_of(model)->saved_script);
     *building_of(model) = (struct building){0};
 }

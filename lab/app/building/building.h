@@ -13,6 +13,7 @@
 /* The state of a world that is edited with keys. */
 struct building {
     char *saved_script; /* The world's script as it is in its file, or NULL if not computed yet. */
+    struct earlier_script *earlier; /* The system before each move, with the latest first. */
     struct broken active_faults;
     /* A failed command that creates its missing machine if it is entered again. */
     char pending_command[LINE_BYTES];
@@ -29,6 +30,8 @@ bool building_apply_plan(struct model *model, const struct plan *plan);
 void building_undo(struct model *model);
 /* Rewinds to 0 s. The user's components and settings are kept, except in a lesson. */
 void building_start_over(struct model *model);
+/* Starts over for a plan that needs a system which has not run yet, and keeps the clock running. */
+void building_restart_for_edit(struct model *model);
 /* A shared or rewound run may have no components at 0 s. This advances it to its first ones. */
 void building_advance_to_components(struct model *model);
 

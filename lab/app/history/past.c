@@ -129,6 +129,7 @@ void past_follow(struct model *model)
     past->number = branch.head->number;
     past->end_ns = branch.end_ns;
     past->branching = last > 0;
+    past->from_ns = branch.head->from_ns;
     snprintf(past->name, sizeof past->name, "%s", branch.head->name);
     snprintf(past->from, sizeof past->from, "%s", branch.head->from);
 }

@@ -9,9 +9,10 @@
 
 /* What was run, up to its end, and the cursor on it. */
 struct past {
-    uint32_t number; /* of the branch that is shown; 0 none yet */
-    uint64_t end_ns; /* how far it was run */
-    bool branching;  /* there are others */
+    uint32_t number;  /* of the branch that is shown; 0 none yet */
+    uint64_t end_ns;  /* how far it was run */
+    uint64_t from_ns; /* The time at which this branch left the other one. */
+    bool branching;   /* there are others */
     char name[32], from[32];
     struct past_branch *branches; /* what was shown of the others */
     uint32_t count;

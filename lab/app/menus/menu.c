@@ -11,7 +11,7 @@
 #include "lab/app/open/open.h"
 #include "lab/course/brief/brief.h"
 #include "lab/world_edit/world_writer.h"
-#include "lab/output/price/price.h"
+#include "lab/world_edit/wiring.h"
 #include "lab/session/language/script.h"
 
 struct menu *menu_of(const struct model *model)
@@ -71,6 +71,21 @@ void menu_build_plan(struct model *model, const struct menu_row *row)
     menu->button[0] = 0;
     if (menu->plan_row)
         menu->plan_row(model, menu, row);
+
+    if (menu->plan.restarts && session_now(model->session)) {
+        struct text button = {menu->button, sizeof menu->button, strlen(menu->button), false};
+        text_add(&button, tr(model->language, " and restart at 0 s", " (0초부터 다시 실행)"));
+    }
+}
+
+void menu_disable_refused_rows(struct model *model)
+{
+    struct menu *menu = menu_of(model);
+    for (uint32_t i = 0; i < menu->count; i++) {
+        menu_build_plan(model, &menu->rows[i]);
+        if (menu->plan.refusal)
+            menu->rows[i].disabled = menu->plan.refusal[model->language];
+    }
 }
 
 void menu_step(struct model *model, int by)
@@ -100,8 +115,15 @@ void menu_choose(struct model *model)
     const struct menu_row row = menu->rows[menu->cursor]; /* A child menu overwrites the rows. */
     menu_build_plan(model,
                     &row); /* Plan again, because the system has kept running in the meantime. */
-    if (!menu->plan.refusal && !(menu->choose && menu->choose(model, menu, &row)))
-        menu_apply(model);
+    if (menu->plan.refusal || (menu->choose && menu->choose(model, menu, &row)))
+        return;
+
+    /* A restart also undoes failovers, so the plan may then need other commands. */
+    if (menu->plan.restarts && !menu->plan.rebuilds) {
+        building_restart_for_edit(model);
+        menu_build_plan(model, &row);
+    }
+    menu_apply(model);
 }
 
 /* --- Cost ------------------------------------------------------------------------------------- */
@@ -124,7 +146,7 @@ static struct session *build_preview(const char *script, const char *lines)
 /* Returns false if the script with the extra lines cannot be built, or if the cost is marked as
  * too large. */
 static bool monthly_cost(const struct brief *brief, const char *script, const char *lines,
-                         bool in_won, uint64_t *amount)
+                         struct money *amount)
 {
     struct session *session = build_preview(script, lines);
     bool known = session != NULL;
@@ -134,11 +156,27 @@ static bool monthly_cost(const struct brief *brief, const char *script, const ch
         for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;)
             if (!brief || !brief_provides(brief, name_of(world, id)))
                 cost_add_host(&cost, cost_of_machine(prices_get(), world, id), name_of(world, id));
-        *amount = in_won ? cost.monthly.won : cost.monthly.cents;
+        *amount = cost.monthly;
         known = !cost.too_large_count;
     }
     session_close(session);
     return known;
+}
+
+static bool menu_shows_won(const struct model *model)
+{
+    const struct brief *brief = menu_of(model)->design.brief;
+    if (brief)
+        return brief_is_in_won(brief);
+    return model->language == LANGUAGE_KO;
+}
+
+void menu_append_price(struct text *to, const struct model *model, struct money price)
+{
+    if (menu_shows_won(model))
+        money_add_won_first(to, price, model->language);
+    else
+        money_add_dollars(to, price.cents);
 }
 
 void menu_append_cost(struct text *to, struct model *model)
@@ -146,27 +184,28 @@ void menu_append_cost(struct text *to, struct model *model)
     const struct menu *menu = menu_of(model);
     const struct brief *brief = menu->design.brief;
     enum language language = model->language;
-    bool in_won = brief ? brief_is_in_won(brief) : language == LANGUAGE_KO, known = true;
-    uint64_t before = 0, after = 0;
+    bool known = true;
+    struct money before = {0}, after = {0};
     if (menu->plan.changes_hosts) {
         char *current_script =
             brief ? NULL : world_writer_write(model->session, twins_focus(model), true);
         const char *script = brief ? *menu->design.text : current_script;
-        known = monthly_cost(brief, script, menu->plan.lines, in_won, &after);
-        known = known && (!script_runs(script, "machine", NULL) ||
-                          monthly_cost(brief, script, "", in_won, &before));
+        known = monthly_cost(brief, script, menu->plan.lines, &after);
+        known = known &&
+                (!script_runs(script, "machine", NULL) || monthly_cost(brief, script, "", &before));
         free(current_script);
     }
-    if (!known || before == after)
+    if (!known || before.cents == after.cents)
         return;
     char amount[60] = "";
-    money_add_amount(&TEXT(amount), after > before ? after - before : before - after, in_won,
-                     language);
+    const struct money change = {.won = (uint64_t)llabs((long long)(after.won - before.won)),
+                                 .cents = (uint64_t)llabs((long long)(after.cents - before.cents))};
+    menu_append_price(&TEXT(amount), model, change);
     text_printf(to,
-                after > before ? tr(language, "adds %s a month", "월 %s 증가")
-                               : tr(language, "saves %s a month", "월 %s 절감"),
+                after.cents > before.cents ? tr(language, "adds %s a month", "월 %s 증가")
+                                           : tr(language, "saves %s a month", "월 %s 절감"),
                 amount);
-    if (brief && after > brief->budget)
+    if (brief && (brief_is_in_won(brief) ? after.won : after.cents) > brief->budget)
         text_add(to, tr(language, ", over budget", ", 예산 초과"));
 }
 
@@ -221,15 +260,28 @@ static void append_new_host_sizes(struct text *to, const struct menu *menu, enum
     session_close(session);
 }
 
+static bool menu_can_share_host(const struct menu *menu, const struct world *world, uint32_t host)
+{
+    if (menu->design.brief)
+        return !brief_provides(menu->design.brief, name_of(world, host));
+
+    /* The host of an autoscaled instance exists only in this run. */
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (component_at(world, id)->machine == host && is_scaled_instance(world, id))
+            return false;
+    return !cost_of_machine(prices_get(), world, host).is_client_host;
+}
+
 void menu_append_hosts(struct model *model, struct menu *menu, uint32_t except)
 {
     const struct world *world = model_world(model);
     struct menu_row *first =
         menu_append(menu, NULL, tr(model->language, "New host", "새 호스트"), NULL, 0);
     menu_build_plan(model, first);
-    append_new_host_sizes(&TEXT(first->note), menu, model->language);
+    if (menu->design.brief)
+        append_new_host_sizes(&TEXT(first->note), menu, model->language);
     for (uint32_t host = 0; (host = component_next(world, host, KIND_MACHINE)) != 0;) {
-        if (host == except || brief_provides(menu->design.brief, name_of(world, host)) ||
+        if (host == except || !menu_can_share_host(menu, world, host) ||
             menu->count == MENU_MAX_ROWS)
             continue;
         struct text note =

@@ -7,6 +7,7 @@
 
 #include "lab/app/building/building.h"
 #include "lab/app/model/screens.h"
+#include "lab/output/price/price.h"
 
 /* Each of these opens a menu for the selected component. */
 void menu_open_add(struct model *model);
@@ -30,6 +31,7 @@ struct menu_design {
 /* --- For the files that fill and draw a menu -------------------------------------------------- */
 
 #define MENU_MAX_ROWS  32
+#define MENU_MAX_TABS  3
 #define MENU_KEY_BYTES 80
 
 struct menu_row {
@@ -41,6 +43,7 @@ struct menu_row {
     char key[MENU_KEY_BYTES]; /* The setting or value that the row stands for, as it is typed. */
     bool shows_key;           /* The key appears in grey at the end of the row, if there is room. */
     const char *disabled;     /* Why its plan is refused, or NULL. */
+    bool is_applied;          /* The system already has this change. */
     int value;
     char component[NAME_BYTES];
 };
@@ -58,7 +61,8 @@ struct menu {
 
     /* The members from here on are cleared before `fill` runs. */
     char title[160], tag[100];
-    const char *tabs[2];
+    const char *tabs[MENU_MAX_TABS];
+    int tab_count;
     struct menu_row rows[MENU_MAX_ROWS];
     uint32_t count, cursor;
     bool changes_system; /* Its plans have a cost, and a design keeps them. */
@@ -86,13 +90,22 @@ void menu_choose(struct model *model);
 /* Closes the menu and runs its plan. */
 void menu_apply(struct model *model);
 
+/* Gives each row whose plan is refused its reason. */
+void menu_disable_refused_rows(struct model *model);
+
+/* Whether the selection belongs to a STOMP chat in the sandbox, which has a tab of its own. */
+bool menu_has_chat(const struct model *model);
+void menu_fill_chat(struct model *model, struct menu *menu);
+
+/* Writes a price in dollars, after won if the screen's budget or total is in won. */
+void menu_append_price(struct text *to, const struct model *model, struct money price);
 /* Writes "adds $24 a month" for the menu's plan, or nothing if the hosts cost the same. */
 void menu_append_cost(struct text *to, struct model *model);
 /* Whether the open brief accepts the design with the menu's plan applied. */
 bool menu_brief_allows(struct model *model);
 /* Keeps only the rows whose plans the open brief accepts, which may be none. */
 void menu_remove_refused_rows(struct model *model);
-/* Appends a row for a new host (value 0), and one for each paid host of the design but `except`. */
+/* Appends a row for a new host (value 0), and one for each paid host but `except`. */
 void menu_append_hosts(struct model *model, struct menu *menu, uint32_t except);
 
 #endif

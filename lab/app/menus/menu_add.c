@@ -1,4 +1,4 @@
-/* Fills the add menu, which has the tabs Components and Mitigations. */
+/* Fills the add menu, which has the tabs Components and Mitigations, and for a chat also Chat. */
 #include <stdio.h>
 #include <string.h>
 
@@ -145,41 +145,65 @@ static void plan_nothing(struct model *model, struct menu *menu, const struct me
     menu->plan.refusal = refusal;
 }
 
-static void fill_add(struct model *model, struct menu *menu)
+static void finish_tab(struct model *model, struct menu *menu)
+{
+    if (menu->design.brief)
+        menu_remove_refused_rows(model);
+    if (!menu->count) {
+        menu_append(menu, NULL, tr(model->language, "None", "없음"), NULL, 0);
+        menu->plan_row = plan_nothing;
+    }
+    menu_disable_refused_rows(model);
+}
+
+static void fill_components(struct model *model, struct menu *menu)
+{
+    if (look_part(&model->look, menu->component))
+        text_printf(&TEXT(menu->tag), tr(model->language, "next to %s", "%s 기준"),
+                    menu->component);
+    menu->plan_row = plan_component;
+    if (menu->design.brief)
+        menu->choose = choose_placement;
+
+    for (int i = 0; i < ADDITION_COUNT; i++)
+        if (i == ADD_REPLICA)
+            append_replicas(model, menu);
+        else if (!scales_provided_server(model_world(model), menu, i))
+            append_addition(model, i);
+    finish_tab(model, menu);
+    menu->cursor = suggested_row(model_world(model), menu);
+}
+
+static void fill_mitigations(struct model *model, struct menu *menu)
 {
     enum language language = model->language;
-    memcpy(menu->component, model->selected, sizeof menu->component);
-    text_add(&TEXT(menu->title), tr(language, "Add", "추가"));
-    /* A mitigation goes on the component that its command names, which may be another one. */
-    if (!menu->tab && look_part(&model->look, menu->component))
-        text_printf(&TEXT(menu->tag), tr(language, "next to %s", "%s 기준"), menu->component);
-    menu->tabs[0] = tr(language, "Components", "구성 요소");
-    menu->tabs[1] = tr(language, "Mitigations and deploys", "대응책과 배포");
-    menu->changes_system = menu->has_long_plans = true;
-    menu->plan_row = menu->tab ? plan_mitigation : plan_component;
-    menu->choose = menu->design.brief && !menu->tab ? choose_placement : NULL;
-    for (int i = 0; menu->tab && mitigations[i].plan; i++)
+    menu->plan_row = plan_mitigation;
+    for (int i = 0; mitigations[i].plan; i++)
         if (mitigation_is_offered(&mitigations[i], model_world(model)) &&
             (mitigations[i].is_setting || !menu->design.brief))
             menu_append(menu, mitigations[i].group[language], mitigations[i].name[language],
                         mitigations[i].summary[language], i)
                 ->description = mitigations[i].trade_off[language];
-    for (int i = 0; !menu->tab && i < ADDITION_COUNT; i++)
-        if (i == ADD_REPLICA)
-            append_replicas(model, menu);
-        else if (!scales_provided_server(model_world(model), menu, i))
-            append_addition(model, i);
-    if (menu->design.brief)
-        menu_remove_refused_rows(model);
-    if (!menu->count) {
-        menu_append(menu, NULL, tr(language, "None", "없음"), NULL, 0);
-        menu->plan_row = plan_nothing;
-    }
-    for (uint32_t i = 0; i < menu->count; i++) {
-        menu_build_plan(model, &menu->rows[i]);
-        menu->rows[i].disabled = menu->plan.refusal ? menu->plan.refusal[language] : NULL;
-    }
-    menu->cursor = menu->tab ? 0 : suggested_row(model_world(model), menu);
+    finish_tab(model, menu);
+}
+
+static void fill_add(struct model *model, struct menu *menu)
+{
+    static const struct {
+        struct words name;
+        menu_fill *fill;
+    } tabs[MENU_MAX_TABS] = {{{{"Chat", "채팅"}}, menu_fill_chat},
+                             {{{"Components", "구성 요소"}}, fill_components},
+                             {{{"Mitigations", "대응책과 배포"}}, fill_mitigations}};
+    memcpy(menu->component, model->selected, sizeof menu->component);
+    text_add(&TEXT(menu->title), tr(model->language, "Add", "추가"));
+    menu->changes_system = menu->has_long_plans = true;
+
+    const int first = !menu_has_chat(model);
+    for (int i = first; i < MENU_MAX_TABS; i++)
+        menu->tabs[menu->tab_count++] = tabs[i].name.in[model->language];
+    menu->tab %= menu->tab_count;
+    tabs[first + menu->tab].fill(model, menu);
 }
 
 void menu_open_add(struct model *model)

@@ -1,5 +1,6 @@
 /* Fills the edit menu with a component's most used settings, their usual values, and its host. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/menus/menu.h"
@@ -10,8 +11,9 @@
 #include "lab/world_edit/design.h"
 #include "lab/world_edit/edit_labels.h"
 #include "lab/world_edit/persistence.h"
-#include "lab/output/price/price.h"
 #include "lab/world_edit/spring.h"
+#include "lab/world_edit/wiring.h"
+#include "lab/world_edit/world_writer.h"
 
 enum { ROW_OTHER = -1, ROW_SIZE = -2, ROW_MOVE = -3 };
 
@@ -177,13 +179,32 @@ void menu_open_setting(struct model *model, const char *key)
 
 /* --- The host --------------------------------------------------------------------------------- */
 
+/* In the sandbox, the hosts of the selected server's peers are resized too. */
+static bool is_host_resized(const struct model *model, uint32_t host)
+{
+    const struct world *world = model_world(model);
+    const uint32_t server = component_find(world, model->selected);
+    if (host == menu_subject_component(model))
+        return true;
+    if (menu_of(model)->design.brief || !is_kind(world, server, KIND_SERVER))
+        return false;
+
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (host_of(world, id) == host && is_peer(world, server, id))
+            return true;
+    return false;
+}
+
 static void plan_size(struct model *model, struct menu *menu, const struct menu_row *row)
 {
+    const struct world *world = model_world(model);
     const struct price *price = &prices_get()->rows[row->value];
     unsigned long long mib = price->ram_bytes >> 20;
-    plan_line(&menu->plan, "set %s cores=%llu ram=%llu%s", menu->component,
-              (unsigned long long)price->cores, mib % 1024 ? mib : mib / 1024,
-              mib % 1024 ? "MiB" : "GiB");
+    for (uint32_t host = 0; (host = component_next(world, host, KIND_MACHINE)) != 0;)
+        if (is_host_resized(model, host))
+            plan_line(&menu->plan, "set %s cores=%llu ram=%llu%s", name_of(world, host),
+                      (unsigned long long)price->cores, mib % 1024 ? mib : mib / 1024,
+                      mib % 1024 ? "MiB" : "GiB");
     text_add(&TEXT(menu->button), tr(model->language, "Resize", "사양 변경"));
 }
 
@@ -192,8 +213,6 @@ static void fill_sizes(struct model *model, struct menu *menu)
     const struct prices *prices = prices_get();
     const struct price *current =
         cost_of_machine(prices, model_world(model), menu_subject_component(model)).price;
-    const struct brief *brief = menu->design.brief;
-    bool in_won = brief ? brief_is_in_won(brief) : model->language == LANGUAGE_KO;
     text_add(&TEXT(menu->title), tr(model->language, "Host size", "호스트 사양"));
     text_add(&TEXT(menu->tag), menu->component);
     menu->changes_system = true;
@@ -204,8 +223,7 @@ static void fill_sizes(struct model *model, struct menu *menu)
         struct text note = TEXT(row->note);
         price_add_size(&TEXT(row->label), price->cores, price->ram_bytes, model->language);
         text_add(&note, tr(model->language, "", "월 "));
-        money_add_amount(&note, in_won ? price->monthly.won : price->monthly.cents, in_won,
-                         model->language);
+        menu_append_price(&note, model, price->monthly);
         text_add(&note, tr(model->language, " a month", ""));
         if (price == current) {
             text_printf(&note, " (%s)", current_label(model));
@@ -217,9 +235,28 @@ static void fill_sizes(struct model *model, struct menu *menu)
 static void plan_move(struct model *model, struct menu *menu, const struct menu_row *row)
 {
     const struct world *world = model_world(model);
-    design_move(&menu->plan, world, *menu->design.text, menu_subject_component(model),
-                row->value ? name_of(world, (uint32_t)row->value) : NULL);
+    const uint32_t id = menu_subject_component(model);
+    const char *host = row->value ? name_of(world, (uint32_t)row->value) : NULL;
     text_add(&TEXT(menu->button), tr(model->language, "Move", "이동"));
+    if (menu->design.brief) {
+        design_move(&menu->plan, world, *menu->design.text, id, host);
+    } else if (id) {
+        char *script = world_writer_write(model->session, twins_focus(model), true);
+        design_move(&menu->plan, world, script, id, host);
+        menu->plan.restarts = menu->plan.rebuilds = true;
+        free(script);
+    }
+}
+
+/* A move opens a new session, which would end a comparison or disconnect the user's own app. */
+static bool can_move(const struct model *model, uint32_t id)
+{
+    const struct world *world = model_world(model);
+    if (menu_of(model)->design.brief)
+        return id != host_of(world, id);
+    return component_is_process(world, id) && component_kind(world, id)->role != ROLE_USER &&
+           !is_scaled_instance(world, id) && !twins_exist(model) && !model->ports_open &&
+           !model->guide;
 }
 
 static void fill_moves(struct model *model, struct menu *menu)
@@ -277,7 +314,7 @@ static void append_host(struct model *model, struct menu *menu, uint32_t id)
         price_add_size(&TEXT(row->note), size.cores, size.ram_bytes, model->language);
         snprintf(row->component, sizeof row->component, "%s", name_of(world, host));
     }
-    if (menu->design.brief && id != host) {
+    if (can_move(model, id)) {
         struct menu_row *row = menu_append(
             menu, group, tr(model->language, "Move to another host", "다른 호스트로 이동"), NULL,
             ROW_MOVE);

@@ -11,6 +11,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/world_edit/world_writer.h"
 #include "lab/output/report/spof.h"
+#include "lab/session/snapshot/job_name.h"
 
 /* By then, replicas have synchronized and Sentinels know each other. */
 #define SPOF_MARKS_FAULT_NS (30 * SECOND_NS)
@@ -91,15 +92,98 @@ bool spof_marks_advance_search(struct model *model)
     return false;
 }
 
+static const struct spof_part *spof_marks_find_result(const struct spof *result, const char *name)
+{
+    for (uint32_t i = 0; i < result->count; i++)
+        if (strcmp(result->parts[i].name, name) == 0)
+            return &result->parts[i];
+    return NULL;
+}
+
+/* A process that hangs defeats some failovers that survive its death, so that case is set apart. */
+static bool spof_marks_is_fatal(const struct spof_part *part)
+{
+    return part && (part->outcomes[SPOF_KILL].spof || part->outcomes[SPOF_POWER_CUT].spof ||
+                    part->outcomes[SPOF_PARTITION].spof);
+}
+
+/* Whether one component on the host is enough to explain why the host is a SPOF. */
+static bool spof_marks_has_fatal_resident(const struct spof *result, const struct look *look,
+                                          const struct part *host)
+{
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
+        if (part != host && part->machine == host->id &&
+            spof_marks_is_fatal(spof_marks_find_result(result, part->name)))
+            return true;
+    return false;
+}
+
+/* Sentinels and monitors serve no requests, so they are not blamed for the host that they share. */
+static bool spof_marks_is_on_fatal_host(const struct spof *result, const struct look *look,
+                                        const struct part *component)
+{
+    const struct part *host = look_part_id(look, component->machine);
+    return host && component->kind != KIND_SENTINEL && component->kind != KIND_MONITOR &&
+           spof_marks_is_fatal(spof_marks_find_result(result, host->name)) &&
+           !spof_marks_has_fatal_resident(result, look, host);
+}
+
 bool spof_marks_include_component(const struct model *model, const char *name)
 {
     const struct spof_marks *marks = get_spof_marks(model);
-    if (!marks->script || marks->search || marks->has_failed)
+    const struct part *component = look_part(&model->look, name);
+    if (!marks->script || marks->search || marks->has_failed || !component)
         return false;
-    for (uint32_t i = 0; i < marks->result->count; i++)
-        if (strcmp(marks->result->parts[i].name, name) == 0)
-            return marks->result->parts[i].spof;
-    return false;
+
+    const struct spof_part *part = spof_marks_find_result(marks->result, name);
+    return part && (spof_marks_is_fatal(part) ||
+                    spof_marks_is_on_fatal_host(marks->result, &model->look, component));
+}
+
+enum spof_marks_group {
+    SPOF_MARKS_FATAL,
+    SPOF_MARKS_STRANDING,
+    SPOF_MARKS_HANGING,
+    SPOF_MARKS_NONE
+};
+
+static enum spof_marks_group spof_marks_classify(const struct model *model,
+                                                 const struct spof_part *part)
+{
+    const struct part *component = look_part(&model->look, part->name);
+    if (!part->spof || !component ||
+        spof_marks_has_fatal_resident(get_spof_marks(model)->result, &model->look, component))
+        return SPOF_MARKS_NONE;
+    if (part->stranded && component->kind == KIND_SERVER && !part->outcomes[SPOF_KILL].spof)
+        return SPOF_MARKS_STRANDING;
+    if (spof_marks_is_fatal(part))
+        return SPOF_MARKS_FATAL;
+    return SPOF_MARKS_HANGING;
+}
+
+static void spof_marks_append_groups(struct text *to, const struct model *model)
+{
+    static const struct words headings[] = {
+        [SPOF_MARKS_FATAL] = {{"SPOFs", "SPOF"}},
+        [SPOF_MARKS_STRANDING] = {{"Without heartbeats", "하트비트가 없어서"}},
+        [SPOF_MARKS_HANGING] = {{"A SPOF only if frozen", "프로세스가 멈출 때만 SPOF"}}};
+    const struct spof *result = get_spof_marks(model)->result;
+    const char *separator = "";
+
+    for (enum spof_marks_group group = 0; group < SPOF_MARKS_NONE; group++)
+        for (uint32_t i = 0, listed = 0; i < result->count; i++) {
+            if (spof_marks_classify(model, &result->parts[i]) != group)
+                continue;
+            if (listed++)
+                text_add(to, ", ");
+            else
+                text_printf(to, "%s%s: ", separator, headings[group].in[model->language]);
+
+            const struct part *component = look_part(&model->look, result->parts[i].name);
+            const struct job_name job = job_name_of(&model->look, component, model->language);
+            text_add(to, job.text);
+            separator = ". ";
+        }
 }
 
 void spof_marks_append_status(struct text *to, const struct model *model)
@@ -120,9 +204,6 @@ void spof_marks_append_status(struct text *to, const struct model *model)
         text_add(to, tr(language, "This system has no single point of failure.",
                         "이 시스템에는 단일 장애 지점이 없습니다."));
     } else {
-        text_add(to, tr(language, "Single points of failure (SPOF)", "단일 장애 지점(SPOF)"));
-        for (uint32_t i = 0, listed = 0; i < result->count; i++)
-            if (result->parts[i].spof)
-                text_printf(to, "%s%s", listed++ ? ", " : ": ", result->parts[i].name);
+        spof_marks_append_groups(to, model);
     }
 }

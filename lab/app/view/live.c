@@ -112,7 +112,8 @@ static const char *file_note(struct frame_context *frame)
     /* These file names do not describe the system. */
     if (strcmp(file, "world.lab") == 0 || file[0] == '#')
         file = model->look.title;
-    if (!past_of(model)->branching)
+    /* To the user, a branch from 0 s is simply a new run. */
+    if (!past_of(model)->branching || !past_of(model)->from_ns)
         return file;
     return frame_context_print(frame, tr(model->language, "%s, branch %s", "%s, 브랜치 %s"), file,
                                past_of(model)->name);

@@ -64,7 +64,7 @@ static const char *host_sentence(struct frame_context *frame, const struct part 
     if (!cost.price)
         return PRINT("Host %s has %s.", "호스트 %s의 CPU는 %s입니다.", host->name, size);
     if (frame->model->language == LANGUAGE_KO)
-        money_add_won(&TEXT(money), cost.price->monthly.won, LANGUAGE_KO);
+        money_add(&TEXT(money), cost.price->monthly, LANGUAGE_KO);
     else
         money_add_dollars(&TEXT(money), cost.price->monthly.cents);
     return PRINT("Host %s has %s and costs %s a month.",

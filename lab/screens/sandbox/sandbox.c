@@ -87,8 +87,8 @@ static void row_draw(struct frame_context *stage, struct canvas *canvas, struct 
     bool selected = index == (int)sandbox->cursor;
     if (selected)
         ui_selection(canvas, area);
-    if (index < 10)
-        ui_printf(canvas, area.row, area.column + 2, 0, STYLE_YOU | STYLE_BOLD, "%d", index);
+    if (!world->key[1])
+        ui_printf(canvas, area.row, area.column + 2, 0, STYLE_YOU | STYLE_BOLD, "%s", world->key);
     int end = area.column + area.columns - 1;
     int used =
         ui_text_ellipsis(canvas, area.row, area.column + 5, end,

@@ -44,9 +44,11 @@ static void open_selected(struct model *model)
 
 static bool open_numbered(struct model *model, const struct key *key)
 {
-    if (key->letter - '0' >= sandbox_of(model)->count)
+    const char typed[] = {(char)key->letter, 0};
+    const uint32_t index = sandbox_find_key(sandbox_of(model), typed);
+    if (index == sandbox_of(model)->count)
         return false;
-    sandbox_step(model, (int)(key->letter - '0') - (int)sandbox_of(model)->cursor);
+    sandbox_step(model, (int)index - (int)sandbox_of(model)->cursor);
     open_selected(model);
     return true;
 }
@@ -60,14 +62,15 @@ static enum plain_way choose_world(struct model *model)
     for (uint32_t i = 0; i < sandbox->count; i++) {
         if (sandbox_starts_topic(sandbox, i))
             puts(sandbox_topic(sandbox, i, model->language));
-        printf("%u  %s\n", i, sandbox->worlds[i].title[model->language]);
+        printf("%s  %s\n", sandbox->worlds[i].key, sandbox->worlds[i].title[model->language]);
     }
     for (;;) {
         enum plain_way status = plain_read(model, line, sizeof line, PLAIN_AT_HOME);
         if (status != PLAIN_LINE || !line[0])
             return status == PLAIN_OVER ? status : PLAIN_HOME;
-        if (lesson_guess_number(line, &number) && number >= 0 && number < sandbox->count &&
-            sandbox_open(model, (uint32_t)number))
+        if (lesson_guess_number(line, &number))
+            snprintf(line, sizeof line, "%lld", (long long)number);
+        if (sandbox_open(model, sandbox_find_key(sandbox, line)))
             return PLAIN_LINE;
         puts(tr(model->language, "Type a number from the list.", "목록에 있는 번호를 입력하세요."));
     }
@@ -91,6 +94,7 @@ static const struct action keys[] = {
     {.also = select_keys},
     {"Enter", ON_LINE, {"open", "열기"}, .call = open_selected},
     {"0-9", ON_LINE, {"open by number", "번호로 열기"}, .act = open_numbered},
+    {"a", IN_HELP, {"open the Spring chat", "Spring 채팅 열기"}, .act = open_numbered},
     {.also = home_tab_keys},
     {0}};
 static const struct action offers[] = {

@@ -10,10 +10,31 @@
 #include "lab/session/language/text_file.h"
 #include "lab/session/language/script.h"
 
+#define FEATURED_WORLD "spring-chat.lab"
 /* One system of each kind. Search finds the others, and they also open by name. */
 #define LISTED_WORLDS                                                                              \
     "one-redis.lab redis-sentinel.lab one-web.lab two-web.lab shop.lab db-failover.lab "           \
-    "orders-queue.lab chat.lab"
+    "orders-queue.lab chat.lab " FEATURED_WORLD
+
+/* Scripts rely on the numbers of the other worlds, so the first one has a letter. */
+static void sandbox_assign_keys(struct sandbox *sandbox)
+{
+    for (uint32_t i = 0, number = 0; i < sandbox->count; i++) {
+        struct sandbox_world *world = &sandbox->worlds[i];
+        if (!world->own && strcmp(world->name, FEATURED_WORLD) == 0)
+            text_add(&TEXT(world->key), "a");
+        else
+            text_add_u64(&TEXT(world->key), number++);
+    }
+}
+
+uint32_t sandbox_find_key(const struct sandbox *sandbox, const char *key)
+{
+    uint32_t index = 0;
+    while (index < sandbox->count && strcmp(sandbox->worlds[index].key, key) != 0)
+        index++;
+    return index;
+}
 
 void sandbox_read(struct sandbox *sandbox)
 {
@@ -30,6 +51,7 @@ void sandbox_read(struct sandbox *sandbox)
         world_read_titles(world->title, world->path);
     }
     content_paths_free(places, count);
+    sandbox_assign_keys(sandbox);
 }
 
 void sandbox_shorten_list(struct model *model)
@@ -55,6 +77,7 @@ void sandbox_shorten_list(struct model *model)
             text_add(&TEXT(row->title[language]), experiments->items[i]->title.in[language]);
     }
     sandbox->count = count + experiments->count;
+    sandbox_assign_keys(sandbox);
 }
 
 const char *sandbox_topic(const struct sandbox *sandbox, uint32_t index, enum language language)

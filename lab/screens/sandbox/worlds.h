@@ -15,6 +15,7 @@
 
 struct sandbox_world {
     char name[40], path[LINE_BYTES], title[LANGUAGES][WORLD_TITLE_BYTES];
+    char key[4]; /* Its number or letter in the list. */
     bool own;
     uint8_t topic;      /* The index + 1 into sandbox.topics, or 0. */
     uint8_t experiment; /* The index + 1 among home's experiments, or 0 for a world. */
@@ -34,6 +35,8 @@ void sandbox_shorten_list(struct model *model);
 /* Returns "" for the first row. */
 const char *sandbox_topic(const struct sandbox *sandbox, uint32_t index, enum language language);
 bool sandbox_starts_topic(const struct sandbox *sandbox, uint32_t index);
+/* Returns the index of the row with this key, or sandbox->count. */
+uint32_t sandbox_find_key(const struct sandbox *sandbox, const char *key);
 void sandbox_step(struct model *model, int by);
 /* Returns false with the reason in model->message. */
 bool sandbox_open(struct model *model, uint32_t index);

@@ -30,9 +30,10 @@ static bool has_tabs(const struct model *model)
     return menu_of(model)->tabs[0] != NULL;
 }
 
-static void switch_tab(struct model *model)
+static void switch_tab(struct model *model, int by)
 {
-    menu_of(model)->tab ^= 1;
+    struct menu *menu = menu_of(model);
+    menu->tab = (menu->tab + by + menu->tab_count) % menu->tab_count;
     menu_refill(model);
 }
 
@@ -79,11 +80,11 @@ static void search_type(struct model *model, struct field *field, const struct k
     if (!field_key(field, key) || !field->used)
         return;
     for (int pass = 0; pass < 3; pass++)
-        for (int tab = 0; tab <= has_tabs(model); tab++) {
+        for (int tab = 0; tab == 0 || tab < menu_of(model)->tab_count; tab++) {
             if (select_match(model, field->text, pass))
                 return;
             if (has_tabs(model))
-                switch_tab(model);
+                switch_tab(model, 1);
         }
     model_tell(model, "%s", tr(model->language, "No match.", "일치하는 항목이 없습니다."));
 }
@@ -191,14 +192,9 @@ static const struct action keys[] = {
      {"edit the commands", "명령 편집"},
      .call = begin_edit,
      .here = menu_has_commands},
-    {"]",
-     ON_LINE,
-     {"tabs", "탭"},
-     .call = switch_tab,
-     .second = '[',
-     .shown = "[ ]",
-     .here = has_tabs},
-    {"Tab", UNLISTED, .call = switch_tab, .here = has_tabs},
+    {"]", ON_LINE, {"tabs", "탭"}, .step = switch_tab, .by = 1, .shown = "[ ]", .here = has_tabs},
+    {"[", UNLISTED, .step = switch_tab, .by = -1, .here = has_tabs},
+    {"Tab", UNLISTED, .step = switch_tab, .by = 1, .here = has_tabs},
     {"/", ON_LINE, {"search", "검색"}, .call = begin_search},
     {"Esc", ON_LINE, {"close", "닫기"}, .call = go_back},
     {"q", IN_HELP, {"close", "닫기"}, .call = model_back},

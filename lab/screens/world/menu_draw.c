@@ -35,7 +35,8 @@ static struct layout measure_layout(const struct menu *menu, bool large, int row
                 ui_max(layout.description_rows, ui_paragraph_rows(columns, row->description) + 1);
         gaps += starts_group(menu, i);
     }
-    layout.label_columns = ui_min(layout.label_columns, columns / 2);
+    layout.label_columns =
+        ui_min(layout.label_columns, ui_max(columns / 2, columns - DIGIT_COLUMNS - note_columns));
     if (layout.group_columns + DIGIT_COLUMNS + layout.label_columns + note_columns > columns)
         layout.group_columns = 0;
     if (menu->edited_line)
@@ -52,14 +53,16 @@ static struct layout measure_layout(const struct menu *menu, bool large, int row
 static void draw_tabs(struct canvas *canvas, int row, struct rect area, const struct menu *menu)
 {
     ui_rule(canvas, row + 1, area.column, area.columns);
-    for (int i = 0, column = area.column; i < 2; i++) {
+    for (int i = 0, column = area.column; i < menu->tab_count; i++) {
         int columns = ui_width(menu->tabs[i]);
         ui_text(canvas, row, column, 0, i == menu->tab ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT,
                 menu->tabs[i]);
         if (i == menu->tab)
             ui_repeat(canvas, row + 1, column, columns, STYLE_YOU, "━");
-        else
+        else if (i == (menu->tab + 1) % menu->tab_count)
             canvas_spot(canvas, row, column, 1, columns, spot_key("]"));
+        else
+            canvas_spot(canvas, row, column, 1, columns, spot_key("["));
         column += columns + 3;
     }
 }
@@ -74,15 +77,17 @@ static void draw_row(struct canvas *canvas, struct rect area, const struct menu 
         ui_selection(canvas, area);
     if (row->digit)
         ui_printf(canvas, area.row, area.column + 2, 0,
-                  row->disabled ? STYLE_MUTED : STYLE_YOU | STYLE_BOLD, "%c", row->digit);
+                  row->disabled || row->is_applied ? STYLE_MUTED : STYLE_YOU | STYLE_BOLD, "%c",
+                  row->digit);
     ui_text_ellipsis(canvas, area.row, label, label + label_columns - 1,
-                     selected        ? STYLE_YOU | STYLE_BOLD
-                     : row->disabled ? STYLE_MUTED
-                                     : STYLE_TEXT,
+                     selected                           ? STYLE_YOU | STYLE_BOLD
+                     : row->disabled || row->is_applied ? STYLE_MUTED
+                                                        : STYLE_TEXT,
                      row->label);
     const char *note = row->note;
     char reason[LINE_BYTES];
-    if (row->disabled && !selected) { /* The first sentence of a refusal gives its reason. */
+    if (row->disabled && !row->is_applied &&
+        !selected) { /* The first sentence of a refusal gives its reason. */
         snprintf(reason, sizeof reason, "(%.*s)", (int)strcspn(row->disabled, "."), row->disabled);
         note = ui_width(reason) <= end - label - label_columns
                    ? reason

@@ -36,7 +36,7 @@ static void a_click_opens_a_listed_world(void **state)
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     type(lab, "s");
     press(lab, KEY_CODE_END);
-    assert_int_equal(page_find(lab, "Systems  ").row, page_find(lab, "Orders stored").row);
+    assert_int_equal(page_find(lab, "Systems  ").row, page_find(lab, "The recommended").row);
     assert_hides(lab, "components");
     page_click_on(lab, "A chat with two");
     assert_shows(lab, "chat.lab");
