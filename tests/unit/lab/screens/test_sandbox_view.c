@@ -214,7 +214,7 @@ static void escape_returns_to_the_row_of_the_list(void **state)
     assert_shows(lab, "two-web.lab");
     press(lab, KEY_CODE_ESCAPE);
     assert_ptr_equal(lab->model.screen, PLACE_SANDBOX);
-    assert_int_equal(sandbox_of(&lab->model)->cursor, 4);
+    assert_int_equal(sandbox_of(&lab->model)->cursor, 5);
     type(lab, "9");
     assert_ptr_equal(lab->model.screen, &experiment_screen);
     press(lab, KEY_CODE_ESCAPE);
