@@ -164,8 +164,9 @@ static const struct metric metrics[] = {
      .sense = SENSE_NEUTRAL},
     {"unserved", UNIT_COUNT, METRIC_GAUGE, 0, read_unserved,
      "Requests and deliveries that failed, that a stopped client never sent, or that have been "
-     "waiting for more than a second",
-     "실패했거나, 클라이언트가 멈춰 보내지 못했거나, 1초 넘게 대기 중인 요청과 메시지 전달 수",
+     "waiting for over a second and twice the fastest response",
+     "실패했거나, 클라이언트가 멈춰 보내지 못했거나, 1초와 최단 응답 시간의 2배를 넘겨 대기 중인 "
+     "요청과 메시지 전달 수",
      .sense = SENSE_HARM, .flags = METRIC_OUTAGE},
 };
 

@@ -20,12 +20,17 @@ struct longest_queue {
 static int64_t request_facts_count_overdue(const struct world *world, const struct client *client)
 {
     const uint32_t lists[] = {client->open.first, client->delayed.first};
+    /* On a long path, even a healthy request takes more than a second. */
+    uint64_t overdue_ns = FACTS_OVERDUE_NS;
+    if (client->latency.count != 0)
+        overdue_ns = max_u64(overdue_ns, 2 * client->latency.minimum);
+
     int64_t count = 0;
     for (size_t list = 0; list < sizeof lists / sizeof *lists; list++) {
         for (uint32_t i = lists[list]; i != 0; i = request_at(world, i)->after) {
             const struct request *request = request_at(world, i);
-            count += request->state != REQUEST_THINKING &&
-                     world->now_ns - request->due_ns > FACTS_OVERDUE_NS;
+            count +=
+                request->state != REQUEST_THINKING && world->now_ns - request->due_ns > overdue_ns;
         }
     }
     return count;

@@ -58,10 +58,6 @@ static const char *describe_shortage(struct frame_context *frame, const struct l
     const struct look *snapshot = frame->looks[0];
     enum language language = frame->model->language;
     enum caption_unit unit = choose_work_unit(snapshot);
-    const char *offline = describe_offline_users(frame);
-    if (offline)
-        return offline;
-
     int64_t overdue = snapshot->status.requests.overdue;
     if (row->latest.is_down && overdue > 1)
         return frame_context_print(frame,
@@ -146,13 +142,14 @@ static struct described_cause report_clients(const char *slots[REPORT_SLOTS],
 {
     const struct live_row *row = explore->player.rows[0];
     enum language language = frame->model->language;
-    if (has_just_resumed(row) && !describe_offline_users(frame)) {
+    const char *offline = describe_offline_users(frame);
+    if (has_just_resumed(row) && !offline) {
         slots[SLOT_IMPACT] =
             tr(language, "The service has just resumed.", "방금 응답이 재개됐습니다.");
         return (struct described_cause){0};
     }
 
-    const char *shortage = describe_shortage(frame, row);
+    const char *shortage = offline ? offline : describe_shortage(frame, row);
     slots[SLOT_IMPACT] = shortage ? shortage : describe_slowness(explore, language);
     if (!slots[SLOT_IMPACT])
         return (struct described_cause){0};
@@ -195,11 +192,16 @@ static void report_totals(const char *slots[REPORT_SLOTS], struct frame_context 
     if (row->shown.plan.fault_count && (int64_t)status->writes.at_risk > 2 * status->offered)
         slots[SLOT_RISK] = fact_text_describe_risk(frame, 0, unit);
 
+    const char *format =
+        tr(frame->model->language, "Total downtime was %s.", "총 중단 시간은 %s입니다.");
+    if (!status->requests.failed && choose_work_unit(frame->looks[0]) != CAPTION_MESSAGES)
+        format = tr(frame->model->language, "Responses stalled for %s in total.",
+                    "응답이 총 %s 동안 지연됐습니다.");
+
     /* The downtime leaves out the time for which a client was stopped. */
     if (status->downtime_ns && !row->latest.is_down && !status->requests.unsent)
         slots[SLOT_DOWNTIME] = frame_context_print(
-            frame, tr(frame->model->language, "Total downtime was %s.", "총 중단 시간은 %s입니다."),
-            fact_text_format_downtime(frame, status->downtime_ns));
+            frame, format, fact_text_format_downtime(frame, status->downtime_ns));
 }
 
 /* Beside a symptom that nothing else explains, a broken spare would read as its cause. */

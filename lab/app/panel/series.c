@@ -6,6 +6,7 @@
 #define NEAR_LIMIT_FACTOR 4  /* A limit is on the scale once a quarter of it is used. */
 #define LATENCY_HEADROOM  3  /* A normal latency takes at most a third of the height. */
 #define SURVEY_COLUMNS    60 /* The scale and the worst chart do not depend on the screen. */
+#define JITTER_DIVISOR    50 /* An excess of 2% does not change the scale. */
 
 static int64_t pick_larger(int64_t a, int64_t b)
 {
@@ -160,7 +161,7 @@ static int64_t choose_scale_top(const struct panel_chart *chart, int64_t min, in
 {
     bool is_demand = limit && chart->sense == SENSE_BENEFIT && !chart->limit_label;
     if (is_demand && chart->unit == UNIT_PER_SECOND) /* A draining backlog would dwarf the load. */
-        return round_top_up(limit - limit / 50);
+        return round_top_up(limit - limit / JITTER_DIVISOR);
     if (limit >= max && (is_demand || chart->limit_label || chart->has_threshold ||
                          max >= limit / NEAR_LIMIT_FACTOR))
         return limit;
@@ -172,7 +173,7 @@ static int64_t choose_scale_top(const struct panel_chart *chart, int64_t min, in
 struct panel_scale panel_choose_scale(const struct panel *panel, const struct panel_chart *chart)
 {
     struct panel_series series;
-    int64_t max = 0, min = INT64_MAX, limit = 0;
+    int64_t max = 0, min = INT64_MAX, limit = 0, figure = 0;
     bool is_rate = chart->unit == UNIT_PER_SECOND;
 
     for (int i = 0; i < panel->run_count; i++) {
@@ -182,8 +183,11 @@ struct panel_scale panel_choose_scale(const struct panel *panel, const struct pa
         /* A column keeps its lowest rate, which hides a load that has only just risen. */
         const struct panel_run *run = &panel->runs[i];
         const struct panel_sample present = run->read(run, chart, run->count - 1);
+        const struct panel_point latest = panel_make_point(chart, &present, 0);
         if (series.count && chart->unit == UNIT_PER_SECOND)
-            limit = pick_larger(limit, panel_make_point(chart, &present, 0).limit);
+            limit = pick_larger(limit, latest.limit);
+        if (series.count && chart->shape != PANEL_SPIKES && latest.value != UI_NO_RESPONSE)
+            figure = pick_larger(figure, latest.value);
 
         for (const struct panel_point *point = series.points; point < series.points + series.count;
              point++) {
@@ -194,7 +198,12 @@ struct panel_scale panel_choose_scale(const struct panel *panel, const struct pa
             min = point->value < min ? point->value : min;
         }
     }
-    return (struct panel_scale){choose_scale_top(chart, min, max, limit), is_rate};
+
+    /* A past peak may be cut off, but the figure above the plot must be on its scale. */
+    int64_t top = choose_scale_top(chart, min, max, limit);
+    if (figure - figure / JITTER_DIVISOR > top)
+        top = round_top_up(figure);
+    return (struct panel_scale){top, is_rate};
 }
 
 int panel_find_worst_chart(const struct panel *panel)

@@ -258,12 +258,13 @@ const char *fact_text_describe_risk(struct frame_context *frame, unsigned side,
     if (stores == 1)
         format = tr(language, "A power cut would lose {0} {1}.",
                     "지금 전원이 꺼지면 {1} {0}건이 유실됩니다.");
-    else if (is_in_memory)
-        format = tr(language, "{0} {1} {2} only in one host's memory.",
-                    "{1} {0}건은 한 대의 메모리에만 있습니다.");
+    else if (is_in_memory && count > 1)
+        format = tr(language, "{0} of {3} {1} {2} only in one host's memory.",
+                    "{1} {3}건 중 {0}건은 한 대의 메모리에만 있습니다.");
 
     char sentence[LINE_BYTES] = "";
     TEXT_TEMPLATE(&TEXT(sentence), format, GROUPED(count),
-                  caption_name_unit(unit, (int64_t)count, language), count == 1 ? "is" : "are");
+                  caption_name_unit(unit, (int64_t)count, language), count == 1 ? "is" : "are",
+                  GROUPED(count + status->writes.safe));
     return frame_context_print(frame, "%s", sentence);
 }

@@ -150,7 +150,7 @@ static const char *name_in_picture(const struct problem_survey *survey,
 {
     const struct part *peer = NULL;
     int peers = count_kind_peers(survey->snapshot, component, &peer);
-    bool is_map = explores_picture(survey->frame, "map");
+    bool is_map = explores_picture(survey->frame, "map hosts");
     if (!survey->frame->exploring || explores_picture(survey->frame, "slots") ||
         (is_map && frame_context_shows_identifiers(survey->frame)))
         return component->name;

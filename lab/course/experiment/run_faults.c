@@ -59,6 +59,40 @@ static bool conflicts_with_scheduled_command(const struct experiment_run *run, c
            target->kind != KIND_ROUTE && is_host_busy(run, target->machine, false);
 }
 
+/* Returns how long the command keeps acting on its target, or 0. */
+static uint64_t find_command_duration_ns(const struct command *command)
+{
+    uint64_t duration_ns = 0;
+    for (unsigned i = 0; !duration_ns && i + 1 < command->count; i++)
+        if (word_listed(command_word(command, i), "after for"))
+            value_parse(command_word(command, i + 1), UNIT_DURATION, NULL, &duration_ns,
+                        &(struct error){0});
+    return duration_ns + (strcmp(command_word(command, 0), "restart") == 0 ? RESTART_NS : 0);
+}
+
+/* A spike replaces the one in progress, which would then be shorter than its label says. */
+static bool shortens_earlier_fault(const struct experiment_run *run, const struct command *command)
+{
+    const uint64_t duration_ns = find_command_duration_ns(command);
+    const char *verb = command_word(command, 0);
+    if (!duration_ns || verb_find(verb)->target == ACTS_ON_LINK ||
+        verb_has_flags(verb, VERB_STARTS | VERB_INTERRUPTS))
+        return false;
+
+    const uint64_t end_ns = session_now(run->session) + duration_ns;
+    for (int i = 0; i < run->next_fault; i++) {
+        if (!bitset_contains(run->unrepaired, i))
+            continue;
+        struct operation_cursor cursor = open_operation_cursor(run, run->result.operations[i]);
+        for (struct command earlier; operation_next_command(&cursor, &earlier);)
+            if (strcmp(command_word(&earlier, 0), verb) == 0 &&
+                strcmp(command_word(&earlier, 1), command_word(command, 1)) == 0 &&
+                run->plan.faults[i].time_ns + find_command_duration_ns(&earlier) > end_ns)
+                return true;
+    }
+    return false;
+}
+
 static bool command_applies_to(const char *name, const struct component *target)
 {
     const struct verb *verb = verb_find(name);
@@ -97,6 +131,7 @@ static bool are_operation_targets_valid(const struct experiment_run *run,
             machine_is_booting(world, target->machine))
             return false;
         if (check_state && (conflicts_with_scheduled_command(run, verb, target) ||
+                            shortens_earlier_fault(run, &command) ||
                             (!has_changed_state && !command_applies_to(verb, target))))
             return false;
         /* After a stop or a start, the following commands see a different state from the current
@@ -276,17 +311,6 @@ bool experiment_run_find_repair(const struct experiment_run *run, int action,
 }
 
 /* --- Bookkeeping ------------------------------------------------------------------------------ */
-
-/* Returns how long the command keeps acting on its target, or 0. */
-static uint64_t find_command_duration_ns(const struct command *command)
-{
-    uint64_t duration_ns = 0;
-    for (unsigned i = 0; !duration_ns && i + 1 < command->count; i++)
-        if (word_listed(command_word(command, i), "after for"))
-            value_parse(command_word(command, i + 1), UNIT_DURATION, NULL, &duration_ns,
-                        &(struct error){0});
-    return duration_ns + (strcmp(command_word(command, 0), "restart") == 0 ? RESTART_NS : 0);
-}
 
 static void record_busy_hosts(struct experiment_run *run, struct plan_operation operation)
 {

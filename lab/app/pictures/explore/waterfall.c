@@ -209,10 +209,12 @@ static void draw_request_bars(struct frame_context *frame, struct waterfall *vie
                           to_ns < end_ns ? ui_min(columns, trip_columns) : trip_columns);
         if (packet->lost) {
             style = (struct bar_style){STYLE_BAD, STYLE_BASE, STYLE_BAD, "×"};
-            label =
-                UI_FIT(columns - 2,
-                       PRINT("%s lost, waiting to resend", "%s 손실, 재전송 대기", packet->name),
-                       PRINT("%s lost", "%s 손실", packet->name), SAY("lost", "손실"), "×");
+            label = PRINT("%s lost, waiting to resend", "%s 손실, 재전송 대기", packet->name);
+            if (to_ns < view->requests.now_ns)
+                label = PRINT("%s lost, waited %s", "%s 손실로 %s 지연", packet->name,
+                              frame_context_age(frame, to_ns - from_ns));
+            label = UI_FIT(columns - 2, label, PRINT("%s lost", "%s 손실", packet->name),
+                           SAY("lost", "손실"), "×");
         } else if (packet->phase == PHASE_REQUEST && has_request_failed(view, request)) {
             style = (struct bar_style){STYLE_BAD, STYLE_BASE, STYLE_BAD, "×"};
         } else if (!label[0]) {

@@ -118,9 +118,12 @@ static void a_dropped_packet_is_shown_as_a_wait_or_as_harmless(void **unused)
             draw_picture(114, 9);
         }
     open_run("waterfall", keep_alive, "drop-next app-1 -> web-1");
+    run_until(900);
+    draw_picture(114, 9);
+    expect_text("SYN lost, waiting to resend");
     run_until(5000);
     draw_picture_at_all_sizes();
-    expect_text("SYN lost, waiting to resend");
+    expect_text("SYN lost, waited 1 s");
     assert_in_range(count_cells(0, STYLE_BAD), 50, 51); /* The first retransmission takes 1 s. */
 }
 

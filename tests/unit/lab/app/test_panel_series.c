@@ -205,8 +205,9 @@ static void the_scale_ends_at_a_limit_that_matters(void **state)
     assert_int_equal(top(QUEUE, "89/88"), 100);
     assert_int_equal(top(HITS, "1/88"), 88);
     assert_int_equal(top(FLOOR, "1/88"), 88);
-    assert_int_equal(top(SERVED, "900/102"), 100);
-    assert_int_equal(top(SERVED, "900/103"), 150);
+    assert_int_equal(top(SERVED, "900/102 102/102"), 100);
+    assert_int_equal(top(SERVED, "30/30 76/30"), 80);
+    assert_int_equal(top(SERVED, "900/103 103/103"), 150);
     assert_int_equal(top(SERVED, "900"), 1000);
 }
 

@@ -54,7 +54,7 @@ static void a_fault_is_called_harmless_after_a_second(void **state)
     tiny_open(SOLO_SHOP "add store spare on redis-1 port=7000\n"
                         "action f \"Spare\" kill spare\n",
               "f@2s @2900ms");
-    assert_has(tiny_caption(), "spare is down. | 29 orders are only in one host's memory.");
+    assert_has(tiny_caption(), "spare is down. | 29 of 29 orders are only in one host's memory.");
     tiny_seek(3000);
     assert_has(tiny_caption(), "spare is down. The service still responds.");
 }
