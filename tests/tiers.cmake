@@ -49,7 +49,7 @@ label_tests(serve IN lab/serve NAMED serve_screen fault_proxy_screen "external_.
 label_tests(lua IN lab/lua)
 label_tests(meeting NAMED "meeting.*" share_text)
 label_tests(analysis IN lab/search NAMED app_limit app_twins spof_pairs)
-label_tests(design IN lab/world_edit NAMED "brief.*" "app_(design|levels|building)" design_menus mitigation_menu chat_menu)
+label_tests(design IN lab/world_edit NAMED "brief.*" "app_(design|levels|building)" design_menus mitigation_menu chat_menu menu_rows)
 label_tests(on-call NAMED "incident.*" "diagnosis.*" "(app_)?on_?call.*" "verdicts.*")
 label_tests(smoke NAMED import test_serve sweep brief level_designs incident verdicts "incident_01-.*")
 

@@ -285,7 +285,8 @@ bool plan_cache_in_front(struct plan *plan, uint32_t database, const char *cache
         uint32_t callee = find_called_database(world, id);
         char pairs[COMMAND_BYTES] = "";
         struct callees calls;
-        if (find_related_database(world, callee) != database || *setting_text(world, id, "cache"))
+        if (find_related_database(world, callee) != database || *setting_text(world, id, "cache") ||
+            is_scaled_instance(world, id))
             continue;
         callees_read(&calls, world, id);
         ensure_read_call(&calls, name_of(world, callee));

@@ -63,7 +63,7 @@ void plan_add(struct plan *plan, const struct world *world, enum addition_id add
         if (machine && candidate != machine && component_at(world, candidate)->machine == machine)
             id = candidate;
     plan_begin(plan, world);
-    additions[addition_id].plan(plan, id);
+    additions[addition_id].plan(plan, find_original(world, id));
     spring_complete_plan(plan);
 }
 

@@ -303,7 +303,7 @@ uint32_t edit_owner(const struct world *world, uint32_t id)
 {
     bool is_broker = is_kind(world, id, KIND_RABBITMQ) || is_kind(world, id, KIND_KAFKA);
     uint32_t first = is_broker ? component_find(world, setting_text(world, id, "join")) : 0;
-    return first ? first : id;
+    return first ? first : find_original(world, id);
 }
 
 void plan_edit(struct plan *plan, const struct world *world, uint32_t id, const char *key,

@@ -141,7 +141,7 @@ static uint32_t choose_caller(struct plan *plan, uint32_t chosen,
     uint32_t found = 0;
     int best = -1;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
-        if (!matches(world, id))
+        if (!matches(world, id) || is_scaled_instance(world, id))
             continue;
         int closeness = !chosen        ? 0
                         : id == chosen ? 3
@@ -496,5 +496,5 @@ void plan_standard_mitigation(struct plan *plan, const struct world *world,
                               const struct mitigation *mitigation, const char *chosen)
 {
     plan_begin(plan, world);
-    mitigation->plan(plan, component_find(world, chosen));
+    mitigation->plan(plan, find_original(world, component_find(world, chosen)));
 }

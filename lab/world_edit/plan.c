@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "lab/session/language/script.h"
+#include "lab/world_edit/wiring.h"
 
 #define NAME_STEM_MAX 24 /* A name has at most 31 characters, including its number. */
 
@@ -104,6 +105,9 @@ void plan_line(struct plan *plan, const char *format, ...)
 void plan_set(struct plan *plan, const char *name, const char *key, const char *value)
 {
     char pair[COMMAND_BYTES];
+    /* The instance gets the setting from its original, and a saved script could not name it. */
+    if (is_scaled_instance(plan->world, component_find(plan->world, name)))
+        return;
     pair_append(&TEXT(pair), key, value);
     plan_line(plan, "set %s%s", name, pair);
 }

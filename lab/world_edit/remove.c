@@ -278,12 +278,19 @@ void plan_remove(struct plan *plan, const struct world *world, const char *name)
     static const char *const in_use[LANGUAGES] = {
         "A route or table depends on this component. Change or remove the dependency first.",
         "이 구성 요소를 사용하는 라우트나 테이블을 먼저 수정하거나 삭제하세요."};
+    static const char *const is_scaled[LANGUAGES] = {
+        "A deploy or an autoscaler manages this instance. Remove the original server instead.",
+        "배포나 오토스케일러가 관리하는 인스턴스입니다. 원본 서버를 삭제하세요."};
     struct removal removal = {.world = world};
     uint32_t first = component_find(world, name);
     plan_begin(plan, world);
     if (!first || first == world->self || first == world->network ||
         is_kind(world, first, KIND_GUEST)) {
         plan->refusal = is_kind(world, first, KIND_GUEST) ? is_external_app : not_found;
+        return;
+    }
+    if (is_scaled_instance(world, first)) {
+        plan->refusal = is_scaled;
         return;
     }
     collect_removals(&removal, first);

@@ -36,14 +36,14 @@ bool refers_to_component(const struct world *world, uint32_t id, const char *nam
 
 uint32_t find_nearest(const struct world *world, uint32_t chosen, enum kind_id kind)
 {
-    uint32_t hop = chosen;
+    uint32_t hop = find_original(world, chosen);
     for (unsigned i = 0; hop && i < CALL_CHAIN_MAX_HOPS; i++, hop = first_target_of(world, hop))
         if (is_kind(world, hop, kind))
             return hop;
     for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;)
         if (chosen && refers_to_component(world, id, name_of(world, chosen)))
-            return id;
-    return component_next(world, 0, kind);
+            return find_original(world, id);
+    return find_original(world, component_next(world, 0, kind));
 }
 
 uint32_t find_balancer_for(const struct world *world, uint32_t server)
@@ -82,6 +82,13 @@ bool is_scaled_instance(const struct world *world, uint32_t id)
 {
     return is_kind(world, id, KIND_SERVER) && fleet_containing(world, id) &&
            !fleet_led_by(world, id);
+}
+
+uint32_t find_original(const struct world *world, uint32_t id)
+{
+    if (is_scaled_instance(world, id))
+        return fleet_containing(world, id)->first;
+    return id;
 }
 
 bool is_chat_server(const struct world *world, uint32_t id)

@@ -26,6 +26,8 @@ bool is_peer(const struct world *world, uint32_t server, uint32_t other);
 bool is_same_tier(const struct world *world, uint32_t id, uint32_t other);
 /* Whether a deploy or an autoscaler created the server, so that the script does not name it. */
 bool is_scaled_instance(const struct world *world, uint32_t id);
+/* Returns the server that such an instance copies, or else `id` itself. */
+uint32_t find_original(const struct world *world, uint32_t id);
 bool is_chat_server(const struct world *world, uint32_t id);
 bool is_nginx(const struct world *world, uint32_t id);
 bool is_clustered(const struct world *world, uint32_t id);

@@ -254,7 +254,7 @@ static bool write_listed_entries(struct world_writer *writer, const char *list, 
 static bool is_reference_pair(const struct entry *entry, const char *pair)
 {
     int index = parameter_of_pair(entry->kind, pair);
-    if (index >= 0 && list_has("route,scheduled,references,history,history_route",
+    if (index >= 0 && list_has("route,scheduled,references,history,history_route,target",
                                entry->kind->parameters[index].name))
         return true;
     for (const char *const *key = reference_keys; *key && index >= 0; key++)
@@ -290,6 +290,10 @@ static void write_entry(struct world_writer *writer, struct entry *entry)
     entry->write_state = WRITING_IN_PROGRESS;
     if (command_verb_is(command, "add"))
         write_listed_entries(writer, command_word(command, 4), false);
+    /* An alert needs a monitor, which may have been moved, and so added again after it. */
+    for (uint32_t i = 0; entry->kind == catalog[KIND_ALERT] && i < writer->count; i++)
+        if (writer->entries[i].kind == catalog[KIND_MONITOR] && !writer->entries[i].removed)
+            write_entry(writer, &writer->entries[i]);
     for (unsigned i = 0; i < command->count; i++) {
         const char *word = command_word(command, i), *value = strchr(word, '=');
         if (command_verb_is(command, "cluster") && i >= 2)

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "lab/app/menus/menu.h"
+#include "lab/app/model/variants.h"
 #include "lab/world_edit/mitigation.h"
 #include "lab/world_edit/wiring.h"
 #include "lab/base/words/verb_words.h"
@@ -106,6 +107,27 @@ static void plan_fault(struct model *model, struct menu *menu, const struct menu
                   verb->target == ACTS_ON_HOST ? host : name_of(world, id), arguments);
 }
 
+/* Only the simulator knows all that a fault or a repair requires, so each is tried on a copy. */
+static void disable_impossible_faults(struct model *model, struct menu *menu)
+{
+    const uint64_t max_copied_bytes = 32 << 20; /* Larger copies would delay the menu. */
+    struct session *copy = NULL;
+    if (region_used(&model_world(model)->region) > max_copied_bytes)
+        return;
+
+    for (uint32_t i = 0; i < menu->count; i++) {
+        char line[COMMAND_BYTES];
+        struct error error;
+        menu_build_plan(model, &menu->rows[i]);
+        copy = session_copy(model->session, twins_focus(model),
+                            &(struct session_options){.spare = copy}, &error);
+        if (copy && plan_next(&menu->plan, &(size_t){0}, line) && !session_line(copy, line, &error))
+            menu->rows[i].disabled =
+                tr(model->language, "Not possible now.", "지금은 실행할 수 없습니다.");
+    }
+    session_close(copy);
+}
+
 static void fill_faults(struct model *model, struct menu *menu)
 {
     enum language language = model->language;
@@ -123,6 +145,7 @@ static void fill_faults(struct model *model, struct menu *menu)
                 menu_append(menu, group_names[group].in[language], name->in[language],
                             entry->summary.in[language], i);
         }
+    disable_impossible_faults(model, menu);
 }
 
 void menu_open_faults(struct model *model)

@@ -183,7 +183,7 @@ void menu_open_setting(struct model *model, const char *key)
 static bool is_host_resized(const struct model *model, uint32_t host)
 {
     const struct world *world = model_world(model);
-    const uint32_t server = component_find(world, model->selected);
+    const uint32_t server = find_original(world, component_find(world, model->selected));
     if (host == menu_subject_component(model))
         return true;
     if (menu_of(model)->design.brief || !is_kind(world, server, KIND_SERVER))
@@ -255,8 +255,7 @@ static bool can_move(const struct model *model, uint32_t id)
     if (menu_of(model)->design.brief)
         return id != host_of(world, id);
     return component_is_process(world, id) && component_kind(world, id)->role != ROLE_USER &&
-           !is_scaled_instance(world, id) && !twins_exist(model) && !model->ports_open &&
-           !model->guide;
+           !twins_exist(model) && !model->ports_open && !model->guide;
 }
 
 static void fill_moves(struct model *model, struct menu *menu)
@@ -348,7 +347,9 @@ static void fill_settings(struct model *model, struct menu *menu)
     const char *group = tr(model->language, "Settings", "설정");
     const struct brief *brief = menu->design.brief;
     memcpy(menu->component, model->selected, sizeof menu->component);
-    uint32_t id = menu_subject_component(model);
+    uint32_t id = find_original(model_world(model), menu_subject_component(model));
+    if (id)
+        memcpy(menu->component, name_of(model_world(model), id), sizeof menu->component);
     text_printf(&TEXT(menu->title), tr(model->language, "Edit %s", "%s 편집"), menu->component);
     menu->choose = choose_setting;
     append_settings(model, menu, id, group);
