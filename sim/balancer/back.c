@@ -208,6 +208,8 @@ COLD static void back_lost(struct world *world, uint32_t id, uint32_t back, bool
         return;
     struct front *f = front_at(world, b, front);
     f->back = 0;
+    if (failure == TCP_NO_PORT)
+        b->no_port_ns = world->now_ns;
     if (connecting && failure == TCP_NO_ROUTE && b->nginx.next != 0)
         next_after_failure(world, id, front, FAILURE_NO_ROUTE, false);
     else if (connecting)

@@ -189,7 +189,8 @@ struct balancer {
     uint32_t reuse_obstacle;   /* enum nginx_reuse_obstacle */
     uint32_t listen_addresses; /* enum listen_address */
     uint64_t connection_serial;
-    struct vector ring; /* policy=consistent: sorted uint64_t, hash << 32 | backend index */
+    uint64_t no_port_ns; /* When a backend connection last found no free port, or 0. */
+    struct vector ring;  /* policy=consistent: sorted uint64_t, hash << 32 | backend index */
     uint64_t ring_is_nginx;
     struct nginx nginx;
 };

@@ -13,6 +13,8 @@ struct failure_cause balancer_explain_error(const struct world *world, uint32_t 
         return (struct failure_cause){REASON_ERROR, id};
     if (request->state == FRONT_QUEUED)
         return (struct failure_cause){REASON_REJECTED, id};
+    if (balancer->no_port_ns != 0 && balancer->no_port_ns == world->now_ns)
+        return (struct failure_cause){REASON_NO_PORTS, id};
     if (request->server != 0)
         return failure_cause_of_peer(world, id, balancer->backends[request->server - 1].component,
                                      status == 504 ? REASON_NO_RESPONSE : REASON_CLOSED);

@@ -182,6 +182,9 @@ void chat_heard(struct world *world, uint32_t id, uint32_t number, const struct 
         chat_begin_session(world, id, number, message->ws.heartbeat_ns);
         break;
     default: /* an error page in place of the 101, or goodbye */
+        if (message_protocol(message) == PROTOCOL_HTTP)
+            failures_record(world, id,
+                            failure_cause_of_refusal(id, m->to, REFUSED_STATUS, message));
         member_lost(world, id, number);
         break;
     }

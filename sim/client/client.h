@@ -24,6 +24,7 @@
 #include "sim/pool/pool.h"
 #include "sim/client/long_lived_state.h"
 #include "sim/client/outage_seconds.h"
+#include "sim/client/failures.h"
 #include "sim/client/fast_path.h"
 #include "sim/client/identity.h"
 #include "sim/client/unsent.h"
@@ -261,6 +262,9 @@ struct client {
     struct workload workload;
     event_id eviction; /* The timer of evictInBackground, or 0. */
     struct unsent_requests unsent;
+    struct failure_counter failures; /* Its cause is that of the latest failure. */
+    /* The deliveries that were missed, and those of them whose recipient was on another server. */
+    struct rate_window missed, missed_elsewhere;
 };
 
 /* The numbers of its events. */

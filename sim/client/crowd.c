@@ -313,7 +313,7 @@ static void member_complains(struct world *world, uint32_t id, uint32_t number, 
     failure_log(world, id, &on, m->state == MEMBER_CONNECTING ? REFUSED_CONNECT : why, NULL);
     const enum failure_reason reason =
         why == REFUSED_TIMED_OUT ? REASON_NO_RESPONSE : REASON_CLOSED;
-    failures_record(world, failure_cause_of_connection(world, id, &on, reason));
+    failures_record(world, id, failure_cause_of_connection(world, id, &on, reason));
 }
 
 void member_abandon(struct world *world, uint32_t id, uint32_t number)

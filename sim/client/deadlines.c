@@ -126,8 +126,13 @@ void deadlines_record_misses(struct world *world, uint32_t id, unsigned cause, i
     /* A disconnected recipient already counts toward the downtime through its connection. */
     if (cause == MISSED_AWAY)
         outage_seconds_add_deliveries(world, id, -count, sent_ns);
-    if (count > 0)
-        downtime_record_failed_deliveries(world, (uint64_t)count, sent_ns);
+    if (count <= 0)
+        return;
+
+    downtime_record_failed_deliveries(world, (uint64_t)count, sent_ns);
+    rate_window_add(&client_of(world, id)->missed, world->now_ns, (uint64_t)count);
+    if (cause == MISSED_ELSEWHERE)
+        rate_window_add(&client_of(world, id)->missed_elsewhere, world->now_ns, (uint64_t)count);
 }
 
 void deadlines_record_display(struct world *world, uint32_t id, uint64_t sent_ns)

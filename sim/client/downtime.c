@@ -58,10 +58,16 @@ uint64_t downtime_ns(const struct world *world)
     return requests_ns > connections_ns ? requests_ns : connections_ns;
 }
 
+bool downtime_affects(const struct world *world, bool is_long_lived)
+{
+    if (!is_long_lived)
+        return request_outage_ns(world) != 0;
+    return connection_outage_ns(world) != 0 || downtime_delivery_outage_ns(world) != 0;
+}
+
 bool downtime_is_ongoing(const struct world *world)
 {
-    return request_outage_ns(world) != 0 || connection_outage_ns(world) != 0 ||
-           downtime_delivery_outage_ns(world) != 0;
+    return downtime_affects(world, false) || downtime_affects(world, true);
 }
 
 bool downtime_is_imminent(const struct world *world)

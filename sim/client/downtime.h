@@ -57,6 +57,8 @@ struct world_outages {
 /* Includes the outage in progress, and never decreases. */
 uint64_t downtime_ns(const struct world *world);
 bool downtime_is_ongoing(const struct world *world);
+/* The same for only the long-lived connections, or only the requests. */
+bool downtime_affects(const struct world *world, bool is_long_lived);
 /* Returns whether responses have stopped, even if not yet for long enough to count as an outage. */
 bool downtime_is_imminent(const struct world *world);
 

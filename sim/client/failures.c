@@ -116,8 +116,12 @@ static struct failure_cause failures_find_origin(struct world *world, struct fai
     return failures->followed;
 }
 
-static void failures_count(struct world *world, struct failure_cause cause)
+static void failures_count(struct world *world, uint32_t id, struct failure_cause cause)
 {
+    struct failure_counter *own = &client_of(world, id)->failures;
+    own->cause = cause;
+    rate_window_add(&own->window, world->now_ns, 1);
+
     struct failure_counter *counters = downtime_state(world)->failures.counters;
     for (int i = 0; i < FAILURES_TRACKED_CAUSES; i++) {
         if (failure_cause_pack(counters[i].cause) == failure_cause_pack(cause)) {
@@ -135,9 +139,9 @@ static void failures_count(struct world *world, struct failure_cause cause)
     rate_window_add(&rarest->window, world->now_ns, 1);
 }
 
-COLD void failures_record(struct world *world, struct failure_cause cause)
+COLD void failures_record(struct world *world, uint32_t id, struct failure_cause cause)
 {
-    failures_count(world, failures_find_origin(world, cause, 0));
+    failures_count(world, id, failures_find_origin(world, cause, 0));
 }
 
 COLD void failures_note_timeout(struct world *world, uint32_t id, uint32_t request)
@@ -156,7 +160,7 @@ COLD void failures_record_request(struct world *world, uint32_t id, uint32_t req
         cause = mitigations_get_cause(world, id);
 
     cause = failures_find_origin(world, cause, failures_get_number(request_at(world, request)));
-    failures_count(world, failures_prefer_own_queue(world, id, cause));
+    failures_count(world, id, failures_prefer_own_queue(world, id, cause));
 }
 
 struct failure_cause failures_find_most_frequent(const struct world *world)

@@ -20,7 +20,7 @@ struct recent_failures {
 };
 
 /* Records a long-lived connection that has failed. */
-void failures_record(struct world *world, struct failure_cause cause);
+void failures_record(struct world *world, uint32_t id, struct failure_cause cause);
 /* Records a request that ends with this enum refusal, with the cause that its client has noted. */
 void failures_record_request(struct world *world, uint32_t id, uint32_t request, unsigned refusal);
 /* Notes why an attempt that is about to time out has had no response. */

@@ -25,6 +25,29 @@ struct request_facts {
 
 struct request_facts request_facts_compute(const struct world *world);
 
+/* What one client received in the last second. The worst outcome comes last. */
+enum client_service {
+    SERVICE_IDLE,
+    SERVICE_NORMAL,
+    SERVICE_DELAYED, /* Nothing failed, but some work has waited for more than a second. */
+    SERVICE_SOME_FAIL,
+    SERVICE_MOST_FAIL,
+    SERVICE_OFFLINE,     /* Some of its users have no working connection. */
+    SERVICE_UNCONFIRMED, /* It publishes without confirms to a broker that receives nothing. */
+    SERVICE_STALLED,     /* Work is waiting, and nothing succeeded or failed. */
+    SERVICE_ALL_FAIL,
+    CLIENT_SERVICES
+};
+
+struct client_facts {
+    enum client_service service;
+    uint32_t offline, stranded; /* `offline` includes the users who have never got a connection. */
+    struct failure_cause failure, blocker;
+};
+
+/* The same record for one client, so that a caption can say whose requests fail. */
+struct client_facts request_facts_of_client(const struct world *world, uint32_t id);
+
 /* The requests and deliveries of one client that decide its availability. */
 struct client_results {
     uint64_t succeeded, failed;

@@ -75,6 +75,16 @@ void deliveries_missed(struct world *world, uint32_t client_key, enum missed why
     component_kind(world, client)->on_missed(world, client, why, (int64_t)count, sent_ns);
 }
 
+void deliveries_note_failure(struct world *world, uint32_t client_key, struct failure_cause cause)
+{
+    struct delivery_sums *sums = deliveries_edit(world, client_key);
+    if (sums == NULL)
+        return;
+
+    sums->failure = cause;
+    sums->failure_ns = world->now_ns;
+}
+
 void deliveries_posted(struct world *world, uint32_t client_key, int64_t more)
 {
     struct delivery_sums *sums = deliveries_edit(world, client_key);

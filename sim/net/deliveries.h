@@ -9,6 +9,7 @@
 #ifndef SIM_NET_DELIVERIES_H
 #define SIM_NET_DELIVERIES_H
 
+#include "sim/net/failure_cause.h"
 #include "sim/net/ws.h"
 
 /* Why one of the room never got it. */
@@ -37,6 +38,9 @@ struct delivery_sums {
     uint64_t recovered, duplicated, out_of_order;
     uint64_t recoveries_undone; /* The original arrived after all, so `recovered` was lowered. */
     uint64_t missed_max;        /* A bus can still deliver a message that was counted as missed. */
+    /* Why and when a server's call for one of the messages last failed. */
+    struct failure_cause failure;
+    uint64_t failure_ns;
 };
 
 /* Of a client's messages; all zero when it never sent one. */
@@ -58,6 +62,7 @@ void deliveries_made(struct world *world, uint32_t client);
 /* By the key in the messages: a client that was removed has no sums any more. */
 void deliveries_missed(struct world *world, uint32_t client_key, enum missed why, uint64_t count,
                        uint64_t sent_ns);
+void deliveries_note_failure(struct world *world, uint32_t client_key, struct failure_cause cause);
 /* So many more, or fewer, are under way by a bus. */
 void deliveries_posted(struct world *world, uint32_t client_key, int64_t more);
 /* A message that nobody will read any more: its connection is gone. */

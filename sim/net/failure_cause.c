@@ -31,6 +31,10 @@ const char *failure_reason_name(enum failure_reason reason)
         [REASON_POOL] = "pool",
         [REASON_CONNECTION_LIMIT] = "connection_limit",
         [REASON_HEAP] = "heap",
+        [REASON_NO_BROKER] = "no_broker",
+        [REASON_UNSUBSCRIBED] = "unsubscribed",
+        [REASON_HALF_OPEN] = "half_open",
+        [REASON_OLD_MASTER] = "old_master",
     };
     return names[reason];
 }
@@ -89,7 +93,7 @@ struct failure_cause failure_cause_of_refusal(uint32_t caller, uint32_t peer, un
 
     if (refusal == REFUSED_STATUS && response != NULL &&
         message_protocol(response) == PROTOCOL_HTTP && response->http.wrote != 0)
-        return (struct failure_cause){response->http.wrote & UINT8_MAX, response->http.wrote >> 8};
+        return failure_cause_unpack(response->http.wrote);
     if (refusal < REFUSAL_COUNT && reasons[refusal] != REASON_NONE)
         return (struct failure_cause){reasons[refusal], peer};
     return (struct failure_cause){REASON_ERROR, peer};

@@ -32,6 +32,10 @@ enum failure_reason {
     REASON_POOL,
     REASON_CONNECTION_LIMIT,
     REASON_HEAP,
+    REASON_NO_BROKER,    /* Nothing brings this chat server the other servers' messages. */
+    REASON_UNSUBSCRIBED, /* Its broker runs, but it has no subscription. */
+    REASON_HALF_OPEN,    /* Its broker has forgotten the subscription's connection. */
+    REASON_OLD_MASTER,   /* It subscribes to a master that has been replaced. */
     FAILURE_REASONS
 };
 
@@ -63,6 +67,11 @@ struct failure_cause failure_cause_of_refusal(uint32_t caller, uint32_t peer, un
 static inline uint32_t failure_cause_pack(struct failure_cause cause)
 {
     return cause.component << 8 | cause.reason;
+}
+
+static inline struct failure_cause failure_cause_unpack(uint32_t packed)
+{
+    return (struct failure_cause){packed & UINT8_MAX, packed >> 8};
 }
 
 #endif

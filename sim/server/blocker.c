@@ -11,14 +11,22 @@ uint64_t server_count_queued(const struct world *world, uint32_t id)
            server->stomp.outbound.waiting.count;
 }
 
+/* Some call always awaits a response, so that alone explains nothing. */
+struct failure_cause server_explain_calls(const struct world *world, uint32_t id)
+{
+    const struct failure_cause cause = calls_find_blocker(world, id, 0);
+    if (cause.reason == REASON_NO_RESPONSE)
+        return (struct failure_cause){0};
+    return cause;
+}
+
 struct failure_cause server_explain_queue(const struct world *world, uint32_t id)
 {
     if (server_of(world, id)->heap.out != 0)
         return (struct failure_cause){REASON_HEAP, id};
 
-    /* Some thread always awaits a response, so only a broken dependency explains the queue. */
-    const struct failure_cause cause = calls_find_blocker(world, id, 0);
-    if (cause.reason != REASON_NONE && cause.reason != REASON_NO_RESPONSE)
+    const struct failure_cause cause = server_explain_calls(world, id);
+    if (cause.reason != REASON_NONE)
         return cause;
     if (pools_of(world, id)->pending > pools_of(world, id)->active)
         return (struct failure_cause){REASON_POOL, id};

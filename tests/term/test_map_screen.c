@@ -20,7 +20,7 @@ static void faults_are_visible_in_ascii_on_the_smallest_screen(void **state)
     (void)state;
     struct vt *vt =
         open_with_faults("ko", &(struct vt_options){.rows = 23, .answers = VT_ANSWERS_WIDE});
-    vt_wait_for(vt, "chat-2 프로세스가 6초째 다운 상태입니다.");
+    vt_wait_for(vt, "chat-2 프로세스가 다운됐습니다.");
     vt_wait_for(vt, "chat-2 x");
     quit_by(vt, "qq");
 }

@@ -36,7 +36,7 @@ static const char *describe_offline_users(struct frame_context *frame)
     if (!users || !users->stays)
         return NULL;
     if (snapshot->status.requests.stranded)
-        return caption_describe_stranded(frame, snapshot);
+        return caption_describe_stranded(frame, snapshot->status.requests.stranded);
     int64_t connected = look_number(snapshot, users, "connections");
     int64_t offline =
         look_number(snapshot, users, "connecting") + look_number(snapshot, users, "gave_up");

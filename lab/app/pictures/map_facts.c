@@ -93,7 +93,8 @@ static void add_client_facts(const struct map_box *box)
         map_add_line(box, STYLE_STRONG,
                      is_hidden(box, "connections")
                          ? UI_HIDDEN
-                         : frame_context_count(box->frame, number_of(box, "connections")),
+                         : frame_context_count(box->frame, number_of(box, "connections") -
+                                                               box->component->facts.stranded),
                      tr(box->language, "# connected", "접속 #명"),
                      tr(box->language, "# conns", "#명"));
         return;

@@ -1,14 +1,12 @@
-/* A caption combines the current fault, the most pressing finding, and the effect on clients. */
+/* A caption combines the recorded cause, its effect on the clients, and what else is broken. */
 #include "lab/app/view/caption.h"
 
-#include <string.h>
-
-#include "lab/app/diagram/health.h"
 #include "lab/app/view/fact_text.h"
-#include "lab/app/view/findings.h"
 #include "lab/app/view/problems.h"
 #include "lab/app/view/status_bar.h"
-#include "sim/net/sql.h"
+#include "lab/session/snapshot/job_name.h"
+
+#define CAPTION_MAX_CLIENTS 3
 
 #define TR(en, ko)       tr(frame->model->language, en, ko)
 #define SAY(en, ko, ...) frame_context_print(frame, TR(en, ko), __VA_ARGS__)
@@ -24,49 +22,6 @@ const char *caption_name_unit(enum caption_unit unit, int64_t count, enum langua
     return tr(language, names[unit][count == 1], names[unit][2]);
 }
 
-/* Describes the latest component that stopped, or else the most serious other problem. Returns NULL
- * if there is neither. */
-static const char *describe_fault(struct frame_context *frame, unsigned side)
-{
-    const struct look *snapshot = frame->looks[side];
-    const struct part *latest = NULL;
-    int stopped = 0;
-    bool one_host = true;
-    for (const struct part *component = snapshot->parts;
-         component < snapshot->parts + snapshot->part_count; component++) {
-        if (catalog[component->kind]->role == ROLE_GROUND || component->awaited ||
-            health_of(snapshot, component) < HEALTH_PAUSED)
-            continue;
-        stopped++;
-        one_host = one_host && (!latest || latest->machine == component->machine);
-        latest = !latest || component->stopped_ns > latest->stopped_ns ? component : latest;
-    }
-    if (!latest || look_number(snapshot, look_part_id(snapshot, latest->machine), "boot_left") > 0)
-        return problems_list(frame, side).sentences[0];
-    const char *age = frame_context_age(frame, snapshot->now_ns - latest->stopped_ns);
-    enum health health = health_of(snapshot, latest);
-    const char *name = latest->name;
-    if (stopped > 1 && health == HEALTH_NO_POWER && one_host)
-        name = look_part_id(snapshot, latest->machine)->name;
-    else if (stopped > 1)
-        return SAY("%d components are down. The last to stop was %s.",
-                   "구성 요소 %d개가 중단되었습니다(마지막 중단: %s).", stopped, name);
-    if (latest->destroyed)
-        return SAY("The host of %s was destroyed.", "%s의 호스트가 파괴되었습니다.", latest->name);
-    if (snapshot->now_ns - latest->stopped_ns < 100 * MS_NS)
-        return health == HEALTH_NO_POWER
-                   ? SAY("%s just lost power.", "방금 %s의 전원이 차단되었습니다.", name)
-               : health == HEALTH_DOWN
-                   ? SAY("%s just went down.", "방금 %s 프로세스가 종료되었습니다.", name)
-                   : SAY("%s was just frozen.", "방금 %s 프로세스가 프리즈되었습니다.", name);
-    return health == HEALTH_NO_POWER
-               ? SAY("%s lost power %s ago.", "%s의 전원이 %s 전에 차단되었습니다.", name, age)
-           : health == HEALTH_DOWN
-               ? SAY("%s has been down for %s.", "%s 프로세스가 %s째 다운 상태입니다.", name, age)
-               : SAY("%s has been frozen for %s.", "%s 프로세스가 %s째 프리즈 상태입니다.", name,
-                     age);
-}
-
 static const struct system_status *status_second_ago(const struct look *snapshot)
 {
     static const struct system_status start;
@@ -77,9 +32,14 @@ static const struct system_status *status_second_ago(const struct look *snapshot
     return count ? &snapshot->tracks.status.samples[count - 1] : &start;
 }
 
-const char *caption_describe_stranded(struct frame_context *frame, const struct look *snapshot)
+static bool caption_hides_service(const struct system_status *status)
 {
-    const int64_t count = snapshot->status.requests.stranded;
+    return status->hidden[STATUS_FAILURES] || status->hidden[STATUS_LATENCY] ||
+           status->hidden[STATUS_THROUGHPUT];
+}
+
+const char *caption_describe_stranded(struct frame_context *frame, int64_t count)
+{
     if (count == 1)
         return TR("One user is stranded on a dead connection.",
                   "사용자 1명이 죽은 연결에 고립됐습니다.");
@@ -95,11 +55,10 @@ const char *caption_describe_impact(struct frame_context *frame, const struct lo
     const char *one = caption_name_unit(failing, 1, frame->model->language),
                *many = caption_name_unit(failing, 2, frame->model->language);
     const struct system_status *status = &snapshot->status;
-    if (status->hidden[STATUS_FAILURES] || status->hidden[STATUS_LATENCY] ||
-        status->hidden[STATUS_THROUGHPUT])
+    if (caption_hides_service(status))
         return NULL;
     if (status->requests.stranded)
-        return caption_describe_stranded(frame, snapshot);
+        return caption_describe_stranded(frame, status->requests.stranded);
     if (status->response == STATUS_ONLY_ERRORS)
         return SAY("Every %s is failing.", "모든 %s이 실패하고 있습니다.", one);
     if (status->response == STATUS_NO_RESPONSE)
@@ -170,54 +129,6 @@ const char *caption_describe_saturation(struct frame_context *frame, unsigned si
                resource_label(status->resource, status->peer_kind, frame->model->language));
 }
 
-/* A resource with spare capacity is not worth mentioning, and the status bar already names it. */
-static const char *describe_utilization(struct frame_context *frame, unsigned side)
-{
-    const struct system_status *status = &frame->looks[side]->status;
-    const char *name = busiest_name(frame, side);
-    if (!name || status->values[STATUS_CAPACITY] < 80)
-        return NULL;
-    return SAY("Utilization is highest on %s: %s at %d%%.",
-               "사용률이 가장 높은 자원은 %s의 %s(%d%%)입니다.", name,
-               resource_label(status->resource, status->peer_kind, frame->model->language),
-               (int)status->values[STATUS_CAPACITY]);
-}
-
-/* Returns the database of a server whose cache is down; NULL if there is none. */
-static const struct part *uncached_database(const struct look *snapshot)
-{
-    for (const struct part *component = snapshot->parts;
-         component < snapshot->parts + snapshot->part_count; component++) {
-        const struct part *cache = NULL, *database = NULL;
-        if (component->kind != KIND_SERVER || !look_setting(snapshot, component, "cache"))
-            continue;
-        for (const struct look_call *call = snapshot->calls;
-             call < snapshot->calls + snapshot->call_count; call++) {
-            const struct part *to =
-                call->from == component->id ? look_part_id(snapshot, call->to) : NULL;
-            if (to && to->kind == KIND_STORE && !to->awaited && (!to->up || to->paused))
-                cache = to;
-            else if (to && sql_is_database(to->kind) && to->up && !to->hides &&
-                     (!database || look_number(snapshot, to, "throughput") >
-                                       look_number(snapshot, database, "throughput")))
-                database = to;
-        }
-        if (cache && database)
-            return database;
-    }
-    return NULL;
-}
-
-/* Clients may not notice that a cache is down, but the database does. */
-static const char *describe_cache_bypass(struct frame_context *frame, const struct look *snapshot)
-{
-    const struct part *database = uncached_database(snapshot);
-    if (!database || snapshot->status.hidden[STATUS_CAPACITY])
-        return NULL;
-    return SAY("Without the cache, reads go to %s.", "캐시가 없어 조회는 %s에서 처리합니다.",
-               database->name);
-}
-
 static const char *describe_loss(struct frame_context *frame, unsigned side)
 {
     const struct system_status *status = &frame->looks[side]->status;
@@ -228,10 +139,8 @@ static const char *describe_loss(struct frame_context *frame, unsigned side)
         return SAY("Wrong data so far: %s%s.", "지금까지의 정합성 오류: %s%s.", count,
                    status_wrong_suffix(status->lost_unit, status->values[STATUS_LOST], false,
                                        frame->model->language));
-    if (status->lost_unit == STATUS_DELIVERIES)
-        return SAY("Deliveries lost so far: %s.", "메시지 전달 %s건이 유실되었습니다.", count);
     return fact_text_describe_loss(
-        frame, side, status->lost_unit == STATUS_WRITES ? CAPTION_WRITES : CAPTION_MESSAGES);
+        frame, side, status->lost_unit == STATUS_MESSAGES ? CAPTION_MESSAGES : CAPTION_WRITES);
 }
 
 const char *caption_describe_health(struct frame_context *frame, const struct look *snapshot,
@@ -246,8 +155,7 @@ const char *caption_describe_health(struct frame_context *frame, const struct lo
     if (!has_client)
         return TR("The system has no client, so it gets no traffic.",
                   "클라이언트가 없어 트래픽이 들어오지 않습니다.");
-    if (status->hidden[STATUS_FAILURES] || status->hidden[STATUS_LATENCY] ||
-        status->hidden[STATUS_THROUGHPUT])
+    if (caption_hides_service(status))
         return TR("The system is running.", "시스템이 실행 중입니다.");
     if (status->response == STATUS_RESPONDING && status_is_wrong(status))
         return TR("Requests are succeeding, but some data is wrong.",
@@ -267,63 +175,153 @@ const char *caption_describe_health(struct frame_context *frame, const struct lo
                : TR("The first requests are in flight.", "첫 요청이 응답을 기다리고 있습니다.");
 }
 
-/* A reader takes the first sentence for the cause of the impact, so the recorded cause replaces a
- * fault that may be unrelated. A finding already explains a system in which nothing has stopped. */
-static const char *describe_cause_or_fault(struct frame_context *frame, unsigned side,
-                                           bool has_impact, bool has_finding)
-{
-    const struct described_cause cause = fact_text_describe_cause(frame, side);
-    if (!has_impact || !cause.sentence || cause.reason == REASON_NO_RESPONSE)
-        return describe_fault(frame, side);
+/* --- The sandbox ------------------------------------------------------------------------------ */
 
-    bool is_fault = cause.reason == REASON_UNAVAILABLE || cause.reason == REASON_PARTITION;
-    if (!is_fault)
-        return has_finding ? NULL : cause.sentence;
-    if (problems_list_others(frame, side, cause.component, cause.reason).count == 0)
-        return describe_fault(frame, side);
-    return cause.sentence;
+/* Each has a sentence for requests, and one for the messages of long-lived connections. */
+static const struct words caption_services[CLIENT_SERVICES][2] = {
+    [SERVICE_DELAYED] = {{{"Some requests are waiting for a response.",
+                           "일부 요청이 응답을 기다리고 있습니다."}},
+                         {{"Some messages are late.", "일부 메시지가 늦어지고 있습니다."}}},
+    [SERVICE_SOME_FAIL] = {{{"Some requests are failing.", "일부 요청이 실패하고 있습니다."}},
+                           {{"Some deliveries are missed.", "일부 메시지가 누락되고 있습니다."}}},
+    [SERVICE_MOST_FAIL] = {{{"Most requests are failing.", "대부분의 요청이 실패하고 있습니다."}},
+                           {{"Most deliveries are missed.",
+                             "대부분의 메시지가 누락되고 있습니다."}}},
+    [SERVICE_UNCONFIRMED] = {{{"No message arrives, but without confirms each counts as sent.",
+                               "메시지가 도착하지 않지만 confirm이 없어 성공으로 집계됩니다."}}},
+    [SERVICE_STALLED] = {{{"No request gets a response.",
+                           "어떤 요청도 응답을 받지 못하고 있습니다."}},
+                         {{"No message is being delivered.", "메시지가 전달되지 않고 있습니다."}}},
+    [SERVICE_ALL_FAIL] = {
+        {{"Every request is failing.", "모든 요청이 실패하고 있습니다."}},
+        {{"No message is being delivered.", "메시지가 전달되지 않고 있습니다."}}}};
+
+const struct part *caption_find_affected_client(const struct look *snapshot)
+{
+    const struct part *worst = NULL;
+    for (uint32_t i = 0; i < snapshot->part_count && !caption_hides_service(&snapshot->status);
+         i++) {
+        const struct part *client = &snapshot->parts[i];
+        if (!client->hides &&
+            client->facts.service > (worst ? worst->facts.service : SERVICE_NORMAL))
+            worst = client;
+    }
+    return worst;
 }
 
-/* Lists the sentences by importance, and fills two lines with as many as fit. */
+static const char *caption_describe_client(struct frame_context *frame, const struct part *client)
+{
+    if (client->facts.stranded)
+        return caption_describe_stranded(frame, client->facts.stranded);
+    if (client->facts.offline == 1)
+        return TR("One user is offline.", "사용자 1명이 접속하지 못했습니다.");
+    if (client->facts.offline)
+        return SAY("%s users are offline.", "사용자 %s명이 접속하지 못했습니다.",
+                   frame_context_count(frame, client->facts.offline));
+    return caption_services[client->facts.service][client->stays].in[frame->model->language];
+}
+
+/* Appends the sentence if it fits, and returns whether it did. It may be NULL. */
+static bool caption_append(struct frame_context *frame, const char **line, int columns,
+                           const char *sentence)
+{
+    const char *gap = **line ? " " : "";
+    if (!sentence || ui_width(*line) + ui_width(gap) + ui_width(sentence) > columns)
+        return false;
+    *line = frame_context_print(frame, "%s%s%s", *line, gap, sentence);
+    return true;
+}
+
+/* Among several clients, each affected one is named, starting with the worst. */
+static const char *caption_list_affected(struct frame_context *frame, const struct look *snapshot,
+                                         int columns)
+{
+    const char *line = "";
+    int clients = 0, affected = 0;
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        clients += snapshot->parts[i].kind == KIND_CLIENT;
+
+    for (unsigned service = CLIENT_SERVICES - 1; service > SERVICE_NORMAL; service--)
+        for (uint32_t i = 0; i < snapshot->part_count; i++) {
+            const struct part *client = &snapshot->parts[i];
+            if (client->facts.service != service || client->hides ||
+                ++affected > CAPTION_MAX_CLIENTS)
+                continue;
+            const struct job_name name = job_name_of(snapshot, client, frame->model->language);
+            const char *sentence = caption_describe_client(frame, client);
+            if (clients > 1)
+                sentence = frame_context_print(frame, "%s: %s", name.text, sentence);
+            caption_append(frame, &line, columns, sentence);
+        }
+    if (affected < clients && affected <= CAPTION_MAX_CLIENTS && *line)
+        caption_append(frame, &line, columns,
+                       TR("Other clients are unaffected.", "다른 클라이언트는 정상입니다."));
+    return line;
+}
+
+/* Returns NULL while the last second's successes may be older than a fault. */
+static const char *caption_describe_unaffected(struct frame_context *frame,
+                                               const struct look *snapshot)
+{
+    const struct system_status *status = &snapshot->status;
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        const struct part *component = &snapshot->parts[i];
+        if ((!component->up || component->paused) && !component->awaited &&
+            snapshot->now_ns - component->stopped_ns < SECOND_NS)
+            return NULL;
+    }
+
+    const bool is_shown = !caption_hides_service(status);
+    if (is_shown && (status->is_down || status->response > STATUS_RESPONDING))
+        return TR("Clients are getting no response.", "클라이언트가 응답을 받지 못하고 있습니다.");
+    if (is_shown && !status->hidden[STATUS_LOST] && status->response == STATUS_RESPONDING &&
+        status->writes.lost > status_second_ago(snapshot)->writes.lost)
+        return TR("Clients see no errors, but data is being lost.",
+                  "에러는 없지만 데이터가 유실되고 있습니다.");
+    if (is_shown && (uint64_t)status->values[STATUS_LATENCY] >= STATUS_DEFAULT_GOAL_NS)
+        return TR("The p99 latency is above 200 ms.", "p99 지연 시간이 200 ms를 넘습니다.");
+
+    const bool is_chat = snapshot->now_ns && look_user(snapshot) && look_user(snapshot)->stays;
+    return caption_describe_health(frame, snapshot, is_chat ? CAPTION_MESSAGES : CAPTION_REQUESTS);
+}
+
+/* The first line says what is broken, starting with the cause, and the second what that costs. */
 struct system_caption caption_of_system(struct frame_context *frame, unsigned side, int columns,
                                         bool with_loss)
 {
     const struct look *snapshot = frame->looks[side];
-    struct finding finding = finding_most_urgent(frame, side);
-    const char *impact = caption_describe_impact(frame, snapshot, CAPTION_REQUESTS);
-    const char *saturation = caption_describe_saturation(frame, side);
-    const char *fault =
-        describe_cause_or_fault(frame, side, impact != NULL, finding.fact || saturation);
-    /* The last second's successes say nothing about a fault that is younger than that. */
-    bool settled = true;
-    for (const struct part *component = snapshot->parts;
-         component < snapshot->parts + snapshot->part_count; component++)
-        settled = settled && ((component->up && !component->paused) ||
-                              snapshot->now_ns - component->stopped_ns >= SECOND_NS);
-    const char *lead = fault;
-    if (fault && finding.advice && ui_width(fault) + ui_width(finding.fact) >= columns &&
-        ui_width(finding.fact) + ui_width(finding.advice) >= columns)
-        lead = NULL; /* The diagram shows the fault, but only the caption has the advice. */
-    const char *sentences[] = {
-        lead,
-        finding.fact,
-        finding.advice,
-        finding.fact ? NULL : saturation,
-        impact,
-        impact || finding.advice || finding.suggestion.action || !settled
-            ? NULL
-            : caption_describe_health(frame, snapshot, CAPTION_REQUESTS),
-        impact || !settled ? NULL : describe_cache_bypass(frame, snapshot),
-        with_loss ? describe_loss(frame, side) : NULL,
-        saturation || fault || finding.fact ? NULL : describe_utilization(frame, side)};
-    const char *lines[2] = {"", ""};
-    for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++) {
-        bool joins_fault =
-            i == 1 && finding.advice && ui_width(lead) + ui_width(finding.fact) < columns;
-        const char **line = &lines[lines[0][0] && !joins_fault];
-        if (sentences[i] && ui_width(*line) + !!(*line)[0] + ui_width(sentences[i]) <= columns)
-            *line =
-                frame_context_print(frame, "%s%s%s", *line, (*line)[0] ? " " : "", sentences[i]);
+    const struct part *client = caption_find_affected_client(snapshot);
+    const char *broken = "", *effect = "";
+    struct described_cause cause = {0};
+    if (client) {
+        cause = fact_text_choose_cause(frame, side, client->facts.failure, client->facts.blocker);
+        effect = caption_list_affected(frame, snapshot, columns);
+    } else {
+        caption_append(frame, &effect, columns, caption_describe_unaffected(frame, snapshot));
     }
-    return (struct system_caption){lines[0], lines[1]};
+
+    /* A late response says where requests wait, but not why. */
+    const char *saturation = caption_describe_saturation(frame, side);
+    if (client && saturation && (!cause.sentence || cause.reason == REASON_NO_RESPONSE))
+        cause = (struct described_cause){.sentence = saturation};
+    caption_append(frame, &broken, columns, cause.sentence);
+    if (cause.component && client->facts.service >= SERVICE_STALLED &&
+        problems_has_successor(frame, side, cause.component))
+        caption_append(
+            frame, &broken, columns,
+            TR("The app has not switched over.", "앱은 아직 접속 대상을 바꾸지 않았습니다."));
+
+    const struct problems problems =
+        problems_list_others(frame, side, cause.component, cause.reason);
+    for (int i = 0; i < problems.count; i++)
+        caption_append(frame, &broken, columns, problems.sentences[i]);
+    if (!*broken)
+        caption_append(frame, &broken, columns, saturation);
+
+    struct system_caption caption = {broken, effect};
+    if (!*broken)
+        caption = (struct system_caption){effect, ""};
+    if (with_loss)
+        caption_append(frame, &caption.detail, columns, describe_loss(frame, side));
+    return caption;
 }

@@ -15,6 +15,9 @@ struct system_caption {
 struct system_caption caption_of_system(struct frame_context *frame, unsigned side, int columns,
                                         bool with_loss);
 
+/* Returns the client that is served worst, or NULL if none has a problem that may be shown. */
+const struct part *caption_find_affected_client(const struct look *snapshot);
+
 /* What a system serves, or what a fault loses. */
 enum caption_unit {
     CAPTION_REQUESTS,
@@ -29,7 +32,7 @@ const char *caption_name_unit(enum caption_unit unit, int64_t count, enum langua
 const char *caption_describe_impact(struct frame_context *frame, const struct look *snapshot,
                                     enum caption_unit unit);
 /* At least one user must be stranded. */
-const char *caption_describe_stranded(struct frame_context *frame, const struct look *snapshot);
+const char *caption_describe_stranded(struct frame_context *frame, int64_t count);
 /* Describes a system for which caption_describe_impact has found nothing. */
 const char *caption_describe_health(struct frame_context *frame, const struct look *snapshot,
                                     enum caption_unit unit);

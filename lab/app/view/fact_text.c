@@ -39,7 +39,15 @@ static const struct words fact_reason_formats[FAILURE_REASONS] = {
     [REASON_POOL] = {{"The connection pool of %s is exhausted.", "%s의 커넥션 풀이 고갈됐습니다."}},
     [REASON_CONNECTION_LIMIT] = {{"%s has reached its connection limit.",
                                   "%s의 커넥션 수가 한도에 도달했습니다."}},
-    [REASON_HEAP] = {{"%s's heap is full.", "%s의 힙이 가득 찼습니다."}}};
+    [REASON_HEAP] = {{"%s's heap is full.", "%s의 힙이 가득 찼습니다."}},
+    [REASON_NO_BROKER] = {{"%s shares no broker with the other servers.",
+                           "%s에는 다른 서버와 공유하는 브로커가 없습니다."}},
+    [REASON_UNSUBSCRIBED] = {{"%s is not subscribed to its broker.",
+                              "%s의 브로커 구독이 끊겨 있습니다."}},
+    [REASON_HALF_OPEN] = {{"%s's subscription is half-open.",
+                           "%s의 구독 커넥션이 half-open 상태입니다."}},
+    [REASON_OLD_MASTER] = {{"%s is still subscribed to the old master.",
+                            "%s에서 아직 이전 마스터를 구독하고 있습니다."}}};
 
 static bool fact_text_is_cut_off(struct frame_context *frame, unsigned side,
                                  const struct part *component)
@@ -92,18 +100,24 @@ static struct described_cause fact_text_word_cause(struct frame_context *frame, 
 
 struct described_cause fact_text_describe_cause(struct frame_context *frame, unsigned side)
 {
+    const struct request_facts *facts = &frame->looks[side]->status.requests;
+    return fact_text_choose_cause(frame, side, facts->failure, facts->blocker);
+}
+
+struct described_cause fact_text_choose_cause(struct frame_context *frame, unsigned side,
+                                              struct failure_cause of_failures,
+                                              struct failure_cause of_queue)
+{
     const struct system_status *status = &frame->looks[side]->status;
     if (status->hidden[STATUS_FAILURES] || status->hidden[STATUS_CAPACITY])
         return (struct described_cause){0};
 
     bool is_over;
-    const struct described_cause failure =
-        fact_text_word_cause(frame, side, status->requests.failure, &is_over);
+    const struct described_cause failure = fact_text_word_cause(frame, side, of_failures, &is_over);
     if (failure.sentence && !is_over)
         return failure;
 
-    const struct described_cause blocker =
-        fact_text_word_cause(frame, side, status->requests.blocker, &is_over);
+    const struct described_cause blocker = fact_text_word_cause(frame, side, of_queue, &is_over);
     if (failure.sentence && (!blocker.sentence || blocker.reason == REASON_NO_RESPONSE))
         return failure;
     return blocker;

@@ -15,6 +15,10 @@ struct described_cause {
 
 /* Describes the most frequent cause of recent failures, or else that of the longest queue. */
 struct described_cause fact_text_describe_cause(struct frame_context *frame, unsigned side);
+/* The same for the two causes of one client. */
+struct described_cause fact_text_choose_cause(struct frame_context *frame, unsigned side,
+                                              struct failure_cause of_failures,
+                                              struct failure_cause of_queue);
 /* States the lost writes with their latest cause, or where they remain. Returns NULL if none is
  * lost. */
 const char *fact_text_describe_loss(struct frame_context *frame, unsigned side,

@@ -45,14 +45,19 @@ static bool is_downtime_hidden(const struct frame_context *frame)
 }
 
 /* Returns NULL if the figure is hidden or would mislead. It leaves out a stopped client's time, and
- * a chat that misses deliveries is not down. */
+ * the time in which only some requests fail. */
 static const char *format_downtime_clause(struct frame_context *frame,
                                           const struct fault_result *result,
                                           const struct fault_result *previous)
 {
     enum language language = frame->model->language;
-    if (is_downtime_hidden(frame) || result->unsent > 0 ||
-        (result->lost_unit == STATUS_DELIVERIES && result->downtime_ns == 0))
+    const struct part *client = caption_find_affected_client(frame->looks[0]);
+    if (is_downtime_hidden(frame) || result->unsent > 0)
+        return NULL;
+    if (client && !frame->looks[0]->status.is_down &&
+        2 * (uint64_t)result->downtime_ns < frame->looks[0]->now_ns - result->start_ns)
+        return NULL;
+    if (result->downtime_ns == 0 && (result->failed || result->lost))
         return NULL;
 
     const char *clause = frame_context_print(frame, tr(language, "downtime %s", "중단 시간 %s"),
@@ -103,8 +108,8 @@ struct fault_report format_fault_report(struct frame_context *frame, int columns
     /* After a single fault, the cards already show its losses and failures. */
     const char *harm = count > 1 ? format_harm_clause(frame, results) : NULL;
     const char *downtime = format_downtime_clause(frame, results, count > 1 ? &results[1] : NULL);
-    if (!harm && !downtime)
-        return (struct fault_report){.lines = {""}};
+    if (!harm && !downtime) /* The row stays, so that the diagram does not jump. */
+        return (struct fault_report){.lines = {""}, .exists = true};
 
     const char *period = name_fault_period(frame, results);
     const char *line = frame_context_print(frame, "%s: %s.", period, harm ? harm : downtime);

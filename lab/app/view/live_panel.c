@@ -53,7 +53,7 @@ static struct panel_sample read_live_sample(const struct panel_run *run,
     const struct system_status *status =
         index + 1 < run->count ? &history->samples[index] : run->present;
     struct panel_sample sample = panel_read_status_sample(run, chart, index);
-    sample.is_down = status->is_down;
+    sample.is_down = status->is_down && !status->is_partly_down;
     if (chart->field != STATUS_FIELDS || !history->probes)
         return sample;
     sample.value = status->probes[chart->id];
@@ -138,6 +138,10 @@ void live_panel_make(struct panel *panel, struct frame_context *frame, unsigned 
         for (panel->chart_count = 0; panel->chart_count < LIVE_PANEL_CHARTS; panel->chart_count++)
             panel->charts[panel->chart_count] =
                 panel_make_status_chart(worse, fields[panel->chart_count]);
+    /* A sum of requests and deliveries is not called "Deliveries". */
+    for (int i = 0; i < panel->chart_count && worse->status.sent != 0; i++)
+        if (panel->charts[i].field == STATUS_THROUGHPUT)
+            panel->charts[i] = panel_make_status_chart(NULL, STATUS_THROUGHPUT);
     uint64_t baseline_ns = add_live_events(panel, frame, side);
     for (unsigned i = 0; i < frame->sides; i++) {
         const struct look *snapshot = frame->looks[(side + i) % frame->sides];

@@ -151,15 +151,19 @@ static const char *name_in_picture(const struct problem_survey *survey,
     const struct part *peer = NULL;
     int peers = count_kind_peers(survey->snapshot, component, &peer);
     bool is_map = explores_picture(survey->frame, "map hosts");
-    if (!survey->frame->exploring || explores_picture(survey->frame, "slots") ||
+    if (explores_picture(survey->frame, "slots") ||
         (is_map && frame_context_shows_identifiers(survey->frame)))
         return component->name;
     if (is_map && peers == 1 && component->kind == KIND_STORE &&
         component->family == peer->family && has_only_redis_stores(survey->snapshot))
         return name_replication_role(survey, component, peer);
-    if (is_map || (!peers && (part_keeps(component) || component->kind == KIND_BALANCER))) {
+    if (is_map || !survey->frame->exploring ||
+        (!peers && (part_keeps(component) || component->kind == KIND_BALANCER))) {
         struct job_name job =
             job_name_of(survey->snapshot, component, survey->frame->model->language);
+        /* A lowercase noun with an identifier, as in "consumer mail-1", may start a sentence. */
+        job.takes_article |= !survey->frame->exploring && job.text[0] >= 'a' &&
+                             strcmp(job.text, component->name) != 0;
         return PROBLEM_TEXT(job.takes_article ? "the %s" : "%s", "%s", job.text);
     }
     if (component->kind == KIND_SERVER && !component->name[1])
@@ -240,8 +244,6 @@ static enum process_importance rate_process_importance(const struct problem_surv
                                                        const struct part *component)
 {
     const struct look *snapshot = survey->snapshot;
-    if (!survey->frame->exploring)
-        return IMPORTANCE_CALLED;
     for (const struct look_call *call = snapshot->calls;
          call < snapshot->calls + snapshot->call_count; call++)
         if (call->to == component->id && call->used && !call->copies)
@@ -349,7 +351,8 @@ static const char *describe_replication(const struct problem_survey *survey,
     const struct look *snapshot = survey->snapshot;
     const struct part *peer = NULL;
     if (look_setting(snapshot, store, "cluster-enabled"))
-        return look_number(snapshot, store, "cluster_state") || !survey->problems.count
+        return look_number(snapshot, store, "cluster_state") || !survey->problems.count ||
+                       !survey->frame->exploring
                    ? NULL
                    : PROBLEM_WORD("The cluster replies CLUSTERDOWN.",
                                   "클러스터가 CLUSTERDOWN 상태입니다.");
@@ -359,6 +362,9 @@ static const char *describe_replication(const struct problem_survey *survey,
         return NULL;
     if (!peer->up && store->kind == KIND_STORE && problems_use_role_names(survey->frame))
         return PROBLEM_WORD("The replica is not promoted.", "레플리카는 승격되지 않았습니다.");
+    if (!peer->up && !survey->frame->exploring)
+        return PROBLEM_WORD("No replica has been promoted yet.",
+                            "아직 승격된 레플리카가 없습니다.");
     if (!peer->up)
         return PROBLEM_TEXT("%s is not promoted.", "%s 승격은 이뤄지지 않았습니다.",
                             name_in_picture(survey, store));
@@ -441,11 +447,15 @@ static const char *describe_degradation(const struct problem_survey *survey,
     if (fsync_ns >= PROBLEM_SLOW_FSYNC_NS)
         return PROBLEM_TEXT("The disk is slow (fsync: %s).", "디스크가 느립니다(fsync %s).",
                             frame_context_value(frame, UNIT_DURATION, (int64_t)fsync_ns));
+    int64_t blocked = look_number(snapshot, component, "waiting");
+    if (!frame->exploring && sql_is_database(component->kind) && blocked > 1)
+        return PROBLEM_TEXT("%s sessions are waiting for a lock.",
+                            "세션 %s개가 락을 기다리고 있습니다.",
+                            frame_context_count(frame, blocked));
     /* A backlog of less than a second's work is normal. */
     int64_t backlog = look_number(snapshot, component,
                                   part_is_user(component) ? "unprocessed" : "inbound_queued");
-    if (frame->exploring && backlog > PROBLEM_MIN_BACKLOG &&
-        backlog > look_number(snapshot, component, "due"))
+    if (backlog > PROBLEM_MIN_BACKLOG && backlog > look_number(snapshot, component, "due"))
         return PROBLEM_TEXT("%s messages are waiting.", "메시지 %s건이 밀려 있습니다.",
                             frame_context_count(frame, backlog));
     return NULL;

@@ -14,7 +14,7 @@ static const char *design_describe_chat(struct frame_context *frame, const struc
     const int64_t connecting = look_number(snapshot, users, "connecting");
 
     if (status->requests.stranded)
-        return caption_describe_stranded(frame, snapshot);
+        return caption_describe_stranded(frame, status->requests.stranded);
     if (connecting)
         return frame_context_print(
             frame,

@@ -1,4 +1,4 @@
-/* Turns a finding's suggestion into a plan, and runs it as one step that `u` can undo. */
+/* Turns a suggestion into a plan, and runs it as one step that `u` can undo. */
 #include "lab/screens/world/suggestion.h"
 
 #include <string.h>
@@ -6,7 +6,7 @@
 #include "lab/app/building/building.h"
 #include "lab/app/menus/faults.h"
 #include "lab/app/model/variants.h"
-#include "lab/app/view/findings.h"
+#include "lab/app/view/suggestions.h"
 #include "lab/app/view/live.h"
 #include "lab/world_edit/add.h"
 #include "lab/world_edit/wiring.h"
@@ -47,7 +47,7 @@ static const char *build_suggested_plan(const struct model *model)
     frame_context_init_comparison(&frame);
     if (frame.sides > 1) /* A comparison has no caption that could give the reason. */
         return NULL;
-    const struct suggestion suggestion = finding_most_urgent(&frame, 0).suggestion;
+    const struct suggestion suggestion = suggestion_choose(&frame);
     if (suggestion.action == SUGGEST_NOTHING ||
         (suggestion.can_wait && fault_key_applies(model, FAULT_KEY_RECOVER)))
         return NULL;

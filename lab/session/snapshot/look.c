@@ -219,6 +219,8 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
         part->stopped_ns = component->stopped_ns;
         part->full = kind->is_full && kind->is_full(world, id);
         part->dark = kind->is_dark && kind->is_dark(world, id);
+        if (component->kind == KIND_CLIENT)
+            part->facts = request_facts_of_client(world, id);
         part->coming = kind->keeps ? next_fault_for_component(world, id) : NEXT_FAULT_NOTHING;
         memcpy(part->name, component->name, sizeof part->name);
         part->kind = component->kind;

@@ -66,6 +66,7 @@ struct part {
     uint32_t user_count;  /* The users who are in one of a chat server's rooms. */
     /* The slots of a Redis Cluster master.  The count is 0 unless they are a single range. */
     uint16_t first_slot, slot_count;
+    struct client_facts facts; /* Only a client has them. */
 };
 
 /* A call from one part to another, or data to its copy; also when nothing can arrive now. */

@@ -137,6 +137,9 @@ static struct load take_clients(struct system_status *status, struct world *worl
             wait_ns = 0; /* While users arrive, some handshake is always under way. */
         load.longest_wait_ns = wait_ns > load.longest_wait_ns ? wait_ns : load.longest_wait_ns;
         status->values[STATUS_THROUGHPUT] += successful;
+        if (successful != 0 && downtime_is_ongoing(world) &&
+            !downtime_affects(world, client->is_crowd))
+            status->is_partly_down = true;
         status->values[STATUS_FAILURES] += (int64_t)(client->refused + client->timed_out);
         status->refused += (int64_t)client->refused;
         if (client->is_crowd) { /* Its requests are the handshakes. */

@@ -76,6 +76,7 @@ struct system_status {
     int64_t down_ns;        /* Downtime (world.dark) without its lag, for a live counter. */
     int64_t downtime_ns;    /* The exact downtime (world.downtime), which captions quote. */
     bool is_down;           /* Requests are due, and none succeeds. */
+    bool is_partly_down;    /* The requests are down while a chat works, or the reverse. */
     bool is_underserving;   /* Clearly fewer requests succeed than are due. */
     struct request_facts requests;
     int64_t probes[STATUS_PROBES]; /* The values of the history's `probes`. */

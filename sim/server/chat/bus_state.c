@@ -5,6 +5,7 @@
 #include "sim/net/tcp/tcp_state.h"
 #include "sim/net/tcp/tcp_reachability.h"
 #include "sim/sentinel/sentinel.h"
+#include "sim/server/blocker.h"
 #include "sim/server/server_state.h"
 
 /* In the order of BUS_STATES. */
@@ -68,6 +69,28 @@ enum server_bus server_bus_now(const struct world *world, uint32_t id)
     if (state == UNREACHABLE && component_at(world, server->subscription.connector.to)->paused)
         return BUS_HEARS; /* A frozen bus delivers when it resumes. */
     return state == SUBSCRIBED ? BUS_HEARS : state >= HALF_OPEN ? BUS_STALE : BUS_AWAY;
+}
+
+struct failure_cause server_explain_subscription(const struct world *world, uint32_t id)
+{
+    if (!bus_subscribes(world, id))
+        return (struct failure_cause){REASON_NO_BROKER, id};
+
+    const enum state state = state_of(world, id);
+    if (state == SUBSCRIBED)
+        return (struct failure_cause){0};
+    if (state == OLD_MASTER)
+        return (struct failure_cause){REASON_OLD_MASTER, id};
+    if (state == HALF_OPEN)
+        return (struct failure_cause){REASON_HALF_OPEN, id};
+
+    uint32_t broker = server_of(world, id)->subscription.connector.to;
+    if (broker == 0)
+        broker = component_named(world, subscription_names(world, id), 0);
+    const struct failure_cause cause = failure_cause_of_peer(world, id, broker, REASON_NONE);
+    if (cause.reason != REASON_NONE && component_at(world, broker)->kind != KIND_SENTINEL)
+        return cause;
+    return (struct failure_cause){REASON_UNSUBSCRIBED, id};
 }
 
 bool bus_read_down(struct world *world, uint32_t id, struct value *value)

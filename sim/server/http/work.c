@@ -168,6 +168,8 @@ COLD static void job_finish(struct world *world, uint32_t id, uint32_t job, uint
         bus_message_fails(world, j->post, MISSED_BUS);
     if (j->type != WS_TEXT && status == 200)
         status = injected_fault_status(world, id);
+    if (j->type == WS_TEXT && j->cause != 0)
+        deliveries_note_failure(world, j->who.client, failure_cause_unpack(j->cause));
     if (j->type == WS_TEXT && j->post != 0)
         message_over(world, id, job, status);
     else if (j->type == WS_TEXT && status == 200)

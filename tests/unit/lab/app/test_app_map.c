@@ -9,7 +9,7 @@
 #include "lab/app/diagram/system.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/app/view/caption.h"
-#include "lab/app/view/findings.h"
+#include "lab/app/view/suggestions.h"
 #include "lab/session/snapshot/metric_history.h"
 
 #define HOSTS "seed 1;machine u;machine e;machine a;machine b;machine r;machine q;"
@@ -39,7 +39,7 @@ static void redraw(void)
     static struct frame_context frame;
     frame_context_init(&frame, &lab->model);
     struct system_caption caption = caption_of_system(&frame, 0, 114, true);
-    const char *command = finding_most_urgent(&frame, 0).suggestion.command;
+    const char *command = suggestion_choose(&frame).command;
     ui_unstyled(screen, sizeof screen,
                 frame_context_print(&frame, "%s\n%s\n%s\n", caption.headline, caption.detail,
                                     command ? command : ""));
@@ -115,7 +115,8 @@ static void each_kind_shows_its_own_numbers(void **state)
     run("kill db;run 1s");
     expect("promote db-2", true);
     run("promote db-2;run 1s");
-    expect("web still connects to db, but the primary is db-2.", true);
+    expect("promote db-2", false);
+    expect("No replica has been promoted", false);
 }
 
 /* Arrivals are random, and the moments lie between samples, also after these have been merged. */
@@ -162,10 +163,10 @@ static void the_caption_explains_a_half_open_subscription(void **state)
         "add server chat on b websocket=yes bus=hub;"
         "add client phones on c to=chat op=ws connections=10 room=5 send=1/s;"
         "run 3s;power-cut a;run 3s");
-    expect("chat gets no messages from the bus.", true);
+    expect("Redis has no power.\nNo message is being delivered.", true);
     run("power-on a;run 20s");
     expect("subscription down", true);
-    expect("chat gets no messages because its subscription is half-open.", true);
+    expect("The server's subscription is half-open.", true);
     expect("set chat so_keepalive=yes tcp_keepidle=10s", true);
     run("set chat so_keepalive=yes tcp_keepidle=10s;run 3s");
     expect("subscription", false);
@@ -175,17 +176,17 @@ static void the_caption_follows_the_balancer(void **state)
 {
     (void)state;
     run(CHAT "run 3s;power-cut a");
-    expect("one just lost power.", true);
+    expect("one has no power.\n\n", true);
     run("run 2s");
-    expect("one lost power 2 s ago. lb still routes requests to one.", true);
+    expect("one has no power.", true);
     expect("still in rotation", true);
     expect("reports 2 of 2 up", true);
     run("run 15s");
-    expect("lb has taken one out of rotation. Requests are succeeding.", true);
+    expect("one has no power.\nRequests are succeeding.", true);
     expect("reports 1 of 2 up", true);
     expect("cannot reach", false);
     run("kill two;run 3s");
-    expect("two is down. lb still routes requests to two.", true);
+    expect("two is down.", true);
     expect("Requests are succeeding.", false);
 }
 
@@ -205,7 +206,7 @@ static void a_failover_moves_no_box(void **state)
     int cache = cell_of("cache"), copy = cell_of("copy");
     expect("watching cache", true);
     run("kill cache;run 900ms");
-    expect("The Sentinels have not promoted a replica of cache yet.", true);
+    expect("Redis is down. No replica has been promoted yet.", true);
     run("run 10s");
     expect("watching copy", true);
     expect("set two via=s1,s2,s3", true);
@@ -237,12 +238,12 @@ static void nothing_reveals_a_hidden_metric(void **state)
 {
     (void)state;
     run(HOSTS "add server one on a maxThreads=1 service=1s;add server two on b;" USERS "run 4s");
-    expect("All threads on one are busy", true);
+    expect("All threads of one are busy", true);
     session_hide(lab->model.session, (const char *const[]){"one.threads_busy", NULL});
     model_look(&lab->model);
     redraw();
     expect("? of 1 threads", true);
-    expect("Every thread", false);
+    expect("All threads", false);
     expect("saturated", false);
 }
 

@@ -144,7 +144,7 @@ static void a_second_chat_server_offers_pubsub(void **state)
     assert_hides(lab, "broker");
     menu_run(lab, "a", "Another web server");
     pass(lab, 3 * SECOND_NS);
-    assert_shows(lab, "The chat servers share no broker.");
+    assert_shows(lab, "shares no broker with the other servers.");
     type(lab, "a");
     assert_shows(lab, "Add pubsub");
     press(lab, KEY_CODE_ESCAPE);
@@ -153,7 +153,7 @@ static void a_second_chat_server_offers_pubsub(void **state)
     int64_t missed = read_component_metric(lab, "people", "missed");
     pass(lab, 2 * SECOND_NS);
     assert_int_equal(read_component_metric(lab, "people", "missed"), missed);
-    assert_hides(lab, "share no broker");
+    assert_hides(lab, "shares no broker");
     close_lab(lab);
 }
 

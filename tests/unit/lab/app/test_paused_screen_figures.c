@@ -95,7 +95,7 @@ static void an_age_is_shown_as_precisely_as_it_is_known(void **state)
     static const struct {
         uint64_t age_s;
         const char *expected;
-    } rows[] = {{9, "9 s ago"}, {78, "78 s ago"}, {119, "119 s ago"}, {780, "13 min ago"}};
+    } rows[] = {{9, "9 s"}, {78, "78 s"}, {119, "119 s"}, {780, "13 min"}};
     struct lab *lab = open_world("machine app-1\nmachine redis-1\nadd store cache on redis-1\n"
                                  "add client users on app-1 to=cache rate=1/s\n"
                                  "add client batch on app-1 to=cache rate=1/s\n"
@@ -104,7 +104,7 @@ static void an_age_is_shown_as_precisely_as_it_is_known(void **state)
         drive_rush(&lab->model, (2 + rows[i].age_s) * SECOND_NS + 50 * MS_NS);
         pass_all(lab);
         char words[60];
-        snprintf(words, sizeof words, "lost power %s", rows[i].expected);
+        snprintf(words, sizeof words, "down %s", rows[i].expected);
         assert_shows(lab, words);
     }
     close_lab(lab);
@@ -267,7 +267,7 @@ static void faults_and_quiet_seconds_are_labelled_as_the_diagram_shows_them(void
     close_lab(lab);
 }
 
-static void the_caption_says_where_reads_go_without_the_cache(void **state)
+static void a_dead_cache_is_named_although_requests_succeed(void **state)
 {
     (void)state;
     struct lab *lab =
@@ -276,7 +276,8 @@ static void the_caption_says_where_reads_go_without_the_cache(void **state)
                    "add server web on app-1 calls=db calls_op=select calls_keys=50 cache=cache\n"
                    "add client users on users-1 to=web op=http rate=100/s\nat 5s kill cache\n");
     run_to(lab, 9000);
-    assert_shows(lab, "Without the cache, reads go to db.");
+    assert_shows(lab, "Redis is down.");
+    assert_shows(lab, "Requests are succeeding.");
     assert_hides(lab, "went from");
     close_lab(lab);
 }
@@ -290,7 +291,7 @@ static void the_caption_does_not_blame_an_idle_resource_for_slow_requests(void *
     run_to(lab, 1900);
     assert_shows(lab, "Requests are succeeding.");
     run_to(lab, 6000);
-    assert_hides(lab, "Utilization is highest");
+    assert_hides(lab, "saturated");
     close_lab(lab);
 }
 
@@ -306,7 +307,7 @@ int main(void)
         cmocka_unit_test(an_explanation_names_the_case_of_each_number),
         cmocka_unit_test(the_inspector_shows_the_settings_of_this_question),
         cmocka_unit_test(faults_and_quiet_seconds_are_labelled_as_the_diagram_shows_them),
-        cmocka_unit_test(the_caption_says_where_reads_go_without_the_cache),
+        cmocka_unit_test(a_dead_cache_is_named_although_requests_succeed),
         cmocka_unit_test(a_healthy_idle_component_is_not_red),
         cmocka_unit_test(a_request_that_races_the_close_shows_both_packets),
     };

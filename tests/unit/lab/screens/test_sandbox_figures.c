@@ -126,6 +126,67 @@ static void a_loss_that_shows_after_recovery_belongs_to_its_fault(void **state)
     close_lab(lab);
 }
 
+static void the_caption_the_cards_and_the_downtime_agree(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *world, *commands, *shown[3], *hidden;
+    } rows[] = {{"chat",
+                 "power-cut app-1;run 3s",
+                 {"chat-1 has no power.", "100 users are stranded", "100 connected"},
+                 "downtime"},
+                {"chat",
+                 "power-cut edge-1;run 9s",
+                 {"The load balancer has no power.", "downtime about 9 s", " 0 connected"},
+                 "200 connected"},
+                {"chat",
+                 "machine m;add mysql db on m;add client batch on users-1 to=db op=insert "
+                 "rate=50/s timeout=1s;run 2s;power-cut m;run 5s",
+                 {"MySQL has no power.",
+                  "batch: Every request is failing. Other clients are unaffected.", "Throughput"},
+                 " 0/s now"},
+                {"db-failover",
+                 "power-cut mysql-1;run 5s",
+                 {"MySQL has no power.", "No replica has been promoted yet.", "downtime about 5 s"},
+                 "Promote "},
+                {"orders-queue",
+                 "power-cut mq-1;run 5s",
+                 {"RabbitMQ has no power.", "No message arrives", "messages were lost"},
+                 "downtime"},
+                {"two-web",
+                 "power-cut app-1;run 7s",
+                 {"web-1 has no power.", "Most requests are failing.", "Failed requests"},
+                 "downtime"}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char path[512];
+        struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+        snprintf(path, sizeof path, OUTAGE_SOURCE_DIR "/worlds/%s.lab", rows[i].world);
+        assert_true(model_open_file(&lab->model, path));
+        model_show(&lab->model, PLACE_WORLD);
+        run_commands(lab, "run 3s");
+        run_commands(lab, rows[i].commands);
+
+        for (size_t k = 0; k < sizeof rows->shown / sizeof *rows->shown; k++)
+            assert_shows(lab, rows[i].shown[k]);
+        assert_hides(lab, rows[i].hidden);
+        close_lab(lab);
+    }
+}
+
+static void a_balancer_without_ports_is_the_cause(void **state)
+{
+    (void)state;
+    struct lab *lab = open_script(
+        "machine u\nmachine e ip_local_port_range=\"40000 40099\"\nmachine a\n"
+        "add server chat on a websocket=yes\nadd balancer lb on e to=chat check=no\n"
+        "add client users on u to=lb op=ws connections=150 retry=unlimited retry_delay=1s\n");
+    run_commands(lab, "run 6s");
+    assert_shows(lab, "The load balancer has run out of ports.");
+    assert_shows(lab, "50 users are offline.");
+    close_lab(lab);
+}
+
 static void repeated_events_collapse_and_do_not_displace_a_fault(void **state)
 {
     (void)state;
@@ -246,6 +307,8 @@ static void compare_and_share_are_on_the_key_line(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_caption_the_cards_and_the_downtime_agree),
+        cmocka_unit_test(a_balancer_without_ports_is_the_cause),
         cmocka_unit_test(each_fault_has_its_own_result),
         cmocka_unit_test(a_result_follows_rewind_and_undo),
         cmocka_unit_test(faults_share_a_result_only_while_clients_are_affected),

@@ -1,9 +1,6 @@
-/*
- * Finds facts about a running system that its diagram does not make obvious. They are shown in the
- * caption.
- */
-#ifndef LAB_APP_VIEW_FINDINGS_H
-#define LAB_APP_VIEW_FINDINGS_H
+/* Chooses the change that the sandbox offers as a button below its diagram. */
+#ifndef LAB_APP_VIEW_SUGGESTIONS_H
+#define LAB_APP_VIEW_SUGGESTIONS_H
 
 #include "lab/app/view/frame_context.h"
 
@@ -20,13 +17,7 @@ struct suggestion {
     bool can_wait; /* The change does not address a fault, so fault recovery takes priority. */
 };
 
-/* An observation and a sentence of advice. `fact` is NULL if nothing was found, and `advice` may
- * be NULL. */
-struct finding {
-    const char *fact, *advice;
-    struct suggestion suggestion;
-};
-/* Returns the most urgent finding. */
-struct finding finding_most_urgent(struct frame_context *frame, unsigned side);
+/* Returns the most urgent one, whose action may be SUGGEST_NOTHING. */
+struct suggestion suggestion_choose(struct frame_context *frame);
 
 #endif

@@ -1,0 +1,455 @@
+/*
+ * Builds random systems through the sandbox's menus, and strikes each of their hosts. Every offered
+ * row must apply. The caption, the cards and the downtime must agree with the clients' trace.
+ *
+ * OUTAGE_STATES is the number of struck hosts, and OUTAGE_FIRST_SEED selects the first system.
+ * OUTAGE_PRINT_STATES=N prints the keys, the world and the screen of every Nth state.
+ */
+#include "tests/unit/fixtures/menu_fixture.h"
+
+#include "lab/app/snapshot/snapshot.h"
+#include "lab/app/view/fact_text.h"
+#include "lab/app/view/fault_report.h"
+#include "lab/app/view/live_panel.h"
+#include "lab/session/input_history.h"
+#include "lab/session/snapshot/job_name.h"
+#include "lab/world_edit/world_writer.h"
+#include "tests/unit/fixtures/dice.h"
+
+#define TICK_NS        (100 * MS_NS)
+#define SECOND_TICKS   10
+#define MAX_TICKS      800
+#define MAX_COMPONENTS 128
+#define MAX_MENU_DEPTH 4
+#define TEXT_COLUMNS   200
+
+struct tally {
+    int64_t served, failed;
+};
+
+/* The trace listener's argument belongs to the session, so the state is global. */
+static struct {
+    struct lab *lab;
+    struct dice dice;
+    uint64_t seed, state_count, mismatch_count, row_count, refusal_count;
+    char keys[4096], mismatch[256];
+    struct tally traced[MAX_COMPONENTS];
+    trace_listener *session_listener;
+    struct tally totals[MAX_TICKS][MAX_COMPONENTS];
+    uint32_t struck_host;
+    int tick, fault_tick;
+    int64_t earlier_downtime_ns;
+} trial;
+
+static uint64_t read_option(const char *name, uint64_t fallback)
+{
+    const char *value = getenv(name);
+    return value ? strtoull(value, NULL, 10) : fallback;
+}
+
+static void log_step(const char *step)
+{
+    const size_t used = strlen(trial.keys);
+    snprintf(trial.keys + used, sizeof trial.keys - used, " [%s]", step);
+}
+
+static void press_logged(const char *key)
+{
+    log_step(key);
+    type(trial.lab, key);
+}
+
+static void select_named(const char *name)
+{
+    text_add(&TEXT_CLEARED(trial.lab->model.selected), name);
+    model_look(&trial.lab->model);
+    log_step(name);
+}
+
+static void advance_to(uint64_t time_ns)
+{
+    drive_play(&trial.lab->model, false);
+    drive_rush(&trial.lab->model, time_ns);
+    pass_all(trial.lab);
+}
+
+/* --- Building --------------------------------------------------------------------------------- */
+
+static bool is_menu_open(void)
+{
+    return trial.lab->model.screen == screen_named(&trial.lab->model, "menu");
+}
+
+/* Chooses a row, and reports it if it has commands but changes nothing. */
+static void choose_row(uint32_t index)
+{
+    struct model *model = &trial.lab->model;
+    const struct menu *menu = menu_of(model);
+    screen_step(model, (int)index - (int)menu->cursor);
+    if (menu->rows[index].disabled)
+        return;
+
+    const bool has_commands = menu->plan.used != 0;
+    const char *refusal = menu->plan.refusal ? menu->plan.refusal[LANGUAGE_EN] : NULL;
+    const uint32_t typed = typed_count(model->session);
+    const uint64_t before_ns = now_ns(trial.lab);
+    log_step(menu->rows[index].label);
+    press(trial.lab, KEY_CODE_ENTER);
+    trial.row_count++;
+
+    if (has_commands && !is_menu_open() && !model->asking && now_ns(trial.lab) == before_ns &&
+        typed_count(model->session) == typed)
+        refusal = model->message;
+    if (!refusal)
+        return;
+    printf("REFUSED seed %d:%s: %s\n", (int)trial.seed, trial.keys, refusal);
+    trial.refusal_count++;
+}
+
+static void use_random_menu(void)
+{
+    struct model *model = &trial.lab->model;
+    const struct look *snapshot = &model->look;
+    const bool is_empty = !look_has_process(snapshot);
+    if (!is_empty) {
+        const struct part *component = &snapshot->parts[draw(&trial.dice, snapshot->part_count)];
+        if (catalog[component->kind]->process)
+            select_named(component->name);
+    }
+
+    press_logged(is_empty || draw(&trial.dice, 4) ? "a" : "e");
+    if (is_menu_open() && menu_of(model)->tabs[0] && draw(&trial.dice, 4) == 0)
+        press_logged("]");
+    for (int depth = 0; depth < MAX_MENU_DEPTH && is_menu_open() && !model->asking; depth++)
+        choose_row(draw(&trial.dice, menu_of(model)->count));
+    for (int depth = 0; depth < MAX_MENU_DEPTH && (is_menu_open() || model->asking); depth++)
+        press(trial.lab, KEY_CODE_ESCAPE);
+
+    assert_ptr_equal(model->screen, PLACE_WORLD);
+    advance_to(now_ns(trial.lab) + 5 * TICK_NS);
+}
+
+/* Half of the systems start from scratch, and the others from a ready-made one. */
+static void build_system(void)
+{
+    trial.lab = open_lab(LANGUAGE_EN);
+    trial.dice.state = trial.seed * UINT64_C(0x9e3779b97f4a7c15);
+    trial.keys[0] = 0;
+    set_size(trial.lab, 36, 120);
+
+    uint32_t steps = draw(&trial.dice, 4);
+    press_logged("s");
+    if (draw(&trial.dice, 2)) {
+        press_logged((char[]){(char)('1' + draw(&trial.dice, 8)), 0});
+    } else {
+        log_step("Enter");
+        press(trial.lab, KEY_CODE_ENTER);
+        steps += 3;
+    }
+
+    advance_to(now_ns(trial.lab) + 5 * TICK_NS);
+    while (steps-- > 0)
+        use_random_menu();
+}
+
+/* --- Counting --------------------------------------------------------------------------------- */
+
+static void count_record(void *user, struct world *world, const struct record *record)
+{
+    const unsigned what = record->what;
+    if (what == TRACE_WRITE_ACKED || what == TRACE_REQUEST_DONE || what == TRACE_MESSAGE_DELIVERED)
+        trial.traced[record->who].served++;
+    if (what == TRACE_WRITE_REFUSED || what == TRACE_WRITE_TIMED_OUT ||
+        what == TRACE_REQUEST_FAILED)
+        trial.traced[record->who].failed++;
+    trial.session_listener(user, world, record);
+}
+
+/* Recovered and missed deliveries leave no trace, so they come from the client's own totals. */
+static struct tally read_totals(struct world *world, uint32_t id)
+{
+    const int64_t recovered = metric_by_name(world, id, "recovered");
+    return (struct tally){trial.traced[id].served + recovered,
+                          trial.traced[id].failed + recovered +
+                              metric_by_name(world, id, "missed")};
+}
+
+static void run_ticks(uint32_t count)
+{
+    while (count-- > 0) {
+        advance_to(now_ns(trial.lab) + TICK_NS);
+        struct world *world = model_world(&trial.lab->model);
+        assert_true(++trial.tick < MAX_TICKS);
+        for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+            assert_true(id < MAX_COMPONENTS);
+            trial.totals[trial.tick][id] = read_totals(world, id);
+        }
+    }
+}
+
+static struct tally count_recent(uint32_t id, int ticks)
+{
+    const struct tally now = trial.totals[trial.tick][id],
+                       then = trial.totals[trial.tick - ticks][id];
+    return (struct tally){now.served - then.served, now.failed - then.failed};
+}
+
+/* Sums the periods since the fault in which no client of one kind received anything, and adds
+ * `slack` ticks to each period of at least `min_ticks`. */
+static int64_t count_silence_ns(bool is_long_lived, int min_ticks, int slack)
+{
+    const struct look *snapshot = &trial.lab->model.look;
+    int total = 0, silent = 0;
+    for (int tick = trial.fault_tick + 1; tick <= trial.tick; tick++) {
+        bool has_client = false, is_served = false;
+        for (uint32_t i = 0; i < snapshot->part_count; i++) {
+            const struct part *client = &snapshot->parts[i];
+            if (client->kind != KIND_CLIENT || client->stays != is_long_lived)
+                continue;
+            has_client = true;
+            is_served |=
+                trial.totals[tick][client->id].served > trial.totals[tick - 1][client->id].served;
+        }
+
+        silent += has_client && !is_served;
+        if ((is_served || tick == trial.tick) && silent >= min_ticks)
+            total += silent + slack;
+        if (is_served)
+            silent = 0;
+    }
+    return total * (int64_t)TICK_NS;
+}
+
+/* --- Comparing -------------------------------------------------------------------------------- */
+
+static void require(bool holds, const char *rule)
+{
+    if (!holds && !trial.mismatch[0])
+        text_add(&TEXT(trial.mismatch), rule);
+}
+
+static bool has_running_broker(const struct look *snapshot)
+{
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (snapshot->parts[i].kind == KIND_RABBITMQ && snapshot->parts[i].up &&
+            !snapshot->parts[i].paused)
+            return true;
+    return false;
+}
+
+static void check_cause(struct frame_context *frame, const char *headline)
+{
+    const struct part *client = caption_find_affected_client(frame->looks[0]);
+    if (!client)
+        return;
+
+    const struct described_cause cause =
+        fact_text_choose_cause(frame, 0, client->facts.failure, client->facts.blocker);
+    if (client->facts.service >= SERVICE_OFFLINE)
+        require(cause.sentence, "an outage has a recorded cause");
+    if (cause.reason == REASON_UNAVAILABLE) {
+        require(cause.component->machine == trial.struck_host, "only the struck host is blamed");
+        require(strstr(headline, cause.sentence) == headline, "the cause comes first");
+    }
+}
+
+/* `claim` is what the caption says about this client. The windows allow for one tick of rounding.
+ */
+static void check_claim(const struct part *client, const char *claim)
+{
+    const struct tally inner = count_recent(client->id, SECOND_TICKS - 1);
+    const struct tally outer = count_recent(client->id, SECOND_TICKS + 1);
+    const struct look *snapshot = &trial.lab->model.look;
+    const struct part *target = look_part_id(snapshot, client->to);
+    const bool is_healthy = strstr(claim, "succeeding") || strstr(claim, "are being delivered") ||
+                            strstr(claim, "unaffected");
+    const bool is_dead = strstr(claim, "Every request") || strstr(claim, "No request gets") ||
+                         strstr(claim, "No message is") || strstr(claim, "no response");
+    const bool has_lost_users = strstr(claim, "stranded") || strstr(claim, "offline");
+
+    if (is_healthy) {
+        require(outer.served > 0 && inner.failed <= 0,
+                "a healthy client is served without failures");
+        require(!target || target->kind != KIND_RABBITMQ || has_running_broker(snapshot),
+                "a dead broker is no success");
+    }
+    if (is_dead)
+        require(inner.served == 0, "a client that is down receives nothing");
+    if (count_recent(client->id, 2 * SECOND_TICKS).served == 0)
+        require(is_dead || has_lost_users, "a client that receives nothing is reported");
+    if (strstr(claim, "are failing") || strstr(claim, "are missed"))
+        require(outer.served > 0 && outer.failed > 0, "a partial failure has both outcomes");
+    if (strstr(claim, "Most "))
+        require(outer.failed > inner.served, "most means more than half");
+}
+
+static void check_caption(struct frame_context *frame)
+{
+    const struct look *snapshot = frame->looks[0];
+    const struct system_caption caption = caption_of_system(frame, 0, TEXT_COLUMNS, false);
+    const char *effect = caption.detail[0] ? caption.detail : caption.headline;
+    check_cause(frame, caption.headline);
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        const struct part *client = &snapshot->parts[i];
+        if (client->kind != KIND_CLIENT)
+            continue;
+
+        const struct job_name name = job_name_of(snapshot, client, LANGUAGE_EN);
+        const char *claim = strstr(effect, frame_context_print(frame, "%s: ", name.text));
+        if (!claim)
+            claim = strstr(effect, "Other clients");
+        if (!claim)
+            claim = effect;
+        check_claim(client, frame_context_print(frame, "%.*s", (int)strcspn(claim, "."), claim));
+    }
+}
+
+static void check_cards(struct frame_context *frame)
+{
+    static struct panel panel;
+    int64_t min = 0, max = 0, latest = 0, missed = 0;
+    for (uint32_t i = 0; i < frame->looks[0]->part_count; i++) {
+        const struct part *client = &frame->looks[0]->parts[i];
+        if (client->kind != KIND_CLIENT)
+            continue;
+        min += count_recent(client->id, SECOND_TICKS - 1).served;
+        max += count_recent(client->id, SECOND_TICKS + 1).served;
+        latest += count_recent(client->id, 1).served;
+        missed += look_number(frame->looks[0], client, "missed");
+    }
+
+    live_panel_make(&panel, frame, 0, NULL);
+    for (int i = 0; i < panel.chart_count; i++) {
+        const struct panel_chart *chart = &panel.charts[i];
+        const struct panel_sample sample =
+            panel.runs->read(panel.runs, chart, panel.runs->count - 1);
+        if (sample.is_down)
+            require(latest == 0, "a card is down only while nothing arrives");
+        if (chart->field == STATUS_THROUGHPUT)
+            require(min <= sample.value && sample.value <= max, "the throughput is what arrived");
+        if (chart->field == STATUS_LOST && missed)
+            require(sample.value == missed, "the first card counts the missed deliveries");
+    }
+}
+
+static void check_downtime(struct frame_context *frame)
+{
+    const int64_t downtime_ns = frame->looks[0]->status.downtime_ns - trial.earlier_downtime_ns;
+    const char *line = format_fault_report(frame, TEXT_COLUMNS).lines[0];
+    if (!strstr(line, "downtime"))
+        return;
+
+    require(strstr(line, fact_text_format_downtime(frame, downtime_ns)), "the downtime is printed");
+    require(downtime_ns <=
+                count_silence_ns(false, 1, 2) + count_silence_ns(true, 1, 2) + (int64_t)SECOND_NS,
+            "downtime needs silence");
+    for (int is_long_lived = 0; is_long_lived < 2; is_long_lived++)
+        require(downtime_ns >= count_silence_ns(is_long_lived, 2 * SECOND_TICKS, -SECOND_TICKS),
+                "a long silence is downtime");
+}
+
+static void print_state(void)
+{
+    char *world = world_writer_write(trial.lab->model.session, 0, true);
+    printf("=== state %d, seed %d\nkeys:%s\n%s", (int)trial.state_count, (int)trial.seed,
+           trial.keys, world);
+    free(world);
+    print_screen(trial.lab);
+}
+
+static void check_state(void)
+{
+    static struct frame_context frame;
+    const uint64_t period = read_option("OUTAGE_PRINT_STATES", 0);
+    frame_context_init(&frame, &trial.lab->model);
+    trial.mismatch[0] = 0;
+    check_caption(&frame);
+    check_cards(&frame);
+    check_downtime(&frame);
+
+    trial.state_count++;
+    if (trial.mismatch[0] || (period && trial.state_count % period == 0))
+        print_state();
+    if (trial.mismatch[0]) {
+        printf("MISMATCH seed %d: %s\n", (int)trial.seed, trial.mismatch);
+        trial.mismatch_count++;
+    }
+}
+
+/* --- Striking --------------------------------------------------------------------------------- */
+
+/* Returns the first service on the nth host that has one, or NULL. */
+static const struct part *find_victim(uint32_t nth)
+{
+    const struct look *snapshot = &trial.lab->model.look;
+    bool is_seen[MAX_COMPONENTS] = {0};
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        const struct part *component = &snapshot->parts[i];
+        assert_true(component->machine < MAX_COMPONENTS);
+        if (!catalog[component->kind]->process || part_is_user(component) || !component->up ||
+            is_seen[component->machine])
+            continue;
+        is_seen[component->machine] = true;
+        if (nth-- == 0)
+            return component;
+    }
+    return NULL;
+}
+
+static void strike(uint32_t nth)
+{
+    static const char *const faults[] = {"p", "p", "p", "x", "z", "n"};
+    struct model *model = &trial.lab->model;
+    trial.struck_host = find_victim(nth)->machine;
+    select_named(find_victim(nth)->name);
+    trial.dice.state += nth * UINT64_C(0x9e3779b97f4a7c15);
+    trial.tick = 0;
+    trial.session_listener = model_world(model)->outside->listener;
+    trace_listen(model_world(model), count_record, model_world(model)->outside->user);
+    run_ticks(SECOND_TICKS + 1);
+
+    trial.fault_tick = trial.tick;
+    trial.earlier_downtime_ns = model->look.status.downtime_ns;
+    press_logged(faults[draw(&trial.dice, sizeof faults / sizeof *faults)]);
+    if (is_menu_open())
+        choose_row(0);
+    run_ticks(25 + draw(&trial.dice, draw(&trial.dice, 2) ? 80 : 350));
+    if (draw(&trial.dice, 4) == 0) {
+        press_logged("r");
+        run_ticks(25 + draw(&trial.dice, 250));
+    }
+    check_state();
+}
+
+static void the_screen_agrees_with_what_the_clients_received(void **state)
+{
+    (void)state;
+    const uint64_t count = read_option("OUTAGE_STATES", 6);
+    uint32_t nth = 0;
+    trial.seed = read_option("OUTAGE_FIRST_SEED", 1);
+    while (trial.state_count < count) {
+        build_system();
+        advance_to(now_ns(trial.lab) + 12 * SECOND_NS);
+        const bool is_last = !find_victim(nth + 1);
+        if (find_victim(nth))
+            strike(nth++);
+        if (is_last) {
+            trial.seed++;
+            nth = 0;
+        }
+        close_lab(trial.lab);
+    }
+
+    printf("%d states up to seed %d, %d menu choices\n", (int)count, (int)trial.seed,
+           (int)trial.row_count);
+    assert_int_equal(trial.mismatch_count, 0);
+    assert_int_equal(trial.refusal_count, 0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_screen_agrees_with_what_the_clients_received),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
