@@ -3,6 +3,7 @@
 
 #include "lab/world_edit/add.h"
 #include "lab/world_edit/add_plans.h"
+#include "lab/world_edit/edit.h"
 #include "lab/world_edit/wiring.h"
 #include "sim/sql/table.h"
 
@@ -38,6 +39,11 @@ static void chat_append_redis_step(struct text *steps, const struct world *world
 static void chat_plan_history(struct plan *plan, const char *database, const char *address,
                               const char *extra_steps, struct text *settings)
 {
+    static const char *const has_table[LANGUAGES] = {
+        "Only one chat can store its messages.", "메시지를 저장하는 채팅은 하나만 둘 수 있습니다."};
+    if (has_history(plan->world))
+        plan->refusal = has_table;
+
     const char *table = plan_new_name(plan, "messages");
     const char *send = plan_new_name(plan, "send");
     const char *sync = plan_new_name(plan, "sync");

@@ -275,7 +275,7 @@ static struct edit make_name_edit(const struct world *world, const char *key, en
     return edit;
 }
 
-static bool has_history(const struct world *world)
+bool has_history(const struct world *world)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
         if (*setting_text(world, id, "history"))

@@ -14,6 +14,8 @@ struct edit {
 
 /* Gets the editable settings of a component and returns their number. */
 unsigned edits_of(const struct world *world, uint32_t id, const struct edit **edits);
+/* Whether any server stores chat messages. */
+bool has_history(const struct world *world);
 /* Writes the settings of a chat with stored messages, if they can have an effect on the component,
  * and returns their number.  Names among the values are valid until the world changes. */
 #define HISTORY_EDITS_MAX 2

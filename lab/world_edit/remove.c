@@ -147,6 +147,8 @@ static bool is_orphan(const struct removal *removal, uint32_t id)
         return true;
     if (component->kind == KIND_ALERT)
         return is_being_removed(removal, component_next(world, 0, KIND_MONITOR));
+    if (component->kind == KIND_RABBITMQ) /* The first node holds the cluster's queue. */
+        return is_being_removed(removal, find_first_listed(world, id, "join"));
     if (component->kind == KIND_SENTINEL &&
         is_being_removed(removal, sentinel_ask(world, id, component->name, 0)))
         return true; /* The master that it promoted is being removed. */

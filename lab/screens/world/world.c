@@ -18,8 +18,8 @@
 static void empty_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
     static const char *const steps[][1 + LANGUAGES] = {
-        {"a", "Add a web server, then MySQL, then a cache. They connect automatically.",
-         "웹 서버, MySQL, 캐시를 차례로 추가합니다. 연결은 자동으로 됩니다."},
+        {"a", "Add a chat or a web server, then MySQL and Redis. They connect automatically.",
+         "채팅이나 웹 서버에 MySQL, Redis를 추가합니다. 자동으로 연결됩니다."},
         {"p x", "Cut the power or kill a process, and watch what happens to the requests.",
          "전원을 차단하거나 프로세스를 죽이고 요청이 어떻게 되는지 관찰합니다."},
         {"m", "Raise the load until you find the bottleneck.",

@@ -167,6 +167,8 @@ static void press_random_key(struct session *session, uint64_t *seed)
         assert_components(world, before);
         return;
     }
+    if (plan.restarts)
+        start_over(session);
     char *before = describe_components(world);
     execute_plan(session);
     if (plan.refusal || dice(seed, 5) != 0) {
