@@ -177,9 +177,10 @@ bool goals_begin(struct goals_measurement *measurement, const struct goals *goal
     struct error error;
     uint32_t invalid_index;
     *measurement = (struct goals_measurement){
-        goals, calloc(world->components + 1, sizeof *measurement->components),
-        0,     world->now_ns,
-        NULL,  goals_unprocessed(world)};
+        .goals = goals,
+        .components = calloc(world->components + 1, sizeof *measurement->components),
+        .began_ns = world->now_ns,
+        .unprocessed = goals_unprocessed(world)};
     if (!measurement->components)
         return false;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE));) {
@@ -354,6 +355,17 @@ static void judge_custom_goal(const struct goals_measurement *measurement, uint3
         insert_violation(judgment, &violation);
 }
 
+static void judge_all_users(struct world *world, struct goals_judgment *judgment)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        const int64_t users = (int64_t)parameter_get(world, id, CLIENT_CONNECTIONS);
+        const int64_t unconnected = goals_unconnected_users(world, id);
+        if (unconnected > 0)
+            goals_add_violation(judgment, component_at(world, id), "connections",
+                                GOAL_NOT_CONNECTED, users - unconnected, users);
+    }
+}
+
 void goals_judge(const struct goals_measurement *measurement, struct session *session,
                  struct goals_judgment *judgment)
 {
@@ -373,6 +385,8 @@ void goals_judge(const struct goals_measurement *measurement, struct session *se
         judge_unprocessed(measurement, world, judgment->requests * 1000 / measured_ms, judgment);
     for (uint32_t i = 0; i < measurement->goals->count; i++)
         judge_custom_goal(measurement, i, session, judgment);
+    if (measurement->needs_all_users && !judgment->count)
+        judge_all_users(world, judgment);
 }
 
 void goals_workers_sample(struct goals_measurement *measurement, struct world *world)

@@ -80,7 +80,8 @@ struct goals_measurement {
     uint32_t component_count;
     uint64_t began_ns;
     const struct goals_baseline *baseline; /* If NULL, custom goals are measured from 0 s. */
-    int64_t unprocessed; /* The value of goals_unprocessed() at the halfway point. */
+    int64_t unprocessed;  /* The value of goals_unprocessed() at the halfway point. */
+    bool needs_all_users; /* The result is a number of users, so each of them must be connected. */
 };
 
 /* Add a goal from `goal "TEXT" METRIC OP VALUE`, or from the argument of --until. They return

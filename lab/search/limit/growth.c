@@ -1,17 +1,19 @@
 /* Samples the resources that can fill up during a run, and extrapolates them.  See growth.h. */
 #include "lab/search/limit/growth.h"
 
-#include <assert.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
 #include "lab/search/limit/trial_pool.h"
+#include "sim/client/client.h"
 #include "sim/engine/container.h"
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/tcp/tcp_state.h"
 #include "sim/redis/store.h"
+#include "sim/server/jvm/outlook.h"
 #include "sim/server/server.h"
 
 #define GROWTH_SAMPLES_MIN       8
@@ -73,28 +75,35 @@ static void growth_sample_ports(struct growth *growth, const struct limit_setup 
                   (int64_t)(is_widened ? setup->original_ports : list.items[0].limit));
 }
 
-/* A JVM touches more and more of its heap, but stops at -Xmx.  If the whole heap fits in the memory
- * of `owner`, a host or a container, it counts from the start and so does not look like a leak. */
-static void growth_sample_memory(struct growth *growth, struct world *world, uint32_t owner,
-                                 uint64_t used, uint64_t capacity)
+/* Iterates over the running processes that use the memory of `owner`, a host or a process. */
+static uint32_t growth_next_tenant(const struct world *world, uint32_t owner, uint32_t id,
+                                   enum kind_id kind)
 {
-    uint64_t reserved = used;
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;) {
+    while ((id = component_next(world, id, kind)) != 0)
+        if (component_at(world, id)->up &&
+            (id == owner || component_at(world, id)->machine == owner))
+            break;
+    return id;
+}
+
+/* Heaps and compression buffers level off, so they are left out here and projected separately. */
+static void growth_sample_memory(struct growth *growth, struct world *world, uint32_t owner,
+                                 int64_t used, int64_t capacity)
+{
+    for (uint32_t id = 0; (id = growth_next_tenant(world, owner, id, KIND_SERVER)) != 0;) {
         struct server_walls limits;
-        if (id != owner && component_at(world, id)->machine != owner)
-            continue;
         server_walls_of(world, id, &limits);
-        uint64_t heap = limits.of[WALL_HEAP].limit;
-        if (heap < capacity && heap > limits.memory.heap_resident)
-            reserved += heap - limits.memory.heap_resident;
-        /* The heap's own growth levels off, and would hide that of the compression buffers. */
-        if (id != owner && limits.memory.native && used < capacity &&
-            !container_setting(world, id, CONTAINER_MEMORY))
-            growth_record(growth, id, GROWTH_MEMORY, (int64_t)limits.memory.native,
-                          (int64_t)(limits.memory.native + capacity - used));
+        used -= (int64_t)(limits.memory.heap_resident + limits.memory.native);
+        growth_record(growth, id, GROWTH_RESIDENT_HEAP, (int64_t)limits.memory.heap_resident, 0);
+        growth_record(growth, id, GROWTH_LIVE_HEAP, (int64_t)limits.memory.heap_live, 0);
+        growth_record(growth, id, GROWTH_ZLIB_WINDOWS, (int64_t)outlook_window_bytes(world, id), 0);
     }
-    growth_record(growth, owner, GROWTH_MEMORY, (int64_t)(reserved < capacity ? reserved : used),
-                  (int64_t)capacity);
+
+    for (uint32_t id = 0; (id = growth_next_tenant(world, owner, id, KIND_STORE)) != 0;) {
+        growth_record(growth, id, GROWTH_KEYS, metric_by_name(world, id, "keys"), 0);
+        growth_record(growth, id, GROWTH_REDIS_BYTES, (int64_t)memory_of(world, id), 0);
+    }
+    growth_record(growth, owner, GROWTH_MEMORY, used, capacity);
 }
 
 static void growth_sample_resources(struct growth *growth, struct world *world, uint32_t id)
@@ -119,7 +128,7 @@ static void growth_sample_resources(struct growth *growth, struct world *world, 
             growth_record(growth, id, fillable[item->type], (int64_t)item->used,
                           (int64_t)item->limit);
     if (memory)
-        growth_sample_memory(growth, world, id, memory->used, memory->limit);
+        growth_sample_memory(growth, world, id, (int64_t)memory->used, (int64_t)memory->limit);
 }
 
 /* The messages of WebSocket and location users do not count as in flight, and they can wait
@@ -223,6 +232,142 @@ static bool growth_is_bounded(const struct growth_series *series, struct world *
                (int64_t)(GROWTH_DISK_BUSY_PERCENT * PERCENT_ONE);
 }
 
+struct growth_trend {
+    double first, last;
+    double slope, mean_slope; /* The first is 0 if the growth levels off. */
+};
+
+static struct growth_trend growth_find_trend(const struct growth *growth, uint32_t owner,
+                                             enum growth_resource resource)
+{
+    struct growth_trend trend = {0};
+    const uint32_t last = growth->sample_count - 1;
+    for (const struct growth_series *series = growth->series;
+         series < growth->series + growth->series_count; series++) {
+        if (series->owner != owner || series->resource != resource)
+            continue;
+        trend.first = (double)series->samples[0];
+        trend.last = (double)series->samples[last];
+        trend.slope = growth_compute_slope(growth, series);
+        trend.mean_slope = fmax(0, trend.last - trend.first) / (double)(last * growth->interval_ns);
+    }
+    return trend;
+}
+
+/* Returns the size of a server's heap and compression buffers, `after_ns` from now. */
+static double growth_project_server(const struct growth *growth, const struct world *world,
+                                    uint32_t id, double after_ns)
+{
+    const struct growth_trend heap = growth_find_trend(growth, id, GROWTH_RESIDENT_HEAP);
+    const struct growth_trend live = growth_find_trend(growth, id, GROWTH_LIVE_HEAP);
+    const struct growth_trend windows = growth_find_trend(growth, id, GROWTH_ZLIB_WINDOWS);
+    const uint64_t max_heap = outlook_heap_bytes(world, id, (uint64_t)(live.slope * after_ns));
+    const double percent = 100 + 100 * windows.mean_slope * after_ns / fmax(1, windows.last);
+    return fmin(heap.last + fmax(heap.mean_slope, live.slope) * after_ns, (double)max_heap) +
+           (double)outlook_native_bytes(world, id, (uint64_t)percent);
+}
+
+/* Returns how many Redis keys the load can write, or 0 if no bound is known. */
+static uint64_t growth_count_key_space(const struct world *world)
+{
+    uint64_t total = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const enum kind_id kind = component_at(world, id)->kind;
+        uint64_t keys;
+        if (kind == KIND_ROUTE || kind == KIND_WORKER ||
+            (kind == KIND_SERVER &&
+             (parameter_by_name(world, id, "cold") ||
+              !list_has("no memory", parameter_text(world, id, SERVER_SESSIONS)))))
+            return 0;
+        if (kind == KIND_SERVER)
+            keys = parameter_get(world, id, SERVER_CALLS_KEYS);
+        else if (kind == KIND_CLIENT && (parameter_get(world, id, CLIENT_OP) == CLIENT_SET ||
+                                         parameter_get(world, id, CLIENT_OP) == CLIENT_INCR))
+            keys = parameter_get(world, id, CLIENT_KEYS);
+        else
+            continue;
+
+        if (keys == CLIENT_KEYS_UNIQUE)
+            return 0;
+        total += keys;
+    }
+    return total;
+}
+
+static double growth_project_memory(const struct growth *growth, const struct world *world,
+                                    uint32_t owner, double after_ns)
+{
+    struct growth_trend rest = growth_find_trend(growth, owner, GROWTH_MEMORY);
+    double bytes = rest.last;
+    for (uint32_t id = 0; (id = growth_next_tenant(world, owner, id, KIND_SERVER)) != 0;)
+        bytes += growth_project_server(growth, world, id, after_ns);
+
+    /* Random writes to a fixed key space find fewer and fewer new keys. */
+    const double key_space = (double)growth_count_key_space(world);
+    for (uint32_t id = 0; (id = growth_next_tenant(world, owner, id, KIND_STORE)) != 0;) {
+        const struct growth_trend keys = growth_find_trend(growth, id, GROWTH_KEYS);
+        /* Preloaded keys may lie outside that space. */
+        const double written = fmin(keys.last, keys.mean_slope * (double)world->now_ns);
+        if (keys.slope <= 0 || key_space <= written)
+            continue;
+        const double slope =
+            fmin(rest.slope, growth_find_trend(growth, id, GROWTH_REDIS_BYTES).slope);
+        const double fill_ns = (key_space - written) / keys.slope;
+        bytes += slope * fill_ns * -expm1(-after_ns / fill_ns);
+        rest.slope -= slope;
+    }
+    return bytes + rest.slope * after_ns;
+}
+
+/* Returns whether the host's only data is an AOF that Redis rewrites before the disk is full. */
+static bool growth_is_rewritten_in_time(const struct growth *growth,
+                                        const struct growth_series *disk, const struct world *world)
+{
+    double peak = 0;
+    for (uint32_t id = 0; (id = growth_next_tenant(world, disk->owner, id, KIND_NONE)) != 0;) {
+        if (!component_is_process(world, id) || component_at(world, id)->kind == KIND_CLIENT)
+            continue;
+        const double percent = (double)parameter_by_name(world, id, "auto-aof-rewrite-percentage");
+        const double min_size = (double)parameter_by_name(world, id, "auto-aof-rewrite-min-size");
+        if (percent == 0 || !parameter_get(world, id, STORE_APPENDONLY))
+            return false;
+
+        /* The old files remain until the new base is complete. */
+        const struct growth_trend data = growth_find_trend(growth, id, GROWTH_REDIS_BYTES);
+        const double base = data.last + data.slope * (double)GROWTH_HORIZON_NS;
+        peak += fmax(min_size, base * (1 + percent / 100)) + base;
+    }
+    return peak > 0 && (double)disk->samples[0] + peak < (double)disk->capacity;
+}
+
+/* Returns the time until a resource runs out, or at least GROWTH_HORIZON_NS if it does not. */
+static double growth_find_exhaustion_ns(const struct growth *growth,
+                                        const struct growth_series *series, struct world *world)
+{
+    const double capacity = (double)series->capacity;
+    double low_ns = 0, high_ns = (double)GROWTH_HORIZON_NS;
+    if (series->resource == GROWTH_DISK_SPACE && growth_is_rewritten_in_time(growth, series, world))
+        return high_ns;
+    if (series->resource != GROWTH_MEMORY) {
+        const double slope = growth_compute_slope(growth, series);
+        if (slope <= 0 || growth_is_bounded(series, world, slope))
+            return high_ns;
+        return (capacity - (double)series->samples[growth->sample_count - 1]) / slope;
+    }
+
+    if (growth_project_memory(growth, world, series->owner, high_ns) <=
+        fmax(capacity, growth_project_memory(growth, world, series->owner, 0)))
+        return high_ns;
+    while (high_ns - low_ns > (double)(100 * MS_NS)) {
+        const double middle_ns = (low_ns + high_ns) / 2;
+        if (growth_project_memory(growth, world, series->owner, middle_ns) > capacity)
+            high_ns = middle_ns;
+        else
+            low_ns = middle_ns;
+    }
+    return high_ns;
+}
+
 static void growth_keep_earliest(struct growth_forecast *forecast, enum growth_resource resource,
                                  const char *owner, double after_ns)
 {
@@ -295,15 +440,13 @@ struct growth_forecast growth_predict(const struct growth *growth, const struct 
     double run_ns = (double)(growth->sample_count * growth->interval_ns);
     for (uint32_t i = 0; i < growth->series_count; i++) {
         const struct growth_series *series = &growth->series[i];
-        double slope = growth_compute_slope(growth, series);
-        int64_t remaining = series->capacity - series->samples[growth->sample_count - 1];
         if (series->resource == GROWTH_LATENCY)
             pending = series;
-        else if (slope > 0 && component_at(world, series->owner)->kind != KIND_NONE &&
-                 !growth_is_bounded(series, world, slope))
+        else if (series->resource < GROWTH_LATENCY &&
+                 component_at(world, series->owner)->kind != KIND_NONE)
             growth_keep_earliest(&forecast, series->resource,
                                  component_at(world, series->owner)->name,
-                                 run_ns + (double)remaining / slope);
+                                 run_ns + growth_find_exhaustion_ns(growth, series, world));
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
         forecast.is_fork_at_risk |= growth_fork_may_exhaust_memory(world, id);
@@ -323,57 +466,4 @@ bool growth_needs_soak(const struct growth_forecast *forecast)
 {
     return forecast->resource != GROWTH_NONE || forecast->is_latency_at_risk ||
            forecast->is_fork_at_risk;
-}
-
-/* --- Text ------------------------------------------------------------------------------------- */
-
-/* In the clauses, {0} is the owner. */
-static const struct {
-    const char *name, *clause[LANGUAGES];
-} growth_texts[] = {
-    [GROWTH_PORTS] = {"ports", {"{0} runs out of ephemeral ports", "{0}의 임시 포트가 고갈됩니다"}},
-    [GROWTH_GENERATOR_PORTS] = {"ports",
-                                {"{0} would run out of ports with its original range",
-                                 "{0}의 원래 포트 범위가 고갈됩니다"}},
-    [GROWTH_CONNECTIONS] = {"connections",
-                            {"{0} reaches its connection limit",
-                             "{0}의 커넥션이 한도에 도달합니다"}},
-    [GROWTH_FILES] = {"files",
-                      {"{0} runs out of file descriptors", "{0}의 파일 디스크립터가 고갈됩니다"}},
-    [GROWTH_QUEUE] = {"queue", {"the queue of {0} fills up", "{0}의 큐가 가득 찹니다"}},
-    [GROWTH_HEAP] = {"heap", {"{0} runs out of heap", "{0}의 힙이 가득 찹니다"}},
-    [GROWTH_MEMORY] = {"memory", {"{0} runs out of memory", "{0}의 메모리가 가득 찹니다"}},
-    [GROWTH_DISK_SPACE] = {"disk_space",
-                           {"{0} runs out of disk space", "{0}의 디스크가 가득 찹니다"}},
-    [GROWTH_DIRTY_PAGES] = {"dirty_pages",
-                            {"writes outpace the disk of {0} and reach the dirty page limit",
-                             "{0}의 디스크 쓰기가 밀려 더티 페이지 한도에 도달합니다"}},
-    [GROWTH_NETWORK_CREDITS] = {"network_credits",
-                                {"{0} runs out of network burst credits",
-                                 "{0}의 네트워크 버스트 크레딧이 소진됩니다"}},
-    [GROWTH_LATENCY] = {
-        "latency",
-        {"a growing queue pushes p99 over its goal", "대기열이 길어져 p99가 목표를 넘습니다"}}};
-
-const char *growth_resource_name(enum growth_resource resource)
-{
-    return growth_texts[resource].name;
-}
-
-void growth_forecast_append(struct text *text, const struct growth_forecast *forecast,
-                            enum language language)
-{
-    char clause[NAME_BYTES + 128];
-    uint64_t count = (forecast->after_ns + SECOND_NS / 2) / SECOND_NS;
-    const char *unit = tr(language, " s", "초");
-    assert(forecast->resource != GROWTH_NONE);
-    if (forecast->after_ns > LIMIT_SOAK_NS) {
-        count = (count + 30) / 60;
-        unit = tr(language, " min", "분");
-    }
-    TEXT_TEMPLATE(&TEXT_CLEARED(clause), growth_texts[forecast->resource].clause[language],
-                  forecast->owner);
-    TEXT_TEMPLATE(
-        text, tr(language, "At this load, {0} in about {1}{2}.", "이 부하에서는 약 {1}{2} 뒤 {0}."),
-        clause, GROUPED(count), unit);
 }

@@ -25,7 +25,13 @@ enum growth_resource {
     GROWTH_DISK_SPACE,
     GROWTH_DIRTY_PAGES,
     GROWTH_NETWORK_CREDITS,
-    GROWTH_LATENCY
+    GROWTH_LATENCY,
+    /* The rest never run out. They are sampled to predict GROWTH_MEMORY. */
+    GROWTH_RESIDENT_HEAP,
+    GROWTH_LIVE_HEAP,
+    GROWTH_ZLIB_WINDOWS,
+    GROWTH_KEYS,
+    GROWTH_REDIS_BYTES
 };
 
 struct growth_forecast {

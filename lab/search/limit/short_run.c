@@ -94,8 +94,7 @@ void short_run_end_if_stalled(struct limit_worker *worker)
                               verdict->notes);
     bool has_collapsed = connected * 2 <= worker->max_connected;
     bool is_stuck = worker->step.short_ns && world->now_ns - worker->last_growth_ns >= STUCK_NS;
-    if ((!has_collapsed && !is_stuck) ||
-        goals_unconnected_users(world, client) * GOALS_FAIL_ONE_IN < users)
+    if ((!has_collapsed && !is_stuck) || !goals_unconnected_users(world, client))
         return;
     goals_add_violation(&verdict->judgment, component_at(world, client), "connections",
                         GOAL_NOT_CONNECTED, worker->max_connected, users);

@@ -274,6 +274,9 @@ static void count_begin(struct limit_worker *worker)
     if (!goals_begin(&worker->measurement, &setup->goals, worker->session))
         abort();
     worker->measurement.baseline = &worker->baseline;
+    worker->measurement.needs_all_users =
+        setup->varies_load && setup->load_setting.unit == LIMIT_USERS &&
+        !setup->timed_commands.count && !world_of(worker->session)->shapes.count;
     if (!setup->goals.count)
         backlogs_begin(&worker->backlogs, world_of(worker->session));
     count_route_outcomes(worker, -1);

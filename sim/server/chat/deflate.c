@@ -45,6 +45,16 @@ uint64_t deflate_native_bytes(const struct channel *channel)
     return bytes;
 }
 
+uint64_t deflate_project_bytes(const struct channel *channel, uint64_t percent)
+{
+    struct channel later = *channel;
+    later.deflate.sent =
+        (uint32_t)min_u64(later.deflate.sent * percent / 100, ZLIB_DEFLATER_WINDOW_BYTES);
+    later.deflate.received =
+        (uint32_t)min_u64(later.deflate.received * percent / 100, ZLIB_WINDOW_BYTES);
+    return deflate_native_bytes(&later);
+}
+
 uint32_t deflate_open(struct world *world, uint32_t server, struct channel *channel)
 {
     channel->flags |= CHANNEL_DEFLATE;

@@ -17,6 +17,8 @@ struct channel;
 
 /* Returns the native memory that the connection has touched, or 0 if it does not compress. */
 uint64_t deflate_native_bytes(const struct channel *channel);
+/* Returns the same once the streams have carried `percent` of their traffic so far. */
+uint64_t deflate_project_bytes(const struct channel *channel, uint64_t percent);
 /* Creates the streams.  Returns the bytes of heap that the caller must add to the connection. */
 uint32_t deflate_open(struct world *world, uint32_t server, struct channel *channel);
 void deflate_close(struct world *world, uint32_t server, struct channel *channel);

@@ -158,6 +158,73 @@ static void a_websocket_limit_notes_that_reconnects_were_not_tested(void **state
     assert_non_null(strstr(answer, "a reconnect storm was not tested"));
 }
 
+#define COMPRESSED_CHAT(ram)                                                                       \
+    "machine a\nmachine b ram=" ram                                                                \
+    "\nadd server chat on b stack=tomcat websocket=yes heap=64MiB maxConnections=200\n"            \
+    "add client users on a to=chat op=ws connections=200 room=5 send=0.5/s "                       \
+    "permessage-deflate=yes\n"
+
+/* Returns when a plain run first has an OOM kill, or TIME_NEVER if it survives for 15 minutes. */
+static uint64_t run_until_oom_kill(const char *script)
+{
+    struct session *session =
+        session_open(script, strlen(script), &(struct session_options){0}, &(struct error){0});
+    struct value kills = {0};
+    uint64_t now_ns = 0;
+    session_build(session);
+    while (!kills.number && now_ns < 900 * SECOND_NS) {
+        now_ns += SECOND_NS;
+        session_advance(session, now_ns, 0);
+        assert_true(session_figure(session, "b.oom_kills", &kills));
+    }
+    session_close(session);
+    return kills.number ? now_ns : TIME_NEVER;
+}
+
+static void compression_exhausts_memory_only_if_a_long_run_does(void **state)
+{
+    (void)state;
+    assert_int_equal(run_until_oom_kill(COMPRESSED_CHAT("204MiB")), TIME_NEVER);
+    assert_int_equal(find_limit(COMPRESSED_CHAT("204MiB"), 1)->forecast.resource, GROWTH_NONE);
+
+    const uint64_t kill_ns = run_until_oom_kill(COMPRESSED_CHAT("190MiB"));
+    const struct limit_result *result = find_limit(COMPRESSED_CHAT("190MiB"), 1);
+    assert_int_equal(result->forecast.resource, GROWTH_MEMORY);
+    assert_in_range(result->forecast.after_ns, kill_ns * 2 / 3, kill_ns * 4 / 3);
+}
+
+static void a_fixed_key_space_exhausts_memory_only_if_it_does_not_fit(void **state)
+{
+    (void)state;
+    assert_int_equal(find_limit(WRITES("", "maxmemory=300mb", "keys=20000"), 1)->forecast.resource,
+                     GROWTH_NONE);
+    assert_int_equal(find_limit(WRITES("", "maxmemory=300mb", "keys=40000"), 1)->forecast.resource,
+                     GROWTH_MEMORY);
+}
+
+static void an_aof_fills_the_disk_only_without_rewrites(void **state)
+{
+    (void)state;
+    const struct limit_result *result = find_limit(
+        WRITES("disk-size=500MB", "appendonly=yes auto-aof-rewrite-min-size=256mb", "keys=10"), 1);
+    assert_int_equal(result->forecast.resource, GROWTH_NONE);
+    result = find_limit(
+        WRITES("disk-size=500MB", "appendonly=yes auto-aof-rewrite-percentage=0", "keys=10"), 1);
+    assert_int_equal(result->forecast.resource, GROWTH_DISK_SPACE);
+}
+
+#define ONE_USER_TOO_MANY                                                                          \
+    "machine a\nmachine b\nadd server chat on b websocket=yes maxConnections=1599\n"               \
+    "add client users on a to=chat op=ws connections=1600 room=10 send=0.05/s\n"
+
+static void the_limit_counts_only_users_who_can_connect(void **state)
+{
+    (void)state;
+    assert_in_range(find_limit(ONE_USER_TOO_MANY, 1)->limit, 1530, 1599);
+    assert_in_range(find_limit(ONE_USER_TOO_MANY "goal users.latency_p99 < 1s\n", 1)->limit, 1530,
+                    1599);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -167,6 +234,10 @@ int main(void)
         cmocka_unit_test(a_load_that_passes_by_coincidence_is_not_the_limit),
         cmocka_unit_test(a_websocket_limit_notes_that_reconnects_were_not_tested),
         cmocka_unit_test(a_steady_system_gets_no_longer_run_and_no_warning),
+        cmocka_unit_test(compression_exhausts_memory_only_if_a_long_run_does),
+        cmocka_unit_test(a_fixed_key_space_exhausts_memory_only_if_it_does_not_fit),
+        cmocka_unit_test(the_limit_counts_only_users_who_can_connect),
+        cmocka_unit_test(an_aof_fills_the_disk_only_without_rewrites),
         cmocka_unit_test(ports_run_out_unless_they_are_reused),
         cmocka_unit_test(memory_runs_out_unless_keys_are_evicted),
         cmocka_unit_test(unwritten_data_counts_only_if_the_disk_is_too_slow)};
