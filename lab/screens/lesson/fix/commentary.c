@@ -199,6 +199,19 @@ static void add_spofs(struct text *out, const struct subject *subject)
                 subject->trial->spofs);
 }
 
+static const struct words shortcut_formats[] = {
+    [SHORTCUT_LOAD] = {{"A fix must serve the same load, but this one changes the load of %s.",
+                        "해결책은 같은 부하를 처리해야 하는데, %s의 부하를 바꿨습니다."}},
+    [SHORTCUT_UNSERVED] =
+        {{"A fix must still do the work, but most of the work of %s was not done.",
+          "해결책은 원래 작업을 계속 처리해야 하는데, %s의 작업이 대부분 처리되지 않았습니다."}},
+    [SHORTCUT_STEPS] =
+        {{"A fix must still do the work, but the route %s skips reads or writes.",
+          "해결책은 원래 작업을 계속 처리해야 하는데, %s 라우트가 읽기나 쓰기를 건너뜁니다."}},
+    [SHORTCUT_MEASUREMENT] = {
+        {"A fix must keep the measurement, but the route %s no longer counts the problem.",
+         "해결책은 측정 방법을 유지해야 하는데, %s 라우트가 더 이상 문제를 집계하지 않습니다."}}};
+
 /* Explains why the results of a run cannot be trusted, if that is the case. */
 static void add_caveat(struct text *out, const struct subject *subject)
 {
@@ -222,17 +235,8 @@ static void add_caveat(struct text *out, const struct subject *subject)
     } else if (subject->trial->unserved[0] && subject->trial->state == TRIAL_FAILED &&
                first_missed(subject) < 0) {
         start_sentence(out);
-        text_printf(
-            out,
-            subject->trial->changes_load
-                ? tr(language,
-                     "A fix must serve the same load, but this one changes the load of %s.",
-                     "해결책은 같은 부하를 처리해야 하는데, %s의 부하를 바꿨습니다.")
-                : tr(language,
-                     "A fix must still do the work, but most of the work of %s was not done.",
-                     "해결책은 원래 작업을 계속 처리해야 하는데, %s의 작업이 대부분 처리되지 "
-                     "않았습니다."),
-            subject->trial->unserved);
+        text_printf(out, shortcut_formats[subject->trial->shortcut].in[language],
+                    subject->trial->unserved);
     }
 }
 

@@ -67,6 +67,38 @@ struct work_count {
     int64_t percent;
 };
 
+enum work_dimension {
+    WORK_OBJECTS, /* Distinct tables, Redis keys, queues and called servers. */
+    WORK_WRITES,  /* Those of them that are written. */
+    WORK_ROWS,    /* The sum of the queries' limits. */
+    WORK_DIMENSIONS
+};
+
+struct work_size {
+    uint32_t of[WORK_DIMENSIONS];
+};
+
+struct route_works {
+    struct route_work {
+        char route[NAME_BYTES];
+        bool has_run, is_entry, is_measured;
+        /* These cover all lines, those that ever ran, and those that ran in half of the runs. */
+        struct work_size defined, executed, usual;
+        uint64_t measurement; /* A hash of the lines that decide what the goals count. */
+    } items[FIX_MAX_WORK_COUNTS];
+    uint32_t count;
+    struct work_size shorthand;
+};
+
+/* How a change meets the goals without solving the problem. */
+enum shortcut {
+    SHORTCUT_NONE,
+    SHORTCUT_LOAD,
+    SHORTCUT_UNSERVED,
+    SHORTCUT_STEPS,
+    SHORTCUT_MEASUREMENT
+};
+
 struct trial {
     struct change change;
     enum trial_state state;
@@ -93,8 +125,9 @@ struct trial {
     uint32_t search_done, search_total;
     struct work_count work[FIX_MAX_WORK_COUNTS];
     uint32_t work_count;
+    struct route_works routes;
     char unserved[NAME_BYTES];  /* The component whose work the change avoids, or "". */
-    bool changes_load;          /* The change does so by stopping or reconfiguring that client. */
+    enum shortcut shortcut;     /* How the change avoids that work. */
     char cheat[FIX_NAME_BYTES]; /* What the change had to keep, such as "shop.external=200ms". */
     char spofs[256];
     struct value placeholder_values[FIX_MAX_PLACEHOLDERS];
@@ -202,6 +235,9 @@ void trial_evaluate(struct trial *trial, const struct fix_table *table, struct s
 /* Records the work of a session that has ended. Returns false if a typed change alters the load, or
  * completes much less of it than "No change" (workload.c). */
 bool workload_check(struct trial *trial, const struct fix_table *table, struct session *session);
+/* Records the work of the routes. If the change has deleted some, appends that route's name. */
+enum shortcut route_work_check(struct trial *trial, const struct fix_table *table,
+                               const struct world *world, struct text *route);
 /* Returns false and sets `cheat` if the change eases the simulation in a way that the lesson does
  * not offer. `ended` is the world after the run (simulated_costs.c). */
 bool simulated_costs_check(struct trial *trial, const struct fix_table *table,

@@ -154,13 +154,19 @@ bool workload_check(struct trial *trial, const struct fix_table *table, struct s
     const char *name = workload_find_changed(table, world, trial->change.custom);
     if (!name && is_stored)
         name = workload_find_changed(table, world, table->sources[SOURCE_STORED]);
-    trial->changes_load = name != NULL;
+    const enum shortcut shortcut = name ? SHORTCUT_LOAD : SHORTCUT_UNSERVED;
     if (!name)
         name = workload_find_unserved(table, trial);
-    text_add(&TEXT(trial->unserved), name ? name : "");
+
+    trial->shortcut = route_work_check(trial, table, world, &TEXT_CLEARED(trial->unserved));
+    if (name) {
+        trial->shortcut = shortcut;
+        text_add(&TEXT_CLEARED(trial->unserved), name);
+    }
+
     /* The goals alone judge the options of an author. */
     trial->cheat[0] = 0;
     if (!trial->change.custom[0] && !is_stored)
         return true;
-    return !name && simulated_costs_check(trial, table, world);
+    return trial->shortcut == SHORTCUT_NONE && simulated_costs_check(trial, table, world);
 }

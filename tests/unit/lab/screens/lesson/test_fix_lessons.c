@@ -167,25 +167,28 @@ static void check_at_every_size(struct lab *lab)
     }
 }
 
-/* A row that fails must show a missed goal or a cheat, and every placeholder in its `why` must have
- * a value. */
+static bool meets_every_goal(const struct fix_table *table, const struct trial *trial)
+{
+    for (uint32_t i = 0; i < table->column_count; i++)
+        if (table->columns[i].condition && !trial->measurements[i].met)
+            return false;
+    return true;
+}
+
+/* A row that fails must show a missed goal, a cheat or a shortcut, and one that passes must have
+ * none. Every placeholder in its `why` must have a value. */
 static void assert_explained(struct lab *lab)
 {
     const struct fix_table *table = table_of(lab);
     const struct trial *trial = fix_selected(&lab->model);
     char commentary[4096] = "";
-    bool misses_goal = false;
+    bool misses_goal = !meets_every_goal(table, trial);
     fix_commentary(&TEXT(commentary), &lab->model, table, trial);
-    for (uint32_t i = 0; i < table->column_count; i++)
-        misses_goal |= table->columns[i].condition && !trial->measurements[i].met;
     if (!trial_has_result(trial) || trial->error.id ||
-        (misses_goal || trial->cheat[0]) != (trial->state == TRIAL_FAILED) ||
+        (misses_goal || trial->cheat[0] || trial->unserved[0]) != (trial->state == TRIAL_FAILED) ||
         strpbrk(commentary, "{?"))
         fail_msg("%s, row %u: %s", flow_of(&lab->model)->lesson->id, fix_of(&lab->model)->selected,
                  commentary);
-    if (!misses_goal && trial->unserved[0])
-        fail_msg("%s, row %u would fail if it were typed, because of %s",
-                 flow_of(&lab->model)->lesson->id, fix_of(&lab->model)->selected, trial->unserved);
 }
 
 /* Each row's picture is frozen at the same time as the "No change" row, unless its run ends
@@ -265,6 +268,8 @@ static unsigned check_listed_fixes(struct lab *lab, unsigned *total)
         const char *verdict = row->state == TRIAL_PASSED ? "passes" : "fails";
         if (row->state == TRIAL_FAILED && row->cheat[0] && strcmp(expected, "cheats") == 0)
             verdict = "cheats";
+        if (row->unserved[0] && meets_every_goal(table_of(lab), row))
+            verdict = row->shortcut == SHORTCUT_MEASUREMENT ? "hides" : "skips";
         if (strcmp(expected, verdict) != 0)
             report_problem(lab, "fixes.tsv disagrees",
                            fix_change_list(&lab->model, &row->change).text);
