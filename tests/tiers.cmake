@@ -66,7 +66,7 @@ label_tests(costly NAMED "^experiment_.*" answers_page answer_size fix_stories p
 label_tests(costly NAMED released "released_(lessons?|pictures|map_questions)" earlier_scripts command_line content_paths shell
             warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time)
 label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|lesson|hidden|large|paste|flow|slow|rooms|menus)" status_bar
-            command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_list|_figures)?" home
+            command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_diagram|_list|_figures)?" home
             lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm)" clicks relevance chrome embed)
 label_tests(costly NAMED "(sql|sql_replicas|calls|messages)_random" quorum_limits kafka_broker cluster pipeline redis_steps
             "truth_queue.kafka.(order|group).1" truth_cures.storm truth_sql_anomalies world_waiting-room

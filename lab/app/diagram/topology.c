@@ -158,8 +158,9 @@ static void fold_client(struct topology *topology)
         topology->nodes[i].tier -= topology->nodes[i].tier > 0;
 }
 
-static void place_unconnected(struct topology *topology, int lanes, bool own_lane)
+static void place_unconnected(struct topology *topology, int lanes, unsigned folds)
 {
+    const bool own_lane = lanes != 1 || folds & (FOLD_UNCONNECTED | FOLD_STRIP);
     int tiers = 0, placed = 0;
     for (int i = 0; i < topology->count; i++)
         tiers = topology->nodes[i].tier >= tiers ? topology->nodes[i].tier + 1 : tiers;
@@ -171,6 +172,8 @@ static void place_unconnected(struct topology *topology, int lanes, bool own_lan
         node->tier =
             own_lane ? placed++ % (tiers > MIN_UNCONNECTED_TIERS ? tiers : MIN_UNCONNECTED_TIERS)
                      : tiers;
+        if (folds & FOLD_STRIP)
+            node->tier = 0;
     }
 }
 
@@ -187,7 +190,8 @@ void topology_build(struct topology *topology, const struct look *snapshot, unsi
     assign_tiers(&graph);
     if (folds & FOLD_CLIENT)
         fold_client(topology);
-    place_unconnected(topology, lanes, lanes != 1 || folds & FOLD_UNCONNECTED);
+    place_unconnected(topology, lanes, folds);
+    topology->connected_lanes = lanes;
     sort_topology_nodes(topology);
     if (!(folds & FOLD_ALL) || topology->count == 0)
         return;

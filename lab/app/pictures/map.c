@@ -25,6 +25,12 @@ static void name_draw(struct canvas *canvas, int row, int column, const struct m
 static const char *legend_of(const struct map *map, const struct map_node *node, int columns)
 {
     const struct ui_box *box = &node->box;
+    if (node->host && box->legend)
+        return UI_FIT(node->area.columns - 5,
+                      frame_context_print(map->frame, "%s ─ %s", box->legend, node->host),
+                      box->legend);
+    if (node->host)
+        return node->host;
     for (int i = 0; i < ui_min(UI_BOX_LINES, node->area.rows - 2) && !box->legend; i++)
         if (box->topics[i] == UI_TOPIC_TOTAL && ui_width(box->lines[i]) > columns &&
             box->short_lines[i] && ui_width(box->short_lines[i]) <= columns)
@@ -39,14 +45,20 @@ static void box_draw(const struct map *map, struct canvas *canvas, const struct 
     struct rect area = node->area;
     int indent = 2 + (canvas->large && area.columns >= node->preferred_columns);
     int column = area.column + indent, columns = area.columns - indent - 2;
+    /* A state that would displace the host from the bottom border becomes the first line. */
+    const bool has_state_line =
+        box->state && node->host && ui_width(box->title) + ui_width(box->state) + 9 > area.columns;
     ui_box(canvas, area,
            &(struct ui_box){.title = box->title,
                             .tag = box->state ? NULL : box->tag,
                             .legend = legend_of(map, node, columns),
-                            .state = box->state,
+                            .state = has_state_line ? NULL : box->state,
                             .border = box->border,
                             .selected = box->selected});
     int row = area.row + 1, end = area.row + area.rows - 1;
+    if (has_state_line)
+        ui_text(canvas, row++, column, 0, STYLE_BAD | STYLE_BOLD,
+                UI_FIT(columns + 1, box->state, "×"));
     struct ui_meter meter = box->meter;
     if (node->long_label && ui_width(node->long_label) + 10 <= columns)
         meter.label = node->long_label;
@@ -108,9 +120,41 @@ static const char *summary_of(struct map *map, const struct map_node *node, int 
                                                meter->hidden ? UI_HIDDEN : meter->value));
 }
 
+/* If only one of them fits, the host outranks the summary, except for a Sentinel's SDOWN. */
+static const char *summary_with_host(struct map *map, const struct map_node *node, int columns)
+{
+    const int host_columns = node->host ? ui_width(node->host) + 1 : 0;
+    const char *summary = summary_of(map, node, columns - host_columns);
+    if (!summary[0] && node->is_spof)
+        summary = UI_FIT(columns - host_columns, UI_WARN_BOLD("!"));
+    if (!node->host)
+        return summary;
+    if (summary[0])
+        return frame_context_print(map->frame, "%s %s", summary, node->host);
+    if (host_columns > columns + 2 ||
+        (look_number(map->snapshot, node->component, "sdown") && !node->box.state))
+        return summary_of(map, node, columns);
+    return node->host;
+}
+
+/* Without a frame, the note must follow its name closely, or it would seem to belong to the next.
+ */
+static void strip_label_draw(struct map *map, struct canvas *canvas, const struct map_node *node)
+{
+    const struct rect area = node->area;
+    const int name = name_width(node) + (name_width(node) + ui_width(node->host) < area.columns);
+    const char *note = node->host;
+    if (!note || node->has_warning)
+        note = summary_with_host(map, node, area.columns - name - 1);
+
+    name_draw(canvas, area.row, area.column, node);
+    ui_text(canvas, area.row, area.column + name, 0, node->box.state ? STYLE_BAD : STYLE_MUTED,
+            UI_FIT(area.columns - name, note));
+}
+
 static void group_draw(struct map *map, struct canvas *canvas, const struct map_group *group)
 {
-    bool one_kind = true;
+    bool one_kind = map->folds & FOLD_IDENTIFIERS; /* A job already names the kind. */
     for (int i = 1; i < group->count; i++)
         one_kind = one_kind && group->nodes[i]->component->kind == group->nodes[0]->component->kind;
     if (map->framed && !group->box_rows)
@@ -129,10 +173,8 @@ static void group_draw(struct map *map, struct canvas *canvas, const struct map_
             name_draw(canvas, area.row, area.column, node);
             ui_right(canvas, area.row, area.column + area.columns,
                      node->box.state ? STYLE_BAD : STYLE_MUTED,
-                     summary_of(map, node, area.columns - name_width(node) - 1));
+                     summary_with_host(map, node, area.columns - name_width(node) - 1));
         }
-        canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
-                    spot_part(node->component->name));
     }
 }
 
@@ -168,10 +210,18 @@ static void paint_map(struct map *map, struct canvas *canvas)
         place_names(map, canvas, kept_count, true);
         return;
     }
+    map_apply_jobs(map);
     map_wires_annotate(map);
     for (int i = 0; i < map->group_count; i++)
         group_draw(map, canvas, &map->groups[i]);
+    for (int i = 0; i < map->strip.count; i++)
+        strip_label_draw(map, canvas, map->strip.nodes[i]);
     map_wires_draw(map, canvas);
+    for (int i = 0; i < map->count; i++) {
+        const struct rect area = map->order[i]->area;
+        canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
+                    spot_part(map->order[i]->component->name));
+    }
     if (!map->framed && map->hidden_count && canvas->rows > 1)
         ui_text(canvas, canvas->rows - 1, map->groups[0].area.column, 0, STYLE_MUTED,
                 hidden_count_text(map, map->order, map->count,
@@ -207,9 +257,15 @@ int map_find_complete_height(struct frame_context *frame, int columns, int min_r
     struct map *map = build_map(frame, columns, rows, options);
     while (rows < max_rows && !map_is_complete(map))
         map_layout(map, columns, ++rows);
+    int height = map->rows;
+    while (rows < max_rows && map->folds & FOLD_IDENTIFIERS) {
+        map_layout(map, columns, ++rows);
+        if (map_is_complete(map) && !(map->folds & FOLD_IDENTIFIERS))
+            height = map->rows;
+    }
 
     frame_context_rewind(frame, used);
-    return map->rows;
+    return height;
 }
 
 void map_show(struct frame_context *frame, struct canvas *canvas, struct rect area,

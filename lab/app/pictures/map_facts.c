@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/session/snapshot/job_name.h"
 #include "lab/session/snapshot/metric_history.h"
 #include "sim/net/sql.h"
 
@@ -213,11 +214,14 @@ static bool add_replica_facts(const struct map_box *box)
         return false;
     const struct figure *lag = look_figure_of(box->snapshot, box->component, "replication_lag");
     bool is_link_down = strcmp(text_of(box, "master_link_status"), "down") == 0;
-    map_add_line(box, STYLE_MUTED, NULL,
-                 frame_context_print(box->frame,
-                                     tr(box->language, "replica of %s", "%s의 레플리카"),
-                                     primary->name),
-                 tr(box->language, "replica", "레플리카"));
+    /* In the sandbox, the title already names the only replica's role. */
+    if (!box->is_concise ||
+        job_name_of(box->snapshot, box->component, box->language).has_identifier)
+        map_add_line(box, STYLE_MUTED, NULL,
+                     frame_context_print(box->frame,
+                                         tr(box->language, "replica of %s", "%s의 레플리카"),
+                                         primary->name),
+                     tr(box->language, "replica", "레플리카"));
     if (box->is_concise && !is_link_down) /* The lag comes and goes, so it is the last line. */
         map_add_main_setting(box);
     if (is_link_down && primary->up &&
@@ -344,12 +348,13 @@ static void add_running_facts(const struct map_box *box, const struct needs *dep
         map_add_line(box, STYLE_BAD, NULL,
                      frame_context_print(box->frame,
                                          tr(box->language, "cannot reach %s", "%s 접속 불가"),
-                                         missing->name),
+                                         map_name_of(box, missing)),
                      frame_context_print(box->frame,
                                          box->frame->model->columns >= 120
                                              ? tr(box->language, "%s outage", "%s 끊김")
                                              : tr(box->language, "no %s", "%s ×"),
-                                         missing->name));
+                                         UI_FIT(ui_max(5, ui_width(missing->name)),
+                                                map_name_of(box, missing), missing->name)));
     add_limited_calls(box);
     map_add_metric_lines(box, true);
     if (component->kind == KIND_CLIENT)
@@ -400,14 +405,12 @@ static void add_stopped_facts(const struct map_box *box)
     }
 }
 
-static bool shares_its_host(const struct map_box *box)
+static bool is_any_host_shared(const struct look *snapshot)
 {
-    const struct look *snapshot = box->snapshot;
-    for (const struct part *component = snapshot->parts;
-         component < snapshot->parts + snapshot->part_count; component++)
-        if (component != box->component && component->machine == box->component->machine &&
-            catalog[component->kind]->process)
-            return true;
+    for (const struct part *a = snapshot->parts; a < snapshot->parts + snapshot->part_count; a++)
+        for (const struct part *b = snapshot->parts; b < a && catalog[a->kind]->process; b++)
+            if (a->machine == b->machine && catalog[b->kind]->process)
+                return true;
     return false;
 }
 
@@ -433,8 +436,10 @@ void map_box_fill(const struct map_box *box, const struct map_options *options,
                                                         : STYLE_TEXT;
     if (!options->hosts || !host)
         return;
-    if (box->is_concise && !shares_its_host(box))
+    if (box->is_concise) {
+        box->node->host = is_any_host_shared(box->snapshot) ? host->name : NULL;
         return;
+    }
     int at = 2 - (to->meter.total != 0); /* The host is the third row. */
     while (at > 0 && !to->lines[at - 1])
         at--;

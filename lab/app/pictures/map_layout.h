@@ -5,6 +5,14 @@
 #include "lab/app/pictures/map.h"
 #include "lab/app/diagram/topology.h"
 #include "lab/app/view/blocked_components.h"
+#include "lab/tui/ui/graph.h"
+
+/* These extend enum topology_fold. */
+enum map_fold {
+    FOLD_WITHOUT_CLIENTS = 32,
+    FOLD_STACKED = 64,     /* The tiers run from top to bottom. */
+    FOLD_IDENTIFIERS = 128 /* The jobs are too wide to be the titles. */
+};
 
 struct map_node {
     const struct part *component;
@@ -12,7 +20,9 @@ struct map_node {
     const char *long_label; /* Replaces the meter's label in a wide box. */
     int urgency;            /* If not every component fits, the most urgent ones are shown. */
     int preferred_columns;
-    bool candidate, name_only, active;
+    const char *job, *host; /* Only the sandbox has these. The job is the title if it fits. */
+    int job_columns;        /* Enough for any role that a failover may give it. */
+    bool candidate, name_only, active, is_spof;
     bool has_warning; /* Its first line is a warning. */
     int lane, tier;
     struct rect area; /* Its box or its row; empty if it is not shown. */
@@ -35,9 +45,9 @@ struct map {
     struct map_node nodes[LOOK_PARTS];
     struct map_node *order[LOOK_PARTS];
     struct map_group groups[LOOK_PARTS];
+    struct map_group strip; /* With FOLD_STRIP, these are labels below the boxes. */
     int count, group_count, lanes, tiers;
-    int columns[LOOK_PARTS],
-        wires[LOOK_PARTS]; /* The widths of each tier and of the gap after it. */
+    struct ui_graph_column columns[LOOK_PARTS]; /* One for each tier. */
     int rows, hidden_count;
     unsigned folds;
     bool framed;
@@ -58,12 +68,16 @@ struct map_box {
 void map_box_fill(const struct map_box *box, const struct map_options *options,
                   const struct needs *dependencies);
 
+/* Returns what a line of the box calls another component. */
+const char *map_name_of(const struct map_box *box, const struct part *component);
 int map_count_clients(const struct look *snapshot);
 /* Returns the component that the box's component replicates, or NULL. */
 const struct part *map_find_primary(const struct map_box *box);
 
 /* Fills `nodes` from the first three members of the map. */
 void map_build_nodes(struct map *map);
+/* Gives the boxes their jobs as titles, once the layout has found room for them. */
+void map_apply_jobs(struct map *map);
 /* Chooses the arrangement that shows the most, and places the components in it. */
 void map_layout(struct map *map, int columns, int max_rows);
 /* Returns whether that layout has a box for every component. */

@@ -6,24 +6,15 @@
 
 #include <string.h>
 
+#include "lab/session/snapshot/job_name.h"
 #include "lab/session/snapshot/metric_history.h"
 #include "sim/net/sql.h"
 
 static const char *kind_label(const struct map_box *box)
 {
-    static const char *const products[KIND_COUNT] = {[KIND_STORE] = "Redis",
-                                                     [KIND_SENTINEL] = "Sentinel",
-                                                     [KIND_RABBITMQ] = "RabbitMQ",
-                                                     [KIND_KAFKA] = "Kafka",
-                                                     [KIND_POSTGRES] = "PostgreSQL",
-                                                     [KIND_MYSQL] = "MySQL",
-                                                     [KIND_MARIADB] = "MariaDB",
-                                                     [KIND_PGBOUNCER] = "PgBouncer",
-                                                     [KIND_BALANCER] = "HAProxy",
-                                                     [KIND_MONITOR] = "Prometheus",
-                                                     [KIND_ENDPOINT] = "DNS",
-                                                     [KIND_HPA] = "HPA",
-                                                     [KIND_ASG] = "ASG"};
+    static const char *const products[KIND_COUNT] = {
+        [KIND_BALANCER] = "HAProxy", [KIND_ENDPOINT] = "DNS", [KIND_ASG] = "ASG"};
+    const char *noun = job_name_of_kind(box->component->kind, box->language);
     const char *stack = server_stack_name(look_setting(box->snapshot, box->component, "stack"));
     if (box->component->kind == KIND_SERVER)
         return stack ? stack : tr(box->language, "server", "서버");
@@ -31,9 +22,48 @@ static const char *kind_label(const struct map_box *box)
         return "nginx";
     if (box->component->kind == KIND_WORKER)
         return tr(box->language, "worker", "워커");
-    return part_is_user(box->component)     ? NULL
-           : products[box->component->kind] ? products[box->component->kind]
-                                            : catalog[box->component->kind]->name;
+    if (products[box->component->kind])
+        return products[box->component->kind];
+    return noun || part_is_user(box->component) ? noun : catalog[box->component->kind]->name;
+}
+
+const char *map_name_of(const struct map_box *box, const struct part *component)
+{
+    if (!box->is_concise)
+        return component->name;
+    if (component->kind == KIND_BALANCER && component->family != component->id)
+        return tr(box->language, "standby", "예비 밸런서");
+    return frame_context_print(box->frame, "%s",
+                               job_name_of(box->snapshot, component, box->language).text);
+}
+
+static void set_node_job(const struct map_box *box)
+{
+    const struct part *component = box->component;
+    struct map_node *node = box->node;
+    node->job = map_name_of(box, component);
+    node->job_columns = ui_width(node->job);
+    if (part_keeps(component))
+        node->job_columns =
+            ui_width(job_name_longest(box->snapshot, component, box->language).text);
+}
+
+/* The tag of a data store becomes its identifier, because commands need it. */
+void map_apply_jobs(struct map *map)
+{
+    for (int i = 0; i < map->count && !(map->folds & FOLD_IDENTIFIERS); i++) {
+        struct map_node *node = map->order[i];
+        const struct part *component = node->component;
+        if (!node->job)
+            continue;
+        node->box.title = node->job;
+        if (component->kind != KIND_SERVER && component->kind != KIND_BALANCER)
+            node->box.tag = job_name_of(map->snapshot, component, LANGUAGE_EN).has_identifier
+                                ? NULL
+                                : component->name;
+        else if (node->box.tag && strcmp(node->box.tag, node->job) == 0)
+            node->box.tag = component->name;
+    }
 }
 
 /* Whether requests pass through the component now. If that is hidden or not counted, it is
@@ -92,7 +122,9 @@ static void build_node(const struct map_box *box, const struct map_options *opti
             strcmp(selected, component->name) == 0 || (host && strcmp(selected, host->name) == 0)};
     if (!label && !frame_context_shows_identifiers(box->frame) && component->kind != KIND_SERVER)
         to->tag = NULL; /* The job already names the kind. */
-    bool is_spof = options->is_spof && options->is_spof(box->frame, component);
+    if (box->is_concise && !label)
+        set_node_job(box);
+    bool is_spof = node->is_spof = options->is_spof && options->is_spof(box->frame, component);
     if (is_spof && component->up && !component->paused)
         map_add_line(box, STYLE_WARN, NULL, "SPOF", NULL);
     if (!node->name_only)

@@ -105,9 +105,8 @@ struct picture_heights sandbox_measure_system(struct frame_context *frame, int c
 
     const struct map_options diagram = make_diagram_options(options);
     const int note_rows = spof_marks_are_enabled(frame->model);
-    const int rows =
-        note_rows + map_find_complete_height(frame, columns, preferred_rows - note_rows,
-                                             max_rows - note_rows, &diagram);
+    const int rows = note_rows + map_find_complete_height(frame, columns, preferred_rows,
+                                                          max_rows - note_rows, &diagram);
     return (struct picture_heights){rows, rows};
 }
 

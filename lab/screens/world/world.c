@@ -10,8 +10,7 @@
 #include "lab/screens/world/panels.h"
 #include "lab/screens/world/screen.h"
 
-#define TALL_ROWS            56
-#define TALL_COLUMNS         160
+#define SANDBOX_LIST_ROWS    7 /* A large screen keeps these for its lists and taller plots. */
 #define SANDBOX_BUTTONS      4
 #define SANDBOX_CAPTION_ROWS 2
 
@@ -66,17 +65,6 @@ static int caption_draw(struct frame_context *stage, struct canvas *canvas, stru
     return SANDBOX_CAPTION_ROWS + FAULT_REPORT_ROWS;
 }
 
-/* A power cut then takes down more than the selected component, so the hosts must be visible. */
-static bool has_shared_host(const struct look *look)
-{
-    for (uint32_t i = 0; i < look->part_count; i++)
-        for (uint32_t k = 0; k < i && catalog[look->parts[i].kind]->process; k++)
-            if (catalog[look->parts[k].kind]->process &&
-                look->parts[k].machine == look->parts[i].machine)
-                return true;
-    return false;
-}
-
 static void draw_sandbox_buttons(struct frame_context *stage, struct canvas *canvas,
                                  struct rect area)
 {
@@ -96,27 +84,28 @@ static void draw_sandbox_buttons(struct frame_context *stage, struct canvas *can
 static void system_draw(struct frame_context *stage, struct canvas *canvas, struct rect body)
 {
     const struct model *model = stage->model;
-    bool tall = canvas->rows >= TALL_ROWS && canvas->columns >= TALL_COLUMNS;
-    const struct map_options options = {.selected = model->selected,
-                                        .hosts = tall || has_shared_host(&model->look)};
+    const struct map_options options = {.selected = model->selected, .hosts = true};
     struct panel panel;
     live_panel_make(&panel, stage, 0, NULL);
     panel.clock = live_clock(stage);
 
-    /* The diagram adapts to any height, so it is measured against what the other sections leave. */
     struct live_content content = {.caption_rows = caption_draw(stage, canvas, body),
                                    .panel = &panel,
                                    .table_rows = 1 + panels_count_compact_rows(stage),
                                    .spaced_table_rows = 1 + panels_count_full_rows(stage),
                                    .has_buttons = true,
                                    .message_rows = live_foot_rows(model, canvas)};
-    int preferred_rows =
-        live_layout_find_picture_room(canvas, body, &content, PANEL_FULL_PLOT_ROWS);
-    if (canvas->large)
-        preferred_rows -= content.spaced_table_rows - content.table_rows;
+
+    /* The diagram is measured against the rows that a fault would leave, so it keeps its layout. */
+    struct live_content faulted = content;
+    faulted.caption_rows = live_layout_get_caption_rows(canvas) + FAULT_REPORT_ROWS;
+    faulted.table_rows = 2;
+    const int preferred_rows =
+        live_layout_find_picture_room(canvas, body, &faulted, PANEL_LOW_PLOT_ROWS) -
+        SANDBOX_LIST_ROWS * canvas->large;
     const struct picture_heights heights =
         sandbox_measure_system(stage, body.columns, preferred_rows,
-                               live_layout_find_picture_room(canvas, body, &content, 0), &options);
+                               live_layout_find_picture_room(canvas, body, &faulted, 0), &options);
     content.compact_picture_rows = heights.compact;
     content.full_picture_rows = heights.full;
 

@@ -136,6 +136,22 @@ static void add_subscriptions(struct look *snapshot, const struct world *world, 
                                              .subscription = true});
 }
 
+/* A balancer that is down leads nowhere, so the server before it then lists the bus after all. */
+static void mark_listed_subscription(struct look *snapshot, const struct world *world, uint32_t id)
+{
+    const uint32_t bus = component_named(world, parameter_text(world, id, SERVER_SUBSCRIBE), 0);
+    struct look_call *listed = NULL;
+    bool calls_balancer = false;
+    for (struct look_call *call = snapshot->calls; call < snapshot->calls + snapshot->call_count;
+         call++) {
+        if (call->from == id && call->to == bus)
+            listed = call;
+        calls_balancer |= call->from == id && component_at(world, call->to)->kind == KIND_BALANCER;
+    }
+    if (listed && calls_balancer && !parameter_text(world, id, SERVER_PUBLISH)[0])
+        listed->subscription = true;
+}
+
 void look_take_calls(struct look *look, struct world *world)
 {
     look->call_count = 0;
@@ -176,8 +192,10 @@ void look_take_calls(struct look *look, struct world *world)
                     (struct look_call){
                         .to = callee->to, .need = UINT16_MAX, .optional = true, .used = true});
         }
-        if (look->parts[i].kind == KIND_SERVER)
+        if (look->parts[i].kind == KIND_SERVER) {
             add_subscriptions(look, world, id);
+            mark_listed_subscription(look, world, id);
+        }
     }
 }
 

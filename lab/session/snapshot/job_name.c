@@ -108,7 +108,7 @@ static const struct part *job_find_only_service(const struct look *snapshot,
 }
 
 static struct job_name job_name_process(const struct look *snapshot, const struct part *component,
-                                        enum language language)
+                                        enum job_role role, enum language language)
 {
     struct job_name name = {0};
     struct text text = TEXT(name.text);
@@ -117,16 +117,28 @@ static struct job_name job_name_process(const struct look *snapshot, const struc
         const char *app = job_find_app_noun(snapshot, component, language);
         text_printf(&text, "%s", app ? app : component->name);
         name.takes_article = app != NULL;
+        name.has_identifier = !app || strcmp(app, component->name) == 0;
         return name;
     }
 
-    enum job_role role = job_find_role(snapshot, component);
     bool is_shared = job_is_shared(snapshot, component);
     text_printf(&text, job_role_formats[role].in[language], noun->words.in[language]);
     if (is_shared && strcasecmp(component->name, noun->words.in[LANGUAGE_EN]) != 0)
         text_printf(&text, " %s", component->name);
+    name.has_identifier = is_shared || strcasecmp(component->name, name.text) == 0;
     name.takes_article = !is_shared && (noun->is_common || role != JOB_ORIGINAL);
     return name;
+}
+
+struct job_name job_name_longest(const struct look *snapshot, const struct part *component,
+                                 enum language language)
+{
+    static const enum job_role longest[LANGUAGES] = {JOB_PROMOTED, JOB_REPLICA};
+    for (uint32_t i = 0; i < snapshot->part_count && !catalog[component->kind]->hands_out; i++)
+        if (snapshot->parts[i].family == component->family &&
+            snapshot->parts[i].id != component->id)
+            return job_name_process(snapshot, component, longest[language], language);
+    return job_name_of(snapshot, component, language);
 }
 
 struct job_name job_name_of(const struct look *snapshot, const struct part *component,
@@ -138,9 +150,10 @@ struct job_name job_name_of(const struct look *snapshot, const struct part *comp
     const struct part *service =
         component->kind == KIND_MACHINE ? job_find_only_service(snapshot, component) : NULL;
     if (!service)
-        return job_name_process(snapshot, component, language);
+        return job_name_process(snapshot, component, job_find_role(snapshot, component), language);
 
-    struct job_name service_name = job_name_process(snapshot, service, language);
+    struct job_name service_name =
+        job_name_process(snapshot, service, job_find_role(snapshot, service), language);
     struct job_name name = {.takes_article = true};
     text_printf(&TEXT(name.text), tr(language, "%s host", "%s 호스트"), service_name.text);
     return name;

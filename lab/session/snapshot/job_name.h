@@ -9,6 +9,7 @@ struct job_name {
     char text[2 * NAME_BYTES + 16];
     /* The text is a common noun, so an English sentence puts "the" before it. */
     bool takes_article;
+    bool has_identifier; /* The text includes the identifier, except for its case. */
 };
 
 /* Several components with the same job add their identifiers, as in "Sentinel s1". A host is
@@ -16,6 +17,9 @@ struct job_name {
  * the job, as with several servers, and it is empty if `component` is NULL. */
 struct job_name job_name_of(const struct look *snapshot, const struct part *component,
                             enum language language);
+/* Returns the longest name that a failover can give a process, so that a layout can reserve it. */
+struct job_name job_name_longest(const struct look *snapshot, const struct part *component,
+                                 enum language language);
 /* Returns the product or the noun for a kind, such as "MySQL", or NULL if it has none. */
 const char *job_name_of_kind(unsigned kind, enum language language);
 

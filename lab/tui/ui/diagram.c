@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/tui/ui/graph.h"
 #include "lab/tui/ui/picture_regions.h"
 #include "sim/engine/text.h"
 
@@ -254,89 +255,63 @@ static int node_rows(const struct ui_node *node, int columns, int max_rows)
 }
 
 /* Leaves out boxes until the rest fit at their smallest, and returns the columns that are left. */
-static int drop_nodes(struct ui_node *nodes, int count, int columns)
+static int drop_nodes(const struct ui_node *nodes, struct ui_graph_column *columns, int count,
+                      struct rect area)
 {
     for (;;) {
-        int spare = columns + MIN_WIRE_COLUMNS, victim = -1;
-        for (int i = 0; i < count; i++) {
-            if (!nodes[i].area.columns)
-                continue;
-            spare -= nodes[i].area.columns + MIN_WIRE_COLUMNS;
-            if (nodes[i].drop_order > (victim < 0 ? 0 : nodes[victim].drop_order))
+        int spare = ui_graph_place_columns(columns, count, area), victim = -1;
+        for (int i = 0; i < count; i++)
+            if (columns[i].width &&
+                nodes[i].drop_order > (victim < 0 ? 0 : nodes[victim].drop_order))
                 victim = i;
-        }
         if (spare >= 0 || victim < 0)
             return spare;
-        nodes[victim].area.columns = 0;
+        columns[victim].widths[0] = 0;
     }
-}
-
-/* Distributes columns one at a time, so that all entries approach their preferred widths evenly. */
-static int grow_widths(int *widths, const int *preferred, int count, int spare)
-{
-    for (int before = -1; spare > 0 && spare != before;) {
-        before = spare;
-        for (int i = 0; i < count && spare > 0; i++)
-            if (widths[i] && widths[i] < preferred[i])
-                widths[i]++, spare--;
-    }
-    return spare;
 }
 
 /* If there is room, each box gets exactly its own `columns`, so that it stays where it is in every
- * step of a lesson.  Returns the columns that this takes. */
-static int apply_fixed_widths(const struct ui_node *nodes, int count, int spare, int *widths,
-                              int preferred[3][2 * UI_MAX_NODES])
+ * step of a lesson. */
+static bool fit_fixed_widths(const struct ui_node *nodes, const struct ui_graph_column *columns,
+                             int count, int spare)
 {
-    int needed = 0;
     for (int i = 0; i < count; i++) {
-        if (widths[2 * i + 1] == 0 || preferred[0][2 * i + 1] > nodes[i].columns)
-            return 0;
-        needed += nodes[i].columns - widths[2 * i + 1];
+        if (columns[i].width == 0 || nodes[i].box.full_columns > nodes[i].columns)
+            return false;
+        spare -= nodes[i].columns - columns[i].width;
     }
-    if (needed + 2 * (count - 1) > spare)
-        return 0;
-    for (int i = 0; i < count; i++)
-        widths[2 * i + 1] = preferred[1][2 * i + 1] = preferred[2][2 * i + 1] = nodes[i].columns;
-    return needed;
+    return spare >= 2 * (count - 1);
 }
 
-/* Sets the widths of the wires (even indexes) and the boxes (odd); returns the unused columns. */
-static int distribute_columns(const struct canvas *canvas, struct ui_node *nodes, int count,
-                              int columns, int *widths)
+static void place_nodes(const struct canvas *canvas, const struct ui_node *nodes,
+                        struct ui_graph_column *columns, int count, struct rect area)
 {
-    int preferred[3][2 * UI_MAX_NODES];
-    for (int i = 0; i < count; i++)
-        nodes[i].area = (struct rect){.columns = nodes[i].box.min_columns};
-    int spare = drop_nodes(nodes, count, columns), visible_count = 0;
+    int spare = drop_nodes(nodes, columns, count, area);
+    const bool is_fixed = fit_fixed_widths(nodes, columns, count, spare);
+    for (; spare < 0 && !is_fixed; spare++) { /* The widest box loses its longest lines. */
+        int widest = 0;
+        for (int i = 1; i < count; i++)
+            widest = columns[i].width > columns[widest].width ? i : widest;
+        columns[widest].width -= columns[widest].width > 0;
+    }
+
     for (int i = 0; i < count; i++) {
         const struct ui_node *node = &nodes[i];
-        int label = ui_max(ui_width(node->wire.above), ui_width(node->wire.below));
-        int content = node->box.full_columns;
-        widths[2 * i] = node->area.columns && visible_count++ ? MIN_WIRE_COLUMNS : 0;
-        widths[2 * i + 1] = node->area.columns;
-        preferred[0][2 * i] = 5;
-        preferred[1][2 * i] = ui_max(7, label + 2);
-        preferred[2][2 * i] = 30;
-        preferred[0][2 * i + 1] = content;
-        preferred[1][2 * i + 1] = preferred[2][2 * i + 1] =
-            ui_max(node->columns, content + 2 * canvas->large);
+        const int label = ui_max(ui_width(node->wire.above), ui_width(node->wire.below));
+        const int content = node->box.full_columns;
+        columns[i] = (struct ui_graph_column){
+            {columns[i].width, content, ui_max(node->columns, content + 2 * canvas->large)},
+            .gaps = {MIN_WIRE_COLUMNS, 5, ui_max(7, label + 2), 30}};
+        if (is_fixed)
+            columns[i].widths[0] = columns[i].widths[2] = node->columns;
     }
-    spare -= apply_fixed_widths(nodes, count, spare, widths, preferred);
-    for (; spare < 0; spare++) { /* The widest box shrinks and loses its longest lines. */
-        int widest = 1;
-        for (int i = 1; i < 2 * count; i += 2)
-            widest = widths[i] > widths[widest] ? i : widest;
-        widths[widest] -= widths[widest] > 0;
-    }
-    for (int round = 0; round < 3; round++)
-        spare = grow_widths(widths, preferred[round], 2 * count, spare);
-    return spare;
+    ui_graph_place_columns(columns, count, area);
 }
 
 void ui_chain(struct canvas *canvas, struct rect area, struct ui_node *nodes, int count)
 {
-    int widths[2 * UI_MAX_NODES] = {0}, middle = area.row + (area.rows - 1) / 2, gap = 0;
+    struct ui_graph_column places[UI_MAX_NODES] = {0};
+    int middle = area.row + (area.rows - 1) / 2, gap = 0;
     count = ui_min(count, UI_MAX_NODES);
     for (int i = 0; i < count; i++) {
         struct ui_box *box = &nodes[i].box;
@@ -344,17 +319,18 @@ void ui_chain(struct canvas *canvas, struct rect area, struct ui_node *nodes, in
             nodes[i].drop_order = 0;
         box->min_columns = ui_max(box->min_columns, min_node_width(&nodes[i]));
         box->full_columns = box->full_columns ? box->full_columns : content_width(box, false) + 4;
+        places[i] = (struct ui_graph_column){{box->min_columns}, .gaps = {MIN_WIRE_COLUMNS}};
     }
-    int column = area.column + distribute_columns(canvas, nodes, count, area.columns, widths) / 2;
+    place_nodes(canvas, nodes, places, count, area);
+
     for (int i = 0; i < count; i++) {
         struct ui_node *node = &nodes[i];
-        int wire = widths[2 * i], columns = widths[2 * i + 1];
+        int wire = places[i].gap, columns = places[i].width, column = places[i].left - wire;
         node->area = node->free_area = (struct rect){0};
         if (!columns)
             continue;
         if (node->hidden) {
             gap += wire + columns;
-            column += wire + columns;
             continue;
         }
         if (wire)
@@ -364,6 +340,5 @@ void ui_chain(struct canvas *canvas, struct rect area, struct ui_node *nodes, in
         node->area = (struct rect){ui_min(middle - (rows - 1) / 2, area.row + area.rows - rows),
                                    column + wire, rows, columns};
         node->free_area = draw_box(canvas, node->area, &node->box);
-        column += wire + columns;
     }
 }
