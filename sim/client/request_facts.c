@@ -3,6 +3,7 @@
 
 #include "sim/client/crowd.h"
 #include "sim/client/deadlines.h"
+#include "sim/client/downtime.h"
 #include "sim/client/failures.h"
 #include "sim/client/places.h"
 #include "sim/engine/minmax.h"
@@ -200,6 +201,23 @@ static enum client_service request_facts_rate_service(uint64_t served, uint64_t 
     return is_late ? SERVICE_DELAYED : SERVICE_NORMAL;
 }
 
+/* Users who wait to reconnect, or who have given up, are offline for an earlier reason. An overload
+ * may have ended since, so it is not repeated. A heartbeat's timeout records no failure. */
+static struct failure_cause request_facts_recall_disconnect(const struct client *client)
+{
+    switch (client->failures.cause.reason) {
+    case REASON_NONE:
+        return client->crowd.offline.cause;
+    case REASON_NO_RESPONSE:
+    case REASON_NO_BACKEND:
+    case REASON_THREADS:
+    case REASON_POOL:
+        return (struct failure_cause){0};
+    default:
+        return client->failures.cause;
+    }
+}
+
 static void request_facts_rate_crowd(struct client_facts *facts, const struct world *world,
                                      uint32_t id, bool has_overdue)
 {
@@ -213,6 +231,12 @@ static void request_facts_rate_crowd(struct client_facts *facts, const struct wo
     facts->service = request_facts_rate_service(
         served, rate_window_sum_with_current(&client->missed, world->now_ns), is_late);
 
+    /* A user who keeps resending one message sends no new ones, so none falls due. */
+    if (facts->service == SERVICE_IDLE && crowd->messages != 0 &&
+        (downtime_affects(world, true) ||
+         (crowd->resends != 0 && request_facts_explain_messages(world, id).reason != REASON_NONE)))
+        facts->service = SERVICE_STALLED;
+
     /* While users arrive, some handshake is always under way. */
     facts->stranded = crowd->offline.stranded;
     facts->offline = (uint32_t)max_u64(crowd->offline.count, crowd->gave_up);
@@ -221,12 +245,11 @@ static void request_facts_rate_crowd(struct client_facts *facts, const struct wo
     if (facts->offline != 0 && facts->service < SERVICE_OFFLINE)
         facts->service = SERVICE_OFFLINE;
 
-    /* Users who wait to reconnect, or who have given up, are still offline for the same reason. */
     if (facts->stranded != 0)
         facts->failure = crowd->offline.cause;
-    else if (facts->offline != 0)
-        facts->failure = client->failures.cause;
-    else if (facts->service > SERVICE_NORMAL)
+    else if (facts->offline != 0 && facts->failure.reason == REASON_NONE)
+        facts->failure = request_facts_recall_disconnect(client);
+    else if (facts->offline == 0 && facts->service > SERVICE_NORMAL)
         facts->failure = request_facts_explain_messages(world, id);
 }
 

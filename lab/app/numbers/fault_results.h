@@ -20,6 +20,8 @@ struct fault_result {
     unsigned fault_count; /* It is 0 if only a fix stopped a process. */
     enum status_unit lost_unit;
     int64_t lost, failed, unsent, downtime_ns;
+    bool has_stalled; /* A chat's stall is no downtime while it is shorter than the timeout. */
+    bool was_down;    /* An overload, for example, had already stopped the service. */
 };
 
 /* Writes the latest result of a variant to results[0] and the one before it to results[1], and

@@ -6,8 +6,6 @@
 #include "lab/app/view/status_bar.h"
 #include "lab/session/snapshot/job_name.h"
 
-#define CAPTION_MAX_CLIENTS 3
-
 #define TR(en, ko)       tr(frame->model->language, en, ko)
 #define SAY(en, ko, ...) frame_context_print(frame, TR(en, ko), __VA_ARGS__)
 
@@ -211,7 +209,7 @@ const struct part *caption_find_affected_client(const struct look *snapshot)
 
 static const char *caption_describe_client(struct frame_context *frame, const struct part *client)
 {
-    if (client->facts.stranded)
+    if (2 * client->facts.stranded > client->facts.offline)
         return caption_describe_stranded(frame, client->facts.stranded);
     if (client->facts.offline == 1)
         return TR("One user is offline.", "사용자 1명이 접속하지 못했습니다.");
@@ -237,23 +235,23 @@ static const char *caption_list_affected(struct frame_context *frame, const stru
                                          int columns)
 {
     const char *line = "";
-    int clients = 0, affected = 0;
+    int clients = 0, affected = 0, named = 0;
     for (uint32_t i = 0; i < snapshot->part_count; i++)
         clients += snapshot->parts[i].kind == KIND_CLIENT;
 
     for (unsigned service = CLIENT_SERVICES - 1; service > SERVICE_NORMAL; service--)
         for (uint32_t i = 0; i < snapshot->part_count; i++) {
             const struct part *client = &snapshot->parts[i];
-            if (client->facts.service != service || client->hides ||
-                ++affected > CAPTION_MAX_CLIENTS)
+            if (client->facts.service != service || client->hides)
                 continue;
             const struct job_name name = job_name_of(snapshot, client, frame->model->language);
             const char *sentence = caption_describe_client(frame, client);
             if (clients > 1)
                 sentence = frame_context_print(frame, "%s: %s", name.text, sentence);
-            caption_append(frame, &line, columns, sentence);
+            affected++;
+            named += caption_append(frame, &line, columns, sentence);
         }
-    if (affected < clients && affected <= CAPTION_MAX_CLIENTS && *line)
+    if (affected < clients && named == affected)
         caption_append(frame, &line, columns,
                        TR("Other clients are unaffected.", "다른 클라이언트는 정상입니다."));
     return line;
@@ -281,7 +279,8 @@ static const char *caption_describe_unaffected(struct frame_context *frame,
     if (is_shown && (uint64_t)status->values[STATUS_LATENCY] >= STATUS_DEFAULT_GOAL_NS)
         return TR("The p99 latency is above 200 ms.", "p99 지연 시간이 200 ms를 넘습니다.");
 
-    const bool is_chat = snapshot->now_ns && look_user(snapshot) && look_user(snapshot)->stays;
+    const bool is_chat =
+        snapshot->now_ns && !status->sent && look_user(snapshot) && look_user(snapshot)->stays;
     return caption_describe_health(frame, snapshot, is_chat ? CAPTION_MESSAGES : CAPTION_REQUESTS);
 }
 
@@ -302,10 +301,13 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
 
     /* A late response says where requests wait, but not why. */
     const char *saturation = caption_describe_saturation(frame, side);
-    if (client && saturation && (!cause.sentence || cause.reason == REASON_NO_RESPONSE))
+    const bool is_slow =
+        (uint64_t)snapshot->status.values[STATUS_LATENCY] >= STATUS_DEFAULT_GOAL_NS;
+    if ((client || is_slow) && saturation &&
+        (!cause.sentence || cause.reason == REASON_NO_RESPONSE))
         cause = (struct described_cause){.sentence = saturation};
     caption_append(frame, &broken, columns, cause.sentence);
-    if (cause.component && client->facts.service >= SERVICE_STALLED &&
+    if (client && cause.component && client->facts.service >= SERVICE_STALLED &&
         problems_has_successor(frame, side, cause.component))
         caption_append(
             frame, &broken, columns,

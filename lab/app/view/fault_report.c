@@ -52,12 +52,12 @@ static const char *format_downtime_clause(struct frame_context *frame,
 {
     enum language language = frame->model->language;
     const struct part *client = caption_find_affected_client(frame->looks[0]);
-    if (is_downtime_hidden(frame) || result->unsent > 0)
+    if (is_downtime_hidden(frame) || result->unsent > 0 || result->was_down)
         return NULL;
     if (client && !frame->looks[0]->status.is_down &&
         2 * (uint64_t)result->downtime_ns < frame->looks[0]->now_ns - result->start_ns)
         return NULL;
-    if (result->downtime_ns == 0 && (result->failed || result->lost))
+    if (result->downtime_ns == 0 && (result->failed || result->lost || result->has_stalled))
         return NULL;
 
     const char *clause = frame_context_print(frame, tr(language, "downtime %s", "중단 시간 %s"),

@@ -426,6 +426,12 @@ static void survey_partitions(struct problem_survey *survey)
         add_problem_sentence(survey, sentence);
 }
 
+static int64_t count_waiting_messages(const struct look *snapshot, const struct part *component)
+{
+    return look_number(snapshot, component,
+                       part_is_user(component) ? "unprocessed" : "inbound_queued");
+}
+
 /* Returns NULL if the component works at its usual speed. */
 static const char *describe_degradation(const struct problem_survey *survey,
                                         const struct part *component)
@@ -453,12 +459,16 @@ static const char *describe_degradation(const struct problem_survey *survey,
                             "세션 %s개가 락을 기다리고 있습니다.",
                             frame_context_count(frame, blocked));
     /* A backlog of less than a second's work is normal. */
-    int64_t backlog = look_number(snapshot, component,
-                                  part_is_user(component) ? "unprocessed" : "inbound_queued");
-    if (backlog > PROBLEM_MIN_BACKLOG && backlog > look_number(snapshot, component, "due"))
-        return PROBLEM_TEXT("%s messages are waiting.", "메시지 %s건이 밀려 있습니다.",
-                            frame_context_count(frame, backlog));
-    return NULL;
+    int64_t backlog = count_waiting_messages(snapshot, component);
+    if (backlog <= PROBLEM_MIN_BACKLOG || backlog <= look_number(snapshot, component, "due"))
+        return NULL;
+
+    /* The sandbox may have many such queues, which share one sentence. */
+    for (uint32_t i = 0; !frame->exploring && i < snapshot->part_count; i++)
+        if (&snapshot->parts[i] != component)
+            backlog += count_waiting_messages(snapshot, &snapshot->parts[i]);
+    return PROBLEM_TEXT("%s messages are waiting.", "메시지 %s건이 밀려 있습니다.",
+                        frame_context_count(frame, backlog));
 }
 
 struct problems problems_list(struct frame_context *frame, unsigned side)

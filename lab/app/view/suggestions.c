@@ -108,6 +108,12 @@ static struct suggestion suggest_new_master(const struct scene *scene, const str
         look_setting(scene->snapshot, caller, "via"))
         return NO_SUGGESTION;
 
+    /* Only these settings can be redirected. A route or a subscription names its own targets. */
+    const struct look *snapshot = scene->snapshot;
+    if (caller->kind == KIND_SERVER && !look_setting(snapshot, caller, "calls") &&
+        !look_setting(snapshot, caller, "cache") && !look_setting(snapshot, caller, "sessions"))
+        return NO_SUGGESTION;
+
     const char *sentinels = sentinels_of(scene, redis, &master);
     if (!sentinels[0] && !is_component_running(scene, redis))
         master = primary_of(scene, redis);

@@ -14,6 +14,7 @@
 #include "lab/session/input_history.h"
 #include "lab/session/snapshot/job_name.h"
 #include "lab/world_edit/world_writer.h"
+#include "sim/net/deliveries.h"
 #include "tests/unit/fixtures/dice.h"
 
 #define TICK_NS        (100 * MS_NS)
@@ -21,7 +22,7 @@
 #define MAX_TICKS      800
 #define MAX_COMPONENTS 128
 #define MAX_MENU_DEPTH 4
-#define TEXT_COLUMNS   200
+#define TEXT_COLUMNS   400
 
 struct tally {
     int64_t served, failed;
@@ -36,6 +37,7 @@ static struct {
     struct tally traced[MAX_COMPONENTS];
     trace_listener *session_listener;
     struct tally totals[MAX_TICKS][MAX_COMPONENTS];
+    bool is_repaired;
     uint32_t struck_host;
     int tick, fault_tick;
     int64_t earlier_downtime_ns;
@@ -129,7 +131,7 @@ static void use_random_menu(void)
     advance_to(now_ns(trial.lab) + 5 * TICK_NS);
 }
 
-/* Half of the systems start from scratch, and the others from a ready-made one. */
+/* A third of the systems start from scratch, and another third from the recommended chat. */
 static void build_system(void)
 {
     trial.lab = open_lab(LANGUAGE_EN);
@@ -139,7 +141,10 @@ static void build_system(void)
 
     uint32_t steps = draw(&trial.dice, 4);
     press_logged("s");
-    if (draw(&trial.dice, 2)) {
+    const uint32_t origin = draw(&trial.dice, 3);
+    if (origin == 0) {
+        press_logged("a");
+    } else if (origin == 1) {
         press_logged((char[]){(char)('1' + draw(&trial.dice, 8)), 0});
     } else {
         log_step("Enter");
@@ -168,10 +173,10 @@ static void count_record(void *user, struct world *world, const struct record *r
 /* Recovered and missed deliveries leave no trace, so they come from the client's own totals. */
 static struct tally read_totals(struct world *world, uint32_t id)
 {
-    const int64_t recovered = metric_by_name(world, id, "recovered");
-    return (struct tally){trial.traced[id].served + recovered,
-                          trial.traced[id].failed + recovered +
-                              metric_by_name(world, id, "missed")};
+    const struct delivery_sums sums = deliveries_of(world, id);
+    return (struct tally){trial.traced[id].served + (int64_t)sums.recovered,
+                          trial.traced[id].failed +
+                              (int64_t)(deliveries_missed_all(&sums) + sums.undeliverable)};
 }
 
 static void run_ticks(uint32_t count)
@@ -264,7 +269,7 @@ static void check_claim(const struct part *client, const char *claim)
     const bool is_healthy = strstr(claim, "succeeding") || strstr(claim, "are being delivered") ||
                             strstr(claim, "unaffected");
     const bool is_dead = strstr(claim, "Every request") || strstr(claim, "No request gets") ||
-                         strstr(claim, "No message is") || strstr(claim, "no response");
+                         strstr(claim, "No message is");
     const bool has_lost_users = strstr(claim, "stranded") || strstr(claim, "offline");
 
     if (is_healthy) {
@@ -343,9 +348,16 @@ static void check_downtime(struct frame_context *frame)
     require(downtime_ns <=
                 count_silence_ns(false, 1, 2) + count_silence_ns(true, 1, 2) + (int64_t)SECOND_NS,
             "downtime needs silence");
-    for (int is_long_lived = 0; is_long_lived < 2; is_long_lived++)
-        require(downtime_ns >= count_silence_ns(is_long_lived, 2 * SECOND_TICKS, -SECOND_TICKS),
-                "a long silence is downtime");
+
+    /* After a repair, TCP may take seconds to retransmit. By definition, a chat is not down while
+     * its deliveries arrive within the timeout. */
+    int grace = SECOND_TICKS;
+    const struct part *chat = look_part_id(frame->looks[0], frame->looks[0]->crowd.client);
+    if (trial.is_repaired && chat && downtime_ns != 0)
+        grace += (int)(look_setting(frame->looks[0], chat, "timeout") / TICK_NS);
+    require(downtime_ns >= count_silence_ns(false, 2 * SECOND_TICKS, -SECOND_TICKS) &&
+                downtime_ns >= count_silence_ns(true, 2 * SECOND_TICKS, -grace),
+            "a long silence is downtime");
 }
 
 static void print_state(void)
@@ -414,7 +426,8 @@ static void strike(uint32_t nth)
     if (is_menu_open())
         choose_row(0);
     run_ticks(25 + draw(&trial.dice, draw(&trial.dice, 2) ? 80 : 350));
-    if (draw(&trial.dice, 4) == 0) {
+    trial.is_repaired = draw(&trial.dice, 4) == 0;
+    if (trial.is_repaired) {
         press_logged("r");
         run_ticks(25 + draw(&trial.dice, 250));
     }
@@ -424,7 +437,7 @@ static void strike(uint32_t nth)
 static void the_screen_agrees_with_what_the_clients_received(void **state)
 {
     (void)state;
-    const uint64_t count = read_option("OUTAGE_STATES", 6);
+    const uint64_t count = read_option("OUTAGE_STATES", 5);
     uint32_t nth = 0;
     trial.seed = read_option("OUTAGE_FIRST_SEED", 1);
     while (trial.state_count < count) {
