@@ -188,7 +188,7 @@ void add_cluster(struct plan *plan, uint32_t chosen)
         plan_placeholder_client(plan, "via", masters, "set");
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
         if (has_no_calls(world, server) && is_peer(world, server, id))
-            plan_line(plan, "set %s via=%s calls_op=set calls_keys=unique", name_of(world, id),
-                      masters);
+            plan_line(plan, "set %s via=%s calls_op=set calls_keys=unique%s", name_of(world, id),
+                      masters, thread_setting_for_calls(world, id));
     plan_choose(plan, nodes[0]);
 }

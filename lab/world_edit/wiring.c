@@ -287,6 +287,7 @@ void plan_empty_redis(struct plan *plan, uint32_t redis)
     }
     if (!existing->up || world->now_ns == 0 || master_of(world, redis) != redis)
         return;
+    plan->restarts = true; /* Otherwise, the cards would show its writes as lost. */
     append_explicit_settings(&TEXT(settings), world, redis, "");
     plan_line(plan, "remove %s", existing->name);
     plan_line(plan, "add store %s on %s%s", existing->name, name_of(world, existing->machine),

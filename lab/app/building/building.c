@@ -58,7 +58,7 @@ static void reopen_with_script(struct model *model, const char *script_body)
 }
 
 /* A new session has no history, so the earlier script is kept for undo. */
-static bool building_rebuild(struct model *model, const struct plan *plan)
+static void building_rebuild(struct model *model, const struct plan *plan)
 {
     const bool was_playing = model->drive.playing;
     struct earlier_script *earlier = xmalloc(sizeof *earlier);
@@ -73,7 +73,6 @@ static bool building_rebuild(struct model *model, const struct plan *plan)
     memcpy(model->selected, plan->chosen, sizeof model->selected);
     drive_play(model, was_playing);
     model_look(model);
-    return true;
 }
 
 static void building_drop_earlier_script(struct building *building)
@@ -155,8 +154,10 @@ bool building_apply_plan(struct model *model, const struct plan *plan)
         model_tell(model, "%s", plan->refusal[model->language]);
         return false;
     }
-    if (plan->rebuilds)
-        return building_rebuild(model, plan);
+    if (plan->rebuilds) {
+        building_rebuild(model, plan);
+        return true;
+    }
     if (plan->restarts)
         building_restart_for_edit(model);
 
@@ -259,7 +260,8 @@ void building_start_over(struct model *model)
 void building_restart_for_edit(struct model *model)
 {
     const bool was_playing = model->drive.playing;
-    if (!session_now(model->session))
+    /* --plain has no button that could announce the restart. */
+    if (!session_now(model->session) || model->say)
         return;
 
     building_start_over(model);

@@ -225,6 +225,19 @@ static void a_database_serves_a_released_chat_and_can_be_removed(void **state)
     close_lab(lab);
 }
 
+static void a_redis_that_becomes_a_cache_loses_nothing(void **state)
+{
+    (void)state;
+    struct lab *lab = open_system("0");
+    menu_run(lab, "a", "Web server");
+    menu_run(lab, "a", "Redis cache");
+    run_command(lab, "run 1s");
+    menu_run(lab, "a", "MySQL");
+    run_command(lab, "run 1s");
+    assert_int_equal(read_metric(lab, "world.lost"), 0);
+    close_lab(lab);
+}
+
 static void a_tier_changes_together_and_restarts_if_it_must(void **state)
 {
     (void)state;
@@ -317,6 +330,7 @@ int main(void)
         cmocka_unit_test(the_spares_cost_what_the_topic_says_and_remove_the_spofs),
         cmocka_unit_test(backends_serve_the_chat_in_any_order),
         cmocka_unit_test(a_database_serves_a_released_chat_and_can_be_removed),
+        cmocka_unit_test(a_redis_that_becomes_a_cache_loses_nothing),
         cmocka_unit_test(a_tier_changes_together_and_restarts_if_it_must),
         cmocka_unit_test(turning_heartbeats_off_strands_users),
         cmocka_unit_test(a_move_shares_a_host_and_can_be_undone),

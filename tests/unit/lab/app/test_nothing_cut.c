@@ -166,7 +166,7 @@ static void nothing_is_cut_as_worlds_grow_and_break(void **state)
     static const char *const systems[][9] = {
         {"Web server", "Load balancer", "Another web", "Redis cache", "MySQL", "Replica",
          "RabbitMQ", "Prometheus"},
-        {"Kafka", "Worker", "Chat", "Redis Sentinel", "Redis Cluster", "Client"},
+        {"Kafka", "Worker", "Redis Cluster", "Client", "Chat", "Relay", "Add a Redis replica"},
         {"PostgreSQL", "PgBouncer", "Quorum queue", "Web server"}};
     (void)state;
     for (size_t i = 0; i < sizeof systems / sizeof *systems; i++) {
