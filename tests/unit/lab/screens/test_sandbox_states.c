@@ -170,19 +170,22 @@ static void count_record(void *user, struct world *world, const struct record *r
     trial.session_listener(user, world, record);
 }
 
-/* Recovered and missed deliveries leave no trace, so they come from the client's own totals. */
+/* The trace lacks missed and fetched deliveries, and repeats resent ones. The ledger of deliveries
+ * has these, and neither the caption's rates nor the throughput come from it. */
 static struct tally read_totals(struct world *world, uint32_t id)
 {
     const struct delivery_sums sums = deliveries_of(world, id);
-    return (struct tally){trial.traced[id].served + (int64_t)sums.recovered,
-                          trial.traced[id].failed +
-                              (int64_t)(deliveries_missed_all(&sums) + sums.undeliverable)};
+    struct tally totals = trial.traced[id];
+    totals.failed += (int64_t)(deliveries_missed_all(&sums) + sums.undeliverable);
+    if (world->history && sums.expected)
+        totals.served = (int64_t)deliveries_completed(&sums);
+    return totals;
 }
 
 static void run_ticks(uint32_t count)
 {
     while (count-- > 0) {
-        advance_to(now_ns(trial.lab) + TICK_NS);
+        assert_true(session_advance(trial.lab->model.session, now_ns(trial.lab) + TICK_NS, 0));
         struct world *world = model_world(&trial.lab->model);
         assert_true(++trial.tick < MAX_TICKS);
         for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
@@ -190,6 +193,7 @@ static void run_ticks(uint32_t count)
             trial.totals[trial.tick][id] = read_totals(world, id);
         }
     }
+    model_look(&trial.lab->model);
 }
 
 static struct tally count_recent(uint32_t id, int ticks)
@@ -366,6 +370,12 @@ static void print_state(void)
     printf("=== state %d, seed %d\nkeys:%s\n%s", (int)trial.state_count, (int)trial.seed,
            trial.keys, world);
     free(world);
+    for (uint32_t id = 0; (id = component_next(model_world(&trial.lab->model), id, KIND_CLIENT));) {
+        const struct tally recent = count_recent(id, SECOND_TICKS);
+        printf("last second of %s: %d served, %d failed\n",
+               look_part_id(&trial.lab->model.look, id)->name, (int)recent.served,
+               (int)recent.failed);
+    }
     print_screen(trial.lab);
 }
 
