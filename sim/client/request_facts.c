@@ -15,6 +15,8 @@
 #define FACTS_OVERDUE_NS    SECOND_NS
 #define FACTS_NOTICEABLE_NS (50 * MS_NS)
 #define FACTS_MIN_BACKLOG   20 /* A burst of messages briefly queues fewer than this. */
+/* A chat with this many messages is practically never silent for a second by chance. */
+#define FACTS_BUSY_RATE (10 * RATE_ONE)
 
 struct longest_queue {
     uint64_t length;
@@ -232,9 +234,9 @@ static void request_facts_rate_crowd(struct client_facts *facts, const struct wo
         served, rate_window_sum_with_current(&client->missed, world->now_ns), is_late);
 
     /* A user who keeps resending one message sends no new ones, so none falls due. */
+    const bool is_busy = crowd->resends != 0 && crowd->begun * crowd->send_rate >= FACTS_BUSY_RATE;
     if (facts->service == SERVICE_IDLE && crowd->messages != 0 &&
-        (downtime_affects(world, true) ||
-         (crowd->resends != 0 && request_facts_explain_messages(world, id).reason != REASON_NONE)))
+        (is_busy || downtime_affects(world, true)))
         facts->service = SERVICE_STALLED;
 
     /* While users arrive, some handshake is always under way. */

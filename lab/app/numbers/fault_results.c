@@ -58,7 +58,7 @@ static void finish_fault_result(struct fault_result *result, const struct run_sa
     result->was_down = first->is_down;
     result->unsent = last->requests.unsent - first->requests.unsent;
     for (uint32_t i = find_sample_index_before(samples, result->start_ns) + 1; i <= end; i++)
-        result->has_stalled |= get_status_sample(samples, i)->response == STATUS_NO_RESPONSE;
+        result->has_stalled |= get_status_sample(samples, i)->has_silent_chat;
 
     /* The total falls when a client is removed. */
     if (last->values[STATUS_FAILURES] > first->values[STATUS_FAILURES])

@@ -306,7 +306,8 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
     if ((client || is_slow) && saturation &&
         (!cause.sentence || cause.reason == REASON_NO_RESPONSE))
         cause = (struct described_cause){.sentence = saturation};
-    caption_append(frame, &broken, columns, cause.sentence);
+    if (cause.reason != REASON_CLOSED)
+        caption_append(frame, &broken, columns, cause.sentence);
     if (client && cause.component && client->facts.service >= SERVICE_STALLED &&
         problems_has_successor(frame, side, cause.component))
         caption_append(
@@ -317,6 +318,8 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
         problems_list_others(frame, side, cause.component, cause.reason);
     for (int i = 0; i < problems.count; i++)
         caption_append(frame, &broken, columns, problems.sentences[i]);
+    if (cause.reason == REASON_CLOSED) /* A balancer closes connections when its server fails. */
+        caption_append(frame, &broken, columns, cause.sentence);
     if (!*broken)
         caption_append(frame, &broken, columns, saturation);
 

@@ -144,6 +144,7 @@ static struct load take_clients(struct system_status *status, struct world *worl
         status->refused += (int64_t)client->refused;
         if (client->is_crowd) { /* Its requests are the handshakes. */
             status->values[STATUS_FAILURES] += (int64_t)client->connect_failures;
+            status->has_silent_chat |= successful == 0 && metric_by_name(world, id, "due") > 1;
             load.deliveries_due += metric_by_name(world, id, "due");
             continue;
         }

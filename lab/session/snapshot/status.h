@@ -77,6 +77,7 @@ struct system_status {
     int64_t downtime_ns;    /* The exact downtime (world.downtime), which captions quote. */
     bool is_down;           /* Requests are due, and none succeeds. */
     bool is_partly_down;    /* The requests are down while a chat works, or the reverse. */
+    bool has_silent_chat;   /* Deliveries were due in the last second, but none arrived. */
     bool is_underserving;   /* Clearly fewer requests succeed than are due. */
     struct request_facts requests;
     int64_t probes[STATUS_PROBES]; /* The values of the history's `probes`. */

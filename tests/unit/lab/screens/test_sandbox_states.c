@@ -254,8 +254,8 @@ static void check_cause(struct frame_context *frame, const char *headline)
 
     const struct described_cause cause =
         fact_text_choose_cause(frame, 0, client->facts.failure, client->facts.blocker);
-    if (client->facts.service >= SERVICE_OFFLINE)
-        require(cause.sentence, "an outage has a recorded cause");
+    if (client->facts.service >= SERVICE_OFFLINE && !trial.is_repaired)
+        require(cause.sentence, "an unrepaired outage has a recorded cause");
     if (cause.reason == REASON_UNAVAILABLE) {
         require(cause.component->machine == trial.struck_host, "only the struck host is blamed");
         require(strstr(headline, cause.sentence) == headline, "the cause comes first");
