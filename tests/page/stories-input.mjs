@@ -132,17 +132,14 @@ export default {
   },
 
   async 'on a phone a wide screen scrolls, offers its link, and takes taps and text'({open, profile}) {
-    const tab = await open('#one-redis', await profile({...PHONE, permissions: CLIPBOARD}));
-    await tab.pauseAtStart();
+    const tab = await open('#shop-sessions', await profile({...PHONE, permissions: CLIPBOARD}));
+    await tapWords(tab, 'Start designing');
     assert.equal(await fontSize(tab), 15);
     await tab.page.getByText('Send link').tap();
-    assert.match(await clipboard(tab), /#(one-redis|run=)/);
+    assert.match(await clipboard(tab), /#(shop-sessions|run=)/);
     assert.equal(await tab.page.getAttribute('textarea', 'inputmode'), 'none');
-    await tapWords(tab, 'Space run');
-    await tapWords(tab, 'Space pause');
-    await tab.shows('Space run');
-    await tapWords(tab, 'a add');
-    await tapWords(tab, '/ search');
+    await tapWords(tab, 'Add');
+    await tapWords(tab, 'Search');
     await tab.waitForState(({field}) => field);
     assert.equal(await tab.page.getAttribute('input:focus', 'inputmode'), 'text');
     await tab.page.keyboard.type('redix');

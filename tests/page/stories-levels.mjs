@@ -1,19 +1,11 @@
 // "Grow a chat" on a phone.
 import assert from 'node:assert/strict';
 import {TALL_PHONE} from './browser.mjs';
-import {tapWords, waitForWords} from './touch.mjs';
+import {assertFits, tapWords, waitForWords} from './touch.mjs';
 
 async function runDesign(tab, verdict) {
   await tapWords(tab, 'Run');
   await tab.shows(verdict);
-}
-
-async function assertFits(tab) {
-  const overflow = await tab.page.evaluate(() => {
-    const room = document.querySelector('#room');
-    return room.scrollWidth - room.clientWidth;
-  });
-  assert.ok(overflow <= 1, `the screen is ${overflow} px too wide`);
 }
 
 export default {

@@ -1,9 +1,9 @@
-// Whole lessons on a phone, by touch alone.
+// Whole lessons and the sandbox on a phone, by touch alone.
 import assert from 'node:assert/strict';
 import {TALL_PHONE} from './browser.mjs';
 import {FIRST_LESSON, opening, readLesson} from './lessons.mjs';
 import {AT_FIX, rightGuess} from './stories-lab.mjs';
-import {fontSize, readState, tapWords, waitForWords} from './touch.mjs';
+import {assertFits, fontSize, readState, tapWords, waitForWords} from './touch.mjs';
 
 /** Taps the target with these words, checks that a finger can hit it, and waits for what it brings. */
 async function tap(tab, words, wanted, minHeight = 44) {
@@ -57,6 +57,24 @@ async function playByTouch({open, profile}, {folder, questions, solution}, minOp
 }
 
 export default {
+  async 'sandbox: a finger adds a server, cuts its power and recovers it, without scrolling sideways'({open, profile}) {
+    const tab = await open('', await profile(TALL_PHONE));
+    const steps = [
+      ['Menu', 'Sandbox'],
+      ['Sandbox', 'Start from scratch'],
+      ['Start from scratch', 'The sandbox is empty'],
+      ['Add a component', 'adds $'],
+      ['Add web', 'Requests are succeeding'],
+      ['CPU', /Power cut[^]*Threads/], // The server's box has this meter.
+      ['Power cut', /has no power[^]*Every request is failing[^]*Recover/],
+      ['Recover', /Requests are succeeding[^]*downtime[^]*Break/],
+    ];
+    for (const [words, wanted] of steps) {
+      await tap(tab, words, wanted);
+      await assertFits(tab);
+    }
+  },
+
   'input: lesson 1 to its end by touch, with the main button in one place': stage => playByTouch(stage, FIRST_LESSON),
   // Below this lesson's code, Fix has room for only two rows of cells for each option.
   'input: lesson 19 to its end by touch, with the main button in one place': stage => playByTouch(stage, readLesson('19-coupons'), 36),

@@ -1,8 +1,18 @@
 // What the stories on phones share.
+import assert from 'node:assert/strict';
 import {until} from './browser.mjs';
 
 export const readState = tab => tab.page.evaluate(async () => (await import('./main/state.js')).state);
 export const fontSize = tab => tab.page.evaluate(() => parseFloat(getComputedStyle(document.querySelector('.xterm-rows')).fontSize));
+
+export async function assertFits(tab) {
+  const overflow = await tab.page.evaluate(() => {
+    const room = document.querySelector('#room');
+    return room.scrollWidth - room.clientWidth;
+  });
+  assert.ok(overflow <= 1, `the screen is ${overflow} px too wide`);
+  assert.equal(await tab.page.isVisible('#wide'), false);
+}
 
 /** Scrolls to the last place where the words are on a target, and returns that point and the target's box in pixels, if there is one. */
 export function findWords(tab, words) {

@@ -49,7 +49,7 @@ static bool run_digit(struct model *model, char digit)
 {
     const struct key key = {.code = KEY_CODE_TEXT, .letter = (unsigned char)digit, .utf8 = {digit}};
     unsigned screen_flags = model->screen->shows;
-    if (!(screen_flags & SHOWS_CLOCK) || (model->guide && screen_flags & SHOWS_PHONE))
+    if (!(screen_flags & SHOWS_CLOCK))
         return actions_press(model, &key);
     if (digit == '9')
         keys_restart(model);

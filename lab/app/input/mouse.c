@@ -101,6 +101,8 @@ static const struct part *component_at_pointer(const struct model *model,
     struct spot spot = canvas_spot_at(canvas, key->row, key->column);
     canvas_name_at(canvas, key->row, key->column, name, sizeof name);
     const struct part *component = look_part(&model->look, name);
+    if (canvas->phone && component && component->kind == KIND_MACHINE && spot.kind == SPOT_PART)
+        component = NULL; /* A finger aims at the box, even if it lands on the host's name. */
     for (uint32_t i = 0; !component && i < model->look.part_count; i++)
         if (spot_is(spot, spot_part(model->look.parts[i].name)))
             component = &model->look.parts[i];

@@ -162,6 +162,11 @@ static const struct action ungrouped_fault_keys[] = {
     FAULT_KEY("r", FAULT_KEY_RECOVER, "recover", "복구"),
     {0}};
 
+const struct action *fault_key_get_action(enum fault_key key)
+{
+    return &ungrouped_fault_keys[key];
+}
+
 const struct action fault_keys[] = {
     {.also = ungrouped_fault_keys, .group = KEYS_BREAK, .here = has_selection}, {0}};
 

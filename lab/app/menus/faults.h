@@ -16,6 +16,7 @@ enum fault_key {
     FAULT_KEYS
 };
 
+const struct action *fault_key_get_action(enum fault_key key);
 bool fault_key_applies(const struct model *model, enum fault_key key);
 /* Runs the key's command through model_command, or explains why the key does not apply. */
 void fault_key_press(struct model *model, int key);

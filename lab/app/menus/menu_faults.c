@@ -1,7 +1,7 @@
 /* Fills the menu of the faults that have no key of their own. */
 #include <string.h>
 
-#include "lab/app/menus/menu.h"
+#include "lab/app/menus/menu_component.h"
 #include "lab/app/model/variants.h"
 #include "lab/world_edit/mitigation.h"
 #include "lab/world_edit/wiring.h"
@@ -128,7 +128,7 @@ static void disable_impossible_faults(struct model *model, struct menu *menu)
     session_close(copy);
 }
 
-static void fill_faults(struct model *model, struct menu *menu)
+void menu_fill_faults(struct model *model, struct menu *menu)
 {
     enum language language = model->language;
     uint32_t id = component_find(model_world(model), menu->component);
@@ -150,5 +150,5 @@ static void fill_faults(struct model *model, struct menu *menu)
 
 void menu_open_faults(struct model *model)
 {
-    menu_open(model, fill_faults);
+    menu_open(model, menu_fill_faults);
 }

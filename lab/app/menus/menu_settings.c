@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/app/menus/menu.h"
+#include "lab/app/menus/menu_component.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
@@ -327,7 +327,7 @@ static void append_host(struct model *model, struct menu *menu, uint32_t id)
         append_settings(model, menu, host, group);
 }
 
-static bool choose_setting(struct model *model, struct menu *menu, const struct menu_row *row)
+bool menu_choose_setting(struct model *model, struct menu *menu, const struct menu_row *row)
 {
     memcpy(menu->component, row->component, sizeof menu->component);
     text_add(&TEXT(menu->setting), row->key);
@@ -342,7 +342,7 @@ static bool choose_setting(struct model *model, struct menu *menu, const struct 
     return true;
 }
 
-static void fill_settings(struct model *model, struct menu *menu)
+void menu_fill_settings(struct model *model, struct menu *menu)
 {
     const char *group = tr(model->language, "Settings", "설정");
     const struct brief *brief = menu->design.brief;
@@ -351,7 +351,7 @@ static void fill_settings(struct model *model, struct menu *menu)
     if (id)
         memcpy(menu->component, name_of(model_world(model), id), sizeof menu->component);
     text_printf(&TEXT(menu->title), tr(model->language, "Edit %s", "%s 편집"), menu->component);
-    menu->choose = choose_setting;
+    menu->choose = menu_choose_setting;
     append_settings(model, menu, id, group);
     menu_append(menu, group, tr(model->language, "Other setting", "다른 설정"),
                 tr(model->language, "Type it at the prompt.", "직접 입력합니다."), ROW_OTHER);
@@ -361,5 +361,5 @@ static void fill_settings(struct model *model, struct menu *menu)
 
 void menu_open_settings(struct model *model)
 {
-    menu_open(model, fill_settings);
+    menu_open(model, menu_fill_settings);
 }

@@ -7,10 +7,9 @@
 #include "lab/app/history/past.h"
 #include "lab/app/menus/faults.h"
 #include "lab/app/model/variants.h"
+#include "lab/app/view/live_layout.h"
 #include "lab/output/price/price.h"
 #include "lab/tui/ui/diagram.h"
-
-#define CAPTION_ROWS 2
 
 struct rect live_take_rows(struct rect *area, int rows)
 {
@@ -125,8 +124,11 @@ struct rect live_header(struct frame_context *frame, struct canvas *canvas,
     const char *clock = live_clock(frame), *note = header->note ? header->note : file_note(frame);
     if (header->omits_clock)
         clock = "";
+    if (canvas->phone && !header->note)
+        note = "";
     int available = page_body(canvas).columns - ui_width(clock) - ui_width(note) -
-                    ui_max(20, ui_width(header->title) + 3) - (canvas->large ? 15 : 6);
+                    ui_max(canvas->phone ? 0 : 20, ui_width(header->title) + 3) -
+                    (canvas->large ? 15 : 6);
     const char *right =
         header->cost ? cost_label(frame, available) : UI_FIT(available, header->right);
     if (*right && *clock)
@@ -151,18 +153,19 @@ static int trim_last_sentence(const char *text, int length)
 void live_caption(struct canvas *canvas, struct rect *body, const char *headline,
                   const char *detail)
 {
-    struct rect area = live_take_rows(body, CAPTION_ROWS + 1);
+    const int rows = live_layout_get_caption_rows(canvas);
+    struct rect area = live_take_rows(body, rows + 1);
     char text[1024];
-    area.rows = ui_min(area.rows, CAPTION_ROWS + 1);
+    area.rows = ui_min(area.rows, rows + 1);
     area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
     headline = headline ? headline : "";
     detail = detail ? detail : "";
     for (int length = (int)strlen(detail);; length = trim_last_sentence(detail, length)) {
         text_printf(&TEXT(text), UI_STRONG("%s") "%s%.*s", headline,
                     *headline && length ? "\n" : "", length, detail);
-        if (ui_paragraph_rows(area.columns, text) > CAPTION_ROWS)
+        if (ui_paragraph_rows(area.columns, text) > rows)
             text_printf(&TEXT(text), UI_STRONG("%s") " %.*s", headline, length, detail);
-        if (length == 0 || ui_paragraph_rows(area.columns, text) <= CAPTION_ROWS)
+        if (length == 0 || ui_paragraph_rows(area.columns, text) <= rows)
             break;
     }
     if (area.rows > 0)
@@ -244,7 +247,7 @@ int live_foot_rows(const struct model *model, const struct canvas *canvas)
 {
     const char *message = model->message[0] ? model->message : model->stale;
     int rows = ui_paragraph_rows(page_body(canvas).columns - 3, message);
-    return ui_min(rows, 3) + model_asks_line(model);
+    return ui_min(rows, canvas->phone ? 6 : 3) + model_asks_line(model);
 }
 
 void live_status_bar(struct frame_context *frame, struct canvas *canvas, struct rect *body)

@@ -308,6 +308,13 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
                            "%s 노드도 장애 상태(" UI_BAD("%s") ")입니다. %s", other->name, state,
                            detail);
     draw_caption(canvas, &area, headline(frame, component), detail);
+    if (canvas->phone) {
+        draw_log(frame, canvas, live_take_last_rows(&area, 3), component);
+        draw_metrics(frame, canvas, live_take_rows(&area, area.rows / 2), component);
+        draw_settings(frame, canvas, area, component, &settings);
+        return;
+    }
+
     int gap = canvas->large ? 6 : 2, left = (area.columns - gap) / 2 + 2 * !canvas->large;
     struct rect right = {area.row, area.column + left + gap, area.rows, area.columns - left - gap};
     live_take_last_rows(&area, canvas->large);

@@ -339,7 +339,9 @@ static void draw_card(struct frame_context *frame, struct canvas *canvas, struct
                                                .primary = true, .padded = canvas->large});
     if (inspector_can_change(frame->model))
         ui_button(canvas, line, column + 2,
-                  &(struct ui_button){"f", SAY("Drop this packet", "이 패킷 드롭"),
+                  &(struct ui_button){"f",
+                                      canvas->phone ? SAY("Drop", "드롭")
+                                                    : SAY("Drop this packet", "이 패킷 드롭"),
                                       .padded = canvas->large});
 }
 
@@ -352,7 +354,7 @@ void packets_draw(struct frame_context *frame, struct canvas *canvas, struct rec
     bool has_packets = side && side->known;
     if (has_packets)
         draw_card(frame, canvas, &area, side);
-    if (!side || ladders->count == 1 || model->twins.large) {
+    if (!side || ladders->count == 1 || model->twins.large || canvas->phone) {
         draw_caption(canvas, &area,
                      has_packets ? headline(frame, &side->scene)
                                  : PRINT("No packets have been captured for %s.",

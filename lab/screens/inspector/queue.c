@@ -243,10 +243,12 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
     const char *note = footnote(frame, &queue);
     struct rect rows = area;
     live_take_last_rows(&rows, 1 + ui_paragraph_rows(area.columns, note));
+    int message_columns = area.columns - COLUMNS_BEFORE_MESSAGES - 12 * canvas->large;
+    if (canvas->phone)
+        message_columns = area.columns - ui_width(table.headings[4]) - 3;
     ui_table_window(&table, canvas, rows, queue.count, 0);
     for (int i = 0; i < table.count; i++)
-        describe_row(frame, &queue, table.first + i,
-                     area.columns - COLUMNS_BEFORE_MESSAGES - 12 * canvas->large, table.cells[i]);
+        describe_row(frame, &queue, table.first + i, message_columns, table.cells[i]);
     draw_table(canvas, &area, &table);
     live_take_rows(&area, 1 + ui_paragraph(canvas, area, 0, STYLE_MUTED, note));
     if (queue.leader && track_named(frame->looks[0], queue.leader, "ready+exclusive_ready", &track))

@@ -155,15 +155,16 @@ static void draw_sentinels(struct frame_context *frame, struct canvas *canvas, s
             canvas, &area,
             SAY("Newest first. sdown: one Sentinel sees the master down; odown: a quorum does.",
                 "최신순. sdown: 이 Sentinel이 마스터를 다운으로 판단, odown: 쿼럼이 동의"));
+    for (uint32_t i = 0; i < current->count; i++)
+        table.headings[1 + i] =
+            frame_context_print(frame, current->count <= 3 ? "Sentinel %s" : "%s",
+                                component_label(frame, current->sentinel[i]));
     ui_table_window(&table, canvas, area, change_count + 1, (int)frame->model->scroll);
     canvas_scrolls(canvas, table.total, table.count);
     table.cells[0][0] = SAY(UI_STRONG("now"), UI_STRONG("현재"));
     for (uint32_t i = 0; i < current->count; i++) {
         const char *state =
             frame_context_state(frame, 0, look_part_id(frame->looks[0], current->sentinel[i]));
-        table.headings[1 + i] =
-            frame_context_print(frame, current->count <= 3 ? "Sentinel %s" : "%s",
-                                component_label(frame, current->sentinel[i]));
         if (table.first == 0)
             table.cells[0][1 + i] =
                 state ? styled(frame, STYLE_BAD | STYLE_BOLD, state)

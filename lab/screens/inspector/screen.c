@@ -15,6 +15,7 @@
 #include "lab/app/open/open.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/app/view/connection_help.h"
+#include "lab/app/view/phone_controls.h"
 #include "lab/screens/inspector/tab.h"
 
 enum { BAR_ROWS_WITHOUT_SPARKLINES = 4 };
@@ -108,6 +109,10 @@ static struct rect draw_header(struct frame_context *frame, struct canvas *canva
     if (twins_exist(model))
         name = frame_context_print(frame, "%s (%c)", name,
                                    twins_focus(model) == twins_variant(model, 0) ? 'A' : 'B');
+    if (canvas->phone)
+        return page_header(canvas, &(struct page_header){
+                                       name, .right = current_tab(model)->label[model->language]});
+
     const char *title = PRINT("Inspect %s", "%s 상세 보기", name);
     const char *clock =
         frame_context_print(frame, "%s %s", drive_moving(&model->drive) ? "▶" : "■",
@@ -132,8 +137,14 @@ static void draw(const struct model *model, struct canvas *canvas)
     const struct part *component = inspected(model);
     frame_context_init(frame, model);
     struct rect area = draw_header(frame, canvas);
-    live_summary_draw(frame, canvas, live_take_last_rows(&area, live_summary_rows(canvas)));
-    if (has_fault_bar(model))
+    if (canvas->phone) {
+        const struct ui_button buttons[] = {{"]", .label = SAY("Next tab", "다음 탭")},
+                                            {"?", .label = SAY("Menu", "메뉴")}};
+        phone_draw_buttons(canvas, &area, buttons, 2);
+    } else {
+        live_summary_draw(frame, canvas, live_take_last_rows(&area, live_summary_rows(canvas)));
+    }
+    if (has_fault_bar(model) && !canvas->phone)
         live_fault_bar(frame, canvas, live_take_last_rows(&area, live_fault_bar_rows(canvas)),
                        false);
     if (!component)
@@ -376,7 +387,7 @@ static const struct listener listener = {.on_snapshot = looked};
 
 const struct screen inspector_screen = {.name = "inspector",
                                         .bytes = sizeof(struct inspector),
-                                        .shows = SHOWS_DETAIL | SHOWS_WORK,
+                                        .shows = SHOWS_DETAIL | SHOWS_WORK | SHOWS_PHONE,
                                         .back = TO_BELOW,
                                         .draw = draw,
                                         .keys = keys,

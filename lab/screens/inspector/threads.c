@@ -180,9 +180,13 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
                  detail(frame, server));
     struct rect left = live_take_rows(&area, canvas->large ? 11 : 10), right = left;
     int gap = canvas->large ? 6 : 3;
-    left.columns = (area.columns - gap) / 2 + (canvas->large ? 0 : 8);
-    right.column += left.columns + gap;
-    right.columns -= left.columns + gap;
+    if (canvas->phone) {
+        right = live_take_rows(&area, 8);
+    } else {
+        left.columns = (area.columns - gap) / 2 + (canvas->large ? 0 : 8);
+        right.column += left.columns + gap;
+        right.columns -= left.columns + gap;
+    }
     draw_limits(frame, canvas, left, server);
     draw_threads(frame, canvas, right, &threads, uses_event_loops);
     live_take_rows(&area, 1);

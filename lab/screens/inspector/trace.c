@@ -198,13 +198,18 @@ static void draw_steps(struct frame_context *frame, struct canvas *canvas, struc
         event_column =
             ui_max(event_column, where_column + ui_min(20, ui_width(trace->steps[i].who)) + 2 +
                                      3 * canvas->large);
+    const int where_end = canvas->phone ? end : event_column - 2;
+    if (canvas->phone) /* Each event stands below its time and place. */
+        event_column = area.column + 4;
     int row = live_take_rows(&area, 1 + canvas->large).row;
     ui_text(canvas, row, area.column + 2, 0, STYLE_MUTED, SAY("TIME", "시각"));
     ui_text(canvas, row, where_column, 0, STYLE_MUTED, SAY("WHERE", "위치"));
-    ui_text(canvas, row, event_column, 0, STYLE_MUTED, SAY("EVENT", "이벤트"));
+    if (!canvas->phone)
+        ui_text(canvas, row, event_column, 0, STYLE_MUTED, SAY("EVENT", "이벤트"));
     ui_rule(canvas, row + 1, area.column, canvas->large ? area.columns : 0);
     for (int i = total - 1; i >= 0; i--) {
-        rows += ui_paragraph_rows(end - event_column, trace->steps[i].text[language]);
+        rows +=
+            canvas->phone + ui_paragraph_rows(end - event_column, trace->steps[i].text[language]);
         fitting += rows < area.rows;
     }
     bool scrolls = rows > area.rows, spaced = rows + total - 1 <= area.rows;
@@ -213,14 +218,15 @@ static void draw_steps(struct frame_context *frame, struct canvas *canvas, struc
     for (; i < total; i++) {
         const struct write_step *step = &trace->steps[i];
         enum milestone milestone = milestone_of(step->what);
-        int lines = ui_paragraph_rows(end - event_column, step->text[language]);
+        int lines = canvas->phone + ui_paragraph_rows(end - event_column, step->text[language]);
         if (lines > area.rows - scrolls)
             break;
         row = live_take_rows(&area, lines + spaced).row;
         ui_printf(canvas, row, area.column + 2, 0, STYLE_MUTED, SAY("%.4f s", "%.4f초"),
                   (double)step->time_ns / SECOND_NS);
-        ui_text_ellipsis(canvas, row, where_column, event_column - 2, STYLE_TEXT, step->who);
-        ui_paragraph(canvas, (struct rect){row, event_column, lines, end - event_column}, 0,
+        ui_text_ellipsis(canvas, row, where_column, where_end, STYLE_TEXT, step->who);
+        ui_paragraph(canvas,
+                     (struct rect){row + canvas->phone, event_column, lines, end - event_column}, 0,
                      milestone == LOST || milestone == FAILED ? STYLE_BAD
                      : milestone == DURABLE                   ? STYLE_GOOD
                      : milestone == ACKED                     ? STYLE_STRONG
@@ -241,7 +247,7 @@ static void draw_card(struct frame_context *frame, struct canvas *canvas, struct
     uint64_t number = inspector->typed_number ? inspector->typed_number : inspector->write;
     live_take_rows(&field, canvas->large);
     field.rows -= canvas->large;
-    field.columns = canvas->large ? 36 : 20;
+    field.columns = canvas->large ? 36 : ui_min(20, field.columns - 21);
     ui_field(canvas, field,
              &(struct ui_field){number ? frame_context_count(frame, (int64_t)number) : "",
                                 .focused = !frame->model->asking, .padded = canvas->large});
@@ -262,7 +268,9 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
     }
     draw_card(frame, canvas, live_take_last_rows(&area, canvas->large ? 7 : 3), inspector);
     draw_caption(canvas, &area, headline(frame, inspector), detail(frame, inspector));
-    draw_milestones(frame, canvas, live_take_rows(&area, canvas->large ? 5 : 3), &inspector->trace);
+    if (!canvas->phone)
+        draw_milestones(frame, canvas, live_take_rows(&area, canvas->large ? 5 : 3),
+                        &inspector->trace);
     live_take_rows(&area, canvas->large);
     draw_steps(frame, canvas, area, &inspector->trace);
 }

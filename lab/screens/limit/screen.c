@@ -13,6 +13,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/model/guide.h"
 #include "lab/app/input/keys.h"
+#include "lab/app/view/phone_controls.h"
 #include "lab/screens/limit/findings.h"
 #include "lab/tui/term/host.h"
 #include "lab/tui/ui/text.h"
@@ -356,6 +357,13 @@ static void copy_result(struct model *model)
     model_tell(model, "%s", tr(model->language, "Copied the result.", "결과를 복사했습니다."));
 }
 
+static unsigned list_limit_menu(const struct model *model, struct action rows[MENU_ROWS_MAX])
+{
+    static const struct action offered[] = {{.label = "a"}, {.label = "v"}, {.label = "i"},
+                                            {.label = "e"}, {.label = "y"}, {0}};
+    return phone_list_working_keys(model, offered, rows);
+}
+
 static const struct action keys[] = {
     {"Enter", IN_HELP, {"try the fix", "해결책 적용해 보기"}, .call = try_fix, .here = has_fix},
     {"Enter", UNLISTED, .call = replay_run, .here = can_replay},
@@ -371,6 +379,7 @@ static const struct action keys[] = {
     {"v", ON_LINE, {"watch it", "실행 보기"}, .call = replay_run, .here = can_replay},
     {"i", ON_LINE, {"details", "상세"}, .call = show_details, .here = can_replay},
     {"e", IF_ROOM, {"edit the goal", "목표 수정"}, .call = edit_goal, .here = is_showing_runs},
+    {.also = phone_more_keys},
     {"y", IF_ROOM, {"copy", "복사"}, .call = copy_result, .here = can_replay},
     {"Esc", ON_LINE, {"back", "뒤로"}, .call = go_back},
     {0}};
@@ -391,10 +400,11 @@ static const struct listener listener = {.closed = finder_reset,
 
 const struct screen limit_screen = {.name = "limit",
                                     .bytes = sizeof(struct finder),
-                                    .shows = SHOWS_WORK,
+                                    .shows = SHOWS_WORK | SHOWS_PHONE,
                                     .back = TO_BELOW,
                                     .draw = view_limit,
                                     .keys = keys,
+                                    .list_menu = list_limit_menu,
                                     .entry_keys = offers,
                                     .listener = &listener,
                                     .tell = findings_append_result};

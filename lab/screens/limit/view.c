@@ -6,6 +6,7 @@
 
 #include "lab/app/pictures/map.h"
 #include "lab/app/view/live.h"
+#include "lab/app/view/phone_controls.h"
 #include "lab/screens/limit/chart.h"
 #include "lab/screens/limit/saturation.h"
 #include "lab/screens/limit/search_status.h"
@@ -58,6 +59,13 @@ static struct rect header(const struct view *view)
                                       view->finder->round == 1 ? "after %u fix" : "after %u fixes",
                                       "해결책 %u개 적용"),
                                    view->finder->round);
+    if (view->canvas->phone) {
+        struct rect body = page_header(view->canvas, &(struct page_header){.title = title});
+        const char *text =
+            frame_context_print(view->frame, tr(view->language, "goal: %s", "목표: %s"), goal);
+        draw_limit_paragraph(view, &body, STYLE_MUTED, text, text);
+        return body;
+    }
     return page_header(
         view->canvas,
         &(struct page_header){
@@ -84,21 +92,26 @@ static void draw_guess_card(const struct view *view, struct rect area)
                          NULL);
     live_take_rows(&inside, 1);
     struct rect field = live_take_rows(&inside, large ? 3 : 1);
-    field.columns = large ? 48 : 40;
+    field.columns = ui_min(field.columns, large ? 48 : 40);
     ui_field(view->canvas, field,
-             &(struct ui_field){model->field.text,
-                                tr(language, "such as 500 or 4k", "예: 500, 4천"),
-                                findings_unit(view->finder, language),
-                                draft->count && draft->count < LIMIT_GUESSES_MAX
-                                    ? limit_guesses_name(draft, draft->count)
-                                    : NULL,
-                                .focused = model->asking == FIELD_LOAD, .padded = large});
-    ui_button(view->canvas, field.row + field.rows / 2, field.column + field.columns + 3,
-              &(struct ui_button){"Enter",
-                                  model->field.used || draft->count
-                                      ? tr(language, "Find the limit", "한계 찾기")
-                                      : tr(language, "Search without a guess", "예측 없이 찾기"),
-                                  .primary = true, .padded = large});
+             &(struct ui_field){
+                 model->field.text, tr(language, "such as 500 or 4k", "예: 500, 4천"),
+                 findings_unit(view->finder, language),
+                 draft->count && draft->count < LIMIT_GUESSES_MAX
+                     ? limit_guesses_name(draft, draft->count)
+                     : NULL,
+                 .focused = model->asking == FIELD_LOAD, .padded = large || view->canvas->phone});
+    const struct ui_button button = {"Enter",
+                                     model->field.used || draft->count
+                                         ? tr(language, "Find the limit", "한계 찾기")
+                                         : tr(language, "Search without a guess", "예측 없이 찾기"),
+                                     .primary = true, .padded = large};
+    if (view->canvas->phone) {
+        phone_draw_buttons(view->canvas, &inside, &button, 1);
+        return;
+    }
+
+    ui_button(view->canvas, field.row + field.rows / 2, field.column + field.columns + 3, &button);
     live_take_rows(&inside, large);
     const char *guesses =
         draft->count
@@ -170,6 +183,8 @@ static void draw_system_view(const struct view *view, struct rect body)
     bar.latency_goal_ns = (uint64_t)finder_latency_goal_ns(view->finder);
     draw_system_caption(view, &body);
     int card_rows = view->finder->phase == FINDER_REPLAY ? 0 : large ? 11 : 6;
+    if (card_rows && view->canvas->phone)
+        card_rows = 10;
     struct rect picture =
         live_take_rows(&body, map_height(frame, body.columns, body.rows - card_rows - large,
                                          &(struct map_options){0}));
@@ -180,12 +195,13 @@ static void draw_system_view(const struct view *view, struct rect body)
         ui_center(view->canvas, picture.row + picture.rows / 2, picture.column, picture.columns,
                   STYLE_MUTED,
                   tr(view->language, "Starting the simulation...", "시뮬레이션을 시작하는 중..."));
+        const int columns = ui_min(48, picture.columns);
         if (preview->session && picture.rows > 2)
-            search_status_draw_meter(frame, view->canvas,
-                                     (struct rect){picture.row + picture.rows / 2 + 1,
-                                                   picture.column + picture.columns / 2 - 24, 1,
-                                                   48},
-                                     session_now(preview->session), preview->target_ns);
+            search_status_draw_meter(
+                frame, view->canvas,
+                (struct rect){picture.row + picture.rows / 2 + 1,
+                              picture.column + picture.columns / 2 - columns / 2, 1, columns},
+                session_now(preview->session), preview->target_ns);
         return;
     }
     map_show(frame, view->canvas, picture, &(struct map_options){0});
@@ -197,11 +213,18 @@ static void draw_system_view(const struct view *view, struct rect body)
 
 /* --- The search and its result ---------------------------------------------------------------- */
 
-/* Returns the area to the right of the number. */
+/* Returns the area to the right of the number, or on a phone below it. */
 static struct rect draw_big_number(const struct view *view, struct rect area, enum style style,
                                    uint64_t load, const char *label, const char *note)
 {
     const char *unit = findings_unit(view->finder, view->language);
+    if (view->canvas->phone) {
+        const char *text = frame_context_print(view->frame, "%s%s%s %s\n" UI_MUTED("%s"), label,
+                                               *label ? ": " : "", GROUPED(load), unit, note);
+        draw_limit_paragraph(view, &area, style | STYLE_BOLD, text, text);
+        return area;
+    }
+
     int column = 2 + ui_digits(view->canvas, area.row, area.column, style, GROUPED(load));
     ui_text(view->canvas, area.row, column, 0, STYLE_STRONG, label);
     ui_text(view->canvas, area.row + 1, column, 0, style | STYLE_BOLD, unit);
@@ -501,6 +524,43 @@ static void draw_runs_view(const struct view *view, struct rect body)
     (finder_limit(view->finder) ? draw_fix_card : draw_runs_card)(view, right);
 }
 
+static void draw_phone_runs(const struct view *view, struct rect body)
+{
+    enum { LIMIT_BANNER_ROWS = 6, LIMIT_CARD_ROWS = 7, LIMIT_CHART_ROWS = 8 };
+    const enum language language = view->language;
+    const struct limit_trial *run = finder_selected_run(view->finder);
+    const bool has_fix = finder_limit(view->finder) && finder_bottleneck(view->finder);
+    const struct ui_button buttons[] = {{has_fix ? "Enter" : NULL,
+                                         tr(language, "Try this fix", "해결책 적용해 보기"),
+                                         .primary = true},
+                                        phone_make_more_button(view->frame->model)};
+    phone_draw_buttons(view->canvas, &body, buttons, 2);
+
+    if (finder_has_result(view->finder))
+        draw_result_banner(view, live_take_rows(&body, LIMIT_BANNER_ROWS));
+    else
+        draw_search_banner(view, live_take_rows(&body, LIMIT_BANNER_ROWS));
+    draw_forecast(view, &body);
+
+    if (body.rows >= LIMIT_CHART_ROWS + 2 * LIMIT_CARD_ROWS) {
+        ui_heading(view->canvas, live_take_rows(&body, 1).row, body.column, body.columns,
+                   limit_chart_title(view->frame, view->finder), NULL);
+        limit_chart_draw(view->frame, view->canvas,
+                         live_take_rows(&body, body.rows - 2 * LIMIT_CARD_ROWS), view->finder);
+    }
+    draw_usage_card(view, live_take_rows(&body, body.rows / 2), run);
+    if (!has_fix) {
+        draw_runs_card(view, body);
+        return;
+    }
+
+    const char *changes = findings_format_changes(view->frame, &view->finder->fix);
+    body = card(view, body, (struct ui_frame){.title = tr(language, "Fix", "해결책")});
+    draw_limit_paragraph(view, &body, STYLE_TEXT, changes, changes);
+    draw_limit_paragraph(view, &body, STYLE_STRONG, describe_limit_after_fix(view, true),
+                         describe_limit_after_fix(view, false));
+}
+
 void view_limit(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context frame; /* It is too large for the stack. */
@@ -508,5 +568,10 @@ void view_limit(const struct model *model, struct canvas *canvas)
     const struct view view = {&frame, canvas, model->language, finder,
                               limit_result(finder->search)};
     frame_context_init(&frame, model);
-    (finder->phase == FINDER_RUNS ? draw_runs_view : draw_system_view)(&view, header(&view));
+    if (finder->phase != FINDER_RUNS)
+        draw_system_view(&view, header(&view));
+    else if (canvas->phone)
+        draw_phone_runs(&view, header(&view));
+    else
+        draw_runs_view(&view, header(&view));
 }

@@ -2,6 +2,7 @@
 #include "lab/app/pictures/map.h"
 #include "lab/app/view/lesson_list.h"
 #include "lab/app/view/live.h"
+#include "lab/app/view/phone_controls.h"
 #include "lab/screens/sandbox/screen.h"
 #include "lab/tui/ui/table.h"
 
@@ -132,6 +133,22 @@ static void list_draw(struct frame_context *stage, struct canvas *canvas, struct
     ui_hidden_rows(canvas, last.row, column + 5, above, below, language);
 }
 
+static void draw_phone_systems(const struct model *model, struct canvas *canvas, struct rect body)
+{
+    const struct sandbox *sandbox = sandbox_of(model);
+    const struct phone_list list =
+        phone_begin_list(canvas, body, (int)sandbox->count, (int)sandbox->cursor, model->language);
+    for (int i = list.first; i < list.end; i++) {
+        const struct sandbox_world *world = &sandbox->worlds[i];
+        struct phone_row row = {.label = world->title[model->language]};
+        if (world->own)
+            row.note = world->name;
+        else if (world->experiment)
+            row.note = sandbox_topic(sandbox, (uint32_t)i, model->language);
+        phone_draw_row(canvas, &list, i, &row);
+    }
+}
+
 void view_sandbox(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context stage; /* It is too large for the stack. */
@@ -142,6 +159,11 @@ void view_sandbox(const struct model *model, struct canvas *canvas)
     frame_context_init(&stage, model);
     stage.looks[0] = &sandbox->preview;
     home_header(model, canvas, TAB_SANDBOX);
+    if (canvas->phone) {
+        draw_phone_systems(model, canvas, body);
+        return;
+    }
+
     card_draw(
         &stage, canvas,
         live_take_rows(&body, canvas->large ? ui_min(ui_max(15, body.rows - count - 5), 22) : 10));

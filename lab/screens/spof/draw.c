@@ -9,6 +9,7 @@
 #include "lab/app/commands/singles.h"
 #include "lab/app/pictures/map.h"
 #include "lab/app/view/live.h"
+#include "lab/app/view/phone_controls.h"
 
 #define TR(en, ko) tr(frame->model->language, en, ko)
 
@@ -144,20 +145,45 @@ static void summary_draw(struct frame_context *frame, struct canvas *canvas, str
                  STYLE_TEXT, text);
 }
 
+static void draw_phone_spofs(struct frame_context *frame, struct canvas *canvas, struct rect body)
+{
+    const struct singles *state = singles_of(frame->model);
+    const enum language language = frame->model->language;
+    const struct phone_list list =
+        phone_begin_list(canvas, body, (int)state->spof->count, (int)state->cursor, language);
+    for (int i = list.first; i < list.end; i++) {
+        const struct spof_part *component = &state->spof->parts[i];
+        const char *label = frame_context_print(frame, "%s%s", component->name,
+                                                component->spof ? UI_BAD_BOLD(" SPOF") : "");
+        const char *tag = frame_context_print(
+            frame, "%s: %s", spof_fault_label(component->fault, language),
+            format_availability(frame, spof_shown_availability(state->spof, component)));
+        phone_draw_row(canvas, &list, i,
+                       &(struct phone_row){
+                           label, tag, .note = format_spof_reason(frame, state->spof, component)});
+    }
+}
+
 void spof_screen_draw(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context context; /* It is too large for the web page's stack. */
     struct frame_context *frame = &context;
     const struct spof *spof = singles_of(model)->spof;
     frame_context_init(frame, model);
-    struct rect body = live_header(
-        frame, canvas,
-        &(struct live_header){.title = TR("Single points of failure", "단일 장애 지점")});
+    struct rect body =
+        live_header(frame, canvas,
+                    &(struct live_header){.title = TR("Single points of failure", "단일 장애 지점"),
+                                          .omits_clock = canvas->phone});
     if (!spof)
         return;
     summary_draw(frame, canvas, &body);
     if (singles_of(model)->cursor >= spof->count)
         return;
+    if (canvas->phone) {
+        draw_phone_spofs(frame, canvas, body);
+        return;
+    }
+
     const char *text = describe_selected_spof(frame, spof, &spof->parts[singles_of(model)->cursor]);
     struct rect footer = live_take_last_rows(&body, 3 + 3 * canvas->large);
     const struct map_options options = {.selected = model->selected, .edit = mark_spof};

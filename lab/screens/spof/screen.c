@@ -123,10 +123,11 @@ static const struct listener listener = {.closed = singles_forget,
                                          .intercept_command = handle_spof_command};
 
 const struct screen spof_report_screen = {.name = "singles",
-                                          .shows = SHOWS_DETAIL | SHOWS_WORK,
+                                          .shows = SHOWS_DETAIL | SHOWS_WORK | SHOWS_PHONE,
                                           .back = TO_BELOW,
                                           .draw = spof_screen_draw,
                                           .keys = keys,
+                                          .item_clicked = screen_step,
                                           .step = spof_screen_step,
                                           .listener = &listener,
                                           .tell = append_report};

@@ -10,6 +10,7 @@
 #include "lab/app/menus/menu.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/open/open.h"
+#include "lab/tui/canvas/canvas.h"
 #include "lab/world_edit/remove.h"
 #include "sim/engine/need.h"
 #include "lab/session/language/script.h"
@@ -45,8 +46,10 @@ static void remove_part(struct model *model)
     }
     if (building_apply_plan(model, &plan))
         model_tell(model,
-                   tr(model->language, "Removed %s. Press u to undo.",
-                      "삭제했습니다: %s. u를 누르면 되돌립니다."),
+                   model->columns < CANVAS_PHONE_COLUMNS
+                       ? tr(model->language, "Removed %s.", "삭제했습니다: %s")
+                       : tr(model->language, "Removed %s. Press u to undo.",
+                            "삭제했습니다: %s. u를 누르면 되돌립니다."),
                    removed_names);
 }
 

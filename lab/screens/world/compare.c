@@ -177,11 +177,41 @@ static void charts_draw(struct frame_context *frame, struct canvas *canvas, stru
     }
 }
 
+/* A phone has room for one diagram, so it shows B's, which the menus change. */
+static void draw_phone_comparison(struct frame_context *frame, struct canvas *canvas,
+                                  struct rect body)
+{
+    const struct model *model = frame->model;
+    const struct map_options options = {.selected = model->selected, .side = 1};
+    const char *headline =
+        tr(model->language, "A and B are still identical.", "A와 B는 아직 같습니다.");
+    if (model->twins.changes[0] || model->twins.changes[1])
+        headline = describe_differences(frame, 2 * body.columns);
+    live_caption(canvas, &body, headline,
+                 tr(model->language, "Edits change only B, and faults affect both variants.",
+                    "편집은 B에만, 장애는 A와 B 모두에 적용됩니다."));
+
+    char label[LINE_BYTES];
+    twins_label_add(&TEXT(label), model, options.side);
+    ui_heading(canvas, live_take_rows(&body, 1).row, body.column, body.columns, label, NULL);
+    map_show(frame, canvas,
+             live_take_rows(&body, map_height(frame, body.columns, body.rows, &options)), &options);
+
+    const int rows = body.rows / FRAME_CONTEXT_SIDES;
+    for (unsigned side = 0; side < FRAME_CONTEXT_SIDES && rows >= VARIANT_CHART_ROWS; side++)
+        draw_variant_panel(frame, side, canvas, live_take_rows(&body, rows));
+}
+
 void compare_draw(struct frame_context *frame, struct canvas *canvas, struct rect body)
 {
     frame->case_names[0] = "A";
     frame->case_names[1] = "B";
     live_status_bar(frame, canvas, &body);
+    if (canvas->phone) {
+        draw_phone_comparison(frame, canvas, body);
+        return;
+    }
+
     caption_draw(frame, canvas, &body);
     if (!canvas->large) /* The headings separate the caption from the diagrams. */
         body.row--, body.rows++;

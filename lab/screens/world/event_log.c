@@ -7,6 +7,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/live_panel.h"
+#include "lab/app/view/phone_controls.h"
 #include "lab/screens/world/screen.h"
 #include "lab/tui/ui/table.h"
 #include "lab/session/language/script.h"
@@ -69,11 +70,11 @@ static const char *host_note(struct frame_context *frame, const char *command)
                                host->name);
 }
 
-static void row_draw(struct log *log, int index, struct canvas *canvas, struct rect area)
+/* The label is the time, the note is the event, and the tag is its command. */
+static struct phone_row describe_log_row(struct log *log, int index)
 {
     struct frame_context *frame = &log->frame;
     const char *label = tr(frame->model->language, "branch", "브랜치"), *text, *command;
-    int end = area.column + area.columns - 2, column = area.column + 2 + TIME_COLUMNS;
     if (index < log->branch_count) {
         text = branch_text(frame, &log->branches[index]);
         command = log->branches[index].head->first;
@@ -85,11 +86,18 @@ static void row_draw(struct log *log, int index, struct canvas *canvas, struct r
                                    event->description);
         command = event->command;
     }
+    return (struct phone_row){label, command, .note = text};
+}
+
+static void row_draw(struct log *log, int index, struct canvas *canvas, struct rect area)
+{
+    const struct phone_row row = describe_log_row(log, index);
+    int end = area.column + area.columns - 2, column = area.column + 2 + TIME_COLUMNS;
     if (index == log->selected)
         ui_selection(canvas, area);
-    ui_right(canvas, area.row, column, STYLE_MUTED, label);
-    column = ui_text_ellipsis(canvas, area.row, column + 2, end, STYLE_MUTED, text);
-    ui_right(canvas, area.row, end, STYLE_CODE, UI_FIT(end - column - 2, command));
+    ui_right(canvas, area.row, column, STYLE_MUTED, row.label);
+    column = ui_text_ellipsis(canvas, area.row, column + 2, end, STYLE_MUTED, row.note);
+    ui_right(canvas, area.row, end, STYLE_CODE, UI_FIT(end - column - 2, row.tag));
     canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_row(index - log->selected));
 }
 
@@ -112,6 +120,16 @@ static void draw_event_log(const struct model *model, struct canvas *canvas)
     live_take_rows(&body, 1);
     ui_heading(canvas, live_take_rows(&body, 1).row, body.column, body.columns,
                tr(language, "Events", "이벤트"), tr(language, "newest first", "최신순"));
+    if (canvas->phone && log->count) {
+        const struct phone_list list =
+            phone_begin_list(canvas, body, log->count, log->selected, language);
+        for (int i = list.first; i < list.end; i++) {
+            const struct phone_row row = describe_log_row(log, i);
+            phone_draw_row(canvas, &list, i, &row);
+        }
+        return;
+    }
+
     struct rect last = live_take_last_rows(&body, 1);
     int first = ui_max(0, ui_min(log->selected - body.rows / 2, log->count - body.rows));
     for (int i = first; i < log->count && i < first + body.rows; i++)
@@ -178,10 +196,11 @@ static const struct action keys[] = {{.also = select_keys, .here = has_rows},
 
 const struct screen event_log_screen = {.name = "events",
                                         .bytes = sizeof(uint32_t),
-                                        .shows = SHOWS_WORK,
+                                        .shows = SHOWS_WORK | SHOWS_PHONE,
                                         .back = TO_BELOW,
                                         .draw = draw_event_log,
                                         .keys = keys,
+                                        .item_clicked = screen_step,
                                         .step = step,
                                         .seek = keys_seek,
                                         .open = open_log};

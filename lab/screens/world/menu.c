@@ -230,10 +230,11 @@ static const struct listener listener = {.language = translate, .on_snapshot = r
 
 const struct screen menu_screen = {.name = "menu",
                                    .bytes = sizeof(struct menu),
-                                   .shows = SHOWS_WORK,
+                                   .shows = SHOWS_WORK | SHOWS_PHONE,
                                    .back = TO_BELOW,
                                    .draw = menu_draw,
                                    .keys = keys,
+                                   .item_clicked = screen_step,
                                    .step = menu_step,
                                    .open = open_faults,
                                    .listener = &listener};

@@ -50,8 +50,9 @@ static struct layout measure_layout(const struct menu *menu, bool large, int row
     return layout;
 }
 
-static void draw_tabs(struct canvas *canvas, int row, struct rect area, const struct menu *menu)
+void menu_draw_tabs(struct canvas *canvas, int row, struct rect area, const struct menu *menu)
 {
+    const int top = row - canvas->phone, rows = 1 + 2 * canvas->phone;
     ui_rule(canvas, row + 1, area.column, area.columns);
     for (int i = 0, column = area.column; i < menu->tab_count; i++) {
         int columns = ui_width(menu->tabs[i]);
@@ -60,9 +61,9 @@ static void draw_tabs(struct canvas *canvas, int row, struct rect area, const st
         if (i == menu->tab)
             ui_repeat(canvas, row + 1, column, columns, STYLE_YOU, "━");
         else if (i == (menu->tab + 1) % menu->tab_count)
-            canvas_spot(canvas, row, column, 1, columns, spot_key("]"));
+            canvas_spot(canvas, top, column, rows, columns + canvas->phone, spot_key("]"));
         else
-            canvas_spot(canvas, row, column, 1, columns, spot_key("["));
+            canvas_spot(canvas, top, column, rows, columns + canvas->phone, spot_key("["));
         column += columns + 3;
     }
 }
@@ -168,6 +169,13 @@ static void draw_commands(struct canvas *canvas, struct rect area, const struct 
         ui_heading(canvas, area.row, area.column, area.columns, title, menu->cost);
 }
 
+const char *menu_get_button_label(const struct model *model)
+{
+    if (menu_of(model)->button[0])
+        return menu_of(model)->button;
+    return tr(model->language, "Change", "변경");
+}
+
 /* Draws the button with the plan's cost, or else the reason why the plan is refused. */
 static void draw_button(struct canvas *canvas, struct rect area, const struct model *model)
 {
@@ -178,7 +186,7 @@ static void draw_button(struct canvas *canvas, struct rect area, const struct mo
     }
     if (model->asking)
         return;
-    const char *label = *menu->button ? menu->button : tr(model->language, "Change", "변경");
+    const char *label = menu_get_button_label(model);
     int column =
         ui_button(canvas, area.row, area.column,
                   &(struct ui_button){"Enter", label, .primary = true, .padded = canvas->large});
@@ -188,6 +196,11 @@ static void draw_button(struct canvas *canvas, struct rect area, const struct mo
 
 void menu_draw(const struct model *model, struct canvas *canvas)
 {
+    if (canvas->phone) {
+        menu_draw_for_phone(model, canvas);
+        return;
+    }
+
     const struct menu *menu = menu_of(model);
     bool large = canvas->large;
     model->below[model->depth - 1]->draw(model, canvas);
@@ -202,7 +215,7 @@ void menu_draw(const struct model *model, struct canvas *canvas)
     struct rect area =
         ui_overlay(canvas, frame, &(struct ui_frame){menu->title, menu->tag, .border = STYLE_YOU});
     if (menu->tabs[0])
-        draw_tabs(canvas, area.row + large, area, menu);
+        menu_draw_tabs(canvas, area.row + large, area, menu);
     area.row += layout.tab_rows;
     area.rows = layout.list_rows;
     draw_list(canvas, area, menu, &layout, model->language);

@@ -265,6 +265,9 @@ int panels_count_compact_rows(const struct frame_context *frame)
 int panels_count_full_rows(const struct frame_context *frame)
 {
     struct panel_row rows[PANEL_MAX];
+    if (frame->model->columns < CANVAS_PHONE_COLUMNS)
+        return panels_count_compact_rows(frame);
+
     const int longest =
         ui_max((int)panel_suggestions(frame->model, rows), panels_count_watched(frame));
     return 2 + ui_max(longest, EVENT_LIST_ROWS);
@@ -284,7 +287,7 @@ static void draw_sandbox_lists(struct frame_context *frame, struct canvas *canva
 
 void panels_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    if (area.rows >= panels_count_full_rows(frame)) {
+    if (area.rows >= panels_count_full_rows(frame) && !canvas->phone) {
         live_take_rows(&area, 1);
         draw_sandbox_lists(frame, canvas, area);
         return;

@@ -1,17 +1,20 @@
 /* Defines the sandbox screen and its keys. */
 #include "lab/screens/world/screen.h"
 
+#include <string.h>
+
 #include "lab/app/input/keys.h"
 #include "lab/app/input/sandbox_return.h"
 #include "lab/app/menus/faults.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/open/linked_run.h"
-#include "lab/app/menus/menu.h"
+#include "lab/app/menus/menu_component.h"
 #include "lab/screens/world/suggestion.h"
 #include "lab/app/panel/panel.h"
 #include "lab/app/pictures/sandbox_view.h"
 #include "lab/app/plain/plain_say.h"
 #include "lab/app/diagram/system.h"
+#include "lab/screens/world/phone.h"
 #include "lab/screens/world/building_keys.h"
 
 static bool can_compare(const struct model *model)
@@ -139,16 +142,32 @@ static const struct action keys[] = {
     {.also = clock_keys, .here = has_components},
     {.also = both_variants_keys},
     {.also = sandbox_spof_keys, .group = KEYS_ANALYZE},
+    {.also = world_phone_keys},
     {.also = list_return_keys},
     {"Esc", ON_LINE, {"home", "홈"}, .call = keys_home, .group = KEYS_GENERAL},
     {0}};
 
+/* A phone has no fault keys, so a tap lists them. A mouse selects first, and then inspects. */
+static void click_world_component(struct model *model, const struct part *component)
+{
+    const bool was_selected = strcmp(component->name, model->selected) == 0;
+    if (!was_selected)
+        diagram_select(model, component);
+
+    if (model->columns < CANVAS_PHONE_COLUMNS)
+        menu_open_component(model);
+    else if (was_selected)
+        keys_open_selected(model);
+}
+
 const struct screen world_screen = {.name = "world",
-                                    .shows =
-                                        SHOWS_WORLD | SHOWS_COMPONENTS | SHOWS_CLOCK | SHOWS_WORK,
+                                    .shows = SHOWS_WORLD | SHOWS_COMPONENTS | SHOWS_CLOCK |
+                                             SHOWS_WORK | SHOWS_PHONE,
                                     .back = TO_HOME,
                                     .draw = view_world,
                                     .keys = keys,
+                                    .component_clicked = click_world_component,
+                                    .list_menu = world_list_phone_menu,
                                     .step = diagram_move_selection,
                                     .seek = keys_seek,
                                     .listener = &building_listener,

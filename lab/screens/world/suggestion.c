@@ -72,7 +72,9 @@ bool suggestion_draw(const struct model *model, struct canvas *canvas, struct re
     if (!label)
         return false;
 
-    const struct ui_button button = {"Enter", label, .primary = true, .padded = area->rows > 1};
+    struct ui_button button = {"Enter", label, .primary = true, .padded = area->rows > 1};
+    if (canvas->phone)
+        button.columns = area->columns;
     const int next = ui_button(canvas, area->row + area->rows / 2, area->column, &button) + 2;
     area->columns -= next - area->column;
     area->column = next;

@@ -7,12 +7,14 @@
 #include "lab/app/view/chrome.h"
 #include "lab/app/view/fault_report.h"
 #include "lab/app/view/live_layout.h"
+#include "lab/screens/world/phone.h"
 #include "lab/screens/world/panels.h"
 #include "lab/screens/world/screen.h"
 
 #define SANDBOX_LIST_ROWS    7 /* A large screen keeps these for its lists and taller plots. */
 #define SANDBOX_BUTTONS      4
 #define SANDBOX_CAPTION_ROWS 2
+#define SANDBOX_WRAP_COLUMNS 8 /* A row that wraps between words may leave these unused. */
 
 static void empty_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
@@ -43,9 +45,54 @@ static void empty_draw(const struct model *model, struct canvas *canvas, struct 
     }
 }
 
+static void draw_empty_phone(const struct model *model, struct canvas *canvas, struct rect body)
+{
+    const struct ui_button buttons[] = {
+        {"a", tr(model->language, "Add a component", "구성 요소 추가"), .primary = true},
+        {"u", .label = tr(model->language, "Undo", "되돌리기")}};
+    /* An empty sandbox whose clock has run has lost its last component. */
+    phone_draw_buttons(canvas, &body, buttons, 1 + (model->look.now_ns > 0));
+    live_take_rows(&body, 1);
+    live_caption(canvas, &body,
+                 tr(model->language, "The sandbox is empty.", "샌드박스가 비어 있습니다."),
+                 tr(model->language,
+                    "Add components, and they connect automatically. Then tap one to break it or "
+                    "to change its settings.",
+                    "구성 요소를 추가하면 자동으로 연결됩니다. 구성 요소를 탭하면 장애를 "
+                    "주입하거나 설정을 바꿀 수 있습니다."));
+}
+
+/* Each line of a wide screen may take two rows. Returns the height, which never changes. */
+static int draw_phone_caption(struct frame_context *stage, struct canvas *canvas, struct rect body)
+{
+    const int columns = 2 * body.columns - SANDBOX_WRAP_COLUMNS;
+    const int rows = live_layout_get_caption_rows(canvas);
+    const struct fault_report report = format_fault_report(stage, columns);
+    struct system_caption caption =
+        caption_of_system(stage, 0, CANVAS_PHONE_COLUMNS, !report.covers_loss);
+    const struct rect below = {body.row + rows, body.column, 2, body.columns};
+    if (stage->model->look.now_ns == 0 && !drive_moving(&stage->model->drive)) {
+        caption.headline = stage->model->look.title;
+        caption.detail = tr(stage->model->language, "Tap Run to start the simulation.",
+                            "실행을 누르면 시뮬레이션이 시작됩니다.");
+    }
+
+    live_caption(canvas, &body, caption.headline, caption.detail);
+    if (report.exists)
+        ui_paragraph(canvas, below, 0, STYLE_STRONG, report.lines[0]);
+    else
+        ui_paragraph(canvas, below, 0, STYLE_MUTED,
+                     tr(stage->model->language, "Tap a component to break or edit it.",
+                        "구성 요소를 탭하면 메뉴가 열립니다."));
+    return rows + below.rows;
+}
+
 /* Returns the height, which stays while the detail comes and goes, so the diagram does not jump. */
 static int caption_draw(struct frame_context *stage, struct canvas *canvas, struct rect body)
 {
+    if (canvas->phone)
+        return draw_phone_caption(stage, canvas, body);
+
     const struct model *model = stage->model;
     int columns = ui_min(body.columns, PAGE_TEXT_COLUMNS);
     const struct fault_report report = format_fault_report(stage, columns);
@@ -72,7 +119,7 @@ static void draw_sandbox_buttons(struct frame_context *stage, struct canvas *can
     const bool has_suggestion = suggestion_draw(stage->model, canvas, &area);
 
     /* A narrow key line has no room for Tab, so the key stands beside the name that it changes. */
-    if (canvas->columns < CHROME_NARROW_COLUMNS && !canvas->phone) {
+    if (canvas->columns < CHROME_NARROW_COLUMNS) {
         const int next = ui_text(canvas, row, area.column, 0, STYLE_YOU | STYLE_BOLD, "Tab");
         canvas_spot(canvas, row, area.column, 1, next - area.column, spot_key("Tab"));
         area.column = next + 1;
@@ -93,12 +140,17 @@ static void system_draw(struct frame_context *stage, struct canvas *canvas, stru
                                    .panel = &panel,
                                    .table_rows = 1 + panels_count_compact_rows(stage),
                                    .spaced_table_rows = 1 + panels_count_full_rows(stage),
-                                   .has_buttons = true,
+                                   .has_buttons = !canvas->phone,
                                    .message_rows = live_foot_rows(model, canvas)};
+
+    /* Like a message, a phone's suggestion takes its rows from the cards, so the diagram stays. */
+    if (canvas->phone && suggestion_is_offered(model))
+        content.message_rows += TAP_ROWS;
 
     /* The diagram is measured against the rows that a fault would leave, so it keeps its layout. */
     struct live_content faulted = content;
-    faulted.caption_rows = live_layout_get_caption_rows(canvas) + FAULT_REPORT_ROWS;
+    if (!canvas->phone)
+        faulted.caption_rows = live_layout_get_caption_rows(canvas) + FAULT_REPORT_ROWS;
     faulted.table_rows = 2;
     const int preferred_rows =
         live_layout_find_picture_room(canvas, body, &faulted, PANEL_LOW_PLOT_ROWS) -
@@ -114,7 +166,12 @@ static void system_draw(struct frame_context *stage, struct canvas *canvas, stru
     panel_draw(canvas, layout.areas[LIVE_CARDS], &panel);
     live_panel_draw_status(stage, canvas, live_take_rows(&layout.areas[LIVE_TABLE], 1), &panel);
     panels_draw(stage, canvas, layout.areas[LIVE_TABLE]);
-    draw_sandbox_buttons(stage, canvas, layout.areas[LIVE_BUTTONS]);
+    if (canvas->phone) {
+        struct rect area = live_take_last_rows(&body, TAP_ROWS);
+        suggestion_draw(model, canvas, &area);
+    } else {
+        draw_sandbox_buttons(stage, canvas, layout.areas[LIVE_BUTTONS]);
+    }
 }
 
 void view_world(const struct model *model, struct canvas *canvas)
@@ -135,8 +192,13 @@ void view_world(const struct model *model, struct canvas *canvas)
     }
     header.omits_clock = stage.sides == 1 && look_has_process(&model->look);
     struct rect body = live_header(&stage, canvas, &header);
+    if (canvas->phone && (stage.sides > 1 || look_has_process(&model->look)))
+        world_draw_phone_buttons(model, canvas, &body);
+
     if (stage.sides > 1)
         compare_draw(&stage, canvas, body);
+    else if (!look_has_process(&model->look) && canvas->phone)
+        draw_empty_phone(model, canvas, body);
     else if (!look_has_process(&model->look))
         empty_draw(model, canvas, body);
     else

@@ -6,6 +6,16 @@ static int heading_rows(const struct canvas *canvas)
     return 1 + canvas->large;
 }
 
+/* A phone has no room for columns, so it gives each cell of a record a row. Returns 1 for a table
+ * with columns. */
+static int count_record_rows(const struct canvas *canvas, const struct ui_table *table)
+{
+    int rows = 0;
+    for (int i = 0; i < UI_TABLE_COLUMNS && table->headings[i]; i++)
+        rows += !(table->optional_mask & 1u << i);
+    return canvas->phone && rows < table->area.rows ? ui_max(1, rows) : 1;
+}
+
 void ui_table_window(struct ui_table *table, const struct canvas *canvas, struct rect area,
                      int total, int first)
 {
@@ -13,6 +23,8 @@ void ui_table_window(struct ui_table *table, const struct canvas *canvas, struct
     table->area = area;
     table->total = total;
     table->count = ui_max(0, total > rows ? rows - 1 : total);
+    if (count_record_rows(canvas, table) > 1)
+        table->count = ui_min(total, rows / count_record_rows(canvas, table));
     if (table->is_selectable)
         first = table->selected - table->count / 2;
     table->first = ui_max(0, ui_min(first, total - table->count));
@@ -53,11 +65,47 @@ static int measure_columns(const struct ui_table *table, int widths[UI_TABLE_COL
     return ui_min(MAX_GAP, MIN_GAP + spare / ui_max(1, count));
 }
 
+static void draw_table_record(struct canvas *canvas, struct rect area, const struct ui_table *table,
+                              int index)
+{
+    const int end = area.column + area.columns, steps = table->first + index - table->selected;
+    if (table->is_selectable && steps == 0)
+        ui_selection(canvas, area);
+
+    ui_heading(canvas, area.row, area.column + 2, area.columns - 2, table->cells[index][0], NULL);
+    for (int i = 1, row = area.row + 1; i < UI_TABLE_COLUMNS && table->headings[i]; i++) {
+        if (table->optional_mask & 1u << i)
+            continue;
+        const int column =
+            ui_text_ellipsis(canvas, row, area.column + 2, end, STYLE_MUTED, table->headings[i]);
+        const char *cell = table->cells[index][i];
+        ui_text_ellipsis(canvas, row++, ui_max(column + 1, end - ui_width(cell)), end, STYLE_TEXT,
+                         cell);
+    }
+    if (table->is_selectable)
+        canvas_spot(canvas, area.row, area.column, area.rows, area.columns, spot_row(steps));
+}
+
+static int draw_table_records(struct canvas *canvas, const struct ui_table *table)
+{
+    struct rect area = table->area;
+    area.rows = count_record_rows(canvas, table);
+    for (int i = 0; i < table->count; i++, area.row += area.rows)
+        draw_table_record(canvas, area, table, i);
+
+    ui_hidden_rows(canvas, area.row, area.column + 2, table->first,
+                   table->total - table->first - table->count, table->language);
+    return area.row + (table->count < table->total);
+}
+
 int ui_table(struct canvas *canvas, const struct ui_table *table)
 {
     struct rect area = table->area;
     if (area.rows <= heading_rows(canvas))
         return area.row;
+    if (count_record_rows(canvas, table) > 1)
+        return draw_table_records(canvas, table);
+
     int widths[UI_TABLE_COLUMNS] = {0}, gap = measure_columns(table, widths);
     int top = area.row + heading_rows(canvas);
     if (canvas->large)

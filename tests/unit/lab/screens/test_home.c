@@ -237,8 +237,12 @@ static void a_phone_has_a_menu_and_a_back_button_on_wide_screens(void **state)
     page_click_on(lab, "Menu");
     page_click_on(lab, "Sandbox");
     assert_ptr_equal(lab->model.screen, PLACE_SANDBOX);
+    page_click_on(lab, "‹");
+    type(lab, "d1");
+    page_click_on(lab, "Start designing");
     assert_shows(lab, "80x23");
     page_click_on(lab, "Back");
+    model_home(&lab->model);
     page_click_on(lab, "○ Redis persistence");
     page_click_on(lab, title_of(lab, 1));
     assert_int_equal(flow_of(&lab->model)->lesson->number, 1);
@@ -246,7 +250,7 @@ static void a_phone_has_a_menu_and_a_back_button_on_wide_screens(void **state)
     flow_of(&lab->model)->is_past_tradeoffs = true;
     flow_step(&lab->model, STEP_WORK);
     type(lab, "s");
-    page_click_on(lab, "Back");
+    page_click_on(lab, "‹");
     assert_string_equal(lab->model.screen->name, "work");
     close_lab(lab);
 }
