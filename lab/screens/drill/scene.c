@@ -215,7 +215,8 @@ static void scene_read_redis(struct drill_scene *scene, struct world *world)
 
 static const struct {
     void (*read)(struct drill_scene *scene, struct world *world);
-    int (*draw)(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
+    int (*draw)(const struct drill_scene *scene, struct ui_graph *graph, struct canvas *canvas,
+                struct rect area);
 } scene_pictures[] = {[DRILL_PICTURE_REDIS] = {scene_read_redis, scene_draw_redis},
                       [DRILL_PICTURE_WEB] = {scene_read_web, scene_draw_web}};
 
@@ -229,5 +230,9 @@ void scene_read(struct drill_scene *scene, struct world *world)
 
 int scene_draw(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
 {
-    return scene_pictures[scene->picture].draw(scene, canvas, area);
+    static struct ui_graph graph; /* It is too large for the page's stack. */
+    graph.count = 0;
+    graph.max_gap = area.columns;
+    graph.beat = scene->beat;
+    return scene_pictures[scene->picture].draw(scene, &graph, canvas, area);
 }

@@ -7,7 +7,7 @@
 
 #include "lab/base/words/words.h"
 #include "lab/course/incident/drill/kinds.h"
-#include "lab/tui/ui/diagram.h"
+#include "lab/tui/ui/graph_boxes.h"
 #include "sim/engine/world.h"
 
 #define SCENE_HOSTS 12 /* Further hosts are left out. */
@@ -23,22 +23,7 @@ enum scene_subject {
     SCENE_REUSE
 };
 
-enum { SCENE_TEXT_BYTES = 96, SCENE_WEB_BOXES = 5, SCENE_WEB_ROWS = 4 };
-
-struct scene_row {
-    char label[SCENE_TEXT_BYTES], value[SCENE_TEXT_BYTES];
-    char short_label[SCENE_TEXT_BYTES]; /* If set, it replaces a label that does not fit. */
-};
-
-struct scene_web_box {
-    char title[NAME_BYTES]; /* "" for the proxy of a world that has none. */
-    const char *tag;
-    enum style border;
-    struct scene_row rows[SCENE_WEB_ROWS];
-    int row_count;
-    struct ui_dots dots;
-    enum ui_wire_state wire; /* From the box on its left. */
-};
+enum { SCENE_WEB_BOXES = 5 };
 
 enum { SCENE_FILE_WRITING = -1, SCENE_FILE_UNUSED = -2 };
 struct scene_file {
@@ -78,7 +63,7 @@ struct scene_host {
 struct drill_scene {
     enum drill_picture picture;
     enum scene_subject subject;
-    struct scene_web_box web[SCENE_WEB_BOXES]; /* The users, the proxy and the first apps. */
+    struct ui_graph_box web[SCENE_WEB_BOXES]; /* The users, the proxy and the first apps. */
     int web_count;
     struct scene_host hosts[SCENE_HOSTS];
     int host_count;
@@ -100,9 +85,15 @@ const char *scene_get_role(const struct scene_host *host, enum language language
 /* --- scene_boxes.c, scene_cluster.c and scene_web.c ------------------------------------------- */
 
 void scene_read_web(struct drill_scene *scene, struct world *world);
-void scene_draw_row(struct canvas *canvas, struct rect area, const struct scene_row *row);
-int scene_draw_web(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
-int scene_draw_redis(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
-int scene_draw_cluster(const struct drill_scene *scene, struct canvas *canvas, struct rect area);
+/* These fill the empty graph and draw it. */
+int scene_draw_web(const struct drill_scene *scene, struct ui_graph *graph, struct canvas *canvas,
+                   struct rect area);
+int scene_draw_redis(const struct drill_scene *scene, struct ui_graph *graph, struct canvas *canvas,
+                     struct rect area);
+int scene_draw_cluster(const struct drill_scene *scene, struct ui_graph *graph,
+                       struct canvas *canvas, struct rect area);
+/* Draws the working replication links below the graph, which has a box for each host in order. */
+void scene_draw_links(const struct drill_scene *scene, const struct ui_graph *graph,
+                      struct canvas *canvas);
 
 #endif

@@ -46,34 +46,32 @@ static struct scene_shard shard_collect(const struct drill_scene *scene,
     return shard;
 }
 
-static void shard_draw_node(const struct drill_scene *scene, struct canvas *canvas,
-                            struct rect area, const struct scene_host *node)
+static void shard_add_node(const struct drill_scene *scene, struct ui_graph *graph,
+                           struct rect area, const struct scene_host *node)
 {
-    char keys[64] = "";
-    struct rect inside =
-        ui_frame(canvas, area, area.columns > SHARD_MIN_NODE_COLUMNS + 2,
-                 &(struct ui_frame){node->name, .border = node->is_up ? STYLE_LINE : STYLE_BAD});
-    if (node->is_up && node->master && node->master->is_up && !node->is_synced)
-        text_add(&TEXT(keys), tr(scene->language, UI_WARN("unsynced"), UI_WARN("미동기화")));
-    else if (node->is_up)
-        scene_append_keys(&TEXT(keys), node->keys, scene->language);
+    struct ui_graph_box *box = ui_graph_add_box(graph, node->name, 0);
+    struct ui_graph_line *keys = &box->lines[1];
+    box->min_width = box->width = area.columns;
+    box->height = area.rows - 2;
+    box->border = node->is_up ? STYLE_LINE : STYLE_BAD;
+    box->line_count = 2;
+    box->dots = (struct ui_dots){{{node->keys, STYLE_FLOW}}, .capacity = scene->key_scale / 2};
+
     if (node->is_member || !node->is_up)
-        ui_center(canvas, inside.row, inside.column, inside.columns, STYLE_TEXT,
-                  scene_get_role(node, scene->language));
-    ui_center(canvas, inside.row + 1, inside.column, inside.columns, STYLE_MUTED,
-              UI_FIT(inside.columns, keys, GROUPED((uint64_t)node->keys)));
-    inside.row += 2;
-    inside.rows -= 2;
-    ui_dots(canvas, inside,
-            &(struct ui_dots){{{node->keys, STYLE_FLOW}}, .capacity = scene->key_scale / 2});
+        text_add(&TEXT(box->lines[0].label), scene_get_role(node, scene->language));
+    if (node->is_up && node->master && node->master->is_up && !node->is_synced)
+        text_add(&TEXT(keys->label), tr(scene->language, UI_WARN("unsynced"), UI_WARN("미동기화")));
+    else if (node->is_up)
+        scene_append_keys(&TEXT(keys->label), node->keys, scene->language);
+    text_add(&TEXT(keys->short_label), GROUPED((uint64_t)node->keys));
 }
 
-/* `area` is that of the first node, with the shard's label above it and its link below. */
-static void shard_draw_boxes(const struct drill_scene *scene, struct canvas *canvas,
+/* `area` is that of the first node, including the row of the label above it. */
+static void shard_draw_label(const struct drill_scene *scene, struct canvas *canvas,
                              struct rect area, const struct scene_shard *shard)
 {
-    int columns = shard->count * area.columns, width = ui_width(shard->label);
-    int bar = ui_max(0, (columns - width - 4) / 2), bottom = area.row + area.rows - 1;
+    int columns = shard->count * area.columns;
+    int bar = ui_max(0, (columns - ui_width(shard->label) - 4) / 2);
     const char *glyph = shard->style == STYLE_GOOD ? "━" : "╌";
     ui_repeat(canvas, area.row, area.column + 1, bar, shard->style, glyph);
     ui_repeat(canvas, area.row, area.column + columns - 1 - bar, bar, shard->style, glyph);
@@ -82,21 +80,6 @@ static void shard_draw_boxes(const struct drill_scene *scene, struct canvas *can
                 shard->nodes[0]->slots);
     ui_center(canvas, area.row, area.column, columns, shard->style,
               UI_FIT(columns - 1, shard->label, ungrouped, GROUPED(shard->nodes[0]->slots)));
-    for (int i = 0; i < shard->count; i++, area.column += area.columns) {
-        const struct scene_host *node = shard->nodes[i];
-        shard_draw_node(scene, canvas,
-                        (struct rect){area.row + 1, area.column, area.rows - 2, area.columns},
-                        node);
-        if (!i || !node->master || !node->is_up || !node->is_synced)
-            continue;
-        int left = area.column - area.columns / 2;
-        ui_wire(canvas, bottom, left, area.columns,
-                &(struct ui_wire){WIRE_FLOWING, .animation_step = scene->beat});
-        canvas_write(canvas, bottom, left - 1, 0, STYLE_LINE, i > 1 ? "┴" : "╰");
-        canvas_write(canvas, bottom, left + area.columns - 1, 0, STYLE_LINE, "╯");
-        canvas_write(canvas, bottom - 1, left - 1, 0, STYLE_LINE, i > 1 ? "" : "┬");
-        canvas_write(canvas, bottom - 1, left + area.columns - 1, 0, STYLE_FLOW, "↑");
-    }
 }
 
 /* Returns the number of rows. An arrow leads from the master to its replicas. */
@@ -116,18 +99,26 @@ static int shard_draw_line(struct canvas *canvas, struct rect area, const struct
     return ui_min(area.rows, ui_paragraph(canvas, area, 0, STYLE_TEXT, names));
 }
 
-int scene_draw_cluster(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
+int scene_draw_cluster(const struct drill_scene *scene, struct ui_graph *graph,
+                       struct canvas *canvas, struct rect area)
 {
     struct rect node = {area.row, area.column + area.columns % scene->host_count / 2,
                         ui_min(area.rows, canvas->large ? 9 : 6), area.columns / scene->host_count};
     bool has_boxes = node.rows >= 6 && node.columns >= SHARD_MIN_NODE_COLUMNS;
-    for (int i = 0; i <= scene->host_count && area.rows > 0; i++) {
+    const struct rect boxes = {node.row + 1, node.column, node.rows - 2,
+                               node.columns * scene->host_count};
+    for (int i = 0; i < scene->host_count; i++)
+        shard_add_node(scene, graph, node, &scene->hosts[i]);
+
+    for (int i = 0, column = 0; i <= scene->host_count && area.rows > 0; i++) {
         const struct scene_host *master = i < scene->host_count ? &scene->hosts[i] : NULL;
         const struct scene_shard shard = shard_collect(scene, master);
         if (!shard.count || (master && shard_find_master(master) != master))
             continue;
         if (has_boxes) {
-            shard_draw_boxes(scene, canvas, node, &shard);
+            for (int k = 0; k < shard.count; k++)
+                graph->boxes[shard.nodes[k] - scene->hosts].column = column++;
+            shard_draw_label(scene, canvas, node, &shard);
             node.column += shard.count * node.columns;
             continue;
         }
@@ -135,5 +126,11 @@ int scene_draw_cluster(const struct drill_scene *scene, struct canvas *canvas, s
         area.row += rows;
         area.rows -= rows;
     }
-    return has_boxes ? node.rows : area.row - node.row;
+    if (!has_boxes)
+        return area.row - node.row;
+
+    graph->min_gap = 0;
+    ui_graph_draw_columns(graph, canvas, boxes);
+    scene_draw_links(scene, graph, canvas);
+    return node.rows;
 }

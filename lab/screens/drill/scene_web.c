@@ -12,9 +12,7 @@
 #include "sim/net/ws.h"
 
 enum { WEB_USERS, WEB_PROXY, WEB_FIRST_APP };
-enum { WEB_MIN_COLUMNS = 72, WEB_WIDE_COLUMNS = 100, WEB_MIN_TIME_WAIT_SCALE = 3200 };
-
-/* --- What the boxes say ----------------------------------------------------------------------- */
+enum { WEB_WIDE_COLUMNS = 100, WEB_MIN_TIME_WAIT_SCALE = 3200 };
 
 struct web_reader {
     struct drill_scene *scene;
@@ -24,22 +22,22 @@ struct web_reader {
 };
 
 /* Returns the row's value, for the caller to write. */
-static struct text web_add_row(struct scene_web_box *box, const char *label)
+static struct text web_add_row(struct ui_graph_box *box, const char *label)
 {
-    assert(box->row_count < SCENE_WEB_ROWS);
-    struct scene_row *row = &box->rows[box->row_count++];
+    assert(box->line_count < UI_GRAPH_LINES);
+    struct ui_graph_line *row = &box->lines[box->line_count++];
     text_printf(&TEXT(row->label), UI_MUTED("%s"), label);
     return TEXT(row->value);
 }
 
-static void web_add_count(struct scene_web_box *box, const char *label, uint64_t count)
+static void web_add_count(struct ui_graph_box *box, const char *label, uint64_t count)
 {
     struct text value = web_add_row(box, label);
     text_printf(&value, UI_STRONG("%s"), count == UINT64_MAX ? "-" : GROUPED(count));
 }
 
 /* Times are written as in nginx's files. */
-static void web_add_time(struct scene_web_box *box, const char *label, uint64_t time_ns)
+static void web_add_time(struct ui_graph_box *box, const char *label, uint64_t time_ns)
 {
     const uint64_t ms = time_ns / MS_NS;
     struct text value = web_add_row(box, label);
@@ -69,7 +67,7 @@ static uint32_t web_find_status(const struct web_reader *reader, bool is_handsha
     return status;
 }
 
-static void web_add_status(struct scene_web_box *box, const char *label, uint32_t status,
+static void web_add_status(struct ui_graph_box *box, const char *label, uint32_t status,
                            uint32_t expected)
 {
     struct text value = web_add_row(box, label);
@@ -93,7 +91,7 @@ static uint64_t web_sum_clients(struct world *world, const char *metric, bool is
     return sum;
 }
 
-static void web_read_users(const struct web_reader *reader, struct scene_web_box *box)
+static void web_read_users(const struct web_reader *reader, struct ui_graph_box *box)
 {
     const enum language language = reader->language;
     text_add(&TEXT(box->title), tr(language, "users", "사용자"));
@@ -124,7 +122,7 @@ static void web_read_users(const struct web_reader *reader, struct scene_web_box
         .capacity = (int64_t)arrived};
 }
 
-static void web_add_time_wait(struct scene_web_box *box, struct world *world, uint32_t id)
+static void web_add_time_wait(struct ui_graph_box *box, struct world *world, uint32_t id)
 {
     const int64_t count = metric_by_name(world, component_at(world, id)->machine, "tcp_time_wait");
     web_add_count(box, "TIME_WAIT", (uint64_t)count);
@@ -133,7 +131,7 @@ static void web_add_time_wait(struct scene_web_box *box, struct world *world, ui
         box->dots.capacity *= 2;
 }
 
-static void web_read_settings(const struct web_reader *reader, struct scene_web_box *box)
+static void web_read_settings(const struct web_reader *reader, struct ui_graph_box *box)
 {
     struct world *world = reader->world;
     const uint32_t id = reader->proxy;
@@ -172,16 +170,15 @@ static const char *web_describe_outage(const struct web_reader *reader, uint32_t
     return NULL;
 }
 
-static void web_read_process(const struct web_reader *reader, struct scene_web_box *box,
-                             uint32_t id)
+static void web_read_process(const struct web_reader *reader, struct ui_graph_box *box, uint32_t id)
 {
     const struct component *process = component_at(reader->world, id);
     text_add(&TEXT(box->title), component_at(reader->world, process->machine)->name);
     box->tag = web_describe_outage(reader, id);
-    box->wire = box->tag ? WIRE_FAILING : WIRE_FLOWING;
+    box->wire.state = box->tag ? WIRE_FAILING : WIRE_FLOWING;
 }
 
-static void web_read_proxy(const struct web_reader *reader, struct scene_web_box *box)
+static void web_read_proxy(const struct web_reader *reader, struct ui_graph_box *box)
 {
     web_read_process(reader, box, reader->proxy);
     if (!balancer_is_nginx(reader->world, reader->proxy))
@@ -195,7 +192,7 @@ static void web_read_proxy(const struct web_reader *reader, struct scene_web_box
     web_read_settings(reader, box);
 }
 
-static void web_read_upstream(const struct web_reader *reader, struct scene_web_box *app,
+static void web_read_upstream(const struct web_reader *reader, struct ui_graph_box *app,
                               uint32_t id)
 {
     static const struct words states[] = {
@@ -206,13 +203,13 @@ static void web_read_upstream(const struct web_reader *reader, struct scene_web_
         [UPSTREAM_ACTIVE] = {{UI_TEXT("in use"), UI_TEXT("사용 중")}}};
     const enum upstream_state state = nginx_view_upstream(reader->world, reader->proxy, id).state;
     if (state != UPSTREAM_ACTIVE)
-        app->wire = WIRE_UNUSED;
+        app->wire.state = WIRE_UNUSED;
 
     struct text value = web_add_row(&reader->scene->web[WEB_PROXY], app->title);
     text_add(&value, states[state].in[reader->language]);
 }
 
-static void web_read_app(const struct web_reader *reader, struct scene_web_box *box, uint32_t id)
+static void web_read_app(const struct web_reader *reader, struct ui_graph_box *box, uint32_t id)
 {
     struct world *world = reader->world;
     const enum language language = reader->language;
@@ -255,89 +252,28 @@ void scene_read_web(struct drill_scene *scene, struct world *world)
         web_read_proxy(&reader, &scene->web[WEB_PROXY]);
 }
 
-/* --- Layout ----------------------------------------------------------------------------------- */
-
-static void web_draw_box(struct canvas *canvas, struct rect area, const struct scene_web_box *box)
+/* The apps share the last column. A world without a proxy has no title in that box. */
+int scene_draw_web(const struct drill_scene *scene, struct ui_graph *graph, struct canvas *canvas,
+                   struct rect area)
 {
-    struct rect inside = ui_frame(canvas, area, 1 + canvas->large,
-                                  &(struct ui_frame){box->title, box->tag, NULL, box->border});
-    for (int i = 0; i < box->row_count && inside.rows > 0; i++) {
-        scene_draw_row(canvas, inside, &box->rows[i]);
-        inside.row++;
-        inside.rows--;
-    }
-    if (inside.rows > 0 && box->dots.capacity != 0)
-        ui_dots(canvas, inside, &box->dots);
-}
-
-/* The apps share the last column. */
-static int web_draw_across(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
-{
-    const int app_count = ui_max(1, scene->web_count - WEB_FIRST_APP);
-    const int rows = ui_min(area.rows, ui_max(3 * app_count, canvas->large ? 8 : 6));
-    const int extra = area.columns >= WEB_WIDE_COLUMNS ? 6 : 0;
-    const int state_columns = app_count > 1 ? 3 : 0;
-    const int widths[] = {19 + extra - state_columns, 30 + extra, 21 + extra + state_columns};
-    const int gap = (area.columns - widths[0] - widths[1] - widths[2]) / 2;
-
-    int wire_column = area.column;
+    const bool has_several_apps = scene->web_count > WEB_FIRST_APP + 1;
+    const int widths[] = {19 - 3 * has_several_apps, 30, 21 + 3 * has_several_apps};
+    const int app_column = scene->web[WEB_PROXY].title[0] ? WEB_FIRST_APP : WEB_PROXY;
+    graph->min_gap = 2;
     for (int i = 0; i < scene->web_count; i++) {
-        const struct scene_web_box *box = &scene->web[i];
-        struct rect frame = {area.row, area.column, rows, widths[ui_min(i, WEB_FIRST_APP)]};
-        if (!box->title[0])
+        if (!scene->web[i].title[0])
             continue;
 
-        int wire_row = area.row + 2;
-        if (i == WEB_PROXY)
-            frame.column = wire_column + gap;
-        if (i >= WEB_FIRST_APP)
-            frame.column += area.columns - frame.columns;
-        if (i >= WEB_FIRST_APP && app_count > 1) {
-            frame.rows = 3;
-            frame.row += (i - WEB_FIRST_APP) * (rows - frame.rows) / (app_count - 1);
-            wire_row = frame.row + 1;
-        }
-
-        if (i != WEB_USERS)
-            ui_wire(canvas, wire_row, wire_column, frame.column - wire_column,
-                    &(struct ui_wire){box->wire, .animation_step = scene->beat});
-        web_draw_box(canvas, frame, box);
-        if (i < WEB_FIRST_APP)
-            wire_column = frame.column + frame.columns;
-    }
-    return rows;
-}
-
-/* Each box becomes a heading with as many of its rows as fit. */
-static int web_draw_list(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
-{
-    int counts[SCENE_WEB_BOXES] = {0};
-    int spare = area.rows - scene->web_count;
-    for (int turn = 0; turn < SCENE_WEB_ROWS * scene->web_count && spare > 0; turn++) {
-        const int i = turn % scene->web_count;
-        if (counts[i] < scene->web[i].row_count) {
-            counts[i]++;
-            spare--;
-        }
+        struct ui_graph_box *box = &graph->boxes[graph->count++];
+        *box = scene->web[i];
+        box->column = ui_min(i, app_column);
+        box->callers = UINT32_MAX;
+        box->min_width = widths[ui_min(i, WEB_FIRST_APP)];
+        box->width = box->min_width + 6 * (area.columns >= WEB_WIDE_COLUMNS);
+        if (i < WEB_FIRST_APP || !has_several_apps)
+            box->height = canvas->large ? 8 : 6;
     }
 
-    int row = area.row;
-    for (int i = 0; i < scene->web_count && row < area.row + area.rows; i++) {
-        const struct scene_web_box *box = &scene->web[i];
-        if (box->title[0])
-            ui_heading(canvas, row++, area.column, area.columns, box->title,
-                       box->tag ? box->tag : "");
-        for (int k = 0; k < counts[i]; k++)
-            scene_draw_row(canvas, (struct rect){row++, area.column + 2, 1, area.columns - 2},
-                           &box->rows[k]);
-    }
-    return row - area.row;
-}
-
-int scene_draw_web(const struct drill_scene *scene, struct canvas *canvas, struct rect area)
-{
-    if (area.columns >= WEB_MIN_COLUMNS &&
-        area.rows >= ui_max(4, 3 * (scene->web_count - WEB_FIRST_APP)))
-        return web_draw_across(scene, canvas, area);
-    return web_draw_list(scene, canvas, area);
+    const int rows = ui_graph_draw_columns(graph, canvas, area);
+    return rows ? rows : ui_graph_draw_list(graph, canvas, area);
 }

@@ -116,19 +116,20 @@ static void graph_draw_ends(struct canvas *canvas, const struct graph_gap *gap, 
                             unsigned directions)
 {
     enum ui_wire_state inbound = WIRE_UNUSED, outbound = WIRE_UNUSED;
-    bool is_cut = false;
+    bool is_cut = false, is_leftward = false;
     for (const struct ui_graph_edge *edge = gap->edges; edge < gap->end; edge++) {
         if (edge->to_row == row)
             inbound = ui_graph_merge_states(inbound, edge->state);
         if (edge->from_row == row)
             outbound = ui_graph_merge_states(outbound, edge->state);
+        is_leftward |= edge->to_row == row && edge->is_leftward;
         is_cut |= edge->from_row == row && edge->is_cut;
     }
 
     const int start = directions == GRAPH_LEFT + GRAPH_RIGHT ? 0 : bend + 1;
     if (directions & GRAPH_RIGHT)
         ui_wire(canvas, row, gap->left + start, gap->width - start,
-                &(struct ui_wire){inbound, .animation_step = gap->beat});
+                &(struct ui_wire){inbound, is_leftward, .animation_step = gap->beat});
     if (!(directions & GRAPH_LEFT) || start <= 1)
         return;
 
@@ -141,6 +142,11 @@ static void graph_draw_ends(struct canvas *canvas, const struct graph_gap *gap, 
         ui_graph_draw_arrowhead(canvas, row, gap->left + bend - 1, outbound, "");
 }
 
+int ui_graph_measure_branch(int gap)
+{
+    return gap - 1 - (gap < 7 ? gap > 2 : (gap - 3) / 2);
+}
+
 void ui_graph_draw_edges(struct canvas *canvas, const struct ui_graph_column *column,
                          struct ui_graph_edge *edges, int count, unsigned beat)
 {
@@ -148,7 +154,7 @@ void ui_graph_draw_edges(struct canvas *canvas, const struct ui_graph_column *co
                                             "│", "╮", "╭", "┬", "│", "┤", "├", "┼"};
     const struct graph_gap gap = {edges, edges + count, column->left - column->gap, column->gap,
                                   beat};
-    int bend = gap.width < 7 ? (gap.width - 1) / 3 : (gap.width - 3) / 2;
+    int bend = gap.width - 1 - ui_graph_measure_branch(gap.width);
     graph_assign_bundles(&gap);
 
     for (int bundle = 0; bundle < count; bundle++) {

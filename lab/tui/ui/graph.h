@@ -26,10 +26,13 @@ void ui_graph_grow(int *sizes, const int *preferred, int count, int *spare);
 struct ui_graph_edge {
     int from_row, to_row;
     enum ui_wire_state state;
-    bool is_cut; /* It fails although its target runs, so the caller's end is marked too. */
-    int bundle;  /* Set while drawing. The edges of a bundle share their vertical line. */
+    bool is_cut;      /* It fails although its target runs, so the caller's end is marked too. */
+    bool is_leftward; /* Only a straight edge can point back. */
+    int bundle;       /* Set while drawing. The edges of a bundle share their vertical line. */
 };
 
+/* Returns the width between the first vertical line of a gap and the boxes after it. */
+int ui_graph_measure_branch(int gap);
 /* Draws the edges that cross the gap before a column. */
 void ui_graph_draw_edges(struct canvas *canvas, const struct ui_graph_column *column,
                          struct ui_graph_edge *edges, int count, unsigned beat);

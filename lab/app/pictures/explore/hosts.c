@@ -134,15 +134,6 @@ static void hosts_draw_process(struct frame_context *frame, const struct tiers *
     ui_regions_add(canvas, area, NULL, member->component->name);
 }
 
-static void hosts_draw_arrowhead(struct canvas *canvas, int row, int column,
-                                 enum ui_wire_state state)
-{
-    if (state == WIRE_FAILING)
-        ui_text(canvas, row, column, 0, STYLE_BAD | STYLE_BOLD, "×");
-    else if (state == WIRE_FLOWING)
-        ui_text(canvas, row, column, 0, STYLE_FLOW, "▶");
-}
-
 /* --- From left to right ----------------------------------------------------------------------- */
 
 static int hosts_get_min_width(const struct tier *tier)
@@ -161,18 +152,27 @@ static bool hosts_is_bypassed(const struct tiers *tiers, const struct tier *tier
     return tier + 1 < tiers->list + tiers->count && tier[1].callers == tier->callers;
 }
 
-/* Returns the columns that the narrowest drawing leaves, or a negative number if none fits. */
-static int hosts_count_spare_columns(const struct hosted_system *system, int columns)
+/* The users have the first column, if there is room. Returns false if the hosts do not fit. */
+static bool hosts_place_columns(const struct hosted_system *system, int width,
+                                struct ui_graph_column columns[MAX_TIERS])
 {
-    int spare = columns + 2; /* Without the users, the first wire is only an arrowhead. */
+    columns[0] = (struct ui_graph_column){.widths = {HOSTS_USER_COLUMNS}};
     for (int i = 0; i < system->count; i++) {
         const struct hosted_tier *hosted = &system->list[i];
+        const int min = hosts_get_min_width(hosted->tier);
         if (hosts_is_bypassed(&system->tiers, hosted->tier) &&
             hosted->tier->count > hosted->host_count)
-            return -1;
-        spare -= hosts_get_min_width(hosted->tier) + HOSTS_MIN_WIRE_COLUMNS;
+            return false;
+        columns[i + 1] =
+            (struct ui_graph_column){{min, min + HOST_MAX_EXTRA_COLUMNS},
+                                     .gaps = {HOSTS_MIN_WIRE_COLUMNS, HOSTS_MAX_WIRE_COLUMNS}};
     }
-    return spare;
+    if (ui_graph_place_columns(columns, system->count + 1, (struct rect){.columns = width}) >= 0)
+        return true;
+
+    columns[0].widths[0] = 0; /* Without the users, the first wire is only an arrowhead. */
+    return ui_graph_place_columns(columns, system->count + 1, (struct rect){0, 1, 0, width - 1}) >=
+           0;
 }
 
 /* The first host is at the top of the area, and the second at its bottom. */
@@ -198,43 +198,33 @@ static void hosts_draw_column(struct frame_context *frame, const struct tiers *t
 
 /* Draws the wires that lead to a tier, in the gap on its left. */
 static void hosts_draw_wires(const struct frame_context *frame, const struct tiers *tiers,
-                             const struct tier *tier, struct canvas *canvas, struct rect gap)
+                             const struct tier *tier, struct canvas *canvas,
+                             const struct ui_graph_column *column)
 {
-    const int junction = gap.column + (gap.columns - 1) / 2;
-    const int end = gap.column + gap.columns;
-    const unsigned tick = frame->animation_tick;
-    uint32_t left = 0;
-    uint32_t right = 0;
+    const int middle = (canvas->rows - HOSTS_ROWS) / 2 + HOSTS_MIDDLE_ROW;
+    struct ui_graph_edge edges[TIER_MEMBERS * TIER_MEMBERS + 1] = {0};
+    int count = tier_list_edges(tier, edges);
+    for (int i = 0; i < count && hosts_is_bypassed(tiers, tier - 1); i++)
+        edges[i].from_row = middle;
+    if (hosts_is_bypassed(tiers, tier))
+        edges[count++] = (struct ui_graph_edge){edges[0].from_row, middle, .state = WIRE_UNUSED};
+    if (column->gap > 0)
+        ui_graph_draw_edges(canvas, column, edges, count, frame->animation_tick);
 
+    /* The next tier's wires cover the arrowhead of the wire that passes this one. */
+    const int lead = ui_graph_measure_branch(column->gap);
+    if (hosts_is_bypassed(tiers, tier))
+        ui_wire(canvas, middle, column->left - lead, lead + column->width + 1,
+                &(struct ui_wire){tier_is_sending(tier + 1) ? WIRE_FLOWING : WIRE_UNUSED,
+                                  .animation_step = frame->animation_tick});
+
+    /* Only the processes that get requests have an arrowhead. */
     for (int i = 0; i < tier->count; i++) {
-        int row = tier->members[i].area.row;
-        enum ui_wire_state state = tier_get_inbound_wire_state(tier, i);
-        tiers_draw_wire_to_junction(canvas, row, junction + 1, end - (state != WIRE_UNUSED),
-                                    state == WIRE_FLOWING, tick);
-        hosts_draw_arrowhead(canvas, row, end - 1, state);
-        right |= 1U << (unsigned)(row - gap.row);
+        const int row = tier->members[i].area.row;
+        ui_text(canvas, row, column->left - 1, 0, STYLE_LINE, "╌");
+        ui_graph_draw_arrowhead(canvas, row, column->left - 1, tier_get_inbound_wire_state(tier, i),
+                                "▶");
     }
-    if (gap.columns < HOSTS_MIN_WIRE_COLUMNS)
-        return;
-
-    if (hosts_is_bypassed(tiers, tier)) {
-        int next_junction = junction + gap.columns + tier->members[0].area.columns;
-        tiers_draw_wire_to_junction(canvas, gap.row + HOSTS_MIDDLE_ROW, junction + 1, next_junction,
-                                    tier_is_sending(tier + 1), tick);
-        right |= 1U << HOSTS_MIDDLE_ROW;
-    }
-
-    if (hosts_is_bypassed(tiers, tier - 1)) {
-        left = 1U << HOSTS_MIDDLE_ROW;
-    } else {
-        for (int i = 0; i < tier->callers->count; i++) {
-            const struct tier_member *caller = &tier->callers->members[i];
-            tiers_draw_wire_to_junction(canvas, caller->area.row, gap.column, junction,
-                                        caller->called && !caller->state, tick);
-            left |= 1U << (unsigned)(caller->area.row - gap.row);
-        }
-    }
-    tiers_draw_junction(canvas, junction, gap.row, left, right);
 }
 
 static void hosts_draw_users(struct frame_context *frame, struct tiers *tiers,
@@ -249,33 +239,19 @@ static void hosts_draw_users(struct frame_context *frame, struct tiers *tiers,
     users->area = (struct rect){area.row + 1, area.column, 1, area.columns};
 }
 
-/* The spare columns go to the users' box first, and then to the hosts and the wires. */
 static void hosts_draw_left_to_right(struct frame_context *frame, struct hosted_system *system,
-                                     struct canvas *canvas, int spare)
+                                     struct canvas *canvas, const struct ui_graph_column *columns)
 {
     const int top = (canvas->rows - HOSTS_ROWS) / 2;
-    int extra = 0;
-    int wire = HOSTS_MIN_WIRE_COLUMNS;
-    struct rect gap = {top, spare / 2, HOSTS_ROWS, 1};
-
-    spare -= HOSTS_USER_COLUMNS + HOSTS_MIN_WIRE_COLUMNS - 1;
-    if (spare >= 0) {
-        int share = spare / system->count;
-        extra = ui_min(share / 2, HOST_MAX_EXTRA_COLUMNS);
-        wire = ui_min(wire + share - extra, HOSTS_MAX_WIRE_COLUMNS);
-        int left = (spare - system->count * (extra + wire - HOSTS_MIN_WIRE_COLUMNS)) / 2;
+    if (columns[0].width > 0)
         hosts_draw_users(frame, &system->tiers, canvas,
-                         (struct rect){top, left, HOST_FRAME_ROWS, HOSTS_USER_COLUMNS});
-        gap = (struct rect){top, left + HOSTS_USER_COLUMNS, HOSTS_ROWS, wire};
-    }
+                         (struct rect){top, columns[0].left, HOST_FRAME_ROWS, columns[0].width});
 
     for (int i = 0; i < system->count; i++) {
-        const struct hosted_tier *hosted = &system->list[i];
-        struct rect area = {top, gap.column + gap.columns, HOSTS_ROWS,
-                            hosts_get_min_width(hosted->tier) + extra};
-        hosts_draw_column(frame, &system->tiers, hosted, canvas, area);
-        hosts_draw_wires(frame, &system->tiers, hosted->tier, canvas, gap);
-        gap = (struct rect){top, area.column + area.columns, HOSTS_ROWS, wire};
+        const struct ui_graph_column *column = &columns[i + 1];
+        hosts_draw_column(frame, &system->tiers, &system->list[i], canvas,
+                          (struct rect){top, column->left, HOSTS_ROWS, column->width});
+        hosts_draw_wires(frame, &system->tiers, system->list[i].tier, canvas, column);
     }
 }
 
@@ -322,7 +298,7 @@ static void hosts_draw_row(struct frame_context *frame, const struct tiers *tier
         }
         if (!host->machine->up)
             state = WIRE_FAILING;
-        hosts_draw_arrowhead(canvas, inside.row, left, state);
+        ui_graph_draw_arrowhead(canvas, inside.row, left, state, "▶");
         left += columns;
     }
 }
@@ -368,9 +344,9 @@ static bool hosts_draw_system(struct frame_context *frame, struct canvas *canvas
         return true;
     }
 
-    int spare = hosts_count_spare_columns(&system, canvas->columns);
-    if (spare >= 0 && canvas->rows >= HOSTS_ROWS)
-        hosts_draw_left_to_right(frame, &system, canvas, spare);
+    struct ui_graph_column columns[MAX_TIERS];
+    if (hosts_place_columns(&system, canvas->columns, columns) && canvas->rows >= HOSTS_ROWS)
+        hosts_draw_left_to_right(frame, &system, canvas, columns);
     else
         hosts_draw_top_to_bottom(frame, &system, canvas);
     return true;
@@ -384,8 +360,9 @@ static void hosts_draw(struct frame_context *frame, unsigned side, struct canvas
 static struct picture_heights hosts_measure(struct frame_context *frame, int columns)
 {
     struct hosted_system system;
+    struct ui_graph_column places[MAX_TIERS];
     int rows = HOSTS_ROWS;
-    if (hosts_read_system(frame, &system) && hosts_count_spare_columns(&system, columns) < 0)
+    if (hosts_read_system(frame, &system) && !hosts_place_columns(&system, columns, places))
         rows = system.count * HOST_FRAME_ROWS;
     return (struct picture_heights){.full = rows, .compact = rows};
 }

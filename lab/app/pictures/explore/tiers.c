@@ -231,18 +231,6 @@ static void draw_tier_boxes(struct frame_context *frame, const struct tiers *tie
     }
 }
 
-void tiers_draw_wire_to_junction(struct canvas *canvas, int row, int from, int to, bool flowing,
-                                 unsigned beat)
-{
-    for (int column = from; column < to; column++) {
-        bool dot = flowing && (column - from) % 4 == (int)((beat + 1) % 4);
-        ui_text(canvas, row, column, 0, dot ? STYLE_FLOW : STYLE_LINE,
-                dot       ? "●"
-                : flowing ? "─"
-                          : "╌");
-    }
-}
-
 /* Tiers with the same callers share a column, so that an arrow can lead to each of them. */
 struct tier_column {
     struct tier *first;
@@ -275,61 +263,23 @@ static int list_tier_columns(struct tiers *tiers, struct tier_column columns[MAX
     return count;
 }
 
-void tiers_draw_junction(struct canvas *canvas, int column, int top, uint32_t left, uint32_t right)
+int tier_list_edges(const struct tier *tier, struct ui_graph_edge *edges)
 {
-    /* The second index has bit 0 for a wire on the left, and bit 1 for one on the right. */
-    static const char *const glyphs[][4] = {
-        {"─", "─", "─", "─"}, {"│", "╯", "╰", "┴"}, {"│", "╮", "╭", "┬"}, {"│", "┤", "├", "┼"}};
-    bool has_wire_above = false;
-    for (int row = top; left | right; row++, left >>= 1U, right >>= 1U) {
-        unsigned wires = (left & 1U) | (right & 1U) << 1U;
-        bool has_wire_below = (left | right) > 1;
-        if (!wires && !has_wire_above)
-            continue;
-        ui_text(canvas, row, column, 0, STYLE_LINE,
-                glyphs[has_wire_above + 2 * has_wire_below][wires]);
-        has_wire_above = true;
+    const struct tier *callers = tier->callers;
+    for (int i = 0; i < callers->count * tier->count; i++) {
+        const int from = i / tier->count, to = i % tier->count;
+        const struct tier_member *caller = &callers->members[from];
+        edges[i] = (struct ui_graph_edge){get_wire_row(caller), get_wire_row(&tier->members[to]),
+                                          .state = tier_get_inbound_wire_state(tier, to)};
+        if (tier_is_sending(callers) && (!caller->called || caller->state))
+            edges[i].state = WIRE_UNUSED;
+
+        edges[i].is_cut =
+            callers->count == 2 && caller->is_blocked && callers->members[1 - from].succeeds;
+        if (edges[i].is_cut && edges[i].state == WIRE_FLOWING)
+            edges[i].state = WIRE_FAILING;
     }
-}
-
-static void draw_tier_junction(const struct tier_column *column, struct canvas *canvas, int at)
-{
-    const struct tier *callers = column->first->callers;
-    int top = ui_min(get_wire_row(&callers->members[0]), get_wire_row(column->members[0]));
-    uint32_t left = 0, right = 0;
-    for (int i = 0; i < callers->count; i++)
-        left |= 1U << (get_wire_row(&callers->members[i]) - top);
-    for (int i = 0; i < column->member_count; i++)
-        right |= 1U << (get_wire_row(column->members[i]) - top);
-    tiers_draw_junction(canvas, at, top, left, right);
-}
-
-static void draw_tier_wires(const struct frame_context *frame, const struct tier_column *column,
-                            struct canvas *canvas)
-{
-    const struct tier *callers = column->first->callers;
-    int from = callers->members[0].area.column + callers->members[0].area.columns;
-    int to = column->members[0]->area.column, junction = from + (to - from - 1) / 2;
-    bool is_straight = callers->count == 1 && column->member_count == 1 &&
-                       get_wire_row(&callers->members[0]) == get_wire_row(column->members[0]);
-    int start = is_straight ? from : junction + 1;
-    for (const struct tier *tier = column->first; tier < column->first + column->tier_count; tier++)
-        for (int i = 0; i < tier->count; i++)
-            ui_wire(canvas, get_wire_row(&tier->members[i]), start, to - start,
-                    &(struct ui_wire){.state = tier_get_inbound_wire_state(tier, i),
-                                      .animation_step = frame->animation_tick});
-    if (is_straight)
-        return;
-
-    for (int i = 0; i < callers->count; i++) {
-        const struct tier_member *caller = &callers->members[i];
-        tiers_draw_wire_to_junction(canvas, get_wire_row(caller), from, junction,
-                                    caller->called && !caller->state, frame->animation_tick);
-        /* Beyond the junction, the wire shows the other app's traffic. */
-        if (callers->count > 1 && caller->is_blocked && callers->members[1 - i].succeeds)
-            ui_text(canvas, get_wire_row(caller), junction - 1, 0, STYLE_BAD | STYLE_BOLD, "×");
-    }
-    draw_tier_junction(column, canvas, junction);
+    return callers->count * tier->count;
 }
 
 /* One or two members get a box each, and more of them become the rows of a list. */
@@ -363,8 +313,6 @@ static void draw_tier_column(struct frame_context *frame, const struct tiers *ti
         ui_text(canvas, middle, left, 0, style, "├");
         ui_text(canvas, middle, left + column->width - 1, 0, style, "┤");
     }
-    if (column->first->callers)
-        draw_tier_wires(frame, column, canvas);
 }
 
 /* Returns false, and draws nothing, if the columns do not fit. */
@@ -387,14 +335,21 @@ static bool draw_tiers_left_to_right(struct frame_context *frame, struct tiers *
     if (spare < 0)
         return false;
 
-    int extra = ui_min((spare + gaps) / (count + gaps), TIER_MAX_EXTRA_COLUMNS);
-    spare -= count * extra;
-    int wire = ui_min(TIER_MIN_WIRE_COLUMNS + spare / gaps, TIER_MAX_WIRE_COLUMNS);
-    int left = (spare - gaps * (wire - TIER_MIN_WIRE_COLUMNS)) / 2;
+    struct ui_graph_column places[MAX_TIERS];
+    for (int i = 0; i < count; i++)
+        places[i] = (struct ui_graph_column){
+            {columns[i].width, columns[i].width + 1, columns[i].width + TIER_MAX_EXTRA_COLUMNS},
+            .gaps = {TIER_MIN_WIRE_COLUMNS, 0, TIER_MAX_WIRE_COLUMNS}};
+    ui_graph_place_columns(places, count, ui_whole(canvas));
+
     for (int i = 0; i < count; i++) {
-        columns[i].width += extra;
-        draw_tier_column(frame, tiers, &columns[i], canvas, left);
-        left += columns[i].width + wire;
+        struct ui_graph_edge edges[MAX_TIERS * TIER_MEMBERS * TIER_MEMBERS];
+        int edge_count = 0;
+        columns[i].width = places[i].width;
+        draw_tier_column(frame, tiers, &columns[i], canvas, places[i].left);
+        for (int k = 0; i > 0 && k < columns[i].tier_count; k++)
+            edge_count += tier_list_edges(columns[i].first + k, edges + edge_count);
+        ui_graph_draw_edges(canvas, &places[i], edges, edge_count, frame->animation_tick);
     }
     return true;
 }
@@ -423,12 +378,10 @@ static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *
                 tiers_format_member_status(frame, tiers, tier, k, width - 3 - ui_width(title)));
             enum ui_wire_state state = i > 0 ? tier_get_inbound_wire_state(tier, k) : WIRE_UNUSED;
             int column = spaced ? member->area.column + width / 2 : member->area.column - 1;
-            if (state == WIRE_FAILING)
-                ui_text(canvas, row - spaced, column, 0, STYLE_BAD | STYLE_BOLD, "×");
-            else if (state == WIRE_FLOWING && tier->callers != tier - 1)
-                ui_text(canvas, row, member->area.column - 1, 0, STYLE_FLOW, "▶");
-            else if (state == WIRE_FLOWING)
-                ui_text(canvas, row - spaced, column, 0, STYLE_FLOW, spaced ? "▼" : "▶");
+            if (state == WIRE_FLOWING && tier->callers != tier - 1)
+                ui_graph_draw_arrowhead(canvas, row, member->area.column - 1, state, "▶");
+            else if (state != WIRE_UNUSED)
+                ui_graph_draw_arrowhead(canvas, row - spaced, column, state, spaced ? "▼" : "▶");
             else if (spaced && i > 0)
                 ui_text(canvas, row - 1, column, 0, STYLE_LINE, "┊");
         }
