@@ -7,23 +7,18 @@
 #include "lab/app/diagram/health.h"
 #include "lab/app/diagram/topology.h"
 
-static bool is_infrastructure(const struct part *component)
-{
-    return catalog[component->kind]->role == ROLE_GROUND;
-}
-
 /* Lists the components in the map's reading order, followed by machines and links, which are the
  * targets of power cuts and partitions. */
 static uint32_t list_selection_order(const struct model *model,
-                                     const struct part *order[LOOK_PARTS])
+                                     const struct part *order[LOOK_PARTS], bool with_hosts)
 {
     struct topology topology;
     uint32_t count = 0;
     topology_build(&topology, &model->look, 0, NULL);
     for (; count < (uint32_t)topology.count; count++)
         order[count] = topology.nodes[count].component;
-    for (uint32_t i = 0; i < model->look.part_count; i++)
-        if (is_infrastructure(&model->look.parts[i]))
+    for (uint32_t i = 0; with_hosts && i < model->look.part_count; i++)
+        if (catalog[model->look.parts[i].kind]->role == ROLE_GROUND)
             order[count++] = &model->look.parts[i];
     return count;
 }
@@ -57,7 +52,7 @@ void diagram_select_default(struct model *model)
 void diagram_move_selection(struct model *model, int by)
 {
     const struct part *order[LOOK_PARTS];
-    uint32_t count = list_selection_order(model, order);
+    uint32_t count = list_selection_order(model, order, true);
     if (!count)
         return;
     int64_t at = (int64_t)index_in_selection_order(order, count, model->selected) + by;
@@ -67,22 +62,14 @@ void diagram_move_selection(struct model *model, int by)
 void system_next(struct model *model, int by)
 {
     const struct part *order[LOOK_PARTS];
-    struct health_problem problems[HEALTH_PROBLEMS_MAX];
-    uint32_t count = list_selection_order(model, order),
-             problem_count = health_find_problems(model, problems), map_count = 0;
-    while (map_count < count && !is_infrastructure(order[map_count]))
-        map_count++;
-    if (!map_count)
+    const uint32_t count = list_selection_order(model, order, false);
+    if (!count)
         return;
-    uint32_t at = index_in_selection_order(order, map_count, model->selected),
-             step = by < 0 ? map_count - 1 : 1;
-    for (uint32_t i = 1, next = at; i < map_count; i++) {
-        next = (next + step) % map_count;
-        for (uint32_t k = 0; k < problem_count; k++)
-            if (problems[k].component == order[next]) {
-                diagram_select(model, order[next]);
-                return;
-            }
-    }
-    diagram_select(model, order[(at + step) % map_count]);
+
+    const uint32_t at = index_in_selection_order(order, count, model->selected);
+    const uint32_t step = by < 0 ? count - 1 : 1;
+    uint32_t next = (at + step) % count;
+    while (next != at && !health_has_problem(&model->look, order[next]))
+        next = (next + step) % count;
+    diagram_select(model, order[next == at ? (at + step) % count : next]);
 }

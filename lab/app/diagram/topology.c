@@ -193,9 +193,4 @@ void topology_build(struct topology *topology, const struct look *snapshot, unsi
     place_unconnected(topology, lanes, folds);
     topology->connected_lanes = lanes;
     sort_topology_nodes(topology);
-    if (!(folds & FOLD_ALL) || topology->count == 0)
-        return;
-    for (int i = 0; i < topology->count; i++)
-        topology->nodes[i].lane = topology->nodes[i].tier = 0;
-    topology->lanes = topology->tiers = 1;
 }

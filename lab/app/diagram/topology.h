@@ -12,8 +12,7 @@ enum topology_fold {
     FOLD_UNCONNECTED = 1, /* Sentinels and others without calls get a lane instead of a tier. */
     FOLD_CLIENT = 2,      /* A single client is placed above the only component that it calls. */
     FOLD_REPLICAS = 4,    /* Replicas are placed below their primary. */
-    FOLD_ALL = 8,         /* There is a single tier. */
-    FOLD_STRIP = 16       /* The components without calls form the last lane, in a single tier. */
+    FOLD_STRIP = 8        /* The components without calls form the last lane, in a single tier. */
 };
 
 struct topology {

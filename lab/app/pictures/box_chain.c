@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/course/lesson/lesson.h"
+#include "lab/session/snapshot/job_name.h"
 #include "lab/session/snapshot/metric_history.h"
 
 const struct part *chain_first(const struct look *snapshot, enum kind_id kind)
@@ -182,8 +183,5 @@ struct running_count chain_count_loss(const struct frame_context *frame, bool af
 
 const char *chain_database_name(const struct part *database)
 {
-    const char *kind = catalog[database->kind]->name;
-    return strcmp(kind, "mysql") == 0     ? "MySQL"
-           : strcmp(kind, "mariadb") == 0 ? "MariaDB"
-                                          : "PostgreSQL";
+    return job_name_of_kind(database->kind, LANGUAGE_EN);
 }

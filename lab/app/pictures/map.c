@@ -137,8 +137,7 @@ static const char *summary_with_host(struct map *map, const struct map_node *nod
     return node->host;
 }
 
-/* Without a frame, the note must follow its name closely, or it would seem to belong to the next.
- */
+/* The note follows its name closely, or it would seem to belong to the next label. */
 static void strip_label_draw(struct map *map, struct canvas *canvas, const struct map_node *node)
 {
     const struct rect area = node->area;
@@ -243,10 +242,7 @@ static struct map *build_map(struct frame_context *frame, int columns, int max_r
 int map_height(struct frame_context *frame, int columns, int max_rows,
                const struct map_options *options)
 {
-    size_t used = frame->used;
-    int rows = build_map(frame, columns, max_rows, options)->rows;
-    frame_context_rewind(frame, used);
-    return rows;
+    return max_rows > 0 ? map_find_complete_height(frame, columns, max_rows, max_rows, options) : 0;
 }
 
 int map_find_complete_height(struct frame_context *frame, int columns, int min_rows, int max_rows,

@@ -16,29 +16,17 @@ struct map_marks {
     int cursor;      /* The index of the selected name, or -1. */
 };
 
-/* How much of a component the user may see. */
-enum map_knowledge {
-    MAP_VISIBLE,
-    MAP_NAME_ONLY, /* Its box has only its name and kind, and its wires show no state. */
-    MAP_HIDDEN     /* It is left out. */
-};
-
 /* A zeroed struct shows everything and selects nothing. */
 struct map_options {
     unsigned side;        /* The index of the frame's case, when two are compared. */
     const char *selected; /* A component or a host.  It stays visible at every size. */
     bool hosts;           /* Each box names its host, if there is room. */
-    /* Each box shows its main setting, and omits what the status bar or other boxes already say. */
+    /* The sandbox's form: jobs, main settings and SPOF marks, but nothing that the cards say. */
     bool is_concise;
     const struct map_marks *marks;
-    bool (*is_spof)(const struct frame_context *frame,
-                    const struct part *component); /* May be NULL. */
-    enum map_knowledge (*knowledge)(void *user, const struct part *part);
-    /* May change a box before it is laid out.  Its strings must last, as frame_context_print's do.
-     */
-    void (*edit)(void *user, struct frame_context *frame, const struct part *part,
-                 struct ui_box *box);
-    void *user;
+    bool is_preview; /* The boxes have no figures, and the wires show no state. */
+    /* May change a box before it is laid out. Its strings must last until it is drawn. */
+    void (*edit)(struct frame_context *frame, const struct part *part, struct ui_box *box);
 };
 
 /* Draws the system into any area.  A click on a component is a SPOT_PART. */

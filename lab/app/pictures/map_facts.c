@@ -446,5 +446,5 @@ void map_box_fill(const struct map_box *box, const struct map_options *options,
     to->lines[at] =
         frame_context_print(box->frame, tr(box->language, "on %s", "호스트 %s"), host->name);
     to->short_lines[at] = host->name;
-    to->topics[at] = UI_TOPIC_HOST;
+    to->topics[at] = UI_TOPIC_OTHER;
 }

@@ -312,13 +312,13 @@ static bool stack_group(struct map *map, struct map_group *group, int columns, i
 /* Returns the detail of a box, or -1 if the tiers do not fit. */
 static int stack_tiers(struct map *map, int columns, int max_rows)
 {
-    for (int box_rows = 4; box_rows >= 3; box_rows--) {
-        bool fits = columns <= MAX_STACKED_COLUMNS;
+    for (int box_rows = map->options->is_concise ? 4 : MAX_LINES + 2; box_rows >= 3; box_rows--) {
+        bool fits = map->framed && columns <= MAX_STACKED_COLUMNS;
         map->rows = map->hidden_count = 0;
         for (int i = 0; i < map->group_count; i++)
             fits &= stack_group(map, &map->groups[i], columns, box_rows);
         if (fits && map->rows <= max_rows)
-            return 10 * (box_rows - 2);
+            return 10 * ui_min(box_rows - 2, 2);
     }
     return -1;
 }
@@ -344,7 +344,7 @@ static int try_arrangement(struct map *map, unsigned folds, int columns, int max
             distribute_map_rows(map, max_rows, true);
     }
     map->rows += place_strip(map, map->rows, columns);
-    if (detail < 0 || width == 0 || (folds & (FOLD_ALL | FOLD_CLIENT) && !map->groups[0].box_rows))
+    if (detail < 0 || width == 0 || (folds & FOLD_CLIENT && !map->groups[0].box_rows))
         return 0;
 
     int score = 200 + 2 * detail + width + 15 * map->framed;
@@ -352,8 +352,9 @@ static int try_arrangement(struct map *map, unsigned folds, int columns, int max
     if (folds & FOLD_STRIP && folds & FOLD_CLIENT)
         score -= 15;
     score -= (folds & FOLD_IDENTIFIERS ? 40 : 0) + (folds & FOLD_STRIP ? 1 : 0);
-    return score - (folds & FOLD_WITHOUT_CLIENTS ? 45 : 0) - (folds & FOLD_ALL ? 25 : 0) -
-           (folds & FOLD_CLIENT ? 4 : 0) - (folds & FOLD_REPLICAS ? 3 : 0);
+    return score - (folds & FOLD_WITHOUT_CLIENTS ? 45 : 0) -
+           (folds == (FOLD_STACKED | FOLD_IDENTIFIERS) ? 25 : 0) - (folds & FOLD_CLIENT ? 4 : 0) -
+           (folds & FOLD_REPLICAS ? 3 : 0);
 }
 
 void map_layout(struct map *map, int columns, int max_rows)
@@ -365,7 +366,7 @@ void map_layout(struct map *map, int columns, int max_rows)
                                        FOLD_CLIENT,
                                        FOLD_CLIENT | FOLD_UNCONNECTED,
                                        FOLD_CLIENT | FOLD_REPLICAS,
-                                       FOLD_ALL,
+                                       FOLD_STACKED,
                                        FOLD_WITHOUT_CLIENTS,
                                        FOLD_WITHOUT_CLIENTS | FOLD_REPLICAS};
     static const unsigned with_jobs[] = {0,

@@ -22,7 +22,7 @@ struct map_node {
     int preferred_columns;
     const char *job, *host; /* Only the sandbox has these. The job is the title if it fits. */
     int job_columns;        /* Enough for any role that a failover may give it. */
-    bool candidate, name_only, active, is_spof;
+    bool candidate, active, is_spof;
     bool has_warning; /* Its first line is a warning. */
     int lane, tier;
     struct rect area; /* Its box or its row; empty if it is not shown. */

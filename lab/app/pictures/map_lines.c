@@ -206,10 +206,8 @@ const char *map_format_value(const struct map_box *box, const struct value *valu
 static enum ui_topic metric_topic(const struct kind *kind, const char *name)
 {
     int row = metric_find(kind, name);
-    unsigned flags = row < 0 ? 0 : kind->metrics[row].flags;
-    return flags & METRIC_THROUGHPUT ? UI_TOPIC_RATE
-           : flags & METRIC_LATENCY  ? UI_TOPIC_LATENCY
-                                     : UI_TOPIC_OTHER;
+    return row >= 0 && kind->metrics[row].flags & METRIC_THROUGHPUT ? UI_TOPIC_RATE
+                                                                    : UI_TOPIC_OTHER;
 }
 
 /* Lets Fix compare a red or amber count. */

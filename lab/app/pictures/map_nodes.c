@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "lab/app/pictures/sandbox_spofs.h"
 #include "lab/session/snapshot/job_name.h"
 #include "lab/session/snapshot/metric_history.h"
 #include "sim/net/sql.h"
@@ -124,15 +125,16 @@ static void build_node(const struct map_box *box, const struct map_options *opti
         to->tag = NULL; /* The job already names the kind. */
     if (box->is_concise && !label)
         set_node_job(box);
-    bool is_spof = node->is_spof = options->is_spof && options->is_spof(box->frame, component);
+    bool is_spof = node->is_spof = box->is_concise && !options->is_preview &&
+                                   spof_marks_include_component(box->frame->model, component->name);
     if (is_spof && component->up && !component->paused)
         map_add_line(box, STYLE_WARN, NULL, "SPOF", NULL);
-    if (!node->name_only)
+    if (!options->is_preview)
         map_box_fill(box, options, dependencies);
     node->active = is_active(box, options->side);
     apply_marks(box, options->marks);
     if (options->edit)
-        options->edit(options->user, box->frame, component, to);
+        options->edit(box->frame, component, to);
     node->urgency = to->selected ? 3 : to->state ? 2 : to->border || node->candidate || is_spof;
     bool is_replica = part_keeps(component) && component->family != component->id;
     node->preferred_columns =
@@ -150,13 +152,9 @@ void map_build_nodes(struct map *map)
     dependencies_build(&dependencies, map->snapshot);
     for (uint32_t i = 0; i < map->snapshot->part_count; i++) {
         const struct part *component = &map->snapshot->parts[i];
-        enum map_knowledge visibility = catalog[component->kind]->role == ROLE_GROUND ? MAP_HIDDEN
-                                        : options->knowledge
-                                            ? options->knowledge(options->user, component)
-                                            : MAP_VISIBLE;
-        map->nodes[i] = (struct map_node){.component = visibility == MAP_HIDDEN ? NULL : component,
-                                          .name_only = visibility == MAP_NAME_ONLY};
-        if (visibility != MAP_HIDDEN)
+        const bool has_box = catalog[component->kind]->role != ROLE_GROUND;
+        map->nodes[i] = (struct map_node){.component = has_box ? component : NULL};
+        if (has_box)
             build_node(&(struct map_box){map->frame, map->snapshot, component, &map->nodes[i],
                                          map->frame->model->language, options->is_concise},
                        options, &dependencies);

@@ -11,8 +11,6 @@ struct map_wire {
 static enum ui_wire_state state_of(const struct look_call *call, const struct map_node *from,
                                    const struct map_node *to)
 {
-    if (from->name_only || to->name_only)
-        return WIRE_IDLE;
     if (from->box.state || (!call->used && !call->copies))
         return WIRE_UNUSED;
     if (to->box.state || call->cut)
@@ -29,7 +27,7 @@ static bool make_wire(struct map *map, const struct look_call *call, struct map_
         (struct map_wire){.from = map_node_of(map, call->from), .to = map_node_of(map, call->to)};
     if (!wire->from || !wire->to || !wire->from->area.rows || !wire->to->area.rows)
         return false;
-    wire->state = state_of(call, wire->from, wire->to);
+    wire->state = map->options->is_preview ? WIRE_IDLE : state_of(call, wire->from, wire->to);
     return true;
 }
 

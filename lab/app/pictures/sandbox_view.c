@@ -70,19 +70,6 @@ unsigned sandbox_get_recording_flags(const struct model *model)
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
-static bool is_marked_spof(const struct frame_context *frame, const struct part *component)
-{
-    return spof_marks_include_component(frame->model, component->name);
-}
-
-static struct map_options make_diagram_options(const struct map_options *options)
-{
-    struct map_options diagram = *options;
-    diagram.is_concise = true;
-    diagram.is_spof = is_marked_spof;
-    return diagram;
-}
-
 static struct picture_heights measure_inherited_picture(struct frame_context *frame, int columns)
 {
     const struct inherited_picture *inherited = &get_sandbox_view(frame->model)->inherited;
@@ -103,10 +90,9 @@ struct picture_heights sandbox_measure_system(struct frame_context *frame, int c
     if (is_inherited_picture_shown(frame->model))
         return measure_inherited_picture(frame, columns);
 
-    const struct map_options diagram = make_diagram_options(options);
     const int note_rows = spof_marks_are_enabled(frame->model);
     const int rows = note_rows + map_find_complete_height(frame, columns, preferred_rows,
-                                                          max_rows - note_rows, &diagram);
+                                                          max_rows - note_rows, options);
     return (struct picture_heights){rows, rows};
 }
 
@@ -157,7 +143,6 @@ static void draw_inherited_picture(struct frame_context *frame, struct canvas *c
 void sandbox_draw_system(struct frame_context *frame, struct canvas *canvas, struct rect area,
                          const struct map_options *options)
 {
-    const struct map_options diagram = make_diagram_options(options);
     if (is_inherited_picture_shown(frame->model)) {
         draw_inherited_picture(frame, canvas, area, options->selected);
         return;
@@ -169,7 +154,7 @@ void sandbox_draw_system(struct frame_context *frame, struct canvas *canvas, str
         ui_text_ellipsis(canvas, area.row + area.rows, area.column, area.column + area.columns,
                          STYLE_STRONG, note);
     }
-    map_show(frame, canvas, area, &diagram);
+    map_show(frame, canvas, area, options);
 }
 
 /* --- Keys ------------------------------------------------------------------------------------- */

@@ -2,7 +2,6 @@
 #include "lab/app/view/incident_picture.h"
 
 #include "lab/tui/ui/graph_boxes.h"
-#include "sim/engine/text.h"
 
 static const enum style known_tone_styles[] = {[INCIDENT_TONE_UNKNOWN] = STYLE_MUTED,
                                                [INCIDENT_TONE_NORMAL] = STYLE_TEXT,
@@ -22,11 +21,8 @@ int incident_picture_draw(const struct incident_picture *picture, struct canvas 
         const struct incident_box *known = &picture->boxes[i];
         struct ui_graph_box *box = ui_graph_add_box(&graph, known->title, known->column);
         box->callers = known->callers;
-        for (int k = 0; k < INCIDENT_BOX_LINES && known->lines[k].text[0]; k++) {
-            struct ui_graph_line *line = &box->lines[box->line_count++];
-            text_add(&TEXT(line->label), known->lines[k].text);
-            line->style = known_tone_styles[known->lines[k].tone];
-        }
+        for (int k = 0; k < INCIDENT_BOX_LINES && known->lines[k].text[0]; k++)
+            ui_graph_add_line(box, known_tone_styles[known->lines[k].tone], known->lines[k].text);
     }
 
     const int rows = ui_graph_draw_columns(&graph, canvas, area);

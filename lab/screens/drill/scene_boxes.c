@@ -1,7 +1,6 @@
 /* Describes a Redis drill's hosts as boxes. */
 #include "lab/screens/drill/scene.h"
 
-#include <assert.h>
 #include <string.h>
 
 enum {
@@ -24,15 +23,6 @@ static struct ui_graph_box *scene_add_box(struct ui_graph *graph, const struct s
     return box;
 }
 
-/* Returns the row's value, for the caller to write. */
-static struct text scene_add_row(struct ui_graph_box *box, const char *label)
-{
-    assert(box->line_count < UI_GRAPH_LINES);
-    struct ui_graph_line *row = &box->lines[box->line_count++];
-    text_add(&TEXT(row->label), label);
-    return TEXT(row->value);
-}
-
 /* Green keys would return after a crash, and amber ones would not. Red ones are missing. */
 static void scene_add_memory(const struct drill_scene *scene, struct ui_graph_box *box,
                              const struct scene_host *host)
@@ -40,7 +30,7 @@ static void scene_add_memory(const struct drill_scene *scene, struct ui_graph_bo
     bool shows_risk = scene->subject == SCENE_PERSISTENCE;
     int64_t at_risk = host->at_risk < host->keys ? host->at_risk : host->keys;
     int64_t missing = shows_risk && host->has_app && host->is_up ? scene->written - host->keys : 0;
-    struct text value = scene_add_row(box, "");
+    struct text value = ui_graph_add_line(box, STYLE_TEXT, "");
     box->dots = (struct ui_dots){{{host->keys - at_risk, shows_risk ? STYLE_GOOD : STYLE_FLOW},
                                   {at_risk, STYLE_WARN},
                                   {missing, STYLE_BAD}},
@@ -68,9 +58,9 @@ static void scene_add_files(struct ui_graph_box *box, const struct scene_host *h
                             enum language language)
 {
     for (int i = 0; i < host->file_count; i++) {
-        struct text value = scene_add_row(box, host->files[i].name);
+        struct text value = ui_graph_add_line(box, STYLE_TEXT, host->files[i].name);
         if (!host->store) /* Its box is narrow. */
-            value = scene_add_row(box, "");
+            value = ui_graph_add_line(box, STYLE_TEXT, "");
         if (host->files[i].keys == SCENE_FILE_WRITING)
             text_add(&value, tr(language, UI_WARN("writing"), UI_WARN("쓰는 중")));
         else if (host->files[i].keys == SCENE_FILE_UNUSED)
@@ -79,10 +69,11 @@ static void scene_add_files(struct ui_graph_box *box, const struct scene_host *h
             scene_append_keys(&value, host->files[i].keys, language);
     }
     if (!host->file_count)
-        scene_add_row(box, tr(language, UI_MUTED("no data files"), UI_MUTED("파일 없음")));
+        ui_graph_add_line(box, STYLE_TEXT,
+                          tr(language, UI_MUTED("no data files"), UI_MUTED("파일 없음")));
     if (!host->store || !host->has_power)
         return;
-    struct text value = scene_add_row(box, "redis.conf");
+    struct text value = ui_graph_add_line(box, STYLE_TEXT, "redis.conf");
     box->has_footer = true;
     bool differs = host->is_up && host->has_aof != host->file_has_aof;
     text_printf(&value, differs ? UI_WARN_BOLD("appendonly %s") : UI_CODE("appendonly %s"),
@@ -94,7 +85,7 @@ static void scene_add_file_role(struct ui_graph_box *box, const struct scene_hos
 {
     bool differs =
         host->is_up && strcmp(host->file_master, host->master ? host->master->name : "") != 0;
-    struct text value = scene_add_row(box, "redis.conf");
+    struct text value = ui_graph_add_line(box, STYLE_TEXT, "redis.conf");
     char line[UI_GRAPH_TEXT_BYTES];
     text_add(&TEXT(box->lines[box->line_count - 1].short_label), tr(language, "file", "파일"));
     text_printf(&TEXT(line), "replicaof %s %u", host->file_master, host->file_master_port);
@@ -108,7 +99,7 @@ static void scene_add_sentinel(struct ui_graph_box *box, const struct scene_host
     const struct scene_sentinel *sentinel = &host->sentinel;
     if (!sentinel->exists)
         return;
-    struct text value = scene_add_row(box, UI_STRONG("Sentinel"));
+    struct text value = ui_graph_add_line(box, STYLE_TEXT, UI_STRONG("Sentinel"));
     if (!sentinel->is_up || !sentinel->master[0]) {
         text_add(&value, sentinel->is_up ? tr(language, UI_WARN("no master"), UI_WARN("대상 없음"))
                                          : tr(language, "stopped", "중지됨"));

@@ -1,8 +1,6 @@
 /* Reads and draws the picture of a web tier: its users, its proxy and the apps behind it. */
 #include "lab/screens/drill/scene.h"
 
-#include <assert.h>
-
 #include "sim/balancer/access_log.h"
 #include "sim/balancer/balancer.h"
 #include "sim/balancer/nginx_files.h"
@@ -21,18 +19,9 @@ struct web_reader {
     enum language language;
 };
 
-/* Returns the row's value, for the caller to write. */
-static struct text web_add_row(struct ui_graph_box *box, const char *label)
-{
-    assert(box->line_count < UI_GRAPH_LINES);
-    struct ui_graph_line *row = &box->lines[box->line_count++];
-    text_printf(&TEXT(row->label), UI_MUTED("%s"), label);
-    return TEXT(row->value);
-}
-
 static void web_add_count(struct ui_graph_box *box, const char *label, uint64_t count)
 {
-    struct text value = web_add_row(box, label);
+    struct text value = ui_graph_add_line(box, STYLE_MUTED, label);
     text_printf(&value, UI_STRONG("%s"), count == UINT64_MAX ? "-" : GROUPED(count));
 }
 
@@ -40,7 +29,7 @@ static void web_add_count(struct ui_graph_box *box, const char *label, uint64_t 
 static void web_add_time(struct ui_graph_box *box, const char *label, uint64_t time_ns)
 {
     const uint64_t ms = time_ns / MS_NS;
-    struct text value = web_add_row(box, label);
+    struct text value = ui_graph_add_line(box, STYLE_MUTED, label);
     if (time_ns == 0 || time_ns == UINT64_MAX)
         text_add(&value, "-");
     else if (ms != 0 && ms % 3600000 == 0)
@@ -70,7 +59,7 @@ static uint32_t web_find_status(const struct web_reader *reader, bool is_handsha
 static void web_add_status(struct ui_graph_box *box, const char *label, uint32_t status,
                            uint32_t expected)
 {
-    struct text value = web_add_row(box, label);
+    struct text value = ui_graph_add_line(box, STYLE_MUTED, label);
     if (status != 0 && status != expected) {
         text_printf(&value, UI_BAD_BOLD("%u"), status);
         box->border = STYLE_BAD;
@@ -146,7 +135,8 @@ static void web_read_settings(const struct web_reader *reader, struct ui_graph_b
                      parameter_get(world, id, BALANCER_TIMEOUT_CONNECT));
     } else {
         const bool is_pooled = parameter_get(world, id, BALANCER_KEEPALIVE) != 0;
-        struct text value = web_add_row(box, tr(reader->language, "connections", "커넥션"));
+        struct text value =
+            ui_graph_add_line(box, STYLE_MUTED, tr(reader->language, "connections", "커넥션"));
         text_add(&value,
                  is_pooled ? tr(reader->language, UI_GOOD("reused"), UI_GOOD("재사용"))
                            : tr(reader->language, UI_WARN("not reused"), UI_WARN("요청마다 생성")));
@@ -205,7 +195,7 @@ static void web_read_upstream(const struct web_reader *reader, struct ui_graph_b
     if (state != UPSTREAM_ACTIVE)
         app->wire.state = WIRE_UNUSED;
 
-    struct text value = web_add_row(&reader->scene->web[WEB_PROXY], app->title);
+    struct text value = ui_graph_add_line(&reader->scene->web[WEB_PROXY], STYLE_MUTED, app->title);
     text_add(&value, states[state].in[reader->language]);
 }
 

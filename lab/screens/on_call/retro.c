@@ -271,10 +271,10 @@ static void write_result(struct document *document)
 /* --- The root cause --------------------------------------------------------------------------- */
 
 /* A single snapshot has no rates, and would show each of them as 0. */
-static void drop_rates(void *user, struct frame_context *frame, const struct part *component,
+static void drop_rates(struct frame_context *frame, const struct part *component,
                        struct ui_box *box)
 {
-    (void)user, (void)frame, (void)component;
+    (void)frame, (void)component;
     for (int i = 0; i < UI_BOX_LINES; i++)
         if (box->topics[i] == UI_TOPIC_RATE)
             box->lines[i] = box->short_lines[i] = NULL;

@@ -8,17 +8,8 @@
 
 enum { SANDBOX_TOPIC_COLUMNS = 14 };
 
-static enum map_knowledge name_only(void *user, const struct part *part)
+static void add_host(struct frame_context *stage, const struct part *part, struct ui_box *box)
 {
-    (void)user;
-    (void)part;
-    return MAP_NAME_ONLY;
-}
-
-static void add_host(void *user, struct frame_context *stage, const struct part *part,
-                     struct ui_box *box)
-{
-    (void)user;
     box->lines[0] = frame_context_print(stage, tr(stage->model->language, "on %s", "호스트 %s"),
                                         frame_context_machine(stage, 0, part));
     box->short_lines[0] = frame_context_machine(stage, 0, part);
@@ -73,7 +64,7 @@ static void card_draw(struct frame_context *stage, struct canvas *canvas, struct
               &(struct ui_button){"0", sandbox->worlds[0].title[language], .padded = large});
     if (look_has_process(&sandbox->preview))
         map_show(stage, canvas, inside,
-                 &(struct map_options){.knowledge = name_only, .edit = add_host});
+                 &(struct map_options){.is_preview = true, .is_concise = true, .edit = add_host});
     else
         ui_paragraph(canvas, inside, 0, STYLE_MUTED,
                      tr(language, "This file has no preview.", "이 파일은 미리 볼 수 없습니다."));

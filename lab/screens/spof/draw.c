@@ -30,11 +30,9 @@ static const char *format_spof_reason(struct frame_context *frame, const struct 
     return frame_context_print(frame, "%s", text);
 }
 
-static void mark_spof(void *user, struct frame_context *frame, const struct part *component,
-                      struct ui_box *box)
+static void mark_spof(struct frame_context *frame, const struct part *component, struct ui_box *box)
 {
     const struct spof *spof = singles_of(frame->model)->spof;
-    (void)user;
     for (uint32_t i = 0; i < spof->count; i++)
         if (spof->parts[i].spof && strcmp(spof->parts[i].name, component->name) == 0)
             box->legend = UI_BAD_BOLD("SPOF");

@@ -131,7 +131,8 @@ static void draw_sandbox_buttons(struct frame_context *stage, struct canvas *can
 static void system_draw(struct frame_context *stage, struct canvas *canvas, struct rect body)
 {
     const struct model *model = stage->model;
-    const struct map_options options = {.selected = model->selected, .hosts = true};
+    const struct map_options options = {
+        .selected = model->selected, .hosts = true, .is_concise = true};
     struct panel panel;
     live_panel_make(&panel, stage, 0, NULL);
     panel.clock = live_clock(stage);

@@ -46,7 +46,7 @@ struct ui_wire {
 void ui_wire(struct canvas *canvas, int row, int column, int columns, const struct ui_wire *wire);
 
 /* What a line of a box is about, so that a screen can hide or replace it. */
-enum ui_topic { UI_TOPIC_OTHER, UI_TOPIC_RATE, UI_TOPIC_LATENCY, UI_TOPIC_HOST, UI_TOPIC_TOTAL };
+enum ui_topic { UI_TOPIC_OTHER, UI_TOPIC_RATE, UI_TOPIC_TOTAL };
 
 /* A component.  From the top it has its lines, its meter and its dots, as far as they fit. */
 #define UI_BOX_LINES 5

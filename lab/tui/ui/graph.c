@@ -127,7 +127,9 @@ static void graph_draw_ends(struct canvas *canvas, const struct graph_gap *gap, 
     }
 
     const int start = directions == GRAPH_LEFT + GRAPH_RIGHT ? 0 : bend + 1;
-    if (directions & GRAPH_RIGHT)
+    if (directions & GRAPH_RIGHT && inbound == WIRE_UNUSED && start + 1 == gap->width)
+        ui_text(canvas, row, gap->left + start, 0, STYLE_LINE, "╌"); /* A lone head looks used. */
+    else if (directions & GRAPH_RIGHT)
         ui_wire(canvas, row, gap->left + start, gap->width - start,
                 &(struct ui_wire){inbound, is_leftward, .animation_step = gap->beat});
     if (!(directions & GRAPH_LEFT) || start <= 1)

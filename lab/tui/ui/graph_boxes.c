@@ -3,8 +3,6 @@
 
 #include <assert.h>
 
-#include "sim/engine/text.h"
-
 enum {
     GRAPH_MIN_ROWS = 3,
     GRAPH_MARGIN = 4,
@@ -20,6 +18,15 @@ struct ui_graph_box *ui_graph_add_box(struct ui_graph *graph, const char *title,
     *box = (struct ui_graph_box){.column = ui_min(column, UI_GRAPH_BOXES - 1)};
     text_add(&TEXT(box->title), title);
     return box;
+}
+
+struct text ui_graph_add_line(struct ui_graph_box *box, enum style style, const char *label)
+{
+    assert(box->line_count < UI_GRAPH_LINES);
+    struct ui_graph_line *line = &box->lines[box->line_count++];
+    text_add(&TEXT(line->label), label);
+    line->style = style;
+    return TEXT(line->value);
 }
 
 static int graph_count_text_rows(const struct ui_graph *graph, const struct ui_graph_box *box,

@@ -4,6 +4,7 @@
 #define LAB_TUI_UI_GRAPH_BOXES_H
 
 #include "lab/tui/ui/graph.h"
+#include "sim/engine/text.h"
 
 enum { UI_GRAPH_BOXES = 24, UI_GRAPH_LINES = 4, UI_GRAPH_TEXT_BYTES = 96 };
 
@@ -40,6 +41,8 @@ struct ui_graph {
 
 /* Adds an empty box. */
 struct ui_graph_box *ui_graph_add_box(struct ui_graph *graph, const char *title, int column);
+/* Returns the line's value, for the caller to write. */
+struct text ui_graph_add_line(struct ui_graph_box *box, enum style style, const char *label);
 /* These return the rows that they use. The first two return 0 if the boxes do not fit. */
 int ui_graph_draw_columns(struct ui_graph *graph, struct canvas *canvas, struct rect area);
 int ui_graph_draw_stack(struct ui_graph *graph, struct canvas *canvas, struct rect area);

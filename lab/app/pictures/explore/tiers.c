@@ -320,27 +320,21 @@ static bool draw_tiers_left_to_right(struct frame_context *frame, struct tiers *
                                      struct canvas *canvas)
 {
     struct tier_column columns[MAX_TIERS];
-    int count = list_tier_columns(tiers, columns), gaps = count - 1;
-    int spare = canvas->columns - gaps * TIER_MIN_WIRE_COLUMNS;
-    assert(gaps > 0);
+    struct ui_graph_column places[MAX_TIERS];
+    const int count = list_tier_columns(tiers, columns);
     for (int i = 0; i < count; i++) {
+        const int width = columns[i].width;
         if (columns[i].member_count > canvas->rows)
             return false;
-        spare -= columns[i].width;
+        places[i] =
+            (struct ui_graph_column){{width, width + 1, width + TIER_MAX_EXTRA_COLUMNS},
+                                     .gaps = {TIER_MIN_WIRE_COLUMNS, 0, TIER_MAX_WIRE_COLUMNS}};
     }
-    for (int i = 0; i < count && spare < 0 && columns[i].tier_count == 1; i++) {
-        spare += columns[i].width - TIER_MIN_COLUMNS;
-        columns[i].width = TIER_MIN_COLUMNS;
+    for (int i = 0; ui_graph_place_columns(places, count, ui_whole(canvas)) < 0; i++) {
+        if (i == count || columns[i].tier_count > 1)
+            return false;
+        places[i].widths[0] = TIER_MIN_COLUMNS;
     }
-    if (spare < 0)
-        return false;
-
-    struct ui_graph_column places[MAX_TIERS];
-    for (int i = 0; i < count; i++)
-        places[i] = (struct ui_graph_column){
-            {columns[i].width, columns[i].width + 1, columns[i].width + TIER_MAX_EXTRA_COLUMNS},
-            .gaps = {TIER_MIN_WIRE_COLUMNS, 0, TIER_MAX_WIRE_COLUMNS}};
-    ui_graph_place_columns(places, count, ui_whole(canvas));
 
     for (int i = 0; i < count; i++) {
         struct ui_graph_edge edges[MAX_TIERS * TIER_MEMBERS * TIER_MEMBERS];

@@ -247,21 +247,14 @@ static void nothing_reveals_a_hidden_metric(void **state)
     expect("saturated", false);
 }
 
-static enum map_knowledge limited_knowledge(void *user, const struct part *component)
-{
-    (void)user;
-    return strcmp(component->name, "copy") == 0 ? MAP_HIDDEN : MAP_NAME_ONLY;
-}
-
 static void options_select_hosts_and_withhold_states(void **state)
 {
     (void)state;
     options = (struct map_options){.selected = "a", .hosts = true};
     run(CHAT "add store extra on a;run 1s;kill two");
     assert_true(is_selected("one") && is_selected("extra") && !is_selected("two"));
-    options = (struct map_options){.knowledge = limited_knowledge};
+    options = (struct map_options){.is_preview = true};
     redraw();
-    assert_int_equal(cell_of("copy"), -1);
     expect("DOWN", false);
     expect("×", false);
     expect("CPU", false);
