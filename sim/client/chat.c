@@ -72,6 +72,17 @@ static void ask_room(const struct world *world, const struct client *c, struct w
         __builtin_prefetch(member_at(world, c, room.first + i));
 }
 
+/* A user keeps its rhythm after a message was held back. Otherwise, all who waited for the same
+ * outage would send at the same instant from then on. */
+static uint64_t chat_compute_pause(const struct world *world, const struct client *client,
+                                   const struct member *member)
+{
+    const uint64_t interval_ns = interval_of(client->crowd.send_rate);
+    if (world->history == 0 || member->due_ns >= world->now_ns)
+        return interval_ns;
+    return interval_ns - (world->now_ns - member->due_ns) % interval_ns;
+}
+
 void chat_due(struct world *world, uint32_t id, uint32_t number)
 {
     struct client *c = client_of(world, id);
@@ -105,7 +116,7 @@ void chat_due(struct world *world, uint32_t id, uint32_t number)
     if (!tcp_send(world, m->socket, id, &text))
         deliveries_missed(world, who.client, MISSED_DROPPED, room.count, world->now_ns);
     if (c->crowd.send_rate != 0)
-        member_wait(world, id, number, interval_of(c->crowd.send_rate));
+        member_wait(world, id, number, chat_compute_pause(world, c, m));
 }
 
 /* --- what comes ----------------------------------------------------------------------------- */
