@@ -182,9 +182,9 @@ const struct chat_change chat_changes[] = {
 
 /* Other rows add these tiers, so the changes that need one of them stay in the list. */
 static const char *const chat_missing_tiers[CHAT_TIERS][LANGUAGES] = {
-    [CHAT_TIER_DATABASE] = {"Add MySQL first.", "MySQL이 필요합니다."},
-    [CHAT_TIER_REDIS] = {"Add Pub/Sub first.", "Pub/Sub이 필요합니다."},
-    [CHAT_TIER_SENTINEL] = {"Add Sentinel first.", "Sentinel이 필요합니다."}};
+    [CHAT_TIER_DATABASE] = {"It needs MySQL.", "MySQL 필요"},
+    [CHAT_TIER_REDIS] = {"It needs Pub/Sub.", "Pub/Sub 필요"},
+    [CHAT_TIER_SENTINEL] = {"It needs Sentinel.", "Sentinel 필요"}};
 
 bool chat_change_is_listed(const struct chat_change *change, const struct chat_system *chat)
 {

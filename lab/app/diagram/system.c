@@ -7,6 +7,8 @@
 #include "lab/app/diagram/health.h"
 #include "lab/app/diagram/topology.h"
 
+#define SYSTEM_MAX_TAB_STOPS 16
+
 /* Lists the components in the map's reading order, followed by machines and links, which are the
  * targets of power cuts and partitions. */
 static uint32_t list_selection_order(const struct model *model,
@@ -69,7 +71,9 @@ void system_next(struct model *model, int by)
     const uint32_t at = index_in_selection_order(order, count, model->selected);
     const uint32_t step = by < 0 ? count - 1 : 1;
     uint32_t next = (at + step) % count;
-    while (next != at && !health_has_problem(&model->look, order[next]))
+    /* In a small system, skipping the healthy components would only hide them from Tab. */
+    while (count > SYSTEM_MAX_TAB_STOPS && next != at &&
+           !health_has_problem(&model->look, order[next]))
         next = (next + step) % count;
     diagram_select(model, order[next == at ? (at + step) % count : next]);
 }

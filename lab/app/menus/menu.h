@@ -56,7 +56,7 @@ struct menu {
     menu_fill *fill, *parent; /* Esc returns to the parent, if there is one. */
     uint32_t parent_cursor;
     char component[NAME_BYTES], setting[MENU_KEY_BYTES];
-    int tab, addition;
+    int tab, addition, chat_change;
     bool leaving; /* The system is closed once it is saved. */
 
     /* The members from here on are cleared before `fill` runs. */

@@ -23,12 +23,21 @@ static void menu_plan_chat_change(struct model *model, struct menu *menu,
         text_add(&TEXT(menu->button), tr(model->language, "Apply", "적용"));
 }
 
+static bool menu_remember_chat_change(struct model *model, struct menu *menu,
+                                      const struct menu_row *row)
+{
+    (void)model;
+    menu->chat_change = row->value;
+    return false;
+}
+
 void menu_fill_chat(struct model *model, struct menu *menu)
 {
     const enum language language = model->language;
     struct chat_system chat;
     chat_system_find(&chat, model_world(model), menu->component);
     menu->plan_row = menu_plan_chat_change;
+    menu->choose = menu_remember_chat_change;
 
     for (int i = 0; chat_changes[i].id; i++) {
         const struct chat_change *change = &chat_changes[i];
@@ -44,8 +53,14 @@ void menu_fill_chat(struct model *model, struct menu *menu)
     }
     menu_disable_refused_rows(model);
 
-    /* Enter alone then walks through the changes that are still missing. */
-    while (menu->cursor + 1 < menu->count &&
-           (menu->rows[menu->cursor].is_applied || menu->rows[menu->cursor].disabled))
-        menu->cursor++;
+    /* Enter alone then walks on from the latest change, through those that are still missing. */
+    uint32_t start = 0;
+    for (uint32_t i = 0; i < menu->count; i++)
+        if (menu->rows[i].value == menu->chat_change && menu->rows[i].is_applied)
+            start = i;
+    for (uint32_t i = 0; i < menu->count; i++) {
+        menu->cursor = (start + i) % menu->count;
+        if (!menu->rows[menu->cursor].is_applied && !menu->rows[menu->cursor].disabled)
+            break;
+    }
 }

@@ -20,6 +20,7 @@ struct fault_result {
     unsigned fault_count; /* It is 0 if only a fix stopped a process. */
     enum status_unit lost_unit;
     int64_t lost, failed, unsent, downtime_ns;
+    int64_t max_offline, offline_ns; /* The WebSocket users who were stranded or disconnected. */
     bool has_stalled; /* A chat's stall is no downtime while it is shorter than the timeout. */
     bool was_down;    /* An overload, for example, had already stopped the service. */
 };

@@ -113,7 +113,7 @@ static void add_client_facts(const struct map_box *box)
     else if (clients == 1 && 10 * llabs(served - sent) <= sent) /* This matches the status bar. */
         map_add_topic_line(box, UI_TOPIC_RATE, STYLE_STRONG,
                            frame_context_count(box->frame, served), "#/s", NULL);
-    else if (clients == 1 && sent > 0)
+    else if (sent > 0 && (clients == 1 || 10 * (sent - served) > sent))
         map_add_topic_line(box, UI_TOPIC_RATE, STYLE_STRONG, frame_context_count(box->frame, sent),
                            tr(box->language, "#/s sent", "전송 #/s"), "#/s");
     else

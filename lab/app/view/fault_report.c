@@ -54,10 +54,17 @@ static const char *format_downtime_clause(struct frame_context *frame,
     const struct part *client = caption_find_affected_client(frame->looks[0]);
     if (is_downtime_hidden(frame) || result->unsent > 0 || result->was_down)
         return NULL;
+    if (result->max_offline > 1 &&
+        result->offline_ns > result->downtime_ns + 2 * (int64_t)SECOND_NS)
+        return frame_context_print(
+            frame, tr(language, "up to %s users offline, for %s", "최대 %s명이 %s 동안 접속 불가"),
+            frame_context_count(frame, result->max_offline),
+            fact_text_format_downtime(frame, result->offline_ns));
     if (client && !frame->looks[0]->status.is_down &&
         2 * (uint64_t)result->downtime_ns < frame->looks[0]->now_ns - result->start_ns)
         return NULL;
-    if (result->downtime_ns == 0 && (result->failed || result->lost || result->has_stalled))
+    if (result->downtime_ns == 0 &&
+        (result->failed || result->lost || result->max_offline || result->has_stalled))
         return NULL;
 
     const char *clause = frame_context_print(frame, tr(language, "downtime %s", "중단 시간 %s"),

@@ -9,6 +9,7 @@
 #include "lab/app/model/variants.h"
 #include "lab/app/view/live_layout.h"
 #include "lab/output/price/price.h"
+#include "lab/session/snapshot/job_name.h"
 #include "lab/tui/ui/diagram.h"
 
 struct rect live_take_rows(struct rect *area, int rows)
@@ -207,7 +208,11 @@ void live_draw_fault_buttons(struct frame_context *frame, struct canvas *canvas,
     if (area.rows < 1 || !look_part(&model->look, model->selected))
         return;
     const char *variant = twins_exist(model) ? variants[model->twins.large] : "";
-    const char *name = frame_context_print(frame, "%s%s", variant, model->selected);
+    /* A lesson's commands need the identifier, but the sandbox's diagram shows the job. */
+    const struct job_name job =
+        job_name_of(&model->look, look_part(&model->look, model->selected), model->language);
+    const char *name =
+        frame_context_print(frame, "%s%s", variant, model->guide ? model->selected : job.text);
     int row = area.row + (area.rows - 1) / 2;
     int column = ui_badge(canvas, row, area.column, STYLE_YOU, name) + 2;
     int available = area.column + area.columns - column;

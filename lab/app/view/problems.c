@@ -6,12 +6,12 @@
 #include "lab/app/numbers/figures.h"
 #include "lab/app/view/picture.h"
 #include "lab/base/words/words.h"
+#include "lab/session/snapshot/job_name.h"
 #include "sim/net/sql.h"
 
 #define PROBLEM_SLOW_FSYNC_NS (50 * MS_NS)
 #define PROBLEM_MAX_NAMES     3
 #define PROBLEM_MIN_BACKLOG   20
-#include "lab/session/snapshot/job_name.h"
 
 #define PROBLEM_WORD(en, ko) tr(survey->frame->model->language, en, ko)
 #define PROBLEM_TEXT(en, ko, ...)                                                                  \
@@ -422,14 +422,21 @@ static void survey_partitions(struct problem_survey *survey)
     for (uint32_t i = 0; !sentence && survey->frame->exploring && i < snapshot->part_count; i++)
         if (snapshot->parts[i].is_partitioned && explores_picture(survey->frame, "map"))
             sentence = PROBLEM_WORD("The network is partitioned.", "네트워크가 단절됐습니다.");
+    for (uint32_t i = 0; !sentence && i < snapshot->part_count; i++)
+        if (snapshot->parts[i].kind == KIND_MONITOR && snapshot->parts[i].is_unreachable)
+            sentence = PROBLEM_WORD("Prometheus is cut off from the network.",
+                                    "Prometheus의 네트워크가 단절됐습니다.");
     if (sentence)
         add_problem_sentence(survey, sentence);
 }
 
-static int64_t count_waiting_messages(const struct look *snapshot, const struct part *component)
+/* In the sandbox, a consumer's own box counts its backlog. */
+static int64_t count_waiting_messages(const struct problem_survey *survey,
+                                      const struct part *component)
 {
-    return look_number(snapshot, component,
-                       part_is_user(component) ? "unprocessed" : "inbound_queued");
+    if (part_is_user(component) && survey->frame->exploring)
+        return look_number(survey->snapshot, component, "unprocessed");
+    return look_number(survey->snapshot, component, "inbound_queued");
 }
 
 /* Returns NULL if the component works at its usual speed. */
@@ -459,14 +466,19 @@ static const char *describe_degradation(const struct problem_survey *survey,
                             "세션 %s개가 락을 기다리고 있습니다.",
                             frame_context_count(frame, blocked));
     /* A backlog of less than a second's work is normal. */
-    int64_t backlog = count_waiting_messages(snapshot, component);
+    if (!frame->exploring &&
+        look_number(snapshot, component, part_is_user(component) ? "unprocessed" : "backlog") >
+            PROBLEM_MIN_BACKLOG + snapshot->status.offered)
+        return PROBLEM_WORD("Messages are waiting to be processed.",
+                            "처리되지 않은 메시지가 밀려 있습니다.");
+    int64_t backlog = count_waiting_messages(survey, component);
     if (backlog <= PROBLEM_MIN_BACKLOG || backlog <= look_number(snapshot, component, "due"))
         return NULL;
 
     /* The sandbox may have many such queues, which share one sentence. */
     for (uint32_t i = 0; !frame->exploring && i < snapshot->part_count; i++)
         if (&snapshot->parts[i] != component)
-            backlog += count_waiting_messages(snapshot, &snapshot->parts[i]);
+            backlog += count_waiting_messages(survey, &snapshot->parts[i]);
     return PROBLEM_TEXT("%s messages are waiting.", "메시지 %s건이 밀려 있습니다.",
                         frame_context_count(frame, backlog));
 }

@@ -159,6 +159,9 @@ static void mark_partitioned_stores(struct look *look, const struct world *world
     const struct part *app = server && server->kind == KIND_SERVER ? server : client;
     uint32_t first_host = 0;
     for (struct part *part = look->parts; part < look->parts + look->part_count; part++) {
+        if (part->kind == KIND_MONITOR && client)
+            part->is_unreachable = way_is_cut(world, client->machine, part->machine) && server &&
+                                   way_is_cut(world, server->machine, part->machine);
         if (part->kind != KIND_STORE)
             continue;
         first_host = first_host ? first_host : part->machine;

@@ -260,7 +260,7 @@ static void options_select_hosts_and_withhold_states(void **state)
     expect("CPU", false);
 }
 
-static void tab_prefers_unhealthy_components_and_arrows_reach_hosts(void **state)
+static void tab_reaches_every_component_and_arrows_reach_hosts(void **state)
 {
     (void)state;
     run(CHAT "run 1s");
@@ -275,8 +275,17 @@ static void tab_prefers_unhealthy_components_and_arrows_reach_hosts(void **state
     diagram_select(model, look_part(&model->look, "users"));
     for (int i = 0; i < 3; i++) {
         system_next(model, 1);
-        assert_string_equal(model->selected, i % 2 ? "two" : "lb");
+        assert_string_equal(model->selected, order[i]);
     }
+
+    /* A large system has too many components to walk through. */
+    for (int i = 0; i < 12; i++) {
+        char line[60];
+        snprintf(line, sizeof line, "add store spare-%d on e", i);
+        run(line);
+    }
+    system_next(model, 1);
+    assert_string_equal(model->selected, "lb");
 }
 
 static void a_stalled_worker_shows_its_backlog_in_a_single_line(void **state)
@@ -306,7 +315,6 @@ int main(void)
         cmocka_unit_test_teardown(nothing_reveals_a_hidden_metric, teardown),
         cmocka_unit_test_teardown(the_caption_explains_a_half_open_subscription, teardown),
         cmocka_unit_test_teardown(options_select_hosts_and_withhold_states, teardown),
-        cmocka_unit_test_teardown(tab_prefers_unhealthy_components_and_arrows_reach_hosts,
-                                  teardown)};
+        cmocka_unit_test_teardown(tab_reaches_every_component_and_arrows_reach_hosts, teardown)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

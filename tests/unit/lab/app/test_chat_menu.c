@@ -273,6 +273,38 @@ static void turning_heartbeats_off_strands_users(void **state)
     close_lab(lab);
 }
 
+static void the_chat_returns_to_its_steady_rate_after_a_failover(void **state)
+{
+    (void)state;
+    struct lab *lab = open_system("a");
+    run_command(lab, "run 10s");
+    run_command(lab, "power-cut redis-1");
+    run_command(lab, "run 60s");
+
+    for (int second = 0; second < 5; second++) {
+        const int64_t before = read_metric(lab, "people.deliveries");
+        run_command(lab, "run 1s");
+        assert_in_range(read_metric(lab, "people.deliveries") - before, 50, 110);
+    }
+    close_lab(lab);
+}
+
+static void stranded_users_are_not_summed_up_as_no_downtime(void **state)
+{
+    (void)state;
+    struct lab *lab = open_system("a");
+    run_command(lab, "run 5s");
+    run_command(lab, "power-cut app-2");
+    run_command(lab, "run 60s");
+    assert_shows(lab, "up to 100 users offline");
+    assert_hides(lab, "downtime");
+
+    run_command(lab, "isolate ops-1");
+    run_command(lab, "run 2s");
+    assert_shows(lab, "Prometheus is cut off");
+    close_lab(lab);
+}
+
 static void a_move_shares_a_host_and_can_be_undone(void **state)
 {
     (void)state;
@@ -333,6 +365,8 @@ int main(void)
         cmocka_unit_test(a_redis_that_becomes_a_cache_loses_nothing),
         cmocka_unit_test(a_tier_changes_together_and_restarts_if_it_must),
         cmocka_unit_test(turning_heartbeats_off_strands_users),
+        cmocka_unit_test(the_chat_returns_to_its_steady_rate_after_a_failover),
+        cmocka_unit_test(stranded_users_are_not_summed_up_as_no_downtime),
         cmocka_unit_test(a_move_shares_a_host_and_can_be_undone),
         cmocka_unit_test(the_changes_work_in_any_order),
     };

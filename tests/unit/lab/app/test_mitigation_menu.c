@@ -60,7 +60,7 @@ static void without_a_mitigation_the_shop_stays_down(void **state)
     (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
     assert_int_equal(served_after_spike(lab), 0);
-    assert_shows(lab, "after the client had given up");
+    assert_shows(lab, "Every request is failing.");
     close_lab(lab);
 }
 
