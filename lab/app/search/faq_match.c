@@ -367,3 +367,17 @@ const double *faq_match_get_signals(struct model *model, uint32_t entry)
 {
     return faq_match_prepare(model)->candidates[entry].signals;
 }
+
+struct relevance faq_match_get_ranked(struct model *model, uint32_t rank)
+{
+    const struct faq_matcher *matcher = faq_match_prepare(model);
+    for (uint32_t i = 0; i < matcher->index.entry_count; i++) {
+        uint32_t better = 0;
+        for (uint32_t k = 0; k < matcher->index.entry_count; k++)
+            better += faq_match_weigh(&matcher->candidates[k], FAQ_CHOICE) >
+                      faq_match_weigh(&matcher->candidates[i], FAQ_CHOICE);
+        if (better == rank)
+            return matcher->candidates[i].target;
+    }
+    return RELEVANCE_NOTHING;
+}

@@ -32,6 +32,7 @@ struct relevance faq_match_choose_in_lesson(struct model *model, uint32_t lesson
 /* Returns the FAQ_SIGNALS values of an entry of home_get_faq(). */
 const double *faq_match_get_signals(struct model *model, uint32_t entry);
 
+struct relevance faq_match_get_ranked(struct model *model, uint32_t rank);
 void faq_match_release(struct model *model);
 /* Returns whether the entry at least comes close to answering the latest question. */
 bool faq_match_is_close(const struct model *model, const struct faq_entry *entry);

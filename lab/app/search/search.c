@@ -13,7 +13,9 @@
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/app/search/drills.h"
 #include "lab/app/search/excerpt.h"
+#include "lab/app/search/faq_match.h"
 #include "lab/app/search/match.h"
+#include "lab/course/faq/faq.h"
 #include "lab/app/search/symptom_rows.h"
 #include "lab/app/search/symptoms.h"
 #include "lab/app/search/terms.h"
@@ -418,6 +420,34 @@ const char *search_get_own_question(const struct model *model, const struct rele
     if (relevance->question == RELEVANCE_ABSENT)
         return experiment->title.in[language];
     return questions_get_table(experiment, (int)relevance->question)->question.in[language];
+}
+
+struct search_candidates search_find_candidates(struct model *model, const char *question)
+{
+    struct relevance next = search_judge(model, question);
+    const struct faq_entry *first = next.entry;
+    struct search_candidates found = {.is_clear = next.level == RELEVANCE_ANSWERED,
+                                      .asks_definition = next.asks_definition,
+                                      .is_technical = next.is_technical};
+    for (uint32_t rank = 0; next.level != RELEVANCE_NONE && found.count < SEARCH_MAX_CANDIDATES;
+         next = faq_match_get_ranked(model, rank++))
+        if (!found.count || next.entry != first)
+            found.items[found.count++] =
+                (struct search_candidate){next.lesson, next.experiment, next.question, next.entry};
+    return found;
+}
+
+const char *search_get_candidate_question(const struct model *model,
+                                          const struct search_candidate *candidate,
+                                          enum language language)
+{
+    if (candidate->entry)
+        return candidate->entry->question.in[language];
+    const struct relevance relevance = {.level = RELEVANCE_RELATED,
+                                        .lesson = candidate->lesson,
+                                        .experiment = candidate->experiment,
+                                        .question = candidate->question};
+    return search_get_own_question(model, &relevance, language);
 }
 
 static struct query *search_course(struct model *model, const char *typed, struct found *found)
