@@ -343,6 +343,9 @@ static void add_running_facts(const struct map_box *box, const struct needs *dep
     else if (strcmp(breaker, "half_open") == 0)
         map_add_line(box, STYLE_WARN, NULL,
                      tr(box->language, "breaker HALF_OPEN", "브레이커 HALF_OPEN"), "HALF_OPEN");
+    else if (component->is_isolated && !box->frame->exploring && !box->frame->model->guide)
+        map_add_line(box, STYLE_BAD, NULL, tr(box->language, "partitioned", "네트워크 단절"),
+                     tr(box->language, "cut off", "단절"));
     else if (missing && !part_is_user(component) && component->kind != KIND_BALANCER &&
              !component->hides)
         map_add_line(box, STYLE_BAD, NULL,

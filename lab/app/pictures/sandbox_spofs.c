@@ -168,7 +168,7 @@ static void spof_marks_append_groups(struct text *to, const struct model *model)
     static const struct words headings[] = {
         [SPOF_MARKS_FATAL] = {{"SPOFs", "SPOF"}},
         [SPOF_MARKS_STRANDING] = {{"Without heartbeats", "하트비트가 없어서"}},
-        [SPOF_MARKS_HANGING] = {{"A SPOF only if frozen", "프로세스가 멈출 때만 SPOF"}}};
+        [SPOF_MARKS_HANGING] = {{"A SPOF only if frozen", "프리즈일 때만 SPOF"}}};
     const struct spof *result = get_spof_marks(model)->result;
     const char *separator = "";
 

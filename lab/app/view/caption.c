@@ -253,7 +253,7 @@ static const char *caption_list_affected(struct frame_context *frame, const stru
         }
     if (affected < clients && named == affected)
         caption_append(frame, &line, columns,
-                       TR("Other clients are unaffected.", "다른 클라이언트는 정상입니다."));
+                       TR("Other clients are being served.", "다른 클라이언트는 정상입니다."));
     return line;
 }
 

@@ -61,7 +61,8 @@ static const char *format_downtime_clause(struct frame_context *frame,
             frame_context_count(frame, result->max_offline),
             fact_text_format_downtime(frame, result->offline_ns));
     if (client && !frame->looks[0]->status.is_down &&
-        2 * (uint64_t)result->downtime_ns < frame->looks[0]->now_ns - result->start_ns)
+        (client->facts.service >= SERVICE_STALLED ||
+         2 * (uint64_t)result->downtime_ns < frame->looks[0]->now_ns - result->start_ns))
         return NULL;
     if (result->downtime_ns == 0 &&
         (result->failed || result->lost || result->max_offline || result->has_stalled))
@@ -89,10 +90,11 @@ static const char *format_harm_clause(struct frame_context *frame,
 {
     const struct system_status *status = &frame->looks[0]->status;
     enum language language = frame->model->language;
+    const char *loss_format = tr(language, "%s lost (previous: %s)", "유실 %s건(이전: %s건)");
+    if (results[0].lost_unit == STATUS_DELIVERIES)
+        loss_format = tr(language, "%s missed (previous: %s)", "누락 %s건(이전: %s건)");
     if (can_compare_losses(status, results))
-        return frame_context_print(frame,
-                                   tr(language, "%s lost (previous: %s)", "유실 %s건(이전: %s건)"),
-                                   frame_context_count(frame, results[0].lost),
+        return frame_context_print(frame, loss_format, frame_context_count(frame, results[0].lost),
                                    frame_context_count(frame, results[1].lost));
     if (status->hidden[STATUS_FAILURES] || (!results[0].failed && !results[1].failed))
         return NULL;

@@ -157,6 +157,8 @@ static const char *name_in_picture(const struct problem_survey *survey,
     if (is_map && peers == 1 && component->kind == KIND_STORE &&
         component->family == peer->family && has_only_redis_stores(survey->snapshot))
         return name_replication_role(survey, component, peer);
+    if (!survey->frame->exploring && part_is_user(component)) /* Its job may be a plural. */
+        return PROBLEM_TEXT("the client %s", "%s 클라이언트", component->name);
     if (is_map || !survey->frame->exploring ||
         (!peers && (part_keeps(component) || component->kind == KIND_BALANCER))) {
         struct job_name job =
@@ -403,6 +405,17 @@ bool problems_has_successor(struct frame_context *frame, unsigned side, const st
 
 /* --- Networks and disks ----------------------------------------------------------------------- */
 
+/* A Sentinel usually shares its host with a component that matters more. */
+static const struct part *problems_find_isolated(const struct frame_context *frame, unsigned side)
+{
+    const struct look *snapshot = frame->looks[side];
+    const struct part *found = NULL;
+    for (uint32_t i = 0; !frame->exploring && i < snapshot->part_count; i++)
+        if (snapshot->parts[i].is_isolated && (!found || found->kind == KIND_SENTINEL))
+            found = &snapshot->parts[i];
+    return found;
+}
+
 static void survey_partitions(struct problem_survey *survey)
 {
     const struct look *snapshot = survey->snapshot;
@@ -422,10 +435,11 @@ static void survey_partitions(struct problem_survey *survey)
     for (uint32_t i = 0; !sentence && survey->frame->exploring && i < snapshot->part_count; i++)
         if (snapshot->parts[i].is_partitioned && explores_picture(survey->frame, "map"))
             sentence = PROBLEM_WORD("The network is partitioned.", "네트워크가 단절됐습니다.");
-    for (uint32_t i = 0; !sentence && i < snapshot->part_count; i++)
-        if (snapshot->parts[i].kind == KIND_MONITOR && snapshot->parts[i].is_unreachable)
-            sentence = PROBLEM_WORD("Prometheus is cut off from the network.",
-                                    "Prometheus의 네트워크가 단절됐습니다.");
+    /* The calls of an isolated component would point at one of its healthy peers. */
+    const struct part *isolated = problems_find_isolated(survey->frame, survey->side);
+    if (isolated)
+        sentence = PROBLEM_TEXT("A network partition cuts off %s.", "%s 쪽 네트워크가 끊겼습니다.",
+                                name_in_picture(survey, isolated));
     if (sentence)
         add_problem_sentence(survey, sentence);
 }

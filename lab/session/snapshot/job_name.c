@@ -82,6 +82,9 @@ static const char *job_find_app_noun(const struct look *snapshot, const struct p
         return tr(language, "order app", "주문 앱");
     if (part_is_user(component) && strcmp(component->name, "users") == 0)
         return tr(language, "users", "사용자");
+    if (part_is_user(component) && strcmp(component->name, "people") == 0 &&
+        !look_part(snapshot, "users"))
+        return tr(language, "people", "사용자");
 
     /* A name such as chat-1 belongs to one instance of a service, which may get more of them. */
     if (component->kind != KIND_SERVER || job_is_shared(snapshot, component) ||

@@ -151,6 +151,17 @@ static void take_slot_ranges(struct look *look, const struct world *world)
     }
 }
 
+static void mark_isolated_components(struct look *look, const struct world *world)
+{
+    for (struct part *part = look->parts; part < look->parts + look->part_count; part++) {
+        uint32_t host = 0, cut_count = 0;
+        while (catalog[part->kind]->process && (host = component_next(world, host, KIND_MACHINE)) &&
+               (host == part->machine || way_is_cut(world, part->machine, host)))
+            cut_count += host != part->machine;
+        part->is_isolated = !host && cut_count > 1;
+    }
+}
+
 /* Two masters do not call each other, so the calls would not show a partition between them. */
 static void mark_partitioned_stores(struct look *look, const struct world *world)
 {
@@ -159,9 +170,6 @@ static void mark_partitioned_stores(struct look *look, const struct world *world
     const struct part *app = server && server->kind == KIND_SERVER ? server : client;
     uint32_t first_host = 0;
     for (struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        if (part->kind == KIND_MONITOR && client)
-            part->is_unreachable = way_is_cut(world, client->machine, part->machine) && server &&
-                                   way_is_cut(world, server->machine, part->machine);
         if (part->kind != KIND_STORE)
             continue;
         first_host = first_host ? first_host : part->machine;
@@ -247,6 +255,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
     }
     take_slot_ranges(look, world);
     mark_partitioned_stores(look, world);
+    mark_isolated_components(look, world);
     take_split_sides(look, world);
     look_take_calls(look, world);
     user_view_snapshot(world, &look->crowd);

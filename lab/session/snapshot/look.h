@@ -42,7 +42,8 @@ struct part {
     bool awaited;          /* a copy of a server that is yet to start */
     bool is_starting;      /* A server that runs, but does not listen yet. */
     bool is_partitioned;   /* A Redis that the network separates from the first Redis. */
-    bool is_unreachable;   /* A Redis or a monitor that it separates from the first client's app. */
+    bool is_unreachable;   /* A Redis that it separates from the first client's app. */
+    bool is_isolated;      /* Its host is cut off from all others, of which there are several. */
     uint32_t id;           /* the component */
     uint32_t machine;      /* the component it stands on */
     uint32_t to;           /* the component it talks to, 0 none */

@@ -301,7 +301,7 @@ static void stranded_users_are_not_summed_up_as_no_downtime(void **state)
 
     run_command(lab, "isolate ops-1");
     run_command(lab, "run 2s");
-    assert_shows(lab, "Prometheus is cut off");
+    assert_shows(lab, "partition cuts off Prometheus");
     close_lab(lab);
 }
 

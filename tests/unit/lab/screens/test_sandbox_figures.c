@@ -143,7 +143,7 @@ static void the_caption_the_cards_and_the_downtime_agree(void **state)
                  "machine m;add mysql db on m;add client batch on users-1 to=db op=insert "
                  "rate=50/s timeout=1s;run 2s;power-cut m;run 5s",
                  {"MySQL has no power.",
-                  "batch: Every request is failing. Other clients are unaffected.", "Throughput"},
+                  "batch: Every request is failing. Other clients are being served.", "Throughput"},
                  " 0/s now"},
                 {"db-failover",
                  "power-cut mysql-1;run 5s",

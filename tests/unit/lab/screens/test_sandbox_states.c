@@ -271,7 +271,7 @@ static void check_claim(const struct part *client, const char *claim)
     const struct look *snapshot = &trial.lab->model.look;
     const struct part *target = look_part_id(snapshot, client->to);
     const bool is_healthy = strstr(claim, "succeeding") || strstr(claim, "are being delivered") ||
-                            strstr(claim, "unaffected");
+                            strstr(claim, "being served");
     const bool is_dead = strstr(claim, "Every request") || strstr(claim, "No request gets") ||
                          strstr(claim, "No message is");
     const bool has_lost_users = strstr(claim, "stranded") || strstr(claim, "offline");
