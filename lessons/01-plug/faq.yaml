@@ -26,7 +26,7 @@
     words: "SET 성공, 내구성이란, 성공 응답, MySQL처럼 안전, 즉시 저장, OK 의미, 디스크 기록 시점, 저장 보장, SET 성공하면 저장"
 
 - id: container-volume
-  act: restart
+  run: none
   en:
     question: "Why is Redis empty after its Docker container is recreated?"
     conclusion: "Redis loads `dump.rdb` at startup, but a new container finds that file only if it mounts the same `/data` volume as the old one."
@@ -39,7 +39,7 @@
     words: "도커 볼륨, 컨테이너 재생성, /data 마운트, 컨테이너를 새로 띄우면"
 
 - id: rabbitmq-durable
-  act: plug
+  run: none
   en:
     question: "Does a durable RabbitMQ queue keep messages if the broker crashes?"
     conclusion: "A durable classic queue keeps only the messages that reached the disk, so a broker crash loses non-persistent messages, and can lose persistent ones that were not yet confirmed."

@@ -26,8 +26,8 @@
     words: "증분 스냅샷, BGSAVE 동작 원리, 전체 덤프, 변경분만, 새벽에도 디스크 쓰기, 스냅샷 비용, 자식 프로세스, 통째로 저장, BGSAVE 내부 동작"
 
 - id: enable-aof
-  act: rule
-  option: aof
+  run: none
+  drill: aof
   en:
     question: "How do we turn on the AOF without losing the existing data?"
     conclusion: "If you only add `appendonly yes` to redis.conf and restart, Redis ignores `dump.rdb` and starts empty, because no AOF exists yet."
@@ -40,7 +40,7 @@
     words: "RDB에서 AOF로 전환, AOF 켰더니 비어 있음, appendonly yes, dump.rdb 무시, AOF 활성화 절차, 운영 중 AOF 켜기, redis.conf 수정, 안전하게 켜기, AOF 켜고 재시작"
 
 - id: misconf
-  act: rule
+  run: none
   en:
     question: "Why does Redis reject writes with MISCONF?"
     conclusion: "After a snapshot fails, Redis by default rejects writes with `MISCONF`, because it can no longer save them."
@@ -53,7 +53,7 @@
     words: "MISCONF 쓰기 실패, 스냅샷 저장 실패, 레디스 디스크 부족"
 
 - id: interrupted-save
-  act: nightly
+  run: none
   en:
     question: "Does a crash during BGSAVE corrupt dump.rdb?"
     conclusion: "`BGSAVE` writes a temporary file and renames it to `dump.rdb` only when it is complete, so a crash midway leaves the previous snapshot intact."
@@ -66,7 +66,7 @@
     words: "쓰다 만 스냅샷, RDB 파일 손상, BGSAVE 중단, 임시 RDB 파일, 스냅샷 찍는 도중"
 
 - id: fork-pause
-  act: nightly
+  run: none
   en:
     question: "Does BGSAVE block other Redis requests?"
     conclusion: "A child process writes the snapshot in the background, but Redis serves no request during the fork that creates that process."
@@ -80,6 +80,7 @@
 
 - id: rpo
   act: rule
+  drill: backup
   en:
     question: "What is an RPO, and what does restoring a dump lose?"
     conclusion: "A dump or snapshot lacks every later write, so its age must stay within your recovery point objective (RPO), the longest period of writes that you can afford to lose."

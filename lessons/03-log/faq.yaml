@@ -26,7 +26,7 @@
     words: "프로세스 장애와 서버 장애, 강제 종료, OS 페이지 캐시, write와 fsync 차이, 내구성 테스트, 죽여도 유실 없음, 커널 버퍼, 프로세스만 죽으면, 프로세스 종료와 정전 차이"
 
 - id: aof-rewrite
-  act: process
+  run: none
   en:
     question: "Does the AOF grow forever, and what is an AOF rewrite?"
     conclusion: "The AOF grows with every write, so by default, once it has doubled and exceeds `64mb`, Redis rewrites it as a snapshot of the current data followed by new commands."
@@ -39,7 +39,7 @@
     words: "AOF 용량, BGREWRITEAOF, AOF 압축, 하이브리드 영속화, RDB preamble, AOF 파일 크기, 리라이트, rewrite"
 
 - id: shared-disk
-  act: slow-disk
+  run: none
   en:
     question: "Why does Redis stall while a backup writes to the same disk?"
     conclusion: "On a saturated disk, writing to the AOF blocks even with `everysec`, so a backup or heavy logging on that disk can stall Redis for seconds."
@@ -52,7 +52,7 @@
     words: "디스크 공유, 디스크 I/O 경합, 백업 작업 중 지연, w_await, everysec인데 블로킹"
 
 - id: damaged-aof
-  act: process
+  run: none
   en:
     question: "How do I repair a corrupted AOF file?"
     conclusion: "`redis-check-aof` finds the damage in an AOF, but its `--fix` drops everything after that point, including intact writes."
@@ -65,7 +65,7 @@
     words: "redis-check-aof, AOF 손상, AOF 파일 깨짐, 깨진 AOF 고치기, bad file format"
 
 - id: kafka-fsync
-  act: process
+  run: none
   en:
     question: "Does Kafka fsync a record before it acknowledges it?"
     conclusion: "By default, Kafka acknowledges records while they are still in the page cache, so a single broker keeps them after `kill -9` but can lose them in a power cut."

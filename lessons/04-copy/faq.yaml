@@ -25,7 +25,7 @@
     words: "복제 지연이란, 레플리카에서 옛날 값, 느린 레플리카, 방금 쓴 값이 안 보임, 레플리카 멈춤, 따라잡기, 복제 오프셋, 레플리케이션 랙, 레플리카에서 예전 값"
 
 - id: wait
-  act: frozen
+  run: none
   en:
     question: "What does Redis's WAIT command do, and what does it cost?"
     conclusion: "`WAIT` blocks until replicas have a write, which adds a round trip, and after a failover it cannot succeed until the new master has a replica."
@@ -55,6 +55,7 @@
 - id: undo-flushall
   act: delete
   option: backup-20s
+  drill: backup
   en:
     question: "Can dump.rdb or the AOF undo a FLUSHALL?"
     conclusion: "A restart does not undo `FLUSHALL`, because the AOF replays it, and with a `save` rule, it immediately overwrites `dump.rdb` with an empty snapshot."

@@ -27,6 +27,7 @@
 
 - id: detection
   act: pauses
+  drill: sentinel
   en:
     question: "How does Sentinel decide that the master is down?"
     conclusion: "A Sentinel marks the master `sdown` after a whole timeout without a reply, and once a quorum agrees (`odown`), a leader elected by a majority promotes a replica."
@@ -53,7 +54,7 @@
     words: "min-replicas-max-lag, 페일오버 후 NOREPLICAS, 최소 레플리카 수, min-replicas-to-write와 WAIT 차이, min-replicas-to-write 부작용"
 
 - id: readonly
-  act: ghost
+  run: none
   en:
     question: "Why do Redis writes fail with READONLY after a failover?"
     conclusion: "Sentinel demotes the old master to a read-only replica when it returns, so a client that still uses its fixed address gets `READONLY` for every write."

@@ -52,7 +52,7 @@
     words: "CROSSSLOT, 해시 태그, MSET, MGET, 멀티 키, 같은 슬롯, 클러스터에서 Lua, 키에 중괄호, 클러스터에서 MGET"
 
 - id: two-zone-quorum
-  act: two-zones
+  run: none
   en:
     question: "Are two zones enough for Sentinels or a RabbitMQ quorum queue?"
     conclusion: "Sentinel and quorum queues need a majority of all members, including those that are down, so with two zones, losing the larger one leaves no majority."
@@ -65,7 +65,7 @@
     words: "쿼럼 큐, 센티널을 AZ 두 곳에, 데이터센터 두 곳, 세 번째 AZ, 센티널 배치"
 
 - id: hot-partition
-  act: hash-tag
+  run: none
   en:
     question: "Why does one Kafka partition get all the records?"
     conclusion: "Records with the same key go to one Kafka partition, just as a key maps to one Redis Cluster slot, so only one consumer in the group gets that load."

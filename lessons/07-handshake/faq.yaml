@@ -53,7 +53,7 @@
     words: "4-way 핸드셰이크, 포웨이, FIN, 연결 종료 과정, FIN 손실, CLOSE_WAIT, 연결 해제, 소켓 닫기, TCP 연결 끊는 과정"
 
 - id: client-timeouts
-  act: fin
+  run: none
   en:
     question: "How should I set an HTTP client's connect and read timeouts?"
     conclusion: "A connect timeout should allow for a lost SYN, which Linux resends after 1 s, whereas a read timeout belongs somewhat above the called service's p99."
@@ -66,7 +66,7 @@
     words: "커넥트 타임아웃과 리드 타임아웃, RestTemplate 타임아웃, Feign 타임아웃, RestClient 타임아웃 미적용, 읽기 타임아웃 값"
 
 - id: lost-syn
-  act: fin
+  run: none
   en:
     question: "Why does a TCP connect sometimes take one second longer?"
     conclusion: "If a SYN is lost, TCP has not measured the round trip yet, so Linux resends it only after 1 s, and the request waits meanwhile."
@@ -79,7 +79,7 @@
     words: "SYN 손실, SYN 재전송, 딱 1초 지연, 연결 중 패킷 손실, time_connect"
 
 - id: half-open
-  act: fin
+  run: none
   en:
     question: "Why does a TCP connection stay open after its peer loses power?"
     conclusion: "A host without power sends no FIN, so its connections stay half-open, and by default TCP keepalive probes only after two idle hours."
@@ -92,7 +92,7 @@
     words: "half-open 연결, 계속 ESTABLISHED, FIN 없이 끊김, 좀비 소켓, 랜선을 뽑으면"
 
 - id: db-connect-cost
-  act: bandwidth
+  run: none
   en:
     question: "What does it cost to connect to MySQL for every query?"
     conclusion: "The TCP handshake, MySQL's greeting and the login all need round trips, so a short query takes several times as long on a new connection."

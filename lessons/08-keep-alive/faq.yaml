@@ -25,8 +25,7 @@
     words: "재사용이 안 됨, 드문 호출, keepalive_timeout, 서버가 유휴 연결 종료, 주기적인 배치, 매번 핸드셰이크, 언제까지 유지, 호출 간격, 가끔 호출하면 매번 새로"
 
 - id: tcp-keepalive
-  act: race
-  option: idle-timeout
+  run: none
   en:
     question: "How does TCP keepalive differ from HTTP keep-alive?"
     conclusion: "HTTP keep-alive reuses a connection, whereas TCP keepalive is a kernel probe that detects a dead peer, so it does not stop the server from closing an idle HTTP connection."
@@ -39,7 +38,7 @@
     words: "TCP keepalive, SO_KEEPALIVE, 프로브 패킷, TCP와 HTTP 킵얼라이브 차이, 죽은 연결 감지, tcp_keepalive_time, 같은 건가, 소켓 옵션"
 
 - id: max-lifetime
-  act: pauses
+  run: none
   en:
     question: "Why should HikariCP's maxLifetime be below MySQL's wait_timeout?"
     conclusion: "MySQL closes a connection that is idle for `wait_timeout`, so if HikariCP keeps it longer, its check fails and the next query waits for a new connection."

@@ -39,7 +39,7 @@
     words: "STOMP 스레드 늘려도, 채팅 DB 풀, 메시지 저장이 느림, 채팅 피크 시간, 다음 병목, 핸들러 커넥션 대기, 메시지 INSERT, 채팅 부하 조금 증가"
 
 - id: ports-and-files
-  act: fewer
+  run: none
   en:
     question: "Do ports or open files limit a server's connections?"
     conclusion: "All clients share the server's one port, so 65,535 is not its limit, but each connection needs a file descriptor, and running out causes `Too many open files`."
@@ -52,7 +52,7 @@
     words: "65535, 포트 65535개, 웹소켓 포트 한계, 파일 디스크립터, 열린 파일 수, ulimit, nofile"
 
 - id: off-heap
-  act: fewer
+  run: none
   en:
     question: "Why is a WebSocket server OOM-killed while its heap has room?"
     conclusion: "Browsers ask for compression, whose buffers Tomcat keeps outside the heap, so RAM can run out first and the kernel kills the JVM without an `OutOfMemoryError`."
@@ -65,7 +65,7 @@
     words: "웹소켓 OOMKilled, 힙 밖 zlib 버퍼, Xmx보다 큰 RSS, OutOfMemoryError 없이 종료"
 
 - id: blocked-event-loop
-  act: busy-rooms
+  run: none
   en:
     question: "What happens if WebFlux calls JDBC on its event loop?"
     conclusion: "WebFlux has as few as four event loops, and each blocking query stalls one, so the server can finish far less than Tomcat would."
@@ -78,7 +78,7 @@
     words: "이벤트 루프 블로킹, 웹플럭스에서 JPA, 블로킹 드라이버, R2DBC, 웹플럭스 전환 후 느려짐"
 
 - id: slow-client
-  act: busy-rooms
+  run: none
   en:
     question: "Can a few slow STOMP clients freeze every chat room?"
     conclusion: "All rooms share STOMP's outbound thread pool, which is small by default, so a few clients that stop reading can occupy all of its threads."

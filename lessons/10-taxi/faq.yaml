@@ -39,7 +39,8 @@
     words: "자동 재연결, onclose, 화면 멈춤, 새로고침해야 갱신, 소켓 끊김, 재접속 폭주, 재연결 전략, 동시에 재접속, 새로고침해야 다시"
 
 - id: idle-timeout
-  act: restart
+  run: none
+  drill: upgrade
   en:
     question: "Why does an idle WebSocket drop after 60 seconds?"
     conclusion: "nginx closes a connection on which nothing arrives for `proxy_read_timeout`, which is 60 s by default, so a quiet WebSocket is disconnected."

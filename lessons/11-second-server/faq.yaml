@@ -39,7 +39,7 @@
     words: "PUBLISH 실패, 채팅 Redis 장애, 연결은 되어 있는데, 재구독, 브로커 다운, 채팅 중단, 채팅 브로커 SPOF, Redis 복구 후, 레디스가 죽으면 채팅"
 
 - id: login-sessions
-  act: crash
+  run: none
   en:
     question: "Why are users logged out when one server dies?"
     conclusion: "Sticky sessions only route users to a server, so if login sessions are in that server's memory, its users must log in again when it dies."
@@ -52,7 +52,7 @@
     words: "로그인 풀림, 메모리의 로그인 세션, 재로그인, 세션 저장소 공유, HttpSession 유실"
 
 - id: pubsub-load
-  act: crash
+  run: none
   en:
     question: "Do more chat servers reduce each server's Pub/Sub traffic?"
     conclusion: "If every server subscribes to all rooms, Redis copies every message to each one, so adding servers divides the connections but not the messages that each receives."

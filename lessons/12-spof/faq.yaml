@@ -14,6 +14,7 @@
 
 - id: health-checks
   act: pair
+  drill: spare
   en:
     question: "How does a load balancer route around a dead server?"
     conclusion: "Health checks remove a server after consecutive failures, and HAProxy can retry failed connections on another, but by default, requests that were already sent to it fail."
@@ -26,7 +27,7 @@
     words: "헬스 체크, 죽은 서버 감지, 2대 중 1대 장애, 대상에서 제외, 체크 주기, redispatch, 처리 중이던 요청, 비정상 서버, 헬스 체크가 필요한 이유, 죽은 서버 제외"
 
 - id: track-script
-  act: pair
+  run: none
   en:
     question: "Why does keepalived keep the floating IP when HAProxy dies?"
     conclusion: "keepalived is a separate process, so if only HAProxy dies, it keeps sending VRRP heartbeats, and the standby does not take over the address."
@@ -52,7 +53,7 @@
     words: "SPOF 식별, SPOF 체크리스트, SPOF 점검, 아키텍처 구성도, SPOF 찾는 법"
 
 - id: serial-availability
-  act: pair
+  run: none
   en:
     question: "How do I calculate the availability of components in series?"
     conclusion: "If every request needs all components, their availabilities multiply, so the service is less available than its weakest component."

@@ -67,7 +67,7 @@
     words: "래빗엠큐 카프카 차이, 큐와 로그, 작업 큐, 이벤트 스트리밍, 카프카는 언제, 메시지 큐 선택, 백그라운드 작업, 주문 이벤트"
 
 - id: offset-commit
-  act: crash
+  run: none
   en:
     question: "Which records does a Kafka consumer repeat after a crash?"
     conclusion: "An offset commit is Kafka's ack, so every record since the last commit is delivered again, once `session.timeout.ms` has passed and the crashed consumer's partitions are reassigned."

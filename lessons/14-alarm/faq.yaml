@@ -12,7 +12,7 @@
     words: "RESOLVED, stale 시계열, 데이터 없음, absent, 메트릭이 사라짐, 죽었는데 알람 없음, redis_up, 알람 해제, 지표가 수집되지 않을 때"
 
 - id: watchdog
-  act: last
+  run: none
   en:
     question: "How do we notice that the monitoring itself is down?"
     conclusion: "Alerts resolve when Prometheus dies, so only an external service that expects a constant signal, a dead man's switch, can report that failure."
@@ -51,7 +51,7 @@
     words: "증상 기반 알림, 에러율 알림, 골든 시그널, 5xx 알람, API 서버 지표, 대시보드는 정상, SLO 알림, 리소스 알림, 서버 지표는 정상인데 에러"
 
 - id: outside-probe
-  act: symptom
+  run: none
   en:
     question: "Why is the server's error rate zero when users cannot reach it?"
     conclusion: "A server counts only the requests that reach it, so a network failure in front of it never triggers an alert on its own error rate."
@@ -64,7 +64,7 @@
     words: "블랙박스 모니터링, probe_success, 외부 프로브, 트래픽 급감, 요청이 서버에 도달하지 못함"
 
 - id: liveness
-  act: flapping
+  run: none
   en:
     question: "Why does a liveness probe not restart a pod that keeps freezing?"
     conclusion: "Kubernetes restarts a container only after `failureThreshold` probes fail in a row, and each success resets the count, so it ignores short freezes however often they come."

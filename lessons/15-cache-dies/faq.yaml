@@ -55,7 +55,7 @@
     words: "풀 늘리기, 풀 크기 증가, 늘렸는데 더 느림, 풀은 클수록 좋은가, 커넥션 100개, DB CPU 병목, 너무 큰 풀, 커넥션 많으면 빠른가, 풀을 늘렸더니 더 느려짐"
 
 - id: fallback
-  act: slow-cache
+  run: none
   en:
     question: "Does @Cacheable fall back to the database when Redis is down?"
     conclusion: "By default, `@Cacheable` throws instead of querying the database while Redis is down, and each read can first wait for Lettuce's 60 s command timeout."
@@ -82,7 +82,7 @@
     words: "sync = true, @Cacheable sync 옵션, RedisCacheWriter, 캐시 라이터 락, 캐시 전체 락"
 
 - id: key-prefix
-  act: slow-cache
+  run: none
   en:
     question: "What happens when a deploy changes the cache key prefix?"
     conclusion: "Under a new prefix every key is missing, so the cache is cold, and the database or API behind it receives every miss until it refills."

@@ -54,7 +54,7 @@
     words: "커넥션 획득 시점, 커넥션 빌리기, 트랜잭션 전에 호출, 언제 커넥션을 잡나, 점유 시간과 응답 시간, 트랜잭션 시작, 커넥션 할당, API 먼저 호출, 커넥션을 가져오는 시점"
 
 - id: connection-leak
-  act: after
+  run: none
   en:
     question: "Does HikariCP reclaim a leaked connection?"
     conclusion: "HikariCP never reclaims a borrowed connection, even after `maxLifetime`, so connections that the code fails to close exhaust the pool until the app restarts."

@@ -41,7 +41,7 @@
     words: "innodb_flush_log_at_trx_commit, sync_binlog, 내구성 완화, MySQL fsync 생략, 커밋 속도, 레플리카에만 있는 데이터, 1초마다 플러시, 재시작과 페일오버, 커밋마다 fsync 안 하면"
 
 - id: kafka-acks-all
-  act: semi-sync
+  run: none
   en:
     question: "Does Kafka's acks=all guarantee a second copy of a record?"
     conclusion: "Kafka's `acks=all` waits only for in-sync replicas, so with `min.insync.replicas=1` and the followers down, a record succeeds with one copy, like MySQL's semi-sync after its timeout."

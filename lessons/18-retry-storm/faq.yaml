@@ -86,7 +86,7 @@
     words: "준안정 장애, 메타스테이블, 재시작하니 해결, 재기동해야 복구, 껐다 켜면 정상, 대기열 초기화, 같은 트래픽, 장애 재발, 재시작만 했는데 멀쩡"
 
 - id: layered-retries
-  act: spike
+  run: none
   en:
     question: "What happens when several layers, such as nginx, each retry?"
     conclusion: "Attempts multiply across layers that retry, and nginx is such a layer, because `proxy_next_upstream` can send a timed-out GET to every server in turn."

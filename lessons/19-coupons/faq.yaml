@@ -87,7 +87,7 @@
     words: "풀 크기 1, 커넥션 하나, 동시성 테스트 통과, 재현 안 됨, 우연히 안전, 상호 배제, 운영에서만 동시성 문제, 락 없이도 맞음, 커넥션이 하나면 순차 실행"
 
 - id: partition-key
-  act: one-connection
+  run: none
   en:
     question: "Does a Kafka listener need a lock if events are keyed by ID?"
     conclusion: "Kafka sends events with the same key to one partition, which one thread handles in sequence, so their updates cannot overlap unless other code writes the same row."
@@ -100,7 +100,7 @@
     words: "Kafka 파티션 키, 같은 키 같은 파티션, KafkaListener 동시성, Kafka로 순차 처리, 메시지 키"
 
 - id: foreign-key-deadlock
-  act: stock
+  run: none
   en:
     question: "Why do an INSERT and an UPDATE of its parent row deadlock?"
     conclusion: "In MySQL, inserting a row with a foreign key takes a shared lock on its parent, so concurrent transactions that then update the parent deadlock."

@@ -67,7 +67,7 @@
     words: "안전한 락 해제, 소유자 확인, 락 토큰, 남의 락 삭제, 해제 Lua 스크립트, unlock 예외, IllegalMonitorStateException, 그냥 DEL, 남의 락 해제"
 
 - id: holder-dies
-  act: expired
+  run: none
   en:
     question: "What happens to a Redis lock when its holder is killed?"
     conclusion: "A Redis lock outlives a killed holder, so other servers wait until its lease expires, which takes up to 30 s with Redisson's default watchdog."
@@ -80,7 +80,7 @@
     words: "락 보유 서버 다운, 락을 잡은 채 죽음, 락이 영원히 안 풀림, 남아 있는 락, 락 해제 전 강제 종료"
 
 - id: lock-outside
-  act: late-unlock
+  run: none
   en:
     question: "Should a Redis lock be taken inside or outside the transaction?"
     conclusion: "A Redis lock that is released inside a `@Transactional` method ends before the proxy commits, so the next holder can read the old value."
@@ -93,7 +93,7 @@
     words: "@Transactional 안에서 Redisson, 커밋 전 분산 락 해제, 락 파사드, 락과 트랜잭션 순서, 트랜잭션 밖에서 락"
 
 - id: max-poll-interval
-  act: expired
+  run: none
   en:
     question: "Why do two Kafka consumers process one record after a rebalance?"
     conclusion: "A Kafka consumer that exceeds `max.poll.interval.ms` loses its partition like an expired lock, but its handler keeps running while the new owner processes the same record."

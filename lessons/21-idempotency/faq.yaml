@@ -81,7 +81,7 @@
     words: "멱등 키 생성 주체, 시도마다 새 UUID, 키 생성 시점, 키 재생성, 프론트에서 키 생성"
 
 - id: check-then-insert
-  act: slow-call
+  run: none
   en:
     question: "Why do duplicates pass an exists check before the save?"
     conclusion: "A plain `SELECT` cannot see a row that the first attempt has not committed yet, so an overlapping retry passes the check and repeats the work."
@@ -94,7 +94,7 @@
     words: "existsBy, 조회 후 저장, SELECT 후 INSERT, 존재 여부 확인, 중복 체크 통과"
 
 - id: retry-incr
-  act: slow-call
+  run: none
   en:
     question: "Is it safe to retry a Redis INCR after a timeout?"
     conclusion: "A timeout does not cancel an `INCR` that was already sent, so Redis can run both attempts and count one action twice."

@@ -82,7 +82,7 @@
     words: "읽기 전용 DB, 리드 레플리카, MySQL 복제 지연, 저장 직후 조회가 안 됨, 읽기 쓰기 분리, 슬레이브 DB에서 옛 데이터"
 
 - id: two-level-cache
-  act: reader
+  run: none
   en:
     question: "In which order should I evict a local cache and Redis?"
     conclusion: "If a local cache is evicted before Redis, a reader can copy the old value back from Redis, and it stays for a whole new TTL."
@@ -95,7 +95,7 @@
     words: "2단계 캐시, 로컬 캐시 무효화, L1 L2 캐시, Caffeine과 Redis, CDN 퍼지 순서"
 
 - id: default-ttl
-  act: reader
+  run: none
   en:
     question: "Why do my Spring cache entries in Redis never expire?"
     conclusion: "Spring's Redis cache has no TTL by default, and a `CacheManager` or `RedisCacheConfiguration` bean of your own ignores the TTL property, so a stale value can stay indefinitely."

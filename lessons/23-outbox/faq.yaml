@@ -55,7 +55,7 @@
     words: "send get 타임아웃, 프로듀서 타임아웃, delivery.timeout.ms, 타임아웃인데 전송됨, 동기 전송, 타임아웃 후 재발행, 프로듀서 재시도, KafkaTemplate"
 
 - id: early-consumer
-  act: declined
+  run: none
   en:
     question: "Why can't a consumer find the row that its event refers to?"
     conclusion: "An event that is published inside a transaction can reach its consumer before the commit, when a plain `SELECT` cannot see the row yet."
@@ -68,8 +68,7 @@
     words: "컨슈머 조회 결과 없음, 컨슈머에서 주문 없음, 이벤트가 먼저 도착, 커밋 전에 소비, 리스너에서 null"
 
 - id: idempotent-consumer
-  act: buffer
-  option: outbox
+  run: none
   en:
     question: "Does enable.idempotence stop an outbox's duplicate events?"
     conclusion: "Kafka's `enable.idempotence=true` covers only the producer's own retries, so an outbox relay that crashes between its publish and its delete still sends those events again."
@@ -82,8 +81,7 @@
     words: "enable.idempotence, 멱등 프로듀서, 멱등 컨슈머, 릴레이 중복 발행, 이벤트 ID로 중복 제거"
 
 - id: relay-polling
-  act: buffer
-  option: outbox
+  run: none
   en:
     question: "How should an outbox relay poll when there are several instances?"
     conclusion: "A `@Scheduled` outbox relay runs on every instance and can publish rows twice, and polling with `id > lastId` skips events, because IDs are not committed in order."

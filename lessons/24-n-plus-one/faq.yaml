@@ -67,7 +67,7 @@
     words: "백만 건, 대용량 테이블, 테이블 크기, B-tree, PK 조회, 데이터가 많아지면, 인덱스가 빠른 이유, 인덱스 깊이, 데이터가 많아지면 조회 속도"
 
 - id: offset-paging
-  act: index
+  run: none
   en:
     question: "Why does paging with a large OFFSET get slow?"
     conclusion: "An index can jump to a key but not to a position, so MySQL reads every row that `OFFSET` skips, and the last pages cost almost a full scan."
@@ -80,8 +80,7 @@
     words: "LIMIT OFFSET, 오프셋 페이징, 노 오프셋, 커서 기반 페이지네이션, 뒤 페이지 느림"
 
 - id: fetch-join-paging
-  act: lazy
-  option: batch-fetch
+  run: none
   en:
     question: "Can I combine a fetch join with paging?"
     conclusion: "With a fetch join on a collection, Hibernate before 7.4 loads the whole result and pages it in memory."
@@ -94,7 +93,7 @@
     words: "fetch join 페이징, 메모리 페이징, 컬렉션 페치 조인, 일대다 페이징, 패치 조인 Pageable"
 
 - id: redis-pipeline
-  act: lazy
+  run: none
   en:
     question: "Why is a loop of Redis GETs slow, and does a pipeline help?"
     conclusion: "Each Redis `GET` in a loop waits for its own network round trip, as N+1 queries do, whereas a pipeline needs one round trip for all commands."

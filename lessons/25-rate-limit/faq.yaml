@@ -44,8 +44,7 @@
     words: "토큰 버킷, 리키 버킷, 누출 버킷, nodelay, limit_req burst, 토큰 충전, 버킷 크기, 한도 초과 요청 큐, 버킷 차이"
 
 - id: client-or-server
-  act: window
-  option: token-bucket
+  run: none
   en:
     question: "Should the rate limiter be in the client or on the server?"
     conclusion: "A script can bypass a rate limit in your client app, so a client limit saves round trips but cannot replace the server's."
@@ -98,7 +97,7 @@
     words: "분산 환경 처리율 제한, 여러 인스턴스 요청 제한, 전역 한도, 인메모리 리미터, 카운터 공유, 파드별 한도, 다중 서버 레이트 리밋, 서버 수만큼, 서버마다 따로 카운트"
 
 - id: fail-open
-  act: counter
+  run: none
   en:
     question: "What should a rate limiter do while Redis is down?"
     conclusion: "While its Redis is down, a rate limiter must allow or reject requests without counting them, and in Spring each check first blocks for 60 s by default."
@@ -111,7 +110,7 @@
     words: "fail open, fail closed, 제한기 저장소 장애, 제한기 폴백, 처리율 제한 장치 장애"
 
 - id: nginx-burst
-  act: page
+  run: none
   en:
     question: "What do burst and nodelay mean in nginx's limit_req?"
     conclusion: "With only `rate=10r/s`, nginx allows one request per 100 ms and rejects the rest, whereas `burst` queues that many extra requests and `nodelay` passes them at once."

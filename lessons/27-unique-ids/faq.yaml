@@ -14,8 +14,7 @@
     words: "INCR 채번, Redis 시퀀스, Redis 주문 번호, 재시작 후 키 중복, 카운터 되돌아감, ID 재사용, Redis ID 생성, 주문 번호 중복, 주문 번호를 INCR로"
 
 - id: uuid-key
-  act: counter
-  option: snowflake
+  run: none
   table: unique-ids/ids
   en:
     question: "Should a primary key be a UUID or AUTO_INCREMENT?"
@@ -56,7 +55,7 @@
     words: "블록 할당, ID 범위, ID 미리 할당, INCRBY, 번호 대역, 묶음 채번, 구간 예약, 채번 호출 줄이기, 번호 구간 할당"
 
 - id: id-gaps
-  act: blocks
+  run: none
   en:
     question: "Why does AUTO_INCREMENT leave gaps?"
     conclusion: "The `AUTO_INCREMENT` counter is not part of the transaction, so a rolled-back `INSERT` leaves a gap that later rows do not fill."

@@ -71,7 +71,7 @@
     words: "채팅 중복, 두 번 표시, 재전송, 클라이언트 메시지 ID, 늦은 ack, 말풍선 두 개, 메시지 중복 제거, 한 번 보냈는데, 하나 보냈는데 두 개"
 
 - id: delivered
-  act: second-copy
+  run: none
   en:
     question: "Does an acknowledgment mean that a chat message was delivered?"
     conclusion: "A chat server's acknowledgment proves only that the message is stored, because a server can die between the commit and the publish."
@@ -84,7 +84,7 @@
     words: "수신 확인, 전송과 전달 차이, 체크 표시, ack 의미, 상대가 받았는지, 푸시 200, 전달 완료 상태, 도착 확인, 전송 완료 표시"
 
 - id: offset-reset
-  act: other-server
+  run: none
   en:
     question: "Where does a Kafka consumer resume after a restart?"
     conclusion: "A Kafka consumer resumes from its group's committed offset, because `auto.offset.reset` applies only when no valid committed offset exists."
@@ -97,7 +97,7 @@
     words: "auto.offset.reset, earliest latest, 커밋된 오프셋, 오프셋부터 이어 읽기, 컨슈머 중지 중 레코드"
 
 - id: store-first
-  act: other-server
+  run: none
   en:
     question: "Should a chat deliver a message that it could not store?"
     conclusion: "A chat message that is published without being stored reaches only the clients that are online, because the others catch up from the database."

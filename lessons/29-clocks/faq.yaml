@@ -39,7 +39,7 @@
     words: "시간이 앞으로, 벽시계, 단조 시계, nanoTime, currentTimeMillis, 경과 시간 측정, 타임아웃이 일찍, 미래로 점프, 시계가 미래로"
 
 - id: form-version
-  act: two-edits
+  run: none
   en:
     question: "Why does a stale form overwrite an edit despite @Version?"
     conclusion: "JPA checks only the `@Version` that the request has just loaded, so copying an old form into that entity overwrites newer edits without a conflict."

@@ -11,6 +11,7 @@
 #include "lab/app/input/timeline_drag.h"
 #include "lab/app/input/update.h"
 #include "lab/app/clock/task.h"
+#include "lab/app/messenger/paste_preview.h"
 #include "lab/tui/term/host.h"
 
 static void press_clicked_key(struct model *model, struct key key)
@@ -73,6 +74,8 @@ static void click_overlay(struct model *model, const struct actions *actions, st
         click_key(model, actions, spot);
     else if (model->overlay != OVERLAY_CHAT)
         press_clicked_key(model, (struct key){.code = KEY_CODE_ESCAPE});
+    else if (spot.kind == SPOT_ITEM)
+        paste_preview_click_option(model, (uint32_t)spot.value);
     else if (spot.kind == SPOT_ROW)
         for (int i = 0; i < abs(spot.value); i++)
             press_clicked_key(model,

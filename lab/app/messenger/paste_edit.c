@@ -110,6 +110,7 @@ static void handle_correction_key(struct paste_preview *preview, const struct ke
     if (key->code == KEY_CODE_ENTER && text[0]) {
         struct chat_line *line = &preview->chat.lines[preview->selected];
         snprintf(line->text, sizeof line->text, "%s", text);
+        preview->edits[preview->selected].has_option = false;
         pick_selected(preview);
     }
     if (key->code == KEY_CODE_ENTER || key->code == KEY_CODE_ESCAPE)
@@ -153,8 +154,9 @@ bool paste_edit_key(struct paste_preview *preview, const struct key *key)
         pick_selected(preview);
     } else if (letter == 'j' && paste_edit_can_join(preview)) {
         preview->edits[preview->selected].join = entry->is_continuation ? CHAT_OFF : CHAT_ON;
-    } else if (letter == 'r' && entry->has_related) {
-        preview->edits[preview->selected].adds_related = !entry->adds_related;
+    } else if (letter >= '0' && letter < '0' + entry->option_count) {
+        preview->edits[preview->selected].has_option = true;
+        preview->edits[preview->selected].option = letter - '0';
     } else if (letter == 'c') {
         preview->correcting = true;
         field_set(&preview->field, preview->chat.lines[preview->selected].text);

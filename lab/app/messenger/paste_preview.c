@@ -258,9 +258,7 @@ static void assign_chat_lines(const struct model *model)
     load_participants(model, preview);
     for (uint32_t i = 0; i < preview->chat.count; i++) {
         struct chat_entry *entry = &preview->entries[i];
-        *entry = (struct chat_entry){.person = NOBODY,
-                                     .picked = preview->edits[i].use == CHAT_ON,
-                                     .adds_related = preview->edits[i].adds_related};
+        *entry = (struct chat_entry){.person = NOBODY, .picked = preview->edits[i].use == CHAT_ON};
         memcpy(entry->name, preview->chat.lines[i].name, sizeof entry->name);
         memcpy(entry->text, preview->chat.lines[i].text, sizeof entry->text);
         if (preview->edits[i].use == CHAT_OFF)
@@ -271,6 +269,8 @@ static void assign_chat_lines(const struct model *model)
             assign_named_line(model, entry);
         else
             interpret_preview_line(model, entry, NOBODY);
+        if (preview->edits[i].has_option && preview->edits[i].option < entry->option_count)
+            entry->option = preview->edits[i].option;
     }
     if (!preview->reader->keeps_unassigned)
         assign_unnamed_lines(model, preview);
@@ -483,6 +483,17 @@ bool paste_preview_paste(struct model *model, const char *bytes, size_t count)
     snprintf(line, sizeof line, "%.*s", count < sizeof line ? (int)count : 0, bytes);
     field_insert(&preview->field, line);
     return true;
+}
+
+void paste_preview_click_option(struct model *model, uint32_t item)
+{
+    struct paste_preview *preview = &chats_of(model)->preview;
+    if (preview->correcting || item / CHAT_MAX_OPTIONS >= preview->chat.count)
+        return;
+
+    preview->selected = item / CHAT_MAX_OPTIONS;
+    paste_preview_key(
+        model, &(struct key){.code = KEY_CODE_TEXT, .letter = '0' + (item % CHAT_MAX_OPTIONS)});
 }
 
 bool paste_preview_key(struct model *model, const struct key *key)

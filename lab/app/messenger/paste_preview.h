@@ -11,6 +11,7 @@
 #include "lab/base/paste/chat.h"
 
 #define CHAT_MAX_PARTICIPANTS 4
+#define CHAT_MAX_OPTIONS      10 /* Each has a digit as its key. */
 
 /* A line of the chat and how it is interpreted. */
 struct chat_entry {
@@ -27,8 +28,9 @@ struct chat_entry {
     bool picked;          /* The user wants this line, even if it looks like small talk. */
     bool joined;          /* A later line holds this line's text as well. */
     bool is_continuation; /* Its text begins with that of an earlier line. */
-    bool is_unanswered; /* It is a question that the lab cannot answer, so it gets no check mark. */
-    bool has_related, adds_related; /* The reader offers a related item, and the user wants it. */
+    /* The reader may offer options, and preselect one. Option 0 declines the others, and is last.
+     */
+    uint32_t option_count, option;
 };
 
 enum chat_override { CHAT_AUTO, CHAT_ON, CHAT_OFF };
@@ -36,7 +38,8 @@ enum chat_override { CHAT_AUTO, CHAT_ON, CHAT_OFF };
 /* What the user has decided about a line in the preview. */
 struct chat_edit {
     enum chat_override use, join;
-    bool adds_related;
+    bool has_option;
+    uint32_t option;
 };
 
 struct chat_reader {
@@ -56,6 +59,9 @@ struct chat_reader {
     bool (*unwrap)(const struct model *model, struct chat_line *line, struct text *reason);
     /* Parses a line, and returns false to skip it. It may write `value` and `summary`. */
     bool (*parse)(const struct model *model, struct chat_entry *entries);
+    /* Appends an option's styled label. It may be NULL if `parse` offers no options. */
+    void (*append_option)(struct text *to, const struct model *model,
+                          const struct chat_entry *entry, uint32_t option);
     /* May be NULL. Returns true if these lines change nothing, so they are accepted without
      * Enter. */
     bool (*accepts_immediately)(const struct model *model, const struct chat_entry *said,
@@ -103,6 +109,8 @@ const struct paste_preview *
 paste_preview_of(const struct model *model); /* Valid while OVERLAY_CHAT is shown. */
 /* Returns false if it ignored the key. */
 bool paste_preview_key(struct model *model, const struct key *key);
+/* Handles a click on an option, whose SPOT_ITEM is its line * CHAT_MAX_OPTIONS + its number. */
+void paste_preview_click_option(struct model *model, uint32_t item);
 /* Returns whether a line is being corrected, which then receives the pasted text. */
 bool paste_preview_paste(struct model *model, const char *bytes, size_t count);
 /* Maps a name in the chat to a participant from now on, or ignores the name if `person` is "". A

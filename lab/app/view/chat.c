@@ -5,17 +5,20 @@
 #include <stdio.h>
 
 #include "lab/app/messenger/paste_edit.h"
+#include "lab/app/view/chat_options.h"
 #include "lab/app/view/text_field.h"
 #include "lab/app/view/view.h"
 #include "lab/tui/ui/controls.h"
 
 #define OVERLAY_COLUMNS  78
+#define OPTIONS_COLUMNS  96 /* With this width, an option fits in one row. */
 #define MAX_NAME_COLUMNS 14
 
 /* The widths of the table's columns. For a skipped line, the reason spans the last two columns. */
 struct table {
     int line, speaker, parsed;
-    int spacing; /* Blank rows between two lines. */
+    int spacing;       /* Blank rows between two lines. */
+    bool is_collapsed; /* Only the selected line shows all of its options. */
 };
 
 static const char *chat_text_or_default(const struct model *model, const struct words *text,
@@ -78,7 +81,7 @@ static int draw_line(const struct model *model, struct canvas *canvas, const str
     snprintf(line, sizeof line, "%s%s%s", source->name, source->name[0] ? ": " : "", source->text);
     int rows = ui_paragraph(canvas, (struct rect){row, 3, 99, table->line}, 0,
                             index == preview->selected ? STYLE_STRONG : style, line);
-    if (entry->is_accepted && !entry->is_unanswered) {
+    if (entry->is_accepted) {
         ui_text(canvas, row, 1, 0, STYLE_GOOD, "✓");
         ui_text_ellipsis(canvas, row, speaker_column, speaker_column + table->speaker - 1,
                          STYLE_STRONG, chat_speaker_name(preview, entry));
@@ -109,9 +112,15 @@ static struct extent draw_lines(const struct model *model, struct canvas *canvas
     for (uint32_t i = 0; i < preview->chat.count; i++) {
         if (i == preview->selected && selected_rows)
             ui_selection(canvas, (struct rect){row, 0, selected_rows, canvas->columns});
-        int rows = draw_line(model, canvas, table, row, i);
-        canvas_spot(canvas, row, 0, rows, canvas->columns,
-                    spot_row((int)i - (int)preview->selected));
+        int rows = 0;
+        if (preview->entries[i].option_count) {
+            rows = chat_options_draw(model, canvas, row, i,
+                                     table->is_collapsed && i != preview->selected);
+        } else {
+            rows = draw_line(model, canvas, table, row, i);
+            canvas_spot(canvas, row, 0, rows, canvas->columns,
+                        spot_row((int)i - (int)preview->selected));
+        }
         if (i == preview->selected)
             extent = (struct extent){.selected_row = row - top, .selected_rows = rows};
         row += rows + table->spacing;
@@ -143,12 +152,9 @@ static void draw_line_tools(const struct model *model, struct canvas *canvas, st
     }
     const char *join =
         entry->is_continuation ? tr(language, "split", "나누기") : tr(language, "join", "합치기");
-    const char *related = entry->adds_related ? tr(language, "drop related", "관련 질문 빼기")
-                                              : tr(language, "add related", "관련 질문 넣기");
     const char *const tools[][2] = {{"Space", entry->is_accepted || entry->joined
                                                   ? tr(language, "skip", "제외")
                                                   : tr(language, "use", "사용")},
-                                    {"r", entry->has_related ? related : NULL},
                                     {"c", tr(language, "correct", "고치기")},
                                     {"j", paste_edit_can_join(preview) ? join : NULL}};
     int column = area.column;
@@ -166,16 +172,30 @@ static void draw_line_tools(const struct model *model, struct canvas *canvas, st
                     tr(language, UI_YOU("↑↓") " select a line", UI_YOU("↑↓") " 줄 선택")));
 }
 
-static void draw_table(const struct model *model, struct canvas *canvas, struct rect area,
-                       const struct table *table, struct extent extent)
+static bool preview_has_options(const struct paste_preview *preview)
+{
+    for (uint32_t i = 0; i < preview->chat.count; i++)
+        if (preview->entries[i].option_count)
+            return true;
+    return false;
+}
+
+static void draw_chat_headings(const struct model *model, struct canvas *canvas, struct rect area,
+                               const struct table *table)
 {
     const struct chat_reader *reader = paste_preview_of(model)->reader;
+    if (preview_has_options(paste_preview_of(model))) {
+        ui_text(
+            canvas, area.row, area.column + 2, 0, STYLE_TEXT,
+            UI_FIT(area.columns - 2,
+                   tr(model->language,
+                      "For each question, choose the one that the lab should answer.",
+                      "답변이 준비된 질문 중에서 가장 가까운 것을 고르세요."),
+                   tr(model->language, "Choose what the lab answers.", "답변할 질문을 고르세요.")));
+        return;
+    }
+
     const char *heading = chat_text_or_default(model, &reader->heading, "READ AS", "읽은 내용");
-    struct rect lines = {area.row + 2, area.column, area.rows - 2, area.columns};
-    int total = extent.rows;
-    int centered = extent.selected_row - ui_max(0, lines.rows - extent.selected_rows) / 2;
-    int first = ui_max(0, ui_min(centered, total - lines.rows));
-    struct canvas subcanvas;
     ui_text(canvas, area.row, area.column + 3, 0, STYLE_MUTED,
             tr(model->language, "CHAT LINE", "채팅 내용"));
     if (reader->list_participants)
@@ -183,6 +203,20 @@ static void draw_table(const struct model *model, struct canvas *canvas, struct 
                 tr(model->language, "WHO", "이름"));
     ui_right(canvas, area.row, area.column + area.columns, STYLE_MUTED,
              UI_FIT(table->parsed, heading));
+}
+
+static void draw_table(const struct model *model, struct canvas *canvas, struct rect area,
+                       const struct table *table, struct extent extent)
+{
+    struct rect lines = {area.row + 2, area.column, area.rows - 2, area.columns};
+    int total = extent.rows;
+    int centered = extent.selected_row - ui_max(0, lines.rows - extent.selected_rows) / 2;
+    /* A long question must not push its options out of view. */
+    if (preview_has_options(paste_preview_of(model)))
+        centered = ui_max(centered, extent.selected_row + extent.selected_rows - lines.rows);
+    int first = ui_max(0, ui_min(centered, total - lines.rows));
+    struct canvas subcanvas;
+    draw_chat_headings(model, canvas, area, table);
     ui_rule(canvas, area.row + 1, area.column, area.columns);
     if (!ui_part_begin(&subcanvas, canvas, lines))
         return;
@@ -260,11 +294,16 @@ static const char *chat_legend(const struct model *model)
 void view_chat(const struct model *model, struct canvas *canvas)
 {
     const struct paste_preview *preview = paste_preview_of(model);
-    int columns = ui_min(OVERLAY_COLUMNS, canvas->columns - 2);
+    int columns = ui_min(preview_has_options(preview) ? OPTIONS_COLUMNS : OVERLAY_COLUMNS,
+                         canvas->columns - 2);
     int inside = columns - (canvas->large ? 8 : 4);
     int margin = canvas->large, chrome_rows = 10 + 2 * margin, max_rows = canvas->rows - 2;
     struct table table = measure_table(model, inside);
     struct extent extent = measure_lines(model, canvas, &table, inside);
+    if (extent.rows + chrome_rows > max_rows) {
+        table.is_collapsed = true;
+        extent = measure_lines(model, canvas, &table, inside);
+    }
     if (canvas->large && extent.rows + (int)preview->chat.count + chrome_rows <= max_rows) {
         table.spacing = 1;
         extent = measure_lines(model, canvas, &table, inside);

@@ -47,6 +47,25 @@ bool question_is_asked(const char *text)
     return phrase_list_prefix(openings, text) > 0;
 }
 
+/* Returns whether the text only says that somebody asked, unlike the "'s pool" of "Tomcat's pool".
+ */
+static bool is_name_suffix(const char *text, const char *end)
+{
+    static const char words[] =
+        "님|의|께서|이|질문|사항|내용|정리|'s|’s|questions|question|notes|asked|asks";
+    if (!phrase_list_prefix("님|의 질문| 질문|'s|’s| asked| asks", text))
+        return false;
+
+    while (text < end) {
+        size_t length = phrase_list_prefix(words, text);
+        const bool is_hangul = (unsigned char)*text >= 0xea && (unsigned char)*text <= 0xed;
+        if (!length && (ascii_is_letter(*text) || is_hangul))
+            return false;
+        text += length ? length : 1;
+    }
+    return true;
+}
+
 bool question_read_name(char name[CHAT_NAME_BYTES], const char *text, size_t length)
 {
     static const char sections[] =
@@ -60,7 +79,7 @@ bool question_read_name(char name[CHAT_NAME_BYTES], const char *text, size_t len
     const char *end = text + length, *at;
     while (text < end && strchr(" @[(*_", *text))
         text++;
-    for (at = text; at < end && !phrase_list_prefix("님|의 질문| 질문|'s|’s| asked| asks", at);)
+    for (at = text; at < end && !is_name_suffix(at, end);)
         at++;
     while (at > text && strchr(" :])*_", at[-1]))
         at--;

@@ -7,6 +7,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/file_system.h"
 #include "lab/base/paths/content_paths.h"
+#include "lab/base/paths/drill_paths.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/faq/faq.h"
 #include "lab/course/lesson/annotations.h"
@@ -56,6 +57,14 @@ static void faq_check_act_and_option(struct faq_checker *checker)
         text_printf(&list, "%s\"%s\"", i ? ", " : "", name);
     }
     faq_report(checker, ERROR_FAQ_ACT, act, names);
+}
+
+static void faq_check_drill(struct faq_checker *checker)
+{
+    char *path = content_paths_find_drill(checker->entry->drill);
+    if (!path)
+        faq_report(checker, ERROR_FAQ_DRILL, checker->entry->drill, NULL);
+    free(path);
 }
 
 static bool faq_is_computed_cell(const struct tradeoffs *table, const char *name)
@@ -122,6 +131,8 @@ static void faq_check_entry(struct faq_checker *checker, const struct faq_entry 
         faq_check_act_and_option(checker);
     else if (entry->tour[0] && !experiment_find_tour(checker->experiment, entry->tour))
         faq_report(checker, ERROR_EXPLORE_TOUR, entry->tour, NULL);
+    if (entry->drill[0])
+        faq_check_drill(checker);
 
     struct experiment *owner = faq_open_table_owner(checker);
     checker->table = NULL;

@@ -18,6 +18,11 @@ const char *faq_get_owner(const struct faq_entry *entry)
     return entry->lesson[0] ? entry->lesson : entry->experiment;
 }
 
+bool faq_has_run(const struct faq_entry *entry)
+{
+    return !entry->declines_run && (entry->lesson[0] || entry->tour[0] || !entry->table[0]);
+}
+
 const struct faq_entry *faq_find(const struct faq *faq, const char *owner, const char *id)
 {
     for (uint32_t i = 0; i < faq->count; i++) {

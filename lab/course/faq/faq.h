@@ -1,7 +1,7 @@
 /*
  * The questions that a lesson or an experiment answers.
  *
- * An entry names the run that shows its answer, and states the conclusion and the fix. A lesson's
+ * An entry may name a run that shows its answer, and states the conclusion and the fix. A lesson's
  * entries are in faq.yaml in its folder, and those of NAME.lab are in faq/NAME.yaml beside it.
  */
 #ifndef LAB_COURSE_FAQ_FAQ_H
@@ -24,12 +24,14 @@ struct faq_entry {
     const char *experiment; /* The experiment's name, if the entry is not a lesson's. */
     const char *id;         /* It is unique in its file, and stored plans name it. */
     const char *act, *option, *tour;
+    const char *drill; /* The drill in which the reader applies the fix. */
     const char *table_experiment, *table;
     /* With a table, the conclusion and the fix may have the placeholders of its answer. */
     struct words question, conclusion, fix;
     struct words words; /* Other ways to ask the question, separated by commas. */
     const char *path;
     uint32_t line;
+    bool declines_run; /* It has `run: none`. */
 };
 
 /* A zeroed list is empty. It owns its entries' strings. */
@@ -50,6 +52,8 @@ void faq_release(struct faq *faq);
 
 /* Returns the lesson's id or the experiment's name. */
 const char *faq_get_owner(const struct faq_entry *entry);
+/* An experiment's entry with a table but no tour has no run either. */
+bool faq_has_run(const struct faq_entry *entry);
 
 /* Each of these returns the first entry that fits, or NULL. */
 const struct faq_entry *faq_find(const struct faq *faq, const char *owner, const char *id);

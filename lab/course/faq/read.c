@@ -10,8 +10,8 @@
 #include "lab/course/lesson/reading.h"
 #include "lab/import/common/yaml.h"
 
-#define FAQ_LESSON_KEYS     "id, act, option, table, en, ko"
-#define FAQ_EXPERIMENT_KEYS "id, tour, table, en, ko"
+#define FAQ_LESSON_KEYS     "id, act, option, run, table, drill, en, ko"
+#define FAQ_EXPERIMENT_KEYS "id, tour, run, table, drill, en, ko"
 #define FAQ_TEXT_KEYS       "question, conclusion, fix, words"
 
 struct faq_reader {
@@ -111,6 +111,18 @@ static void faq_read_table(struct faq_reader *reader, yaml_value map, struct faq
     }
 }
 
+static void faq_read_run(struct faq_reader *reader, yaml_value map, struct faq_entry *entry)
+{
+    entry->act = faq_read_optional(reader, map, "act");
+    entry->option = faq_read_optional(reader, map, "option");
+    entry->tour = faq_read_optional(reader, map, "tour");
+
+    const char *run = faq_read_optional(reader, map, "run");
+    entry->declines_run = strcmp(run, "none") == 0;
+    if (run[0] && (!entry->declines_run || entry->act[0] || entry->option[0] || entry->tour[0]))
+        faq_fail(reader, map, ERROR_FAQ_RUN, NULL, NULL);
+}
+
 static void faq_read_entry(struct faq_reader *reader, yaml_value map)
 {
     struct faq *faq = reader->faq;
@@ -127,9 +139,8 @@ static void faq_read_entry(struct faq_reader *reader, yaml_value map)
     if (faq_find(faq, faq_get_owner(&entry), entry.id))
         faq_fail(reader, map, ERROR_FAQ_ID_TWICE, entry.id, NULL);
 
-    entry.act = faq_read_optional(reader, map, "act");
-    entry.option = faq_read_optional(reader, map, "option");
-    entry.tour = faq_read_optional(reader, map, "tour");
+    faq_read_run(reader, map, &entry);
+    entry.drill = faq_read_optional(reader, map, "drill");
     faq_read_table(reader, map, &entry);
     faq_read_texts(reader, map, "en", LANGUAGE_EN, &entry);
     faq_read_texts(reader, map, "ko", LANGUAGE_KO, &entry);

@@ -48,7 +48,7 @@ struct conclusion {
     char entry_question[CONCLUSION_LINE_BYTES];
     char sentence[CONCLUSION_LINE_BYTES];
     char fix[CONCLUSION_LINE_BYTES];
-    char runner_up[CONCLUSION_LINE_BYTES]; /* The texts of an entry that fits almost as well. */
+    char runner_up[CONCLUSION_LINE_BYTES]; /* Only 0.13.0 added a second entry's texts. */
 
     char warning[CONCLUSION_LINE_BYTES]; /* The table's warning, with which its answer ends. */
     char steps_address[CONCLUSION_LINE_BYTES]; /* The `#...` that opens `settings`, or "". */

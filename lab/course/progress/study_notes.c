@@ -51,6 +51,15 @@ const char *study_notes_get_lab_question(const struct conclusion *conclusion)
     return conclusion->parts[CONCLUSION_QUESTION];
 }
 
+const char *study_notes_get_reworded_question(const struct study_question *question)
+{
+    const char *asked = question->asked->question;
+    const char *answered = study_notes_get_lab_question(question->conclusion);
+    if (!asked[0] || strcmp(asked, answered) == 0)
+        return "";
+    return answered;
+}
+
 bool study_notes_append_steps_address(struct text *to, const struct study_question *question)
 {
     const struct conclusion *conclusion = question->conclusion;

@@ -25,6 +25,8 @@ int study_notes_list(struct study_note notes[STUDY_NOTES_MAX],
                      const struct study_question *question);
 /* Returns the question that the lab answered, which may be narrower than the group's, or "". */
 const char *study_notes_get_lab_question(const struct conclusion *conclusion);
+/* Returns the same, or "" if the heading already shows it. */
+const char *study_notes_get_reworded_question(const struct study_question *question);
 /* Appends the address that opens the steps of the fix. Returns false if there is none. */
 bool study_notes_append_steps_address(struct text *to, const struct study_question *question);
 /* Returns whether the summary must contain the steps, because no link opens them. This applies to

@@ -95,7 +95,8 @@
     words: "헤더 효과 없음, 헤더를 넣어도, 속도 그대로, 차이가 없음, 헤더 무시, 개선 안 됨, 헤더 유무, 여전히 느림, 헤더를 넣어도 그대로"
 
 - id: nginx-upstream
-  tour: story
+  run: none
+  drill: reuse
   en:
     question: "Why does nginx not reuse its upstream connections?"
     conclusion: "Older nginx versions send upstream requests as HTTP/1.0 and keep no idle connections by default, so every request pays for a new handshake."

@@ -42,6 +42,7 @@
 
 - id: manual-promotion
   tour: story
+  drill: replica
   en:
     question: "How do we recover from a dead Redis master without Sentinel?"
     conclusion: "The replica has the newest data and must be promoted by hand, because a rebooted master would load an older snapshot and overwrite the replica with it."

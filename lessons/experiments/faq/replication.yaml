@@ -40,7 +40,7 @@
     words: "down-after-milliseconds, 센티널 타임아웃, 페일오버 단축, 페일오버 30초, 불필요한 페일오버, 너무 짧으면, 잦은 페일오버, 센티널 튜닝, 몇 초 동안 응답이 없으면"
 
 - id: three-sentinels
-  tour: referees
+  run: none
   table: replication/sentinels
   en:
     question: "Why three Sentinels, and what does the quorum decide?"

@@ -1,5 +1,6 @@
 - id: sharding
   tour: slots
+  drill: cluster
   en:
     question: "What is sharding, and how does Redis Cluster split the keys?"
     conclusion: "Sharding splits data across servers to add capacity, and Redis Cluster does so by hashing each key to one of 16,384 slots, which the masters divide among themselves."

@@ -26,7 +26,8 @@
     words: "웹소켓 핸드셰이크, 101 Switching Protocols, Upgrade 헤더, 웹소켓이란, 양방향 통신, 프레임, 웹소켓 동작 원리, nginx 뒤 웹소켓"
 
 - id: nginx-upgrade
-  tour: taxi
+  run: none
+  drill: upgrade
   en:
     question: "Why does a WebSocket fail to connect behind nginx?"
     conclusion: "A WebSocket starts as an HTTP request with `Upgrade`, but nginx does not forward that header by default, so the app rejects the handshake."

@@ -3,7 +3,6 @@
 
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/screens/lesson/meeting/answers.h"
-#include "lab/screens/lesson/meeting/planner.h"
 #include "lab/screens/lesson/meeting/records.h"
 #include "lab/screens/lesson/meeting/storage.h"
 
@@ -46,6 +45,8 @@ void meeting_describe_entry(struct conclusion *out, const struct faq_entry *entr
                             const struct tradeoffs_report *report, enum language language)
 {
     recap_append_prose(&TEXT_CLEARED(out->entry_question), entry->question.in[language]);
+    if (entry->drill[0])
+        text_printf(&TEXT_CLEARED(out->steps_address), "#drill=%s", entry->drill);
     if (report && report_has_typed_numbers(report)) {
         describe_typed_answer(out, report);
         return;
@@ -53,25 +54,6 @@ void meeting_describe_entry(struct conclusion *out, const struct faq_entry *entr
 
     append_entry_prose(&TEXT_CLEARED(out->sentence), entry, entry->conclusion.in[language], report);
     append_entry_prose(&TEXT_CLEARED(out->fix), entry, entry->fix.in[language], report);
-}
-
-/* A question often spans two entries. Only one of them runs, so the other may quote no figure. */
-static void describe_runner_up(struct conclusion out[LANGUAGES], const struct model *model,
-                               const struct faq_entry *entry, const char *question)
-{
-    if (!question[0])
-        return;
-    const struct planner_match match = planner_match_question(model, question);
-    const struct faq_entry *other = match.runner_up;
-    if (match.relevance.entry != entry || !other)
-        return;
-
-    for (enum language language = 0; language < LANGUAGES; language++) {
-        char prose[CONCLUSION_LINE_BYTES];
-        text_printf(&TEXT(prose), "%s %s %s", other->question.in[language],
-                    other->conclusion.in[language], other->fix.in[language]);
-        append_entry_prose(&TEXT_CLEARED(out[language].runner_up), other, prose, NULL);
-    }
 }
 
 void meeting_record_entries(struct model *model)
@@ -85,8 +67,6 @@ void meeting_record_entries(struct model *model)
 
         for (enum language language = 0; language < LANGUAGES; language++)
             meeting_describe_entry(&conclusions[language], entry, NULL, language);
-        describe_runner_up(conclusions, model, entry,
-                           meeting->agenda.answers[meeting->at][i].question);
         meeting_save_conclusions(model, meeting->at, i, &flow_of(model)->attempt);
     }
 }

@@ -44,7 +44,7 @@ static const struct faq_entry *find_default_entry(const struct model *model, uin
         const struct faq_entry *entry = &faq->entries[i];
         if (strcmp(faq_get_owner(entry), get_faq_owner(subject)) != 0)
             continue;
-        if (needs_table && !entry->table[0])
+        if (entry->declines_run || (needs_table && !entry->table[0]))
             continue;
         if (meeting_find_entry_subject(model, entry) == index &&
             meeting_find_entry_act(subject, entry) == act)
@@ -116,8 +116,7 @@ bool agenda_skips_run(const struct model *model, const struct agenda *agenda, ui
 {
     for (uint32_t i = 0; i < agenda_count_answers(agenda, position); i++) {
         const struct faq_entry *entry = agenda_find_entry(model, agenda, position, i);
-        if (!entry || entry->lesson[0] || entry->tour[0] || !entry->table[0] ||
-            !agenda->answers[position][i].question[0])
+        if (!entry || faq_has_run(entry) || !agenda->answers[position][i].question[0])
             return false;
     }
     return true;

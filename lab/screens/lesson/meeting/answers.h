@@ -25,7 +25,7 @@ bool agenda_has_answer_screen(const struct model *model, const struct agenda *ag
 const char *agenda_find_fix_option(const struct model *model, const struct agenda *agenda,
                                    uint32_t position);
 bool agenda_plays_why(const struct model *model, const struct agenda *agenda, uint32_t position);
-/* Returns whether only tables answer the position's questions, because no tour shows them. */
+/* Returns whether the position has only answers, because no run shows its questions. */
 bool agenda_skips_run(const struct model *model, const struct agenda *agenda, uint32_t position);
 /* Gives each run of the plan that nobody asked about its default entry. */
 void agenda_assign_default_entries(struct model *model);

@@ -2,6 +2,7 @@
  */
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/tradeoffs/view.h"
+#include "lab/app/open/home_drills.h"
 #include "lab/app/view/page.h"
 #include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/pending_conclusions.h"
@@ -107,6 +108,7 @@ static bool open_answer_table(struct model *model)
 void meeting_open_answer(struct model *model, uint32_t answer)
 {
     const struct meeting *meeting = meeting_of(model);
+    model->asking = FIELD_NONE; /* A lesson whose run is skipped has opened its guess. */
     drive_play(model, false);
     meeting_record_entries(model);
 
@@ -153,8 +155,18 @@ void meeting_end_early(struct model *model)
     pending_tables_add_missing(model, meeting_of(model)->at, &flow_of(model)->attempt);
 }
 
+static bool answer_follows_run(const struct model *model)
+{
+    return !agenda_skips_run(model, &meeting_of(model)->agenda, meeting_of(model)->at);
+}
+
 void meeting_return_to_why(struct model *model)
 {
+    if (!answer_follows_run(model)) {
+        meeting_open_answer(model, 0);
+        return;
+    }
+
     meeting_record_conclusion(model);
     meeting_set_stage(model, MEETING_AT_LESSON, 0);
     /* Fix has replaced the run that Why explains. */
@@ -200,6 +212,30 @@ static void draw_conclusion(const struct model *model, struct canvas *canvas)
     explore_draw(model, canvas, body);
 }
 
+/* Returns the index of the drill that the shown answer leads to, or -1. */
+static int find_answer_drill(const struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    const struct faq_entry *entry =
+        agenda_find_entry(model, &meeting->agenda, meeting->at, meeting->stage_index);
+    if (!entry || !entry->drill[0])
+        return -1;
+    return home_find_drill(model, entry->drill);
+}
+
+static bool answer_has_drill(const struct model *model)
+{
+    return find_answer_drill(model) >= 0;
+}
+
+/* The meeting stays unfinished, so home offers to resume it at this answer. */
+static void open_answer_drill(struct model *model)
+{
+    const int drill = find_answer_drill(model);
+    model_home(model);
+    screen_enter(model, "drill", (uint64_t)drill);
+}
+
 static void draw_text_answer(const struct model *model, struct canvas *canvas)
 {
     const struct words *label =
@@ -214,10 +250,18 @@ static void draw_text_answer(const struct model *model, struct canvas *canvas)
     body.rows -= 2 + TAP_ROWS;
     const int rows = ui_min(body.rows, ui_paragraph(canvas, body, 0, STYLE_TEXT, opening));
 
-    if (canvas->phone)
-        lesson_phone_buttons(canvas, lesson_phone_row(canvas), button, (struct ui_button){0});
-    else
-        ui_button(canvas, body.row + rows + 2, body.column, &button);
+    struct ui_button drill = {0};
+    if (answer_has_drill(model))
+        drill = (struct ui_button){"d", tr(model->language, "Do the drill", "실습하기"),
+                                   .padded = canvas->large};
+    if (canvas->phone) {
+        lesson_phone_buttons(canvas, lesson_phone_row(canvas), button, drill);
+        return;
+    }
+
+    const int end = ui_button(canvas, body.row + rows + 2, body.column, &button);
+    if (drill.key)
+        ui_button(canvas, body.row + rows + 2, end + 2, &drill);
 }
 
 static void describe_answer_screen(const struct model *model, struct text *to)
@@ -231,11 +275,6 @@ static void describe_answer_screen(const struct model *model, struct text *to)
         text_printf(to, "%s\n", plain);
 
     explore_describe_screen(model, to);
-}
-
-static bool answer_follows_run(const struct model *model)
-{
-    return !agenda_skips_run(model, &meeting_of(model)->agenda, meeting_of(model)->at);
 }
 
 static const char *get_back_key_label(const struct model *model, uint32_t max_scroll)
@@ -261,6 +300,11 @@ static const struct action conclusion_keys[] = {
 
 static const struct action text_answer_keys[] = {
     {"Enter", IN_HELP, {"continue", "계속"}, .call = go_past_conclusion, .second = ']'},
+    {"d",
+     IN_HELP,
+     {"do the drill", "실습하기"},
+     .call = open_answer_drill,
+     .here = answer_has_drill},
     {.also = answer_exit_keys},
     {0}};
 

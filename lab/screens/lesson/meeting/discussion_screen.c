@@ -75,13 +75,11 @@ static void draw_discussion(const struct model *model, struct canvas *canvas)
         area.row += ui_paragraph(canvas, area, 0, STYLE_YOU, get_shown_discussion(model)->askers);
     area.row +=
         1 + ui_paragraph(canvas, area, 0, STYLE_STRONG, get_shown_discussion(model)->question);
-    area.row +=
-        1 +
-        ui_paragraph(canvas, area, 0, STYLE_TEXT,
-                     tr(language,
-                        "The lab does not answer this question. Discuss it for three minutes, "
-                        "and write down what you conclude.",
-                        "준비된 답변이 없는 질문입니다. 3분 동안 이야기하고 결론을 적어 보세요."));
+    area.row += 1 + ui_paragraph(canvas, area, 0, STYLE_TEXT,
+                                 tr(language,
+                                    "Discuss this question for three minutes, "
+                                    "and write down what you conclude.",
+                                    "3분 동안 이야기하고 결론을 적어 보세요."));
     if (get_shown_discussion(model)->related[language][0]) {
         char related[2 * ASKED_BYTES];
         struct text text = TEXT(related);

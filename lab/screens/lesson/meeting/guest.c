@@ -12,6 +12,7 @@
 #include "lab/app/open/open.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
+#include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/guest_storage.h"
 #include "lab/screens/lesson/meeting/guess_rounds.h"
@@ -419,6 +420,8 @@ void guest_keep_guessed_subjects(struct agenda *agenda, const struct model *mode
     for (uint32_t i = first; i < agenda->lesson_count; i++) {
         const struct lesson *subject = meeting_lesson(model, agenda->lessons[i]);
         if (lesson_is_topic(subject) && !subject->text[LANGUAGE_EN].question_count)
+            continue;
+        if (agenda_skips_run(model, agenda, i))
             continue;
         memmove(agenda->lessons[count], agenda->lessons[i], sizeof *agenda->lessons);
         memmove(agenda->acts[count++], agenda->acts[i], sizeof *agenda->acts);

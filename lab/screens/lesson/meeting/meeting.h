@@ -179,7 +179,7 @@ const struct meeting_topics *meeting_list_topics(const struct model *model);
 void meeting_release_topics(struct model *model);
 uint32_t meeting_find_subject(const struct model *model,
                               const char *id); /* Or MEETING_NO_SUBJECT. */
-/* Without a tour's name, finds the story of the experiment's topic, or else its first tour. */
+/* A `tour` of "" finds the experiment's first one, and NULL prefers the story of its topic. */
 uint32_t meeting_find_tour_subject(const struct model *model, const char *experiment,
                                    const char *tour);
 /* A story also counts as played if the group has played the tour that it replaced. */

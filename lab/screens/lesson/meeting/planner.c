@@ -1,4 +1,4 @@
-/* Matches questions to lessons, and adds a typed question to the plan. See planner.h. */
+/* Adds questions to the plan, each with the answer that the host chose. See planner.h. */
 #include "lab/screens/lesson/meeting/planner.h"
 
 #include <stdlib.h>
@@ -6,12 +6,10 @@
 
 #include "lab/app/input/keys.h"
 #include "lab/app/open/home_experiments.h"
-#include "lab/app/search/faq_match.h"
 #include "lab/app/search/passage.h"
 #include "lab/app/search/search.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/experiment/questions.h"
-#include "lab/screens/lesson/meeting/records.h"
 #include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/agenda.h"
 #include "lab/screens/lesson/meeting/chat.h"
@@ -26,76 +24,69 @@
 struct match_cache {
     struct cached_match {
         uint64_t hash;
-        struct planner_match match;
+        struct search_candidates candidates;
     } slots[CACHED_MATCHES];
 };
 
-static struct planner_match pick_match(const struct model *model, struct relevance relevance)
+/* How a meeting answers a candidate. */
+struct planner_match {
+    const struct faq_entry *entry; /* It may be NULL. */
+    uint32_t subject;              /* It may be MEETING_NO_SUBJECT. */
+    const char *answer;            /* Without an entry, this is the name of the planned_answer. */
+};
+
+static struct planner_match resolve_candidate(const struct model *model,
+                                              const struct search_candidate *candidate)
 {
-    /* A wrong answer costs a meeting minutes, whereas one key adds a related question. */
-    if (relevance.entry && faq_match_is_doubtful(model, relevance.entry))
-        relevance.level = RELEVANCE_RELATED;
-
-    struct planner_match match = {relevance, MEETING_NO_SUBJECT, NO_TABLE_NAME, false, NULL};
-
-    /* Search may offer a distant lesson, but one of its questions would only puzzle the group. */
-    if (relevance.entry && relevance.level == RELEVANCE_RELATED &&
-        !faq_match_is_close(model, relevance.entry)) {
-        match.relevance = RELEVANCE_NOTHING;
-        match.relevance.is_technical = relevance.is_technical;
+    struct planner_match match = {candidate->entry, MEETING_NO_SUBJECT, NO_TABLE_NAME};
+    if (candidate->entry) {
+        match.subject = meeting_find_entry_subject(model, candidate->entry);
         return match;
     }
 
-    if (relevance.entry) {
-        match.runner_up = faq_match_find_runner_up(model, relevance.entry);
-        match.subject = meeting_find_entry_subject(model, relevance.entry);
-        match.is_answered =
-            relevance.level == RELEVANCE_ANSWERED && match.subject != MEETING_NO_SUBJECT;
+    if (candidate->lesson != SEARCH_ABSENT)
+        match.subject = candidate->lesson;
+    if (candidate->question == SEARCH_ABSENT)
         return match;
-    }
 
     /* Without entries, a core topic plays its main answer, and other tables need their lessons. */
-    if (relevance.lesson == RELEVANCE_ABSENT)
-        return match;
-    match.subject = relevance.lesson;
-    match.is_answered = relevance.level == RELEVANCE_ANSWERED;
-    if (relevance.question == RELEVANCE_ABSENT)
-        return match;
-    const struct experiment *experiment = home_get_experiments(model)->items[relevance.experiment];
-    if (relevance.question == 0 && lesson_is_topic(meeting_lesson(model, experiment->name)))
+    const struct experiment *experiment = home_get_experiments(model)->items[candidate->experiment];
+    const struct lesson *lesson = meeting_get_subject(model, match.subject);
+    match.answer = questions_get_name(experiment, (int)candidate->question);
+    if (candidate->question == 0 && lesson_is_topic(meeting_lesson(model, experiment->name)))
         match.subject = meeting_find_tour_subject(model, experiment->name, NULL);
-    else if (!experiment_is_named_by_lesson(experiment, home_of(model)->lessons[relevance.lesson]))
-        return match;
-    text_add(&TEXT_CLEARED(match.answer), questions_get_name(experiment, (int)relevance.question));
+    else if (lesson && !experiment_is_named_by_lesson(experiment, lesson))
+        match.subject = MEETING_NO_SUBJECT;
     return match;
 }
 
-struct planner_match planner_match_question(const struct model *model, const char *question)
+static void keep_playable_candidates(struct search_candidates *candidates,
+                                     const struct model *model)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < candidates->count; i++) {
+        if (resolve_candidate(model, &candidates->items[i]).subject != MEETING_NO_SUBJECT)
+            candidates->items[count++] = candidates->items[i];
+        else if (i == 0)
+            candidates->is_clear = false;
+    }
+    candidates->count = count;
+}
+
+struct search_candidates planner_find_candidates(const struct model *model, const char *question)
 {
     static const struct state_type type = {sizeof(struct match_cache)};
     struct match_cache *cache = model_state(model, &type);
     uint64_t hash = hash_add_bytes(HASH_START, question, strlen(question));
     struct cached_match *slot = &cache->slots[hash % CACHED_MATCHES];
+
     if (slot->hash != hash) {
         /* The planner has read every lesson already, so the search changes nothing in the model. */
-        const struct relevance relevance = search_judge((struct model *)model, question);
-        *slot = (struct cached_match){hash, pick_match(model, relevance)};
+        *slot =
+            (struct cached_match){hash, search_find_candidates((struct model *)model, question)};
+        keep_playable_candidates(&slot->candidates, model);
     }
-    return slot->match;
-}
-
-static const char *get_own_question(const struct model *model, const struct planner_match *match,
-                                    enum language language)
-{
-    if (match->relevance.entry)
-        return match->relevance.entry->question.in[language];
-    return search_get_own_question(model, &match->relevance, language);
-}
-
-void planner_append_own_question(struct text *to, const struct model *model,
-                                 const struct planner_match *match, enum language language)
-{
-    question_add_styled(to, get_own_question(model, match, language));
+    return slot->candidates;
 }
 
 static void add_asker(char askers[ASKERS_BYTES], const char *name)
@@ -109,8 +100,7 @@ static void add_asker(char askers[ASKERS_BYTES], const char *name)
         text_printf(&text, "%s%s", text.used ? ", " : "", name);
 }
 
-static bool add_discussion(struct model *model, const struct planner_match *match,
-                           const char *question, const char *asker)
+bool planner_add_discussion(struct model *model, const char *question, const char *asker)
 {
     struct agenda *plan = &meeting_of(model)->plan;
     struct discussions *discussions = &plan->discussions;
@@ -127,9 +117,6 @@ static bool add_discussion(struct model *model, const struct planner_match *matc
     *added = (struct discussion){0};
     text_add(&TEXT(added->question), question);
     add_asker(added->askers, asker);
-    for (enum language language = 0; language < LANGUAGES; language++)
-        recap_append_prose(&TEXT(added->related[language]),
-                           get_own_question(model, match, language));
     return true;
 }
 
@@ -141,8 +128,8 @@ static const char *get_table_name(const struct topic_outline *outline, const cha
 static bool is_same_answer(const struct model *model, const struct planned_answer *planned,
                            const struct planner_match *match)
 {
-    if (match->relevance.entry)
-        return strcmp(planned->entry, match->relevance.entry->id) == 0;
+    if (match->entry)
+        return strcmp(planned->entry, match->entry->id) == 0;
 
     const struct topic_outline *outline = &meeting_of(model)->outlines[match->subject];
     return !planned->entry[0] && strcmp(get_table_name(outline, planned->name),
@@ -188,38 +175,50 @@ static uint32_t choose_answering_act(struct model *model, const struct planner_m
                                      const char *question)
 {
     const struct lesson *lesson = meeting_get_subject(model, match->subject);
-    if (match->relevance.entry)
-        return meeting_find_entry_act(lesson, match->relevance.entry);
+    if (match->entry)
+        return meeting_find_entry_act(lesson, match->entry);
     if (strcmp(match->answer, NO_TABLE_NAME) == 0)
         return find_explaining_act(model, match->subject, question);
     return agenda_act(&meeting_of(model)->plan, lesson);
 }
 
-/* Returns the position that plays this act, or MEETING_LESSONS if there is no room to add one. */
-static uint32_t find_or_add_run(struct agenda *plan, const struct lesson *lesson, uint32_t act)
+/* Returns the position that plays this act, or MEETING_LESSONS if there is no room to add one. An
+ * answer without a run joins one of its subject's runs only when the plan is full. */
+static uint32_t find_or_add_run(struct model *model, const struct planner_match *match,
+                                uint32_t act)
 {
-    for (uint32_t i = 0; i < plan->lesson_count; i++)
-        if (strcmp(plan->lessons[i], lesson->id) == 0 && act_find(lesson, plan->acts[i]) == act)
+    struct agenda *plan = &meeting_of(model)->plan;
+    const struct lesson *lesson = meeting_get_subject(model, match->subject);
+    const bool skips_run = match->entry && !faq_has_run(match->entry);
+    uint32_t fallback = MEETING_LESSONS;
+
+    for (uint32_t i = 0; i < plan->lesson_count; i++) {
+        if (strcmp(plan->lessons[i], lesson->id) != 0)
+            continue;
+        const bool is_same_act = act_find(lesson, plan->acts[i]) == act;
+        if (is_same_act && agenda_skips_run(model, plan, i) == skips_run)
             return i;
+        if (is_same_act || (skips_run && plan->answers[i][0].question[0]))
+            fallback = i;
+    }
     if (!agenda_has_room_for_lesson(plan))
-        return MEETING_LESSONS;
+        return fallback;
 
     agenda_append(plan, lesson);
     text_add(&TEXT_CLEARED(plan->acts[plan->lesson_count - 1]), act_name(lesson, act));
     return plan->lesson_count - 1;
 }
 
-static bool add_answered_question(struct model *model, struct planner_match match,
-                                  const char *question, const char *asker)
+bool planner_add_answer(struct model *model, const struct search_candidate *candidate,
+                        const char *question, const char *asker)
 {
-    struct meeting *meeting = meeting_of(model);
-    if (match.relevance.lesson != RELEVANCE_ABSENT)
-        meeting->cursor = match.relevance.lesson;
+    const struct planner_match match = resolve_candidate(model, candidate);
+    if (candidate->lesson != SEARCH_ABSENT)
+        meeting_of(model)->cursor = candidate->lesson;
     meeting_read_outline(model, match.subject);
 
     const uint32_t position =
-        find_or_add_run(&meeting->plan, meeting_get_subject(model, match.subject),
-                        choose_answering_act(model, &match, question));
+        find_or_add_run(model, &match, choose_answering_act(model, &match, question));
     if (position == MEETING_LESSONS)
         return false;
     struct planned_answer *answer = find_planned_answer(model, position, &match);
@@ -228,30 +227,15 @@ static bool add_answered_question(struct model *model, struct planner_match matc
 
     char *questions = answer->question;
     struct text text = {questions, ASKED_BYTES, strlen(questions), false};
-    if (match.relevance.entry)
-        planned_answer_set_entry(answer, match.relevance.entry);
+    if (match.entry)
+        planned_answer_set_entry(answer, match.entry);
     else if (!text.used)
-        memcpy(answer->name, match.answer, sizeof match.answer);
+        text_add(&TEXT_CLEARED(answer->name), match.answer);
     if (!strstr(questions, question) && text.used + 1 + strlen(question) < ASKED_BYTES)
         text_printf(&text, "%s%s", text.used ? " " : "", question);
     add_asker(answer->askers, asker);
-    answer->asks_definition |= match.relevance.asks_definition;
+    answer->asks_definition |= planner_find_candidates(model, question).asks_definition;
     return true;
-}
-
-bool planner_add_question(struct model *model, const char *question, const char *asker)
-{
-    const struct planner_match match = planner_match_question(model, question);
-    return match.is_answered ? add_answered_question(model, match, question, asker)
-                             : add_discussion(model, &match, question, asker);
-}
-
-bool planner_add_related(struct model *model, const char *question)
-{
-    const struct planner_match match = planner_match_question(model, question);
-    char own[ASKED_BYTES] = "";
-    recap_append_prose(&TEXT(own), get_own_question(model, &match, model->language));
-    return match.subject != MEETING_NO_SUBJECT && add_answered_question(model, match, own, "");
 }
 
 void planner_clear(struct model *model)
@@ -261,20 +245,11 @@ void planner_clear(struct model *model)
     meeting->is_proposal = false;
 }
 
-static void tell_own_question(struct model *model, const struct planner_match *match)
-{
-    char own[ASKED_BYTES] = "";
-    recap_append_prose(&TEXT(own), get_own_question(model, match, model->language));
-    model_tell(model, tr(model->language, "Added: %s", "추가함: %s"), own);
-}
-
 static void add_typed_question(struct model *model)
 {
     char question[FIELD_BYTES] = "";
     text_add(&TEXT(question), model->field.text + strspn(model->field.text, " "));
-    const struct planner_match match = planner_match_question(model, question);
-    /* The preview shows the related question, and lets the host add it. */
-    if (!match.is_answered && match.subject != MEETING_NO_SUBJECT &&
+    if (question[0] && planner_find_candidates(model, question).count &&
         paste_preview_begin(model, question, strlen(question)))
         return;
     keys_leave_field(model);
@@ -282,16 +257,14 @@ static void add_typed_question(struct model *model)
         return;
     if (meeting_of(model)->is_proposal)
         planner_clear(model);
-    if (!planner_add_question(model, question, ""))
+    if (!planner_add_discussion(model, question, ""))
         model_tell(model, "%s",
                    tr(model->language, "The agenda is full. Remove a question first.",
                       "모임이 가득 찼습니다. 질문을 먼저 빼세요."));
-    else if (!match.is_answered)
+    else
         model_tell(model, "%s",
                    tr(model->language, "The lab does not answer this, so it is a topic to discuss.",
                       "준비된 답변이 없어 토론 주제로 넣었습니다."));
-    else
-        tell_own_question(model, &match);
     store_plan(model);
 }
 

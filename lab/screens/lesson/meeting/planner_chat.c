@@ -5,14 +5,16 @@
 #include <string.h>
 
 #include "lab/base/paste/questions.h"
+#include "lab/course/faq/faq.h"
 #include "lab/screens/lesson/meeting/agenda.h"
 #include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/lesson/meeting/planner.h"
+#include "lab/screens/lesson/meeting/records.h"
 #include "lab/screens/lesson/meeting/storage.h"
 
 static bool mentions_known_topic(const struct model *model, const char *text)
 {
-    return planner_match_question(model, text).relevance.is_technical;
+    return planner_find_candidates(model, text).is_technical;
 }
 
 static bool is_in_roster(const struct chat *chat, const char *name)
@@ -23,6 +25,18 @@ static bool is_in_roster(const struct chat *chat, const char *name)
     return false;
 }
 
+/* Several words before a colon, as in "Which is better: A or B?", usually belong to the question.
+ */
+static bool starts_with_phrase(const struct chat_line *line)
+{
+    char name[CHAT_NAME_BYTES] = "";
+    if (line->has_timestamp || !strchr(line->name, ' '))
+        return false;
+    if (!question_read_name(name, line->name, strcspn(line->name, "(")))
+        return true;
+    return strchr(name, ' ') && !question_is_likely_name(name);
+}
+
 /* "SPOF: how do we find one?" has the form of a chat line, but nobody is called SPOF. */
 static void read_question_asker(const struct model *model, struct chat *chat,
                                 struct chat_line *line)
@@ -30,7 +44,7 @@ static void read_question_asker(const struct model *model, struct chat *chat,
     if (!line->name[0] || is_in_roster(chat, line->name) ||
         !(line->is_question || chat->is_document))
         return;
-    if (mentions_known_topic(model, line->name))
+    if (starts_with_phrase(line) || mentions_known_topic(model, line->name))
         chat_line_move_name_into_text(line);
     else
         chat_add_to_roster(chat, line->name);
@@ -97,24 +111,41 @@ static bool read_planner_line(const struct model *model, struct chat_entry *mess
         text_add(&summary, tr(language, "not a question", "질문이 아님"));
         return false;
     }
-    const struct planner_match match = planner_match_question(model, message->text);
-    if (match.is_answered) {
-        planner_append_own_question(&summary, model, &match, language);
-        return true;
-    }
-    message->is_unanswered = true;
-    message->has_related = match.subject != MEETING_NO_SUBJECT;
-    text_add(&summary,
-             tr(language, UI_STRONG("no answer: discuss it"), UI_STRONG("답변 없음: 토론 주제")));
-    if (match.relevance.level == RELEVANCE_NONE)
-        return true;
 
-    text_printf(&summary, "\n%s ",
-                message->adds_related && message->has_related
-                    ? tr(language, UI_YOU("Also run:"), UI_YOU("함께 진행:"))
-                    : tr(language, "Related:", "관련 질문:"));
-    planner_append_own_question(&summary, model, &match, language);
+    const struct search_candidates candidates = planner_find_candidates(model, message->text);
+    message->option_count = 1 + candidates.count;
+    message->option = candidates.is_clear ? 1 : 0;
     return true;
+}
+
+static void append_planner_option(struct text *to, const struct model *model,
+                                  const struct chat_entry *message, uint32_t option)
+{
+    const struct search_candidates candidates = planner_find_candidates(model, message->text);
+    if (option)
+        question_add_styled(to, search_get_candidate_question(model, &candidates.items[option - 1],
+                                                              model->language));
+    else
+        text_add(to, tr(model->language, "Discuss it", "토론하기"));
+}
+
+/* The agenda has these parts in this order, so that the runs get their rows first. */
+enum agenda_part { AGENDA_RUNS, AGENDA_ANSWERS, AGENDA_DISCUSSIONS, AGENDA_PARTS };
+
+/* Returns false if the question belongs to this part, but does not fit. */
+static bool add_to_agenda_part(struct model *model, const struct chat_entry *message,
+                               enum agenda_part part)
+{
+    if (!message->option)
+        return part != AGENDA_DISCUSSIONS ||
+               planner_add_discussion(model, message->text, message->name);
+
+    const struct search_candidates candidates = planner_find_candidates(model, message->text);
+    const struct search_candidate *chosen = &candidates.items[message->option - 1];
+    const bool has_run = !chosen->entry || faq_has_run(chosen->entry);
+    if (part != (has_run ? AGENDA_RUNS : AGENDA_ANSWERS))
+        return true;
+    return planner_add_answer(model, chosen, message->text, message->name);
 }
 
 /* Not every participant asks a question, so only a document that has somebody new replaces the
@@ -140,16 +171,10 @@ static void use_pasted_questions(struct model *model, const struct chat_entry *m
     uint32_t omitted_count = 0;
     if (count > 1 || meeting_of(model)->is_proposal)
         planner_clear(model);
-    /* The questions that the lab answers get their rows first. */
-    for (uint32_t i = 0; i < count; i++) {
-        if (!message[i].is_unanswered)
-            omitted_count += !planner_add_question(model, message[i].text, message[i].name);
-        else if (message[i].has_related && message[i].adds_related)
-            omitted_count += !planner_add_related(model, message[i].text);
-    }
-    for (uint32_t i = 0; i < count; i++)
-        if (message[i].is_unanswered)
-            omitted_count += !planner_add_question(model, message[i].text, message[i].name);
+    for (enum agenda_part part = 0; part < AGENDA_PARTS; part++)
+        for (uint32_t i = 0; i < count; i++)
+            omitted_count += !add_to_agenda_part(model, &message[i], part);
+
     const struct chat *chat = &paste_preview_of(model)->chat;
     if (should_use_roster(&meeting_of(model)->plan, chat)) {
         chat_use_roster(model, chat);
@@ -192,14 +217,14 @@ static void use_planner_lines(struct model *model, const struct chat_entry *mess
         use_distinct_names(model, message, count);
 }
 
-const struct chat_reader planner_reader = {
-    .prepare_questions = prepare_questions,
-    .ignores_participants = has_pasted_questions,
-    .parse = read_planner_line,
-    .accept = use_planner_lines,
-    .heading = {{"LAB'S QUESTION OR NAME", "답변할 질문 또는 이름"}},
-    .button = {{"Add to the meeting", "모임에 넣기"}},
-    .uses_every_line = true,
-    .keeps_unassigned = true,
-    .reads_single_line = true,
-    .accepts_small_talk = true};
+const struct chat_reader planner_reader = {.prepare_questions = prepare_questions,
+                                           .ignores_participants = has_pasted_questions,
+                                           .parse = read_planner_line,
+                                           .append_option = append_planner_option,
+                                           .accept = use_planner_lines,
+                                           .heading = {{"NAME", "이름"}},
+                                           .button = {{"Add to the meeting", "모임에 넣기"}},
+                                           .uses_every_line = true,
+                                           .keeps_unassigned = true,
+                                           .reads_single_line = true,
+                                           .accepts_small_talk = true};

@@ -69,7 +69,7 @@ void meeting_release_topics(struct model *model)
 uint32_t meeting_find_tour_subject(const struct model *model, const char *experiment,
                                    const char *tour)
 {
-    if (tour && tour[0])
+    if (tour)
         return find_listed_tour(meeting_list_topics(model), experiment, tour);
 
     const struct path_item *story = path_get_item(model, path_find_story(model, experiment));

@@ -11,6 +11,7 @@
 #include "lab/app/view/page.h"
 #include "lab/base/errors.h"
 #include "lab/course/progress/retro.h"
+#include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/pending_conclusions.h"
 #include "lab/app/view/markdown_file.h"
 #include "lab/session/link.h"
@@ -175,6 +176,8 @@ static void append_copied_answer(struct text *out, const struct model *model, ui
                                  uint32_t answer)
 {
     const struct study_question question = record_get_study_question(model, position, answer);
+    add_labeled(out, model, RETRO_LAB_QUESTION, study_notes_get_reworded_question(&question));
+
     struct study_note notes[STUDY_NOTES_MAX];
     const int count = study_notes_list(notes, &question);
     for (int i = 0; i < count; i++)
@@ -307,6 +310,13 @@ static bool replay(struct model *model, const struct key *key)
                          : MEETING_NO_SUBJECT;
     if (!meeting_can_play(model, index))
         return index != MEETING_NO_SUBJECT;
+    if (agenda_skips_run(model, &meeting->agenda, position)) {
+        model_tell(model, "%s",
+                   tr(model->language, "This answer has no run to replay.",
+                      "다시 볼 실험이 없는 답변입니다."));
+        return true;
+    }
+
     meeting->at = position;
     meeting_open_subject(model, index, &replay_group);
     while (flow_open_question(model))

@@ -240,6 +240,9 @@ static int draw_topic_answer(const struct model *model, struct canvas *canvas, i
     if (!has_answer)
         return row - top;
 
+    row += draw_labeled_note(model, canvas, row, RETRO_LAB_QUESTION,
+                             study_notes_get_reworded_question(&question));
+
     struct study_note notes[STUDY_NOTES_MAX];
     int count = study_notes_list(notes, &question);
     if (!count)

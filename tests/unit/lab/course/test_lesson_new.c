@@ -126,6 +126,8 @@ static void test_mistakes_in_the_questions_are_reported(void **state)
         {"1a\\  option: no", "Fix has no option `no`"},
         {"1a\\  tour: no", "faq.yaml:2:3: unknown key `tour`"},
         {"1a\\  table: persistence/no", "there is no table `persistence/no`"},
+        {"1a\\  run: no", "`run` can only be `none`"},
+        {"1a\\  drill: no", "there is no drill `no`"},
         {"1a\\  id: second", "duplicate key `id`"},
         {"1a\\  act: [a]", "`act` must be a string"},
         {"$r valid", "an earlier entry also has the id `first`"},

@@ -99,11 +99,9 @@ static void questions_share_a_run_only_if_they_need_the_same_act(void **state)
     char list[AGENDA_LIST_BYTES] = "";
     (void)state;
     struct lab *lab = open_empty_plan(NULL);
-    paste(lab, "Why does JPA run one extra query per row when I load a list?\n"
-               "Why does one query without an index slow down every API?\n"
-               "Does eager loading solve the N+1 problem?");
-    assert_shows(lab, "What is the N+1 problem");
-    press(lab, KEY_CODE_ENTER);
+    plan_answer(lab, "24-n-plus-one", "n-plus-one", "Why does JPA run one extra query per row?");
+    plan_answer(lab, "24-n-plus-one", "missing-index", "Why does one query slow down every API?");
+    plan_answer(lab, "24-n-plus-one", "eager", "Does eager loading help?");
 
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
     agenda_list_add(&TEXT(list), plan, 0);
@@ -151,6 +149,10 @@ static void every_table_opens_and_the_longest_answers_fit(void **state)
         const struct faq_entry *entry = &faq->entries[i];
         const bool has_table = entry->table[0] != 0;
         assert_int_not_equal(meeting_find_entry_subject(&lab->model, entry), MEETING_NO_SUBJECT);
+        plan_entry(lab, entry, "");
+        assert_ptr_equal(agenda_find_entry(&lab->model, &meeting_of(&lab->model)->plan, 0, 0),
+                         entry);
+        planner_clear(&lab->model);
         if (has_table && entry == faq_find_by_table(faq, entry->table_experiment, entry->table))
             assert_answer_opens(lab, entry, &conclusion_screen);
         if (!longest[has_table] ||
@@ -195,25 +197,6 @@ static void a_full_agenda_fits(void **state)
     close_lab(lab);
 }
 
-static void the_notes_add_a_close_entry_but_no_distant_one(void **state)
-{
-    static char page[65536];
-    (void)state;
-    struct where location = place_make();
-    struct lab *lab = open_empty_plan(&location);
-    paste(lab, "Could two instances both think they own the same Redis lock after a failover?\n"
-               "Which Elasticsearch analyzer gives the best results for Korean product names?");
-    assert_hides(lab, "Related:");
-    press(lab, KEY_CODE_ENTER);
-    press(lab, KEY_CODE_ENTER);
-    play_showing(lab, "Could two instances", &text_answer_screen);
-    kill_lab(lab);
-
-    assert_int_equal(place_outage(&location, "retro", page, sizeof page), 0);
-    assert_contains(page, "**Also**: What happens if a Redis lock expires");
-    place_remove(&location);
-}
-
 static void the_notes_keep_answers_without_a_guess_or_a_table(void **state)
 {
     static char page[65536];
@@ -233,19 +216,6 @@ static void the_notes_keep_answers_without_a_guess_or_a_table(void **state)
     place_remove(&location);
 }
 
-static void a_doubtful_match_is_only_related(void **state)
-{
-    (void)state;
-    struct lab *lab = open_empty_plan(NULL);
-    const struct planner_match match = planner_match_question(
-        &lab->model,
-        "Should concert and sports tickets use single-table or joined inheritance in JPA?");
-    assert_false(match.is_answered);
-    assert_int_equal(match.relevance.level, RELEVANCE_RELATED);
-    assert_true(planner_match_question(&lab->model, "SPOF?").is_answered);
-    close_lab(lab);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -254,9 +224,7 @@ int main(void)
         cmocka_unit_test(questions_share_a_run_only_if_they_need_the_same_act),
         cmocka_unit_test(a_lesson_that_nobody_asked_about_gets_its_default_entry),
         cmocka_unit_test(every_table_opens_and_the_longest_answers_fit),
-        cmocka_unit_test(the_notes_add_a_close_entry_but_no_distant_one),
         cmocka_unit_test(the_notes_keep_answers_without_a_guess_or_a_table),
-        cmocka_unit_test(a_doubtful_match_is_only_related),
         cmocka_unit_test(a_full_agenda_fits)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -7,6 +7,7 @@
 #include "lab/app/explore/story/story.h"
 #include "lab/app/search/search.h"
 #include "lab/screens.h"
+#include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/planner.h"
 
 #define REDIS_QUESTION    "Redis는 장애가 나면 데이터가 날아가지 않나요?"
@@ -153,12 +154,26 @@ static void four_pasted_questions_are_answered(void **state)
     lab = start_with_progress(&location, LANGUAGE_KO);
     type(lab, "gry");
     assert_fits_everywhere(lab);
-    assert_contains(host.copied, "[1] " REDIS_QUESTION "\n결론: ");
+    assert_contains(host.copied, "[1] " REDIS_QUESTION "\n답한 질문: ");
     assert_contains(host.copied, "appendonly yes");
     assert_in_range(count_occurrences(host.copied, "\n"), 1, MAX_SUMMARY_LINES);
     assert_contains(meeting_of(&lab->model)->takeaways[2], "Sentinel");
     kill_lab(lab);
     place_remove(&location);
+}
+
+static bool offers_subject(struct lab *lab, const char *question, const char *id)
+{
+    const struct search_candidates candidates = planner_find_candidates(&lab->model, question);
+    if (!id[0])
+        return !candidates.is_clear;
+
+    for (uint32_t i = 0; i < candidates.count; i++)
+        if (candidates.items[i].entry &&
+            meeting_find_entry_subject(&lab->model, candidates.items[i].entry) ==
+                meeting_find_subject(&lab->model, id))
+            return true;
+    return false;
 }
 
 static void reworded_questions_match_their_lessons(void **state)
@@ -198,17 +213,15 @@ static void reworded_questions_match_their_lessons(void **state)
     unsigned mismatches = 0;
     type(lab, "g");
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        const struct planner_match match = planner_match_question(&lab->model, rows[i][0]);
-        const char *id =
-            match.is_answered ? meeting_get_subject(&lab->model, match.subject)->id : "";
-        if (strcmp(id, rows[i][1]) != 0) {
-            print_message("%s: %s\n", rows[i][0], id);
+        if (!offers_subject(lab, rows[i][0], rows[i][1])) {
+            print_message("%s\n", rows[i][0]);
             mismatches++;
         }
     }
     assert_int_equal(mismatches, 0);
     type(lab, "/");
-    submit_words(lab, "웹소켓");
+    submit_words(lab, "서버 한 대에 웹소켓을 몇 개까지 연결할 수 있나요?");
+    submit_words(lab, "1");
     assert_string_equal(home->lessons[meeting_of(&lab->model)->cursor]->id, "09-connections");
     close_lab(lab);
 }
@@ -277,8 +290,9 @@ static void a_question_without_a_lesson_is_discussed(void **state)
     struct where location = place_make();
     struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g/");
-    submit_words(lab, "Do we need a CDN?");
-    assert_shows(lab, "it is a topic to discuss");
+    paste(lab, "Do we need a CDN?");
+    assert_shows(lab, "● Discuss it");
+    press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "1 question in 3 min");
     assert_fits_everywhere(lab);
     press(lab, KEY_CODE_ENTER);
@@ -342,44 +356,13 @@ static void a_document_gives_questions_askers_and_participants(void **state)
     close_lab(lab);
 }
 
-static void a_weak_match_is_discussed_beside_its_related_question(void **state)
-{
-    static const char pasted[] = "Mina: Does MongoDB lose <data> when it crashes?";
-    (void)state;
-    struct where location = place_make();
-    struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
-    const struct agenda *plan = &meeting_of(&lab->model)->plan;
-    type(lab, "g");
-    paste(lab, pasted);
-    assert_shows(lab, "Related:");
-    assert_hides(lab, "✓");
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(plan->lesson_count, 0);
-    hurry_to(lab, &summary_screen);
-    assert_shows(lab, "Related question:");
-    char *page = write_summary(&location, "summary.md");
-    assert_contains(page, " · Mina\n");
-    assert_contains(page, "**Related question**: ");
-    assert_null(strstr(page, "**Answer**"));
-    free(page);
-    press(lab, KEY_CODE_ESCAPE);
-    type(lab, "g");
-    paste(lab, pasted);
-    page_click_on(lab, "add related");
-    assert_fits_everywhere(lab);
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(agenda_count_questions(plan), 2);
-    assert_string_equal(plan->answers[0][0].question, plan->discussions.items[0].related[0]);
-    kill_lab(lab);
-    place_remove(&location);
-}
-
 static void a_table_on_another_question_is_not_the_answer(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "g/");
     submit_words(lab, "Does more bandwidth make a small request faster?");
+    press(lab, KEY_CODE_ENTER);
     assert_string_equal(meeting_of(&lab->model)->plan.lessons[0], "07-handshake");
     go_on_to(lab, &summary_screen);
     const struct conclusion *conclusion = meeting_of(&lab->model)->records[0].conclusions[0];
@@ -505,6 +488,7 @@ static void a_letter_that_is_no_key_starts_a_question(void **state)
     struct lab *lab = open_lab(LANGUAGE_KO);
     type(lab, "g");
     submit_words(lab, "Is a replica a backup?");
+    press(lab, KEY_CODE_ENTER);
     assert_string_equal(meeting_of(&lab->model)->plan.answers[0][0].question,
                         "Is a replica a backup?");
     screen_enter(&lab->model, "found", SEARCH_ALL_ANSWERS);
@@ -568,7 +552,8 @@ static void a_lesson_plays_the_act_that_explains_the_question(void **state)
     type(lab, "g");
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         planner_clear(&lab->model);
-        assert_true(planner_add_question(&lab->model, rows[i][0], ""));
+        paste(lab, rows[i][0]);
+        submit_words(lab, "1");
         assert_string_equal(plan->acts[0], rows[i][1]);
     }
     close_lab(lab);
@@ -583,7 +568,6 @@ int main(void)
         cmocka_unit_test(questions_are_read_in_any_layout),
         cmocka_unit_test(a_question_without_a_lesson_is_discussed),
         cmocka_unit_test(a_document_gives_questions_askers_and_participants),
-        cmocka_unit_test(a_weak_match_is_discussed_beside_its_related_question),
         cmocka_unit_test(a_table_on_another_question_is_not_the_answer),
         cmocka_unit_test(a_table_is_finished_after_a_restart),
         cmocka_unit_test(each_question_is_answered_and_resumed),

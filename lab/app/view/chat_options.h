@@ -1,0 +1,12 @@
+/* Draws a line of the paste preview for which the user chooses among the reader's options. */
+#ifndef LAB_APP_VIEW_CHAT_OPTIONS_H
+#define LAB_APP_VIEW_CHAT_OPTIONS_H
+
+#include "lab/app/model/model.h"
+#include "lab/tui/canvas/canvas.h"
+
+/* Returns the number of rows. A collapsed line shows only its chosen option. */
+int chat_options_draw(const struct model *model, struct canvas *canvas, int top, uint32_t line,
+                      bool is_collapsed);
+
+#endif
