@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import {PHONE, TALL_PHONE, until} from './browser.mjs';
 import {AT_AGENDA, AT_GROUP_GUESS, AT_HOME} from './stories-lab.mjs';
-import {clickWords, readState} from './touch.mjs';
+import {assertFits, clickWords, readState, tapWords} from './touch.mjs';
 
 const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
 const MAX_CLICKS = 50;
+const AOF_QUESTION = 'How do we turn on the AOF without losing the existing data?';
 const GROUP_QUESTIONS = [
   'Does Redis lose data when it crashes?', 'How many WebSockets can a 4 GB server hold?', 'What is the Keep-Alive header?',
   'What is a SPOF, and how do we remove it?',
@@ -86,6 +87,24 @@ export default {
     const {row, column} = (await readState(host)).targets.findLast(target => target.isScale);
     await host.page.touchscreen.tap(cell.left + (column + 0.5) * cell.width, cell.top + (row + 0.5) * cell.height);
     await host.shows(/A +50,?000/);
+  },
+
+  async 'on a phone, the host of a meeting chooses each answer by touch, and the choice survives a reload'({open, profile}) {
+    const host = await open('#list=meeting', await profile({...TALL_PHONE, ...CLIPBOARD}));
+    await host.shows('Start');
+    await host.page.evaluate(text => navigator.clipboard.writeText(text), [AOF_QUESTION, ...GROUP_QUESTIONS.slice(2)].join('\n'));
+    await tapWords(host, 'Paste');
+    await host.shows('● How do we turn on');
+    await assertFits(host);
+    await tapWords(host, 'What is the Keep-Alive');
+    await host.shows('1 ● What is the Keep-Alive');
+    await tapWords(host, 'Discuss it');
+    await host.shows('● Discuss it');
+    await tapWords(host, 'Add to the meeting');
+    await host.shows(/Keep-Alive.* discuss/);
+    await host.stored();
+    await host.page.reload();
+    await host.shows(/1 What is a SPOF[^]*2 How do we turn on[^]*Keep-Alive.* discuss/);
   },
 
   async 'four pasted questions take at most 50 clicks, and their summary is there after a reload'({open, profile}) {

@@ -415,8 +415,13 @@ void retro_lesson_write(const struct retro *retro, const struct retro_lesson *pa
         put_labeled(retro, RETRO_TERM, recap.parts[RECAP_TERM]);
         put_labeled(retro, RETRO_NEXT, recap.parts[RECAP_NEXT]);
     }
-    retro_replay_write(retro, page);
-    putc('\n', retro->file);
+
+    /* An answer without a run has nothing to replay. */
+    if (count || page->has_run || recap.parts[RECAP_SCENARIO][0] ||
+        recap.parts[RECAP_OBSERVED][0] || !conclusion.sentence[0]) {
+        retro_replay_write(retro, page);
+        putc('\n', retro->file);
+    }
     put_sentences(retro, page, recap.parts[RECAP_PROMPT]);
     retro_appendix_write(retro, page);
 }

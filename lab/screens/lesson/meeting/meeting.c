@@ -296,7 +296,7 @@ void meeting_next(struct model *model)
     uint32_t index = meeting_find_subject(model, meeting->agenda.lessons[meeting->at++]);
     meeting->stage = MEETING_AT_LESSON;
     meeting->stage_index = 0;
-    if (index != MEETING_NO_SUBJECT)
+    if (index != MEETING_NO_SUBJECT && !agenda_skips_run(model, &meeting->agenda, meeting->at - 1))
         meeting->played[index] = true;
     open_current(model);
 }

@@ -5,8 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/files/alloc.h"
 #include "lab/course/progress/retro.h"
 #include "lab/screens/lesson/flow/save.h"
+#include "lab/screens/lesson/meeting/answers.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
 #include "sim/engine/minmax.h"
 
@@ -385,6 +387,22 @@ bool load_finished(struct model *model)
     return true;
 }
 
+static void mark_played_subjects(struct model *model, const struct saved_agenda *saved)
+{
+    struct agenda *agenda = xcalloc(1, sizeof *agenda);
+    agenda->lesson_count = min_u32(saved->lesson_count, MEETING_LESSONS);
+    memcpy(agenda->lessons, saved->lessons, sizeof agenda->lessons);
+    load_details(model, agenda, saved->meeting_ms);
+
+    for (uint32_t i = 0; i < min_u32(saved->at, saved->lesson_count); i++) {
+        const uint32_t index = meeting_find_subject(model, saved->lessons[i]);
+        const bool skipped_run = i < agenda->lesson_count && agenda_skips_run(model, agenda, i);
+        if (index != MEETING_NO_SUBJECT && !skipped_run)
+            meeting_of(model)->played[index] = true;
+    }
+    free(agenda);
+}
+
 void load_history(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);
@@ -395,11 +413,7 @@ void load_history(struct model *model)
             continue;
         if (saved.people > 1)
             read_participants(&meeting->plan, &saved);
-        for (uint32_t i = 0; i < min_u32(saved.at, saved.lesson_count); i++) {
-            uint32_t index = meeting_find_subject(model, saved.lessons[i]);
-            if (index != MEETING_NO_SUBJECT)
-                meeting->played[index] = true;
-        }
+        mark_played_subjects(model, &saved);
     }
 }
 

@@ -310,7 +310,8 @@ static bool replay(struct model *model, const struct key *key)
                          : MEETING_NO_SUBJECT;
     if (!meeting_can_play(model, index))
         return index != MEETING_NO_SUBJECT;
-    if (agenda_skips_run(model, &meeting->agenda, position)) {
+    if (!meeting->records[position].question_count &&
+        agenda_skips_run(model, &meeting->agenda, position)) {
         model_tell(model, "%s",
                    tr(model->language, "This answer has no run to replay.",
                       "다시 볼 실험이 없는 답변입니다."));

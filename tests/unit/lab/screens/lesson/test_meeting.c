@@ -44,6 +44,7 @@ static void the_agenda_is_edited_on_the_list_and_names_are_remembered(void **sta
     assert_shows(lab, "a topic to discuss");
     type(lab, "x/");
     submit_words(lab, "Can appendfsync everysec lose more than one second?");
+    press(lab, KEY_CODE_ENTER);
     type(lab, "y");
     assert_shows(lab, "Link to paste in chat");
     assert_shows(lab, "#meeting=03-log:slow-disk&");

@@ -124,6 +124,12 @@ static void an_answer_without_a_run_leads_to_its_drill(void **state)
     assert_shows(lab, AOF_QUESTION);
     type(lab, "1y");
     assert_contains(host.copied, AOF_QUESTION);
+    const uint32_t lesson = meeting_find_subject(&lab->model, "02-save-point");
+    assert_false(meeting_has_played(&lab->model, lesson));
+    kill_lab(lab);
+
+    lab = open_planner(&location);
+    assert_false(meeting_has_played(&lab->model, lesson));
     kill_lab(lab);
 
     assert_int_equal(place_outage(&location, "retro", page, sizeof page), 0);
@@ -131,6 +137,7 @@ static void an_answer_without_a_run_leads_to_its_drill(void **state)
     assert_contains(page, "#drill=aof");
     assert_contains(page, "#drill=upgrade");
     assert_null(strstr(page, "Result"));
+    assert_null(strstr(page, "Replay"));
     assert_null(strstr(page, "**Also**"));
     place_remove(&location);
 }
