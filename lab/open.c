@@ -9,6 +9,7 @@
 
 #include "lab/app/building/building.h"
 #include "lab/app/clock/task.h"
+#include "lab/app/explore/story/story.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/keys.h"
@@ -388,7 +389,9 @@ static bool append_world_address(struct text *out, const struct model *model)
 static void append_tour_stop(struct text *out, const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
-    if (explore_is_shown(model) && explore_get_tour_stop(explore) && !tradeoffs_is_open(explore) &&
+    if (!explore_is_shown(model) || tradeoffs_is_open(explore))
+        return;
+    if ((explore_get_tour_stop(explore) || story_is_at_outage(explore)) &&
         (explore->position.stop > 0 || !flow_of(model)->lesson))
         text_printf(out, "&stop=%d", explore->position.stop + 1);
 }
@@ -536,7 +539,9 @@ static void restore_tour_stop(struct model *model, const struct address *address
     position.stop = (int)address->stop - 1;
     const bool requires_choice =
         explore->tour->ending != TOUR_ENDS_FREELY && position.stop + 1 == explore->tour->stop_count;
-    if (!address->explore[0] || requires_choice)
+    if (address->explore[0] && requires_choice && fixes_are_listed(explore))
+        story_rejoin_outage(model);
+    else if (!address->explore[0] || requires_choice)
         explore_go_to_tour_stop(model, position.stop);
     else if (plan_equals(explore->experiment, &position.plan,
                          &explore->tour->stops[position.stop].plan))

@@ -73,6 +73,14 @@ bool explore_fill_caption(struct explore_caption *caption, const struct model *m
                         text);
 }
 
+void explore_fill_stop_caption(struct explore_caption *caption, const struct model *model,
+                               const struct experiment_stop *stop, const struct explore_row *row)
+{
+    const struct caption_source source = {explore_get_state(model), row, stop->tab, model->language,
+                                          false};
+    fill_caption(caption, source, &stop->text);
+}
+
 /* --- Generated text --------------------------------------------------------------------------- */
 
 static void append_first_figure(struct text *to, const struct caption_source *source)

@@ -68,6 +68,7 @@ struct tradeoffs_view {
     bool has_cursor;
     bool follows_cursor;   /* If the table has to scroll, it keeps the cursor in view. */
     bool is_option_chosen; /* The learner has moved the cursor since the numbers changed. */
+    bool is_column_chosen; /* The learner has selected a column or a figure of this table. */
     bool shows_notes;      /* The option's settings and the notes replace the table. */
     bool awaits_notes;     /* A link asked for them, so they open once the table is complete. */
     int selected_step;     /* The step of those settings that `y` copies. */
@@ -263,6 +264,9 @@ void explore_make_running_caption(struct explore_caption *caption, const struct 
 /* Fills in the selected row's figures, and returns false if one of them is missing. */
 bool explore_fill_caption(struct explore_caption *caption, const struct model *model,
                           const struct experiment_text *text);
+/* Does the same for a stop's text, with the figures of a finished run of that stop. */
+void explore_fill_stop_caption(struct explore_caption *caption, const struct model *model,
+                               const struct experiment_stop *stop, const struct explore_row *row);
 void explore_append_row_label(struct text *to, const struct explore *explore, int value,
                               enum language language);
 void explore_append_table_title(struct text *to, const struct explore *explore,

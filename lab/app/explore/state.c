@@ -475,6 +475,7 @@ static bool run_simulation_slice(struct model *model)
         model->redraw |= explore_rows_run_slice(&explore->rows);
         tradeoffs_prioritize_rows(explore);
         tradeoffs_select_recommended(explore);
+        tradeoffs_select_deciding_column(model);
         return explore_is_computing(explore);
     }
 

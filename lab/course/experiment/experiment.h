@@ -365,6 +365,7 @@ struct experiment_stop {
     struct tour_agreement agreements[EXPERIMENT_STOP_EXPECTS];
     int agreement_count;
     struct tour_guess guess;
+    bool is_optional; /* It is a side trip, which a late meeting offers to skip. */
     /* Only a stepper's stops have these. */
     const char *order; /* The execution order that the stop plays automatically. May be NULL. */
     bool is_challenge; /* The learner has to violate the invariant. */

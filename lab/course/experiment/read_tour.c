@@ -180,6 +180,7 @@ static bool read_tour_stop_line(struct experiment_loader *loader)
     if (!loader_read_headline_and_detail(loader, stop->tab, &stop->text) ||
         !loader_read_tour_stop_options(loader, stop))
         return false;
+    stop->is_optional = loader_accept_flag(loader, "optional");
     return loader_read_stop_moment(loader, stop);
 }
 

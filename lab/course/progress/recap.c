@@ -132,8 +132,8 @@ void recap_from_lesson(struct recap *recap, const struct lesson_text *text, uint
 static struct saved_result part_key(const struct saved_attempt *attempt, enum language language,
                                     enum recap_part part)
 {
-    static const char *const names[RECAP_PARTS] = {"scenario", "cause", "term",  "prompt",
-                                                   "observed", "next",  "chosen"};
+    static const char *const names[RECAP_PARTS] = {"scenario", "cause", "term",   "prompt",
+                                                   "observed", "next",  "chosen", "feedback"};
     struct saved_result key = {.topic = RECAP_TOPIC, .started_ms = attempt->started_ms};
     memcpy(key.subject, attempt->lesson, sizeof key.subject);
     text_printf(&TEXT(key.name), "%s/%s", names[part], tr(language, "en", "ko"));

@@ -16,6 +16,7 @@ enum recap_part {
     RECAP_OBSERVED, /* What a core topic's run showed. It has this instead of a cause. */
     RECAP_NEXT,     /* The lessons to take after the meeting. */
     RECAP_CHOSEN,   /* The fixes that the group ran, one on each line. */
+    RECAP_FEEDBACK, /* A core topic's reply to a wrong guess. */
     RECAP_PARTS
 };
 

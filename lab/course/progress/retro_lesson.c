@@ -409,6 +409,7 @@ void retro_lesson_write(const struct retro *retro, const struct retro_lesson *pa
     if (page->counted_count || (!count && page->due_count)) {
         char choices[2 * RECAP_BYTES];
         study_notes_append_choices(&TEXT_CLEARED(choices), &recap, " / ");
+        put_labeled(retro, RETRO_FEEDBACK, recap.parts[RECAP_FEEDBACK]);
         put_labeled(retro, RETRO_OBSERVED, recap.parts[RECAP_OBSERVED]);
         put_labeled(retro, RETRO_CAUSE, recap.parts[RECAP_CAUSE]);
         put_labeled(retro, RETRO_CHOSEN, choices);

@@ -21,10 +21,11 @@ int study_notes_list(struct study_note notes[STUDY_NOTES_MAX],
     const struct conclusion *conclusion = question->conclusion;
     const char *table_answer = conclusion->parts[CONCLUSION_ANSWER];
     int count = 0;
-    if (question->asked->asks_definition)
-        study_notes_add(notes, &count, RETRO_DEFINITION, conclusion->definition);
 
+    /* An entry that answers "What is X?" defines the term itself, but a table's answer may not. */
     if (!conclusion->sentence[0]) {
+        if (question->asked->asks_definition)
+            study_notes_add(notes, &count, RETRO_DEFINITION, conclusion->definition);
         study_notes_add(notes, &count, RETRO_ANSWER, table_answer);
         if (!question->asked->asks_definition)
             study_notes_add(notes, &count, RETRO_TERM, conclusion->definition);

@@ -83,6 +83,45 @@ void story_append_verdict(struct text *to, const struct model *model)
     text_printf(to, "\n%s %s", feedback.headline, feedback.detail);
 }
 
+const struct experiment_stop *story_find_unplayed_detour(const struct explore *explore)
+{
+    if (!explore->tour || explore->leads_to_path || !explore->position.guess_number)
+        return NULL;
+
+    const struct tour_guess *guess =
+        &explore->tour->stops[tour_find_guess_stop(explore->tour)].guess;
+    if (explore->position.stop != guess->answer_stop)
+        return NULL;
+    return guess->choices[explore->position.guess_number - 1].detour;
+}
+
+void story_append_group_feedback(struct text *to, const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    const struct tour_guess *guess =
+        &explore->tour->stops[tour_find_guess_stop(explore->tour)].guess;
+    const struct experiment_stop *detour = story_find_unplayed_detour(explore);
+    struct explore_caption feedback;
+    if (!guess->feedback.headline.in[model->language])
+        return;
+
+    if (detour) {
+        const struct experiment_plan plan = tour_make_shown_plan(detour);
+        const struct explore_row *row = explore_rows_find(&explore->rows, &plan);
+        if (!explore_row_has_figures(row))
+            return;
+        explore_fill_stop_caption(&feedback, model, detour, row);
+        text_printf(to, "(%s) ",
+                    guess->choices[explore->position.guess_number - 1].label.in[model->language]);
+    } else if (!explore_fill_caption(&feedback, model, &guess->feedback)) {
+        return;
+    }
+
+    text_add(to, feedback.headline);
+    if (feedback.detail[0])
+        text_printf(to, " %s", feedback.detail);
+}
+
 /* --- The choices ------------------------------------------------------------------------------ */
 
 void story_append_plain_guess(struct text *to, const struct model *model)

@@ -87,12 +87,29 @@ void story_update_stage(struct explore *explore)
     }
 }
 
+void story_rejoin_outage(struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    struct explore_position position = explore->position;
+    struct experiment_plan outage = position.plan;
+    if (explore->tour->ending != TOUR_ENDS_IN_OUTAGE ||
+        !plan_ends_with_fix(explore->experiment, &outage))
+        return;
+
+    outage.fault_count--;
+    position.stop = explore->tour->stop_count - 1;
+    if (plan_equals(explore->experiment, &outage, &explore->tour->stops[position.stop].plan))
+        explore_replace_position(model, &position);
+}
+
 int story_list_plans(const struct explore *explore, struct experiment_plan *plans)
 {
     const struct experiment_tour *tour = explore->tour;
     int count = 0;
     if (story_is_guessing(explore) || story_judges_guess(explore))
         plans[count++] = tour_make_shown_plan(&tour->stops[story_find_guess(explore)->answer_stop]);
+    else if (story_find_unplayed_detour(explore))
+        plans[count++] = tour_make_shown_plan(story_find_unplayed_detour(explore));
 
     if (!story_is_at_decision(explore))
         return count;

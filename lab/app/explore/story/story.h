@@ -35,6 +35,8 @@ struct experiment_plan story_make_plan(const struct explore *explore,
                                        const struct experiment_stop *stop);
 /* Leaves a stage that the position's plan no longer fits. */
 void story_update_stage(struct explore *explore);
+/* Makes a link's list of fixes the story's last stop, if they respond to the story's outage. */
+void story_rejoin_outage(struct model *model);
 /* Lists the finished runs that judge the guess and fill a decision's table. */
 int story_list_plans(const struct explore *explore, struct experiment_plan *plans);
 
@@ -49,6 +51,11 @@ bool story_judges_guess(const struct explore *explore);
 bool story_shows_verdict(const struct explore *explore);
 /* On such a screen, appends the styled guess, and its verdict and feedback once they are due. */
 void story_append_verdict(struct text *to, const struct model *model);
+/* A meeting plays no detour, but its feedback needs that run's figures. Returns the detour of the
+ * position's choice while a meeting shows the guess's result, or else NULL. */
+const struct experiment_stop *story_find_unplayed_detour(const struct explore *explore);
+/* Appends the feedback on a group's wrong guess, if the tour has any. The runs must be complete. */
+void story_append_group_feedback(struct text *to, const struct model *model);
 void story_append_plain_guess(struct text *to, const struct model *model);
 void story_draw_choices(const struct model *model, struct canvas *canvas, struct rect area);
 

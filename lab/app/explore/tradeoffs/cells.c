@@ -1,6 +1,7 @@
 /* Turns the runs of a trade-off table into ranked figures and an answer. See cells.h. */
 #include "lab/app/explore/tradeoffs/cells.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "lab/session/snapshot/metric_name.h"
@@ -280,6 +281,53 @@ static void mark_good_figures(struct tradeoffs_report *report, int option)
     for (int i = 0; i < report->table->column_count; i++)
         if (is_figure_good(report, (struct tradeoffs_cell){option, i}))
             report->figures[option][i].rank = TRADEOFFS_GOOD;
+}
+
+int tradeoffs_find_deciding_column(const struct tradeoffs_report *report)
+{
+    int deciding = 0;
+    int max_failures = 0;
+    for (int column = 0; column < report->table->column_count; column++) {
+        int failures = 0;
+        for (int option = 0; option < report->table->option_count; option++)
+            failures += report->figures[option][column].rank == TRADEOFFS_FAILURE;
+        if (failures > max_failures) {
+            max_failures = failures;
+            deciding = column;
+        }
+    }
+    return deciding;
+}
+
+int tradeoffs_find_drawback_column(const struct tradeoffs_report *report, int option)
+{
+    int drawback = EXPERIMENT_NONE;
+    double max_gap = TIE_PERCENT / 100.0;
+    if (report->recommended_option == EXPERIMENT_NONE || option == report->recommended_option)
+        return EXPERIMENT_NONE;
+
+    for (int i = 0; i < report->table->column_count; i++) {
+        const struct tradeoffs_column *column = &report->table->columns[i];
+        const struct tradeoffs_figure *figure = &report->figures[option][i];
+        const struct tradeoffs_figure *recommended =
+            &report->figures[report->recommended_option][i];
+        double score = 0;
+        double target = 0;
+        if (!figure->row || !recommended->row || recommended->rank == TRADEOFFS_FAILURE)
+            continue;
+        if (figure->rank == TRADEOFFS_FAILURE)
+            return i;
+        if (!score_tradeoffs_figure(figure, column, &score) ||
+            !score_tradeoffs_figure(recommended, column, &target) || score <= target)
+            continue;
+
+        const double gap = (score - target) / (fabs(score) + fabs(target));
+        if (gap > max_gap) {
+            max_gap = gap;
+            drawback = i;
+        }
+    }
+    return drawback;
 }
 
 /* --- The report ------------------------------------------------------------------------------- */

@@ -61,6 +61,11 @@ void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore
 struct experiment_plan tradeoffs_make_tuned_plan(const struct tradeoffs *table,
                                                  struct tradeoffs_cell cell,
                                                  const struct explore_row *row);
+/* Returns the first of the columns in which the most options fail. */
+int tradeoffs_find_deciding_column(const struct tradeoffs_report *report);
+/* Returns a column in which the option fails, or else the one in which it is furthest behind the
+ * recommended option. Returns EXPERIMENT_NONE if it is behind in none. */
+int tradeoffs_find_drawback_column(const struct tradeoffs_report *report, int option);
 /* Appends the figure after the sign that shows its rank without color. */
 void tradeoffs_append_marked_figure(struct text *to, const struct tradeoffs_figure *figure);
 const char *tradeoffs_get_legend(const struct tradeoffs_report *report);

@@ -51,6 +51,21 @@ static const char *format_limit_note(struct text *to, const struct tradeoffs_rep
     return NULL;
 }
 
+/* One column can make another option look as good as the recommended one, so that option also shows
+ * where it loses. Returns NULL for any other option. */
+static const char *format_drawback_note(struct text *to, const struct tradeoffs_report *report,
+                                        struct tradeoffs_cell cell)
+{
+    const int column = tradeoffs_find_drawback_column(report, cell.option);
+    if (!report->figures[cell.option][cell.column].is_best || column == EXPERIMENT_NONE ||
+        column == cell.column)
+        return NULL;
+
+    text_printf(to, "%s: ", report->table->columns[column].measure.label.in[report->language]);
+    tradeoffs_append_marked_figure(to, &report->figures[cell.option][column]);
+    return to->at;
+}
+
 /* The figure shares the label's row if both fit. Returns the row after the option. */
 static int draw_list_option(struct tradeoffs_drawing *drawing, int index, int top)
 {
@@ -68,6 +83,9 @@ static int draw_list_option(struct tradeoffs_drawing *drawing, int index, int to
     char limit[EXPLORE_LABEL_BYTES] = "";
     if (!note && report->table->columns[cell.column].kind == TRADEOFFS_VERDICT)
         note = format_limit_note(&TEXT(limit), report, index);
+    char drawback[EXPLORE_TEXT_BYTES] = "";
+    if (!note)
+        note = format_drawback_note(&TEXT(drawback), report, cell);
 
     bool shares_row = LIST_INDENT + ui_width(label) + 2 + tradeoffs_measure_figure(figure) <= end;
     int label_rows = ui_paragraph_rows(ui_max(TAP_COLUMNS, end - LIST_INDENT), label);

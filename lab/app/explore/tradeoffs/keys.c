@@ -24,6 +24,18 @@ void tradeoffs_select_recommended(struct explore *explore)
     }
 }
 
+void tradeoffs_select_deciding_column(struct model *model)
+{
+    struct explore *explore = explore_get_state(model);
+    struct tradeoffs_report report;
+    if (!explore_is_phone_sized(model) || explore->tradeoffs.is_column_chosen ||
+        explore_is_computing(explore))
+        return;
+
+    tradeoffs_make_report(&report, explore, LANGUAGE_EN);
+    explore->tradeoffs.cursor.column = tradeoffs_find_deciding_column(&report);
+}
+
 void tradeoffs_open_recommended_notes(struct explore *explore)
 {
     if (!tradeoffs_is_open(explore))
@@ -46,7 +58,7 @@ void tradeoffs_open_question(struct model *model, int index)
     struct experiment *owner = questions_select(explore->experiment, index);
     if (!view->has_cursor || view->question != index) {
         view->cursor = (struct tradeoffs_cell){owner->tradeoffs->selected_option, 0};
-        view->is_option_chosen = false;
+        view->is_option_chosen = view->is_column_chosen = false;
     }
     view->shows_notes = view->awaits_notes = false;
     view->follows_cursor &= view->question == index;
@@ -59,6 +71,7 @@ void tradeoffs_open_question(struct model *model, int index)
     view->state = TRADEOFFS_OPEN;
     explore_switch_experiment(explore, owner);
     tradeoffs_select_recommended(explore);
+    tradeoffs_select_deciding_column(model);
     model->scroll = 0;
     model->redraw = true;
 }
@@ -268,6 +281,7 @@ static void move_tradeoffs_cursor(struct model *model, int options, int columns)
     cursor->column = ui_max(0, ui_min(cursor->column + columns, table->column_count - 1));
     explore->tradeoffs.has_cursor = explore->tradeoffs.follows_cursor = true;
     explore->tradeoffs.is_option_chosen |= options != 0;
+    explore->tradeoffs.is_column_chosen = true;
 }
 
 void tradeoffs_select_adjacent_option(struct model *model, int by)
@@ -308,6 +322,7 @@ void tradeoffs_click_item(struct model *model, int32_t item)
     if (tradeoffs_is_editing(model))
         return;
     if (item == EXPLORE_NEXT_COLUMN) {
+        view->is_column_chosen = true;
         view->cursor.column =
             (view->cursor.column + 1) % explore->experiment->tradeoffs->column_count;
     } else if (cell >= 0) {

@@ -34,7 +34,11 @@ bool tradeoffs_has_next_question(const struct model *model);
 void tradeoffs_open_next_question(struct model *model);
 /* Moves the cursor to the recommended option, unless the learner has chosen one. */
 void tradeoffs_select_recommended(struct explore *explore);
-/* Shows that option's steps once the open table is complete, because they depend on its runs. */
+/* A phone shows one column, so a complete table shows the deciding one until the learner chooses.
+ */
+void tradeoffs_select_deciding_column(struct model *model);
+/* Shows the recommended option's steps once the open table is complete, because they depend on its
+ * runs. */
 void tradeoffs_open_recommended_notes(struct explore *explore);
 void tradeoffs_close(struct model *model);
 /* Leaves the table for a run of its question: the run that led to it, a tour that ends on it, or

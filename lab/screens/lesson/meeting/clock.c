@@ -12,7 +12,8 @@
 #include "lab/screens/lesson/meeting/live_topic.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
 
-#define GRACE_MS (MINUTE_MS / 2)
+/* Each step's minutes are a rough estimate, so a smaller delay says nothing about the end. */
+#define GRACE_MS (3 * MINUTE_MS)
 
 enum { EXPLORE, GUESS, WATCH, WHY, FIX, CONCLUSION, TAKEAWAY, MEETING_STEPS };
 enum {

@@ -29,10 +29,6 @@ static void add_instruction(struct text *out, const struct model *model)
     else if (count_first_guesses(model) < 2)
         text_add(out, tr(language, "You can still add or change a guess.",
                          "아직 예측을 추가하거나 바꿀 수 있습니다."));
-    else if (meeting_runs_late(model))
-        text_add(out,
-                 tr(language, UI_WARN_BOLD("The meeting is running late.") " Skip the discussion.",
-                    UI_WARN_BOLD("모임이 늦어지고 있습니다.") " 토론은 건너뛰세요."));
     else if (rounds_differ(model) && model->columns >= CANVAS_LARGE_COLUMNS)
         text_add(out,
                  tr(language,

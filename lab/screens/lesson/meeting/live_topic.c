@@ -20,6 +20,7 @@ struct live_topic {
     struct explore_position kept_position;
     bool has_kept_position;
     bool is_fix_recorded[EXPERIMENT_VALUES];
+    char feedback[LANGUAGES][EXPLORE_TEXT_BYTES];
 };
 
 static struct live_topic *get_live_topic(const struct model *model)
@@ -70,6 +71,56 @@ static void record_stop_caption(struct model *model, enum recap_part part)
     store_recaps(model);
 }
 
+static int count_choice_guesses(const struct flow *flow, int choice)
+{
+    int count = 0;
+    for (uint32_t i = 0; i < flow->people; i++)
+        count += flow->guesses[0][i].locked && flow->guesses[0][i].number == choice;
+    return count;
+}
+
+/* Each detour has its own feedback, but the screen has room for one. Returns the number of the most
+ * popular choice with a detour, or 0. */
+static int choose_explained_detour(const struct flow *flow, const struct tour_guess *guess)
+{
+    int number = 0;
+    int max_count = 0;
+    for (int i = 0; i < guess->choice_count; i++) {
+        if (guess->choices[i].detour && count_choice_guesses(flow, i) > max_count) {
+            max_count = count_choice_guesses(flow, i);
+            number = i + 1;
+        }
+    }
+    return number;
+}
+
+static void record_guess_feedback(struct model *model, const struct tour_guess *guess)
+{
+    const struct flow *flow = flow_of(model);
+    struct recap *recaps = meeting_of(model)->records[meeting_of(model)->at].recaps;
+    int wrong_count = 0;
+    for (int i = 0; flow->counted_known[0] && i < guess->choice_count; i++)
+        if (i != flow->counted[0].number)
+            wrong_count += count_choice_guesses(flow, i);
+    if (!wrong_count)
+        return;
+
+    const enum language shown_language = model->language;
+    for (model->language = 0; model->language < LANGUAGES; model->language++) {
+        struct text text = TEXT_CLEARED(get_live_topic(model)->feedback[model->language]);
+        story_append_group_feedback(&text, model);
+        if (meeting_is_on(model))
+            recap_append_prose(&TEXT_CLEARED(recaps[model->language].parts[RECAP_FEEDBACK]),
+                               text.at);
+    }
+    model->language = shown_language;
+}
+
+const char *live_topic_get_feedback(const struct model *model)
+{
+    return get_live_topic(model)->feedback[model->language];
+}
+
 static void record_guess_result(struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
@@ -82,6 +133,7 @@ static void record_guess_result(struct model *model)
     flow->counted_known[0] = flow->counted[0].number != EXPERIMENT_NONE && !result->error.id &&
                              !explore->player.limit_ns;
     flow->ended = model->redraw = true;
+    record_guess_feedback(model, guess);
     if (!meeting_is_on(model))
         return;
     save_counted(model);
@@ -272,6 +324,21 @@ static void show_story_guess(struct model *model)
     flow_ask(model);
 }
 
+static void show_result_stop(struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    const int stop = tour_find_guess_stop(explore->tour);
+    explore_go_to_tour_stop(model, ui_max(0, live_topic_find_result_stop(explore->tour)));
+    if (stop == EXPERIMENT_NONE)
+        return;
+
+    struct explore_position position = explore->position;
+    position.guess_number =
+        choose_explained_detour(flow_of(model), &explore->tour->stops[stop].guess);
+    if (position.guess_number)
+        explore_replace_position(model, &position);
+}
+
 static void show_story_run(struct model *model, bool is_returning)
 {
     const struct explore *explore = explore_get_state(model);
@@ -280,7 +347,7 @@ static void show_story_run(struct model *model, bool is_returning)
     if (is_returning && live->has_kept_position)
         explore_move_to_position(model, &live->kept_position);
     else if (flow_of(model)->step == STEP_WATCH)
-        explore_go_to_tour_stop(model, ui_max(0, live_topic_find_result_stop(explore->tour)));
+        show_result_stop(model);
     else
         explore_go_to_tour_stop(model, 0);
 

@@ -12,6 +12,9 @@ int live_topic_count_opening_stops(const struct experiment_tour *tour);
 /* Returns the stop whose run decides the guess, or EXPERIMENT_NONE. */
 int live_topic_find_result_stop(const struct experiment_tour *tour);
 
+/* Returns the styled reply to a wrong guess, or "" if there is no result or nobody was wrong. */
+const char *live_topic_get_feedback(const struct model *model);
+
 /* Records the fix that has just played, even if the rows beside it are still computing. */
 void live_topic_record_before_leaving(struct model *model);
 void live_topic_skip_to_result(struct model *model);

@@ -49,6 +49,29 @@ static void skip_story_part(struct model *model)
         live_topic_finish(model);
 }
 
+/* A late meeting saves time on the story's side trips, because the group has met to talk. */
+static bool offers_side_trip_skip(const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    const int next = explore->position.stop + 1;
+    return meeting_is_on(model) && has_next_tour_stop(model) && !leads_to_group_guess(model) &&
+           next + 1 < explore->tour->stop_count && explore->tour->stops[next].is_optional &&
+           meeting_runs_late(model);
+}
+
+static void skip_side_trip(struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    int stop = explore->position.stop + 1;
+    while (stop + 1 < explore->tour->stop_count && explore->tour->stops[stop].is_optional)
+        stop++;
+
+    if (is_story_opening(model) && stop >= live_topic_count_opening_stops(explore->tour))
+        live_topic_enter_step(model, STEP_PREDICT);
+    else
+        explore_go_to_tour_stop(model, stop);
+}
+
 static void press_watch_button(struct model *model)
 {
     if (leads_to_group_guess(model) || awaits_guess_result(model)) {
@@ -105,6 +128,15 @@ static void append_live_verdict(struct text *to, const struct model *model)
     question_add_styled(to, flow_question(model)->choices[record.answer.number]);
     text_add(to, "\x02   ");
     record_add_verdict(to, model, &record);
+    if (live_topic_get_feedback(model)[0])
+        text_printf(to, "\n%s", live_topic_get_feedback(model));
+}
+
+static const char *get_side_trip_label(const struct model *model, const struct canvas *canvas)
+{
+    if (canvas->phone)
+        return tr(model->language, "Skip", "생략");
+    return tr(model->language, "Running late: skip this step", "시간 부족: 이 단계 생략");
 }
 
 static void draw_watch_buttons(const struct model *model, struct canvas *canvas, struct rect line)
@@ -116,6 +148,8 @@ static void draw_watch_buttons(const struct model *model, struct canvas *canvas,
     if (has_chosen_story_fix(model))
         buttons[count++] =
             (struct ui_button){"u", .label = tr(model->language, "Choose again", "다시 선택")};
+    else if (offers_side_trip_skip(model))
+        buttons[count++] = (struct ui_button){"s", .label = get_side_trip_label(model, canvas)};
     else if (meeting_offers_what_if(model) && !lists_story_fixes(model))
         buttons[count++] =
             (struct ui_button){"w", .label = tr(model->language, "What if?", "직접 실험")};
@@ -133,7 +167,7 @@ static void draw_watch_buttons(const struct model *model, struct canvas *canvas,
 
 static void draw_live_watch(const struct model *model, struct canvas *canvas)
 {
-    char verdict[EXPLORE_TEXT_BYTES] = "";
+    char verdict[2 * EXPLORE_TEXT_BYTES] = "";
     struct rect body = lesson_header(model, canvas);
     if (stepper_is_open(model)) {
         explore_draw(model, canvas, body);
@@ -146,7 +180,7 @@ static void draw_live_watch(const struct model *model, struct canvas *canvas)
     draw_watch_buttons(model, canvas, line);
     line.row -= canvas->large || canvas->phone;
 
-    /* The verdict's rows are reserved, so that the picture does not move when it appears. */
+    /* The verdict's rows are reserved, so that only feedback moves the picture. */
     if (shows_guessed_run(model)) {
         append_live_verdict(&TEXT(verdict), model);
         const int rows = ui_paragraph(canvas, body, 0, STYLE_TEXT, verdict);
@@ -158,8 +192,8 @@ static void draw_live_watch(const struct model *model, struct canvas *canvas)
 
 static void describe_live_watch(const struct model *model, struct text *to)
 {
-    char styled[EXPLORE_TEXT_BYTES] = "";
-    char plain[EXPLORE_TEXT_BYTES];
+    char styled[2 * EXPLORE_TEXT_BYTES] = "";
+    char plain[2 * EXPLORE_TEXT_BYTES];
     append_live_verdict(&TEXT(styled), model);
     ui_unstyled(plain, sizeof plain, styled);
     text_printf(to, "%s\n", plain);
@@ -252,6 +286,11 @@ static const struct action watched_fix_keys[] = {
 static const struct action watched_picture_keys[] = {
     {"Enter", IN_HELP, {"continue", "계속"}, .call = press_watch_button},
     {"T", UNLISTED, .call = press_watch_button, .here = has_next_tour_stop},
+    {"s",
+     IN_HELP,
+     {"skip the next step", "다음 단계 생략"},
+     .call = skip_side_trip,
+     .here = offers_side_trip_skip},
     {.also = watched_fix_keys, .here = lists_story_fixes},
     {"Space",
      ON_LINE,

@@ -46,7 +46,11 @@ static void append_conclusion_cells(struct text *out, const struct tradeoffs_rep
         append_conclusion_cell(out, table->columns[column].measure.label.in[language]);
     append_conclusion_cell(out, tradeoffs_get_use_case_heading(table, language));
     for (int row = 0; row < table->option_count; row++) {
-        append_conclusion_cell(out, report->labels[row]);
+        recap_append_prose(out, report->labels[row]);
+        if (row == report->recommended_option)
+            text_printf(out, " (%s)", tradeoffs_get_tag(language));
+        text_add_char(out, '\n');
+
         for (int column = 0; column < table->column_count; column++) {
             const struct tradeoffs_figure *value = &report->figures[row][column];
             char cell[EXPLORE_TEXT_BYTES];

@@ -224,6 +224,7 @@ static void copy(struct model *model)
             add_question(&text, model, &record->questions[k]);
             answered = answered || record->questions[k].answered;
         }
+        add_labeled(&text, model, RETRO_FEEDBACK, recap->parts[RECAP_FEEDBACK]);
         add_labeled(&text, model, RETRO_OBSERVED, recap->parts[RECAP_OBSERVED]);
         add_labeled(&text, model, RETRO_CAUSE, answered ? recap->parts[RECAP_CAUSE] : "");
         char choices[2 * RECAP_BYTES];

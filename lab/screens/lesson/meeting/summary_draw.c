@@ -266,6 +266,8 @@ static int draw_closing_notes(const struct model *model, struct canvas *canvas, 
         row += draw_labeled_note(model, canvas, row, RETRO_TERM, recap->parts[RECAP_TERM]);
     }
 
+    row += draw_labeled_note(model, canvas, row, RETRO_FEEDBACK, recap->parts[RECAP_FEEDBACK]);
+
     char choices[RECAP_BYTES];
     study_notes_append_choices(&TEXT_CLEARED(choices), recap, "\n");
     row += draw_labeled_note(model, canvas, row, RETRO_CHOSEN, choices);

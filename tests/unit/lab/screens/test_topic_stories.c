@@ -5,6 +5,7 @@
 
 #include "lab/app/explore/story/story.h"
 #include "lab/app/explore/tradeoffs/view.h"
+#include "lab/page_bridge.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 
 #define MAX_PRESSES      15
@@ -295,6 +296,56 @@ static void the_order_files_of_0_12_keep_their_topics(void **state)
     close_lab(lab);
 }
 
+static void assert_reload_keeps_last_step(struct lab *lab)
+{
+    char address[LINE_BYTES] = "";
+    const struct explore *explore = explore_get_state(&lab->model);
+    const struct explore_position before = explore->position;
+    assert_true(location_address_add(&TEXT(address), &lab->model));
+
+    location_go(&lab->model, "#");
+    location_go(&lab->model, address);
+    skip_animation(lab);
+    assert_shows(lab, "step 5 of 5");
+    assert_int_equal(explore->position.fix_stage, before.fix_stage);
+    assert_true(plan_equals(explore->experiment, &explore->position.plan, &before.plan));
+}
+
+static void a_reload_keeps_the_step_and_the_chosen_fix(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    location_go(&lab->model, "#explore=keep-alive&step=try&tour=story&stop=5");
+    skip_animation(lab);
+    assert_true(story_awaits_response(explore_get_state(&lab->model)));
+    assert_reload_keeps_last_step(lab);
+
+    type(lab, "1");
+    skip_animation(lab);
+    assert_reload_keeps_last_step(lab);
+    assert_shows(lab, "Show the best fix");
+    close_lab(lab);
+}
+
+static void a_phone_first_shows_what_decides_an_answer(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    page_resize(lab, PHONE_COLUMNS, STORY_PHONE_ROWS);
+    location_go(&lab->model, "#explore=redundancy&step=tradeoffs");
+    page_wait(lab, SECOND_NS);
+    assert_shows(lab, "about 13 s");
+    page_click_on(lab, "3/5");
+    page_wait(lab, SECOND_NS);
+    assert_shows(lab, "4/5");
+
+    location_go(&lab->model, "#explore=persistence&step=tradeoffs");
+    page_wait(lab, SECOND_NS);
+    assert_shows(lab, "Lost in a power cut");
+    assert_shows(lab, "Write latency: 8.6 ms");
+    close_lab(lab);
+}
+
 #define copied_data_test(test) cmocka_unit_test_setup_teardown(test, copy_data, remove_data)
 
 int main(void)
@@ -304,6 +355,8 @@ int main(void)
         cmocka_unit_test(enter_reaches_the_takeaways_of_each_topic),
         cmocka_unit_test(a_finger_reaches_the_takeaways_of_each_topic),
         cmocka_unit_test(a_story_explains_its_surprising_figures),
+        cmocka_unit_test(a_reload_keeps_the_step_and_the_chosen_fix),
+        cmocka_unit_test(a_phone_first_shows_what_decides_an_answer),
         cmocka_unit_test(home_shows_the_whole_title_of_each_step),
         copied_data_test(a_new_topic_appears_on_home_and_in_meetings),
         copied_data_test(the_checker_names_what_a_topic_lacks),

@@ -112,7 +112,8 @@ static void the_clock_warns_but_never_interrupts(void **state)
     assert_false(meeting_runs_late(&lab->model));
     wait_ms(lab, 25 * MINUTE_MS);
     guess_of_three(lab, "0", "5", "9");
-    assert_shows(lab, "The meeting is running late.");
+    assert_true(meeting_runs_late(&lab->model));
+    assert_shows(lab, "Your guesses differ.");
     go_on_to(lab, screen_named(&lab->model, "explain"));
     type(lab, "f");
     assert_ptr_equal(lab->model.screen, &takeaway_screen);

@@ -105,6 +105,59 @@ static void a_decision_is_recorded_like_a_fix(void **state)
     close_lab(lab);
 }
 
+static void a_wrong_guess_is_explained_in_the_run_and_the_summary(void **state)
+{
+    static const char *const rows[][3] = {
+        {"persistence.story", "reads never wait", "one thread runs every command"},
+        {"keep-alive.story", "reuse needs a header", "only HTTP/1.0"},
+        {"redundancy", "(edge-1) You may have assumed", "took over in about 3 s"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct where place = place_make();
+        struct lab *lab = begin_live_meeting(&place, rows[i][0]);
+        guess_and_watch(lab);
+        page_wait(lab, SECOND_NS);
+        assert_shows(lab, rows[i][1]);
+        assert_fits_everywhere(lab);
+        meeting_finish(&lab->model);
+        kill_lab(lab);
+
+        lab = start_with_progress(&place, LANGUAGE_EN);
+        type(lab, "gry");
+        assert_contains(host.copied, rows[i][2]);
+        kill_lab(lab);
+        place_remove(&place);
+    }
+}
+
+static void only_a_late_meeting_offers_to_skip_a_side_trip(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = begin_live_meeting(&place, "keep-alive.story");
+    paste(lab, "A: a\nB: a\nC: a");
+    press(lab, KEY_CODE_ENTER);
+    meeting_clock_ms += 3 * MINUTE_MS; /* The plan has two minutes for the guess. */
+    meeting_tick(&lab->model);
+    assert_false(meeting_runs_late(&lab->model));
+
+    press(lab, KEY_CODE_ENTER);
+    finish_run(lab);
+    assert_hides(lab, "You may have assumed");
+    assert_hides(lab, "Running late");
+
+    meeting_clock_ms += 10 * MINUTE_MS;
+    meeting_tick(&lab->model);
+    assert_shows(lab, "Add load without reuse");
+    assert_fits_everywhere(lab);
+    page_click_on(lab, "Running late");
+    page_wait(lab, 60 * SECOND_NS);
+    assert_shows(lab, "Run a job every minute");
+    assert_hides(lab, "Running late");
+    kill_lab(lab);
+    place_remove(&place);
+}
+
 static void released_links_ask_their_own_guesses(void **state)
 {
     static const char *const rows[][2] = {
@@ -282,6 +335,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(tours_without_a_guess_play_and_resume),
         cmocka_unit_test(the_group_tries_two_fixes),
+        cmocka_unit_test(a_wrong_guess_is_explained_in_the_run_and_the_summary),
+        cmocka_unit_test(only_a_late_meeting_offers_to_skip_a_side_trip),
         cmocka_unit_test(released_links_ask_their_own_guesses),
         cmocka_unit_test(a_phone_guesses_and_the_meeting_survives_a_restart),
         cmocka_unit_test(a_what_if_returns_and_reaches_the_summary),
