@@ -146,7 +146,7 @@ export default {
     await host.page.waitForURL(/#list=summary$/);
     const {text} = await host.download(() => clickButton(/Markdown/));
     assert.ok(clicks <= MAX_CLICKS, `${clicks} clicks`);
-    for (const words of [...GROUP_QUESTIONS, 'appendonly yes', 'Test a restart']) assert.ok(text.includes(words), text);
+    for (const words of [...GROUP_QUESTIONS, 'appendonly yes', 'only HTTP/1.0', '(Recommended)', 'Test a restart']) assert.ok(text.includes(words), text);
     await host.stored();
     await host.page.reload();
     assert.equal((await host.download(() => clickButton(/Markdown/))).text, text);

@@ -29,7 +29,8 @@ static void skip_line(struct chat_entry *entry, const char *reason)
 static void join_lines(const struct model *model, const struct chat_reader *reader,
                        struct chat_entry *earlier, struct chat_entry *later)
 {
-    struct chat_entry joined = {.person = later->person, .picked = true, .is_continuation = true};
+    struct chat_entry joined = {
+        .person = later->person, .picked = true, .is_continuation = true, .option = later->option};
     struct text text = TEXT(joined.text);
     text_printf(&text, "%s %s", earlier->text, later->text);
     memcpy(joined.name, later->name, sizeof joined.name);
@@ -79,9 +80,10 @@ void paste_edit_select_first(struct paste_preview *preview)
 {
     uint32_t used = NO_LINE;
     for (preview->selected = 0; preview->selected < preview->chat.count; preview->selected++) {
-        if (preview->entries[preview->selected].unclear)
+        const struct chat_entry *entry = &preview->entries[preview->selected];
+        if (entry->unclear || (entry->option_count && !entry->is_accepted))
             return;
-        if (used == NO_LINE && preview->entries[preview->selected].is_accepted)
+        if (used == NO_LINE && entry->is_accepted)
             used = preview->selected;
     }
     preview->selected = used == NO_LINE ? 0 : used;
@@ -157,6 +159,8 @@ bool paste_edit_key(struct paste_preview *preview, const struct key *key)
     } else if (letter >= '0' && letter < '0' + entry->option_count) {
         preview->edits[preview->selected].has_option = true;
         preview->edits[preview->selected].option = letter - '0';
+        if (preview->reader->offers_readings)
+            pick_selected(preview);
     } else if (letter == 'c') {
         preview->correcting = true;
         field_set(&preview->field, preview->chat.lines[preview->selected].text);

@@ -248,6 +248,21 @@ static void assign_unnamed_lines(const struct model *model, struct paste_preview
     }
 }
 
+/* Whoever has already answered is probably just talking, so those lines offer no answers. */
+static void hide_needless_readings(struct paste_preview *preview)
+{
+    for (uint32_t i = 0; preview->reader->offers_readings && i < preview->chat.count; i++) {
+        struct chat_entry *entry = &preview->entries[i];
+        if (!entry->picked && !entry->is_accepted && entry->person >= 0 &&
+            has_answered(preview, (uint32_t)entry->person))
+            entry->option_count = 0;
+
+        /* The question about an unknown name uses the same digits. */
+        if (preview->unknown_name[0])
+            entry->option_count = 0;
+    }
+}
+
 static void assign_chat_lines(const struct model *model)
 {
     struct chats *chats = chats_of(model);
@@ -259,6 +274,8 @@ static void assign_chat_lines(const struct model *model)
     for (uint32_t i = 0; i < preview->chat.count; i++) {
         struct chat_entry *entry = &preview->entries[i];
         *entry = (struct chat_entry){.person = NOBODY, .picked = preview->edits[i].use == CHAT_ON};
+        if (preview->reader->offers_readings && preview->edits[i].has_option)
+            entry->option = preview->edits[i].option;
         memcpy(entry->name, preview->chat.lines[i].name, sizeof entry->name);
         memcpy(entry->text, preview->chat.lines[i].text, sizeof entry->text);
         if (preview->edits[i].use == CHAT_OFF)
@@ -277,6 +294,7 @@ static void assign_chat_lines(const struct model *model)
     for (uint32_t i = 0; i < preview->chat.count; i++)
         chats->is_parsed[i] = preview->entries[i].is_accepted;
     paste_edit_combine(model, preview);
+    hide_needless_readings(preview);
 }
 
 /* Returns the number of leading lines that were already pasted. Without timestamps, identical

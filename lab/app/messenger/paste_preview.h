@@ -79,6 +79,9 @@ struct chat_reader {
                              earlier one. */
     /* Lines without an author stay unassigned. Otherwise, they go to the participants in order. */
     bool keeps_unassigned;
+    /* The options are the answers that an unread line may mean, from 1, and `parse` receives the
+     * chosen one. They follow the line's usual row. */
+    bool offers_readings;
     bool reads_single_line;  /* No field is open that could take a line without an author. */
     bool accepts_small_talk; /* Small talk is also passed to `parse`. */
 };

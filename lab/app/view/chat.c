@@ -113,13 +113,14 @@ static struct extent draw_lines(const struct model *model, struct canvas *canvas
         if (i == preview->selected && selected_rows)
             ui_selection(canvas, (struct rect){row, 0, selected_rows, canvas->columns});
         int rows = 0;
-        if (preview->entries[i].option_count) {
+        if (preview->entries[i].option_count && !preview->reader->offers_readings) {
             rows = chat_options_draw(model, canvas, row, i,
                                      table->is_collapsed && i != preview->selected);
         } else {
             rows = draw_line(model, canvas, table, row, i);
             canvas_spot(canvas, row, 0, rows, canvas->columns,
                         spot_row((int)i - (int)preview->selected));
+            rows += chat_options_draw_readings(model, canvas, row + rows, i);
         }
         if (i == preview->selected)
             extent = (struct extent){.selected_row = row - top, .selected_rows = rows};
@@ -174,7 +175,7 @@ static void draw_line_tools(const struct model *model, struct canvas *canvas, st
 
 static bool preview_has_options(const struct paste_preview *preview)
 {
-    for (uint32_t i = 0; i < preview->chat.count; i++)
+    for (uint32_t i = 0; !preview->reader->offers_readings && i < preview->chat.count; i++)
         if (preview->entries[i].option_count)
             return true;
     return false;

@@ -10,10 +10,12 @@
 #include "lab/base/paste/choices.h"
 #include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/meeting/guess_rounds.h"
+#include "lab/screens/lesson/meeting/records.h"
 #include "lab/screens/lesson/meeting/storage.h"
 #include "lab/session/share/result_line.h"
 
 _Static_assert(PEOPLE_MAX == CHAT_MAX_PARTICIPANTS, "everybody in a chat has a field");
+_Static_assert(LESSON_CHOICES < CHAT_MAX_OPTIONS, "every choice can be assigned to a line");
 
 const struct action paste_keys[] = {
     {PASTE_KEY, ON_LINE, {"paste the chat", "채팅 붙여 넣기"}, .call = paste_open_prompt}, {0}};
@@ -152,9 +154,37 @@ static enum chat_match find_guess(const struct model *model, struct chat_entry *
     return match_options(model, text, &TEXT_CLEARED(message->value));
 }
 
+/* Lets the host say which choice an unread line means. Returns whether the host has chosen. */
+static bool offer_guess_choices(const struct model *model, struct chat_entry *message)
+{
+    const struct question *question = flow_question(model);
+    if (question->form != QUESTION_CHOICE || rounds_are_over(model))
+        return false;
+
+    uint32_t count = 0;
+    while (count < LESSON_CHOICES && question->choices[count])
+        count++;
+    message->option_count = count + 1;
+    if (!message->option)
+        return false;
+
+    text_add_char(&TEXT_CLEARED(message->value), (char)('a' + message->option - 1));
+    return true;
+}
+
+static void append_guess_choice(struct text *to, const struct model *model,
+                                const struct chat_entry *message, uint32_t option)
+{
+    (void)message;
+    question_add_styled(to, flow_question(model)->choices[option - 1]);
+}
+
 static bool read_guess(const struct model *model, struct chat_entry *message)
 {
     enum chat_match match = find_guess(model, message);
+    if (match != CHAT_MATCH && offer_guess_choices(model, message))
+        match = CHAT_MATCH;
+
     message->unclear = match == CHAT_UNCLEAR;
     if (message->unclear)
         return reject_chat_line(message,
@@ -183,6 +213,8 @@ const struct chat_reader guesses_reader = {.list_participants = list_participant
                                            .is_answer = is_choice,
                                            .is_continuation = adds_components,
                                            .parse = read_guess,
+                                           .append_option = append_guess_choice,
+                                           .offers_readings = true,
                                            .accept = use_guesses,
                                            .heading = {{"GUESS", "예측"}},
                                            .button = {{"Use these guesses", "예측 가져오기"}}};

@@ -7,6 +7,7 @@
 #include "lab/app/explore/story/story.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/paste.h"
+#include "lab/app/messenger/paste_preview.h"
 #include "lab/course/experiment/tour.h"
 #include "lab/screens/lesson/meeting/guest.h"
 
@@ -330,6 +331,27 @@ static void clicks_enter_guesses(void **state)
     close_lab(lab);
 }
 
+static void one_click_assigns_an_unread_guess(void **state)
+{
+    (void)state;
+    struct lab *lab = begin_live_meeting(NULL, "persistence.story");
+    model_set_language(&lab->model, LANGUAGE_KO);
+    paste(lab, "A: 둘 다 느려질 듯\nB: 쓰기만요\nC: 1\nC: 문제가 어렵네요");
+    assert_shows(lab, "1줄 사용");
+    assert_int_equal(paste_preview_of(&lab->model)->entries[3].option_count, 0);
+    assert_fits_everywhere(lab);
+
+    page_click_on(lab, "○ 2"); /* This finds the lowest one, which belongs to B. */
+    assert_shows(lab, "2줄 사용");
+    press(lab, KEY_CODE_UP);
+    type(lab, "134");
+    press(lab, KEY_CODE_ENTER);
+    assert_string_equal(rounds_guess(&lab->model, 0)->field.text, "c");
+    assert_string_equal(rounds_guess(&lab->model, 1)->field.text, "b");
+    assert_string_equal(rounds_guess(&lab->model, 2)->field.text, "a");
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -341,6 +363,7 @@ int main(void)
         cmocka_unit_test(a_phone_guesses_and_the_meeting_survives_a_restart),
         cmocka_unit_test(a_what_if_returns_and_reaches_the_summary),
         cmocka_unit_test(every_key_leaves_the_meeting_resumable),
+        cmocka_unit_test(one_click_assigns_an_unread_guess),
         cmocka_unit_test(clicks_enter_guesses),
         cmocka_unit_test(a_decision_is_recorded_like_a_fix),
     };

@@ -112,13 +112,15 @@ static void assert_summary_has_answers(const struct where *location)
     text_printf(&TEXT(path), "%s/summary.md", location->folder);
     char *page = read_whole(path);
     assert_contains(page, "## " REDIS_QUESTION "\n\n- **결론**: ");
-    assert_contains(page, "## Keep-Alive 헤더란 무엇인가요?\n\n- **정의**: ");
+    assert_contains(page, "## Keep-Alive 헤더란 무엇인가요?\n\n- **결론**: Keep-Alive 헤더는 ");
+    assert_null(strstr(page, "**정의**"));
+    assert_contains(page, "10초마다 메시지를 보내고 저장에 10 ms");
     assert_contains(page, "appendonly yes");
     assert_contains(page, "`outage '#explore=persistence,question=loss&step=settings&v=");
     assert_contains(page, "2,300명");
     static const char *const in_each_topic[] = {"- **해결책**: ", "- **적용 방법**: ", "\n| --- |",
                                                 "- 결과: **",     "- 예측: A: ",       " · C: ",
-                                                "- 다음 학습: "};
+                                                "- 다음 학습: ",  "- 해설: ",          " (권장) |"};
     for (size_t i = 0; i < sizeof in_each_topic / sizeof *in_each_topic; i++)
         assert_int_equal(count_occurrences(page, in_each_topic[i]), MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- C: Sentinel 설정을"), 1);
