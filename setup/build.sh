@@ -5,9 +5,9 @@ cores() {
     nproc 2>/dev/null || getconf _NPROCESSORS_ONLN # macOS has no nproc
 }
 
-# expected_seconds PRESET: the time of a first build of the program, from its CPU time on a cloud host.
+# expected_seconds PRESET: the time of a first build of the program, from its CPU time in docs/contributing/figures.md.
 expected_seconds() {
-    local cpu=180
+    local cpu=213
     [ "$1" = release ] || cpu=240
     echo $(((cpu / $(cores) + 14) / 10 * 10))
 }
