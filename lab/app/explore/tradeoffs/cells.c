@@ -291,7 +291,7 @@ int tradeoffs_find_deciding_column(const struct tradeoffs_report *report)
         int failures = 0;
         for (int option = 0; option < report->table->option_count; option++)
             failures += report->figures[option][column].rank == TRADEOFFS_FAILURE;
-        if (failures > max_failures) {
+        if (failures > max_failures && failures < report->table->option_count) {
             max_failures = failures;
             deciding = column;
         }

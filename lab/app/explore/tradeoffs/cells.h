@@ -61,7 +61,7 @@ void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore
 struct experiment_plan tradeoffs_make_tuned_plan(const struct tradeoffs *table,
                                                  struct tradeoffs_cell cell,
                                                  const struct explore_row *row);
-/* Returns the first of the columns in which the most options fail. */
+/* Returns the first of the columns in which the most options fail, but not all of them. */
 int tradeoffs_find_deciding_column(const struct tradeoffs_report *report);
 /* Returns a column in which the option fails, or else the one in which it is furthest behind the
  * recommended option. Returns EXPERIMENT_NONE if it is behind in none. */
