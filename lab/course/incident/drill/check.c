@@ -37,7 +37,8 @@ static void drill_check_block(struct check *check, const struct drill *drill,
     struct advice runbook = {0};
     struct error error;
     bool is_valid = section == DRILL_SECTION_RUNBOOK
-                        ? drill_runbook_block_add(&runbook, block, language, &error)
+                        ? drill_runbook_block_add(&runbook, &drill->incident->text[language], block,
+                                                  language, &error)
                         : drill_validate_text(drill, block->words, &error);
     advice_release(&runbook);
     if (!is_valid)

@@ -234,7 +234,9 @@ const char *drill_find_item(const struct lesson_text *text, enum drill_section s
 const char *drill_find_evidence(const struct lesson_text *text);
 /* Ends the text after its first sentence, and appends the others to `rest`. */
 void drill_split_first_sentence(char *text, struct text *rest);
-bool drill_runbook_block_add(struct advice *to, const struct block *block, enum language language,
+/* The block must be part of the runbook in `text`. */
+bool drill_runbook_block_add(struct advice *to, const struct lesson_text *text,
+                             const struct block *block, enum language language,
                              struct error *error);
 
 /* --- conditions.c ----------------------------------------------------------------------------- */

@@ -122,15 +122,25 @@ static void a_later_link_replaces_one_that_starts_with_the_same_block(void **sta
     advice_release(&advice);
 }
 
+static struct advice read_runbook(struct block *fences, uint32_t count)
+{
+    const struct lesson_text text = {.blocks[DRILL_SECTION_RUNBOOK] = fences,
+                                     .block_count[DRILL_SECTION_RUNBOOK] = count};
+    struct advice runbook = {0};
+    for (uint32_t i = 0; i < count; i++)
+        assert_true(
+            drill_runbook_block_add(&runbook, &text, &fences[i], LANGUAGE_EN, &(struct error){0}));
+    return runbook;
+}
+
 static void a_runbook_that_includes_steps_of_a_checklist_gets_all_of_it(void **state)
 {
-    const struct block fence = {
+    struct block fence = {
         .kind = BLOCK_CODE,
         .info = (char[]){"sh On the host"},
         .words = (char[]){"date\ninclude compose-aof 1\ninclude compose-aof 2\nuptime"}};
-    struct advice runbook = {0};
+    struct advice runbook = read_runbook(&fence, 1);
     (void)state;
-    assert_true(drill_runbook_block_add(&runbook, &fence, LANGUAGE_EN, &(struct error){0}));
     assert_checklists(&runbook, "compose-check compose-backup compose-aof ");
     assert_string_equal(runbook.steps[0].place[LANGUAGE_EN], "On the host");
     assert_string_equal(runbook.steps[0].code[LANGUAGE_EN], "date\n");
@@ -138,9 +148,41 @@ static void a_runbook_that_includes_steps_of_a_checklist_gets_all_of_it(void **s
     advice_release(&runbook);
 }
 
+static void a_runbook_uses_the_parameters_of_every_include_line(void **state)
+{
+    (void)state;
+    static struct {
+        char first[96], second[96];
+        const char *code;
+        int count;
+    } rows[] = {
+        {"include redis-cluster 1 replicas=2", "date\n\ninclude redis-cluster 2 nodes=\"a b\"",
+         "create a b --cluster-replicas 2", 1},
+        {"include redis-cluster 1", "include redis-cluster 2 nodes=a", "create n1", 0},
+        {"include redis-cluster", "include redis-cluster 2 nodes=a", "create a ", 1},
+        {"include redis-cluster", "include redis-cluster nodes=a", "create n1", 1},
+        {"include redis-cluster 2 nodes=a", "include redis-cluster 2", "create n1", 1},
+        {"include redis-cluster 1 replicas=2\ninclude redis-cluster 2 nodes=a",
+         "include redis-cluster 2 nodes=b", "create b --cluster-replicas 2", 1},
+        {"include redis-cluster 1 nodes=a", "include redis-cluster 2 nodes=b", "create a ", 1}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct block fences[] = {{.kind = BLOCK_CODE, .words = rows[i].first},
+                                 {.kind = BLOCK_CODE, .words = rows[i].second}};
+        struct advice runbook = read_runbook(fences, 2);
+        int count = 0;
+        for (int k = 0; k < runbook.count; k++)
+            count += count_occurrences(runbook.steps[k].code[LANGUAGE_EN], rows[i].code);
+        advice_release(&runbook);
+        if (count != rows[i].count)
+            fail_msg("row %zu has `%s` %d times", i, rows[i].code, count);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_runbook_uses_the_parameters_of_every_include_line),
         cmocka_unit_test(a_required_checklist_comes_first_and_only_once),
         cmocka_unit_test(every_block_is_valid_and_no_sentence_is_cut),
         cmocka_unit_test(exports_and_meeting_notes_have_a_fence_and_conditions_for_each_step),
