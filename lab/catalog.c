@@ -199,8 +199,9 @@ const struct lab_command lab_commands[] = {
      "measure METRIC \"LABEL\" [ko=\"LABEL\"] [before] [tab=CONTROL,...] [red=\"CONDITION\"]",
      "adds a column to the table of an experiment", "실험의 표에 열을 추가합니다",
      act_experiment_line, COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
-    {"strip", "strip METRIC \"LABEL\" [ko=\"LABEL\"]", "draws each row as a metric over time",
-     "각 행에 지표의 시간별 변화를 그립니다", act_experiment_line,
+    {"strip", "strip METRIC \"LABEL\" [ko=\"LABEL\"]",
+     "marks snapshots on the charts if the metric counts writes at risk",
+     "유실 위험이 있는 쓰기를 세는 지표이면 차트에 스냅샷을 표시합니다", act_experiment_line,
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"headline",
      "headline [when=CONTROL:VALUE,...] [after=KEY,...|any] [last=KEY,...] [if=\"CONDITION\"] "

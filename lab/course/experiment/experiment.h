@@ -212,6 +212,7 @@ struct experiment_plot {
     bool is_threshold;   /* The total is a `threshold=`, which values may exceed. */
     struct words label;
     struct experiment_filter when;
+    uint32_t line;
 };
 
 /* A metric that every run reads, for a column or for a sentence. */

@@ -87,8 +87,10 @@ static bool read_plot_metric_and_label(struct experiment_loader *loader,
 static bool read_plot_for_slot(struct experiment_loader *loader, enum plot_slot slot)
 {
     struct experiment *experiment = loader->experiment;
-    struct experiment_plot plot = {
-        .slot = slot, .probe = EXPERIMENT_NONE, .total = EXPERIMENT_NONE};
+    struct experiment_plot plot = {.slot = slot,
+                                   .probe = EXPERIMENT_NONE,
+                                   .total = EXPERIMENT_NONE,
+                                   .line = loader->command.line};
     bool is_omitted = slot != PLOT_STRIP && loader_accept_flag(loader, "none");
     if (!loader_check_list_capacity(loader, experiment->plot_count, EXPERIMENT_PLOTS, "plot") ||
         (!is_omitted && !read_plot_metric_and_label(loader, &plot)) ||
