@@ -60,6 +60,7 @@ struct topics {
     char experiments[MAX_TOPICS][64];
     struct topic_entry entries[MAX_TOPIC_ENTRIES];
     uint32_t count, entry_count;
+    uint32_t omitted_count, omitted_entry_count; /* These did not fit. */
 };
 
 #define MAX_CHAPTERS        32

@@ -60,8 +60,12 @@ static void start_pending_topic(struct ordering *ordering)
     struct topics *topics = ordering->topics;
     const char *heading = ordering->heading;
     ordering->heading = NULL;
-    if (!heading || topics->count == MAX_TOPICS)
+    if (!heading)
         return;
+    if (topics->count == MAX_TOPICS) {
+        topics->omitted_count++;
+        return;
+    }
 
     copy_name(topics->names[topics->count][LANGUAGE_EN], sizeof **topics->names, heading);
     copy_name(topics->names[topics->count][LANGUAGE_KO], sizeof **topics->names,
@@ -121,6 +125,8 @@ static void add_topic_entry(struct ordering *ordering, const char *word)
         text_add(&TEXT(topics->experiments[entry.topic - 1]), entry.name);
     if (topics->entry_count < MAX_TOPIC_ENTRIES)
         topics->entries[topics->entry_count++] = entry;
+    else
+        topics->omitted_entry_count++;
 }
 
 /* Returns false if no item that is still unplaced has this id. */
@@ -185,6 +191,7 @@ static void read_order_file(struct ordering *ordering, enum shelf category)
 {
     char *order = read_index(category, "order");
     ordering->topics->count = ordering->topics->entry_count = 0;
+    ordering->topics->omitted_count = ordering->topics->omitted_entry_count = 0;
     for (char *rest = order; rest;) {
         char *line = strsep(&rest, "\n");
         ordering->line++;

@@ -16,6 +16,7 @@ static const struct words topic_covers_unknown = {
     {"`tour covers` names no lesson or question", "`tour covers`에 적은 강의나 질문이 없음"}};
 static const struct words topic_omits_question = {
     {"no topic or group leads to this question", "어느 주제나 그룹에도 속하지 않은 질문"}};
+static const struct words topic_over_limit = {{"over the limit", "한도 초과"}};
 
 struct topics_checker {
     const char *path;
@@ -28,7 +29,7 @@ struct topics_checker {
     struct lesson **lessons; /* Only those that the file lists. */
     struct experiment *experiments[EXPERIMENTS_BUILT_IN_MAX];
     uint32_t reached[EXPERIMENTS_BUILT_IN_MAX]; /* The set of each experiment's listed questions. */
-    uint32_t lesson_count, experiment_count;
+    uint32_t lesson_count, experiment_count, experiment_file_count;
 };
 
 /* `entry` may be NULL, and `item` empty. */
@@ -72,7 +73,9 @@ static void read_topic_content(struct topics_checker *checker)
     content_paths_free(files, count);
 
     files = content_paths_list(SHELF_EXPERIMENTS, &count);
-    for (uint32_t i = 0; i < count && i < EXPERIMENTS_BUILT_IN_MAX && !files[i].own; i++) {
+    for (uint32_t i = 0; i < count && !files[i].own; i++) {
+        if (checker->experiment_file_count++ >= EXPERIMENTS_BUILT_IN_MAX)
+            continue;
         struct experiment *experiment =
             experiment_open_listed(files[i].path, checker->language, &TEXT_CLEARED(why));
         if (report_unless_read(checker, experiment, why))
@@ -210,15 +213,55 @@ static void check_unreached_questions(struct topics_checker *checker)
                                    questions_get_name(checker->experiments[i], k));
 }
 
+static bool check_topic_limits(struct topics_checker *checker)
+{
+    const struct topics *topics = &checker->topics;
+    uint32_t item_count = 0;
+    for (uint32_t i = 0; i < topics->entry_count; i++)
+        item_count += topics->entries[i].kind <= TOPIC_ANSWER;
+
+    const struct {
+        uint32_t count, max;
+        struct words name;
+    } limits[] = {
+        {topics->count + topics->omitted_count, MAX_TOPICS, {{"topics and groups", "주제와 그룹"}}},
+        {topics->entry_count + topics->omitted_entry_count,
+         MAX_TOPIC_ENTRIES,
+         {{"entries other than lessons", "강의를 제외한 항목"}}},
+        {item_count, TOPICS_MAX_ITEMS, {{"tours and answers", "둘러보기와 답변"}}},
+        {checker->experiment_file_count,
+         EXPERIMENTS_BUILT_IN_MAX,
+         {{"files in lessons/experiments", "lessons/experiments의 파일"}}}};
+
+    bool fits = true;
+    for (size_t i = 0; i < sizeof limits / sizeof *limits; i++) {
+        if (limits[i].count <= limits[i].max)
+            continue;
+        char sentence[256];
+        TEXT_TEMPLATE(&TEXT_CLEARED(sentence),
+                      tr(checker->language, "there are {1} {0}, but at most {2} are used",
+                         "{0} {1}개 중 {2}개까지만 사용합니다"),
+                      limits[i].name.in[checker->language], GROUPED(limits[i].count),
+                      GROUPED(limits[i].max));
+        report_topic_error(checker, NULL, &topic_over_limit, sentence, "");
+        fits = false;
+    }
+    return fits;
+}
+
 uint32_t topics_check(const char *path, enum language language, experiment_report *report,
                       void *user)
 {
     struct topics_checker checker = {
         .path = path, .language = language, .report = report, .user = user};
     read_topic_content(&checker);
-    for (uint32_t i = 0; i < checker.topics.entry_count; i++)
-        check_topic_entry(&checker, &checker.topics.entries[i]);
-    check_unreached_questions(&checker);
+
+    /* Content beyond a limit has not been read, so it would be reported as unknown. */
+    if (check_topic_limits(&checker)) {
+        for (uint32_t i = 0; i < checker.topics.entry_count; i++)
+            check_topic_entry(&checker, &checker.topics.entries[i]);
+        check_unreached_questions(&checker);
+    }
 
     while (checker.lesson_count)
         lesson_close(checker.lessons[--checker.lesson_count]);

@@ -22,6 +22,8 @@ bool topics_is_same_question(const struct experiment *first, int first_question,
 /* `tour covers` names a built-in lesson as 04-copy, copy or 4. */
 bool topics_names_lesson(const char *name, const struct lesson *lesson);
 
+#define TOPICS_MAX_ITEMS 64 /* Home has room for this many tours and answers together. */
+
 /* Reports what each topic of the bundled lessons/order lacks, and each built-in question that no
  * topic or group leads to. It runs nothing. Returns the number of errors. */
 uint32_t topics_check(const char *path, enum language language, experiment_report *report,

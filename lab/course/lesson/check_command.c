@@ -115,6 +115,33 @@ static bool is_topics_file(const char *path)
            strcmp(bundled, real_path) == 0;
 }
 
+/* Returns whether this is the `lessons/order` of some data folder, and writes that folder. */
+static bool find_topics_data_folder(const char *path, char folder[CONTENT_PATH_BYTES])
+{
+    static const char suffix[] = "/lessons/order";
+    if (!file_real_path(path, folder) || strlen(folder) < strlen(suffix))
+        return false;
+
+    char *end = folder + strlen(folder) - strlen(suffix);
+    if (strcmp(end, suffix) != 0)
+        return false;
+    *end = 0;
+    return true;
+}
+
+static void report_unused_topics(struct tally *tally, const char *path, const char *folder)
+{
+    char quoted[CONTENT_PATH_BYTES];
+    shell_word_append(&TEXT_CLEARED(quoted), folder);
+    printf(tr(tally->language,
+              "%s: this list of topics is not in use; keep it in a full copy of the program's "
+              "data, and set OUTAGE_DATA=%s\n",
+              "%s: 사용 중인 주제 목록이 아닙니다. 프로그램의 데이터 전체를 복사한 폴더에 두고 "
+              "환경 변수를 설정하세요: OUTAGE_DATA=%s\n"),
+           PRINTABLE(path), quoted);
+    note(tally, path, false);
+}
+
 /* Data that lists its experiments separately, or has none in its topics, predates the stories. */
 static bool has_story_topics(void)
 {
@@ -139,6 +166,8 @@ static void path_check(struct tally *tally, const char *path)
     } else if (is_topics_file(path)) {
         note(tally, path,
              authored_experiment.check_topics(path, tally->language, report_line, NULL) == 0);
+    } else if (find_topics_data_folder(path, owner)) {
+        report_unused_topics(tally, path, owner);
     } else if (text) {
         const char *slash = strrchr(path, '/');
         char *folder = slash ? strndup(path, (size_t)(slash - path)) : strdup(".");

@@ -346,6 +346,20 @@ static void a_phone_first_shows_what_decides_an_answer(void **state)
     close_lab(lab);
 }
 
+static void the_checker_names_each_limit_that_is_exceeded(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        check_topics_after("for i in $(seq 71); do cp experiments/taxi.lab experiments/z$i.lab; "
+                           "echo \"T$i: z$i.explore z$i.answer\"; done > order"),
+        1);
+    assert_non_null(strstr(output, "71 topics and groups, but at most 32"));
+    assert_non_null(strstr(output, "142 entries other than lessons, but at most 128"));
+    assert_non_null(strstr(output, "tours and answers, but at most 64"));
+    assert_non_null(strstr(output, "lessons/experiments, but at most 64"));
+    assert_null(strstr(output, "unknown"));
+}
+
 #define copied_data_test(test) cmocka_unit_test_setup_teardown(test, copy_data, remove_data)
 
 int main(void)
@@ -358,6 +372,7 @@ int main(void)
         cmocka_unit_test(a_reload_keeps_the_step_and_the_chosen_fix),
         cmocka_unit_test(a_phone_first_shows_what_decides_an_answer),
         cmocka_unit_test(home_shows_the_whole_title_of_each_step),
+        copied_data_test(the_checker_names_each_limit_that_is_exceeded),
         copied_data_test(a_new_topic_appears_on_home_and_in_meetings),
         copied_data_test(the_checker_names_what_a_topic_lacks),
         copied_data_test(the_order_files_of_0_12_keep_their_topics),
