@@ -77,7 +77,10 @@ void home_mark_drill_passed(struct model *model, uint32_t index)
     if (drills->is_passed[index])
         return;
     drills->is_passed[index] = true;
-    path_store_result(model, &result);
+    if (!path_store_result_text(model, &result, result.words)) {
+        progress_repeat_words(model->progress);
+        path_report_save_failure(model);
+    }
     if (home_of(model)->cursor == path_make_step(PATH_DRILL, index))
         home_select(model, path_find_next(model, home_of(model)->cursor));
 }

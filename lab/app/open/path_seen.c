@@ -136,16 +136,21 @@ bool path_has_covered(const struct model *model, const struct lesson *lesson, co
     return false;
 }
 
-bool path_store_result_text(struct model *model, const struct saved_result *result,
-                            const char *text)
+void path_report_save_failure(struct model *model)
 {
-    const bool is_stored =
-        progress_result_text(model->progress, result, text, model->wall_ms ? model->wall_ms() : 0);
     char trouble[sizeof model->trouble] = "";
     if (progress_words(model->progress, model->language, &TEXT(trouble))) {
         memcpy(model->trouble, trouble, sizeof trouble);
         model_tell(model, "%s", trouble);
     }
+}
+
+bool path_store_result_text(struct model *model, const struct saved_result *result,
+                            const char *text)
+{
+    const bool is_stored =
+        progress_result_text(model->progress, result, text, model->wall_ms ? model->wall_ms() : 0);
+    path_report_save_failure(model);
     return is_stored;
 }
 

@@ -162,6 +162,7 @@ enum plain_way plain_world(struct model *model)
 int plain_run(struct model *model)
 {
     enum plain_way way;
+    plain_print_save_failure(model);
     if (model->message[0])
         printf("%s\n", model->message);
     while ((way = model->screen->lines(model)) != PLAIN_OVER) {
@@ -170,5 +171,6 @@ int plain_run(struct model *model)
         model_home(model);
         printf("\n");
     }
+    plain_print_save_failure(model);
     return 0;
 }

@@ -156,6 +156,7 @@ bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *playe
     print_compared_responses(oncall, language);
     print_retro_remarks(oncall);
     print_root_cause(oncall, language);
+    progress_print_words(player->progress, language);
     for (;;) {
         printf("\n%s\n%s\n",
                tr(language,

@@ -12,6 +12,15 @@ void plain_say(const struct model *model, const struct words *word)
     printf("%s\n", model_say(model, word));
 }
 
+void plain_print_save_failure(struct model *model)
+{
+    if (model->trouble[0])
+        puts(model->trouble);
+    if (strcmp(model->message, model->trouble) == 0)
+        model->message[0] = 0;
+    model->trouble[0] = 0;
+}
+
 /* --- Help ------------------------------------------------------------------------------------- */
 
 #define EVERYWHERE (~(unsigned)PLAIN_MOVES_CLOCK)
@@ -113,6 +122,7 @@ enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigne
 {
     bool accepts_commands = (offers & PLAIN_AT_COMMANDS) != 0;
     for (;;) {
+        plain_print_save_failure(model);
         model->message[0] = 0;
         const char *prompt = session_program_prompt(model->session);
         if (!*prompt)

@@ -45,4 +45,7 @@ enum plain_way plain_commands_starting_with(struct model *model, const char *fir
 /* A world without a lesson: Enter lists what can be done once more. */
 enum plain_way plain_world(struct model *model);
 
+/* Prints a pending warning that progress was not saved, once. */
+void plain_print_save_failure(struct model *model);
+
 #endif

@@ -16,17 +16,6 @@
 
 #define WORDS_BYTES 10000
 
-/* Whatever is wrong with the file is said; true when something was. */
-static bool complain(struct progress *progress, enum language language)
-{
-    char line[WORDS_BYTES];
-    struct text words = TEXT(line);
-    if (!progress_words(progress, language, &words))
-        return false;
-    fprintf(stderr, "outage: %s\n", line);
-    return true;
-}
-
 /* Where a command writes: standard output, or a file that is not there yet.  A page that was edited
  * is not written over. */
 struct output {
@@ -76,7 +65,7 @@ static bool line_put(void *user, const char *line)
 static bool look(struct progress *progress, enum language language)
 {
     if (progress_takes(progress) || !progress_reads(progress))
-        complain(progress, language);
+        progress_print_words(progress, language);
     return progress_reads(progress);
 }
 
@@ -89,7 +78,7 @@ static int export_to(const char *path, enum language language)
         /* A write error stays in the stream, and closing the output reports it. */
         bool is_read = progress_export(progress, line_put, output.stream) || ferror(output.stream);
         if (!is_read)
-            complain(progress, language);
+            progress_print_words(progress, language);
         status = output_close(&output, is_read ? STATUS_HELD : STATUS_WRONG, language);
     }
     progress_close(progress);
@@ -104,7 +93,7 @@ static int import_from(const char *path, enum language language)
     size_t bytes = 0;
     char *text = batch_read_file(path, &bytes, language);
     struct progress *progress = text ? progress_open(NULL, wall_ms()) : NULL;
-    bool told = complain(progress, language);
+    bool told = progress_print_words(progress, language);
     bool taken = progress && progress_import(progress, text, bytes, &added, language, &why);
     if (taken) {
         printf(retro_say(language, RETRO_ADDED), added);

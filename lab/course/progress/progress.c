@@ -79,6 +79,23 @@ bool progress_words(struct progress *progress, enum language language, struct te
     return true;
 }
 
+void progress_repeat_words(struct progress *progress)
+{
+    if (progress)
+        progress->told = TROUBLE_NONE;
+}
+
+bool progress_print_words(struct progress *progress, enum language language)
+{
+    char line[sizeof progress->arguments + 512];
+    if (!progress_words(progress, language, &TEXT(line)))
+        return false;
+
+    fflush(stdout);
+    fprintf(stderr, "outage: %s\n", line);
+    return true;
+}
+
 /* --- writing ---------------------------------------------------------------------------------- */
 
 static struct column_value number(int64_t value)

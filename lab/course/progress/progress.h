@@ -37,6 +37,10 @@ void progress_close(struct progress *progress);
 /* What a person has to be told about the file (one sentence), since the last call: it is told once.
  * False when there is nothing to say. */
 bool progress_words(struct progress *progress, enum language language, struct text *text);
+/* Makes progress_words return its sentence again, for a loss that the user must not miss. */
+void progress_repeat_words(struct progress *progress);
+/* Prints that sentence on standard error. Returns false if there is none. */
+bool progress_print_words(struct progress *progress, enum language language);
 bool progress_takes(const struct progress *progress); /* what is written now would be kept */
 bool progress_reads(const struct progress *progress); /* no file that is there stays unread */
 const char *progress_path(const struct progress *progress);

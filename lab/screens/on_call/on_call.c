@@ -8,6 +8,7 @@
 #include "lab/app/messenger/share_text.h"
 #include "lab/app/open/home_drills.h"
 #include "lab/app/open/open.h"
+#include "lab/app/open/path.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/incident/play/inspections.h"
 #include "lab/course/incident/play/program_prompt.h"
@@ -142,8 +143,9 @@ void on_call_retry(struct model *model, int64_t predicted_failures)
 void on_call_store_progress(struct model *model)
 {
     struct on_call *call = on_call_of(model);
-    if (call->responses_simulated)
-        oncall_store_progress(call->oncall, model->progress, call->started_ms, now_ms(model));
+    if (call->responses_simulated &&
+        !oncall_store_progress(call->oncall, model->progress, call->started_ms, now_ms(model)))
+        path_report_save_failure(model);
 }
 
 static void on_language_changed(struct model *model)

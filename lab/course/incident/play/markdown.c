@@ -227,6 +227,8 @@ bool oncall_store_progress(struct oncall *oncall, struct progress *progress, uin
     call.failed = result.total.totals[INCIDENT_FAILED];
     call.dark_ms = result.total.totals[INCIDENT_DOWNTIME] / (int64_t)MS_NS;
     bool stored = result.computed && progress_call(progress, &call, page.at, now_ms);
+    if (result.computed && !stored)
+        progress_repeat_words(progress);
     free(page.at);
     return stored;
 }
