@@ -13,6 +13,7 @@
 
 #include "lab/session/language/syntax_hints.h"
 #include "lab/session/link.h"
+#include "lab/session/nginx_notes.h"
 #include "lab/tui/term/host.h"
 #include "sim/engine/controls.h"
 #include "sim/engine/need.h"
@@ -242,6 +243,8 @@ static bool verb_execute(struct session *session, struct call *call)
             session->shell.exit_status = call->error->exit_status;
             session->shell.is_stderr = call->error->is_stderr;
         }
+        if (call->error->exit_status)
+            nginx_notes_append(&answer, variant->world, call->command, session->options.language);
         warnings_note(session, i, call->command);
         if (answer.used)
             session_say(session, (int32_t)i, session->answer);

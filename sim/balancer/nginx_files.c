@@ -227,6 +227,15 @@ bool nginx_files_test(const struct world *world, uint32_t id, struct text *messa
     return files_check(&reader, id, message);
 }
 
+void nginx_files_visit_words(const struct world *world, uint32_t id,
+                             const struct nginx_word_visitor *visitor)
+{
+    struct files_reader reader;
+    files_open(&reader, world, id);
+    reader.conf.word_visitor = *visitor;
+    reader.conf.include(&reader.conf, NGINX_MAIN_FILE);
+}
+
 void nginx_files_dump(const struct world *world, uint32_t id, struct text *text)
 {
     struct files_reader reader;

@@ -13,6 +13,9 @@ typedef void nginx_files_notice(void *user, const char *level, const char *messa
 /* `notice` may be NULL. */
 bool nginx_files_test(const struct world *world, uint32_t id, struct text *message,
                       nginx_files_notice *notice, void *user);
+struct nginx_word_visitor;
+void nginx_files_visit_words(const struct world *world, uint32_t id,
+                             const struct nginx_word_visitor *visitor);
 /* Appends each file of a valid configuration, as `nginx -T` does. */
 void nginx_files_dump(const struct world *world, uint32_t id, struct text *text);
 /* Loads the files into a starting balancer.  If they are invalid, it logs why and exits. */

@@ -56,6 +56,12 @@ struct nginx_problem {
     char unexpected; /* For NGINX_UNEXPECTED, the character, or 0 for the end of the file. */
 };
 
+/* Receives the text outside quotes and comments, word by word, even in a broken directive. */
+struct nginx_word_visitor {
+    void (*visit)(void *user, const char *file, uint32_t line, const char *word, size_t bytes);
+    void *user;
+};
+
 struct nginx_conf {
     void *storage; /* Aligned for pointers, and not necessarily cleared. */
     size_t storage_bytes;
@@ -75,7 +81,8 @@ struct nginx_conf {
      */
     bool (*matches)(const struct nginx_directive *location, const char *path);
     void *user;
-    bool has_default_keepalive; /* The defaults are those of nginx 1.29.7 or later. */
+    struct nginx_word_visitor word_visitor; /* It is optional. */
+    bool has_default_keepalive;             /* The defaults are those of nginx 1.29.7 or later. */
 
     struct nginx_directive *directives;
     uint32_t count;

@@ -92,11 +92,25 @@ static size_t unescape_word(char *to, const char *at, const char *end)
     return bytes;
 }
 
+static void parser_visit_bare_word(const struct nginx_parser *parser)
+{
+    const struct nginx_word_visitor *visitor = &parser->conf->word_visitor;
+    if (!visitor->visit)
+        return;
+
+    struct nginx_parser ahead = *parser;
+    while (ahead.at < ahead.end && !parser_is_at(&ahead, " \t\r\n;{\"'"))
+        ahead.at++;
+    visitor->visit(visitor->user, parser->path, parser->line, parser->at,
+                   (size_t)(ahead.at - parser->at));
+}
+
 /* Stores a word directly before the previous one.  Returns NULL after an error. */
 static const char *parse_word(struct nginx_parser *parser)
 {
     const uint32_t first_line = parser->line;
     char quote[2] = "";
+    parser_visit_bare_word(parser);
     if (parser_is_at(parser, "\"'"))
         quote[0] = *parser->at++;
     const char *begin = parser->at, *stops = quote[0] ? quote : " \t\r\n;{";
@@ -120,6 +134,7 @@ static const char *parse_word(struct nginx_parser *parser)
     }
     if (quote[0]) {
         parser_advance(parser);
+        parser_visit_bare_word(parser);
         if (parser->at < parser->end && !parser_is_at(parser, " \t\r\n;{)"))
             nginx_report(parser->conf, problem_here(parser, NGINX_INVALID), "unexpected \"%c\"",
                          *parser->at);

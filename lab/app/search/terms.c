@@ -9,6 +9,7 @@
 #include "lab/base/files/file_system.h"
 #include "lab/base/files/grow.h"
 #include "lab/base/paths/drill_paths.h"
+#include "lab/import/common/yaml_mistakes.h"
 #include "lab/session/language/text_file.h"
 
 enum {
@@ -197,6 +198,7 @@ bool search_terms_read(struct search_terms *terms, enum search_owner owner, cons
     if (reader.parser.error) {
         error_set(error, ERROR_YAML, 0, reader.parser.problem);
         error->line = (uint32_t)reader.parser.problem_mark.line + 1;
+        yaml_mistake_find(text, error->line, error);
     }
     if (!is_valid)
         terms_truncate(terms, earlier_count);

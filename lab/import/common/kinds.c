@@ -11,6 +11,7 @@
 #include "lab/cli/batch.h"
 #include "lab/import/common/plan.h"
 #include "lab/import/common/project.h"
+#include "lab/session/language/pasted.h"
 #include "lab/session/language/text_file.h"
 
 #define MAX_IMPORT_LINE_BYTES (1 << 20)
@@ -55,6 +56,14 @@ static void add_remark(struct import *import, enum remark_type type, uint32_t li
 
 void import_skip_line(struct import *import, uint32_t line, const char *name, const char *reason)
 {
+    /* Such a setting looks right, so calling it unknown would not help. */
+    struct error invisible;
+    char sentence[256];
+    if (pasted_find_invisible(&invisible, name, strcspn(name, " ="))) {
+        error_add(&TEXT_CLEARED(sentence), &invisible, import->language);
+        reason = sentence;
+    }
+
     add_remark(import, REMARK_OMITTED, line, name, reason);
 }
 

@@ -1,4 +1,4 @@
-/* Finds tabs, pasted spaces and Markdown fences in YAML. */
+/* Finds other encodings, tabs, pasted characters and Markdown fences in YAML. */
 #include "lab/import/common/yaml_mistakes.h"
 
 #include <string.h>
@@ -7,6 +7,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/words/words.h"
 #include "lab/import/common/kinds.h"
+#include "lab/session/language/pasted.h"
 
 /* Returns a pasted space where YAML needs a real one: in the indentation, after a dash or after the
  * key's colon.  Elsewhere it is part of a value. */
@@ -42,8 +43,35 @@ static bool starts_block_scalar(const char *line)
     return bytes > 0 && strchr("|>", line[bytes - 1]);
 }
 
+static bool find_encoding_mistake(const char *text, struct error *error)
+{
+    const char *invalid = (const char *)u8_check((const uint8_t *)text, strlen(text));
+    if (!invalid)
+        return false;
+
+    const char *line = invalid;
+    while (line > text && line[-1] != '\n')
+        line--;
+    return set_mistake(error, ERROR_BAD_UTF8, import_line_number(text, invalid), line, invalid);
+}
+
+static bool find_key_mistake(const char *line, uint32_t number, struct error *error)
+{
+    const size_t bytes = strcspn(line, ":=#\"'\n");
+    if (line[bytes] != ':')
+        return false;
+
+    struct error found;
+    const char *at = pasted_find_invisible(&found, line, bytes);
+    return at && found.id == ERROR_PASTED_INVISIBLE &&
+           set_mistake(error, found.id, number, line, at);
+}
+
 bool yaml_mistake_find(const char *text, uint32_t failed_line, struct error *error)
 {
+    if (find_encoding_mistake(text, error))
+        return true;
+
     const char *line;
     size_t bytes, block_indent = SIZE_MAX; /* Deeper lines are the text of a block scalar. */
     for (uint32_t number = 1;
@@ -60,6 +88,8 @@ bool yaml_mistake_find(const char *text, uint32_t failed_line, struct error *err
         const char *space = find_pasted_space(line);
         if (space)
             return set_mistake(error, ERROR_YAML_SPACE, number, line, space);
+        if (find_key_mistake(line, number, error))
+            return true;
         block_indent = starts_block_scalar(line) ? indent : SIZE_MAX;
     }
     return false;

@@ -51,6 +51,25 @@ static bool replace_with_paste_error(struct error *error, const struct error_cod
     return true;
 }
 
+const char *pasted_find_invisible(struct error *error, const char *text, size_t bytes)
+{
+    ucs4_t code = 0, previous = 0;
+    for (const char *at = text, *end = text + bytes; at < end; previous = code) {
+        const char *character = at;
+        at += u8_mbtouc(&code, (const uint8_t *)at, (size_t)(end - at));
+        if (code < 0x80)
+            continue;
+
+        const struct error_code *id = diagnose_pasted_character(character, code, previous);
+        if (id) {
+            *error = (struct error){0};
+            replace_with_paste_error(error, id, code, 0);
+            return character;
+        }
+    }
+    return NULL;
+}
+
 /* A quoted sentence may contain anything, so quoted text counts only in the word that failed. */
 static bool diagnose_pasted_line(struct error *error, const char *line, uint32_t failed_column,
                                  enum pasted_syntax syntax)

@@ -25,4 +25,8 @@ bool diagnose_paste_error_in_line(struct error *error, const struct command *com
 /* Examines the words that the error quotes, for input that has no line. */
 bool diagnose_paste_error_in_arguments(struct error *error);
 
+/* Returns the first special space or invisible character outside ASCII, or NULL.  It sets the error
+ * to name that character. */
+const char *pasted_find_invisible(struct error *error, const char *text, size_t bytes);
+
 #endif

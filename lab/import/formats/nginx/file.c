@@ -5,6 +5,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/import/formats/nginx/nginx.h"
+#include "lab/session/language/pasted.h"
 #include "lab/session/language/text_file.h"
 #include "sim/engine/ascii.h"
 #include "sim/nginx_conf/values.h"
@@ -118,6 +119,21 @@ static void note_nginx_refusal(void *user, const struct nginx_problem *problem)
     import_note(import, format, import_short_path(import, source.file), source.line, message);
 }
 
+/* Only the first character is named, because a pasted block may have one on every line. */
+static void note_invisible_character(void *user, const char *path, uint32_t line, const char *word,
+                                     size_t bytes)
+{
+    struct nginx_file *file = user;
+    if (file->invisible.id || !pasted_find_invisible(&file->invisible, word, bytes))
+        return;
+    file->invisible.line = line;
+    file->invisible_path = path;
+
+    char sentence[256];
+    error_add(&TEXT_CLEARED(sentence), &file->invisible, file->import->language);
+    import_note(file->import, "%s:%u: %s.", import_short_path(file->import, path), line, sentence);
+}
+
 void nginx_file_init(struct nginx_file *file, struct import *import, struct plan *plan)
 {
     *file = (struct nginx_file){.import = import, .plan = plan};
@@ -125,6 +141,7 @@ void nginx_file_init(struct nginx_file *file, struct import *import, struct plan
                                      .include = include_imported_files,
                                      .warn = note_nginx_refusal,
                                      .matches = nginx_regex_matches,
+                                     .word_visitor = {note_invisible_character, file},
                                      .user = file};
 }
 
@@ -157,6 +174,11 @@ void nginx_file_check(struct nginx_file *file)
     else
         import_reject(import, error->line, ERROR_NGINX_UNEXPECTED,
                       tr(import->language, "end of the file", "파일 끝"));
+
+    if (file->invisible.id) {
+        import->file = file->invisible_path;
+        import_report_error(import, file->invisible.line, 1, &file->invisible);
+    }
     import->file = outer;
 }
 

@@ -27,6 +27,8 @@ struct nginx_file {
     void *user;
     const struct variables *environment; /* The variables for NAME.template files. May be NULL. */
     struct nginx_conf conf;
+    struct error invisible; /* It names the first invisible character, if there is one. */
+    const char *invisible_path;
 };
 
 void nginx_file_init(struct nginx_file *file, struct import *import, struct plan *plan);

@@ -4,9 +4,10 @@
  */
 #include "tests/unit/fixtures/import_fixture.h"
 
-#define WORLD "machine a\nadd store s on a\nadd client c on a to=s rate=5/s\nrun 1s\n"
-#define APP   "services:\n  app:\n    image: example/shop:1\n    ports: [\"8080:8080\"]\n"
-#define SWEEP " --seeds 1..2 --metric c.acked"
+#define WORLD      "machine a\nadd store s on a\nadd client c on a to=s rate=5/s\nrun 1s\n"
+#define APP        "services:\n  app:\n    image: example/shop:1\n    ports: [\"8080:8080\"]\n"
+#define SITE(line) "location / { proxy_pass http://a;\n" line "\n}\n"
+#define SWEEP      " --seeds 1..2 --metric c.acked"
 
 static void assert_has(const char *expected)
 {
@@ -136,9 +137,57 @@ static int remove_folder(void **unused)
     return sh("rm -r \"$PWD\"");
 }
 
+static void an_unused_list_of_topics_names_the_variable(void **state)
+{
+    (void)state;
+    assert_int_equal(sh("mkdir -p data/lessons && cd data && echo 'Client: plug' >lessons/order && "
+                        "$O check lessons/order"),
+                     1);
+    assert_has("set OUTAGE_DATA=/");
+    assert_output_omits("command");
+}
+
+static void yaml_in_another_encoding_is_recognized(void **state)
+{
+    (void)state;
+    sh("mkdir -p own/faq own/search");
+    write_file("own/a.lab", "machine m\ncontrol x \"X\"\nvalue a \"A\"\nmeasure m.cpu \"CPU\"\n");
+    write_file("own/faq/a.yaml", "- id: a\n  ko: \xC7\xD1\xB1\xDB\n");
+    write_file("own/search/a.yaml", "\n\n- ko: \xC7\xD1\xB1\xDB\n");
+    assert_int_equal(sh("$O check own/a.lab"), 1);
+    assert_has("faq/a.yaml:2:7: invalid UTF-8; save the file");
+    assert_has("search/a.yaml:3: invalid UTF-8; save the file");
+}
+
+static void an_import_names_invisible_characters(void **state)
+{
+    (void)state;
+    static const char *const rows[][3] = {
+        {"nginx.conf", SITE("\u00A0 proxy_http_version 1.1;"),
+         "nginx.conf:2: there is a no-break or other special space (U+00A0)"},
+        {"nginx.conf", SITE("proxy_http_version 1.1;\u200B"),
+         "nginx.conf:2:1: there is an invisible character (U+200B)"},
+        {"nginx.conf", SITE("proxy_set_header Connection upgrade\uFEFF;"), "(U+FEFF)"},
+        {"nginx.conf", SITE("proxy_set_header A \"b\"\u3000;"), "(U+3000)"},
+        {"redis.conf", "save 1 1\nappendonly\u00A0yes\n", "(U+00A0)"},
+        {"compose.yml", APP "    \u200Brestart: always\n",
+         "compose.yml:5: there is an invisible character (U+200B)"}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        import_as(rows[i][0], rows[i][1], "");
+        assert_has(rows[i][2]);
+    }
+
+    assert_int_equal(
+        import_as("nginx.conf", SITE("add_header A \"\u00A0\"; root /한글; # \u200B"), ""), 0);
+    assert_output_omits("U+");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_import_names_invisible_characters),
+        cmocka_unit_test(yaml_in_another_encoding_is_recognized),
+        cmocka_unit_test(an_unused_list_of_topics_names_the_variable),
         cmocka_unit_test(a_file_name_sends_no_escape_sequence),
         cmocka_unit_test(json_is_valid_utf8),
         cmocka_unit_test(csv_has_no_formula_and_is_read_back),

@@ -401,9 +401,29 @@ static void search_puts_the_drill_first_when_asked_for_its_job(void **state)
     close_lab(lab);
 }
 
+static void nginx_names_a_pasted_character_after_its_own_message(void **state)
+{
+    (void)state;
+    static const char *const rows[][2] = {{"\u00A0 gzip_vary on;\n", "(U+00A0)"},
+                                          {"gzip_vary\u200B on;\n", "(U+200B)"},
+                                          {"\uFEFFgzip_vary on;\n", "(U+FEFF)"}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct lab *lab = open_drill("upgrade", 120, 40);
+        run_drill_lines(lab, "sudo nano /etc/nginx/conf.d/a.conf\n");
+        paste_lines(lab, rows[i][0]);
+        file_editor_submit(&lab->model, "wq");
+        run_drill_lines(lab, "sudo nginx -t\n");
+        assert_shows(lab, "unknown directive");
+        assert_shows(lab, "Note: /etc/nginx/conf.d/a.conf:1: ");
+        assert_shows(lab, rows[i][1]);
+        close_lab(lab);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(nginx_names_a_pasted_character_after_its_own_message),
         cmocka_unit_test(the_main_button_finishes_every_drill_and_nothing_is_cut),
         cmocka_unit_test(the_picture_shows_a_mistake_and_the_button_undoes_it),
         cmocka_unit_test(the_first_cluster_crash_waits_for_the_learner),
