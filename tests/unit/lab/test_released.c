@@ -453,6 +453,8 @@ static void a_users_experiment_and_race_pass_the_check_and_keep_their_tables(voi
     assert_says("2 passed, 0 failed");
     strcpy(wanted, shell(&place, "cat " AUTHORED_0_9_0 "threads.txt"));
     outage(&place, "explore " AUTHORED_0_9_0 "threads.lab d@2s --compare --lang en", 0);
+    assert_says("warning: `strip` draws no chart");
+    outage(&place, "explore " AUTHORED_0_9_0 "threads.lab d@2s --compare --lang en 2>/dev/null", 0);
     assert_string_equal(said, wanted);
     strcpy(wanted, shell(&place, "cat " AUTHORED_0_9_0 "withdraw.txt"));
     outage(&place, "explore " AUTHORED_0_9_0 "withdraw.lab --compare --lang en", 0);
