@@ -63,7 +63,7 @@ void plan_chat_database(struct plan *plan, uint32_t server, const char *database
                         const char *address)
 {
     static const char *const has_handler[LANGUAGES] = {
-        "The chat already has a database or its own handler.",
+        "The chat already has a database or a handler.",
         "이 채팅에는 이미 DB나 자체 핸들러가 있습니다."};
     const struct world *world = plan->world;
     const char *calls = setting_text(world, server, "calls");

@@ -20,7 +20,7 @@ static void a_queue_is_drawn_in_ascii(void **state)
     (void)state;
     struct vt *vt = lab_open_at("ko", TERM_WORLD("queue"), "도움말", ":run 20.6s\r", "20.6초",
                                 &(struct vt_options){.answers = VT_ANSWERS_WIDE});
-    vt_send(vt, "\ti]");
+    vt_send(vt, "\t\ti]");
     vt_wait_for(vt, "재전달로 순서가 바뀌어");
     vt_golden(vt, "inspector-queue-ascii.ko");
     vt_send(vt, "\003");

@@ -6,6 +6,7 @@
 
 #include "lab/app/diagram/health.h"
 #include "lab/app/diagram/topology.h"
+#include "lab/app/model/screens.h"
 
 #define SYSTEM_MAX_TAB_STOPS 16
 
@@ -69,11 +70,12 @@ void system_next(struct model *model, int by)
         return;
 
     const uint32_t at = index_in_selection_order(order, count, model->selected);
+    /* A sandbox of a few components would otherwise trap Tab among those of a dead host. */
+    const bool prefers_unhealthy =
+        count > SYSTEM_MAX_TAB_STOPS || !(model->screen->shows & SHOWS_WORLD);
     const uint32_t step = by < 0 ? count - 1 : 1;
     uint32_t next = (at + step) % count;
-    /* In a small system, skipping the healthy components would only hide them from Tab. */
-    while (count > SYSTEM_MAX_TAB_STOPS && next != at &&
-           !health_has_problem(&model->look, order[next]))
+    while (prefers_unhealthy && next != at && !health_has_problem(&model->look, order[next]))
         next = (next + step) % count;
     diagram_select(model, order[next == at ? (at + step) % count : next]);
 }

@@ -208,11 +208,13 @@ void live_draw_fault_buttons(struct frame_context *frame, struct canvas *canvas,
     if (area.rows < 1 || !look_part(&model->look, model->selected))
         return;
     const char *variant = twins_exist(model) ? variants[model->twins.large] : "";
-    /* A lesson's commands need the identifier, but the sandbox's diagram shows the job. */
+    /* The badge matches the screen above it, and only the sandbox's own diagram shows jobs. */
+    const bool shows_job =
+        !model->guide && !twins_exist(model) && (model->screen->shows & SHOWS_WORLD);
     const struct job_name job =
         job_name_of(&model->look, look_part(&model->look, model->selected), model->language);
     const char *name =
-        frame_context_print(frame, "%s%s", variant, model->guide ? model->selected : job.text);
+        frame_context_print(frame, "%s%s", variant, shows_job ? job.text : model->selected);
     int row = area.row + (area.rows - 1) / 2;
     int column = ui_badge(canvas, row, area.column, STYLE_YOU, name) + 2;
     int available = area.column + area.columns - column;
