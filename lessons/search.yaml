@@ -161,47 +161,6 @@
   cues: >-
     $dies|$restart|$lose|$twice|$at_once|$timeout|$dropped|safe|enough|survive|risk|risky|prevent|stop|안전|충분|버티|
     위험|막|괜찮|멈추
-- concept: story
-  cues: >-
-    $surges|$stalls|$at_times|but|although|after|when|whenever|while|since|once|during|until|because|every time|
-    suddenly|we|는데|인데|한데|했는데|더니|했더니|때마다|자마자|갑자기|자꾸
-
-# These only say where a symptom was seen.
-- concept: scene
-  cues: >-
-    load test|stress test|performance test|JMeter|k6|nGrinder|netstat|Wireshark|console|laptop|부하 테스트|성능 테스트|
-    콘솔
-
-# A message or setting that only one lesson's problem brings up.
-- concept: telltale
-  cues: >-
-    TIME_WAIT|CROSSSLOT|CLUSTERDOWN|MISCONF|assign requested address|many open files|NoHttpResponseException|
-    PrematureCloseException|connection is not available|appendfsync|sync_binlog|prefetch|leaseTime|outbox|dual write|
-    stampede|thundering herd|split brain|SPOF|OSIV|Redlock|fencing token|아웃박스|이중 쓰기|스탬피드|스플릿 브레인|
-    단일 장애|레드락|펜싱 토큰
-- concept: chore
-  cues: >-
-    migrate|migration|leaderboard|ranking|리더보드|랭킹|Python|Node.js|React|파이썬|install|parse|tool|library|plugin|
-    dashboard|listen|Compose|syntax|annotation|internally|internals|format|encode|convert|translate|validate|verify|
-    test|debug|export|import|archive|mapping|model|column|GROUP BY|inner join|left join|decimal|rounding|ORDER BY|index|
-    JSON|string|image|video|attachment|login|token|profile|template|history|upgrading|manage|monitor|logging|compress|
-    compression|exception|class|Kubernetes|offset|partition|topic|마이그레이션|이관|설치|파싱|도구|라이브러리|플러그인|
-    대시보드|문법|어노테이션|내부|포맷|변환|번역|검증|테스트|디버깅|매핑|모델링|컬럼|테이블|조인|인덱스|문자열|이미지|
-    영상|첨부|로그인|토큰|템플릿|관리|모니터링|압축|예외|클래스|쿠버네티스|오프셋|파티션|토픽|집계|검색|시간대
-
-# Words that say nothing about the subject.
-- concept: everyday
-  cues: >-
-    $scene|$at_times|$meaning|$what_is|$advice|$versus|happen|exactly|prevent|avoid|handle|deal|solve|fix|make|sure|
-    ensure|guarantee|work|idea|bad|okay|ok|fine|someone|anyone|people|everyone|say|think|wonder|understand|know|want|
-    would|could|might|realistically|roughly|typically|usually|normally|suddenly|sometimes|still|always|already|also|
-    ever|big|small|lot|thing|something|like|kind|point|problem|issue|practice|production|prod|project|team|company|
-    system|service|application|backend|design|implement|build|approach|strategy|option|setup|set|configure|decide|worth|
-    matter|necessary|possible|properly|explicitly|manually|trade-off|pros|cons|don't|doesn't|isn't|won't|can't|didn't|
-    I'm|we're|am|were|been|being|did|go|goes|going|went|got|thanks|please|궁금|질문|혹시|정확|실제|실무|현업|보통|
-    일반적|갑자기|정말|도대체|대체|굳이|무조건|그럼|그러|그런|그래|근데|이런|이렇|그렇|경우|상황|문제|해결|방지|방안|
-    대응|대비|대처|보장|구현|설계|구성|설정|사용|운영|적용|도입|방식|전략|적당|적절|필요|가능|서비스|시스템|프로젝트|
-    회사|환경|생각|고민|이해|책에|발생|생기|어느|뭐|뭘|좋|막|쓰|써|알려|제가|직접
 
 # Requests for a drill
 - concept: practice

@@ -1,11 +1,4 @@
 - table: persistence/loss
-  cues: >-
-    $redis|$disk_copy+$lose|durable|durability|내구성, $redis|$disk_copy+$dies|$restart|$lose+data|order|주문|key|write|
-    everything|empty|데이터|키|값|쓰기|내용, $disk_copy, RDB|snapshot|스냅샷+AOF|append only+$versus, appendfsync|
-    everysec+always|everysec|$versus, $redis+disk|디스크+save|write|저장|기록, $redis+only|primary|main|에만|메인+store|
-    copy|database|저장+safe|안전|괜찮, $redis+power|kill|shutdown|disk|정전|전원|종료|디스크, everysec, $redis+$dies|
-    $restart+survive|keep|recover|복구|남|보존, $redis+$restart|$dies+session|logged out|nothing|cart|세션|로그아웃|
-    장바구니|초기화
   en: >-
     lose data, gone after a crash, kill -9, power cut, RDB or AOF, persistence, durable, which appendfsync,
     seconds of writes lost, Redis crashed and came back with older values, minutes earlier

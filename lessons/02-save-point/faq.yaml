@@ -5,12 +5,12 @@
     question: "When does a rule such as save 60 10000 take a snapshot?"
     conclusion: "A `save` rule triggers only when both its seconds and its changes are reached, so the quieter the traffic is, the older the last snapshot can be."
     fix: "Keep the rule for backups, and run `CONFIG SET appendonly yes` to protect the writes between snapshots."
-    words: "save 900 1, save rule meaning, snapshot not taken, seconds and changes, default save setting, old dump.rdb, RDB trigger, snapshot condition, two numbers of save, snapshot not written yet"
+    words: "save 900 1, save rule meaning, snapshot not taken, seconds and changes, default save setting, old dump.rdb, RDB trigger, snapshot condition, two numbers of save, snapshot not written yet, save conditions"
   ko:
     question: "save 60 10000 같은 규칙은 언제 스냅샷을 저장하나요?"
     conclusion: "`save` 규칙은 시간과 변경 건수를 모두 채워야 동작하므로, 트래픽이 적을수록 마지막 스냅샷이 더 오래된 것일 수 있습니다."
     fix: "규칙은 백업용으로 두고, 스냅샷 사이의 쓰기는 `CONFIG SET appendonly yes`로 보호하세요."
-    words: "save 900 1, save 옵션 의미, 스냅샷이 안 찍힘, 시간과 변경 횟수, 기본 save 설정, 오래된 dump.rdb, RDB 저장 시점, 스냅샷 조건, save 숫자"
+    words: "save 900 1, save 옵션 의미, 스냅샷이 안 찍힘, 시간과 변경 횟수, 기본 save 설정, 오래된 dump.rdb, RDB 저장 시점, 스냅샷 조건, save 숫자, save 조건, save 옵션"
 
 - id: whole-dataset
   act: nightly
@@ -71,12 +71,12 @@
     question: "Does BGSAVE block other Redis requests?"
     conclusion: "A child process writes the snapshot in the background, but Redis serves no request during the fork that creates that process."
     fix: "Check the pause with `latest_fork_usec` in `INFO stats`, and take backups from a replica."
-    words: "latest_fork_usec, fork pause, latency spike at each snapshot, BGSAVE blocking, fork time"
+    words: "latest_fork_usec, fork pause, latency spike at each snapshot, BGSAVE blocking, fork time, SAVE vs BGSAVE, child process"
   ko:
     question: "BGSAVE를 하면 Redis의 다른 요청이 멈추나요?"
     conclusion: "스냅샷은 자식 프로세스가 백그라운드에서 쓰지만, 그 프로세스를 fork하는 동안에는 Redis가 요청을 처리하지 못합니다."
     fix: "`INFO stats`의 `latest_fork_usec`으로 멈춘 시간을 확인하고, 백업은 레플리카에서 받으세요."
-    words: "latest_fork_usec, fork 지연, 스냅샷마다 응답이 튐, BGSAVE 블로킹, fork 시간"
+    words: "latest_fork_usec, fork 지연, 스냅샷마다 응답이 튐, BGSAVE 블로킹, fork 시간, SAVE와 BGSAVE 차이, 자식 프로세스"
 
 - id: rpo
   act: rule

@@ -1,25 +1,15 @@
 - table: persistence/size
-  cues: >-
-    persistence|영속화+$slow|size|크기, $redis|$disk_copy|persistence|영속화+$restart|load|reload|start|startup|recover|
-    로딩|기동|복구|뜨는+$how_long|slow|minute|time|오래, $disk_copy+$memory|$slow|$surges|$stalls|size|large|크기|용량,
-    $redis|$disk_copy+fork|포크, $redis+$memory+how much|need|headroom|얼마나|필요|여유|산정, $disk_copy+how big|speed|
-    throughput|속도|영향|부담, copy-on-write, $redis+sizing|용량 산정, $redis+dump|save|덤프+$memory|$stalls+double|
-    $surges|while|두 배|때마다
   en: >-
     8 GB of data, large dataset, millions of keys, how much RAM, fork, memory needed, headroom, maxmemory,
     Redis sizing, instance size, provision, disk space, file size, how long does a Redis restart take, restart time,
     startup time, slow to start, boot, LOADING, how long to load, how big a machine, keep in RAM,
-    load again after a reboot, data grows, estimate
+    load again after a reboot, data grows, estimate, cost of appendfsync always, fsync overhead
   ko: >-
     8GB 데이터, 기가, 대용량, 천만 키, 로딩 시간, 기동 시간, 레디스 재시작 얼마나 걸려요, 걸리나요, 오래 걸림, 뜨는 데,
     메모리 얼마나 필요, 여유, 포크, Redis 용량 산정, 사이징, 인스턴스 크기, 디스크 용량, 파일 크기, 다시 읽는 시간,
     데이터가 커지면, 키 1억 개, 램 견적
 
-- cues: >-
-    MISCONF|RPO|save 900|save 60|save 3600|save rule|dump.rdb|stop-writes-on-bgsave-error, MISCONF+$redis+write|error|
-    fail|쓰기|에러|실패, RDB|snapshot|스냅샷+how often|interval|rule|between|주기|간격|자주|사이, appendonly yes|
-    turn on AOF|enable AOF|AOF 켜+redis.conf|dump.rdb|existing|기존+$restart|data|데이터
-  en: >-
+- en: >-
     RDB snapshot, dump.rdb, dump file, BGSAVE, SAVE, save rule, save 900 1, save 60 10000, snapshot interval,
     between snapshots, since the last snapshot, periodic save, every few minutes, point in time, background save, fork,
     copy-on-write, memory doubles, memory spike while saving, latency spike, pause, freeze while saving, MISCONF,

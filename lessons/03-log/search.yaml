@@ -1,7 +1,4 @@
-- cues: >-
-    fsync|BGREWRITEAOF|page cache|페이지 캐시, AOF|appendonly+rewrite|grow|corrupt|truncate|damage|slow disk|재작성|
-    리라이트|커지|깨지|손상, AOF|appendonly+bigger|huge|fill|불어|꽉+file|disk|파일|디스크
-  en: >-
+- en: >-
     AOF, append only file, appendonly, appendfsync always, everysec, no, fsync every write, fsync every second,
     log every write to disk, command log, lose one second, AOF rewrite, BGREWRITEAOF, AOF file keeps growing,
     huge file, corrupt, truncated AOF, replay the log, slow disk, flush to disk, page cache

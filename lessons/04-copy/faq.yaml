@@ -45,7 +45,7 @@
     question: "Is a replica a backup?"
     conclusion: "A replica repeats every write at once, including a mistaken `FLUSHALL`, so only a backup on another host keeps an earlier state."
     fix: "Take dated backups with `redis-cli --rdb`, store them on another host, and test a restore."
-    words: "replication vs backup, FLUSHALL by mistake, accidental delete, restore deleted keys, still need backups, back up Redis, human error, undo a delete, deleted on the replica too"
+    words: "replication vs backup, FLUSHALL by mistake, accidental delete, restore deleted keys, still need backups, back up Redis, human error, undo a delete, deleted on the replica too, wrong command wipes the data, restore from the standby"
   ko:
     question: "레플리카가 있으면 백업은 없어도 되나요?"
     conclusion: "레플리카는 실수로 실행한 `FLUSHALL`까지 즉시 복제하므로, 이전 상태는 다른 호스트에 둔 백업에만 남습니다."

@@ -1,8 +1,4 @@
 - table: replication/backup
-  cues: >-
-    $replica|$redis+backup|dump|백업, $replica+덤프, FLUSHALL|FLUSHDB, $replica|$redis+FLUSHALL|mistake|mistaken|
-    accident|accidentally|실수, $replica+protect|delete|DEL|삭제|지우, $replica+wipe|empty|날리+too|also|as well|even|
-    같이
   en: >-
     replication instead of backups, already replicate, still need dumps, nightly, daily backup, FLUSHALL,
     deleted by mistake, undo, human error, recover deleted keys, bug overwrote data, copied the damage,
@@ -11,11 +7,7 @@
     복제하면 백업 필요, 백업 전략, 복제본이 있으면, 실수로 삭제, 지운 키 복구, 되돌리기, 매일 밤 따로 저장,
     어제 상태로, 사본까지 비어, 미러링, 덤프 별도 보관
 
-- cues: >-
-    $replica+lag|behind|stale|asynchronous|async|resync|지연|비동기|방금, $redis+$replica, $master+blank|empty|빈|
-    비어+$replica|$restart, $master+$restart+$replica+$lose, $replica+read|읽으|읽었|조회+out of date|yet|right away|
-    right after|immediately|old|쓰자마자|하자마자|직후|바로|예전
-  en: >-
+- en: >-
     Redis replica, replication, slave, master and replica, copy, backup, is a replica a backup, FLUSHALL, FLUSHDB,
     accidentally deleted, by mistake, restore, replication lag, replica behind, read from the replica, stale read,
     just wrote, asynchronous, WAIT, full resync, sync, empty master wipes the replica, second Redis, mirror,

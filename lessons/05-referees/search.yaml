@@ -1,20 +1,10 @@
 - table: replication/failover
-  cues: >-
-    $master+$dies, $redis+$master+$dies|$failover, $redis|$sentinel+$failover|high availability|HA|고가용|이중화,
-    $sentinel, $master+$dies+$replica|$sentinel|$failover|automatically|자동, $replica+$failover,
-    $redis+$replica+$dies, $redis+$master+downtime|unreachable|다운타임|문제, $master+$replica+automatically|become|
-    알아서|자동, $redis+$dies+keep running|stay up|계속, $redis+$master+$stalls
   en: >-
     Redis master dies, primary goes down, crashes, replica takes over automatically, what Sentinel does,
     high availability
   ko: 레디스 마스터가 죽으면, 다운, 장애, 레플리카가 자동으로 승격, 센티널 역할, 고가용성
 
 - table: replication/timeout
-  cues: >-
-    down-after-milliseconds, down-after+5000|1000|value|짧|값, $sentinel|$failover|down-after-milliseconds+$timeout|
-    $how_long|wait|short|low|detect|detection|aggressive|오판|false|needless|unnecessary|blip|pause|짧|감지|판단|기다|
-    불필요|멀쩡|오탐|순단, $sentinel|$redis+$master|$failover|$dies+$timeout|aggressive|how long|how soon|how quickly|
-    many seconds|몇 초|얼마 만|얼마나 빨리|기다|걸리
   en: >-
     down-after-milliseconds, failover-timeout, failover time, how long does a failover take, faster, too slow,
     too short, aggressive, sensitive, failure detection, false, needless, unnecessary, spurious failover, network blip,
@@ -24,11 +14,6 @@
     잦은, 순단, 잠깐 멈춘, 응답이 없을 때 몇 초 기다렸다가, 전환 시간 줄여, 느린 명령, 다운으로 오판
 
 - table: replication/app
-  cues: >-
-    $failover|$sentinel|old master|마스터 바뀌|예전 마스터+Spring|Spring Boot|Lettuce|Jedis|RedisTemplate|
-    RedisCommandTimeoutException|Java|자바|app|application|client|reconnect|READONLY|스프링|앱|애플리케이션|클라이언트|
-    레터스, $redis|$master+$failover|$dies+Spring|Lettuce|app|스프링|앱|애플리케이션, READONLY+$redis|$replica,
-    $sentinel|$failover+$master+service|error|에러|주소
   en: >-
     Spring Boot, Lettuce, Jedis, RedisTemplate, application.yml, spring.data.redis.sentinel.nodes, client config,
     app stays down after failover, READONLY, still connected to the old master, follow, discover the new primary,
@@ -39,11 +24,6 @@
     마스터가 바뀌면, 예전 마스터에 계속 붙어, 새 마스터를 찾아가, 따라가, 자동으로 새 주소, 앱 재시작해야
 
 - table: replication/sentinels
-  cues: >-
-    $sentinel+how many|three|two|one Sentinel|only one|just one|single|five|1|2|3|5|odd|at least|quorum|majority|몇 대|
-    몇 개|세 대|세 개|두 대|두 개|한 대|하나만|하나로|하나면|한두|홀수|최소|쿼럼|정족수|과반|개수, $sentinel+two|2|
-    두 대+$server|$failover, quorum|쿼럼|정족수+majority|과반|$redis|$failover, $sentinel+number of|even number|pair|
-    couple|짝수
   en: >-
     how many Sentinels, number of Sentinels, one Sentinel, 2 Sentinels, 3 Sentinels, 5 Sentinels, odd number, even,
     minimum, quorum, majority, placement, same host, voters, five safer than three, two watchers, remaining one,
@@ -52,11 +32,7 @@
     센티널은 왜 3대, 세 대, 센티넬 몇 대, 몇 개, 개수, 최소, 1대, 하나만, 2대, 두 대, 5대, 홀수, 짝수, 쿼럼, 정족수,
     과반, 같은 서버에 배치, 세 개, 감시 프로그램 하나만, 다섯
 
-- cues: >-
-    split brain|two masters|min-replicas-to-write|스플릿 브레인|마스터 두 개|마스터 둘, split brain|partition|
-    network split|스플릿 브레인|단절|네트워크 파티션+$master|$sentinel|$redis, $master+both|둘 다|서로+$redis|$sentinel|
-    network|네트워크
-  en: >-
+- en: >-
     Sentinel, Sentinels, automatic failover, master dies, primary goes down, who promotes the replica, take over,
     switch automatically, new master, elect, election, vote, quorum, majority, three, odd number,
     down-after-milliseconds, split brain, two masters, network partition, old master comes back, READONLY error,

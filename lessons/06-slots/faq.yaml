@@ -31,12 +31,12 @@
     question: "How does sharding differ from replication?"
     conclusion: "Sharding splits the data to add capacity but no redundancy, whereas replication copies the same data so that it survives a failure."
     fix: "Shard for capacity, and still give every shard a replica with `--cluster-replicas 1`."
-    words: "sharding vs replication, sharding and availability, split or copy, shard vs replica, does sharding add redundancy, need both, limits of sharding, safer with shards, sharding improves availability"
+    words: "sharding vs replication, sharding and availability, split or copy, shard vs replica, does sharding add redundancy, need both, limits of sharding, safer with shards, sharding improves availability, what is replication, why use replication"
   ko:
     question: "샤딩과 복제는 어떻게 다른가요?"
     conclusion: "샤딩은 데이터를 나누어 용량을 늘릴 뿐 이중화는 되지 않고, 복제는 같은 데이터를 여러 곳에 두어 장애에 대비합니다."
     fix: "용량은 샤딩으로 늘리되, `--cluster-replicas 1`로 샤드마다 레플리카도 두세요."
-    words: "샤딩 레플리케이션 차이, 샤딩과 가용성, 분할과 복제, 샤드와 레플리카, 샤딩하면 이중화, 둘 다 필요, 샤딩의 한계, 샤딩하면 안전, 샤딩과 복제"
+    words: "샤딩 레플리케이션 차이, 샤딩과 가용성, 분할과 복제, 샤드와 레플리카, 샤딩하면 이중화, 둘 다 필요, 샤딩의 한계, 샤딩하면 안전, 샤딩과 복제, 복제란, 복제하는 목적, 읽기 분산"
 
 - id: crossslot
   act: hash-tag

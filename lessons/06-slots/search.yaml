@@ -1,8 +1,4 @@
 - table: slots/cluster
-  cues: >-
-    $sentinel+$cluster, $sentinel+$cluster+$versus|$redis, $redis+$cluster, $redis+$cluster+when|need|언제|필요,
-    $redis+outgrow|fit in|fit on|split|scale out|spread|쪼개|나누|한 대로 부족, $redis+single|one|한 대+enough|부족|
-    한계, $redis+single|one|한 대+too big|too large|no longer|안 들어|모자라|감당
   en: >-
     Sentinel vs Cluster, which to choose, do we need sharding, should we shard Redis, when to start sharding, topology,
     cluster mode, overkill, migrate, scale Redis writes, one primary cannot keep up, outgrow a single Redis,
@@ -12,10 +8,6 @@
     Redis 한 대로 부족, 레디스 쓰기 확장, 감당, 클러스터 모드 꼭 필요, 분산 구성으로 옮겨, Redis 고가용성만, 샤딩 도입
 
 - table: slots/replicas
-  cues: >-
-    CLUSTERDOWN|full coverage, $cluster+$redis+six|6, $cluster+$replica+each|every|without|no|need|per|마다|없|필요|꼭|
-    $redis, $cluster+$dies+$master|$redis|shard|key|샤드|키|$whole, $cluster+$dies+$server|$master+$redis|$replica|key|
-    키
   en: >-
     replicas for each, each master, 3 masters without slaves, no replicas, six nodes, 6 nodes, cluster-replicas,
     one node died, whole cluster down, CLUSTERDOWN, full coverage, one piece dies, the rest keeps serving, partitioned,
@@ -24,11 +16,7 @@
     샤드마다 레플리카, 샤드당, 마스터마다 슬레이브, 마스터 3 슬레이브 3, 6대, 복제본 없이,
     노드 하나 죽으면 클러스터 전체, 조각마다 복사본
 
-- cues: >-
-    hash slot|hash tag|CROSSSLOT|16384|MOVED error|해시 슬롯|해시 태그, $cluster|$redis+slot|MGET|MSET|multi-key|
-    CROSSSLOT|hash tag|슬롯|멀티 키, $redis+$cluster+key|키+distribute|which node|분배|분산|어느 노드, key|키+same slot|
-    같은 슬롯, MOVED+address|redirect|주소+key|$redis|키
-  en: >-
+- en: >-
     Redis Cluster, shard, sharding, hash slot, 16384 slots, CROSSSLOT, MOVED, ASK, CLUSTERDOWN, hash tag, MGET, MSET,
     multi-key, keys on different nodes, resharding, add a node, data does not fit one Redis, outgrown memory,
     too big for one machine, split across several Redis servers, which node holds a key, Sentinel or Cluster,

@@ -19,12 +19,12 @@
     question: "Why does TIME_WAIT exist, and which side enters it?"
     conclusion: "The side that closes first stays in TIME_WAIT for 60 s on Linux, so that it can resend the last ACK and late packets cannot enter a new connection."
     fix: "Count them with `ss -Htan state time-wait`, and reuse connections if they approach `ip_local_port_range`."
-    words: "purpose of TIME_WAIT, active close, closes first, TIME_WAIT on the server, client or server, last ACK, delayed packets, wait after closing, TIME_WAIT state"
+    words: "purpose of TIME_WAIT, active close, closes first, TIME_WAIT on the server, client or server, last ACK, delayed packets, wait after closing, TIME_WAIT state, what is TIME_WAIT"
   ko:
     question: "TIME_WAIT는 왜 필요하고, 어느 쪽에 생기나요?"
     conclusion: "먼저 연결을 닫은 쪽은 마지막 ACK를 다시 보낼 수 있도록, 또 늦게 온 패킷이 새 연결에 섞이지 않도록 Linux 기준 60초 동안 TIME_WAIT에 머뭅니다."
     fix: "`ss -Htan state time-wait`로 개수를 확인하고, `ip_local_port_range`에 가까워지면 연결을 재사용하세요."
-    words: "TIME_WAIT 존재 이유, 액티브 클로즈, 먼저 끊는 쪽, 서버에 TIME_WAIT, 클라이언트인지 서버인지, 마지막 ACK, 지연 패킷, 종료 후 대기, TIME_WAIT 상태가 있는 이유"
+    words: "TIME_WAIT 존재 이유, 액티브 클로즈, 먼저 끊는 쪽, 서버에 TIME_WAIT, 클라이언트인지 서버인지, 마지막 ACK, 지연 패킷, 종료 후 대기, TIME_WAIT 상태가 있는 이유, TIME_WAIT이란, TIME_WAIT 상태가 필요한 이유"
 
 - id: bandwidth
   act: bandwidth
@@ -45,12 +45,12 @@
     question: "How does TCP close a connection, and does that delay a request?"
     conclusion: "In the 4-way handshake, each side sends a FIN and acknowledges the other's, and the kernel finishes this in the background, so the request does not wait."
     fix: "Watch `ss -Htan state close-wait`, because a growing count means that your code does not close its sockets."
-    words: "4-way handshake, four-way, FIN, connection teardown, lost FIN, CLOSE_WAIT, TCP termination, close blocks, packets of a TCP disconnect"
+    words: "4-way handshake, four-way, FIN, connection teardown, lost FIN, CLOSE_WAIT, TCP termination, close blocks, packets of a TCP disconnect, what is the 4-way handshake"
   ko:
     question: "TCP 연결은 어떻게 종료되고, 그 때문에 요청이 늦어지나요?"
     conclusion: "4-way 핸드셰이크에서는 양쪽이 각각 FIN을 보내고 ACK를 받으며, 커널이 이를 백그라운드에서 마치므로 요청은 기다리지 않습니다."
     fix: "`ss -Htan state close-wait`의 개수가 늘어난다면 코드가 소켓을 닫지 않는 것이므로 빠짐없이 닫으세요."
-    words: "4-way 핸드셰이크, 포웨이, FIN, 연결 종료 과정, FIN 손실, CLOSE_WAIT, 연결 해제, 소켓 닫기, TCP 연결 끊는 과정"
+    words: "4-way 핸드셰이크, 포웨이, FIN, 연결 종료 과정, FIN 손실, CLOSE_WAIT, 연결 해제, 소켓 닫기, TCP 연결 끊는 과정, 4-way 핸드셰이크란, 연결 해제 과정, 4단계"
 
 - id: client-timeouts
   run: none
@@ -58,12 +58,12 @@
     question: "How should I set an HTTP client's connect and read timeouts?"
     conclusion: "A connect timeout should allow for a lost SYN, which Linux resends after 1 s, whereas a read timeout belongs somewhat above the called service's p99."
     fix: "Set `spring.http.clients.connect-timeout=2s` and `.read-timeout` (Boot 4), and inject Boot's builder, because `new RestTemplate()` ignores them and Feign has its own keys."
-    words: "connect timeout vs read timeout, RestTemplate timeout, Feign timeout, RestClient timeout ignored, read-timeout value"
+    words: "connect timeout vs read timeout, RestTemplate timeout, Feign timeout, RestClient timeout ignored, read-timeout value, connection timeout vs read timeout, socket timeout"
   ko:
     question: "HTTP 클라이언트의 connect, read 타임아웃은 어떻게 정하나요?"
     conclusion: "연결 타임아웃은 Linux가 손실된 SYN을 재전송하는 1초보다 길어야 하고, 읽기 타임아웃은 호출하는 서비스의 p99보다 조금 길어야 합니다."
     fix: "`spring.http.clients.connect-timeout=2s`와 `.read-timeout`(Boot 4)을 설정하되, `new RestTemplate()` 대신 Boot의 빌더를 주입받고 Feign에는 전용 키를 쓰세요."
-    words: "커넥트 타임아웃과 리드 타임아웃, RestTemplate 타임아웃, Feign 타임아웃, RestClient 타임아웃 미적용, 읽기 타임아웃 값"
+    words: "커넥트 타임아웃과 리드 타임아웃, RestTemplate 타임아웃, Feign 타임아웃, RestClient 타임아웃 미적용, 읽기 타임아웃 값, 커넥션 타임아웃과 리드 타임아웃 차이"
 
 - id: lost-syn
   run: none
@@ -97,9 +97,9 @@
     question: "What does it cost to connect to MySQL for every query?"
     conclusion: "The TCP handshake, MySQL's greeting and the login all need round trips, so a short query takes several times as long on a new connection."
     fix: "Use a connection pool such as HikariCP, which pays for those steps only once per connection."
-    words: "without a connection pool, why use a DB pool, connect per query, MySQL login cost, DriverManager"
+    words: "without a connection pool, why use a DB pool, connect per query, MySQL login cost, DriverManager, what is a connection pool, why use a connection pool"
   ko:
     question: "쿼리마다 MySQL에 새로 접속하면 비용이 얼마나 드나요?"
     conclusion: "TCP 핸드셰이크, MySQL의 초기 패킷, 로그인에 모두 왕복이 필요하므로, 짧은 쿼리는 새 커넥션에서 몇 배 더 오래 걸립니다."
     fix: "이 과정을 커넥션마다 한 번만 거치도록 HikariCP 같은 커넥션 풀을 쓰세요."
-    words: "커넥션 풀 없이, DB 풀을 쓰는 이유, 쿼리마다 접속, DB 커넥션 생성 비용, DriverManager"
+    words: "커넥션 풀 없이, DB 풀을 쓰는 이유, 쿼리마다 접속, DB 커넥션 생성 비용, DriverManager, 커넥션 풀이란, 커넥션 풀을 쓰는 이유, 커넥션 생성 비용"

@@ -1,8 +1,4 @@
-- cues: >-
-    TIME_WAIT|3-way|three-way|4-way|four-way|ephemeral port|assign requested address|타임웨이트|쓰리웨이, handshake|
-    핸드셰이크|핸드쉐이크+TCP|$slow|round trip|왕복, port|포트+exhaust|exhaustion|run out|ran out|고갈|부족|모자라|바닥|
-    동나, TCP+$connection+$slow, first|첫+$request+$slow+next|second|overseas|region|해외|두 번째
-  en: >-
+- en: >-
     TCP connection cost, three-way handshake, 3-way, 4-way close, SYN, TLS handshake,
     opening a new connection for every request, expensive, overhead, round trips, first request is slow,
     connection setup, far away region, overseas, TIME_WAIT, ephemeral ports, run out of ports, port exhaustion,

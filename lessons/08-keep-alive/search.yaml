@@ -1,10 +1,4 @@
 - table: keep-alive/reuse
-  cues: >-
-    $keepalive, $keepalive+header|HTTP|HTTP/1.1|$connection|send|헤더|보내, $connection+reuse|재사용|재활용,
-    $connection|handshake|socket|핸드셰이크+every|each|per|매번|마다|매+new|fresh|reopen|open|새|맺+$request|TCP|HTTP|
-    HTTPS|TLS, RestTemplate|WebClient|HttpClient|HTTP client|Feign+$pool|pool, reconnect|재연결+HTTP|HTTPS|TLS+every|
-    each|매번|마다+$request, $connection+HTTP|HTTPS|$request+keep open|same connection|유지, $connection+매번|마다+끊|
-    새로|맺, RestTemplate|WebClient|HttpClient+new|create|생성|새로+each|every|per|매번|때마다
   en: >-
     Connection: keep-alive, same data center, 1 ms round trip, worth it, port exhaustion, TIME_WAIT,
     handshake on every call, HTTP client pool, upstream keepalive, Feign, close after each response, hang up,
@@ -14,10 +8,6 @@
     열어 둔 연결 계속 쓰면, 닫힌 소켓, 포트가 모자라
 
 - table: keep-alive/protocol
-  cues: >-
-    HTTP/2|HTTP/3|h3|QUIC|multiplexing|멀티플렉싱|HOL 블로킹|HTTP version|head-of-line|HOL blocking|HTTP 버전, HTTP|
-    h2+multiplex|packet loss|멀티플렉싱|패킷, HTTP/2|HTTP/3+HTTP/1.1|$slow, browser|Chrome|브라우저+six|6, HTTP/1.1+2|
-    3+$versus, HTTP/2|HTTP/3+internal|내부+service|서비스|통신
   en: >-
     QUIC, UDP, h2, h3, HTTP2, HTTP3, packet loss, lossy mobile network, multiplexing, head-of-line blocking,
     which HTTP version is faster, six connections, many small images, many requests on one connection, weak signal,
@@ -26,12 +16,7 @@
     패킷 손실, 멀티플렉싱, HTTP 버전 차이, h2로 바꾸면, 프로토콜, 이미지가 많은 페이지, 접속 하나에 요청 여러 개,
     6개씩만, 신호가 약한, 패킷이 빠져
 
-- cues: >-
-    NoHttpResponseException|PrematureCloseException|prematurely closed|connection reset|maxIdleTime|idle timeout|
-    커넥션 리셋|유휴 타임아웃, $keepalive|idle|유휴|한동안+$timeout|502|reset|race|끊, 502+$at_times|random, first|
-    첫+$request+quiet|idle|overnight|한참|오랜만+fail|$dropped|실패|에러, failed to respond, idle|
-    $keepalive+$balancer+longer|shorter|길|짧
-  en: >-
+- en: >-
     keep-alive header, reuse the connection, persistent connection, keep the connection open, idle timeout,
     idle connection closed, connection reset by peer, prematurely closed, NoHttpResponseException, occasional 502,
     ALB idle timeout, after being idle, HTTP/1.0, HTTP/1.1, HTTP/2, HTTP/3, QUIC, multiplexing, head-of-line blocking,

@@ -1,11 +1,4 @@
 - table: websocket/chat
-  cues: >-
-    $socket|$chat+$how_many|hold|handle|fit|support|버티|감당|수용+$user|$connection|$server|$memory|$at_once|core|코어|
-    명, $socket+how many|$memory|몇 개|몇 명|동접, C10K|8192|동접|동시 접속, $server|Tomcat|톰캣+$how_many+$at_once|
-    stay|open+$connection|$user, $chat+$server+$memory|spec|size|사양|스펙, $socket|$chat+000|10k|천 개|만 개|십만|50k|
-    100k|thousand|천 명|만 명|몇천+$server|$user|$connection, 65535+$user|$connection, $socket+thousand|000|
-    천 개+refuse|reject|can't|거부|안 받|더는, 000|thousand|만 명|천 명+$connection|붙어+one server|one box|
-    one instance|한 대
   en: >-
     how many WebSockets, ws, sockets, connections per server, 2 cores, 4 GB RAM, concurrent users, maximum,
     only 1,000 or 2,000, memory per idle session, chat server capacity, instance size, open files, 50k,
@@ -15,10 +8,6 @@
     세션당 메모리, 켜 놓기만 한 사용자 한 명, 접속자당 자원, WebSocket 얼마까지 버팀, 인스턴스 하나로
 
 - table: websocket/stack
-  cues: >-
-    WebFlux|Netty|reactive|non-blocking|웹플럭스|네티|리액티브|논블로킹+Tomcat|MVC|servlet|톰캣|$socket|$chat|
-    $connection, WebFlux|Netty|웹플럭스|네티|virtual thread|가상 스레드+$socket|$chat|$connection+$server|hold|more|
-    $versus|$user|더, MVC+$chat|$socket
   en: >-
     Netty, Reactor, reactive, non-blocking, Spring MVC or WebFlux, servlet, event loop, thread per request,
     virtual threads, migrate, R2DBC, blocking Java code, long-lived connections, async server
@@ -26,11 +15,7 @@
     톰캣, 웹플럭스, 네티, 논블로킹, 리액티브, 그냥 MVC로, 서블릿, 이벤트 루프, 가상 스레드, 비동기 서버로 갈아탈지,
     블로킹
 
-- cues: >-
-    many open files|ulimit|acceptCount|accept-count|maxConnections, $socket|Tomcat|톰캣+file descriptor|65535|
-    max-connections|디스크립터, $socket+$thread, $chat+$thread+each|per|Tomcat|마다, $socket+$thread+$connection|each|
-    per|하나|마다, Tomcat|톰캣+$thread+200|exhaust|run out|고갈
-  en: >-
+- en: >-
     how many WebSocket connections, concurrent users, simultaneous, one server can hold, maximum, limit, 10k, 100k,
     65535, 65k ports, C10K, memory per connection, 4 GB, heap, too many open files, file descriptors, ulimit,
     max-connections 8192, thread per connection, 200 threads, Tomcat, Netty, WebFlux, STOMP, idle sockets,

@@ -1,19 +1,10 @@
 - table: second-server/main
-  cues: >-
-    $chat|$socket+$server+$several, $chat|$socket+scale|scale out|load balancer|스케일 아웃|확장|로드밸런서,
-    $message+$user|$chat|$socket+$server+$several, sticky|sticky session|스티키|스티키 세션+$chat|$socket|$pubsub,
-    SimpleBroker, $chat|$socket+$server+session|세션+share|공유, $chat|$message+server B|B 서버, $chat|$socket|
-    subscriber+only some|half|일부|절반+$server|$balancer, broadcast|브로드캐스트|$chat+same|같은+$server+only|한테만|
-    끼리
   en: >-
     scale out Spring STOMP, users on different servers, instances, sticky sessions, SimpleBroker,
     share WebSocket sessions, added a second node, cannot see each other
   ko: 스케일 아웃, 서버 늘리면, 여러 대, 다중 인스턴스, 다른 서버의 사용자, 일부한테만, 세션 공유
 
 - table: second-server/broker
-  cues: >-
-    $pubsub+$broker, $chat|$socket+relay|backplane|중계+$server|$message, $redis+$pubsub+$broker, $chat|$socket+Kafka|
-    RabbitMQ|broker|카프카|래빗|브로커|메시지 큐, $chat|$socket+$broker+$pubsub|$redis|$server|$several|$message|$versus
   en: >-
     which message broker for chat, pubsub, Redis Pub/Sub or Kafka, RabbitMQ relay, Redis Streams, is Kafka overkill,
     do we need Kafka, pass messages across socket nodes, backplane, message bus
@@ -22,10 +13,6 @@
     서버 사이에 메시지를 옮기는, 카프카까지 과한
 
 - table: second-server/split
-  cues: >-
-    connection server|커넥션 서버, $socket|$chat|connection server|커넥션 서버|연결 서버|접속 서버+separate|split|
-    dedicated|apart|분리|나누|따로|별도+$server|$message|$connection|logic|gateway|tier|service|로직,
-    $deploy+$dropped+$socket|$chat, $connection+$message+$server+separate|split|분리|나누
   en: >-
     gateway, socket server, separate tier, dedicated layer, split, business logic, stateful, stateless,
     every deploy disconnects users, kicks, drops all sockets, release, rolling restart,
@@ -34,10 +21,7 @@
     게이트웨이, 소켓 서버 분리, 나누는 이유, 따로, 계층, 비즈니스 로직, 배포하면 연결이 끊겨요, 배포할 때마다, 재배포,
     접속 담당, 처리 담당, 세션 들고 있는 부분만 별도 프로세스로, 떼어내
 
-- cues: >-
-    $pubsub+$lose|store|offline|guarantee|$dies|저장|보장, $redis+$pubsub+$lose|$dies|$message, $socket|$chat+uneven|
-    imbalance|leastconn|least connections|쏠|몰리|불균형
-  en: >-
+- en: >-
     scale out a chat, second chat server, two chat servers, multiple instances,
     users on different servers cannot see each other's messages, only half receive, same room, broker between servers,
     Redis Pub/Sub, STOMP broker relay, simple broker, sticky sessions, WebSocket behind a load balancer,

@@ -19,12 +19,12 @@
     question: "How does a load balancer route around a dead server?"
     conclusion: "Health checks remove a server after consecutive failures, and HAProxy can retry failed connections on another, but by default, requests that were already sent to it fail."
     fix: "In HAProxy, set `check inter 1s fall 2 rise 2` and `option redispatch 1`, and size the survivor for the whole load."
-    words: "health check, detect a dead backend, one of two servers dies, remove from rotation, check interval, redispatch, in-flight requests, unhealthy server, one of two app servers crashes, stop sending traffic to a dead backend"
+    words: "health check, detect a dead backend, one of two servers dies, remove from rotation, check interval, redispatch, in-flight requests, unhealthy server, one of two app servers crashes, stop sending traffic to a dead backend, what is a health check"
   ko:
     question: "로드 밸런서는 죽은 서버를 어떻게 피하나요?"
     conclusion: "헬스 체크가 연속으로 실패한 서버는 제외되고 실패한 연결은 HAProxy가 다른 서버로 재시도할 수 있지만, 기본 설정에서 이미 그 서버로 보낸 요청은 실패합니다."
     fix: "HAProxy에 `check inter 1s fall 2 rise 2`와 `option redispatch 1`을 설정하고, 남은 서버가 전체 부하를 감당하게 하세요."
-    words: "헬스 체크, 죽은 서버 감지, 2대 중 1대 장애, 대상에서 제외, 체크 주기, redispatch, 처리 중이던 요청, 비정상 서버, 헬스 체크가 필요한 이유, 죽은 서버 제외"
+    words: "헬스 체크, 죽은 서버 감지, 2대 중 1대 장애, 대상에서 제외, 체크 주기, redispatch, 처리 중이던 요청, 비정상 서버, 헬스 체크가 필요한 이유, 죽은 서버 제외, 헬스 체크란"
 
 - id: track-script
   run: none
@@ -45,12 +45,12 @@
     question: "How do I find the hidden SPOFs in an architecture diagram?"
     conclusion: "A component is a SPOF unless it has a spare that can carry the load, something switches to that spare, and its clients follow."
     fix: "Follow one request through your diagram, cross out each box in turn, and then do the same for shared hosts and zones."
-    words: "identify SPOFs, SPOF checklist, SPOF audit, architecture diagram, spot a SPOF"
+    words: "identify SPOFs, SPOF checklist, SPOF audit, architecture diagram, spot a SPOF, where in the architecture, design survives unplugging any server"
   ko:
     question: "구성도에서 숨은 SPOF는 어떻게 찾나요?"
     conclusion: "부하를 감당할 예비 장비, 그쪽으로 전환하는 장치, 전환을 따라가는 클라이언트 중 하나라도 없는 구성 요소는 SPOF입니다."
     fix: "구성도에서 요청 하나를 따라가며 구성 요소를 차례로 지워 보고, 함께 쓰는 호스트와 가용 영역도 똑같이 확인하세요."
-    words: "SPOF 식별, SPOF 체크리스트, SPOF 점검, 아키텍처 구성도, SPOF 찾는 법"
+    words: "SPOF 식별, SPOF 체크리스트, SPOF 점검, 아키텍처 구성도, SPOF 찾는 법, 구조의 어디가 단일 장애 지점"
 
 - id: serial-availability
   run: none

@@ -1,14 +1,3 @@
-- table: spof/main
-  cues: >-
-    weak spot|weakest link|SPOF|single point of failure|single point|단일 장애|단일 실패|keepalived|redundancy|
-    redundant|이중화|two of everything, SPOF|single point of failure|단일 장애+$redis|$db|$balancer|$server|$chat,
-    $balancer+die|dies|goes down|crash|itself|죽|다운|자체, $whole+$dies|stop|멈추+one|single|component|하나|한 대|
-    한 군데, high availability|highly available|고가용성, $dies|risk|vulnerable|safe|안전+just one|only one|two of|대씩|
-    개씩|하나뿐|한 대뿐, 어디|어느|which component|which part+$dies+service|site|서비스, $whole+offline|$dies|$stalls|
-    안 열+one|single|하나+site|service|$balancer|piece|사이트|서비스, single|only one|한 대|하나뿐+gateway|$balancer|
-    게이트웨이+$dies|break, stranded|고립+user|users|사용자|$chat, chat host|채팅 호스트+dead|$dies,
-    heartbeat|heartbeats|하트비트+STOMP|stompjs, shutdown-sessions
-
 - en: >-
     single point of failure, SPOF, one component takes everything down, whole service went down, entire site,
     weakest link, redundancy, redundant, spare, standby, active-active, active-passive, load balancer itself dies,

@@ -33,12 +33,12 @@
     question: "Should a worker ack before or after its work, or use autoAck?"
     conclusion: "An ack before the work, or `autoAck`, loses messages when the worker crashes, whereas an ack after the work can only repeat them."
     fix: "Keep `spring.rabbitmq.listener.simple.acknowledge-mode=auto`, which acks after the listener returns, and skip duplicates."
-    words: "autoAck, manual ack, acknowledge-mode, when to ack, what is an ack, no ack, RabbitMQ loses messages, at most once vs at least once, ack first"
+    words: "autoAck, manual ack, acknowledge-mode, when to ack, what is an ack, no ack, RabbitMQ loses messages, at most once vs at least once, ack first, at least once, at most once, delivery semantics"
   ko:
     question: "ACK는 작업 전과 후 중 언제 보내나요? autoAck를 써도 되나요?"
     conclusion: "작업 전에 ACK하거나 `autoAck`를 쓰면 워커가 죽을 때 메시지가 유실되고, 작업 후에 ACK하면 유실 대신 중복이 생길 수 있습니다."
     fix: "리스너가 끝난 뒤 ACK하는 `spring.rabbitmq.listener.simple.acknowledge-mode=auto`를 유지하고, 중복은 건너뛰세요."
-    words: "자동 ACK, 수동 ACK, acknowledge-mode, ACK 시점, ACK란, auto ack, RabbitMQ 메시지 유실, 확인 응답, ack 먼저 하고 처리"
+    words: "자동 ACK, 수동 ACK, acknowledge-mode, ACK 시점, ACK란, auto ack, RabbitMQ 메시지 유실, 확인 응답, ack 먼저 하고 처리, 최소 한 번, 최대 한 번"
 
 - id: consumer-groups
   act: groups
@@ -46,12 +46,12 @@
     question: "How can several services read the same Kafka topic?"
     conclusion: "Kafka keeps records after they are read and each consumer group has its own offset, so every group reads the whole topic, while its members share the partitions."
     fix: "Give each service its own `group.id`, and set `auto.offset.reset=earliest` if it needs the older records."
-    words: "consumer group, group.id, offset, earliest vs latest, deleted after reading, replay old events, new consumer, read from the beginning, Kafka record gone once consumed"
+    words: "consumer group, group.id, offset, earliest vs latest, deleted after reading, replay old events, new consumer, read from the beginning, Kafka record gone once consumed, what is a consumer group"
   ko:
     question: "여러 서비스가 같은 Kafka 토픽을 읽으려면 어떻게 하나요?"
     conclusion: "Kafka는 읽은 레코드도 보관하고 오프셋을 컨슈머 그룹별로 관리하므로, 그룹마다 토픽 전체를 읽고 그룹 안에서는 파티션을 나누어 맡습니다."
     fix: "서비스마다 다른 `group.id`를 쓰고, 과거 레코드도 필요하면 `auto.offset.reset=earliest`를 설정하세요."
-    words: "컨슈머 그룹, group.id, 오프셋, earliest와 latest, 읽으면 삭제, 과거 이벤트, 새 컨슈머, 처음부터 읽기, 토픽 하나를 두 서비스가"
+    words: "컨슈머 그룹, group.id, 오프셋, earliest와 latest, 읽으면 삭제, 과거 이벤트, 새 컨슈머, 처음부터 읽기, 토픽 하나를 두 서비스가, 컨슈머 그룹이란, 컨슈머 그룹이 필요한 이유"
 
 - id: rabbitmq-or-kafka
   act: groups

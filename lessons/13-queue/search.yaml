@@ -1,15 +1,4 @@
-- table: queue/main
-  cues: >-
-    prefetch|unacked|basicQos|autoAck|프리페치, ack|acknowledge|acknowledgment|acknowledgement+$broker|$worker|$message|
-    manual|before|after|처리|수동|자동, $worker+$dies+$message|$broker|job|task|process|작업|처리, $worker+$idles|
-    get no|일 안|hog|grab|uneven|all work|몰리|독차지, $worker+$idles+$broker|add|other|나머지, $worker+$deploy|
-    $restart+$lose
-
-- cues: >-
-    consumer group|consumer lag|at-least-once|컨슈머 그룹|컨슈머 랙, Kafka|카프카+RabbitMQ|래빗, $broker|$worker+$lose|
-    $twice|redeliver|backlog|pile up|쌓|밀리|적체, $broker+keep growing|drain|keep up|fall behind|못 따라,
-    $worker+partition|파티션+more|half|$idles|많|절반
-  en: >-
+- en: >-
     Kafka or RabbitMQ, message queue, consumer, producer, worker, ack, acknowledge, auto ack, prefetch, offset, commit,
     partition, consumer group, consumer lag, backlog, piles up, rebalance, dead letter, DLQ, redelivery,
     processed twice, at-least-once, consumer crashes while processing, order within a partition, background job,

@@ -1,18 +1,4 @@
-- table: alarm/main
-  cues: >-
-    $alert+$how_long|wait|late|delay|noisy|noise|false|flap|fatigue|too many|duration|for clause|fire|page|wake|blip|늦|
-    기다|오탐|피로|울리|너무|자주|바로, get paged|got paged|be paged|page me|page us|page someone, $alert|알림+지속|
-    몇 분|지나, $alert+so many|mute|ignore|spam|무시|폭탄, wake|woke|깨우+night|how long|3am|새벽+CPU|$alert, $alert|
-    알림+resolved|해제+keep|again|반복, $dies|broken+minute|분+before|뒤에|지나+Prometheus|$alert
-
-- table: monitoring/paging
-  cues: $alert|monitor|Prometheus|Grafana|모니터링|알림+threshold|임계|임곗값|backlog|적체
-
-- cues: >-
-    $alert+CPU|symptom|metric|rule|error rate|Prometheus|monitor|$dies|지표|기준|에러율|증상|조건, dead man's switch,
-    monitor|Prometheus|Grafana|모니터링+flap|false positive|notice, outage|$dies+customer|nobody|no one|고객|
-    아무도+told|notice|knew|found out|알았|몰랐, dashboard|대시보드+green|normal|정상|멀쩡+error|$dies|에러
-  en: >-
+- en: >-
     alert, alerting rule, alarm, Prometheus, Alertmanager, Grafana, page, pager, paged late, on-call, woken at night,
     noisy, false alarm, flapping, alert fatigue, threshold, for duration, fire, pending, scrape interval, monitoring,
     metric, did not notice the outage, customers told us first, SLO, burn rate, error rate, CPU alert, Slack,

@@ -1,15 +1,4 @@
-- table: cache-dies/main
-  cues: >-
-    TTL jitter|stampede|thundering herd|dogpile|single flight|스탬피드|쇄도|썬더링, stampede|스탬피드+pool|$cache|$pool|
-    size|bigger|larger|크기|늘리|키우, $expire+together|한 번에|hot|popular|인기|핫|$at_once|몰리+$cache|key|키|$db,
-    cache miss|캐시 미스+$at_once|same query|몰리, $expire|캐시 풀리|key times out+$db|$query+$surges|$stalls|$dies|
-    load|CPU|hundred|identical|부하
-
-- cues: >-
-    cold cache|cache avalanche|cache-aside|콜드 캐시, $cache+warm|warmup|워밍|웜업|예열, $cache|$redis+$dies|$restart|
-    empty|flush|cold|비어|비면|비우|빈+$db, $cache+$dies|$restart, $cache+clear|purge|wipe|날리|초기화+$db+$dies|
-    $surges|hold up|survive|버티, $cache+$deploy+nothing|empty|cold|비어
-  en: >-
+- en: >-
     cache stampede, thundering herd, avalanche, cold cache, cache restart, cache goes down, flushed,
     database overloaded, hammered, DB CPU spikes, hot key expires, popular key, all keys expire at the same time,
     TTL jitter, warm up, preload, hit rate drops, cache miss storm, single flight, every hour, penetration,

@@ -1,18 +1,4 @@
-- table: ten-connections/main
-  cues: >-
-    $pool+$how_many|$timeout|size|big|bigger|large|increase|enlarge|raise|exhaust|exhaustion|run out|full|wait|
-    not available|ten|10|크기|사이즈|늘리|키우|고갈|부족|모자라|대기|꽉|적당|적정|마르|말라, pool|풀|커넥션+exhaust|
-    고갈, getConnection, maximumPoolSize|connection is not available, $pool+$stalls|pending|못 얻|기다, $request|
-    $thread+wait|기다+$connection+$db|$stalls, $query+$slow+unrelated|other|상관없|다른+$request, pool|풀+double|bigger|
-    키우|늘리+throughput|slower|처리량|오히려
-
-- cues: >-
-    OSIV|open-in-view|open session in view|Little's law|metadata lock|connection pool|커넥션 풀|리틀의 법칙|
-    메타데이터 락, ALTER TABLE|DDL|add column|컬럼 추가+block|hang|freeze|froze|$lock|stall|멈추|대기, column|컬럼+add|
-    drop|추가|삭제+$db|table|테이블+hang|freeze|froze|멈추, transaction|Transactional|트랜잭션|$pool+external|
-    외부+$request, $pool|$connection+leak|누수, in transaction|inside transaction|트랜잭션 안+gateway|third-party|HTTP|
-    PG+$request
-  en: >-
+- en: >-
     database connection pool, DB pool size, how big, HikariCP, Hikari, maximumPoolSize, Connection is not available,
     request timed out after 30000ms, pool exhausted, waiting for a connection, too many connections, max_connections,
     leak, external API call inside a transaction, holds the connection, OSIV, open-in-view,

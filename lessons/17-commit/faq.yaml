@@ -46,9 +46,9 @@
     question: "Does Kafka's acks=all guarantee a second copy of a record?"
     conclusion: "Kafka's `acks=all` waits only for in-sync replicas, so with `min.insync.replicas=1` and the followers down, a record succeeds with one copy, like MySQL's semi-sync after its timeout."
     fix: "Set `min.insync.replicas=2`, so that Kafka rejects a record that only one broker would have."
-    words: "min.insync.replicas, ISR, in-sync replicas, Kafka follower down, meaning of acks=all"
+    words: "min.insync.replicas, ISR, in-sync replicas, Kafka follower down, meaning of acks=all, Kafka loses messages, producer acks"
   ko:
     question: "Kafka의 acks=all은 레코드의 복제를 보장하나요?"
     conclusion: "Kafka의 `acks=all`은 동기화된 레플리카만 기다리므로, `min.insync.replicas=1`에서 팔로워가 모두 죽으면 타임아웃 뒤의 MySQL 반동기 복제처럼 한 대에만 쓰고 성공합니다."
     fix: "`min.insync.replicas=2`로 설정해 브로커 한 대에만 남을 레코드는 거절되게 하세요."
-    words: "min.insync.replicas, ISR, 동기화된 레플리카, Kafka 팔로워 다운, acks=all 의미"
+    words: "min.insync.replicas, ISR, 동기화된 레플리카, Kafka 팔로워 다운, acks=all 의미, 카프카 메시지 유실, 프로듀서 acks 옵션"

@@ -1,13 +1,4 @@
-- table: commit/commit
-  cues: >-
-    innodb_flush_log_at_trx_commit|sync_binlog|semi-sync|semi-synchronous|반동기|준동기|세미싱크, commit|커밋+$lose|
-    durable|disk|power|fsync|디스크|정전|전원+$db|data|row|transaction|order|데이터|트랜잭션, $db+commit|커밋+wait|
-    $dies|$replica|$master|$failover|기다, $db+durability|내구성, $db+$failover|$master|$replica+$lose, MySQL+$failover|
-    $dies|$master|$replica+$lose, commit|커밋+wait for|durable|disk|디스크|정전, MySQL+$master|$replica+$dies|async|
-    asynchronous|비동기, $db+transaction|트랜잭션+on disk|디스크, $db+$lose+power|crash|정전|전원, $db+커밋+없어
-
-- cues: redo log|write-ahead log|리두 로그
-  en: >-
+- en: >-
     MySQL commit durable, committed transaction lost, committed rows missing after failover,
     innodb_flush_log_at_trx_commit, sync_binlog, redo log, binlog, WAL, InnoDB crash recovery, semi-sync,
     semi-synchronous, asynchronous MySQL replica, primary database dies, power loss, RDS, D in ACID, commit latency,

@@ -36,12 +36,12 @@
     question: "What does a circuit breaker do, and when do I need one?"
     conclusion: "A circuit breaker stops calling a failing server so that its queue can drain, but every call fails while the breaker is open."
     fix: "Put `@CircuitBreaker` on calls to a server that you cannot change, set `waitDurationInOpenState: 5s`, and do not retry rejected calls."
-    words: "circuit breaker, Resilience4j, open state, stop calling a failing service, fail fast, waitDurationInOpenState, downstream overloaded, CallNotPermittedException, circuit is open, stop calling a failing dependency, slow service drags down others"
+    words: "circuit breaker, Resilience4j, open state, stop calling a failing service, fail fast, waitDurationInOpenState, downstream overloaded, CallNotPermittedException, circuit is open, stop calling a failing dependency, slow service drags down others, what is a circuit breaker, cascading failure"
   ko:
     question: "서킷 브레이커는 무엇을 하고 언제 필요한가요?"
     conclusion: "서킷 브레이커는 실패하는 서버로 가는 호출을 멈춰 대기열이 비워지게 하지만, 열려 있는 동안에는 모든 호출이 실패합니다."
     fix: "직접 고칠 수 없는 서버의 호출에 `@CircuitBreaker`와 `waitDurationInOpenState: 5s`를 적용하고, 차단된 호출은 재시도하지 마세요."
-    words: "서킷 브레이커, 회로 차단기, Resilience4j, 서킷 오픈, 호출 차단, 빠른 실패, 상대 서버 과부하, 장애 난 서비스 호출, 장애 전파"
+    words: "서킷 브레이커, 회로 차단기, Resilience4j, 서킷 오픈, 호출 차단, 빠른 실패, 상대 서버 과부하, 장애 난 서비스 호출, 장애 전파, 서킷 브레이커란"
 
 - id: load-shedding
   act: spike
@@ -51,12 +51,12 @@
     question: "Should an overloaded server queue requests or reject them?"
     conclusion: "In a long queue, requests time out before they are served, whereas rejecting the excess at once (load shedding) lets the accepted requests finish in time."
     fix: "Limit `server.tomcat.threads.max-queue-capacity` to about 100 ms of work, or use `@Bulkhead` with virtual threads."
-    words: "load shedding, bounded queue, reject excess requests, overload protection, Tomcat queue length, survive a traffic spike, drop requests, max-queue-capacity, 503 instead of waiting"
+    words: "load shedding, bounded queue, reject excess requests, overload protection, Tomcat queue length, survive a traffic spike, drop requests, max-queue-capacity, 503 instead of waiting, queue is full, backpressure"
   ko:
     question: "과부하일 때 요청을 대기시켜야 하나요, 거절해야 하나요?"
     conclusion: "대기열이 길면 처리되기 전에 타임아웃이 나지만, 초과 요청을 바로 거절하면(부하 차단) 받아들인 요청은 제시간에 끝납니다."
     fix: "`server.tomcat.threads.max-queue-capacity`를 약 100 ms 안에 처리할 양으로 제한하고, 가상 스레드에서는 `@Bulkhead`를 사용하세요."
-    words: "부하 차단, 로드 셰딩, 대기열 제한, 초과 요청 거절, 과부하 보호, 톰캣 큐 크기, 트래픽 폭주 버티기, 요청 버리기, 요청을 버리기"
+    words: "부하 차단, 로드 셰딩, 대기열 제한, 초과 요청 거절, 과부하 보호, 톰캣 큐 크기, 트래픽 폭주 버티기, 요청 버리기, 요청을 버리기, 큐가 가득 차면, 배압"
 
 - id: which-errors
   act: coupon

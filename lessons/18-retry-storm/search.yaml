@@ -1,14 +1,4 @@
-- table: retry-storm/retries
-  cues: >-
-    $retry+$dies|$request|$how_many|$timeout|storm|worse|overload|load|폭풍|스톰|실패|횟수|부하|간격|backoff|jitter|
-    백오프|지터, backoff|jitter|백오프|지터, $retry+should|when|harmful|help|$server|$user|downstream|언제|해야|해도|
-    때문, $retry+$surges|incident|traffic|layer|트래픽, $restart|recover|살아나|복구+$surges+$dies+again|또|다시
-
-- cues: >-
-    circuit breaker|load shedding|metastable|cascading failure|goodput|서킷|부하 차단|연쇄 장애|장애 전파, service|
-    $request|서비스+$slow|$stalls+drag|take down|spread|덩달아|줄줄이|번지, overload|과부하+stay|never recover|못 벗어|
-    회복, stop calling|호출 차단+$timeout|$dies|timing out
-  en: >-
+- en: >-
     retry, retries, retry storm, how many times to retry, timeout value, read timeout, connect timeout,
     exponential backoff, jitter, circuit breaker, Resilience4j, cascading failure, slow downstream service,
     external API is slow, made the outage worse, never recovers, amplify, overload, load shedding, retry budget,
@@ -28,6 +18,7 @@
 
 - symptoms: |
     504 Gateway Time-out
+    504 Gateway Timeout
     Gateway Timeout
     HTTP/1.1" 504
     upstream timed out * reading response header from upstream

@@ -35,12 +35,12 @@
     question: "Should I use an optimistic or a pessimistic lock?"
     conclusion: "A pessimistic lock makes other writers wait until the commit, whereas an optimistic lock fails all but one of them, so it suits only rows that rarely conflict."
     fix: "Use `@Lock(PESSIMISTIC_WRITE)` for contended rows and `@Version` for rare conflicts, or one conditional `UPDATE` if the rule fits in it."
-    words: "optimistic or pessimistic, pessimistic locking, SELECT FOR UPDATE, row lock, PESSIMISTIC_WRITE, locking strategy, high contention, which lock, @Version or FOR UPDATE"
+    words: "optimistic or pessimistic, pessimistic locking, SELECT FOR UPDATE, row lock, PESSIMISTIC_WRITE, locking strategy, high contention, which lock, @Version or FOR UPDATE, what is optimistic locking"
   ko:
     question: "낙관적 락과 비관적 락 중 무엇을 써야 하나요?"
     conclusion: "비관적 락은 다른 요청을 커밋까지 기다리게 하고, 낙관적 락은 충돌한 요청 중 하나만 성공시키므로 충돌이 드문 행에만 적합합니다."
     fix: "경합이 심하면 `@Lock(PESSIMISTIC_WRITE)`, 충돌이 드물면 `@Version`을 쓰고, 가능하면 조건부 `UPDATE` 하나로 처리하세요."
-    words: "낙관적 락 비관적 락 차이, 비관락, 낙관락, SELECT FOR UPDATE, 행 잠금, 락 전략, 경합이 심할 때, 락 선택, 낙관적 락과 비관적 락"
+    words: "낙관적 락 비관적 락 차이, 비관락, 낙관락, SELECT FOR UPDATE, 행 잠금, 락 전략, 경합이 심할 때, 락 선택, 낙관적 락과 비관적 락, 낙관적 락이란, 비관적 락이란"
 
 - id: version-conflicts
   act: stock
@@ -92,12 +92,12 @@
     question: "Does a Kafka listener need a lock if events are keyed by ID?"
     conclusion: "Kafka sends events with the same key to one partition, which one thread handles in sequence, so their updates cannot overlap unless other code writes the same row."
     fix: "Key the events by the row's ID, and use an atomic `UPDATE` if any other code changes that row."
-    words: "Kafka partition key, same key same partition, KafkaListener concurrency, serialize updates with Kafka, single writer"
+    words: "Kafka partition key, same key same partition, KafkaListener concurrency, serialize updates with Kafka, single writer, Kafka message ordering"
   ko:
     question: "ID를 파티션 키로 쓰면 Kafka 리스너에 락이 필요 없나요?"
     conclusion: "Kafka에서 키가 같은 이벤트는 한 파티션으로 가서 한 스레드가 차례로 처리하므로, 다른 코드가 같은 행을 쓰지 않는 한 갱신이 겹치지 않습니다."
     fix: "행의 ID를 이벤트의 키로 쓰고, 다른 코드도 그 행을 바꾼다면 원자적 `UPDATE`를 쓰세요."
-    words: "Kafka 파티션 키, 같은 키 같은 파티션, KafkaListener 동시성, Kafka로 순차 처리, 메시지 키"
+    words: "Kafka 파티션 키, 같은 키 같은 파티션, KafkaListener 동시성, Kafka로 순차 처리, 메시지 키, 카프카 메시지 순서 보장"
 
 - id: foreign-key-deadlock
   run: none
@@ -105,12 +105,12 @@
     question: "Why do an INSERT and an UPDATE of its parent row deadlock?"
     conclusion: "In MySQL, inserting a row with a foreign key takes a shared lock on its parent, so concurrent transactions that then update the parent deadlock."
     fix: "Update the parent row, such as the coupon, before you insert the row that refers to it."
-    words: "foreign key deadlock, FK shared lock, parent row lock, child insert, coupon deadlock"
+    words: "foreign key deadlock, FK shared lock, parent row lock, child insert, coupon deadlock, what is a deadlock"
   ko:
     question: "INSERT 뒤에 부모 행을 UPDATE하면 왜 데드락이 나나요?"
     conclusion: "MySQL은 외래 키가 있는 행을 삽입할 때 부모 행에 공유 락을 걸므로, 여러 트랜잭션이 이어서 그 부모 행을 동시에 갱신하면 데드락이 납니다."
     fix: "쿠폰 같은 부모 행을 먼저 갱신한 뒤에 그 행을 참조하는 행을 삽입하세요."
-    words: "외래 키 데드락, FK 공유 락, 부모 행 락, 자식 테이블 INSERT, 쿠폰 데드락"
+    words: "외래 키 데드락, FK 공유 락, 부모 행 락, 자식 테이블 INSERT, 쿠폰 데드락, 데드락이란"
 
 - id: for-update
   act: stock

@@ -1,9 +1,4 @@
-- cues: >-
-    distributed lock|Redisson|SETNX|fencing|fencing token|펜싱 토큰|분산 락|레디슨|펜싱, $lock+$redis|$expire|lease|
-    watchdog|holder|forever|GC|워치독|풀리|풀어, $lock|분산 락+$redis|distributed|분산+$failover|$dies|$master|$expire,
-    $lock+both|two|another|someone else|다른|둘 다+held|hold|belong|acquire|release|ran out|잡|획득+$thread|$server|
-    $worker|process|job|작업, critical section|임계 구역+two|both|둘
-  en: >-
+- en: >-
     distributed lock, Redis lock, Redisson, SETNX, SET NX, Redlock, lease time, lock expires while the job is running,
     lock TTL, watchdog, fencing token, two holders, both got the lock, release someone else's lock, holder crashes,
     GC pause, mutex across servers, only one instance runs the scheduled job, batch, ShedLock, unlock before commit,

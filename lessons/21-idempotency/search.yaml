@@ -1,10 +1,4 @@
-- cues: >-
-    idempotency|idempotent|멱등|따닥|double click|더블 클릭, pay|paid|payment|charge|bill|order|transfer|submit|button|
-    deduct|적립|출금|결제|주문|송금|이체|청구|버튼+$twice, payment|order|charge|POST|결제|주문|송금+$retry|
-    $twice+$timeout|safe|$request|$retry|안전, duplicate request|중복 요청, pay|payment|order|결제|주문+연타|두 건|
-    두 개|again|went through|go through, button|click|tap|refresh|버튼|새로고침+two orders|two payments|two charges|
-    두 건, webhook|callback|웹훅|콜백+$twice, $retry+identical|$twice+booking|record|row|예약|저장
-  en: >-
+- en: >-
     idempotency key, idempotent, charged twice, double charge, duplicate payment, duplicate order, double click,
     submit twice, pressed the button twice, same request again, safe to retry a POST, timed out but succeeded,
     did the payment go through, deduplicate, webhook delivered twice, request ID, paid twice, billed twice,

@@ -52,7 +52,7 @@
     question: "캐시 TTL을 짧게 잡으면 오래된 값 문제가 해결되나요?"
     conclusion: "캐시의 TTL은 잘못된 값이 남는 시간을 제한할 뿐이고, 너무 짧으면 올바른 값도 금방 만료되어 DB 조회가 늘어납니다."
     fix: "`spring.cache.redis.time-to-live`는 오래된 값을 허용할 수 있는 시간으로 정하고, 커밋 후 삭제와 프라이머리 조회로 원인을 없애세요."
-    words: "짧은 TTL, 캐시 TTL 기준, TTL 얼마, 캐시 유효 기간, 캐시 만료 시간, TTL 장단점, TTL만으로, TTL 줄이기, 캐시 TTL은 얼마로"
+    words: "짧은 TTL, 캐시 TTL 기준, TTL 얼마, 캐시 유효 기간, 캐시 만료 시간, TTL 장단점, TTL만으로, TTL 줄이기, 캐시 TTL은 얼마로, 캐시 만료 정책, 캐시 만료 기간"
 
 - id: evict-order
   act: refilled
@@ -74,12 +74,12 @@
     question: "Why does a MySQL read replica return an old value after a write?"
     conclusion: "A replica applies each commit later than the primary, so a read during this replication lag returns the old value, and a cache can then keep it."
     fix: "Read from the primary whenever a value must be current, such as right after a write and for a cache refill."
-    words: "read replica, read your own writes, MySQL replication lag, just saved but not found, split reads and writes, stale SELECT on the replica"
+    words: "read replica, read your own writes, MySQL replication lag, just saved but not found, split reads and writes, stale SELECT on the replica, replication lag, read your writes"
   ko:
     question: "MySQL 읽기 레플리카는 왜 쓰기 직후에 옛 값을 돌려주나요?"
     conclusion: "레플리카는 프라이머리보다 늦게 커밋을 반영하므로, 이 복제 지연 동안 읽으면 옛 값이 나오고 그 값이 캐시에 남을 수도 있습니다."
     fix: "쓰기 직후의 조회나 캐시를 채우는 조회처럼 최신 값이 필요하면 프라이머리에서 읽으세요."
-    words: "읽기 전용 DB, 리드 레플리카, MySQL 복제 지연, 저장 직후 조회가 안 됨, 읽기 쓰기 분리, 슬레이브 DB에서 옛 데이터"
+    words: "읽기 전용 DB, 리드 레플리카, MySQL 복제 지연, 저장 직후 조회가 안 됨, 읽기 쓰기 분리, 슬레이브 DB에서 옛 데이터, 복제 지연, 마스터와 슬레이브의 데이터 불일치"
 
 - id: two-level-cache
   run: none

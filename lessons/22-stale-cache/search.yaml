@@ -1,13 +1,4 @@
-- cues: >-
-    CacheEvict|double delete, $cache+invalidate|invalidation|stale|old|outdated|consistent|consistency|inconsistent|
-    in step|up to date|sync|무효화|정합성|일관성|불일치|옛|예전|이전|오래된|동기화, $cache+evict|delete|$update|삭제|
-    지우+$db|commit|before|after|커밋|먼저|순서, $update+old value|old price|old one|old data|예전 가격|예전 데이터|
-    예전 값|옛날 값|이전 값, $redis+$db+consistent|sync|정합성|불일치, $cache+still|previous|여전히|그대로+$update,
-    $cache+$db+differ|mismatch|다르|달라|안 맞, $cache+$update+evict|delete|삭제|지우, $update|고치+old|previous|예전|
-    옛날+show|see|return|보이|나오+for a while|minute|until|한동안|한참, $cache|$redis+keep serving|still show|
-    still return|not reflected|반영 안, delete|$update|삭제+$expire|$cache+keep appearing|keep showing|still appear|
-    계속 보이|계속 나오, $redis|$cache+$db+first|먼저+clear|delete|evict|지우|삭제
-  en: >-
+- en: >-
     cache invalidation, stale cache, old value, outdated, still shows the old price, updated the database but,
     cache and DB out of sync, inconsistent, consistency, delete or update the cache, evict before or after the commit,
     @CacheEvict, @CachePut, write-through, cache-aside, local cache on each server, delayed double delete,

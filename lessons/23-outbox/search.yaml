@@ -1,11 +1,4 @@
-- cues: >-
-    outbox|dual write|TransactionalEventListener|아웃박스|이중 쓰기, event|$broker|이벤트|$message+publish|send|sent|
-    reach|go out|went out|never|발행|전송|보내|나가+$db|saved|저장|commit|transaction|rollback|roll back|커밋|트랜잭션|
-    롤백, event|$broker|이벤트+$db|save|저장+atomic|atomically|both|원자|묶|정합성|commit|커밋, event|이벤트+$lose+$db|
-    order|commit|주문|커밋, rollback|roll back|롤백+notification|email|$message|event|알림|메일+already|still|anyway|
-    이미|나가, $broker+send|convertAndSend|publish|발행+Transactional|commit, save|commit|저장|커밋+$broker|produce|
-    publish+$dies+order|$db|주문
-  en: >-
+- en: >-
     transactional outbox, dual write, save to the database and publish an event atomically,
     saved but the Kafka event was never sent, event published but rolled back, @TransactionalEventListener,
     AFTER_COMMIT, CDC, Debezium, relay, polling publisher, both or neither, crash between commit and publish,

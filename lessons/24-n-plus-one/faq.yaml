@@ -4,12 +4,12 @@
     question: "Why does one query without an index slow down every API?"
     conclusion: "Without an index, each query scans the whole table, so frequent scans saturate MySQL's CPU and hold every pooled connection while fast requests queue behind them."
     fix: "Run `EXPLAIN` on each new query, and add an index where it shows `type: ALL`, because a larger pool adds no CPU."
-    words: "missing index, full table scan, slow query, database CPU 100%, EXPLAIN, unindexed column, slow after release, why add an index, one slow query slows everything"
+    words: "missing index, full table scan, slow query, database CPU 100%, EXPLAIN, unindexed column, slow after release, why add an index, one slow query slows everything, what is an index, why use an index"
   ko:
     question: "인덱스 없는 쿼리 하나가 왜 모든 API를 느리게 하나요?"
     conclusion: "인덱스가 없으면 쿼리마다 테이블 전체를 읽으므로, 풀 스캔이 잦으면 MySQL의 CPU와 풀의 커넥션을 모두 차지해 빠른 요청까지 기다립니다."
     fix: "풀을 키워도 CPU는 늘지 않으므로, 새 쿼리마다 `EXPLAIN`을 실행해 `type: ALL`이면 인덱스를 추가하세요."
-    words: "인덱스 누락, 풀 스캔, 풀 테이블 스캔, 슬로우 쿼리, DB CPU 100%, 실행 계획, 인덱스 안 걸면, 배포 후 전체 느려짐, 쿼리 하나 때문에 전체가 느림"
+    words: "인덱스 누락, 풀 스캔, 풀 테이블 스캔, 슬로우 쿼리, DB CPU 100%, 실행 계획, 인덱스 안 걸면, 배포 후 전체 느려짐, 쿼리 하나 때문에 전체가 느림, 인덱스란, 인덱스를 쓰는 이유"
 
 - id: n-plus-one
   act: lazy
@@ -32,12 +32,12 @@
     question: "Does eager loading solve the N+1 problem?"
     conclusion: "With `FetchType.EAGER`, Hibernate still loads each association separately after a JPQL query, so the same round trips only happen earlier."
     fix: "Keep `LAZY`, and set `default_batch_fetch_size: 100` or use `@EntityGraph`."
-    words: "EAGER, eager or lazy, FetchType, eager fetching, fetch strategy, ManyToOne, JPQL, still N+1"
+    words: "EAGER, eager or lazy, FetchType, eager fetching, fetch strategy, ManyToOne, JPQL, still N+1, eager vs lazy loading"
   ko:
     question: "즉시 로딩으로 바꾸면 N+1 문제가 해결되나요?"
     conclusion: "`FetchType.EAGER`여도 Hibernate는 JPQL 쿼리 뒤에 연관 엔티티를 하나씩 읽으므로, 시점만 빨라질 뿐 왕복 횟수는 같습니다."
     fix: "`LAZY`를 유지하고 `default_batch_fetch_size: 100`이나 `@EntityGraph`를 사용하세요."
-    words: "EAGER, 즉시 로딩, 즉시 로딩 지연 로딩 차이, FetchType, 페치 전략, ManyToOne, JPQL, 여전히 N+1"
+    words: "EAGER, 즉시 로딩, 즉시 로딩 지연 로딩 차이, FetchType, 페치 전략, ManyToOne, JPQL, 여전히 N+1, 즉시 로딩과 지연 로딩 차이"
 
 - id: faster-database
   act: lazy

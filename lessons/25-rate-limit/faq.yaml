@@ -36,7 +36,7 @@
     question: "How do a token bucket and a leaky bucket differ?"
     conclusion: "A token bucket passes a burst at once and refills steadily, whereas a leaky bucket queues requests and forwards them steadily, so users wait behind a burst."
     fix: "Use `limit_req` with `burst` and `nodelay` when users are waiting, and omit `nodelay` only for work that can be late."
-    words: "token bucket, leaky bucket, nodelay, limit_req burst, refill rate, bucket size, queue or reject over the limit, smooth traffic, nginx nodelay"
+    words: "token bucket, leaky bucket, nodelay, limit_req burst, refill rate, bucket size, queue or reject over the limit, smooth traffic, nginx nodelay, allow a short burst, steady pace"
   ko:
     question: "토큰 버킷과 누출 버킷은 어떻게 다른가요?"
     conclusion: "토큰 버킷은 몰린 요청을 바로 통과시키고 토큰을 일정하게 채우지만, 누출 버킷은 요청을 큐에 넣어 일정하게 내보내므로 뒤의 요청이 기다립니다."
@@ -49,12 +49,12 @@
     question: "Should the rate limiter be in the client or on the server?"
     conclusion: "A script can bypass a rate limit in your client app, so a client limit saves round trips but cannot replace the server's."
     fix: "Enforce the limit on the server or in nginx with `limit_req`, and add a client limit (`limitForPeriod`) only as a second one."
-    words: "client-side rate limit, server-side limit, where to put the limiter, limit at the gateway, bypass the limit, frontend throttling, limiter placement, limit in the app, throttle in the mobile app, where the rate limiter goes"
+    words: "client-side rate limit, server-side limit, where to put the limiter, limit at the gateway, bypass the limit, frontend throttling, limiter placement, limit in the app, throttle in the mobile app, where the rate limiter goes, API gateway, middleware"
   ko:
     question: "처리율 제한은 클라이언트와 서버 중 어디에 두어야 하나요?"
     conclusion: "스크립트는 클라이언트 앱에 둔 처리율 제한을 우회할 수 있으므로, 클라이언트의 제한은 왕복을 줄여 줄 뿐 서버의 제한을 대신하지 못합니다."
     fix: "제한은 서버나 nginx의 `limit_req`로 강제하고, 클라이언트의 제한(`limitForPeriod`)은 보조로만 두세요."
-    words: "클라이언트 측 제한, 서버 측 제한, 제한 장치 위치, 게이트웨이에서 제한, 제한 우회, 프론트에서 제한, 리미터 어디에, 앱에서 제한, 프론트에서 요청 제한, 처리율 제한은 어디에"
+    words: "클라이언트 측 제한, 서버 측 제한, 제한 장치 위치, 게이트웨이에서 제한, 제한 우회, 프론트에서 제한, 리미터 어디에, 앱에서 제한, 프론트에서 요청 제한, 처리율 제한은 어디에, 처리율 제한 장치의 위치, 게이트웨이, 미들웨어"
 
 - id: false-429
   act: page
@@ -89,12 +89,12 @@
     question: "How do I enforce one rate limit across several servers?"
     conclusion: "A rate limit counter in each instance grants the whole budget once per instance, so the servers must share one counter and update it atomically."
     fix: "Keep the counter in Redis, and update it with `INCR` or a Lua script instead of `GET` and `SET`."
-    words: "distributed rate limiter, limit across instances, global limit, in-memory limiter, shared counter, limit per pod, multiple servers, limit multiplied, each instance counts on its own, quota multiplies with the pods"
+    words: "distributed rate limiter, limit across instances, global limit, in-memory limiter, shared counter, limit per pod, multiple servers, limit multiplied, each instance counts on its own, quota multiplies with the pods, scale the limiter"
   ko:
     question: "서버가 여러 대일 때 처리율 제한은 어떻게 하나요?"
     conclusion: "요청 수를 인스턴스마다 따로 세면 인스턴스 수만큼 한도가 늘어나므로, 모든 서버가 카운터 하나를 공유하고 원자적으로 갱신해야 합니다."
     fix: "카운터를 Redis에 두고, `GET`과 `SET` 대신 `INCR`이나 Lua 스크립트로 갱신하세요."
-    words: "분산 환경 처리율 제한, 여러 인스턴스 요청 제한, 전역 한도, 인메모리 리미터, 카운터 공유, 파드별 한도, 다중 서버 레이트 리밋, 서버 수만큼, 서버마다 따로 카운트"
+    words: "분산 환경 처리율 제한, 여러 인스턴스 요청 제한, 전역 한도, 인메모리 리미터, 카운터 공유, 파드별 한도, 다중 서버 레이트 리밋, 서버 수만큼, 서버마다 따로 카운트, 분산 환경의 처리율 제한 장치, 동기화"
 
 - id: fail-open
   run: none

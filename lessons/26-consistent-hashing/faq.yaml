@@ -5,12 +5,12 @@
     question: "Why does one server get most of the load despite hashing?"
     conclusion: "Hashing spreads keys but never splits one key's traffic, so a hot key, such as an office's shared IP, overloads one server however many you add."
     fix: "Route by something with more values, such as a sticky cookie, or keep sessions in Redis and use `balance roundrobin`."
-    words: "hot key, hotspot, uneven load, IP hash, NAT, one server overloaded, adding servers does not help, skewed traffic, consistent hashing and hot keys, popular item overloads one shard"
+    words: "hot key, hotspot, uneven load, IP hash, NAT, one server overloaded, adding servers does not help, skewed traffic, consistent hashing and hot keys, popular item overloads one shard, celebrity problem"
   ko:
     question: "해시로 분산하는데 왜 한 서버에만 부하가 몰리나요?"
     conclusion: "해시는 키를 분산할 뿐 키 하나의 트래픽은 나누지 못하므로, 사무실의 공용 IP 같은 핫 키는 서버를 늘려도 한 대에 몰립니다."
     fix: "스티키 쿠키처럼 값이 다양한 기준으로 분산하거나, 세션을 Redis에 두고 `balance roundrobin`을 사용하세요."
-    words: "핫 키, 핫스팟, 부하 불균형, IP 해시, NAT, 한 서버만 과부하, 서버 늘려도 그대로, 트래픽 쏠림, 핫키, 특정 키에 트래픽이 몰림"
+    words: "핫 키, 핫스팟, 부하 불균형, IP 해시, NAT, 한 서버만 과부하, 서버 늘려도 그대로, 트래픽 쏠림, 핫키, 특정 키에 트래픽이 몰림, 유명인사 문제"
 
 - id: shard-key
   act: popular-user
@@ -58,9 +58,9 @@
     question: "Why does round robin keep logging users out?"
     conclusion: "A session in memory exists on only one server, so round robin logs users out by sending their requests to the other servers."
     fix: "Use a sticky cookie, or keep sessions in Redis if you accept that every request then depends on Redis."
-    words: "logged out with round robin, shared session store, sessions in Redis, stateless servers, login lost between servers"
+    words: "logged out with round robin, shared session store, sessions in Redis, stateless servers, login lost between servers, sessions on several servers, stateless web tier"
   ko:
     question: "라운드 로빈으로 분산하면 왜 로그인이 자꾸 풀리나요?"
     conclusion: "메모리에 둔 세션은 서버 한 대에만 있으므로, 라운드 로빈이 요청을 다른 서버로 보내면 로그인이 풀립니다."
     fix: "스티키 쿠키를 쓰거나, 모든 요청이 Redis에 의존해도 된다면 세션을 Redis에 저장하세요."
-    words: "라운드 로빈 로그아웃, 세션 저장소 공유, Redis 세션, 무상태 서버, 세션 불일치"
+    words: "라운드 로빈 로그아웃, 세션 저장소 공유, Redis 세션, 무상태 서버, 세션 불일치, 서버 여러 대의 세션 관리, 세션 클러스터링, 무상태 웹 계층"

@@ -1,15 +1,4 @@
-- table: consistent-hashing/main
-  cues: >-
-    consistent hash|hash ring|modulo|mod|rehash|ip_hash|안정 해|일관된 해|일관 해|일관성 해|컨시스턴트|해시 링|모듈러|
-    모듈로|나머지 연산, $server+add|remove|scale|추가|제거|빼|늘리+remap|move|reshuffle|redistribute|hash|hit rate|
-    재배치|옮|이동|해시|히트율, same user|같은 사용자+same server|같은 서버, 나머지+나누+$server, $cache+$server+add|
-    remove|추가|빼|늘리+hit|miss|적중|히트|미스, $server|$cluster+most keys|all keys|거의 다|대부분+move|different|옮겨|
-    옮기|이동
-
-- cues: >-
-    virtual node|vnode|가상 노드, virtual node|vnode|가상 노드+consistent hash|hash ring|안정 해시|해시 링, ring|
-    링+$server+times|key|uneven|키|쏠
-  en: >-
+- en: >-
     consistent hashing, hash ring, virtual nodes, vnodes, modulo, hash mod N, rehash, keys remapped,
     most keys move when a server is added or removed, redistribute, uneven distribution,
     adding a cache node invalidates everything, hot spot, celebrity key, same user on the same backend,

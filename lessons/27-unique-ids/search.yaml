@@ -1,12 +1,3 @@
-- table: unique-ids/ids
-  cues: >-
-    Snowflake|TSID|ULID|UUID|UUIDv7|UUIDv4|ticket server|스노우플레이크|스노플레이크|티켓 서버|채번, unique ID|
-    unique identifier|globally unique, $id|auto increment|자동 증가+generator|collide|overlap|never repeat|collision|
-    clash|유일|고유|유니크|생성기|겹치|충돌, $id|auto increment+generate|hand out|생성|만들|발급|유일+$several|$cluster|
-    $db|$redis, auto increment+$several|$cluster, ID|identifier+unique+$several|$db|$server, same ID|same order number|
-    같은 ID|같은 번호+$server|$db, $id+same|duplicate|중복|같은+$cluster|two servers|two databases|나누, $id+random|
-    랜덤|무작위+insert|삽입|$slow
-
 - en: >-
     unique ID generator, generate IDs across servers, Snowflake, UUID, UUIDv7, ULID, TSID, auto increment, primary key,
     order number, ID collision, duplicate IDs after sharding, sortable by time, 64-bit, worker ID, ticket server,

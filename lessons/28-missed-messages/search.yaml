@@ -1,11 +1,3 @@
-- table: missed-messages/main
-  cues: >-
-    $message|$chat|conversation+back online|offline|reconnect|disconnect|catch up|tunnel|subway|signal|gap|오프라인|
-    재접속|재연결|끊기|놓치|못 받|지하철|터널, $chat|phone|폰|$socket+$message+$lose|$twice|once|빠지|빠짐, $chat+$lose|
-    $twice, miss|놓치+$message, $redis|pub/sub+subscriber|구독자+offline|disconnect|$dies|끊기+publish|$message|발행,
-    $chat+$dropped|빠지|씹+phone|network|Wi-Fi|와이파이|지하철, $message|$chat|text+elevator|airplane mode|LTE|
-    background|signal|엘리베이터|비행기 모드|백그라운드+$lose|hole|sent|안 보|안 오|사이
-
 - en: >-
     missed chat messages, messages sent while offline, disconnected, reconnect, catch up, sync, subway, tunnel,
     elevator, phone loses signal, app in the background, never arrived, missing, gap, sequence number,

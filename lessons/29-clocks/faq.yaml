@@ -31,12 +31,12 @@
     question: "What breaks when the clock jumps forward?"
     conclusion: "A clock that jumps forward leaves only a harmless gap in time-based IDs, but it ends timeouts early if they are measured with the wall clock."
     fix: "Measure durations with the monotonic `System.nanoTime()` instead of `System.currentTimeMillis()`."
-    words: "clock jumps forward, wall clock, monotonic clock, nanoTime, currentTimeMillis, measure elapsed time, timeout fires early, clock set ahead, NTP moves the time ahead"
+    words: "clock jumps forward, wall clock, monotonic clock, nanoTime, currentTimeMillis, measure elapsed time, timeout fires early, clock set ahead, NTP moves the time ahead, JWT not yet valid, token or code expires early on one server"
   ko:
     question: "시계가 앞으로 건너뛰면 무엇이 잘못되나요?"
     conclusion: "시계가 앞으로 건너뛰면 시간 기반 ID는 번호가 빌 뿐이지만, 벽시계 시간으로 재는 타임아웃은 건너뛴 만큼 일찍 끝납니다."
     fix: "경과 시간은 `System.currentTimeMillis()` 대신 단조 시계인 `System.nanoTime()`으로 재세요."
-    words: "시간이 앞으로, 벽시계, 단조 시계, nanoTime, currentTimeMillis, 경과 시간 측정, 타임아웃이 일찍, 미래로 점프, 시계가 미래로"
+    words: "시간이 앞으로, 벽시계, 단조 시계, nanoTime, currentTimeMillis, 경과 시간 측정, 타임아웃이 일찍, 미래로 점프, 시계가 미래로, JWT 조기 만료"
 
 - id: form-version
   run: none

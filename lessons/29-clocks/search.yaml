@@ -1,12 +1,4 @@
-- cues: >-
-    clock|NTP|last write wins|LWW|currentTimeMillis|시계|클럭|시간 동기화, timestamp|created_at|createdAt|
-    LocalDateTime.now|Instant.now|타임스탬프|시각|생성 시간+order|sort|trust|순서|정렬, $server+time|시간|시각+differ|
-    drift|backwards|disagree|달라|다르|차이|어긋|안 맞|뒤로|거꾸로|오차|틀리|틀어, clock|시계+$id|Snowflake|
-    스노우플레이크|$server|backwards|뒤로, elapsed|duration|경과 시간|소요 시간+negative|음수, reply|response|답장|
-    응답+before|earlier|above|먼저+question|request|질문|요청+log|time|timestamp|로그|시간, timestamp|updated_at|
-    updatedAt|타임스탬프|수정 시각+newest|latest|newer|최신+$several+$server, $server+seconds fast|seconds ahead|
-    초 빨라|초 빠르
-  en: >-
+- en: >-
     clock skew, drift, server clocks differ, NTP, timestamp ordering, created_at, out of order, wrong order,
     reply appears before the question, which happened first, time goes backwards, last write wins, Lamport clock,
     logical clock, vector clock, causality, currentTimeMillis, monotonic, negative duration, log order,

@@ -1,10 +1,3 @@
-- table: news-feed/main
-  cues: >-
-    news feed|fan-out on|뉴스 피드, feed|timeline|피드|타임라인+push|pull|fan-out|write|read|follower|build|design|
-    precompute|푸시|풀|팬아웃|쓰기|읽|팔로|설계|미리, celebrity|famous|구독자 많|influencer|follower|유명인|셀럽|연예인|
-    인플루언서|팔로+post|problem|문제|million|feed|fan-out|글|게시|피드|팬아웃, follow|follower|팔로+feed|timeline|home|
-    post|upload|피드|타임라인|홈+$slow|$stalls|later|thousand|million|많
-
 - en: >-
     news feed, timeline, home feed, fan-out on write, fan-out on read, push or pull model, followers, following,
     celebrity, influencer, millions of followers, post, Twitter, Instagram, precompute the feed, hybrid,

@@ -33,12 +33,6 @@ static const char *const cause_words[LOST_CAUSES][2] = {
     [LOST_WORKER] = {"acked early by a worker that then crashed",
                      "워커가 처리 전에 ack한 뒤 종료됨"}};
 
-const char *ledger_cause_text(enum ledger_cause cause, enum language language)
-{
-    assert(cause < LOST_CAUSES);
-    return cause_words[cause][language];
-}
-
 /* --- one write -------------------------------------------------------------------------------- */
 
 /* The authority never had it: what became of it where it was taken. */

@@ -153,8 +153,6 @@ struct nginx_forwarded {
     bool is_uncertain; /* A value depends on something that only lenient reading accepts. */
 };
 
-/* Returns the port of a server block's first `listen`, which is 80 by default. */
-uint32_t nginx_conf_port(const struct nginx_conf *conf, const struct nginx_directive *server);
 /* Appends the IPv4 address of a `listen`, which is 0.0.0.0 for all of them, and returns its port.
  * Returns 0 for another kind of address. */
 uint32_t nginx_conf_listen_address(const struct nginx_conf *conf,

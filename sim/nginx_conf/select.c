@@ -13,14 +13,6 @@ enum server_rank {
     SERVER_EXACT_NAME = 4 * NGINX_NAME
 };
 
-uint32_t nginx_conf_port(const struct nginx_conf *conf, const struct nginx_directive *server)
-{
-    struct nginx_address address;
-    nginx_parse_listen(nginx_directive_word(nginx_conf_next(conf, server, NULL, "listen"), 1),
-                       &address);
-    return address.port;
-}
-
 uint32_t nginx_conf_listen_address(const struct nginx_conf *conf,
                                    const struct nginx_directive *listen, struct text *address)
 {

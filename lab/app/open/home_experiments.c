@@ -1,4 +1,4 @@
-/* Loads and opens the built-in experiments of the home screen. See home_experiments.h. */
+/* Loads and opens the experiments of home and of search. See home_experiments.h. */
 #include "lab/app/open/home_experiments.h"
 
 #include <assert.h>
@@ -41,11 +41,14 @@ static void load_experiments(const struct model *model, bool is_on_home)
     uint32_t count;
     struct content *files = content_paths_list(SHELF_EXPERIMENTS, &count);
     uint32_t topic_count = content_paths_order(SHELF_EXPERIMENTS, files, count, NULL);
-    for (uint32_t i = 0; i < count && i < EXPERIMENTS_BUILT_IN_MAX && !files[i].own; i++) {
+    for (uint32_t i = 0; i < count && i < EXPERIMENTS_BUILT_IN_MAX; i++) {
         char name[LINE_BYTES] = "", error_text[LINE_BYTES] = "";
         content_short_name(files[i].path, &TEXT(name));
         if ((i < topic_count || is_named_by_topic(home_of(model)->topics, name)) != is_on_home ||
             experiments->searchable_count == EXPERIMENTS_BUILT_IN_MAX)
+            continue;
+        /* A name refers to the built-in experiment, even if one of the user's has it too. */
+        if (find_loaded_experiment(experiments, name) != EXPERIMENT_NONE)
             continue;
         struct experiment *experiment =
             experiment_open_listed(files[i].path, model->language, &TEXT(error_text));

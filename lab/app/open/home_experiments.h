@@ -1,4 +1,5 @@
-/* Loads the built-in experiments, with which the core topics begin. */
+/* Loads the experiments with which the core topics begin, and on demand the others and the user's.
+ */
 #ifndef LAB_APP_OPEN_HOME_EXPERIMENTS_H
 #define LAB_APP_OPEN_HOME_EXPERIMENTS_H
 

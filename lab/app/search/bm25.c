@@ -6,40 +6,18 @@
 
 #include "lab/base/files/alloc.h"
 
-#define BM25_K1 1.3 /* Term frequency saturation. */
-#define BM25_B  0.6 /* Document length normalization. */
-
-struct insertion {
-    struct bm25_index *index;
-    uint32_t document;
-    float weight;
-};
-
-static void append_posting(void *user, struct token token)
-{
-    const struct insertion *insertion = user;
-    struct bm25_index *index = insertion->index;
-    if (index->count == index->capacity) {
-        index->capacity = 2 * index->capacity + 1024;
-        index->postings = xrealloc(index->postings, index->capacity * sizeof *index->postings);
-    }
-    index->postings[index->count++] =
-        (struct bm25_posting){token.hash, insertion->document, insertion->weight};
-    index->lengths[insertion->document] += insertion->weight;
-}
-
-void bm25_add_text(struct bm25_index *index, uint32_t document, const char *text, float weight)
-{
-    assert(document < BM25_DOCUMENTS);
-    if (text)
-        tokens_visit(text, strlen(text), append_posting,
-                     &(struct insertion){index, document, weight});
-}
+#define BM25_K1 1.2  /* Term frequency saturation. */
+#define BM25_B  0.75 /* Document length normalization. */
 
 void bm25_add_token(struct bm25_index *index, uint32_t document, uint32_t token, float weight)
 {
     assert(document < BM25_DOCUMENTS);
-    append_posting(&(struct insertion){index, document, weight}, (struct token){token, 1});
+    if (index->count == index->capacity) {
+        index->capacity = 2 * index->capacity + 1024;
+        index->postings = xrealloc(index->postings, index->capacity * sizeof *index->postings);
+    }
+    index->postings[index->count++] = (struct bm25_posting){token, document, weight};
+    index->lengths[document] += weight;
 }
 
 /* The frequency breaks ties, so that the sums do not depend on the C library's sort. */
@@ -83,7 +61,8 @@ void bm25_release(struct bm25_index *index)
     *index = (struct bm25_index){0};
 }
 
-size_t bm25_find_postings(const struct bm25_index *index, uint32_t token, size_t *first)
+/* Returns the number of documents that have the token, whose postings start at `first`. */
+static size_t bm25_find_postings(const struct bm25_index *index, uint32_t token, size_t *first)
 {
     size_t low = 0, high = index->count;
     while (low < high) {
@@ -99,6 +78,15 @@ size_t bm25_find_postings(const struct bm25_index *index, uint32_t token, size_t
     return high - low;
 }
 
+double bm25_get_frequency(const struct bm25_index *index, uint32_t document, uint32_t token)
+{
+    size_t first, count = bm25_find_postings(index, token, &first);
+    for (size_t i = first; i < first + count; i++)
+        if (index->postings[i].document == document)
+            return index->postings[i].frequency;
+    return 0;
+}
+
 double bm25_get_idf(const struct bm25_index *index, uint32_t token)
 {
     size_t first;
@@ -106,25 +94,19 @@ double bm25_get_idf(const struct bm25_index *index, uint32_t token)
     return log(1 + (index->document_count - count + 0.5) / (count + 0.5));
 }
 
-void bm25_score(const struct bm25_index *index, const struct bm25_index *vocabulary,
-                const struct token_set *query, struct bm25_match matches[BM25_DOCUMENTS])
+void bm25_score(const struct bm25_index *index, const struct token_set *query,
+                double scores[BM25_DOCUMENTS])
 {
-    double total_weight = 0;
-    memset(matches, 0, BM25_DOCUMENTS * sizeof *matches);
+    memset(scores, 0, BM25_DOCUMENTS * sizeof *scores);
     for (const struct token *token = query->items; token < query->items + query->count; token++) {
         size_t first, count = bm25_find_postings(index, token->hash, &first);
         double term_weight = token->weight * bm25_get_idf(index, token->hash);
-        if (count || bm25_find_postings(vocabulary, token->hash, &(size_t){0}))
-            total_weight += term_weight;
         for (size_t i = first; i < first + count; i++) {
             const struct bm25_posting *posting = &index->postings[i];
             double relative_length = index->lengths[posting->document] / index->average_length;
             double damping = BM25_K1 * (1 - BM25_B + BM25_B * relative_length);
-            matches[posting->document].score +=
+            scores[posting->document] +=
                 term_weight * posting->frequency * (BM25_K1 + 1) / (posting->frequency + damping);
-            matches[posting->document].coverage += term_weight;
         }
     }
-    for (size_t i = 0; i < BM25_DOCUMENTS && total_weight > 0; i++)
-        matches[i].coverage /= total_weight;
 }

@@ -3,6 +3,7 @@
 #define LAB_APP_SEARCH_DRILLS_H
 
 #include "lab/app/open/home_drills.h"
+#include "lab/app/search/cues.h"
 
 enum drill_match {
     DRILL_MATCH_NONE,
@@ -10,6 +11,7 @@ enum drill_match {
     DRILL_MATCH_JOB      /* "set up Sentinel" */
 };
 
-enum drill_match search_match_drill(const struct drill_listing *drill, const char *typed);
+enum drill_match search_match_drill(const struct drill_listing *drill,
+                                    const struct cue_text *query);
 
 #endif

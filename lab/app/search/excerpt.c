@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "lab/app/open/home.h"
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/open/home_faq.h"
 #include "lab/app/search/corpus.h"
@@ -158,25 +159,17 @@ static const struct faq_entry *excerpt_find_entry(const struct found_row *row,
                                                   const struct model *model,
                                                   const struct ranking *ranking)
 {
-    const struct faq *faq = home_get_faq(model);
-    const struct faq_entry *best = NULL;
-    double best_score = -1;
-
-    for (uint32_t i = 0; i < faq->count; i++) {
-        const struct faq_entry *entry = &faq->entries[i];
-        if (!excerpt_is_entry_of(entry, row, model))
-            continue;
-
-        const char *question = entry->question.in[ranking->language];
-        const char *words = entry->words.in[ranking->language];
-        double score = score_sentence(ranking, question, strlen(question)) +
-                       score_sentence(ranking, words, strlen(words));
-        if (score > best_score) {
-            best = entry;
-            best_score = score;
-        }
+    for (uint32_t i = 0; i < ranking->count; i++) {
+        const struct faq_entry *entry = ranking->items[i].document->target.entry;
+        if (entry && excerpt_is_entry_of(entry, row, model))
+            return entry;
     }
-    return best;
+
+    const struct faq *faq = home_get_faq(model);
+    for (uint32_t i = 0; i < faq->count; i++)
+        if (excerpt_is_entry_of(&faq->entries[i], row, model))
+            return &faq->entries[i];
+    return NULL;
 }
 
 /* A conclusion with a measured figure needs a run, so the fix replaces it. */

@@ -80,7 +80,7 @@ void thesaurus_release(struct thesaurus *thesaurus)
 static bool thesaurus_starts_ending(uint16_t letter)
 {
     const uint_least16_t *ending = u" 은는이가을를의에로와과도만랑으어아었았고기지게나면다던더서야"
-                                   u"려까습죠네음힌요보부당씩인일";
+                                   u"려까습죠네음힌요보부당씩인일라란";
     while (*ending && *ending != letter)
         ending++;
     return *ending != 0;
@@ -133,19 +133,20 @@ static unsigned thesaurus_look_up(const struct thesaurus *thesaurus, const uint1
     return longest;
 }
 
-int meanings_find(const struct meanings *meanings, uint32_t id)
-{
-    for (unsigned i = 0; i < meanings->count; i++)
-        if (meanings->items[i].id == id)
-            return (int)i;
-    return -1;
-}
-
 static void meanings_add(struct meanings *meanings, struct meaning meaning)
 {
-    if (meaning.id != THESAURUS_IGNORED && meanings->count < MEANINGS_MAX &&
-        meanings_find(meanings, meaning.id) < 0)
+    for (unsigned i = 0; i < meanings->count; i++)
+        if (meanings->items[i].id == meaning.id)
+            return;
+    if (meaning.id != THESAURUS_IGNORED && meanings->count < MEANINGS_MAX)
         meanings->items[meanings->count++] = meaning;
+}
+
+static bool meanings_ends_like_verb(const struct cue_word *word)
+{
+    static const char endings[] = "요까죠데면고서지게는던다니야며려해된한할될어아라냐음됨함";
+    const size_t syllable = strlen("요");
+    return memmem(endings, sizeof endings, word->start + word->length - syllable, syllable) != NULL;
 }
 
 static void meanings_add_stem(struct meanings *meanings, const struct cue_text *text, uint8_t index)
@@ -163,9 +164,11 @@ static void meanings_add_stem(struct meanings *meanings, const struct cue_text *
     if (ascii_is_digit(*word->start) && word->start[word->length - 1] == '0')
         return;
 
-    /* The stem is the second token of an English word, and the first of a Korean one. */
-    uint32_t stem = tokens.items[is_english && tokens.count > 1].hash;
-    meanings_add(meanings, (struct meaning){.id = stem, .word = index});
+    /* The stem is the second token of an English word, and the first of a Korean one. It is
+     * inverted, because an index has both the tokens and the meanings. */
+    uint32_t stem = ~tokens.items[is_english && tokens.count > 1].hash;
+    meanings_add(meanings,
+                 (struct meaning){stem, index, !is_english && meanings_ends_like_verb(word)});
 }
 
 /* Inside a word, only a part of a Korean compound or a unit, as in 4GB, has a meaning. */
@@ -181,6 +184,7 @@ void meanings_collect(struct meanings *meanings, const struct thesaurus *thesaur
 {
     unsigned word_start = 0, phrase_end = 0;
     meanings->count = 0;
+    meanings->ignored_words = 0;
 
     for (unsigned i = 0; i < text->letter_count; i++) {
         const uint16_t *at = text->letters + i;
@@ -191,11 +195,13 @@ void meanings_collect(struct meanings *meanings, const struct thesaurus *thesaur
         if (i > word_start && !meanings_may_start_inside(at, i == phrase_end || i > word_start + 1))
             continue;
 
-        struct meaning meaning = {.word = text->word_indexes[i], .has_synonyms = true};
+        struct meaning meaning = {.word = text->word_indexes[i]};
         unsigned length = thesaurus_look_up(thesaurus, at, &meaning.id);
         if (length > 1 || (length && (i == word_start || i == phrase_end))) {
             meanings_add(meanings, meaning);
             phrase_end = i + length;
+            if (meaning.id == THESAURUS_IGNORED && i == word_start)
+                meanings->ignored_words |= UINT64_C(1) << meaning.word;
         } else if (i == word_start) {
             meanings_add_stem(meanings, text, meaning.word);
         }

@@ -22,9 +22,10 @@ struct meanings {
     struct meaning {
         uint32_t id;
         uint8_t word; /* The index of the word in which it first occurs. */
-        bool has_synonyms;
+        bool is_verb; /* It has no synonyms, and ends like a Korean verb. */
     } items[MEANINGS_MAX];
     unsigned count;
+    uint64_t ignored_words; /* One bit for each word that the thesaurus says to ignore. */
 };
 
 /* The thesaurus stays empty if the content has no such file. */
@@ -34,7 +35,5 @@ void thesaurus_release(struct thesaurus *thesaurus);
 /* Collects the distinct meanings, without stop words. */
 void meanings_collect(struct meanings *meanings, const struct thesaurus *thesaurus,
                       const struct cue_text *text);
-/* Returns the meaning's index, or -1. */
-int meanings_find(const struct meanings *meanings, uint32_t id);
 
 #endif

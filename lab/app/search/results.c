@@ -42,6 +42,16 @@ void found_add_row(struct found *found, struct found_row row, const char *name, 
     found->rows[at] = row;
 }
 
+struct found_row *found_find_row(struct found *found, const struct found_row *row)
+{
+    for (struct found_row *other = found->rows; other < found->rows + found->count; other++)
+        if (other->kind == row->kind && other->drill == row->drill &&
+            other->lesson == row->lesson && other->experiment == row->experiment &&
+            other->question == row->question)
+            return other;
+    return NULL;
+}
+
 void found_mark_rows_related(struct found *found)
 {
     for (uint32_t i = 0; i < found->count; i++) {

@@ -4,7 +4,6 @@
 
 #include "lab/app/model/field.h"
 #include "lab/app/model/screens.h"
-#include "lab/app/search/relevance.h"
 
 #define FOUND_MAX          100
 #define SEARCH_ALL_ANSWERS 1 /* The screen opens with this list instead of the prompt. */
@@ -44,9 +43,9 @@ struct found_row {
 struct found {
     char query[FIELD_BYTES];
     const char *note; /* Says that the lab has no answer, or where else to look. May be NULL. */
-    struct relevance relevance; /* The result that it names comes first. */
     struct found_row rows[FOUND_MAX];
     uint32_t count, cursor;
+    bool is_answered;       /* The first results cover the query. */
     bool is_result_open;    /* Esc then returns to the results instead of home. */
     bool has_literal_match; /* A page or an error has every word, so it may be the answer. */
     bool more;              /* Only the best FOUND_MAX results were kept. */
@@ -58,6 +57,8 @@ extern const struct words found_tags[FOUND_DRILL + 1], found_related_tag;
 struct found *found_of(const struct model *model);
 /* Inserts a result at its rank. Without `words`, the row keeps its own. */
 void found_add_row(struct found *found, struct found_row row, const char *name, const char *words);
+/* Returns the row that opens the same lesson, answer, experiment or drill, or NULL. */
+struct found_row *found_find_row(struct found *found, const struct found_row *row);
 /* Marks the lessons, answers and experiments so far as only related. */
 void found_mark_rows_related(struct found *found);
 

@@ -13,7 +13,6 @@
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/app/search/drills.h"
 #include "lab/app/search/excerpt.h"
-#include "lab/app/search/faq_match.h"
 #include "lab/app/search/match.h"
 #include "lab/course/faq/faq.h"
 #include "lab/app/search/symptom_rows.h"
@@ -29,8 +28,7 @@
 #define SCORE_LISTED 100000 /* For the lessons and pages of a shared term. */
 #define WEAK_SHARE   0.4    /* A result below this share of the best score is not shown. */
 
-static const struct words mention_tag = {{"mention", "언급"}}, system_tag = {{"system", "시스템"}},
-                          command_tag = {{"command", "명령"}},
+static const struct words system_tag = {{"system", "시스템"}}, command_tag = {{"command", "명령"}},
                           subcommand_tag = {{"subcommand", "하위 명령"}},
                           kind_tag = {{"component", "구성 요소"}},
                           setting_tag = {{"setting", "설정"}}, metric_tag = {{"metric", "지표"}},
@@ -49,7 +47,6 @@ struct query {
     const struct search_entry *topic; /* May be NULL. */
     char topic_lessons[FIELD_BYTES];
     struct ranking ranking;
-    struct relevance relevance;
     struct phrases phrases; /* The topic's names, or else the query's words. */
     bool is_question;       /* A single term asks nothing, so any mention of it is a result. */
     bool needs_all;         /* The phrases are words, and a result must contain each of them. */
@@ -150,91 +147,90 @@ static unsigned text_score(const struct query *query, const char *text)
     return typed + (query->needs_all && others ? 1 : others);
 }
 
-static unsigned convert_score(const struct query *query, double score)
-{
-    return score < WEAK_SHARE * query->ranking.best ? 0 : (unsigned)(SCORE_UNIT * score);
-}
-
-/* Puts what the judgment names first, and tells the other results of a question apart from it. */
-static void apply_relevance(const struct query *query, struct found_row *row)
-{
-    const struct relevance *best = &query->relevance;
-    bool is_on_subject = row->kind == FOUND_LESSON ? row->lesson == best->lesson
-                                                   : row->experiment == best->experiment;
-    enum found_kind kind = best->experiment == RELEVANCE_ABSENT ? FOUND_LESSON : FOUND_EXPERIMENT;
-    if (best->question != RELEVANCE_ABSENT)
-        kind = FOUND_ANSWER;
-    is_on_subject &= row->kind != FOUND_ANSWER || (uint32_t)row->question == best->question;
-    if (is_on_subject && row->kind == kind && query->needs_all)
-        row->score += SCORE_LISTED;
-    else if (is_on_subject && row->kind == kind && query->names_further_question)
-        row->score += 2 * MAX_PHRASES * SCORE_LISTED;
-    row->is_related = query->found->note ||
-                      (query->is_question && (!is_on_subject || best->level != RELEVANCE_ANSWERED));
-    if (is_on_subject && !row->is_related && query->is_question)
-        row->entry = best->entry;
-    if (row->is_related)
-        row->tag = best->level == RELEVANCE_NONE ? &mention_tag : &found_related_tag;
-}
-
-static void search_lesson(const struct query *query, const struct lesson *lesson, uint32_t index)
-{
-    const char *id = lesson->id + strspn(lesson->id, "0123456789");
-    unsigned listed = listed_score(query, query->topic_lessons, id + (*id == '-'));
-    struct found_row row = {.kind = FOUND_LESSON,
-                            .score = convert_score(query, query->ranking.lessons[index]),
-                            .lesson = index,
-                            .tag = &found_tags[FOUND_LESSON]};
-    row.score += listed >= SCORE_LISTED ? listed : 0;
-    row.is_subject = listed >= SCORE_LISTED || ranking_is_subject(&query->ranking, index);
-    apply_relevance(query, &row);
-    if (!row.score)
-        return;
-    found_add_row(query->found, row, lesson->text[query->language].title, NULL);
-}
-
 static void append_both_languages(struct text *to, const struct words *words)
 {
     text_printf(to, "%s\n%s\n", words->in[LANGUAGE_EN], words->in[LANGUAGE_KO]);
 }
 
-static void add_answer(const struct query *query, const struct experiment *experiment,
-                       struct found_row row)
+static struct found_row make_row(const struct search_candidate *target)
 {
-    const struct tradeoffs *table = questions_get_table(experiment, row.question);
-    row.kind = FOUND_ANSWER;
-    row.tag = &found_tags[FOUND_ANSWER];
-    apply_relevance(query, &row);
-    if (!row.score && query->found->query[0])
-        return;
-    found_add_row(query->found, row, table->question.in[query->language], NULL);
+    if (target->experiment == SEARCH_ABSENT)
+        return (struct found_row){.kind = FOUND_LESSON, .lesson = target->lesson};
+    if (target->question == SEARCH_ABSENT)
+        return (struct found_row){.kind = FOUND_EXPERIMENT, .experiment = target->experiment};
+    return (struct found_row){
+        .kind = FOUND_ANSWER, .experiment = target->experiment, .question = (int)target->question};
 }
 
-/* An experiment has one row, which opens its best scene, and a row for each of its answers. */
-static void search_experiment(const struct query *query, const struct model *model, uint32_t index)
+/* Several documents may open the same content, which is listed once, at the rank of the first. */
+static void add_course_row(struct found *found, const struct model *model, struct found_row row)
 {
-    const struct experiment *experiment = home_get_experiments(model)->items[index];
-    const struct ranked_experiment *ranked = &query->ranking.experiments[index];
-    struct found_row row = {.kind = FOUND_EXPERIMENT,
-                            .score = convert_score(query, ranked->score),
-                            .experiment = index,
-                            .scene_number = ranked->scene_number,
-                            .tag = &found_tags[FOUND_EXPERIMENT]};
-    for (int i = 0; i < questions_count(experiment); i++) {
-        unsigned score = convert_score(query, ranked->answers[i]);
-        if ((score || index == query->relevance.experiment) &&
-            !home_is_question_copy(model, index, i))
-            add_answer(query, experiment,
-                       (struct found_row){.score = score, .experiment = index, .question = i});
+    const enum language language = model->language;
+    struct found_row *listed = found_find_row(found, &row);
+    if (listed && !listed->entry && !listed->scene_number)
+        listed->entry = row.entry;
+    if (listed)
+        return;
+
+    row.tag = row.is_related ? &found_related_tag : &found_tags[row.kind];
+    if (row.kind == FOUND_LESSON) {
+        found_add_row(found, row, home_of(model)->lessons[row.lesson]->text[language].title, NULL);
+        return;
     }
-    if (row.scene_number)
-        text_add(&TEXT(row.words),
-                 experiment->scenes[row.scene_number - 1].button.in[query->language]);
+
+    const struct experiment *experiment = home_get_experiments(model)->items[row.experiment];
+    const char *title = experiment->title.in[language];
+    if (row.kind == FOUND_ANSWER)
+        title = questions_get_table(experiment, row.question)->question.in[language];
+    else if (row.scene_number)
+        text_add(&TEXT(row.words), experiment->scenes[row.scene_number - 1].button.in[language]);
     else
-        home_append_experiment_teaser(&TEXT(row.words), experiment, HOOK_COLUMNS, query->language);
-    apply_relevance(query, &row);
-    if (row.score)
-        found_add_row(query->found, row, experiment->title.in[query->language], NULL);
+        home_append_experiment_teaser(&TEXT(row.words), experiment, HOOK_COLUMNS, language);
+    found_add_row(found, row, title, NULL);
+}
+
+/* A bare term leads to the lessons that list it in `terms` or `related`. */
+static void search_listed_lessons(const struct query *query, const struct model *model)
+{
+    const char *list = query->topic_lessons;
+    for (char name[SEARCH_NAME_BYTES]; text_list_next(&list, name, sizeof name);) {
+        struct found_row row = {.kind = FOUND_LESSON,
+                                .score = listed_score(query, query->topic_lessons, name),
+                                .is_subject = true,
+                                .is_related = query->found->note != NULL};
+        for (; row.score >= SCORE_LISTED && row.lesson < home_of(model)->lesson_count;
+             row.lesson++) {
+            const struct lesson *lesson = home_of(model)->lessons[row.lesson];
+            if (lesson->whole && search_terms_names_lesson(name, lesson->id))
+                add_course_row(query->found, model, row);
+        }
+    }
+}
+
+static void search_ranked_documents(const struct query *query, const struct model *model)
+{
+    const struct ranking *ranking = &query->ranking;
+    const struct ranked_document *best = ranking->items;
+    const struct faq_entry *answer = ranking->candidates.items[0].entry;
+
+    for (const struct ranked_document *ranked = best; ranked < best + ranking->count; ranked++) {
+        const struct search_document *document = ranked->document;
+        const bool is_answer = answer && document->target.entry == answer;
+        struct found_row row = make_row(&document->target);
+
+        /* The best lesson's experiments are always worth showing. */
+        if (ranked->score < WEAK_SHARE * best->score &&
+            !(row.kind == FOUND_EXPERIMENT && document->lessons & best->document->lessons))
+            continue;
+
+        row.score = (unsigned)(SCORE_UNIT * ranked->score);
+        row.scene_number = document->scene_number;
+        row.is_subject = ranking->is_answered && (is_answer || ranked->lesson == best->lesson);
+        row.is_related = query->found->note || (query->is_question && !row.is_subject);
+        if (is_answer && query->is_question && !row.is_related)
+            row.entry = answer;
+        add_course_row(query->found, model, row);
+    }
 }
 
 /* A drill comes first if the query asks for its job. Otherwise it follows the best explanations. */
@@ -242,12 +238,15 @@ static void search_drills(const struct model *model, struct found *found)
 {
     const struct home_drills *drills = home_get_drills(model);
     unsigned third_score = found->rows[2].score;
+    struct cue_text text;
+    cues_read_question(&text, found->query);
+
     for (uint32_t i = 0; i < drills->count && !found->note; i++) {
-        enum drill_match match = search_match_drill(&drills->items[i], found->query);
+        enum drill_match match = search_match_drill(&drills->items[i], &text);
         struct found_row row = {FOUND_DRILL, third_score, .drill = i,
                                 .tag = &found_tags[FOUND_DRILL]};
         if (match == DRILL_MATCH_JOB) {
-            if (found->relevance.level != RELEVANCE_ANSWERED)
+            if (!found->is_answered)
                 found_mark_rows_related(found);
             row.score = FOUND_SCORE_FIRST;
             found->has_literal_match = true;
@@ -344,41 +343,35 @@ static void search_errors(const struct query *query, const struct error_code *co
     }
 }
 
-/* A bare term is answered by the lesson that lists it in `terms`. A topic with a note has no
- * lesson of its own, so its lesson is only the closest one. */
-static void apply_topic(struct relevance *relevance, struct model *model,
-                        const struct search_entry *topic, const char *lessons, bool is_exact)
-{
-    char id[sizeof home_of(model)->lessons[0]->id] = "";
-    bool has_note = get_topic_note(topic, LANGUAGE_EN) != NULL;
-    if (!has_note && !is_exact)
-        return;
-    text_list_next(&lessons, id, sizeof id);
-    uint32_t lesson = relevance_find_lesson(model, id);
-    relevance->is_technical = true;
-    if (lesson != RELEVANCE_ABSENT && lesson != relevance->lesson &&
-        (is_exact || relevance->level != RELEVANCE_ANSWERED))
-        relevance_move_to_lesson(relevance, model, lesson);
-    if (lesson != RELEVANCE_ABSENT || (has_note && relevance->level == RELEVANCE_ANSWERED))
-        relevance->level = has_note ? RELEVANCE_RELATED : RELEVANCE_ANSWERED;
-}
-
 /* No lesson teaches the subject of such a question, so its lesson has at most a footnote on it. */
-static bool has_further_tour(const struct model *model, const struct relevance *relevance)
+static bool has_further_tour(const struct model *model, const struct search_candidate *target)
 {
-    if (relevance->question == RELEVANCE_ABSENT)
+    if (target->question == SEARCH_ABSENT)
         return false;
     uint32_t step = path_find_question(
-        model, home_get_experiments(model)->items[relevance->experiment], (int)relevance->question);
+        model, home_get_experiments(model)->items[target->experiment], (int)target->question);
     return path_get_kind(step) == PATH_QUESTION && path_get_item(model, step)->tour;
 }
 
-static struct query *judge_query(struct model *model, const char *typed)
+static bool names_experiment_of_answer(const struct model *model, const struct ranking *ranking)
+{
+    const struct faq_entry *answer = ranking->candidates.items[0].entry;
+    if (!answer || !answer->experiment[0] || !ranking->is_answered)
+        return false;
+
+    const struct search_candidate *best = &ranking->items[0].document->target;
+    return best->question == SEARCH_ABSENT &&
+           (int)best->experiment == home_find_experiment(model, answer->experiment);
+}
+
+static struct query *rank_query(struct model *model, const char *typed)
 {
     static struct query query; /* It is too large for the page's stack. */
     char expanded[2 * FIELD_BYTES];
     bool exact;
-    query = (struct query){.language = model->language, .topic = find_topic(typed, &exact)};
+    memset(&query, 0, sizeof query);
+    query.language = model->language;
+    query.topic = find_topic(typed, &exact);
     if (query.topic)
         list_topic_lessons(&TEXT(query.topic_lessons), query.topic);
     query.needs_all = !exact;
@@ -392,49 +385,19 @@ static struct query *judge_query(struct model *model, const char *typed)
     /* The first name of a topic is the one that the lessons use. */
     text_printf(&TEXT(expanded), "%s, %s", typed, has_synonyms ? query.phrases.at[0] : "");
     ranking_compute(&query.ranking, model, expanded);
-    query.relevance = relevance_judge(model, &query.ranking, typed);
-    query.names_further_question = exact && has_further_tour(model, &query.relevance);
-    if (query.names_further_question && has_synonyms)
-        query.relevance.level = RELEVANCE_ANSWERED;
-    else if (query.topic)
-        apply_topic(&query.relevance, model, query.topic, query.topic_lessons, exact);
+
+    struct search_candidates *candidates = &query.ranking.candidates;
+    query.names_further_question =
+        (has_synonyms || names_experiment_of_answer(model, &query.ranking)) && candidates->count &&
+        has_further_tour(model, candidates->items);
+    candidates->is_technical |= query.topic != NULL;
+    candidates->is_clear &= !get_topic_note(query.topic, LANGUAGE_EN);
     return &query;
-}
-
-struct relevance search_judge(struct model *model, const char *question)
-{
-    return judge_query(model, question)->relevance;
-}
-
-const char *search_get_own_question(const struct model *model, const struct relevance *relevance,
-                                    enum language language)
-{
-    if (relevance->level == RELEVANCE_NONE)
-        return "";
-    if (relevance->experiment == RELEVANCE_ABSENT) {
-        const struct lesson_text *text =
-            &home_of(model)->lessons[relevance->lesson]->text[language];
-        return text->asks ? text->asks : text->title;
-    }
-    const struct experiment *experiment = home_get_experiments(model)->items[relevance->experiment];
-    if (relevance->question == RELEVANCE_ABSENT)
-        return experiment->title.in[language];
-    return questions_get_table(experiment, (int)relevance->question)->question.in[language];
 }
 
 struct search_candidates search_find_candidates(struct model *model, const char *question)
 {
-    struct relevance next = search_judge(model, question);
-    const struct faq_entry *first = next.entry;
-    struct search_candidates found = {.is_clear = next.level == RELEVANCE_ANSWERED,
-                                      .asks_definition = next.asks_definition,
-                                      .is_technical = next.is_technical};
-    for (uint32_t rank = 0; next.level != RELEVANCE_NONE && found.count < SEARCH_MAX_CANDIDATES;
-         next = faq_match_get_ranked(model, rank++))
-        if (!found.count || next.entry != first)
-            found.items[found.count++] =
-                (struct search_candidate){next.lesson, next.experiment, next.question, next.entry};
-    return found;
+    return rank_query(model, question)->ranking.candidates;
 }
 
 const char *search_get_candidate_question(const struct model *model,
@@ -443,46 +406,65 @@ const char *search_get_candidate_question(const struct model *model,
 {
     if (candidate->entry)
         return candidate->entry->question.in[language];
-    const struct relevance relevance = {.level = RELEVANCE_RELATED,
-                                        .lesson = candidate->lesson,
-                                        .experiment = candidate->experiment,
-                                        .question = candidate->question};
-    return search_get_own_question(model, &relevance, language);
+    if (candidate->experiment == SEARCH_ABSENT) {
+        const struct lesson_text *text =
+            &home_of(model)->lessons[candidate->lesson]->text[language];
+        return text->asks ? text->asks : text->title;
+    }
+
+    const struct experiment *experiment = home_get_experiments(model)->items[candidate->experiment];
+    if (candidate->question == SEARCH_ABSENT)
+        return experiment->title.in[language];
+    return questions_get_table(experiment, (int)candidate->question)->question.in[language];
+}
+
+/* The words of a quoted error would outweigh the question around it, so that is ranked alone
+ * if it has a clear answer, or if it has any answer and ends before the error. */
+static struct query *rank_question(struct model *model, const char *typed)
+{
+    const struct symptom_match error = symptoms_match_any(typed);
+    if (symptoms_is_only_mentioned(error, typed)) {
+        char rest[FIELD_BYTES];
+        const char *question_end = memchr(typed, '?', (size_t)(error.start - typed));
+        if (question_end)
+            text_add_bytes(&TEXT_CLEARED(rest), typed, (size_t)(question_end + 1 - typed));
+        else
+            text_printf(&TEXT_CLEARED(rest), "%.*s %s", (int)(error.start - typed), typed,
+                        error.end);
+
+        struct query *query = rank_query(model, rest);
+        const struct ranking *ranking = &query->ranking;
+        if (ranking->candidates.is_clear || (ranking->is_answered && question_end))
+            return query;
+    }
+    return rank_query(model, typed);
 }
 
 static struct query *search_course(struct model *model, const char *typed, struct found *found)
 {
-    struct query *query = judge_query(model, typed);
+    struct query *query = rank_question(model, typed);
     query->found = found;
     memset(found, 0, sizeof *found);
     text_add(&TEXT(found->query), typed + strspn(typed, " "));
     found->note = get_topic_note(query->topic, model->language);
-    found->relevance = query->relevance;
-    for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
-        if (home_of(model)->lessons[i]->whole)
-            search_lesson(query, home_of(model)->lessons[i], i);
-    for (uint32_t i = 0; i < home_get_experiments(model)->searchable_count; i++)
-        search_experiment(query, model, i);
-    return query;
-}
+    found->is_answered = query->ranking.is_answered;
 
-void search_lessons_and_answers(struct model *model, const char *query, struct found *found)
-{
-    search_course(model, query, found);
+    if (query->names_further_question) {
+        struct found_row answer = make_row(query->ranking.candidates.items);
+        answer.score = 2 * MAX_PHRASES * SCORE_LISTED;
+        add_course_row(found, model, answer);
+    }
+    search_listed_lessons(query, model);
+    search_ranked_documents(query, model);
+    return query;
 }
 
 static void note_missing_answer(const struct query *query, struct found *found)
 {
-    static const struct words notes[] = {
-        [RELEVANCE_NONE] =
-            {{"No lesson answers this. These results only share some of its words.",
-              "이 질문에 답하는 강의는 없습니다. 아래는 일부 단어만 일치하는 결과입니다."}},
-        [RELEVANCE_RELATED] =
-            {{"No lesson answers this directly, but these results are related.",
-              "이 질문에 바로 답하는 강의는 없습니다. 아래는 관련 있는 내용입니다."}},
-        [RELEVANCE_ANSWERED] = {{NULL, NULL}}};
-    if (!found->note && query->is_question && !found->has_literal_match)
-        found->note = notes[query->relevance.level].in[query->language];
+    if (!found->note && query->is_question && !found->has_literal_match && !found->is_answered)
+        found->note =
+            tr(query->language, "No lesson clearly answers this. These results come closest.",
+               "이 질문에 꼭 맞는 강의를 찾지 못했습니다. 아래는 가장 가까운 결과입니다.");
 }
 
 /* A bare term is searched with its synonyms, which must not lead past its answer to a note. */
@@ -521,12 +503,13 @@ void search_list_answers(struct model *model, struct found *found)
 {
     static struct query query;
     const struct home_experiments *experiments = home_get_experiments(model);
-    query = (struct query){.found = found, .language = model->language};
+    query.found = found;
     memset(found, 0, sizeof *found);
     for (uint32_t i = 0; i < experiments->searchable_count; i++)
         for (int k = 0; k < questions_count(experiments->items[i]); k++)
             if (!home_is_question_copy(model, i, k))
-                add_answer(&query, experiments->items[i],
-                           (struct found_row){.experiment = i, .question = k});
+                add_course_row(
+                    found, model,
+                    (struct found_row){.kind = FOUND_ANSWER, .experiment = i, .question = k});
     add_excerpts(model, &query);
 }

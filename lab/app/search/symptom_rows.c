@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lab/app/open/home.h"
 #include "lab/app/open/home_drills.h"
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/open/home_faq.h"
@@ -29,14 +30,17 @@ static const char *symptom_rows_locate_drill(struct found_row *row, const struct
 static const char *symptom_rows_locate_lesson(struct found_row *row, const struct model *model,
                                               const struct search_entry *entry)
 {
-    row->lesson = relevance_find_lesson(model, entry->lesson);
-    if (row->lesson == RELEVANCE_ABSENT)
-        return NULL;
+    for (uint32_t i = 0; i < home_of(model)->lesson_count; i++) {
+        const struct lesson *lesson = home_of(model)->lessons[i];
+        if (!lesson->whole || !search_terms_names_lesson(entry->lesson, lesson->id))
+            continue;
 
-    const struct lesson *lesson = home_of(model)->lessons[row->lesson];
-    row->kind = FOUND_LESSON;
-    row->entry = faq_find(home_get_faq(model), lesson->id, entry->faq);
-    return lesson->text[model->language].title;
+        row->kind = FOUND_LESSON;
+        row->lesson = i;
+        row->entry = faq_find(home_get_faq(model), lesson->id, entry->faq);
+        return lesson->text[model->language].title;
+    }
+    return NULL;
 }
 
 static const char *symptom_rows_locate_experiment(struct found_row *row, const struct model *model,
@@ -77,21 +81,16 @@ static const char *symptom_rows_locate(struct found_row *row, const struct model
  * ranks higher and stays. */
 static bool symptom_rows_remove_duplicate(struct found *found, struct found_row *row)
 {
-    for (uint32_t i = 0; i < found->count; i++) {
-        struct found_row *other = &found->rows[i];
-        if (other->kind != row->kind || other->drill != row->drill ||
-            other->lesson != row->lesson || other->experiment != row->experiment ||
-            other->question != row->question)
-            continue;
-        if (other->score >= row->score)
-            return false;
+    struct found_row *other = found_find_row(found, row);
+    if (!other)
+        return true;
+    if (other->score >= row->score)
+        return false;
 
-        if (!row->entry)
-            row->entry = other->entry;
-        found->count--;
-        memmove(other, other + 1, (found->count - i) * sizeof *other);
-        break;
-    }
+    if (!row->entry)
+        row->entry = other->entry;
+    found->count--;
+    memmove(other, other + 1, (size_t)(found->rows + found->count - other) * sizeof *other);
     return true;
 }
 
@@ -103,8 +102,8 @@ void symptom_rows_add(struct found *found, const struct model *model, const stru
         return;
 
     /* A question that only mentions an error keeps its own answer first. */
-    const bool is_only_mentioned = 2 * (size_t)(best.end - best.start) < strlen(found->query) &&
-                                   (found->note || found->relevance.level == RELEVANCE_ANSWERED);
+    const bool is_only_mentioned =
+        symptoms_is_only_mentioned(best, found->query) && (found->note || found->is_answered);
     if (!is_only_mentioned) {
         found_mark_rows_related(found);
         found->note = NULL;

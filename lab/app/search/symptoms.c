@@ -9,7 +9,8 @@
 #include "sim/engine/ascii.h"
 
 #define SYMPTOM_GAP_BYTES 2000 /* A URL may have a long token. */
-#define QUERY_WORD_BYTES  80   /* Such a URL is shortened, so that the words after it fit. */
+#define LABEL_BYTES       12
+#define QUERY_WORD_BYTES  80 /* Such a URL is shortened, so that the words after it fit. */
 
 static size_t symptoms_measure_word(const char *text)
 {
@@ -113,6 +114,11 @@ struct symptom_match symptoms_match_any(const char *text)
     return best;
 }
 
+bool symptoms_is_only_mentioned(struct symptom_match match, const char *text)
+{
+    return match.score && 2 * (size_t)(match.end - match.start) < strlen(text);
+}
+
 /* Returns a stack trace's root cause, or else a log's first error, or NULL. */
 static const char *symptoms_find_error_line(const char *text)
 {
@@ -158,20 +164,41 @@ static void symptoms_copy_words(struct field *query, const char *start, const ch
     field_set(query, line);
 }
 
+/* A question mark ends a word in a question, but not in a URL or in SQL such as `id = ?`. */
+static bool symptoms_has_question(const char *text)
+{
+    for (const char *at = text; *at; at++)
+        if (at[1] == '?' && (unsigned char)at[2] <= ' ' && !strchr(" =<>(,", *at))
+            return true;
+    return false;
+}
+
+/* A colon alone proves nothing, because people write "Q:" or their name before a question. */
+static bool symptoms_has_log_syntax(const char *text)
+{
+    const char *mark = strpbrk(text, ":[<");
+    if (!mark)
+        return false;
+
+    const bool has_label =
+        *mark == ':' && mark - text <= LABEL_BYTES && symptoms_find_error_line(text) != text;
+    return !has_label || strpbrk(mark + 1, ":[<");
+}
+
 bool symptoms_extract_query(struct field *query, const char *text)
 {
     const size_t length = strlen(text);
-    const bool has_log_syntax = text[strcspn(text, ":[<")] != 0;
     const bool is_long = length >= FIELD_BYTES || strcspn(text, "\n") + 1 < length;
     const struct symptom_match match = symptoms_match_any(text);
     const char *error = NULL;
 
-    if (is_long && has_log_syntax)
+    if (is_long && strpbrk(text, ":[<"))
         error = symptoms_find_error_line(text);
 
-    if (match.score && (is_long || has_log_syntax))
+    const bool is_question = length < FIELD_BYTES && symptoms_has_question(text);
+    if (match.score && !is_question && (is_long || symptoms_has_log_syntax(text)))
         symptoms_copy_words(query, match.start, match.end);
-    else if (error)
+    else if (error && !is_question)
         symptoms_copy_words(query, error, error + strcspn(error, "\n"));
     else
         symptoms_copy_words(query, text, text + length);

@@ -259,6 +259,14 @@ void search_terms_clear_cache(void)
     search_terms_release(&terms_of_content);
 }
 
+bool search_terms_names_lesson(const char *name, const char *id)
+{
+    const char *start = id + strspn(id, "0123456789");
+    start += *start == '-';
+    const size_t length = strcspn(start, "@");
+    return strncmp(name, start, length) == 0 && !name[length];
+}
+
 bool search_terms_next_name(const char **list, char name[SEARCH_NAME_BYTES])
 {
     *list += strspn(*list, ", \n");

@@ -41,6 +41,8 @@ bool search_terms_read(struct search_terms *terms, enum search_owner owner, cons
                        struct error *error);
 void search_terms_release(struct search_terms *terms);
 
+/* Returns whether an entry's `lesson` is the one with this id, such as "31-billing@course". */
+bool search_terms_names_lesson(const char *name, const char *id);
 /* Reads the next name of `terms` or `related`, and returns false at the end. */
 bool search_terms_next_name(const char **list, char name[SEARCH_NAME_BYTES]);
 /* Returns the shared term that has this name first, or NULL. */

@@ -13,7 +13,7 @@
 #include "lab/app/open/open.h"
 #include "lab/base/paths/content_paths.h"
 #include "lab/cli/manual.h"
-#include "lab/app/search/ranking.h"
+#include "lab/app/search/index.h"
 #include "lab/app/search/search.h"
 #include "lab/app/search/terms.h"
 #include "lab/session/language/help.h"
@@ -224,7 +224,7 @@ static const struct action keys[] = {
 
 static void release_search(struct model *model)
 {
-    ranking_release(model);
+    search_index_release(model);
     search_terms_clear_cache();
 }
 

@@ -19,12 +19,12 @@
     question: "What do we gain by reusing HTTP connections?"
     conclusion: "Every new HTTPS connection over TCP spends at least two round trips on handshakes, so reuse saves that time on each later request, and saves ports too."
     fix: "Share one client and its connection pool, such as a single `WebClient`, instead of creating a pool for each call."
-    words: "connection reuse, new connection per request, keep-alive benefit, HTTP client pool, how much faster, keep-alive off, new client each call, reconnect overhead, new connection for every request, benefit of keep-alive"
+    words: "connection reuse, new connection per request, keep-alive benefit, HTTP client pool, how much faster, keep-alive off, new client each call, reconnect overhead, new connection for every request, benefit of keep-alive, why use keep-alive, connectionless, first call slow and later ones fast, first call to an external API"
   ko:
     question: "HTTP 연결을 재사용하면 무엇이 좋아지나요?"
     conclusion: "새 HTTPS 연결은 TCP와 TLS 핸드셰이크에 왕복 2번 이상을 쓰므로, 재사용하면 이후 요청마다 그 시간을 줄이고 포트도 아낍니다."
     fix: "호출마다 풀을 만들지 말고 `WebClient` 하나와 그 커넥션 풀을 공유하세요."
-    words: "커넥션 재사용, 요청마다 새 연결, keep-alive 장점, HTTP 커넥션 풀, 얼마나 빨라지나, keep-alive 끄면, 매번 클라이언트 생성, 연결 오버헤드, 매번 새로 연결하는 비용, 호출할 때마다 연결 새로 맺어서 느림"
+    words: "커넥션 재사용, 요청마다 새 연결, keep-alive 장점, HTTP 커넥션 풀, 얼마나 빨라지나, keep-alive 끄면, 매번 클라이언트 생성, 연결 오버헤드, 매번 새로 연결하는 비용, 호출할 때마다 연결 새로 맺어서 느림, keep-alive를 쓰는 이유, 비연결성, 첫 요청만 느림, 두 번째 요청부터 빠름, 외부 API의 첫 호출"
 
 - id: idle-race
   tour: story
@@ -60,12 +60,12 @@
     question: "What is the TCP 3-way handshake, and what does it cost?"
     conclusion: "TCP opens a connection with SYN, SYN-ACK and ACK, so a new connection costs one round trip (RTT) before its first request can be sent."
     fix: "Reuse connections with keep-alive, especially to distant servers."
-    words: "three-way handshake, SYN-ACK, establish a TCP connection, round trip, RTT, connection setup, expensive to connect, distant server, cost of a TCP connection, how TCP connects"
+    words: "three-way handshake, SYN-ACK, establish a TCP connection, round trip, RTT, connection setup, expensive to connect, distant server, cost of a TCP connection, how TCP connects, open a TCP connection, why not 2-way"
   ko:
     question: "TCP 3-way 핸드셰이크는 무엇이고, 비용은 얼마나 되나요?"
     conclusion: "TCP는 SYN, SYN-ACK, ACK를 주고받아 연결을 맺으므로, 새 연결은 첫 요청을 보내기 전에 왕복 시간(RTT)이 한 번 더 듭니다."
     fix: "특히 서버가 멀리 있다면 keep-alive로 연결을 재사용하세요."
-    words: "3-way handshake, SYN-ACK, TCP 연결 과정, 왕복 시간, RTT, 연결 수립, 연결 비용, 쓰리웨이, TCP 연결을 맺는 순서"
+    words: "3-way handshake, SYN-ACK, TCP 연결 과정, 왕복 시간, RTT, 연결 수립, 연결 비용, 쓰리웨이, TCP 연결을 맺는 순서, TCP 연결 수립 과정, 3단계"
 
 - id: tls-cost
   tour: handshake

@@ -5,12 +5,12 @@
     question: "Does Redis lose data in a crash, and how do we prevent it?"
     conclusion: "Redis keeps data in memory, so by default a crash loses everything since the last RDB snapshot, but with the AOF, even a power cut loses only about one second."
     fix: "Run `CONFIG SET appendonly yes` on the live server, save it in redis.conf with `appendfsync everysec`, and keep RDB snapshots for backups."
-    words: "data loss, Redis dies, in-memory, volatile, power outage, keys disappear, persistence, durability, survive a crash, recover data, keep Redis data safe, only copy in Redis, recover Redis data, keys gone after a Redis crash, in-memory data when the power fails"
+    words: "data loss, Redis dies, in-memory, volatile, power outage, keys disappear, persistence, durability, survive a crash, recover data, keep Redis data safe, only copy in Redis, recover Redis data, keys gone after a Redis crash, in-memory data when the power fails, what is Redis persistence"
   ko:
     question: "Redis는 장애가 나면 데이터가 유실되나요? 어떻게 지키나요?"
     conclusion: "Redis는 데이터를 메모리에 두므로 기본 설정에서는 장애 시 마지막 RDB 스냅샷 이후의 쓰기가 유실되지만, AOF를 켜면 정전에도 약 1초 분량만 유실됩니다."
     fix: "실행 중에 `CONFIG SET appendonly yes`로 AOF를 켜고 `appendfsync everysec`과 함께 redis.conf에 저장하며, RDB 스냅샷은 백업용으로 유지하세요."
-    words: "데이터 유실, Redis가 죽으면, 인메모리, 휘발성, 정전, 데이터가 날아감, 영속화, 서버가 꺼지면, 데이터 보존, 데이터 복구, 레디스가 죽으면 데이터, 데이터 지키기, 레디스에만 저장, 레디스 장애 시 유실 대비, 인메모리인데 서버가 꺼지면, 레디스 재시작 후 최근 키가 사라짐"
+    words: "데이터 유실, Redis가 죽으면, 인메모리, 휘발성, 정전, 데이터가 날아감, 영속화, 서버가 꺼지면, 데이터 보존, 데이터 복구, 레디스가 죽으면 데이터, 데이터 지키기, 레디스에만 저장, 레디스 장애 시 유실 대비, 인메모리인데 서버가 꺼지면, 레디스 재시작 후 최근 키가 사라짐, Redis 영속성이란, Redis 백업 방식"
 
 - id: rdb-or-aof
   tour: story
@@ -19,12 +19,12 @@
     question: "How do RDB and the AOF differ, and which should we use?"
     conclusion: "RDB is a periodic snapshot that misses every later write, whereas the append-only file (AOF) logs each write, so a power cut loses only about one second."
     fix: "Use both, with `CONFIG SET appendonly yes` (also in redis.conf) for recovery and `save` rules for backups."
-    words: "RDB vs AOF, snapshot or log, append-only file, what is AOF, what is RDB, persistence mode, enable both, Redis in production, two ways Redis saves to disk, enable RDB or AOF, snapshot vs append-only log, which Redis persistence"
+    words: "RDB vs AOF, snapshot or log, append-only file, what is AOF, what is RDB, persistence mode, enable both, Redis in production, two ways Redis saves to disk, enable RDB or AOF, snapshot vs append-only log, which Redis persistence, what is the AOF"
   ko:
     question: "RDB와 AOF는 무엇이 다르고, 어느 쪽을 써야 하나요?"
     conclusion: "RDB는 주기적인 스냅샷이라 그 이후의 쓰기가 모두 빠지지만, AOF는 쓰기마다 로그를 남기므로 정전에도 약 1초 분량만 유실됩니다."
     fix: "복구용 AOF는 `CONFIG SET appendonly yes`로 켠 뒤 redis.conf에도 저장하고, 백업용 RDB는 `save` 규칙으로 유지하세요."
-    words: "RDB AOF 차이, 스냅샷과 로그, AOF란, RDB란, 영속화 방식, 둘 다 켜기, Redis 저장 방식, AOF 장단점, RDB와 AOF 중에, RDB AOF 둘 다, 레디스 영속화 방식 종류"
+    words: "RDB AOF 차이, 스냅샷과 로그, AOF란, RDB란, 영속화 방식, 둘 다 켜기, Redis 저장 방식, AOF 장단점, RDB와 AOF 중에, RDB AOF 둘 다, 레디스 영속화 방식 종류, RDB와 AOF 함께 사용"
 
 - id: slow-disk
   tour: story
@@ -86,12 +86,12 @@
     question: "How long does Redis take to restart with a lot of data?"
     conclusion: "Redis refuses requests until it has loaded all its data, so the downtime grows with the dataset, and an AOF takes up to twice as long as a snapshot."
     fix: "Make health checks wait for the load, and run a replica with Sentinel if that downtime is too long."
-    words: "restart time, load time, LOADING dataset, slow startup, large dataset, gigabytes, AOF replay, recovery time, Redis startup takes minutes, load a large dump"
+    words: "restart time, load time, LOADING dataset, slow startup, large dataset, gigabytes, AOF replay, recovery time, Redis startup takes minutes, load a large dump, RDB loads faster than the AOF, recovery speed"
   ko:
     question: "데이터가 많은 Redis는 재시작에 얼마나 걸리나요?"
     conclusion: "Redis는 데이터를 모두 읽을 때까지 요청을 거절하므로 데이터가 클수록 오래 중단되며, AOF는 스냅샷의 최대 2배가 걸립니다."
     fix: "헬스 체크가 로딩을 기다리게 하고, 그 시간이 너무 길면 레플리카와 Sentinel을 두세요."
-    words: "재시작 시간, 로딩 시간, LOADING 에러, 기동이 느림, 대용량 데이터, 재기동, AOF 로딩, 복구 시간, 레디스 뜨는 데 오래 걸림"
+    words: "재시작 시간, 로딩 시간, LOADING 에러, 기동이 느림, 대용량 데이터, 재기동, AOF 로딩, 복구 시간, 레디스 뜨는 데 오래 걸림, RDB와 AOF의 복구 속도, 로딩 속도"
 
 - id: cache-only
   tour: plug

@@ -32,7 +32,7 @@
     question: "How soon should Sentinel replace a silent master?"
     conclusion: "A 5 s timeout ends an outage in {5s:host} instead of the default's {30s:host}, but with 1 s, a brief pause causes a failover that loses writes."
     fix: "Start with `down-after-milliseconds 5000`, and keep it above the longest pause that your Redis normally has."
-    words: "down-after-milliseconds, Sentinel timeout, faster failover, failover takes 30 seconds, needless failover, too short, false failover, tune Sentinel, how many seconds until failover, detection too short"
+    words: "down-after-milliseconds, Sentinel timeout, faster failover, failover takes 30 seconds, needless failover, too short, false failover, tune Sentinel, how many seconds until failover, detection too short, notice a dead master quickly, replace a healthy master by mistake"
   ko:
     question: "Sentinel의 타임아웃은 얼마로 정해야 하나요?"
     conclusion: "중단 시간은 기본 타임아웃에서 {30s:host}, 5초에서 {5s:host}이지만, 1초까지 줄이면 잠깐의 멈춤에도 페일오버가 일어나 쓰기가 유실됩니다."

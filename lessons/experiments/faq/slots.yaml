@@ -10,7 +10,7 @@
     question: "샤딩은 무엇이고, Redis Cluster는 키를 어떻게 나누나요?"
     conclusion: "샤딩은 데이터를 여러 서버에 나누어 용량을 늘리는 방식이며, Redis Cluster는 키를 16,384개 슬롯 중 하나로 해시하고 마스터들이 슬롯을 나누어 맡습니다."
     fix: "Redis 한 대로 부족하면 `redis-cli --cluster create`에 `--cluster-replicas 1`을 주어 마스터 3대로 구성하세요."
-    words: "해시 슬롯, 16384, 레디스 클러스터란, 한 대에 안 들어감, Redis 수평 확장, 어느 노드에 저장, 키 분산, 샤딩이란, 키가 어느 노드에"
+    words: "해시 슬롯, 16384, 레디스 클러스터란, 한 대에 안 들어감, Redis 수평 확장, 어느 노드에 저장, 키 분산, 샤딩이란, 키가 어느 노드에, Redis 클러스터란"
 
 - id: sentinel-or-cluster
   tour: slots
@@ -19,7 +19,7 @@
     question: "Should we use Redis Sentinel or Redis Cluster?"
     conclusion: "Both replace a dead master automatically, but only Cluster also splits the keys across servers, which takes six Redis processes and restricts multi-key commands."
     fix: "Use Sentinel while your data and writes fit on one server, and check transactions and Lua scripts before you move to Cluster."
-    words: "Sentinel vs Cluster, cluster mode, when to use Cluster, Cluster needs Sentinel, Redis topology, move to Cluster, Cluster overkill, Cluster drawbacks, single Redis not enough, too big for one Redis, when to move to Redis Cluster, should we shard Redis, need to shard Redis"
+    words: "Sentinel vs Cluster, cluster mode, when to use Cluster, Cluster needs Sentinel, Redis topology, move to Cluster, Cluster overkill, Cluster drawbacks, single Redis not enough, too big for one Redis, when to move to Redis Cluster, should we shard Redis, need to shard Redis, when to shard Redis, sharding Redis"
   ko:
     question: "Redis Sentinel과 Cluster 중 무엇을 써야 하나요?"
     conclusion: "둘 다 죽은 마스터를 자동으로 교체하지만 키를 여러 서버에 나누는 것은 Cluster뿐이며, 대신 Redis 프로세스 6개가 필요하고 다중 키 명령이 제한됩니다."

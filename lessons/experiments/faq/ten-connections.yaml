@@ -4,9 +4,9 @@
     question: "How large should the database connection pool be?"
     conclusion: "By Little's law, the connections in use equal the request rate times the hold time, so a small pool is enough while transactions are short."
     fix: "Set `maximum-pool-size` above the peak rate times the hold time, with room for bursts, and keep all instances' total below `max_connections`."
-    words: "pool size, HikariCP sizing, maximumPoolSize, ten connections enough, Little's law, how many database connections, what is a connection pool, sizing formula, calculate DB connections from TPS, more threads than DB connections"
+    words: "pool size, HikariCP sizing, maximumPoolSize, ten connections enough, Little's law, how many database connections, what is a connection pool, sizing formula, calculate DB connections from TPS, more threads than DB connections, Tomcat threads and DB connections, default of 10"
   ko:
     question: "DB 커넥션 풀 크기는 얼마로 잡아야 하나요?"
     conclusion: "리틀의 법칙에 따라 사용 중인 커넥션 수는 초당 요청 수와 점유 시간의 곱이므로, 트랜잭션이 짧으면 작은 풀로도 충분합니다."
     fix: "`maximum-pool-size`는 피크의 초당 요청 수와 점유 시간의 곱보다 여유 있게 잡되, 모든 인스턴스의 합이 `max_connections`를 넘지 않게 하세요."
-    words: "풀 사이즈, 히카리 적정 크기, maximumPoolSize, 커넥션 10개, 리틀의 법칙, DB 커넥션 몇 개, 커넥션 풀이란, 산정 공식, DB 커넥션 수 계산"
+    words: "풀 사이즈, 히카리 적정 크기, maximumPoolSize, 커넥션 10개, 리틀의 법칙, DB 커넥션 몇 개, 커넥션 풀이란, 산정 공식, DB 커넥션 수 계산, 톰캣 스레드 수와 DB 커넥션 수"

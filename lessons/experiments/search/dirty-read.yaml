@@ -1,1 +1,1 @@
-- cues: dirty read|read uncommitted|더티 리드
+

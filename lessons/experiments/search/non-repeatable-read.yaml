@@ -1,1 +1,1 @@
-- cues: non-repeatable read|반복 불가능
+

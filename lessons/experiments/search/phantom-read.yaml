@@ -1,1 +1,1 @@
-- cues: phantom|팬텀
+

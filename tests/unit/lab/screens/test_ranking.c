@@ -1,7 +1,7 @@
 /*
  * Tests that a search for a question in the user's own words ranks its topic and its answer first.
  */
-#include "tests/unit/fixtures/meeting_fixture.h"
+#include "tests/unit/fixtures/misses_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/open/home_experiments.h"
@@ -9,9 +9,28 @@
 #include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/topics.h"
 
-#define MIN_RELEVANT_PERCENT 90
+#define TOP_RESULTS 3
 
 static struct found found;
+
+/* A topic's story has its own experiment, but the labels name the one that its lessons use. */
+static const struct experiment *get_labelled_experiment(const struct model *model,
+                                                        const struct found_row *row)
+{
+    static const char *const stories[][2] = {{"master-failure", "replication"},
+                                             {"multiplexing", "keep-alive"},
+                                             {"redundancy", "spof"},
+                                             {"two-servers", "second-server"},
+                                             {"brokers", "second-server"},
+                                             {"connection-servers", "second-server"},
+                                             {"monitoring", "alarm"}};
+    struct experiment *const *experiments = home_get_experiments(model)->items;
+
+    for (size_t i = 0; i < sizeof stories / sizeof *stories; i++)
+        if (strcmp(experiments[row->experiment]->name, stories[i][0]) == 0)
+            return experiments[home_find_experiment(model, stories[i][1])];
+    return experiments[row->experiment];
+}
 
 static bool is_row_of_lesson(const struct model *model, const struct found_row *row,
                              uint32_t lesson)
@@ -19,7 +38,7 @@ static bool is_row_of_lesson(const struct model *model, const struct found_row *
     if (row->kind == FOUND_LESSON)
         return row->lesson == lesson;
     return row->kind <= FOUND_EXPERIMENT &&
-           experiment_is_named_by_lesson(home_get_experiments(model)->items[row->experiment],
+           experiment_is_named_by_lesson(get_labelled_experiment(model, row),
                                          home_of(model)->lessons[lesson]);
 }
 
@@ -29,22 +48,6 @@ static bool is_row_on_topic(const struct model *model, const struct found_row *r
         if (strcmp(home_of(model)->lessons[i]->id + strlen("01-"), id) == 0)
             return is_row_of_lesson(model, row, i);
     return false;
-}
-
-/* A topic's story has its own experiment, which includes or replaces the answers of its lessons. */
-static bool is_row_of_story(const struct model *model, const struct found_row *row,
-                            const struct experiment *experiment, const char *question)
-{
-    const struct experiment *story = home_get_experiments(model)->items[row->experiment];
-    for (int i = 0; question[0] && row->kind == FOUND_ANSWER && i < questions_count(experiment);
-         i++)
-        if (topics_is_same_question(story, row->question, experiment, i))
-            return strcmp(questions_get_name(experiment, i), question) == 0;
-
-    return row->experiment == found.relevance.experiment &&
-           found.relevance.lesson != RELEVANCE_ABSENT &&
-           experiment_is_named_by_lesson(experiment,
-                                         home_of(model)->lessons[found.relevance.lesson]);
 }
 
 /* The answer fits, and so does its experiment or lesson, but another answer of theirs does not. */
@@ -60,7 +63,7 @@ static bool is_row_of_answer(const struct model *model, const struct found_row *
         if (row->kind == FOUND_LESSON)
             return experiment_is_named_by_lesson(experiment, home_of(model)->lessons[row->lesson]);
         if (row->kind <= FOUND_EXPERIMENT && row->experiment != i)
-            return is_row_of_story(model, row, experiment, question);
+            return get_labelled_experiment(model, row) == experiment;
         return row->kind <= FOUND_EXPERIMENT &&
                (row->kind != FOUND_ANSWER || !question[0] ||
                 strcmp(questions_get_name(experiment, row->question), question) == 0);
@@ -68,44 +71,54 @@ static bool is_row_of_answer(const struct model *model, const struct found_row *
     return is_row_on_topic(model, row, id);
 }
 
-static void assert_most_first_results_fit(const char *path,
-                                          bool (*fits)(const struct model *model,
-                                                       const struct found_row *row, char *id))
+static const char *grade_results(struct model *model, const char *ids, const char *question,
+                                 bool (*fits)(const struct model *, const struct found_row *,
+                                              char *))
 {
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    char *table = read_whole(path), *rest = NULL;
-    unsigned count = 0, relevant = 0;
-    for (char *line = strtok_r(table, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
-        char *question = strchr(line, '\t');
-        const char *ids = line;
-        bool is_relevant = false;
-        if (!question)
-            continue;
-        *question++ = 0;
-        search_lessons_and_answers(&lab->model, question, &found);
-        for (char id[64]; found.count && text_list_next(&ids, id, sizeof id);)
-            is_relevant |= fits(&lab->model, &found.rows[0], id);
-        count++;
-        relevant += is_relevant;
-        if (!is_relevant)
-            print_message("%s: %s -> %s\n", line, question, found.rows[0].name);
+    search(model, question, &found);
+    for (uint32_t i = 0; i < found.count && i < TOP_RESULTS; i++) {
+        const char *rest = ids;
+        for (char id[64]; text_list_next(&rest, id, sizeof id);)
+            if (fits(model, &found.rows[i], id))
+                return i == 0 ? NULL : "not first";
     }
-    print_message("%u of %u questions found a fitting result first.\n", relevant, count);
-    assert_true(count > 0 && 100 * relevant >= MIN_RELEVANT_PERCENT * count);
-    free(table);
+    return "not in the first three";
+}
+
+static const char *grade_topic(struct model *model, const char *ids, const char *question)
+{
+    return grade_results(model, ids, question, is_row_on_topic);
+}
+
+static const char *grade_answer(struct model *model, const char *ids, const char *question)
+{
+    return grade_results(model, ids, question, is_row_of_answer);
+}
+
+static void only_known_questions_miss_their_topic_or_answer(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    misses_assert_known(&lab->model, "questions", grade_topic);
+    misses_assert_known(&lab->model, "answers", grade_answer);
     close_lab(lab);
 }
 
-static void most_questions_find_their_topic_first(void **state)
+static void every_answer_is_found_by_its_own_question(void **state)
 {
+    static struct found all;
     (void)state;
-    assert_most_first_results_fit(OUTAGE_SOURCE_DIR "/tests/search/questions.tsv", is_row_on_topic);
-}
 
-static void most_questions_find_no_other_answer_first(void **state)
-{
-    (void)state;
-    assert_most_first_results_fit(OUTAGE_SOURCE_DIR "/tests/search/answers.tsv", is_row_of_answer);
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        struct lab *lab = open_lab(language);
+        search_list_answers(&lab->model, &all);
+        assert_true(all.count > 0);
+        for (uint32_t i = 0; i < all.count; i++) {
+            assert_true(search(&lab->model, all.rows[i].name, &found));
+            assert_string_equal(found.rows[0].name, all.rows[i].name);
+        }
+        close_lab(lab);
+    }
 }
 
 static void a_question_that_has_an_answer_finds_it_first(void **state)
@@ -172,8 +185,8 @@ static void home_opens_all_questions(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(most_questions_find_their_topic_first),
-        cmocka_unit_test(most_questions_find_no_other_answer_first),
+        cmocka_unit_test(only_known_questions_miss_their_topic_or_answer),
+        cmocka_unit_test(every_answer_is_found_by_its_own_question),
         cmocka_unit_test(a_question_that_has_an_answer_finds_it_first),
         cmocka_unit_test(the_preview_is_the_conclusion_that_matched),
         cmocka_unit_test(home_opens_all_questions),

@@ -1,92 +1,68 @@
-/* Tests that the lab tells the questions that it answers from those that it does not. */
-#include "tests/unit/fixtures/meeting_fixture.h"
+/* Tests which questions the planner offers, and when it preselects the first. */
+#include "tests/unit/fixtures/misses_fixture.h"
 
-#include "lab/app/open/home_experiments.h"
 #include "lab/app/open/home_faq.h"
-#include "lab/app/search/faq_match.h"
+#include "lab/app/search/cues.h"
 #include "lab/app/search/search.h"
-#include "lab/course/experiment/questions.h"
-#include "lab/course/experiment/topics.h"
-
-#define MIN_ANSWERED_PERCENT     93
-#define MIN_HELD_OUT_PERCENT     74
-#define MIN_NOT_ANSWERED_PERCENT 97
-#define MIN_PRINTED_SCORE        0.7 /* An entry below it has no chance of being chosen. */
 
 /* `ids` has the form of the first column of tests/search/relevance.tsv. */
-static bool is_judged_as(struct model *model, const char *ids, const char *question)
+static bool is_labelled(const struct search_candidate *candidate, const char *ids)
 {
-    struct relevance found = search_judge(model, question);
-    const char *owner = found.entry ? faq_get_owner(found.entry) : "";
-    char entry[128] = "", id[128];
-    if (found.entry)
-        text_printf(&TEXT(entry), "%s/%s", owner, found.entry->id);
+    char entry[128], id[128];
+    if (!candidate->entry)
+        return false;
 
-    for (const char *rest = ids; text_list_next(&rest, id, sizeof id);) {
-        bool is_named = strcmp(id, entry) == 0 || strcmp(id, owner) == 0;
-        if (found.level == RELEVANCE_ANSWERED ? is_named : *id == '-')
+    const char *owner = faq_get_owner(candidate->entry);
+    text_printf(&TEXT_CLEARED(entry), "%s/%s", owner, candidate->entry->id);
+    while (text_list_next(&ids, id, sizeof id))
+        if (strcmp(id, entry) == 0 || strcmp(id, owner) == 0)
             return true;
-    }
-    print_message("%s: %s -> level %d, %s\n", ids, question, (int)found.level, entry);
     return false;
 }
 
-static void assert_file_is_judged(struct lab *lab, const char *path, unsigned min_answered_percent)
+static const char *grade_candidates(struct model *model, const char *ids, const char *question)
 {
-    char *table = read_whole(path);
-    char *rest = NULL;
-    unsigned counts[2] = {0}, correct[2] = {0};
-    for (char *line = strtok_r(table, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
-        char *question = strchr(line, '\t');
-        if (!question)
-            continue;
-        *question++ = 0;
-        counts[*line != '-']++;
-        correct[*line != '-'] += is_judged_as(&lab->model, line, question);
-    }
-    free(table);
-    print_message("%u of %u covered questions got their answer, and %u of %u others got one.\n",
-                  correct[true], counts[true], counts[false] - correct[false], counts[false]);
-    assert_true(counts[true] && 100 * correct[true] >= min_answered_percent * counts[true]);
-    assert_true(100 * correct[false] >= MIN_NOT_ANSWERED_PERCENT * counts[false]);
+    const struct search_candidates found = search_find_candidates(model, question);
+    if (found.is_clear && !is_labelled(&found.items[0], ids))
+        return "wrongly preselected";
+
+    for (uint32_t i = 0; i < found.count; i++)
+        if (is_labelled(&found.items[i], ids))
+            return NULL;
+    return *ids == '-' ? NULL : "not offered";
 }
 
-static void most_questions_are_judged_correctly(void **state)
-{
-    assert_file_is_judged(*state, OUTAGE_SOURCE_DIR "/tests/search/relevance.tsv",
-                          MIN_ANSWERED_PERCENT);
-}
-
-/* OUTAGE_TEST_QUESTIONS names another file to measure. */
-static void most_held_out_questions_are_judged_correctly(void **state)
-{
-    const char *path = getenv("OUTAGE_TEST_QUESTIONS");
-    assert_file_is_judged(*state, path ? path : OUTAGE_SOURCE_DIR "/tests/search/held-out.tsv",
-                          MIN_HELD_OUT_PERCENT);
-}
-
-static void every_entry_is_found_by_its_own_question(void **state)
+static void only_known_questions_are_missed(void **state)
 {
     struct lab *lab = *state;
-    const struct faq *faq = home_get_faq(&lab->model);
-    assert_true(faq->count > 0);
-
-    for (uint32_t i = 0; i < faq->count; i++) {
-        const struct faq_entry *entry = &faq->entries[i];
-        char id[128];
-        text_printf(&TEXT(id), "%s/%s", faq_get_owner(entry), entry->id);
-        assert_true(is_judged_as(&lab->model, id, entry->question.in[i % LANGUAGES]));
-    }
+    misses_assert_known(&lab->model, "relevance", grade_candidates);
+    misses_assert_known(&lab->model, "held-out", grade_candidates);
 }
 
-static void a_study_groups_questions_are_all_judged_correctly(void **state)
+static void the_four_core_questions_are_preselected(void **state)
 {
     static const char *const cases[][2] = {
         {"persistence/data-loss", "Redis는 장애가 나면 데이터가 날아가지 않나요?"},
         {"persistence/data-loss", "Redis가 죽으면 데이터는 어떻게 지키나요?"},
+        {"persistence/data-loss", "Does Redis lose data when it crashes?"},
         {"websocket/capacity", "2코어 4GB 서버에서 웹소켓은 몇 개까지 연결할 수 있나요?"},
+        {"websocket/capacity", "How many WebSockets can a 4 GB server hold?"},
         {"keep-alive/header", "Keep-Alive 헤더란 무엇인가요?"},
+        {"keep-alive/header", "What is the Keep-Alive header?"},
         {"redundancy/spof", "SPOF란 무엇이고 어떻게 해결하나요?"},
+        {"redundancy/spof", "What is a SPOF, and how do we fix it?"}};
+    struct lab *lab = *state;
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct search_candidates found = search_find_candidates(&lab->model, cases[i][1]);
+        if (!found.is_clear || !is_labelled(&found.items[0], cases[i][0]))
+            fail_msg("`%s` does not preselect %s", cases[i][1], cases[i][0]);
+    }
+}
+
+static void a_study_groups_questions_have_no_miss(void **state)
+{
+    static const char *const cases[][2] = {
         {"02-save-point/enable-aof",
          "If I put `appendonly yes` in redis.conf and restart, is my dump.rdb data kept?"},
         {"replication/three-sentinels", "I have only two servers. Can Sentinel still fail over?"},
@@ -123,35 +99,11 @@ static void a_study_groups_questions_are_all_judged_correctly(void **state)
         {"-", "델타 동기화란 무엇인가요?"},
     };
     struct lab *lab = *state;
-    unsigned mismatches = 0;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
-        mismatches += !is_judged_as(&lab->model, cases[i][0], cases[i][1]);
-    assert_int_equal(mismatches, 0);
-}
-
-static void every_answer_is_found_by_its_own_question(void **state)
-{
-    struct lab *lab = *state;
-    const struct home_experiments *experiments = home_get_experiments(&lab->model);
-    unsigned mismatches = 0;
-    for (uint32_t i = 0; i < experiments->searchable_count; i++) {
-        const struct experiment *experiment = experiments->items[i];
-        for (int k = 0; k < questions_count(experiment); k++) {
-            if (home_is_question_copy(&lab->model, i, k))
-                continue;
-            for (int language = 0; language < LANGUAGES; language++) {
-                const char *question = questions_get_table(experiment, k)->question.in[language];
-                struct relevance found = search_judge(&lab->model, question);
-                if (found.level == RELEVANCE_ANSWERED && found.question != RELEVANCE_ABSENT &&
-                    topics_is_same_question(experiment, k, experiments->items[found.experiment],
-                                            (int)found.question))
-                    continue;
-                print_message("%s: %s\n", experiment->name, question);
-                mismatches++;
-            }
-        }
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const char *miss = grade_candidates(&lab->model, cases[i][0], cases[i][1]);
+        if (miss)
+            fail_msg("%s: %s", miss, cases[i][1]);
     }
-    assert_int_equal(mismatches, 0);
 }
 
 static void a_request_for_a_definition_is_recognized(void **state)
@@ -164,8 +116,8 @@ static void a_request_for_a_definition_is_recognized(void **state)
         {"AOF는 무엇이고 왜 쓰나요?", "Redis는 장애가 나면 데이터가 날아가지 않나요?"}};
     struct lab *lab = *state;
     for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
-        assert_true(search_judge(&lab->model, pairs[i][0]).asks_definition);
-        assert_false(search_judge(&lab->model, pairs[i][1]).asks_definition);
+        assert_true(search_find_candidates(&lab->model, pairs[i][0]).asks_definition);
+        assert_false(search_find_candidates(&lab->model, pairs[i][1]).asks_definition);
     }
 }
 
@@ -204,25 +156,22 @@ static int close_shared_lab(void **state)
     return 0;
 }
 
-/* For each question of standard input, prints the judgment, and then each entry's signals.
- * tests/search/fit.py reads them. */
-static int print_signals(void)
+/* Prints the candidates for each line of standard input, to try questions that are not in a file.
+ */
+static int print_candidates(void)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    const struct faq *faq = home_get_faq(&lab->model);
-    for (char line[1024]; fgets(line, sizeof line, stdin);) {
+    for (char line[FIELD_BYTES]; fgets(line, sizeof line, stdin);) {
         line[strcspn(line, "\n")] = 0;
-        printf("level %d\n", (int)search_judge(&lab->model, line).level);
-        for (uint32_t i = 0; i < faq->count; i++) {
-            const double *signals = faq_match_get_signals(&lab->model, i);
-            if (signals[FAQ_SIGNAL_MEANINGS_RELATIVE] + signals[FAQ_SIGNAL_RANK_RELATIVE] <
-                MIN_PRINTED_SCORE)
-                continue;
-            printf("%s/%s", faq_get_owner(&faq->entries[i]), faq->entries[i].id);
-            for (int k = 0; k < FAQ_SIGNALS; k++)
-                printf(" %.3f", signals[k]);
-            putchar('\n');
-        }
+        const struct search_candidates found = search_find_candidates(&lab->model, line);
+        printf("%s\t", found.is_clear ? "preselected" : "-");
+
+        for (const struct search_candidate *at = found.items; at < found.items + found.count; at++)
+            if (at->entry)
+                printf("%s/%s ", faq_get_owner(at->entry), at->entry->id);
+            else
+                printf("\"%s\" ", search_get_candidate_question(&lab->model, at, LANGUAGE_EN));
+        printf("\t%s\n", line);
     }
     close_lab(lab);
     return 0;
@@ -230,15 +179,13 @@ static int print_signals(void)
 
 int main(int argc, char **argv)
 {
-    if (argc == 2 && strcmp(argv[1], "--signals") == 0)
-        return print_signals();
+    if (argc == 2 && strcmp(argv[1], "--candidates") == 0)
+        return print_candidates();
 
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(most_questions_are_judged_correctly),
-        cmocka_unit_test(most_held_out_questions_are_judged_correctly),
-        cmocka_unit_test(every_entry_is_found_by_its_own_question),
-        cmocka_unit_test(a_study_groups_questions_are_all_judged_correctly),
-        cmocka_unit_test(every_answer_is_found_by_its_own_question),
+        cmocka_unit_test(only_known_questions_are_missed),
+        cmocka_unit_test(the_four_core_questions_are_preselected),
+        cmocka_unit_test(a_study_groups_questions_have_no_miss),
         cmocka_unit_test(a_request_for_a_definition_is_recognized),
         cmocka_unit_test(cues_ignore_inflection_but_not_word_boundaries),
     };

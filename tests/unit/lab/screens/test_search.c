@@ -271,7 +271,7 @@ static void a_weak_match_is_only_related(void **state)
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     const struct found *shown = found_of(&lab->model);
     submit_search(lab, "How do I secure a WebSocket connection?");
-    assert_shows(lab, "No lesson answers this");
+    assert_shows(lab, "No lesson clearly answers this");
     for (uint32_t i = 0; i < shown->count; i++)
         assert_int_equal(shown->rows[i].is_related, shown->rows[i].kind <= FOUND_EXPERIMENT);
     submit_search(lab, "Is a replica a backup?");

@@ -70,6 +70,23 @@ static void an_error_message_finds_its_content(void **state)
     }
 }
 
+static void a_question_that_mentions_an_error_keeps_its_answer(void **state)
+{
+    static const char *const questions[] = {
+        "how big should the HikariCP pool be? We get 504 Gateway Timeout",
+        "Q: how big should the HikariCP pool be? We get 504 Gateway Timeout",
+        "Q: how big should the DB connection pool be, we get 504 Gateway Timeout",
+        "How big should the HikariCP pool be?\nWe get: [504 Gateway Timeout]",
+        "질문: 커넥션 풀 크기는 얼마가 적당한가요? 504 Gateway Timeout이 납니다"};
+    struct lab *lab = *state;
+
+    for (size_t i = 0; i < sizeof questions / sizeof *questions; i++) {
+        assert_true(search(&lab->model, questions[i], &found));
+        if (!strstr(get_first_result_id(&lab->model), "ten-connections"))
+            fail_msg("`%s` finds %s", questions[i], get_first_result_id(&lab->model));
+    }
+}
+
 static void a_symptom_needs_whole_words_in_order(void **state)
 {
     (void)state;
@@ -228,6 +245,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_error_message_finds_its_content),
+        cmocka_unit_test(a_question_that_mentions_an_error_keeps_its_answer),
         cmocka_unit_test(a_symptom_needs_whole_words_in_order),
         cmocka_unit_test(an_unknown_trace_is_reduced_to_its_cause),
         cmocka_unit_test(a_paste_searches_on_home_and_in_the_prompt),

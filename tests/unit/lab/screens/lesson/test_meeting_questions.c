@@ -257,9 +257,9 @@ static void paste_and_accept(struct lab *lab, const char *text)
 static void questions_are_read_in_any_layout(void **state)
 {
     static const char *const pastes[] = {
-        "Redis: 죽으면 데이터는 어떻게 되나요?\nkeep-alive: 왜 쓰나요?\nSPOF: 어떻게 없애나요?",
-        "Redis는 데이터를 잃나요? 어떻게 하나요? keep-alive는 왜 쓰나요? SPOF는 어떻게 없애나요?",
-        ("- [ ] **Redis는 데이터를 잃나요?**\n• keep-alive는 왜 쓰나요?\n| 3 | SPOF는 어떻게 "
+        "Redis: 죽으면 데이터는 어떻게 되나요?\nkeep-alive: 헤더란?\nSPOF: 어떻게 없애나요?",
+        "Redis는 데이터를 잃나요? 어떻게 하나요? keep-alive 헤더란? SPOF는 어떻게 없애나요?",
+        ("- [ ] **Redis는 데이터를 잃나요?**\n• keep-alive 헤더란?\n| 3 | SPOF는 어떻게 "
          "없애나요? |")};
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
