@@ -58,12 +58,12 @@
     question: "How should I set an HTTP client's connect and read timeouts?"
     conclusion: "A connect timeout should allow for a lost SYN, which Linux resends after 1 s, whereas a read timeout belongs somewhat above the called service's p99."
     fix: "Set `spring.http.clients.connect-timeout=2s` and `.read-timeout` (Boot 4), and inject Boot's builder, because `new RestTemplate()` ignores them and Feign has its own keys."
-    words: "connect timeout vs read timeout, RestTemplate timeout, Feign timeout, RestClient timeout ignored, read-timeout value, connection timeout vs read timeout, socket timeout"
+    words: "connect timeout vs read timeout, RestTemplate timeout, Feign timeout, RestClient timeout ignored, read-timeout value, connection timeout vs read timeout, socket timeout, why set a timeout"
   ko:
     question: "HTTP 클라이언트의 connect, read 타임아웃은 어떻게 정하나요?"
     conclusion: "연결 타임아웃은 Linux가 손실된 SYN을 재전송하는 1초보다 길어야 하고, 읽기 타임아웃은 호출하는 서비스의 p99보다 조금 길어야 합니다."
     fix: "`spring.http.clients.connect-timeout=2s`와 `.read-timeout`(Boot 4)을 설정하되, `new RestTemplate()` 대신 Boot의 빌더를 주입받고 Feign에는 전용 키를 쓰세요."
-    words: "커넥트 타임아웃과 리드 타임아웃, RestTemplate 타임아웃, Feign 타임아웃, RestClient 타임아웃 미적용, 읽기 타임아웃 값, 커넥션 타임아웃과 리드 타임아웃 차이"
+    words: "커넥트 타임아웃과 리드 타임아웃, RestTemplate 타임아웃, Feign 타임아웃, RestClient 타임아웃 미적용, 읽기 타임아웃 값, 커넥션 타임아웃과 리드 타임아웃 차이, 타임아웃 설정이 필요한 이유"
 
 - id: lost-syn
   run: none

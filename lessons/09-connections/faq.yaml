@@ -4,12 +4,12 @@
     question: "How can 200 Tomcat threads serve thousands of connections?"
     conclusion: "Tomcat watches every socket with one poller thread and uses a worker only when a message arrives (I/O multiplexing), so its thread count does not limit connections."
     fix: "Size a chat by `server.tomcat.max-connections`, memory and STOMP's handler threads, instead of `server.tomcat.threads.max`."
-    words: "I/O multiplexing, NIO, poller, maxThreads vs maxConnections, only 200 users, threads.max, more sockets than threads, C10K, IO multiplexing"
+    words: "I/O multiplexing, NIO, poller, maxThreads vs maxConnections, only 200 users, threads.max, more sockets than threads, C10K, IO multiplexing, Spring handles many concurrent requests, what is a thread pool"
   ko:
     question: "Tomcat은 스레드 200개로 어떻게 연결 수천 개를 처리하나요?"
     conclusion: "Tomcat은 폴러 스레드 하나로 모든 소켓을 감시하다가 메시지가 올 때만 워커를 쓰므로(I/O 멀티플렉싱), 스레드 수가 연결 수를 제한하지 않습니다."
     fix: "채팅 용량은 `server.tomcat.threads.max`가 아니라 `server.tomcat.max-connections`, 메모리, STOMP 핸들러 스레드로 산정하세요."
-    words: "I/O 멀티플렉싱, NIO, 폴러, maxThreads와 maxConnections 차이, 200명만 접속, threads.max, 스레드보다 많은 연결, C10K, IO 멀티플렉싱"
+    words: "I/O 멀티플렉싱, NIO, 폴러, maxThreads와 maxConnections 차이, 200명만 접속, threads.max, 스레드보다 많은 연결, C10K, IO 멀티플렉싱, 스프링의 동시 요청 처리, 다중 요청, 스레드 풀이란"
 
 - id: accept-backlog
   act: admission
@@ -17,12 +17,12 @@
     question: "What happens beyond Tomcat's max-connections and accept-count?"
     conclusion: "At `max-connections`, Tomcat stops accepting, and the kernel queues about `accept-count` more connections and then silently drops each SYN, so new users time out instead of being refused."
     fix: "Keep a third of `server.tomcat.max-connections` free, because a larger `server.tomcat.accept-count` only lets more users wait."
-    words: "accept backlog, acceptCount, accept queue overflow, connect hangs, refused or timeout, dropped SYN, no server error, over the connection limit"
+    words: "accept backlog, acceptCount, accept queue overflow, connect hangs, refused or timeout, dropped SYN, no server error, over the connection limit, thread pool is full"
   ko:
     question: "Tomcat의 max-connections와 accept-count를 넘으면 어떻게 되나요?"
     conclusion: "Tomcat이 `max-connections`에 도달해 연결 수락을 멈추면 커널은 `accept-count`만큼 더 대기시킨 뒤 SYN을 응답 없이 버리므로, 새 사용자는 거절되는 대신 타임아웃을 겪습니다."
     fix: "`server.tomcat.accept-count`를 늘려도 대기자만 늘어나므로 `server.tomcat.max-connections`의 3분의 1은 여유로 남기세요."
-    words: "백로그, acceptCount, accept 큐, 접속이 멈춤, 거절인지 타임아웃인지, SYN 드롭, 서버 에러 없음, 최대 연결 초과"
+    words: "백로그, acceptCount, accept 큐, 접속이 멈춤, 거절인지 타임아웃인지, SYN 드롭, 서버 에러 없음, 최대 연결 초과, 스레드 풀이 가득 차면, 모든 스레드가 사용 중일 때의 요청"
 
 - id: chat-db-pool
   act: busy-rooms

@@ -19,12 +19,12 @@
     question: "What happens to the database when the cache restarts empty?"
     conclusion: "A cold cache sends every request to the database and refills only as fast as the database responds, so if the misses exceed its capacity, latency stays high long after Redis is back."
     fix: "Let Redis restart with its keys (`CONFIG SET appendonly yes`, and then redis.conf), or give the database enough headroom for all the traffic."
-    words: "cold cache, cache dies, cache goes down, slow after Redis restart, cache warm-up, cache avalanche, database overloaded without cache, refill time, empty cache after a deploy, cache server dies"
+    words: "cold cache, cache dies, cache goes down, slow after Redis restart, cache warm-up, cache avalanche, database overloaded without cache, refill time, empty cache after a deploy, cache server dies, single cache server"
   ko:
     question: "캐시가 죽었다가 빈 채로 재시작하면 DB는 어떻게 되나요?"
     conclusion: "콜드 캐시에서는 모든 요청이 DB로 가고 캐시는 DB가 처리하는 속도로만 채워지므로, 캐시 미스가 DB 용량을 넘으면 Redis가 살아난 뒤에도 한동안 응답이 느립니다."
     fix: "`CONFIG SET appendonly yes`를 실행하고 redis.conf에도 저장해 Redis가 키를 가진 채 재시작하게 하거나, DB에 전체 트래픽을 감당할 여유 용량을 두세요."
-    words: "콜드 캐시, 캐시 서버 장애, 캐시가 죽으면, Redis 재시작 후 느림, 캐시 워밍, 웜업, 캐시 없이 DB가 버티나, 캐시가 다시 차는 시간, 캐시가 죽으면 DB"
+    words: "콜드 캐시, 캐시 서버 장애, 캐시가 죽으면, Redis 재시작 후 느림, 캐시 워밍, 웜업, 캐시 없이 DB가 버티나, 캐시가 다시 차는 시간, 캐시가 죽으면 DB, 캐시 서버 한 대"
 
 - id: flush
   act: sale

@@ -89,12 +89,12 @@
     question: "How do I enforce one rate limit across several servers?"
     conclusion: "A rate limit counter in each instance grants the whole budget once per instance, so the servers must share one counter and update it atomically."
     fix: "Keep the counter in Redis, and update it with `INCR` or a Lua script instead of `GET` and `SET`."
-    words: "distributed rate limiter, limit across instances, global limit, in-memory limiter, shared counter, limit per pod, multiple servers, limit multiplied, each instance counts on its own, quota multiplies with the pods, scale the limiter"
+    words: "distributed rate limiter, limit across instances, global limit, in-memory limiter, shared counter, limit per pod, multiple servers, limit multiplied, each instance counts on its own, quota multiplies with the pods, scale the limiter, where to store the counters"
   ko:
     question: "서버가 여러 대일 때 처리율 제한은 어떻게 하나요?"
     conclusion: "요청 수를 인스턴스마다 따로 세면 인스턴스 수만큼 한도가 늘어나므로, 모든 서버가 카운터 하나를 공유하고 원자적으로 갱신해야 합니다."
     fix: "카운터를 Redis에 두고, `GET`과 `SET` 대신 `INCR`이나 Lua 스크립트로 갱신하세요."
-    words: "분산 환경 처리율 제한, 여러 인스턴스 요청 제한, 전역 한도, 인메모리 리미터, 카운터 공유, 파드별 한도, 다중 서버 레이트 리밋, 서버 수만큼, 서버마다 따로 카운트, 분산 환경의 처리율 제한 장치, 동기화"
+    words: "분산 환경 처리율 제한, 여러 인스턴스 요청 제한, 전역 한도, 인메모리 리미터, 카운터 공유, 파드별 한도, 다중 서버 레이트 리밋, 서버 수만큼, 서버마다 따로 카운트, 분산 환경의 처리율 제한 장치, 동기화, 카운터를 어디에 보관"
 
 - id: fail-open
   run: none

@@ -152,6 +152,24 @@ static void index_list_documents(struct search_index *index, struct model *model
 
 /* --- Their texts ------------------------------------------------------------------------------ */
 
+const char *search_get_candidate_question(const struct model *model,
+                                          const struct search_candidate *candidate,
+                                          enum language language)
+{
+    if (candidate->entry)
+        return candidate->entry->question.in[language];
+    if (candidate->experiment == SEARCH_ABSENT) {
+        const struct lesson_text *text =
+            &home_of(model)->lessons[candidate->lesson]->text[language];
+        return text->asks ? text->asks : text->title;
+    }
+
+    const struct experiment *experiment = home_get_experiments(model)->items[candidate->experiment];
+    if (candidate->question == SEARCH_ABSENT)
+        return experiment->title.in[language];
+    return questions_get_table(experiment, (int)candidate->question)->question.in[language];
+}
+
 static void index_add_token(void *user, struct token token)
 {
     const struct index_writer *writer = user;

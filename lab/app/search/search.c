@@ -400,24 +400,6 @@ struct search_candidates search_find_candidates(struct model *model, const char 
     return rank_query(model, question)->ranking.candidates;
 }
 
-const char *search_get_candidate_question(const struct model *model,
-                                          const struct search_candidate *candidate,
-                                          enum language language)
-{
-    if (candidate->entry)
-        return candidate->entry->question.in[language];
-    if (candidate->experiment == SEARCH_ABSENT) {
-        const struct lesson_text *text =
-            &home_of(model)->lessons[candidate->lesson]->text[language];
-        return text->asks ? text->asks : text->title;
-    }
-
-    const struct experiment *experiment = home_get_experiments(model)->items[candidate->experiment];
-    if (candidate->question == SEARCH_ABSENT)
-        return experiment->title.in[language];
-    return questions_get_table(experiment, (int)candidate->question)->question.in[language];
-}
-
 /* The words of a quoted error would outweigh the question around it, so that is ranked alone
  * if it has a clear answer, or if it has any answer and ends before the error. */
 static struct query *rank_question(struct model *model, const char *typed)

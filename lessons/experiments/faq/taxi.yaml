@@ -18,12 +18,12 @@
     question: "What is a WebSocket, and how does it differ from HTTP?"
     conclusion: "A WebSocket begins as one HTTP upgrade request, and after the `101` response, both sides send small frames over the open connection without HTTP headers."
     fix: "Make your proxy pass the `Upgrade` and `Connection` headers, and ping more often than its `proxy_read_timeout`."
-    words: "WebSocket handshake, 101 Switching Protocols, Upgrade header, WebSocket vs HTTP, bidirectional, frames, how WebSockets work, WebSocket behind nginx, WebSocket, establish a WebSocket connection, why use WebSockets"
+    words: "WebSocket handshake, 101 Switching Protocols, Upgrade header, WebSocket vs HTTP, bidirectional, frames, how WebSockets work, WebSocket behind nginx, WebSocket, establish a WebSocket connection, why use WebSockets, server sends data to the client first"
   ko:
     question: "웹소켓은 무엇이고, HTTP와 어떻게 다른가요?"
     conclusion: "웹소켓은 HTTP 업그레이드 요청 하나로 시작하며, `101` 응답 뒤에는 열린 연결에서 양쪽이 HTTP 헤더 없이 작은 프레임을 주고받습니다."
     fix: "프록시가 `Upgrade`와 `Connection` 헤더를 전달하게 하고, `proxy_read_timeout`보다 짧은 주기로 핑을 보내세요."
-    words: "웹소켓 핸드셰이크, 101 Switching Protocols, Upgrade 헤더, 웹소켓이란, 양방향 통신, 프레임, 웹소켓 동작 원리, nginx 뒤 웹소켓, 웹소켓을 쓰는 이유"
+    words: "웹소켓 핸드셰이크, 101 Switching Protocols, Upgrade 헤더, 웹소켓이란, 양방향 통신, 프레임, 웹소켓 동작 원리, nginx 뒤 웹소켓, 웹소켓을 쓰는 이유, 서버가 클라이언트로 먼저 데이터 전송"
 
 - id: nginx-upgrade
   run: none
