@@ -213,8 +213,6 @@ bool ledger_of(const struct world *world, uint64_t write, struct ledger_life *li
 bool ledger_get_current_write_state(const struct world *world, uint64_t write,
                                     struct ledger_life *life);
 
-/* Returns a phrase such as "the disk was destroyed". */
-const char *ledger_cause_text(enum ledger_cause cause, enum language language);
 /* The table of `report ledger`, for people, in either language. */
 void ledger_report(struct world *world, struct text *text, enum language language);
 bool ledger_reports(const struct world *world, uint32_t client); /* the client has a table there */
