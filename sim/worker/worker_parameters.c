@@ -160,8 +160,14 @@ static bool read_lag(struct world *world, uint32_t id, struct value *value)
                                     parameter_get(world, id, WORKER_OFFSET_RESET) == RESET_EARLIEST,
                                     NULL));
     value->number = worker_of(world, id)->waiting_count;
-    if (from != 0 && component_at(world, from)->kind == KIND_RABBITMQ &&
-        broker_is_serving(broker_of(world, from)))
+    if (from == 0 || component_at(world, from)->kind != KIND_RABBITMQ)
+        return true;
+
+    /* A quorum queue outlives the first of its nodes. */
+    const uint32_t leader = queue_leader(world, from);
+    if (leader != 0)
+        from = leader;
+    if (broker_is_serving(broker_of(world, from)))
         value->number += broker_of(world, from)->ready_count;
     return true;
 }
