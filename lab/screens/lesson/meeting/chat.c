@@ -189,6 +189,8 @@ static bool read_guess(const struct model *model, struct chat_entry *message)
     if (message->unclear)
         return reject_chat_line(message,
                                 tr(model->language, "which answer is it?", "어느 답인가요?"));
+    if (match == CHAT_NO_MATCH && message->option_count)
+        return reject_chat_line(message, tr(model->language, "no answer found", "답을 찾지 못함"));
     if (match == CHAT_NO_MATCH)
         return reject_chat_line(message, tr(model->language, "not a guess", "예측이 아님"));
     if (message->person < 0) /* A line without a name is read again once it has a person. */

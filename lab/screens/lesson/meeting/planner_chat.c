@@ -2,6 +2,7 @@
  * Turns the questions that are pasted into the planner into its agenda. A paste without questions
  * is read as the participants' names instead.
  */
+#include <assert.h>
 #include <string.h>
 
 #include "lab/base/paste/questions.h"
@@ -129,23 +130,43 @@ static void append_planner_option(struct text *to, const struct model *model,
         text_add(to, tr(model->language, "Discuss it", "토론하기"));
 }
 
-/* The agenda has these parts in this order, so that the runs get their rows first. */
-enum agenda_part { AGENDA_RUNS, AGENDA_ANSWERS, AGENDA_DISCUSSIONS, AGENDA_PARTS };
-
-/* Returns false if the question belongs to this part, but does not fit. */
-static bool add_to_agenda_part(struct model *model, const struct chat_entry *message,
-                               enum agenda_part part)
+/* Adds the question if the host chose an answer of this sort. Returns whether it did. */
+static bool add_chosen_answer(struct model *model, const struct chat_entry *message, bool with_run)
 {
     if (!message->option)
-        return part != AGENDA_DISCUSSIONS ||
-               planner_add_discussion(model, message->text, message->name);
+        return false;
 
     const struct search_candidates candidates = planner_find_candidates(model, message->text);
     const struct search_candidate *chosen = &candidates.items[message->option - 1];
     const bool has_run = !chosen->entry || faq_has_run(chosen->entry);
-    if (part != (has_run ? AGENDA_RUNS : AGENDA_ANSWERS))
-        return true;
-    return planner_add_answer(model, chosen, message->text, message->name);
+    return has_run == with_run && planner_add_answer(model, chosen, message->text, message->name);
+}
+
+struct agenda_overflow {
+    uint32_t discussed, omitted; /* The first counts only questions that had an answer. */
+};
+
+/* The runs get their rows first. A question whose answer finds no row is discussed instead. */
+static struct agenda_overflow add_to_agenda(struct model *model, const struct chat_entry *messages,
+                                            uint32_t count)
+{
+    bool is_added[CHAT_LINES] = {false};
+    assert(count <= CHAT_LINES);
+    for (uint32_t i = 0; i < count; i++)
+        is_added[i] = add_chosen_answer(model, &messages[i], true);
+    for (uint32_t i = 0; i < count; i++)
+        is_added[i] |= add_chosen_answer(model, &messages[i], false);
+
+    struct agenda_overflow overflow = {0};
+    for (uint32_t i = 0; i < count; i++) {
+        if (is_added[i])
+            continue;
+        if (planner_add_discussion(model, messages[i].text, messages[i].name))
+            overflow.discussed += messages[i].option != 0;
+        else
+            overflow.omitted++;
+    }
+    return overflow;
 }
 
 /* Not every participant asks a question, so only a document that has somebody new replaces the
@@ -168,12 +189,9 @@ static bool should_use_roster(const struct agenda *plan, const struct chat *chat
 static void use_pasted_questions(struct model *model, const struct chat_entry *message,
                                  uint32_t count)
 {
-    uint32_t omitted_count = 0;
     if (count > 1 || meeting_of(model)->is_proposal)
         planner_clear(model);
-    for (enum agenda_part part = 0; part < AGENDA_PARTS; part++)
-        for (uint32_t i = 0; i < count; i++)
-            omitted_count += !add_to_agenda_part(model, &message[i], part);
+    const struct agenda_overflow overflow = add_to_agenda(model, message, count);
 
     const struct chat *chat = &paste_preview_of(model)->chat;
     if (should_use_roster(&meeting_of(model)->plan, chat)) {
@@ -185,12 +203,17 @@ static void use_pasted_questions(struct model *model, const struct chat_entry *m
                           "예측은 처음 4명만 합니다. e로 이름을 바꿀 수 있습니다."));
     }
     model->asking = FIELD_NONE;
-    if (omitted_count)
+    if (overflow.omitted)
         model_tell(model,
                    tr(model->language,
                       "A meeting has at most 4 runs and 8 items, so %u did not fit.",
                       "모임에는 실험 4개를 포함해 8개까지만 넣을 수 있어 %u개는 빠졌습니다."),
-                   omitted_count);
+                   overflow.omitted);
+    else if (overflow.discussed)
+        model_tell(model,
+                   tr(model->language, "A meeting has at most 4 runs, so you discuss the other %u.",
+                      "모임의 실험은 4개까지이므로 나머지 %u개는 토론 주제로 넣었습니다."),
+                   overflow.discussed);
     store_plan(model);
 }
 

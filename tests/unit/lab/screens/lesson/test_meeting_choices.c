@@ -49,6 +49,22 @@ static void each_option_is_chosen_by_key_and_stored(void **state)
     place_remove(&location);
 }
 
+static void a_fifth_run_becomes_a_discussion(void **state)
+{
+    (void)state;
+    struct lab *lab = open_planner(NULL);
+    const struct agenda *plan = &meeting_of(&lab->model)->plan;
+    paste(lab, SPOF_QUESTION "\nHow many WebSockets fit in 4 GB?\nWhat is the Keep-Alive header?\n"
+                             "What is a cache stampede?\n" LOSS_QUESTION);
+    press(lab, KEY_CODE_ENTER);
+
+    assert_int_equal(plan->lesson_count, MEETING_LESSONS);
+    assert_int_equal(plan->discussions.count, 1);
+    assert_string_equal(plan->discussions.items[0].question, LOSS_QUESTION);
+    assert_shows(lab, "at most 4 runs, so you discuss the other 1.");
+    close_lab(lab);
+}
+
 static void a_click_chooses_and_a_correction_forgets_the_choice(void **state)
 {
     static const int sizes[][2] = {{40, 28}, {80, 24}, {120, 40}};
@@ -165,6 +181,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_option_is_chosen_by_key_and_stored),
+        cmocka_unit_test(a_fifth_run_becomes_a_discussion),
         cmocka_unit_test(a_click_chooses_and_a_correction_forgets_the_choice),
         cmocka_unit_test(a_pasted_question_keeps_its_subject),
         cmocka_unit_test(an_answer_without_a_run_leads_to_its_drill),
