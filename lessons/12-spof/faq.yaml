@@ -45,12 +45,12 @@
     question: "How do I find the hidden SPOFs in an architecture diagram?"
     conclusion: "A component is a SPOF unless it has a spare that can carry the load, something switches to that spare, and its clients follow."
     fix: "Follow one request through your diagram, cross out each box in turn, and then do the same for shared hosts and zones."
-    words: "identify SPOFs, SPOF checklist, SPOF audit, architecture diagram, spot a SPOF, where in the architecture, design survives unplugging any server"
+    words: "identify, checklist, audit, architecture diagram, spot a SPOF, where in the architecture, design survives unplugging any server"
   ko:
     question: "구성도에서 숨은 SPOF는 어떻게 찾나요?"
     conclusion: "부하를 감당할 예비 장비, 그쪽으로 전환하는 장치, 전환을 따라가는 클라이언트 중 하나라도 없는 구성 요소는 SPOF입니다."
     fix: "구성도에서 요청 하나를 따라가며 구성 요소를 차례로 지워 보고, 함께 쓰는 호스트와 가용 영역도 똑같이 확인하세요."
-    words: "SPOF 식별, SPOF 체크리스트, SPOF 점검, 아키텍처 구성도, SPOF 찾는 법, 구조의 어디가 단일 장애 지점"
+    words: "식별, 체크리스트, 점검, 아키텍처 구성도, 찾는 법, 구조의 어디가 단일 장애 지점"
 
 - id: serial-availability
   run: none

@@ -39,7 +39,8 @@ static double score_sentence(const struct ranking *ranking, const char *sentence
 static void consider_sentence(struct excerpt *excerpt, const char *sentence, size_t length,
                               float weight)
 {
-    if (length >= EXCERPT_BYTES || memchr(sentence, '{', length))
+    const bool is_list_number = strspn(sentence, "0123456789.") >= length;
+    if (length >= EXCERPT_BYTES || is_list_number || memchr(sentence, '{', length))
         return;
     double score = weight * score_sentence(excerpt->ranking, sentence, length);
     if (excerpt->text[0] && score <= excerpt->score)

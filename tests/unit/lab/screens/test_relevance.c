@@ -47,6 +47,8 @@ static void the_four_core_questions_are_preselected(void **state)
         {"persistence/data-loss", "Does Redis lose data when it crashes?"},
         {"websocket/capacity", "2코어 4GB 서버에서 웹소켓은 몇 개까지 연결할 수 있나요?"},
         {"websocket/capacity", "How many WebSockets can a 4 GB server hold?"},
+        {"websocket/capacity", "How many WebSockets fit in 4 GB?"},
+        {"redundancy/spof", "SPOF는 어떻게 해결하나요?"},
         {"keep-alive/header", "Keep-Alive 헤더란 무엇인가요?"},
         {"keep-alive/header", "What is the Keep-Alive header?"},
         {"redundancy/spof", "SPOF란 무엇이고 어떻게 해결하나요?"},
