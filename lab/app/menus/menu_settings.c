@@ -8,6 +8,7 @@
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
 #include "lab/course/brief/brief.h"
+#include "lab/session/snapshot/job_name.h"
 #include "lab/world_edit/design.h"
 #include "lab/world_edit/edit_labels.h"
 #include "lab/world_edit/persistence.h"
@@ -71,6 +72,26 @@ static void prompt_for(struct model *model, const char *key)
 static const char *current_label(const struct model *model)
 {
     return tr(model->language, "current", "현재 값");
+}
+
+/* In the sandbox, a change applies to the whole tier, so its members are listed. */
+static void append_edited_names(struct text *to, const struct model *model, uint32_t id)
+{
+    const struct world *world = model_world(model);
+    const enum kind_id kind = (enum kind_id)component_at(world, id)->kind;
+    unsigned peers = 0;
+    uint32_t peer = 0;
+    for (uint32_t other = 0; (other = component_next(world, other, kind)) != 0;)
+        if (other != id && !menu_of(model)->design.brief && is_same_tier(world, id, other)) {
+            peer = other;
+            peers++;
+        }
+
+    text_add(to, name_of(world, id));
+    if (peers == 1)
+        text_printf(to, ", %s", name_of(world, peer));
+    else if (peers > 1)
+        text_printf(to, tr(model->language, " and %u more", " 외 %u개"), peers);
 }
 
 /* --- Values ----------------------------------------------------------------------------------- */
@@ -139,7 +160,8 @@ static void fill_values(struct model *model, struct menu *menu)
     bool is_persistence = strcmp(edit.key, PERSISTENCE_KEY) == 0;
     struct text tag = TEXT(menu->tag);
     text_add(&TEXT(menu->title), edit_get_label(world, id, edit.key, model->language));
-    text_printf(&tag, "%s: ", menu->component);
+    append_edited_names(&tag, model, id);
+    text_add(&tag, ": ");
     append_current_value(&tag, model, id, edit.key);
     menu->changes_system = true;
     menu->plan_row = plan_value;
@@ -350,7 +372,16 @@ void menu_fill_settings(struct model *model, struct menu *menu)
     uint32_t id = find_original(model_world(model), menu_subject_component(model));
     if (id)
         memcpy(menu->component, name_of(model_world(model), id), sizeof menu->component);
-    text_printf(&TEXT(menu->title), tr(model->language, "Edit %s", "%s 편집"), menu->component);
+
+    const struct job_name job =
+        job_name_of(&model->look, look_part_id(&model->look, id), model->language);
+    text_printf(&TEXT(menu->title), tr(model->language, "Edit %s", "%s 편집"),
+                job.text[0] && !brief ? job.text : menu->component);
+    if (id && !brief)
+        append_edited_names(&TEXT(menu->tag), model, id);
+    if (strcmp(menu->tag, job.text) == 0)
+        menu->tag[0] = 0;
+
     menu->choose = menu_choose_setting;
     append_settings(model, menu, id, group);
     menu_append(menu, group, tr(model->language, "Other setting", "다른 설정"),
