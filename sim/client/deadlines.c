@@ -121,6 +121,8 @@ void deadlines_record_misses(struct world *world, uint32_t id, unsigned cause, i
 {
     if (client_of(world, id)->crowd.deadlines == 0)
         return; /* The region was full when the message was sent. */
+
+    const uint64_t undeliverable = deliveries_of(world, id).undeliverable;
     deadlines_end_pending(world, id, count, sent_ns);
 
     /* A disconnected recipient already counts toward the downtime through its connection. */
@@ -130,9 +132,13 @@ void deadlines_record_misses(struct world *world, uint32_t id, unsigned cause, i
         return;
 
     downtime_record_failed_deliveries(world, (uint64_t)count, sent_ns);
-    rate_window_add(&client_of(world, id)->missed, world->now_ns, (uint64_t)count);
+
+    /* A host that returns resets its half-open connections, whose messages were missed long ago. */
+    const uint64_t fresh =
+        (uint64_t)count - (undeliverable - deliveries_of(world, id).undeliverable);
+    rate_window_add(&client_of(world, id)->missed, world->now_ns, fresh);
     if (cause == MISSED_ELSEWHERE)
-        rate_window_add(&client_of(world, id)->missed_elsewhere, world->now_ns, (uint64_t)count);
+        rate_window_add(&client_of(world, id)->missed_elsewhere, world->now_ns, fresh);
 }
 
 void deadlines_record_display(struct world *world, uint32_t id, uint64_t sent_ns)

@@ -129,13 +129,6 @@ enum report_slot {
     REPORT_SLOTS
 };
 
-/* These say where requests wait, but not why. */
-static bool is_mere_delay(struct described_cause cause)
-{
-    return cause.reason == REASON_NO_RESPONSE ||
-           (cause.reason == REASON_POOL && part_is_user(cause.component));
-}
-
 static struct described_cause report_clients(const char *slots[REPORT_SLOTS],
                                              struct frame_context *frame,
                                              const struct explore *explore)
@@ -155,9 +148,9 @@ static struct described_cause report_clients(const char *slots[REPORT_SLOTS],
         return (struct described_cause){0};
 
     const struct described_cause cause = fact_text_describe_cause(frame, 0);
-    if (!is_mere_delay(cause) || row->latest.is_down || row->latest.is_failing)
+    if (!fact_text_is_mere_delay(cause) || row->latest.is_down || row->latest.is_failing)
         slots[SLOT_CAUSE] = cause.sentence;
-    if (is_mere_delay(cause) && caption_describe_saturation(frame, 0))
+    if (fact_text_is_mere_delay(cause) && caption_describe_saturation(frame, 0))
         slots[SLOT_CAUSE] = caption_describe_saturation(frame, 0);
     if (row->latest.is_down &&
         (cause.reason == REASON_UNAVAILABLE || cause.reason == REASON_PARTITION) &&
@@ -265,7 +258,7 @@ bool explore_report_state(struct explore_caption *caption, const struct model *m
     const struct problems problems = problems_list_others(&frame, 0, cause.component, cause.reason);
     report_problems(slots, &problems,
                     slots[SLOT_IMPACT] && !has_just_resumed(row) &&
-                        (!slots[SLOT_CAUSE] || is_mere_delay(cause)));
+                        (!slots[SLOT_CAUSE] || fact_text_is_mere_delay(cause)));
     if (!slots[SLOT_IMPACT])
         slots[SLOT_HEALTH] = describe_unharmed_service(&frame, &row->shown, problems.count != 0);
     report_totals(slots, &frame, row);

@@ -57,17 +57,21 @@ static void finish_fault_result(struct fault_result *result, const struct run_sa
     result->downtime_ns = last->downtime_ns - first->downtime_ns;
     /* A gap becomes downtime only once it is long, and then counts from its start. */
     result->was_down =
-        first->is_down || (first->offered && !first->values[STATUS_THROUGHPUT]) ||
+        first->is_down || first->is_underserving ||
+        (first->offered && !first->values[STATUS_THROUGHPUT]) ||
         result->downtime_ns > (int64_t)(last->now_ns - first->now_ns + SECOND_NS / 2);
     result->unsent = last->requests.unsent - first->requests.unsent;
     for (uint32_t i = find_sample_index_before(samples, result->start_ns) + 1; i <= end; i++) {
         const struct system_status *sample = get_status_sample(samples, i);
+        const struct system_status *earlier = get_status_sample(samples, i - 1);
+        const int64_t interval_ns = (int64_t)(sample->now_ns - earlier->now_ns);
         result->has_stalled |= sample->has_silent_chat || sample->requests.overdue > 0;
         if (sample->requests.offline > result->max_offline)
             result->max_offline = sample->requests.offline;
         if (sample->requests.offline)
-            result->offline_ns +=
-                (int64_t)(sample->now_ns - get_status_sample(samples, i - 1)->now_ns);
+            result->offline_ns += interval_ns;
+        if (sample->values[STATUS_FAILURES] > earlier->values[STATUS_FAILURES])
+            result->failing_ns += interval_ns;
     }
 
     /* The total falls when a client is removed. */

@@ -21,8 +21,9 @@ struct fault_result {
     enum status_unit lost_unit;
     int64_t lost, failed, unsent, downtime_ns;
     int64_t max_offline, offline_ns; /* The WebSocket users who were stranded or disconnected. */
+    int64_t failing_ns;              /* The time in which any request failed. */
     bool has_stalled; /* A chat's stall is no downtime while it is shorter than the timeout. */
-    bool was_down;    /* An overload, for example, had already stopped the service. */
+    bool was_down;    /* An overload, for example, had already hurt the service. */
 };
 
 /* Writes the latest result of a variant to results[0] and the one before it to results[1], and

@@ -186,7 +186,7 @@ static void add_balancer_facts(const struct map_box *box)
     if (!hidden && up > running)
         map_add_line(box, STYLE_WARN, NULL, text,
                      frame_context_print(box->frame,
-                                         tr(box->language, "reports %d up", "정상 판정 %d대"), up));
+                                         tr(box->language, "reports %d up", "정상판정 %d대"), up));
     else
         map_add_line(box, !hidden && up < total ? STYLE_WARN : STYLE_TEXT, NULL,
                      box->language == LANGUAGE_KO

@@ -128,7 +128,7 @@ static const struct fact_definition {
      1,
      {"# failed so far", "누적 실패 #건"},
      {"# failed", "실패 #건"}},
-    {KIND_CLIENT, "missed", STYLE_BAD, 1, {"# missed", "유실 #건"}, {0}},
+    {KIND_CLIENT, "missed", STYLE_BAD, 1, {"# missed", "누락 #건"}, {0}},
     {KIND_CLIENT, "recovered", STYLE_GOOD, 1, {"# recovered", "복구 #건"}, {0}},
     {KIND_CLIENT, "logged_out", STYLE_BAD, 1, {"# logged out", "로그아웃 #건"}, {0}},
     {KIND_CLIENT, "last_latency_p99", STYLE_TEXT, 1, {"p99 #", "p99 #"}, {0}},

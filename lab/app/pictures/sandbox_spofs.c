@@ -182,7 +182,7 @@ static void spof_marks_append_groups(struct text *to, const struct model *model)
                 text_printf(to, "%s%s: ", separator, headings[group].in[model->language]);
 
             const struct part *component = look_part(&model->look, result->parts[i].name);
-            const struct job_name job = job_name_of(&model->look, component, model->language);
+            const struct job_name job = job_name_at_start(&model->look, component, model->language);
             text_add(to, job.text);
             separator = ". ";
         }

@@ -207,16 +207,20 @@ const struct part *caption_find_affected_client(const struct look *snapshot)
     return worst;
 }
 
-static const char *caption_describe_client(struct frame_context *frame, const struct part *client)
+static const char *caption_describe_client(struct frame_context *frame, const struct look *snapshot,
+                                           const struct part *client)
 {
+    const char *service =
+        caption_services[client->facts.service][client->stays].in[frame->model->language];
     if (2 * client->facts.stranded > client->facts.offline)
         return caption_describe_stranded(frame, client->facts.stranded);
+    if (!client->facts.offline || (client->facts.service >= SERVICE_STALLED &&
+                                   look_number(snapshot, client, "connections") > 0))
+        return service;
     if (client->facts.offline == 1)
         return TR("One user is offline.", "사용자 1명이 접속하지 못했습니다.");
-    if (client->facts.offline)
-        return SAY("%s users are offline.", "사용자 %s명이 접속하지 못했습니다.",
-                   frame_context_count(frame, client->facts.offline));
-    return caption_services[client->facts.service][client->stays].in[frame->model->language];
+    return SAY("%s users are offline.", "사용자 %s명이 접속하지 못했습니다.",
+               frame_context_count(frame, client->facts.offline));
 }
 
 /* Appends the sentence if it fits, and returns whether it did. It may be NULL. */
@@ -245,7 +249,7 @@ static const char *caption_list_affected(struct frame_context *frame, const stru
             if (client->facts.service != service || client->hides)
                 continue;
             const struct job_name name = job_name_of(snapshot, client, frame->model->language);
-            const char *sentence = caption_describe_client(frame, client);
+            const char *sentence = caption_describe_client(frame, snapshot, client);
             if (clients > 1)
                 sentence = frame_context_print(frame, "%s: %s", name.text, sentence);
             affected++;
@@ -284,6 +288,23 @@ static const char *caption_describe_unaffected(struct frame_context *frame,
     return caption_describe_health(frame, snapshot, is_chat ? CAPTION_MESSAGES : CAPTION_REQUESTS);
 }
 
+/* Other clients, or a server's other connections, may already use the new master. */
+static const char *caption_describe_missed_failover(struct frame_context *frame, unsigned side,
+                                                    const struct part *client,
+                                                    const struct part *store)
+{
+    const struct look *snapshot = frame->looks[side];
+    if (client->to == store->id)
+        return SAY("%s has not switched over.", "%s는 아직 접속 대상을 바꾸지 않았습니다.",
+                   problems_capitalize(frame, problems_name_component(frame, side, client)));
+
+    for (uint32_t i = 0; store->kind == KIND_STORE && i < snapshot->part_count; i++)
+        if (look_number(snapshot, &snapshot->parts[i], "bus_down"))
+            return TR("Not every subscription has moved to the new master.",
+                      "아직 새 마스터로 옮기지 못한 구독이 있습니다.");
+    return TR("The app has not switched over.", "앱은 아직 접속 대상을 바꾸지 않았습니다.");
+}
+
 /* The first line says what is broken, starting with the cause, and the second what that costs. */
 struct system_caption caption_of_system(struct frame_context *frame, unsigned side, int columns,
                                         bool with_loss)
@@ -299,20 +320,22 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
         caption_append(frame, &effect, columns, caption_describe_unaffected(frame, snapshot));
     }
 
-    /* A late response says where requests wait, but not why. */
+    /* Threads and pools also fill up behind a dead dependency, which must then come first. */
     const char *saturation = caption_describe_saturation(frame, side);
+    const bool may_lead = saturation && !problems_list(frame, side).has_stopped_dependency;
     const bool is_slow =
         (uint64_t)snapshot->status.values[STATUS_LATENCY] >= STATUS_DEFAULT_GOAL_NS;
-    if ((client || is_slow) && saturation &&
-        (!cause.sentence || cause.reason == REASON_NO_RESPONSE))
+    if ((client || is_slow) && may_lead && (!cause.sentence || fact_text_is_mere_delay(cause)))
         cause = (struct described_cause){.sentence = saturation};
+    else if (cause.reason == REASON_POOL && fact_text_is_mere_delay(cause))
+        cause.sentence = TR("Requests queue up faster than they are served.",
+                            "요청이 처리되는 속도보다 빠르게 쌓이고 있습니다.");
     if (cause.reason != REASON_CLOSED)
         caption_append(frame, &broken, columns, cause.sentence);
     if (client && cause.component && client->facts.service >= SERVICE_STALLED &&
         problems_has_successor(frame, side, cause.component))
-        caption_append(
-            frame, &broken, columns,
-            TR("The app has not switched over.", "앱은 아직 접속 대상을 바꾸지 않았습니다."));
+        caption_append(frame, &broken, columns,
+                       caption_describe_missed_failover(frame, side, client, cause.component));
 
     const struct problems problems =
         problems_list_others(frame, side, cause.component, cause.reason);

@@ -123,6 +123,12 @@ struct described_cause fact_text_choose_cause(struct frame_context *frame, unsig
     return blocker;
 }
 
+bool fact_text_is_mere_delay(struct described_cause cause)
+{
+    return cause.reason == REASON_NO_RESPONSE ||
+           (cause.reason == REASON_POOL && part_is_user(cause.component));
+}
+
 const char *fact_text_format_downtime(struct frame_context *frame, int64_t downtime_ns)
 {
     struct value value = {.unit = UNIT_DURATION, .number = downtime_ns};

@@ -44,8 +44,13 @@ static bool is_downtime_hidden(const struct frame_context *frame)
            session_hidden(frame->model->session, "world.dark");
 }
 
-/* Returns NULL if the figure is hidden or would mislead. It leaves out a stopped client's time, and
- * the time in which only some requests fail. */
+/* The downtime leaves out the time in which only some users or requests are affected. */
+static bool exceeds_downtime(const struct fault_result *result, int64_t affected_ns)
+{
+    return affected_ns > result->downtime_ns + 2 * (int64_t)SECOND_NS;
+}
+
+/* Returns NULL if the figure is hidden or would mislead. It leaves out a stopped client's time. */
 static const char *format_downtime_clause(struct frame_context *frame,
                                           const struct fault_result *result,
                                           const struct fault_result *previous)
@@ -54,12 +59,15 @@ static const char *format_downtime_clause(struct frame_context *frame,
     const struct part *client = caption_find_affected_client(frame->looks[0]);
     if (is_downtime_hidden(frame) || result->unsent > 0 || result->was_down)
         return NULL;
-    if (result->max_offline > 1 &&
-        result->offline_ns > result->downtime_ns + 2 * (int64_t)SECOND_NS)
+    if (result->max_offline > 1 && exceeds_downtime(result, result->offline_ns))
         return frame_context_print(
             frame, tr(language, "up to %s users offline, for %s", "최대 %s명이 %s 동안 접속 불가"),
             frame_context_count(frame, result->max_offline),
             fact_text_format_downtime(frame, result->offline_ns));
+    if (!result->max_offline && exceeds_downtime(result, result->failing_ns))
+        return frame_context_print(frame,
+                                   tr(language, "requests failed for %s", "%s 동안 요청 실패"),
+                                   fact_text_format_downtime(frame, result->failing_ns));
     if (client && !frame->looks[0]->status.is_down &&
         (client->facts.service >= SERVICE_STALLED ||
          2 * (uint64_t)result->downtime_ns < frame->looks[0]->now_ns - result->start_ns))
@@ -70,7 +78,8 @@ static const char *format_downtime_clause(struct frame_context *frame,
 
     const char *clause = frame_context_print(frame, tr(language, "downtime %s", "중단 시간 %s"),
                                              fact_text_format_downtime(frame, result->downtime_ns));
-    if (!previous || previous->unsent > 0)
+    if (!previous || previous->unsent > 0 || exceeds_downtime(previous, previous->failing_ns) ||
+        exceeds_downtime(previous, previous->offline_ns))
         return clause;
     return frame_context_print(frame, tr(language, "%s (previous: %s)", "%s(이전: %s)"), clause,
                                fact_text_format_downtime(frame, previous->downtime_ns));

@@ -75,7 +75,11 @@ static struct live_event event_of(struct frame_context *frame, uint32_t index)
     const char *source =
         component ? status_component_name(frame->looks[0], component->id) : record->who;
     char description[160];
-    drive_news_add(&TEXT(description), frame->model, record, record->whom);
+    struct text text = TEXT(description);
+    drive_news_add(&text, frame->model, record, record->whom);
+    /* A partition logs a cut for each peer, which would otherwise seem to be cut off itself. */
+    if (record->what == TRACE_CUT || record->what == TRACE_HEALED)
+        text_printf(&text, " (%s)", record->whom);
     if (record->what == TRACE_STARTED && coincides_with(frame->model, record, TRACE_REMOVED))
         text_printf(
             &TEXT(description), "%s",

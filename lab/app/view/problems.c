@@ -10,6 +10,7 @@
 #include "sim/net/sql.h"
 
 #define PROBLEM_SLOW_FSYNC_NS (50 * MS_NS)
+#define PROBLEM_BUSY_DISK     (95 * (int64_t)PERCENT_ONE)
 #define PROBLEM_MAX_NAMES     3
 #define PROBLEM_MIN_BACKLOG   20
 
@@ -474,6 +475,11 @@ static const char *describe_degradation(const struct problem_survey *survey,
     if (fsync_ns >= PROBLEM_SLOW_FSYNC_NS)
         return PROBLEM_TEXT("The disk is slow (fsync: %s).", "디스크가 느립니다(fsync %s).",
                             frame_context_value(frame, UNIT_DURATION, (int64_t)fsync_ns));
+    /* Group commit also keeps a healthy disk busy, so this needs a symptom. */
+    if (!frame->exploring && sql_is_database(component->kind) && snapshot->status.is_underserving &&
+        look_number(snapshot, host, "disk_busy") >= PROBLEM_BUSY_DISK)
+        return PROBLEM_TEXT("The disk of %s is saturated.", "%s의 디스크가 포화 상태입니다.",
+                            name_in_picture(survey, component));
     int64_t blocked = look_number(snapshot, component, "waiting");
     if (!frame->exploring && sql_is_database(component->kind) && blocked > 1)
         return PROBLEM_TEXT("%s sessions are waiting for a lock.",
@@ -481,7 +487,7 @@ static const char *describe_degradation(const struct problem_survey *survey,
                             frame_context_count(frame, blocked));
     /* A backlog of less than a second's work is normal. */
     if (!frame->exploring &&
-        look_number(snapshot, component, part_is_user(component) ? "unprocessed" : "backlog") >
+        look_number(snapshot, component, component->kind == KIND_RABBITMQ ? "ready" : "backlog") >
             PROBLEM_MIN_BACKLOG + snapshot->status.offered)
         return PROBLEM_WORD("Messages are waiting to be processed.",
                             "처리되지 않은 메시지가 밀려 있습니다.");
@@ -509,6 +515,7 @@ struct problems problems_list_others(struct frame_context *frame, unsigned side,
     struct problem_survey survey = {frame, side, .snapshot = snapshot, .culprit = culprit};
     survey.problems.has_stopped_process = reason == REASON_UNAVAILABLE;
     survey_processes(&survey, IMPORTANCE_CALLED);
+    survey.problems.has_stopped_dependency = survey.problems.count != 0;
     survey_processes(&survey, IMPORTANCE_IRREPLACEABLE);
     survey_split_brain(&survey);
     if (reason != REASON_PARTITION)

@@ -10,8 +10,9 @@
 struct problems {
     const char *sentences[PROBLEMS_MAX];
     int count;
-    int first_spare, spare_end; /* This range is about processes that carry no requests. */
-    bool has_stopped_process;   /* A process is down, frozen or not ready yet. */
+    int first_spare, spare_end;  /* This range is about processes that carry no requests. */
+    bool has_stopped_process;    /* A process is down, frozen or not ready yet. */
+    bool has_stopped_dependency; /* The same for a process that others still call. */
 };
 
 struct problems problems_list(struct frame_context *frame, unsigned side);

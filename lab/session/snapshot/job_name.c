@@ -144,6 +144,17 @@ struct job_name job_name_longest(const struct look *snapshot, const struct part 
     return job_name_of(snapshot, component, language);
 }
 
+struct job_name job_name_at_start(const struct look *snapshot, const struct part *component,
+                                  enum language language)
+{
+    const enum job_role role = job_find_role(snapshot, component);
+    if (role == JOB_DEMOTED)
+        return job_name_process(snapshot, component, JOB_ORIGINAL, language);
+    if (role == JOB_PROMOTED)
+        return job_name_process(snapshot, component, JOB_REPLICA, language);
+    return job_name_of(snapshot, component, language);
+}
+
 struct job_name job_name_of(const struct look *snapshot, const struct part *component,
                             enum language language)
 {

@@ -20,6 +20,9 @@ struct job_name job_name_of(const struct look *snapshot, const struct part *comp
 /* Returns the longest name that a failover can give a process, so that a layout can reserve it. */
 struct job_name job_name_longest(const struct look *snapshot, const struct part *component,
                                  enum language language);
+/* Returns the name that the component had before any failover. */
+struct job_name job_name_at_start(const struct look *snapshot, const struct part *component,
+                                  enum language language);
 /* Returns the product or the noun for a kind, such as "MySQL", or NULL if it has none. */
 const char *job_name_of_kind(unsigned kind, enum language language);
 

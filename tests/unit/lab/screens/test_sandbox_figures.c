@@ -156,7 +156,31 @@ static void the_caption_the_cards_and_the_downtime_agree(void **state)
                 {"two-web",
                  "power-cut app-1;run 7s",
                  {"web-1 has no power.", "Most requests are failing.", "Failed requests"},
-                 "downtime"}};
+                 "downtime"},
+                {"two-web",
+                 "power-cut app-1;run 30s",
+                 {"Requests are succeeding.", "requests failed for about 10 s", "out of rotation"},
+                 "downtime"},
+                {"orders-queue",
+                 "pause mq;run 9s",
+                 {"RabbitMQ is frozen.", "No message arrives", "cannot reach RabbitMQ"},
+                 "waiting to be processed"},
+                {"spring-chat",
+                 "run 12s;power-cut redis-1;run 7600ms",
+                 {"Redis has no power.", "Not every subscription has moved", "subscription down"},
+                 "switched over"},
+                {"spring-chat",
+                 "power-cut app-1;run 5s;power-on app-1;power-cut mysql-1;run 40s",
+                 {"   MySQL has no power.", "No message is being delivered.", "cannot reach MySQL"},
+                 "saturated"},
+                {"redis-sentinel",
+                 "run 12s;power-cut redis-1;run 20s",
+                 {"The client batch has not switched over.", "batch: ", "Other clients"},
+                 "The app has not"},
+                {"shop",
+                 "set mysql-1 disk=hdd;run 8s;power-cut redis-1;run 5s;power-on redis-1;run 30s",
+                 {"pool of the server is exhausted.", "The disk of MySQL is saturated.", "failing"},
+                 "Since the power cut"}};
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char path[512];
@@ -184,6 +208,62 @@ static void a_balancer_without_ports_is_the_cause(void **state)
     run_commands(lab, "run 6s");
     assert_shows(lab, "The load balancer has run out of ports.");
     assert_shows(lab, "50 users are offline.");
+    close_lab(lab);
+}
+
+static void an_overload_is_not_blamed_on_the_client(void **state)
+{
+    (void)state;
+    static const char *const rows[][2] = {
+        {"set users keepalive=no rate=1000/s;run 30s", "The server has saturated its CPU."},
+        {"set users rate=2000/s;run 30s", "Requests queue up faster than they are served."}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+        type(lab, "s");
+        press(lab, KEY_CODE_ENTER);
+        type(lab, "a2");
+        press(lab, KEY_CODE_ENTER);
+        drive_play(&lab->model, false);
+        run_commands(lab, rows[i][0]);
+
+        assert_shows(lab, rows[i][1]);
+        assert_hides(lab, "connection pool");
+        close_lab(lab);
+    }
+}
+
+static void a_returning_host_raises_no_false_alarm(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/worlds/spring-chat.lab"));
+    model_show(&lab->model, PLACE_WORLD);
+    run_commands(lab, "run 10300ms;power-cut app-1;run 45s;power-on app-1;run 1s");
+
+    for (int second = 0; second < 30; second++) {
+        run_commands(lab, "run 1s");
+        assert_shows(lab, "Messages are being delivered.");
+    }
+    close_lab(lab);
+}
+
+static void a_backlog_outlives_the_first_node_of_a_quorum_queue(void **state)
+{
+    (void)state;
+    struct lab *lab = open_script(
+        "machine u\nmachine w\nmachine a\nmachine b\nmachine c\nadd rabbitmq q1 on a type=quorum\n"
+        "add rabbitmq q2 on b join=q1\nadd rabbitmq q3 on c join=q1\n"
+        "add client orders on u to=q1,q2,q3 op=publish rate=100/s\n"
+        "add worker mail on w from=q1,q2,q3\n");
+    run_commands(lab, "run 5s;kill q1;run 4s");
+
+    const struct look *snapshot = &lab->model.look;
+    const int64_t ready = look_number(snapshot, look_part(snapshot, "q2"), "ready");
+    assert_in_range(ready, 300, 500);
+    assert_in_range(look_number(snapshot, look_part(snapshot, "mail"), "lag"), ready - 5,
+                    ready + 5);
+    assert_shows(lab, "Messages are waiting to be processed.");
     close_lab(lab);
 }
 
@@ -309,6 +389,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_caption_the_cards_and_the_downtime_agree),
         cmocka_unit_test(a_balancer_without_ports_is_the_cause),
+        cmocka_unit_test(an_overload_is_not_blamed_on_the_client),
+        cmocka_unit_test(a_returning_host_raises_no_false_alarm),
+        cmocka_unit_test(a_backlog_outlives_the_first_node_of_a_quorum_queue),
         cmocka_unit_test(each_fault_has_its_own_result),
         cmocka_unit_test(a_result_follows_rewind_and_undo),
         cmocka_unit_test(faults_share_a_result_only_while_clients_are_affected),

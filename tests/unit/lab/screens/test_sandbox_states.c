@@ -7,6 +7,7 @@
  */
 #include "tests/unit/fixtures/menu_fixture.h"
 
+#include "lab/app/numbers/fault_results.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/app/view/fact_text.h"
 #include "lab/app/view/fault_report.h"
@@ -341,10 +342,38 @@ static void check_cards(struct frame_context *frame)
     }
 }
 
+/* The screen counts in samples of half a second, which lengthens each period by up to a second. */
+static void check_failing_time(struct frame_context *frame, const char *line)
+{
+    const struct model *model = &trial.lab->model;
+    struct fault_result results[2];
+    int64_t min_ns = 0, max_ns = 0;
+    compute_latest_fault_results(results, &model->look, 0, model->news, model->news_count, NULL);
+
+    for (int tick = trial.fault_tick + 1; tick <= trial.tick; tick++) {
+        bool has_failed = false, is_near_failure = false;
+        const int first = ui_max(1, tick - SECOND_TICKS / 2 - 1);
+        const int last = ui_min(trial.tick, tick + SECOND_TICKS / 2);
+        for (uint32_t id = 0; id < MAX_COMPONENTS; id++) {
+            has_failed |= trial.totals[tick][id].failed > trial.totals[tick - 1][id].failed;
+            is_near_failure |= trial.totals[last][id].failed > trial.totals[first][id].failed;
+        }
+        min_ns += has_failed * (int64_t)TICK_NS;
+        max_ns += is_near_failure * (int64_t)TICK_NS;
+    }
+
+    const int64_t failing_ns = results[0].failing_ns;
+    require(strstr(line, fact_text_format_downtime(frame, failing_ns)), "the time is printed");
+    require(min_ns - (int64_t)SECOND_NS <= failing_ns && failing_ns <= max_ns + (int64_t)SECOND_NS,
+            "requests failed for the stated time");
+}
+
 static void check_downtime(struct frame_context *frame)
 {
     const int64_t downtime_ns = frame->looks[0]->status.downtime_ns - trial.earlier_downtime_ns;
     const char *line = format_fault_report(frame, TEXT_COLUMNS).lines[0];
+    if (strstr(line, "requests failed for"))
+        check_failing_time(frame, line);
     if (!strstr(line, "downtime"))
         return;
 
@@ -426,6 +455,7 @@ static void strike(uint32_t nth)
     select_named(find_victim(nth)->name);
     trial.dice.state += nth * UINT64_C(0x9e3779b97f4a7c15);
     trial.tick = 0;
+    memset(trial.totals, 0, sizeof trial.totals);
     trial.session_listener = model_world(model)->outside->listener;
     trace_listen(model_world(model), count_record, model_world(model)->outside->user);
     run_ticks(SECOND_TICKS + 1);
