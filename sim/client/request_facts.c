@@ -9,6 +9,7 @@
 #include "sim/engine/minmax.h"
 #include "sim/net/deliveries.h"
 #include "sim/net/tcp/tcp_reachability.h"
+#include "sim/route/queue.h"
 #include "sim/server/blocker.h"
 #include "sim/server/server.h"
 
@@ -116,13 +117,33 @@ static void request_facts_add_client(struct request_facts *facts, struct longest
     }
 }
 
+/* Without confirms, a publish succeeds as soon as the kernel has it, even on a dead connection. */
+static struct failure_cause request_facts_find_dead_broker(const struct world *world, uint32_t id)
+{
+    const struct client *client = client_of(world, id);
+    for (uint32_t i = 1; publish_is_blind(world, id) && i <= client->place_limit; i++) {
+        const struct place *connection = place_at(world, client, i);
+        const uint32_t socket = connection->on.socket;
+        if (connection->state != PLACE_UNUSED && socket != 0 &&
+            (tcp_is_unreachable(world, socket) || tcp_is_half_open(world, socket)))
+            return failure_cause_of_connection(world, id, &connection->on, REASON_UNAVAILABLE);
+    }
+    return (struct failure_cause){0};
+}
+
 struct request_facts request_facts_compute(const struct world *world)
 {
     struct request_facts facts = {.failure = failures_find_most_frequent(world)};
     struct longest_queue longest = {0};
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         request_facts_add_client(&facts, &longest, world, id);
+        if (!facts.dead_broker)
+            facts.dead_broker = request_facts_find_dead_broker(world, id).component;
+    }
     facts.blocker = longest.cause;
+
+    for (uint32_t id = 0; !facts.dead_broker && (id = component_next(world, id, KIND_SERVER)) != 0;)
+        facts.dead_broker = queue_find_dead_broker(world, id);
     return facts;
 }
 
@@ -148,20 +169,6 @@ static struct failure_cause request_facts_explain_messages(const struct world *w
         if (cause.reason != REASON_NONE &&
             (cause.reason != REASON_NO_BROKER || has_missed_elsewhere))
             return cause;
-    }
-    return (struct failure_cause){0};
-}
-
-/* Without confirms, a publish succeeds as soon as the kernel has it, even on a dead connection. */
-static struct failure_cause request_facts_find_dead_broker(const struct world *world, uint32_t id)
-{
-    const struct client *client = client_of(world, id);
-    for (uint32_t i = 1; publish_is_blind(world, id) && i <= client->place_limit; i++) {
-        const struct place *connection = place_at(world, client, i);
-        const uint32_t socket = connection->on.socket;
-        if (connection->state != PLACE_UNUSED && socket != 0 &&
-            (tcp_is_unreachable(world, socket) || tcp_is_half_open(world, socket)))
-            return failure_cause_of_connection(world, id, &connection->on, REASON_UNAVAILABLE);
     }
     return (struct failure_cause){0};
 }

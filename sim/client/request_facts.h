@@ -21,6 +21,7 @@ struct request_facts {
     struct failure_cause blocker;
     int64_t offline;  /* The WebSocket users who are stranded or have been disconnected. */
     int64_t stranded; /* They count as a queue that waits for the far end of their connections. */
+    uint32_t dead_broker; /* Messages without confirms count as sent to it, but never arrive. */
 };
 
 struct request_facts request_facts_compute(const struct world *world);

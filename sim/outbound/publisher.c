@@ -10,6 +10,7 @@
 #include "sim/kafka/producer.h"
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
+#include "sim/net/tcp/tcp_reachability.h"
 #include "sim/rabbitmq/broker.h"
 
 #define BODY_BYTES 100u
@@ -409,6 +410,18 @@ uint64_t publishers_deadline(const struct world *world, const struct publishers 
         deadline_ns = due_ns != 0 && due_ns < deadline_ns ? due_ns : deadline_ns;
     }
     return deadline_ns;
+}
+
+uint32_t publishers_find_dead_broker(const struct world *world, const struct publishers *state)
+{
+    for (uint32_t i = 0; i < state->publishers.count; i++) {
+        const struct publisher *publisher = publisher_at(world, state, i);
+        const uint32_t socket = publisher->connection.socket;
+        if (!publisher->is_kafka && publisher->is_open && !publisher->confirms_enabled &&
+            (tcp_is_unreachable(world, socket) || tcp_is_half_open(world, socket)))
+            return publisher->connection.to;
+    }
+    return 0;
 }
 
 void publishers_on_exit(struct world *world, struct publishers *state)

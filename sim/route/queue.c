@@ -30,6 +30,13 @@ static struct publish_state *publish_state_of(const struct world *world, uint32_
     return arena_at(&world->region, runs_of(world, id)->queue);
 }
 
+uint32_t queue_find_dead_broker(const struct world *world, uint32_t id)
+{
+    if (runs_of(world, id)->queue == 0)
+        return 0;
+    return publishers_find_dead_broker(world, &publish_state_of(world, id)->publishers);
+}
+
 static uint32_t table_of(const struct world *world, const struct route_step *step)
 {
     if (step->type != STEP_PUBLISH || step->key.type == TERM_ABSENT)

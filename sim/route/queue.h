@@ -7,5 +7,7 @@
 /* Marks the tables for which routes publish events, so that their event metrics have a value
  * even before the first message. A command may have changed the set of these tables. */
 void queue_mark_event_tables(struct world *world);
+/* Returns the broker to which a server's unconfirmed messages go in vain, or 0. */
+uint32_t queue_find_dead_broker(const struct world *world, uint32_t id);
 
 #endif

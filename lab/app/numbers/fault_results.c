@@ -72,6 +72,8 @@ static void finish_fault_result(struct fault_result *result, const struct run_sa
             result->offline_ns += interval_ns;
         if (sample->values[STATUS_FAILURES] > earlier->values[STATUS_FAILURES])
             result->failing_ns += interval_ns;
+        if (sample->requests.dead_broker)
+            result->unconfirmed_ns += interval_ns;
     }
 
     /* The total falls when a client is removed. */

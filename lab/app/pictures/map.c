@@ -120,7 +120,7 @@ static const char *summary_of(struct map *map, const struct map_node *node, int 
                                                meter->hidden ? UI_HIDDEN : meter->value));
 }
 
-/* If only one of them fits, the host outranks the summary, except for a Sentinel's SDOWN. */
+/* If only one of them fits, the host outranks the summary, except for SDOWN and alerts. */
 static const char *summary_with_host(struct map *map, const struct map_node *node, int columns)
 {
     const int host_columns = node->host ? ui_width(node->host) + 1 : 0;
@@ -131,8 +131,9 @@ static const char *summary_with_host(struct map *map, const struct map_node *nod
         return summary;
     if (summary[0])
         return frame_context_print(map->frame, "%s %s", summary, node->host);
-    if (host_columns > columns + 2 ||
-        (look_number(map->snapshot, node->component, "sdown") && !node->box.state))
+    const bool is_alarmed = look_number(map->snapshot, node->component, "sdown") ||
+                            look_number(map->snapshot, node->component, "firing");
+    if (host_columns > columns + 2 || (is_alarmed && !node->box.state))
         return summary_of(map, node, columns);
     return node->host;
 }

@@ -276,6 +276,9 @@ static const char *caption_describe_unaffected(struct frame_context *frame,
     const bool is_shown = !caption_hides_service(status);
     if (is_shown && (status->is_down || status->response > STATUS_RESPONDING))
         return TR("Clients are getting no response.", "클라이언트가 응답을 받지 못하고 있습니다.");
+    if (is_shown && status->response == STATUS_RESPONDING && status->requests.dead_broker)
+        return TR("Requests succeed, but their messages do not reach the broker.",
+                  "요청은 성공하지만 메시지는 브로커에 도착하지 않습니다.");
     if (is_shown && !status->hidden[STATUS_LOST] && status->response == STATUS_RESPONDING &&
         status->writes.lost > status_second_ago(snapshot)->writes.lost)
         return TR("Clients see no errors, but data is being lost.",

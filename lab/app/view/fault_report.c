@@ -68,12 +68,17 @@ static const char *format_downtime_clause(struct frame_context *frame,
         return frame_context_print(frame,
                                    tr(language, "requests failed for %s", "%s 동안 요청 실패"),
                                    fact_text_format_downtime(frame, result->failing_ns));
+    if (exceeds_downtime(result, result->unconfirmed_ns))
+        return frame_context_print(frame,
+                                   tr(language, "messages did not reach the broker for %s",
+                                      "%s 동안 브로커에 메시지 미도착"),
+                                   fact_text_format_downtime(frame, result->unconfirmed_ns));
     if (client && !frame->looks[0]->status.is_down &&
         (client->facts.service >= SERVICE_STALLED ||
          2 * (uint64_t)result->downtime_ns < frame->looks[0]->now_ns - result->start_ns))
         return NULL;
-    if (result->downtime_ns == 0 &&
-        (result->failed || result->lost || result->max_offline || result->has_stalled))
+    if (result->downtime_ns == 0 && (result->failed || result->lost || result->max_offline ||
+                                     result->has_stalled || result->unconfirmed_ns))
         return NULL;
 
     const char *clause = frame_context_print(frame, tr(language, "downtime %s", "중단 시간 %s"),

@@ -131,56 +131,66 @@ static void the_caption_the_cards_and_the_downtime_agree(void **state)
     (void)state;
     static const struct {
         const char *world, *commands, *shown[3], *hidden;
-    } rows[] = {{"chat",
-                 "power-cut app-1;run 3s",
-                 {"chat-1 has no power.", "100 users are stranded", "100 connected"},
-                 "downtime"},
-                {"chat",
-                 "power-cut edge-1;run 9s",
-                 {"The load balancer has no power.", "downtime about 9 s", " 0 connected"},
-                 "200 connected"},
-                {"chat",
-                 "machine m;add mysql db on m;add client batch on users-1 to=db op=insert "
-                 "rate=50/s timeout=1s;run 2s;power-cut m;run 5s",
-                 {"MySQL has no power.",
-                  "batch: Every request is failing. Other clients are being served.", "Throughput"},
-                 " 0/s now"},
-                {"db-failover",
-                 "power-cut mysql-1;run 5s",
-                 {"MySQL has no power.", "No replica has been promoted yet.", "downtime about 5 s"},
-                 "Promote "},
-                {"orders-queue",
-                 "power-cut mq-1;run 5s",
-                 {"RabbitMQ has no power.", "No message arrives", "messages were lost"},
-                 "downtime"},
-                {"two-web",
-                 "power-cut app-1;run 7s",
-                 {"web-1 has no power.", "Most requests are failing.", "Failed requests"},
-                 "downtime"},
-                {"two-web",
-                 "power-cut app-1;run 30s",
-                 {"Requests are succeeding.", "requests failed for about 10 s", "out of rotation"},
-                 "downtime"},
-                {"orders-queue",
-                 "pause mq;run 9s",
-                 {"RabbitMQ is frozen.", "No message arrives", "cannot reach RabbitMQ"},
-                 "waiting to be processed"},
-                {"spring-chat",
-                 "run 12s;power-cut redis-1;run 7600ms",
-                 {"Redis has no power.", "Not every subscription has moved", "subscription down"},
-                 "switched over"},
-                {"spring-chat",
-                 "power-cut app-1;run 5s;power-on app-1;power-cut mysql-1;run 40s",
-                 {"   MySQL has no power.", "No message is being delivered.", "cannot reach MySQL"},
-                 "saturated"},
-                {"redis-sentinel",
-                 "run 12s;power-cut redis-1;run 20s",
-                 {"The client batch has not switched over.", "batch: ", "Other clients"},
-                 "The app has not"},
-                {"shop",
-                 "set mysql-1 disk=hdd;run 8s;power-cut redis-1;run 5s;power-on redis-1;run 30s",
-                 {"pool of the server is exhausted.", "The disk of MySQL is saturated.", "failing"},
-                 "Since the power cut"}};
+    } rows[] = {
+        {"chat",
+         "power-cut app-1;run 3s",
+         {"chat-1 has no power.", "100 users are stranded", "100 connected"},
+         "downtime"},
+        {"chat",
+         "power-cut edge-1;run 9s",
+         {"The load balancer has no power.", "downtime about 9 s", " 0 connected"},
+         "200 connected"},
+        {"chat",
+         "machine m;add mysql db on m;add client batch on users-1 to=db op=insert "
+         "rate=50/s timeout=1s;run 2s;power-cut m;run 5s",
+         {"MySQL has no power.", "batch: Every request is failing. Other clients are being served.",
+          "Throughput"},
+         " 0/s now"},
+        {"db-failover",
+         "power-cut mysql-1;run 5s",
+         {"MySQL has no power.", "No replica has been promoted yet.", "downtime about 5 s"},
+         "Promote "},
+        {"orders-queue",
+         "power-cut mq-1;run 5s",
+         {"RabbitMQ has no power.", "No message arrives", "messages were lost"},
+         "downtime"},
+        {"two-web",
+         "power-cut app-1;run 7s",
+         {"web-1 has no power.", "Most requests are failing.", "Failed requests"},
+         "downtime"},
+        {"two-web",
+         "power-cut app-1;run 30s",
+         {"Requests are succeeding.", "requests failed for about 10 s", "out of rotation"},
+         "downtime"},
+        {"orders-queue",
+         "pause mq;run 9s",
+         {"RabbitMQ is frozen.", "No message arrives", "cannot reach RabbitMQ"},
+         "waiting to be processed"},
+        {"spring-chat",
+         "run 12s;power-cut redis-1;run 7600ms",
+         {"Redis has no power.", "Not every subscription has moved", "subscription down"},
+         "switched over"},
+        {"spring-chat",
+         "power-cut app-1;run 5s;power-on app-1;power-cut mysql-1;run 40s",
+         {"   MySQL has no power.", "No message is being delivered.", "cannot reach MySQL"},
+         "saturated"},
+        {"orders-queue",
+         "pause mq;run 9s;resume mq;run 20s",
+         {"Requests are succeeding.", "did not reach the broker for about 9 s", "processed"},
+         "downtime"},
+        {"one-web",
+         "machine m;add rabbitmq mq on m;set web publish=mq;run 2s;power-cut m;run 5s",
+         {"RabbitMQ has no power.", "their messages do not reach the broker.",
+          "did not reach the broker for about 5 s"},
+         "downtime"},
+        {"redis-sentinel",
+         "run 12s;power-cut redis-1;run 20s",
+         {"The client batch has not switched over.", "batch: ", "Other clients"},
+         "The app has not"},
+        {"shop",
+         "set mysql-1 disk=hdd;run 8s;power-cut redis-1;run 5s;power-on redis-1;run 30s",
+         {"pool of the server is exhausted.", "The disk of MySQL is saturated.", "failing"},
+         "Since the power cut"}};
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char path[512];
@@ -245,6 +255,17 @@ static void a_returning_host_raises_no_false_alarm(void **state)
         run_commands(lab, "run 1s");
         assert_shows(lab, "Messages are being delivered.");
     }
+    close_lab(lab);
+}
+
+static void a_small_screen_shows_a_firing_alert(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_KO, 80, 24);
+    assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/worlds/spring-chat.lab"));
+    model_show(&lab->model, PLACE_WORLD);
+    run_commands(lab, "run 3s;kill pubsub-2;run 45s");
+    assert_shows(lab, "Prometheus 알림 1건");
     close_lab(lab);
 }
 
@@ -391,6 +412,7 @@ int main(void)
         cmocka_unit_test(a_balancer_without_ports_is_the_cause),
         cmocka_unit_test(an_overload_is_not_blamed_on_the_client),
         cmocka_unit_test(a_returning_host_raises_no_false_alarm),
+        cmocka_unit_test(a_small_screen_shows_a_firing_alert),
         cmocka_unit_test(a_backlog_outlives_the_first_node_of_a_quorum_queue),
         cmocka_unit_test(each_fault_has_its_own_result),
         cmocka_unit_test(a_result_follows_rewind_and_undo),

@@ -272,7 +272,7 @@ static void check_claim(const struct part *client, const char *claim)
     const struct look *snapshot = &trial.lab->model.look;
     const struct part *target = look_part_id(snapshot, client->to);
     const bool is_healthy = strstr(claim, "succeeding") || strstr(claim, "are being delivered") ||
-                            strstr(claim, "being served");
+                            strstr(claim, "being served") || strstr(claim, "Requests succeed,");
     const bool is_dead = strstr(claim, "Every request") || strstr(claim, "No request gets") ||
                          strstr(claim, "No message is");
     const bool has_lost_users = strstr(claim, "stranded") || strstr(claim, "offline");
