@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/app/diagram/health.h"
 #include "lab/app/diagram/topology.h"
 #include "lab/app/model/screens.h"
 
@@ -62,6 +61,19 @@ void diagram_move_selection(struct model *model, int by)
     diagram_select(model, order[(at % count + count) % count]);
 }
 
+/* A caller that is cut off from a running component counts too. */
+static bool system_is_unhealthy(const struct look *snapshot, const struct part *component)
+{
+    for (uint32_t i = 0; i < snapshot->call_count; i++) {
+        const struct look_call *call = &snapshot->calls[i];
+        const struct part *to = look_part_id(snapshot, call->to);
+        if (call->cut && call->from == component->id && to && to->up)
+            return true;
+    }
+    return part_is_stopped(component) ||
+           (!component->hides && (component->full || component->facts.service > SERVICE_NORMAL));
+}
+
 void system_next(struct model *model, int by)
 {
     const struct part *order[LOOK_PARTS];
@@ -75,7 +87,7 @@ void system_next(struct model *model, int by)
         count > SYSTEM_MAX_TAB_STOPS || !(model->screen->shows & SHOWS_WORLD);
     const uint32_t step = by < 0 ? count - 1 : 1;
     uint32_t next = (at + step) % count;
-    while (prefers_unhealthy && next != at && !health_has_problem(&model->look, order[next]))
+    while (prefers_unhealthy && next != at && !system_is_unhealthy(&model->look, order[next]))
         next = (next + step) % count;
     diagram_select(model, order[next == at ? (at + step) % count : next]);
 }

@@ -1,8 +1,6 @@
 /* Propagates failures to the components that depend on the failed ones. */
 #include "lab/app/view/blocked_components.h"
 
-#include "lab/app/diagram/health.h"
-
 static uint16_t snapshot_component_index(const struct look *snapshot, uint32_t id)
 {
     const struct part *component = look_part_id(snapshot, id);
@@ -51,7 +49,7 @@ void dependencies_build(struct needs *dependencies, const struct look *snapshot)
             dependencies->dependent[i] = LOOK_PARTS;
     }
     for (uint32_t i = 0; i < snapshot->part_count; i++)
-        dependencies->broken[i] = health_of(snapshot, &snapshot->parts[i]) >= HEALTH_PAUSED;
+        dependencies->broken[i] = part_is_stopped(&snapshot->parts[i]);
     for (bool changed = true; changed;) {
         changed = false;
         for (uint32_t i = 0; i < snapshot->part_count; i++)
@@ -68,7 +66,6 @@ const struct part *dependencies_find_missing(const struct needs *dependencies,
     const struct part *dependency =
         call < 0 ? NULL : &dependencies->snapshot->parts[dependencies->dependency[call]];
     bool is_unavailable =
-        dependency && (dependencies->snapshot->calls[call].cut ||
-                       health_of(dependencies->snapshot, dependency) >= HEALTH_PAUSED);
+        dependency && (dependencies->snapshot->calls[call].cut || part_is_stopped(dependency));
     return is_unavailable ? dependency : NULL;
 }

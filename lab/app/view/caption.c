@@ -55,8 +55,6 @@ const char *caption_describe_impact(struct frame_context *frame, const struct lo
     const struct system_status *status = &snapshot->status;
     if (caption_hides_service(status))
         return NULL;
-    if (status->requests.stranded)
-        return caption_describe_stranded(frame, status->requests.stranded);
     if (status->response == STATUS_ONLY_ERRORS)
         return SAY("Every %s is failing.", "모든 %s이 실패하고 있습니다.", one);
     if (status->response == STATUS_NO_RESPONSE)
@@ -268,7 +266,7 @@ static const char *caption_describe_unaffected(struct frame_context *frame,
     const struct system_status *status = &snapshot->status;
     for (uint32_t i = 0; i < snapshot->part_count; i++) {
         const struct part *component = &snapshot->parts[i];
-        if ((!component->up || component->paused) && !component->awaited &&
+        if (part_is_stopped(component) && !component->awaited &&
             snapshot->now_ns - component->stopped_ns < SECOND_NS)
             return NULL;
     }

@@ -165,6 +165,11 @@ static inline bool part_keeps(const struct part *part)
 {
     return catalog[part->kind]->keeps;
 }
+/* Returns whether it is down or frozen. A host without power takes its processes down. */
+static inline bool part_is_stopped(const struct part *part)
+{
+    return !part->up || part->paused;
+}
 /* Is there anything but machines? */
 bool look_has_process(const struct look *look);
 /* The first user that talks to another part; NULL none. */

@@ -7,7 +7,6 @@
 #include "tests/unit/fixtures/scenario_fixture.h"
 
 #include "lab/app/commands/command.h"
-#include "lab/app/diagram/health.h"
 #include "lab/session/snapshot/metric_history.h"
 #include "lab/app/view/picture.h"
 #include "lab/screens/lesson/steps/frame.h"
@@ -129,14 +128,14 @@ static void an_outage_is_not_shown_as_healthy(void **state)
     assert_true(model_command(&lab->model, "run 3s"));
     pass_all(lab);
     const struct part *orders = look_part(&lab->model.look, "orders");
-    assert_int_equal(health_of(&lab->model.look, orders), HEALTH_OK);
+    assert_int_equal(orders->facts.service, SERVICE_NORMAL);
     assert_shows(lab, "Requests are succeeding.");
     assert_hides(lab, " sent)");
     assert_true(model_command(&lab->model, "set cache appendfsync=always"));
     assert_true(model_command(&lab->model, "run 5s"));
     pass_all(lab);
     orders = look_part(&lab->model.look, "orders");
-    assert_int_equal(health_of(&lab->model.look, orders), HEALTH_UNAVAILABLE);
+    assert_int_equal(orders->facts.service, SERVICE_ALL_FAIL);
     assert_hides(lab, "Requests are succeeding.");
     assert_shows(lab, " sent)");
     close_lab(lab);
