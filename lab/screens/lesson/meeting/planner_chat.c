@@ -13,9 +13,10 @@
 #include "lab/screens/lesson/meeting/records.h"
 #include "lab/screens/lesson/meeting/storage.h"
 
+/* Some entry has almost any short word, such as Redis's "OK", so small talk is ruled out first. */
 static bool mentions_known_topic(const struct model *model, const char *text)
 {
-    return planner_find_candidates(model, text).is_technical;
+    return !chat_is_small_talk(text) && planner_find_candidates(model, text).is_technical;
 }
 
 static bool is_in_roster(const struct chat *chat, const char *name)
