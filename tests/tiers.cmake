@@ -49,9 +49,10 @@ label_tests(serve IN lab/serve NAMED serve_screen fault_proxy_screen "external_.
 label_tests(lua IN lab/lua)
 label_tests(meeting NAMED "meeting.*" share_text)
 label_tests(analysis IN lab/search NAMED app_limit app_twins spof_pairs)
-label_tests(design IN lab/world_edit NAMED "brief.*" "app_(design|levels|building)" design_menus mitigation_menu chat_menu menu_rows)
+label_tests(design IN lab/world_edit NAMED "brief.*" "app_(design|levels|building)" design_menus mitigation_menu chat_menu menu_rows
+            level_designs path_brief)
 label_tests(on-call NAMED "incident.*" "diagnosis.*" "(app_)?on_?call.*" "verdicts.*")
-label_tests(smoke NAMED import test_serve sweep brief level_designs incident verdicts "incident_01-.*")
+label_tests(smoke NAMED import test_serve sweep brief incident "incident_01-.*")
 
 # These repeat a check for every lesson, screen size or seed, where the first tier has examples.
 label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers question_layout "paused_.*_figures" picture_modes
@@ -64,9 +65,9 @@ label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers q
 label_tests(costly NAMED "^experiment_.*" answers_page answer_size fix_stories path questions "(stepper|explore)_random"
             "explore_(command|pictures|packets)" locking_races stepper_keys race_lessons)
 label_tests(costly NAMED released "released_(lessons?|pictures|map_questions)" earlier_scripts command_line content_paths shell
-            warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time)
+            warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time failed_saves run)
 label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|lesson|hidden|large|paste|flow|slow|rooms|menus)" status_bar
-            command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_diagram|_list|_figures)?" home
+            command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_diagram|_list|_figures|_phone)?" home
             lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm)" clicks relevance chrome embed)
 label_tests(costly NAMED "(sql|sql_replicas|calls|messages)_random" quorum_limits kafka_broker cluster pipeline redis_steps
             "truth_queue.kafka.(order|group).1" truth_cures.storm truth_sql_anomalies world_waiting-room
