@@ -68,9 +68,10 @@ label_tests(costly NAMED released "released_(lessons?|pictures|map_questions)" e
             warnings open_by_name mistakes "user_(files|text)" "progress_(command|text)" escaping variants random_time failed_saves run)
 label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|lesson|hidden|large|paste|flow|slow|rooms|menus)" status_bar
             command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_diagram|_list|_figures|_phone)?" home
-            lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm)" clicks relevance chrome embed)
+            lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm|pictures|push|fan_out)" clicks
+            relevance chrome embed file_editor)
 label_tests(costly NAMED "(sql|sql_replicas|calls|messages)_random" quorum_limits kafka_broker cluster pipeline redis_steps
-            "truth_queue.kafka.(order|group).1" truth_cures.storm truth_sql_anomalies world_waiting-room
+            "truth_queue.kafka.(order|group).1" truth_cures.storm truth_sql_anomalies "world_(waiting-room|load-time-formats)"
             "lesson_..-(second-server|cache-dies|retry-storm|stale-cache|n-plus-one|unique-ids|news-feed)")
 
 # Each of these targets builds the programs of one part of the tests.
