@@ -29,7 +29,7 @@ static void drill_print_list(struct drill_request *request)
     struct json *json = &request->json;
     if (!json->file) {
         for (uint32_t i = 0; i < count; i++)
-            if (!drills[i].is_incident) /* `outage on-call` lists those. */
+            if (drills[i].type->group == DRILL_GROUP_JOBS)
                 printf("%-10s %s\n", PRINTABLE(drills[i].id),
                        PRINTABLE(drills[i].title[request->language]));
         return;
@@ -43,7 +43,7 @@ static void drill_print_list(struct drill_request *request)
         json_open(json, NULL, '{');
         json_string(json, "id", drills[i].id);
         json_string(json, "title", drills[i].title[request->language]);
-        json_bool(json, "incident", drills[i].is_incident);
+        json_bool(json, "incident", drills[i].type->group == DRILL_GROUP_INCIDENTS);
         if (drill)
             drill_write_variants(json, drill);
         else

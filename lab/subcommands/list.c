@@ -100,10 +100,7 @@ static void list_drills(enum language language)
     for (uint32_t i = 0; i < count; i++) {
         char name[CONTENT_PATH_BYTES];
         text_printf(&TEXT(name), "%s.drill", drills[i].id);
-        if (drills[i].is_incident)
-            print_padded_column(tr(language, "incident", "장애"), KIND_CELLS);
-        else
-            print_padded_column(tr(language, "drill", "실습"), KIND_CELLS);
+        print_padded_column(drills[i].type->name.in[language], KIND_CELLS);
         print_padded_column(make_printable(name), NAME_CELLS);
         puts(make_printable(drills[i].title[language]));
     }

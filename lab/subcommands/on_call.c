@@ -19,7 +19,7 @@ static int print_incident_list(enum language language)
     static struct drill_listing drills[DRILLS_MAX];
     const uint32_t drill_count = drill_list(drills, DRILLS_MAX);
     for (uint32_t i = 0; i < drill_count; i++)
-        if (drills[i].is_incident)
+        if (drills[i].type->group == DRILL_GROUP_INCIDENTS)
             printf("%-18s %s\n", PRINTABLE(drills[i].id), PRINTABLE(drills[i].title[language]));
 
     static struct oncall_listing incidents[LISTED_INCIDENTS_MAX];

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "lab/app/open/path.h"
-#include "lab/tui/ui/text.h"
 
 _Static_assert(DRILLS_MAX <= PATH_KIND_STEPS, "each drill can be a step");
 
@@ -55,19 +54,7 @@ bool home_has_passed_drill(const struct model *model, const struct drill_listing
 void home_append_drill_teaser(struct text *to, const struct drill_listing *drill,
                               enum language language)
 {
-    if (drill->is_incident) {
-        text_printf(to, "%s\n" UI_STRONG("%s"), drill->goal[language],
-                    tr(language, "Find the cause with real commands, and repair it.",
-                       "실제 명령으로 원인을 찾아 복구하세요."));
-        return;
-    }
-
-    text_printf(
-        to,
-        tr(language,
-           "Do the job with real commands. A fault then tests your work.\n" UI_STRONG("Goal: %s"),
-           "실제 명령으로 직접 작업한 뒤, 장애를 일으켜 검증합니다.\n" UI_STRONG("목표: %s")),
-        drill->goal[language]);
+    text_printf(to, drill->type->teaser.in[language], drill->goal[language]);
 }
 
 void home_mark_drill_passed(struct model *model, uint32_t index)

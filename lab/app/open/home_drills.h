@@ -3,7 +3,7 @@
 #define LAB_APP_OPEN_HOME_DRILLS_H
 
 #include "lab/app/model/model.h"
-#include "lab/course/incident/drill/drill.h"
+#include "lab/course/drills/listing.h"
 
 struct home_drills {
     struct drill_listing items[DRILLS_MAX];

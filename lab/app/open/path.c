@@ -144,7 +144,7 @@ const struct drill_listing *path_get_drill(const struct model *model, uint32_t s
 bool path_is_incident(const struct model *model, uint32_t step)
 {
     const struct drill_listing *drill = path_get_drill(model, step);
-    return drill && drill->is_incident;
+    return drill && drill->type->group == DRILL_GROUP_INCIDENTS;
 }
 
 static bool is_step_done(const struct model *model, uint32_t step)

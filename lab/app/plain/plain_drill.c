@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "lab/base/words/printable.h"
+#include "lab/course/incident/drill/behavior.h"
 #include "lab/course/incident/drill/diagnosis.h"
 #include "lab/course/incident/drill/record.h"
 #include "lab/course/incident/play/program_prompt.h"
@@ -47,9 +48,6 @@ static void drill_print_text(const char *text)
 
 static void drill_print_verdict(const struct drill_player *player)
 {
-    if (drill_about(player->drill)->is_incident) /* Its caption has the verdict. */
-        return;
-
     if (player->verdict == DRILL_FAILED)
         puts(tr(player->language, "The drill failed.", "실습에 실패했습니다."));
     if (player->verdict != DRILL_PASSED)
@@ -60,10 +58,45 @@ static void drill_print_verdict(const struct drill_player *player)
     advice_release(&runbook);
 }
 
+static void drill_print_title(const struct drill_listing *about, enum language language)
+{
+    printf(tr(language,
+              "Drill: %s\nGoal: %s\nEnter gives a hint, `help` lists the commands, and `quit` "
+              "ends the drill.\n",
+              "실습: %s\n목표: %s\nEnter는 힌트, `help`는 명령 목록, `quit`은 종료입니다.\n"),
+           PRINTABLE(about->title[language]), PRINTABLE(about->goal[language]));
+}
+
+static void drill_print_incident_title(const struct drill_listing *about, enum language language)
+{
+    printf(tr(language,
+              "On call: %s\nEnter gives a hint, `help` lists the commands, and `quit` ends the "
+              "incident.\n",
+              "온콜: %s\nEnter는 힌트, `help`는 명령 목록, `quit`은 종료입니다.\n"),
+           PRINTABLE(about->title[language]));
+}
+
+static const struct drill_printer {
+    void (*print_title)(const struct drill_listing *about, enum language language);
+    void (*print_verdict)(const struct drill_player *player); /* NULL if the caption has it. */
+    bool lists_steps_first; /* Otherwise a step appears only when it changes. */
+} drill_printers[DRILL_TYPES] = {
+    [DRILL_TYPE_GUIDED] = {.print_title = drill_print_title,
+                           .print_verdict = drill_print_verdict,
+                           .lists_steps_first = true},
+    [DRILL_TYPE_INCIDENT] = {.print_title = drill_print_incident_title},
+};
+
+static const struct drill_printer *drill_get_printer(const struct drill *drill)
+{
+    return &drill_printers[drill_about(drill)->type->id];
+}
+
 /* Prints the new output, and the steps, the caption and the verdict if they have changed. */
 static void drill_print_changes(struct drill_player *player)
 {
     const struct drill *drill = player->drill;
+    const struct drill_printer *printer = drill_get_printer(drill);
     struct drill_caption caption;
     while (player->entry_count < oncall_entry_count(drill_console(drill))) {
         struct oncall_entry entry = oncall_entry(drill_console(drill), player->entry_count++);
@@ -77,7 +110,7 @@ static void drill_print_changes(struct drill_player *player)
     for (uint32_t i = 0; i < drill_step_count(drill); i++) {
         struct drill_step step = drill_step(drill, i);
         done_steps |= (uint32_t)step.is_done << i;
-        if ((!player->caption && !drill_about(drill)->is_incident) ||
+        if ((!player->caption && printer->lists_steps_first) ||
             ((done_steps ^ player->done_steps) >> i & 1))
             printf("[%c] %s\n", step.is_done ? 'x' : ' ', PRINTABLE(step.title));
     }
@@ -91,7 +124,8 @@ static void drill_print_changes(struct drill_player *player)
     player->caption = caption.name;
     if (has_new_verdict || player->verdict != drill_verdict(drill)) {
         player->verdict = drill_verdict(drill);
-        drill_print_verdict(player);
+        if (printer->print_verdict)
+            printer->print_verdict(player);
     }
 }
 
@@ -129,7 +163,8 @@ static bool drill_read_input(struct drill_player *player, struct text *line, con
 
 static bool drill_awaits_answer(const struct drill_player *player)
 {
-    return drill_about(player->drill)->is_incident && drill_verdict(player->drill) == DRILL_PASSED;
+    return drill_get_behavior(player->drill)->ending == DRILL_ENDING_QUESTION &&
+           drill_verdict(player->drill) == DRILL_PASSED;
 }
 
 /* Any other input, or none, skips the question. */
@@ -167,22 +202,6 @@ static void drill_print_ending(const struct drill_player *player)
         printf("\n%s\n", diagnosis_part_types[part].heading.in[player->language]);
         drill_print_text(text);
     }
-}
-
-static void drill_print_title(const struct drill_listing *about, enum language language)
-{
-    if (about->is_incident)
-        printf(tr(language,
-                  "On call: %s\nEnter gives a hint, `help` lists the commands, and `quit` ends the "
-                  "incident.\n",
-                  "온콜: %s\nEnter는 힌트, `help`는 명령 목록, `quit`은 종료입니다.\n"),
-               PRINTABLE(about->title[language]));
-    else
-        printf(tr(language,
-                  "Drill: %s\nGoal: %s\nEnter gives a hint, `help` lists the commands, and `quit` "
-                  "ends the drill.\n",
-                  "실습: %s\n목표: %s\nEnter는 힌트, `help`는 명령 목록, `quit`은 종료입니다.\n"),
-               PRINTABLE(about->title[language]), PRINTABLE(about->goal[language]));
 }
 
 static void drill_play_input(struct drill_player *player)
@@ -228,7 +247,7 @@ bool plain_drill_run(struct drill *drill, enum language language, const char *va
         json_close(json, '}');
     } else {
         player->is_interactive = !player->variant && isatty(STDIN_FILENO);
-        drill_print_title(about, language);
+        drill_get_printer(drill)->print_title(about, language);
         drill_print_changes(player);
         drill_play_input(player);
     }

@@ -18,9 +18,9 @@ enum drill_match search_match_drill(const struct drill_listing *drill, const str
         is_subject |= match_count(drill->title[language], typed) > 0;
     }
     /* An incident teaches nothing until it is solved, so only its name or title finds it. */
-    if (drill->is_incident && match_whole(drill->id, typed))
+    if (drill->type->hides_cause && match_whole(drill->id, typed))
         return DRILL_MATCH_JOB;
-    if (drill->is_incident)
+    if (drill->type->hides_cause)
         return DRILL_MATCH_NONE;
 
     const struct search_terms *terms = search_terms_get();

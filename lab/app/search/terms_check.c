@@ -7,9 +7,9 @@
 #include "lab/app/search/terms.h"
 #include "lab/base/files/file_system.h"
 #include "lab/cli/manual.h"
+#include "lab/course/drills/listing.h"
 #include "lab/course/experiment/questions.h"
 #include "lab/course/faq/faq.h"
-#include "lab/course/incident/drill/drill.h"
 #include "lab/course/lesson/lesson.h"
 #include "lab/session/language/help.h"
 

@@ -58,10 +58,7 @@ void drill_view_update(struct model *model)
         view->scroll = 0;
     view->entry_count = entry_count;
     view->scene.language = model->language;
-    if (drill_about(view->drill)->is_incident)
-        diagnosis_describe_picture(view->drill, &view->picture);
-    else
-        scene_read(&view->scene, drill_world(view->drill));
+    drill_view_get_layout(view)->read_picture(view);
     drill_caption(view->drill, &view->caption);
     if (drill_verdict(view->drill) == DRILL_PASSED && view->index >= 0)
         home_mark_drill_passed(model, (uint32_t)view->index);
@@ -100,7 +97,7 @@ static bool drill_view_moves(const struct model *model)
         return false;
 
     const struct drill_view *view = drill_view_of(model);
-    return view->is_running || (!model->reduces_motion && !drill_about(view->drill)->is_incident);
+    return view->is_running || (!model->reduces_motion && drill_view_get_layout(view)->is_animated);
 }
 
 static void drill_view_advance(struct model *model, uint64_t elapsed_ns)
@@ -141,10 +138,8 @@ static void drill_view_press_enter(struct model *model)
         drill_advance_until_ready(view->drill);
     else if (oncall_is_command_incomplete(drill_console(view->drill)))
         drill_discard_incomplete(view->drill);
-    else if (drill_verdict(view->drill) == DRILL_PASSED && drill_about(view->drill)->is_incident)
-        drill_question_screen.open(model, 0);
     else if (drill_verdict(view->drill) == DRILL_PASSED)
-        drill_result_screen.open(model, 0);
+        drill_view_get_layout(view)->ending_screen->open(model, 0);
     else if (view->offers_edit)
         drill_editing_show_edit(model);
     else

@@ -4,6 +4,7 @@
 
 #include "lab/app/model/screens.h"
 #include "lab/app/open/path.h"
+#include "lab/app/view/page.h"
 #include "lab/course/incident/drill/diagnosis.h"
 #include "lab/screens/drill/scene.h"
 
@@ -70,6 +71,33 @@ bool drill_storage_has_unsaved_work(const struct model *model);
 void drill_result_load_runbook(struct drill_view *view);
 /* Returns what `y` copies, or NULL if the runbook is empty. */
 const char *drill_result_get_code(const struct model *model);
+
+/* --- layouts.c -------------------------------------------------------------------------------- */
+
+struct console_page;
+
+/* The texts to which a page points. */
+struct drill_page_texts {
+    char title[LINE_BYTES], progress[64], goal[LINE_BYTES];
+};
+
+/* How the screens of a guided drill and of an incident differ. */
+struct drill_layout {
+    /* Returns the header's title and note. */
+    struct page_header (*make_header)(const struct model *model, struct drill_page_texts *texts);
+    /* Appends the right end of the header while the drill still needs a test. */
+    void (*append_progress)(struct text *to, const struct drill *drill, enum language language);
+    void (*read_picture)(struct drill_view *view);
+    int (*draw_picture)(const struct drill_view *view, struct canvas *canvas, struct rect area);
+    bool is_animated; /* The picture also moves while the clock is stopped. */
+    /* Completes the left column, whose steps are already listed, and adds the buttons. */
+    void (*complete_page)(struct console_page *page, const struct model *model,
+                          struct drill_page_texts *texts);
+    struct words test_label, ending_label; /* Of Enter, before and after the test is passed. */
+    const struct screen *ending_screen;
+};
+
+const struct drill_layout *drill_view_get_layout(const struct drill_view *view);
 
 /* --- draw.c ----------------------------------------------------------------------------------- */
 

@@ -32,16 +32,18 @@ const struct oncall_listing *on_call_get_selected(const struct model *model)
     return &call->incidents[get_incident_index(model, call->cursor)];
 }
 
-enum list_group { LIST_INCIDENTS, LIST_DRILLS, LIST_ADVANCED };
+enum list_group {
+    LIST_INCIDENTS = DRILL_GROUP_INCIDENTS,
+    LIST_DRILLS = DRILL_GROUP_JOBS,
+    LIST_ADVANCED = DRILL_GROUPS
+};
 
 static enum list_group get_list_group(const struct model *model, uint32_t row)
 {
     const struct drill_listing *drill = get_listed_drill(model, row);
     if (!drill)
         return LIST_ADVANCED;
-    if (drill->is_incident)
-        return LIST_INCIDENTS;
-    return LIST_DRILLS;
+    return (enum list_group)drill->type->group;
 }
 
 static bool starts_list_group(const struct model *model, uint32_t row)
@@ -223,9 +225,7 @@ static int selected_card_draw(const struct model *model, struct canvas *canvas, 
     enum language language = model->language;
     char text[512];
     if (drill) {
-        const char *button = tr(language, "Start the drill", "실습 시작");
-        if (drill->is_incident)
-            button = tr(language, "Go on call", "온콜 시작");
+        const char *button = drill->type->start_label.in[language];
         home_append_drill_teaser(&TEXT(text), drill, language);
         return incident_card_draw(
             model, canvas, body,
@@ -328,12 +328,7 @@ static void copy_link(struct model *model)
     if (drill) {
         char address[LINE_BYTES];
         text_printf(&TEXT(address), "drill=%s", drill->id);
-        const char *note =
-            tr(model->language, "This link opens the drill.", "이 링크를 열면 실습이 시작됩니다.");
-        if (drill->is_incident)
-            note = tr(model->language, "Everyone who opens this link gets the same incident.",
-                      "이 링크를 열면 모두 같은 장애를 겪습니다.");
-        share_text_invitation(model, note, address);
+        share_text_invitation(model, drill->type->link_note.in[model->language], address);
         return;
     }
     const struct oncall_listing *incident = on_call_get_selected(model);

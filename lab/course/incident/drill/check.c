@@ -50,15 +50,11 @@ static void drill_check_block(struct check *check, const struct drill *drill,
 
 static bool drill_needs_section(const struct drill *drill, enum drill_section section)
 {
-    if (section == DRILL_SECTION_STEPS || section == DRILL_SECTION_RUNBOOK)
-        return !drill->about.is_incident;
-    if (section == DRILL_SECTION_ANSWERS || section == DRILL_SECTION_ENDING)
-        return drill->about.is_incident;
-    return true;
+    return !(drill_get_behavior(drill)->optional_sections >> section & 1);
 }
 
-static void drill_check_incident_text(struct check *check, const struct drill *drill,
-                                      const struct lesson_text *text)
+static void drill_check_symptom_labels(struct check *check, const struct drill *drill,
+                                       const struct lesson_text *text)
 {
     for (const struct drill_rule *rule = drill->rules; rule->kind; rule++) {
         char label[2 * NAME_BYTES];
@@ -66,7 +62,10 @@ static void drill_check_incident_text(struct check *check, const struct drill *d
         if (rule->kind == DRILL_SYMPTOM)
             drill_require_item(check, text, DRILL_SECTION_CAPTIONS, label);
     }
+}
 
+static void drill_check_question(struct check *check, const struct lesson_text *text)
+{
     for (enum diagnosis_part part = 0; part < DIAGNOSIS_PARTS; part++)
         if (diagnosis_part_types[part].item)
             drill_require_item(check, text, DRILL_SECTION_ENDING, diagnosis_part_types[part].item);
@@ -92,17 +91,21 @@ static void drill_check_text(struct check *check, const struct drill *drill, enu
         for (uint32_t i = 0; i < text->block_count[section]; i++)
             drill_check_block(check, drill, language, section, &text->blocks[section][i]);
     }
-    if (drill->about.is_incident)
-        drill_check_incident_text(check, drill, text);
+
+    if (drill->about.type->hides_cause)
+        drill_check_symptom_labels(check, drill, text);
     else
         drill_require_item(check, text, DRILL_SECTION_CAPTIONS, "ready");
+    if (drill_get_behavior(drill)->ending == DRILL_ENDING_QUESTION)
+        drill_check_question(check, text);
+
     drill_require_item(check, text, DRILL_SECTION_CAPTIONS, "passed");
     for (const struct drill_rule *rule = drill->rules; rule->kind; rule++) {
         if (rule->kind == DRILL_STEP || rule->kind == DRILL_TEST)
             drill_require_item(check, text, DRILL_SECTION_STEPS, rule->name);
         if (rule->kind < DRILL_CASE || rule->kind > DRILL_MISTAKE)
             continue;
-        const bool is_hidden = drill->about.is_incident && rule->kind == DRILL_CASE;
+        const bool is_hidden = drill->about.type->hides_cause && rule->kind == DRILL_CASE;
         if (!is_hidden && !*drill_get_default_caption(drill, rule->name))
             drill_require_item(check, text, DRILL_SECTION_CAPTIONS, rule->name);
         if (rule[1].kind == DRILL_SHELL && !word_listed(drill_word(&rule[1], 1), "wait undo test"))

@@ -17,7 +17,7 @@ static const struct diagnosis_method_step {
     struct words title;
     enum kind_id programs[2]; /* Without any, every program counts. */
     unsigned evidence_kinds;
-} diagnosis_method[DIAGNOSIS_METHOD_STEPS] = {
+} diagnosis_method[] = {
     {{{"The status code", "상태 코드"}}, {KIND_NONE}, DIAGNOSIS_BIT(RESPONSE)},
     {{{"nginx's log", "nginx 로그"}}, {KIND_BALANCER}, DIAGNOSIS_BIT(LOG)},
     {{{"The app's process", "앱 프로세스"}},
@@ -30,6 +30,12 @@ static const struct diagnosis_method_step {
     {{{"Memory and disks", "메모리와 디스크"}},
      {KIND_NONE},
      DIAGNOSIS_BIT(MEMORY) | DIAGNOSIS_BIT(DISK) | DIAGNOSIS_BIT(USAGE) | DIAGNOSIS_BIT(KERNEL)}};
+
+uint32_t diagnosis_count_method_steps(const struct drill *drill)
+{
+    (void)drill;
+    return sizeof diagnosis_method / sizeof *diagnosis_method;
+}
 
 struct drill_step diagnosis_get_method_step(const struct drill *drill, uint32_t index)
 {

@@ -10,9 +10,9 @@
 #include "lab/course/incident/drill/drill.h"
 #include "lab/course/incident/drill/evidence.h"
 
-#define DIAGNOSIS_METHOD_STEPS 6
-#define DIAGNOSIS_ANSWERS_MAX  4
+#define DIAGNOSIS_ANSWERS_MAX 4
 
+uint32_t diagnosis_count_method_steps(const struct drill *drill);
 /* A step is done once a command has looked there. No step is ever the current one. */
 struct drill_step diagnosis_get_method_step(const struct drill *drill, uint32_t index);
 /* The users' box shows the present symptom, and the other boxes what commands have found. */

@@ -9,28 +9,12 @@
 #define LAB_COURSE_INCIDENT_DRILL_DRILL_H
 
 #include "lab/advice/advice.h"
+#include "lab/course/drills/listing.h"
 #include "lab/course/incident/play/on_call.h"
 
-#define DRILLS_MAX          32
 #define DRILL_JOURNAL_BYTES 262144
 #define DRILL_TEXT_BYTES    1024
 
-/* --- Finding drills --------------------------------------------------------------------------- */
-
-struct drill_listing {
-    char id[48]; /* For example, "aof". */
-    char title[LANGUAGES][160], goal[LANGUAGES][200];
-    uint32_t minutes;
-    bool is_incident; /* It hides its cause. See diagnosis.h. */
-};
-/* Lists the incidents and then the drills, in the order of the course, without building their
- * worlds. */
-uint32_t drill_list(struct drill_listing *listings, uint32_t max_count);
-/* Returns the folder for a name or a path, or NULL. The caller frees it. */
-char *drill_find(const char *name);
-/* Returns whether the name or path leads to a drill that hides its cause. */
-bool drill_names_incident(const char *name);
-bool drill_is_folder(const char *path);
 /* Checks a drill as incident_check checks an incident, and returns the number of problems. */
 uint32_t drill_check(const char *folder, unsigned seeds, enum language language,
                      void (*report)(void *user, const char *line), void *user);

@@ -141,6 +141,21 @@ void drill_continue_event(struct drill *drill)
     drill_refresh(drill);
 }
 
+/* A fault must not untick the steps that have prepared for it. */
+void drill_freeze_steps(struct drill *drill, const struct drill_rule *event)
+{
+    if (event->kind == DRILL_TEST)
+        drill->progress.frozen = drill->rule_count;
+    else if (!event->has_option)
+        drill->progress.frozen = (uint32_t)(event - drill->rules);
+}
+
+void drill_outdate_findings(struct drill *drill, const struct drill_rule *event)
+{
+    (void)event;
+    evidence_forget_findings(&drill->evidence, drill_world(drill), 0);
+}
+
 void drill_start_event(struct drill *drill, const struct drill_rule *event)
 {
     char announcement[DRILL_TEXT_BYTES];
@@ -151,12 +166,7 @@ void drill_start_event(struct drill *drill, const struct drill_rule *event)
             drill_run_action(drill, drill->action);
     drill_item_add(drill, &TEXT_CLEARED(announcement), DRILL_SECTION_CAPTIONS, event->name);
     transcript_add(drill->console, ONCALL_ALERT, announcement);
-    if (drill->about.is_incident)
-        evidence_forget_findings(&drill->evidence, drill_world(drill), 0);
-    else if (event->kind == DRILL_TEST)
-        drill->progress.frozen = drill->rule_count;
-    else if (!event->has_option)
-        drill->progress.frozen = (uint32_t)(event - drill->rules);
+    drill_get_behavior(drill)->begin_event(drill, event);
     drill->progress.acted_ns = drill_now(drill);
     drill_refresh(drill);
     drill_continue_event(drill);

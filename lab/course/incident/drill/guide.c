@@ -1,7 +1,6 @@
 /* Derives a drill's steps, caption, hint, next command and verdict from the simulated state. */
 #include <string.h>
 
-#include "lab/course/incident/drill/diagnosis.h"
 #include "lab/course/incident/drill/kinds.h"
 #include "lab/course/incident/drill/state.h"
 
@@ -47,22 +46,16 @@ static const struct drill_rule *drill_current_step(const struct drill *drill)
     return NULL;
 }
 
-uint32_t drill_step_count(const struct drill *drill)
+uint32_t drill_count_written_steps(const struct drill *drill)
 {
-    if (drill->about.is_incident)
-        return DIAGNOSIS_METHOD_STEPS;
-
     uint32_t count = 1;
     for (const struct drill_rule *rule = drill->rules; rule->kind; rule++)
         count += rule->kind == DRILL_STEP;
     return count;
 }
 
-struct drill_step drill_step(const struct drill *drill, uint32_t index)
+struct drill_step drill_get_written_step(const struct drill *drill, uint32_t index)
 {
-    if (drill->about.is_incident)
-        return diagnosis_get_method_step(drill, index);
-
     const struct drill_rule *current = drill_current_step(drill);
     bool has_passed = drill_verdict(drill) == DRILL_PASSED;
     struct drill_step step = {"test", has_passed, !current && !has_passed};
@@ -77,6 +70,16 @@ struct drill_step drill_step(const struct drill *drill, uint32_t index)
     if (title)
         step.title = title;
     return step;
+}
+
+uint32_t drill_step_count(const struct drill *drill)
+{
+    return drill_get_behavior(drill)->count_steps(drill);
+}
+
+struct drill_step drill_step(const struct drill *drill, uint32_t index)
+{
+    return drill_get_behavior(drill)->get_step(drill, index);
 }
 
 /* --- Advice ----------------------------------------------------------------------------------- */
@@ -101,7 +104,7 @@ static struct drill_advice drill_choose_advice(struct drill *drill)
         return (struct drill_advice){"passed", "", "", false};
     if (drill->progress.is_corrected)
         return (struct drill_advice){"corrected", "", "test", false};
-    if (drill->progress.failure && !drill->about.is_incident)
+    if (drill->progress.failure && !drill_get_behavior(drill)->has_harmless_test)
         return (struct drill_advice){drill->progress.failure, "", "undo", true};
     const struct drill_rule *rule = drill_first_holding(drill, DRILL_MISTAKE);
     if (rule) {
@@ -133,9 +136,7 @@ bool drill_in_progress(const struct drill *drill)
 {
     /* A command's effect may begin only at a server's next cron, so one second always passes. */
     uint64_t quiet_ns = drill_now(drill) - drill->progress.acted_ns;
-    uint64_t settle_ns = DRILL_SETTLE_NS;
-    if (drill->about.is_incident)
-        settle_ns = DRILL_INCIDENT_SETTLE_NS;
+    const uint64_t settle_ns = drill_get_behavior(drill)->settle_ns;
     return quiet_ns <= SECOND_NS ||
            (quiet_ns < settle_ns && (drill->is_working || drill_awaits_work(drill)));
 }
@@ -159,7 +160,7 @@ void drill_refresh(struct drill *drill)
 {
     drill->is_working = drill_kinds_are_busy(drill_world(drill));
     drill->is_working = drill->is_working || drill_first_holding(drill, DRILL_BUSY);
-    if (drill->about.is_incident) {
+    if (drill->about.type->hides_cause) {
         drill->symptom = drill_first_holding(drill, DRILL_SYMPTOM);
         drill->is_working = drill->is_working || !drill_is_served(drill);
     }
@@ -170,16 +171,23 @@ void drill_refresh(struct drill *drill)
     drill->advice = drill_choose_advice(drill);
     drill->is_futile = drill_advice_is_futile(drill);
 
-    /* In an incident, `wait` starts a clock that has stopped. */
-    const bool waits_in_vain =
-        drill_awaits_work(drill) && !drill_in_progress(drill) && !drill->about.is_incident;
+    /* If only changes start the clock, `wait` starts it too, so it is never in vain. */
+    const bool waits_in_vain = drill_awaits_work(drill) && !drill_in_progress(drill) &&
+                               !drill_get_behavior(drill)->counts_only_changes;
     if (drill->is_futile || waits_in_vain)
         drill->advice = drill_stuck;
 }
 
-/* An incident's advice would give the cause away, so its caption is the symptom or an effect. */
-static void drill_choose_incident_caption(const struct drill *drill, struct drill_caption *caption)
+void drill_choose_advice_caption(const struct drill *drill, struct drill_caption *caption)
 {
+    caption->name = drill->advice.name;
+    caption->is_mistake = drill->advice.is_mistake;
+}
+
+/* An incident's advice would give the cause away, so its caption is the symptom or an effect. */
+void drill_choose_incident_caption(const struct drill *drill, struct drill_caption *caption)
+{
+    drill_choose_advice_caption(drill, caption);
     if (drill->event || drill_verdict(drill) == DRILL_PASSED ||
         drill_find_rule(drill, DRILL_MISTAKE, drill->advice.name))
         return;
@@ -192,10 +200,8 @@ static void drill_choose_incident_caption(const struct drill *drill, struct dril
 
 void drill_caption(const struct drill *drill, struct drill_caption *caption)
 {
-    *caption =
-        (struct drill_caption){.name = drill->advice.name, .is_mistake = drill->advice.is_mistake};
-    if (drill->about.is_incident)
-        drill_choose_incident_caption(drill, caption);
+    *caption = (struct drill_caption){0};
+    drill_get_behavior(drill)->choose_caption(drill, caption);
 
     struct text text = TEXT(caption->headline);
     drill_item_add(drill, &text, DRILL_SECTION_CAPTIONS, caption->name);
@@ -325,8 +331,9 @@ void drill_show_hint(struct drill *drill)
     char hint[DRILL_TEXT_BYTES], command[LINE_MAX_BYTES];
     struct text text = TEXT_CLEARED(hint);
     drill_next_command_add(drill, &TEXT_CLEARED(command));
-    const bool is_guided = drill_verdict(drill) == DRILL_UNTESTED ||
-                           (drill_verdict(drill) == DRILL_FAILED && drill->about.is_incident);
+    const bool is_guided =
+        drill_verdict(drill) == DRILL_UNTESTED ||
+        (drill_verdict(drill) == DRILL_FAILED && drill_get_behavior(drill)->has_harmless_test);
     if (strcmp(drill->hinted, drill->advice.name) != 0 && is_guided)
         drill_hint_add(drill, &text, command);
     if (drill_verdict(drill) == DRILL_PASSED)

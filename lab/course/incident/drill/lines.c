@@ -36,8 +36,8 @@ static void drill_start_over(struct drill *drill)
 
 static void drill_run_wait(struct drill *drill)
 {
-    /* An incident's clock has stopped although its system is still changing. */
-    if (drill->about.is_incident)
+    /* Such a clock may have stopped although the system is still changing. */
+    if (drill_get_behavior(drill)->counts_only_changes)
         drill->progress.acted_ns = drill_now(drill);
     drill_pass_time(drill, DRILL_SETTLING, SECOND_NS);
 }
@@ -59,8 +59,9 @@ static void drill_run_sleep(struct drill *drill, const char *argument)
 
 static void drill_run_test(struct drill *drill)
 {
+    const struct drill_behavior *behavior = drill_get_behavior(drill);
     if (drill_verdict(drill) == DRILL_PASSED ||
-        (drill_verdict(drill) == DRILL_FAILED && !drill_retest_prepare(drill))) {
+        (drill_verdict(drill) == DRILL_FAILED && !behavior->prepare_retest(drill))) {
         drill_refuse(
             drill, DRILL_TR(drill, "The test has already run. Use `undo` to go back to before it.",
                             "이미 테스트했습니다. `undo`로 테스트 전으로 되돌릴 수 있습니다."));
@@ -74,7 +75,7 @@ static void drill_run_test(struct drill *drill)
     drill_save_checkpoint(drill, drill_shell(drill));
     struct drill_checkpoint *checkpoint = drill->checkpoints[drill->checkpoint_count - 1];
     checkpoint->is_test = true;
-    checkpoint->precedes_test = !drill->is_working || drill->about.is_incident;
+    checkpoint->precedes_test = !drill->is_working || behavior->has_harmless_test;
     drill_pass_time(drill, DRILL_SLEEPING, 0);
     drill_start_event(drill, drill_find_rule(drill, DRILL_TEST, NULL));
 }
@@ -108,11 +109,12 @@ static void drill_run_help(struct drill *drill)
     for (const struct drill_builtin *row = drill_builtins; row->run; row++)
         text_printf(&text, "`%s`  %s\n", row->name.in[LANGUAGE_EN],
                     row->summary.in[drill->console->options.language]);
+
+    const char *tools = drill_get_behavior(drill)->tools;
+    if (!tools)
+        tools = drill_kinds_find_main(drill_world(drill))->tools;
     text_add(&text, DRILL_TR(drill, "The shell has ", "셸 명령: "));
-    if (drill->about.is_incident)
-        text_add(&text, "curl, nc, tail, ps, top, free, df, du, dmesg, jstack, redis-cli, mysql");
-    else
-        text_add(&text, drill_kinds_find_main(drill_world(drill))->tools);
+    text_add(&text, tools);
     text_add(&text,
              ", nano, vi, systemctl, journalctl, ssh, scp, ls, cat, grep, sed, echo, cp, mv, "
              "rm, chown, ...");
@@ -205,7 +207,8 @@ static void drill_observe_command(struct drill *drill)
         return;
 
     const bool is_change = drill_is_change(world, &command);
-    drill_retest_record(drill, drill_shell(drill)->line, is_change);
+    if (drill_verdict(drill) == DRILL_FAILED)
+        drill_get_behavior(drill)->record_correction(drill, drill_shell(drill)->line, is_change);
     if (!is_change) {
         evidence_record(&drill->evidence, world, &command);
         return;
@@ -279,7 +282,7 @@ static void drill_run_command(void *owner, const char *command)
     /* An answer is undone together with the command that asked for it. */
     drill->line.has_checkpoint = drill->line.has_checkpoint || shell_is_asking(&drill->line.before);
     drill_save_checkpoint(drill, &drill->line.before);
-    if (!drill->about.is_incident) /* There, only a change starts the clock. */
+    if (!drill_get_behavior(drill)->counts_only_changes)
         drill->progress.acted_ns = drill_now(drill);
     if (shell->action == SHELL_PRINT) {
         drill_pass_time(drill, DRILL_PRINTING, min_u64(shell->delay_ns, DRILL_WAIT_MAX_NS));
@@ -320,7 +323,8 @@ void drill_continue_line(struct drill *drill)
     }
     if (line->activity == DRILL_RUNNING && shell_is_blocked(shell, drill_world(drill)))
         return;
-    if (drill->about.is_incident && line->activity == DRILL_RUNNING && line->has_changed)
+    if (drill_get_behavior(drill)->counts_only_changes && line->activity == DRILL_RUNNING &&
+        line->has_changed)
         drill->progress.acted_ns = drill_now(drill);
     line->activity = DRILL_IDLE;
     line->failed = shell->failed;

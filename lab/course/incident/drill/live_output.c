@@ -85,7 +85,7 @@ void drill_print_live_output(struct drill *drill)
         drill_print_new_log_lines(drill);
 
     /* An event's caption describes its own restarts, and an incident's must be found. */
-    if (drill->event || !drill->line.text || drill->about.is_incident)
+    if (drill->event || !drill->line.text || drill->about.type->hides_cause)
         drill_count_restarts(drill);
     else
         drill_print_restarts(drill);

@@ -239,7 +239,7 @@ static bool drill_is_complete(struct drill_parser *parser)
         if (!drill_find_rule(parser->drill, required[i], NULL))
             return error_set(&parser->error, ERROR_DRILL_MISSING, 0,
                              drill_syntaxes[required[i]].usage);
-    if (parser->drill->about.is_incident && !drill_has_default_symptom(parser->drill))
+    if (parser->drill->about.type->hides_cause && !drill_has_default_symptom(parser->drill))
         return error_set(&parser->error, ERROR_DRILL_MISSING, 0, "symptom served");
     for (const struct drill_rule *rule = parser->drill->rules; rule->kind; rule++)
         if (rule->kind == DRILL_CASE && rule[1].kind != DRILL_SHELL) {

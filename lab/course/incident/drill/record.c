@@ -194,7 +194,8 @@ void drill_write_result(struct json *json, const struct drill *drill)
     json_string(json, "digest", digest);
     if (drill->progress.failure)
         json_string(json, "failure", drill->progress.failure);
-    if (drill_verdict(drill) != DRILL_PASSED || drill->about.is_incident)
+    if (drill_verdict(drill) != DRILL_PASSED ||
+        drill_get_behavior(drill)->ending != DRILL_ENDING_RUNBOOK)
         return;
 
     struct advice runbook = drill_make_runbook(drill);

@@ -5,35 +5,42 @@
  * to its state before the failed test instead, and the commands typed since then run again.
  * An incident's test is written to be repeated, so its system just continues.
  */
+#include <assert.h>
+
 #include "lab/base/files/alloc.h"
 #include "lab/course/incident/drill/state.h"
 #include "sim/engine/minmax.h"
 
-static bool drill_retest_has_room(const struct drill *drill)
-{
-    return drill->progress.correction_count < DRILL_CORRECTIONS_MAX;
-}
+/* --- Continuing ------------------------------------------------------------------------------- */
 
-static void drill_retest_clear_verdict(struct drill *drill)
+bool drill_retest_reopen(struct drill *drill)
 {
     struct drill_progress *progress = &drill->progress;
     progress->verdict = DRILL_UNTESTED;
     progress->failure = NULL;
     progress->probe = (struct drill_probe){0};
     progress->done[drill_find_rule(drill, DRILL_TEST, NULL) - drill->rules] = false;
+    return true;
+}
+
+void drill_retest_reopen_on_change(struct drill *drill, const char *command, bool is_change)
+{
+    (void)command;
+    if (is_change)
+        drill_retest_reopen(drill);
+}
+
+/* --- Rewinding -------------------------------------------------------------------------------- */
+
+static bool drill_retest_has_room(const struct drill *drill)
+{
+    return drill->progress.correction_count < DRILL_CORRECTIONS_MAX;
 }
 
 void drill_retest_record(struct drill *drill, const char *command, bool is_change)
 {
     struct drill_progress *progress = &drill->progress;
-    if (progress->verdict != DRILL_FAILED)
-        return;
-
-    if (drill->about.is_incident) {
-        if (is_change)
-            drill_retest_clear_verdict(drill);
-        return;
-    }
+    assert(progress->verdict == DRILL_FAILED);
 
     /* Commands that seem only to read are kept too, because dropping a change would be worse. */
     progress->is_corrected = progress->is_corrected || is_change;
@@ -76,11 +83,6 @@ static void drill_retest_replay(struct drill *drill, uint32_t count, uint64_t en
 
 bool drill_retest_prepare(struct drill *drill)
 {
-    if (drill->about.is_incident) {
-        drill_retest_clear_verdict(drill);
-        return true;
-    }
-
     const uint32_t count = drill->progress.correction_count;
     const uint64_t end_ns = drill_now(drill);
     struct drill_checkpoint **slot = drill_retest_find_checkpoint(drill);

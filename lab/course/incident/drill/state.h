@@ -2,6 +2,8 @@
 #ifndef LAB_COURSE_INCIDENT_DRILL_STATE_H
 #define LAB_COURSE_INCIDENT_DRILL_STATE_H
 
+#include "lab/course/drills/sections.h"
+#include "lab/course/incident/drill/behavior.h"
 #include "lab/course/incident/drill/drill.h"
 #include "lab/course/incident/drill/evidence.h"
 #include "lab/course/incident/play/on_call_state.h"
@@ -21,19 +23,6 @@
 #define DRILL_INCIDENT_SETTLE_NS (30 * SECOND_NS)
 #define DRILL_CORRECTIONS_MAX    200
 #define DRILL_LABEL_FORMAT       "%s.label" /* The caption item for a symptom in the users' box. */
-
-enum drill_section {
-    DRILL_SECTION_GOAL,
-    DRILL_SECTION_SERVICE,
-    DRILL_SECTION_STEPS,
-    DRILL_SECTION_CAPTIONS,
-    DRILL_SECTION_HINTS,
-    DRILL_SECTION_RUNBOOK,
-    DRILL_SECTION_ANSWERS,
-    DRILL_SECTION_ENDING,
-    DRILL_SECTIONS
-};
-extern const struct lesson_form drill_form;
 
 enum drill_rule_kind {
     DRILL_END,
@@ -201,7 +190,7 @@ struct drill {
     bool is_futile;       /* Enter would offer that line once more. */
     bool is_working;      /* The value of `busy`. */
     struct drill_advice advice;
-    const struct drill_rule *symptom; /* NULL unless this is an incident. */
+    const struct drill_rule *symptom; /* NULL unless the drill hides its cause. */
     struct evidence evidence;         /* `undo` keeps it, because the learner remembers it. */
     const char *hinted;               /* The name of the advice whose hint has been shown. */
     bool seen[DRILL_RULES_MAX];       /* The mistakes that have appeared. */
@@ -254,6 +243,11 @@ bool drill_validate_text(const struct drill *drill, const char *text, struct err
 
 /* --- guide.c ---------------------------------------------------------------------------------- */
 
+/* The steps of world.lab, and then the test. */
+uint32_t drill_count_written_steps(const struct drill *drill);
+struct drill_step drill_get_written_step(const struct drill *drill, uint32_t index);
+void drill_choose_advice_caption(const struct drill *drill, struct drill_caption *caption);
+void drill_choose_incident_caption(const struct drill *drill, struct drill_caption *caption);
 void drill_refresh(struct drill *drill); /* Ticks the steps and chooses the advice. */
 void drill_next_command_add(const struct drill *drill, struct text *line);
 bool drill_in_progress(const struct drill *drill);
@@ -282,6 +276,8 @@ const char *drill_get_default_caption(const struct drill *drill, const char *nam
 
 /* --- events.c --------------------------------------------------------------------------------- */
 
+void drill_freeze_steps(struct drill *drill, const struct drill_rule *event);
+void drill_outdate_findings(struct drill *drill, const struct drill_rule *event);
 void drill_start_event(struct drill *drill, const struct drill_rule *event);
 const struct drill_rule *drill_find_paused_event(const struct drill *drill);
 void drill_start_due_event(struct drill *drill);
@@ -296,9 +292,12 @@ void drill_undo_lines(struct drill *drill, uint32_t count);
 
 /* --- retest.c --------------------------------------------------------------------------------- */
 
+/* Each pair is a `record_correction` and a `prepare_retest`. The first rewinds, and the second
+ * lets the system continue. */
 void drill_retest_record(struct drill *drill, const char *command, bool is_change);
-/* Makes a failed drill untested again. Returns false if only `undo` can do that. */
 bool drill_retest_prepare(struct drill *drill);
+void drill_retest_reopen_on_change(struct drill *drill, const char *command, bool is_change);
+bool drill_retest_reopen(struct drill *drill);
 
 /* --- live_output.c ---------------------------------------------------------------------------- */
 

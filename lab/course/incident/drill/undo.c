@@ -36,7 +36,8 @@ bool drill_can_undo(const struct drill *drill)
 static bool drill_has_only_read(const struct drill *drill, uint32_t index)
 {
     const struct drill_checkpoint *checkpoint = drill->checkpoints[index];
-    return drill->about.is_incident && !checkpoint->is_change && !checkpoint->is_test;
+    return drill_get_behavior(drill)->counts_only_changes && !checkpoint->is_change &&
+           !checkpoint->is_test;
 }
 
 static uint32_t drill_find_blamed_checkpoint(const struct drill *drill)

@@ -78,8 +78,8 @@ void drill_decide_verdict(struct drill *drill)
         }
     }
 
-    /* An incident reports its cost on its last page. */
-    if (drill->about.is_incident)
+    /* The page after the question reports the cost. */
+    if (drill_get_behavior(drill)->ending == DRILL_ENDING_QUESTION)
         return;
 
     char report[2 * DRILL_TEXT_BYTES];

@@ -470,7 +470,7 @@ static void random_lines_end_and_undo_restores_the_digest(void **state)
 
     /* Incidents take long, so they are played only with DRILL_SEEDS. */
     for (uint32_t i = count; !setting && i-- > 0;)
-        if (drills[i].is_incident)
+        if (drills[i].type->group == DRILL_GROUP_INCIDENTS)
             memmove(&drills[i], &drills[i + 1], (--count - i) * sizeof *drills);
     for (uint32_t i = 0; i < count; i++) {
         struct drill *drill = open_drill(drills[i].id);

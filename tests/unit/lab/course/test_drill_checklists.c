@@ -177,7 +177,7 @@ static void each_drill_is_passed_by_its_own_checklists(void **state)
     assert_true(count > 0);
 
     for (uint32_t i = 0; i < count; i++)
-        if (!drills[i].is_incident)
+        if (drills[i].type->group == DRILL_GROUP_JOBS)
             problems += follow_checklists(drills[i].id);
     assert_int_equal(problems, 0);
 }

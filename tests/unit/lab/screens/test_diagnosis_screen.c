@@ -41,7 +41,7 @@ static void hints_alone_finish_each_incident_and_lead_to_the_next(void **state)
 
     for (int i = 0; i < 6; i++) {
         assert_int_equal(view->index, i);
-        assert_true(drills->items[i].is_incident);
+        assert_true(drills->items[i].type->hides_cause);
         follow_hints(lab);
         assert_true(drills->is_passed[i]);
 

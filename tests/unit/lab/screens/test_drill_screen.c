@@ -76,7 +76,7 @@ static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state
     assert_true(drills->count > 0);
     for (uint32_t i = 0; i < drills->count; i++) {
         const char *checked = NULL;
-        if (drills->items[i].is_incident)
+        if (drills->items[i].type->group == DRILL_GROUP_INCIDENTS)
             continue;
         assert_non_null(path_find_topic(&lab->model, path_make_step(PATH_DRILL, i), NULL));
         path_select(&lab->model, path_make_step(PATH_DRILL, i));

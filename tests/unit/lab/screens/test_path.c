@@ -90,7 +90,7 @@ static void after_the_stories_enter_visits_every_step_once_and_names_the_next(vo
     struct text shown = TEXT(names);
     mark_stories_played(lab);
     /* test_path_brief checks the way through the brief and the incidents. */
-    for (uint32_t i = 0; home_get_drills(&lab->model)->items[i].is_incident; i++)
+    for (uint32_t i = 0; path_is_incident(&lab->model, path_make_step(PATH_DRILL, i)); i++)
         home_mark_drill_passed(&lab->model, i);
     path_continue_after_brief(&lab->model);
     path_select(&lab->model, path->topics[0].takeaways);

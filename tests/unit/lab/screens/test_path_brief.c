@@ -84,7 +84,7 @@ static void only_the_last_topic_leads_to_the_brief_and_then_to_the_incidents(voi
     assert_int_equal(path_find_next(&lab->model, get_incident(lab, "site-down")),
                      get_incident(lab, "site-down-again"));
 
-    for (uint32_t i = 0; home_get_drills(&lab->model)->items[i].is_incident; i++)
+    for (uint32_t i = 0; path_is_incident(&lab->model, path_make_step(PATH_DRILL, i)); i++)
         home_mark_drill_passed(&lab->model, i);
     assert_int_equal(path_find_next(&lab->model, get_incident(lab, "chat-lags-again")),
                      get_first_drill(lab));
