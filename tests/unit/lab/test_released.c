@@ -54,6 +54,7 @@ static const struct {
     {"progress-0.11.0.db", "progress-0.11.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
     {"progress-0.12.0.db", "progress-0.12.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
     {"progress-0.13.0.db", "progress-0.13.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
+    {"progress-0.14.0.db", "progress-0.14.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
 };
 
 static void a_progress_file_keeps_every_record(void **state)
@@ -256,6 +257,12 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
          "edit issue replace select \"n = select coupons 1 for update\""},
         {"0.13.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
         {"0.13.0-chat", "200  disconnected with no retries left", "set chat stack=tomcat"},
+        {"0.14.0", "9,050  succeeded\n", "add server web on web-1 maxThreads=4 external=20ms"},
+        {"0.14.0-worker", "processed by a worker\n", "kill db"},
+        {"0.14.0-route", "900  runs ended with sold-out\n",
+         "edit issue replace select \"n = select coupons 1 for update\""},
+        {"0.14.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
+        {"0.14.0-chat", "200  disconnected with no retries left", "set chat stack=tomcat"},
     };
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
         struct where place = released_copy();
@@ -316,6 +323,8 @@ static void a_sealed_incident_opens_as_it_was_and_rings(void **state)
          "Pages fail to load and show an error."},
         {"0.13.0", "2890e3c602f9f46cf2a0c1ad9f8a3a271a24254d7c86029913ee8e1eeddcc115",
          "All users are stuck reconnecting."},
+        {"0.14.0", "69b5a1799963b7122044aefff6067ab0e79e916570fc4c37707fc7a6936e976c",
+         "Messages are sent but never delivered."},
     };
     for (size_t i = 0; i < sizeof sealed / sizeof *sealed; i++) {
         struct where place = released_copy();
@@ -505,12 +514,13 @@ static void assert_says_link(const char *link)
     assert_says(copied);
 }
 
-/* Copying the link again shows that no setting, fault or tab has changed. */
+/* Copying the link again shows that no setting, fault or tab has changed. The links to levels
+ * are in test_released_path.c. */
 static void a_link_opens_the_same_run(void **state)
 {
     (void)state;
     struct where place = released_copy();
-    strcpy(wanted, shell(&place, "echo y > copy.txt && cat links-*.txt"));
+    strcpy(wanted, shell(&place, "echo y > copy.txt && grep -h ^#explore= links-*.txt"));
     for (char *rest, *link = strtok_r(wanted, "\n", &rest); link;
          link = strtok_r(NULL, "\n", &rest)) {
         char line[300] = "";
@@ -546,6 +556,8 @@ static void a_shared_run_of_this_version_keeps_its_digest(void **state)
     assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION "-route.lab", 0),
                         "");
     assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION "-failover.lab", 0),
+                        "");
+    assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION "-chat.lab", 0),
                         "");
     place_remove(&place);
 }
