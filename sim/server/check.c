@@ -43,7 +43,7 @@ static bool jobs_check(const struct world *world, uint32_t id, uint64_t *of_chan
 bool server_check(const struct world *world, uint32_t id, struct text *why)
 {
     const struct server *v = server_of(world, id);
-    uint64_t jobs = 0, connections = 0, under_way = 0, native = 0,
+    uint64_t jobs = 0, connections = 0, under_way = 0, native = 0, users = 0,
              heap = v->heap.base + v->stomp.queued_bytes + v->kept_bytes +
                     (uint64_t)v->kept_count * KEPT_BYTES;
     if (!jobs_check(world, id, &jobs, why))
@@ -53,12 +53,15 @@ bool server_check(const struct world *world, uint32_t id, struct text *why)
         if (s->state == CHANNEL_FREE)
             continue;
         connections += s->socket != 0;
+        users += room_counts_channel(world, v, i);
         heap += s->heap_bytes;
         native += deflate_native_bytes(s);
         under_way += s->jobs - (v->accepting == i);
     }
     if (connections != v->connections)
         return wrong(world, id, why, ": connections is not the sockets it holds");
+    if (users != v->room_users)
+        return wrong(world, id, why, ": the count of users differs from those in its rooms");
     if (heap != v->heap.kept)
         return wrong(world, id, why, ": live heap is not base_heap and what connections hold");
     if (native != v->native_bytes)

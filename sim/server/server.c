@@ -220,6 +220,7 @@ void server_gone(struct world *world, uint32_t id)
     v->noted = v->idle = v->idle_streams = v->pinged = (struct row_list){0, 0};
     v->accepting = 0;
     v->connections = 0;
+    v->room_users = 0;
     v->files_full = 0;
     v->late = 0;
     v->resident = v->native_bytes = v->threads_made = 0;

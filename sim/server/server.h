@@ -119,7 +119,7 @@ uint64_t server_deliveries(const struct world *world, uint32_t server, uint32_t 
  */
 
 /* Counts each user in a room once, unlike the metric `connections`, which also has scrapes and the
- * WebSockets that users have abandoned. It visits every connection. */
+ * WebSockets that users have abandoned. */
 uint32_t server_count_users(const struct world *world, uint32_t id);
 /* Has it the open WebSocket with this number? */
 bool server_seats(const struct world *world, uint32_t server, uint32_t client, uint32_t number);

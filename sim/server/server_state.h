@@ -253,7 +253,8 @@ struct server {
     struct server_memory memory_at_kill;
     struct stomp stomp;
     uint64_t messages_dropped, messages_without_database;
-    ref app; /* What the process has read from its files (app/start.c), or 0. */
+    ref app;             /* What the process has read from its files (app/start.c), or 0. */
+    uint32_t room_users; /* The channels for which room_counts_channel is true. */
 };
 
 /* The numbers of its events. */
@@ -480,6 +481,10 @@ void answer_continue(struct world *world, uint32_t id, uint32_t channel);
 /* The channel has become a WebSocket of this client. */
 void room_join(struct world *world, uint32_t id, uint32_t channel, struct ws_who who);
 void room_leave(struct world *world, uint32_t id, uint32_t channel);
+/* Call this before setting CHANNEL_ENDED, because the user no longer counts from then on. */
+void room_note_peer_closing(struct world *world, uint32_t id, uint32_t channel);
+/* Returns whether the channel is its user's newest WebSocket, and the user has not closed it. */
+bool room_counts_channel(const struct world *world, const struct server *server, uint32_t channel);
 /* The channel of a client's connection by its number, 0: it has none. */
 uint32_t room_channel(const struct world *world, const struct server *v, uint32_t audience,
                       uint32_t number);

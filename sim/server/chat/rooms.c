@@ -72,6 +72,25 @@ void audiences_clear(struct world *world, struct rows *audiences)
     rows_clear(&world->region, audiences, sizeof(struct connected_users));
 }
 
+bool room_counts_channel(const struct world *world, const struct server *server, uint32_t channel)
+{
+    if (channel == 0)
+        return false;
+
+    const struct channel *connection = channel_at(world, server, channel);
+    return (connection->flags & (CHANNEL_WS | CHANNEL_ENDED)) == CHANNEL_WS &&
+           room_channel(world, server, connection->audience, connection->member) == channel;
+}
+
+/* Changes a user's entry, or a link behind it, and keeps the count of users up to date. */
+static void room_replace_channel(const struct world *world, struct server *server, uint32_t *seat,
+                                 uint32_t channel)
+{
+    server->room_users -= room_counts_channel(world, server, *seat);
+    *seat = channel;
+    server->room_users += room_counts_channel(world, server, channel);
+}
+
 void room_join(struct world *world, uint32_t id, uint32_t channel, struct ws_who who)
 {
     struct server *v = server_of(world, id);
@@ -83,7 +102,7 @@ void room_join(struct world *world, uint32_t id, uint32_t channel, struct ws_who
     s->member = who.number;
     uint32_t *seat = connected_users_entry(world, &v->audiences, audience, who.number);
     s->earlier = *seat;
-    *seat = channel;
+    room_replace_channel(world, v, seat, channel);
 }
 
 /* Another connection may have come in its place meanwhile; or it came late, by a balancer that
@@ -96,7 +115,13 @@ void room_leave(struct world *world, uint32_t id, uint32_t channel)
     while (seat != NULL && *seat != 0 && *seat != channel)
         seat = &channel_at(world, v, *seat)->earlier;
     if (seat != NULL && *seat == channel)
-        *seat = s->earlier;
+        room_replace_channel(world, v, seat, s->earlier);
+}
+
+void room_note_peer_closing(struct world *world, uint32_t id, uint32_t channel)
+{
+    struct server *server = server_of(world, id);
+    server->room_users -= room_counts_channel(world, server, channel);
 }
 
 uint32_t room_channel(const struct world *world, const struct server *v, uint32_t row,
@@ -110,15 +135,7 @@ uint32_t room_channel(const struct world *world, const struct server *v, uint32_
 
 uint32_t server_count_users(const struct world *world, uint32_t id)
 {
-    const struct server *server = server_of(world, id);
-    uint32_t count = 0;
-    for (uint32_t i = 1; i <= server->channels.used; i++) {
-        const struct channel *channel = channel_at(world, server, i);
-        count += (channel->flags & (CHANNEL_WS | CHANNEL_ENDED)) == CHANNEL_WS &&
-                 channel->audience != 0 &&
-                 room_channel(world, server, channel->audience, channel->member) == i;
-    }
-    return count;
+    return server_of(world, id)->room_users;
 }
 
 bool server_seats(const struct world *world, uint32_t id, uint32_t client, uint32_t number)

@@ -396,6 +396,7 @@ void channel_socket(struct world *world, uint32_t id, uint32_t channel, uint32_t
             channel_drop(world, id, channel);
             break;
         }
+        room_note_peer_closing(world, id, channel);
         s->flags = (uint16_t)(s->flags | CHANNEL_ENDED);
         channel_note(world, id, channel);
         break;

@@ -151,6 +151,47 @@ static void connections_come_and_go_with_their_number(void **unused)
     plain_close(world);
 }
 
+static void expect_users(struct world *world, uint32_t users, int64_t connections)
+{
+    assert_int_equal(server_count_users(world, component_find(world, "chat")), users);
+    same(world, "chat.connections", connections);
+    accounted(world);
+}
+
+static void each_connected_user_counts_once(void **unused)
+{
+    (void)unused;
+    struct world *world = chat_world("", "connections=10 send=0/s retry=unlimited");
+    plain_run_ms(world, 1000);
+    expect_users(world, 10, 10);
+
+    /* The server never learns that the first ten sockets are dead. */
+    plain_say(world, "power-cut app-1");
+    plain_say(world, "power-on app-1");
+    plain_run_ms(world, 100000);
+    expect_users(world, 10, 20);
+
+    /* A user who leaves has an older socket, which counts again. */
+    plain_say(world, "set c connections=4");
+    plain_run_ms(world, 101000);
+    expect_users(world, 10, 14);
+
+    plain_say(world, "kill chat");
+    expect_users(world, 0, 0);
+    plain_say(world, "start chat");
+    plain_run_ms(world, 200000);
+    expect_users(world, 4, 4);
+
+    /* A paused process cannot close the sockets of the users who have left. */
+    plain_say(world, "pause chat");
+    plain_say(world, "kill c");
+    plain_run_ms(world, 201000);
+    plain_say(world, "resume chat");
+    plain_run_ms(world, 202000);
+    expect_users(world, 0, 0);
+    plain_close(world);
+}
+
 /* --- without WebSocket ---------------------------------------------------------------------- */
 
 static void who_gets_no_101_has_no_connection(void **unused)
@@ -440,6 +481,7 @@ int main(void)
         cmocka_unit_test(a_crowd_does_not_speak_with_one_voice),
         cmocka_unit_test(a_rate_that_changes_is_the_rate_from_then_on),
         cmocka_unit_test(connections_come_and_go_with_their_number),
+        cmocka_unit_test(each_connected_user_counts_once),
         cmocka_unit_test(who_gets_no_101_has_no_connection),
         cmocka_unit_test(a_message_holds_a_thread_while_it_waits_outside),
         cmocka_unit_test(block_silences_the_room_until_send_timeout),
