@@ -87,7 +87,7 @@ static bool share_end(struct outputs *outputs, struct session *session, bool com
         return finish_file(file, false, error);
     bool is_written = session_share_output(session, file, outputs->no_values, &backup, error);
     if (backup.path[0]) {
-        char notice[2 * FILE_PATH_BYTES] = "";
+        char notice[2 * FILE_SYSTEM_PATH_BYTES] = "";
         output_backup_append_notice(&TEXT(notice), &backup, outputs->language);
         fflush(stdout);
         fprintf(stderr, "outage: %s\n", notice);

@@ -14,7 +14,7 @@
 
 bool import_is_project(const char *path)
 {
-    char world_path[FILE_PATH_BYTES];
+    char world_path[FILE_SYSTEM_PATH_BYTES];
     snprintf(world_path, sizeof world_path, "%s/world.lab", path);
     return file_type_of(path) == FILE_TYPE_FOLDER && file_type_of(world_path) == FILE_TYPE_MISSING;
 }
@@ -160,7 +160,7 @@ char *import_folder_to_world(struct import *import, const char *folder)
 {
     struct project project = {.root = realpath(folder, NULL)};
     struct error error;
-    char slashed[FILE_PATH_BYTES], *world = NULL;
+    char slashed[FILE_SYSTEM_PATH_BYTES], *world = NULL;
     snprintf(slashed, sizeof slashed, "%s/", folder);
     project.prefix = path_join(folder[0] == '/' ? "/" : "", slashed);
     import->project = &project;

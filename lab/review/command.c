@@ -112,7 +112,7 @@ static bool progress_show(void *user)
 static int corrections_create(const struct review *review)
 {
     enum language language = review->options.language;
-    char path[FILE_PATH_BYTES];
+    char path[FILE_SYSTEM_PATH_BYTES];
     struct error error;
     text_printf(&TEXT(path), "%s/%s", review->options.folder, CORRECTIONS_FILE);
     struct output_file *file = output_file_new(path, &error);

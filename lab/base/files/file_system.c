@@ -58,13 +58,13 @@ FILE *file_open_read(const char *path)
     return NULL;
 }
 
-bool file_real_path(const char *path, char real[FILE_PATH_BYTES])
+bool file_real_path(const char *path, char real[FILE_SYSTEM_PATH_BYTES])
 {
     if (realpath(path, real))
         return true;
     const struct built_in_file *file = find_built_in(path);
     if (file)
-        snprintf(real, FILE_PATH_BYTES, "%.*s", (int)(remainder_of(file, path) - file->path),
+        snprintf(real, FILE_SYSTEM_PATH_BYTES, "%.*s", (int)(remainder_of(file, path) - file->path),
                  file->path);
     return file != NULL;
 }

@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#define FILE_PATH_BYTES 4096
+#define FILE_SYSTEM_PATH_BYTES 4096
 
 enum file_type { FILE_TYPE_MISSING, FILE_TYPE_REGULAR, FILE_TYPE_FOLDER, FILE_TYPE_SPECIAL };
 /* Follows symbolic links. For a missing file, errno has the reason. */
@@ -15,7 +15,7 @@ enum file_type file_type_of(const char *path);
 
 /* These work like fopen(path, "rb") and realpath. */
 FILE *file_open_read(const char *path);
-bool file_real_path(const char *path, char real[FILE_PATH_BYTES]);
+bool file_real_path(const char *path, char real[FILE_SYSTEM_PATH_BYTES]);
 
 /* Returns the names in a folder without "." and "..", in byte order. The list is empty if the
  * folder cannot be read, and the caller frees it with folder_names_free. */

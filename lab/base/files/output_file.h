@@ -45,7 +45,7 @@ bool output_file_commit(struct output_file *output, struct error *error);
 
 /* The path of the copy that was kept of a replaced file, or "" if none was needed. */
 struct output_backup {
-    char path[FILE_PATH_BYTES];
+    char path[FILE_SYSTEM_PATH_BYTES];
 };
 
 /* Like output_file_commit, but if the destination has content that does not start with `signature`,

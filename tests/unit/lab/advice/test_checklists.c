@@ -50,7 +50,7 @@ static void a_required_checklist_comes_first_and_only_once(void **state)
 
 static void every_block_is_valid_and_no_sentence_is_cut(void **state)
 {
-    char folder[FILE_PATH_BYTES];
+    char folder[FILE_SYSTEM_PATH_BYTES];
     uint32_t count;
     (void)state;
     assert_true(advice_append_folder(&TEXT_CLEARED(folder)));
