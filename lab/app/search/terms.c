@@ -1,7 +1,8 @@
 /* Parses the search.yaml files, each of which is a list of flat maps. See terms.h. */
 #include "lab/app/search/terms.h"
 
-#include <yaml.h>
+#include <stdio.h>
+#include <string.h>
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
@@ -9,7 +10,7 @@
 #include "lab/base/files/file_system.h"
 #include "lab/base/files/grow.h"
 #include "lab/base/paths/drill_paths.h"
-#include "lab/import/common/yaml_mistakes.h"
+#include "lab/import/common/yaml.h"
 #include "lab/session/language/text_file.h"
 
 enum {
@@ -50,8 +51,7 @@ static const char terms_absent[1];
 static struct search_terms terms_of_content;
 
 struct terms_reader {
-    yaml_parser_t parser;
-    yaml_event_t event;
+    const struct yaml *yaml;
     enum search_owner owner;
     struct error *error;
 };
@@ -78,18 +78,17 @@ void search_terms_release(struct search_terms *terms)
     *terms = (struct search_terms){0};
 }
 
-/* Returns YAML_NO_EVENT after a syntax error. */
-static yaml_event_type_t terms_next_event(struct terms_reader *reader)
+static bool terms_fail_shape(const struct terms_reader *reader, yaml_value value)
 {
-    yaml_event_delete(&reader->event);
-    if (!yaml_parser_parse(&reader->parser, &reader->event))
-        return YAML_NO_EVENT;
-    return reader->event.type;
+    error_set(reader->error, &terms_shape_error, 0, NULL);
+    reader->error->line = yaml_line(reader->yaml, value);
+    return false;
 }
 
-static bool terms_read_value(struct terms_reader *reader, struct search_entry *entry)
+static bool terms_read_value(const struct terms_reader *reader, yaml_value value,
+                             struct search_entry *entry)
 {
-    const char *name = (const char *)reader->event.data.scalar.value, **field = NULL;
+    const char *name = yaml_key(reader->yaml, value), **field = NULL;
     char known[SEARCH_NAME_BYTES];
     struct text known_text = TEXT_CLEARED(known);
 
@@ -100,26 +99,32 @@ static bool terms_read_value(struct terms_reader *reader, struct search_entry *e
         if (strcmp(key->name, name) == 0)
             field = terms_get_field(entry, key);
     }
-    if (!field)
-        return error_set(reader->error, &terms_key_error, 0, name, known);
-    if (*field != terms_absent)
-        return error_set(reader->error, ERROR_YAML_TWICE, 0, name);
-
-    if (terms_next_event(reader) != YAML_SCALAR_EVENT)
+    if (!field) {
+        error_set(reader->error, &terms_key_error, 0, name, known);
+        reader->error->line = yaml_line(reader->yaml, value);
         return false;
-    *field = xstrdup((const char *)reader->event.data.scalar.value);
+    }
+    if (yaml_is_map(reader->yaml, value) || yaml_is_list(reader->yaml, value))
+        return terms_fail_shape(reader, value);
+
+    const char *text = yaml_text(reader->yaml, value);
+    if (text)
+        *field = xstrdup(text);
     return true;
 }
 
-static bool terms_read_entry(struct terms_reader *reader, struct search_entry *entry,
-                             const char *content)
+static bool terms_read_entry(const struct terms_reader *reader, yaml_value map,
+                             struct search_entry *entry, const char *content)
 {
-    *entry = (struct search_entry){.line = (uint32_t)reader->event.start_mark.line + 1};
+    const struct yaml *yaml = reader->yaml;
+    *entry = (struct search_entry){.line = yaml_line(yaml, map)};
     for (const struct terms_key *key = terms_keys; key->name; key++)
         *terms_get_field(entry, key) = terms_absent;
 
-    while (terms_next_event(reader) == YAML_SCALAR_EVENT)
-        if (!terms_read_value(reader, entry))
+    if (!yaml_is_map(yaml, map))
+        return terms_fail_shape(reader, map);
+    for (yaml_value value = yaml_first(yaml, map); value; value = yaml_next(yaml, value))
+        if (!terms_read_value(reader, value, entry))
             return false;
 
     if (reader->owner == SEARCH_LESSON)
@@ -135,28 +140,26 @@ static bool terms_read_entry(struct terms_reader *reader, struct search_entry *e
                        (size_t)(slash - entry->table));
         text_add(&TEXT(entry->question), slash + 1);
     }
-    return reader->event.type == YAML_MAPPING_END_EVENT;
+    return true;
 }
 
-static bool terms_read_list(struct terms_reader *reader, struct search_terms *terms,
+static bool terms_read_list(const struct terms_reader *reader, struct search_terms *terms,
                             const char *content)
 {
-    if (terms_next_event(reader) != YAML_STREAM_START_EVENT)
-        return false;
-    if (terms_next_event(reader) == YAML_STREAM_END_EVENT)
-        return true;
-    if (terms_next_event(reader) != YAML_SEQUENCE_START_EVENT)
-        return false;
+    const struct yaml *yaml = reader->yaml;
+    const yaml_value list = yaml_root(yaml);
+    if (yaml_is_map(yaml, list) || yaml_text(yaml, list))
+        return terms_fail_shape(reader, list);
 
-    while (terms_next_event(reader) == YAML_MAPPING_START_EVENT) {
+    for (yaml_value item = yaml_first(yaml, list); item; item = yaml_next(yaml, item)) {
         terms->entries =
             array_grow(terms->entries, terms->count, &terms->capacity, sizeof *terms->entries);
-        if (!terms_read_entry(reader, &terms->entries[terms->count++], content))
+        if (!terms_read_entry(reader, item, &terms->entries[terms->count++], content))
             return false;
     }
-    return reader->event.type == YAML_SEQUENCE_END_EVENT &&
-           terms_next_event(reader) == YAML_DOCUMENT_END_EVENT &&
-           terms_next_event(reader) == YAML_STREAM_END_EVENT;
+
+    const yaml_value second_document = yaml_next(yaml, list);
+    return !second_document || terms_fail_shape(reader, second_document);
 }
 
 void search_terms_locate(char path[CONTENT_PATH_BYTES], enum search_owner owner,
@@ -177,7 +180,6 @@ void search_terms_locate(char path[CONTENT_PATH_BYTES], enum search_owner owner,
 bool search_terms_read(struct search_terms *terms, enum search_owner owner, const char *content,
                        struct error *error)
 {
-    struct terms_reader reader = {.owner = owner, .error = error};
     const uint32_t earlier_count = terms->count;
     char path[CONTENT_PATH_BYTES];
     size_t bytes;
@@ -189,23 +191,16 @@ bool search_terms_read(struct search_terms *terms, enum search_owner owner, cons
     if (!text)
         return false;
 
-    if (!yaml_parser_initialize(&reader.parser))
-        abort();
-    yaml_parser_set_input_string(&reader.parser, (const unsigned char *)text, bytes);
-    error_set(error, &terms_shape_error, 0, NULL); /* A more precise error replaces it. */
-    bool is_valid = terms_read_list(&reader, terms, content);
-    error->line = (uint32_t)reader.event.start_mark.line + 1;
-    if (reader.parser.error) {
-        error_set(error, ERROR_YAML, 0, reader.parser.problem);
-        error->line = (uint32_t)reader.parser.problem_mark.line + 1;
-        yaml_mistake_find(text, error->line, error);
-    }
+    struct yaml *yaml = yaml_open_quietly(text, error);
+    free(text);
+    if (!yaml)
+        return false;
+
+    const bool is_valid =
+        terms_read_list(&(struct terms_reader){yaml, owner, error}, terms, content);
     if (!is_valid)
         terms_truncate(terms, earlier_count);
-
-    yaml_event_delete(&reader.event);
-    yaml_parser_delete(&reader.parser);
-    free(text);
+    yaml_close(yaml);
     return is_valid;
 }
 
