@@ -248,7 +248,7 @@ static bool drill_evaluate_seen(struct drill_evaluation *run, const char *name)
     const uint32_t id = component_find(drill_world(run->drill), program);
     if (!id)
         return error_set(&run->error, ERROR_DRILL_UNDEFINED, 0, program, "add");
-    return evidence_has_seen(&run->drill->evidence, id, (enum evidence_kind)kind);
+    return evidence_has_seen(&run->drill->console->evidence, id, (enum evidence_kind)kind);
 }
 
 static bool drill_evaluate_name(struct drill_evaluation *run, const struct drill_rule *rule,

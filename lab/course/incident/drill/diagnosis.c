@@ -41,8 +41,9 @@ struct drill_step diagnosis_get_method_step(const struct drill *drill, uint32_t 
 {
     const struct diagnosis_method_step *row = &diagnosis_method[index];
     struct drill_step step = {.title = row->title.in[diagnosis_get_language(drill)]};
-    for (size_t i = 0; i < EVIDENCE_PROGRAMS_MAX && drill->evidence.programs[i].id; i++) {
-        const struct evidence_program *program = &drill->evidence.programs[i];
+    const struct evidence *evidence = &drill->console->evidence;
+    for (size_t i = 0; i < EVIDENCE_PROGRAMS_MAX && evidence->programs[i].id; i++) {
+        const struct evidence_program *program = &evidence->programs[i];
         const unsigned kind = component_at(drill_world(drill), program->id)->kind;
         if (row->programs[0] == KIND_NONE || kind == row->programs[0] || kind == row->programs[1])
             step.is_done = step.is_done || (program->seen_kinds & row->evidence_kinds);
@@ -95,8 +96,8 @@ static void diagnosis_add_box(const struct drill *drill, struct incident_picture
         return;
     }
 
-    box->lines[0].tone = evidence_append_finding(&TEXT(box->lines[0].text), &drill->evidence, id,
-                                                 diagnosis_get_language(drill));
+    box->lines[0].tone = evidence_append_finding(
+        &TEXT(box->lines[0].text), &drill->console->evidence, id, diagnosis_get_language(drill));
 }
 
 void diagnosis_describe_picture(const struct drill *drill, struct incident_picture *picture)

@@ -8,7 +8,7 @@
 #define LAB_COURSE_INCIDENT_DRILL_DIAGNOSIS_H
 
 #include "lab/course/incident/drill/drill.h"
-#include "lab/course/incident/drill/evidence.h"
+#include "lab/course/incident/picture.h"
 
 #define DIAGNOSIS_ANSWERS_MAX 4
 

@@ -153,7 +153,7 @@ void drill_freeze_steps(struct drill *drill, const struct drill_rule *event)
 void drill_outdate_findings(struct drill *drill, const struct drill_rule *event)
 {
     (void)event;
-    evidence_forget_findings(&drill->evidence, drill_world(drill), 0);
+    evidence_forget_findings(&drill->console->evidence, drill_world(drill), 0);
 }
 
 void drill_start_event(struct drill *drill, const struct drill_rule *event)

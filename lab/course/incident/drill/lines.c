@@ -30,7 +30,7 @@ static void drill_run_undo(struct drill *drill)
 
 static void drill_start_over(struct drill *drill)
 {
-    drill->evidence = (struct evidence){0};
+    drill->console->evidence = (struct evidence){0};
     drill_undo_lines(drill, drill->checkpoint_count);
 }
 
@@ -210,14 +210,15 @@ static void drill_observe_command(struct drill *drill)
     if (drill_verdict(drill) == DRILL_FAILED)
         drill_get_behavior(drill)->record_correction(drill, drill_shell(drill)->line, is_change);
     if (!is_change) {
-        evidence_record(&drill->evidence, world, &command);
+        evidence_record(&drill->console->evidence, world, &command);
         return;
     }
 
     const uint32_t id = component_find(world, command_word(&command, 1));
     /* Saving a file changes nothing until its program reads it. */
     if (id && strcmp(command_word(&command, 2), "edit") != 0)
-        evidence_forget_findings(&drill->evidence, world, component_at(world, id)->machine);
+        evidence_forget_findings(&drill->console->evidence, world,
+                                 component_at(world, id)->machine);
     if (drill->checkpoint_count)
         drill->checkpoints[drill->checkpoint_count - 1]->is_change = true;
     drill->line.has_changed = true;

@@ -5,7 +5,6 @@
 #include "lab/course/drills/sections.h"
 #include "lab/course/incident/drill/behavior.h"
 #include "lab/course/incident/drill/drill.h"
-#include "lab/course/incident/drill/evidence.h"
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/session/shell.h"
 
@@ -191,7 +190,6 @@ struct drill {
     bool is_working;      /* The value of `busy`. */
     struct drill_advice advice;
     const struct drill_rule *symptom; /* NULL unless the drill hides its cause. */
-    struct evidence evidence;         /* `undo` keeps it, because the learner remembers it. */
     const char *hinted;               /* The name of the advice whose hint has been shown. */
     bool seen[DRILL_RULES_MAX];       /* The mistakes that have appeared. */
     uint64_t login_ns, unspent_ns;
@@ -254,6 +252,11 @@ bool drill_in_progress(const struct drill *drill);
 /* Returns whether an incident's users notice nothing, which its last symptom stands for. */
 bool drill_is_served(const struct drill *drill);
 bool drill_advises(const struct drill *drill, const char *command);
+
+/* --- findings.c ------------------------------------------------------------------------------- */
+
+/* Call this after the lab command has run. A command that inspects nothing is ignored. */
+void evidence_record(struct evidence *evidence, struct world *world, const struct command *command);
 
 /* --- traffic.c, verdict.c --------------------------------------------------------------------- */
 

@@ -103,7 +103,8 @@ void drill_undo_lines(struct drill *drill, uint32_t count)
     drill->progress = checkpoint->progress;
     *drill_shell(drill) = checkpoint->shell;
     drill->hinted = "";
-    evidence_forget_findings(&drill->evidence, drill_world(drill), 0);
+    /* The steps of the method stay ticked, because the learner remembers having looked. */
+    evidence_forget_findings(&drill->console->evidence, drill_world(drill), 0);
     transcript_printf(
         drill->console, ONCALL_STATUS,
         DRILL_TR(drill, "Restored the state before `%s`.", "`%s` 실행 전으로 되돌렸습니다."),

@@ -7,11 +7,28 @@
 #include "sim/net/way.h"
 #include "sim/sentinel/sentinel.h"
 
+_Static_assert(SERVICE_MAP_COMPONENTS <= EVIDENCE_PROGRAMS_MAX, "the whole map can be recorded");
+
 /* Returns NULL for a component that the picture lacks. */
-static struct inspection *inspections_get(struct oncall *oncall, uint32_t id)
+static struct evidence_program *inspections_get(struct oncall *oncall, uint32_t id)
 {
-    const uint64_t bit = service_map_find_bit(&oncall->map, id);
-    return bit ? &oncall->inspections[__builtin_ctzll(bit)] : NULL;
+    if (!service_map_find_bit(&oncall->map, id))
+        return NULL;
+    return evidence_need(&oncall->evidence, id);
+}
+
+static void inspections_set_label(struct oncall *oncall, uint32_t id, enum evidence_label label)
+{
+    struct evidence_program *program = inspections_get(oncall, id);
+    if (program)
+        program->finding.label = label;
+}
+
+static void inspections_set_role(struct oncall *oncall, uint32_t id, enum inspection_role role)
+{
+    struct evidence_program *program = inspections_get(oncall, id);
+    if (program)
+        program->role = role;
 }
 
 static uint32_t inspections_get_host(const struct oncall *oncall, uint32_t id)
@@ -22,34 +39,32 @@ static uint32_t inspections_get_host(const struct oncall *oncall, uint32_t id)
 static void inspections_record_host_up(struct oncall *oncall, uint32_t host)
 {
     for (uint32_t i = 0; i < oncall->map.component_count; i++) {
-        struct inspection *finding = &oncall->inspections[i];
-        if (inspections_get_host(oncall, oncall->map.components[i]) == host &&
-            (finding->state == INSPECTION_NOT_CHECKED || finding->state == INSPECTION_HOST_DOWN))
-            finding->state = INSPECTION_HOST_UP;
+        const uint32_t id = oncall->map.components[i];
+        const enum evidence_label label = evidence_get(&oncall->evidence, id)->finding.label;
+        if (inspections_get_host(oncall, id) == host &&
+            (label == LABEL_NOT_CHECKED || label == LABEL_HOST_DOWN))
+            inspections_set_label(oncall, id, LABEL_HOST_UP);
     }
 }
 
 static void inspections_record_process(struct oncall *oncall, uint32_t id)
 {
-    struct inspection *finding = inspections_get(oncall, id);
-    if (finding)
-        finding->state =
-            component_at(oncall_world(oncall), id)->up ? INSPECTION_RUNNING : INSPECTION_STOPPED;
+    inspections_set_label(
+        oncall, id, component_at(oncall_world(oncall), id)->up ? LABEL_RUNNING : LABEL_STOPPED);
 }
 
 void inspections_record_failure(struct oncall *oncall, uint32_t id, enum reachability_status status)
 {
-    static const enum inspection_state states[] = {[REACHABILITY_NO_ROUTE] = INSPECTION_HOST_DOWN,
-                                                   [REACHABILITY_TIMED_OUT] = INSPECTION_NO_REPLY,
-                                                   [REACHABILITY_REFUSED] = INSPECTION_STOPPED,
-                                                   [REACHABILITY_NO_RESPONSE] =
-                                                       INSPECTION_NO_REPLY};
+    static const enum evidence_label labels[] = {[REACHABILITY_NO_ROUTE] = LABEL_HOST_DOWN,
+                                                 [REACHABILITY_TIMED_OUT] = LABEL_NO_REPLY,
+                                                 [REACHABILITY_REFUSED] = LABEL_STOPPED,
+                                                 [REACHABILITY_NO_RESPONSE] = LABEL_NO_REPLY};
     const bool affects_host = status == REACHABILITY_NO_ROUTE || status == REACHABILITY_TIMED_OUT;
     for (uint32_t i = 0; status != REACHABILITY_OK && i < oncall->map.component_count; i++) {
         const uint32_t other = oncall->map.components[i];
         if (other == id || (affects_host && inspections_get_host(oncall, other) ==
                                                 inspections_get_host(oncall, id)))
-            oncall->inspections[i].state = states[status];
+            inspections_set_label(oncall, other, labels[status]);
     }
 }
 
@@ -58,24 +73,22 @@ void inspections_record_failure(struct oncall *oncall, uint32_t id, enum reachab
 static void inspections_record_role(struct oncall *oncall, uint32_t id)
 {
     const struct world *world = oncall_world(oncall);
-    struct inspection *finding = inspections_get(oncall, id);
-    if (finding && component_kind(world, id)->copy_of)
-        finding->role =
-            component_kind(world, id)->copy_of(world, id) ? INSPECTION_REPLICA : INSPECTION_PRIMARY;
+    const struct kind *kind = component_kind(world, id);
+    if (kind->copy_of)
+        inspections_set_role(oncall, id,
+                             kind->copy_of(world, id) ? INSPECTION_REPLICA : INSPECTION_PRIMARY);
 }
 
 static void inspections_record_sentinel(struct oncall *oncall, uint32_t id, const char *subcommand)
 {
     const struct world *world = oncall_world(oncall);
-    struct inspection *master = inspections_get(oncall, sentinel_master(world, id));
     if (text_same_key(subcommand, "FAILOVER")) {
         for (uint32_t i = 0; i < oncall->map.component_count; i++)
             if (component_at(world, oncall->map.components[i])->kind == KIND_STORE)
-                oncall->inspections[i].role = INSPECTION_ROLE_UNKNOWN;
-    } else if (master &&
-               (text_same_key(subcommand, "GET-MASTER-ADDR-BY-NAME") ||
-                text_same_key(subcommand, "MASTER") || text_same_key(subcommand, "MASTERS"))) {
-        master->role = INSPECTION_PRIMARY;
+                inspections_set_role(oncall, oncall->map.components[i], INSPECTION_ROLE_UNKNOWN);
+    } else if (text_same_key(subcommand, "GET-MASTER-ADDR-BY-NAME") ||
+               text_same_key(subcommand, "MASTER") || text_same_key(subcommand, "MASTERS")) {
+        inspections_set_role(oncall, sentinel_master(world, id), INSPECTION_PRIMARY);
     }
 }
 
@@ -96,25 +109,17 @@ static void inspections_record_admin_command(struct oncall *oncall, uint32_t id,
 
 /* --- The tools of a host ---------------------------------------------------------------------- */
 
-/* Returns the component in a word such as "http://api-1:80/health", or 0. */
-static uint32_t inspections_find_addressee(const struct world *world, const char *word)
-{
-    char name[NAME_BYTES] = "";
-    const char *scheme = strstr(word, "://");
-    if (scheme)
-        word = scheme + 3;
-    text_add_bytes(&TEXT(name), word, strcspn(word, ":/"));
-    return component_find(world, name);
-}
-
 /* A probe sees its target through the network, which may be cut between just these two hosts. */
 static void inspections_record_probe(struct oncall *oncall, uint32_t host,
                                      const struct command *command)
 {
     const struct world *world = oncall_world(oncall);
     uint32_t id = 0;
-    for (unsigned i = 3; i < command->count && !id; i++)
-        id = inspections_find_addressee(world, command_word(command, i));
+    for (unsigned i = 3; i < command->count && !id; i++) {
+        char name[NAME_BYTES];
+        evidence_append_probed_host(&TEXT_CLEARED(name), command_word(command, i));
+        id = component_find(world, name);
+    }
     if (!id || !inspections_get_host(oncall, id))
         return;
 
@@ -163,7 +168,6 @@ void inspections_record_command(struct oncall *oncall, const struct command *com
 {
     const char *verb = command_word(command, 0);
     const uint32_t id = rules_find_target(oncall_world(oncall), command);
-    struct inspection *finding = inspections_get(oncall, id);
     if (id && component_at(oncall_world(oncall), id)->kind == KIND_MACHINE) {
         if (strcmp(verb, "tell") == 0)
             inspections_record_tool(oncall, id, command);
@@ -171,7 +175,7 @@ void inspections_record_command(struct oncall *oncall, const struct command *com
             inspections_record_host_up(oncall, id);
         return;
     }
-    if (!finding)
+    if (!service_map_find_bit(&oncall->map, id))
         return;
 
     if (strcmp(verb, "tell") == 0) {
@@ -179,10 +183,11 @@ void inspections_record_command(struct oncall *oncall, const struct command *com
     } else if (strcmp(verb, "show") == 0) {
         inspections_record_process(oncall, id);
     } else if (strcmp(verb, "promote") == 0) {
-        *finding = (struct inspection){INSPECTION_RUNNING, INSPECTION_PRIMARY};
+        inspections_set_label(oncall, id, LABEL_RUNNING);
+        inspections_set_role(oncall, id, INSPECTION_PRIMARY);
     } else if (word_listed(verb, "start restart")) {
-        finding->state = INSPECTION_STARTED;
+        inspections_set_label(oncall, id, LABEL_STARTED);
     } else if (word_listed(verb, "stop kill")) {
-        finding->state = INSPECTION_STOPPED;
+        inspections_set_label(oncall, id, LABEL_STOPPED);
     }
 }

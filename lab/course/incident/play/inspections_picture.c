@@ -129,35 +129,25 @@ static bool inspections_describe_users(struct oncall *oncall, const char *name,
 static void inspections_describe_member(struct oncall *oncall, uint32_t index,
                                         struct incident_box_line *line)
 {
-    static const struct {
-        enum incident_tone tone;
-        struct words text;
-    } states[] = {[INSPECTION_NOT_CHECKED] = {INCIDENT_TONE_UNKNOWN, {{"not checked", "확인 전"}}},
-                  [INSPECTION_HOST_UP] = {INCIDENT_TONE_NORMAL, {{"host is up", "접속 가능"}}},
-                  [INSPECTION_RUNNING] = {INCIDENT_TONE_NORMAL, {{"running", "실행 중"}}},
-                  [INSPECTION_STARTED] = {INCIDENT_TONE_NORMAL, {{"started", "시작함"}}},
-                  [INSPECTION_STOPPED] = {INCIDENT_TONE_BAD, {{"stopped", "중지됨"}}},
-                  [INSPECTION_NO_REPLY] = {INCIDENT_TONE_BAD, {{"no reply", "응답 없음"}}},
-                  [INSPECTION_HOST_DOWN] = {INCIDENT_TONE_BAD, {{"down", "다운"}}}};
-    const struct inspection *finding = &oncall->inspections[index];
-    const struct component *component = inspections_get_member(oncall, UINT64_C(1) << index);
-    const bool is_bad = states[finding->state].tone == INCIDENT_TONE_BAD;
+    const uint32_t id = oncall->map.components[index];
+    const struct evidence_program *program = evidence_get(&oncall->evidence, id);
+    const struct component *component = component_at(oncall_world(oncall), id);
+    const bool is_bad = evidence_get_tone(program->finding.label) == INCIDENT_TONE_BAD;
     if (component->kind == KIND_CLIENT && !is_bad &&
         inspections_describe_users(oncall, component->name, line))
         return;
 
-    const char *text = states[finding->state].text.in[oncall->options.language];
-    line->tone = states[finding->state].tone;
-    if (!is_bad && finding->role >= INSPECTION_PRIMARY) {
-        line->tone = INCIDENT_TONE_NORMAL;
-        if (finding->role == INSPECTION_REPLICA)
-            text = ONCALL_TR(oncall, "replica", "레플리카");
-        else if (component->kind == KIND_STORE)
-            text = ONCALL_TR(oncall, "master", "마스터");
-        else
-            text = ONCALL_TR(oncall, "primary", "프라이머리");
-    }
-    text_add(&TEXT_CLEARED(line->text), text);
+    struct text text = TEXT_CLEARED(line->text);
+    line->tone = INCIDENT_TONE_NORMAL;
+    if (is_bad || program->role < INSPECTION_PRIMARY)
+        line->tone =
+            evidence_append_finding(&text, &oncall->evidence, id, oncall->options.language);
+    else if (program->role == INSPECTION_REPLICA)
+        text_add(&text, ONCALL_TR(oncall, "replica", "레플리카"));
+    else if (component->kind == KIND_STORE)
+        text_add(&text, ONCALL_TR(oncall, "master", "마스터"));
+    else
+        text_add(&text, ONCALL_TR(oncall, "primary", "프라이머리"));
 }
 
 static bool inspections_has_names_in_title(const struct service_box *group)
@@ -217,7 +207,9 @@ static void inspections_write_title(const struct oncall *oncall, const struct se
 
     bool is_as_designed = true;
     for (uint32_t i = 0; i < oncall->map.component_count; i++)
-        if (group->members >> i & 1 && oncall->inspections[i].role != INSPECTION_AS_DESIGNED)
+        if (group->members >> i & 1 &&
+            evidence_get(&oncall->evidence, oncall->map.components[i])->role !=
+                INSPECTION_AS_DESIGNED)
             is_as_designed = false;
     if (group->is_replica && is_as_designed)
         text_add(&title, ONCALL_TR(oncall, " replica", " 레플리카"));

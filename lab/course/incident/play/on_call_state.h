@@ -5,6 +5,7 @@
 #ifndef LAB_COURSE_INCIDENT_PLAY_ON_CALL_STATE_H
 #define LAB_COURSE_INCIDENT_PLAY_ON_CALL_STATE_H
 
+#include "lab/course/incident/play/evidence.h"
 #include "lab/course/incident/play/inspections.h"
 #include "lab/course/incident/play/group.h"
 #include "lab/course/incident/play/hints.h"
@@ -247,7 +248,7 @@ struct oncall {
     bool hint_offered, escalated;
     struct hint_progress hints;
     struct service_map map;
-    struct inspection inspections[SERVICE_MAP_COMPONENTS]; /* For each of the map's components. */
+    struct evidence evidence;
 
     /* The session at the first change, or else at the page. The alternative mitigations start
      * from it. */

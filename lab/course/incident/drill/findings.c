@@ -1,5 +1,5 @@
-/* See evidence.h. */
-#include "lab/course/incident/drill/evidence.h"
+/* Works out what a shell command in a drill could see, and adds that to the evidence. */
+#include "lab/course/incident/drill/state.h"
 
 #include <string.h>
 
@@ -15,44 +15,6 @@
 #define EVIDENCE_HIGH_PERCENT 85
 
 /* --- Findings --------------------------------------------------------------------------------- */
-
-enum evidence_label {
-    LABEL_NOT_CHECKED,
-    LABEL_RUNNING,
-    LABEL_NOT_LISTENING,
-    LABEL_RESTARTING,
-    LABEL_STOPPED,
-    LABEL_RESPONDS,
-    LABEL_REFUSES,
-    LABEL_NO_ERRORS,
-    LABEL_HAS_WARNINGS,
-    LABEL_HAS_ERRORS,
-    LABEL_DISK,
-    LABEL_WAS_KILLED
-};
-
-static const struct {
-    enum incident_tone tone;
-    struct words format;
-} evidence_labels[] = {
-    [LABEL_NOT_CHECKED] = {INCIDENT_TONE_UNKNOWN, {{"not checked", "확인 전"}}},
-    [LABEL_RUNNING] = {INCIDENT_TONE_NORMAL, {{"running", "실행 중"}}},
-    [LABEL_NOT_LISTENING] = {INCIDENT_TONE_WARNING, {{"not ready", "준비 안 됨"}}},
-    [LABEL_RESTARTING] = {INCIDENT_TONE_BAD, {{"restarting", "재시작 대기"}}},
-    [LABEL_STOPPED] = {INCIDENT_TONE_BAD, {{"stopped", "중지됨"}}},
-    [LABEL_RESPONDS] = {INCIDENT_TONE_NORMAL, {{"responds", "응답함"}}},
-    [LABEL_REFUSES] = {INCIDENT_TONE_BAD, {{"port closed", "포트 닫힘"}}},
-    [LABEL_NO_ERRORS] = {INCIDENT_TONE_NORMAL, {{"no new errors", "새 에러 없음"}}},
-    [LABEL_HAS_WARNINGS] = {INCIDENT_TONE_WARNING, {{"has warnings", "경고 로그"}}},
-    [LABEL_HAS_ERRORS] = {INCIDENT_TONE_WARNING, {{"has errors", "에러 로그"}}},
-    [LABEL_DISK] = {INCIDENT_TONE_NORMAL, {{"disk %u%% used", "디스크 %u%%"}}},
-    [LABEL_WAS_KILLED] = {INCIDENT_TONE_BAD, {{"OOM kill", "OOM 강제 종료"}}}};
-
-static struct evidence_finding evidence_make_finding(enum evidence_label label)
-{
-    return (struct evidence_finding){.tone = evidence_labels[label].tone,
-                                     .format = &evidence_labels[label].format};
-}
 
 static bool evidence_is_listening(struct world *world, uint32_t id)
 {
@@ -103,22 +65,22 @@ static uint64_t evidence_read_host_metric(struct world *world, uint32_t machine,
     return (uint64_t)value.number;
 }
 
-static struct evidence_finding evidence_judge_disk(struct world *world, uint32_t machine)
+static enum evidence_label evidence_judge_disk(struct world *world, uint32_t machine,
+                                               unsigned *percent)
 {
-    struct evidence_finding finding = evidence_make_finding(LABEL_DISK);
     const uint64_t used = evidence_read_host_metric(world, machine, "disk_used");
     const uint64_t size = parameter_get(world, machine, MACHINE_DISK_SIZE);
 
     /* df rounds up too. */
-    finding.percent = (unsigned)((100 * used + size - 1) / size);
-    if (finding.percent >= EVIDENCE_HIGH_PERCENT)
-        finding.tone = INCIDENT_TONE_WARNING;
-    return finding;
+    *percent = (unsigned)((100 * used + size - 1) / size);
+    if (*percent >= EVIDENCE_HIGH_PERCENT)
+        return LABEL_DISK_HIGH;
+    return LABEL_DISK;
 }
 
-/* Returns a finding without a tone if this kind of command does not judge the program. */
-static struct evidence_finding evidence_judge(struct world *world, uint32_t id,
-                                              enum evidence_kind kind)
+/* Returns LABEL_NOT_CHECKED if this kind of command does not judge the program. */
+static enum evidence_label evidence_judge(struct world *world, uint32_t id, enum evidence_kind kind,
+                                          unsigned *percent)
 {
     const uint32_t machine = component_at(world, id)->machine;
     switch (kind) {
@@ -126,54 +88,42 @@ static struct evidence_finding evidence_judge(struct world *world, uint32_t id,
     case EVIDENCE_PORT:
     case EVIDENCE_QUERY:
         if (evidence_is_listening(world, id))
-            return evidence_make_finding(LABEL_RESPONDS);
-        return evidence_make_finding(LABEL_REFUSES);
+            return LABEL_RESPONDS;
+        return LABEL_REFUSES;
     case EVIDENCE_PROCESS:
     case EVIDENCE_THREADS:
-        return evidence_make_finding(evidence_judge_process(world, id));
+        return evidence_judge_process(world, id);
     case EVIDENCE_LOG:
-        return evidence_make_finding(evidence_judge_log(world, id));
+        return evidence_judge_log(world, id);
     case EVIDENCE_DISK:
-        return evidence_judge_disk(world, machine);
+        return evidence_judge_disk(world, machine, percent);
     case EVIDENCE_KERNEL:
         if (evidence_read_host_metric(world, machine, "oom_kills"))
-            return evidence_make_finding(LABEL_WAS_KILLED);
+            return LABEL_WAS_KILLED;
         break;
     case EVIDENCE_CONFIG:
     case EVIDENCE_MEMORY:
     case EVIDENCE_USAGE:
         break;
     }
-    return evidence_make_finding(LABEL_NOT_CHECKED);
-}
-
-/* --- The record ------------------------------------------------------------------------------- */
-
-/* Returns the program's entry or the first free one, or else EVIDENCE_PROGRAMS_MAX. */
-static size_t evidence_find_index(const struct evidence *evidence, uint32_t id)
-{
-    size_t index = 0;
-    while (index < EVIDENCE_PROGRAMS_MAX && evidence->programs[index].id &&
-           evidence->programs[index].id != id)
-        index++;
-    return index;
+    return LABEL_NOT_CHECKED;
 }
 
 static void evidence_add(struct evidence *evidence, struct world *world, uint32_t id,
                          enum evidence_kind kind)
 {
-    const size_t index = evidence_find_index(evidence, id);
-    if (index == EVIDENCE_PROGRAMS_MAX)
+    struct evidence_program *program = evidence_need(evidence, id);
+    if (!program)
         return;
 
-    struct evidence_program *program = &evidence->programs[index];
-    program->id = id;
+    struct evidence_finding finding = {.kind = kind};
+    finding.label = evidence_judge(world, id, kind, &finding.percent);
     program->seen_kinds |= 1u << kind;
 
     /* A healthy disk must not hide the errors that the log has shown. */
-    struct evidence_finding finding = evidence_judge(world, id, kind);
-    finding.kind = kind;
-    if (finding.tone && (finding.tone >= program->finding.tone || kind == program->finding.kind))
+    const bool is_as_bad =
+        evidence_get_tone(finding.label) >= evidence_get_tone(program->finding.label);
+    if (finding.label != LABEL_NOT_CHECKED && (is_as_bad || kind == program->finding.kind))
         program->finding = finding;
 }
 
@@ -184,32 +134,6 @@ static void evidence_add_for_host(struct evidence *evidence, struct world *world
         if (id != machine && component_at(world, id)->machine == machine &&
             component_kind(world, id)->process && component_at(world, id)->kind != KIND_CLIENT)
             evidence_add(evidence, world, id, kind);
-}
-
-void evidence_forget_findings(struct evidence *evidence, const struct world *world,
-                              uint32_t machine)
-{
-    for (size_t i = 0; i < EVIDENCE_PROGRAMS_MAX && evidence->programs[i].id; i++)
-        if (!machine || component_at(world, evidence->programs[i].id)->machine == machine)
-            evidence->programs[i].finding = (struct evidence_finding){0};
-}
-
-bool evidence_has_seen(const struct evidence *evidence, uint32_t id, enum evidence_kind kind)
-{
-    const size_t index = evidence_find_index(evidence, id);
-    return index < EVIDENCE_PROGRAMS_MAX && (evidence->programs[index].seen_kinds >> kind & 1);
-}
-
-enum incident_tone evidence_append_finding(struct text *to, const struct evidence *evidence,
-                                           uint32_t id, enum language language)
-{
-    const size_t index = evidence_find_index(evidence, id);
-    struct evidence_finding finding = evidence_make_finding(LABEL_NOT_CHECKED);
-    if (index < EVIDENCE_PROGRAMS_MAX && evidence->programs[index].finding.tone)
-        finding = evidence->programs[index].finding;
-
-    text_printf(to, finding.format->in[language], finding.percent);
-    return finding.tone;
 }
 
 /* --- What a command inspects ------------------------------------------------------------------ */
@@ -237,10 +161,7 @@ static bool evidence_has_argument(const struct command *command, const char *lis
 static uint32_t evidence_resolve_host(const struct world *world, uint32_t from, const char *word)
 {
     char host[NAME_BYTES];
-    const char *scheme_end = strstr(word, "://");
-    if (scheme_end)
-        word = scheme_end + strlen("://");
-    text_add_bytes(&TEXT_CLEARED(host), word, strcspn(word, ":/"));
+    evidence_append_probed_host(&TEXT_CLEARED(host), word);
     if (word_listed(host, "localhost 127.0.0.1"))
         return from;
 
