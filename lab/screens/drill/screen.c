@@ -213,8 +213,10 @@ static bool drill_view_hold(struct model *model, const struct key *key)
         field_clear(&model->field);
         return true;
     }
-    if (drill_discard_incomplete(view->drill))
+    if (drill_discard_incomplete(view->drill)) {
+        drill_view_update(model);
         return true;
+    }
     if (view->has_warned || !drill_storage_has_unsaved_work(model))
         return false;
     view->has_warned = true;
