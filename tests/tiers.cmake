@@ -5,7 +5,7 @@
 # A wrong result in these subjects misleads a learner, so their tests are in the first tier whatever they cost.
 set(CORE_LABELS "ledger|persistence|failover|tcp|chat|topic|drill")
 # The first tier has only the `smoke` tests of these.
-set(SECONDARY_LABELS "import|review|serve|lua|meeting|analysis|design|on-call|exhaustive|costly")
+set(SECONDARY_LABELS "import|review|serve|lua|analysis|building|exhaustive|costly")
 # Every other test of these kinds is in the first tier, so a new test needs no entry here.
 set(FIRST_KINDS "unit|trace|truth|world|lesson")
 
@@ -43,20 +43,22 @@ label_tests(topic NAMED "experiment_(${TOPIC_NAMES})" topics story captions repa
             "explore_(fixes|live)")
 label_tests(drill NAMED "drill.*")
 
+# The main path also leads through these subjects, so only their `exhaustive` and `costly` tests are left out.
+label_tests(meeting NAMED "meeting.*" share_text relevance)
+label_tests(design NAMED "brief.*" "app_(design|levels)" design_menus "level_.*" path_brief)
+label_tests(on-call NAMED "incident.*" "diagnosis.*" "(app_)?on_?call.*" "verdicts.*")
+
 label_tests(import IN lab/import NAMED project_screen)
 label_tests(review IN lab/review NAMED "review.*" ranking)
 label_tests(serve IN lab/serve NAMED serve_screen fault_proxy_screen "external_.*")
 label_tests(lua IN lab/lua)
-label_tests(meeting NAMED "meeting.*" share_text)
 label_tests(analysis IN lab/search NAMED app_limit app_twins spof_pairs)
-label_tests(design IN lab/world_edit NAMED "brief.*" "app_(design|levels|building)" design_menus mitigation_menu chat_menu menu_rows
-            level_designs path_brief)
-label_tests(on-call NAMED "incident.*" "diagnosis.*" "(app_)?on_?call.*" "verdicts.*")
-label_tests(smoke NAMED import test_serve sweep brief incident "incident_01-.*")
+label_tests(building IN lab/world_edit NAMED app_building mitigation_menu chat_menu menu_rows)
+label_tests(smoke NAMED import test_serve sweep "incident_01-.*")
 
 # These repeat a check for every lesson, screen size or seed, where the first tier has examples.
 label_tests(exhaustive NAMED every_lesson fix_lessons lesson_check why numbers question_layout "paused_.*_figures" picture_modes
-            doubled_blanks nothing_cut "(explore|map)_sizes" explore_keys app_key_line app_plain inner_screens home_experiments
+            doubled_blanks nothing_cut "(explore|map|level)_sizes" explore_keys app_key_line app_plain inner_screens home_experiments
             live_servers redis_pictures progress_lab search search_own symptoms links long_work large_files user_mistakes world_comments
             topic_stories live_layout
             questions_sweep "race_(verdicts|safe_holds)" lettuce_random cluster_faults error_handler caller_target_pairs)
@@ -69,7 +71,9 @@ label_tests(costly NAMED released "released_(lessons?|pictures|map_questions|scr
 label_tests(costly NAMED app "app_(screens|chat|live_steps|keys|newcomer|map|lesson|hidden|large|paste|flow|slow|rooms|menus)" status_bar
             command_response mechanism_pictures stored_chat fix fix_progress guess_screen at_work "sandbox(_view|_diagram|_list|_figures|_phone)?" home
             lesson_annotations browser_back phone code_view chapters "live_(databases|queues|storm|pictures|push|fan_out)" clicks
-            relevance chrome embed file_editor)
+            chrome embed file_editor)
+label_tests(costly NAMED "meeting(_(answers|explore|kept|live|numbers|questions|rounds|summary|topics))?" share_text app_design design_menus
+            level_designs incident_check diagnosis_screen "oncall(_closed)?" app_on_call on_call_group "verdicts(_incidents)?")
 label_tests(costly NAMED "(sql|sql_replicas|calls|messages)_random" quorum_limits kafka_broker cluster pipeline redis_steps
             "truth_queue.kafka.(order|group).1" truth_cures.storm truth_sql_anomalies "world_(waiting-room|load-time-formats)"
             "lesson_..-(second-server|cache-dies|retry-storm|stale-cache|n-plus-one|unique-ids|news-feed)")
