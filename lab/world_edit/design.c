@@ -331,6 +331,15 @@ static struct edit edit_for_replica(const struct world *world, uint32_t id)
     return (struct edit){"read_from", {"", name_of(world, replica), both_names}};
 }
 
+/* The key is NULL unless this is a server whose bus is Redis. */
+static struct edit edit_for_redis_bus(const struct world *world, uint32_t id)
+{
+    if (!is_kind(world, id, KIND_SERVER) ||
+        !is_kind(world, component_find(world, setting_text(world, id, "bus")), KIND_STORE))
+        return (struct edit){0};
+    return (struct edit){"redis_client", {"pool", "lettuce"}};
+}
+
 /* Adds an edit, replacing any with the same key, and returns the new count. */
 static unsigned add_or_replace_edit(struct edit edits[DESIGN_EDITS_MAX], unsigned count,
                                     struct edit edit)
@@ -358,6 +367,7 @@ unsigned design_edits(const struct world *world, uint32_t id, struct edit edits[
     for (unsigned i = 0; i < DESIGN_EDITS_MAX; i++)
         count =
             add_or_replace_edit(edits, count, design_settings[component_at(world, id)->kind][i]);
+    count = add_or_replace_edit(edits, count, edit_for_redis_bus(world, id));
     return add_or_replace_edit(edits, count, edit_for_replica(world, id));
 }
 

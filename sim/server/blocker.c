@@ -20,6 +20,16 @@ struct failure_cause server_explain_calls(const struct world *world, uint32_t id
     return cause;
 }
 
+bool server_has_exhausted_bus_pool(const struct world *world, uint32_t id)
+{
+    if (!component_at(world, id)->up || !bus_publishes(world, id))
+        return false;
+
+    const struct call_target *bus = server_target(world, id, POOL_BUS);
+    const uint32_t reason = server_explain_calls(world, id).reason;
+    return bus->queued > bus->connection_count && (reason == REASON_NONE || reason == REASON_POOL);
+}
+
 struct failure_cause server_explain_queue(const struct world *world, uint32_t id)
 {
     if (server_of(world, id)->heap.out != 0)

@@ -13,6 +13,8 @@ uint64_t server_count_queued(const struct world *world, uint32_t id);
 struct failure_cause server_explain_queue(const struct world *world, uint32_t id);
 /* Returns the broken dependency for which its oldest call waits. The cause may be empty. */
 struct failure_cause server_explain_calls(const struct world *world, uint32_t id);
+/* Returns whether more publishes wait for a connection than its pool has, although the bus runs. */
+bool server_has_exhausted_bus_pool(const struct world *world, uint32_t id);
 /* Returns why it receives no messages from other servers. The cause is empty if it does. */
 struct failure_cause server_explain_subscription(const struct world *world, uint32_t id);
 

@@ -160,6 +160,14 @@ struct brief_run {
     bool oom_is_heap;        /* Its heap was full, rather than its host's RAM. */
 };
 
+/* The main reason why a chat's messages did not arrive, as the run has recorded it. */
+struct delivery_cause {
+    bool is_known;
+    bool were_connected;         /* It explains a downtime during which most users were online. */
+    unsigned reason;             /* See DELIVERY_REASONS. */
+    char pool_owner[NAME_BYTES]; /* The server whose pool held up its publishes, or "". */
+};
+
 struct brief_finding {
     bool done; /* All runs of the requirement's trial have finished. */
     bool passed;
@@ -167,10 +175,11 @@ struct brief_finding {
     bool is_idle; /* It failed only because no client was served, so nothing could go wrong. */
     /* The value in the first failing run, or else the worst value of all runs. */
     struct value measured;
-    uint64_t since_ns;               /* TIME_NEVER if the requirement passed. */
-    uint32_t run;                    /* The index of the failing run. */
-    const struct level_cause *cause; /* The declared cause that the run confirmed, or NULL. */
-    struct value cause_value;        /* The figure that this cause quotes. */
+    uint64_t since_ns;                /* TIME_NEVER if the requirement passed. */
+    uint32_t run;                     /* The index of the failing run. */
+    const struct level_cause *cause;  /* The declared cause that the run confirmed, or NULL. */
+    struct value cause_value;         /* The figure that this cause quotes. */
+    struct delivery_cause deliveries; /* Only in a brief without levels. */
 };
 
 struct brief_hosts {

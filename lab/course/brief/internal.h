@@ -192,6 +192,30 @@ void cause_finder_explain(const struct cause_finder *finder, struct world *world
                           const struct brief_requirement *requirement, bool counts_from_mark,
                           struct brief_finding *finding);
 
+/* --- Why a chat's messages did not arrive (delivery_cause.c) ---------------------------------- */
+
+/* These continue enum missed. */
+enum { DELIVERY_LATE = CAUSE_DEAD_CONNECTION + 1, DELIVERY_REASONS };
+
+struct delivery_tally {
+    uint32_t client; /* 0 unless the requirement limits one client's downtime or `missed`. */
+    bool is_downtime;
+    uint64_t offline_ns; /* How long most users were offline. `failures` omits that time. */
+    int64_t failures[DELIVERY_REASONS];
+    char pool_owner[NAME_BYTES];
+    uint64_t sampled_ns;
+    int64_t sampled[DELIVERY_REASONS];
+};
+
+void delivery_tally_init(struct delivery_tally *tally, const struct watch *watch,
+                         struct world *world);
+/* `is_counted` says whether the time since the last sample counts toward the requirement. */
+void delivery_tally_sample(struct delivery_tally *tally, const struct world *world,
+                           bool is_counted);
+/* Stores the cause of the failed requirement, unless its downtime was mainly time offline. */
+void delivery_tally_explain(const struct delivery_tally *tally, struct brief_finding *finding);
+void delivery_cause_append(const struct message_writer *writer, const struct delivery_cause *cause);
+
 /* --- A single run (run.c) --------------------------------------------------------------------- */
 
 struct running_trial;

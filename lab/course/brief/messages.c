@@ -190,6 +190,8 @@ void brief_explain_failure(const struct brief *brief, struct brief_result *resul
             brief_cause_add(writer.to, run, finding, writer.language);
         else if (run->oom_process[0] && run->oom_ns <= brief->requirements[requirement].check_ns)
             append_out_of_memory(&writer, run);
+        else if (finding->deliveries.is_known)
+            delivery_cause_append(&writer, &finding->deliveries);
         else if (finding->is_idle)
             WRITE_MESSAGE(&writer,
                           "No user was served, so the trial could not test this requirement.",

@@ -30,6 +30,7 @@ struct running_trial {
     uint32_t design_lines;
     uint64_t sampled_ns, sampled_events;
     struct watch watches[BRIEF_MAX_REQUIREMENTS];
+    struct delivery_tally tallies[BRIEF_MAX_REQUIREMENTS];
     struct cause_finder *causes; /* NULL unless the brief has levels. */
     bool has_served;             /* A client has had a response or a long-lived connection. */
     uint32_t server_count;
@@ -202,6 +203,27 @@ static void sample_requirement(struct world *world, const struct watch *watch,
         finding->since_ns = world->now_ns;
 }
 
+static void sample_cause(struct running_trial *trial, uint32_t index)
+{
+    const struct brief_requirement *requirement = &trial->brief->requirements[index];
+    struct brief_finding *finding = &trial->findings[index];
+    const uint64_t now_ns = trial->world->now_ns;
+    const bool counts_from_mark = trial->watches[index].terms[0].form == METRIC_SINCE;
+    const bool has_failed = now_ns == requirement->check_ns && !finding->passed;
+
+    if (trial->causes) {
+        if (has_failed)
+            cause_finder_explain(trial->causes, trial->world, requirement, counts_from_mark,
+                                 finding);
+        return;
+    }
+
+    delivery_tally_sample(&trial->tallies[index], trial->world,
+                          !counts_from_mark || now_ns > requirement->from_ns);
+    if (has_failed)
+        delivery_tally_explain(&trial->tallies[index], finding);
+}
+
 static void sample_requirements(struct running_trial *trial)
 {
     uint64_t now_ns = trial->world->now_ns;
@@ -217,10 +239,7 @@ static void sample_requirements(struct running_trial *trial)
             continue;
         if (now_ns > requirement->from_ns && now_ns <= requirement->check_ns)
             sample_requirement(trial->world, &trial->watches[i], &trial->findings[i]);
-        if (trial->causes && now_ns == requirement->check_ns && !trial->findings[i].passed)
-            cause_finder_explain(trial->causes, trial->world, requirement,
-                                 trial->watches[i].terms[0].form == METRIC_SINCE,
-                                 &trial->findings[i]);
+        sample_cause(trial, i);
         if (trial->findings[i].since_ns < trial->run->failing_since_ns)
             trial->run->failing_since_ns = trial->findings[i].since_ns;
     }
@@ -292,6 +311,7 @@ static bool run_build(struct running_trial *trial, const char *script, uint64_t 
         trial->findings[i] = (struct brief_finding){.since_ns = TIME_NEVER};
         if (!resolve_requirement(trial, &brief->requirements[i], &trial->watches[i], &error))
             return report_trial_error(trial, brief->requirements[i].line, &error, writer);
+        delivery_tally_init(&trial->tallies[i], &trial->watches[i], trial->world);
     }
     if (!brief->levels)
         return true;

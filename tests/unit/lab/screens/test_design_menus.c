@@ -227,10 +227,12 @@ static void build_chat(struct lab *lab, int design_number)
     add(lab, "Another web", "New host");
     add(lab, "Redis Pub/Sub", design_number == 1 ? "New host" : "edge-1");
     change(lab, "lb", "Size", "2 cores, 2");
-    if (design_number == 1)
+    if (design_number == 1) {
         add(lab, "Another web", "New host");
-    else
+    } else {
         change(lab, "lb", "ip_local_port_range", "1024");
+        change(lab, "chat", "redis_client", "lettuce");
+    }
     reconnect_gradually(lab, "people");
 }
 
