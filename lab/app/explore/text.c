@@ -7,6 +7,7 @@
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/numbers/figures.h"
 #include "lab/app/pictures/picture.h"
+#include "lab/output/report/approximate.h"
 
 #define HANGUL_FIRST  0xAC00
 #define HANGUL_LAST   0xD7A3

@@ -3,25 +3,25 @@
 
 #include "lab/app/clock/task.h"
 #include "lab/app/input/keys.h"
-#include "lab/app/search/results.h"
 
-static void return_to_results(struct model *model)
-{
-    keys_home(model);
-    if (model->screen == model->screens[0])
-        screen_enter(model, "results", 0);
-}
-
-/* Whichever screen a search result has opened, the Esc that leaves it returns to the results. */
+/* A screen that was not opened from home returns to where it was opened. */
 static void redirect_escape(struct action *action, const struct model *model)
 {
-    if (action->call == keys_home && action_key(action).code == KEY_CODE_ESCAPE &&
-        found_of(model)->is_result_open)
-        *action = (struct action){"Esc",
-                                  action->line,
-                                  {"results", "검색 결과"},
-                                  .call = return_to_results,
-                                  .group = action->group};
+    if (action->call != keys_home || action_key(action).code != KEY_CODE_ESCAPE)
+        return;
+
+    const struct listener *listener;
+    for (unsigned next = 0; (listener = listener_next(model, &next)) != NULL;) {
+        const struct action *replacement =
+            listener->redirect_escape ? listener->redirect_escape(model) : NULL;
+        if (!replacement)
+            continue;
+        struct action redirected = *replacement;
+        redirected.line = action->line;
+        redirected.group = action->group;
+        *action = redirected;
+        return;
+    }
 }
 
 static void add_bindings(struct actions *actions, const struct model *model,

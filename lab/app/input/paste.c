@@ -12,8 +12,6 @@
 #include "lab/app/input/prompt.h"
 #include "lab/app/clock/task.h"
 #include "lab/app/input/update.h"
-#include "lab/app/search/results.h"
-#include "lab/app/search/symptoms.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/paths/address.h"
 #include "lab/session/shell.h"
@@ -153,19 +151,23 @@ static void insert_text(struct model *model, const struct key *key)
         drop_too_long(model);
 }
 
-static bool paste_extract_error(struct field *query, const struct key *key)
+static bool paste_extract_error(const struct model *model, struct field *query,
+                                const struct key *key)
 {
     char *text = xstrndup(key->text, key->length);
-    const bool has_error = symptoms_extract_query(query, text);
+    bool has_error = false;
+    const struct listener *listener;
+    for (unsigned next = 0; !has_error && (listener = listener_next(model, &next)) != NULL;)
+        has_error = listener->extract_error && listener->extract_error(query, text);
     free(text);
     return has_error;
 }
 
-bool paste_extract_link(struct text *to, const struct key *key)
+bool paste_extract_link(struct text *to, const struct model *model, const struct key *key)
 {
     if (!address_extract(to, key->text, key->length))
         return false;
-    if (strchr(to->at, '=') || !paste_extract_error(&(struct field){0}, key))
+    if (strchr(to->at, '=') || !paste_extract_error(model, &(struct field){0}, key))
         return true;
 
     struct address address;
@@ -190,14 +192,14 @@ static bool paste_is_for_search(const struct model *model)
 static void paste_into_search(struct model *model, const struct key *key)
 {
     struct field query;
-    const bool has_error = paste_extract_error(&query, key);
+    const bool has_error = paste_extract_error(model, &query, key);
 
     if (model->asking != FIELD_NONE) {
         const struct key message = {.text = query.text, .length = query.used};
         insert_text(model, has_error ? &message : key);
     } else if (has_error) {
         model->field = query;
-        screen_enter(model, "found", SEARCH_FIELD_TEXT);
+        NOTIFY_LISTENERS(model, search, model);
     } else {
         model_tell(model, "%s",
                    tr(model->language, "To search for pasted text, press / first.",

@@ -37,6 +37,6 @@ bool paste_prompt_is_open(const struct model *model);
 
 /* Writes the paste's address into an empty text. A `#` in an error message, as in nginx's "12#12:",
  * counts only if it names some content. */
-bool paste_extract_link(struct text *to, const struct key *key);
+bool paste_extract_link(struct text *to, const struct model *model, const struct key *key);
 
 #endif

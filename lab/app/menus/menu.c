@@ -9,7 +9,6 @@
 
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
-#include "lab/course/brief/brief.h"
 #include "lab/world_edit/world_writer.h"
 #include "lab/world_edit/wiring.h"
 #include "lab/session/language/script.h"
@@ -145,7 +144,7 @@ static struct session *build_preview(const char *script, const char *lines)
 
 /* Returns false if the script with the extra lines cannot be built, or if the cost is marked as
  * too large. */
-static bool monthly_cost(const struct brief *brief, const char *script, const char *lines,
+static bool monthly_cost(const struct menu_design *design, const char *script, const char *lines,
                          struct money *amount)
 {
     struct session *session = build_preview(script, lines);
@@ -154,7 +153,7 @@ static bool monthly_cost(const struct brief *brief, const char *script, const ch
         const struct world *world = session_variant(session, 0)->world;
         struct cost cost = {0};
         for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;)
-            if (!brief || !brief_provides(brief, name_of(world, id)))
+            if (!design->brief || !design->provides(design->brief, name_of(world, id)))
                 cost_add_host(&cost, cost_of_machine(prices_get(), world, id), name_of(world, id));
         *amount = cost.monthly;
         known = !cost.too_large_count;
@@ -165,9 +164,9 @@ static bool monthly_cost(const struct brief *brief, const char *script, const ch
 
 static bool menu_shows_won(const struct model *model)
 {
-    const struct brief *brief = menu_of(model)->design.brief;
-    if (brief)
-        return brief_is_in_won(brief);
+    const struct menu_design *design = &menu_of(model)->design;
+    if (design->brief)
+        return design->is_in_won;
     return model->language == LANGUAGE_KO;
 }
 
@@ -190,9 +189,9 @@ void menu_append_cost(struct text *to, struct model *model)
         char *current_script =
             brief ? NULL : world_writer_write(model->session, twins_focus(model), true);
         const char *script = brief ? *menu->design.text : current_script;
-        known = monthly_cost(brief, script, menu->plan.lines, &after);
-        known = known &&
-                (!script_runs(script, "machine", NULL) || monthly_cost(brief, script, "", &before));
+        known = monthly_cost(&menu->design, script, menu->plan.lines, &after);
+        known = known && (!script_runs(script, "machine", NULL) ||
+                          monthly_cost(&menu->design, script, "", &before));
         free(current_script);
     }
     if (!known || before.cents == after.cents)
@@ -205,7 +204,7 @@ void menu_append_cost(struct text *to, struct model *model)
                 after.cents > before.cents ? tr(language, "adds %s a month", "월 %s 증가")
                                            : tr(language, "saves %s a month", "월 %s 절감"),
                 amount);
-    if (brief && (brief_is_in_won(brief) ? after.won : after.cents) > brief->budget)
+    if (brief && (menu->design.is_in_won ? after.won : after.cents) > menu->design.budget)
         text_add(to, tr(language, ", over budget", ", 예산 초과"));
 }
 
@@ -216,8 +215,8 @@ bool menu_brief_allows(struct model *model)
     const struct menu *menu = menu_of(model);
     char reason[LINE_BYTES] = "";
     char *text = world_writer_merge(*menu->design.text, menu->plan.lines);
-    bool allowed = brief_allows_change(menu->design.brief, *menu->design.text, text,
-                                       model->language, &TEXT(reason));
+    bool allowed = menu->design.allows_change(menu->design.brief, *menu->design.text, text,
+                                              model->language, &TEXT(reason));
     free(text);
     return allowed;
 }
@@ -263,7 +262,7 @@ static void append_new_host_sizes(struct text *to, const struct menu *menu, enum
 static bool menu_can_share_host(const struct menu *menu, const struct world *world, uint32_t host)
 {
     if (menu->design.brief)
-        return !brief_provides(menu->design.brief, name_of(world, host));
+        return !menu->design.provides(menu->design.brief, name_of(world, host));
 
     /* The host of an autoscaled instance exists only in this run. */
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)

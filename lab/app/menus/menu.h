@@ -20,10 +20,18 @@ bool menu_has_traffic(const struct model *model);
 void menu_open_faults(struct model *model);
 void menu_open_save(struct model *model, bool leaving);
 
+struct brief;
+
 /* While a brief is open, the menus change the text of its design instead of the running system. */
 struct menu_design {
-    const struct brief *brief; /* NULL in the sandbox. */
+    const struct brief *brief; /* NULL in the sandbox. The menus only pass it to the callbacks. */
     char *const *text;
+    bool is_in_won;
+    uint64_t budget; /* In won, or else in cents. */
+    /* Returns whether the brief provides this host or component, which a design cannot change. */
+    bool (*provides)(const struct brief *brief, const char *name);
+    bool (*allows_change)(const struct brief *brief, const char *before, const char *after,
+                          enum language language, struct text *reason);
     bool (*apply)(struct model *model, const struct plan *plan);
     void (*undo)(struct model *model);
 };

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "lab/app/menus/menu.h"
-#include "lab/course/brief/brief.h"
 #include "lab/world_edit/mitigation.h"
 #include "lab/world_edit/design.h"
 #include "lab/world_edit/wiring.h"
@@ -84,7 +83,7 @@ static bool scales_provided_server(const struct world *world, const struct menu 
     uint32_t server = find_nearest(world, component_find(world, menu->component), KIND_SERVER);
     return (addition_id == ADD_SECOND_SERVER || addition_id == ADD_BALANCER) &&
            menu->design.brief && server &&
-           brief_provides(menu->design.brief, name_of(world, server));
+           menu->design.provides(menu->design.brief, name_of(world, server));
 }
 
 /* Each primary gets its own row, so that the user chooses what is replicated. */

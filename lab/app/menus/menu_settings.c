@@ -7,7 +7,6 @@
 #include "lab/app/input/prompt.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
-#include "lab/course/brief/brief.h"
 #include "lab/session/snapshot/job_name.h"
 #include "lab/world_edit/design.h"
 #include "lab/world_edit/edit_labels.h"
@@ -386,7 +385,8 @@ void menu_fill_settings(struct model *model, struct menu *menu)
     append_settings(model, menu, id, group);
     menu_append(menu, group, tr(model->language, "Other setting", "다른 설정"),
                 tr(model->language, "Type it at the prompt.", "직접 입력합니다."), ROW_OTHER);
-    if (host_of(model_world(model), id) && !(brief && brief_provides(brief, menu->component)))
+    if (host_of(model_world(model), id) &&
+        !(brief && menu->design.provides(brief, menu->component)))
         append_host(model, menu, id);
 }
 

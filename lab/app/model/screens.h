@@ -46,6 +46,9 @@ enum plain_way {
 
 /* These are called for every screen of the table, open or not.  Each may be NULL. */
 struct listener {
+    /* The first and the last call, for what the other listeners rely on. */
+    void (*load)(struct model *model);
+    void (*unload)(struct model *model);
     void (*left)(struct model *model); /* Called when the user returns home. */
     /* Called before that. Returns true to stay and ask a question first. */
     bool (*holds)(struct model *model);
@@ -61,6 +64,12 @@ struct listener {
     bool (*rejects_command)(struct model *model, const char *line);
     bool (*intercept_command)(struct model *model, const char *line);
     void (*after_command)(struct model *model, const char *line);
+    /* Returns the action that replaces the Esc that would go home, or NULL. */
+    const struct action *(*redirect_escape)(const struct model *model);
+    /* `extract_error` returns true if a pasted text has an error message, and writes a query in
+     * either case. `search` shows the results for the text of the model's field. */
+    bool (*extract_error)(struct field *query, const char *text);
+    void (*search)(struct model *model);
     /* For a clock other than the world's: `moves` returns true if it needs frames,
      * `time` receives the elapsed wall-clock time, and `work` does one slice of
      * work and returns true while more is due. */

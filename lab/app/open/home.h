@@ -4,6 +4,7 @@
 
 #include "lab/app/model/model.h"
 #include "lab/base/paths/content_paths.h"
+#include "lab/course/lesson/lesson.h"
 
 #define HOME_LESSONS 64
 

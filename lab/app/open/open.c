@@ -14,7 +14,6 @@
 #include "lab/app/history/trails.h"
 #include "lab/app/model/guide.h"
 #include "lab/app/model/screens.h"
-#include "lab/app/open/home.h"
 #include "lab/app/open/linked_run.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/app/snapshot/variant_snapshots.h"
@@ -43,8 +42,7 @@ void model_init(struct model *model, const struct screen *const *screens, enum l
     keepers_init(model);
     model->redraw = true;
     drive_reset(&model->drive);
-    home_read(model);
-    snprintf(model->message, sizeof model->message, "%s", home_of(model)->trouble);
+    NOTIFY_LISTENERS(model, load, model);
 }
 
 void model_close_session(struct model *model)
@@ -72,7 +70,7 @@ void model_release(struct model *model)
 {
     model_close_session(model);
     NOTIFY_LISTENERS(model, released, model);
-    home_release(model);
+    NOTIFY_LISTENERS(model, unload, model);
     keepers_release(model);
 }
 

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "lab/course/lesson/lesson.h"
+#include "lab/session/guess.h"
 #include "lab/session/snapshot/job_name.h"
 #include "lab/session/snapshot/metric_history.h"
 

@@ -6,7 +6,7 @@
 
 #include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/database.h"
-#include "lab/course/lesson/lesson.h"
+#include "lab/session/guess.h"
 
 /* The grids of dots have room for this many seconds of orders. */
 enum { REPLICA_SECONDS = 75 };

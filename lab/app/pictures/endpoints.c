@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/app/history/ladders.h"
-#include "lab/course/lesson/lesson.h"
+#include "lab/session/guess.h"
 #include "lab/tui/ui/chart.h"
 
 bool endpoints_find(const struct look *snapshot, struct endpoints *endpoints)

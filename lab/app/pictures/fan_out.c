@@ -9,7 +9,7 @@
 #include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/endpoints.h"
 #include "lab/app/pictures/explore/explore.h"
-#include "lab/course/lesson/lesson.h"
+#include "lab/session/guess.h"
 #include "lab/session/snapshot/metric_history.h"
 #include "lab/tui/ui/picture_regions.h"
 

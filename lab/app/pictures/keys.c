@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "lab/app/pictures/redis.h"
-#include "lab/course/lesson/lesson.h"
 #include "sim/net/slot.h"
 
 struct mset {

@@ -4,7 +4,7 @@
 #include "lab/app/history/ladders.h"
 #include "lab/app/pictures/endpoints.h"
 #include "lab/app/pictures/explore/explore.h"
-#include "lab/course/lesson/lesson.h"
+#include "lab/session/guess.h"
 
 #define MAX_PACKETS 32
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/pictures/endpoints.h"
-#include "lab/course/lesson/lesson.h"
+#include "lab/session/guess.h"
 
 #define LARGE_TAXI_COLUMNS 44 /* A narrower road would show too few positions. */
 

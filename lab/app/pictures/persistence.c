@@ -1,7 +1,7 @@
 /* `view: disk` and `view: page-cache` show which acknowledged writes are not on disk yet. */
 #include "lab/app/numbers/figures.h"
 #include "lab/app/pictures/explore/shapes.h"
-#include "lab/course/lesson/lesson.h"
+#include "lab/session/guess.h"
 #include "sim/redis/store.h"
 
 enum {

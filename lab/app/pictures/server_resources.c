@@ -2,7 +2,7 @@
  * `view: walls` and `view: server` show a server's users, its queue, and a meter for each resource.
  */
 #include "lab/app/pictures/endpoints.h"
-#include "lab/course/lesson/lesson.h"
+#include "lab/session/guess.h"
 
 static const struct server_resource {
     enum server_wall limit_kind;

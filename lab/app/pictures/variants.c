@@ -4,7 +4,7 @@
  */
 #include "lab/app/model/variants.h"
 #include "lab/app/pictures/endpoints.h"
-#include "lab/course/lesson/lesson.h"
+#include "lab/session/guess.h"
 
 #define MAX_VARIANTS    4
 #define BOX_COLUMNS     22 /* Narrower boxes become rows. */

@@ -7,7 +7,6 @@
 
 #define FOUND_MAX          100
 #define SEARCH_ALL_ANSWERS 1 /* The screen opens with this list instead of the prompt. */
-#define SEARCH_FIELD_TEXT  2 /* It opens with the results for the text of the model's field. */
 #define FOUND_SCORE_FIRST  (UINT32_MAX / 2) /* No ranking by words reaches it. */
 
 /* Results are sorted in this order, and then by score. The first four are ranked together. */

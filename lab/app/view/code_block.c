@@ -29,13 +29,12 @@ static const struct code_language *find_language(const char *name)
     return language;
 }
 
-struct code_heading code_heading_of(const struct block *block, enum language language)
+struct code_heading code_heading_of(struct code_heading heading, enum language language)
 {
     static const char *const titles[][LANGUAGES] = {[SYNTAX_OTHER] = {"Code", "코드"},
                                                     [SYNTAX_SHELL] = {"Commands", "명령어"},
                                                     [SYNTAX_SQL] = {"Queries", "쿼리"},
                                                     [SYNTAX_CONFIG] = {"Settings", "설정"}};
-    struct code_heading heading = lesson_code_heading(block);
     const struct code_language *entry = find_language(heading.language);
     if (!heading.tag[0])
         text_add(&TEXT(heading.tag), entry->tag[0] ? entry->tag : heading.language);

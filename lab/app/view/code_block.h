@@ -3,11 +3,11 @@
 #define LAB_APP_VIEW_CODE_BLOCK_H
 
 #include "lab/app/model/model.h"
-#include "lab/course/lesson/annotations.h"
+#include "lab/base/words/code_heading.h"
 #include "lab/tui/ui/text.h"
 
 /* If the code fence has no tag or no title, they are derived from its language. */
-struct code_heading code_heading_of(const struct block *block, enum language language);
+struct code_heading code_heading_of(struct code_heading heading, enum language language);
 
 /* Draws the block's lines from area.row on, wraps long ones, and returns the number of rows. */
 int code_draw(struct canvas *canvas, struct rect area, const char *language, const char *code);

@@ -3,7 +3,7 @@
 
 #include "lab/app/numbers/figures.h"
 #include "lab/app/view/problems.h"
-#include "lab/course/experiment/run.h"
+#include "lab/output/report/approximate.h"
 
 /* If fewer than one in this many lost writes remain anywhere, their cause matters more. */
 #define FACT_STRANDED_RATIO 10

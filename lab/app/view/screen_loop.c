@@ -48,7 +48,7 @@ static bool open_pasted_link(struct screen_loop *screen, const struct key *key)
     if (key->code != KEY_CODE_PASTE || key->too_long || !screen->go ||
         model->screen != model->screens[0] ||
         (model->asking && (!key->length || key->text[0] != '#')) ||
-        !paste_extract_link(&TEXT_CLEARED(address), key))
+        !paste_extract_link(&TEXT_CLEARED(address), model, key))
         return false;
     model->asking = FIELD_NONE;
     screen->go(model, address);

@@ -8,6 +8,7 @@
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/experiment/trouble.h"
 #include "lab/course/lesson/lesson.h"
+#include "lab/output/report/approximate.h"
 
 #define PROSE_DIGITS  "0123456789"
 #define PROSE_LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "lab/course/experiment/loader.h"
-#include "lab/course/lesson/pace.h"
+#include "lab/session/pace.h"
 
 #define MAX_TIME_NS (3600 * SECOND_NS)
 

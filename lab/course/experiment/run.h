@@ -170,10 +170,6 @@ bool experiment_result_has_value(const struct experiment_result *result,
                                  const struct experiment_measure *measure);
 bool experiment_result_is_replaced(const struct experiment_result *result,
                                    const struct experiment_measure *measure);
-int64_t experiment_round_to_digits(int64_t number, int digits);
-/* Rounds to two digits, and to whole seconds from 1 s on. Returns false for a value that stays
- * exact, such as 0. */
-bool experiment_approximate_value(struct value *value);
 /* Returns whether a column that the plan shows on this tab differs between two results. */
 bool experiment_results_differ(const struct experiment *experiment,
                                const struct experiment_plan *plan, int tab,

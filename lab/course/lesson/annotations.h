@@ -11,6 +11,7 @@
 #ifndef LAB_COURSE_LESSON_ANNOTATIONS_H
 #define LAB_COURSE_LESSON_ANNOTATIONS_H
 
+#include "lab/base/words/code_heading.h"
 #include "lab/course/lesson/lesson.h"
 
 enum annotation_kind {
@@ -143,10 +144,6 @@ const char *lesson_column(const struct lesson_text *text, const struct block *bl
 
 /* --- At work ---------------------------------------------------------------------------------- */
 
-/* The parts of "sql MySQL: Find the blocking transaction".  Missing parts are empty. */
-struct code_heading {
-    char language[32], tag[96], title[256];
-};
 struct code_heading lesson_code_heading(const struct block *code);
 /* Returns the index, among the code blocks, of the one on which At work opens. `text` must be the
  * English text. */

@@ -2,7 +2,7 @@
  * own view. */
 #include "lab/base/errors.h"
 #include "lab/course/lesson/reading.h"
-#include "lab/course/lesson/pace.h"
+#include "lab/session/pace.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -119,8 +119,14 @@ bool design_screen_open(struct model *model, const char *folder)
     if (brief->levels)
         return design_open_levels(model);
 
-    menu_of(model)->design =
-        (struct menu_design){brief, &design->text, design_apply_plan, design_undo};
+    menu_of(model)->design = (struct menu_design){.brief = brief,
+                                                  .text = &design->text,
+                                                  .is_in_won = brief_is_in_won(brief),
+                                                  .budget = brief->budget,
+                                                  .provides = brief_provides,
+                                                  .allows_change = brief_allows_change,
+                                                  .apply = design_apply_plan,
+                                                  .undo = design_undo};
     design->text = stored_design_load(model, brief);
     bool is_restored =
         design->text && brief_builds(brief, design->text, model->language, &reason_text);

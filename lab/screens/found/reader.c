@@ -12,6 +12,7 @@
 #include "lab/app/view/code_block.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/scroll_marks.h"
+#include "lab/course/lesson/lesson.h"
 
 #define READER_INDENT 2
 

@@ -15,6 +15,7 @@
 #include "lab/cli/manual.h"
 #include "lab/app/search/index.h"
 #include "lab/app/search/search.h"
+#include "lab/app/search/symptoms.h"
 #include "lab/app/search/terms.h"
 #include "lab/session/language/help.h"
 #include "lab/session/language/script.h"
@@ -61,8 +62,6 @@ static void open_search(struct model *model, uint64_t mode)
     if (mode == SEARCH_ALL_ANSWERS) {
         search_list_answers(model, found_of(model));
         model_show(model, PLACE_FOUND);
-    } else if (mode == SEARCH_FIELD_TEXT) {
-        submit(model);
     } else {
         open_search_prompt(model);
     }
@@ -228,7 +227,25 @@ static void release_search(struct model *model)
     search_terms_clear_cache();
 }
 
-static const struct listener listener = {.left = forget_open_result,
+static void return_to_results(struct model *model)
+{
+    keys_home(model);
+    if (model->screen == model->screens[0])
+        screen_enter(model, "results", 0);
+}
+
+/* Whichever screen a search result has opened, the Esc that leaves it returns to the results. */
+static const struct action *redirect_escape_to_results(const struct model *model)
+{
+    static const struct action escape = {
+        "Esc", ON_LINE, {"results", "검색 결과"}, .call = return_to_results};
+    return found_of(model)->is_result_open ? &escape : NULL;
+}
+
+static const struct listener listener = {.redirect_escape = redirect_escape_to_results,
+                                         .extract_error = symptoms_extract_query,
+                                         .search = submit,
+                                         .left = forget_open_result,
                                          .released = release_search,
                                          .language = translate_results,
                                          .intercept_command = handle_help_as_search};

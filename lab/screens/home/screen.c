@@ -298,7 +298,15 @@ static void open_search(struct model *model)
     screen_enter(model, "found", 0);
 }
 
-static const struct listener listener = {.restored = home_restore_view,
+static void load_home(struct model *model)
+{
+    home_read(model);
+    snprintf(model->message, sizeof model->message, "%s", home_of(model)->trouble);
+}
+
+static const struct listener listener = {.load = load_home,
+                                         .unload = home_release,
+                                         .restored = home_restore_view,
                                          .closed = preview_close,
                                          .language = preview_sync_language,
                                          .moves = preview_is_animating,

@@ -6,7 +6,7 @@
 
 #include "lab/app/model/field.h"
 #include "lab/tui/canvas/canvas.h"
-#include "lab/course/lesson/lesson.h"
+#include "lab/session/guess.h"
 
 #define NAME_COLUMNS     8
 #define MAX_GUESSED_LOAD INT64_C(1000000000000)

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "lab/output/report/approximate.h"
 #include "lab/session/snapshot/metric_name.h"
 
 /* A smaller difference is noise, and another seed could name a different winner. */

@@ -8,6 +8,7 @@
 #define LAB_SCREENS_LESSON_FLOW_SAVE_H
 
 #include "lab/app/model/model.h"
+#include "lab/course/lesson/lesson.h"
 
 /* Progress and a clock for it, from the program: home stands at the lesson that was under way. */
 void save_open(struct model *model, struct progress *progress, uint64_t (*clock_ms)(void));

@@ -3,6 +3,7 @@
 #define LAB_SCREENS_LESSON_PLAIN_LINES_H
 
 #include "lab/app/plain/plain_say.h"
+#include "lab/course/lesson/lesson.h"
 
 /* --- Printing (print.c) ----------------------------------------------------------------------- */
 

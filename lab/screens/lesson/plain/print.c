@@ -42,7 +42,7 @@ void plain_blocks(const struct model *model, enum lesson_step step)
 static void print_work_block(const struct model *model, uint32_t index)
 {
     const struct block *code = work_block(model, index);
-    const struct code_heading heading = code_heading_of(code, model->language);
+    const struct code_heading heading = code_heading_of(lesson_code_heading(code), model->language);
     printf("\n[%u] %s%s%s\n", index + 1, heading.tag, heading.tag[0] ? ": " : "", heading.title);
     for (uint32_t i = 0; i <= work_count_notes(model, code); i++)
         plain_prose(model, code[i].words);

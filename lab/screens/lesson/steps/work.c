@@ -100,7 +100,8 @@ static void write_page(FILE *file, const struct model *model)
     for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++) {
         const struct block *block = &text->blocks[STEP_WORK][i];
         if (block->kind == BLOCK_CODE) {
-            struct code_heading heading = code_heading_of(block, model->language);
+            struct code_heading heading =
+                code_heading_of(lesson_code_heading(block), model->language);
             text_printf(&TEXT_CLEARED(line), "%s%s%s%s", heading.title, heading.tag[0] ? " (" : "",
                         heading.tag, heading.tag[0] ? ")" : "");
             fputs("\n## ", file);

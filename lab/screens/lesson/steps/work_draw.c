@@ -95,7 +95,8 @@ static void add_open_block(struct column *column, uint32_t index)
 {
     const struct model *model = column->model;
     const struct block *block = work_block(model, index);
-    const struct code_heading heading = code_heading_of(block, model->language);
+    const struct code_heading heading =
+        code_heading_of(lesson_code_heading(block), model->language);
     char *folded = NULL;
     if (strcmp(heading.language, "java") == 0)
         folded = fold_java_imports(block->words, model->language);
@@ -121,8 +122,8 @@ static void add_open_block(struct column *column, uint32_t index)
 
 static void add_block_title(struct column *column, uint32_t index)
 {
-    const struct code_heading heading =
-        code_heading_of(work_block(column->model, index), column->model->language);
+    const struct code_heading heading = code_heading_of(
+        lesson_code_heading(work_block(column->model, index)), column->model->language);
     const int top = column->row;
     char number[12], title[2 * sizeof heading];
     text_printf(&TEXT(number), "%u", index + 1);

@@ -141,12 +141,13 @@ static void a_hash_in_a_log_is_no_link(void **state)
                  {"For 502 Bad Gateway, try outage.html#drill=spare", true},
                  {"502 Bad Gateway? See outage.html#12", true},
                  {"outage.html#misspelled", true}};
-    (void)state;
+    const struct lab *lab = *state;
 
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char address[FIELD_BYTES];
         const struct key key = {.text = cases[i].text, .length = (uint32_t)strlen(cases[i].text)};
-        assert_int_equal(paste_extract_link(&TEXT_CLEARED(address), &key), cases[i].is_link);
+        assert_int_equal(paste_extract_link(&TEXT_CLEARED(address), &lab->model, &key),
+                         cases[i].is_link);
     }
 }
 

@@ -121,7 +121,7 @@ static void comments_and_values_have_their_colors(void **state)
     }
     canvas_release(&canvas);
     const struct block bare = {.kind = BLOCK_CODE, .info = (char[]){"sh"}};
-    assert_string_equal(code_heading_of(&bare, LANGUAGE_EN).title, "Commands");
+    assert_string_equal(code_heading_of(lesson_code_heading(&bare), LANGUAGE_EN).title, "Commands");
 }
 
 static void a_block_is_copied_and_enter_opens_the_next_lesson(void **state)

@@ -2,7 +2,7 @@
  * question: 201ms, 0.2s, 1분 30초, 1.5GB, 40%, 300건. */
 #include <string.h>
 
-#include "lab/course/lesson/run.h"
+#include "lab/session/guess.h"
 #include "lab/base/words/amount.h"
 #include "lab/base/words/words.h"
 

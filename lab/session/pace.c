@@ -1,5 +1,5 @@
 /* Parses a lesson's `pace` line, and looks up the playback speed at a given time. */
-#include "lab/course/lesson/pace.h"
+#include "lab/session/pace.h"
 
 #include <stdlib.h>
 #include <string.h>

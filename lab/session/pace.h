@@ -3,8 +3,8 @@
  * x1`. A lesson typically plays fast up to the moment that the question is about, and slowly
  * through it.
  */
-#ifndef LAB_COURSE_LESSON_PACE_H
-#define LAB_COURSE_LESSON_PACE_H
+#ifndef LAB_SESSION_PACE_H
+#define LAB_SESSION_PACE_H
 
 #include "sim/sim.h"
 
