@@ -15,7 +15,6 @@
 #include "lab/tui/term/wall_clock.h"
 #include "lab/app/building/building.h"
 #include "lab/screens/lesson/flow/save.h"
-#include "lab/screens/on_call/on_call.h"
 #include "lab/app/plain/plain.h"
 #include "lab/serve/serve.h"
 #include "lab/session/link.h"
@@ -157,28 +156,21 @@ static int run_screen(struct app *app, const struct lab_options *options)
 static bool open_first(struct model *model, const struct lab_options *options,
                        const struct address *address, bool language_told)
 {
-    bool home = !options->on_call && !options->explore &&
-                (address ? !address->run && !address->explore[0] && !address->meets &&
-                               !address->name[0] && !address->embed && !address->drill[0] &&
-                               (!address->list[0] || options->plain)
-                         : !options->file);
+    bool home =
+        !options->open && (address ? !address->run && !address->explore[0] && !address->meets &&
+                                         !address->name[0] && !address->embed &&
+                                         !address->drill[0] && (!address->list[0] || options->plain)
+                                   : !options->file);
     model->slices = !options->plain;
     if (home && !language_told && !options->plain)
         home_ask_language(model);
     if (home)
         return true;
-    if (options->explore)
-        return explore_open_from_request(model, options->explore);
-    if (options->on_call)
-        return on_call_open(model, options->on_call);
-    if (options->finding && !address && open_is_project(options->file))
-        return project_view_open(model, options->file, options->finding);
+    if (options->open)
+        return options->open(model, options->request);
     if (address)
         return open_address(model, address) || !options->plain;
-    if (!open_word(model, options->file))
-        return false;
-    level_follow_link(model, options->level, NULL);
-    return true;
+    return open_item(model, options->file, options->item);
 }
 
 static int lab_run(const struct lab_options *options, const struct address *address)

@@ -10,8 +10,10 @@
 #include "lab/base/errors.h"
 #include "lab/lab.h"
 #include "lab/subcommands/subcommands.h"
-#include "lab/tui/term/screen.h"
-#include "lab/course/lesson/authoring.h"
+#include "lab/cli/global_options.h"
+#include "lab/modes.h"
+#include "lab/screens.h"
+#include "lab/screens/serve/command.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/version.h"
@@ -25,23 +27,25 @@
 
 static int version(int argc, char **argv, enum language language);
 static int retro(int argc, char **argv, enum language language);
-static int run_explore(int argc, char **argv, enum language language);
 
 struct subcommand {
     const char *name;
+    /* A row has one of these two. */
     int (*run)(int argc, char **argv, enum language language);
+    int (*launch)(int argc, char **argv, const struct launcher *launcher);
 };
 
 static const struct subcommand subcommands[] = {
-#define COMMAND(function, name, arguments, en, ko) {name, function},
+#define COMMAND(function, name, arguments, en, ko)        {name, .run = (function)},
+#define SCREEN_COMMAND(function, name, arguments, en, ko) {name, .launch = (function)},
 #include "lab/cli/manual.def"
-    {"-V", version}, {"--version", version}, {NULL, NULL}};
+    {"-V", .run = version}, {"--version", .run = version}, {0}};
 
-static bool language_given; /* by --lang: what has a language of its own is in this one */
+static struct launcher launcher = {.screens = screens, .run = lab_main};
 
 static int retro(int argc, char **argv, enum language language)
 {
-    return retro_command(argc, argv, language, language_given);
+    return retro_command(argc, argv, language, launcher.options.language_given);
 }
 
 static int version(int argc, char **argv, enum language language)
@@ -50,84 +54,6 @@ static int version(int argc, char **argv, enum language language)
         return batch_usage(argv[1], "version", language);
     printf("outage %s\n", outage_build);
     return batch_flush(STATUS_HELD, language);
-}
-
-/* What the words before any subcommand say. */
-struct told {
-    enum language language;
-    bool language_told;
-};
-
-/* As the locale's variables say, in their order; a locale such as C says nothing. */
-static struct told language_of_locale(void)
-{
-    static const char *const names[] = {"LC_ALL", "LC_MESSAGES", "LANG", NULL};
-    for (const char *const *name = names; *name; name++) {
-        const char *locale = getenv(*name);
-        if (!locale || !locale[0])
-            continue;
-        bool ko = strncmp(locale, "ko", 2) == 0, en = strncmp(locale, "en", 2) == 0;
-        return (struct told){ko ? LANGUAGE_KO : LANGUAGE_EN, ko || en};
-    }
-    return (struct told){LANGUAGE_EN, false};
-}
-
-static int run_explore(int argc, char **argv, enum language language)
-{
-    return explore_command(argc, argv, language,
-                           language_given || language_of_locale().language_told);
-}
-
-/* Takes --lang and its word out, wherever they stand; false, said why, when it is no language. */
-static bool language_take(int *argc, char **argv, struct told *told)
-{
-    int kept = 1;
-    for (int i = 1; i < *argc; i++) {
-        const char *words = NULL;
-        if (strncmp(argv[i], "--lang=", 7) == 0)
-            words = argv[i] + 7;
-        else if (strcmp(argv[i], "--lang") == 0)
-            words = i + 1 < *argc ? argv[++i] : "";
-        bool ko = words && strcmp(words, "ko") == 0;
-        if (!words)
-            argv[kept++] = argv[i];
-        else if (ko || strcmp(words, "en") == 0)
-            *told = (struct told){ko ? LANGUAGE_KO : LANGUAGE_EN, language_given = true};
-        else if (words[0])
-            return batch_misuse(ERROR_NOT_A_CHOICE, words, "ko|en", "", told->language) ==
-                   STATUS_HELD;
-        else
-            return batch_misuse(ERROR_OPTION_VALUE, "--lang", NULL, "", told->language) ==
-                   STATUS_HELD;
-    }
-    argv[kept] = NULL;
-    *argc = kept;
-    return true;
-}
-
-/* Removes --theme and its value, wherever they stand. Returns false after reporting a bad value. */
-static bool theme_take(int *argc, char **argv, enum language language)
-{
-    int kept = 1;
-    for (int i = 1; i < *argc; i++) {
-        const char *name = NULL;
-        if (strncmp(argv[i], "--theme=", 8) == 0)
-            name = argv[i] + 8;
-        else if (strcmp(argv[i], "--theme") == 0)
-            name = i + 1 < *argc ? argv[++i] : "";
-        if (!name)
-            argv[kept++] = argv[i];
-        else if (theme_named(name) != THEME_AUTO)
-            screen_set_theme(theme_named(name));
-        else if (name[0])
-            return batch_misuse(ERROR_NOT_A_CHOICE, name, "dark|light", "", language) ==
-                   STATUS_HELD;
-        else
-            return batch_misuse(ERROR_OPTION_VALUE, "--theme", NULL, "", language) == STATUS_HELD;
-    }
-    argv[kept] = NULL;
-    *argc = kept;
-    return true;
 }
 
 static bool asks_help(const char *word)
@@ -143,22 +69,6 @@ static bool asked_help(int argc, char **argv)
     return false;
 }
 
-/* Takes an option without a value out, wherever it stands. */
-static bool option_take(int *argc, char **argv, const char *option)
-{
-    bool found = false;
-    int kept = 1;
-    for (int i = 1; i < *argc; i++) {
-        if (strcmp(argv[i], option) == 0)
-            found = true;
-        else
-            argv[kept++] = argv[i];
-    }
-    argv[kept] = NULL;
-    *argc = kept;
-    return found;
-}
-
 /* Returns the N of `outage FOLDER N`, or 0 if the words are something else. */
 static unsigned finding_of(int argc, char **argv)
 {
@@ -168,12 +78,10 @@ static unsigned finding_of(int argc, char **argv)
                : 0;
 }
 
-static int lab(int argc, char **argv, struct told told)
+static int lab(int argc, char **argv)
 {
-    enum language language = told.language;
-    bool plain = option_take(&argc, argv, "--plain");
-    bool ascii = option_take(&argc, argv, "--ascii");
-    bool no_mouse = option_take(&argc, argv, "--no-mouse");
+    enum language language = launcher.options.language;
+    bool plain = launcher.options.plain;
     for (int i = 1; i < argc; i++)
         if (argv[i][0] == '-' && argv[i][1])
             return batch_usage(argv[i], "", language);
@@ -187,27 +95,27 @@ static int lab(int argc, char **argv, struct told told)
         return batch_misuse(ERROR_NO_SCREEN, NULL, NULL, "", language);
     if (!plain && !isatty(STDIN_FILENO))
         return batch_misuse(ERROR_NO_KEYS, NULL, NULL, "", language);
-    return open_name_command(&(struct lab_options){.file = argc > 1 ? argv[1] : NULL,
-                                                   .finding = finding,
-                                                   .language = language,
-                                                   .language_told = told.language_told,
-                                                   .plain = plain,
-                                                   .ascii = ascii,
-                                                   .no_mouse = no_mouse});
+    return open_name_command(argc > 1 ? argv[1] : NULL, finding, &launcher);
+}
+
+static int run_subcommand(const struct subcommand *row, int argc, char **argv)
+{
+    if (row->launch)
+        return row->launch(argc, argv, &launcher);
+    return row->run(argc, argv, launcher.options.language);
 }
 
 int main(int argc, char **argv)
 {
-    struct told told = language_of_locale();
     signal(SIGPIPE, SIG_DFL); /* who reads no more ends the program quietly, as `yes | head` */
     charts_show_worlds();
-    if (!language_take(&argc, argv, &told) || !theme_take(&argc, argv, told.language))
+    if (!global_options_take(&argc, argv, &launcher.options))
         return STATUS_WRONG;
     if (argc > 1 && asks_help(argv[1]))
-        return help_print_page(NULL, told.language);
+        return help_print_page(NULL, launcher.options.language);
     for (const struct subcommand *row = subcommands; argc > 1 && row->name; row++)
         if (strcmp(argv[1], row->name) == 0)
-            return asked_help(argc, argv) ? help_print_page(argv + 1, told.language)
-                                          : row->run(argc - 1, argv + 1, told.language);
-    return lab(argc, argv, told);
+            return asked_help(argc, argv) ? help_print_page(argv + 1, launcher.options.language)
+                                          : run_subcommand(row, argc - 1, argv + 1);
+    return lab(argc, argv);
 }

@@ -16,7 +16,5 @@ bool location_append_history_key(struct text *out, const struct model *model);
 void location_title_add(struct text *out, const struct model *model);
 /* Leaves the open screen for an address, as the browser's Back and Forward buttons do. */
 void location_go(struct model *model, const char *link);
-/* Moves to the step, tour stop or list that an address names, after its screen was opened. */
-void location_restore(struct model *model, const struct address *address);
 
 #endif

@@ -11,6 +11,7 @@
 #include "lab/base/words/words.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/earlier_world.h"
+#include "lab/cli/global_options.h"
 #include "lab/cli/manual.h"
 
 #define MAX_OPTIONS 40
@@ -22,7 +23,7 @@ static void build_getopt_list(const struct manual_row *command, struct option *l
 {
     unsigned count = 0;
     for (const struct manual_row *row = command; row; row = manual_next(row))
-        if (row->type == MANUAL_OPTION && count < MAX_OPTIONS)
+        if (row->type == MANUAL_OPTION && !global_options_contain(row->name) && count < MAX_OPTIONS)
             list[count++] =
                 (struct option){row->name, row->argument ? required_argument : no_argument, NULL,
                                 FIRST_OPTION_VALUE + (int)(row - command)};

@@ -38,10 +38,8 @@ static bool apply_serve_option(void *user, const struct manual_row *option, cons
     const struct option_context *option_context = user;
     if (option->letter == 'p')
         return port_read(value, &option_context->arguments->port, option_context->language);
-    if (option->letter == 't')
-        return check_target_error(targets_add(&option_context->arguments->through, value),
-                                  option_context->language);
-    return option_context->arguments->plain = true;
+    return check_target_error(targets_add(&option_context->arguments->through, value),
+                              option_context->language);
 }
 
 int serve_parse_arguments(int argc, char **argv, enum language language,

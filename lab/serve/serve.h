@@ -85,8 +85,7 @@ void serve_world_path(char *path, size_t bytes);
 
 struct serve_arguments {
     char path[4096];
-    uint16_t port; /* 0 if no port was given. */
-    bool plain;
+    uint16_t port;          /* 0 if no port was given. */
     struct targets through; /* Real servers to proxy instead of serving a world. */
 };
 /* Returns a sentence that explains why `serve` is unavailable on this platform, or NULL if it is

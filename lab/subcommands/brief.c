@@ -2,10 +2,10 @@
  * Implements `outage brief [NAME] [DESIGN]`, which lists the design briefs, shows one, or runs a
  * design through its trials.
  */
+#include "lab/app/plain/listing.h"
 #include "lab/base/errors.h"
 #include "lab/base/words/printable.h"
-#include "lab/lab.h"
-#include "lab/subcommands/subcommands.h"
+#include "lab/screens/brief/mode.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -18,12 +18,13 @@
 #include "lab/base/paths/content_paths.h"
 #include "sim/engine/need.h"
 
-#define LINE_BYTES 8192
+#define BRIEF_LINE_BYTES 8192
 
 struct brief_arguments {
     struct brief_options options;
     const char *changes; /* NULL without --changes. */
-    bool json, plain, replay, has_level;
+    struct lab_options screen;
+    bool json, replay, has_level;
 };
 
 static bool apply_brief_option(void *user, const struct manual_row *option, const char *value)
@@ -42,7 +43,6 @@ static bool apply_brief_option(void *user, const struct manual_row *option, cons
         return false;
     }
     brief_arguments->json = brief_arguments->json || option->letter == 'j';
-    brief_arguments->plain = brief_arguments->plain || option->letter == 'l';
     if (option->letter == 's')
         brief_arguments->options.seed = number;
     if (option->letter == 'e') {
@@ -59,7 +59,7 @@ static bool apply_brief_option(void *user, const struct manual_row *option, cons
 
 static void print_brief_line(const char *prefix, const char *content)
 {
-    char line[LINE_BYTES] = "";
+    char line[BRIEF_LINE_BYTES] = "";
     struct text text = TEXT(line);
     lesson_plain(&text, content, content + strlen(content));
     language_clean(&text, 0);
@@ -116,7 +116,7 @@ static void print_requirement_results(const struct brief *brief, const struct br
 {
     const char *passed_label = tr(language, "  pass   ", "  통과   ");
     const char *failed_label = tr(language, "  FAIL   ", "  실패   ");
-    char line[LINE_BYTES] = "";
+    char line[BRIEF_LINE_BYTES] = "";
     struct text text = TEXT(line);
     brief_budget_add(&text, brief, result->budget, language);
     print_brief_line(result->within_budget ? passed_label : failed_label, line);
@@ -155,7 +155,7 @@ static uint64_t cheaper_cost(const struct brief *brief, uint64_t cost)
 static void print_brief_result(const struct brief *brief, const struct brief_result *result,
                                enum language language)
 {
-    char line[LINE_BYTES] = "";
+    char line[BRIEF_LINE_BYTES] = "";
     brief_summary_add(&TEXT(line), brief, result, language);
     puts(line);
     print_requirement_results(brief, result, language);
@@ -282,7 +282,7 @@ static int verify_design_file(const struct brief *brief, const char *file,
                               struct brief_arguments *brief_arguments)
 {
     static struct brief_result result;
-    char line[LINE_BYTES] = "";
+    char line[BRIEF_LINE_BYTES] = "";
     struct text why = TEXT(line);
     enum language language = brief_arguments->options.language;
     size_t bytes = 0;
@@ -317,7 +317,7 @@ static int verify_design_file(const struct brief *brief, const char *file,
 
 static int report_level_usage(const char *format, const char *argument)
 {
-    char line[LINE_BYTES] = "";
+    char line[BRIEF_LINE_BYTES] = "";
     TEXT_TEMPLATE(&TEXT(line), format, argument);
     fprintf(stderr, "outage: %s\n", PRINTABLE(line));
     return STATUS_WRONG;
@@ -328,7 +328,7 @@ static int verify_level(const struct brief *brief, struct brief_arguments *argum
     static struct brief_result result;
     struct brief_options *options = &arguments->options;
     const enum language language = options->language;
-    char report[4 * LINE_BYTES] = "", unknown[CHANGE_NAME_BYTES];
+    char report[4 * BRIEF_LINE_BYTES] = "", unknown[CHANGE_NAME_BYTES];
     struct text text = TEXT(report);
 
     options->changes = levels_parse_names(brief, options->level, arguments->changes, unknown);
@@ -355,7 +355,8 @@ static int verify_level(const struct brief *brief, struct brief_arguments *argum
     return batch_flush(result.passed ? STATUS_HELD : STATUS_FAILED, language);
 }
 
-static int run_levels(const struct brief *brief, struct brief_arguments *arguments, bool has_file)
+static int run_levels(const struct brief *brief, struct brief_arguments *arguments, bool has_file,
+                      const struct launcher *launcher)
 {
     const enum language language = arguments->options.language;
     uint32_t *level = &arguments->options.level;
@@ -375,12 +376,9 @@ static int run_levels(const struct brief *brief, struct brief_arguments *argumen
         batch_guard();
         return verify_level(brief, arguments);
     }
-    return lab_main(&(struct lab_options){.file = brief->folder,
-                                          .level = *level,
-                                          .plain = arguments->plain || !isatty(STDIN_FILENO) ||
-                                                   !isatty(STDOUT_FILENO),
-                                          .language = language,
-                                          .language_told = true});
+    arguments->screen.file = brief->folder;
+    arguments->screen.item = *level;
+    return launcher->run(&arguments->screen);
 }
 
 static int report_brief_not_found(const char *word, enum language language)
@@ -388,7 +386,7 @@ static int report_brief_not_found(const char *word, enum language language)
     const char *best = NULL;
     unsigned distance = 99;
     uint32_t count;
-    char line[LINE_BYTES] = "";
+    char line[BRIEF_LINE_BYTES] = "";
     struct text text = TEXT(line);
     struct content *entries = content_paths_list(SHELF_BRIEFS, &count);
     for (uint32_t i = 0; i < count; i++)
@@ -407,11 +405,13 @@ static int report_brief_not_found(const char *word, enum language language)
     return STATUS_WRONG;
 }
 
-int brief_command(int argc, char **argv, enum language language)
+int brief_command(int argc, char **argv, const struct launcher *launcher)
 {
-    char line[LINE_BYTES] = "";
+    const enum language language = launcher->options.language;
+    char line[BRIEF_LINE_BYTES] = "";
     struct text why = TEXT(line);
-    struct brief_arguments brief_arguments = {.options = {.language = language}};
+    struct brief_arguments brief_arguments = {.options = {.language = language},
+                                              .screen = launcher_get_options(launcher)};
     int first =
         batch_options("brief", argc, argv,
                       &(struct option_taker){language, apply_brief_option, &brief_arguments});
@@ -421,7 +421,7 @@ int brief_command(int argc, char **argv, enum language language)
         (brief_arguments.json || brief_arguments.replay))
         return batch_usage("", "brief", language);
     if (first == argc) {
-        list_shelf(SHELF_BRIEFS, LIST_UNIQUE_NAMES, language);
+        listing_print_shelf(&brief_mode, LIST_UNIQUE_NAMES, language);
         return batch_flush(STATUS_HELD, language);
     }
     char *folder = brief_find(argv[first]);
@@ -432,7 +432,7 @@ int brief_command(int argc, char **argv, enum language language)
     if (!brief) {
         fprintf(stderr, "%s\n", PRINTABLE(line));
     } else if (brief->levels) {
-        status = run_levels(brief, &brief_arguments, first + 1 < argc);
+        status = run_levels(brief, &brief_arguments, first + 1 < argc, launcher);
     } else if (brief_arguments.changes || brief_arguments.has_level) {
         report_level_usage(tr(language, "{0} has no levels, so give its design as a world file",
                               "{0} 과제에는 레벨이 없으므로 설계를 시나리오 파일로 지정하세요"),
@@ -440,12 +440,12 @@ int brief_command(int argc, char **argv, enum language language)
     } else if (first + 1 < argc) {
         batch_guard();
         status = verify_design_file(brief, argv[first + 1], &brief_arguments);
-    } else if (brief_arguments.plain || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)) {
+    } else if (brief_arguments.screen.plain) {
         print_brief(brief, argv[first], language);
         status = batch_flush(STATUS_HELD, language);
     } else {
-        status = lab_main(
-            &(struct lab_options){.file = folder, .language = language, .language_told = true});
+        brief_arguments.screen.file = folder;
+        status = launcher->run(&brief_arguments.screen);
     }
     brief_close(brief);
     free(folder);

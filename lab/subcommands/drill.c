@@ -2,7 +2,6 @@
  */
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "lab/app/plain/plain_drill.h"
 #include "lab/base/words/printable.h"
@@ -10,8 +9,7 @@
 #include "lab/cli/manual.h"
 #include "lab/course/incident/drill/record.h"
 #include "lab/course/progress/progress.h"
-#include "lab/lab.h"
-#include "lab/subcommands/subcommands.h"
+#include "lab/screens/drill/mode.h"
 #include "lab/tui/term/wall_clock.h"
 
 struct drill_request {
@@ -62,9 +60,7 @@ static bool drill_take_option(void *user, const struct manual_row *option, const
         request->json.file = stdout;
     if (option->letter == 'v')
         request->variant = value;
-    request->screen.ascii = request->screen.ascii || option->letter == 'a';
-    request->screen.no_mouse = request->screen.no_mouse || option->letter == 'm';
-    request->is_plain = request->is_plain || !strchr("am", option->letter);
+    request->is_plain = true;
     return true;
 }
 
@@ -78,12 +74,12 @@ static void drill_store_pass(const char *id, enum language language)
     progress_close(progress);
 }
 
-int drill_command(int argc, char **argv, enum language language)
+int drill_command(int argc, char **argv, const struct launcher *launcher)
 {
+    const enum language language = launcher->options.language;
     char error[DRILL_TEXT_BYTES];
-    struct drill_request request = {.language = language,
-                                    .screen = {.language = language, .language_told = true},
-                                    .is_plain = !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)};
+    struct drill_request request = {.language = language, .screen = launcher_get_options(launcher)};
+    request.is_plain = request.screen.plain;
     int first = batch_options("drill", argc, argv,
                               &(struct option_taker){language, drill_take_option, &request});
     if (!first)
@@ -114,7 +110,7 @@ int drill_command(int argc, char **argv, enum language language)
         return batch_flush(status, language);
     char *folder = drill_find(argv[first]);
     request.screen.file = folder;
-    status = lab_main(&request.screen);
+    status = launcher->run(&request.screen);
     free(folder);
     return status;
 }

@@ -4,6 +4,7 @@
 #include "lab/app/explore/arguments.h"
 #include "lab/app/explore/fixes/fixes.h"
 #include "lab/app/explore/stepper/stepper.h"
+#include "lab/app/plain/listing.h"
 #include "lab/base/words/markdown.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/printable.h"
@@ -12,8 +13,7 @@
 #include "lab/course/experiment/warnings.h"
 #include "lab/subcommands/explore_orders.h"
 #include "lab/app/explore/tradeoffs/json.h"
-#include "lab/lab.h"
-#include "lab/subcommands/subcommands.h"
+#include "lab/screens/explore/mode.h"
 #include "lab/output/export/json.h"
 #include "lab/screens/explore/screen.h"
 
@@ -27,7 +27,7 @@ struct explore_arguments {
 
 static int list_experiments(enum language language)
 {
-    list_shelf(SHELF_EXPERIMENTS, LIST_SHORT_NAMES, language);
+    listing_print_shelf(&explore_mode, LIST_SHORT_NAMES, language);
     return batch_flush(STATUS_HELD, language);
 }
 
@@ -400,9 +400,6 @@ static bool apply_explore_option(void *user, const struct manual_row *option, co
     command->prints_markdown |= option->letter == 'k';
     command->fails_unless_safe |= option->letter == 'f';
     command->prints_table |= strchr("cfjotksq", option->letter) != NULL;
-    command->screen.plain |= option->letter == 'l';
-    command->screen.ascii |= option->letter == 'a';
-    command->screen.no_mouse |= option->letter == 'm';
     if (option->letter == 'q')
         command->request.question = value;
     if (option->letter == 'c' && value[0])
@@ -424,10 +421,15 @@ static void add_empty_value_to_compare_option(int argc, char **argv)
             argv[i] = bare;
 }
 
-int explore_command(int argc, char **argv, enum language language, bool has_explicit_language)
+static bool open_requested_experiment(struct model *model, const void *request)
 {
-    struct explore_arguments command = {
-        .screen = {.language = language, .language_told = has_explicit_language}};
+    return explore_open_from_request(model, request);
+}
+
+int explore_command(int argc, char **argv, const struct launcher *launcher)
+{
+    const enum language language = launcher->options.language;
+    struct explore_arguments command = {.screen = launcher->options};
     add_empty_value_to_compare_option(argc, argv);
     int first = batch_options("explore", argc, argv,
                               &(struct option_taker){language, apply_explore_option, &command});
@@ -447,6 +449,7 @@ int explore_command(int argc, char **argv, enum language language, bool has_expl
     if (!command.screen.plain && !(isatty(STDOUT_FILENO) && isatty(STDIN_FILENO)))
         return batch_misuse(isatty(STDOUT_FILENO) ? ERROR_NO_KEYS : ERROR_NO_SCREEN, NULL, NULL,
                             "explore", language);
-    command.screen.explore = &command.request;
-    return lab_main(&command.screen);
+    command.screen.open = open_requested_experiment;
+    command.screen.request = &command.request;
+    return launcher->run(&command.screen);
 }

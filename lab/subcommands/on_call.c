@@ -1,14 +1,13 @@
 /* Implements `outage on-call`, which lists the incidents or plays one. */
 #include <stdio.h>
-#include <string.h>
-#include <unistd.h>
 
+#include "lab/screens/drill/mode.h"
+#include "lab/screens/on_call/on_call.h"
 #include "lab/tui/term/wall_clock.h"
 #include "lab/base/words/printable.h"
 #include "lab/cli/batch.h"
 #include "lab/course/incident/drill/drill.h"
-#include "lab/lab.h"
-#include "lab/subcommands/subcommands.h"
+#include "lab/screens/on_call/mode.h"
 #include "lab/course/incident/play/incident_list.h"
 #include "lab/app/plain/plain_on_call.h"
 
@@ -31,17 +30,21 @@ static int print_incident_list(enum language language)
     return batch_flush(STATUS_HELD, language);
 }
 
-int on_call_command(int argc, char **argv, enum language language)
+static bool open_requested_incident(struct model *model, const void *name)
 {
+    return on_call_open(model, name);
+}
+
+int on_call_command(int argc, char **argv, const struct launcher *launcher)
+{
+    struct lab_options screen = launcher_get_options(launcher);
+    const enum language language = screen.language;
     const char *name = NULL;
-    bool plain = !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO);
     char why[1024];
     struct text text = TEXT(why);
     struct error error;
     for (int i = 1; i < argc; i++)
-        if (strcmp(argv[i], "--plain") == 0)
-            plain = true;
-        else if (name || argv[i][0] == '-')
+        if (name || argv[i][0] == '-')
             return batch_usage(argv[i], "on-call", language);
         else
             name = argv[i];
@@ -49,11 +52,13 @@ int on_call_command(int argc, char **argv, enum language language)
         return print_incident_list(language);
     if (drill_names_incident(name)) {
         argv[0] = "drill";
-        return drill_command(argc, argv, language);
+        return drill_command(argc, argv, launcher);
     }
-    if (!plain)
-        return lab_main(
-            &(struct lab_options){.on_call = name, .language = language, .language_told = true});
+    if (!screen.plain) {
+        screen.open = open_requested_incident;
+        screen.request = name;
+        return launcher->run(&screen);
+    }
     struct incident *incident = oncall_find(name, language, &text);
     if (!incident) {
         fprintf(stderr, "outage: %s\n", why);

@@ -7,24 +7,23 @@
 #include <stdbool.h>
 
 #include "lab/base/paths/content_paths.h"
-#include "sim/engine/error.h"
+#include "lab/cli/launch.h"
 
 /* Prints one line for each named item, with its kind, name and title. */
 int list_command(int argc, char **argv, enum language language);
 
-struct lab_options;
+/* Opens what the name refers to, or home if it is NULL. `item` is as in struct lab_options. Returns
+ * the exit status. */
+int open_name_command(const char *name, unsigned item, const struct launcher *launcher);
 
-/* Opens what `options->file` names, or the home screen. Returns the exit status. */
-int open_name_command(const struct lab_options *options);
+/* Its own words (argv[0] is the subcommand's name); the exit status.  Writes FOLDER/NNN-NAME with
+ * the next number from 101, FOLDER/NAME for a brief or FOLDER/NAME.lab for a world or an
+ * experiment, and never replaces anything. By default FOLDER is the shelf's folder in the current
+ * folder, and is created if needed. */
+int authoring_new(int argc, char **argv, enum language language);
 
-enum list_style {
-    LIST_UNIQUE_NAMES, /* The kind, and a name that `outage NAME` opens. */
-    LIST_SHORT_NAMES   /* The name that the shelf's own subcommand takes. */
-};
-void list_shelf(enum shelf shelf, enum list_style style, enum language language);
-
-/* Shows a design brief on the screen or as plain text, or runs a design through its trials. */
-int brief_command(int argc, char **argv, enum language language);
+/* Checks lessons and incidents by their rules, and worlds by running them. */
+int authoring_check(int argc, char **argv, enum language language);
 
 enum help_search_extent {
     HELP_SEARCH_ALL,
@@ -41,19 +40,6 @@ int help_print_page(char **argv, enum language language);
 /* Reports words that name nothing, with a similar name or search results. Returns the exit status.
  */
 int help_report_unknown(char **argv, enum language language);
-
-/* Serves a world on real ports, with a screen or in plain-text mode. */
-int lab_serve_command(int argc, char **argv, enum language language);
-
-/* Opens an experiment on the screen, as plain text or as a table. Without a name, lists the
- * experiments. */
-int explore_command(int argc, char **argv, enum language language, bool has_explicit_language);
-
-/* Runs the on-call mode. Without a name, lists the incidents. */
-int on_call_command(int argc, char **argv, enum language language);
-
-/* Plays a drill. Without a name, lists the drills. */
-int drill_command(int argc, char **argv, enum language language);
 
 /* Prints blocks of advice. Without a name, lists the checklists. */
 int checklist_command(int argc, char **argv, enum language language);

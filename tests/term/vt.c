@@ -283,6 +283,16 @@ void vt_wait_for_screen(struct vt *vt, bool alternate)
                   alternate ? "the other screen" : "the first screen");
 }
 
+bool vt_is_on_alternate_screen(struct vt *vt)
+{
+    return is_on_screen(vt, &(bool){true});
+}
+
+bool vt_reports_mouse(struct vt *vt)
+{
+    return vt->mouse;
+}
+
 static bool is_cursor_at(struct vt *vt, const void *place)
 {
     const VTermPos *wanted = place;

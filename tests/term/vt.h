@@ -71,9 +71,11 @@ bool vt_has(struct vt *vt, const char *text);
 void vt_row(struct vt *vt, int row, char *to, size_t bytes); /* trailing blanks cut */
 struct vt_cell vt_cell(struct vt *vt, int row, int column);
 bool vt_cursor_is_visible(struct vt *vt);
-long vt_resident_kb(struct vt *vt); /* of the program */
-long vt_wakeups(struct vt *vt);     /* how often the program has waited for something until now */
-size_t vt_bytes(struct vt *vt);     /* that the program wrote */
+bool vt_is_on_alternate_screen(struct vt *vt);
+bool vt_reports_mouse(struct vt *vt); /* The program has asked for the reports. */
+long vt_resident_kb(struct vt *vt);   /* of the program */
+long vt_wakeups(struct vt *vt);       /* how often the program has waited for something until now */
+size_t vt_bytes(struct vt *vt);       /* that the program wrote */
 
 /* Until the program writes nothing for a while: where nothing that could be waited for will be
  * seen. */

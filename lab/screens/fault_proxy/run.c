@@ -39,12 +39,13 @@ static void on_readable(void *user)
     fault_proxy_poll(proxy_screen_of(&screen->model)->fault_proxy);
 }
 
-static int run_screen(struct run *run)
+static int run_screen(struct run *run, const struct lab_options *options)
 {
     int status = STATUS_WRONG;
     model_init(&run->screen.model, fault_proxy_screens, run->language);
     run->screen.model.wall_ns = wall_ns;
-    if (screen_loop_open(&run->screen, (struct screen_options){0})) {
+    if (screen_loop_open(&run->screen, (struct screen_options){.ascii = options->ascii,
+                                                               .no_mouse = options->no_mouse})) {
         proxy_screen_show(&run->screen.model, run->proxy);
         loop_watch_descriptor(run->screen.loop, fault_proxy_descriptor(run->proxy), on_readable);
         status = screen_loop_run(&run->screen);
@@ -85,11 +86,12 @@ static void failure_print(uint16_t port, enum language language)
                 port, strerror(errno));
 }
 
-int fault_proxy_run(const struct targets *targets, uint16_t port, bool plain,
-                    enum language language)
+int fault_proxy_run(const struct targets *targets, uint16_t port, const struct lab_options *options)
 {
     struct run *run = calloc(1, sizeof *run);
     int status = STATUS_WRONG;
+    const bool plain = options->plain;
+    const enum language language = options->language;
     uint16_t failed_port;
     if (!run)
         return status;
@@ -98,7 +100,7 @@ int fault_proxy_run(const struct targets *targets, uint16_t port, bool plain,
     run->proxy = fault_proxy_open(
         targets, &(struct fault_proxy_options){port, wall_ns, on_proxy_event, run}, &failed_port);
     if (run->proxy) {
-        status = plain ? run_proxy_plain(run->proxy, language) : run_screen(run);
+        status = plain ? run_proxy_plain(run->proxy, language) : run_screen(run, options);
         fault_proxy_close(run->proxy);
     } else {
         failure_print(failed_port, language);

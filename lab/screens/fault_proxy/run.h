@@ -2,10 +2,11 @@
 #ifndef LAB_SCREENS_FAULT_PROXY_RUN_H
 #define LAB_SCREENS_FAULT_PROXY_RUN_H
 
+#include "lab/cli/launch.h"
 #include "lab/serve/proxy/fault_proxy.h"
 
 /* Runs until the user quits, and returns the exit status. If `port` is 0, the proxy chooses one. */
-int fault_proxy_run(const struct targets *targets, uint16_t port, bool plain,
-                    enum language language);
+int fault_proxy_run(const struct targets *targets, uint16_t port,
+                    const struct lab_options *options);
 
 #endif

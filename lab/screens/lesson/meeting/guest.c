@@ -467,11 +467,16 @@ bool guest_open(struct model *model, const char *lessons)
     return true;
 }
 
+bool guest_is_shown(const struct model *model)
+{
+    return flow_of(model)->group == &group || model->screen == &guest_screen;
+}
+
 bool guest_address_add(struct text *out, const struct model *model)
 {
     const struct guest *guest = guest_of(model);
     bool has_name = flow_of(model)->group == &group;
-    if (!has_name && model->screen != &guest_screen)
+    if (!guest_is_shown(model))
         return false;
     text_add(out, "#meeting=");
     agenda_list_add(out, &guest->agenda, 0);

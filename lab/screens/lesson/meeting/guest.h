@@ -11,6 +11,7 @@ extern const struct screen guest_screen;
 
 /* Opens the lessons of a link: "01-plug:restart,03-log". On failure, the message says why. */
 bool guest_open(struct model *model, const char *lessons);
+bool guest_is_shown(const struct model *model);
 /* Appends the address of the guest's current question and round. Returns false for a non-guest. */
 bool guest_address_add(struct text *out, const struct model *model);
 /* Asks the open question in that round, and keeps the guess and the line for the chat. */

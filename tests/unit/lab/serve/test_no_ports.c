@@ -7,7 +7,7 @@
 #include "lab/app/input/dispatch.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
-#include "lab/subcommands/subcommands.h"
+#include "lab/screens/serve/command.h"
 #include "lab/screens/serve/serving.h"
 #include "tests/unit/fixtures/lab_fixture.h"
 
@@ -42,7 +42,7 @@ static void the_serve_subcommand_explains_why_it_is_unavailable(void **state)
     int saved_stderr = dup(STDERR_FILENO);
     assert_non_null(errors);
     dup2(fileno(errors), STDERR_FILENO);
-    int status = lab_serve_command(1, argv, LANGUAGE_EN);
+    int status = lab_serve_command(1, argv, &(struct launcher){.options.language = LANGUAGE_EN});
     dup2(saved_stderr, STDERR_FILENO);
     close(saved_stderr);
     assert_true(pread(fileno(errors), message, sizeof message - 1, 0) > 0);

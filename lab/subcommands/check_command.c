@@ -13,7 +13,13 @@
 #include "lab/base/words/printable.h"
 #include "lab/cli/manual.h"
 #include "lab/session/language/text_file.h"
-#include "lab/course/lesson/authoring.h"
+#include "lab/app/search/terms_check.h"
+#include "lab/cli/batch.h"
+#include "lab/course/experiment/check.h"
+#include "lab/course/experiment/topics.h"
+#include "lab/course/faq/check.h"
+#include "lab/modes.h"
+#include "lab/subcommands/subcommands.h"
 
 #define SEEDS      20 /* an answer that holds for so many is no luck; --seeds N asks for others */
 #define SEEDS_MOST 10000
@@ -49,8 +55,8 @@ static bool is_folder(const char *path)
 
 static uint32_t count_search_mistakes(const struct tally *tally, const char *content)
 {
-    return authored_experiment.check_search_terms(content, tally->language, report_line, NULL) +
-           authored_experiment.check_faq(content, tally->language, report_line, NULL);
+    return search_terms_check(content, tally->language, report_line, NULL) +
+           faq_check(content, tally->language, report_line, NULL);
 }
 
 /* Writes the folder that a search.yaml or faq.yaml belongs to, or NAME.lab for search/NAME.yaml and
@@ -77,22 +83,20 @@ static bool find_search_file_owner(const char *path, char content[CONTENT_PATH_B
 
 static void folder_checked(struct tally *tally, const char *folder)
 {
-    const struct authored *row = authored;
-    while (row->is_folder && !row->is_folder(folder))
-        row++;
-    /* One seed of a brief is many runs of large worlds, and a drill is always played with its own.
-     */
-    bool has_one_seed = row->shelf == SHELF_BRIEFS || strcmp(row->name, "drill") == 0;
-    unsigned seeds = has_one_seed && !tally->seeds_told ? 1 : tally->seeds;
+    /* A lesson's check says which of its files a folder lacks. */
+    const struct mode *mode = modes_find_by_path(folder, SHELVES);
+    if (!mode->check)
+        mode = &lesson_mode;
+    struct mode_check check = {tally->seeds, tally->states, tally->language, report_line};
+    if (mode->default_seeds && !tally->seeds_told)
+        check.seeds = mode->default_seeds;
+
     char path[PATH_MAX];
     snprintf(path, sizeof path, "%s/world.lab", folder);
     char *script = text_file_read(path, &(size_t){0}, &(struct error){0});
     batch_warn(path, script, NULL, tally->language);
     free(script);
-    uint32_t failed = row->check(folder, seeds, tally->language, report_line, NULL);
-    if (row->shelf == SHELF_LESSONS)
-        failed += authored_experiment.check_lesson(folder, tally->states, tally->language,
-                                                   report_line, NULL);
+    uint32_t failed = mode->check(folder, &check);
     if (file_type_of(path) != FILE_TYPE_MISSING)
         failed += count_search_mistakes(tally, folder);
     note(tally, folder, failed == 0);
@@ -164,8 +168,7 @@ static void path_check(struct tally *tally, const char *path)
     } else if (find_search_file_owner(path, owner)) {
         note(tally, path, count_search_mistakes(tally, owner) == 0);
     } else if (is_topics_file(path)) {
-        note(tally, path,
-             authored_experiment.check_topics(path, tally->language, report_line, NULL) == 0);
+        note(tally, path, topics_check(path, tally->language, report_line, NULL) == 0);
     } else if (find_topics_data_folder(path, owner)) {
         report_unused_topics(tally, path, owner);
     } else if (text) {
@@ -179,8 +182,8 @@ static void path_check(struct tally *tally, const char *path)
         note(tally, path,
              batch_run_file(path, tally->language) == STATUS_HELD &&
                  count_search_mistakes(tally, path) == 0 &&
-                 authored_experiment.check_file(path, tally->states, tally->language, report_line,
-                                                NULL) == 0);
+                 experiment_check_file(path, tally->states, tally->language, report_line, NULL) ==
+                     0);
     }
 }
 

@@ -1,7 +1,7 @@
 /* `outage new KIND NAME` copies a skeleton under a name that is still free. */
 #include "lab/base/errors.h"
 #include "lab/base/words/printable.h"
-#include "lab/course/lesson/authoring.h"
+#include "lab/subcommands/subcommands.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -12,14 +12,13 @@
 
 #include "lab/base/files/program.h"
 #include "lab/base/paths/drill_paths.h"
+#include "lab/cli/batch.h"
 #include "lab/course/lesson/reading.h"
+#include "lab/modes.h"
 
 #define PATH_BYTES   4096
 #define NAME_LENGTH  31
 #define FIRST_NUMBER 101 /* Lower numbers are reserved for built-in lessons and incidents. */
-
-static const struct authored world_kind = {.name = "world", .shelf = SHELF_WORLDS};
-static const struct authored experiment_kind = {.name = "experiment", .shelf = SHELF_EXPERIMENTS};
 
 /* NULL ends each list. */
 static const char *const skeleton_files[SHELVES][6] = {
@@ -29,7 +28,7 @@ static const char *const skeleton_files[SHELVES][6] = {
 
 struct making {
     enum language language;
-    const struct authored *kind;
+    const struct mode *kind;
     const char *name;
     char parent[PATH_BYTES]; /* the folder of lessons, or of incidents */
     bool parent_made;        /* it was not there */
@@ -39,7 +38,7 @@ struct making {
 
 static bool makes_drill(const struct making *making)
 {
-    return strcmp(making->kind->name, "drill") == 0;
+    return making->kind == &drill_mode;
 }
 
 static const char *get_skeleton_file(const struct making *making, unsigned index)
@@ -264,8 +263,8 @@ static void report(const struct making *making)
     for (unsigned i = 0; get_skeleton_file(making, i); i++)
         printf("%s/%s\n", PRINTABLE(making->folder), get_skeleton_file(making, i));
     puts(tr(making->language, "Next:", "다음 단계:"));
-    put_line(making->kind == &world_kind ? "run " : "check ", making->folder);
-    if (making->kind == &experiment_kind)
+    put_line(making->kind == &sandbox_mode ? "run " : "check ", making->folder);
+    if (making->kind == &explore_mode)
         put_line("explore ", making->folder);
     else if (makes_drill(making))
         put_line("drill ", making->folder);
@@ -275,16 +274,11 @@ static void report(const struct making *making)
 
 int authoring_new(int argc, char **argv, enum language language)
 {
-    struct making making = {.language = language, .kind = authored};
+    struct making making = {.language = language};
     const char *in = NULL;
     char command[32];
-    while (argc > 1 && making.kind->name && strcmp(argv[1], making.kind->name) != 0)
-        making.kind++;
-    if (argc > 1 && strcmp(argv[1], world_kind.name) == 0)
-        making.kind = &world_kind;
-    if (argc > 1 && strcmp(argv[1], experiment_kind.name) == 0)
-        making.kind = &experiment_kind;
-    if (argc < 2 || !making.kind->name)
+    making.kind = argc > 1 ? modes_find_by_name(argv[1]) : NULL;
+    if (!making.kind)
         return batch_usage(argc < 2 ? "" : argv[1], "new", language);
     snprintf(command, sizeof command, "new %s", making.kind->name);
     for (int i = 2; i < argc; i++) {
