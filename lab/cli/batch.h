@@ -26,7 +26,7 @@ int batch_merge(int argc, char **argv, enum language language);
 /* From here on a crash is a sentence and STATUS_DEFECT. */
 void batch_guard(void);
 
-#define SEALED "outage sealed " /* how a sealed file begins: lab/course/incident/seal.h */
+#define SEALED "outage sealed " /* how a sealed file begins: lab/modes/on_call/rules/seal.h */
 
 /* The text of a world (lab/session/language/text_file.h): of a file, of a lesson's folder, or by
  * name (01-plug, one-redis).  NULL with the reason on standard error. */

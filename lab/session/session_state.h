@@ -388,7 +388,7 @@ struct run_metrics {
     bool (*read)(struct session *session, uint32_t variant, uint16_t row, struct value *value);
 };
 #define RUN_METRICS_MAX 16u
-extern const struct run_metrics *const run_metrics[]; /* of lab/catalog.c; ends with NULL */
+extern const struct run_metrics *const run_metrics[]; /* of lab/main/catalog.c; ends with NULL */
 bool metric_is_of_run(struct metric_ref metric);
 /* A metric by its words, [VARIANT:]NAME.METRIC[.peak]; *variant is changed when one is written. */
 bool metric_word(struct session *session, const struct command *command, unsigned word,

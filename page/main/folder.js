@@ -1,5 +1,5 @@
 // Reads the files of a project's folder that `outage FOLDER` may need. The types and the limits
-// follow lab/import/common/project.c, plus the files that a Compose file can mount or include.
+// follow lab/tools/import/common/project.c, plus the files that a Compose file can mount or include.
 import {leaveAddress} from './lab.js';
 import {showNotice} from './notice.js';
 import {SKIPPED} from './skipped-folders.js';

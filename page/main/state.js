@@ -1,4 +1,4 @@
-// What the lab reports about each frame (lab/page_bridge.c). Rows and columns count from 0.
+// What the lab reports about each frame (lab/main/page_bridge.c). Rows and columns count from 0.
 
 /**
  * @typedef {object} Target

@@ -4,11 +4,11 @@
  */
 #include <unistd.h>
 
-#include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/update.h"
 #include "lab/app/view/view.h"
-#include "lab/screens.h"
-#include "lab/screens/explore/screen.h"
+#include "lab/main/screens.h"
+#include "lab/modes/explore/screen.h"
+#include "lab/modes/explore/tradeoffs/view.h"
 #include "tests/bench/bench_common.h"
 
 /* The terminal's loop has these two periods. */

@@ -9,7 +9,7 @@
 #include "lab/app/model/model.h"
 #include "lab/app/open/open.h"
 #include "lab/app/snapshot/snapshot.h"
-#include "lab/screens.h"
+#include "lab/main/screens.h"
 #include "lab/app/view/view.h"
 
 static const char crowd[] =

@@ -7,8 +7,8 @@
 #include "lab/app/input/update.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/view.h"
-#include "lab/screens.h"
-#include "lab/screens/brief/state.h"
+#include "lab/main/screens.h"
+#include "lab/modes/brief/state.h"
 #include "tests/bench/bench_common.h"
 
 /* The terminal's loop has these two periods. */

@@ -2,10 +2,10 @@
  * Measures the search over all execution orders: how soon each lesson's table is complete, and how
  * much time and memory it takes to reach the limit.
  */
-#include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/input/update.h"
-#include "lab/screens.h"
-#include "lab/screens/explore/screen.h"
+#include "lab/main/screens.h"
+#include "lab/modes/explore/screen.h"
+#include "lab/modes/explore/stepper/stepper.h"
 #include "sim/route/definition.h"
 #include "tests/bench/bench_common.h"
 

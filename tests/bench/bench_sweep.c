@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "bench_common.h"
-#include "lab/search/sweep/sweep_plan.h"
+#include "lab/tools/sweep/sweep_plan.h"
 #include "lab/output/report/spof.h"
 
 static const char world[] = "seed 4\n"

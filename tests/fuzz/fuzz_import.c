@@ -6,8 +6,8 @@
  * With FUZZER, libFuzzer drives the test. Otherwise, main generates a fixed number of inputs.
  */
 #include "lab/base/files/alloc.h"
-#include "lab/import/convert.h"
-#include "lab/import/common/project.h"
+#include "lab/tools/import/convert.h"
+#include "lab/tools/import/common/project.h"
 
 #define TEXT_BYTES 4096
 

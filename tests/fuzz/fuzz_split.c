@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/serve/resp_parser.h"
+#include "lab/tools/serve/resp_parser.h"
 #include "sim/net/redis_string.h"
 
 /* Adds bytes to an FNV-1a hash of all parser results. */

@@ -414,7 +414,7 @@ bool drive_work(struct model *model)
     struct drive *drive = &model->drive;
     if (!model->session || !drive_moving(drive))
         return false;
-    if (model->ports_open && drive->playing) /* apps wait for its clock: lab/serve moves it */
+    if (model->ports_open && drive->playing) /* apps wait for its clock: lab/tools/serve moves it */
         return false;
     const struct guide *guide = model->guide;
     uint64_t limit_ns = min_u64(guide ? guide->due_ns(model) : TIME_NEVER, drive->halt_ns);

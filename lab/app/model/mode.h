@@ -1,6 +1,6 @@
 /*
  * A mode is something that a learner opens, such as a lesson, a brief or the sandbox. Its folder
- * defines one `struct mode` in mode.c, and lab/modes.c has the table of all of them. Opening,
+ * defines one `struct mode` in mode.c, and lab/main/modes.c has the table of all of them. Opening,
  * `outage list`, `outage check`, addresses and titles only walk that table.
  *
  * Every member may be NULL or 0.

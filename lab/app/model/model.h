@@ -12,7 +12,7 @@
 #include "lab/session/session.h"
 #include "lab/session/guess.h"
 #include "lab/session/pace.h"
-#include "lab/course/progress/progress.h"
+#include "lab/progress/progress.h"
 #include "lab/session/snapshot/look.h"
 #include "lab/base/words/words.h"
 

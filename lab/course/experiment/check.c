@@ -7,11 +7,11 @@
 #include "lab/base/files/alloc.h"
 #include "lab/course/experiment/build_race.h"
 #include "lab/course/experiment/check_captions.h"
+#include "lab/course/experiment/races/order_search.h"
 #include "lab/course/experiment/tour.h"
 #include "lab/course/experiment/trouble.h"
 #include "lab/course/experiment/warnings.h"
 #include "lab/course/lesson/reading.h"
-#include "lab/search/interleavings/order_search.h"
 #include "lab/session/language/script.h"
 
 #define MAX_MISTAKES  32

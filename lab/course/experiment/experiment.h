@@ -6,7 +6,7 @@
 #ifndef LAB_COURSE_EXPERIMENT_EXPERIMENT_H
 #define LAB_COURSE_EXPERIMENT_EXPERIMENT_H
 
-#include "lab/search/interleavings/race.h"
+#include "lab/course/experiment/races/race.h"
 #include "lab/session/language/script_fields.h"
 
 /* The limits for one screen. */

@@ -7,7 +7,7 @@
 #define LAB_COURSE_EXPERIMENT_RUN_H
 
 #include "lab/course/experiment/operation.h"
-#include "lab/search/limit/capacity.h"
+#include "lab/tools/limit/capacity.h"
 #include "sim/client/request_facts.h"
 
 #define EXPERIMENT_POLL_NS       (50 * MS_NS) /* How often the `until` lines are evaluated. */

@@ -8,7 +8,7 @@
 #include "lab/course/experiment/experiment.h"
 #include "lab/course/faq/faq.h"
 #include "lab/course/lesson/reading.h"
-#include "lab/import/common/yaml.h"
+#include "lab/tools/import/common/yaml.h"
 
 #define FAQ_LESSON_KEYS     "id, act, option, run, table, drill, en, ko"
 #define FAQ_EXPERIMENT_KEYS "id, tour, run, table, drill, en, ko"

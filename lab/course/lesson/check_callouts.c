@@ -100,7 +100,7 @@ static const char *view_targets(const struct lesson_text *text, uint32_t part)
 {
     static const char *const views[][2] = {
 #define VIEW(variable, name, parts) {name, parts},
-#include "lab/course/lesson/views.def"
+#include "lab/pictures/views.def"
 #undef VIEW
     };
     const uint32_t watched = lesson_part_of(text, STEP_WATCH, text->parts[STEP_EXPLAIN][part].name);

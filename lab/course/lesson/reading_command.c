@@ -398,7 +398,7 @@ static bool read_own(const struct lesson_command *c)
 static const char *const views[] = {
     "map",
 #define VIEW(variable, name, parts) name,
-#include "lab/course/lesson/views.def"
+#include "lab/pictures/views.def"
 #undef VIEW
 };
 #define VIEWS (sizeof views / sizeof *views)

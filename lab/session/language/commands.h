@@ -1,5 +1,5 @@
 /*
- * Declares the table of the lab's own commands, which lab/catalog.c defines with one row per
+ * Declares the table of the lab's own commands, which lab/main/catalog.c defines with one row per
  * command. The session uses it for execution, `help` for its listing and the prompt for completion.
  */
 #ifndef LAB_SESSION_LANGUAGE_COMMANDS_H
@@ -51,7 +51,7 @@ struct command_words {
     const char *command;
     void (*visit)(enum language language, command_word_visitor *visitor, void *user);
 };
-/* Defined in lab/catalog.c and terminated by a NULL command. */
+/* Defined in lab/main/catalog.c and terminated by a NULL command. */
 extern const struct command_words command_words[];
 
 const struct lab_command *lab_command_find(const char *name); /* Returns NULL if not found. */

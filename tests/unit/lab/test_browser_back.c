@@ -3,8 +3,8 @@
 
 #include "lab/app/building/building.h"
 #include "lab/app/commands/command.h"
-#include "lab/page_bridge.h"
-#include "lab/screens/on_call/on_call.h"
+#include "lab/main/page_bridge.h"
+#include "lab/modes/on_call/advanced/on_call.h"
 
 static void an_unsaved_world_is_saved(void **state)
 {

@@ -4,13 +4,13 @@
  */
 #include "tests/unit/fixtures/page_fixture.h"
 
-#include "lab/app/open/home_experiments.h"
+#include "lab/course/path/home_experiments.h"
 #include "lab/base/files/file_system.h"
-#include "lab/page_bridge.h"
+#include "lab/main/page_bridge.h"
 #include "lab/cli/manual.h"
-#include "lab/open.h"
-#include "lab/screens.h"
-#include "lab/screens/on_call/on_call.h"
+#include "lab/main/open.h"
+#include "lab/main/screens.h"
+#include "lab/modes/on_call/advanced/on_call.h"
 #include "tests/unit/fixtures/shell.h"
 
 static char output[32768];

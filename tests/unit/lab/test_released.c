@@ -3,8 +3,8 @@
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
-#include "lab/screens/lesson/flow/flow.h"
-#include "lab/screens/lesson/flow/save.h"
+#include "lab/modes/lesson/flow/flow.h"
+#include "lab/modes/lesson/flow/save.h"
 
 static char said[1 << 17], wanted[1 << 17];
 

@@ -13,10 +13,10 @@
 
 #include <glob.h>
 
-#include "lab/app/explore/arguments.h"
-#include "lab/app/explore/explore.h"
 #include "lab/course/lesson/reading.h"
-#include "lab/screens/lesson/fix/fix.h"
+#include "lab/modes/explore/arguments.h"
+#include "lab/modes/explore/explore.h"
+#include "lab/modes/lesson/fix/fix.h"
 
 #define CURRENT_LESSONS OUTAGE_SOURCE_DIR "/lessons"
 #define ROW_BYTES       1024

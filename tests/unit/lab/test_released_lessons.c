@@ -6,10 +6,10 @@
 #include "tests/unit/fixtures/progress_fixture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 
-#include "lab/course/progress/retired.h"
-#include "lab/screens/lesson/flow/save.h"
-#include "lab/screens/lesson/meeting/scenarios.h"
-#include "lab/screens/lesson/meeting/meeting.h"
+#include "lab/course/lesson/retired.h"
+#include "lab/modes/lesson/flow/save.h"
+#include "lab/modes/meeting/scenarios.h"
+#include "lab/modes/meeting/meeting.h"
 
 #define QUESTIONS_0_8_0 OUTAGE_SOURCE_DIR "/tests/released/questions-0.8.0.tsv"
 

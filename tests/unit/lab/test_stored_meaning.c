@@ -3,7 +3,7 @@
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 
-#include "lab/page_bridge.h"
+#include "lab/main/page_bridge.h"
 
 #define MEETING_0_11_0 "\"$OUTAGE_SOURCE\"/tests/released/meeting-0.11.0.txt"
 

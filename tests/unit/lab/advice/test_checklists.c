@@ -10,8 +10,8 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/file_system.h"
-#include "lab/course/incident/drill/state.h"
-#include "lab/course/progress/conclusion.h"
+#include "lab/modes/meeting/summary/conclusion.h"
+#include "lab/modes/on_call/rules/drill/state.h"
 
 static struct advice read_blocks(const char *names)
 {

@@ -5,11 +5,11 @@
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/commands/command.h"
-#include "lab/app/pictures/map.h"
+#include "lab/pictures/map/map.h"
 #include "lab/app/diagram/system.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/app/view/caption.h"
-#include "lab/app/view/suggestions.h"
+#include "lab/modes/sandbox/suggestions.h"
 #include "lab/session/snapshot/metric_history.h"
 
 #define HOSTS "seed 1;machine u;machine e;machine a;machine b;machine r;machine q;"

@@ -3,9 +3,9 @@
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/commands/command.h"
-#include "lab/app/pictures/sandbox_spofs.h"
-#include "lab/course/brief/brief.h"
-#include "lab/course/brief/levels.h"
+#include "lab/modes/brief/rules/brief.h"
+#include "lab/modes/brief/rules/levels.h"
+#include "lab/pictures/map/sandbox_spofs.h"
 #include "lab/world_edit/chat_changes.h"
 
 enum { RECOMMENDED_CHANGES = 13 };

@@ -390,7 +390,7 @@ static void every_view_draws_any_system_without_a_question(void **unused)
     static const char *const views[] = {
         "map",
 #define VIEW(variable, name, parts) name,
-#include "lab/course/lesson/views.def"
+#include "lab/pictures/views.def"
 #undef VIEW
     };
     static const char *const worlds[][2] = {{persistence, "at 1.5s power-cut redis-1"},

@@ -3,7 +3,7 @@
  * be stopped with Esc.
  */
 #include "lab/app/commands/singles.h"
-#include "lab/screens/lesson/steps/why_values.h"
+#include "lab/modes/lesson/steps/why_values.h"
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 

@@ -6,8 +6,8 @@
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/commands/command.h"
-#include "lab/app/pictures/map.h"
 #include "lab/app/view/caption.h"
+#include "lab/pictures/map/map.h"
 
 #define PARTS_MAX 30
 

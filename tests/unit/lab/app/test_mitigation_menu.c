@@ -3,7 +3,7 @@
 
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/world_edit/mitigation.h"
-#include "lab/screens/limit/bottleneck_rounds.h"
+#include "lab/tools/limit/screen/bottleneck_rounds.h"
 #include "lab/session/input_history.h"
 
 static struct lab *open_storm(enum language language)

@@ -1,7 +1,7 @@
 /* Tests `view: ids` and the inserts that it draws. */
 #include "tests/unit/fixtures/status_fixture.h"
 
-#include "lab/app/pictures/picture.h"
+#include "lab/pictures/picture.h"
 
 #define ORDERS "add mysql db on c; add table orders on db;"
 #define SHARDS ORDERS "add mysql west on b; add table others on west"

@@ -1,7 +1,7 @@
 /* Tests the default picture at every size by reading the grid. */
 #include "tests/unit/fixtures/status_fixture.h"
 
-#include "lab/app/pictures/map.h"
+#include "lab/pictures/map/map.h"
 
 #define CHAT                                                                                       \
     "add store cache on c; machine d; add store cache-2 on d replicaof=cache;"                     \

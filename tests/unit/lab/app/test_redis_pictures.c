@@ -2,7 +2,7 @@
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 
-#include "lab/app/pictures/picture.h"
+#include "lab/pictures/picture.h"
 
 static struct lab *lab;
 static struct frame_context frame;

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/app/pictures/picture.h"
+#include "lab/pictures/picture.h"
 #include "lab/session/snapshot/metric_history.h"
 
 #define SERVER(name) "machine " name "-1; add server " name " on " name "-1 sessions=memory;"

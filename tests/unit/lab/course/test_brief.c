@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "lab/course/brief/brief.h"
+#include "lab/modes/brief/rules/brief.h"
 
 #define FRONT_MATTER "---\nid: small\ntitle: Small\nbudget: 30,000 KRW\nyours: to retry\n---\n"
 #define PROSE        "## brief\n\nKeep 20 logins for 30,000 won.\n\n## trials\n\n"

@@ -1,7 +1,7 @@
 /* Tests that a brief blames a chat's downtime on offline users only if they were offline. */
 #include "tests/unit/fixtures/progress_fixture.h"
 
-#include "lab/course/brief/brief.h"
+#include "lab/modes/brief/rules/brief.h"
 
 #define OFFLINE "The users were offline."
 

@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "lab/course/brief/levels.h"
+#include "lab/modes/brief/rules/levels.h"
 
 static const char brief_text[] =
     "---\nid: small\ntitle: Small\nbudget: 7 USD\n---\n## brief\n\nKeep the writes.\n\n"

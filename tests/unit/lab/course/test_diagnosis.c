@@ -1,9 +1,9 @@
 /* Tests the drills that hide their cause: what they reveal, their clock, and their verdicts. */
 #include "tests/unit/fixtures/session_fixture.h"
 
-#include "lab/course/incident/drill/diagnosis.h"
-#include "lab/course/incident/drill/record.h"
-#include "lab/course/incident/drill/state.h"
+#include "lab/modes/on_call/rules/drill/diagnosis.h"
+#include "lab/modes/on_call/rules/drill/record.h"
+#include "lab/modes/on_call/rules/drill/state.h"
 
 #define TRAIL_BYTES 1048576
 

@@ -1,7 +1,7 @@
 /* Types each drill's own checklists into that drill, which must accept every step and pass. */
 #include "tests/unit/fixtures/session_fixture.h"
 
-#include "lab/course/incident/drill/state.h"
+#include "lab/modes/on_call/rules/drill/state.h"
 
 #define FIVE_NODES "redis-2 redis-3 redis-4 redis-5 redis-6"
 

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "lab/base/errors.h"
-#include "lab/course/incident/seal.h"
+#include "lab/modes/on_call/rules/seal.h"
 
 /* Redis has no persistence, so a kill loses its data. */
 static const char world[] = "# the cause stands here\n"

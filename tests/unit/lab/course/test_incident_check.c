@@ -4,7 +4,7 @@
  */
 #include "tests/unit/fixtures/lesson_folder.h"
 
-#include "lab/course/incident/authoring.h"
+#include "lab/modes/on_call/rules/authoring.h"
 
 static char check_output[8000];
 

@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "lab/course/brief/levels.h"
+#include "lab/modes/brief/rules/levels.h"
 
 #define MAX_HINTS 40
 

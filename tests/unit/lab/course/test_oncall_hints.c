@@ -6,7 +6,7 @@
  */
 #include "tests/unit/fixtures/oncall_fixture.h"
 
-#include "lab/course/incident/play/hints.h"
+#include "lab/modes/on_call/rules/play/hints.h"
 
 /* The repair has two parts: the address of Redis, and a timeout that is too short. */
 static const char two_part_world[] =

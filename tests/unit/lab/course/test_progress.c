@@ -1,7 +1,7 @@
 /* What is kept of lessons, guesses and reviews. */
 #include "tests/unit/fixtures/progress_fixture.h"
 
-#include "lab/course/progress/review.h"
+#include "lab/progress/review.h"
 
 /* --- lessons ---------------------------------------------------------------------------------- */
 

@@ -2,8 +2,8 @@
 #include "tests/unit/fixtures/flow_steps.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
-#include "lab/app/open/home.h"
-#include "lab/screens/lesson/flow/save.h"
+#include "lab/course/path/home.h"
+#include "lab/modes/lesson/flow/save.h"
 
 static uint64_t clock_ms = NOW;
 

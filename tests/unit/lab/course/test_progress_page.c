@@ -3,7 +3,7 @@
 
 #include <time.h>
 
-#include "lab/course/progress/study_notes.h"
+#include "lab/modes/meeting/summary/study_notes.h"
 
 static struct question the_question = {.name = "kept", .form = QUESTION_NUMBER, .unit = "orders"};
 static struct question the_choice = {.name = "who", .form = QUESTION_CHOICE};

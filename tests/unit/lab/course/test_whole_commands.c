@@ -3,7 +3,7 @@
 
 #include <unistd.h>
 
-#include "lab/course/incident/drill/state.h"
+#include "lab/modes/on_call/rules/drill/state.h"
 
 #define POOL_LINES 2048
 

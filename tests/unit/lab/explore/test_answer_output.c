@@ -1,5 +1,5 @@
 /* Tests an answer as text, Markdown and JSON, and its commands in --plain. */
-#include "lab/app/explore/tradeoffs/json.h"
+#include "lab/modes/explore/tradeoffs/json.h"
 #include "tests/unit/fixtures/tiny_answer.h"
 
 /* The result has no quotes and a space after each name, which keeps the expectations readable. */

@@ -1,7 +1,7 @@
 /* Tests the settings of an answer: which row they belong to, and how they are shown and copied. */
 #include "tests/unit/fixtures/host_fixture.h"
 
-#include "lab/app/explore/tradeoffs/view.h"
+#include "lab/modes/explore/tradeoffs/view.h"
 #include "tests/unit/fixtures/explore_fixture.h"
 
 /* Ten threads serve 200 requests a second, and fifty serve 1,000. */

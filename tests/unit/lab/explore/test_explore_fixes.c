@@ -1,5 +1,5 @@
 /* Tests "Fix it now", the load keys, and the repair of any fault by key. */
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/modes/explore/fixes/fixes.h"
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "tests/unit/fixtures/shell.h"

@@ -1,5 +1,5 @@
 /* Tests Explore in --plain, and the description that a screen reader gets. */
-#include "lab/app/explore/tradeoffs/view.h"
+#include "lab/modes/explore/tradeoffs/view.h"
 #include "tests/unit/fixtures/tiny_features.h"
 
 /* Only the chart of lost data remains, because its figure follows from the rate. */

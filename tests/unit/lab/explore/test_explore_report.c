@@ -1,5 +1,5 @@
 /* Tests the wording of the caption that Explore generates where no authored line applies. */
-#include "lab/app/explore/state_report.h"
+#include "lab/modes/explore/state_report.h"
 #include "tests/unit/fixtures/tiny_features.h"
 
 #define SITE                                                                                       \

@@ -1,6 +1,6 @@
 /* Tests the arguments that open a run, and the links, tables and sandboxes that share one. */
-#include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/view/live_panel.h"
+#include "lab/modes/explore/tradeoffs/view.h"
 #include "tests/unit/fixtures/tiny_features.h"
 
 #define BESIDE_SHOP TINY_DATA "/lessons/experiments/own.lab"

@@ -1,7 +1,7 @@
 /* Tests which runs Explore keeps, what it gives the picture, and what it frees. */
 #include <malloc.h>
 
-#include "lab/app/explore/tradeoffs/view.h"
+#include "lab/modes/explore/tradeoffs/view.h"
 #include "tests/unit/fixtures/tiny_features.h"
 
 #define RACE_TOUR                                                                                  \

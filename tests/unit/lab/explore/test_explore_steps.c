@@ -1,5 +1,5 @@
 /* Tests where the main button leads: in free play, through scenes, in tours and in lessons. */
-#include "lab/app/explore/tradeoffs/view.h"
+#include "lab/modes/explore/tradeoffs/view.h"
 #include "tests/unit/fixtures/tiny_features.h"
 
 #define CALM_SHOP TINY_WORLD TINY_DISK "measure orders.lost \"Lost\"\nsettle 1s\n"

@@ -1,7 +1,7 @@
 /* Tests which columns, rows and buttons Try it shows in a tour, in free play and in an outage. */
 #include "tests/unit/fixtures/tiny_features.h"
 
-#include "lab/app/explore/layout.h"
+#include "lab/modes/explore/layout.h"
 
 /* Returns the screen's row that has this text, in a buffer that the next call reuses. */
 static const char *find_row(struct lab *lab, const char *text)

@@ -1,5 +1,5 @@
 /* Tests the offers, stages, verdicts and texts of "Fix it now" on a tiny shop. */
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/modes/explore/fixes/fixes.h"
 #include "tests/unit/fixtures/tiny_features.h"
 
 #define SHOP                                                                                       \

@@ -1,5 +1,5 @@
 /* Plays each core topic's story of "Fix it now" at 80x24, with keys that the screen shows. */
-#include "lab/app/explore/fixes/fixes.h"
+#include "lab/modes/explore/fixes/fixes.h"
 #include "tests/unit/fixtures/live_screen_checks.h"
 
 static void press_main_button(struct lab *lab, const char *label)

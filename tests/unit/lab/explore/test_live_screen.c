@@ -1,5 +1,5 @@
 /* Tests the charts, tabs, table and layout of Explore's live screen. */
-#include "lab/app/explore/layout.h"
+#include "lab/modes/explore/layout.h"
 #include "tests/unit/fixtures/tiny_features.h"
 
 #define SHOP                                                                                       \

@@ -2,8 +2,8 @@
  * Tests several trade-off questions in one experiment, numeric input, and recommendations that
  * depend on the table's cells.
  */
-#include "lab/app/explore/tradeoffs/view.h"
-#include "lab/page_bridge.h"
+#include "lab/main/page_bridge.h"
+#include "lab/modes/explore/tradeoffs/view.h"
 #include "tests/unit/fixtures/explore_fixture.h"
 
 /* Ten threads serve 200 requests a second, and fifty serve 1,000. */

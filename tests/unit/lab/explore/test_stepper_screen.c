@@ -2,7 +2,7 @@
  * Tests how the stepper's screen shows a line's result, the buttons for other moves and a row's
  * execution orders.
  */
-#include "lab/app/explore/stepper/listing.h"
+#include "lab/modes/explore/stepper/listing.h"
 #include "tests/unit/fixtures/race_fixture.h"
 
 static bool is_on_screen(struct lab *lab, int rows, const char *text)

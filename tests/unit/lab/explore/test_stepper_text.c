@@ -1,6 +1,6 @@
 /* Tests what the stepper says about lines, shared data and verdicts. See docs/reference/races.md.
  */
-#include "lab/app/explore/stepper/listing.h"
+#include "lab/modes/explore/stepper/listing.h"
 #include "tests/unit/fixtures/tiny_race.h"
 
 #define SHARED_READ "begin; n = select t 1 for share; update t 1 = n - 1; commit"

@@ -1,6 +1,6 @@
 /* Plays and checks a story's guess, outage, decision and takeaways on a tiny shop. */
-#include "lab/app/explore/story/story.h"
 #include "lab/course/experiment/check.h"
+#include "lab/modes/explore/story/story.h"
 #include "tests/unit/fixtures/tiny_features.h"
 
 #define SHOP                                                                                       \

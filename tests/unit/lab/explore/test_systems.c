@@ -1,6 +1,6 @@
 /* Tests shared systems, stated departures, rounded figures, guesses and the earlier system. */
-#include "lab/app/explore/tradeoffs/view.h"
-#include "lab/screens/lesson/flow/flow.h"
+#include "lab/modes/explore/tradeoffs/view.h"
+#include "lab/modes/lesson/flow/flow.h"
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/shell.h"
 

@@ -2,10 +2,10 @@
  * Tests the trade-off table and the scenes: their lines in an experiment file, their keys and their
  * screens.
  */
-#include "lab/app/explore/tradeoffs/view.h"
 #include "lab/course/experiment/check.h"
 #include "lab/course/lesson/reading.h"
-#include "lab/page_bridge.h"
+#include "lab/main/page_bridge.h"
+#include "lab/modes/explore/tradeoffs/view.h"
 #include "tests/unit/fixtures/explore_fixture.h"
 
 #define THREADS_FILE OUTAGE_SOURCE_DIR "/tests/unit/lab/explore/threads.lab"

@@ -10,7 +10,7 @@
 
 #include "lab/output/export/run_chart.h"
 #include "lab/output/export/svg.h"
-#include "lab/lab.h"
+#include "lab/main/lab.h"
 
 /* --- Documents -------------------------------------------------------------------------------- */
 

@@ -1,8 +1,8 @@
 /*
  * Tests how individual facts change a review. Each test adds its facts before it runs the review.
  */
-#include "lab/import/common/kinds.h"
-#include "lab/review/report.h"
+#include "lab/tools/import/common/kinds.h"
+#include "lab/tools/review/report.h"
 #include "tests/unit/fixtures/import_fixture.h"
 
 static const struct source_line code_line = {"src/main/Demo.java", 7};

@@ -3,8 +3,8 @@
 #include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/session/language/text_file.h"
-#include "lab/screens/brief/state.h"
-#include "lab/screens/lesson/flow/save.h"
+#include "lab/modes/brief/state.h"
+#include "lab/modes/lesson/flow/save.h"
 
 static uint64_t clock_ms(void)
 {

@@ -2,8 +2,8 @@
 #include "tests/unit/fixtures/design_screen_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
-#include "lab/page_bridge.h"
-#include "lab/screens/lesson/flow/save.h"
+#include "lab/main/page_bridge.h"
+#include "lab/modes/lesson/flow/save.h"
 
 #define LEVEL_4 "#grow-a-chat&level=4&changes=bus,sockets,threads,second,aof,autostart,fetch"
 

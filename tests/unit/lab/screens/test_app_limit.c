@@ -7,8 +7,8 @@
 #include "lab/app/commands/command.h"
 #include "lab/app/input/command_response.h"
 #include "lab/app/input/mouse.h"
-#include "lab/screens/limit/connection_limit.h"
-#include "lab/screens/limit/bottleneck_rounds.h"
+#include "lab/tools/limit/screen/connection_limit.h"
+#include "lab/tools/limit/screen/bottleneck_rounds.h"
 
 /* Two threads that wait 100 ms each can do 20 requests a second. */
 static const char shop_world[] =

@@ -4,8 +4,8 @@
  */
 #include "tests/unit/fixtures/oncall_fixture.h"
 
-#include "lab/screens/on_call/on_call.h"
-#include "lab/screens/on_call/screen.h"
+#include "lab/modes/on_call/advanced/on_call.h"
+#include "lab/modes/on_call/advanced/screen.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
 static const char *const secrets[] = {

@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/sample_book_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
-#include "lab/app/open/home_experiments.h"
+#include "lab/course/path/home_experiments.h"
 
 static char output[16384];
 

@@ -4,8 +4,8 @@
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/view/page.h"
-#include "lab/screens/lesson/meeting/scenarios.h"
-#include "lab/screens/lesson/meeting/guess_rounds.h"
+#include "lab/modes/meeting/scenarios.h"
+#include "lab/modes/meeting/guess_rounds.h"
 
 static void paste_text(struct lab *lab, const char *text)
 {

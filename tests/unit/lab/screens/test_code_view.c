@@ -1,5 +1,5 @@
 /* Tests the code view, WRONG in the status bar, and editing a route with the keyboard. */
-#include "lab/app/pictures/picture.h"
+#include "lab/pictures/picture.h"
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/inspector_fixture.h"
 #include "tests/unit/fixtures/live_fixture.h"

@@ -4,7 +4,7 @@
 #include "tests/unit/fixtures/phone_fixture.h"
 
 #include "lab/app/file_editor/editor.h"
-#include "lab/screens/drill/screen.h"
+#include "lab/modes/on_call/drill/screen.h"
 
 #define MAX_INCIDENT_TAPS 80
 

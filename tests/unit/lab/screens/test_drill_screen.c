@@ -5,9 +5,9 @@
 #include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/app/file_editor/editor.h"
-#include "lab/app/search/search.h"
-#include "lab/page_bridge.h"
-#include "lab/screens/lesson/flow/save.h"
+#include "lab/main/page_bridge.h"
+#include "lab/modes/lesson/flow/save.h"
+#include "lab/modes/search/index/search.h"
 
 #define MAX_DRILL_TAPS 80
 

@@ -6,10 +6,10 @@
 
 #include <sys/resource.h>
 
-#include "lab/screens/drill/screen.h"
-#include "lab/screens/lesson/flow/save.h"
-#include "lab/screens/on_call/on_call.h"
-#include "lab/screens/on_call/screen.h"
+#include "lab/modes/lesson/flow/save.h"
+#include "lab/modes/on_call/advanced/on_call.h"
+#include "lab/modes/on_call/advanced/screen.h"
+#include "lab/modes/on_call/drill/screen.h"
 
 #define AOF_LINES "redis-cli config set appendonly yes\nwait\nredis-cli config rewrite\ntest\n"
 #define SITE_LINES                                                                                 \

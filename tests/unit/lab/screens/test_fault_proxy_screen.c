@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "tests/unit/fixtures/fault_proxy_fixture.h"
 
-#include "lab/screens/fault_proxy/screen.h"
+#include "lab/tools/serve/screen/proxy/screen.h"
 
 static struct lab *open_proxy_lab(struct rig *rig, enum language language)
 {

@@ -2,8 +2,8 @@
 #include "tests/unit/fixtures/phone_fixture.h"
 
 #include "lab/app/file_editor/editor.h"
-#include "lab/screens/drill/screen.h"
-#include "lab/screens/on_call/on_call.h"
+#include "lab/modes/on_call/advanced/on_call.h"
+#include "lab/modes/on_call/drill/screen.h"
 #include "sim/shell_tools/config_files.h"
 
 #define REDIS_CONF  "/etc/redis/redis.conf"

@@ -6,8 +6,8 @@
 #include "tests/unit/fixtures/lesson_folder.h"
 
 #include "lab/app/model/guide.h"
-#include "lab/screens/home/preview.h"
-#include "lab/app/explore/explore.h"
+#include "lab/modes/home/preview.h"
+#include "lab/modes/explore/explore.h"
 
 static const char *title_of(struct lab *lab, uint32_t number)
 {

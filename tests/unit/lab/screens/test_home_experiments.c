@@ -3,10 +3,10 @@
  */
 #include "tests/unit/fixtures/phone_fixture.h"
 
-#include "lab/app/explore/explore.h"
-#include "lab/app/open/home_experiments.h"
 #include "lab/course/experiment/tradeoffs.h"
-#include "lab/screens/home/preview.h"
+#include "lab/course/path/home_experiments.h"
+#include "lab/modes/explore/explore.h"
+#include "lab/modes/home/preview.h"
 #include "tests/unit/fixtures/shell.h"
 
 static int count_stories(struct lab *lab)

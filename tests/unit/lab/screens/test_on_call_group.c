@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/oncall_fixture.h"
 
-#include "lab/screens/on_call/on_call.h"
+#include "lab/modes/on_call/advanced/on_call.h"
 #include "tests/unit/fixtures/chat_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 

@@ -6,9 +6,9 @@
 #include <signal.h>
 #include <sys/resource.h>
 
-#include "lab/app/explore/tradeoffs/view.h"
-#include "lab/page_bridge.h"
-#include "lab/screens/lesson/flow/save.h"
+#include "lab/main/page_bridge.h"
+#include "lab/modes/explore/tradeoffs/view.h"
+#include "lab/modes/lesson/flow/save.h"
 
 /* test_topic_stories plays the stories in real time, so this skips to each result. */
 static void reach_answer(struct lab *lab)

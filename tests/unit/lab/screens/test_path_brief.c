@@ -2,7 +2,7 @@
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
-#include "lab/screens/lesson/flow/save.h"
+#include "lab/modes/lesson/flow/save.h"
 
 #define STORY_COUNT 7
 

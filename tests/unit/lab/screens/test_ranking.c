@@ -4,10 +4,10 @@
 #include "tests/unit/fixtures/misses_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
-#include "lab/app/open/home_experiments.h"
-#include "lab/app/search/search.h"
 #include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/topics.h"
+#include "lab/course/path/home_experiments.h"
+#include "lab/modes/search/index/search.h"
 
 #define TOP_RESULTS 3
 

@@ -1,9 +1,9 @@
 /* Tests which questions the planner offers, and when it preselects the first. */
 #include "tests/unit/fixtures/misses_fixture.h"
 
-#include "lab/app/open/home_faq.h"
-#include "lab/app/search/cues.h"
-#include "lab/app/search/search.h"
+#include "lab/course/path/home_faq.h"
+#include "lab/modes/search/index/cues.h"
+#include "lab/modes/search/index/search.h"
 
 /* `ids` has the form of the first column of tests/search/relevance.tsv. */
 static bool is_labelled(const struct search_candidate *candidate, const char *ids)

@@ -3,8 +3,8 @@
 
 #include "lab/app/commands/command.h"
 #include "lab/app/model/variants.h"
-#include "lab/open.h"
-#include "lab/screens/sandbox/screen.h"
+#include "lab/main/open.h"
+#include "lab/modes/sandbox/list/screen.h"
 
 enum { SIZES = 3 };
 static const struct rect sizes[SIZES] = {{0, 0, 24, 80}, {0, 0, 40, 120}, {0, 0, 40, 44}};

@@ -2,7 +2,7 @@
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/commands/command.h"
-#include "lab/screens/sandbox/screen.h"
+#include "lab/modes/sandbox/list/screen.h"
 
 static void every_world_has_a_topic_and_a_korean_title(void **state)
 {

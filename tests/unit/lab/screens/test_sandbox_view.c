@@ -2,10 +2,10 @@
 #include "tests/unit/fixtures/explore_fixture.h"
 
 #include "lab/app/commands/command.h"
-#include "lab/app/pictures/sandbox_spofs.h"
-#include "lab/open.h"
-#include "lab/screens/explore/screen.h"
-#include "lab/screens/sandbox/screen.h"
+#include "lab/main/open.h"
+#include "lab/modes/explore/screen.h"
+#include "lab/modes/sandbox/list/screen.h"
+#include "lab/pictures/map/sandbox_spofs.h"
 
 static struct lab *open_system_by_name(const char *name)
 {

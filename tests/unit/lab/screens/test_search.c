@@ -1,10 +1,10 @@
 /* Tests search: whole-word matching, common terms in both languages, and the results screen. */
 #include "tests/unit/fixtures/page_fixture.h"
 
-#include "lab/app/open/home_experiments.h"
-#include "lab/app/search/match.h"
-#include "lab/app/search/search.h"
-#include "lab/page_bridge.h"
+#include "lab/course/path/home_experiments.h"
+#include "lab/main/page_bridge.h"
+#include "lab/modes/search/index/match.h"
+#include "lab/modes/search/index/search.h"
 
 static struct found found;
 

@@ -1,7 +1,7 @@
 /* Tests that search, `outage help` and the planner use the files of a user's own content. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
-#include "lab/screens/lesson/meeting/answers.h"
+#include "lab/modes/meeting/answers.h"
 
 #define INVOICE_QUESTION "Why do invoices stall at noon?"
 

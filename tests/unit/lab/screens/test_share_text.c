@@ -4,10 +4,10 @@
 
 #include "lab/app/messenger/share_text.h"
 #include "lab/base/paste/chat.h"
-#include "lab/course/incident/play/shared_results.h"
-#include "lab/open.h"
-#include "lab/screens/lesson/meeting/chat.h"
-#include "lab/screens/on_call/on_call.h"
+#include "lab/main/open.h"
+#include "lab/modes/meeting/chat.h"
+#include "lab/modes/on_call/advanced/on_call.h"
+#include "lab/modes/on_call/rules/play/shared_results.h"
 #include "lab/version.h"
 
 static struct lab *open_link(const char *link)

@@ -3,13 +3,13 @@
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/input/paste.h"
-#include "lab/app/open/home_drills.h"
-#include "lab/app/open/home_experiments.h"
-#include "lab/app/open/home_faq.h"
-#include "lab/app/search/search.h"
-#include "lab/app/search/symptoms.h"
-#include "lab/app/search/terms_check.h"
 #include "lab/base/paths/drill_paths.h"
+#include "lab/course/path/home_drills.h"
+#include "lab/course/path/home_experiments.h"
+#include "lab/course/path/home_faq.h"
+#include "lab/modes/search/index/search.h"
+#include "lab/modes/search/index/symptoms.h"
+#include "lab/modes/search/index/terms_check.h"
 
 static struct found found;
 

@@ -3,10 +3,10 @@
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "tests/unit/fixtures/shell.h"
 
-#include "lab/app/explore/story/story.h"
-#include "lab/app/explore/tradeoffs/view.h"
-#include "lab/page_bridge.h"
-#include "lab/screens/lesson/meeting/meeting.h"
+#include "lab/main/page_bridge.h"
+#include "lab/modes/explore/story/story.h"
+#include "lab/modes/explore/tradeoffs/view.h"
+#include "lab/modes/meeting/meeting.h"
 
 #define MAX_PRESSES      15
 #define STORY_PHONE_ROWS 36

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "lab/search/limit/limit.h"
+#include "lab/tools/limit/limit.h"
 
 #define LIST(...) ((const char *const[]){__VA_ARGS__, NULL})
 /* One thread at 50 ms per request serves at most 20/s. */

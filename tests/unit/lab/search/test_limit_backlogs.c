@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "lab/search/limit/limit.h"
+#include "lab/tools/limit/limit.h"
 
 #define TABLES "machine a\nmachine d\nadd mysql db on d\nadd table outbox on db\n"
 #define CLIENT "add client c on a to=s route=order rate=4/s\n"

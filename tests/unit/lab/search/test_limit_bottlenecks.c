@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "lab/search/limit/bottleneck.h"
+#include "lab/tools/limit/bottleneck.h"
 
 static struct limit_search *search;
 

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "lab/search/limit/limit.h"
+#include "lab/tools/limit/limit.h"
 
 #define STEADY_CLIENT "add client load on a to=api op=http arrival=constant "
 

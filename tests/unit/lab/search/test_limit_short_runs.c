@@ -10,8 +10,8 @@
 
 #include <cmocka.h>
 
-#include "lab/search/limit/bisection.h"
-#include "lab/search/limit/limit.h"
+#include "lab/tools/limit/bisection.h"
+#include "lab/tools/limit/limit.h"
 
 static struct limit_search *search;
 

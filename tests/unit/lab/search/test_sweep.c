@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/search/sweep/sweep.h"
+#include "lab/tools/sweep/sweep.h"
 #include "tests/unit/fixtures/shell.h"
 
 static char output[65536];

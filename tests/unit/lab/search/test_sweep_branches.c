@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/search/sweep/sweep_plan.h"
+#include "lab/tools/sweep/sweep_plan.h"
 #include "tests/unit/fixtures/shell.h"
 
 #define CASES        150

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <sys/resource.h>
 
-#include "lab/serve/proxy/commands.h"
+#include "lab/tools/serve/proxy/commands.h"
 
 static enum target_error read_one(const char *argument)
 {

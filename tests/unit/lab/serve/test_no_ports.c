@@ -7,8 +7,8 @@
 #include "lab/app/input/dispatch.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
-#include "lab/screens/serve/command.h"
-#include "lab/screens/serve/serving.h"
+#include "lab/tools/serve/screen/command.h"
+#include "lab/tools/serve/screen/serving.h"
 #include "tests/unit/fixtures/lab_fixture.h"
 
 static char page[16384];

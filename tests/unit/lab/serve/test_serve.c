@@ -11,8 +11,8 @@
 
 #include <cmocka.h>
 
-#include "lab/serve/pace.h"
-#include "lab/serve/resp_parser.h"
+#include "lab/tools/serve/pace.h"
+#include "lab/tools/serve/resp_parser.h"
 #include "sim/engine/text.h"
 #include "sim/net/redis_string.h"
 

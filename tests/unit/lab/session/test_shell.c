@@ -4,7 +4,7 @@
  */
 #include "tests/unit/fixtures/oncall_fixture.h"
 
-#include "lab/course/incident/play/group.h"
+#include "lab/modes/on_call/rules/play/group.h"
 #include "lab/session/shell.h"
 
 static struct oncall *open_acknowledged_incident(void)

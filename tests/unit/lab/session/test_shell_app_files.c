@@ -1,7 +1,7 @@
 /* Tests editing a Spring application's files, what its next start does, and the drills' facts. */
 #include "tests/unit/fixtures/shell_typing.h"
 
-#include "lab/course/incident/drill/facts.h"
+#include "lab/modes/on_call/rules/drill/facts.h"
 
 #define YAML        " /opt/chat/application.yml"
 #define ENVIRONMENT " /etc/default/chat"

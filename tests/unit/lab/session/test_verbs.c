@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "lab/base/words/verb_words.h"
-#include "lab/screens/lesson/flow/schedule.h"
+#include "lab/modes/lesson/flow/schedule.h"
 #include "lab/session/language/script.h"
 #include "sim/monitor/promql.h"
 

@@ -1,8 +1,8 @@
 /* Files of a lesson that are saved while it is open: shown where one is, or why not. */
 #include "tests/unit/fixtures/flow_steps.h"
 
-#include "lab/screens/lesson/flow/reload.h"
-#include "lab/screens/lesson/flow/review.h"
+#include "lab/modes/lesson/flow/reload.h"
+#include "lab/modes/lesson/flow/review.h"
 
 static void saved(struct lab *lab, const struct folder *folder, const char *name)
 {

@@ -9,7 +9,7 @@
 #include <signal.h>
 #include <sys/resource.h>
 
-#include "lab/screens/lesson/steps/work.h"
+#include "lab/modes/lesson/steps/work.h"
 #include "lab/app/view/code_block.h"
 
 static void open_work(struct lab *lab, uint32_t index)

@@ -9,7 +9,7 @@
 #include "tests/unit/fixtures/section_gaps.h"
 #include "tests/unit/fixtures/why_checks.h"
 
-#include "lab/screens/lesson/steps/charts.h"
+#include "lab/modes/lesson/steps/charts.h"
 
 /* The checks of pictures and of lost writes apply to the lessons up to this one. */
 enum { LAST_LESSON_WITH_PICTURE = 18 };

@@ -8,7 +8,7 @@
 #include "lab/app/view/live_layout.h"
 #include "lab/app/view/page.h"
 #include "lab/course/lesson/reading.h"
-#include "lab/screens/lesson/plain/lines.h"
+#include "lab/modes/lesson/plain/lines.h"
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/play_plain.h"
 

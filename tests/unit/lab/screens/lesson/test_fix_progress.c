@@ -6,7 +6,7 @@
 #include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/course/lesson/reading.h"
-#include "lab/screens/lesson/flow/save.h"
+#include "lab/modes/lesson/flow/save.h"
 
 static uint64_t fixed_clock(void)
 {

@@ -5,8 +5,8 @@
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 
-#include "lab/app/pictures/map.h"
-#include "lab/app/pictures/picture.h"
+#include "lab/pictures/map/map.h"
+#include "lab/pictures/picture.h"
 
 enum { QUEUE = 13, ALARM, CACHE, POOL, COMMIT, STORM_LESSON };
 

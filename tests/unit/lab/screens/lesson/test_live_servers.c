@@ -2,7 +2,7 @@
 #include "tests/unit/fixtures/network_pictures.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 
-#include "lab/app/pictures/map.h"
+#include "lab/pictures/map/map.h"
 
 static void apply_command(struct lab *lab, const char *line)
 {

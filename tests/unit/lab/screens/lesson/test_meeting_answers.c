@@ -3,12 +3,12 @@
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 
-#include "lab/app/open/home_faq.h"
-#include "lab/screens/lesson/fix/fix.h"
-#include "lab/screens/lesson/meeting/agenda.h"
-#include "lab/screens/lesson/meeting/answers.h"
-#include "lab/screens/lesson/meeting/planner.h"
-#include "lab/screens/lesson/meeting/storage.h"
+#include "lab/course/path/home_faq.h"
+#include "lab/modes/lesson/fix/fix.h"
+#include "lab/modes/meeting/agenda.h"
+#include "lab/modes/meeting/answers.h"
+#include "lab/modes/meeting/planner.h"
+#include "lab/modes/meeting/storage.h"
 
 static void plan_entry(struct lab *lab, const struct faq_entry *entry, const char *asker)
 {

@@ -4,7 +4,7 @@
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/messenger/paste_preview.h"
-#include "lab/screens/lesson/meeting/answers.h"
+#include "lab/modes/meeting/answers.h"
 
 #define LOSS_QUESTION "Does Redis lose data when it crashes?"
 #define SPOF_QUESTION "What is a SPOF, and how do we remove it?"

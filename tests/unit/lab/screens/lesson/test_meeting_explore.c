@@ -6,7 +6,7 @@
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 
-#include "lab/screens.h"
+#include "lab/main/screens.h"
 
 static struct lab *start_meeting(const struct where *location, const char *ids)
 {

@@ -4,12 +4,12 @@
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
-#include "lab/app/explore/story/story.h"
-#include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/paste.h"
 #include "lab/app/messenger/paste_preview.h"
 #include "lab/course/experiment/tour.h"
-#include "lab/screens/lesson/meeting/guest.h"
+#include "lab/modes/explore/story/story.h"
+#include "lab/modes/explore/tradeoffs/view.h"
+#include "lab/modes/meeting/guest.h"
 
 static struct lab *begin_live_meeting(const struct where *place, const char *ids)
 {

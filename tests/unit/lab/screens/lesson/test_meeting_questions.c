@@ -4,11 +4,11 @@
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
-#include "lab/app/explore/story/story.h"
-#include "lab/app/search/search.h"
-#include "lab/screens.h"
-#include "lab/screens/lesson/meeting/answers.h"
-#include "lab/screens/lesson/meeting/planner.h"
+#include "lab/main/screens.h"
+#include "lab/modes/explore/story/story.h"
+#include "lab/modes/meeting/answers.h"
+#include "lab/modes/meeting/planner.h"
+#include "lab/modes/search/index/search.h"
 
 #define REDIS_QUESTION    "Redis는 장애가 나면 데이터가 날아가지 않나요?"
 #define MAX_SUMMARY_LINES 120

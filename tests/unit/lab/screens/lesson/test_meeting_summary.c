@@ -9,7 +9,7 @@
 #include <signal.h>
 #include <sys/resource.h>
 
-#include "lab/page_bridge.h"
+#include "lab/main/page_bridge.h"
 
 static struct lab *play_one_question(const struct where *location)
 {

@@ -5,8 +5,8 @@
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 
-#include "lab/page_bridge.h"
-#include "lab/screens/lesson/meeting/agenda.h"
+#include "lab/main/page_bridge.h"
+#include "lab/modes/meeting/agenda.h"
 
 static const char *const topics[MEETING_LESSONS] = {"01-plug", "09-connections", "08-keep-alive",
                                                     "12-spof"};

@@ -9,7 +9,7 @@
 #include "lab/app/commands/command.h"
 #include "lab/session/snapshot/metric_history.h"
 #include "lab/app/view/picture.h"
-#include "lab/screens/lesson/steps/frame.h"
+#include "lab/modes/lesson/steps/frame.h"
 
 #define SLICES 12 /* Slices of work between two pauses. */
 

@@ -8,7 +8,7 @@
 #include <ctype.h>
 
 #include "lab/course/lesson/annotations.h"
-#include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/modes/lesson/flow/prose_words.h"
 
 #define SCREEN_BYTES    16384
 #define MAX_GUESS_WORDS 100

@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 
-#include "lab/app/explore/tradeoffs/view.h"
+#include "lab/modes/explore/tradeoffs/view.h"
 
 static struct lab *open_first_result(uint32_t number, enum language language)
 {

@@ -1,0 +1,525 @@
+/* Lists the topics and their steps, and finds the step that comes next. See path.h. */
+#include "lab/course/path/path.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "lab/app/open/open.h"
+#include "lab/course/experiment/tradeoffs.h"
+#include "lab/course/path/path_items.h"
+
+#define QUESTION_MINUTES 2 /* A further question does not state its length. */
+
+static const struct words path_brief_title = {{"Grow a chat", "채팅 서비스 키우기"}};
+
+/* --- The kinds of steps ----------------------------------------------------------------------- */
+
+static struct path_step_info describe_lesson_step(const struct model *model, uint32_t index,
+                                                  enum language language)
+{
+    const struct home *home = home_of(model);
+    return (struct path_step_info){.title = home->lessons[index]->text[language].title,
+                                   .minutes = home->lessons[index]->minutes,
+                                   .is_done = home->done[index],
+                                   .is_started = home->begun[index],
+                                   .is_due = home->due[index]};
+}
+
+/* Earlier versions ticked a topic for the first tour of the experiment that names it. */
+static struct path_step_info describe_tour_step(const struct model *model, uint32_t index,
+                                                enum language language)
+{
+    const struct path_item *item = &path_list_items(model)->items[index];
+    struct path_step_info info = {.title =
+                                      tr(language, "Watch the system run", "시스템 실행해 보기"),
+                                  .is_done = path_has_seen(model, PATH_TOUR, (int)index, 0)};
+    if (!item->tour)
+        return info;
+
+    if (item->tour->title.in[language])
+        info.title = item->tour->title.in[language];
+    info.is_done |= path_has_seen(model, PATH_TOUR, item->experiment_index,
+                                  (int)(item->tour - item->experiment->tours));
+    return info;
+}
+
+static struct path_step_info describe_answer_step(const struct model *model, uint32_t index,
+                                                  enum language language)
+{
+    const struct path_item *item = &path_list_items(model)->items[index];
+    const struct tradeoffs *table = questions_get_table(item->experiment, item->question);
+    const char *title = table->title.in[language];
+    const bool is_further = index >= path_list_items(model)->story_count;
+    if (!title && is_further && item->tour)
+        title = item->tour->title.in[language];
+    if (!title && is_further)
+        title = table->question.in[language];
+    return (struct path_step_info){
+        .title = title ? title : tr(language, "Which option to choose", "무엇을 선택할까"),
+        .minutes = is_further ? QUESTION_MINUTES : 0,
+        .is_done = path_has_seen(model, PATH_ANSWER, item->experiment_index, item->question)};
+}
+
+static struct path_step_info describe_on_call_step(const struct model *model, uint32_t index,
+                                                   enum language language)
+{
+    (void)model;
+    (void)index;
+    return (struct path_step_info){
+        .title = tr(language, "Get paged, and find the cause", "호출을 받고 원인 찾기")};
+}
+
+static struct path_step_info describe_brief_step(const struct model *model, uint32_t index,
+                                                 enum language language)
+{
+    (void)index;
+    return (struct path_step_info){.title = path_brief_title.in[language],
+                                   .is_done = path_has_passed_brief(model)};
+}
+
+static struct path_step_info describe_takeaways_step(const struct model *model, uint32_t index,
+                                                     enum language language)
+{
+    return (struct path_step_info){.title = tr(language, "what you learned", "배운 내용"),
+                                   .is_done = describe_answer_step(model, index, language).is_done};
+}
+
+static struct path_step_info describe_drill_step(const struct model *model, uint32_t index,
+                                                 enum language language)
+{
+    const struct drill_listing *drill = &home_get_drills(model)->items[index];
+    return (struct path_step_info){.title = drill->title[language],
+                                   .minutes = drill->minutes,
+                                   .is_done = home_has_passed_drill(model, drill)};
+}
+
+static const struct {
+    struct words heading, button;
+    const char *screen;
+    struct path_step_info (*describe)(const struct model *model, uint32_t index,
+                                      enum language language);
+} path_kinds[PATH_KINDS] = {
+    [PATH_LESSON] = {{{"Lesson", "강의"}},
+                     {{"Next lesson", "다음 강의"}},
+                     "lesson",
+                     describe_lesson_step},
+    [PATH_TOUR] = {{{"Try it", "실험"}}, {{"Try it", "실험"}}, "experiment", describe_tour_step},
+    [PATH_ANSWER] = {{{"Answer", "답변"}},
+                     {{"Answer", "답변"}},
+                     "experiment",
+                     describe_answer_step},
+    [PATH_DRILL] = {{{"Drill", "실습"}}, {{"Drill", "실습"}}, "drill", describe_drill_step},
+    [PATH_QUESTION] = {{{"Question", "질문"}},
+                       {{"Next question", "다음 질문"}},
+                       "experiment",
+                       describe_answer_step},
+    [PATH_ON_CALL] = {{{"On call", "온콜"}}, {{"On call", "온콜"}}, "calls", describe_on_call_step},
+    [PATH_BRIEF] = {{{"Design", "설계"}}, {{"Next", "다음"}}, "briefs", describe_brief_step},
+    [PATH_TAKEAWAYS] = {
+        {{"Finish", "마무리"}}, {{"Finish", "마무리"}}, NULL, describe_takeaways_step}};
+
+struct path_step_info path_describe_step(const struct model *model, uint32_t step,
+                                         enum language language)
+{
+    uint32_t kind = step / PATH_KIND_STEPS;
+    assert(kind < PATH_KINDS);
+    struct path_step_info info = path_kinds[kind].describe(model, step % PATH_KIND_STEPS, language);
+    info.heading = path_kinds[kind].heading.in[language];
+    return info;
+}
+
+const struct experiment *path_get_experiment(const struct model *model, uint32_t step)
+{
+    const struct path_item *item = path_get_item(model, step);
+    return item ? item->experiment : NULL;
+}
+
+const struct drill_listing *path_get_drill(const struct model *model, uint32_t step)
+{
+    if (path_get_kind(step) != PATH_DRILL)
+        return NULL;
+    return &home_get_drills(model)->items[step % PATH_KIND_STEPS];
+}
+
+bool path_is_incident(const struct model *model, uint32_t step)
+{
+    const struct drill_listing *drill = path_get_drill(model, step);
+    return drill && drill->type->group == DRILL_GROUP_INCIDENTS;
+}
+
+static bool is_step_done(const struct model *model, uint32_t step)
+{
+    return path_describe_step(model, step, LANGUAGE_EN).is_done;
+}
+
+/* --- Topics ----------------------------------------------------------------------------------- */
+
+static void add_topic_step(struct path_topic *topic, enum path_kind kind, uint32_t index)
+{
+    if (topic->step_count < PATH_TOPIC_STEPS)
+        topic->steps[topic->step_count++] = (uint16_t)path_make_step(kind, index);
+}
+
+static void add_story_steps(struct path_topic *topic, const struct model *model, uint32_t index)
+{
+    const struct path_item *item = &path_list_items(model)->items[index];
+    add_topic_step(topic, PATH_TOUR, index);
+    if (item->question != EXPERIMENT_NONE) {
+        add_topic_step(topic, PATH_ANSWER, index);
+        topic->question = questions_get_table(item->experiment, item->question)->question;
+        if (item->tour && item->tour->takeaway_count)
+            topic->takeaways = path_make_step(PATH_TAKEAWAYS, index);
+    }
+    topic->required_count = topic->step_count;
+}
+
+static void add_entry_steps(struct path_topic *topic, const struct model *model, uint32_t number,
+                            enum topic_entry_kind kind)
+{
+    const struct topics *topics = home_of(model)->topics;
+    for (uint32_t i = 0; number && i < topics->entry_count; i++) {
+        const struct topic_entry *entry = &topics->entries[i];
+        if (entry->topic != number || entry->kind != kind)
+            continue;
+        if (kind == TOPIC_ON_CALL) {
+            add_topic_step(topic, PATH_ON_CALL, number);
+            return;
+        }
+        int drill = home_find_drill(model, entry->name);
+        if (drill >= 0)
+            add_topic_step(topic, PATH_DRILL, (uint32_t)drill);
+    }
+}
+
+/* `number` is as in home.topic. Without takeaways, every step is required, and the drills are the
+ * topic's ending. */
+static void add_numbered_topic(struct path *path, const struct model *model, uint32_t number,
+                               struct words name)
+{
+    const struct home *home = home_of(model);
+    const struct path_items *list = path_list_items(model);
+    struct path_topic topic = {.name = name, .takeaways = PATH_END};
+    for (uint32_t i = 0; number && i < list->story_count; i++)
+        if (list->items[i].topic == number)
+            add_story_steps(&topic, model, i);
+
+    if (topic.takeaways != PATH_END)
+        add_entry_steps(&topic, model, number, TOPIC_DRILL);
+    for (uint32_t i = 0; i < home->lesson_count; i++)
+        if (home->topic[i] == number)
+            add_topic_step(&topic, PATH_LESSON, i);
+    for (uint32_t i = list->story_count; i < list->count; i++)
+        if (list->items[i].topic == number)
+            add_topic_step(&topic, PATH_QUESTION, i);
+    if (topic.takeaways == PATH_END) {
+        add_entry_steps(&topic, model, number, TOPIC_DRILL);
+        topic.required_count = topic.step_count;
+    }
+    add_entry_steps(&topic, model, number, TOPIC_ON_CALL);
+
+    if (topic.step_count)
+        path->topics[path->topic_count++] = topic;
+}
+
+/* The list is rebuilt in place at each call, because opening a folder adds a lesson. */
+const struct path *path_list_topics(const struct model *model)
+{
+    static const struct state_type type = {sizeof(struct path)};
+    struct path *path = model_state(model, &type);
+    const struct topics *topics = home_of(model)->topics;
+    const struct path_items *list = path_list_items(model);
+    path->topic_count = 0;
+    /* An experiment that only an older `experiments/order` lists is a topic of its own. */
+    for (uint32_t i = 0; i < list->story_count; i++) {
+        if (list->items[i].topic)
+            continue;
+        struct path_topic *topic = &path->topics[path->topic_count++];
+        *topic =
+            (struct path_topic){.name = list->items[i].experiment->title, .takeaways = PATH_END};
+        add_story_steps(topic, model, i);
+    }
+    for (uint32_t i = 0; topics && i < topics->count; i++)
+        add_numbered_topic(
+            path, model, i + 1,
+            (struct words){{topics->names[i][LANGUAGE_EN], topics->names[i][LANGUAGE_KO]}});
+    add_numbered_topic(path, model, 0, (struct words){{"Your lessons", "내 강의"}});
+    return path;
+}
+
+const struct path_topic *path_find_topic(const struct model *model, uint32_t step, int *position)
+{
+    const struct path *path = path_list_topics(model);
+    if (path_get_kind(step) == PATH_TAKEAWAYS)
+        step = path_make_step(PATH_ANSWER, step % PATH_KIND_STEPS);
+    for (int i = 0; i < path->topic_count; i++)
+        for (int k = 0; k < path->topics[i].step_count; k++) {
+            if (path->topics[i].steps[k] != step)
+                continue;
+            if (position)
+                *position = k;
+            return &path->topics[i];
+        }
+    return NULL;
+}
+
+int path_count_done(const struct model *model, const struct path_topic *topic)
+{
+    int count = 0;
+    for (int i = 0; i < topic->required_count; i++)
+        count += is_step_done(model, topic->steps[i]);
+    return count;
+}
+
+int path_count_stories_if_finished(const struct model *model)
+{
+    const struct path *path = path_list_topics(model);
+    int count = 0;
+    for (const struct path_topic *topic = path->topics; topic < path->topics + path->topic_count;
+         topic++) {
+        if (topic->takeaways == PATH_END)
+            continue;
+        if (path_count_done(model, topic) < topic->required_count)
+            return 0;
+        count++;
+    }
+    return count;
+}
+
+uint32_t path_choose_step(const struct model *model, const struct path_topic *topic)
+{
+    int chosen = 0, max_priority = 0;
+    for (int i = 0; i < topic->step_count; i++) {
+        struct path_step_info info = path_describe_step(model, topic->steps[i], LANGUAGE_EN);
+        int priority = 4 * info.is_started + 2 * info.is_due + !info.is_done;
+        if (priority > max_priority) {
+            max_priority = priority;
+            chosen = i;
+        }
+    }
+    return topic->steps[chosen];
+}
+
+uint32_t path_choose_topic_step(const struct model *model, const struct path_topic *topic)
+{
+    uint32_t step = path_choose_step(model, topic);
+    struct path_step_info info = path_describe_step(model, step, LANGUAGE_EN);
+    if (topic->takeaways == PATH_END || info.is_started || info.is_due ||
+        path_count_done(model, topic) < topic->required_count)
+        return step;
+    return topic->takeaways;
+}
+
+/* Returns PATH_END if no topic has takeaways, as with an older `lessons/order`. */
+static uint32_t find_last_takeaways(const struct model *model)
+{
+    const struct path *path = path_list_topics(model);
+    for (int i = path->topic_count; i-- > 0;)
+        if (path->topics[i].takeaways != PATH_END)
+            return path->topics[i].takeaways;
+    return PATH_END;
+}
+
+uint32_t path_choose_home_cursor(const struct model *model, uint32_t step)
+{
+    if (step != PATH_BRIEF_STEP && !path_is_incident(model, step))
+        return step;
+    if (path_get_kind(home_of(model)->cursor) == PATH_TAKEAWAYS)
+        return home_of(model)->cursor;
+    return find_last_takeaways(model);
+}
+
+/* --- The next step ---------------------------------------------------------------------------- */
+
+static uint32_t find_unfinished_step(const struct model *model, uint32_t step)
+{
+    const struct path *path = path_list_topics(model);
+    bool is_past = step == PATH_END;
+    for (int i = 0; i < path->topic_count; i++)
+        for (int k = 0; k < path->topics[i].step_count; k++) {
+            uint32_t candidate = path->topics[i].steps[k];
+            if (is_past && path_get_kind(candidate) != PATH_ON_CALL &&
+                !is_step_done(model, candidate))
+                return candidate;
+            is_past |= candidate == step;
+        }
+    return PATH_END;
+}
+
+/* The search wraps around, because a learner may start with any topic. It does not return to an
+ * earlier topic whose answer has been seen, because the learner chose to skip that tour. */
+static uint32_t find_unfinished_story(const struct model *model, const struct path_topic *after)
+{
+    const struct path *path = path_list_topics(model);
+    int first = after ? (int)(after - path->topics) + 1 : 0;
+    for (int i = first; i < first + path->topic_count; i++) {
+        const struct path_topic *topic = &path->topics[i % path->topic_count];
+        if (topic->takeaways == PATH_END ||
+            (i >= path->topic_count && is_step_done(model, topic->takeaways)))
+            continue;
+        for (int k = 0; k < topic->required_count; k++)
+            if (!is_step_done(model, topic->steps[k]))
+                return topic->steps[k];
+    }
+    return PATH_END;
+}
+
+/* An incident never leads back to an earlier one, because the learner chose to skip that. */
+static uint32_t find_unfinished_incident(const struct model *model, uint32_t from)
+{
+    uint32_t index = 0;
+    if (path_is_incident(model, from))
+        index = from % PATH_KIND_STEPS + 1;
+
+    for (; index < home_get_drills(model)->count; index++) {
+        const uint32_t step = path_make_step(PATH_DRILL, index);
+        if (path_is_incident(model, step) && !is_step_done(model, step))
+            return step;
+    }
+    return PATH_END;
+}
+
+/* `from` is the takeaways of a topic, the brief, the last incident, or PATH_END. */
+static uint32_t find_step_after_story(const struct model *model, uint32_t from)
+{
+    uint32_t step = find_unfinished_story(model, path_find_topic(model, from, NULL));
+    if (step != PATH_END)
+        return step;
+
+    if (from != PATH_BRIEF_STEP && find_last_takeaways(model) != PATH_END &&
+        path_has_brief(model) && !path_has_passed_brief(model))
+        return PATH_BRIEF_STEP;
+
+    step = find_unfinished_incident(model, from);
+    if (step != PATH_END && find_last_takeaways(model) != PATH_END)
+        return step;
+
+    step = find_unfinished_step(model, PATH_END);
+    while (path_get_kind(step) == PATH_TOUR &&
+           path_find_topic(model, step, NULL)->takeaways != PATH_END)
+        step = find_unfinished_step(model, step);
+    return step;
+}
+
+/* Another topic's drill or lesson would be unrelated, so the rest of this topic comes first. A
+ * drill can end without a pass, so it never leads back, or two of them would form a loop. */
+static uint32_t find_step_after_optional(const struct model *model, const struct path_topic *topic,
+                                         uint32_t step)
+{
+    const uint32_t next = find_unfinished_step(model, step);
+    int position = 0;
+    const struct path_topic *next_topic = path_find_topic(model, next, &position);
+    if (!next_topic || next_topic == topic || position < next_topic->required_count ||
+        path_get_kind(step) == PATH_DRILL)
+        return next;
+
+    for (int i = topic->required_count; topic->steps[i] != step; i++)
+        if (!is_step_done(model, topic->steps[i]))
+            return topic->steps[i];
+    return next;
+}
+
+uint32_t path_find_next(const struct model *model, uint32_t step)
+{
+    int position = 0;
+    const struct path_topic *topic = path_find_topic(model, step, &position);
+    if (path_is_incident(model, step) && find_unfinished_incident(model, step) != PATH_END)
+        return find_unfinished_incident(model, step);
+    if (step == PATH_END || step == PATH_BRIEF_STEP || path_get_kind(step) == PATH_TAKEAWAYS ||
+        path_is_incident(model, step))
+        return find_step_after_story(model, step);
+    if (!topic || topic->takeaways == PATH_END)
+        return find_unfinished_step(model, step);
+    if (position >= topic->required_count)
+        return find_step_after_optional(model, topic, step);
+
+    while (++position < topic->required_count)
+        if (!is_step_done(model, topic->steps[position]))
+            return topic->steps[position];
+    return topic->takeaways;
+}
+
+/* "Next" alone would not say where the button leads, so the short label is the title. */
+static struct path_link make_link_to_brief(void)
+{
+    struct path_link link = {.step = PATH_BRIEF_STEP, .short_label = &path_brief_title};
+    for (enum language language = 0; language < LANGUAGES; language++)
+        text_printf(&TEXT(link.label[language]), "%s: %s",
+                    path_kinds[PATH_BRIEF].button.in[language], path_brief_title.in[language]);
+    return link;
+}
+
+static struct path_link make_link_to_incident(const struct model *model, uint32_t step)
+{
+    struct path_link link = {.step = step, .short_label = &path_kinds[PATH_ON_CALL].button};
+    for (enum language language = 0; language < LANGUAGES; language++)
+        text_printf(&TEXT(link.label[language]), "%s: %s", link.short_label->in[language],
+                    path_get_drill(model, step)->title[language]);
+    return link;
+}
+
+struct path_link path_make_link(const struct model *model, uint32_t from, uint32_t to)
+{
+    static const struct words next_topic = {{"Next topic", "다음 주제"}};
+    static const struct words finish = {{"Finish and go home", "마치고 홈으로"}};
+    if (to == PATH_BRIEF_STEP)
+        return make_link_to_brief();
+    if (path_is_incident(model, to))
+        return make_link_to_incident(model, to);
+
+    int position = 0;
+    const struct path_topic *topic = path_find_topic(model, to, &position);
+    const struct path_topic *previous = path_find_topic(model, from, NULL);
+    /* After the last takeaways, the path returns to a topic that is no longer the next one. */
+    const bool goes_forward = previous && path_get_kind(from) != PATH_TAKEAWAYS;
+    const bool changes_topic =
+        topic && topic != previous && (goes_forward || position < topic->required_count);
+
+    struct path_link link = {.step = to, .short_label = &finish};
+    if (topic)
+        link.short_label = changes_topic ? &next_topic : &path_kinds[to / PATH_KIND_STEPS].button;
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        struct text label = TEXT(link.label[language]);
+        text_add(&label, link.short_label->in[language]);
+        if (topic)
+            text_printf(&label, ": %s",
+                        changes_topic ? topic->name.in[language]
+                                      : path_describe_step(model, to, language).title);
+    }
+    return link;
+}
+
+struct path_link path_make_answer_link(const struct model *model,
+                                       const struct experiment *experiment)
+{
+    const struct home *home = home_of(model);
+    if (!experiment->is_built_in)
+        return (struct path_link){0};
+
+    /* Any other answer of a topic leads to its main one, unless that has been seen. */
+    uint32_t step = path_find_question(model, experiment, questions_find_selected(experiment));
+    if (step == PATH_END)
+        step = path_find_story(model, experiment->name);
+    if (step != PATH_END)
+        return path_make_link(model, step, path_find_next(model, step));
+
+    for (uint32_t i = 0; i < home->lesson_count; i++)
+        if (experiment_is_named_by_lesson(experiment, home->lessons[i]))
+            return path_make_link(model, i, home->done[i] ? path_find_next(model, i) : i);
+    return (struct path_link){0};
+}
+
+void path_select(struct model *model, uint32_t step)
+{
+    model_home(model);
+    /* The list of chapters has no row that could show the takeaways. */
+    home_of(model)->by_chapter &= path_get_kind(step) != PATH_TAKEAWAYS;
+    home_of(model)->is_in_topic &= step != PATH_END;
+    home_select(model, step == PATH_END ? home_next(model) : step);
+}
+
+void path_open(struct model *model, uint32_t step)
+{
+    path_select(model, step);
+    if (path_get_kind(step) < PATH_TAKEAWAYS)
+        screen_enter(model, path_kinds[step / PATH_KIND_STEPS].screen, PATH_ENTRY + step);
+}

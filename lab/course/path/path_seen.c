@@ -1,0 +1,201 @@
+/* Remembers the tours and answers that the learner has seen. See path.h. */
+#include <string.h>
+
+#include "lab/course/experiment/lesson_names.h"
+#include "lab/course/experiment/questions.h"
+#include "lab/course/experiment/topics.h"
+#include "lab/course/path/path_items.h"
+
+/* Results are stored by name, so they survive a change of a file's order. */
+static const char *const seen_topics[PATH_KINDS] = {
+    [PATH_TOUR] = "seen-tour", [PATH_ANSWER] = "seen-answer"};
+
+struct seen_set {
+    uint32_t items;
+    bool is_loaded;
+};
+
+static const struct state_type seen_sets_type = {
+    sizeof(struct seen_set[PATH_KINDS * PATH_KIND_STEPS])};
+
+/* Returns NULL after the last item. Without a tour, Try it is free play, which has no name. */
+static const char *get_item_name(const struct experiment *experiment, enum path_kind kind, int item)
+{
+    if (kind == PATH_ANSWER)
+        return item < questions_count(experiment) ? questions_get_name(experiment, item) : NULL;
+    if (item < experiment->tour_count)
+        return experiment->tours[item].name;
+    return item == 0 ? "" : NULL;
+}
+
+static struct saved_result make_seen_result(const struct experiment *experiment,
+                                            enum path_kind kind, int item)
+{
+    struct saved_result result = {.number = 1};
+    text_add(&TEXT(result.topic), seen_topics[kind]);
+    text_add(&TEXT(result.subject), experiment->name);
+    text_add(&TEXT(result.name), get_item_name(experiment, kind, item));
+    return result;
+}
+
+static uint32_t *get_seen_set(const struct model *model, enum path_kind kind, int index)
+{
+    const struct experiment *experiment = home_get_loaded_experiments(model)->items[index];
+    struct seen_set *sets = model_state(model, &seen_sets_type);
+    struct seen_set *set = &sets[path_make_step(kind, (uint32_t)index)];
+    for (int i = 0; !set->is_loaded && get_item_name(experiment, kind, i); i++) {
+        struct saved_result result = make_seen_result(experiment, kind, i);
+        if (progress_result_find(model->progress, &result, result.words, sizeof result.words))
+            set->items |= bitset_of(i);
+    }
+    set->is_loaded = true;
+    return &set->items;
+}
+
+/* Returns the set that holds the named item, if it exists. An empty name means the first. */
+static uint32_t find_named_item(const struct experiment *experiment, enum path_kind kind,
+                                const char *name)
+{
+    const char *candidate;
+    for (int i = 0; (candidate = get_item_name(experiment, kind, i)) != NULL; i++)
+        if (!name[0] || strcmp(candidate, name) == 0)
+            return bitset_of(i);
+    return 0;
+}
+
+/* Returns the set of the experiment's tours, or answers, that the lesson shows. */
+static uint32_t find_lesson_items(const struct experiment *experiment, enum path_kind kind,
+                                  const struct lesson *lesson)
+{
+    const struct experiment_lesson_names names = experiment_read_lesson_names(lesson);
+    bool is_tour = kind == PATH_TOUR;
+    if (strcmp(experiment->name, is_tour ? names.experiment : names.answer_experiment) != 0)
+        return 0;
+    return find_named_item(experiment, kind, is_tour ? names.tour : names.question);
+}
+
+static uint32_t list_seen_items(const struct model *model, enum path_kind kind, int experiment)
+{
+    const struct home *home = home_of(model);
+    uint32_t seen = *get_seen_set(model, kind, experiment);
+    for (uint32_t i = 0; i < home->lesson_count; i++)
+        if (home->done[i])
+            seen |= find_lesson_items(home_get_loaded_experiments(model)->items[experiment], kind,
+                                      home->lessons[i]);
+    return seen;
+}
+
+bool path_has_seen(const struct model *model, enum path_kind kind, int experiment, int item)
+{
+    const struct home_experiments *experiments = home_get_loaded_experiments(model);
+    if (kind != PATH_ANSWER)
+        return bitset_contains(list_seen_items(model, kind, experiment), item);
+
+    for (int i = 0; i < (int)experiments->searchable_count; i++)
+        for (int k = 0; k < questions_count(experiments->items[i]); k++)
+            if (topics_is_same_question(experiments->items[experiment], item, experiments->items[i],
+                                        k) &&
+                bitset_contains(list_seen_items(model, kind, i), k))
+                return true;
+    return false;
+}
+
+bool path_has_seen_in_lesson(const struct model *model, enum path_kind kind,
+                             const struct lesson *lesson)
+{
+    const struct home_experiments *experiments = home_get_experiments(model);
+    for (int i = 0; i < (int)experiments->searchable_count; i++) {
+        uint32_t items = find_lesson_items(experiments->items[i], kind, lesson);
+        if (items)
+            return path_has_seen(model, kind, i, __builtin_ctz(items)) ||
+                   path_has_covered(model, lesson, "");
+    }
+    return false;
+}
+
+/* A tick that an earlier tour or a lesson has earned does not count here. */
+static bool has_played_item(const struct model *model, const struct path_item *item)
+{
+    return item->tour && bitset_contains(*get_seen_set(model, PATH_TOUR, item->experiment_index),
+                                         (int)(item->tour - item->experiment->tours));
+}
+
+bool path_has_covered(const struct model *model, const struct lesson *lesson, const char *question)
+{
+    const struct path_items *list = path_list_items(model);
+    for (const struct path_item *item = list->items; item < list->items + list->count; item++) {
+        if (!has_played_item(model, item))
+            continue;
+        for (int i = 0; i < item->tour->cover_count; i++) {
+            const struct tour_cover *cover = &item->tour->covers[i];
+            if (topics_names_lesson(cover->lesson, lesson) &&
+                strcmp(cover->question ? cover->question : "", question) == 0)
+                return true;
+        }
+    }
+    return false;
+}
+
+void path_report_save_failure(struct model *model)
+{
+    char trouble[sizeof model->trouble] = "";
+    if (progress_words(model->progress, model->language, &TEXT(trouble))) {
+        memcpy(model->trouble, trouble, sizeof trouble);
+        model_tell(model, "%s", trouble);
+    }
+}
+
+bool path_store_result_text(struct model *model, const struct saved_result *result,
+                            const char *text)
+{
+    const bool is_stored =
+        progress_result_text(model->progress, result, text, model->wall_ms ? model->wall_ms() : 0);
+    path_report_save_failure(model);
+    return is_stored;
+}
+
+void path_store_result(struct model *model, const struct saved_result *result)
+{
+    path_store_result_text(model, result, result->words);
+}
+
+void path_store_guess(struct model *model, const struct experiment *experiment,
+                      const struct tour_guess *guess, int choice)
+{
+    struct saved_result result = {.topic = "tour-guess"};
+    text_add(&TEXT(result.subject), experiment->name);
+    text_add(&TEXT(result.name), guess->name);
+    if (!experiment->is_built_in ||
+        progress_result_find(model->progress, &result, result.words, sizeof result.words))
+        return;
+
+    result.number = choice;
+    text_add(&TEXT(result.words), guess->choices[choice].label.in[LANGUAGE_EN]);
+    path_store_result(model, &result);
+}
+
+void path_mark_seen(struct model *model, enum path_kind kind, const struct experiment *experiment,
+                    int item)
+{
+    if (!experiment->is_built_in || !get_item_name(experiment, kind, item))
+        return;
+    int index = home_find_experiment(model, experiment->name);
+    if (index == EXPERIMENT_NONE || bitset_contains(*get_seen_set(model, kind, index), item))
+        return;
+
+    uint32_t cursor = home_of(model)->cursor;
+    bool was_open =
+        path_get_item(model, cursor) && !path_describe_step(model, cursor, LANGUAGE_EN).is_done;
+    const struct saved_result result = make_seen_result(experiment, kind, item);
+    path_store_result(model, &result);
+    *get_seen_set(model, kind, index) |= bitset_of(item);
+    if (was_open && path_describe_step(model, cursor, LANGUAGE_EN).is_done)
+        home_select(model, path_find_next(model, cursor));
+}
+
+/* Each set is read from the progress when it is next needed. */
+void path_restore_seen(struct model *model)
+{
+    memset(model_state(model, &seen_sets_type), 0, seen_sets_type.bytes);
+    home_restore_drills(model);
+}

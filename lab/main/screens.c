@@ -1,0 +1,33 @@
+/* Defines the table of the lab's screens. */
+#include "lab/main/screens.h"
+
+#include "lab/modes/lesson/fix/fix.h"
+#include "lab/modes/lesson/flow/search_hit.h"
+#include "lab/modes/lesson/steps/work.h"
+#include "lab/modes/meeting/meeting.h"
+
+/* Home comes first. Selecting a component opens the first screen that accepts it, so the
+ * inspector, which accepts any, comes after served_screen. Keys that screens offer elsewhere are
+ * listed in this order. */
+const struct screen *const screens[] = {
+    &home_screen, &language_screen, &sandbox_screen,
+    /* Design briefs, which receive a build command before the world screen does. */
+    &briefs_screen, &design_screen, &level_screen,
+    /* Any world. */
+    &world_screen, &event_log_screen, &menu_screen, &found_screen, &search_entry, &passage_screen,
+    /* On call. */
+    &incident_list_screen, &phone_screen, &call_screen, &retro_screen, &drill_screen,
+    &drill_result_screen, &drill_question_screen, &drill_ending_screen,
+    /* Analyses. */
+    &project_screen, &spof_report_screen, &limit_screen,
+    /* Experiments. */
+    &experiment_screen,
+    /* Lessons. */
+    &lesson_screen, &lesson_hit_screen, &explore_step_screen, &try_screen, &guess_screen,
+    &watch_screen, &explain_screen, &fix_screen, &replay_screen, &work_screen, &values_screen,
+    &review_screen, &meeting_screen, &takeaway_screen, &what_if_screen, &conclusion_screen,
+    &text_answer_screen, &discussion_screen, &summary_screen, &guest_screen,
+    /* A single component. */
+    &served_screen, &inspector_screen, &trace_entry, &code_entry,
+    /* Embedded in another web page. */
+    &embed_screen, NULL};

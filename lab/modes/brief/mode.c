@@ -1,0 +1,77 @@
+/* The row of System design in the table of modes. */
+#include "lab/modes/brief/mode.h"
+
+#include "lab/modes/brief/rules/brief.h"
+#include "lab/modes/brief/screen.h"
+
+static void brief_mode_append_item_title(struct text *to, const char *path, enum language language,
+                                         struct text *error_text)
+{
+    struct brief *brief = brief_open(path, language, error_text);
+    if (brief)
+        text_add(to, brief->text[language].title);
+    brief_close(brief);
+}
+
+static uint32_t brief_mode_check(const char *folder, const struct mode_check *check)
+{
+    return brief_check(folder, check->seeds, check->language, check->report, NULL);
+}
+
+static bool brief_mode_open(struct model *model, const struct mode_target *target)
+{
+    const struct address *address = target->address;
+    if (!design_screen_open(model, target->path))
+        return false;
+
+    if (address)
+        level_follow_link(model, address->level, address->has_changes ? address->changes : NULL);
+    else
+        level_follow_link(model, target->item, NULL);
+    return true;
+}
+
+static int brief_mode_run_plain(const struct mode_target *target, const struct launcher *launcher)
+{
+    char *arguments[] = {"brief", (char *)target->path, NULL};
+    return brief_command(2, arguments, launcher);
+}
+
+static bool brief_mode_is_shown(const struct model *model)
+{
+    return model->screen == &level_screen;
+}
+
+static bool brief_mode_append_address(struct text *to, const struct model *model)
+{
+    text_add_char(to, '#');
+    level_append_address(to, model, true);
+    return true;
+}
+
+static bool brief_mode_append_history_key(struct text *to, const struct model *model)
+{
+    text_add_char(to, '#');
+    level_append_address(to, model, false);
+    return true;
+}
+
+static const struct mode_list brief_mode_lists[] = {
+    {"briefs", &briefs_screen, .title = {{"Design briefs", "설계 과제"}}}, {0}};
+
+const struct mode brief_mode = {
+    .name = "brief",
+    .kind = {{"brief", "설계"}},
+    .shelf = SHELF_BRIEFS,
+    .recognizes = brief_is_folder,
+    .append_item_title = brief_mode_append_item_title,
+    .check = MODE_CHECK(brief_mode_check),
+    .default_seeds = 1, /* One seed of a brief is many runs of large worlds. */
+    .open = brief_mode_open,
+    .run_plain = brief_mode_run_plain,
+    .lists = brief_mode_lists,
+    .is_shown = brief_mode_is_shown,
+    .append_address = brief_mode_append_address,
+    .append_history_key = brief_mode_append_history_key,
+    .append_title = level_append_title,
+};

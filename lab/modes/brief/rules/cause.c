@@ -1,0 +1,159 @@
+/* Matches a brief's declared causes against the facts that a failing run has recorded. */
+#include "lab/modes/brief/rules/internal.h"
+
+#include "sim/client/request_facts.h"
+#include "sim/ledger/write_totals.h"
+
+static const char *const cause_fact_names[] = {
+    [FACT_MISSED] = "missed", [FACT_LOST] = "lost", [FACT_WAITING] = "waiting"};
+
+static const char *const cause_missed_names[CAUSE_DEAD_CONNECTION + 1] = {
+    [MISSED_AWAY] = "away",
+    [MISSED_DROPPED] = "dropped",
+    [MISSED_CLOSED] = "slow_consumer",
+    [MISSED_FAILED] = "call_failed",
+    [MISSED_SERVER] = "server_died",
+    [MISSED_LOST] = "connection_closed",
+    [MISSED_ELSEWHERE] = "elsewhere",
+    [MISSED_BUS] = "publish_failed",
+    [MISSED_BEHIND] = "slow_subscriber",
+    [MISSED_RETURNED] = "returned",
+    [CAUSE_DEAD_CONNECTION] = "dead_connection"};
+
+static const char *const cause_lost_names[LOST_CAUSES] = {
+    [LOST_KILL] = "kill",       [LOST_POWER] = "power",   [LOST_DISK] = "disk",
+    [LOST_DEMOTED] = "demoted", [LOST_BEHIND] = "behind", [LOST_RESYNC] = "resync"};
+
+enum cause_fact cause_find_fact(const char *word)
+{
+    for (enum cause_fact fact = FACT_MISSED; fact <= FACT_WAITING; fact++)
+        if (strcmp(word, cause_fact_names[fact]) == 0)
+            return fact;
+    return FACT_METRIC;
+}
+
+/* Returns NULL if a brief cannot name this reason. */
+static const char *cause_name_reason(enum cause_fact fact, unsigned reason)
+{
+    if (fact == FACT_MISSED && reason <= CAUSE_DEAD_CONNECTION)
+        return cause_missed_names[reason];
+    if (fact == FACT_LOST && reason < LOST_CAUSES)
+        return cause_lost_names[reason];
+    if (fact == FACT_WAITING && reason < FAILURE_REASONS)
+        return failure_reason_name((enum failure_reason)reason);
+    return NULL;
+}
+
+int cause_find_reason(enum cause_fact fact, const char *word)
+{
+    for (unsigned reason = 0; reason < 32; reason++) {
+        const char *name = cause_name_reason(fact, reason);
+        if (name && strcmp(name, word) == 0)
+            return (int)reason;
+    }
+    return -1;
+}
+
+bool cause_finder_init(struct cause_finder *finder, const struct brief *brief, uint64_t changes,
+                       struct world *world, uint32_t *line, struct error *error)
+{
+    finder->levels = brief->levels;
+    finder->changes = changes;
+
+    for (uint32_t i = 0; i < brief->levels->cause_count; i++) {
+        const struct level_cause *cause = &brief->levels->causes[i];
+        for (uint32_t k = 0; k < cause->condition_count; k++) {
+            const struct cause_condition *condition = &cause->conditions[k];
+            struct watch *watch = &finder->watches[i][k];
+            *line = condition->line;
+            watch->allows_absent = true;
+            if (condition->fact == FACT_METRIC &&
+                !watch_resolve(watch, world, condition->metrics, condition->comparison,
+                               condition->threshold, error))
+                return false;
+        }
+    }
+    return true;
+}
+
+static void cause_count_missed(const struct world *world,
+                               uint64_t counts[CAUSE_DEAD_CONNECTION + 1])
+{
+    memset(counts, 0, (CAUSE_DEAD_CONNECTION + 1) * sizeof *counts);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        const struct delivery_sums sums = deliveries_of(world, id);
+        for (unsigned reason = 0; reason < MISSED_CAUSES; reason++)
+            counts[reason] += sums.missed[reason];
+        counts[CAUSE_DEAD_CONNECTION] += sums.undeliverable;
+    }
+}
+
+void cause_finder_mark(struct cause_finder *finder, const struct world *world)
+{
+    cause_count_missed(world, finder->missed_at_mark);
+}
+
+/* Returns the most frequent reason as a bit, or 0 if nothing was missed. */
+static uint32_t cause_find_missed(const struct cause_finder *finder, const struct world *world,
+                                  bool counts_from_mark)
+{
+    uint64_t counts[CAUSE_DEAD_CONNECTION + 1];
+    int64_t max_count = 0;
+    uint32_t found = 0;
+    cause_count_missed(world, counts);
+
+    for (unsigned reason = 0; reason <= CAUSE_DEAD_CONNECTION; reason++) {
+        int64_t count = (int64_t)counts[reason];
+        if (counts_from_mark)
+            count -= (int64_t)finder->missed_at_mark[reason];
+        if (count <= max_count)
+            continue;
+        max_count = count;
+        found = 1U << reason;
+    }
+    return found;
+}
+
+/* The first condition on a metric supplies the figure that the sentence quotes. */
+static bool cause_test_conditions(const struct cause_finder *finder, uint32_t index,
+                                  struct world *world, const uint32_t recorded[],
+                                  struct value *figure)
+{
+    const struct level_cause *cause = &finder->levels->causes[index];
+    for (uint32_t i = cause->condition_count; i-- > 0;) {
+        const struct cause_condition *condition = &cause->conditions[i];
+        const struct watch *watch = &finder->watches[index][i];
+        if (condition->fact != FACT_METRIC) {
+            if (!(condition->reasons & recorded[condition->fact]))
+                return false;
+        } else if (!watch_read(watch, world, figure) ||
+                   !condition_compare(figure->number, watch->condition.number, &watch->condition)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void cause_finder_explain(const struct cause_finder *finder, struct world *world,
+                          const struct brief_requirement *requirement, bool counts_from_mark,
+                          struct brief_finding *finding)
+{
+    const struct write_totals writes = write_totals_compute(world);
+    const struct request_facts requests = request_facts_compute(world);
+    const uint32_t recorded[] = {[FACT_MISSED] = cause_find_missed(finder, world, counts_from_mark),
+                                 [FACT_LOST] = 1U << write_totals_find_cause(&writes, NULL),
+                                 [FACT_WAITING] =
+                                     1U << requests.blocker.reason | 1U << requests.failure.reason};
+    char metric[3 * NAME_BYTES] = "", unknown[CHANGE_NAME_BYTES];
+    text_add_bytes(&TEXT(metric), requirement->metrics, strcspn(requirement->metrics, "+"));
+
+    for (uint32_t i = 0; i < finder->levels->cause_count && !finding->cause; i++) {
+        const struct level_cause *cause = &finder->levels->causes[i];
+        finding->cause_value = finding->measured;
+        if (word_listed(metric, cause->metrics) &&
+            (!cause->designs ||
+             template_test_condition(finder->levels, finder->changes, cause->designs, unknown)) &&
+            cause_test_conditions(finder, i, world, recorded, &finding->cause_value))
+            finding->cause = cause;
+    }
+}

@@ -1,0 +1,239 @@
+/* Internal declarations shared by the files in lab/modes/brief/rules. */
+#ifndef LAB_MODES_BRIEF_RULES_INTERNAL_H
+#define LAB_MODES_BRIEF_RULES_INTERNAL_H
+
+#include <string.h>
+
+#include "lab/base/words/words.h"
+#include "lab/course/lesson/reading.h"
+#include "lab/modes/brief/rules/levels.h"
+#include "sim/net/deliveries.h"
+
+/* The destination for an error message. */
+struct message_writer {
+    struct text *to;
+    enum language language;
+    const char *file; /* If NULL, messages give only the line number. */
+};
+
+/* Appends the English or the Korean message, with up to four strings for {0} to {3}. Always
+ * returns false. */
+#define WRITE_MESSAGE(saying, en, ko, ...)                                                         \
+    brief_write_message(saying, en, ko, (const char *const[4]){__VA_ARGS__})
+bool brief_write_message(const struct message_writer *writer, const char *en, const char *ko,
+                         const char *const arguments[4]);
+/* Appends the "FILE:LINE:1: " prefix. */
+void brief_write_location(const struct message_writer *writer, uint32_t line);
+
+char *brief_strdup(const char *string); /* Aborts if allocation fails. */
+static inline bool word_is(const struct command *command, unsigned i, const char *word)
+{
+    return strcmp(command_word(command, i), word) == 0;
+}
+/* Returns the index of the command's first word after any `at`, `after` or `every` prefixes. It
+ * is 0 if the command is not scheduled. */
+unsigned brief_skip_schedule_words(const struct command *command);
+
+#define LEVEL_MAX_LINES 2048
+
+/* The structure of the English fences for levels, which the Korean ones must repeat. */
+struct level_outline {
+    uint64_t hashes[LEVEL_MAX_LINES];
+    uint32_t count;
+};
+
+/* The state for parsing a brief's `lab` code fences, passed as reading->more->user
+ * (lab_blocks.c). The English file is read first. */
+struct fence_state {
+    struct brief *brief;
+    enum language language;
+    uint32_t trial_count, requirement_count; /* The numbers read so far in this language. */
+    uint32_t change_count, level_count, cause_count, level_line_count;
+    unsigned budget_currencies; /* Bit 0 is set if a level's budget is in USD, and bit 1 for KRW. */
+    struct level_outline *outline;
+    bool has_cheaper;
+};
+bool brief_parse_fence(struct reading *reader, unsigned heading, const char *info, char *lines,
+                       uint32_t line);
+
+struct fence {
+    struct reading *reader;
+    struct fence_state *state;
+    struct command command; /* The current line. */
+    struct text lines;
+    uint64_t now_ns, mark_ns;
+    uint32_t first_requirement, note_count;
+};
+
+/* The functions that report an error at the current line return false. */
+bool fence_fail(struct fence *fence, const struct error_code *id, const char *a, const char *b);
+bool fence_report(struct fence *fence, const char *en, const char *ko, const char *argument);
+bool fence_report_usage(struct fence *fence, const char *usage);
+bool fence_report_too_many(struct fence *fence, const char *name, unsigned max_count);
+bool fence_split_line(struct fence *fence, const char *source, uint32_t number);
+/* Checks that a condition on changes names only those that earlier fences have declared. */
+bool fence_check_condition(struct fence *fence, const char *condition);
+
+/* --- Levels (level_blocks.c, template.c and check_levels.c) ----------------------------------- */
+
+bool level_fence_is_known(const struct command *header);
+bool level_fence_parse(struct fence *fence, char *lines);
+void levels_free(struct brief_levels *levels);
+
+/* A condition is a list of terms that must all hold. `a|b` needs either change, and `!a|b` neither.
+ * `unknown` receives a name that is no change, and is otherwise "". */
+bool template_test_condition(const struct brief_levels *levels, uint64_t changes,
+                             const char *condition, char unknown[CHANGE_NAME_BYTES]);
+/* Returns NULL after reporting an error. The caller frees the result. */
+char *template_expand(const struct brief_levels *levels, const char *source, uint64_t changes,
+                      const struct message_writer *writer);
+
+struct check;
+/* Verifies the starting design, the solutions and the traps of every level. */
+void levels_check(const struct brief *brief, unsigned seeds, struct check *check);
+
+/* --- Designs (design.c) ----------------------------------------------------------------------- */
+
+struct design {
+    /* The lines that build the system. Other lines are blanked, which preserves line numbers. */
+    char *script;
+    struct session *session;
+    struct world *world; /* The built world. */
+    bool has_seed;       /* The design has a `seed` line. */
+    uint64_t seed;       /* The seed of world.lab, set by design_validate. */
+    uint32_t ignored_line;
+};
+
+/* Builds a design. `is_brief_world` is true for the brief's own world.lab. Call design_close
+ * even on failure. */
+bool design_open(struct design *design, const struct brief *brief, const char *text,
+                 bool is_brief_world, const struct message_writer *writer);
+void design_close(struct design *design);
+/* Builds a design of a brief with levels. Its author wrote every line, so no constraints apply. */
+bool design_open_changes(struct design *design, const struct brief *brief, uint64_t changes,
+                         const struct message_writer *writer);
+/* Builds a learner's design and checks it against the brief's constraints (fixed_constraints.c). */
+bool design_validate(struct design *design, const struct brief *brief, const char *text,
+                     const struct message_writer *writer);
+
+/* Computes the cost of the design's hosts, and whether it is within the budget (cost.c). */
+bool design_cost(const struct brief *brief, const struct world *world, struct brief_result *result,
+                 const struct message_writer *writer);
+
+uint64_t design_sum_prices(const struct brief *brief, const struct world *world);
+
+/* Fills result->client_error (messages.c). */
+void design_find_startup_error(const struct world *world, struct brief_result *result);
+
+/* The brief's world and the design's world, which are being compared. */
+struct world_comparison {
+    const struct brief *brief;
+    const struct world *given, *design;
+    const struct message_writer *writer;
+};
+/* Returns whether `id` is a component that the brief provides, or a host that runs one,
+ * regardless of the host's name. */
+bool design_is_given(const struct brief *brief, const struct world *world, uint32_t id);
+/* Returns whether `yours` allows a design to change this setting of a component in world.lab. */
+bool brief_allows_setting(const struct brief *brief, const char *component, const char *key);
+/* Gets the value that one of the component's choices (stack=, op=) presets for this parameter.
+ * Returns false if no choice does. */
+bool design_preset(const struct world *world, uint32_t id, unsigned parameter, uint64_t *value);
+#define SETTING_BYTES 200
+const char *design_format_setting(char to[SETTING_BYTES], const struct world *world, uint32_t id,
+                                  unsigned parameter);
+/* Reports that a setting differs from the `given` value that the brief requires. Always returns
+ * false. */
+bool design_report_mismatch(const struct world_comparison *comparison, uint32_t id,
+                            unsigned parameter, const char *given);
+/* Checks that none of the learner's components is faster, or does less work, than those in
+ * world.lab (performance_constraints.c). */
+bool design_check_performance(const struct world_comparison *comparison);
+
+/* --- Sums of metrics (watch.c) ---------------------------------------------------------------- */
+
+#define MAX_SUM_TERMS 64 /* The maximum number of metrics in one sum. */
+
+struct watch {
+    struct metric_ref terms[MAX_SUM_TERMS];
+    uint32_t count;
+    bool peak;
+    /* The designs of a brief with levels differ in their components, so an absent one counts 0. */
+    bool allows_absent;
+    enum unit unit;
+    struct condition condition;
+};
+
+/* Resolves a sum such as a.b+*.c, and the value with which `comparison` compares it. */
+bool watch_resolve(struct watch *watch, struct world *world, const char *metrics,
+                   uint16_t comparison, const char *threshold, struct error *error);
+/* Returns false if no term has a value. */
+bool watch_read(const struct watch *watch, struct world *world, struct value *sum);
+
+/* --- The declared causes of a brief with levels (cause.c) ------------------------------------- */
+
+#define CAUSE_DEAD_CONNECTION MISSED_CAUSES /* One more reason for a missed delivery. */
+
+struct cause_finder {
+    const struct brief_levels *levels;
+    uint64_t changes;
+    struct watch watches[LEVELS_MAX_CAUSES][CAUSE_MAX_CONDITIONS];
+    uint64_t missed_at_mark[CAUSE_DEAD_CONNECTION + 1];
+};
+
+enum cause_fact cause_find_fact(const char *word);             /* Any other word is a metric. */
+int cause_find_reason(enum cause_fact fact, const char *word); /* Returns -1 if there is none. */
+/* On failure, `line` receives the line of the condition in en.md. */
+bool cause_finder_init(struct cause_finder *finder, const struct brief *brief, uint64_t changes,
+                       struct world *world, uint32_t *line, struct error *error);
+void cause_finder_mark(struct cause_finder *finder, const struct world *world);
+/* Stores the first cause that explains the failed requirement now, if there is one. */
+void cause_finder_explain(const struct cause_finder *finder, struct world *world,
+                          const struct brief_requirement *requirement, bool counts_from_mark,
+                          struct brief_finding *finding);
+
+/* --- Why a chat's messages did not arrive (delivery_cause.c) ---------------------------------- */
+
+/* These continue enum missed. */
+enum { DELIVERY_LATE = CAUSE_DEAD_CONNECTION + 1, DELIVERY_REASONS };
+
+struct delivery_tally {
+    uint32_t client; /* 0 unless the requirement limits one client's downtime or `missed`. */
+    bool is_downtime;
+    uint64_t offline_ns; /* How long most users were offline. `failures` omits that time. */
+    int64_t failures[DELIVERY_REASONS];
+    char pool_owner[NAME_BYTES];
+    uint64_t sampled_ns;
+    int64_t sampled[DELIVERY_REASONS];
+};
+
+void delivery_tally_init(struct delivery_tally *tally, const struct watch *watch,
+                         struct world *world);
+/* `is_counted` says whether the time since the last sample counts toward the requirement. */
+void delivery_tally_sample(struct delivery_tally *tally, const struct world *world,
+                           bool is_counted);
+/* Stores the cause of the failed requirement, unless its downtime was mainly time offline. */
+void delivery_tally_explain(const struct delivery_tally *tally, struct brief_finding *finding);
+void delivery_cause_append(const struct message_writer *writer, const struct delivery_cause *cause);
+
+/* --- A single run (run.c) --------------------------------------------------------------------- */
+
+struct running_trial;
+/* Returns the design's script followed by the trial's commands. The caller frees it. */
+char *run_script(const struct brief *brief, const char *design, const struct brief_run *run);
+/* Starts a run, which updates `run` and the findings of its trial's requirements. Returns NULL
+ * if the design is rejected. */
+struct running_trial *run_open(const struct brief *brief, const char *design, uint64_t seed,
+                               struct brief_run *run, struct brief_finding *findings,
+                               const struct message_writer *writer);
+enum brief_step run_step(struct running_trial *trial, uint64_t budget,
+                         const struct message_writer *writer);
+void run_close(struct running_trial *trial);
+/* Returns whether value `a` is worse than `b` for this requirement. */
+bool requirement_value_is_worse(const struct brief_requirement *requirement, int64_t a, int64_t b);
+
+/* Fills in `causes` for a requirement whose findings have been combined. */
+void brief_explain_failure(const struct brief *brief, struct brief_result *result,
+                           uint32_t requirement);
+
+#endif

@@ -1,0 +1,207 @@
+/* Chooses a level's hints, and reviews a design that has passed. See levels.h. */
+#include "lab/modes/brief/rules/internal.h"
+
+static uint64_t levels_find_nearest_solution(const struct level *level, uint64_t changes)
+{
+    uint64_t nearest = level->designs[0].changes;
+    for (uint32_t i = 1; i < level->design_count; i++) {
+        const struct level_design *design = &level->designs[i];
+        if (design->is_solution && levels_count_changes(design->changes ^ changes) <
+                                       levels_count_changes(nearest ^ changes))
+            nearest = design->changes;
+    }
+    return nearest;
+}
+
+/* Returns the first change of the first set that has any, or -1. */
+static int levels_pick_change(const uint64_t *sets, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (sets[i])
+            return __builtin_ctzll(sets[i]);
+    return -1;
+}
+
+static uint64_t levels_find_savings(const struct brief *brief, uint64_t changes, uint64_t extras)
+{
+    const uint64_t cost = levels_compute_cost(brief, changes);
+    uint64_t savings = 0;
+    for (uint32_t i = 0; i < brief->levels->change_count; i++)
+        if ((extras & levels_bit(i)) && levels_compute_cost(brief, changes ^ levels_bit(i)) < cost)
+            savings |= levels_bit(i);
+    return savings;
+}
+
+struct level_hint levels_choose_hint(const struct brief *brief, uint32_t level, uint64_t changes,
+                                     const struct level_cause *cause)
+{
+    const struct level *definition = levels_get(brief, level);
+    const uint64_t solution = levels_find_nearest_solution(definition, changes);
+    const uint64_t missing = solution & ~changes, extras = changes & ~solution;
+    uint64_t fix = 0, savings = 0;
+
+    for (uint32_t i = 0; cause && !fix && i < cause->fix_count; i++)
+        fix = (missing | extras) & levels_bit(cause->fixes[i]);
+    if (!cause && levels_compute_cost(brief, changes) > definition->budget)
+        savings = levels_find_savings(brief, changes, extras);
+
+    const uint64_t choices[] = {fix, savings, missing & definition->offered, missing, extras};
+    int change = levels_pick_change(choices, sizeof choices / sizeof *choices);
+    if (change < 0)
+        return (struct level_hint){.change = -1};
+
+    /* A full list has a change that the solution lacks, and that one has to go first. */
+    const bool turns_on = missing & levels_bit((uint32_t)change);
+    if (turns_on &&
+        !levels_is_within_limit(brief, level, levels_toggle(brief, changes, (uint32_t)change)))
+        return (struct level_hint){__builtin_ctzll(extras & definition->offered), false};
+    return (struct level_hint){change, turns_on};
+}
+
+void levels_append_question(struct text *to, const struct brief *brief, struct level_hint hint,
+                            enum language language)
+{
+    if (hint.change < 0) {
+        text_add(to, tr(language, "Nothing is missing, so run this design.",
+                        "빠진 것이 없으니 이 설계를 실행해 보세요."));
+        return;
+    }
+
+    const struct level_change *change = &brief->levels->changes[hint.change];
+    if (hint.turns_on)
+        text_add(to, change->question[language]);
+    else if (change->doubt[language])
+        text_add(to, change->doubt[language]);
+    else
+        text_add(to, tr(language, "Which of your changes could this design do without?",
+                        "선택한 변경 중 없어도 되는 것은 무엇일까요?"));
+}
+
+void levels_append_answer(struct text *to, const struct brief *brief, struct level_hint hint,
+                          enum language language)
+{
+    if (hint.change < 0) {
+        levels_append_question(to, brief, hint, language);
+        return;
+    }
+
+    const char *format = tr(language, "Turn off \"{0}\".", "\"{0}\" 항목을 끄세요.");
+    if (hint.turns_on)
+        format = tr(language, "Turn on \"{0}\".", "\"{0}\" 항목을 켜세요.");
+    TEXT_TEMPLATE(to, format, brief->levels->changes[hint.change].title[language]);
+}
+
+uint64_t levels_find_extras(const struct brief *brief, uint32_t level, uint64_t changes)
+{
+    const struct level *definition = levels_get(brief, level);
+    for (uint32_t i = 0; i < definition->design_count; i++) {
+        const uint64_t needed = definition->designs[i].changes & definition->offered;
+        if (definition->designs[i].is_solution && (changes & needed) == needed)
+            return changes & definition->offered & ~needed;
+    }
+    return 0;
+}
+
+void levels_append_excess(struct text *to, const struct brief *brief,
+                          const struct brief_result *result, enum language language)
+{
+    char cost[48] = "", budget[48] = "";
+    brief_money_add(&TEXT(cost), brief, result->cost, language);
+    brief_money_add(&TEXT(budget), brief, result->budget, language);
+
+    if (!result->within_budget)
+        TEXT_TEMPLATE(to,
+                      tr(language, "The design costs {0} a month, but the budget is {1}.",
+                         "설계 비용은 월 {0}인데 예산은 {1}입니다."),
+                      cost, budget);
+    else if (!result->within_limit)
+        text_printf(to,
+                    tr(language, "This level allows only %u of its changes.",
+                       "이 레벨의 변경은 %u개까지만 선택할 수 있습니다."),
+                    levels_get(brief, result->level)->max_changes);
+}
+
+static void levels_append_goal(struct text *to, const struct brief *brief,
+                               const struct brief_result *result, uint32_t index,
+                               enum language language)
+{
+    const struct brief_requirement *requirement = &brief->requirements[index];
+    const struct brief_finding *finding = &result->requirements[index];
+    const char *verdict = tr(language, "FAIL", "실패");
+    if (finding->passed)
+        verdict = tr(language, "pass", "통과");
+    text_printf(to, "  %s   %s: ", verdict, requirement->description[language]);
+
+    if (!finding->passed && finding->since_ns == TIME_NEVER) {
+        brief_finding_add(to, brief, result, index, language);
+    } else {
+        brief_measured_cell_add(to, requirement, finding, language);
+        if (!finding->passed && result->runs[finding->run].component[0])
+            text_printf(to, " (%s)", result->runs[finding->run].component);
+    }
+    text_add_char(to, '\n');
+
+    const char *reason = brief_failure_reason(brief, result, index, language);
+    if (!finding->passed && reason)
+        text_printf(to, "         %s\n", reason);
+}
+
+void levels_append_report(struct text *to, const struct brief *brief,
+                          const struct brief_result *result, enum language language)
+{
+    const struct brief_trial *titled = NULL;
+    for (uint32_t goal = 0; goal < brief->requirement_count; goal++) {
+        const struct brief_trial *trial = &brief->trials[brief->requirements[goal].trial];
+        const uint32_t index = brief_goal_choose_requirement(brief, result->requirements, goal);
+        if (brief->requirements[goal].continues_goal || !result->requirements[index].done ||
+            (trial->first_level < result->level && result->requirements[index].passed))
+            continue;
+
+        if (trial != titled)
+            text_printf(to, tr(language, "Level %u: %s\n", "레벨 %u: %s\n"), trial->first_level,
+                        trial->title[language]);
+        titled = trial;
+        levels_append_goal(to, brief, result, index, language);
+    }
+
+    const size_t used = to->used;
+    levels_append_excess(to, brief, result, language);
+    if (to->used > used)
+        text_add_char(to, '\n');
+}
+
+static void levels_append_alternative(struct text *to, const struct brief *brief,
+                                      const struct level_design *design, uint64_t own_cost,
+                                      enum language language)
+{
+    const uint64_t cost = levels_compute_cost(brief, design->changes);
+    char amount[48] = "";
+    brief_money_add(&TEXT(amount), brief, cost, language);
+
+    const char *format = tr(language, "Another design ({0}): {1}", "다른 설계({0}): {1}");
+    if (cost < own_cost)
+        format = tr(language, "A cheaper design ({0}): {1}", "더 저렴한 설계({0}): {1}");
+    text_add(to, "\n\n");
+    TEXT_TEMPLATE(to, format, amount, design->trade_off[language]);
+}
+
+void levels_append_review(struct text *to, const struct brief *brief, uint32_t level,
+                          uint64_t changes, uint64_t unneeded, enum language language)
+{
+    const struct level *definition = levels_get(brief, level);
+    const uint64_t cost = levels_compute_cost(brief, changes);
+    text_add(to, definition->lesson[language]);
+
+    if (unneeded) {
+        text_add(to, tr(language, "\n\nYour design also passes without: ",
+                        "\n\n다음 변경은 없어도 통과합니다: "));
+        levels_append_titles(to, brief, unneeded, language);
+    }
+
+    for (uint32_t i = 0; i < definition->design_count; i++) {
+        const struct level_design *design = &definition->designs[i];
+        const bool is_same = !((design->changes ^ (changes & ~unneeded)) & definition->offered);
+        if (design->is_solution && design->trade_off[language] && !is_same)
+            levels_append_alternative(to, brief, design, cost, language);
+    }
+}

@@ -1,0 +1,301 @@
+/* Executes all runs of a design, either in threads or in time slices. Both give the same result. */
+#include "lab/modes/brief/rules/internal.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/session/runner/runner.h"
+
+#define REASON_BYTES 512
+
+struct outcome {
+    struct brief_finding findings[BRIEF_MAX_REQUIREMENTS];
+    char reason[REASON_BYTES]; /* The reason if the run was rejected. */
+};
+
+struct brief_worker {
+    uint32_t index;
+    struct running_trial *trial; /* NULL between runs. */
+};
+
+struct brief_trying {
+    const struct brief *brief;
+    struct brief_result *result;
+    enum language language;
+    uint64_t seed;
+    char *script;
+    struct outcome *outcomes; /* One for each run. */
+    struct runner *runner;
+    const char *rejection; /* The reason for the first rejected run, or NULL. */
+};
+
+static bool trial_targets_kind(const struct brief_trial *trial, const struct kind *kind)
+{
+    if (strcmp(trial->kind, "database") == 0)
+        return parameter_find(kind, "statement_cost") >= 0;
+    return kind_is_called(kind, trial->kind);
+}
+
+static bool trial_targets_host(const struct brief_trial *trial, const struct world *world,
+                               uint32_t host)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct component *component = component_at(world, id);
+        if (component_is_process(world, id) && component->machine == host &&
+            (list_has(trial->hosted, component->name) ||
+             list_has(trial->hosted, component_kind(world, id)->name)))
+            return true;
+    }
+    return false;
+}
+
+static bool trial_targets_component(const struct brief_trial *trial, const struct world *world,
+                                    uint32_t id)
+{
+    if (trial->each == EACH_HOST)
+        return trial_targets_host(trial, world, id);
+    return trial_targets_kind(trial, component_kind(world, id));
+}
+
+static void plan_trial(struct brief_result *result, const struct brief *brief, uint32_t index,
+                       const struct world *world, uint64_t changes)
+{
+    const struct brief_trial *trial = &brief->trials[index];
+    const struct brief_run run = {.trial = index,
+                                  .changes = changes,
+                                  .end_ns = trial->end_ns,
+                                  .failing_since_ns = TIME_NEVER};
+    if (trial->each == EACH_ONCE) {
+        result->runs[result->run_count++] = run;
+        return;
+    }
+
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        if (!trial_targets_component(trial, world, id) || design_is_given(brief, world, id))
+            continue;
+        struct brief_run *planned = &result->runs[result->run_count++];
+        *planned = run;
+        text_add(&TEXT(planned->component), component_at(world, id)->name);
+    }
+}
+
+/* A level's own trials come first, because they are the likeliest to fail. */
+static void plan_runs(struct brief_result *result, const struct brief *brief,
+                      const struct world *world, uint64_t changes)
+{
+    for (int is_earlier = 0; is_earlier <= 1; is_earlier++)
+        for (uint32_t i = 0; i < brief->trial_count; i++)
+            if (brief_trial_applies(&brief->trials[i], result->level) &&
+                (brief->trials[i].first_level < result->level) == is_earlier)
+                plan_trial(result, brief, i, world, changes);
+}
+
+/* Combines a requirement's findings from all runs. If its trial has no component to test, the
+ * requirement has no value and fails. */
+static struct brief_finding combine_findings(const struct brief_trying *evaluation, uint32_t index)
+{
+    const struct brief_requirement *requirement = &evaluation->brief->requirements[index];
+    const struct brief_result *result = evaluation->result;
+    struct brief_finding combined = {.since_ns = TIME_NEVER};
+    bool done = true, any = false;
+    for (uint32_t i = 0; i < result->run_count; i++) {
+        const struct brief_finding *finding = &evaluation->outcomes[i].findings[index];
+        if (result->runs[i].trial != requirement->trial)
+            continue;
+        done = done && result->runs[i].done;
+        if (!result->runs[i].done ||
+            (any &&
+             (!combined.passed ||
+              (finding->passed && !requirement_value_is_worse(requirement, finding->measured.number,
+                                                              combined.measured.number)))))
+            continue;
+        combined = *finding;
+        combined.run = i;
+        any = true;
+    }
+    combined.done = done;
+    return combined;
+}
+
+static void summarize_result(const struct brief_trying *evaluation)
+{
+    struct brief_result *result = evaluation->result;
+    result->done = true;
+    result->passed_count = result->within_budget;
+    result->total_count = 1;
+    for (uint32_t i = 0; i < evaluation->brief->requirement_count; i++) {
+        const uint32_t trial = evaluation->brief->requirements[i].trial;
+        if (!brief_trial_applies(&evaluation->brief->trials[trial], result->level))
+            continue;
+        result->total_count++;
+        result->requirements[i] = combine_findings(evaluation, i);
+        brief_explain_failure(evaluation->brief, result, i);
+        result->done = result->done && result->requirements[i].done;
+        result->passed_count += result->requirements[i].done && result->requirements[i].passed;
+    }
+    result->passed = result->passed_count == result->total_count && result->within_limit;
+}
+
+static bool build_tried_design(struct design *built, const struct brief *brief, const char *design,
+                               uint64_t changes, const struct message_writer *writer)
+{
+    if (brief->levels)
+        return design_open_changes(built, brief, changes, writer);
+    return design_validate(built, brief, design, writer);
+}
+
+struct brief_trying *brief_evaluation_open(const struct brief *brief, const char *design,
+                                           const struct brief_options *options,
+                                           struct brief_result *result, struct text *error_text)
+{
+    const struct message_writer writer = {error_text, options->language, options->file};
+    struct design built;
+    memset(result, 0, sizeof *result);
+    result->budget = brief->budget;
+    result->within_limit = true;
+    if (brief->levels) {
+        result->level = options->level;
+        result->budget = levels_get(brief, options->level)->budget;
+        result->within_limit = levels_is_within_limit(brief, options->level, options->changes);
+    }
+    if (!build_tried_design(&built, brief, design, options->changes, &writer) ||
+        !design_cost(brief, built.world, result, &writer)) {
+        design_close(&built);
+        return NULL;
+    }
+    result->ignored_line = built.ignored_line;
+    design_find_startup_error(built.world, result);
+    plan_runs(result, brief, built.world, options->changes);
+    struct brief_trying *evaluation = xcalloc(1, sizeof *evaluation);
+    evaluation->outcomes = xcalloc(result->run_count + 1, sizeof *evaluation->outcomes);
+    evaluation->brief = brief;
+    evaluation->result = result;
+    evaluation->language = options->language;
+    evaluation->seed = options->seed ? options->seed : built.seed;
+    evaluation->script = brief_strdup(built.script);
+    design_close(&built);
+    summarize_result(evaluation);
+    return evaluation;
+}
+
+static bool trial_start(void *user, void *state, uint64_t index)
+{
+    const struct brief_trying *evaluation = user;
+    struct brief_worker *worker = state;
+    worker->index = (uint32_t)index;
+    return index < evaluation->result->run_count;
+}
+
+static void trial_release(void *state)
+{
+    struct brief_worker *worker = state;
+    run_close(worker->trial);
+    worker->trial = NULL;
+}
+
+static bool trial_step(void *user, void *state, uint64_t max_events)
+{
+    const struct brief_trying *evaluation = user;
+    struct brief_worker *worker = state;
+    struct outcome *outcome = &evaluation->outcomes[worker->index];
+    const struct message_writer writer = {&TEXT(outcome->reason), evaluation->language, NULL};
+    if (!worker->trial)
+        worker->trial =
+            run_open(evaluation->brief, evaluation->script, evaluation->seed,
+                     &evaluation->result->runs[worker->index], outcome->findings, &writer);
+    if (worker->trial && run_step(worker->trial, max_events, &writer) == BRIEF_MORE)
+        return false;
+    trial_release(worker);
+    return true;
+}
+
+static bool trial_finish(void *user, void *state)
+{
+    struct brief_trying *evaluation = user;
+    const struct brief_worker *worker = state;
+    bool done = evaluation->result->runs[worker->index].done;
+    if (!done)
+        evaluation->rejection = evaluation->outcomes[worker->index].reason;
+    return done;
+}
+
+static const struct runner_ops trial_ops = {.worker_bytes = sizeof(struct brief_worker),
+                                            .start = trial_start,
+                                            .step = trial_step,
+                                            .finish = trial_finish,
+                                            .release = trial_release};
+
+/* Updates the result.  No step may be in progress, because steps write to the runs. */
+static enum brief_step update_brief_result(const struct brief_trying *evaluation,
+                                           struct text *error_text)
+{
+    if (evaluation->rejection) {
+        text_add(error_text, evaluation->rejection);
+        return BRIEF_REJECTED;
+    }
+    summarize_result(evaluation);
+    return evaluation->result->done ? BRIEF_DONE : BRIEF_MORE;
+}
+
+enum brief_step brief_evaluation_step(struct brief_trying *evaluation, uint64_t budget,
+                                      struct text *error_text)
+{
+    if (!evaluation->runner)
+        evaluation->runner = runner_open(&trial_ops, evaluation, 1);
+    runner_slice(evaluation->runner, budget ? budget : RUNNER_SLICE_EVENTS);
+    return update_brief_result(evaluation, error_text);
+}
+
+struct brief_finding brief_evaluation_get_finding(const struct brief_trying *evaluation,
+                                                  uint32_t run, uint32_t requirement)
+{
+    struct brief_finding finding = evaluation->outcomes[run].findings[requirement];
+    finding.done = evaluation->result->runs[run].done;
+    finding.run = run;
+    return finding;
+}
+
+void brief_evaluation_close(struct brief_trying *evaluation)
+{
+    if (!evaluation)
+        return;
+    runner_close(evaluation->runner);
+    free(evaluation->outcomes);
+    free(evaluation->script);
+    free(evaluation);
+}
+
+bool brief_evaluate(const struct brief *brief, const char *design,
+                    const struct brief_options *options, struct brief_result *result,
+                    struct text *error_text)
+{
+    struct brief_trying *evaluation =
+        brief_evaluation_open(brief, design, options, result, error_text);
+    if (!evaluation)
+        return false;
+    evaluation->runner = runner_open(&trial_ops, evaluation, options->jobs);
+    runner_run(evaluation->runner, NULL);
+    bool done = update_brief_result(evaluation, error_text) == BRIEF_DONE;
+    brief_evaluation_close(evaluation);
+    return done;
+}
+
+char *brief_replay(const struct brief *brief, const char *design, const struct brief_run *run)
+{
+    char discarded[1], seed[32];
+    struct text error_text = TEXT(discarded);
+    struct design built;
+    char *replay = NULL;
+    if (build_tried_design(&built, brief, design, run->changes,
+                           &(struct message_writer){&error_text, LANGUAGE_EN, NULL})) {
+        char *script = run_script(brief, built.script, run);
+        size_t bytes = strlen(script) + sizeof seed;
+        snprintf(seed, sizeof seed, "seed %llu\n", (unsigned long long)built.seed);
+        replay = xmalloc(bytes);
+        snprintf(replay, bytes, "%s%s", built.has_seed ? "" : seed, script);
+        free(script);
+    }
+    design_close(&built);
+    return replay;
+}

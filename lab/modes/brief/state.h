@@ -1,0 +1,203 @@
+/*
+ * Holds the state of the open brief and its design. The design is a script, which a brief with
+ * levels derives from a set of changes. The model's session shows either that script, or the replay
+ * of one trial.
+ */
+#ifndef LAB_MODES_BRIEF_STATE_H
+#define LAB_MODES_BRIEF_STATE_H
+
+#include "lab/app/menus/menu.h"
+#include "lab/modes/brief/rules/levels.h"
+#include "lab/modes/brief/screen.h"
+#include "lab/output/price/price.h"
+#include "lab/tui/ui/controls.h"
+
+#define DESIGN_MAX_UNDO   64
+#define MAX_LISTED_BRIEFS 64
+#define DESIGN_NO_RUN     UINT32_MAX
+
+enum design_stage { STAGE_STORY, STAGE_RUN, STAGE_CHANGE, STAGE_REVIEW, STAGE_ENDING };
+
+/* The latest verification of a design, and the run of it that is played. */
+struct attempt {
+    struct brief_trying *evaluation; /* NULL once the design has changed. */
+    struct brief_result result;
+    bool is_verifying;
+    bool is_decided;     /* The first failing run is known, or every run has passed. */
+    bool has_failed;     /* A goal has failed. The budget does not count here. */
+    bool is_skipping;    /* The user wants the verdict without watching the replay. */
+    bool is_revealed;    /* The replay has reached its stop, so the verdict is shown. */
+    uint32_t trial, run; /* `run` is DESIGN_NO_RUN if the design lacks the trial's target. */
+    uint64_t hold_ns;    /* Until it is decided, the replay waits here, before its first event. */
+    /* The played run's findings for its own trial, and the combined ones for the others. */
+    struct brief_finding findings[BRIEF_MAX_REQUIREMENTS];
+    struct brief_finding previous[BRIEF_MAX_REQUIREMENTS]; /* Those of the attempt before. */
+};
+
+/* The user's place in a brief with levels. */
+struct level_progress {
+    uint32_t level;
+    uint64_t changes;
+    uint64_t designs[LEVELS_MAX + 1]; /* The user's last design at each level. */
+    uint32_t visited;                 /* Bit N is set if designs[N] exists. */
+    uint64_t undo_stack[DESIGN_MAX_UNDO];
+    uint32_t undo_count;
+
+    uint32_t listed_level, cursor;    /* The list of changes shows this level's offers. */
+    int64_t prices[LEVEL_MAX_OFFERS]; /* What each row adds to the cost when it is on. */
+    char placements[4096];            /* NAME@HOST of each component when the design last ran. */
+    struct level_hint hint;
+
+    /* After a pass, one more verification tries the design without its extra changes. */
+    struct brief_trying *trimming;
+    struct brief_result trimmed;
+    uint64_t extras;
+    struct look *first_design; /* The ending's picture of the starting design, or NULL. */
+};
+
+struct design {
+    struct brief *brief; /* NULL if no brief is open. */
+    char *text;
+    enum design_stage stage;
+    struct attempt attempt;
+    struct level_progress levels;
+    char page[LANGUAGES][ANSWER_BYTES]; /* The text of a story, a review or the ending. */
+
+    char *undo_stack[DESIGN_MAX_UNDO]; /* The texts that undo returns to, the newest last. */
+    uint32_t undo_count;
+    /* The cheaper reference design, once it has been opened. It does not count as the user's. */
+    char *reference_text;
+    char *saved_text; /* The text as it was last saved to a file. */
+    char saved_path[CONTENT_PATH_BYTES];
+    bool is_reopening; /* The session is closed only in order to restart it. */
+    bool was_changed;  /* The command at the prompt has changed the design. */
+
+    /* The last hint that was opened, from 1. At a level, 1 is the question and 2 the change. */
+    uint32_t hint;
+    bool shows_hint;
+};
+
+struct listed_brief {
+    char folder[LINE_BYTES], title[LANGUAGES][120], question[LANGUAGES][240];
+    char intro[LANGUAGES][800], requirements[LANGUAGES][1000];
+    uint32_t minutes;
+    uint32_t number;            /* 0 for a brief with levels, which opens by its name. */
+    uint64_t budget, best_cost; /* In won if `is_in_won` is set, and otherwise in cents. */
+    bool is_in_won, is_started, has_passed;
+};
+
+struct briefs {
+    struct listed_brief entries[MAX_LISTED_BRIEFS];
+    uint32_t count, cursor;
+};
+
+static inline struct design *design_of(const struct model *model)
+{
+    return screen_state(model, &design_screen);
+}
+
+static inline struct briefs *briefs_of(const struct model *model)
+{
+    return screen_state(model, &briefs_screen);
+}
+
+/* --- design.c --------------------------------------------------------------------------------- */
+bool design_show(struct model *model, const char *script); /* Opens the script as the session. */
+/* Shows the design itself from 0 s, which ends a replay. */
+void design_restart(struct model *model);
+void design_enter_stage(struct model *model, enum design_stage stage);
+bool design_apply_plan(struct model *model, const struct plan *source_plan);
+bool design_has_routes(const struct model *model);
+void design_undo(struct model *model);
+void design_open_reference(struct model *model);
+void design_save(struct model *model);
+bool design_is_reference(const struct design *design);
+/* Returns NULL past the last hint. */
+const char *design_hint(const struct model *model, uint32_t index);
+/* Returns the cost of the hosts on the screen, excluding those that the brief provides. */
+struct cost design_monthly_cost(const struct model *model);
+extern const struct listener design_listener;
+
+/* --- storage.c, which keeps designs in the progress file -------------------------------------- */
+/* The caller frees the result. */
+char *stored_design_load(const struct model *model, const struct brief *brief);
+void stored_design_read_status(const struct model *model, const struct brief *brief,
+                               struct listed_brief *entry);
+void stored_design_save(struct model *model, bool passed);
+void stored_levels_load(struct model *model);
+
+/* --- attempt.c -------------------------------------------------------------------------------- */
+/* Verifies the design in the background, and plays its first failing run if it has one.
+ * Without a main loop, it returns at the verdict. */
+void attempt_begin(struct model *model);
+/* Ends the verification, because the design has changed. Its findings remain. */
+void attempt_close(struct attempt *attempt);
+bool attempt_work(struct model *model);
+void attempt_follow_clock(struct model *model);
+uint64_t attempt_get_stop_ns(const struct design *design);
+void attempt_toggle_play(struct model *model);
+void attempt_seek(struct model *model, uint64_t time_ns);
+void attempt_skip(struct model *model); /* Goes to the verdict as fast as it can. */
+void attempt_show_trial(struct model *model, int by);
+bool attempt_has_passed(const struct attempt *attempt);
+/* Returns the first failed requirement of the played trial, or -1. */
+int attempt_find_failure(const struct design *design);
+
+/* --- replay.c --------------------------------------------------------------------------------- */
+/* Opens the attempt's run as the session, paused at 0 s, and sets the attempt's `hold_ns`. */
+void replay_open(struct model *model);
+struct frame_context;
+struct panel;
+void replay_make_panel(struct panel *panel, struct frame_context *frame);
+
+/* --- level.c ---------------------------------------------------------------------------------- */
+void level_open(struct model *model, uint32_t level);
+void level_toggle_row(struct model *model, uint32_t row);
+void level_list_earlier(struct model *model, int by);
+void level_undo(struct model *model);
+void level_show_hint(struct model *model);
+void level_append_hint(struct text *to, const struct model *model);
+void level_remember_placements(struct model *model);
+bool level_is_new(const struct frame_context *frame, const struct part *component);
+void level_record_pass(struct model *model);
+bool level_work(struct model *model);
+void level_continue(struct model *model); /* Leaves a review for the next level or the ending. */
+void level_release(struct level_progress *levels);
+
+/* --- screen.c --------------------------------------------------------------------------------- */
+bool design_is_replaying(const struct model *model);
+bool design_is_on_page(const struct model *model);
+bool design_offers_hint(const struct model *model);
+bool design_offers_reference(const struct model *model);
+void design_show_hint(struct model *model);
+void design_take_next_step(struct model *model);
+void design_return_to_list(struct model *model);
+extern const struct action design_replay_keys[], design_page_keys[];
+
+/* --- plain.c ---------------------------------------------------------------------------------- */
+enum plain_way design_run_plain(struct model *model);
+enum plain_way level_run_plain(struct model *model);
+void level_describe(const struct model *model, struct text *to);
+
+/* --- pages.c and ending.c --------------------------------------------------------------------- */
+void design_write_page(struct model *model);
+void ending_prepare(struct model *model);
+void ending_open_sandbox(struct model *model);
+void ending_save_summary(struct model *model);
+void level_share_link(struct model *model);
+
+/* --- draw.c, captions.c, goals.c and changes.c ------------------------------------------------ */
+void design_draw(const struct model *model, struct canvas *canvas);
+const char *design_amount(struct frame_context *frame, uint64_t amount);
+/* Returns the styled caption of the Run or the Change stage. */
+const char *design_write_caption(struct frame_context *frame);
+/* These count their heading. With `lists_all`, the table has every goal of the brief. */
+int goals_count_rows(const struct model *model, const struct canvas *canvas, bool lists_all);
+void goals_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                bool lists_all);
+int changes_count_rows(const struct model *model, const struct canvas *canvas, int columns);
+void changes_draw(struct frame_context *frame, struct canvas *canvas, struct rect area);
+void changes_append_heading(struct text *to, const struct model *model);
+void changes_append_price(struct text *to, const struct model *model, uint32_t row);
+
+#endif

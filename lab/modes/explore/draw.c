@@ -1,0 +1,152 @@
+/* Lays out Explore: the caption, the picture, the cards, the table and the buttons. */
+#include "lab/app/view/live_layout.h"
+#include "lab/app/view/page.h"
+#include "lab/app/view/picture_modes.h"
+#include "lab/modes/explore/layout.h"
+#include "lab/modes/explore/stepper/stepper.h"
+#include "lab/modes/explore/story/story.h"
+#include "lab/modes/explore/tradeoffs/view.h"
+#include "lab/tui/ui/picture_regions.h"
+
+/* The detail gets its own line, unless that makes the caption taller than its usual height. */
+void explore_format_caption(struct text *to, const struct model *model, const struct canvas *canvas,
+                            int columns)
+{
+    struct explore_caption caption;
+    explore_make_caption(&caption, model);
+    bool needs_newline =
+        ui_paragraph_rows(columns, caption.headline) + ui_paragraph_rows(columns, caption.detail) <=
+        live_layout_get_caption_rows(canvas);
+    if (story_judges_guess(explore_get_state(model))) {
+        story_append_verdict(to, model);
+        text_add(to, canvas->rows >= LIVE_GAP_ROWS && !canvas->phone ? "\n\n" : "\n");
+    }
+    text_printf(to, UI_STYLED("%s") "%s%s",
+                UI_LETTER(caption.is_pending ? STYLE_MUTED : STYLE_STRONG), caption.headline,
+                !caption.detail[0] ? ""
+                : needs_newline    ? "\n"
+                                   : " ",
+                caption.detail);
+}
+
+/* The picture's own click targets, such as a handshake, take priority. */
+static void mark_component_target(const struct frame_context *frame, struct canvas *canvas,
+                                  const struct ui_region *element)
+{
+    const struct part *component =
+        element->box.component ? look_part(frame->looks[0], element->box.component) : NULL;
+    if (!component || !explore_has_component_menu(explore_get_state(frame->model), component->id))
+        return;
+    for (int row = element->area.row; row < element->area.row + element->area.rows; row++)
+        for (int column = element->area.column;
+             column < element->area.column + element->area.columns; column++)
+            if (canvas_spot_at(canvas, row, column).kind != SPOT_ITEM)
+                canvas_spot(
+                    canvas, row, column, 1, 1,
+                    (struct spot){SPOT_ITEM, EXPLORE_FIRST_COMPONENT + (int32_t)component->id});
+}
+
+static void draw_picture_in_area(struct frame_context *frame, struct canvas *canvas,
+                                 struct rect area)
+{
+    struct canvas subcanvas;
+    if (!ui_part_begin(&subcanvas, canvas, area))
+        return;
+    struct ui_parts parts = {.keeps_legends = true};
+    subcanvas.parts = &parts;
+    subcanvas.origin_row = subcanvas.origin_column = 0;
+    picture_draw_frame(frame, &subcanvas);
+    for (int i = parts.count; i-- > 0;)
+        mark_component_target(frame, &subcanvas, &parts.list[i]);
+    ui_part_end(&subcanvas, canvas, area);
+}
+
+static void draw_button_row(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct explore *explore = explore_get_state(model);
+    struct ui_button buttons[EXPLORE_BUTTONS];
+    char label[EXPLORE_LABEL_BYTES] = "";
+    bool padded = area.rows == TAP_ROWS;
+    explore_append_main_button_label(&TEXT(label), explore, model->language);
+    struct ui_button main = {"Enter", label, .primary = true, .padded = padded};
+    int row = area.row + padded, count = explore_list_buttons(model, buttons);
+    if (canvas->phone) {
+        main.columns = area.columns - TAP_COLUMNS - 1;
+        buttons[count++] = (struct ui_button){"M", "···", .columns = TAP_COLUMNS};
+    }
+    int column = ui_button(canvas, row, area.column, &main);
+    for (int i = 0; i < count; i++) {
+        buttons[i].padded = padded;
+        column = ui_button(canvas, row, column + (canvas->phone ? 1 : 2), &buttons[i]);
+    }
+}
+
+void explore_draw_preview(const struct model *model, struct canvas *canvas)
+{
+    static struct frame_context frame; /* It is too large for the stack. */
+    const struct stepper *stepper = explore_get_state(model)->stepper;
+    if (stepper && !stepper->error.id)
+        stepper_draw_requests(model, canvas, ui_whole(canvas), NULL);
+    else if (explore_prepare_stage_from_snapshot(&frame, model))
+        picture_draw_frame(&frame, canvas);
+}
+
+struct live_layout explore_draw_run(const struct model *model, struct canvas *canvas,
+                                    struct rect body, bool has_buttons)
+{
+    static struct frame_context frame; /* It is too large for the stack. */
+    const struct explore *explore = explore_get_state(model);
+    char caption[2 * EXPLORE_TEXT_BYTES + 8] = "";
+    struct panel panel;
+    struct live_content content = {.table_rows = explore_count_table_rows(model, canvas, false),
+                                   .spaced_table_rows =
+                                       explore_count_table_rows(model, canvas, true),
+                                   .has_buttons = has_buttons};
+    struct picture_heights heights = {.full = 7,
+                                      .compact = 4}; /* These last until the first frame. */
+    const bool has_picture = explore_prepare_stage_from_snapshot(&frame, model);
+    const struct rect centered = page_center_body(body);
+    /* Cards gain from a wide screen, but the picture does not. */
+    if (has_buttons && !explore->player.is_clip) {
+        body.column = page_body(canvas).column;
+        body.columns = page_body(canvas).columns;
+    }
+
+    explore_format_caption(&TEXT(caption), model, canvas, body.columns);
+    content.caption_rows = ui_paragraph_rows(body.columns, caption);
+    if (has_picture)
+        heights = picture_measure_heights(&frame, centered.columns);
+    content.compact_picture_rows = heights.compact;
+    content.full_picture_rows = heights.full;
+    if (!explore->player.is_clip && !story_is_guessing(explore)) {
+        explore_make_panel(&panel, model);
+        content.panel = &panel;
+    }
+
+    struct live_layout layout = live_layout_divide(canvas, body, &content);
+    layout.areas[LIVE_PICTURE].column = centered.column;
+    layout.areas[LIVE_PICTURE].columns = centered.columns;
+
+    ui_paragraph(canvas, layout.areas[LIVE_CAPTION], 0, STYLE_TEXT, caption);
+    if (has_picture && !plan_find_unsupported_reason(explore->experiment, &explore->position.plan))
+        draw_picture_in_area(&frame, canvas, layout.areas[LIVE_PICTURE]);
+    if (content.panel)
+        panel_draw(canvas, layout.areas[LIVE_CARDS], &panel);
+    explore_draw_table(model, canvas, layout.areas[LIVE_TABLE]);
+    if (has_buttons && !model->asking)
+        draw_button_row(model, canvas, layout.areas[LIVE_BUTTONS]);
+    return layout;
+}
+
+void explore_draw(const struct model *model, struct canvas *canvas, struct rect body)
+{
+    const struct explore *explore = explore_get_state(model);
+    if (tradeoffs_shows_notes(model))
+        tradeoffs_draw_notes(model, canvas);
+    else if (tradeoffs_is_open(explore))
+        tradeoffs_draw(model, canvas, body, NULL);
+    else if (explore->stepper)
+        stepper_draw(model, canvas, body);
+    else if (explore->experiment)
+        explore_draw_run(model, canvas, body, true);
+}

@@ -1,0 +1,138 @@
+/* The row of Try it and the topics in the table of modes. */
+#include "lab/modes/explore/mode.h"
+
+#include "lab/course/experiment/changes.h"
+#include "lab/course/path/path.h"
+#include "lab/modes/explore/location.h"
+#include "lab/modes/explore/screen.h"
+#include "lab/modes/explore/tradeoffs/view.h"
+#include "lab/tui/term/host.h"
+
+static bool is_experiment_name(const char *name)
+{
+    const struct experiment_tour *tour;
+    char reason[LINE_BYTES] = "";
+    struct experiment *experiment =
+        experiment_open_by_name_or_path(name, false, &tour, LANGUAGE_EN, &TEXT(reason));
+    bool exists = experiment != NULL;
+    experiment_free(experiment);
+    return exists;
+}
+
+static void warn_changed_experiment(struct model *model, const char *version)
+{
+    if (!experiment_has_changed_since(explore_get_state(model)->experiment, version))
+        return;
+
+    /* The change may explain an earlier message, such as a move that is no longer possible. */
+    char earlier[LINE_BYTES] = "";
+    if (model->message[0])
+        text_printf(&TEXT(earlier), "\n%s", model->message);
+    model_tell(model,
+               tr(model->language,
+                  "The experiment has changed since this link (%s), so results may differ.%s",
+                  "이 링크(%s)를 만든 뒤 실험이 바뀌어 결과가 다를 수 있습니다.%s"),
+               version, earlier);
+}
+
+static bool explore_mode_open_address(struct model *model, const struct address *address)
+{
+    if (explore_open_from_address(model, address)) {
+        explore_restore_tour_stop(model, address);
+        warn_changed_experiment(model, address->version);
+        return true;
+    }
+    char name[ADDRESS_NAME_BYTES] = "", reason_text[LINE_BYTES] = "";
+    struct text reason = TEXT(reason_text);
+    const char *list = address->explore;
+    text_list_next(&list, name, sizeof name);
+    /* The usual advice names a subcommand, which the page lacks. Home lists the experiments. */
+    if (host_is_page() && !is_experiment_name(name))
+        text_printf(&reason,
+                    tr(model->language, "there is no experiment `%s`; choose one from the list",
+                       "`%s` 실험이 없습니다. 목록에서 선택하세요"),
+                    name);
+    else
+        text_add(&reason, model->message);
+    language_clean(&reason, 0);
+    model_tell(model, tr(model->language, "Invalid link: %s", "잘못된 링크: %s"), reason_text);
+    return false;
+}
+
+static void append_path_tour(struct text *out, const struct explore *explore)
+{
+    text_add(out, "&step=" PATH_TOUR_STEP);
+    if (explore->tour && explore->tour != explore->experiment->tours)
+        text_printf(out, "&tour=%s", explore->tour->name);
+}
+
+static void explore_mode_append_item_title(struct text *to, const char *path,
+                                           enum language language, struct text *error_text)
+{
+    struct experiment *experiment = experiment_open_listed(path, language, error_text);
+    if (experiment)
+        text_add(to, experiment->title.in[language]);
+    experiment_free(experiment);
+}
+
+static bool explore_mode_open(struct model *model, const struct mode_target *target)
+{
+    if (!target->address)
+        return explore_open_from_request(model, &(struct explore_request){.name = target->name});
+
+    struct address link = *target->address;
+    text_add(&TEXT(link.explore), target->address->name);
+    return explore_mode_open_address(model, &link);
+}
+
+static bool explore_mode_claims_address(const struct address *address)
+{
+    return address->explore[0];
+}
+
+static bool explore_mode_append_address(struct text *to, const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    text_add(to, "#");
+    if (!explore_append_url_parameters(to, explore))
+        return false;
+
+    if (explore->is_on_path && !tradeoffs_is_shown(model))
+        append_path_tour(to, explore);
+    explore_append_tour_stop(to, model);
+    return true;
+}
+
+static bool explore_mode_append_history_key(struct text *to, const struct model *model)
+{
+    const struct experiment *experiment = explore_get_state(model)->experiment;
+    text_printf(to, "#explore=%s", experiment->name);
+
+    /* Typing a number must not add an entry to the browser's history, but another question does. */
+    if (experiment->parent || (tradeoffs_is_shown(model) && questions_find_selected(experiment) !=
+                                                                questions_find_default(experiment)))
+        text_printf(to, "," QUESTION_WORD "%s",
+                    questions_get_name(experiment, questions_find_selected(experiment)));
+    if (tradeoffs_is_shown(model))
+        text_add(to, "&step=" TRADEOFFS_STEP);
+    return experiment->is_built_in;
+}
+
+static void explore_mode_append_title(struct text *to, const struct model *model)
+{
+    text_add(to, explore_get_state(model)->experiment->title.in[model->language]);
+}
+
+const struct mode explore_mode = {
+    .name = "experiment",
+    .kind = {{"explore", "실험"}},
+    .shelf = SHELF_EXPERIMENTS,
+    .append_item_title = explore_mode_append_item_title,
+    .open = explore_mode_open,
+    .claims_address = explore_mode_claims_address,
+    .open_address = explore_mode_open_address,
+    .is_shown = explore_is_shown,
+    .append_address = explore_mode_append_address,
+    .append_history_key = explore_mode_append_history_key,
+    .append_title = explore_mode_append_title,
+};

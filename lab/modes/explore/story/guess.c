@@ -1,0 +1,156 @@
+/* Shows a tour's guess, and judges it by the run of the stop that answers it. See story.h. */
+#include "lab/modes/explore/story/story.h"
+#include "lab/tui/ui/comparison_table.h"
+
+/* A meeting asks its own guess of everyone, and a lesson has its own questions. */
+const struct tour_guess *story_find_guess(const struct explore *explore)
+{
+    if (!explore->tour || !explore->leads_to_path)
+        return NULL;
+    const int stop = tour_find_solo_guess_stop(explore->tour);
+    return stop == EXPERIMENT_NONE ? NULL : &explore->tour->stops[stop].guess;
+}
+
+bool story_is_before_guess(const struct explore *explore)
+{
+    return story_find_guess(explore) && explore->position.story_stage == STORY_AT_STOP &&
+           explore->position.stop == tour_find_solo_guess_stop(explore->tour);
+}
+
+/* --- The verdict ------------------------------------------------------------------------------ */
+
+bool story_judges_guess(const struct explore *explore)
+{
+    const struct explore_position *position = &explore->position;
+    const struct tour_guess *guess = story_find_guess(explore);
+    if (!guess || !position->guess_number || !explore_get_tour_stop(explore))
+        return false;
+    if (position->story_stage == STORY_AT_STOP)
+        return position->stop == guess->answer_stop;
+    return position->story_stage == STORY_ON_DETOUR;
+}
+
+static const struct explore_row *find_judging_row(const struct explore *explore)
+{
+    const struct experiment_plan plan =
+        tour_make_shown_plan(&explore->tour->stops[story_find_guess(explore)->answer_stop]);
+    return explore_rows_find(&explore->rows, &plan);
+}
+
+bool story_shows_verdict(const struct explore *explore)
+{
+    if (!story_judges_guess(explore) || explore_awaits_result(explore))
+        return false;
+    const struct explore_row *row = find_judging_row(explore);
+    return row && row->state == EXPLORE_ROW_DONE;
+}
+
+void story_append_verdict(struct text *to, const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    const enum language language = model->language;
+    const struct tour_guess *guess = story_find_guess(explore);
+    const struct tour_choice *chosen = &guess->choices[explore->position.guess_number - 1];
+    int right = EXPERIMENT_NONE;
+    if (story_shows_verdict(explore) && explore_row_has_figures(find_judging_row(explore)))
+        right = tour_find_right_choice(guess, &find_judging_row(explore)->result);
+
+    if (right == EXPERIMENT_NONE) {
+        text_printf(to, UI_YOU("%s") " %s", tr(language, "Your guess:", "내 예측:"),
+                    chosen->label.in[language]);
+        return;
+    }
+    if (explore->position.story_stage == STORY_ON_DETOUR) {
+        text_printf(to, UI_WARN("× %s") " %s", tr(language, "Not the answer:", "오답입니다:"),
+                    chosen->label.in[language]);
+        return;
+    }
+    if (chosen == &guess->choices[right]) {
+        text_printf(to, UI_GOOD("✓ %s") " %s", tr(language, "You guessed right:", "정답입니다:"),
+                    chosen->label.in[language]);
+        return;
+    }
+
+    text_printf(to, UI_WARN("× %s") " %s%s" UI_GOOD("✓ %s") " %s",
+                tr(language, "Your guess:", "내 예측:"), chosen->label.in[language],
+                explore_is_phone_sized(model) ? "\n" : "   ", tr(language, "Answer:", "정답:"),
+                guess->choices[right].label.in[language]);
+    /* A detour has already shown the feedback as its caption. */
+    if (chosen->detour)
+        return;
+    struct explore_caption feedback;
+    explore_fill_caption(&feedback, model, &guess->feedback);
+    text_printf(to, "\n%s %s", feedback.headline, feedback.detail);
+}
+
+const struct experiment_stop *story_find_unplayed_detour(const struct explore *explore)
+{
+    if (!explore->tour || explore->leads_to_path || !explore->position.guess_number)
+        return NULL;
+
+    const struct tour_guess *guess =
+        &explore->tour->stops[tour_find_guess_stop(explore->tour)].guess;
+    if (explore->position.stop != guess->answer_stop)
+        return NULL;
+    return guess->choices[explore->position.guess_number - 1].detour;
+}
+
+void story_append_group_feedback(struct text *to, const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    const struct tour_guess *guess =
+        &explore->tour->stops[tour_find_guess_stop(explore->tour)].guess;
+    const struct experiment_stop *detour = story_find_unplayed_detour(explore);
+    struct explore_caption feedback;
+    if (!guess->feedback.headline.in[model->language])
+        return;
+
+    if (detour) {
+        const struct experiment_plan plan = tour_make_shown_plan(detour);
+        const struct explore_row *row = explore_rows_find(&explore->rows, &plan);
+        if (!explore_row_has_figures(row))
+            return;
+        explore_fill_stop_caption(&feedback, model, detour, row);
+        text_printf(to, "(%s) ",
+                    guess->choices[explore->position.guess_number - 1].label.in[model->language]);
+    } else if (!explore_fill_caption(&feedback, model, &guess->feedback)) {
+        return;
+    }
+
+    text_add(to, feedback.headline);
+    if (feedback.detail[0])
+        text_printf(to, " %s", feedback.detail);
+}
+
+/* --- The choices ------------------------------------------------------------------------------ */
+
+void story_append_plain_guess(struct text *to, const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    const struct tour_guess *guess = story_find_guess(explore);
+    for (int i = 0; i < guess->choice_count; i++) {
+        const char *label = guess->choices[i].label.in[model->language];
+        text_printf(to, "%s %d  ", i + 1 == explore->position.guess_number ? "*" : " ", i + 1);
+        lesson_plain(to, label, label + strlen(label));
+        text_add(to, "\n");
+    }
+}
+
+void story_draw_choices(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct explore *explore = explore_get_state(model);
+    const struct tour_guess *guess = story_find_guess(explore);
+    struct ui_comparison_row rows[EXPERIMENT_CHOICES] = {0};
+    const struct ui_comparison table = {.labels.heading =
+                                            tr(model->language, "Your guess", "내 예측"),
+                                        .rows = rows,
+                                        .row_count = guess->choice_count,
+                                        .selected = explore->position.guess_number - 1};
+
+    for (int i = 0; i < guess->choice_count; i++) {
+        text_printf(&TEXT(rows[i].mark), i == table.selected ? UI_YOU("%d") : "%d", i + 1);
+        text_add(&TEXT(rows[i].label), guess->choices[i].label.in[model->language]);
+        rows[i].target = (struct spot){SPOT_ITEM, EXPLORE_FIRST_CHOICE + i};
+    }
+    ui_comparison_draw(canvas, area, &table);
+}

@@ -1,0 +1,91 @@
+/*
+ * Plays the parts of a tour in which the learner chooses: the guess, and the outage or decision
+ * that is its last stop. fixes/ runs an outage's responses.
+ *
+ * A detour and a decision's response each have a stop of their own, which stands in for the tour's
+ * stop. The clock and the caption therefore treat them like any other stop.
+ */
+#ifndef LAB_MODES_EXPLORE_STORY_STORY_H
+#define LAB_MODES_EXPLORE_STORY_STORY_H
+
+#include "lab/course/experiment/tour.h"
+#include "lab/modes/explore/fixes/fixes.h"
+
+/* --- The position (position.c) ---------------------------------------------------------------- */
+
+static inline bool story_is_guessing(const struct explore *explore)
+{
+    return explore->position.story_stage == STORY_GUESSING;
+}
+
+bool story_is_at_outage(const struct explore *explore);
+bool story_is_at_decision(const struct explore *explore);
+/* Returns whether the story alone decides the run, so that no fault or setting is offered. */
+bool story_controls_run(const struct explore *explore);
+/* Returns whether the rows are a baseline, followed by numbered responses. */
+bool story_lists_responses(const struct explore *explore);
+/* Returns whether the learner has yet to choose one of those responses. */
+bool story_awaits_response(const struct explore *explore);
+/* Returns whether the learner has reached the last stop, and has made its choice if it has one. */
+bool story_is_finished(const struct explore *explore);
+/* Returns the tour's stop or the one that stands in for it. The position must have a stop. */
+const struct experiment_stop *story_get_stop(const struct explore *explore);
+/* Without a clock, the plan includes the stop's moment. */
+struct experiment_plan story_make_plan(const struct explore *explore,
+                                       const struct experiment_stop *stop);
+/* Leaves a stage that the position's plan no longer fits. */
+void story_update_stage(struct explore *explore);
+/* Makes a link's list of fixes the story's last stop, if they respond to the story's outage. */
+void story_rejoin_outage(struct model *model);
+/* Lists the finished runs that judge the guess and fill a decision's table. */
+int story_list_plans(const struct explore *explore, struct experiment_plan *plans);
+
+/* --- The guess (guess.c) ---------------------------------------------------------------------- */
+
+/* Returns the guess that the learner is asked in this tour, or NULL. */
+const struct tour_guess *story_find_guess(const struct explore *explore);
+/* Returns whether that guess comes between this stop and the next. */
+bool story_is_before_guess(const struct explore *explore);
+/* Returns whether this screen judges the learner's guess, now or once its run has a result. */
+bool story_judges_guess(const struct explore *explore);
+bool story_shows_verdict(const struct explore *explore);
+/* On such a screen, appends the styled guess, and its verdict and feedback once they are due. */
+void story_append_verdict(struct text *to, const struct model *model);
+/* A meeting plays no detour, but its feedback needs that run's figures. Returns the detour of the
+ * position's choice while a meeting shows the guess's result, or else NULL. */
+const struct experiment_stop *story_find_unplayed_detour(const struct explore *explore);
+/* Appends the feedback on a group's wrong guess, if the tour has any. The runs must be complete. */
+void story_append_group_feedback(struct text *to, const struct model *model);
+void story_append_plain_guess(struct text *to, const struct model *model);
+void story_draw_choices(const struct model *model, struct canvas *canvas, struct rect area);
+
+/* --- A decision's table (decision.c) ---------------------------------------------------------- */
+
+const struct tradeoffs *story_get_decision_table(const struct explore *explore);
+struct experiment_plan story_make_cell_plan(const struct explore *explore, int response,
+                                            int column);
+/* `value` is that of a response. The result may be NULL. */
+const struct explore_row *story_find_cell_row(const struct explore *explore, int value, int column);
+/* Appends the cell's figure, and returns its style. */
+enum style story_append_cell(struct text *to, const struct explore *explore, int value, int column,
+                             enum language language);
+
+/* --- Keys (keys.c) ---------------------------------------------------------------------------- */
+
+/* Returns false if the main button has its usual meaning. */
+bool story_find_step(const struct explore *explore, struct explore_step *step);
+/* Both take the index of an EXPLORE_STORY_STEP. */
+const char *story_get_step_label(int step, enum language language);
+void story_take_step(struct model *model, int step);
+/* Opens an outage's responses once its story has played, unless a verdict has to be read first. */
+void story_open_due_choice(struct model *model);
+/* Selects the choice or response with this number, if it exists. The baseline has the number 0. */
+void story_select_number(struct model *model, int number);
+/* Does the same for a digit or a click, which also runs a response. */
+void story_choose_number(struct model *model, int number);
+void story_select_adjacent(struct model *model, int by);
+/* Carries out a line of --plain that is a number or `[`, and else returns false. */
+bool story_run_plain_line(struct model *model, const char *line);
+const struct action *story_list_keys(const struct model *model);
+
+#endif

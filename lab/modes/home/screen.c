@@ -1,0 +1,451 @@
+/* Handles the keys of the home screen and of the language selection that precedes it. */
+#include "lab/modes/home/screen.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/modes/explore/tradeoffs/view.h"
+#include "lab/course/path/home.h"
+#include "lab/course/path/path.h"
+#include "lab/app/input/keys.h"
+#include "lab/app/open/open.h"
+#include "lab/modes/search/index/results.h"
+#include "lab/course/path/lesson_list.h"
+#include "lab/base/errors.h"
+#include "lab/base/paths/content_paths.h"
+#include "lab/modes/home/preview.h"
+#include "lab/modes/home/takeaways.h"
+#include "lab/modes/home/topics.h"
+#include "lab/tui/term/host.h"
+
+static void press_choose(struct model *model)
+{
+    model->screen = PLACE_HOME;
+    progress_language_keep(model->progress, model->language);
+}
+
+static void show_file_drop_hint(struct model *model)
+{
+    model_tell(model, "%s",
+               tr(model->language, "Drop a file on this page, or type the name of a world.",
+                  "파일을 이 페이지에 끌어다 놓으세요. 또는 세계의 이름을 입력하세요."));
+}
+
+static void press_file(struct model *model)
+{
+    model->asking = FIELD_FILE;
+    model->message[0] = 0;
+    if (host_is_page())
+        show_file_drop_hint(model);
+    field_clear(&model->field);
+}
+
+/* An unfinished meeting is the row above the first lesson. */
+static void select_in_chapters(struct home *home, int delta)
+{
+    if (home->cursor >= home->lesson_count && delta > 0) {
+        home->cursor = 0;
+        home_move(home, &home->cursor, -HOME_ROWS);
+        delta--;
+    }
+    if ((int)home_move(home, &home->cursor, delta) < -delta && home->half_done)
+        home->cursor = HOME_MEETING;
+}
+
+static void select_step(struct model *model, int delta)
+{
+    struct home *home = home_of(model);
+    if (!home->lesson_count)
+        return;
+    /* A page must not skip a row, and a phone has room for two. */
+    if (model->columns < CANVAS_PHONE_COLUMNS && abs(delta) == 10)
+        delta /= 5;
+    if (home->by_chapter) {
+        select_in_chapters(home, delta);
+        return;
+    }
+    home->is_in_topic = home_is_in_topic(model);
+    const struct topics_list list =
+        home->is_in_topic ? topics_list_steps(model) : topics_list_rows(model);
+    home->cursor =
+        list.cursors[step_within((uint32_t)list.selected, delta, (uint32_t)list.count - 1)];
+}
+
+static bool can_enter_topic(const struct model *model)
+{
+    const struct home *home = home_of(model);
+    return !home->by_chapter && !home->is_in_topic && path_find_topic(model, home->cursor, NULL);
+}
+
+/* "Go deeper" selects the first optional step that is unfinished, or else the first of them. */
+static uint32_t choose_deeper_step(const struct model *model, const struct path_topic *topic)
+{
+    for (int i = topic->required_count; i < topic->step_count; i++)
+        if (!path_describe_step(model, topic->steps[i], model->language).is_done)
+            return topic->steps[i];
+    return topic->steps[topic->required_count % topic->step_count];
+}
+
+static void toggle_topic_focus(struct model *model)
+{
+    struct home *home = home_of(model);
+    const struct path_topic *topic = path_find_topic(model, home->cursor, NULL);
+    home->is_in_topic = !home->is_in_topic;
+    if (takeaways_are_selected(model))
+        home->cursor = choose_deeper_step(model, topic);
+    else if (!home->is_in_topic && path_choose_topic_step(model, topic) == topic->takeaways)
+        home->cursor = topic->takeaways;
+}
+
+static const char *steps_key_label(const struct model *model, uint32_t max_scroll)
+{
+    (void)max_scroll;
+    return takeaways_are_selected(model) ? tr(model->language, "go deeper", "더 알아보기") : NULL;
+}
+
+static bool has_lessons(const struct model *model)
+{
+    return home_of(model)->lesson_count > 0;
+}
+
+/* The card's button also shows Enter, so Enter can be dropped from the key bar to make room for
+ * Tab. */
+static bool has_room_for_enter(const struct model *model)
+{
+    return has_lessons(model) && !home_has_book(model);
+}
+
+static bool is_review_due(const struct model *model)
+{
+    return home_of(model)->cursor < home_of(model)->lesson_count &&
+           home_of(model)->due[home_of(model)->cursor];
+}
+
+static void open_lesson(struct model *model)
+{
+    screen_enter(model, "lesson", home_of(model)->cursor);
+}
+
+/* Returns the answer of the selected topic, or PATH_END. */
+static uint32_t find_topic_answer(const struct model *model)
+{
+    const struct topics_list steps = topics_list_steps(model);
+    for (int i = 0; !home_of(model)->by_chapter && i < steps.count; i++)
+        if (path_get_kind(steps.cursors[i]) == PATH_ANSWER)
+            return steps.cursors[i];
+    return PATH_END;
+}
+
+static bool has_selected_tradeoffs(const struct model *model)
+{
+    return find_topic_answer(model) != PATH_END;
+}
+
+static void open_selected_tradeoffs(struct model *model)
+{
+    path_open(model, find_topic_answer(model));
+}
+
+/* Returns the selected topic's first question that takes the learner's numbers, or NULL. */
+static const struct path_item *find_item_with_fields(const struct model *model)
+{
+    const struct topics_list steps = topics_list_steps(model);
+    for (int i = 0; !home_of(model)->by_chapter && i < steps.count; i++) {
+        const struct path_item *item = path_get_item(model, steps.cursors[i]);
+        if (item && questions_find_with_fields(item->experiment) != EXPERIMENT_NONE)
+            return item;
+    }
+    return NULL;
+}
+
+static bool has_selected_fields(const struct model *model)
+{
+    return find_item_with_fields(model) != NULL;
+}
+
+static void edit_selected_fields(struct model *model)
+{
+    const struct path_item *item = find_item_with_fields(model);
+    home_open_experiment(model, (uint32_t)item->experiment_index);
+    tradeoffs_open_question(model, questions_find_with_fields(item->experiment));
+    if (explore_is_shown(model) && tradeoffs_has_fields(model))
+        tradeoffs_edit_field(model, 0);
+}
+
+static bool has_questions(const struct model *model)
+{
+    return home_get_loaded_experiments(model)->count > 0;
+}
+
+static void open_all_questions(struct model *model)
+{
+    screen_enter(model, "found", SEARCH_ALL_ANSWERS);
+}
+
+static bool has_due_review(const struct model *model)
+{
+    return home_of(model)->review != 0;
+}
+
+static void open_due_review(struct model *model)
+{
+    screen_enter(model, "review", home_of(model)->review - 1);
+}
+
+static void open_selected_row(struct model *model)
+{
+    const struct home *home = home_of(model);
+    if (takeaways_are_selected(model)) {
+        const uint32_t next = path_find_next(model, home->cursor);
+        if (next == PATH_BRIEF_STEP || path_is_incident(model, next)) {
+            path_open(model, next);
+            return;
+        }
+        home_select(model, next);
+    }
+
+    if (home->cursor == HOME_ALL_QUESTIONS)
+        open_all_questions(model);
+    else if (home->cursor == HOME_MEETING)
+        screen_enter(model, "meeting", 0);
+    else if (is_review_due(model))
+        screen_enter(model, "review", home->cursor);
+    else if (home->by_chapter)
+        open_lesson(model);
+    else
+        path_open(model, home->cursor);
+}
+
+/* If the card has shown the tour's first stop, its button is also that stop's button. */
+static void press_card_button(struct model *model)
+{
+    bool has_shown_stop = home_shows_tour_stop(model);
+    open_selected_row(model);
+    if (!has_shown_stop || !explore_is_shown(model) ||
+        !explore_is_touring(explore_get_state(model)))
+        return;
+    explore_go_to_tour_stop(model, 1);
+    explore_replay(model); /* The card has played the time before the fault. */
+}
+
+/* A click on a topic shows its steps. If they are shown already, it opens the selected one. */
+static void click_home_item(struct model *model, int32_t item)
+{
+    struct home *home = home_of(model);
+    uint32_t cursor = (uint32_t)item % TOPICS_TOPIC_ITEM;
+    bool is_topic = item >= TOPICS_TOPIC_ITEM && path_get_kind(cursor) != PATH_KINDS;
+    bool is_on_phone = model->columns < CANVAS_PHONE_COLUMNS, was_selected = cursor == home->cursor;
+    /* The click may have been made on the screen that a key has just closed. */
+    if (!path_find_topic(model, cursor, NULL) && cursor != HOME_MEETING &&
+        cursor != HOME_ALL_QUESTIONS)
+        return;
+    home_select(model, cursor);
+    if (item >= TOPICS_PAGE_ITEM)
+        return;
+    if (takeaways_are_selected(model) && was_selected)
+        toggle_topic_focus(model);
+    else if (is_topic && (is_on_phone || !was_selected))
+        home->is_in_topic = is_on_phone && !takeaways_are_selected(model);
+    else
+        open_selected_row(model);
+}
+
+static const char *open_key_label(const struct model *model, uint32_t max_scroll)
+{
+    const struct home *home = home_of(model);
+    (void)max_scroll;
+    if (is_review_due(model))
+        return tr(model->language, "review", "복습");
+    if (path_get_kind(home->cursor) != PATH_LESSON && home->cursor != HOME_MEETING)
+        return NULL;
+    bool resumes = home->cursor >= home->lesson_count || home->begun[home->cursor];
+    return resumes ? tr(model->language, "continue", "이어서") : NULL;
+}
+
+static const char *file_key_label(const struct model *model, uint32_t max_scroll)
+{
+    (void)max_scroll;
+    return model->columns < CANVAS_LARGE_COLUMNS
+               ? NULL
+               : tr(model->language, "open your compose file", "compose 파일 열기");
+}
+
+static void toggle_pause(struct model *model)
+{
+    preview_of(model)->paused = !preview_of(model)->paused;
+}
+
+static const char *pause_key_label(const struct model *model, uint32_t max_scroll)
+{
+    (void)max_scroll;
+    return preview_of(model)->paused ? tr(model->language, "run the preview", "미리 보기 실행")
+                                     : NULL;
+}
+
+static bool is_phone(const struct model *model)
+{
+    return model->columns < CANVAS_PHONE_COLUMNS;
+}
+
+static void open_menu(struct model *model)
+{
+    model->overlay = OVERLAY_MENU;
+    model->scroll = 0;
+}
+
+static void open_search(struct model *model)
+{
+    screen_enter(model, "found", 0);
+}
+
+static void load_home(struct model *model)
+{
+    home_read(model);
+    snprintf(model->message, sizeof model->message, "%s", home_of(model)->trouble);
+}
+
+static const struct listener listener = {.load = load_home,
+                                         .unload = home_release,
+                                         .restored = home_restore_view,
+                                         .closed = preview_close,
+                                         .language = preview_sync_language,
+                                         .moves = preview_is_animating,
+                                         .time = preview_advance,
+                                         .work = preview_work};
+
+/* --- Opening a file --------------------------------------------------------------------------- */
+
+/* Opens the typed file path or world name. */
+static bool open_typed(struct model *model)
+{
+    char path[CONTENT_PATH_BYTES];
+    struct error error;
+    struct text message = TEXT(model->message);
+    content_expand_tilde(model->field.text, path);
+    char *world = strcmp(path, "-") == 0 ? strdup(path) : content_paths_world(path, &error);
+    bool opened = world && model_open_file(model, world);
+    if (opened)
+        model_start_system(model);
+    /* The web build has no `outage list`. */
+    if (!world && host_is_page() && error.id == ERROR_NO_PLACE) {
+        show_file_drop_hint(model);
+    } else if (!world) {
+        text_clear(&message);
+        error_add(&message, &error, model->language);
+        model->redraw = true;
+    }
+    free(world);
+    return opened;
+}
+
+static void open_file(struct model *model)
+{
+    if (model->field.used && open_typed(model))
+        model->asking = FIELD_NONE;
+}
+
+static const struct action file_keys[] = {
+    {"Enter", ON_LINE, {"open", "열기"}, .call = open_file},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
+    {0}};
+
+const struct screen file_field = {
+    .keys = file_keys, .stands = FIELD_IN_PROMPT, .label = {"file", "파일"}};
+
+static const struct action keys[] = {
+    {.also = select_keys, .here = has_lessons},
+    {"Enter",
+     IN_HELP,
+     {"start", "시작"},
+     .call = press_card_button,
+     .here = home_has_book,
+     .says = open_key_label},
+    {"Enter",
+     ON_LINE,
+     {"start", "시작"},
+     .call = press_card_button,
+     .here = has_room_for_enter,
+     .says = open_key_label},
+    {"->",
+     ON_LINE,
+     {"its steps", "학습 순서"},
+     .call = toggle_topic_focus,
+     .here = can_enter_topic,
+     .says = steps_key_label,
+     .shown = "→"},
+    {"<-",
+     ON_LINE,
+     {"topics", "주제"},
+     .call = toggle_topic_focus,
+     .here = home_is_in_topic,
+     .shown = "←"},
+    {"Esc", UNLISTED, {"topics", "주제"}, .call = toggle_topic_focus, .here = home_is_in_topic},
+    {"r", IF_ROOM, {"review", "복습"}, .call = open_due_review, .here = has_due_review},
+    {"a",
+     IN_HELP,
+     {"all questions", "모든 질문"},
+     .call = open_all_questions,
+     .here = has_questions},
+    {"w",
+     IN_HELP,
+     {"save the takeaways", "배운 내용 저장"},
+     .call = takeaways_save_markdown,
+     .here = has_questions},
+    {"]",
+     IN_HELP,
+     {"see the answer", "답변 보기"},
+     .call = open_selected_tradeoffs,
+     .here = has_selected_tradeoffs},
+    {"e",
+     IN_HELP,
+     {"use my numbers", "내 수치 입력"},
+     .call = edit_selected_fields,
+     .here = has_selected_fields},
+    {"R",
+     IN_HELP,
+     {"open the whole lesson", "강의 전체 열기"},
+     .call = open_lesson,
+     .here = is_review_due},
+    {.also = lesson_list_keys},
+    {"/", ON_LINE, {"search", "검색"}, .call = open_search, .group = KEYS_GENERAL},
+    {"o", IF_ROOM, {"open a file", "파일 열기"}, .call = press_file, .says = file_key_label},
+    {"Space",
+     IN_HELP,
+     {"pause the preview", "미리 보기 멈춤"},
+     .call = toggle_pause,
+     .here = has_lessons,
+     .says = pause_key_label},
+    {"Tab", IN_HELP, {"menu", "메뉴"}, .call = open_menu, .here = is_phone},
+    {0}};
+
+const struct screen home_screen = {.name = "home",
+                                   .bytes = sizeof(struct preview),
+                                   .shows = SHOWS_LESSONS | SHOWS_PHONE,
+                                   .back = TO_THE_SHELL,
+                                   .draw = view_home,
+                                   .keys = keys,
+                                   .step = select_step,
+                                   .item_clicked = click_home_item,
+                                   .listener = &listener,
+                                   .lines = home_run_plain_mode};
+
+static void language_step(struct model *model, int delta)
+{
+    (void)delta; /* There are only two languages. */
+    model_set_language(model, model->language == LANGUAGE_KO ? LANGUAGE_EN : LANGUAGE_KO);
+}
+
+static const struct action language_keys[] = {
+    {.also = select_keys}, {"Enter", ON_LINE, {"choose", "고르기"}, .call = press_choose}, {0}};
+
+const struct screen language_screen = {.name = "language",
+                                       .shows = SHOWS_PHONE,
+                                       .back = TO_THE_SHELL,
+                                       .draw = view_language,
+                                       .keys = language_keys,
+                                       .step = language_step};
+
+void home_ask_language(struct model *model)
+{
+    model->screen = PLACE_LANGUAGE;
+}

@@ -1,0 +1,286 @@
+/* Explains the result of a trial in sentences, for the screen and for --plain. */
+#include <string.h>
+
+#include "lab/modes/lesson/fix/fix.h"
+#include "lab/modes/lesson/flow/prose_words.h"
+
+#define MAX_NAMED_SCENARIOS 3 /* The maximum number of scenarios that one sentence names. */
+
+struct subject {
+    const struct model *model;
+    const struct fix_table *table;
+    const struct trial *trial;
+};
+
+static bool fill_commentary_placeholder(void *user, const char *name, struct text *out)
+{
+    const struct subject *subject = user;
+    for (uint32_t i = 0; i < subject->table->placeholder_count; i++)
+        if (strcmp(subject->table->placeholders[i], name) == 0 &&
+            subject->trial->known_placeholders >> i & 1) {
+            struct value value = figures_round_time(metric_name_of(name).flags,
+                                                    subject->trial->placeholder_values[i]);
+            text_add(out, fix_value(&value, subject->model->language).text);
+            return true;
+        }
+    text_add(out, "?");
+    return true;
+}
+
+static void start_sentence(struct text *out)
+{
+    text_add(out, out->used && out->at[out->used - 1] != '\n' ? " " : "");
+}
+
+static void add_error(struct text *out, const struct subject *subject, bool is_typed)
+{
+    char message[LINE_BYTES] = "";
+    error_add(&TEXT(message), &subject->trial->error, subject->model->language);
+    /* The advice after the semicolon is meant for a user who typed the command. */
+    if (!is_typed)
+        message[strcspn(message, ";")] = 0;
+    text_printf(out, "%s.", message);
+}
+
+static const char *option_explanation(const struct subject *subject)
+{
+    int index = change_option(&subject->trial->change);
+    struct lesson_option option;
+    return index >= 0 && lesson_option(flow_text(subject->model), (uint32_t)index, &option)
+               ? option.rationale
+               : NULL;
+}
+
+/* An unknown loss is left to the caveat, because the goal's `miss` would claim a cause. */
+static int first_missed(const struct subject *subject)
+{
+    for (uint32_t i = 0; i < subject->table->column_count; i++)
+        if (subject->table->columns[i].condition && !subject->trial->measurements[i].met &&
+            subject->trial->measurements[i].state != MEASURED_UNKNOWN)
+            return (int)i;
+    return -1;
+}
+
+/* Returns a goal's `miss`, or NULL.  Goals are the first columns, so their indexes are the same. */
+static const char *goal_miss_text(const struct subject *subject, uint32_t goal)
+{
+    const struct lesson_text *text = flow_text(subject->model);
+    for (uint32_t i = 0; i < text->block_count[STEP_VARY]; i++) {
+        const struct block *block = &text->blocks[STEP_VARY][i];
+        if (block->kind == BLOCK_REASON && block->index == goal)
+            return block->words;
+    }
+    return NULL;
+}
+
+static void add_missed_goal(struct text *out, struct subject *subject, uint32_t goal)
+{
+    const struct lesson_text *text = flow_text(subject->model);
+    const struct trial *trial = subject->trial;
+    enum language language = subject->model->language;
+    if (goal >= text->goal_count)
+        return;
+    const struct fix_column *column = &subject->table->columns[goal];
+    struct label heading = fix_heading(subject->model, column);
+    if (heading.text[0] >= 'a' && heading.text[0] <= 'z' && heading.text[1] >= 'a')
+        heading.text[0] = (char)(heading.text[0] - 'a' + 'A');
+    text_printf(out, "%s: " UI_BAD("%s") " (%s%s).", heading.text,
+                fix_cell(column, trial, &trial->measurements[goal], language).text,
+                column->goal.op == OP_EQUAL && metric_name_variant_count(&column->metric) <= 1
+                    ? ""
+                    : tr(language, "goal: ", "목표: "),
+                fix_limit(subject->model, subject->table, goal).text);
+    if (goal_miss_text(subject, goal)) {
+        start_sentence(out);
+        prose_format_with(out, goal_miss_text(subject, goal), fill_commentary_placeholder, subject);
+    }
+}
+
+static void add_tradeoffs(struct text *out, const struct subject *subject)
+{
+    const struct trial *baseline = &subject->table->trials[0], *trial = subject->trial;
+    enum language language = subject->model->language;
+    for (uint32_t i = 0; i < subject->table->column_count; i++) {
+        const struct fix_column *column = &subject->table->columns[i];
+        if (column->condition)
+            continue;
+        struct label heading = fix_heading(subject->model, column);
+        struct label current = fix_cell(column, trial, &trial->measurements[i], language);
+        struct label baseline_cell =
+            fix_cell(column, baseline, &baseline->measurements[i], language);
+        if (heading.text[0] >= 'a' && heading.text[0] <= 'z' && heading.text[1] >= 'a')
+            heading.text[0] = (char)(heading.text[0] - 'a' + 'A');
+        text_printf(out, " %s: " UI_STRONG("%s"), heading.text, current.text);
+        if (trial_has_result(baseline) && strcmp(current.text, baseline_cell.text) == 0)
+            text_add(out, tr(language, " (unchanged)", " (변화 없음)"));
+        else if (trial_has_result(baseline))
+            text_printf(out, tr(language, " (%s with no change)", " (변경 전 %s)"),
+                        baseline_cell.text);
+        text_add(out, ".");
+    }
+}
+
+static void add_failing_scenarios(struct text *out, const struct subject *subject)
+{
+    const struct trial *trial = subject->trial;
+    enum language language = subject->model->language;
+    unsigned failing = 0, listed_count = 0;
+    for (uint32_t i = 0; i < subject->table->column_count; i++)
+        failing |= trial->measurements[i].failing;
+    for (uint32_t i = 0; i < trial->variant_count; i++) {
+        if (!(failing >> i & 1))
+            continue;
+        const char *lead = __builtin_popcount(failing) > 1 ? "\nScenarios that miss a goal: "
+                                                           : "\nScenario that misses a goal: ";
+        text_add(out, listed_count++ ? ", " : tr(language, lead, "\n목표 미달 시나리오: "));
+        text_add(out, flow_case(subject->model, trial->recordings[i].variant));
+    }
+    text_add(out, listed_count ? "." : "");
+}
+
+void fix_add_scenario_list(struct text *out, const struct model *model,
+                           const struct fix_table *table, const struct trial *trial)
+{
+    if (trial->variant_count <= MAX_NAMED_SCENARIOS || !trial_has_result(trial))
+        return;
+    for (uint32_t goal = 0; goal < table->column_count && table->columns[goal].condition; goal++) {
+        const struct measurement *measurement = &trial->measurements[goal];
+        struct label heading = fix_heading(model, &table->columns[goal]);
+        if (heading.text[0] >= 'a' && heading.text[0] <= 'z' && heading.text[1] >= 'a')
+            heading.text[0] = (char)(heading.text[0] - 'a' + 'A');
+        text_printf(out, "\n" UI_MUTED("%s:"), heading.text);
+        bool only_failed = fix_counts_false_alarms(&table->columns[goal]);
+        if (only_failed && !measurement->failing)
+            text_printf(out, " %s", tr(model->language, "none", "없음"));
+        for (unsigned failed = only_failed; failed < 2; failed++) {
+            const char *prefix = !failed ? " " UI_GOOD("✓") : only_failed ? "" : "  " UI_BAD("×");
+            for (uint32_t i = 0; i < trial->variant_count; i++) {
+                if (!(measurement->variants >> i & 1) || (measurement->failing >> i & 1) != failed)
+                    continue;
+                text_printf(out, "%s %s", prefix, flow_case(model, trial->recordings[i].variant));
+                prefix = ",";
+            }
+        }
+    }
+}
+
+/* Unknown losses matter only if a column counts them, or as the caveat of a pass. */
+static bool unknown_losses_matter(const struct subject *subject)
+{
+    for (uint32_t i = 0; i < subject->table->column_count; i++)
+        if (subject->table->columns[i].metric.flags & METRIC_DATA_LOSS)
+            return true;
+    return first_missed(subject) < 0;
+}
+
+static void add_refusal(struct text *out, const struct subject *subject)
+{
+    enum language language = subject->model->language;
+    text_add(out, tr(language, "This change cannot be applied as it is: ",
+                     "이 변경은 이대로 적용할 수 없습니다: "));
+    bool is_typed = subject->trial->change.custom[0] != 0;
+    add_error(out, subject, is_typed);
+    if (is_typed)
+        text_add(out, tr(language, " Correct the command, and try it again.",
+                         " 명령을 고쳐서 다시 실행해 보세요."));
+    else
+        text_add(out, tr(language, " Combine it with the options that it depends on.",
+                         " 선행 대응책과 함께 적용해 보세요."));
+}
+
+static void add_spofs(struct text *out, const struct subject *subject)
+{
+    if (!subject->trial->spofs[0])
+        return;
+    text_add(out, out->used ? "\n" : "");
+    text_printf(out,
+                tr(subject->model->language, "Single points of failure: " UI_BAD("%s") ".",
+                   "단일 장애 지점: " UI_BAD("%s") "."),
+                subject->trial->spofs);
+}
+
+static const struct words shortcut_formats[] = {
+    [SHORTCUT_LOAD] = {{"A fix must serve the same load, but this one changes the load of %s.",
+                        "해결책은 같은 부하를 처리해야 하는데, %s의 부하를 바꿨습니다."}},
+    [SHORTCUT_UNSERVED] =
+        {{"A fix must still do the work, but most of the work of %s was not done.",
+          "해결책은 원래 작업을 계속 처리해야 하는데, %s의 작업이 대부분 처리되지 않았습니다."}},
+    [SHORTCUT_STEPS] =
+        {{"A fix must still do the work, but the route %s skips reads or writes.",
+          "해결책은 원래 작업을 계속 처리해야 하는데, %s 라우트가 읽기나 쓰기를 건너뜁니다."}},
+    [SHORTCUT_MEASUREMENT] = {
+        {"A fix must keep the measurement, but the route %s no longer counts the problem.",
+         "해결책은 측정 방법을 유지해야 하는데, %s 라우트가 더 이상 문제를 집계하지 않습니다."}}};
+
+/* Explains why the results of a run cannot be trusted, if that is the case. */
+static void add_caveat(struct text *out, const struct subject *subject)
+{
+    enum language language = subject->model->language;
+    if (subject->trial->is_store_down && unknown_losses_matter(subject)) {
+        start_sentence(out);
+        text_add(out,
+                 tr(language, "A data store was still down at the end, so the loss is unknown.",
+                    "끝까지 복구되지 않은 저장소가 있어 유실 건수를 알 수 없습니다."));
+    } else if (subject->trial->error.id) {
+        start_sentence(out);
+        text_add(out, tr(language, "The scenario could not run as planned: ",
+                         "시나리오를 계획대로 실행하지 못했습니다: "));
+        add_error(out, subject, false);
+    } else if (subject->trial->cheat[0] && first_missed(subject) < 0) {
+        start_sentence(out);
+        text_printf(out,
+                    tr(language, "A fix must keep %s, because you cannot simply set that at work.",
+                       "%s 조건은 실무에서 설정으로 바꿀 수 없으므로 그대로 두고 해결해야 합니다."),
+                    subject->trial->cheat);
+    } else if (subject->trial->unserved[0] && subject->trial->state == TRIAL_FAILED &&
+               first_missed(subject) < 0) {
+        start_sentence(out);
+        text_printf(out, shortcut_formats[subject->trial->shortcut].in[language],
+                    subject->trial->unserved);
+    }
+}
+
+void fix_add_reason(struct text *out, const struct model *model, const struct trial *trial)
+{
+    struct subject subject = {model, fix_of(model)->table, trial};
+    const char *explanation = option_explanation(&subject);
+    int missed = trial->state == TRIAL_FAILED ? first_missed(&subject) : -1;
+    if (trial->state == TRIAL_REFUSED) {
+        add_refusal(out, &subject);
+        return;
+    }
+    if (explanation)
+        lesson_prose(out, explanation, fill_commentary_placeholder, &subject);
+    else if (missed >= 0 && goal_miss_text(&subject, (uint32_t)missed))
+        prose_format_with(out, goal_miss_text(&subject, (uint32_t)missed),
+                          fill_commentary_placeholder, &subject);
+    else if (missed >= 0)
+        add_missed_goal(out, &subject, (uint32_t)missed);
+    if (!explanation)
+        add_spofs(out, &subject);
+    add_caveat(out, &subject);
+}
+
+void fix_commentary(struct text *out, const struct model *model, const struct fix_table *table,
+                    const struct trial *trial)
+{
+    struct subject subject = {model, table, trial};
+    const char *explanation = option_explanation(&subject);
+    int missed = first_missed(&subject);
+    if (trial->state == TRIAL_REFUSED) {
+        add_refusal(out, &subject);
+        return;
+    }
+    if (explanation) {
+        lesson_prose(out, explanation, fill_commentary_placeholder, &subject);
+    } else if (trial->state == TRIAL_PASSED) {
+        text_add(out, tr(model->language, "Meets every goal.", "모든 목표를 달성했습니다."));
+        add_tradeoffs(out, &subject);
+    } else if (missed >= 0) {
+        add_missed_goal(out, &subject, (uint32_t)missed);
+    }
+    if (trial->variant_count <= MAX_NAMED_SCENARIOS && (!explanation || trial->variant_count > 2))
+        add_failing_scenarios(out, &subject);
+    add_spofs(out, &subject);
+    add_caveat(out, &subject);
+}

@@ -1,0 +1,131 @@
+/* Measures the goals and costs of the Fix table in a session. */
+#include "lab/course/lesson/run.h"
+#include "lab/modes/lesson/fix/table.h"
+#include "lab/output/report/spof.h"
+
+static void measure_variants(struct measurement *measurement, const struct fix_column *column,
+                             struct session *session)
+{
+    for (uint32_t i = 0; session_variants(session) > 1 && i < session_variants(session); i++) {
+        bool known;
+        if (!metric_name_applies_to(&column->metric, session_variant(session, i)->name))
+            continue;
+        bool met = session_holds_in(session, i, column->condition, &(struct value){0}, &known);
+        measurement->variants |= (uint8_t)(1u << i);
+        measurement->failing |= (uint8_t)(met ? 0 : 1u << i);
+    }
+}
+
+static bool has_value(const struct fix_column *column, const struct measurement *measurement,
+                      struct session *session)
+{
+    uint32_t variant = measurement->failing ? (uint32_t)__builtin_ctz(measurement->failing) : 0;
+    bool known;
+    session_holds_in(session, variant, column->condition, &(struct value){0}, &known);
+    return known;
+}
+
+static struct measurement measure(const struct fix_column *column, struct session *session)
+{
+    struct measurement result = {0};
+    if (!column->condition) {
+        char name[sizeof column->metric.variants + sizeof column->metric.path];
+        metric_name_append(&TEXT(name), &column->metric);
+        if (lesson_place(session, name, &result.value) == TOLD_KNOWN)
+            result.state = MEASURED;
+        return result;
+    }
+    if (!session_holds(session, column->condition, &result.met, &result.value, &(struct error){0}))
+        return (struct measurement){0};
+    if (column->metric.scope != OWNER_SEARCH || column->metric.variants[0])
+        measure_variants(&result, column, session);
+    /* A metric without a value, such as a latency without responses, is reported as a failing 0. */
+    if (result.met || result.value.number != 0 || has_value(column, &result, session))
+        result.state = MEASURED;
+    if ((column->metric.flags & METRIC_DATA_LOSS) && lesson_losses_unknown(session)) {
+        result.state = MEASURED_UNKNOWN;
+        result.met = false;
+    }
+    return result;
+}
+
+bool table_needs_recovery(const struct fix_table *table, struct session *session)
+{
+    bool has_failed = false;
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        const struct fix_column *column = &table->columns[i];
+        if (column->metric.flags & METRIC_DATA_LOSS)
+            return true;
+        if (column->condition && (column->metric.flags & METRIC_DOWNTIME) &&
+            !measure(column, session).met)
+            has_failed = true;
+    }
+    return !has_failed;
+}
+
+void trial_sync(struct trial *trial, const struct fix_table *table, struct session *session)
+{
+    trial->now_ns = session_now(session);
+    trial->variant_count = session_variants(session);
+    for (uint32_t i = 0; i < trial->variant_count; i++)
+        text_add(&TEXT(trial->recordings[i].variant), session_variant(session, i)->name);
+    for (uint32_t i = 0; i < table->column_count; i++)
+        if (table->columns[i].metric.form != METRIC_NOW) /* Reading a peak starts tracking it. */
+            measure(&table->columns[i], session);
+    if (trial->played_ns && table->column_count && table->columns[0].metric.scope != OWNER_SEARCH)
+        trial->progress = measure(&table->columns[0], session);
+}
+
+static void list_spofs(struct trial *trial, struct session *session)
+{
+    const struct spof *spof = session_spof(session, 0);
+    struct text names = TEXT_CLEARED(trial->spofs);
+    for (uint32_t i = 0; spof && i < spof->count; i++)
+        if (spof->parts[i].spof && names.used + NAME_BYTES + 2 < names.bytes)
+            text_printf(&names, "%s%s", names.used ? ", " : "", spof->parts[i].name);
+}
+
+/* Returns the variant whose value the first goal's cell shows. */
+static uint32_t worst_variant(const struct trial *trial, const struct fix_table *table,
+                              struct session *session)
+{
+    const struct measurement *first = &trial->measurements[0];
+    for (uint32_t i = 0; table->column_count && i < trial->variant_count; i++) {
+        struct value value;
+        bool known;
+        if (!(first->variants >> i & 1))
+            continue;
+        session_holds_in(session, i, table->columns[0].condition, &value, &known);
+        if (known && value.number == first->value.number)
+            return i;
+    }
+    return 0;
+}
+
+void trial_evaluate(struct trial *trial, const struct fix_table *table, struct session *session)
+{
+    unsigned failing = 0;
+    bool passed = workload_check(trial, table, session) && !trial->error.id;
+    trial_sync(trial, table, session);
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        trial->measurements[i] = measure(&table->columns[i], session);
+        passed &= !table->columns[i].condition || trial->measurements[i].met;
+        failing = failing ? failing : trial->measurements[i].failing;
+    }
+    trial->shown_variant =
+        failing ? (uint32_t)__builtin_ctz(failing) : worst_variant(trial, table, session);
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        struct measurement *measurement = &trial->measurements[i];
+        if (measurement->state == MEASURED && !measurement->met && !table->ends_on_condition &&
+            trial->recordings[trial->shown_variant].in_outage &&
+            (table->columns[i].metric.flags & METRIC_DOWNTIME))
+            measurement->state = MEASURED_AT_LEAST;
+    }
+    for (uint32_t i = 0; i < table->placeholder_count; i++)
+        if (lesson_place(session, table->placeholders[i], &trial->placeholder_values[i]) ==
+            TOLD_KNOWN)
+            trial->known_placeholders |= UINT32_C(1) << i;
+    if (table->needs_spof_search)
+        list_spofs(trial, session);
+    trial->state = passed ? TRIAL_PASSED : TRIAL_FAILED;
+}

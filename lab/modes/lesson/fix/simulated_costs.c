@@ -1,0 +1,175 @@
+/*
+ * Checks that a typed change repairs the system instead of making the simulation cheaper. A lesson
+ * may offer such a change, as when it tunes a query, and the learner may then try other values.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/course/cheats/cheats.h"
+#include "lab/course/lesson/run.h"
+#include "lab/modes/lesson/fix/table.h"
+#include "lab/session/language/script.h"
+
+struct cost_search {
+    const struct fix_table *table;
+    const struct world *original, *ended;
+    struct text offered; /* It lists what the lesson's own options ease. */
+    struct text *cheat;  /* It is NULL while those options are searched. */
+};
+
+/* `required` is the original value, or NULL. */
+static void simulated_costs_record(struct cost_search *search, const char *owner, const char *key,
+                                   const char *required)
+{
+    /* An option that adds a cheaper component does not offer to make the existing ones cheaper. */
+    char entry[FIX_NAME_BYTES];
+    text_printf(&TEXT_CLEARED(entry), " %s.%s ",
+                component_find(search->original, owner) ? owner : "*", key);
+    if (strstr(search->offered.at, entry))
+        return;
+
+    if (!search->cheat) {
+        text_add(&search->offered, entry);
+    } else if (!search->cheat->used) {
+        text_printf(search->cheat, "%s.%s", owner, key);
+        if (required)
+            text_printf(search->cheat, "=%s", required);
+    }
+}
+
+static bool simulated_costs_is_eased(const struct cost_search *search, const struct world *world,
+                                     uint32_t id, unsigned parameter,
+                                     const struct configured_value *from)
+{
+    const struct configured_value to = cheats_read_value(world, id, parameter);
+    if (!cheats_values_differ(from, &to))
+        return false;
+
+    switch (parameter_class_of(component_kind(world, id), parameter)) {
+    case PARAMETER_COST:
+        return to.number < from->number;
+    case PARAMETER_SPEED:
+        return to.number > from->number;
+    case PARAMETER_MODEL:
+        return true;
+    case PARAMETER_WORK:
+        return from->is_explicit;
+    case PARAMETER_DATA:
+        return component_find(search->original, component_at(world, id)->name) != 0;
+    case PARAMETER_BACKEND:
+        return to.is_off && !*parameter_text_by_name(world, id, "via") &&
+               !*parameter_text_by_name(world, id, "route");
+    case PARAMETER_FEATURE:
+        return to.is_off;
+    case PARAMETER_SETTING:
+    case PARAMETER_CAPACITY:
+    case PARAMETER_HARDWARE:
+    case PARAMETER_FALLBACK: /* Lessons teach graceful degradation, so their goals judge it. */
+    case PARAMETER_RATE:     /* workload.c checks the clients. */
+    case PARAMETER_LOAD:
+        break;
+    }
+    return false;
+}
+
+static void simulated_costs_compare(struct cost_search *search, const struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct component *component = component_at(world, id);
+        const struct kind *kind = component_kind(world, id);
+        uint32_t original = cheats_find_original(search->original, component);
+        if (!original && component->kind == KIND_LINK)
+            original = search->original->network;
+
+        for (unsigned i = 0; original && i < kind->parameter_count; i++) {
+            if (parameter_class_of(kind, i) == PARAMETER_SETTING)
+                continue;
+            int index = parameter_find(component_kind(search->original, original),
+                                       kind->parameters[i].name);
+            if (index < 0)
+                continue;
+            const struct configured_value from =
+                cheats_read_value(search->original, original, (unsigned)index);
+            if (simulated_costs_is_eased(search, world, id, i, &from))
+                simulated_costs_record(search, component->name, kind->parameters[i].name,
+                                       from.text);
+        }
+    }
+
+    const char *route = cheats_find_faster_route(search->original, world);
+    if (route)
+        simulated_costs_record(search, route, "time", NULL);
+}
+
+/* During the run, even the original value is a cheat, because it can cancel the scenario's fault.
+ */
+static void simulated_costs_search_later(struct cost_search *search, const struct command *command)
+{
+    for (unsigned word = 1; word < command->count; word++) {
+        uint32_t id;
+        int index = cheats_find_assigned(search->ended, command, word, &id);
+        if (index < 0)
+            continue;
+        const struct kind *kind = component_kind(search->ended, id);
+        if (parameter_class_is_simulated(parameter_class_of(kind, (unsigned)index)))
+            simulated_costs_record(search, component_at(search->ended, id)->name,
+                                   kind->parameters[index].name, NULL);
+    }
+}
+
+/* Applies the commands to the scenario at 0 s, whatever their time, and compares the result. */
+static void simulated_costs_search(struct cost_search *search, const char *commands)
+{
+    char text[COMMAND_BYTES];
+    struct script_line line;
+    struct session *session = table_build(search->table, &(struct change){0});
+    if (!session)
+        return;
+
+    while (lesson_next_command(&commands, TEXT(text))) {
+        if (!script_parse_line(&line, text) || script_line_is(&line, "expect"))
+            continue;
+        bool is_definition = list_has("add remove machine set network link route edit",
+                                      command_word(&line.command, 0));
+        if (line.timing != TIMING_NOW || !is_definition)
+            simulated_costs_search_later(search, &line.command);
+        /* A scheduled command could hide a cheat by reverting it just before the end. */
+        if (line.timing != TIMING_NOW || line.variant[0])
+            simulated_costs_compare(search, session_variant(session, 0)->world);
+        if (is_definition)
+            session_command(session, &line.command, &(struct error){0});
+        if ((line.timing != TIMING_NOW || line.variant[0]) && is_definition)
+            simulated_costs_compare(search, session_variant(session, 0)->world);
+    }
+    simulated_costs_compare(search, session_variant(session, 0)->world);
+    session_close(session);
+}
+
+bool simulated_costs_check(struct trial *trial, const struct fix_table *table,
+                           const struct world *ended)
+{
+    struct session *original = table_build(table, &(struct change){0});
+    if (!original)
+        return false;
+
+    char offered[4096], *commands = table_commands(table, &trial->change);
+    struct text cheat = TEXT_CLEARED(trial->cheat);
+    struct cost_search search = {table, session_variant(original, 0)->world, ended,
+                                 TEXT_CLEARED(offered), &cheat};
+    simulated_costs_search(&search, commands);
+
+    /* Each option needs a world of its own, so the options are searched only after a finding. */
+    if (cheat.used) {
+        search.cheat = NULL;
+        for (unsigned source = 0; source <= SOURCE_SOLUTION; source++)
+            if (table->sources[source])
+                simulated_costs_search(&search, table->sources[source]);
+        text_clear(&cheat);
+        search.cheat = &cheat;
+        simulated_costs_search(&search, commands);
+    }
+
+    free(commands);
+    session_close(original);
+    return !cheat.used;
+}

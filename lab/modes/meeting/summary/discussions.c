@@ -1,0 +1,52 @@
+/* Stores a meeting's discussions as results. See discussions.h. */
+#include "lab/modes/meeting/summary/discussions.h"
+
+static const char *const related_part_names[LANGUAGES] = {"related/en", "related/ko"};
+
+static struct saved_result make_discussion_key(uint64_t meeting_ms, uint32_t index,
+                                               const char *part)
+{
+    struct saved_result key = {.topic = "meeting-discussion", .started_ms = meeting_ms};
+    text_printf(&TEXT(key.subject), "%u", index + 1);
+    text_add(&TEXT(key.name), part);
+    return key;
+}
+
+void discussions_store(struct progress *progress, uint64_t meeting_ms,
+                       const struct discussions *discussions, uint64_t now_ms)
+{
+    for (uint32_t i = 0; i < DISCUSSIONS_MAX; i++) {
+        const struct discussion *item = &discussions->items[i];
+        bool exists = i < discussions->count;
+        progress_result_update(progress, make_discussion_key(meeting_ms, i, "question"),
+                               exists ? item->question : "", now_ms);
+        progress_result_update(progress, make_discussion_key(meeting_ms, i, "outcome"),
+                               exists ? item->outcome : "", now_ms);
+        progress_result_update(progress, make_discussion_key(meeting_ms, i, "askers"),
+                               exists ? item->askers : "", now_ms);
+        for (int k = 0; k < LANGUAGES; k++)
+            progress_result_update(progress,
+                                   make_discussion_key(meeting_ms, i, related_part_names[k]),
+                                   exists ? item->related[k] : "", now_ms);
+    }
+}
+
+void discussions_load(struct progress *progress, uint64_t meeting_ms,
+                      struct discussions *discussions)
+{
+    *discussions = (struct discussions){0};
+    for (uint32_t i = 0; i < DISCUSSIONS_MAX; i++) {
+        struct discussion *item = &discussions->items[discussions->count];
+        struct saved_result question = make_discussion_key(meeting_ms, i, "question");
+        struct saved_result outcome = make_discussion_key(meeting_ms, i, "outcome");
+        progress_result_find(progress, &question, item->question, sizeof item->question);
+        progress_result_find(progress, &outcome, item->outcome, sizeof item->outcome);
+        struct saved_result key = make_discussion_key(meeting_ms, i, "askers");
+        progress_result_find(progress, &key, item->askers, sizeof item->askers);
+        for (int k = 0; k < LANGUAGES; k++) {
+            key = make_discussion_key(meeting_ms, i, related_part_names[k]);
+            progress_result_find(progress, &key, item->related[k], sizeof item->related[k]);
+        }
+        discussions->count += item->question[0] != 0;
+    }
+}

@@ -1,0 +1,160 @@
+/* A meeting's page: when, who, how many questions, then its lessons. */
+#include "lab/modes/meeting/summary/retro.h"
+
+#include <stdlib.h>
+#include <time.h>
+
+#include "lab/modes/meeting/summary/discussions.h"
+#include "lab/base/words/markdown.h"
+
+static void local_time(uint64_t time_ms, const char *form, char *to, size_t bytes)
+{
+    time_t seconds = (time_t)(time_ms / 1000);
+    struct tm day;
+    to[0] = 0;
+    if (time_ms && localtime_r(&seconds, &day))
+        strftime(to, bytes, form, &day);
+}
+
+static uint32_t people_of(const struct retro_lesson *page)
+{
+    uint32_t most = 0;
+    for (uint32_t i = 0; i < page->guess_count; i++)
+        most = page->guesses[i].person >= most ? page->guesses[i].person + 1 : most;
+    for (uint32_t i = 0; i < page->sentence_count; i++)
+        most = page->sentences[i].person >= most ? page->sentences[i].person + 1 : most;
+    return most;
+}
+
+static void put_sitting(const struct retro *retro, uint64_t begin_ms, uint64_t end_ms,
+                        const char *before)
+{
+    char begin[32], end[16];
+    local_time(begin_ms, "%Y-%m-%d %H:%M", begin, sizeof begin);
+    local_time(end_ms, "%H:%M", end, sizeof end);
+    fprintf(retro->file, "%s%s%s%s", before, begin, end[0] ? "-" : "", end);
+}
+
+/* Each sitting: a meeting may go on another evening. */
+static void put_when(const struct retro *retro, const struct saved_meeting *meeting)
+{
+    struct saved_pause pauses[PAGE_PAUSES];
+    uint32_t count = progress_pauses(retro->progress, meeting->started_ms, pauses, PAGE_PAUSES);
+    uint64_t begin_ms = meeting->started_ms;
+    fprintf(retro->file, "- %s:", retro_say(retro->language, RETRO_WHEN));
+    for (uint32_t i = 0; i < count && i < PAGE_PAUSES; i++) {
+        put_sitting(retro, begin_ms, pauses[i].began_ms, i ? ", " : " ");
+        begin_ms = pauses[i].ended_ms;
+    }
+    put_sitting(retro, begin_ms, meeting->ended_ms, count ? ", " : " ");
+    fprintf(retro->file, "%s%s\n", meeting->ended_ms ? "" : " ",
+            meeting->ended_ms ? "" : retro_say(retro->language, RETRO_NOT_ENDED));
+}
+
+static void put_people(const struct retro *retro, const struct saved_agenda *agenda,
+                       uint32_t people)
+{
+    bool ko = retro->language == LANGUAGE_KO, named = agenda->people && agenda->people >= people;
+    people = named ? agenda->people : people;
+    fprintf(retro->file, "- %s: ", retro_say(retro->language, RETRO_PEOPLE));
+    for (uint32_t i = 0; named && i < people; i++) {
+        fputs(i ? ", " : "", retro->file);
+        retro_person(retro->file, retro->language, i, agenda->names[i]);
+    }
+    fprintf(retro->file, named ? " (%u%s)\n" : "%u%s\n", people, ko ? "명" : "");
+}
+
+static void put_head(const struct retro *retro, const struct saved_meeting *meeting,
+                     uint32_t people, uint32_t questions)
+{
+    char day[32];
+    struct saved_agenda agenda;
+    progress_agenda_find(retro->progress, meeting->started_ms, &agenda);
+    local_time(meeting->started_ms, "%Y-%m-%d", day, sizeof day);
+    fputs("# ", retro->file);
+    fprintf(retro->file, retro_say(retro->language, RETRO_TITLE), meeting->number, day);
+    fputs("\n\n", retro->file);
+    put_when(retro, meeting);
+    put_people(retro, &agenda, people);
+    fprintf(retro->file, "- %s: %u%s\n\n", retro_say(retro->language, RETRO_QUESTIONS), questions,
+            tr(retro->language, "", "개"));
+}
+
+static void put_other_notes(const struct retro *retro, const struct saved_meeting *meeting)
+{
+    struct saved_note *notes = calloc(PAGE_NOTES, sizeof *notes);
+    uint32_t count = 0;
+    if (notes)
+        count = progress_notes(retro->progress, meeting->started_ms, "", notes, PAGE_NOTES);
+    if (count) {
+        fprintf(retro->file, "## %s\n\n", retro_say(retro->language, RETRO_OTHER_NOTES));
+        retro_notes_write(retro, notes, count < PAGE_NOTES ? count : PAGE_NOTES);
+    }
+    free(notes);
+}
+
+/* A group may go on after its takeaways and change them later, so each person's last one counts. */
+static void write_closing_takeaways(const struct retro *retro, const struct retro_lesson *pages,
+                                    uint32_t count)
+{
+    const struct saved_sentence *last[SAVED_PEOPLE_MAX] = {0};
+    uint32_t written = 0;
+    for (uint32_t i = 0; i < count; i++)
+        for (uint32_t k = 0; k < pages[i].sentence_count; k++) {
+            const struct saved_sentence *sentence = &pages[i].sentences[k];
+            if (retro_is_closing_takeaway(sentence) && sentence->person < SAVED_PEOPLE_MAX)
+                last[sentence->person] = sentence;
+        }
+    for (uint32_t person = 0; person < SAVED_PEOPLE_MAX; person++) {
+        if (!last[person] || !last[person]->words[0])
+            continue;
+        if (written++ == 0)
+            fprintf(retro->file, "## %s\n\n> %s\n\n", retro_say(retro->language, RETRO_SENTENCES),
+                    recap_closing_prompt(retro->language));
+        retro_takeaway_write(retro, last[person]);
+    }
+    fputs(written ? "\n" : "", retro->file);
+}
+
+static void write_discussions(const struct retro *retro, const struct discussions *discussions)
+{
+    for (uint32_t i = 0; i < discussions->count; i++) {
+        const struct discussion *item = &discussions->items[i];
+        retro_write_question(retro->file, item->question, item->askers);
+        retro_write_block(
+            retro->file, "",
+            item->outcome[0] ? item->outcome : retro_say(retro->language, RETRO_NO_OUTCOME), 0);
+        retro_write_labeled(retro, RETRO_RELATED, item->related[retro->language]);
+        if (item->related[retro->language][0])
+            putc('\n', retro->file);
+    }
+}
+
+void retro_write(const struct retro *retro, const struct saved_meeting *meeting)
+{
+    struct saved_attempt *attempts = calloc(PAGE_ATTEMPTS, sizeof *attempts);
+    struct retro_lesson *pages = calloc(PAGE_ATTEMPTS, sizeof *pages);
+    uint32_t count = 0, people = 0, questions = 0;
+    if (attempts && pages)
+        count = progress_meeting_attempts(retro->progress, meeting->started_ms, attempts,
+                                          PAGE_ATTEMPTS);
+    count = count < PAGE_ATTEMPTS ? count : PAGE_ATTEMPTS;
+    for (uint32_t i = 0; i < count; i++) {
+        retro_lesson_read(retro, &attempts[i], &pages[i]);
+        uint32_t here = people_of(&pages[i]);
+        people = here > people ? here : people;
+        questions += retro_lesson_count_answers(&pages[i]);
+    }
+    struct discussions discussions;
+    discussions_load(retro->progress, meeting->started_ms, &discussions);
+    put_head(retro, meeting, people, questions + discussions.count);
+    for (uint32_t i = 0; i < count; i++)
+        retro_lesson_write(retro, &pages[i]);
+    write_discussions(retro, &discussions);
+    write_closing_takeaways(retro, pages, count);
+    put_other_notes(retro, meeting);
+    for (uint32_t i = 0; i < count; i++)
+        retro_settings_write(retro, &pages[i]);
+    free(attempts);
+    free(pages);
+}

@@ -1,0 +1,149 @@
+/* The runs of a meeting as files beside its page, so that whoever reads it can replay them, and
+ * each run's chart. */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/output/export/run_chart.h"
+#include "lab/modes/meeting/summary/retro.h"
+
+uint32_t retro_count_earlier_attempts(const struct retro *retro,
+                                      const struct saved_attempt *attempt)
+{
+    struct saved_attempt *attempts = xmalloc(PAGE_ATTEMPTS * sizeof *attempts);
+    const uint32_t count =
+        progress_meeting_attempts(retro->progress, attempt->meeting_ms, attempts, PAGE_ATTEMPTS);
+    uint32_t earlier = 0;
+    for (uint32_t i = 0; i < count && i < PAGE_ATTEMPTS; i++)
+        if (attempts[i].started_ms < attempt->started_ms &&
+            strcmp(attempts[i].lesson, attempt->lesson) == 0)
+            earlier++;
+    free(attempts);
+    return earlier;
+}
+
+void retro_run_name(const struct retro *retro, const struct saved_attempt *attempt, bool folder,
+                    char *to, size_t bytes)
+{
+    const char *slash = strrchr(retro->path, '/');
+    const char *name = folder || !slash ? retro->path : slash + 1;
+    size_t length = strlen(name);
+    if (length > 3 && strcmp(name + length - 3, ".md") == 0)
+        length -= 3;
+
+    const uint32_t earlier = retro_count_earlier_attempts(retro, attempt);
+    if (earlier)
+        snprintf(to, bytes, "%.*s-%s-%u.lab", (int)length, name, attempt->lesson, earlier + 1);
+    else
+        snprintf(to, bytes, "%.*s-%s.lab", (int)length, name, attempt->lesson);
+}
+
+static bool write_new(const char *path, const char *words)
+{
+    int number = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    FILE *file = number >= 0 ? fdopen(number, "w") : NULL;
+    if (!file)
+        return false;
+    bool written = fputs(words, file) >= 0 && fflush(file) == 0;
+    int reason = errno;
+    written = fclose(file) == 0 && written;
+    if (!written) {
+        unlink(path);
+        errno = reason ? reason : EIO;
+    }
+    return written;
+}
+
+void retro_chart_name(const struct retro *retro, const struct saved_attempt *attempt, bool folder,
+                      char *to, size_t bytes)
+{
+    retro_run_name(retro, attempt, folder, to, bytes);
+    size_t length = strlen(to);
+    if (length > 4 && strcmp(to + length - 4, ".lab") == 0)
+        memcpy(to + length - 4, ".svg", 4);
+}
+
+/* A run that does not go any more has no chart. */
+static bool write_chart(const struct retro *retro, const char *path, const char *run)
+{
+    struct error error;
+    int number = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    FILE *file = number >= 0 ? fdopen(number, "w") : NULL;
+    if (!file)
+        return false;
+    bool drawn = run_chart_again(run, strlen(run), retro->language, NULL, file, &error);
+    bool written = !ferror(file);
+    written = fclose(file) == 0 && written;
+    if (!drawn || !written)
+        unlink(path);
+    return written;
+}
+
+/* False with the path: neither of the two is left. */
+static bool write_run(const struct retro *retro, const struct saved_attempt *attempt, char *path,
+                      size_t bytes)
+{
+    char *words = progress_run_find(retro->progress, attempt);
+    char run[4096];
+    retro_run_name(retro, attempt, true, run, sizeof run);
+    snprintf(path, bytes, "%s", run);
+    bool written = !words || write_new(run, words);
+    if (words && written) {
+        retro_chart_name(retro, attempt, true, path, bytes);
+        written = write_chart(retro, path, words);
+        int reason = errno;
+        if (!written)
+            unlink(run);
+        errno = reason;
+    }
+    free(words);
+    return written;
+}
+
+/* An attempt without a run has written nothing, so a file with its name is somebody else's. */
+static void remove_run_files(const struct retro *retro, const struct saved_attempt *attempt)
+{
+    char *run = progress_run_find(retro->progress, attempt);
+    if (!run)
+        return;
+    free(run);
+
+    char path[4096];
+    retro_run_name(retro, attempt, true, path, sizeof path);
+    unlink(path);
+    retro_chart_name(retro, attempt, true, path, sizeof path);
+    unlink(path);
+}
+
+void retro_runs_remove(const struct retro *retro, const struct saved_meeting *meeting)
+{
+    struct saved_attempt *attempts = xmalloc(PAGE_ATTEMPTS * sizeof *attempts);
+    const uint32_t count =
+        progress_meeting_attempts(retro->progress, meeting->started_ms, attempts, PAGE_ATTEMPTS);
+    for (uint32_t i = 0; i < count && i < PAGE_ATTEMPTS; i++)
+        remove_run_files(retro, &attempts[i]);
+    free(attempts);
+}
+
+bool retro_runs_write(const struct retro *retro, const struct saved_meeting *meeting, char *path,
+                      size_t bytes)
+{
+    struct saved_attempt *attempts = calloc(PAGE_ATTEMPTS, sizeof *attempts);
+    bool written = true;
+    uint32_t i = 0, count = 0;
+    if (attempts)
+        count = progress_meeting_attempts(retro->progress, meeting->started_ms, attempts,
+                                          PAGE_ATTEMPTS);
+    for (; written && i < count && i < PAGE_ATTEMPTS; i++)
+        written = write_run(retro, &attempts[i], path, bytes);
+    int reason = errno;
+    for (uint32_t k = 0; !written && k + 1 < i; k++)
+        remove_run_files(retro, &attempts[k]);
+    errno = reason;
+    free(attempts);
+    return written;
+}

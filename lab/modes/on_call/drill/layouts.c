@@ -1,0 +1,144 @@
+/* The parts of the screen that differ between a guided drill and an incident. */
+#include "lab/modes/on_call/drill/screen.h"
+
+#include "lab/modes/on_call/console/console_page.h"
+#include "lab/modes/on_call/console/incident_picture.h"
+
+static struct console_button drill_view_make_undo_button(const struct model *model,
+                                                         const char *label)
+{
+    return (struct console_button){"undo", label, tr(model->language, "Undo", "되돌리기"),
+                                   DRILL_UNDO_ITEM, !drill_undo_count(drill_view_of(model)->drill)};
+}
+
+/* --- A guided drill --------------------------------------------------------------------------- */
+
+static struct page_header drill_view_make_guided_header(const struct model *model,
+                                                        struct drill_page_texts *texts)
+{
+    text_printf(&TEXT(texts->title), tr(model->language, "Drill: %s", "실습: %s"),
+                drill_about(drill_view_of(model)->drill)->title[model->language]);
+    return (struct page_header){.title = texts->title};
+}
+
+static uint32_t drill_view_find_step(const struct drill *drill)
+{
+    uint32_t index = 0;
+    while (index + 1 < drill_step_count(drill) && !drill_step(drill, index).is_current)
+        index++;
+    return index;
+}
+
+static void drill_view_append_step_number(struct text *to, const struct drill *drill,
+                                          enum language language)
+{
+    text_printf(to, tr(language, "step %u of %u", "%u/%u단계"), drill_view_find_step(drill) + 1,
+                drill_step_count(drill));
+}
+
+static void drill_view_read_scene(struct drill_view *view)
+{
+    scene_read(&view->scene, drill_world(view->drill));
+}
+
+static int drill_view_draw_scene(const struct drill_view *view, struct canvas *canvas,
+                                 struct rect area)
+{
+    return scene_draw(&view->scene, canvas, area);
+}
+
+static void drill_view_describe_guided(struct console_page *page, const struct model *model,
+                                       struct drill_page_texts *texts)
+{
+    const struct drill *drill = drill_view_of(model)->drill;
+    const enum language language = model->language;
+    text_printf(&TEXT(texts->goal), tr(language, "Goal: %s", "목표: %s"),
+                drill_about(drill)->goal[language]);
+    page->goal = texts->goal;
+    page->steps[page->step_count - 1].has_failed =
+        drill_verdict(drill) == DRILL_FAILED && !drill_needs_test(drill);
+
+    const char *undo = tr(language, "Take back the last command", "마지막 명령 되돌리기");
+    if (drill_undo_count(drill) > 1)
+        undo = tr(language, "Go back to before the mistake", "실수 전으로 되돌리기");
+    page->buttons[0] = drill_view_make_undo_button(model, undo);
+}
+
+/* --- An incident ------------------------------------------------------------------------------ */
+
+static struct page_header drill_view_make_incident_header(const struct model *model,
+                                                          struct drill_page_texts *texts)
+{
+    (void)texts;
+    return (struct page_header){
+        .title = tr(model->language, "On call", "온콜"),
+        .note = drill_about(drill_view_of(model)->drill)->title[model->language]};
+}
+
+static void drill_view_append_clock_state(struct text *to, const struct drill *drill,
+                                          enum language language)
+{
+    if (drill_is_clock_running(drill))
+        text_add(to, tr(language, "the system is reacting", "변경이 반영되는 중"));
+    else
+        text_add(to, tr(language, "the clock waits for you", "시간은 멈춰 있습니다"));
+}
+
+static void drill_view_read_findings(struct drill_view *view)
+{
+    diagnosis_describe_picture(view->drill, &view->picture);
+}
+
+static int drill_view_draw_findings(const struct drill_view *view, struct canvas *canvas,
+                                    struct rect area)
+{
+    return incident_picture_draw(&view->picture, canvas, area);
+}
+
+static void drill_view_describe_incident(struct console_page *page, const struct model *model,
+                                         struct drill_page_texts *texts)
+{
+    const struct drill_view *view = drill_view_of(model);
+    const enum language language = model->language;
+    (void)texts;
+    page->heading = tr(language, "Where you have looked", "확인한 곳");
+    page->buttons[0] = (struct console_button){
+        "test", model_say(model, &drill_view_get_layout(view)->test_label),
+        tr(language, "Test", "검증"), DRILL_TEST_ITEM,
+        drill_busy(view->drill) || drill_verdict(view->drill) == DRILL_PASSED};
+    page->buttons[1] = drill_view_make_undo_button(model, tr(language, "Take back", "되돌리기"));
+}
+
+/* --- The table -------------------------------------------------------------------------------- */
+
+static const struct drill_layout drill_layouts[DRILL_TYPES] = {
+    [DRILL_TYPE_GUIDED] =
+        {
+            .make_header = drill_view_make_guided_header,
+            .append_progress = drill_view_append_step_number,
+            .read_picture = drill_view_read_scene,
+            .draw_picture = drill_view_draw_scene,
+            .is_animated = true,
+            .complete_page = drill_view_describe_guided,
+            .test_label = {{"Test your work", "장애로 검증하기"}},
+            .ending_label = {{"See the runbook", "런북 보기"}},
+            .ending_screen = &drill_result_screen,
+        },
+    [DRILL_TYPE_INCIDENT] =
+        {
+            .make_header = drill_view_make_incident_header,
+            .append_progress = drill_view_append_clock_state,
+            .read_picture = drill_view_read_findings,
+            .draw_picture = drill_view_draw_findings,
+            .is_animated = false,
+            .complete_page = drill_view_describe_incident,
+            .test_label = {{"Test my repair", "복구 검증하기"}},
+            .ending_label = {{"Name the cause", "원인 고르기"}},
+            .ending_screen = &drill_question_screen,
+        },
+};
+
+const struct drill_layout *drill_view_get_layout(const struct drill_view *view)
+{
+    return &drill_layouts[drill_about(view->drill)->type->id];
+}

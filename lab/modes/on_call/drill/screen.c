@@ -1,0 +1,378 @@
+/* Opens a drill, runs its clock, and handles the keys of its console. */
+#include "lab/modes/on_call/drill/screen.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/commands/prompt_history.h"
+#include "lab/app/input/keys.h"
+#include "lab/app/input/paste.h"
+#include "lab/app/input/prompt.h"
+#include "lab/app/open/open.h"
+#include "lab/course/path/path.h"
+#include "lab/modes/on_call/drill/plain.h"
+#include "lab/modes/on_call/rules/play/program_prompt.h"
+#include "lab/session/shell.h"
+
+/* --- Lines and time --------------------------------------------------------------------------- */
+
+/* The lines after a refused command or an editor may depend on it, so they never run. */
+static void drill_view_discard_queue(struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    if (view->queue[0] || (view->is_field_pasted && model->field.used))
+        paste_report_discarded(model);
+    if (view->is_field_pasted)
+        field_clear(&model->field);
+    view->queue[0] = 0;
+    paste_drop(model);
+}
+
+static void drill_view_run_queue(struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    while (!drill_busy(view->drill)) {
+        const bool is_editing = shell_is_editing(session_shell(drill_session(view->drill)));
+        if (view->has_submitted && (drill_was_refused(view->drill) || is_editing))
+            drill_view_discard_queue(model);
+        view->has_submitted = view->queue[0] != 0;
+        if (!view->has_submitted)
+            return;
+
+        char *end = strchr(view->queue, '\n');
+        *end++ = 0;
+        view->previous_caption = view->caption.name;
+        drill_submit_line(view->drill, view->queue);
+        memmove(view->queue, end, strlen(end) + 1);
+        view->is_running = true;
+    }
+}
+
+void drill_view_update(struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    drill_view_run_queue(model);
+    drill_editing_sync(model);
+    uint32_t entry_count = oncall_entry_count(drill_console(view->drill));
+    if (entry_count != view->entry_count)
+        view->scroll = 0;
+    view->entry_count = entry_count;
+    view->scene.language = model->language;
+    drill_view_get_layout(view)->read_picture(view);
+    drill_caption(view->drill, &view->caption);
+    if (drill_verdict(view->drill) == DRILL_PASSED && view->index >= 0)
+        home_mark_drill_passed(model, (uint32_t)view->index);
+    drill_storage_save(model);
+    model->redraw = true;
+}
+
+static void drill_view_submit_field(struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    struct field *field = &model->field;
+    size_t used = strlen(view->queue);
+    if (used + field->used + 2 > sizeof view->queue) {
+        model_tell(model, "%s",
+                   tr(model->language, "Too many lines are waiting. Ctrl-C discards them.",
+                      "대기 중인 줄이 너무 많습니다. Ctrl-C로 취소할 수 있습니다."));
+        paste_drop(model);
+        return;
+    }
+
+    /* An empty line may belong to a here-document. */
+    const bool is_blank = !field->text[strspn(field->text, " ")];
+    if (!is_blank || used || oncall_is_command_incomplete(drill_console(view->drill)))
+        text_printf(&(struct text){view->queue, sizeof view->queue, used, false}, "%s\n",
+                    field->text);
+    if (!is_blank)
+        prompt_history_append(model, field->text);
+    field_clear(field);
+    view->has_warned = false;
+    drill_view_update(model);
+}
+
+static bool drill_view_moves(const struct model *model)
+{
+    if (model->screen != &drill_screen)
+        return false;
+
+    const struct drill_view *view = drill_view_of(model);
+    return view->is_running || (!model->reduces_motion && drill_view_get_layout(view)->is_animated);
+}
+
+static void drill_view_advance(struct model *model, uint64_t elapsed_ns)
+{
+    struct drill_view *view = drill_view_of(model);
+    if (model->screen != &drill_screen)
+        return;
+    if (view->is_running) {
+        view->is_running = drill_advance(view->drill, elapsed_ns) || drill_busy(view->drill);
+        drill_view_update(model);
+    }
+    view->shown_ns += model->reduces_motion ? 0 : elapsed_ns;
+    unsigned beat = (unsigned)(view->shown_ns / (SECOND_NS / DRAWS_PER_SECOND));
+    model->redraw |= beat != view->scene.beat;
+    view->scene.beat = beat;
+}
+
+/* --- Keys ------------------------------------------------------------------------------------- */
+
+static void drill_view_press_enter(struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    char line[LINE_BYTES] = "";
+    view->scroll = 0;
+    if (drill_is_following(view->drill)) {
+        drill_cancel(view->drill);
+        drill_view_submit_field(model);
+        return;
+    }
+    if (!model->field.used && !oncall_is_command_incomplete(drill_console(view->drill)) &&
+        drill_next_enter(view->drill) == DRILL_ENTER_WAIT)
+        field_set(&model->field, "wait");
+    if (model->field.used || session_shell(drill_session(view->drill))->reader.is_in_document) {
+        drill_view_submit_field(model);
+        return;
+    }
+    if (drill_busy(view->drill))
+        drill_advance_until_ready(view->drill);
+    else if (oncall_is_command_incomplete(drill_console(view->drill)))
+        drill_discard_incomplete(view->drill);
+    else if (drill_verdict(view->drill) == DRILL_PASSED)
+        drill_view_get_layout(view)->ending_screen->open(model, 0);
+    else if (view->offers_edit)
+        drill_editing_show_edit(model);
+    else
+        drill_press_enter(view->drill, &TEXT(line));
+    field_set(&model->field, line);
+    drill_view_update(model);
+}
+
+static void drill_view_interrupt(struct model *model)
+{
+    drill_view_of(model)->queue[0] = 0;
+    field_clear(&model->field);
+    drill_cancel(drill_view_of(model)->drill);
+    drill_view_update(model);
+}
+
+static void drill_view_clear(struct model *model)
+{
+    oncall_clear_screen(drill_console(drill_view_of(model)->drill));
+    model->clear = true;
+}
+
+static void drill_view_click_button(struct model *model, int32_t item)
+{
+    static const char *const commands[] = {[DRILL_UNDO_ITEM] = "undo", [DRILL_TEST_ITEM] = "test"};
+    if (item != DRILL_UNDO_ITEM && item != DRILL_TEST_ITEM)
+        return;
+
+    drill_view_of(model)->queue[0] = 0;
+    field_clear(&model->field);
+    if (!drill_discard_incomplete(drill_view_of(model)->drill))
+        field_set(&model->field, commands[item]);
+    drill_view_submit_field(model);
+}
+
+static void drill_view_list_candidates(struct model *model, const char *line,
+                                       prompt_candidate *candidate, void *user)
+{
+    drill_complete(drill_view_of(model)->drill, line, candidate, user);
+}
+
+static void drill_view_complete(struct model *model)
+{
+    prompt_complete(model, drill_view_list_candidates);
+}
+
+static void drill_view_scroll_back(struct model *model, int lines)
+{
+    drill_view_of(model)->scroll -= lines;
+}
+
+static void drill_view_type(struct model *model, struct field *field, const struct key *key)
+{
+    drill_view_of(model)->scroll = 0;
+    drill_view_of(model)->is_field_pasted = key->pasted;
+    field_key(field, key);
+}
+
+static bool drill_view_is_line_empty(const struct model *model)
+{
+    return !model->field.used;
+}
+
+/* Esc first clears the line, and warns once about unsaved work. Returns false if it should leave.
+ */
+static bool drill_view_hold(struct model *model, const struct key *key)
+{
+    struct drill_view *view = drill_view_of(model);
+    (void)key;
+    if (model->field.used) {
+        field_clear(&model->field);
+        return true;
+    }
+    if (drill_discard_incomplete(view->drill)) {
+        drill_view_update(model);
+        return true;
+    }
+    if (view->has_warned || !drill_storage_has_unsaved_work(model))
+        return false;
+    view->has_warned = true;
+    model_tell(model,
+               tr(model->language, "Press %s again to leave. The drill will then start over.",
+                  "%s를 한 번 더 누르면 나갑니다. 다음에는 처음부터 시작합니다."),
+               model->columns < CANVAS_PHONE_COLUMNS ? "‹" : "Esc");
+    return true;
+}
+
+static bool drill_view_return_to_list(struct model *model, const struct key *key)
+{
+    (void)key;
+    if (!drill_view_of(model)->is_from_list)
+        return false;
+    model_home(model);
+    screen_enter(model, "calls", 0);
+    return true;
+}
+
+static const struct action drill_console_keys[] = {
+    {"Enter", IN_HELP, {"run, or get a hint", "실행 또는 힌트"}, .call = drill_view_press_enter},
+    {"Tab", ON_LINE, {"complete", "자동 완성"}, .call = drill_view_complete},
+    {.also = history_keys},
+    {"PgUp", IN_HELP, {"scroll up", "위로 스크롤"}, .step = drill_view_scroll_back, .by = 5},
+    {"PgDn", IN_HELP, {"scroll down", "아래로 스크롤"}, .step = drill_view_scroll_back, .by = -5},
+    {"Ctrl-C", IN_HELP, {"interrupt the command", "명령 중단"}, .call = drill_view_interrupt},
+    {"Ctrl-L", IN_HELP, {"clear the console", "콘솔 지우기"}, .call = drill_view_clear},
+    {"?", ON_LINE, {"help", "도움말"}, .call = keys_help, .here = drill_view_is_line_empty},
+    {"Esc", UNLISTED, {"leave", "나가기"}, .act = drill_view_hold},
+    {"Esc", UNLISTED, {"leave", "나가기"}, .act = drill_view_return_to_list},
+    {"Esc", ON_LINE, {"leave", "나가기"}, .call = keys_home},
+    {0}};
+
+static const struct screen drill_console_field = {.shows = SHOWS_SHELL,
+                                                  .keys = drill_console_keys,
+                                                  .label = {"Command", "명령"},
+                                                  .type = drill_view_type,
+                                                  .line_pasted = drill_view_submit_field};
+
+/* --- Opening and closing ---------------------------------------------------------------------- */
+
+void drill_screen_show_console(struct model *model)
+{
+    model_show_first(model, &drill_screen);
+    field_clear(&model->field);
+    model->asking = &drill_console_field;
+}
+
+/* An author's copy of a drill has the same ID, but passing it must not tick the original. */
+static int drill_view_find_index(const struct model *model, const char *name, const char *id)
+{
+    char *opened = drill_find(name), *listed = drill_find(id);
+    bool is_listed = opened && listed && strcmp(opened, listed) == 0;
+    free(opened);
+    free(listed);
+    return is_listed ? home_find_drill(model, id) : -1;
+}
+
+bool drill_screen_open(struct model *model, const char *name)
+{
+    struct drill_view *view = drill_view_of(model);
+    struct drill *drill = drill_open(name, &(struct oncall_options){.language = model->language},
+                                     &TEXT_CLEARED(model->message));
+    if (!drill)
+        return false;
+    bool is_from_list = model->screen == screen_named(model, "calls");
+    model_home(model);
+    view->is_from_list = is_from_list;
+    view->drill = drill;
+    drill_allow_pauses(drill);
+    view->index = drill_view_find_index(model, name, drill_about(drill)->id);
+    view->is_running = true;
+    drill_screen_show_console(model);
+    drill_storage_restore(model);
+    drill_view_update(model);
+    return true;
+}
+
+struct path_link drill_view_make_link(const struct model *model)
+{
+    int index = drill_view_of(model)->index;
+    if (index < 0)
+        return path_make_link(model, PATH_END, PATH_END);
+    uint32_t step = path_make_step(PATH_DRILL, (uint32_t)index);
+    return path_make_link(model, step, path_find_next(model, step));
+}
+
+void drill_view_continue(struct model *model)
+{
+    path_open(model, drill_view_make_link(model).step);
+}
+
+static void drill_view_open_listed(struct model *model, uint64_t item)
+{
+    if (item % PATH_KIND_STEPS < home_get_drills(model)->count)
+        drill_screen_open(model, home_get_drills(model)->items[item % PATH_KIND_STEPS].id);
+}
+
+static void drill_view_close(struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    if (!view->drill)
+        return;
+    drill_close(view->drill);
+    advice_release(&view->runbook);
+    memset(view, 0, sizeof *view);
+}
+
+static void drill_view_set_language(struct model *model)
+{
+    struct drill_view *view = drill_view_of(model);
+    if (!view->drill)
+        return;
+    oncall_set_language(drill_console(view->drill), model->language);
+    drill_result_load_runbook(view);
+    drill_view_update(model);
+}
+
+static void drill_view_draw_preview(const struct model *model, struct canvas *canvas)
+{
+    drill_screen_draw_picture(model, canvas, ui_whole(canvas));
+}
+
+static enum plain_way drill_view_run_plain(struct model *model)
+{
+    /* A script's result must not depend on earlier work, so it gets a drill of its own. */
+    struct drill_view *view = drill_view_of(model);
+    const struct oncall_options options = {.language = model->language};
+    if (drill_can_undo(view->drill)) {
+        struct drill *fresh =
+            drill_open(drill_about(view->drill)->id, &options, &TEXT_CLEARED(model->message));
+        if (!fresh)
+            return PLAIN_HOME;
+        drill_allow_pauses(fresh);
+        drill_close(view->drill);
+        view->drill = fresh;
+    }
+
+    if (plain_drill_run(view->drill, model->language, NULL, false) && view->index >= 0)
+        home_mark_drill_passed(model, (uint32_t)view->index);
+    return feof(stdin) ? PLAIN_OVER : PLAIN_HOME;
+}
+
+static const struct listener drill_listener = {.closed = drill_view_close,
+                                               .language = drill_view_set_language,
+                                               .moves = drill_view_moves,
+                                               .time = drill_view_advance};
+
+const struct screen drill_screen = {.name = "drill",
+                                    .bytes = sizeof(struct drill_view),
+                                    .shows = SHOWS_WORK | SHOWS_PHONE,
+                                    .back = TO_HOME,
+                                    .draw = drill_screen_draw,
+                                    .draw_preview = drill_view_draw_preview,
+                                    .item_clicked = drill_view_click_button,
+                                    .open = drill_view_open_listed,
+                                    .listener = &drill_listener,
+                                    .lines = drill_view_run_plain};

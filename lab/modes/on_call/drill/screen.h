@@ -1,0 +1,111 @@
+/* Declares the screens of a drill: the console with its picture, and the result or the ending. */
+#ifndef LAB_MODES_ON_CALL_DRILL_SCREEN_H
+#define LAB_MODES_ON_CALL_DRILL_SCREEN_H
+
+#include "lab/app/model/screens.h"
+#include "lab/app/view/page.h"
+#include "lab/course/path/path.h"
+#include "lab/modes/on_call/drill/scene.h"
+#include "lab/modes/on_call/rules/drill/diagnosis.h"
+
+enum { DRILL_UNDO_ITEM = 1, DRILL_TEST_ITEM };
+
+struct drill_view {
+    struct drill *drill; /* NULL if no drill is open. */
+    int index;           /* Among home's drills, or -1 for a folder that is not listed. */
+    struct drill_scene scene;
+    struct incident_picture picture; /* An incident has this in place of the scene. */
+    struct drill_caption caption;
+    uint64_t shown_ns;    /* The real time since the drill was opened. */
+    uint32_t entry_count; /* The transcript's length at the last update. */
+    int scroll;           /* In lines from the position that the console chooses. */
+    bool is_running;      /* The simulated clock advanced in the last frame. */
+    bool is_from_list;    /* It was opened in the On call list, to which Esc returns. */
+    bool has_warned;      /* The next Esc abandons the work. */
+    bool is_saved;        /* The last attempt to save the journal has succeeded. */
+    size_t saved_bytes;   /* The journal's length at that attempt. */
+    bool has_submitted;   /* The result of the last line has not been checked yet. */
+    bool is_field_pasted; /* The field holds the last line of a paste. */
+    bool offers_edit;     /* Enter opens the editor with the next edit made. */
+    char queue[8192];     /* Lines that were pasted or typed ahead, each with its newline. */
+    const char *previous_caption; /* The name of the caption before the last line. */
+    struct advice runbook;
+    int selected_step; /* The step of the runbook that `y` copies. */
+    uint32_t answer;   /* The selected answer to an incident's closing question. */
+    bool has_answered;
+};
+
+/* The first opens with a drill's index among home's drills, or with its step of the path. */
+extern const struct screen drill_screen, drill_result_screen;
+extern const struct screen drill_question_screen, drill_ending_screen;
+
+static inline struct drill_view *drill_view_of(const struct model *model)
+{
+    return screen_state(model, &drill_screen);
+}
+
+/* Opens a drill by name or path. Returns false with the reason in model->message. */
+bool drill_screen_open(struct model *model, const char *name);
+void drill_screen_show_console(struct model *model);
+/* Runs the queued lines that can run now, and reads everything that the screen shows. */
+void drill_view_update(struct model *model);
+/* These are the label and the action of the main button on the last screen. */
+struct path_link drill_view_make_link(const struct model *model);
+void drill_view_continue(struct model *model);
+
+/* --- editing.c -------------------------------------------------------------------------------- */
+
+void drill_editing_sync(struct model *model);
+void drill_editing_show_edit(struct model *model);
+
+/* --- storage.c -------------------------------------------------------------------------------- */
+
+void drill_storage_save(struct model *model);
+void drill_storage_restore(struct model *model);
+/* Returns whether leaving now would discard commands of a drill that is not passed yet. */
+bool drill_storage_has_unsaved_work(const struct model *model);
+
+/* --- result.c --------------------------------------------------------------------------------- */
+
+/* Reads the runbook again, in the console's language. */
+void drill_result_load_runbook(struct drill_view *view);
+/* Returns what `y` copies, or NULL if the runbook is empty. */
+const char *drill_result_get_code(const struct model *model);
+
+/* --- layouts.c -------------------------------------------------------------------------------- */
+
+struct console_page;
+
+/* The texts to which a page points. */
+struct drill_page_texts {
+    char title[LINE_BYTES], progress[64], goal[LINE_BYTES];
+};
+
+/* How the screens of a guided drill and of an incident differ. */
+struct drill_layout {
+    /* Returns the header's title and note. */
+    struct page_header (*make_header)(const struct model *model, struct drill_page_texts *texts);
+    /* Appends the right end of the header while the drill still needs a test. */
+    void (*append_progress)(struct text *to, const struct drill *drill, enum language language);
+    void (*read_picture)(struct drill_view *view);
+    int (*draw_picture)(const struct drill_view *view, struct canvas *canvas, struct rect area);
+    bool is_animated; /* The picture also moves while the clock is stopped. */
+    /* Completes the left column, whose steps are already listed, and adds the buttons. */
+    void (*complete_page)(struct console_page *page, const struct model *model,
+                          struct drill_page_texts *texts);
+    struct words test_label, ending_label; /* Of Enter, before and after the test is passed. */
+    const struct screen *ending_screen;
+};
+
+const struct drill_layout *drill_view_get_layout(const struct drill_view *view);
+
+/* --- draw.c ----------------------------------------------------------------------------------- */
+
+void drill_screen_draw(const struct model *model, struct canvas *canvas);
+/* Returns the page's body. */
+struct rect drill_screen_draw_header(const struct model *model, struct canvas *canvas);
+/* Both return the number of rows. */
+int drill_screen_draw_picture(const struct model *model, struct canvas *canvas, struct rect area);
+int drill_screen_draw_caption(const struct model *model, struct canvas *canvas, struct rect area);
+
+#endif

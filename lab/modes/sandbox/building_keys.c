@@ -1,0 +1,184 @@
+/*
+ * Implements the keys that edit the sandbox's system, and the `save_as` and `add` commands at its
+ * prompt.
+ */
+#include "lab/modes/sandbox/building_keys.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/menus/menu.h"
+#include "lab/app/input/prompt.h"
+#include "lab/app/open/open.h"
+#include "lab/tui/canvas/canvas.h"
+#include "lab/world_edit/remove.h"
+#include "sim/engine/need.h"
+#include "lab/session/language/script.h"
+
+static struct plan plan; /* It is static because it is large, and keys are handled one at a time. */
+
+/* Keeps the message of `save_as` until the other screens have accepted the line. */
+static char save_message[LINE_BYTES];
+
+static bool has_part(const struct model *model)
+{
+    return look_part(&model->look, model->selected) != NULL;
+}
+
+static bool is_sandbox(const struct model *model)
+{
+    return !model->guide;
+}
+
+static void remove_part(struct model *model)
+{
+    char removed_names[LINE_BYTES / 2] = "";
+    struct text text = TEXT(removed_names);
+    plan_remove(&plan, model_world(model), model->selected);
+    for (uint32_t i = 0; i < plan.change_count; i++) {
+        const char *name = plan.changes[i].name;
+        const struct part *component = look_part(&model->look, name);
+        if (plan.changes[i].action != PLAN_REMOVE ||
+            (text.used && component && component->kind == KIND_MACHINE))
+            continue;
+        text_add(&text, text.used ? ", " : "");
+        text_add(&text, name);
+    }
+    if (building_apply_plan(model, &plan))
+        model_tell(model,
+                   model->columns < CANVAS_PHONE_COLUMNS
+                       ? tr(model->language, "Removed %s.", "삭제했습니다: %s")
+                       : tr(model->language, "Removed %s. Press u to undo.",
+                            "삭제했습니다: %s. u를 누르면 되돌립니다."),
+                   removed_names);
+}
+
+static void ask_to_save(struct model *model)
+{
+    menu_open_save(model, false);
+}
+
+const struct action building_keys[] = {
+    {"a", ON_LINE, {"add", "추가"}, .call = menu_open_add},
+    {"e", ON_LINE, {"edit", "편집"}, .call = menu_open_settings, .here = has_part},
+    {"c", ON_LINE, {"traffic", "트래픽"}, .call = menu_open_traffic, .here = menu_has_traffic},
+    {"Delete", IF_ROOM, {"remove", "삭제"}, .call = remove_part, .here = has_part},
+    {"Backspace", UNLISTED, .call = remove_part, .here = has_part},
+    {"u", ON_LINE, {"undo", "되돌리기"}, .call = building_undo, .useful = has_part},
+    {"w", IF_ROOM, {"save", "저장"}, .call = ask_to_save, .here = has_part},
+    {0}};
+
+/* --- Typed commands --------------------------------------------------------------------------- */
+
+/* Returns everything after `save_as` as the name, or NULL if the line is another command. */
+static const char *name_to_save(const struct model *model, const char *line)
+{
+    return is_sandbox(model) ? line_text_after(line, "save") : NULL;
+}
+
+static bool save_as(struct model *model, const char *typed)
+{
+    char name[LINE_BYTES];
+    size_t bytes = strlen(typed);
+    bool quoted = bytes > 1 && typed[0] == '"' && typed[bytes - 1] == '"';
+    bytes -= quoted ? 2 : 0;
+    typed += quoted;
+    snprintf(name, sizeof name, "%.*s", (int)bytes, typed);
+    char *extension = strrchr(name, '.');
+    if (extension && extension > name && strcmp(extension, ".lab") == 0)
+        *extension = 0;
+    if (!*name)
+        building_suggest_name(model, name);
+    bool saved = building_save(model, name);
+    memcpy(save_message, model->message, sizeof save_message);
+    return saved;
+}
+
+/* If the line is `add KIND NAME on MACHINE` and the machine does not exist, plans both and
+ * returns true. */
+static bool plan_machine(const struct model *model, const char *line)
+{
+    struct command command;
+    struct error error;
+    if (!is_sandbox(model) || model->asking != FIELD_COMMAND ||
+        !language_split(&command, line, 0, &error) || command.count < 5 ||
+        strcmp(command_word(&command, 0), "add") != 0 ||
+        strcmp(command_word(&command, 3), "on") != 0 ||
+        component_find(model_world(model), command_word(&command, 4)))
+        return false;
+    plan_begin(&plan, model_world(model));
+    plan_line(&plan, "machine %s", command_word(&command, 4));
+    plan_line(&plan, "%s", line);
+    plan_choose(&plan, command_word(&command, 2));
+    return true;
+}
+
+static void offer_to_create_host(struct model *model)
+{
+    struct text to = TEXT(model->message);
+    const char *name = plan.changes[0].name; /* plan_machine adds the host first. */
+    const char *const arguments[4] = {name, nearest_part(model_world(model), name, KIND_MACHINE)};
+    text_add_template(&to,
+                      tr(model->language, "There is no host `{0}`. Press Enter again to create it.",
+                         "`{0}` 호스트가 없습니다. Enter를 한 번 더 누르면 만듭니다."),
+                      arguments);
+    if (arguments[1])
+        text_add_template(
+            &to, tr(model->language, " Or did you mean `{1}`?", " 비슷한 이름: `{1}`"), arguments);
+}
+
+/* Work that can fail is done in this callback, so that the prompt stays open and shows the
+ * reason. */
+static bool intercept_command(struct model *model, const char *line)
+{
+    struct building *building = building_of(model);
+    const char *name = name_to_save(model, line);
+    if (name)
+        return !save_as(model, name);
+    building->leave_after_save = building->created_machine = false;
+    if (!plan_machine(model, line))
+        return false;
+    if (strcmp(building->pending_command, line) == 0) {
+        building->created_machine = building_apply_plan(model, &plan);
+        return !building->created_machine;
+    }
+    snprintf(building->pending_command, sizeof building->pending_command, "%s", line);
+    offer_to_create_host(model);
+    return true;
+}
+
+static bool handle_command(struct model *model, const char *line)
+{
+    bool saved = name_to_save(model, line) != NULL, created = building_of(model)->created_machine;
+    building_of(model)->created_machine = false;
+    if (saved && building_of(model)->leave_after_save)
+        model_home(model);
+    if (saved)
+        model_tell(model, "%s", save_message);
+    return saved || created;
+}
+
+static bool confirm_close(struct model *model)
+{
+    if (model->screen == screen_named(model, "menu") || !building_is_unsaved(model))
+        return false;
+    menu_open_save(model, true);
+    return true;
+}
+
+static void on_snapshot(struct model *model)
+{
+    struct building *building = building_of(model);
+    if (!is_sandbox(model))
+        return;
+    /* Stays set only while the name is being typed. */
+    building->leave_after_save = building->leave_after_save && model->asking;
+    building_advance_to_components(model);
+    broken_find(&building->active_faults, model_world(model), model->selected);
+}
+
+const struct listener building_listener = {.closed = building_release,
+                                           .on_snapshot = on_snapshot,
+                                           .rejects_command = intercept_command,
+                                           .intercept_command = handle_command,
+                                           .holds = confirm_close};

@@ -1,0 +1,118 @@
+/* Handles the keys of the list of worlds, and prints the same list for --plain. */
+#include "lab/modes/sandbox/list/screen.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/input/keys.h"
+#include "lab/app/input/sandbox_return.h"
+#include "lab/app/open/open.h"
+#include "lab/app/plain/plain_say.h"
+#include "lab/pictures/map/sandbox_spofs.h"
+#include "lab/pictures/map/sandbox_view.h"
+
+static void show_list(struct model *model)
+{
+    struct sandbox *sandbox = sandbox_of(model);
+    model->message[0] = 0;
+    sandbox_read(sandbox);
+    sandbox_shorten_list(model);
+    /* The last file may just have been saved. */
+    for (uint32_t i = SANDBOX_FIRST_FILE; model->file[0] && i < sandbox->count; i++)
+        if (strcmp(sandbox->worlds[i].path, model->file) == 0)
+            sandbox->cursor = i;
+    sandbox_step(model, 0);
+    model_show(model, PLACE_SANDBOX);
+}
+
+static void open_list(struct model *model, uint64_t unused)
+{
+    (void)unused;
+    show_list(model);
+}
+
+static void open_selected(struct model *model)
+{
+    if (!sandbox_open(model, sandbox_of(model)->cursor))
+        return;
+    enable_return_to_sandbox_list(model);
+    if (model->session)
+        model_start_system(model);
+    else
+        model->file[0] = 0; /* The cursor then stays on the experiment. */
+}
+
+static bool open_numbered(struct model *model, const struct key *key)
+{
+    const char typed[] = {(char)key->letter, 0};
+    const uint32_t index = sandbox_find_key(sandbox_of(model), typed);
+    if (index == sandbox_of(model)->count)
+        return false;
+    sandbox_step(model, (int)index - (int)sandbox_of(model)->cursor);
+    open_selected(model);
+    return true;
+}
+
+static enum plain_way choose_world(struct model *model)
+{
+    struct sandbox *sandbox = sandbox_of(model);
+    char line[LINE_BYTES];
+    int64_t number = 0;
+    sandbox_read(sandbox); /* Scripts rely on the numbers of the whole list. */
+    for (uint32_t i = 0; i < sandbox->count; i++) {
+        if (sandbox_starts_topic(sandbox, i))
+            puts(sandbox_topic(sandbox, i, model->language));
+        printf("%s  %s\n", sandbox->worlds[i].key, sandbox->worlds[i].title[model->language]);
+    }
+    for (;;) {
+        enum plain_way status = plain_read(model, line, sizeof line, PLAIN_AT_HOME);
+        if (status != PLAIN_LINE || !line[0])
+            return status == PLAIN_OVER ? status : PLAIN_HOME;
+        if (lesson_guess_number(line, &number))
+            snprintf(line, sizeof line, "%lld", (long long)number);
+        if (sandbox_open(model, sandbox_find_key(sandbox, line)))
+            return PLAIN_LINE;
+        puts(tr(model->language, "Type a number from the list.", "목록에 있는 번호를 입력하세요."));
+    }
+}
+
+/* The session is also closed when the program exits, which is the last chance to free the
+ * preview. */
+static void release_sandbox_state(struct model *model)
+{
+    look_release(&sandbox_of(model)->preview);
+    sandbox_reset_view(model);
+}
+
+static bool do_background_work(struct model *model)
+{
+    finish_return_to_sandbox_list(model);
+    return spof_marks_advance_search(model);
+}
+
+static const struct action keys[] = {
+    {.also = select_keys},
+    {"Enter", ON_LINE, {"open", "열기"}, .call = open_selected},
+    {"0-9", ON_LINE, {"open by number", "번호로 열기"}, .act = open_numbered},
+    {"a", IN_HELP, {"open the Spring chat", "Spring 채팅 열기"}, .act = open_numbered},
+    {.also = home_tab_keys},
+    {0}};
+static const struct action offers[] = {
+    {"s", IN_HELP, {"sandbox", "샌드박스"}, .call = show_list, .on = SHOWS_LESSONS}, {0}};
+static const struct listener listener = {.left = disable_return_to_sandbox_list,
+                                         .closed = release_sandbox_state,
+                                         .on_snapshot = sandbox_update_view_after_edit,
+                                         .work = do_background_work};
+
+const struct screen sandbox_screen = {.name = "sandbox",
+                                      .bytes = sizeof(struct sandbox),
+                                      .shows = SHOWS_WORK | SHOWS_PHONE,
+                                      .back = TO_HOME,
+                                      .draw = view_sandbox,
+                                      .keys = keys,
+                                      .item_clicked = screen_step,
+                                      .entry_keys = offers,
+                                      .step = sandbox_step,
+                                      .open = open_list,
+                                      .listener = &listener,
+                                      .lines = choose_world};

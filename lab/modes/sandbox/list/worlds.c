@@ -1,0 +1,153 @@
+/* Reads the worlds of the list, and builds the selected one for its preview. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/open/open.h"
+#include "lab/course/path/home_experiments.h"
+#include "lab/base/paths/content_paths.h"
+#include "lab/base/words/words.h"
+#include "lab/modes/sandbox/list/screen.h"
+#include "lab/session/language/text_file.h"
+#include "lab/session/language/script.h"
+
+#define FEATURED_WORLD "spring-chat.lab"
+/* One system of each kind. Search finds the others, and they also open by name. */
+#define LISTED_WORLDS                                                                              \
+    "one-redis.lab redis-sentinel.lab one-web.lab two-web.lab shop.lab db-failover.lab "           \
+    "orders-queue.lab chat.lab " FEATURED_WORLD
+
+/* Scripts rely on the numbers of the other worlds, so the first one has a letter. */
+static void sandbox_assign_keys(struct sandbox *sandbox)
+{
+    for (uint32_t i = 0, number = 0; i < sandbox->count; i++) {
+        struct sandbox_world *world = &sandbox->worlds[i];
+        if (!world->own && strcmp(world->name, FEATURED_WORLD) == 0)
+            text_add(&TEXT(world->key), "a");
+        else
+            text_add_u64(&TEXT(world->key), number++);
+    }
+}
+
+uint32_t sandbox_find_key(const struct sandbox *sandbox, const char *key)
+{
+    uint32_t index = 0;
+    while (index < sandbox->count && strcmp(sandbox->worlds[index].key, key) != 0)
+        index++;
+    return index;
+}
+
+void sandbox_read(struct sandbox *sandbox)
+{
+    uint32_t count;
+    struct content *places = content_paths_list(SHELF_WORLDS, &count);
+    content_paths_order(SHELF_WORLDS, places, count, &sandbox->topics);
+    sandbox->worlds[0] = (struct sandbox_world){.title = {"Start from scratch", "처음부터 만들기"}};
+    sandbox->count = SANDBOX_FIRST_FILE;
+    for (uint32_t i = 0; i < count && sandbox->count < SANDBOX_MAX; i++) {
+        struct sandbox_world *world = &sandbox->worlds[sandbox->count++];
+        *world = (struct sandbox_world){.own = places[i].own, .topic = places[i].topic};
+        text_add(&TEXT(world->name), strrchr(places[i].path, '/') + 1);
+        text_add(&TEXT(world->path), places[i].path);
+        world_read_titles(world->title, world->path);
+    }
+    content_paths_free(places, count);
+    sandbox_assign_keys(sandbox);
+}
+
+void sandbox_shorten_list(struct model *model)
+{
+    struct sandbox *sandbox = sandbox_of(model);
+    const struct home_experiments *experiments = home_get_experiments(model);
+    uint32_t count = SANDBOX_FIRST_FILE, built_in_end = count;
+    for (uint32_t i = SANDBOX_FIRST_FILE; i < sandbox->count; i++) {
+        struct sandbox_world world = sandbox->worlds[i];
+        if ((!world.own && !word_listed(world.name, LISTED_WORLDS)) ||
+            count + experiments->count == SANDBOX_MAX)
+            continue;
+        world.topic = 0;
+        sandbox->worlds[count++] = world;
+        built_in_end = world.own ? built_in_end : count;
+    }
+    struct sandbox_world *row = &sandbox->worlds[built_in_end];
+    memmove(row + experiments->count, row, (count - built_in_end) * sizeof *row);
+    for (uint32_t i = 0; i < experiments->count; i++, row++) {
+        *row = (struct sandbox_world){.experiment = (uint8_t)(i + 1)};
+        text_add(&TEXT(row->name), experiments->items[i]->name);
+        for (int language = 0; language < LANGUAGES; language++)
+            text_add(&TEXT(row->title[language]), experiments->items[i]->title.in[language]);
+    }
+    sandbox->count = count + experiments->count;
+    sandbox_assign_keys(sandbox);
+}
+
+const char *sandbox_topic(const struct sandbox *sandbox, uint32_t index, enum language language)
+{
+    const struct sandbox_world *world = &sandbox->worlds[index];
+    if (index < SANDBOX_FIRST_FILE)
+        return "";
+    if (world->topic)
+        return sandbox->topics.names[world->topic - 1][language];
+    if (world->experiment)
+        return tr(language, "Try it", "실험");
+    return world->own ? tr(language, "Your systems", "내 시스템")
+                      : tr(language, "Systems", "시스템");
+}
+
+bool sandbox_starts_topic(const struct sandbox *sandbox, uint32_t index)
+{
+    const struct sandbox_world *world = &sandbox->worlds[index];
+    return index == SANDBOX_FIRST_FILE ||
+           (index > SANDBOX_FIRST_FILE &&
+            (world->topic != world[-1].topic || world->own != world[-1].own ||
+             !world->experiment != !world[-1].experiment));
+}
+
+bool sandbox_open(struct model *model, uint32_t index)
+{
+    static const char empty[] = TITLE_KO "내 시스템\nworld \"My system\"\n";
+    if (index >= sandbox_of(model)->count)
+        return false;
+    const struct sandbox_world *world = &sandbox_of(model)->worlds[index];
+    if (world->experiment) {
+        home_open_experiment(model, world->experiment - 1U);
+        return model->screen != PLACE_SANDBOX;
+    }
+    if (index >= SANDBOX_FIRST_FILE)
+        return model_open_file(model, world->path);
+    if (!model_open_script(model, "", empty, sizeof empty - 1))
+        return false;
+    model_show_first(model, screen_that_shows(model, SHOWS_WORLD));
+    return true;
+}
+
+/* Selecting a row must be quick and must not write files, so only the structure is built. */
+static bool is_not_structure(void *user, const struct command *command)
+{
+    (void)user;
+    return !word_listed(command_word(command, 0), "machine add set link cluster network route");
+}
+
+void sandbox_step(struct model *model, int by)
+{
+    struct sandbox *sandbox = sandbox_of(model);
+    const struct session_options options = {.leaves_out = is_not_structure};
+    struct error error;
+    size_t bytes = 0;
+    sandbox->cursor = step_within(sandbox->cursor, by, sandbox->count - 1);
+    sandbox->preview.part_count = 0;
+    const struct sandbox_world *world = &sandbox->worlds[sandbox->cursor];
+    char *script = NULL;
+    if (world->experiment) {
+        script = strdup(home_get_experiments(model)->items[world->experiment - 1]->world);
+        bytes = script ? strlen(script) : 0;
+    } else if (sandbox->cursor >= SANDBOX_FIRST_FILE) {
+        script = text_file_read(world->path, &bytes, &error);
+    }
+    struct session *session = script ? session_open(script, bytes, &options, &error) : NULL;
+    if (session) {
+        session_build(session);
+        look_take(&sandbox->preview, session_variant(session, 0)->world, NULL, NULL);
+        session_close(session);
+    }
+    free(script);
+}

@@ -1,0 +1,111 @@
+/* The row of the sandbox, which opens any world or shared run, in the table of modes. */
+#include "lab/modes/sandbox/mode.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/open/linked_run.h"
+#include "lab/app/open/open.h"
+#include "lab/course/path/world_titles.h"
+#include "lab/modes/sandbox/list/screen.h"
+#include "lab/tools/import/import.h"
+
+static bool open_deployment(struct model *model, const char *path)
+{
+    size_t bytes;
+    char *script = import_read_world(path, &bytes, model->language);
+    bool opened = script && model_open_script(model, path, script, bytes);
+    if (opened) {
+        model_show_first(model, screen_that_shows(model, SHOWS_WORLD));
+        model_start_system(model);
+    }
+    free(script);
+    return opened;
+}
+
+/* Appends the world's address. A world has one only if looking up its name leads back to its
+ * file. */
+static bool sandbox_mode_append_address(struct text *out, const struct model *model)
+{
+    /* Cached, because the lookup reads folders. */
+    static char file[LINE_BYTES], short_name[ADDRESS_NAME_BYTES];
+    if (strcmp(file, model->file) != 0) {
+        enum shelf shelf;
+        memcpy(file, model->file, sizeof file);
+        content_short_name(file, &TEXT_CLEARED(short_name));
+        char *path = content_paths_look_up(short_name, &shelf);
+        if (!path || shelf != SHELF_WORLDS || strcmp(path, file) != 0)
+            short_name[0] = 0;
+        free(path);
+    }
+    text_printf(out, "#%s", short_name);
+    return short_name[0];
+}
+
+static void sandbox_mode_append_item_title(struct text *to, const char *path,
+                                           enum language language, struct text *error_text)
+{
+    (void)error_text; /* A world without a title is listed under the name of its file. */
+    char titles[LANGUAGES][WORLD_TITLE_BYTES];
+    world_read_titles(titles, path);
+    text_add(to, titles[language]);
+}
+
+static bool sandbox_mode_open(struct model *model, const struct mode_target *target)
+{
+    if (import_is_deployment(target->path))
+        return open_deployment(model, target->path);
+
+    struct error error;
+    char *world = content_paths_world(target->path, &error);
+    if (!world) {
+        error_add(&TEXT(model->message), &error, model->language);
+        return false;
+    }
+
+    const bool opened = model_open_file(model, world);
+    if (opened)
+        model_start_system(model);
+    free(world);
+    return opened;
+}
+
+static bool sandbox_mode_claims_address(const struct address *address)
+{
+    return address->run != NULL;
+}
+
+static bool sandbox_mode_open_address(struct model *model, const struct address *address)
+{
+    if (!linked_run_open(model, address))
+        return false;
+    linked_run_replay(model);
+    return true;
+}
+
+static bool sandbox_mode_is_shown(const struct model *model)
+{
+    return model->session && model->screen != model->screens[0];
+}
+
+static void sandbox_mode_append_title(struct text *to, const struct model *model)
+{
+    session_title_add(model->session, model->language, to);
+}
+
+static const struct mode_list sandbox_mode_lists[] = {
+    {"sandbox", &sandbox_screen, .title = {{"Sandbox", "샌드박스"}}}, {0}};
+
+const struct mode sandbox_mode = {
+    .name = "world",
+    .kind = {{"world", "시나리오"}},
+    .shelf = SHELF_WORLDS,
+    .append_item_title = sandbox_mode_append_item_title,
+    .open = sandbox_mode_open,
+    .claims_address = sandbox_mode_claims_address,
+    .open_address = sandbox_mode_open_address,
+    .lists = sandbox_mode_lists,
+    .is_shown = sandbox_mode_is_shown,
+    .append_address = sandbox_mode_append_address,
+    .append_title = sandbox_mode_append_title,
+};

@@ -1,0 +1,176 @@
+/* Defines the sandbox screen and its keys. */
+#include "lab/modes/sandbox/screen.h"
+
+#include <string.h>
+
+#include "lab/app/input/keys.h"
+#include "lab/app/input/sandbox_return.h"
+#include "lab/app/menus/faults.h"
+#include "lab/app/model/variants.h"
+#include "lab/app/open/linked_run.h"
+#include "lab/app/menus/menu_component.h"
+#include "lab/modes/sandbox/suggestion.h"
+#include "lab/app/panel/panel.h"
+#include "lab/pictures/map/sandbox_view.h"
+#include "lab/app/plain/plain_say.h"
+#include "lab/app/diagram/system.h"
+#include "lab/modes/sandbox/phone.h"
+#include "lab/modes/sandbox/building_keys.h"
+
+static bool can_compare(const struct model *model)
+{
+    (void)model;
+    return true;
+}
+
+static bool has_components(const struct model *model)
+{
+    return model->look.part_count > 0;
+}
+
+static bool shows_one_card_per_run(const struct model *model)
+{
+    return has_components(model) &&
+           (model->columns < CANVAS_PHONE_COLUMNS || (twins_exist(model) && !model->twins.large));
+}
+
+static bool is_empty(const struct model *model)
+{
+    return !has_components(model);
+}
+
+static bool has_suggestions(const struct model *model)
+{
+    return model->screen->panel != NULL;
+}
+
+static void open_event_log(struct model *model)
+{
+    screen_enter(model, "events", 0);
+}
+
+/* The key line has room for one word per key, whereas help has room for the whole label. */
+static const char *shorten_label(const struct model *model, const char *en, const char *ko)
+{
+    return model->columns < 160 && model->overlay == OVERLAY_NONE ? tr(model->language, en, ko)
+                                                                  : NULL;
+}
+
+static const char *compare_key_label(const struct model *model, uint32_t max_scroll)
+{
+    (void)max_scroll;
+    return twins_exist(model) ? tr(model->language, "end the comparison", "비교 끝내기")
+                              : shorten_label(model, "compare", "비교");
+}
+
+static const char *share_key_label(const struct model *model, uint32_t max_scroll)
+{
+    (void)max_scroll;
+    return shorten_label(model, "share", "공유");
+}
+
+static const char *inspect_key_label(const struct model *model, uint32_t max_scroll)
+{
+    (void)max_scroll;
+    return shorten_label(model, "inspect", "상세");
+}
+
+/* Other screens handle `m` and `F`. These entries only list those keys on the key line, and pass
+ * them on. */
+static bool pass_key_on(struct model *model, const struct key *key)
+{
+    (void)model;
+    (void)key;
+    return false;
+}
+
+static bool has_load(const struct model *model)
+{
+    return look_user(&model->look) && !model->ports_open && !twins_exist(model);
+}
+
+static bool has_findings(const struct model *model)
+{
+    const struct screen *project = screen_named(model, "project");
+    return project && project->entry_keys->here(model);
+}
+
+static const char *limit_key_label(const struct model *model, uint32_t max_scroll)
+{
+    (void)max_scroll;
+    return shorten_label(model, "limit", "한계");
+}
+
+static const struct action analysis_keys[] = {
+    {"i", ON_LINE, {"inspect", "상세 보기"}, .call = keys_open_selected, .says = inspect_key_label},
+    {"Enter", UNLISTED, .call = keys_open_selected},
+    {"m",
+     ON_LINE,
+     {"find the limit", "한계 찾기"},
+     .act = pass_key_on,
+     .useful = has_load,
+     .says = limit_key_label},
+    {"b",
+     ON_LINE,
+     {"compare A/B", "A/B 비교"},
+     .call = twins_toggle,
+     .second = '&',
+     .says = compare_key_label},
+    {.also = twins_keys},
+    PANEL_KEY_CHART(.here = shows_one_card_per_run),
+    {"l", IN_HELP, {"event log, rewind", "이벤트 로그, 되감기"}, .call = open_event_log},
+    {"y", ON_LINE, {"share a link", "링크 공유"}, .call = linked_run_copy, .says = share_key_label},
+    {0}};
+
+static const struct action keys[] = {
+    {"Enter", UNLISTED, .call = menu_open_add, .here = is_empty},
+    {.also = suggestion_keys},
+    {.also = recover_keys},
+    {"F",
+     ON_LINE,
+     {"findings", "발견 항목"},
+     .act = pass_key_on,
+     .here = has_findings,
+     .group = KEYS_ANALYZE},
+    {.also = sandbox_picture_keys, .group = KEYS_ANALYZE},
+    {.also = panel_keys, .here = has_suggestions},
+    {.also = fault_keys},
+    {.also = tab_keys, .group = KEYS_BUILD},
+    {.also = building_keys, .group = KEYS_BUILD},
+    {.also = select_keys, .line = IN_HELP, .group = KEYS_BUILD, .here = has_components},
+    {.also = analysis_keys, .group = KEYS_ANALYZE, .here = has_components},
+    {.also = clock_keys, .here = has_components},
+    {.also = both_variants_keys},
+    {.also = sandbox_spof_keys, .group = KEYS_ANALYZE},
+    {.also = world_phone_keys},
+    {.also = list_return_keys},
+    {"Esc", ON_LINE, {"home", "홈"}, .call = keys_home, .group = KEYS_GENERAL},
+    {0}};
+
+/* A phone has no fault keys, so a tap lists them. A mouse selects first, and then inspects. */
+static void click_world_component(struct model *model, const struct part *component)
+{
+    const bool was_selected = strcmp(component->name, model->selected) == 0;
+    if (!was_selected)
+        diagram_select(model, component);
+
+    if (model->columns < CANVAS_PHONE_COLUMNS)
+        menu_open_component(model);
+    else if (was_selected)
+        keys_open_selected(model);
+}
+
+const struct screen world_screen = {.name = "world",
+                                    .shows = SHOWS_WORLD | SHOWS_COMPONENTS | SHOWS_CLOCK |
+                                             SHOWS_WORK | SHOWS_PHONE,
+                                    .back = TO_HOME,
+                                    .draw = view_world,
+                                    .keys = keys,
+                                    .component_clicked = click_world_component,
+                                    .list_menu = world_list_phone_menu,
+                                    .step = diagram_move_selection,
+                                    .seek = keys_seek,
+                                    .listener = &building_listener,
+                                    .records = sandbox_get_recording_flags,
+                                    .compares_variants = can_compare,
+                                    .lines = plain_world};

@@ -1,0 +1,207 @@
+/* Lays out the sandbox: the caption, the diagram, the cards, the lists and the fault buttons. */
+#include "lab/app/clock/drive.h"
+#include "lab/modes/sandbox/suggestion.h"
+#include "lab/app/model/variants.h"
+#include "lab/pictures/map/sandbox_view.h"
+#include "lab/app/view/caption.h"
+#include "lab/app/view/chrome.h"
+#include "lab/modes/sandbox/fault_report.h"
+#include "lab/app/view/live_layout.h"
+#include "lab/modes/sandbox/phone.h"
+#include "lab/modes/sandbox/panels.h"
+#include "lab/modes/sandbox/screen.h"
+
+#define SANDBOX_LIST_ROWS    7 /* A large screen keeps these for its lists and taller plots. */
+#define SANDBOX_BUTTONS      4
+#define SANDBOX_CAPTION_ROWS 2
+#define SANDBOX_WRAP_COLUMNS 8 /* A row that wraps between words may leave these unused. */
+
+static void empty_draw(const struct model *model, struct canvas *canvas, struct rect body)
+{
+    static const char *const steps[][1 + LANGUAGES] = {
+        {"a", "Add a chat or a web server, then MySQL and Redis. They connect automatically.",
+         "채팅이나 웹 서버에 MySQL, Redis를 추가합니다. 자동으로 연결됩니다."},
+        {"p x", "Cut the power or kill a process, and watch what happens to the requests.",
+         "전원을 차단하거나 프로세스를 죽이고 요청이 어떻게 되는지 관찰합니다."},
+        {"m !", "Find the bottleneck, and the single points of failure.",
+         "병목과 단일 장애 지점(SPOF)을 찾습니다."}};
+    enum language language = model->language;
+    int large = canvas->large, columns = ui_min(body.columns, 88);
+    struct rect card = {body.row + 1 + 3 * large, body.column + (body.columns - columns) / 2, 13,
+                        columns};
+    struct rect inside = ui_frame(
+        canvas, card, 1 + 2 * large,
+        &(struct ui_frame){tr(language, "Build a system", "시스템 만들기"), .border = STYLE_YOU});
+    ui_text(canvas, inside.row + 1, inside.column, 0, STYLE_STRONG,
+            tr(language, "The sandbox is empty. Press a to add your first component.",
+               "샌드박스가 비어 있습니다. a를 눌러 첫 구성 요소를 추가하세요."));
+    ui_button(canvas, inside.row + 3, inside.column,
+              &(struct ui_button){"a", tr(language, "Add a component", "구성 요소 추가"),
+                                  .primary = true, .padded = large});
+    for (int i = 0, row = inside.row + 6; i < 3; i++) {
+        ui_text(canvas, row, inside.column, 0, STYLE_YOU | STYLE_BOLD, steps[i][0]);
+        row += ui_paragraph(canvas, (struct rect){row, inside.column + 5, 2, inside.columns - 5}, 0,
+                            STYLE_MUTED, steps[i][1 + language]);
+    }
+}
+
+static void draw_empty_phone(const struct model *model, struct canvas *canvas, struct rect body)
+{
+    const struct ui_button buttons[] = {
+        {"a", tr(model->language, "Add a component", "구성 요소 추가"), .primary = true},
+        {"u", .label = tr(model->language, "Undo", "되돌리기")}};
+    /* An empty sandbox whose clock has run has lost its last component. */
+    phone_draw_buttons(canvas, &body, buttons, 1 + (model->look.now_ns > 0));
+    live_take_rows(&body, 1);
+    live_caption(canvas, &body,
+                 tr(model->language, "The sandbox is empty.", "샌드박스가 비어 있습니다."),
+                 tr(model->language,
+                    "Add components, and they connect automatically. Then tap one to break it or "
+                    "to change its settings.",
+                    "구성 요소를 추가하면 자동으로 연결됩니다. 구성 요소를 탭하면 장애를 "
+                    "주입하거나 설정을 바꿀 수 있습니다."));
+}
+
+/* Each line of a wide screen may take two rows. Returns the height, which never changes. */
+static int draw_phone_caption(struct frame_context *stage, struct canvas *canvas, struct rect body)
+{
+    const int columns = 2 * body.columns - SANDBOX_WRAP_COLUMNS;
+    const int rows = live_layout_get_caption_rows(canvas);
+    const struct fault_report report = format_fault_report(stage, columns);
+    struct system_caption caption =
+        caption_of_system(stage, 0, CANVAS_PHONE_COLUMNS, !report.covers_loss);
+    const struct rect below = {body.row + rows, body.column, 2, body.columns};
+    if (stage->model->look.now_ns == 0 && !drive_moving(&stage->model->drive)) {
+        caption.headline = stage->model->look.title;
+        caption.detail = tr(stage->model->language, "Tap Run to start the simulation.",
+                            "실행을 누르면 시뮬레이션이 시작됩니다.");
+    }
+
+    live_caption(canvas, &body, caption.headline, caption.detail);
+    if (report.exists)
+        ui_paragraph(canvas, below, 0, STYLE_STRONG, report.lines[0]);
+    else
+        ui_paragraph(canvas, below, 0, STYLE_MUTED,
+                     tr(stage->model->language, "Tap a component to break or edit it.",
+                        "구성 요소를 탭하면 메뉴가 열립니다."));
+    return rows + below.rows;
+}
+
+/* Returns the height, which stays while the detail comes and goes, so the diagram does not jump. */
+static int caption_draw(struct frame_context *stage, struct canvas *canvas, struct rect body)
+{
+    if (canvas->phone)
+        return draw_phone_caption(stage, canvas, body);
+
+    const struct model *model = stage->model;
+    int columns = ui_min(body.columns, PAGE_TEXT_COLUMNS);
+    const struct fault_report report = format_fault_report(stage, columns);
+    struct system_caption caption = caption_of_system(stage, 0, columns, !report.covers_loss);
+    if (model->look.now_ns == 0 && !drive_moving(&model->drive)) {
+        caption.headline = model->look.title[0] ? model->look.title : caption.headline;
+        caption.detail = tr(model->language, "Press " UI_YOU("Space") " to start the simulation.",
+                            UI_YOU("Space") "를 누르면 시뮬레이션이 시작됩니다.");
+    }
+    int row = body.row + 1 + (caption.detail[0] != 0);
+    live_caption(canvas, &body, caption.headline, caption.detail);
+    if (!report.exists)
+        return SANDBOX_CAPTION_ROWS;
+
+    for (int i = 0; i < FAULT_REPORT_ROWS; i++)
+        ui_text(canvas, row + i, body.column, 0, i ? STYLE_TEXT : STYLE_STRONG, report.lines[i]);
+    return SANDBOX_CAPTION_ROWS + FAULT_REPORT_ROWS;
+}
+
+static void draw_sandbox_buttons(struct frame_context *stage, struct canvas *canvas,
+                                 struct rect area)
+{
+    const int end = area.column + area.columns, row = area.row + area.rows / 2;
+    const bool has_suggestion = suggestion_draw(stage->model, canvas, &area);
+
+    /* A narrow key line has no room for Tab, so the key stands beside the name that it changes. */
+    if (canvas->columns < CHROME_NARROW_COLUMNS) {
+        const int next = ui_text(canvas, row, area.column, 0, STYLE_YOU | STYLE_BOLD, "Tab");
+        canvas_spot(canvas, row, area.column, 1, next - area.column, spot_key("Tab"));
+        area.column = next + 1;
+        area.columns = end - area.column;
+    }
+    live_draw_fault_buttons(stage, canvas, area, !has_suggestion, SANDBOX_BUTTONS - has_suggestion);
+}
+
+static void system_draw(struct frame_context *stage, struct canvas *canvas, struct rect body)
+{
+    const struct model *model = stage->model;
+    const struct map_options options = {
+        .selected = model->selected, .hosts = true, .is_concise = true};
+    struct panel panel;
+    live_panel_make(&panel, stage, 0, NULL);
+    panel.clock = live_clock(stage);
+
+    struct live_content content = {.caption_rows = caption_draw(stage, canvas, body),
+                                   .panel = &panel,
+                                   .table_rows = 1 + panels_count_compact_rows(stage),
+                                   .spaced_table_rows = 1 + panels_count_full_rows(stage),
+                                   .has_buttons = !canvas->phone,
+                                   .message_rows = live_foot_rows(model, canvas)};
+
+    /* Like a message, a phone's suggestion takes its rows from the cards, so the diagram stays. */
+    if (canvas->phone && suggestion_is_offered(model))
+        content.message_rows += TAP_ROWS;
+
+    /* The diagram is measured against the rows that a fault would leave, so it keeps its layout. */
+    struct live_content faulted = content;
+    if (!canvas->phone)
+        faulted.caption_rows = live_layout_get_caption_rows(canvas) + FAULT_REPORT_ROWS;
+    faulted.table_rows = 2;
+    const int preferred_rows =
+        live_layout_find_picture_room(canvas, body, &faulted, PANEL_LOW_PLOT_ROWS) -
+        SANDBOX_LIST_ROWS * canvas->large;
+    const struct picture_heights heights =
+        sandbox_measure_system(stage, body.columns, preferred_rows,
+                               live_layout_find_picture_room(canvas, body, &faulted, 0), &options);
+    content.compact_picture_rows = heights.compact;
+    content.full_picture_rows = heights.full;
+
+    struct live_layout layout = live_layout_divide(canvas, body, &content);
+    sandbox_draw_system(stage, canvas, layout.areas[LIVE_PICTURE], &options);
+    panel_draw(canvas, layout.areas[LIVE_CARDS], &panel);
+    live_panel_draw_status(stage, canvas, live_take_rows(&layout.areas[LIVE_TABLE], 1), &panel);
+    panels_draw(stage, canvas, layout.areas[LIVE_TABLE]);
+    if (canvas->phone) {
+        struct rect area = live_take_last_rows(&body, TAP_ROWS);
+        suggestion_draw(model, canvas, &area);
+    } else {
+        draw_sandbox_buttons(stage, canvas, layout.areas[LIVE_BUTTONS]);
+    }
+}
+
+void view_world(const struct model *model, struct canvas *canvas)
+{
+    static struct frame_context stage; /* It is too large for the stack. */
+    struct live_header header = {tr(model->language, "Sandbox", "샌드박스"),
+                                 .cost = !twins_exist(model)};
+    char variant[LINE_BYTES];
+    frame_context_init(&stage, model);
+    frame_context_init_comparison(&stage);
+    if (live_panel_get_inherited(model) && live_panel_get_inherited(model)->unit)
+        stage.unit = live_panel_get_inherited(model)->unit;
+    if (twins_exist(model) && model->twins.large) {
+        twins_label_add(&TEXT(variant), model, model->twins.large - 1);
+        header.note = frame_context_print(
+            &stage, tr(model->language, "variant %c only", "변형 %c만 표시"), variant[0]);
+        header.right = variant;
+    }
+    header.omits_clock = stage.sides == 1 && look_has_process(&model->look);
+    struct rect body = live_header(&stage, canvas, &header);
+    if (canvas->phone && (stage.sides > 1 || look_has_process(&model->look)))
+        world_draw_phone_buttons(model, canvas, &body);
+
+    if (stage.sides > 1)
+        compare_draw(&stage, canvas, body);
+    else if (!look_has_process(&model->look) && canvas->phone)
+        draw_empty_phone(model, canvas, body);
+    else if (!look_has_process(&model->look))
+        empty_draw(model, canvas, body);
+    else
+        system_draw(&stage, canvas, body);
+}

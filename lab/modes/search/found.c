@@ -1,0 +1,125 @@
+/* Draws the search results, with the selected one in full below them. */
+#include "lab/modes/search/screen.h"
+
+#include <stdio.h>
+
+#include "lab/app/model/model.h"
+#include "lab/app/view/console.h"
+#include "lab/app/view/page.h"
+
+#define TAG_COLUMNS  12
+#define NAME_COLUMNS 38
+
+/* A conclusion marks its code with backticks. */
+static struct found_row get_styled_row(const struct found *found, uint32_t index)
+{
+    struct found_row row = found->rows[index];
+    if (row.kind <= FOUND_EXPERIMENT)
+        console_style_code(row.words);
+    return row;
+}
+
+static void draw_row(const struct model *model, struct canvas *canvas, struct rect area,
+                     uint32_t index)
+{
+    const struct found *found = found_of(model);
+    const struct found_row styled = get_styled_row(found, index), *row = &styled;
+    bool selected = index == found->cursor, has_title = row->kind <= FOUND_SYSTEM;
+    bool has_tag = found->query[0]; /* The list of all questions has only answers. */
+    int name = area.column + 2 + has_tag * TAG_COLUMNS, end = area.column + area.columns;
+    int words = canvas->large && row->kind != FOUND_ANSWER ? name + NAME_COLUMNS : end;
+    enum style style = selected ? STYLE_YOU | STYLE_BOLD : has_title ? STYLE_STRONG : STYLE_CODE;
+    if (selected)
+        ui_selection(canvas, area);
+    if (has_tag)
+        ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED, row->tag->in[model->language]);
+    if (row->kind == FOUND_ERROR)
+        words = name;
+    else
+        ui_text_ellipsis(canvas, area.row, name, words == end ? end : words - 2, style, row->name);
+    if (words < end) /* A narrow window leaves the description to the card. */
+        ui_text_ellipsis(canvas, area.row, words, end, selected ? STYLE_TEXT : STYLE_MUTED,
+                         row->words);
+    canvas_spot(canvas, area.row, area.column, 1, area.columns,
+                spot_row((int)index - (int)found->cursor));
+}
+
+const char *found_get_open_label(const struct found_row *row, enum language language)
+{
+    static const struct words labels[] = {
+        [FOUND_LESSON] = {{"Open the lesson", "강의 열기"}},
+        [FOUND_ANSWER] = {{"Show the answer", "답 보기"}},
+        [FOUND_EXPERIMENT] = {{"Try it", "실험 시작"}},
+        [FOUND_DRILL] = {{"Start the drill", "실습 시작"}},
+        [FOUND_SYSTEM] = {{"Open in the sandbox", "샌드박스에서 열기"}},
+        [FOUND_HELP] = {{"Show details", "자세히 보기"}},
+        [FOUND_ERROR] = {{"Show details", "자세히 보기"}},
+    };
+    return labels[row->kind].in[language];
+}
+
+static void draw_card(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct found_row styled = get_styled_row(found_of(model), found_of(model)->cursor);
+    const struct found_row *row = &styled;
+    struct rect inside =
+        ui_frame(canvas, area, canvas->large ? 2 : 1, &(struct ui_frame){.border = STYLE_YOU});
+    struct ui_button button = {.key = "Enter",
+                               .primary = true,
+                               .label = found_get_open_label(row, model->language),
+                               .columns = canvas->phone ? inside.columns : 0};
+    if (row->passage_number)
+        button.label = tr(model->language, "Read the passage", "해당 부분 읽기");
+    inside.rows--;
+    ui_button(canvas, inside.row + inside.rows, inside.column, &button);
+    inside.columns = ui_min(inside.columns, PAGE_TEXT_COLUMNS);
+    if (row->kind == FOUND_ANSWER && canvas->phone) { /* Its row has cut the question short. */
+        int rows = ui_paragraph(canvas, inside, 0, STYLE_STRONG, row->name);
+        inside.row += rows;
+        inside.rows -= rows;
+    }
+    ui_paragraph(canvas, inside, 0, STYLE_TEXT, row->words);
+}
+
+void view_found(const struct model *model, struct canvas *canvas)
+{
+    const struct found *found = found_of(model);
+    char count[60], query[FIELD_BYTES + 8];
+    snprintf(count, sizeof count,
+             found->more         ? tr(model->language, "top %u results", "상위 %u개")
+             : found->count == 1 ? tr(model->language, "%u result", "결과 %u개")
+                                 : tr(model->language, "%u results", "결과 %u개"),
+             found->count);
+    const char *title = found->query[0] ? tr(model->language, "Search", "검색")
+                                        : tr(model->language, "All questions", "모든 질문");
+    struct rect body = page_header(canvas, &(struct page_header){.title = title, .right = count});
+    if (found->query[0])
+        snprintf(query, sizeof query, "/ %s", found->query);
+    else
+        snprintf(query, sizeof query, "%s",
+                 tr(model->language, "Press / to ask in your own words",
+                    "/를 누르고 직접 질문해 보세요"));
+    ui_text_ellipsis(canvas, body.row, body.column, body.column + body.columns, STYLE_STRONG,
+                     query);
+    canvas_spot(canvas, body.row, body.column, 1, body.columns, spot_key("/"));
+    struct rect list = {body.row + 1, body.column, body.rows,
+                        ui_min(body.columns, PAGE_TEXT_COLUMNS)};
+    if (found->note)
+        list.row += ui_paragraph(canvas, list, 0, STYLE_WARN, found->note);
+    if (!found->count)
+        return;
+    list.row++;
+    int card_rows = canvas->phone ? 12 : 7;
+    list.rows = ui_min((int)found->count, body.row + body.rows - card_rows - list.row - 2);
+    draw_card(model, canvas,
+              (struct rect){list.row + list.rows + 1, body.column, card_rows, body.columns});
+    /* The list moves by whole pages, so that a row stays under the pointer. */
+    int first = (int)found->cursor / ui_max(1, list.rows) * list.rows;
+    for (int i = 0; i < list.rows && first + i < (int)found->count; i++)
+        draw_row(model, canvas, (struct rect){list.row + i, body.column, 1, body.columns - 2},
+                 (uint32_t)(first + i));
+    int hidden = (int)found->count - first - list.rows;
+    if (hidden > 0)
+        ui_printf(canvas, list.row + list.rows, body.column + 2, 0, STYLE_MUTED,
+                  tr(model->language, "↓ %d more", "↓ %d개 더 있음"), hidden);
+}

@@ -1,0 +1,204 @@
+/* Scores each sentence by the rarity of the query's words in it. See excerpt.h. */
+#include "lab/modes/search/index/excerpt.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "lab/course/lesson/annotations.h"
+#include "lab/course/path/home.h"
+#include "lab/course/path/home_experiments.h"
+#include "lab/course/path/home_faq.h"
+#include "lab/modes/search/index/corpus.h"
+#include "lab/modes/search/index/passage.h"
+
+#define EXCERPT_BYTES 500
+/* A passage needs words of this total IDF that the start of its result lacks. An answer's table is
+ * usually what the reader wants, so a note needs more. */
+#define LESSON_PASSAGE_MIN   1.5
+#define ANSWER_PASSAGE_MIN   3.0
+#define ANSWER_PASSAGE_SHARE 0.33 /* Of the whole query. */
+
+struct excerpt {
+    const struct ranking *ranking;
+    char text[EXCERPT_BYTES];
+    double score;
+};
+
+static double score_sentence(const struct ranking *ranking, const char *sentence, size_t length)
+{
+    struct token_set tokens;
+    double score = 0;
+    tokens_collect(&tokens, sentence, length);
+    for (unsigned i = 0; i < ranking->query.count; i++)
+        if (tokens_contain(&tokens, ranking->query.items[i].hash))
+            score += ranking->query.items[i].weight * ranking->idfs[i];
+    return score;
+}
+
+/* Search runs no simulation, so it cannot fill in a placeholder. */
+static void consider_sentence(struct excerpt *excerpt, const char *sentence, size_t length,
+                              float weight)
+{
+    const bool is_list_number = strspn(sentence, "0123456789.") >= length;
+    if (length >= EXCERPT_BYTES || is_list_number || memchr(sentence, '{', length))
+        return;
+    double score = weight * score_sentence(excerpt->ranking, sentence, length);
+    if (excerpt->text[0] && score <= excerpt->score)
+        return;
+    excerpt->score = score;
+    text_add_bytes(&TEXT_CLEARED(excerpt->text), sentence, length);
+}
+
+static void consider_text(void *user, const char *text, float weight, bool is_sentence)
+{
+    while (is_sentence && *(text += strspn(text, " \n"))) {
+        size_t length = lesson_sentence_length(text);
+        consider_sentence(user, text, length, weight);
+        text += length ? length : 1;
+    }
+}
+
+static void discount_token(void *user, struct token token)
+{
+    struct ranking *rest = user;
+    for (unsigned i = 0; i < rest->query.count; i++)
+        if (rest->query.items[i].hash == token.hash)
+            rest->idfs[i] = 0;
+}
+
+static void discount_text(void *user, const char *text, float weight, bool is_sentence)
+{
+    (void)weight;
+    (void)is_sentence;
+    tokens_visit(text, strlen(text), discount_token, user);
+}
+
+static double sum_query_idfs(const struct ranking *ranking)
+{
+    double total = 0;
+    for (unsigned i = 0; i < ranking->query.count; i++)
+        total += ranking->query.items[i].weight * ranking->idfs[i];
+    return total;
+}
+
+/* The query may be in the other language, whose passages correspond if there are as many. */
+static void find_passage(struct found_row *row, const struct model *model,
+                         const struct ranking *rest, double best)
+{
+    const int count = passages_list(model, row, model->language)->count;
+    const struct passages *passages = passages_list(model, row, rest->language);
+    if (passages->count != count)
+        passages = passages_list(model, row, model->language);
+    for (int i = 0; i < count && sum_query_idfs(rest) > best; i++) {
+        char text[PASSAGE_BYTES];
+        text_printf(&TEXT(text), "%s\n%s", passages->items[i].label, passages->items[i].text);
+        /* The tokenizer would skip a block of code in braces as a placeholder. */
+        for (char *at = text; passages->items[i].syntax[0] && (at = strchr(at, '{'));)
+            *at = ' ';
+        double score = score_sentence(rest, text, strlen(text));
+        if (score > best && !passages->items[i].is_rejected_fix) {
+            best = score;
+            row->passage_number = i + 1;
+        }
+    }
+}
+
+static void consider_answer(struct excerpt *excerpt, struct found_row *row,
+                            const struct model *model, struct ranking *rest)
+{
+    const struct tradeoffs *table =
+        questions_get_table(home_get_experiments(model)->items[row->experiment], row->question);
+    const double total = sum_query_idfs(rest);
+    if (total > ANSWER_PASSAGE_MIN)
+        corpus_visit_answer(&(struct corpus_visitor){discount_text, rest, rest->language}, table);
+    find_passage(row, model, rest, fmax(ANSWER_PASSAGE_MIN, ANSWER_PASSAGE_SHARE * total));
+    corpus_visit_answer(&(struct corpus_visitor){consider_text, excerpt, model->language}, table);
+}
+
+static void excerpt_preview_passage(struct found_row *row, const struct model *model,
+                                    const struct ranking *ranking)
+{
+    static struct ranking rest; /* It has only the words that the result's first screen lacks. */
+    struct excerpt excerpt = {.ranking = ranking};
+    rest = *ranking;
+    if (row->kind == FOUND_ANSWER) {
+        consider_answer(&excerpt, row, model, &rest);
+    } else {
+        const struct lesson_text *texts = home_of(model)->lessons[row->lesson]->text;
+        for (enum language language = 0; language < LANGUAGES; language++)
+            discount_text(&rest, texts[language].title, 1, false);
+        find_passage(row, model, &rest, LESSON_PASSAGE_MIN);
+        text_add(&TEXT(excerpt.text), texts[model->language].asks);
+    }
+    if (row->passage_number) {
+        const struct passage *passage =
+            &passages_list(model, row, model->language)->items[row->passage_number - 1];
+        char text[PASSAGE_BYTES];
+        bool is_prose = !passage->syntax[0];
+        text_printf(&TEXT_CLEARED(text), "%s%s%s", passage->label,
+                    is_prose && passage->label[0] ? ": " : "", is_prose ? passage->text : "");
+        excerpt.score = -1;
+        consider_text(&excerpt, text, 1, true);
+    }
+    text_add(&TEXT(row->words), excerpt.text);
+}
+
+static bool excerpt_is_entry_of(const struct faq_entry *entry, const struct found_row *row,
+                                const struct model *model)
+{
+    if (row->kind == FOUND_LESSON)
+        return strcmp(entry->lesson, home_of(model)->lessons[row->lesson]->id) == 0;
+
+    const struct experiment *experiment = home_get_experiments(model)->items[row->experiment];
+    if (row->kind == FOUND_EXPERIMENT)
+        return strcmp(entry->experiment, experiment->name) == 0;
+    return strcmp(entry->table_experiment, experiment->name) == 0 &&
+           strcmp(entry->table, questions_get_name(experiment, row->question)) == 0;
+}
+
+static const struct faq_entry *excerpt_find_entry(const struct found_row *row,
+                                                  const struct model *model,
+                                                  const struct ranking *ranking)
+{
+    for (uint32_t i = 0; i < ranking->count; i++) {
+        const struct faq_entry *entry = ranking->items[i].document->target.entry;
+        if (entry && excerpt_is_entry_of(entry, row, model))
+            return entry;
+    }
+
+    const struct faq *faq = home_get_faq(model);
+    for (uint32_t i = 0; i < faq->count; i++)
+        if (excerpt_is_entry_of(&faq->entries[i], row, model))
+            return &faq->entries[i];
+    return NULL;
+}
+
+/* A conclusion with a measured figure needs a run, so the fix replaces it. */
+static void excerpt_preview_entry(struct found_row *row, const struct faq_entry *entry,
+                                  enum language language)
+{
+    const char *sentences[] = {entry->conclusion.in[language], entry->fix.in[language]};
+    for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++) {
+        if (entry->table[0] && strchr(sentences[i], '{'))
+            continue;
+        text_add(&TEXT_CLEARED(row->words), sentences[i]);
+        return;
+    }
+}
+
+void excerpt_fill_row(struct found_row *row, const struct model *model,
+                      const struct ranking *ranking)
+{
+    if (row->kind > FOUND_EXPERIMENT)
+        return;
+    if (row->kind != FOUND_EXPERIMENT)
+        excerpt_preview_passage(row, model, ranking);
+
+    const struct faq_entry *entry = row->entry;
+    const bool has_own_preview =
+        row->passage_number || (row->kind == FOUND_EXPERIMENT && row->words[0]);
+    if (!entry && !has_own_preview)
+        entry = excerpt_find_entry(row, model, ranking);
+    if (entry)
+        excerpt_preview_entry(row, entry, model->language);
+}

@@ -1,0 +1,13 @@
+/* Finds the passage and the sentence of a result that match the query best. */
+#ifndef LAB_MODES_SEARCH_INDEX_EXCERPT_H
+#define LAB_MODES_SEARCH_INDEX_EXCERPT_H
+
+#include "lab/modes/search/index/ranking.h"
+#include "lab/modes/search/index/results.h"
+
+/* Sets a row's passage and its preview. The preview is the conclusion of the row's entry, or else a
+ * sentence of the passage, or else the conclusion that matches best. Drills keep their own. */
+void excerpt_fill_row(struct found_row *row, const struct model *model,
+                      const struct ranking *ranking);
+
+#endif

@@ -1,0 +1,34 @@
+/*
+ * Indexes everything that search ranks, in both languages together.
+ *
+ * A document is an entry of a faq.yaml, a lesson, an answer, an experiment or one of its scenes.
+ * Documents are short, so each also has subjects: its lessons with all their text, or else its
+ * experiment.
+ */
+#ifndef LAB_MODES_SEARCH_INDEX_INDEX_H
+#define LAB_MODES_SEARCH_INDEX_INDEX_H
+
+#include "lab/modes/search/index/bm25.h"
+#include "lab/modes/search/index/meanings.h"
+#include "lab/modes/search/index/search.h"
+
+struct search_document {
+    struct search_candidate target;
+    uint64_t lessons; /* One bit for each lesson on its subject. */
+    int scene_number; /* From 1, or 0 if it is no scene. */
+    bool is_question; /* It is false for a title whose content has questions of its own. */
+};
+
+struct search_index {
+    struct thesaurus thesaurus;
+    struct bm25_index texts;    /* Numbered like `documents`. */
+    struct bm25_index subjects; /* The lessons, and from HOME_LESSONS on the experiments. */
+    struct search_document documents[BM25_DOCUMENTS];
+    uint32_t count, lesson_count;
+};
+
+/* The first call reads every lesson. */
+const struct search_index *search_index_get(struct model *model);
+void search_index_release(struct model *model);
+
+#endif

@@ -1,0 +1,31 @@
+/* Lists the passages at which a search result can open: Why, Fix, At work and an answer's notes. */
+#ifndef LAB_MODES_SEARCH_INDEX_PASSAGE_H
+#define LAB_MODES_SEARCH_INDEX_PASSAGE_H
+
+#include "lab/app/model/model.h"
+#include "lab/modes/search/index/results.h"
+
+#define PASSAGES_MAX  64 /* Later passages are ignored. */
+#define PASSAGE_BYTES 4096
+
+struct passage {
+    const struct words *section;
+    uint32_t part;        /* Each question of a lesson has its own Why. */
+    bool is_rejected_fix; /* Out of context it would read as advice, so no result opens at it. */
+    char label[256];
+    const char *text;
+    char syntax[32]; /* It is empty unless the text is code. */
+};
+
+struct passages {
+    struct passage items[PASSAGES_MAX];
+    int count;
+};
+
+/* The row is a lesson or an answer. The result is valid until the next call. */
+const struct passages *passages_list(const struct model *model, const struct found_row *row,
+                                     enum language language);
+/* Appends the text with "?" for each figure, because reading a passage runs no simulation. */
+void passage_append_text(struct text *to, const struct passage *passage);
+
+#endif

@@ -1,0 +1,64 @@
+/* Defines the results of a search. */
+#ifndef LAB_MODES_SEARCH_INDEX_RESULTS_H
+#define LAB_MODES_SEARCH_INDEX_RESULTS_H
+
+#include "lab/app/model/field.h"
+#include "lab/app/model/screens.h"
+
+#define FOUND_MAX          100
+#define SEARCH_ALL_ANSWERS 1 /* The screen opens with this list instead of the prompt. */
+#define FOUND_SCORE_FIRST  (UINT32_MAX / 2) /* No ranking by words reaches it. */
+
+/* Results are sorted in this order, and then by score. The first four are ranked together. */
+enum found_kind {
+    FOUND_LESSON,
+    FOUND_ANSWER,
+    FOUND_EXPERIMENT,
+    FOUND_DRILL,
+    FOUND_SYSTEM,
+    FOUND_HELP,
+    FOUND_ERROR
+};
+
+struct found_row {
+    enum found_kind kind;
+    unsigned score;
+    uint32_t lesson;         /* Its index in home.lessons. */
+    uint32_t experiment;     /* Its index among home's experiments. */
+    uint32_t drill;          /* Its index among home's drills. */
+    int scene_number;        /* The experiment's scene that matches, from 1, or 0. */
+    int question;            /* For an answer, the index of its question. */
+    int passage_number;      /* The passage at which it opens, from 1, or 0 for its start. */
+    const struct words *tag; /* "setting", "metric" and so on. */
+    bool is_subject;         /* The lesson is about the query, and does not only mention it. */
+    bool is_related; /* It is a lesson, answer or experiment that does not answer the query. */
+    const struct faq_entry *entry; /* The entry that answers the query, or NULL. */
+    bool setting;
+    bool subcommand;
+    char name[256];  /* A title, an answer's question, or the topic of a help page. */
+    char words[512]; /* For a system, the name that opens it. */
+};
+
+struct found {
+    char query[FIELD_BYTES];
+    const char *note; /* Says that the lab has no answer, or where else to look. May be NULL. */
+    struct found_row rows[FOUND_MAX];
+    uint32_t count, cursor;
+    bool is_answered;       /* The first results cover the query. */
+    bool is_result_open;    /* Esc then returns to the results instead of home. */
+    bool has_literal_match; /* A page or an error has every word, so it may be the answer. */
+    bool more;              /* Only the best FOUND_MAX results were kept. */
+};
+
+extern const struct words found_tags[FOUND_DRILL + 1], found_related_tag;
+
+/* Returns the results that the screen shows. */
+struct found *found_of(const struct model *model);
+/* Inserts a result at its rank. Without `words`, the row keeps its own. */
+void found_add_row(struct found *found, struct found_row row, const char *name, const char *words);
+/* Returns the row that opens the same lesson, answer, experiment or drill, or NULL. */
+struct found_row *found_find_row(struct found *found, const struct found_row *row);
+/* Marks the lessons, answers and experiments so far as only related. */
+void found_mark_rows_related(struct found *found);
+
+#endif

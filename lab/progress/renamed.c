@@ -1,0 +1,35 @@
+/* Migrates the progress records of a lesson whose id has changed. */
+#include "lab/progress/rows.h"
+
+/* The records are copied rather than moved, so that an older version still finds its data. The
+ * copies belong to no meeting, because its notes would otherwise list the lesson twice. */
+static const char *const copies[] = {
+    "INSERT OR IGNORE INTO attempt SELECT ?2, started, step, seed, 0, lines, changed"
+    " FROM attempt WHERE lesson=?1",
+    "INSERT OR IGNORE INTO done SELECT ?2, started, done, changed FROM done WHERE lesson=?1",
+    "INSERT OR IGNORE INTO guess SELECT ?2, started, question, round, person, name, words, number,"
+    " seed, changed FROM guess WHERE lesson=?1",
+    "INSERT OR IGNORE INTO counted SELECT ?2, started, question, asked, unit, choice, number,"
+    " changed FROM counted WHERE lesson=?1",
+    "INSERT OR IGNORE INTO review SELECT ?2, answered, remembered, changed"
+    " FROM review WHERE lesson=?1",
+    "INSERT OR IGNORE INTO sentence SELECT ?2, started, question, person, name, words, changed"
+    " FROM sentence WHERE lesson=?1",
+    "INSERT OR IGNORE INTO run SELECT ?2, started, words, changed FROM run WHERE lesson=?1",
+};
+
+bool progress_renamed(struct progress *progress, const char *before, const char *lesson)
+{
+    if (!progress_takes(progress) || !store_begin(progress))
+        return false;
+    bool copied = true;
+    for (size_t i = 0; copied && i < sizeof copies / sizeof *copies; i++) {
+        sqlite3_stmt *statement = store_prepare(progress, copies[i]);
+        copied = statement &&
+                 sqlite3_bind_text(statement, 1, before, -1, SQLITE_STATIC) == SQLITE_OK &&
+                 sqlite3_bind_text(statement, 2, lesson, -1, SQLITE_STATIC) == SQLITE_OK &&
+                 sqlite3_step(statement) == SQLITE_DONE;
+        sqlite3_finalize(statement);
+    }
+    return store_end(progress, copied);
+}

@@ -1,9 +1,0 @@
-/* The row of Search in the table of modes. */
-#ifndef LAB_SCREENS_FOUND_MODE_H
-#define LAB_SCREENS_FOUND_MODE_H
-
-#include "lab/app/model/mode.h"
-
-extern const struct mode search_mode;
-
-#endif

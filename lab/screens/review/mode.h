@@ -1,9 +1,0 @@
-/* The row of a user's project in the table of modes. */
-#ifndef LAB_SCREENS_REVIEW_MODE_H
-#define LAB_SCREENS_REVIEW_MODE_H
-
-#include "lab/app/model/mode.h"
-
-extern const struct mode review_mode;
-
-#endif

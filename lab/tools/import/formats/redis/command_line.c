@@ -1,0 +1,301 @@
+/*
+ * Imports a command line such as `redis-server --appendonly yes --save ""`. It splits the words as
+ * a shell does, and interprets them as redis-server does (main in server.c of 7.0.15).
+ */
+#include "lab/tools/import/formats/redis/command_line.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+#include "lab/base/files/alloc.h"
+#include "lab/base/words/words.h"
+#include "lab/session/language/text_file.h"
+#include "lab/tools/import/formats/redis/conf.h"
+
+/* Returns whether the base name of the path is one of `names`. */
+static bool is_program(const char *word, const char *const *names)
+{
+    const char *slash = strrchr(word, '/');
+    for (; *names; names++)
+        if (strcmp(slash ? slash + 1 : word, *names) == 0)
+            return true;
+    return false;
+}
+
+static bool is_sentinel(const char *word)
+{
+    static const char *const names[] = {"redis-sentinel", "valkey-sentinel", "--sentinel", NULL};
+    return is_program(word, names);
+}
+
+bool command_line_is(const char *word)
+{
+    static const char *const names[] = {"redis-server", "valkey-server", NULL};
+    return is_program(word, names) || (is_sentinel(word) && word[0] != '-');
+}
+
+char *command_line_join(char **words, size_t *bytes)
+{
+    char *text;
+    FILE *file = or_abort(open_memstream(&text, bytes));
+    for (char **word = words; *word; word++) {
+        fputs(word == words ? "" : " ", file);
+        if ((*word)[0] && !strpbrk(*word, " \t\n\"'\\#;&|<>")) {
+            fputs(*word, file);
+            continue;
+        }
+        fputc('"', file);
+        for (const char *c = *word; *c; c++)
+            fprintf(file, *c == '"' || *c == '\\' ? "\\%c" : "%c", *c);
+        fputc('"', file);
+    }
+    if (fclose(file) != 0)
+        abort();
+    return text;
+}
+
+/* --- Shell words ------------------------------------------------------------------------------ */
+
+struct scan {
+    const char *at;
+    uint32_t line, column;
+    char *to; /* The output position for the current word. */
+};
+
+static void step(struct scan *scan)
+{
+    bool is_newline = *scan->at++ == '\n';
+    scan->line += is_newline;
+    if (is_newline)
+        scan->column = 1;
+    else if (((unsigned char)*scan->at & 0xC0) != 0x80)
+        scan->column++;
+}
+
+static void copy_scanned_byte(struct scan *scan)
+{
+    *scan->to++ = *scan->at;
+    step(scan);
+}
+
+static void read_shell_quoted(struct scan *scan)
+{
+    char quote = *scan->at;
+    step(scan);
+    while (*scan->at && *scan->at != quote) {
+        if (quote == '"' && *scan->at == '\\' && strchr("\"\\$`", scan->at[1]) && scan->at[1])
+            step(scan);
+        copy_scanned_byte(scan);
+    }
+    if (*scan->at)
+        step(scan);
+}
+
+/* Returns the length of the whitespace character at `at`, or 0 if there is none. */
+static size_t blank_bytes(const char *at)
+{
+    return *at == ' ' || *at == '\t' || *at == '\r' ? 1 : pasted_space_bytes(at);
+}
+
+/* Skips whitespace and line continuations. */
+static void blanks_skip(struct scan *scan)
+{
+    for (;;) {
+        size_t continuation_bytes = scan->at[0] == '\\' ? strspn(scan->at + 1, "\r") + 1 : 0;
+        bool is_continuation = continuation_bytes > 0 && scan->at[continuation_bytes] == '\n';
+        size_t blank = is_continuation ? continuation_bytes + 1 : blank_bytes(scan->at);
+        if (blank == 0)
+            return;
+        for (size_t i = 0; i < blank; i++)
+            step(scan);
+    }
+}
+
+static void read_shell_word(struct scan *scan)
+{
+    while (*scan->at && !strchr("\n;&|<>", *scan->at) && blank_bytes(scan->at) == 0) {
+        if (*scan->at == '"' || *scan->at == '\'') {
+            read_shell_quoted(scan);
+            continue;
+        }
+        if (*scan->at == '\\' && scan->at[1])
+            step(scan);
+        copy_scanned_byte(scan);
+    }
+    *scan->to++ = 0;
+}
+
+struct flag *flags_split(const char *text, uint32_t line, uint32_t column, uint32_t *count)
+{
+    struct flag *flags = NULL;
+    struct scan scan = {.at = text, .line = line, .column = column};
+    *count = 0;
+    for (blanks_skip(&scan); *scan.at && !strchr("\n;&|<>#", *scan.at); blanks_skip(&scan)) {
+        char *word = xmalloc(strlen(scan.at) + 1);
+        flags = xrealloc(flags, (*count + 1) * sizeof *flags);
+        flags[(*count)++] = (struct flag){word, scan.line, scan.column};
+        scan.to = word;
+        read_shell_word(&scan);
+    }
+    return flags;
+}
+
+void flags_free(struct flag *flags, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        free(flags[i].text);
+    free(flags);
+}
+
+/* --- redis-server's options ------------------------------------------------------------------- */
+
+static void append_word(struct command *line, const char *word, const struct flag *flag)
+{
+    size_t bytes = strlen(word) + 1;
+    if (line->count == COMMAND_WORDS || line->used + bytes > COMMAND_BYTES)
+        return;
+    uint32_t column = flag->column < UINT16_MAX ? flag->column : UINT16_MAX;
+    line->words[line->count++] =
+        (struct command_word){.start = line->used, .column = (uint16_t)column};
+    memcpy(line->bytes + line->used, word, bytes);
+    for (char *at = line->bytes + line->used; *at; at++)
+        if ((unsigned char)*at < ' ')
+            *at = ' ';
+    line->used = (uint16_t)(line->used + bytes);
+}
+
+/* Starts a configuration line from a word such as "--port" or "--port 7000". Returns true if the
+ * word includes the value. */
+static bool begin_option(struct command *line, const struct flag *flag)
+{
+    struct command words;
+    struct error error;
+    memset(line, 0, sizeof *line);
+    line->line = flag->line;
+    if (!conf_split(&words, flag->text + 2, strlen(flag->text + 2), flag->line, &error))
+        return false;
+    for (unsigned i = 0; i < words.count; i++)
+        append_word(line, command_word(&words, i), flag);
+    return words.count > 1;
+}
+
+static bool is_option(const struct flag *flags, uint32_t count, uint32_t i)
+{
+    return i < count && strncmp(flags[i].text, "--", 2) == 0;
+}
+
+void settings_parse_flags(struct settings *settings, const struct flag *flags, uint32_t count)
+{
+    struct command line = {0};
+    bool has_value = true; /* The previous option has its value. */
+    uint32_t i = 0;
+    if (count > 0 && flags[0].text[0] != '-')
+        settings_parse_file(settings, &flags[i++]);
+    for (; i < count; i++) {
+        if (!has_value || !is_option(flags, count, i)) {
+            if (line.count == 0)
+                line.line = flags[i].line;
+            append_word(&line, flags[i].text, &flags[i]);
+            has_value = true;
+            continue;
+        }
+        settings_parse_words(settings, &line);
+        has_value = begin_option(&line, &flags[i]);
+        bool is_bare_save = !has_value && text_same_key(command_word(&line, 0), "save");
+        if (!is_bare_save || (i + 1 < count && !is_option(flags, count, i + 1)))
+            continue;
+        append_word(&line, "", &flags[i]); /* In `--save --port 7000`, --save means --save "". */
+        has_value = true;
+    }
+    settings_parse_words(settings, &line);
+}
+
+/* --- Detecting and importing the format ------------------------------------------------------- */
+
+/* Skips what may precede the program in a shell, a script or a systemd unit. */
+static const char *skip_command_prefix(const char *line)
+{
+    static const char *const prefixes[] = {" ",     "\t",     "$",         "exec ",
+                                           "sudo ", "nohup ", "ExecStart="};
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
+        if (strncmp(line, prefixes[i], strlen(prefixes[i])) == 0) {
+            line += strlen(prefixes[i]);
+            i = (size_t)-1; /* Restart with the first prefix. */
+        }
+    return line;
+}
+
+/* Finds the first line that starts redis-server, and returns the position of the program's name,
+ * or NULL. */
+static const char *find_program(const struct import *import, uint32_t *number)
+{
+    const char *at = import->text, *line;
+    size_t bytes;
+    for (*number = 1; (line = import_line(&at, &bytes)) != NULL; ++*number) {
+        char word[256];
+        const char *program = skip_command_prefix(line);
+        size_t used = 0;
+        while (program[used] && program[used] != '\n' && blank_bytes(program + used) == 0)
+            used++;
+        snprintf(word, sizeof word, "%.*s", (int)(used < sizeof word ? used : 0), program);
+        if (command_line_is(word))
+            return program;
+    }
+    return NULL;
+}
+
+bool flags_is(const struct import *import)
+{
+    uint32_t number;
+    return find_program(import, &number) != NULL;
+}
+
+/* Handles `redis-sentinel FILE` and `redis-server FILE --sentinel` by importing the file.
+ * Returns false for any other command. */
+static bool import_sentinel_command(struct import *import, const struct flag *flags, uint32_t count)
+{
+    bool starts_sentinel = false;
+    struct error error;
+    for (uint32_t i = 0; i < count; i++)
+        starts_sentinel = starts_sentinel || is_sentinel(flags[i].text);
+    if (!starts_sentinel || count < 2 || flags[1].text[0] == '-')
+        return false;
+    const struct flag *path = &flags[1];
+    if (import_skips_link(import, path->text)) {
+        import_reject(import, path->line, ERROR_IMPORT_LINK, path->text);
+        return true;
+    }
+    char *text = text_file_read(path->text, &import->bytes, &error);
+    if (!text) {
+        import_report_error(import, path->line, path->column, &error);
+        return true;
+    }
+    import->file = path->text;
+    import->text = text;
+    if (import_validate_text(import, text, import->bytes))
+        sentinel_conf_import(import);
+    free(text);
+    return true;
+}
+
+void flags_import(struct import *import)
+{
+    uint32_t number = 1, count;
+    const char *program = find_program(import, &number);
+    const char *text = program ? program : import->text, *line = text, *file = import->file;
+    while (line > import->text && line[-1] != '\n')
+        line--;
+    struct flag *flags =
+        flags_split(text, program ? number : 1, (uint32_t)(text - line) + 1, &count);
+    uint32_t first = count > 0 && command_line_is(flags[0].text);
+    struct settings *settings =
+        import_sentinel_command(import, flags, count) ? NULL : settings_open(import, NULL, NULL);
+    if (settings) {
+        settings_parse_flags(settings, flags + first, count - first);
+        settings_write_world(settings);
+        settings_close(settings);
+    }
+    import->file = file;
+    flags_free(flags, count);
+}

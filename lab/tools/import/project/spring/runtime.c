@@ -1,0 +1,293 @@
+/*
+ * Imports a server's own settings, such as its threads, its connection pool and its shutdown
+ * behavior.
+ */
+#include "lab/tools/import/project/spring/runtime.h"
+
+#include "lab/tools/import/project/compose/app_server.h"
+#include "lab/tools/import/project/source/evidence.h"
+#include "lab/tools/import/project/spring/boot.h"
+#include "lab/tools/import/project/spring/pool.h"
+#include "lab/tools/import/project/spring/stomp.h"
+
+#define TR(en, ko) tr(compose->import->language, en, ko)
+
+/* --- Spring --- */
+
+enum needs { ALWAYS, WITH_CACHE };
+static const struct {
+    const char *name, *parameter;
+    enum needs needs;
+    bool is_duration; /* It accepts Spring's duration units. */
+} spring_settings[] = {
+    {"server.tomcat.max-threads", "maxThreads", ALWAYS, false},
+    {"server.tomcat.threads.max", "maxThreads", ALWAYS, false},
+    {"server.tomcat.max-connections", "maxConnections", ALWAYS, false},
+    {"server.tomcat.accept-count", "acceptCount", ALWAYS, false},
+    {"server.shutdown", "shutdown", ALWAYS, false},
+    {"spring.lifecycle.timeout-per-shutdown-phase", "shutdown_timeout", ALWAYS, true},
+    {"spring.cache.redis.time-to-live", "cache_ttl", WITH_CACHE, true}};
+
+void runtime_report_unusable(struct compose *compose, const struct property *property,
+                             const char *value, const char *key, const char *target)
+{
+    char reason[300];
+    snprintf(reason, sizeof reason,
+             TR("the value of %s could not be determined", "%s 값을 확인하지 못함"),
+             property->name);
+    import_unknown_fact(compose->import, key, target, property->source, reason);
+    import_note(
+        compose->import,
+        strchr(value, '$')
+            ? TR("%s:%u: %s comes from a variable that is not set, so the model uses the default.",
+                 "%s:%u: %s 값은 설정되지 않은 변수에서 오므로 기본값을 사용합니다.")
+            : TR("%s:%u: %s has a value that was not understood, so the model uses the default.",
+                 "%s:%u: %s 값을 해석하지 못해 모델에서는 기본값을 사용합니다."),
+        import_short_path(compose->import, property->source.file), property->source.line,
+        property->name);
+}
+
+/* Only a value that the simulator has accepted is shown, so it is a number or a keyword. */
+void runtime_property_apply(struct compose *compose, const struct compose_service *service,
+                            struct component_settings *settings, const struct property *property,
+                            const char *parameter, bool is_duration)
+{
+    char value[PROPERTY_VALUE_BYTES], duration_text[48] = "";
+    uint64_t duration_ns;
+    properties_value(&service->spring->properties, property, value);
+    bool has_unit = value[strspn(value, "0123456789")] != 0;
+    if ((is_duration || has_unit) && spring_duration_parse(value, &duration_ns))
+        value_add_exact(&TEXT(duration_text), duration_ns, UNIT_DURATION, NULL);
+    if (!component_settings_try(settings, parameter, duration_text[0] ? duration_text : value)) {
+        runtime_report_unusable(compose, property, value, parameter, NULL);
+        return;
+    }
+    compose_variable(service, property->name);
+    import_fact(compose->import, parameter, NULL, property->source, "%s: %s", property->name,
+                value);
+}
+
+/* PostgreSQL's driver takes these timeouts in seconds, and the others in milliseconds. */
+static void driver_timeout_import(struct compose *compose, const struct compose_service *service,
+                                  struct component_settings *settings, const char *name,
+                                  bool is_postgres)
+{
+    const struct properties *properties = &service->spring->properties;
+    for (uint32_t i = 0; i < properties->active_count; i++) {
+        const struct property *property = properties->active[i];
+        char value[PROPERTY_VALUE_BYTES], duration_text[48];
+        const char *at = strstr(properties_value(properties, property, value), name),
+                   *last_dot = strrchr(property->name, '.');
+        bool in_url = at && at[strlen(name)] == '=' && strncmp(value, "jdbc:", 5) == 0;
+        if (!in_url && !(last_dot && strstr(property->key, "datasourceproperties") &&
+                         text_same_letters(last_dot + 1, name)))
+            continue;
+        unsigned long number = strtoul(in_url ? at + strlen(name) + 1 : value, NULL, 10);
+        snprintf(duration_text, sizeof duration_text, "%lu%s", number, is_postgres ? "s" : "ms");
+        if (component_settings_try(settings, name, duration_text))
+            import_fact(compose->import, name, NULL, property->source, "%s=%lu", name, number);
+    }
+}
+
+/* Only the source code says which calls a Resilience4j instance wraps, so the user has to opt in.
+ */
+static void circuit_breaker_suggest(struct compose *compose, const struct compose_service *service,
+                                    const char *name)
+{
+    const struct properties *properties = &service->spring->properties;
+    struct component_settings settings = compose_settings_init(compose, KIND_SERVER);
+    struct source_line source = {0};
+    char value[PROPERTY_VALUE_BYTES], assignments[500];
+    struct text command = TEXT_CLEARED(assignments);
+    for (uint32_t i = 0; i < properties->active_count; i++) {
+        const struct property *property = properties->active[i];
+        const char *key = strrchr(property->name, '.');
+        if (strncmp(property->key, "resilience4j", 12) != 0 || !key ||
+            strstr(property->key, "timelimiter"))
+            continue;
+        source = source.file ? source : property->source;
+        component_settings_try(&settings, "breaker",
+                               strstr(property->key, "circuitbreaker") ? "yes" : "");
+        properties_value(properties, property, value);
+        if (strstr(property->key, "ratethreshold") && strlen(value) < 8 && !strchr(value, '%'))
+            memcpy(value + strlen(value), "%", 2);
+        component_settings_try(&settings, key + 1, value);
+    }
+    for (uint32_t i = 0; i < settings.values.count; i++)
+        if (variables_find(&settings.values, settings.values.rows[i].name) ==
+            settings.values.rows[i].value)
+            text_printf(&command, " %s=%s", settings.values.rows[i].name,
+                        settings.values.rows[i].value);
+    if (source.file && command.used > 0 && !command.cut) {
+        import_fact(compose->import, FACT_CORRECTION, NULL, source, "set %s%s", name, assignments);
+        import_assume_setting(
+            compose->import, "breaker",
+            TR("breaker=no: Resilience4j (%s:%u) is not simulated for the calls from %s, "
+               "because it was not determined which calls it wraps.",
+               "breaker=no: Resilience4j(%s:%u)는 %s의 호출에 적용하지 않았습니다. 적용 "
+               "대상은 코드를 봐야 알 수 있습니다."),
+            import_short_path(compose->import, source.file), source.line, name);
+    }
+    variables_free(&settings.values);
+}
+
+static void shutdown_default_apply(struct compose *compose, const struct compose_service *service,
+                                   struct component_settings *settings)
+{
+    const struct spring *spring = service->spring;
+    if (spring->version < 304 || service->is_worker ||
+        variables_find(&settings->values, "shutdown"))
+        return;
+    component_settings_try(settings, "shutdown", "graceful");
+    import_fact(compose->import, "shutdown", NULL,
+                (struct source_line){spring->version_file, spring->version_line},
+                TR("the shutdown is graceful by default since Spring Boot 3.4",
+                   "Spring Boot 3.4부터 graceful shutdown이 기본값"))
+        ->basis = BASIS_DEFAULT;
+}
+
+static void datasource_import(struct compose *compose, const struct compose_service *service,
+                              struct component_settings *settings,
+                              const struct compose_service *database)
+{
+    char value[PROPERTY_VALUE_BYTES];
+    bool is_postgres = database->type == PART_POSTGRES || database->type == PART_BOUNCER;
+    spring_pool_import(compose, service, settings);
+    for (uint32_t i = 0; spring_has_sources(service) &&
+                         !spring_feature(service, FEATURE_SQL).file && i < compose->service_count;
+         i++)
+        if (spring_feature(&compose->services[i], FEATURE_SQL).file) {
+            import_unknown_fact(compose->import, FACT_USER, database->address, service->source,
+                                TR("no entity or query was found in this app",
+                                   "이 앱에서 엔티티나 쿼리를 찾지 못함"));
+            break;
+        }
+    if (import_has(spring_value(service, "spring.datasource.type", value), "dbcp|tomcat|druid") ||
+        spring_depends_on(service, "druid|r2dbc") || service->spring->version / 100 == 1) {
+        import_fact(compose->import, FACT_OTHER_POOL, NULL, service->source, "%s", "");
+        import_assume(
+            compose->import,
+            TR("The connection pool of %s is modeled as HikariCP, although the app uses a "
+               "different pool.",
+               "%s의 커넥션 풀은 HikariCP가 아니지만 HikariCP처럼 동작한다고 가정합니다."),
+            service->name);
+    }
+    driver_timeout_import(compose, service, settings, "socketTimeout", is_postgres);
+    driver_timeout_import(compose, service, settings, "connectTimeout", is_postgres);
+    if (spring_feature(service, FEATURE_ROW_LOCK).file)
+        import_fact(compose->import, FACT_ROW_LOCK, NULL, spring_feature(service, FEATURE_ROW_LOCK),
+                    "PESSIMISTIC_WRITE");
+}
+
+/* Each request gets a virtual thread, so only Tomcat's limit on connections bounds them. */
+static void virtual_threads_apply(struct compose *compose, const struct compose_service *service,
+                                  struct component_settings *settings,
+                                  const struct property *enabled)
+{
+    const char *connections = variables_find(&settings->values, "maxConnections");
+    const struct bypass bypass = {
+        enabled->source,
+        TR("With virtual threads, Tomcat has no thread pool and no queue, so this key limits "
+           "nothing.",
+           "가상 스레드를 쓰면 Tomcat에 스레드 풀과 큐가 없으므로 이 키는 아무것도 제한하지 "
+           "않습니다."),
+        TR("Limit concurrent requests with a bulkhead or server.tomcat.max-connections",
+           "벌크헤드나 server.tomcat.max-connections로 동시 요청 수 제한")};
+    char threads[32];
+    snprintf(threads, sizeof threads, "%s", connections ? connections : "8192");
+    if (!component_settings_try(settings, "maxThreads", threads))
+        component_settings_try(settings, "maxThreads", "8192");
+    boot_setting_mark_bypassed(compose, service, "server.tomcat.threads.max", "maxThreads", bypass);
+    boot_setting_mark_bypassed(compose, service, "server.tomcat.threads.max-queue-capacity", NULL,
+                               bypass);
+}
+
+static void stack_import(struct compose *compose, const struct compose_service *service,
+                         struct component_settings *settings, bool is_reactive)
+{
+    const struct source_line *features = service->spring->app.features;
+    if (is_reactive || service->is_worker || !features[FEATURE_STOMP].file) {
+        component_settings_try(settings, "stack", is_reactive ? "webflux" : "tomcat");
+        return;
+    }
+    component_settings_try(settings, "stack", "stomp");
+    import_fact(compose->import, "stack", NULL, features[FEATURE_STOMP], "%s",
+                "@EnableWebSocketMessageBroker");
+    spring_stomp_pools_import(service, settings);
+}
+
+static void server_port_import(const struct compose_service *service,
+                               struct component_settings *settings)
+{
+    char port[PROPERTY_VALUE_BYTES];
+    if (!spring_value(service, "server.port", port)[0] ||
+        !component_settings_try(settings, "port", port))
+        component_settings_try(settings, "port", "8080");
+}
+
+static void spring_settings_import(struct compose *compose, const struct compose_service *service,
+                                   struct component_settings *settings,
+                                   const struct runtime_needs *needs)
+{
+    const struct properties *properties = &service->spring->properties;
+    char value[PROPERTY_VALUE_BYTES];
+    bool is_reactive = (compose_is_gateway(service) &&
+                        !spring_depends_on(service, "gateway-mvc|gateway-server-webmvc|zuul")) ||
+                       (spring_depends_on(service, "webflux") &&
+                        !spring_depends_on(service, SPRING_SERVLET_STARTERS) &&
+                        spring_depends_on(service, "r2dbc|reactive"));
+    const struct property *virtual_threads =
+        boot_setting_find(compose, service, "spring.threads.virtual.enabled", NULL, NULL);
+    bool has_virtual_threads =
+        strcmp(properties_value(properties, virtual_threads, value), "true") == 0;
+    stack_import(compose, service, settings, is_reactive);
+    import_fact(compose->import, FACT_RUNTIME, NULL, service->source, "spring");
+    import_flag(compose->import, FACT_SPRING);
+    if (compose_lacks_endpoints(compose, service))
+        import_unknown_fact(
+            compose->import, FACT_USER, NULL, service->source,
+            TR("no endpoint was found in this app", "이 앱에서 엔드포인트를 찾지 못함"));
+    boot_facts_add(compose, service);
+    jvm_variables_check(compose, service);
+    if (needs->database)
+        datasource_import(compose, service, settings, needs->database);
+    for (size_t i = 0; i < sizeof spring_settings / sizeof *spring_settings; i++) {
+        const char *name = spring_settings[i].name, *parameter = spring_settings[i].parameter;
+        const struct property *property =
+            (spring_settings[i].needs == WITH_CACHE ? needs->has_cache : !service->is_worker)
+                ? boot_setting_find(compose, service, name, parameter, NULL)
+                : NULL;
+        if (property && !(has_virtual_threads && strcmp(parameter, "maxThreads") == 0))
+            runtime_property_apply(compose, service, settings, property, parameter,
+                                   spring_settings[i].is_duration);
+    }
+    shutdown_default_apply(compose, service, settings);
+    if (!is_reactive && (spring_depends_on(service, "starter-undertow|starter-jetty") ||
+                         (spring_depends_on(service, "webflux") &&
+                          !spring_depends_on(service, SPRING_SERVLET_STARTERS))))
+        import_unknown_fact(compose->import, "maxThreads", NULL, service->source,
+                            TR("the app may not run on Tomcat", "Tomcat이 아닐 수 있음"));
+    if (has_virtual_threads && !is_reactive && !service->is_worker)
+        virtual_threads_apply(compose, service, settings, virtual_threads);
+    server_port_import(service, settings);
+    source_transaction_facts_add(compose, service);
+    circuit_breaker_suggest(compose, service, compose->import->component);
+}
+
+void runtime_settings_import(struct compose *compose, const struct compose_service *service,
+                             struct component_settings *settings, const struct runtime_needs *needs)
+{
+    if (needs->has_cache) {
+        component_settings_try(settings, "cache_ttl", "30s");
+        component_settings_try(settings, "cold", "10%");
+    }
+    if (service->spring)
+        spring_settings_import(compose, service, settings, needs);
+    else if (service->type == PART_SERVER && !service->is_worker && !service->background)
+        app_server_import_settings(compose, service, settings);
+    if (strcmp(service->name, EXTERNAL_API) == 0 && service->is_external) {
+        component_settings_try(settings, "service", "0.01ms");
+        component_settings_try(settings, "external", "50ms");
+        component_settings_try(settings, "maxThreads", "10000");
+    }
+}

@@ -1,0 +1,294 @@
+/*
+ * Identifies a bottleneck by experiment. At a load above the limit, settings are raised until the
+ * run passes, and are then reverted. The settings that cannot be reverted are the bottleneck.
+ *
+ * Saturated resources only suggest where to begin, which saves steps. A resource is never blamed
+ * just for being saturated, unless no setting helps.
+ */
+#include "lab/tools/limit/bottleneck_table.h"
+
+#include <stdlib.h>
+
+#include "lab/base/files/alloc.h"
+#include "sim/engine/minmax.h"
+
+/* If requests queue up within half of this time, a setting that prevents queueing for all of it
+ * counts as a fix. Resources that fill slowly, or that make requests fail, need a full step. */
+#define EARLY_PASS_NS (6 * SECOND_NS)
+
+enum probe_outcome { PROBE_PENDING, PROBE_FAILED, PROBE_PASSED };
+
+struct diagnosis {
+    struct limit_trial_pool *pool;
+    struct bottleneck_groups *groups;
+    uint64_t load, early_pass_ns, short_ns;
+    const struct limit_step *retest;          /* The run that failed, if an ordinary run passes. */
+    bool is_first;                            /* This is the bottleneck of the unchanged system. */
+    bool may_pass_short;                      /* A short run may show that a change helps. */
+    bool has_short_pass;                      /* A short run has passed. */
+    bool was_misled;                          /* The full run contradicted the short runs. */
+    const struct limit_verdict *last_verdict; /* The verdict of the last step. */
+    const struct bottleneck_signs *signs;     /* The saturation signs from the last step. */
+    struct limit_changes changes;
+};
+
+/* Runs a step with the raised groups. A group that does not fit into the list of changes is no
+ * longer raised. */
+static enum probe_outcome probe_raised_groups(struct diagnosis *diagnosis)
+{
+    struct bottleneck_groups *groups = diagnosis->groups;
+    diagnosis->changes.count = 0;
+    if (groups->prior_changes)
+        diagnosis->changes = *groups->prior_changes;
+    for (int hint = HINT_HARD; hint >= HINT_NONE; hint--)
+        for (struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
+             group++)
+            if (group->is_raised && (int)group->hint == hint)
+                group->is_raised = bottleneck_group_add(groups, group, &diagnosis->changes);
+    const struct limit_step step = {.load = diagnosis->load,
+                                    .seed = diagnosis->retest ? diagnosis->retest->seed : 0,
+                                    .is_soak = diagnosis->retest && diagnosis->retest->is_soak,
+                                    .changes = &diagnosis->changes,
+                                    .early_pass_ns =
+                                        diagnosis->retest ? 0 : diagnosis->early_pass_ns,
+                                    .short_ns = diagnosis->short_ns,
+                                    .purpose = LIMIT_FOR_BOTTLENECK,
+                                    .observer = bottleneck_signs_record};
+    const struct limit_verdict *verdict = limit_request_step(diagnosis->pool, &step);
+    if (verdict == NULL)
+        return PROBE_PENDING;
+    diagnosis->last_verdict = verdict;
+    diagnosis->has_short_pass |= verdict->has_passed && verdict->is_short;
+    diagnosis->signs = (const struct bottleneck_signs *)(const void *)verdict->notes;
+    return verdict->has_passed && !verdict->refused ? PROBE_PASSED : PROBE_FAILED;
+}
+
+/* Reverts as many of these groups as possible while the run still passes: all at once, or else
+ * each half in turn, the more expensive half first. `needed` means that the run is known to fail
+ * without them. Returns false if a step is pending. */
+static bool revert_unneeded_groups(struct diagnosis *diagnosis,
+                                   struct bottleneck_group **candidates, uint32_t count,
+                                   bool needed)
+{
+    if (!needed) {
+        for (uint32_t i = 0; i < count; i++)
+            candidates[i]->is_raised = false;
+        enum probe_outcome probe_result = probe_raised_groups(diagnosis);
+        if (probe_result != PROBE_FAILED)
+            return probe_result == PROBE_PASSED;
+        for (uint32_t i = 0; i < count; i++)
+            candidates[i]->is_raised = true;
+    }
+    if (count <= 1)
+        return true;
+    const uint32_t half = count / 2;
+    bool any_raised = false;
+    if (!revert_unneeded_groups(diagnosis, candidates + half, count - half, false))
+        return false;
+    for (uint32_t i = half; i < count; i++)
+        any_raised = any_raised || candidates[i]->is_raised;
+    return revert_unneeded_groups(diagnosis, candidates, half, !any_raised);
+}
+
+/* Raises more and more groups until the run passes: first those that are certainly saturated,
+ * then all that are saturated, then also the load generator, and finally everything. */
+static enum probe_outcome raise_groups_until_pass(struct diagnosis *diagnosis)
+{
+    enum { RAISE_HARD_HINTS, RAISE_SOFT_HINTS, RAISE_GENERATOR, RAISE_ALL };
+    struct bottleneck_groups *groups = diagnosis->groups;
+    for (int round = RAISE_HARD_HINTS; round <= RAISE_ALL; round++) {
+        bool has_new_groups = false;
+        for (struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
+             group++) {
+            int first_round = group->hint == HINT_HARD         ? RAISE_HARD_HINTS
+                              : group->hint == HINT_SOFT       ? RAISE_SOFT_HINTS
+                              : bottleneck_is_generator(group) ? RAISE_GENERATOR
+                                                               : RAISE_ALL;
+            has_new_groups = has_new_groups || first_round == round;
+            group->is_raised = first_round <= round;
+        }
+        enum probe_outcome probe_result =
+            has_new_groups ? probe_raised_groups(diagnosis) : PROBE_FAILED;
+        if (probe_result != PROBE_FAILED)
+            return probe_result;
+    }
+    return PROBE_FAILED;
+}
+
+static bool minimize_raised_groups(struct diagnosis *diagnosis)
+{
+    struct bottleneck_group *raised[LIMIT_CHANGES_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < diagnosis->groups->count && count < LIMIT_CHANGES_MAX; i++)
+        if (diagnosis->groups->list[i].is_raised)
+            raised[count++] = &diagnosis->groups->list[i];
+    return revert_unneeded_groups(diagnosis, raised, count, true);
+}
+
+/* Identical components are raised together, but those that were not saturated are blamed only if
+ * the fix needs them. */
+static bool drop_unsaturated_peers(struct diagnosis *diagnosis,
+                                   const struct bottleneck_signs *signs)
+{
+    struct bottleneck_groups *groups = diagnosis->groups;
+    for (struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
+         group++) {
+        const struct bottleneck_group original = *group;
+        if (!group->is_raised || !bottleneck_group_narrow(groups, group, signs))
+            continue;
+        enum probe_outcome probe_result = probe_raised_groups(diagnosis);
+        if (probe_result == PROBE_PENDING)
+            return false;
+        if (probe_result == PROBE_FAILED)
+            *group = original;
+    }
+    return true;
+}
+
+/* Copies the raised groups to bottleneck->fix. If any belong to the load generator, only those
+ * are copied, because the system's bottleneck is unknown until the generator can send enough. */
+static void collect_bottleneck_changes(const struct bottleneck_groups *groups,
+                                       struct limit_bottleneck *bottleneck, bool *is_generator)
+{
+    const struct bottleneck_group *end = groups->list + groups->count;
+    for (const struct bottleneck_group *group = groups->list; group < end; group++)
+        *is_generator = *is_generator || (group->is_raised && bottleneck_is_generator(group));
+    for (const struct bottleneck_group *group = groups->list; group < end; group++)
+        if (group->is_raised && bottleneck_is_generator(group) == *is_generator)
+            /* It fitted in the step, so it fits here. */
+            (void)bottleneck_group_add(groups, group, &bottleneck->fix);
+}
+
+static bool queued_immediately(const struct limit_verdict *verdict)
+{
+    const struct goals_judgment *judgment = &verdict->judgment;
+    return judgment->count && !judgment->failed && verdict->measured_ns <= EARLY_PASS_NS / 2 &&
+           (judgment->violations[0].kind == GOAL_OVERLOADED ||
+            judgment->violations[0].kind == GOAL_SLOW);
+}
+
+/* Repeats the fix in a full run if it was chosen by short runs. A fix of the load generator is
+ * not repeated, because the search continues after it and tests it anyway. */
+static enum probe_outcome confirm_fix(struct diagnosis *diagnosis, bool has_unconnected_users)
+{
+    const struct bottleneck_groups *groups = diagnosis->groups;
+    if (!diagnosis->has_short_pass || (has_unconnected_users && !diagnosis->is_first))
+        return PROBE_PASSED;
+    for (const struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
+         group++)
+        if (group->is_raised && bottleneck_is_generator(group))
+            return PROBE_PASSED;
+    diagnosis->short_ns = TIME_NEVER;
+    return probe_raised_groups(diagnosis);
+}
+
+/* A heavy overload ends a run so soon that a background job, such as an AOF rewrite, can hide the
+ * saturated resource.  A run just above the limit lasts longer. */
+static bool name_from_longer_run(struct diagnosis *diagnosis, uint64_t failing_load,
+                                 struct limit_bottleneck *bottleneck)
+{
+    diagnosis->load = failing_load;
+    diagnosis->short_ns = diagnosis->early_pass_ns = 0;
+    if (probe_raised_groups(diagnosis) == PROBE_PENDING)
+        return false;
+    (void)bottleneck_describe_signs(bottleneck, diagnosis->groups, diagnosis->signs);
+    return true;
+}
+
+static bool identify_bottleneck(struct diagnosis *diagnosis, uint64_t failing_load,
+                                struct limit_bottleneck *bottleneck, bool *is_generator)
+{
+    struct bottleneck_groups *groups = diagnosis->groups;
+    enum probe_outcome probe_result = probe_raised_groups(diagnosis);
+    if (probe_result == PROBE_PASSED) { /* The run passed by chance. */
+        diagnosis->load = failing_load;
+        probe_result = probe_raised_groups(diagnosis);
+    }
+    if (probe_result != PROBE_FAILED)
+        return probe_result == PROBE_PASSED;
+    const struct bottleneck_signs *baseline_signs = diagnosis->signs;
+    const struct goals_judgment *baseline_judgment = &diagnosis->last_verdict->judgment;
+    for (struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
+         group++)
+        group->hint =
+            bottleneck_signs_include(baseline_signs, groups, group) ? group->row->hint : HINT_NONE;
+    diagnosis->early_pass_ns = queued_immediately(diagnosis->last_verdict) ? EARLY_PASS_NS : 0;
+    if (diagnosis->short_ns && diagnosis->may_pass_short &&
+        limit_failure_is_overload(baseline_judgment) &&
+        diagnosis->last_verdict->measured_ns <= EARLY_PASS_NS / 2)
+        diagnosis->short_ns =
+            groups->load_setting->unit == LIMIT_USERS ? LIMIT_SHORT_USERS_NS : SECOND_NS;
+    probe_result = raise_groups_until_pass(diagnosis);
+    if (probe_result == PROBE_FAILED &&
+        !bottleneck_describe_backlog(bottleneck, baseline_judgment) &&
+        !bottleneck_describe_signs(bottleneck, groups, diagnosis->signs) &&
+        !bottleneck_describe_signs(bottleneck, groups, baseline_signs))
+        return name_from_longer_run(diagnosis, failing_load, bottleneck);
+    if (probe_result != PROBE_PASSED)
+        return probe_result == PROBE_FAILED;
+    if (!minimize_raised_groups(diagnosis) || !drop_unsaturated_peers(diagnosis, baseline_signs))
+        return false;
+    probe_result =
+        confirm_fix(diagnosis, baseline_judgment->violations[0].kind == GOAL_NOT_CONNECTED);
+    diagnosis->was_misled = probe_result == PROBE_FAILED;
+    if (probe_result != PROBE_PASSED)
+        return false;
+    collect_bottleneck_changes(groups, bottleneck, is_generator);
+    bottleneck_describe_groups(bottleneck, groups, baseline_signs);
+    return true;
+}
+
+/* Just above the limit, almost any change can make a run pass, so the load is a quarter higher. */
+static uint64_t choose_diagnosis_load(struct limit_trial_pool *pool, uint64_t limit,
+                                      uint64_t failing_load)
+{
+    return max_u64(failing_load,
+                   min_u64(limit + (limit + 2) / 4, limit_trial_pool_setting(pool)->max));
+}
+
+bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_changes *prior_changes,
+                           uint64_t limit, uint64_t failing_load, bool is_first,
+                           struct limit_bottleneck *bottleneck, bool *is_generator)
+{
+    struct diagnosis *diagnosis = malloc(sizeof *diagnosis);
+    const uint64_t load = choose_diagnosis_load(pool, limit, failing_load);
+    bool is_done = true; /* If allocation fails, the bottleneck stays unnamed. */
+    bottleneck->fix.count = 0;
+    bottleneck->description[LANGUAGE_EN][0] = bottleneck->description[LANGUAGE_KO][0] = '\0';
+    *is_generator = false;
+    for (unsigned attempt = 0; diagnosis && (attempt == 0 || diagnosis->was_misled); attempt++) {
+        *diagnosis =
+            (struct diagnosis){.pool = pool,
+                               .groups = bottleneck_groups_open(pool, prior_changes),
+                               .load = load,
+                               .short_ns = limit_allows_short_run(pool, load) ? TIME_NEVER : 0,
+                               .is_first = is_first,
+                               .may_pass_short = attempt == 0};
+        is_done = !diagnosis->groups ||
+                  identify_bottleneck(diagnosis, failing_load, bottleneck, is_generator);
+        bottleneck_groups_close(diagnosis->groups);
+    }
+    free(diagnosis);
+    return is_done;
+}
+
+bool limit_bottleneck_find_for_retest(struct limit_trial_pool *pool,
+                                      const struct limit_step *retest, uint64_t limit,
+                                      struct limit_bottleneck *bottleneck)
+{
+    struct diagnosis *diagnosis = xcalloc(1, sizeof *diagnosis);
+    bool is_generator = false;
+    *bottleneck = (struct limit_bottleneck){.limit = LIMIT_UNKNOWN};
+    *diagnosis = (struct diagnosis){.pool = pool,
+                                    .groups = bottleneck_groups_open(pool, retest->changes),
+                                    .load = choose_diagnosis_load(pool, limit, retest->load),
+                                    .retest = retest,
+                                    .is_first = true};
+    const bool is_done = !diagnosis->groups ||
+                         identify_bottleneck(diagnosis, retest->load, bottleneck, &is_generator);
+    if (is_generator)
+        *bottleneck = (struct limit_bottleneck){.limit = LIMIT_UNKNOWN};
+    bottleneck_groups_close(diagnosis->groups);
+    free(diagnosis);
+    return is_done;
+}

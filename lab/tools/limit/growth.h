@@ -1,0 +1,72 @@
+/*
+ * Tracks the resources that are still growing at the end of a run that passed: ports, memory,
+ * unwritten data or a queue.
+ *
+ * Such a run says little about the next minutes, so the search extends it (verify.h), and reports
+ * the resource that will run out first.
+ */
+#ifndef LAB_TOOLS_LIMIT_GROWTH_H
+#define LAB_TOOLS_LIMIT_GROWTH_H
+
+#include "lab/tools/limit/goals.h"
+
+#define LIMIT_SOAK_NS (120 * SECOND_NS) /* A limit has to last this long. */
+
+enum growth_resource {
+    GROWTH_NONE,
+    GROWTH_PORTS,
+    /* These count against the port range in the file, which the search widens. */
+    GROWTH_GENERATOR_PORTS,
+    GROWTH_CONNECTIONS,
+    GROWTH_FILES,
+    GROWTH_QUEUE,
+    GROWTH_HEAP,
+    GROWTH_MEMORY,
+    GROWTH_DISK_SPACE,
+    GROWTH_DIRTY_PAGES,
+    GROWTH_NETWORK_CREDITS,
+    GROWTH_LATENCY,
+    /* The rest never run out. They are sampled to predict GROWTH_MEMORY. */
+    GROWTH_RESIDENT_HEAP,
+    GROWTH_LIVE_HEAP,
+    GROWTH_ZLIB_WINDOWS,
+    GROWTH_KEYS,
+    GROWTH_REDIS_BYTES
+};
+
+struct growth_forecast {
+    enum growth_resource resource; /* The first one that runs out, if any does within an hour. */
+    char owner[NAME_BYTES];
+    uint64_t after_ns;       /* Measured from the start of the run. */
+    bool is_latency_at_risk; /* Queueing could exceed the latency goal within LIMIT_SOAK_NS. */
+    bool is_fork_at_risk;    /* A Redis snapshot or AOF rewrite could run out of memory. */
+};
+
+struct growth_series;
+struct growth {
+    struct growth_series *series;
+    uint32_t series_count, sample_count;
+    uint64_t interval_ns;
+};
+
+struct limit_setup;
+
+/* Call this at regular intervals, starting with a zeroed `growth`. */
+void growth_sample(struct growth *growth, const struct limit_setup *setup, struct world *world,
+                   uint64_t measured_ns);
+struct growth_forecast growth_predict(const struct growth *growth, const struct goals *goals,
+                                      struct world *world, int64_t p99_ns);
+void growth_release(struct growth *growth);
+
+/* Returns whether a resource other than latency runs out within LIMIT_SOAK_NS. */
+bool growth_runs_out_soon(const struct growth_forecast *forecast);
+/* Returns whether a longer run could end differently. */
+bool growth_needs_soak(const struct growth_forecast *forecast);
+
+/* Returns the resource's name in JSON. */
+const char *growth_resource_name(enum growth_resource resource);
+/* Appends "At this load, cache runs out of memory in about 6 s."  There must be a resource. */
+void growth_forecast_append(struct text *text, const struct growth_forecast *forecast,
+                            enum language language);
+
+#endif

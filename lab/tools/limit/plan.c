@@ -1,0 +1,338 @@
+/*
+ * Decides which steps a capacity search needs, and derives the result from their verdicts. The load
+ * is doubled until a step fails, and then the gap is bisected.
+ */
+#include <string.h>
+
+#include "lab/tools/limit/trial_pool.h"
+#include "lab/tools/limit/mitigations.h"
+#include "lab/tools/limit/bisection.h"
+#include "lab/tools/limit/verify.h"
+#include "lab/tools/limit/bottleneck.h"
+
+#define MAX_SPECULATIVE_STEPS 3 /* The maximum number of steps that are started speculatively. */
+#define MAX_GENERATOR_FIXES   8 /* How often the load generator's settings may be raised. */
+#define WITHOUT_MITIGATIONS   UINT32_MAX /* Passed in place of the number of fixed bottlenecks. */
+
+/* The minimum length of a short run.  Utilization is measured only after the first second. */
+#define SHORT_SEARCH_NS (1500 * MS_NS)
+
+/* A run that would end the search by passing gets its full length immediately. */
+static void step_choose_length(const struct limit_trial_pool *pool, struct bisection gap,
+                               struct limit_step *step)
+{
+    bisection_record(&gap, step->load, NULL);
+    bool is_last = bisection_choose_next_load(&gap, 0, pool->setup.load_setting.max) == 0;
+    step->short_ns = !limit_allows_short_run(pool, step->load)      ? 0
+                     : is_last && step->purpose == LIMIT_FOR_SEARCH ? TIME_NEVER
+                                                                    : SHORT_SEARCH_NS;
+}
+
+/* Lets other cores continue as if this step had its likely result. While the load is doubling they
+ * go only one step ahead, because worlds grow with the load. */
+static void prefetch_next_steps(struct limit_trial_pool *pool, struct bisection gap,
+                                struct limit_step step)
+{
+    bisection_assume_result(&gap, step.load);
+    for (unsigned pending = 0; pending < (gap.high ? MAX_SPECULATIVE_STEPS : 1);) {
+        if (!(step.load = bisection_choose_next_load(&gap, 0, pool->setup.load_setting.max)))
+            return;
+        step_choose_length(pool, gap, &step);
+        const struct limit_verdict *verdict = limit_prefetch_step(pool, &step);
+        if (verdict)
+            bisection_record(&gap, step.load, verdict);
+        else
+            bisection_assume_result(&gap, step.load);
+        pending += !verdict;
+    }
+}
+
+/* Requests the step. With `needs_full_run`, also requests its full run if the verdict came from
+ * a short run. */
+static const struct limit_verdict *request_search_step(struct limit_trial_pool *pool,
+                                                       struct limit_step step, bool needs_full_run)
+{
+    const struct limit_verdict *verdict = limit_request_step(pool, &step);
+    step.short_ns = 0;
+    return verdict && verdict->is_short && needs_full_run ? limit_request_step(pool, &step)
+                                                          : verdict;
+}
+
+struct limit_trial *limit_record_run(struct limit_result *result, uint64_t load, uint32_t fix_count,
+                                     const struct limit_verdict *verdict)
+{
+    if (result->trial_count == LIMIT_TRIALS_MAX)
+        return NULL;
+    struct limit_trial *trial = &result->trials[result->trial_count++];
+    *trial =
+        (struct limit_trial){load, fix_count, verdict->has_passed, .judgment = verdict->judgment};
+    memcpy(trial->busiest, verdict->busiest, sizeof trial->busiest);
+    memcpy(trial->max_percent, verdict->max_percent, sizeof trial->max_percent);
+    return trial;
+}
+
+static bool narrow_gap(struct limit_search *search, uint64_t start, uint32_t fix_count,
+                       bool needs_full_run, struct bisection *gap)
+{
+    struct limit_result *result = &search->result;
+    struct limit_step step = {.changes = &search->changes,
+                              .purpose = fix_count ? LIMIT_FOR_FIX : LIMIT_FOR_SEARCH};
+    *gap = (struct bisection){0};
+    while ((step.load = bisection_choose_next_load(gap, start, result->load_setting.max))) {
+        step_choose_length(&search->pool, *gap, &step);
+        const struct limit_verdict *verdict =
+            request_search_step(&search->pool, step, needs_full_run);
+        if (!verdict) {
+            result->pending_load = result->pending_load ? result->pending_load : step.load;
+            prefetch_next_steps(&search->pool, *gap, step);
+            return false;
+        }
+        bisection_record(gap, step.load, verdict);
+        /* After a fix, the search begins at twice the load that passed, and that load may be
+         * rejected. */
+        bool may_be_rejected = fix_count && fix_count != WITHOUT_MITIGATIONS && step.load == start;
+        if (verdict->refused ? !may_be_rejected : gap->high_verdict && gap->high_verdict->refused)
+            break;
+        if (!verdict->refused && fix_count != WITHOUT_MITIGATIONS)
+            limit_record_run(result, step.load, fix_count, verdict);
+    }
+    return true;
+}
+
+/* Repeats a bound at full length if a short run set it.  Returns false until that run is done. */
+static bool confirm_bound(struct limit_search *search, uint32_t fix_count, uint64_t load,
+                          const struct limit_verdict **bound)
+{
+    struct limit_result *result = &search->result;
+    const struct limit_step step = {.load = load,
+                                    .changes = &search->changes,
+                                    .purpose = fix_count ? LIMIT_FOR_FIX : LIMIT_FOR_SEARCH};
+    if (!*bound || !(*bound)->is_short)
+        return true;
+    if (!(*bound = limit_request_step(&search->pool, &step))) {
+        result->pending_load = result->pending_load ? result->pending_load : load;
+        return false;
+    }
+    for (uint32_t i = 0; i < result->trial_count; i++)
+        if (result->trials[i].load == load && result->trials[i].fix_count == fix_count)
+            result->trials[i].judgment = (*bound)->judgment;
+    return true;
+}
+
+/* Short runs narrow the gap, and full runs confirm its bounds.  If they disagree, short runs are
+ * misleading for this system, and the search is repeated without them. */
+static bool find_gap(struct limit_search *search, uint64_t start, uint32_t fix_count,
+                     struct bisection *gap)
+{
+    uint32_t trial_count = search->result.trial_count;
+    if (!narrow_gap(search, start, fix_count, false, gap))
+        return false;
+    /* After a fix, a limit on the number of users is evident from the users who could and could
+     * not connect, and a longer run would only repeat the messages of the connected users. */
+    if (fix_count && fix_count != WITHOUT_MITIGATIONS && gap->high_verdict &&
+        gap->high_verdict->judgment.count &&
+        gap->high_verdict->judgment.violations[0].kind == GOAL_NOT_CONNECTED)
+        return true;
+    bool low_is_known = confirm_bound(search, fix_count, gap->low, &gap->low_verdict);
+    if (!confirm_bound(search, fix_count, gap->high, &gap->high_verdict) || !low_is_known)
+        return false;
+    if ((!gap->low_verdict || gap->low_verdict->has_passed) &&
+        (!gap->high_verdict || !gap->high_verdict->has_passed))
+        return true;
+    search->result.trial_count = trial_count;
+    return narrow_gap(search, start, fix_count, true, gap);
+}
+
+static enum limit_outcome outcome_of(const struct limit_setup *setup, const struct bisection *gap)
+{
+    /* The simulator's capacity or the setting's range was exceeded. */
+    if (gap->high_verdict && gap->high_verdict->refused)
+        return gap->low ? LIMIT_NEVER_FAILS : LIMIT_FAILED;
+    if (!gap->low)
+        return LIMIT_NEVER_PASSES;
+    if (!gap->high_verdict)
+        return setup->is_port_limited ? LIMIT_NO_PORTS : LIMIT_NEVER_FAILS;
+    return gap->high_verdict->free_ports == 0 && !setup->load_setting.raises_people ? LIMIT_NO_PORTS
+                                                                                    : LIMIT_FOUND;
+}
+
+static void merge_changes(struct limit_changes *to, const struct limit_changes *extra)
+{
+    for (uint32_t i = 0; i < extra->count; i++) {
+        const struct limit_change *change = &extra->list[i];
+        uint32_t at = 0;
+        while (at < to->count && (strcmp(to->list[at].component, change->component) != 0 ||
+                                  strcmp(to->list[at].key, change->key) != 0))
+            at++;
+        if (at < to->count)
+            memcpy(to->list[at].value, change->value, sizeof change->value);
+        else if (at < LIMIT_CHANGES_MAX)
+            to->list[to->count++] = *change;
+    }
+}
+
+void limit_record_pass(struct limit_search *search, const struct limit_verdict *verdict)
+{
+    const struct limit_setup *setup = &search->pool.setup;
+    struct limit_result *result = &search->result;
+    result->at_limit = verdict->last_pass;
+    result->outcomes = verdict->outcomes;
+    result->forecast = verdict->forecast;
+    result->min_run_ns = result->max_run_ns = verdict->last_pass_ns;
+    bool has_ports = result->generator_changes.count > search->changes.count;
+    if (!has_ports && setup->ports.component[0] && verdict->free_ports <= LIMIT_PORTS_MAX &&
+        LIMIT_PORTS_MAX - verdict->free_ports >= setup->original_ports &&
+        result->generator_changes.count < LIMIT_CHANGES_MAX)
+        result->generator_changes.list[result->generator_changes.count++] = setup->ports;
+}
+
+static void record_limit_result(struct limit_search *search, const struct bisection *gap)
+{
+    const struct limit_setup *setup = &search->pool.setup;
+    struct limit_result *result = &search->result;
+    result->stage = LIMIT_DIAGNOSING;
+    result->outcome = outcome_of(setup, gap);
+    result->limit = result->lowest = result->highest = gap->low;
+    result->failing_load = gap->high_verdict && !gap->high_verdict->refused ? gap->high : 0;
+    result->seeds = 1;
+    result->generator_changes = search->changes;
+    if (gap->high_verdict) {
+        result->at_failure = gap->high_verdict->judgment;
+        result->reproduce_ns = gap->high_verdict->plain_run_ns;
+        result->error = gap->high_verdict->error;
+    }
+    if (gap->low_verdict)
+        limit_record_pass(search, gap->low_verdict);
+}
+
+enum found { FOUND_NOTHING, FOUND_GAP, FOUND_BOTTLENECK };
+
+/* Finds the limit with the first `fix_count` bottlenecks fixed, and the bottleneck at that
+ * limit. If the bottleneck is the load generator, its settings are raised and the search
+ * continues. */
+static enum found find_limit_and_bottleneck(struct limit_search *search, uint64_t start,
+                                            uint32_t fix_count, struct bisection *gap)
+{
+    struct limit_result *result = &search->result;
+    struct limit_bottleneck *bottleneck = &result->bottlenecks[fix_count];
+    for (uint32_t generator_fixes = 0;; generator_fixes++) {
+        bool is_generator = false;
+        if (!fix_count)
+            result->stage = LIMIT_SEARCHING;
+        if (!find_gap(search, start, fix_count, gap))
+            return FOUND_NOTHING;
+        if (!fix_count)
+            record_limit_result(search, gap);
+        if (outcome_of(&search->pool.setup, gap) != LIMIT_FOUND)
+            return FOUND_BOTTLENECK;
+        memset(bottleneck, 0, sizeof *bottleneck);
+        bottleneck->limit = LIMIT_UNKNOWN;
+        if (!limit_bottleneck_find(&search->pool, &search->changes, gap->low, gap->high,
+                                   fix_count == 0, bottleneck, &is_generator))
+            return FOUND_GAP;
+        if (!is_generator || generator_fixes == MAX_GENERATOR_FIXES) {
+            /* If no bottlenecks were requested, this only checked for the load generator. */
+            result->bottleneck_count = search->max_bottlenecks ? fix_count + 1 : 0;
+            return FOUND_BOTTLENECK;
+        }
+        merge_changes(&search->changes, &bottleneck->fix);
+        start = gap->low;
+    }
+}
+
+static bool search_after_fixes(struct limit_search *search)
+{
+    struct limit_result *result = &search->result;
+    uint64_t passed_load = result->highest;
+    for (uint32_t fix_count = 1;
+         fix_count < search->max_bottlenecks && fix_count <= result->bottleneck_count;
+         fix_count++) {
+        struct limit_bottleneck *bottleneck = &result->bottlenecks[fix_count - 1];
+        struct bisection gap;
+        if (bottleneck->fix.count == 0)
+            break;
+        merge_changes(&search->changes, &bottleneck->fix);
+        /* The load that passed before the fix is tried only if twice that load fails. */
+        uint64_t start =
+            passed_load * 2 <= result->load_setting.max ? passed_load * 2 : passed_load;
+        enum found found = find_limit_and_bottleneck(search, start, fix_count, &gap);
+        if (found == FOUND_NOTHING)
+            return false;
+        bottleneck->limit = gap.low ? gap.low : LIMIT_UNKNOWN;
+        bottleneck->failing_load =
+            outcome_of(&search->pool.setup, &gap) == LIMIT_FOUND ? gap.high : 0;
+        if (found == FOUND_GAP)
+            return false;
+        passed_load = gap.low;
+    }
+    return true;
+}
+
+/* Repeats the search with all mitigations disabled. The load generator keeps its raised
+ * settings. */
+static bool search_without_mitigations(struct limit_search *search)
+{
+    struct limit_result *result = &search->result, *unmitigated = &search->unmitigated;
+    struct bisection gap;
+    if (result->mitigations.count == 0)
+        return true;
+    search->changes = result->generator_changes;
+    merge_changes(&search->changes, &result->mitigations);
+    if (!find_gap(search, result->load_setting.start, WITHOUT_MITIGATIONS, &gap))
+        return false;
+    unmitigated->outcome = outcome_of(&search->pool.setup, &gap);
+    unmitigated->limit = unmitigated->highest = gap.low;
+    unmitigated->recovery_tested = false;
+    if (unmitigated->outcome == LIMIT_FOUND && !search->skip_recovery &&
+        !limit_recovery_find(&search->pool, &search->changes, unmitigated))
+        return false;
+    result->unmitigated = limit_summary_of(unmitigated);
+    result->unmitigated.known = unmitigated->outcome != LIMIT_FAILED;
+    return true;
+}
+
+/* Requests the steps of later stages even while an earlier stage is pending, because other cores
+ * may be idle. */
+static void run_search_stages(struct limit_search *search)
+{
+    struct limit_result *result = &search->result;
+    struct bisection gap;
+    enum found found = find_limit_and_bottleneck(search, result->load_setting.start, 0, &gap);
+    if (found == FOUND_GAP)
+        limit_verify_prefetch(search, gap.low_verdict);
+    if (found != FOUND_BOTTLENECK)
+        return;
+    bool is_verified = result->outcome != LIMIT_FOUND || limit_verify(search, gap.low_verdict);
+    if (result->outcome != LIMIT_FOUND) {
+        result->stage = LIMIT_DONE;
+        return;
+    }
+    if (!is_verified && !search->skip_recovery)
+        limit_recovery_prefetch(&search->pool, &search->changes, result);
+    bool recovery_done =
+        search->skip_recovery ||
+        (is_verified && limit_recovery_find(&search->pool, &search->changes, result));
+    bool fixes_done = search_after_fixes(search);
+    fixes_done = search_without_mitigations(search) && fixes_done;
+    result->stage = !is_verified     ? LIMIT_VERIFYING
+                    : !recovery_done ? LIMIT_TESTING_RECOVERY
+                    : !fixes_done    ? LIMIT_TESTING_FIXES
+                                     : LIMIT_DONE;
+}
+
+void limit_plan(struct limit_search *search)
+{
+    const struct limit_setup *setup = &search->pool.setup;
+    struct limit_result *result = &search->result;
+    memset(result, 0, sizeof *result);
+    result->load_setting = setup->load_setting;
+    result->goals = setup->goals;
+    result->schedule = setup->schedule;
+    memcpy(result->generator, setup->generator, sizeof result->generator);
+    limit_mitigations_find(&result->mitigations, limit_trial_pool_world(&search->pool),
+                           &setup->load_setting);
+    search->changes.count = 0;
+    limit_trial_pool_begin_pass(&search->pool);
+    run_search_stages(search);
+    result->runs = search->pool.done_count;
+}

@@ -1,0 +1,139 @@
+/* Decides when a short run may stop, and estimates the limit from a run that failed. */
+#include "lab/tools/limit/short_run.h"
+
+#include <string.h>
+
+#include "sim/client/client.h"
+
+#define HIGH_LOAD    5000  /* Below this many users or requests per second, a full run is cheap. */
+#define MIN_REQUESTS 10000 /* At the highest error rate that passes, ten of them would fail. */
+#define STUCK_NS     (5 * SECOND_NS)
+
+bool short_run_is_possible(const struct limit_setup *setup, const struct world *world,
+                           uint64_t load)
+{
+    enum limit_unit unit = setup->load_setting.unit;
+    bool is_traffic = unit == LIMIT_REQUESTS || unit == LIMIT_WRITES || unit == LIMIT_MESSAGES ||
+                      unit == LIMIT_USERS;
+    /* A trend says nothing about a custom goal, or about a system that changes during the run. */
+    bool is_steady = !setup->timed_commands.count && !world->shapes.count &&
+                     !component_next(world, 0, KIND_HPA) && !component_next(world, 0, KIND_ASG);
+    return load >= HIGH_LOAD && is_traffic && is_steady && !setup->goals.count;
+}
+
+bool limit_allows_short_run(const struct limit_trial_pool *pool, uint64_t load)
+{
+    return short_run_is_possible(&pool->setup, limit_trial_pool_world(pool), load);
+}
+
+bool limit_failure_is_overload(const struct goals_judgment *judgment)
+{
+    enum goal_kind kind = judgment->violations[0].kind;
+    return judgment->count &&
+           (kind == GOAL_OVERLOADED || kind == GOAL_SLOW || kind == GOAL_NOT_CONNECTED);
+}
+
+uint64_t compute_run_length_ns(int64_t requests, uint64_t measured_ns)
+{
+    uint64_t length_ns = MEASURE_REQUESTS * measured_ns / (uint64_t)(requests > 0 ? requests : 1);
+    length_ns = (length_ns + SECOND_NS / 2) / SECOND_NS * SECOND_NS;
+    return length_ns < MEASURE_MIN_NS   ? MEASURE_MIN_NS
+           : length_ns > MEASURE_MAX_NS ? MEASURE_MAX_NS
+                                        : length_ns;
+}
+
+bool short_run_end_if_passing(struct limit_worker *worker)
+{
+    struct limit_verdict *verdict = &worker->verdict;
+    struct world *world = world_of(worker->session);
+    struct goals_judgment judgment;
+    if (!worker->step.short_ns || verdict->measured_ns < worker->step.short_ns)
+        return false;
+    int64_t requests = clients_sum(world, goals_request_count) - worker->requests_before;
+    /* Only a full run shows whether a worker has spare capacity or a backlog grows. */
+    if (requests < MIN_REQUESTS || component_next(world, 0, KIND_WORKER) ||
+        !backlogs_are_negligible(&worker->backlogs, world))
+        return false;
+    goals_judge(&worker->measurement, worker->session, &judgment);
+    if (judgment.p99_ns < 0 || !goals_pass_easily(&worker->measurement, world, &judgment))
+        return false;
+    /* The goal must hold to the end even if all latency so far comes from a growing queue. */
+    if ((uint64_t)judgment.p99_ns *
+            (compute_run_length_ns(requests, verdict->measured_ns) / TICK_NS) >
+        GOALS_P99_NS * (verdict->measured_ns / TICK_NS))
+        return false;
+    verdict->judgment = judgment;
+    verdict->has_passed = verdict->is_short = true;
+    return true;
+}
+
+void short_run_end_if_stalled(struct limit_worker *worker)
+{
+    struct limit_verdict *verdict = &worker->verdict;
+    struct world *world = world_of(worker->session);
+    uint32_t client = component_find(world, worker->setup->load_setting.component);
+    int64_t connected = metric_by_name(world, client, "connections");
+    int64_t users = (int64_t)worker->step.load;
+    if (parameter_get(world, client, CLIENT_OP) != CLIENT_OP_WS)
+        return; /* A phone that polls may connect for each request. */
+    if (connected > worker->max_connected) {
+        worker->max_connected = connected;
+        worker->last_growth_ns = world->now_ns;
+    }
+    /* The saturated resource shows at the peak, because a server that crashes frees everything. */
+    if (worker->step.purpose == LIMIT_FOR_SEARCH && connected == worker->max_connected) {
+        memset(verdict->busiest, 0, sizeof verdict->busiest);
+        memset(verdict->max_percent, 0, sizeof verdict->max_percent);
+        usage_sample(worker, true);
+        usage_reset(worker);
+    }
+    if (worker->last_growth_ns == world->now_ns)
+        return;
+    if (worker->step.observer)
+        worker->step.observer(worker->session, world->now_ns - session_now(worker->warm_up.session),
+                              verdict->notes);
+    bool has_collapsed = connected * 2 <= worker->max_connected;
+    bool is_stuck = worker->step.short_ns && world->now_ns - worker->last_growth_ns >= STUCK_NS;
+    if ((!has_collapsed && !is_stuck) || !goals_unconnected_users(world, client))
+        return;
+    goals_add_violation(&verdict->judgment, component_at(world, client), "connections",
+                        GOAL_NOT_CONNECTED, worker->max_connected, users);
+    verdict->free_ports = (uint64_t)metric_by_name(world, client, "free_ports");
+    /* A server that has dropped half of its users has failed, however their reconnect storm ends.
+     */
+    verdict->is_short = !has_collapsed;
+    verdict->plain_run_ns =
+        worker->warm_up.lead_ns + worker->until_ns - worker->warm_up.load_start_ns;
+    verdict->estimate = (uint64_t)worker->max_connected;
+    worker->phase = PHASE_FINISHED;
+}
+
+bool short_run_has_lost_users(const struct limit_worker *worker)
+{
+    struct world *world = world_of(worker->session);
+    return worker->setup->load_setting.unit == LIMIT_USERS &&
+           short_run_is_possible(worker->setup, world, worker->step.load) &&
+           clients_sum(world, goals_unconnected_users) * 2 >= (int64_t)worker->step.load;
+}
+
+uint64_t short_run_estimate_limit(const struct limit_worker *worker)
+{
+    const struct limit_verdict *verdict = &worker->verdict;
+    struct world *world = world_of(worker->session);
+    int64_t served = verdict->judgment.requests - verdict->judgment.failed;
+    if (!limit_failure_is_overload(&verdict->judgment))
+        return 0;
+    if (worker->setup->load_setting.unit == LIMIT_USERS)
+        return verdict->judgment.violations[0].kind == GOAL_NOT_CONNECTED
+                   ? (uint64_t)worker->max_connected
+                   : 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));)
+        served -= metric_by_name(world, id, "in_flight");
+    if (served < MIN_REQUESTS)
+        return 0;
+    uint64_t throughput =
+        worker->step.load * (uint64_t)served / (uint64_t)verdict->judgment.requests;
+    /* A load just above the throughput passes, because its queue needs time to delay requests. */
+    return throughput +
+           throughput * GOALS_P99_NS / compute_run_length_ns(served, verdict->measured_ns);
+}

@@ -1,0 +1,150 @@
+/* Writes a review as a JSON document with the schema outage.review/1. */
+#include "lab/output/export/json.h"
+#include "lab/tools/review/report.h"
+
+static void write_json_name_list(struct json *json, const char *name, const struct variables *list)
+{
+    json_open(json, name, '[');
+    for (uint32_t i = 0; i < list->count; i++)
+        json_string(json, NULL, list->rows[i].name);
+    json_close(json, ']');
+}
+
+static void write_json_optional_string(struct json *json, const char *name, const char *text)
+{
+    if (text && text[0])
+        json_string(json, name, text);
+    else
+        json_null(json, name);
+}
+
+static void write_json_evidence(struct json *json, const char *name,
+                                const struct review_evidence *evidence)
+{
+    if (name && !evidence->file) {
+        json_null(json, name);
+        return;
+    }
+    json_open(json, name, '{');
+    write_json_optional_string(json, "file", evidence->file);
+    json_u64(json, "line", evidence->line);
+    write_json_optional_string(json, "text", evidence->text);
+    json_string(json, "basis", basis_label(evidence->basis, LANGUAGE_EN));
+    json_close(json, '}');
+}
+
+static void write_json_review_counts(struct json *json, const struct review_counts *counts)
+{
+    json_open(json, "counts", '{');
+    json_u64(json, "requests", counts->requests);
+    json_u64(json, "failed", counts->failed);
+    json_u64(json, "timed_out", counts->timed_out);
+    json_u64(json, "unrelated", counts->unrelated);
+    json_u64(json, "unrelated_failed", counts->unrelated_failed);
+    json_u64(json, "writes_lost", counts->writes_lost);
+    json_u64(json, "restarts", counts->restarts);
+    json_bool(json, "stays_down", counts->stays_down);
+    json_close(json, '}');
+}
+
+static void write_json_review_component(struct json *json, const struct review_component *component)
+{
+    json_open(json, NULL, '{');
+    json_string(json, "name", component->name);
+    json_string(json, "kind", component->kind);
+    json_string(json, "host", component->host);
+    write_json_optional_string(json, "summary", component->summary);
+    json_open(json, "calls", '[');
+    for (uint32_t i = 0; i < component->calls.count; i++)
+        json_string(json, NULL, component->calls.rows[i].name);
+    json_close(json, ']');
+    json_bool(json, "outside", component->is_external);
+    write_json_evidence(json, "source", &component->source);
+    json_close(json, '}');
+}
+
+static void write_json_finding(struct json *json, const struct review_finding *finding,
+                               uint32_t number, enum language language)
+{
+    static const char *const severities[] = {"high", "medium", "note"};
+    json_open(json, NULL, '{');
+    json_u64(json, "number", number);
+    json_string(json, "kind", finding_kind_name(finding->kind));
+    json_string(json, "severity", severities[finding->severity]);
+    json_bool(json, "is_question", finding->is_question);
+    write_json_optional_string(json, "question", finding->question);
+    write_json_optional_string(json, "lesson", finding->lesson);
+    json_string(json, "component", finding->component);
+    json_string(json, "fault", finding->command[0] ? spof_fault_name(finding->fault) : "none");
+    json_string(json, "command", finding->command);
+    json_string(json, "title", finding->title);
+    json_string(json, "consequence", finding->consequence);
+    write_json_review_counts(json, &finding->counts);
+    json_open(json, "evidence", '[');
+    for (uint32_t i = 0; i < finding->evidence_count; i++)
+        write_json_evidence(json, NULL, &finding->evidence[i]);
+    json_close(json, ']');
+    json_open(json, "fixes", '[');
+    for (uint32_t i = 0; i < finding->fix_count; i++) {
+        const struct review_fix *fix = &finding->fixes[i];
+        json_open(json, NULL, '{');
+        json_string(json, "change", fix->change);
+        json_string(json, "precondition", fix->precondition);
+        json_string(json, "risk", fix->risk);
+        json_bool(json, "trial_value", fix->is_trial_value);
+        json_string(json, "outcome", fix->outcome);
+        json_string(json, "commands", fix->commands);
+        json_bool(json, "recommended", fix->is_recommended);
+        struct advice advice = review_fix_make_advice(fix);
+        advice_write_json(json, &advice, language);
+        advice_release(&advice);
+        write_json_review_counts(json, &fix->counts);
+        json_close(json, '}');
+    }
+    json_close(json, ']');
+    write_json_optional_string(json, "remark", finding->remark);
+    write_json_optional_string(json, "script", finding->script);
+    json_close(json, '}');
+}
+
+void review_write_json(const struct review *review, FILE *out)
+{
+    struct json json = {.file = out};
+    json_open(&json, NULL, '{');
+    json_string(&json, "schema", "outage.review/1");
+    json_string(&json, "folder", review->options.folder);
+    json_string(&json, "scope", review_scope(review->options.language));
+    write_json_name_list(&json, "deployment", &review->facts.deployment);
+    write_json_name_list(&json, "other_deployments", &review->facts.other_deployments);
+    write_json_name_list(&json, "unmatched_apps", &review->unmatched);
+    write_json_name_list(&json, "unmatched_modules", &review->facts.unmatched_modules);
+    write_json_name_list(&json, "unreached_apps", &review->unreached);
+    write_json_name_list(&json, "untested_services", &review->facts.untested);
+    write_json_name_list(&json, "files", &review->facts.files);
+    json_u64(&json, "source_files", review->source_file_count);
+    json_open(&json, "components", '[');
+    for (uint32_t i = 0; i < review->component_count; i++)
+        write_json_review_component(&json, &review->components[i]);
+    json_close(&json, ']');
+    write_json_optional_string(&json, "shared_host", review->shared_host);
+    write_json_optional_string(&json, "trouble", review->error_message);
+    json_u64(&json, "faults_tried", review->faults_tried);
+    json_open(&json, "findings", '[');
+    for (uint32_t i = 0; i < review->finding_count; i++)
+        write_json_finding(&json, &review->findings[i], i + 1, review->options.language);
+    json_close(&json, ']');
+    json_bool(&json, "cpu_measured", review->is_cpu_measured);
+    json_open(&json, "capacity", '[');
+    for (uint32_t i = 0; i < review->capacity_count; i++) {
+        json_open(&json, NULL, '{');
+        json_u64(&json, "cpu_ns", review->capacities[i].cpu_ns);
+        json_u64(&json, "requests_per_second", review->capacities[i].requests_per_second);
+        write_json_evidence(&json, "row_lock", &review->capacities[i].row_lock);
+        json_close(&json, '}');
+    }
+    json_close(&json, ']');
+    write_json_name_list(&json, "assumptions", &review->assumptions);
+    write_json_name_list(&json, "not_read", &review->facts.notes);
+    json_close(&json, '}');
+    fputc('\n', out);
+}

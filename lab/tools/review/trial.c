@@ -1,0 +1,210 @@
+/*
+ * Runs one trial, in which the world warms up, is measured under a fault and recovers. The lost
+ * writes are then counted.
+ */
+#include "lab/output/report/spof_run.h"
+#include "lab/tools/import/common/plan.h"
+#include "lab/tools/review/search.h"
+#include "sim/ledger/ledger.h"
+#include "sim/server/server.h"
+
+/* Components with a restart policy are running again by then. */
+#define BOOT_NS         (5 * SECOND_NS)
+#define RECOVERY_END_NS (180 * SECOND_NS)
+
+static struct trial *trial_queue(struct review *review, enum trial_type type, const char *world,
+                                 const char *commands, const struct spof_part *target)
+{
+    struct review_search *search = review->search;
+    struct trial *trial = xcalloc(1, sizeof *trial);
+    size_t bytes = strlen(world) + strlen(commands) + sizeof target->command + 32;
+    trial->type = type;
+    trial->script = xmalloc(bytes);
+    trial->lost = xcalloc(search->id_limit, sizeof *trial->lost);
+    struct text script = {trial->script, bytes, 0, false};
+    text_printf(&script, "%s%s", world, commands);
+    if (target) {
+        trial->target = *target;
+        text_printf(&script, "at %us %s\n", (unsigned)(REVIEW_FAULT_AT_NS / SECOND_NS),
+                    target->command);
+    }
+    search->trials = (struct trial **)plan_grow_array((void *)search->trials, search->trial_count,
+                                                      sizeof(void *));
+    search->trials[search->trial_count++] = trial;
+    review->runs_planned++;
+    return trial;
+}
+
+/* Behind a gateway, the unrelated requests go straight to the app whose threads are at stake. */
+struct trial *trial_add(struct review *review, enum trial_type type, const char *commands,
+                        const struct spof_part *target)
+{
+    const struct review_search *search = review->search;
+    uint32_t caller =
+        target ? review_caller(review, component_find(search->world, target->name)) : 0;
+    char *world;
+    size_t bytes;
+    FILE *out = or_abort(open_memstream(&world, &bytes));
+    if (caller && !search->is_entry[caller] && review_has_threads(review, caller) &&
+        !component_find(search->world, UNRELATED)) {
+        fwrite(review->world, 1, search->world_bytes, out);
+        review_unrelated_write(review, out, review_name(review, caller));
+    } else {
+        fputs(review->world, out);
+    }
+    if (fclose(out) != 0)
+        abort();
+    struct trial *trial = trial_queue(review, type, world, commands, target);
+    trial->caller = caller;
+    free(world);
+    return trial;
+}
+
+struct trial *trial_add_script(struct review *review, const char *script)
+{
+    return trial_queue(review, TRIAL_SCRIPT, script, "", NULL);
+}
+
+void trial_free(struct trial *trial)
+{
+    free(trial->script);
+    free(trial->lost);
+    free(trial);
+}
+
+static struct review_counts read_counts(struct world *world, const char *faulted_name)
+{
+    struct review_counts counts = {0};
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        bool is_unrelated = strcmp(component_at(world, id)->name, UNRELATED) == 0;
+        uint64_t failed = (uint64_t)metric_by_name(world, id, "failed");
+        *(is_unrelated ? &counts.unrelated_failed : &counts.failed) += failed;
+        *(is_unrelated ? &counts.unrelated : &counts.requests) +=
+            failed + (uint64_t)metric_by_name(world, id, "acked");
+        counts.timed_out += is_unrelated ? 0 : (uint64_t)metric_by_name(world, id, "timed_out");
+    }
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (strcmp(component_at(world, id)->name, faulted_name) != 0)
+            counts.restarts += (uint64_t)metric_by_name(world, id, "restarts");
+    return counts;
+}
+
+static void measure(const struct review *review, struct trial_worker *worker, struct world *world)
+{
+    struct trial *trial = worker->trial;
+    const struct review_counts now = read_counts(world, trial->target.name),
+                               *before = &worker->start_counts;
+    trial->counts = (struct review_counts){
+        .requests = now.requests - before->requests,
+        .failed = now.failed - before->failed,
+        .timed_out = now.timed_out - before->timed_out,
+        .unrelated = now.unrelated - before->unrelated,
+        .unrelated_failed = now.unrelated_failed - before->unrelated_failed,
+        .restarts = trial->target.fault == SPOF_POWER_CUT ? 0 : now.restarts - before->restarts};
+    trial->is_saturated = trial->caller && review_has_threads(review, trial->caller) &&
+                          (uint64_t)metric_by_name(world, trial->caller, "threads_busy") >=
+                              parameter_get(world, trial->caller, SERVER_MAX_THREADS);
+}
+
+static void repair(struct trial_worker *worker, const char *verb, const char *name)
+{
+    char line[2 * NAME_BYTES];
+    struct text repairs = {worker->trial->repairs, sizeof worker->trial->repairs,
+                           strlen(worker->trial->repairs), false};
+    snprintf(line, sizeof line, "%s %s", verb, name);
+    if (session_line(worker->session, line, &(struct error){0}) &&
+        repairs.used + sizeof line + 16 < repairs.bytes)
+        text_printf(&repairs, "at %us %s\n", (unsigned)(session_now(worker->session) / SECOND_NS),
+                    line);
+}
+
+/* Starts the stopped processes that have no restart policy, as an operator would, because their
+ * losses can be counted only once they are running. */
+static void start_stopped_processes(struct trial_worker *worker, const struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;) {
+        if (!component_is_process(world, id) || component_at(world, id)->up ||
+            parameter_get(world, id,
+                          (unsigned)parameter_find(component_kind(world, id), "restart")) != 0)
+            continue;
+        worker->trial->counts.stays_down = true;
+        repair(worker, "start", component_at(world, id)->name);
+    }
+}
+
+static void losses_count(const struct review *review, struct trial *trial,
+                         const struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;)
+        if (id < review->search->id_limit) {
+            trial->lost[id] = ledger_kept_by(world, id).losses.lost;
+            trial->counts.writes_lost += trial->lost[id];
+        }
+}
+
+/* Performs the actions at the end of a phase. Returns true after the last phase. */
+static bool phase_end(const struct review *review, struct trial_worker *worker, struct world *world)
+{
+    struct trial *trial = worker->trial;
+    switch (worker->phase++) {
+    case PHASE_WARM_UP:
+        worker->start_counts = read_counts(world, trial->target.name);
+        worker->until_ns += trial->window_ns ? trial->window_ns : REVIEW_FAULT_NS;
+        return false;
+    case PHASE_MEASURING:
+        measure(review, worker, world);
+        if (trial->inspect)
+            trial->inspect(trial, world);
+        if (trial->type != TRIAL_FAULT || trial->target.fault == SPOF_HANG) {
+            snprintf(trial->repairs, sizeof trial->repairs, "at %us resume %s\n",
+                     (unsigned)(worker->until_ns / SECOND_NS), trial->target.name);
+            return true;
+        }
+        if (trial->target.fault == SPOF_POWER_CUT)
+            repair(worker, "power-on",
+                   trial->target.host[0] ? trial->target.host : trial->target.name);
+        worker->until_ns += BOOT_NS;
+        return false;
+    case PHASE_BOOTING:
+        start_stopped_processes(worker, world);
+        /* Only the losses remain to be counted, and that needs no traffic. */
+        for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+            char line[2 * NAME_BYTES];
+            snprintf(line, sizeof line, "set %s rate=0/s", component_at(world, id)->name);
+            session_line(worker->session, line, &(struct error){0});
+        }
+        worker->until_ns += SECOND_NS;
+        return false;
+    default:
+        worker->phase = PHASE_RECOVERING;
+        worker->until_ns += SECOND_NS;
+        if (ledger_of_all(world).unreachable > 0 && worker->until_ns < RECOVERY_END_NS)
+            return false;
+        losses_count(review, trial, world);
+        return true;
+    }
+}
+
+bool trial_step(const struct review *review, struct trial_worker *worker, uint64_t max_events)
+{
+    struct trial *trial = worker->trial;
+    struct error error = {0};
+    bool is_ok = true;
+    if (worker->phase == PHASE_NEW) {
+        const struct session_options options = {.language = review->options.language,
+                                                .alone = true};
+        session_close(worker->session);
+        worker->session = session_open(trial->script, strlen(trial->script), &options, &error);
+        is_ok = worker->session && session_build(worker->session) != SESSION_FAILED;
+        error = worker->session && !is_ok ? *session_error(worker->session) : error;
+        worker->phase = PHASE_WARM_UP;
+        worker->until_ns = trial->window_ns ? trial->window_ns / 2 : REVIEW_FAULT_AT_NS;
+    } else if (session_approach(worker->session, worker->until_ns, max_events)) {
+        is_ok = spof_go_to(worker->session, worker->until_ns, &error);
+        if (is_ok && phase_end(review, worker, session_variant(worker->session, 0)->world))
+            return true;
+    }
+    if (!is_ok)
+        error_add(&TEXT(trial->error), &error, review->options.language);
+    return !is_ok;
+}
