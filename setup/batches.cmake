@@ -2,11 +2,12 @@
 option(BATCHES "compiles the files in batches, which takes less than half the time" OFF)
 
 # These files stay alone.  Tests replace some of them, so the linker must be able to leave them out, and Lua needs other headers.
-set(UNBATCHED "^(sim/(catalog|machine/answer)|lab/(tui/term/(host|sockets[a-z_]*)|lua/[a-z_]+))\\.c$")
+path_prefixes_to_regex(UNBATCHED sim/catalog.c sim/machine/answer.c lab/tui/term/host.c lab/tui/term/sockets lab/lua/)
 
 set(COVERAGE "" CACHE STRING "the folders whose branches are counted, for ./check coverage")
 if(COVERAGE)
-  list(JOIN COVERAGE "|" COVERED_FOLDERS)
+  list(TRANSFORM COVERAGE APPEND / OUTPUT_VARIABLE COVERED_FOLDERS)
+  path_prefixes_to_regex(COVERED_FILES ${COVERED_FOLDERS})
   add_link_options(--coverage)
 endif()
 
@@ -16,8 +17,8 @@ function(add_files target group)
   cmake_parse_arguments(PARSE_ARGV 2 given "" "" "FILES;OPTIONS")
   if(COVERAGE)
     set(covered ${given_FILES})
-    list(FILTER covered INCLUDE REGEX "^(${COVERED_FOLDERS})/")
-    list(FILTER given_FILES EXCLUDE REGEX "^(${COVERED_FOLDERS})/")
+    list(FILTER covered INCLUDE REGEX "${COVERED_FILES}")
+    list(FILTER given_FILES EXCLUDE REGEX "${COVERED_FILES}")
     target_sources(${target} PRIVATE ${covered})
     # More optimization would merge branches, and so would gcc's rewriting of && and ||.
     set_property(SOURCE ${covered} APPEND PROPERTY COMPILE_OPTIONS --coverage -Og --param=logical-op-non-short-circuit=0)

@@ -1,7 +1,7 @@
 /*
- * Defines a screen: its drawing, its keys, and how it reacts when the world changes. Each folder of
- * lab/screens defines its own screens. The model receives the table of all screens (lab/main/screens.c)
- * and refers to none directly.
+ * Defines a screen: its drawing, its keys, and how it reacts when the world changes. Each mode and
+ * each tool defines its own screens. The model receives the table of all screens
+ * (lab/main/screens.c) and refers to none directly.
  *
  * An input field on a screen uses the same struct. It has keys but draws nothing.
  */
