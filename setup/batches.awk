@@ -2,7 +2,7 @@
 # Groups C files into unity batches, writes each batch to PREFIX-N.c, and prints the files to compile.
 # Two files share a batch only if neither they nor their headers give one name two meanings, so nothing has to be renamed.
 # The names are found by the layout of .clang-format: a declaration at file scope starts in the first column.
-# tests/unity-batches checks the result against the symbols that the compiler finds in each file.
+# tests/source/unity-batches checks the result against the symbols that the compiler finds in each file.
 
 function declare(file, name) {
     if (name == "" || (file, name) in declared) return

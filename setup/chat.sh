@@ -36,9 +36,9 @@ build_chat() {
 install_chat_test_programs() {
     install_packages python3 procps mount chromium
     command -v npm >/dev/null || install_packages nodejs npm
-    if [ ! "$here/tests/chat/node_modules/.package-lock.json" -nt "$here/tests/chat/package-lock.json" ]; then
-        npm --prefix "$here/tests/chat" ci --ignore-scripts --no-audit --no-fund >&2
+    if [ ! "$here/tests/real_servers/chat/node_modules/.package-lock.json" -nt "$here/tests/real_servers/chat/package-lock.json" ]; then
+        npm --prefix "$here/tests/real_servers/chat" ci --ignore-scripts --no-audit --no-fund >&2
     fi
-    # Debian 12 has only Compose 1. Without conda, tests/chat/run reports that it skips the case.
+    # Debian 12 has only Compose 1. Without conda, tests/real_servers/chat/run reports that it skips the case.
     fetch_conda_packages compose 'docker-compose>=2.24' || true
 }

@@ -53,9 +53,9 @@ label_tests(on-call NAMED "incident.*" "diagnosis.*" "(app_)?on_?call.*" "verdic
 
 label_tests(import IN lab/tools/import NAMED project_screen)
 label_tests(review IN lab/tools/review NAMED "review.*" ranking)
-label_tests(serve IN lab/tools/serve NAMED serve_screen fault_proxy_screen "external_.*")
+label_tests(serve IN lab/tools/serve NAMED "external_.*")
 label_tests(lua IN lab/lua)
-label_tests(analysis IN lab/search NAMED app_limit app_twins spof_pairs)
+label_tests(analysis IN lab/tools/limit lab/tools/spof lab/tools/sweep NAMED app_twins spof_pairs)
 label_tests(building IN lab/world_edit NAMED app_building mitigation_menu chat_menu menu_rows)
 label_tests(smoke NAMED import test_serve sweep "incident_01-.*")
 

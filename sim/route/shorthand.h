@@ -79,7 +79,7 @@ void shorthand_wake(struct world *world, uint32_t id);
 
 /* The fast path for stages with a `direct_line`.  It has the same results as a run, unless `set`
  * changes the calls of a request in progress: here the request makes the new calls, whereas a run
- * keeps its definition.  tests/worlds/several-calls-change.lab depends on that. */
+ * keeps its definition.  tests/sim/worlds/several-calls-change.lab depends on that. */
 struct shorthand_direct {
     uint64_t started_ns;
     uint64_t lookup_key; /* The key + 1 of a cache lookup, or 0. */

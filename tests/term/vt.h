@@ -81,8 +81,8 @@ size_t vt_bytes(struct vt *vt);       /* that the program wrote */
  * seen. */
 void vt_rest(struct vt *vt);
 
-/* The screen becomes what tests/golden/NAME.txt says, row by row; with OUTAGE_GOLDEN=update the
- * file is written from the screen once the program rests. */
+/* The screen becomes what tests/term/golden/NAME.txt says, row by row; with OUTAGE_GOLDEN=update
+ * the file is written from the screen once the program rests. */
 void vt_golden(struct vt *vt, const char *name);
 
 #endif

@@ -119,7 +119,7 @@ void vt_golden(struct vt *vt, const char *name)
     char path[1024];
     static char golden[64 * 1024];
     const char *mode = getenv("OUTAGE_GOLDEN");
-    snprintf(path, sizeof path, "%s/tests/golden/%s.txt", OUTAGE_SOURCE_DIR, name);
+    snprintf(path, sizeof path, "%s/tests/term/golden/%s.txt", OUTAGE_SOURCE_DIR, name);
     if (mode && strcmp(mode, "update") == 0) {
         update_golden(vt, path);
         return;

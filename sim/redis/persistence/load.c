@@ -2,8 +2,9 @@
  * A start from the files: what the page cache does not have takes the disk's time, building the
  * keyspace the core's.  The two overlap, because the kernel reads ahead.
  *
- * The CPU times were fitted to starts of Redis 7.0.15 (tests/worlds/load-time-*.lab). One function
- * loads both dump.rdb and an AOF's preamble, and an overwrite costs no more than another command.
+ * The CPU times were fitted to starts of Redis 7.0.15 (tests/sim/worlds/load-time-*.lab). One
+ * function loads both dump.rdb and an AOF's preamble, and an overwrite costs no more than another
+ * command.
  */
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/key_use.h"

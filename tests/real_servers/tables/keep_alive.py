@@ -88,4 +88,4 @@ def times_and_failures(workspace: Workspace, table: Table) -> list[Measured]:
     return [*times, Measured("failed", medians("failed", "failed"), close=True)]
 
 
-unmeasured("keep-alive", "ports", "tests/worlds compares the ports in TIME_WAIT with measurements of Linux")
+unmeasured("keep-alive", "ports", "tests/sim/worlds compares the ports in TIME_WAIT with measurements of Linux")

@@ -1,6 +1,6 @@
 /*
  * Tests that a typed line means the same at the screen's prompt and in --plain.
- * tests/serve/same-replies compares `serve --plain` with --plain.
+ * tests/tools/serve/same-replies compares `serve --plain` with --plain.
  */
 #include "tests/unit/fixtures/lab_fixture.h"
 

@@ -24,7 +24,7 @@ static void each_wrong_script_says_where_and_what(void **unused)
     glob_t scripts;
     char pattern[1024];
     const char *source = getenv("OUTAGE_SOURCE");
-    snprintf(pattern, sizeof pattern, "%s/tests/scripts/wrong/*.lab", source);
+    snprintf(pattern, sizeof pattern, "%s/tests/tools/scripts/wrong/*.lab", source);
     assert_int_equal(glob(pattern, 0, NULL, &scripts), 0);
     assert_true(scripts.gl_pathc > 50);
     for (size_t i = 0; i < scripts.gl_pathc; i++) {

@@ -114,7 +114,7 @@ static void assert_svg_contains(const char *expected)
 static void test_a_tiny_world_matches_the_golden_file(void **state)
 {
     const char *update = getenv("OUTAGE_GOLDEN");
-    const char *path = OUTAGE_SOURCE_DIR "/tests/golden/chart.svg";
+    const char *path = OUTAGE_SOURCE_DIR "/tests/term/golden/chart.svg";
     static char golden[16384];
     (void)state;
     render_chart(TINY_WORLD "at 4s power-cut redis-1\nat 6s power-on redis-1\nrun 10s\n",

@@ -329,7 +329,7 @@ static void each_value_has_a_label_and_can_be_set(void **state)
     for (unsigned kind = 1; kind < KIND_COUNT; kind++)
         assert_true(seen[kind] || !catalog[kind]->buildable || kind == KIND_GUEST ||
                     kind == KIND_TABLE ||
-                    strcmp(catalog[kind]->name, "echo") == 0); /* from tests/toy */
+                    strcmp(catalog[kind]->name, "echo") == 0); /* from tests/sim/toy */
     session_close(session);
 }
 

@@ -1,6 +1,6 @@
 /*
  * Tests the Redis commands that an on-call engineer uses and their effect on clients: CLIENT PAUSE,
- * CLIENT KILL, FAILOVER and lists. The exact replies are in tests/redis_replies.
+ * CLIENT KILL, FAILOVER and lists. The exact replies are in tests/sim/redis_replies.
  */
 #include "tests/unit/fixtures/store_fixture.h"
 

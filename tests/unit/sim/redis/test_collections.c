@@ -1,7 +1,7 @@
 /*
  * Tests hashes and sets: the underlying table against a plain array, their sizes against
  * redis-server 7.0.15, and their persistence and replication. The exact replies are in
- * tests/redis_replies.
+ * tests/sim/redis_replies.
  */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/store_fixture.h"

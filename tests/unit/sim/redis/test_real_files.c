@@ -1,7 +1,7 @@
 /*
  * Tests exporting the simulated files in Redis's real formats. They must have the simulated
- * lengths, and be torn or corrupt in the same places. tests/serve/files makes redis-server read
- * them.
+ * lengths, and be torn or corrupt in the same places. tests/tools/serve/files makes redis-server
+ * read them.
  */
 #include "tests/unit/fixtures/store_fixture.h"
 

@@ -1,7 +1,7 @@
 /*
- * Tests the exact replies of `run_tell`. tests/redis_replies contains the replies of redis-server
- * 7.0.15 and its Sentinel to the same commands in the same order, and
- * tests/redis_replies/compare-with-redis runs them against the real programs again.
+ * Tests the exact replies of `run_tell`. tests/sim/redis_replies contains the replies of
+ * redis-server 7.0.15 and its Sentinel to the same commands in the same order, and
+ * tests/sim/redis_replies/compare-with-redis runs them against the real programs again.
  */
 #include "tests/unit/fixtures/store_fixture.h"
 
@@ -26,7 +26,7 @@ static void assert_replies_match_file(const char *name, struct world *world, con
     char path[512], line[1000];
     struct text text = TEXT(actual);
     unsigned command_count = 0;
-    snprintf(path, sizeof path, "%s/tests/redis_replies/%s", OUTAGE_SOURCE_DIR, name);
+    snprintf(path, sizeof path, "%s/tests/sim/redis_replies/%s", OUTAGE_SOURCE_DIR, name);
     FILE *file = fopen(path, "r");
     assert_non_null(file);
     expected[0] = '\0';

@@ -1,6 +1,6 @@
 /*
  * Tests growing strings, numbers and renamed keys: their size in memory and in files, and that the
- * AOF and a replica reproduce them. The exact replies are in tests/redis_replies.
+ * AOF and a replica reproduce them. The exact replies are in tests/sim/redis_replies.
  */
 #include "tests/unit/fixtures/store_fixture.h"
 

@@ -1,7 +1,7 @@
 /*
  * Tests sorted sets: scores against the C library, ordering against a plain array, sizes against
  * redis-server 7.0.15, and their persistence and replication. The exact replies are in
- * tests/redis_replies.
+ * tests/sim/redis_replies.
  */
 #include <errno.h>
 #include <math.h>

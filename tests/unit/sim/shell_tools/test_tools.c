@@ -1,12 +1,12 @@
 /*
- * Tests that a machine's tools print the same text as the real ones (tests/shell_output) and report
- * the world's true state.
+ * Tests that a machine's tools print the same text as the real ones (tests/sim/shell_output) and
+ * report the world's true state.
  */
 #include "tests/unit/fixtures/plain_world.h"
 
 #include <ctype.h>
 
-/* As in tests/shell_output/record, host-2 responds, host-3 has no power and host-4 is
+/* As in tests/sim/shell_output/record, host-2 responds, host-3 has no power and host-4 is
  * partitioned. */
 static struct world *open_test_hosts(void)
 {
@@ -62,7 +62,7 @@ static void assert_matches_real_output(struct world *world, const char *name, co
                                        unsigned lines)
 {
     static char path[4096], buffer[8192], expected[8192], actual[8192];
-    snprintf(path, sizeof path, "%s/tests/shell_output/%s.txt", OUTAGE_SOURCE_DIR, name);
+    snprintf(path, sizeof path, "%s/tests/sim/shell_output/%s.txt", OUTAGE_SOURCE_DIR, name);
     FILE *file = fopen(path, "r");
     assert_non_null(file);
     buffer[fread(buffer, 1, sizeof buffer - 1, file)] = 0;
