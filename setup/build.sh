@@ -1,54 +1,68 @@
-# Sourced by ./play and ./check: builds a preset quietly, and shows the progress on a terminal.
+# Sourced by ./play and ./check: builds a preset quietly, and shows its progress.
 # It runs in macOS's bash, too, which is 3.2.
 
 cores() {
     nproc 2>/dev/null || getconf _NPROCESSORS_ONLN # macOS has no nproc
 }
 
-# expected_seconds PRESET: the time of a first build of the program, from its CPU time in docs/contributing/figures.md.
+# expected_seconds CPU-SECONDS: prints the time that a build of this size takes here, in tens of seconds.
+# The callers' figures are those of docs/contributing/figures.md.
 expected_seconds() {
-    local cpu=213
-    [ "$1" = release ] || cpu=240
-    echo $(((cpu / $(cores) + 14) / 10 * 10))
+    echo $((($1 / $(cores) + 14) / 10 * 10))
 }
 
-# show_progress LOG EXPECTED: rewrites one line every second, for as long as the script runs.
-# The percentage counts the build's steps. The last step optimizes the simulator and takes half of the time, so the line names it.
+# show_progress EXPECTED DESCRIBE...: reports what the command DESCRIBE prints, for as long as the script runs.
+# A terminal gets one line that changes every second. A log, such as that of `docker run`, gets a line every 20 seconds.
 show_progress() {
-    local began=$SECONDS step
+    local began=$SECONDS logged=$SECONDS expected=$1
+    shift
     while sleep 1 && kill -0 $$ 2>/dev/null; do
-        step=$(sed -n 's/^\[ *\([0-9]*%\)\].*/\1/p' "$1" | tail -n 1)
-        case $step in
-        '') step=configuring ;;
-        99% | 100%) step="optimizing and linking" ;;
-        *) step="compiling, $step" ;;
-        esac
-        printf '\r  %d s%s: %s\033[K' $((SECONDS - began)) "${2:+ of about $2 s}" "$step" >&2
+        if [ -t 2 ]; then
+            printf '\r  %d s%s: %s\033[K' $((SECONDS - began)) "${expected:+ of about $expected s}" "$("$@")" >&2
+        elif [ $((SECONDS - logged)) -ge "${OUTAGE_BUILD_REPORT_SECONDS:-20}" ]; then
+            logged=$SECONDS
+            printf '  %d s%s: %s\n' $((SECONDS - began)) "${expected:+ of about $expected s}" "$("$@")" >&2
+        fi
     done
+}
+
+# stop_progress PID: ends show_progress, and removes its line.
+stop_progress() {
+    { kill "$1" && wait "$1"; } 2>/dev/null || true
+    [ ! -t 2 ] || printf '\r\033[K' >&2
+}
+
+# describe_build_step LOG: the percentage counts the build's steps. The last one optimizes the simulator and is the longest, so it has a name.
+describe_build_step() {
+    local percent
+    percent=$(sed -n 's/^\[ *\([0-9]*%\)\].*/\1/p' "$1" | tail -n 1)
+    case $percent in
+    '') echo configuring ;;
+    99% | 100%) echo "optimizing and linking" ;;
+    *) echo "compiling, $percent" ;;
+    esac
 }
 
 # try_build PRESET [TARGET...]: configures and builds, with all output in build/PRESET.log.
 try_build() {
-    local preset=$1 log="$here/build/$1.log" expected="" generator="" progress="" status=0
+    local preset=$1 log="$here/build/$1.log" expected="" generator="" progress status=0
     shift
     mkdir -p "$here/build"
     : >"$log"
     if [ ! -e "$here/build/$preset/outage" ]; then
-        [ "$*" != outage ] || expected=$(expected_seconds "$preset")
+        case "$preset $*" in
+        "release outage") expected=$(expected_seconds 150) ;;
+        "plain outage") expected=$(expected_seconds 400) ;;
+        esac
         echo "Building ($preset)${expected:+; the first build takes about $expected seconds} ..." >&2
     fi
-    if [ -t 2 ]; then
-        show_progress "$log" "$expected" &
-        progress=$!
-    fi
+    show_progress "$expected" describe_build_step "$log" >/dev/null &
+    progress=$!
     # A folder that exists keeps its generator.
     [ -e "$here/build/$preset/CMakeCache.txt" ] || ! command -v ninja >/dev/null || generator=-GNinja
     (cd "$here" && cmake --preset "$preset" $generator &&
         NINJA_STATUS="[%p] " cmake --build --preset "$preset" -j "$(cores)" ${1:+--target "$@"}) >"$log" 2>&1 || status=$?
-    if [ -n "$progress" ]; then
-        { kill "$progress" && wait "$progress"; } 2>/dev/null || true
-        printf '\r\033[K' >&2
-    fi
+    stop_progress $progress
     return $status
 }
 

@@ -20,6 +20,7 @@ $(CACHE)/flags: always | $(FETCHED)
 	echo '$(TARGET) $(SQLITE_FLAGS)' | cmp -s - $@ || echo '$(TARGET) $(SQLITE_FLAGS)' >$@
 
 $(CACHE)/sqlite/sqlite3.c: $(FETCHED) $(CACHE)/flags
+	echo "compiling the libraries" >$(OUT)/stage
 	rm -rf $(@D) && mkdir -p $(@D)
 	$(MAKE) -j1 -C $(@D) -f ../sources/sqlite3/main.mk TOP=../sources/sqlite3 BCC="$(CLANG) -w" OPTS="$(SQLITE_FLAGS)" sqlite3.c
 $(CACHE)/sqlite3.o: $(CACHE)/sqlite/sqlite3.c

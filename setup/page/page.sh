@@ -15,23 +15,44 @@ page_modules() {
     (cd page && npm ci --no-audit --no-fund --ignore-scripts) && cp page/package-lock.json page/node_modules/.installed
 }
 
+# page_stage NAME: tells describe_page_step what the build is doing.
+page_stage() {
+    echo "$1" >build/page-work/stage
+}
+
 page_steps() {
     local work=build/page-work next=build/page-work/next
-    page_modules &&
-        make -s -j "${OUTAGE_JOBS:-$(nproc)}" -f setup/page/Makefile ${OUTAGE_PAGE_CACHE:+CACHE="$OUTAGE_PAGE_CACHE"} &&
-        rm -rf $next && page/gather $next && page/font $next &&
+    local make=(make -s -j "${OUTAGE_JOBS:-$(nproc)}" -f setup/page/Makefile ${OUTAGE_PAGE_CACHE:+CACHE="$OUTAGE_PAGE_CACHE"})
+    page_stage "fetching the libraries" && page_modules &&
+        "${make[@]}" objects &&
+        page_stage "linking and compressing" && "${make[@]}" &&
+        page_stage "building the site" && rm -rf $next && page/gather $next && page/font $next &&
         cp $work/outage.xz $work/outage.js page/worker.js $next/ && node page/shorten.js $next &&
         node page/site/build.js $next && node page/bundle.js $next && node page/inline.js $next && node page/version.js $next &&
         rm -rf build/page build/page.zip && mv $next build/page &&
         (cd build/page && zip -q -9 -r -X ../page.zip .)
 }
 
-# Builds quietly; shows the log when it fails.
+describe_page_step() {
+    cat "$here/build/page-work/stage"
+}
+
+# Builds with its progress, and shows the log when it fails.
 build_page() {
-    local log="$here/build/page.log"
-    mkdir -p "$here/build"
-    [ -e "$here/build/page/outage.xz" ] || echo "Building the page; the first build takes a few minutes ..." >&2
-    if ! (cd "$here" && page_steps) >"$log" 2>&1; then
+    local log="$here/build/page.log" expected="" progress status=0
+    mkdir -p "$here/build/page-work"
+    : >"$here/build/page-work/stage"
+    if [ ! -e "$here/build/page/outage.xz" ]; then
+        expected=$(expected_seconds 400)
+        echo "Building the page; the first build takes about $expected seconds ..." >&2
+    fi
+
+    show_progress "$expected" describe_page_step >/dev/null &
+    progress=$!
+    (cd "$here" && page_steps) >"$log" 2>&1 || status=$?
+    stop_progress $progress
+
+    if [ $status != 0 ]; then
         tail -n 40 "$log" >&2
         echo "The build failed; the full log is in $log" >&2
         exit 3
