@@ -5,7 +5,7 @@ cpu_seconds() {
     awk -v ticks="$(getconf CLK_TCK)" '{ sub(/.*\) /, ""); printf "%.0f\n", ($14 + $15) / ticks }' "/proc/$1/stat"
 }
 
-# timed LABEL COMMAND...: prints the command's wall and CPU time, and returns its status.
+# timed LABEL COMMAND...: prints the command's wall and CPU time, and returns its status. It also adds them to the file OUTAGE_STAGE_TIMES.
 # The CPU time includes a background job that ends meanwhile, but no process that outlives its parent.
 timed() {
     local label=$1 shell=$BASHPID began=$SECONDS cpu_before status=0
@@ -14,7 +14,9 @@ timed() {
 
     "$@" || status=$?
 
-    echo "   $label: $((SECONDS - began)) s ($(($(cpu_seconds $shell) - cpu_before)) s of CPU)"
+    local wall=$((SECONDS - began)) cpu=$(($(cpu_seconds $shell) - cpu_before))
+    echo "   $label: $wall s ($cpu s of CPU)"
+    [ -z "${OUTAGE_STAGE_TIMES-}" ] || printf '%s\t%s\t%s\n' "$label" $wall $cpu >>"$OUTAGE_STAGE_TIMES"
     return $status
 }
 
