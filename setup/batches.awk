@@ -11,11 +11,11 @@ function declare(file, name) {
     declarers[name]++
 }
 
-function enumerators(file, text,    parts, i) {
+function enumerators(file, text, kind,    parts, i) {
     gsub(/"[^"]*"|\/\*[^*]*\*\/|\/[*\/].*/, "", text)
     for (i = split(text, parts, ","); i > 0; i--)
         if (match(parts[i], /^ *[A-Z][A-Za-z0-9_]* *($|[=}])/) && match(parts[i], /[A-Za-z0-9_]+/))
-            declare(file, substr(parts[i], RSTART, RLENGTH))
+            declare(file, kind substr(parts[i], RSTART, RLENGTH))
 }
 
 # A prototype without `static` is left out: it means the same wherever it stands, and its definition is counted.
@@ -45,6 +45,7 @@ function scan(file,    line, rest, words, in_enum, in_function, prefix, n, list,
         } else if (line ~ /^ +enum( [a-z_0-9]+)? \{/) { # Inside a struct, its enumerators still have file scope.
             in_enum = line !~ /}/
             if (file ~ /\.h$/ || !in_function) enumerators(file, substr(line, index(line, "{") + 1))
+            else enumerators(file, substr(line, index(line, "{") + 1), "macro:") # Only a header's macro clashes with a local name.
         } else if (line == "{" || line == "}") {
             in_function = line == "{"
         } else if (line !~ /^[#A-Za-z_}]/) {
