@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/file_editor/editor.h"
+#include "lab/app/input/choice_list.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/diagram/system.h"
@@ -146,6 +147,8 @@ static void click_page(struct model *model, const struct actions *actions, struc
         open_row(model, spot.value);
     else if (spot.kind == SPOT_ITEM && model->screen->item_clicked && !model_asks_line(model))
         model->screen->item_clicked(model, spot.value);
+    else if (spot.kind == SPOT_CHOICE)
+        choice_list_click(model, spot);
     else if (spot.kind == SPOT_TIME && timeline_can_seek(model))
         model->screen->seek(model, (uint32_t)spot.value * (uint64_t)MS_NS);
     else

@@ -12,6 +12,7 @@
 
 struct canvas;
 struct chat_reader;
+struct choice_list;
 
 /* What a screen shows. Other screens use these flags to decide where to offer their keys (`on`
  * in struct action). */
@@ -109,6 +110,8 @@ struct screen {
     void (*row_clicked)(struct model *model);
     /* Called for a click on a SPOT_ITEM. May be NULL. */
     void (*item_clicked)(struct model *model, int32_t item);
+    /* Describes its list of choices (choice_list.h), or returns false if it has none now. */
+    bool (*choices)(const struct model *model, struct choice_list *list);
     /* Called for a click on the timeline, and at most once per frame during a drag. May be NULL. */
     void (*seek)(struct model *model, uint64_t time_ns);
     /* Lists what the digits do. If it is NULL or lists no rows, they inject faults into the

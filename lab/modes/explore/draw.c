@@ -1,12 +1,24 @@
 /* Lays out Explore: the caption, the picture, the cards, the table and the buttons. */
+#include "lab/app/view/button_row.h"
 #include "lab/app/view/live_layout.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/picture_modes.h"
+#include "lab/app/view/question_box.h"
 #include "lab/modes/explore/layout.h"
 #include "lab/modes/explore/stepper/stepper.h"
 #include "lab/modes/explore/story/story.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/tui/ui/picture_regions.h"
+
+/* A picture gets these heights until its first frame exists. */
+static const struct picture_heights first_frame_heights = {.full = 7, .compact = 4};
+
+static struct rect widen_to_page(const struct canvas *canvas, struct rect body)
+{
+    body.column = page_body(canvas).column;
+    body.columns = page_body(canvas).columns;
+    return body;
+}
 
 /* The detail gets its own line, unless that makes the caption taller than its usual height. */
 void explore_format_caption(struct text *to, const struct model *model, const struct canvas *canvas,
@@ -61,24 +73,40 @@ static void draw_picture_in_area(struct frame_context *frame, struct canvas *can
     ui_part_end(&subcanvas, canvas, area);
 }
 
-static void draw_button_row(const struct model *model, struct canvas *canvas, struct rect area)
+static void draw_explore_buttons(const struct model *model, struct canvas *canvas)
 {
-    const struct explore *explore = explore_get_state(model);
-    struct ui_button buttons[EXPLORE_BUTTONS];
     char label[EXPLORE_LABEL_BYTES] = "";
-    bool padded = area.rows == TAP_ROWS;
-    explore_append_main_button_label(&TEXT(label), explore, model->language);
-    struct ui_button main = {"Enter", label, .primary = true, .padded = padded};
-    int row = area.row + padded, count = explore_list_buttons(model, buttons);
-    if (canvas->phone) {
-        main.columns = area.columns - TAP_COLUMNS - 1;
-        buttons[count++] = (struct ui_button){"M", "···", .columns = TAP_COLUMNS};
-    }
-    int column = ui_button(canvas, row, area.column, &main);
-    for (int i = 0; i < count; i++) {
-        buttons[i].padded = padded;
-        column = ui_button(canvas, row, column + (canvas->phone ? 1 : 2), &buttons[i]);
-    }
+    explore_append_main_button_label(&TEXT(label), explore_get_state(model), model->language);
+    struct ui_button buttons[1 + EXPLORE_BUTTONS] = {{"Enter", label, .primary = true}};
+    int count = 1 + explore_list_buttons(model, buttons + 1);
+    if (canvas->phone)
+        buttons[count++] = (struct ui_button){"M", .label = "···"};
+    button_row_draw(canvas, buttons, count);
+}
+
+static void draw_story_guess(const struct model *model, struct canvas *canvas, struct rect body)
+{
+    static struct frame_context frame; /* It is too large for the stack. */
+    const struct choice_list choices = story_make_guess_list(model);
+    const bool has_picture = explore_prepare_stage_from_snapshot(&frame, model);
+    struct picture_heights heights = first_frame_heights;
+    if (has_picture)
+        heights = picture_measure_heights(&frame, body.columns);
+
+    const struct question_box box = {
+        .question = story_find_guess(explore_get_state(model))->question.in[model->language],
+        .compact_picture_rows = heights.compact,
+        .full_picture_rows = heights.full,
+        .choices = &choices};
+    struct rect picture =
+        question_box_draw(model, canvas, widen_to_page(canvas, body), &box).picture;
+    picture.column = body.column;
+    picture.columns = body.columns;
+
+    if (has_picture)
+        draw_picture_in_area(&frame, canvas, picture);
+    if (!model->asking)
+        draw_explore_buttons(model, canvas);
 }
 
 void explore_draw_preview(const struct model *model, struct canvas *canvas)
@@ -102,15 +130,12 @@ struct live_layout explore_draw_run(const struct model *model, struct canvas *ca
                                    .spaced_table_rows =
                                        explore_count_table_rows(model, canvas, true),
                                    .has_buttons = has_buttons};
-    struct picture_heights heights = {.full = 7,
-                                      .compact = 4}; /* These last until the first frame. */
+    struct picture_heights heights = first_frame_heights;
     const bool has_picture = explore_prepare_stage_from_snapshot(&frame, model);
     const struct rect centered = page_center_body(body);
     /* Cards gain from a wide screen, but the picture does not. */
-    if (has_buttons && !explore->player.is_clip) {
-        body.column = page_body(canvas).column;
-        body.columns = page_body(canvas).columns;
-    }
+    if (has_buttons)
+        body = widen_to_page(canvas, body);
 
     explore_format_caption(&TEXT(caption), model, canvas, body.columns);
     content.caption_rows = ui_paragraph_rows(body.columns, caption);
@@ -118,7 +143,7 @@ struct live_layout explore_draw_run(const struct model *model, struct canvas *ca
         heights = picture_measure_heights(&frame, centered.columns);
     content.compact_picture_rows = heights.compact;
     content.full_picture_rows = heights.full;
-    if (!explore->player.is_clip && !story_is_guessing(explore)) {
+    if (!explore->player.is_clip) {
         explore_make_panel(&panel, model);
         content.panel = &panel;
     }
@@ -134,7 +159,7 @@ struct live_layout explore_draw_run(const struct model *model, struct canvas *ca
         panel_draw(canvas, layout.areas[LIVE_CARDS], &panel);
     explore_draw_table(model, canvas, layout.areas[LIVE_TABLE]);
     if (has_buttons && !model->asking)
-        draw_button_row(model, canvas, layout.areas[LIVE_BUTTONS]);
+        draw_explore_buttons(model, canvas);
     return layout;
 }
 
@@ -147,6 +172,8 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
         tradeoffs_draw(model, canvas, body, NULL);
     else if (explore->stepper)
         stepper_draw(model, canvas, body);
+    else if (explore->experiment && story_is_guessing(explore))
+        draw_story_guess(model, canvas, body);
     else if (explore->experiment)
         explore_draw_run(model, canvas, body, true);
 }

@@ -35,8 +35,6 @@ static uint32_t get_stop_values(const struct explore *explore, int stop, int tab
 static int count_reserved_rows(const struct explore *explore)
 {
     int count = explore_list_values(explore, (int[EXPERIMENT_VALUES]){0});
-    if (story_is_guessing(explore))
-        return story_find_guess(explore)->choice_count;
     if (story_judges_guess(explore))
         return count; /* The verdict needs the spare rows. */
     if (explore->position.fix_stage == FIXES_STORY)
@@ -73,6 +71,21 @@ static int measure_tour_labels(const struct explore *explore, enum language lang
     return width;
 }
 
+/* The baseline has no digit, and cannot be selected until a response has run. */
+static void number_response_row(struct table_view *view, int index)
+{
+    struct ui_comparison_row *row = &view->rows[index];
+    const int choice = index - story_awaits_response(view->explore);
+    row->target = (struct spot){0};
+    if (choice >= 0)
+        row->target = choice_list_make_spot(choice);
+
+    if (index == 0)
+        text_add(&TEXT(row->mark), " ");
+    else
+        text_printf(&TEXT(row->mark), view->table.selected == index ? UI_YOU("%d") : "%d", index);
+}
+
 /* Adds a row with its label, and with the reason if it has no figures. */
 static void add_value_row(struct table_view *view, int value)
 {
@@ -84,10 +97,8 @@ static void add_value_row(struct table_view *view, int value)
     explore_append_row_label(&TEXT(row->label), explore, value, view->language);
     if (value == explore_get_selected_value(explore))
         view->table.selected = index;
-    if (story_lists_responses(explore) && index == 0)
-        text_add(&TEXT(row->mark), " ");
-    else if (story_lists_responses(explore))
-        text_printf(&TEXT(row->mark), view->table.selected == index ? UI_YOU("%d") : "%d", index);
+    if (story_lists_responses(explore))
+        number_response_row(view, index);
 
     const char *unsupported = explore_find_unsupported_reason(explore, value, view->language);
     if (unsupported)
@@ -470,10 +481,6 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
 {
     static struct table_view view; /* It is too large for the stack. */
     const struct explore *explore = explore_get_state(model);
-    if (story_is_guessing(explore)) {
-        story_draw_choices(model, canvas, area);
-        return;
-    }
     /* The stop's setting has nothing to do with the outage, whose responses take its place. */
     if (story_is_at_outage(explore) && !fixes_are_listed(explore))
         return;

@@ -324,7 +324,6 @@ const struct action *explore_list_fault_keys(const struct model *model);
 /* The SPOT_ITEM of a tab or a row is one of these plus its control or value. */
 #define EXPLORE_FIRST_TAB       1000
 #define EXPLORE_FIRST_VALUE     2000
-#define EXPLORE_FIRST_CHOICE    2100
 #define EXPLORE_FIRST_OPTION    3000
 #define EXPLORE_FIRST_FIELD     3100
 #define EXPLORE_NEXT_COLUMN     3200

@@ -105,11 +105,6 @@ void explore_select_adjacent_value(struct model *model, int by)
         tradeoffs_select_adjacent_option(model, by);
         return;
     }
-    if (story_is_guessing(explore_get_state(model)) ||
-        story_lists_responses(explore_get_state(model))) {
-        story_select_adjacent(model, by);
-        return;
-    }
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore_get_state(model), values);
     if (count)
         select_value(model,
@@ -129,8 +124,7 @@ void explore_cycle_tab(struct model *model, int by)
 
 static bool has_multiple_setting_values(const struct model *model)
 {
-    return story_is_guessing(explore_get_state(model)) ||
-           explore_list_values(explore_get_state(model), (int[EXPERIMENT_VALUES]){0}) > 1;
+    return explore_list_values(explore_get_state(model), (int[EXPERIMENT_VALUES]){0}) > 1;
 }
 
 static bool has_other_tabs(const struct model *model)
@@ -187,18 +181,9 @@ void explore_click_item(struct model *model, int32_t item)
     for (int i = 0; i < tab_count; i++)
         if (item == EXPLORE_FIRST_TAB + tabs[i])
             explore_select_tab(model, tabs[i]);
-    if (story_is_guessing(explore)) {
-        story_select_number(model, item - EXPLORE_FIRST_CHOICE + 1);
-        return;
-    }
-    for (int i = 0; i < value_count; i++) {
-        if (item != EXPLORE_FIRST_VALUE + values[i])
-            continue;
-        if (story_lists_responses(explore))
-            story_choose_number(model, i);
-        else
+    for (int i = 0; i < value_count; i++)
+        if (item == EXPLORE_FIRST_VALUE + values[i])
             select_value(model, values[i]);
-    }
 }
 
 /* Only the stepper's editor has rows of this kind. */
@@ -363,10 +348,6 @@ static const char *get_row_key_label(const struct model *model, uint32_t max_scr
     const struct explore *explore = explore_get_state(model);
     const char *syntax = explore_get_config_syntax(explore);
     (void)max_scroll;
-    if (story_is_guessing(explore))
-        return tr(model->language, "choose", "선택");
-    if (story_awaits_response(explore))
-        return tr(model->language, "choose a fix", "대응책 선택");
     if (model->overlay != OVERLAY_HELP || !syntax)
         return NULL;
 
@@ -464,6 +445,7 @@ unsigned explore_list_menu_items(const struct model *model, struct action rows[M
 static const struct action no_keys[] = {{0}};
 
 static const struct action live_picture_keys[] = {
+    {.also = choice_list_keys},
     EXPLORE_KEY_MAIN_BUTTON(explore_press_main_button),
     EXPLORE_KEYS_SELECT_ROW("compare", "비교", .shown = "↑↓", .useful = has_multiple_setting_values,
                             .says = get_row_key_label),
@@ -487,7 +469,7 @@ static const struct action live_picture_keys[] = {
      .here = has_picture_items},
     EXPLORE_KEY_SKIP(.here = can_skip_to_question, .listed = skip_key_listing),
     {.also = tradeoffs_entry_keys},
-    {.also = no_keys, .also_listed_by = story_list_keys},
+    {.also = story_keys},
     {.also = no_keys, .also_listed_by = explore_list_fault_keys},
     {"R", IN_HELP, {"start over", "처음부터"}, .call = explore_start_over},
     EXPLORE_KEY_TOUR,

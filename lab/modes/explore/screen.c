@@ -12,6 +12,7 @@
 #include "lab/course/experiment/warnings.h"
 #include "lab/modes/explore/arguments.h"
 #include "lab/modes/explore/stepper/stepper.h"
+#include "lab/modes/explore/story/story.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 
 #define MAX_LINK_ARGUMENTS (EXPERIMENT_CONTROLS + EXPERIMENT_FAULTS + SCRIPT_FIELDS_MAX + 4)
@@ -268,6 +269,7 @@ const struct screen experiment_screen = {.name = "experiment",
                                          .draw = draw_experiment,
                                          .keys = experiment_keys,
                                          .step = explore_select_adjacent_value,
+                                         .choices = story_get_choices,
                                          .row_clicked = explore_click_row,
                                          .item_clicked = explore_click_item,
                                          .seek = explore_seek,

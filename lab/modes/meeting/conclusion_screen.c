@@ -3,6 +3,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/view/page.h"
 #include "lab/course/path/home_drills.h"
+#include "lab/modes/explore/story/story.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/modes/lesson/steps/screen.h"
 #include "lab/modes/meeting/answers.h"
@@ -321,6 +322,7 @@ const struct screen conclusion_screen = {.name = "conclusion",
                                          .draw = draw_conclusion,
                                          .keys = conclusion_keys,
                                          .step = explore_select_adjacent_value,
+                                         .choices = story_get_choices,
                                          .row_clicked = explore_click_row,
                                          .item_clicked = explore_click_item,
                                          .seek = explore_seek,

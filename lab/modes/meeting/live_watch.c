@@ -1,5 +1,5 @@
 /* Draws a topic's story in a meeting, and handles its keys. See live_topic.h. */
-#include "lab/app/view/page.h"
+#include "lab/app/view/button_row.h"
 #include "lab/modes/explore/layout.h"
 #include "lab/modes/explore/shared_keys.h"
 #include "lab/modes/explore/stepper/stepper.h"
@@ -139,7 +139,7 @@ static const char *get_side_trip_label(const struct model *model, const struct c
     return tr(model->language, "Running late: skip this step", "시간 부족: 이 단계 생략");
 }
 
-static void draw_watch_buttons(const struct model *model, struct canvas *canvas, struct rect line)
+static void draw_watch_buttons(const struct model *model, struct canvas *canvas)
 {
     char label[EXPLORE_LABEL_BYTES] = "";
     append_watch_button_label(&TEXT(label), model);
@@ -154,15 +154,10 @@ static void draw_watch_buttons(const struct model *model, struct canvas *canvas,
         buttons[count++] =
             (struct ui_button){"w", .label = tr(model->language, "What if?", "직접 실험")};
 
-    if (canvas->phone) {
-        lesson_phone_buttons(canvas, line, buttons[0], buttons[1]);
-        return;
-    }
-    for (int i = 0, column = line.column; i < count; i++) {
-        buttons[i].padded = canvas->large;
-        if (column + ui_button_width(canvas, &buttons[i]) <= line.column + line.columns)
-            column = ui_button(canvas, line.row, column, &buttons[i]) + 2;
-    }
+    if (canvas->phone)
+        lesson_phone_buttons(canvas, lesson_phone_row(canvas), buttons[0], buttons[1]);
+    else
+        button_row_draw(canvas, buttons, count);
 }
 
 static void draw_live_watch(const struct model *model, struct canvas *canvas)
@@ -174,11 +169,7 @@ static void draw_live_watch(const struct model *model, struct canvas *canvas)
         return;
     }
 
-    struct rect line = {body.row + body.rows - 1 - 2 * canvas->large, body.column, 1, body.columns};
-    if (canvas->phone)
-        line = lesson_phone_row(canvas);
-    draw_watch_buttons(model, canvas, line);
-    line.row -= canvas->large || canvas->phone;
+    draw_watch_buttons(model, canvas);
 
     /* The verdict's rows are reserved, so that only feedback moves the picture. */
     if (shows_guessed_run(model)) {
@@ -186,7 +177,7 @@ static void draw_live_watch(const struct model *model, struct canvas *canvas)
         const int rows = ui_paragraph(canvas, body, 0, STYLE_TEXT, verdict);
         body.row += ui_max(1 + canvas->phone, rows) + canvas->large;
     }
-    body.rows = line.row - body.row;
+    button_row_reserve(canvas, &body);
     explore_draw_run(model, canvas, body, false);
 }
 
@@ -218,8 +209,18 @@ static void click_watched_item(struct model *model, int32_t item)
 
 static void select_watched_row(struct model *model, int by)
 {
-    if (stepper_is_open(model) || lists_story_fixes(model))
+    if (stepper_is_open(model))
         explore_select_adjacent_value(model, by);
+}
+
+/* The meeting's own main button confirms, because it also keeps the record. */
+static bool get_watched_fixes(const struct model *model, struct choice_list *list)
+{
+    if (!lists_story_fixes(model) || !story_get_choices(model, list))
+        return false;
+    if (list->confirm)
+        list->confirm = press_watch_button;
+    return true;
 }
 
 /* The clock must not pass the moment that decides the guess. */
@@ -271,17 +272,13 @@ static bool can_leave_watch(const struct model *model)
     return !stepper_is_open(model) || !explore_get_state(model)->stepper->is_editing;
 }
 
-static const struct action no_watch_keys[] = {{0}};
-
-static const struct action watched_fix_keys[] = {
-    EXPLORE_KEYS_SELECT_ROW("choose a fix", "대응책 선택", .shown = "↑↓"),
-    {.also = no_watch_keys, .also_listed_by = story_list_keys},
-    {"u",
-     IN_HELP,
-     {"choose again", "다시 선택"},
-     .call = live_topic_choose_again,
-     .here = has_chosen_story_fix},
-    {0}};
+static const struct action watched_fix_keys[] = {{.also = choice_list_keys},
+                                                 {"u",
+                                                  IN_HELP,
+                                                  {"choose again", "다시 선택"},
+                                                  .call = live_topic_choose_again,
+                                                  .here = has_chosen_story_fix},
+                                                 {0}};
 
 static const struct action watched_picture_keys[] = {
     {"Enter", IN_HELP, {"continue", "계속"}, .call = press_watch_button},
@@ -321,6 +318,7 @@ const struct screen live_watch_screen = {.name = "live-watch",
                                          .draw = draw_live_watch,
                                          .keys = live_watch_keys,
                                          .step = select_watched_row,
+                                         .choices = get_watched_fixes,
                                          .row_clicked = explore_click_row,
                                          .list_menu = explore_list_menu_items,
                                          .item_clicked = click_watched_item,

@@ -3,6 +3,7 @@
  * lesson's run is not affected, because Explore has its own runs.
  */
 #include "lab/app/clock/drive.h"
+#include "lab/modes/explore/story/story.h"
 #include "lab/modes/explore/tradeoffs/view.h"
 #include "lab/modes/lesson/steps/screen.h"
 #include "lab/modes/meeting/live_topic.h"
@@ -114,6 +115,7 @@ const struct screen what_if_screen = {.name = "what-if",
                                       .draw = draw_what_if_screen,
                                       .keys = what_if_keys,
                                       .step = explore_select_adjacent_value,
+                                      .choices = story_get_choices,
                                       .row_clicked = explore_click_row,
                                       .item_clicked = explore_click_item,
                                       .seek = explore_seek,

@@ -42,8 +42,9 @@ enum spot_kind {
     SPOT_KEY,
     SPOT_PART,
     SPOT_ROW,
-    SPOT_TIME, /* in ms */
-    SPOT_ITEM, /* The screen's `item_clicked` gets the value. */
+    SPOT_TIME,   /* in ms */
+    SPOT_ITEM,   /* The screen's `item_clicked` gets the value. */
+    SPOT_CHOICE, /* A row of the screen's list of choices. */
 };
 struct spot {
     enum spot_kind kind;

@@ -1,6 +1,6 @@
 /* Shows a tour's guess, and judges it by the run of the stop that answers it. See story.h. */
+#include "lab/app/view/question_box.h"
 #include "lab/modes/explore/story/story.h"
-#include "lab/tui/ui/comparison_table.h"
 
 /* A meeting asks its own guess of everyone, and a lesson has its own questions. */
 const struct tour_guess *story_find_guess(const struct explore *explore)
@@ -55,32 +55,23 @@ void story_append_verdict(struct text *to, const struct model *model)
     if (story_shows_verdict(explore) && explore_row_has_figures(find_judging_row(explore)))
         right = tour_find_right_choice(guess, &find_judging_row(explore)->result);
 
-    if (right == EXPERIMENT_NONE) {
-        text_printf(to, UI_YOU("%s") " %s", tr(language, "Your guess:", "내 예측:"),
-                    chosen->label.in[language]);
-        return;
-    }
-    if (explore->position.story_stage == STORY_ON_DETOUR) {
-        text_printf(to, UI_WARN("× %s") " %s", tr(language, "Not the answer:", "오답입니다:"),
-                    chosen->label.in[language]);
-        return;
-    }
-    if (chosen == &guess->choices[right]) {
-        text_printf(to, UI_GOOD("✓ %s") " %s", tr(language, "You guessed right:", "정답입니다:"),
-                    chosen->label.in[language]);
-        return;
-    }
+    struct guess_result result = {GUESS_WRONG, .guess = chosen->label.in[language]};
+    if (right == EXPERIMENT_NONE)
+        result.verdict = GUESS_PENDING;
+    else if (chosen == &guess->choices[right])
+        result.verdict = GUESS_RIGHT;
+    else if (explore->position.story_stage != STORY_ON_DETOUR)
+        result.answer = guess->choices[right].label.in[language];
 
-    text_printf(to, UI_WARN("× %s") " %s%s" UI_GOOD("✓ %s") " %s",
-                tr(language, "Your guess:", "내 예측:"), chosen->label.in[language],
-                explore_is_phone_sized(model) ? "\n" : "   ", tr(language, "Answer:", "정답:"),
-                guess->choices[right].label.in[language]);
     /* A detour has already shown the feedback as its caption. */
-    if (chosen->detour)
-        return;
-    struct explore_caption feedback;
-    explore_fill_caption(&feedback, model, &guess->feedback);
-    text_printf(to, "\n%s %s", feedback.headline, feedback.detail);
+    char text[2 * EXPLORE_TEXT_BYTES] = "";
+    if (result.answer && !chosen->detour) {
+        struct explore_caption feedback;
+        explore_fill_caption(&feedback, model, &guess->feedback);
+        text_printf(&TEXT(text), "%s %s", feedback.headline, feedback.detail);
+        result.feedback = text;
+    }
+    guess_result_append(to, model, &result);
 }
 
 const struct experiment_stop *story_find_unplayed_detour(const struct explore *explore)
@@ -136,21 +127,25 @@ void story_append_plain_guess(struct text *to, const struct model *model)
     }
 }
 
-void story_draw_choices(const struct model *model, struct canvas *canvas, struct rect area)
+static void describe_guess_choice(const struct model *model, int index, struct choice_row *row)
+{
+    const struct tour_guess *guess = story_find_guess(explore_get_state(model));
+    text_add(&TEXT(row->label), guess->choices[index].label.in[model->language]);
+}
+
+static void select_guess_choice(struct model *model, int index)
+{
+    explore_get_state(model)->position.guess_number = index + 1;
+}
+
+struct choice_list story_make_guess_list(const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
-    const struct tour_guess *guess = story_find_guess(explore);
-    struct ui_comparison_row rows[EXPERIMENT_CHOICES] = {0};
-    const struct ui_comparison table = {.labels.heading =
-                                            tr(model->language, "Your guess", "내 예측"),
-                                        .rows = rows,
-                                        .row_count = guess->choice_count,
-                                        .selected = explore->position.guess_number - 1};
-
-    for (int i = 0; i < guess->choice_count; i++) {
-        text_printf(&TEXT(rows[i].mark), i == table.selected ? UI_YOU("%d") : "%d", i + 1);
-        text_add(&TEXT(rows[i].label), guess->choices[i].label.in[model->language]);
-        rows[i].target = (struct spot){SPOT_ITEM, EXPLORE_FIRST_CHOICE + i};
-    }
-    ui_comparison_draw(canvas, area, &table);
+    return (struct choice_list){.count = story_find_guess(explore)->choice_count,
+                                .selected = explore->position.guess_number - 1,
+                                .describe = describe_guess_choice,
+                                .select = select_guess_choice,
+                                .confirm = explore_press_main_button,
+                                .confirm_label =
+                                    tr(model->language, "submit the guess", "예측 제출")};
 }

@@ -1,7 +1,9 @@
 /* Moves through a story's guess and decision, and selects numbered rows. See story.h. */
 #include <stdio.h>
 
+#include "lab/app/view/question_box.h"
 #include "lab/modes/explore/story/story.h"
+#include "lab/modes/explore/tradeoffs/view.h"
 
 enum {
     STORY_STEP_ASK,
@@ -55,7 +57,8 @@ static void show_decided_response(struct model *model, int response)
     player_skip_to_result(&explore->player);
 }
 
-void story_select_number(struct model *model, int number)
+/* Selects the choice or response with this number, if it exists. The baseline has the number 0. */
+static void story_select_number(struct model *model, int number)
 {
     struct explore *explore = explore_get_state(model);
     const int first = story_is_guessing(explore) || story_awaits_response(explore);
@@ -75,20 +78,37 @@ void story_select_number(struct model *model, int number)
         show_decided_response(model, number);
 }
 
-void story_choose_number(struct model *model, int number)
+/* The baseline is only there for comparison, so it joins the list once a response has run. */
+static void select_response_row(struct model *model, int index)
 {
-    const struct explore *explore = explore_get_state(model);
-    story_select_number(model, number);
-    if (number && number == get_selected_number(explore) && story_awaits_response(explore))
-        explore_press_main_button(model);
+    story_select_number(model, index + story_awaits_response(explore_get_state(model)));
 }
 
-void story_select_adjacent(struct model *model, int by)
+bool story_get_choices(const struct model *model, struct choice_list *list)
 {
     const struct explore *explore = explore_get_state(model);
-    const int first = story_is_guessing(explore) || story_awaits_response(explore);
-    story_select_number(model, ui_max(first, ui_min(get_selected_number(explore) + by,
-                                                    count_numbered_rows(explore))));
+    if (!explore->experiment || explore->stepper || tradeoffs_is_open(explore))
+        return false;
+    if (story_is_guessing(explore)) {
+        *list = story_make_guess_list(model);
+        return true;
+    }
+    if (!story_lists_responses(explore))
+        return false;
+
+    const bool is_open = story_awaits_response(explore);
+    *list = (struct choice_list){.count = count_numbered_rows(explore) + !is_open,
+                                 .selected = get_selected_number(explore) - is_open,
+                                 .select = select_response_row,
+                                 .has_baseline = !is_open,
+                                 .select_label = tr(model->language, "compare", "비교")};
+    if (is_open) {
+        list->confirm = explore_press_main_button;
+        list->click_confirms = true;
+        list->select_label = tr(model->language, "select a fix", "대응책 선택");
+        list->confirm_label = tr(model->language, "try the selected fix", "선택한 대응책 실행");
+    }
+    return true;
 }
 
 /* --- The main button -------------------------------------------------------------------------- */
@@ -131,12 +151,12 @@ const char *story_get_step_label(int step, enum language language)
 {
     static const struct words labels[] = {
         [STORY_STEP_ASK] = {{"Make a guess", "예측해 보기"}},
-        [STORY_STEP_FIRST_CHOICE] = {{"Choose an answer", "답 선택"}},
-        [STORY_STEP_SUBMIT] = {{"Submit and watch", "제출하고 확인"}},
         [STORY_STEP_LEAVE_DETOUR] = {{"Show the right answer", "정답 보기"}},
         [STORY_STEP_FIRST_RESPONSE] = {{"Choose a fix", "대응책 선택"}},
         [STORY_STEP_DECIDE] = {{"Try this fix", "이 대응책 실행"}},
         [STORY_STEP_SHOW_BEST] = {{"Show the best fix", "추천 대응책 보기"}}};
+    if (step == STORY_STEP_FIRST_CHOICE || step == STORY_STEP_SUBMIT)
+        return question_box_get_button_label(step == STORY_STEP_SUBMIT, language);
     return labels[step].in[language];
 }
 
@@ -238,29 +258,14 @@ bool story_run_plain_line(struct model *model, const char *line)
     return true;
 }
 
-static bool select_row_for_digit(struct model *model, const struct key *key)
+static bool has_previous_story_step(const struct model *model)
 {
-    story_choose_number(model, (int)key->letter - '0');
-    return true;
+    return can_step_back(explore_get_state(model));
 }
 
-const struct action *story_list_keys(const struct model *model)
-{
-    static const char *const ranges[EXPERIMENT_RESPONSES] = {"",    "1",   "1-2", "1-3",
-                                                             "1-4", "1-5", "1-6"};
-    static const struct state_type type = {sizeof(struct action[3])};
-    const struct explore *explore = explore_get_state(model);
-    const int count = count_numbered_rows(explore);
-    struct action *rows = model_state(model, &type), *row = rows;
-
-    if (count)
-        *row++ = (struct action){ranges[count],
-                                 IN_HELP,
-                                 {"choose by number", "번호로 선택"},
-                                 .act = select_row_for_digit};
-    if (can_step_back(explore))
-        *row++ = (struct action){
-            "[", IN_HELP, {"previous step", "이전 단계"}, .call = step_back_in_tour};
-    *row = (struct action){0};
-    return rows;
-}
+const struct action story_keys[] = {{"[",
+                                     IN_HELP,
+                                     {"previous step", "이전 단계"},
+                                     .call = step_back_in_tour,
+                                     .here = has_previous_story_step},
+                                    {0}};

@@ -8,6 +8,7 @@
 #ifndef LAB_MODES_EXPLORE_STORY_STORY_H
 #define LAB_MODES_EXPLORE_STORY_STORY_H
 
+#include "lab/app/input/choice_list.h"
 #include "lab/course/experiment/tour.h"
 #include "lab/modes/explore/fixes/fixes.h"
 
@@ -57,7 +58,8 @@ const struct experiment_stop *story_find_unplayed_detour(const struct explore *e
 /* Appends the feedback on a group's wrong guess, if the tour has any. The runs must be complete. */
 void story_append_group_feedback(struct text *to, const struct model *model);
 void story_append_plain_guess(struct text *to, const struct model *model);
-void story_draw_choices(const struct model *model, struct canvas *canvas, struct rect area);
+/* The learner must be guessing. */
+struct choice_list story_make_guess_list(const struct model *model);
 
 /* --- A decision's table (decision.c) ---------------------------------------------------------- */
 
@@ -79,13 +81,10 @@ const char *story_get_step_label(int step, enum language language);
 void story_take_step(struct model *model, int step);
 /* Opens an outage's responses once its story has played, unless a verdict has to be read first. */
 void story_open_due_choice(struct model *model);
-/* Selects the choice or response with this number, if it exists. The baseline has the number 0. */
-void story_select_number(struct model *model, int number);
-/* Does the same for a digit or a click, which also runs a response. */
-void story_choose_number(struct model *model, int number);
-void story_select_adjacent(struct model *model, int by);
+/* Is the `choices` of every screen that shows Explore: the guess, or the responses. */
+bool story_get_choices(const struct model *model, struct choice_list *list);
 /* Carries out a line of --plain that is a number or `[`, and else returns false. */
 bool story_run_plain_line(struct model *model, const char *line);
-const struct action *story_list_keys(const struct model *model);
+extern const struct action story_keys[];
 
 #endif

@@ -1,9 +1,10 @@
 /*
- * Defines the screen of a lesson's Explore step. lab/modes/explore does the work, and the flow opens
- * it.
+ * Defines the screen of a lesson's Explore step. lab/modes/explore does the work, and the flow
+ * opens it.
  */
 #include "lab/modes/explore/explore.h"
 
+#include "lab/modes/explore/story/story.h"
 #include "lab/modes/lesson/steps/screen.h"
 
 static void draw_explore_step(const struct model *model, struct canvas *canvas)
@@ -20,6 +21,7 @@ const struct screen explore_step_screen = {.name = "explore",
                                            .draw = draw_explore_step,
                                            .keys = explore_step_keys,
                                            .step = explore_select_adjacent_value,
+                                           .choices = story_get_choices,
                                            .row_clicked = explore_click_row,
                                            .item_clicked = explore_click_item,
                                            .seek = explore_seek,

@@ -165,7 +165,7 @@ static void a_fix_is_marked_once_it_is_chosen(void **state)
     tiny.explore->experiment->troubles[0].chart = PLOT_LATENCY;
     explore_make_panel(&panel, tiny.model);
     assert_int_equal(panel_get_main_chart(&panel), 1);
-    tiny_press("1 Up");
+    tiny_press("1 Enter Up");
     assert_has(describe_events(), "fix: Do nothing, fix: Your fix");
 }
 

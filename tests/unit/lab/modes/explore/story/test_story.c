@@ -128,7 +128,7 @@ static void a_decision_shows_the_cells_of_its_answer(void **state)
     assert_caption("Keep the orders.");
     assert_has(tiny_table(), "1 RDB");
     assert_has(tiny_table(), "?");
-    tiny_press("1");
+    tiny_press("1 Enter");
     skip_to_result();
     assert_caption("No snapshot was due.");
     assert_has(tiny_table(), "× 20     40\n  2 AOF");
@@ -143,7 +143,7 @@ static void each_stage_has_a_way_back_and_out(void **state)
 {
     (void)state;
     open_story(SHOP OUTAGE);
-    tiny_press("Enter Enter 2 Enter [");
+    tiny_press("Enter Enter 2 Enter Enter [");
     assert_main_button("Choose a fix");
     tiny_press("u");
     assert_caption("Orders are in memory.");
@@ -187,7 +187,7 @@ static void free_play_lists_every_fix_and_leads_to_the_recommended_one(void **st
     tiny_open(SHOP OUTAGE);
     tiny_press("F");
     assert_caption("Redis has crashed.");
-    tiny_press("Enter Enter 3 Enter");
+    tiny_press("Enter Enter 3 Enter Enter");
     assert_plan("x@2s late@3s");
     press_button("Show the best fix");
     assert_plan("x@2s start@3s");

@@ -33,9 +33,9 @@ static struct spot find_next_target(struct lab *lab)
     if (!explore_is_shown(&lab->model) || tradeoffs_is_shown(&lab->model))
         return spot_key("Enter");
     if (story_is_guessing(explore) && !explore->position.guess_number)
-        return (struct spot){SPOT_ITEM, EXPLORE_FIRST_CHOICE};
+        return choice_list_make_spot(0);
     if (story_awaits_response(explore) && explore_list_values(explore, values) > 1)
-        return (struct spot){SPOT_ITEM, EXPLORE_FIRST_VALUE + values[1]};
+        return choice_list_make_spot(0);
     return spot_key("Enter");
 }
 
@@ -43,7 +43,7 @@ static struct spot find_next_target(struct lab *lab)
 static void tap_next_target(struct lab *lab)
 {
     const struct spot target = find_next_target(lab);
-    for (int row = 0; target.kind == SPOT_ITEM && row < lab->canvas.rows; row++)
+    for (int row = 0; target.kind == SPOT_CHOICE && row < lab->canvas.rows; row++)
         if (spot_is(canvas_spot_at(&lab->canvas, row, PHONE_COLUMNS / 2), target)) {
             page_click(lab, row, PHONE_COLUMNS / 2);
             return;
