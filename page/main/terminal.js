@@ -1,13 +1,12 @@
 // The terminal: xterm.js, its font, and a size that fills the room.
 import {Unicode11Addon} from './addon-unicode11.js';
 import {FONT_URL} from './assets.js';
-import {BLOCK_FONT_BYTES, BLOCK_WIDTH_EM} from './block-font.js';
+import {BLOCK_FONTS, BLOCK_WIDTH_EM} from './block-font.js';
 import {element} from './notice.js';
 import {onState} from './state.js';
 import {Terminal} from './xterm.js';
 
 const FONTS = 'Menlo, Consolas, "DejaVu Sans Mono", "Liberation Mono", "Roboto Mono"';
-const BLOCK_FONT = 'Outage Blocks';
 const KOREAN_FONT = 'Outage Hangul';
 const SET_BACKGROUND = 11; // the number of the OSC sequence
 const SCREEN_REPORT = 7770; // the lab's own sequence: COLUMNS;LANGUAGE
@@ -16,11 +15,20 @@ const MAX_FONT = 16, MIN_FONT = 13, MIN_TOUCH_FONT = 15;
 const MAX_PHONE_COLUMNS = 60;
 const PHONE = {columns: 40, rows: 28};
 const LEAST = {columns: 80, rows: 24};
-const ROOMY = {columns: 120, rows: 40}; // from here on the lab draws large numbers and fuller boxes
+const ROOMY = {columns: 120, rows: 30}; // From here on, the lab separates the parts of a screen with blank rows.
+const WIDEST_SPACING = 0, NO_SPACING = BLOCK_FONTS.length - 1; // A spacing is an index into BLOCK_FONTS.
+
+let spacing = NO_SPACING;
+let hasKoreanFont = false;
+
+function getFontFamily() {
+  // WebKit takes the height of a row from the first font, and the Korean one has no room between lines.
+  return `"Outage Blocks ${spacing}", ${FONTS}, ${hasKoreanFont ? `"${KOREAN_FONT}", ` : ''}monospace`;
+}
 
 export const terminal = new Terminal({
   allowProposedApi: true, // for the table of widths
-  fontFamily: `"${BLOCK_FONT}", ${FONTS}, monospace`,
+  fontFamily: getFontFamily(),
   scrollback: 0,
   altClickMovesCursor: false,
 });
@@ -41,20 +49,28 @@ let allowsPhone = !location.hash.includes('embed');
 /** The room's width when the cells were chosen, or 0 if they must be chosen again. */
 let fittedWidth = 0;
 
-/** The blocks of a system font leave stripes between cells, so page/block-font makes blocks that overlap. */
-function addBlockFont() {
+/** The lines and blocks of a system font leave gaps between cells, so page/block-font makes ones that overlap. */
+function addBlockFonts() {
   const context = document.createElement('canvas').getContext('2d');
   if (!context) return;
   context.font = `1000px ${FONTS}, monospace`;
   const cellWidthEm = context.measureText('W').width / 1000;
   // The range of weights keeps the browser from thickening a bold block.
-  const descriptors = {unicodeRange: 'U+2580-258F', weight: '400 700', sizeAdjust: `${Math.round(100 * cellWidthEm / BLOCK_WIDTH_EM)}%`};
-  document.fonts.add(new FontFace(BLOCK_FONT, BLOCK_FONT_BYTES, descriptors));
+  const descriptors = {unicodeRange: 'U+5F, U+2500-2593', weight: '400 700', sizeAdjust: `${Math.round(100 * cellWidthEm / BLOCK_WIDTH_EM)}%`};
+  BLOCK_FONTS.forEach(({bytes}, index) => document.fonts.add(new FontFace(`Outage Blocks ${index}`, bytes, descriptors)));
+}
+
+/** A row has a whole number of device pixels, so its height changes when the window moves to another monitor. */
+function followPixelRatio() {
+  matchMedia(`(resolution: ${devicePixelRatio}dppx)`).addEventListener('change', () => {
+    requestAnimationFrame(fit);
+    followPixelRatio();
+  }, {once: true});
 }
 
 /** @param {(language: 'en' | 'ko') => void} onLanguage */
 export function openTerminal(onLanguage) {
-  addBlockFont();
+  addBlockFonts();
   terminal.loadAddon(new Unicode11Addon());
   terminal.unicode.activeVersion = '11';
   applyTheme();
@@ -76,6 +92,7 @@ export function openTerminal(onLanguage) {
   terminal.open(element('screen'));
   fit();
   new ResizeObserver(fit).observe(element('room'));
+  followPixelRatio();
   let shownScreen = '';
   onState(({screen}) => {
     if (screen !== shownScreen) element('room').scrollTo(0, 0);
@@ -94,9 +111,16 @@ export function grid() {
   return {left: box.left, top: box.top, width: box.width / terminal.cols, height: box.height / terminal.rows};
 }
 
-/** Sets the font's size, and tells how many cells the room has then. @param {number} pixels */
+/** Sets the font's size and the present spacing, and tells how many cells the room has then. @param {number} pixels */
 function cellsAt(pixels) {
-  terminal.options.fontSize = pixels;
+  terminal.options = {fontFamily: getFontFamily(), fontSize: pixels, lineHeight: 1};
+  if (spacing !== NO_SPACING) {
+    // xterm.js multiplies the font's own height in device pixels, and rounds the product down.
+    const natural = Math.round(grid().height * devicePixelRatio);
+    const wanted = Math.round(BLOCK_FONTS[spacing].lineHeight * pixels * devicePixelRatio);
+    terminal.options.lineHeight = Math.max(1, (wanted + 0.5) / natural);
+  }
+
   const room = element('room'), cell = grid();
   return {columns: Math.floor(room.clientWidth / cell.width), rows: Math.floor(room.clientHeight / cell.height)};
 }
@@ -130,12 +154,26 @@ function phoneCells(smallest) {
   return {columns: Math.min(MAX_PHONE_COLUMNS, cells.columns), rows: cells.rows};
 }
 
+/** Spends the rows beyond `LEAST` on the space between lines. The font's size stays, and must leave room for `LEAST`. */
+function spaceLines() {
+  const pixels = terminal.options.fontSize ?? MAX_FONT;
+  for (spacing = WIDEST_SPACING; ; spacing++) {
+    const cells = cellsAt(pixels);
+    if (cells.rows >= LEAST.rows || spacing === NO_SPACING) return cells;
+  }
+}
+
 /** The font has a lower limit, because shrinking it further would undo the browser's zoom. */
 function chooseCells() {
   terminal.options.letterSpacing = 0;
   const smallest = isTouchDevice() ? MIN_TOUCH_FONT : MIN_FONT;
-  const cells = shrinkUntil(ROOMY, MAX_ROOMY_FONT, smallest) ?? shrinkUntil(LEAST, MAX_FONT, smallest);
-  if (cells) return cells;
+  spacing = WIDEST_SPACING;
+  const roomy = shrinkUntil(ROOMY, MAX_ROOMY_FONT, MAX_FONT);
+  if (roomy) return roomy;
+
+  spacing = NO_SPACING;
+  if (shrinkUntil(LEAST, MAX_FONT, smallest)) return spaceLines();
+
   // A picture in a blog is seen whole. An experiment has a layout for narrow frames, if they are tall enough.
   if (location.hash.includes('&embed')) {
     const narrow = allowsPhone && location.hash.startsWith('#explore=') && shrinkUntil(PHONE, MAX_FONT, MIN_FONT);
@@ -196,8 +234,8 @@ export function useKoreanFont() {
     .load()
     .then(font => {
       document.fonts.add(font);
-      // WebKit takes the height of a row from the first font, and this one has no room between lines.
-      terminal.options.fontFamily = `"${BLOCK_FONT}", ${FONTS}, "${KOREAN_FONT}", monospace`;
+      hasKoreanFont = true;
+      terminal.options.fontFamily = getFontFamily();
     }, () => undefined);
   return koreanFont;
 }

@@ -3,7 +3,7 @@
 # OUTAGE_SITE_URL is the address at which the page will be published, for the sitemap and link previews.
 
 PAGE_PACKAGES="emscripten make cmake libc6-dev patch tcl xz-utils bzip2 zip ca-certificates fonts-nanum fonts-dejavu-core python3-pil python3-fonttools python3-brotli"
-PAGE_BYTES_MOST=2900000 # with gzip: all that is loaded before the lab works
+PAGE_BYTES_MOST=3000000 # with gzip: all that is loaded before the lab works
 
 # A node from elsewhere brings its own npm, and Debian's would remove it.
 install_page_packages() {
