@@ -6,7 +6,7 @@ import {findWords, readState, tapWords, waitForWords} from './touch.mjs';
 const MAX_TAPS = 40;
 const HEIGHT_ABOVE_KEYBOARD = 480;
 // "Skip ahead" is left out, so the story also checks that the clock runs by itself.
-const MAIN_LABELS = ['Show a hint', 'Show the command', 'Show the edit', 'Save and close', 'Run the command', 'Wait', 'Test your work', 'Test my repair', 'See the runbook', 'Name the cause'];
+const MAIN_LABELS = ['Show a hint', 'Show the command', 'Show the edit', 'Save and close', 'Run the command', 'Wait', 'Test your work', 'Test my repair', 'See the checklist', 'Name the cause'];
 
 async function tapMainButtonUntil(tab, lastLabel) {
   const findMainLabel = async () => {
@@ -108,7 +108,7 @@ export default {
     await tab.shows('appendonlydir');
     await tapWords(tab, 'Undo');
     await until(async () => !(await tab.text()).includes('appendonlydir'), () => tab.text());
-    await tapMainButtonUntil(tab, 'See the runbook');
+    await tapMainButtonUntil(tab, 'See the checklist');
     await waitForWords(tab, 'read its state');
     await tapWords(tab, 'Copy');
     await until(async () => /^redis-cli INFO server persistence\n?$/.test(await tab.page.evaluate(() => navigator.clipboard.readText())), () => tab.text());
@@ -145,7 +145,7 @@ export default {
     for (const label of ['Save', 'Close', 'Show a hint', 'Show the command', 'Run the command']) await tapWords(tab, label);
     await tab.shows('✓▶'); // The typed lines alone have completed the first step.
 
-    await tapMainButtonUntil(tab, 'See the runbook');
+    await tapMainButtonUntil(tab, 'See the checklist');
     await page.tap('#more');
     assert.match(await tab.exported(), /topic="drill" subject="upgrade"/);
   },

@@ -66,7 +66,7 @@ static struct path_step_info describe_on_call_step(const struct model *model, ui
     (void)model;
     (void)index;
     return (struct path_step_info){
-        .title = tr(language, "Get paged, and find the cause", "호출을 받고 원인 찾기")};
+        .title = tr(language, "Get paged, and find the cause", "온콜 알림을 받고 원인 찾기")};
 }
 
 static struct path_step_info describe_brief_step(const struct model *model, uint32_t index,

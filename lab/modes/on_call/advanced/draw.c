@@ -103,11 +103,11 @@ static struct console_caption call_make_page_caption(const struct model *model,
     const enum language language = model->language;
     if (call->stage == ONCALL_BEFORE_PAGE)
         return (struct console_caption){tr(language, "No alerts yet. Fast-forwarding to the page.",
-                                           "아직 알림이 없어 온콜 호출까지 빨리 감습니다."),
+                                           "아직 알림이 없어 온콜 알림이 올 때까지 빨리 감습니다."),
                                         "", STYLE_STRONG};
 
     call_append_alert(&TEXT_CLEARED(texts->detail), call->oncall, language);
-    return (struct console_caption){tr(language, "You have been paged.", "온콜 호출입니다."),
+    return (struct console_caption){tr(language, "You have been paged.", "온콜 알림이 왔습니다."),
                                     texts->detail, STYLE_BAD | STYLE_BOLD};
 }
 
@@ -235,7 +235,7 @@ void view_pager(const struct model *model, struct canvas *canvas)
     struct console_page page = call_make_page(model, canvas, &texts);
     page.caption = call_make_page_caption(model, &texts);
     page.draw_briefing = briefing_draw;
-    page.enter_label = tr(model->language, "Acknowledge", "호출 확인");
+    page.enter_label = tr(model->language, "Acknowledge", "알림 확인");
     if (oncall_incident(page.console)->id[0])
         page.buttons[0] = (struct console_button){
             "y", tr(model->language, "Copy a link for the group", "모임에 보낼 링크 복사"),

@@ -96,7 +96,7 @@ static void print_incident_page(const struct printer *printer)
 {
     struct oncall_alert alert;
     print_incident_clock(oncall_now(printer->oncall));
-    printf("%s\n", tr(printer->language, "You have been paged.", "온콜 호출입니다."));
+    printf("%s\n", tr(printer->language, "You have been paged.", "온콜 알림이 왔습니다."));
     printf("%s\n", oncall_incident(printer->oncall)->text[printer->language].title);
     if (oncall_page(printer->oncall, &alert))
         printf("%s  %s\n", alert.name, alert.condition);

@@ -36,7 +36,7 @@ static void write_timeline_events(struct document *document)
     enum language language = document->model->language;
     uint32_t count = oncall_list_timeline(document->oncall, events, MAX_TIMELINE_EVENTS);
     document_heading(document,
-                     tr(language, "Timeline, relative to the alert", "타임라인 (온콜 호출 기준)"));
+                     tr(language, "Timeline, relative to the alert", "타임라인 (온콜 알림 기준)"));
     for (const struct oncall_timeline_entry *event = events; event < events + count; event++) {
         char time[24], text[TEXT_BYTES];
         oncall_relative_time_add(&TEXT(time), event->from_page_ns);
@@ -165,7 +165,7 @@ static void write_prediction(struct document *document, const char *author, int6
         tr(document->model->language,
            "%s%sFailed requests since the page: predicted " UI_YOU("%s") ", actual " UI_STRONG(
                "%s") ".",
-           "%s%s호출 이후 실패한 요청: 예측 " UI_YOU("%s") "건, 실제 " UI_STRONG("%s") "건"),
+           "%s%s알림 이후 실패한 요청: 예측 " UI_YOU("%s") "건, 실제 " UI_STRONG("%s") "건"),
         author, author_separator(author), GROUPED((uint64_t)predicted), GROUPED((uint64_t)failed));
     document_paragraph(document, 0, STYLE_TEXT, text);
 }

@@ -388,7 +388,7 @@ const struct screen retro_field = {.keys = retro_field_keys, .chat = &retro_chat
 static const struct action pager_keys[] = {
     {"Enter",
      IN_HELP,
-     {"acknowledge", "호출 확인"},
+     {"acknowledge", "알림 확인"},
      .call = press_acknowledge,
      .useful = is_paging},
     {.also = scroll_keys},

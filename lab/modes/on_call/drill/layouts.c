@@ -79,7 +79,7 @@ static void drill_view_append_clock_state(struct text *to, const struct drill *d
                                           enum language language)
 {
     if (drill_is_clock_running(drill))
-        text_add(to, tr(language, "the system is reacting", "변경이 반영되는 중"));
+        text_add(to, tr(language, "the clock is running", "시간이 흐르는 중"));
     else
         text_add(to, tr(language, "the clock waits for you", "시간은 멈춰 있습니다"));
 }
@@ -121,7 +121,7 @@ static const struct drill_layout drill_layouts[DRILL_TYPES] = {
             .is_animated = true,
             .complete_page = drill_view_describe_guided,
             .test_label = {{"Test your work", "장애로 검증하기"}},
-            .ending_label = {{"See the runbook", "런북 보기"}},
+            .ending_label = {{"See the checklist", "체크리스트 보기"}},
             .ending_screen = &drill_result_screen,
         },
     [DRILL_TYPE_INCIDENT] =

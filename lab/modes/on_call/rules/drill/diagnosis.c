@@ -117,7 +117,7 @@ void diagnosis_describe_picture(const struct drill *drill, struct incident_pictu
 const struct diagnosis_part_type diagnosis_part_types[DIAGNOSIS_PARTS] = {
     [DIAGNOSIS_CAUSE] = {"cause", {{"Cause", "원인"}}},
     [DIAGNOSIS_EVIDENCE] = {NULL, {{"Evidence", "근거"}}},
-    [DIAGNOSIS_COST] = {"cost", {{"Cost", "비용"}}},
+    [DIAGNOSIS_COST] = {"cost", {{"Impact", "영향"}}},
     [DIAGNOSIS_TAKEAWAY] = {"takeaway", {{"Takeaway", "핵심"}}}};
 
 static const struct lesson_text *diagnosis_get_text(const struct drill *drill)

@@ -43,7 +43,7 @@ void oncall_alerts_add(struct oncall *oncall, struct text *to)
                                                      : ONCALL_TR(oncall, "pending", "대기 중"),
                         alert->condition,
                         alert->is_paging
-                            ? ONCALL_TR(oncall, "page", "호출")
+                            ? ONCALL_TR(oncall, "page", "온콜 알림")
                             : ONCALL_TR(oncall, "ticket, not urgent", "티켓, 급하지 않음"));
 }
 
@@ -83,7 +83,7 @@ static void send_page(struct oncall *oncall, const char *name)
         oncall->stage = ONCALL_RINGING;
     oncall->last_page_ns = now_ns;
     oncall->recovered_ns = oncall->ended_ns = TIME_NEVER;
-    transcript_printf(oncall, ONCALL_PAGED, ONCALL_TR(oncall, "Paged: %s", "호출: %s"), name);
+    transcript_printf(oncall, ONCALL_PAGED, ONCALL_TR(oncall, "Paged: %s", "온콜 알림: %s"), name);
     oncall_end_wait(oncall);
 }
 
@@ -151,7 +151,7 @@ void alerts_poll(struct oncall *oncall)
         oncall->last_page_ns = oncall_now(oncall);
         transcript_add(oncall, ONCALL_PAGED,
                        ONCALL_TR(oncall, "The page was not acknowledged, so it was sent again.",
-                                 "온콜 호출에 응답하지 않아 알림이 다시 발송되었습니다."));
+                                 "온콜 알림을 확인하지 않아 다시 발송되었습니다."));
     }
     if (oncall->paged_ns != TIME_NEVER && oncall->recovered_ns == TIME_NEVER && count &&
         oncall_alerts_cleared(oncall))

@@ -46,7 +46,7 @@ static const struct {
     {KIND_SENTINEL,
      fragile_has_quorum_of_one,
      {"The quorum is still 1, so one Sentinel with a bad connection can start a needless failover.",
-      "쿼럼이 1이므로 Sentinel 한 대의 연결만 불안정해도 불필요한 페일오버가 시작될 수 "
+      "쿼럼이 1이므로 Sentinel 한 대의 네트워크만 불안정해도 불필요한 페일오버가 시작될 수 "
       "있습니다."}}};
 
 unsigned fragile_find(const struct world *world)

@@ -96,7 +96,7 @@ static void append_timeline(struct oncall *oncall, struct text *to)
     static struct oncall_timeline_entry moments[MAX_TIMELINE_ROWS];
     uint32_t count = oncall_list_timeline(oncall, moments, MAX_TIMELINE_ROWS);
     table_begin(to, ONCALL_TR(oncall, "Time since page | Event | Graph",
-                              "온콜 호출 후 경과 | 이벤트 | 그래프"));
+                              "온콜 알림 후 경과 | 이벤트 | 그래프"));
     for (uint32_t i = 0; i < count; i++) {
         char when[24];
         oncall_relative_time_add(&TEXT(when), moments[i].from_page_ns);

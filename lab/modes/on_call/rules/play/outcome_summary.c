@@ -110,7 +110,7 @@ void oncall_remarks_add(struct oncall *oncall, struct text *to)
         ONCALL_TR(
             oncall,
             "The table includes each investigation, which takes %s s in the alternatives.\n",
-            "각 대응의 수치에는 원인을 찾는 동안의 피해가 포함됩니다. 비교용 대응은 호출 %s초 뒤에 "
+            "각 대응의 수치에는 원인을 찾는 동안의 피해가 포함됩니다. 비교용 대응은 알림 %s초 뒤에 "
             "시작합니다.\n"),
         GROUPED(oncall->incident->investigation_ns / SECOND_NS));
     if (oncall->trial &&

@@ -17,7 +17,7 @@ void oncall_acknowledge(struct oncall *oncall)
     if (oncall->acknowledged_ns == TIME_NEVER)
         oncall->acknowledged_ns = oncall_now(oncall);
     transcript_add(oncall, ONCALL_ACKNOWLEDGED,
-                   ONCALL_TR(oncall, "Page acknowledged.", "호출을 확인했습니다."));
+                   ONCALL_TR(oncall, "Page acknowledged.", "알림을 확인했습니다."));
     if (oncall->options.clock_waits) {
         transcript_add(
             oncall, ONCALL_STATUS,
@@ -204,7 +204,7 @@ const char *oncall_role_task(const struct oncall *oncall, enum oncall_role role)
              {{"calls out changes in the graphs", "그래프의 변화를 수치와 함께 알립니다"}},
              {{"calls out changes in the graphs", "그래프의 변화를 수치와 함께 알립니다"}},
              {{"reports whether the alert has cleared", "알림이 해제됐는지 알립니다"}}},
-        [ONCALL_OPERATOR] = {{{"acknowledges the page", "호출을 확인합니다"}},
+        [ONCALL_OPERATOR] = {{{"acknowledges the page", "알림을 확인합니다"}},
                              {{"pastes the group chat and runs its commands",
                                "단체 채팅을 붙여 넣고 명령을 실행합니다"}},
                              {{"stops typing so that the group can agree on a plan",

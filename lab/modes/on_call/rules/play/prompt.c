@@ -65,7 +65,7 @@ static void resolve_incident(struct oncall *oncall, const char *rest)
     transcript_add(oncall, ONCALL_STATUS,
                    ONCALL_TR(oncall,
                              "Marked as resolved. You will be paged again if an alert fires.",
-                             "해결로 처리했습니다. 알림이 다시 발생하면 온콜 호출을 받습니다."));
+                             "해결로 처리했습니다. 문제가 다시 발생하면 온콜 알림을 받습니다."));
 }
 
 static void escalate_incident(struct oncall *oncall, const char *rest)

@@ -400,7 +400,7 @@ uint32_t oncall_earlier_periods(struct oncall *oncall, struct oncall_period peri
     incident_losses_subtract(&investigating, &oncall->page_losses);
     if (has_impact(&oncall->page_losses))
         periods[count++] = (struct oncall_period){
-            ONCALL_TR(oncall, "Before you were paged", "온콜 호출 이전"), oncall->page_losses};
+            ONCALL_TR(oncall, "Before you were paged", "온콜 알림 이전"), oncall->page_losses};
     if (has_impact(&investigating))
         periods[count++] = (struct oncall_period){
             ONCALL_TR(oncall, "While you investigated", "원인을 찾는 동안"), investigating};
@@ -410,7 +410,7 @@ uint32_t oncall_earlier_periods(struct oncall *oncall, struct oncall_period peri
 void oncall_compared_period_add(struct oncall *oncall, struct text *to)
 {
     uint64_t length_ns = max_u64(oncall->compared_until_ns, oncall->paged_ns) - oncall->paged_ns;
-    text_printf(to, ONCALL_TR(oncall, "The %s s after the page", "호출 이후 %s초"),
+    text_printf(to, ONCALL_TR(oncall, "The %s s after the page", "알림 이후 %s초"),
                 GROUPED((length_ns + SECOND_NS / 2) / SECOND_NS));
 }
 

@@ -194,7 +194,7 @@ uint32_t shared_results_list_rows(struct oncall *oncall, struct shared_result ro
 const char *shared_results_heading(const struct oncall *oncall)
 {
     return ONCALL_TR(oncall, "Your group's results since being paged",
-                     "참가자별 결과 (온콜 호출 이후)");
+                     "참가자별 결과 (온콜 알림 이후)");
 }
 
 const char *shared_results_remark(const struct oncall *oncall)
