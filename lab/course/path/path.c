@@ -191,6 +191,19 @@ static void add_entry_steps(struct path_topic *topic, const struct model *model,
     }
 }
 
+/* Each drill is followed by one of the topic's lessons, which explains what the drill has shown.
+ * The drills start at `first`, and the lessons at `first_lesson`. */
+static void alternate_drills_and_lessons(struct path_topic *topic, int first, int first_lesson)
+{
+    for (int at = first + 1; at < first_lesson && first_lesson < topic->step_count; at += 2) {
+        const uint16_t lesson = topic->steps[first_lesson];
+        memmove(&topic->steps[at + 1], &topic->steps[at],
+                (size_t)(first_lesson - at) * sizeof lesson);
+        topic->steps[at] = lesson;
+        first_lesson++;
+    }
+}
+
 /* `number` is as in home.topic. Without takeaways, every step is required, and the drills are the
  * topic's ending. */
 static void add_numbered_topic(struct path *path, const struct model *model, uint32_t number,
@@ -205,9 +218,11 @@ static void add_numbered_topic(struct path *path, const struct model *model, uin
 
     if (topic.takeaways != PATH_END)
         add_entry_steps(&topic, model, number, TOPIC_DRILL);
+    const int first_lesson = topic.step_count;
     for (uint32_t i = 0; i < home->lesson_count; i++)
         if (home->topic[i] == number)
             add_topic_step(&topic, PATH_LESSON, i);
+    alternate_drills_and_lessons(&topic, topic.required_count, first_lesson);
     for (uint32_t i = list->story_count; i < list->count; i++)
         if (list->items[i].topic == number)
             add_topic_step(&topic, PATH_QUESTION, i);

@@ -47,7 +47,7 @@ static void the_card_runs_the_selected_lesson_with_its_guess_open(void **state)
     assert_true(preview_metric(lab, "orders.acked") > 400);
     assert_shows(lab, GROUPED((uint64_t)preview_metric(lab, "orders.acked")));
     assert_false(home_of(&lab->model)->begun[0]);
-    press(lab, KEY_CODE_DOWN);
+    type(lab, "jj"); /* A drill lies between the first two lessons. */
     page_wait(lab, SECOND_NS);
     assert_int_equal(flow_of(preview_model(lab))->lesson->number, 2);
     assert_non_null(strstr(page_row(lab, 3), title_of(lab, 2)));
@@ -126,7 +126,7 @@ static void each_progress_state_has_its_own_mark_label_and_button(void **state)
     assert_shows(lab, "step 4 of 6");
     home->cursor = 0;
     assert_shows(lab, "review due");
-    type(lab, "jj");
+    type(lab, "jjj");
     assert_shows(lab, "Enter  Continue");
     type(lab, "k");
     assert_shows(lab, "Enter  Review");
