@@ -106,6 +106,8 @@ static void advice_page_draw_code(struct advice_layout *layout, int index,
 static bool advice_page_is_in_open_section(const struct advice_page *page, int index)
 {
     const int selected = *page->selected_step;
+    if (selected < 0)
+        return false;
     return index - advice_get_number(page->advice, index) ==
            selected - advice_get_number(page->advice, selected);
 }
@@ -123,10 +125,17 @@ static void advice_page_draw_step(struct advice_layout *layout, int index)
 
     if (is_hidden && step->checklist_number > 1)
         return;
+    /* Settings that follow a checklist are unsafe without it. */
+    if (*page->selected_step < 0 && !step->checklist_number &&
+        page->advice->steps->checklist_number)
+        return;
 
     bool has_gap = !index || parts.texts[ADVICE_PART_TITLE][0] || step->targets[0];
     if (!can_close && (layout->canvas->large || step->checklist_number))
         has_gap = true;
+    /* Below an open summary, the closed checklists form one list. */
+    if (is_hidden && index && *page->selected_step < 0)
+        has_gap = false;
     if (has_gap && (index || page->heading))
         layout->row++;
 
@@ -166,6 +175,10 @@ static void advice_page_draw_content(struct advice_layout *layout)
     const struct advice_page *page = layout->page;
     advice_page_draw_text(layout, 0, STYLE_TEXT, page->heading);
     advice_page_draw_text(layout, 0, STYLE_WARN, page->caution);
+    if (page->summary) {
+        const struct rect area = {layout->row, 2, 0, layout->canvas->columns - 2};
+        layout->row += code_draw(layout->canvas, area, "sh", page->summary);
+    }
 
     for (int i = 0; i < page->advice->count; i++)
         advice_page_draw_step(layout, i);
@@ -241,13 +254,16 @@ static void advice_page_select(const struct advice_page *page, struct model *mod
     const struct advice_layout layout = advice_page_measure_screen(page, model);
     int scroll = ui_max((int)model->scroll, layout.selected_end - layout.visible_rows);
     model->scroll = (uint32_t)ui_min(scroll, layout.selected_top);
-    if (!index)
+    if (!index && !page->summary)
         model->scroll = 0;
 }
 
 static void advice_page_select_number(const struct advice_page *page, struct model *model,
                                       int number)
 {
+    if (*page->selected_step < 0)
+        *page->selected_step = 0;
+
     const int selected = *page->selected_step;
     const int index = selected - advice_get_number(page->advice, selected) + number;
     if (index < page->advice->count && advice_page_is_in_open_section(page, index))
@@ -280,9 +296,11 @@ void advice_page_act(const struct advice_page *page, struct model *model, enum a
                      int argument)
 {
     const struct advice *advice = page->advice;
-    const int selected = *page->selected_step;
     if (!advice->count && action != ADVICE_MOVE)
         return;
+    if (action == ADVICE_COPY && *page->selected_step < 0)
+        advice_page_select(page, model, 0);
+    const int selected = *page->selected_step;
 
     switch (action) {
     case ADVICE_SELECT:

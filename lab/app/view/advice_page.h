@@ -9,10 +9,12 @@
 
 struct advice_page {
     const struct advice *advice;
-    int *selected_step; /* The screen stores it. It is in range unless there are no steps. */
+    int *selected_step; /* The screen stores it. It is in range unless there are no steps, or -1
+                           while only the summary is open. */
     int32_t first_item; /* A click on a step is this SPOT_ITEM plus its index. */
     /* The first two stand above the steps, and the others below. Each may be NULL. */
     const char *heading, *caution, *conditions;
+    const char *summary; /* Shell lines below the heading, which are not copied. May be NULL. */
     const struct words *notes;
     int note_count;
     /* Returns the page's place on the screen. It may draw what surrounds that place. */

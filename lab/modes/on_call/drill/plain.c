@@ -52,7 +52,14 @@ static void drill_print_verdict(const struct drill_player *player)
         puts(tr(player->language, "The drill failed.", "실습에 실패했습니다."));
     if (player->verdict != DRILL_PASSED)
         return;
-    puts(tr(player->language, "The drill passed. Runbook:\n", "실습을 통과했습니다. 런북:\n"));
+
+    puts(tr(player->language, "The drill passed.\n", "실습을 통과했습니다.\n"));
+    if (*drill_get_summary(player->drill)) {
+        puts(tr(player->language, "The main commands of this drill:", "이 실습의 핵심 명령:"));
+        puts(drill_get_summary(player->drill));
+        putchar('\n');
+    }
+
     struct advice runbook = drill_make_runbook(player->drill);
     advice_write_text(stdout, &runbook, "", player->language);
     advice_release(&runbook);

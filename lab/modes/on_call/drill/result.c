@@ -1,4 +1,4 @@
-/* The last screen of a drill, which has its result and the runbook to copy. */
+/* The last screen of a drill, which has its result, its main commands and the checklists. */
 #include "lab/modes/on_call/drill/screen.h"
 
 #include "lab/app/input/keys.h"
@@ -39,9 +39,15 @@ static struct rect drill_result_draw_heading(const struct model *model, struct c
 static struct advice_page drill_result_make_page(const struct model *model)
 {
     struct drill_view *view = drill_view_of(model);
-    return (struct advice_page){.advice = &view->runbook,
-                                .selected_step = &view->selected_step,
-                                .get_area = drill_result_draw_heading};
+    struct advice_page page = {.advice = &view->runbook,
+                               .selected_step = &view->selected_step,
+                               .get_area = drill_result_draw_heading};
+    if (*drill_get_summary(view->drill)) {
+        page.heading =
+            tr(model->language, "The main commands of this drill:", "이 실습의 핵심 명령:");
+        page.summary = drill_get_summary(view->drill);
+    }
+    return page;
 }
 
 static void drill_result_draw(const struct model *model, struct canvas *canvas)
@@ -55,7 +61,11 @@ static void drill_result_draw(const struct model *model, struct canvas *canvas)
     bool is_at_end = model->scroll >= canvas->scroll_most;
     if (canvas->phone && canvas->scroll_most)
         page_scroll_button(canvas, &buttons, is_at_end ? "Home" : "PgDn", is_at_end);
-    const struct ui_button copy = {"y", tr(model->language, "Copy", "복사"), .padded = padded};
+    struct ui_button copy = {"y", tr(model->language, "Copy", "복사"), .padded = padded};
+    /* The summary is not the tested text, so nothing is offered for copying beside it. */
+    if (*page.selected_step < 0)
+        copy = (struct ui_button){"Tab", tr(model->language, "Checklist", "체크리스트"),
+                                  .padded = padded};
     int columns = buttons.columns - ui_button_width(canvas, &copy) - 1;
     const char *label = UI_FIT(columns - (canvas->phone ? 2 : 12), link.label[model->language],
                                model_say(model, link.short_label));
@@ -76,7 +86,7 @@ void drill_result_load_runbook(struct drill_view *view)
 const char *drill_result_get_code(const struct model *model)
 {
     const struct drill_view *view = drill_view_of(model);
-    if (!view->runbook.count)
+    if (!view->runbook.count || view->selected_step < 0)
         return NULL;
     return view->runbook.steps[view->selected_step].code[model->language];
 }
@@ -87,6 +97,8 @@ static void drill_result_open(struct model *model, uint64_t unused)
     (void)unused;
     view->selected_step = 0;
     drill_result_load_runbook(view);
+    if (*drill_get_summary(view->drill))
+        view->selected_step = -1;
     model->asking = FIELD_NONE;
     model_show_first(model, &drill_result_screen);
 }
@@ -128,7 +140,7 @@ static void drill_result_save(struct model *model)
     const struct drill_view *view = drill_view_of(model);
     char name[MARKDOWN_NAME_BYTES];
     struct error error;
-    struct output_file *output = markdown_open("outage-runbook", name, &error);
+    struct output_file *output = markdown_open("outage-checklist", name, &error);
     if (output)
         advice_write_markdown(output->stream, &view->runbook, model->language);
     if (output && output_file_commit(output, &error))
@@ -137,11 +149,21 @@ static void drill_result_save(struct model *model)
         markdown_failed(model, &error);
 }
 
+static bool drill_result_has_open_step(const struct model *model)
+{
+    return drill_view_of(model)->selected_step >= 0;
+}
+
 static const struct action drill_result_keys[] = {
     {"Enter", IN_HELP, {"continue", "계속"}, .call = drill_view_continue},
     {"y", IN_HELP, {"copy", "복사"}, .call = drill_result_copy},
     {"Ctrl-C", UNLISTED, {"copy", "복사"}, .call = drill_result_copy},
-    {"Tab", ON_LINE, {"next step", "다음 단계"}, .call = drill_result_select_next},
+    {"Tab",
+     ON_LINE,
+     {"next step", "다음 단계"},
+     .call = drill_result_select_next,
+     .here = drill_result_has_open_step},
+    {"Tab", IN_HELP, {"open the checklist", "체크리스트 열기"}, .call = drill_result_select_next},
     {"1-9", IN_HELP, {"select a step", "단계 선택"}, .act = drill_result_select_by_digit},
     {"Down",
      ON_LINE,

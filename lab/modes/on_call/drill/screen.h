@@ -30,7 +30,7 @@ struct drill_view {
     char queue[8192];     /* Lines that were pasted or typed ahead, each with its newline. */
     const char *previous_caption; /* The name of the caption before the last line. */
     struct advice runbook;
-    int selected_step; /* The step of the runbook that `y` copies. */
+    int selected_step; /* The step of the runbook that `y` copies, or -1 at first. */
     uint32_t answer;   /* The selected answer to an incident's closing question. */
     bool has_answered;
 };
@@ -69,7 +69,7 @@ bool drill_storage_has_unsaved_work(const struct model *model);
 
 /* Reads the runbook again, in the console's language. */
 void drill_result_load_runbook(struct drill_view *view);
-/* Returns what `y` copies, or NULL if the runbook is empty. */
+/* Returns what `y` copies, or NULL if no step is open. */
 const char *drill_result_get_code(const struct model *model);
 
 /* --- layouts.c -------------------------------------------------------------------------------- */

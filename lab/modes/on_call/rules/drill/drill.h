@@ -110,6 +110,8 @@ bool drill_needs_test(const struct drill *drill);
 void drill_append_totals(const struct drill *drill, struct text *to);
 /* Appends a line for each fragile setting with which the drill was passed. */
 void drill_append_remarks(const struct drill *drill, struct text *to);
+/* Returns the few commands that sum up a guided drill, or "". */
+const char *drill_get_summary(const struct drill *drill);
 /* Returns the runbook in the console's language. The caller releases it. */
 struct advice drill_make_runbook(const struct drill *drill);
 

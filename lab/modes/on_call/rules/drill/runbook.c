@@ -210,6 +210,11 @@ bool drill_runbook_block_add(struct advice *to, const struct lesson_text *text,
     return ok;
 }
 
+const char *drill_get_summary(const struct drill *drill)
+{
+    return drill_find_evidence(&drill->incident->text[drill->console->options.language]);
+}
+
 struct advice drill_make_runbook(const struct drill *drill)
 {
     const enum language language = drill->console->options.language;

@@ -217,7 +217,7 @@ struct incident *drill_read_folder(const char *folder, struct drill_listing *abo
 /* Returns the text of the item "NAME: text", or NULL. */
 const char *drill_find_item(const struct lesson_text *text, enum drill_section section,
                             const char *name);
-/* Returns the code fence of an incident's ending, or "". */
+/* Returns the code fence of the section `ending`, or "". */
 const char *drill_find_evidence(const struct lesson_text *text);
 /* Ends the text after its first sentence, and appends the others to `rest`. */
 void drill_split_first_sentence(char *text, struct text *rest);

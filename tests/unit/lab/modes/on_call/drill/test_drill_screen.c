@@ -67,6 +67,30 @@ static void check_final_picture(struct lab *lab, const char *id)
             assert_shows(lab, facts[i][k]);
 }
 
+/* The last screen opens on the main commands, and the checklists are closed but in view. */
+static void check_summary(struct lab *lab)
+{
+    const struct drill_view *view = drill_view_of(&lab->model);
+    page_resize(lab, 80, 24);
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        char start[40];
+        model_set_language(&lab->model, language);
+        page_wait(lab, FRAME_NS);
+        const char *summary = drill_get_summary(view->drill);
+        assert_true(summary[0] != 0);
+        for (const char *at = summary; at; at = strchr(at + 1, '\n')) {
+            at += *at == '\n';
+            text_add_bytes(&TEXT_CLEARED(start), at, (size_t)ui_min((int)strcspn(at, "#\n"), 9));
+            assert_shows(lab, start);
+        }
+        assert_shows(lab, view->runbook.steps[0].checklist.title[language]);
+        assert_hides(lab, "╭─ 1 ");
+        assert_shows(lab, tr(language, "Enter  Next lesson", "Enter  다음 강의"));
+    }
+    page_resize(lab, PHONE_COLUMNS, PHONE_ROWS);
+    page_assert_nothing_cut(lab);
+}
+
 static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state)
 {
     (void)state;
@@ -95,8 +119,9 @@ static void the_main_button_finishes_every_drill_and_nothing_is_cut(void **state
         assert_shows(lab, "실패한");
         assert_int_equal(shows(lab, "유실된 쓰기"),
                          component_next(drill_world(view->drill), 0, KIND_STORE) != 0);
+        check_summary(lab);
+        tap(lab, spot_key("Tab"));
         assert_target(lab, spot_key("y"));
-        scroll_to(lab, spot_key("Home"));
         tap(lab, spot_key("y"));
         assert_shows(lab, "╭─ 1 ");
         assert_string_equal(host.copied, view->runbook.steps[0].code[LANGUAGE_KO]);
