@@ -319,6 +319,11 @@ static bool read_last_p50(struct world *world, uint32_t id, struct value *value)
     return read_last(world, id, 500, value);
 }
 
+static bool read_last_p90(struct world *world, uint32_t id, struct value *value)
+{
+    return read_last(world, id, 900, value);
+}
+
 static bool read_last_p99(struct world *world, uint32_t id, struct value *value)
 {
     return read_last(world, id, 990, value);
@@ -553,6 +558,9 @@ const struct metric client_metrics[] = {
      "Deliveries that are still pending after timeout. They lower availability (op=ws)",
      "timeout이 지났는데도 도착하지 않은 메시지 전달 수. availability를 낮춥니다(op=ws)",
      .sense = SENSE_HARM, .flags = METRIC_UNSCRAPED, .needs = {"op=ws"}},
+    {"last_latency_p90", UNIT_DURATION, METRIC_GAUGE, 0, read_last_p90,
+     "90th percentile latency in the last second", "최근 1초간 응답 시간 p90",
+     .sense = SENSE_NEUTRAL, .flags = METRIC_LATENCY | METRIC_UNSCRAPED},
     POOL_METRIC_ROWS(SENDS_SQL, SENDS_SQL),
     MITIGATION_METRIC_ROWS,
     RESTART_METRIC_ROWS,

@@ -147,6 +147,25 @@ static void add_stranded_writes(const struct world *world, uint32_t member, uint
     totals->stranded += max;
 }
 
+/* The authority records only why it lost these writes itself, such as in a power cut. */
+static void add_resynced_writes(const struct world *world, uint32_t member, uint64_t lost,
+                                struct write_totals *totals)
+{
+    uint64_t max = 0;
+    for (uint32_t peer = member; (peer = ledger_next_kin(world, peer)) != member;) {
+        uint64_t discarded = 0;
+        for (uint32_t i = 1; i <= root_of(world)->accounts.count; i++)
+            if (is_account_of_authority(world, account_at(world, i), member))
+                discarded += account_sums(world, account_at(world, i), peer).lost[LOST_RESYNC];
+
+        discarded = min_u64(lost, discarded);
+        if (discarded > max_u64(max, totals->resynced))
+            totals->resynced_on = find_member_store(world, peer);
+        max = max_u64(max, discarded);
+    }
+    totals->resynced += max;
+}
+
 /* --- Totals ----------------------------------------------------------------------------------- */
 
 static uint64_t count_writes_at_risk(struct world *world, uint32_t member)
@@ -186,6 +205,7 @@ struct write_totals write_totals_compute(struct world *world)
 
         add_loss_causes(world, member, &writes, lost, &totals);
         add_stranded_writes(world, member, lost, &totals);
+        add_resynced_writes(world, member, lost, &totals);
     }
     totals.safe = totals.acked - totals.lost - totals.at_risk;
     return totals;

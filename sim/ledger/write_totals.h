@@ -17,6 +17,9 @@ struct write_totals {
     uint64_t lost;
     uint64_t stranded;    /* The lost writes that remain on a store which their client has left. */
     uint32_t stranded_on; /* The store that has the most of them, or 0. */
+    /* The lost writes that a replica held until it copied a master without them. */
+    uint64_t resynced;
+    uint32_t resynced_on; /* The replica that discarded the most of them, or 0. */
     struct write_loss {
         uint32_t count;     /* The counts add up to `lost`. */
         uint32_t component; /* The store that discarded or lacks the most of them. */

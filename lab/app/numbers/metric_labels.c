@@ -47,6 +47,7 @@ static const struct {
     {"keys", {{"keys", "키 개수"}}},
     {"lag", {{"consumer lag", "컨슈머 랙"}}},
     {"last_latency_p50", {{"median latency", "지연 시간 p50"}}},
+    {"last_latency_p90", {{"latency p90", "지연 시간 p90"}}},
     {"last_latency_p99", {{"latency p99", "지연 시간 p99"}}},
     {"latency_p50", {{"median latency overall", "누적 지연 시간 p50"}}},
     {"latency_p99", {{"latency p99 overall", "누적 지연 시간 p99"}}},

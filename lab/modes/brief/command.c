@@ -14,7 +14,6 @@
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/modes/brief/rules/levels.h"
-#include "lab/output/export/json.h"
 #include "lab/base/paths/content_paths.h"
 #include "sim/engine/need.h"
 
@@ -170,99 +169,6 @@ static void print_brief_result(const struct brief *brief, const struct brief_res
     print_brief_section(brief, SECTION_TALK, language);
 }
 
-/* Dollar amounts are stored in cents. */
-static void write_money(struct json *json, const char *name, const struct brief *brief,
-                        uint64_t amount)
-{
-    if (brief_is_in_won(brief))
-        json_u64(json, name, amount);
-    else
-        json_value(json, name,
-                   &(struct value){.unit = UNIT_FACTOR, .number = (int64_t)amount * 10});
-}
-
-static void write_optional_string(struct json *json, const char *name, const char *text)
-{
-    if (text && text[0])
-        json_string(json, name, text);
-    else
-        json_null(json, name);
-}
-
-static void write_requirement_json(struct json *json, const struct brief *brief,
-                                   const struct brief_result *result, uint32_t i,
-                                   enum language language)
-{
-    const struct brief_finding *finding = &result->requirements[i];
-    const struct brief_run *run = &result->runs[finding->run];
-    bool failed = finding->since_ns != TIME_NEVER;
-    json_open(json, NULL, '{');
-    json_string(json, "text", brief->requirements[i].description[language]);
-    json_bool(json, "held", finding->passed);
-    if (finding->known)
-        json_value(json, "found", &finding->measured);
-    else
-        json_null(json, "found");
-    if (failed)
-        json_u64(json, "since_ns", finding->since_ns);
-    else
-        json_null(json, "since_ns");
-    write_optional_string(json, "broken_part",
-                          !failed             ? NULL
-                          : run->component[0] ? run->component
-                                              : run->fault_target);
-    json_string(json, "trial", brief->trials[brief->requirements[i].trial].title[language]);
-    write_optional_string(
-        json, "miss", finding->passed ? NULL : brief_failure_reason(brief, result, i, language));
-    json_close(json, '}');
-}
-
-static void write_hosts_json(struct json *json, const char *key, const struct brief_hosts *hosts)
-{
-    json_open(json, key, '[');
-    for (uint32_t i = 0; i < hosts->count; i++)
-        json_string(json, NULL, hosts->names[i]);
-    json_close(json, ']');
-}
-
-static void write_result_json(const struct brief *brief, const struct brief_result *result,
-                              enum language language)
-{
-    char line[200] = "";
-    struct json json = {.file = stdout};
-    brief_budget_add(&TEXT(line), brief, result->budget, language);
-    json_open(&json, NULL, '{');
-    json_string(&json, "schema", "outage.brief/1");
-    json_string(&json, "brief", brief->id);
-    if (result->level)
-        json_u64(&json, "level", result->level);
-    json_bool(&json, "passed", result->passed);
-    write_money(&json, "cost", brief, result->cost);
-    write_money(&json, "budget", brief, result->budget);
-    json_string(&json, "currency", brief->currency);
-    json_u64(&json, "machines", result->host_count);
-    write_optional_string(&json, "too_large", result->unpriced_host);
-    write_optional_string(&json, "unused_host", result->unused_hosts.names[0]);
-    write_hosts_json(&json, "unused_hosts", &result->unused_hosts);
-    write_optional_string(&json, "oversized_heap", result->oversized_heap);
-    write_hosts_json(&json, "overcommitted_hosts", &result->overcommitted_hosts);
-    json_open(&json, "needs", '[');
-    json_open(&json, NULL, '{');
-    json_string(&json, "text", line);
-    json_bool(&json, "held", result->within_budget);
-    write_money(&json, "found", brief, result->cost);
-    for (const char *const *key =
-             (const char *const[]){"since_ns", "broken_part", "trial", "miss", NULL};
-         *key; key++)
-        json_null(&json, *key);
-    json_close(&json, '}');
-    for (uint32_t i = 0; i < brief->requirement_count; i++)
-        if (brief_trial_applies(&brief->trials[brief->requirements[i].trial], result->level))
-            write_requirement_json(&json, brief, result, i, language);
-    json_close(&json, ']');
-    json_close(&json, '}');
-}
-
 /* Prints the script that replays the first failed requirement, or the first run if none failed. */
 static void print_replay_script(const struct brief *brief, const char *design,
                                 const struct brief_result *result)
@@ -291,13 +197,17 @@ static int verify_design_file(const struct brief *brief, const char *file,
         return STATUS_WRONG;
     brief_arguments->options.file = file;
     batch_warn(file, design, NULL, language);
-    if (!brief_evaluate(brief, design, &brief_arguments->options, &result, &why)) {
+    struct brief_trying *evaluation =
+        brief_evaluation_open(brief, design, &brief_arguments->options, &result, &why);
+    if (!evaluation || !brief_evaluation_finish(evaluation, brief_arguments->options.jobs, &why))
         fprintf(stderr, "%s\n", PRINTABLE(line));
-    } else if (brief_arguments->replay) {
+    else if (brief_arguments->replay)
         print_replay_script(brief, design, &result);
-    } else {
-        (brief_arguments->json ? write_result_json : print_brief_result)(brief, &result, language);
-    }
+    else if (brief_arguments->json)
+        brief_evaluation_print_json(evaluation, language);
+    else
+        print_brief_result(brief, &result, language);
+    brief_evaluation_close(evaluation);
     free(design);
     int status = batch_flush(!result.done    ? STATUS_WRONG
                              : result.passed ? STATUS_HELD
@@ -337,21 +247,25 @@ static int verify_level(const struct brief *brief, struct brief_arguments *argum
                                      "no change named `{0}` is offered at this level or before it",
                                      "`{0}` 변경은 이 레벨과 이전 레벨에서 제공하지 않습니다"),
                                   unknown);
-    if (!brief_evaluate(brief, NULL, options, &result, &text))
+    struct brief_trying *evaluation = brief_evaluation_open(brief, NULL, options, &result, &text);
+    if (!evaluation || !brief_evaluation_finish(evaluation, options->jobs, &text)) {
+        brief_evaluation_close(evaluation);
         return report_level_usage("{0}", report);
+    }
 
     if (arguments->replay) {
         print_replay_script(brief, NULL, &result);
     } else if (arguments->json) {
-        write_result_json(brief, &result, language);
+        brief_evaluation_print_json(evaluation, language);
     } else {
-        levels_append_report(&text, brief, &result, language);
+        levels_append_report(&text, evaluation, language);
         if (result.passed)
             text_add(&text, tr(language, "The design passes.\n", "설계가 통과했습니다.\n"));
         char *rest = NULL;
         for (char *line = strtok_r(report, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
             print_brief_line("", line);
     }
+    brief_evaluation_close(evaluation);
     return batch_flush(result.passed ? STATUS_HELD : STATUS_FAILED, language);
 }
 

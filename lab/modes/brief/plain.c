@@ -161,8 +161,8 @@ void level_describe(const struct model *model, struct text *to)
 
     if (design->stage == STAGE_STORY)
         text_printf(to, "%s\n", level->goal[language]);
-    if (design->stage == STAGE_RUN && design->attempt.is_revealed)
-        levels_append_report(to, design->brief, &design->attempt.result, language);
+    if (design->stage == STAGE_RUN && design->attempt.is_revealed && design->attempt.evaluation)
+        levels_append_report(to, design->attempt.evaluation, language);
     if (design->stage != STAGE_RUN && design->stage != STAGE_REVIEW)
         level_append_cost(to, model);
     if (design->stage == STAGE_CHANGE)

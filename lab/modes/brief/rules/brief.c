@@ -298,6 +298,8 @@ static void release_trial(struct brief_trial *trial)
 {
     for (unsigned language = 0; language < LANGUAGES; language++) {
         free(trial->title[language]);
+        free(trial->name[language]);
+        free(trial->heading[language]);
         for (unsigned i = 0; i < BRIEF_MAX_CARDS; i++)
             free(trial->cards[i].label[language]);
         for (unsigned i = 0; i < BRIEF_MAX_NOTES; i++)

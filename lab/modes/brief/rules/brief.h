@@ -19,6 +19,7 @@
 #define BRIEF_MAX_NOTES        4
 #define BRIEF_MAX_HOSTS        24 /* The maximum number of hosts in a design. */
 #define BRIEF_MAX_COMPONENTS   48
+#define BRIEF_CAUSE_BYTES      320
 #define BRIEF_MAX_SECONDS      3600 /* The maximum duration of a trial. */
 
 /* The section headings. The content of a section is text[language].blocks[SECTION], and the
@@ -47,6 +48,8 @@ struct brief_requirement {
     uint32_t line; /* The line number in en.md. */
     /* The time of the preceding `mark` (or 0), and the time at which the requirement is checked. */
     uint64_t from_ns, check_ns;
+    /* With a `within` line, it must hold in every second from `within_ns` after `fault_ns` on. */
+    uint64_t within_ns, fault_ns;
 };
 
 /* A chart that replaces the default one at its position. */
@@ -64,6 +67,8 @@ struct brief_note {
 
 struct brief_trial {
     char *title[LANGUAGES];
+    /* The title of one run and the heading of its goals, with {0} for its target, or NULL. */
+    char *name[LANGUAGES], *heading[LANGUAGES];
     enum brief_each each;
     char kind[16]; /* The value of each=, such as server, worker or database. */
     /* The commands without the `requirement` and `failure_text` lines. EACH is not substituted yet.
@@ -168,6 +173,13 @@ struct delivery_cause {
     char pool_owner[NAME_BYTES]; /* The server whose pool held up its publishes, or "". */
 };
 
+/* The component that has caused a failure. */
+struct brief_blame {
+    char component[NAME_BYTES]; /* "" if the run has not recorded one. */
+    const char *mark[LANGUAGES];
+    struct value values[2]; /* The metrics of the component that a declared mark quotes. */
+};
+
 struct brief_finding {
     bool done; /* All runs of the requirement's trial have finished. */
     bool passed;
@@ -180,6 +192,10 @@ struct brief_finding {
     const struct level_cause *cause;  /* The declared cause that the run confirmed, or NULL. */
     struct value cause_value;         /* The figure that this cause quotes. */
     struct delivery_cause deliveries; /* Only in a brief without levels. */
+    struct brief_blame blame;
+    /* With `within`, the whole seconds from the fault until its goal held for good, or TIME_NEVER.
+     */
+    uint64_t recovery_ns;
 };
 
 struct brief_hosts {
@@ -210,7 +226,7 @@ struct brief_result {
     /* Why a client cannot start and how to fix it, or "" if all can start. */
     char client_error[LANGUAGES][400];
     /* For each failed requirement, the cause that its run revealed, or "". */
-    char causes[BRIEF_MAX_REQUIREMENTS][LANGUAGES][320];
+    char causes[BRIEF_MAX_REQUIREMENTS][LANGUAGES][BRIEF_CAUSE_BYTES];
     /* The first line of the design that was ignored because it injects a fault, or 0. */
     uint32_t ignored_line;
 };
@@ -241,10 +257,16 @@ struct brief_trying *brief_evaluation_open(const struct brief *brief, const char
                                            struct brief_result *result, struct text *error_text);
 enum brief_step brief_evaluation_step(struct brief_trying *evaluation, uint64_t budget,
                                       struct text *error_text);
+/* Executes all runs at once in `jobs` threads, instead of any steps. */
+bool brief_evaluation_finish(struct brief_trying *evaluation, unsigned jobs,
+                             struct text *error_text);
 void brief_evaluation_close(struct brief_trying *evaluation);
 /* Returns a requirement's finding in one run of its trial, whereas the result combines all runs. */
 struct brief_finding brief_evaluation_get_finding(const struct brief_trying *evaluation,
                                                   uint32_t run, uint32_t requirement);
+
+/* Writes a finished evaluation to standard output. */
+void brief_evaluation_print_json(const struct brief_trying *evaluation, enum language language);
 
 /* Returns the commands of the run's trial as it executes them. The caller frees them. */
 char *brief_write_commands(const struct brief *brief, const struct brief_run *run);

@@ -2,7 +2,6 @@
 #include "lab/modes/brief/rules/internal.h"
 
 #include "sim/client/request_facts.h"
-#include "sim/ledger/write_totals.h"
 
 static const char *const cause_fact_names[] = {
     [FACT_MISSED] = "missed", [FACT_LOST] = "lost", [FACT_WAITING] = "waiting"};
@@ -72,6 +71,12 @@ bool cause_finder_init(struct cause_finder *finder, const struct brief *brief, u
                                condition->threshold, error))
                 return false;
         }
+
+        *line = cause->blame_line;
+        finder->blames[i].allows_absent = true;
+        if (cause->blamed && strchr(cause->blamed, '.') &&
+            !watch_resolve(&finder->blames[i], world, cause->blamed, OP_GREATER, "0", error))
+            return false;
     }
     return true;
 }
@@ -93,9 +98,13 @@ void cause_finder_mark(struct cause_finder *finder, const struct world *world)
     cause_count_missed(world, finder->missed_at_mark);
 }
 
-/* Returns the most frequent reason as a bit, or 0 if nothing was missed. */
-static uint32_t cause_find_missed(const struct cause_finder *finder, const struct world *world,
-                                  bool counts_from_mark)
+void cause_finder_sample(struct cause_finder *finder, const struct world *world)
+{
+    cause_count_missed(world, finder->missed_at_sample);
+}
+
+/* Returns the most frequent reason since `earlier` as a bit, or 0 if nothing was missed. */
+static uint32_t cause_find_missed(const struct world *world, const uint64_t *earlier)
 {
     uint64_t counts[CAUSE_DEAD_CONNECTION + 1];
     int64_t max_count = 0;
@@ -104,8 +113,8 @@ static uint32_t cause_find_missed(const struct cause_finder *finder, const struc
 
     for (unsigned reason = 0; reason <= CAUSE_DEAD_CONNECTION; reason++) {
         int64_t count = (int64_t)counts[reason];
-        if (counts_from_mark)
-            count -= (int64_t)finder->missed_at_mark[reason];
+        if (earlier)
+            count -= (int64_t)earlier[reason];
         if (count <= max_count)
             continue;
         max_count = count;
@@ -134,26 +143,85 @@ static bool cause_test_conditions(const struct cause_finder *finder, uint32_t in
     return true;
 }
 
+/* Returns the component that a fact has recorded, the one with the largest term of a sum, or the
+ * first listed one that exists. */
+static uint32_t cause_find_blamed(const struct cause_finder *finder, uint32_t index,
+                                  struct world *world)
+{
+    const struct watch *watch = &finder->blames[index];
+    const char *list = finder->levels->causes[index].blamed;
+    char name[NAME_BYTES];
+    int64_t max = INT64_MIN;
+    uint32_t blamed = 0;
+    if (!list)
+        return 0;
+    if (cause_find_fact(list) == FACT_WAITING)
+        return request_facts_compute(world).blocker.component;
+    if (cause_find_fact(list) == FACT_LOST) {
+        blame_find_loss(world, &blamed);
+        return blamed;
+    }
+
+    for (uint32_t i = 0; i < watch->count; i++) {
+        struct value value;
+        if (!world_read(world, watch->terms[i], &value) || value.number <= max)
+            continue;
+        max = value.number;
+        blamed = watch->terms[i].component;
+    }
+
+    while (!blamed && text_list_next(&list, name, sizeof name))
+        blamed = component_find(world, name);
+    return blamed;
+}
+
+static struct brief_blame cause_blame(const struct cause_finder *finder, uint32_t index,
+                                      struct world *world)
+{
+    const struct level_cause *cause = &finder->levels->causes[index];
+    const uint32_t id = cause_find_blamed(finder, index, world);
+    struct brief_blame blame = {.mark = {cause->mark[LANGUAGE_EN], cause->mark[LANGUAGE_KO]}};
+    if (!id)
+        return blame;
+
+    text_add(&TEXT(blame.component), component_at(world, id)->name);
+    for (size_t i = 0; i < sizeof blame.values / sizeof *blame.values; i++)
+        if (cause->mark_metrics[i])
+            metric_read_by_name(world, id, cause->mark_metrics[i], &blame.values[i]);
+    return blame;
+}
+
 void cause_finder_explain(const struct cause_finder *finder, struct world *world,
                           const struct brief_requirement *requirement, bool counts_from_mark,
                           struct brief_finding *finding)
 {
-    const struct write_totals writes = write_totals_compute(world);
+    const uint64_t *earlier = NULL;
+    if (requirement->within_ns)
+        earlier = finder->missed_at_sample;
+    else if (counts_from_mark)
+        earlier = finder->missed_at_mark;
+
+    uint32_t store;
     const struct request_facts requests = request_facts_compute(world);
-    const uint32_t recorded[] = {[FACT_MISSED] = cause_find_missed(finder, world, counts_from_mark),
-                                 [FACT_LOST] = 1U << write_totals_find_cause(&writes, NULL),
+    const uint32_t recorded[] = {[FACT_MISSED] = cause_find_missed(world, earlier),
+                                 [FACT_LOST] = 1U << blame_find_loss(world, &store),
                                  [FACT_WAITING] =
                                      1U << requests.blocker.reason | 1U << requests.failure.reason};
     char metric[3 * NAME_BYTES] = "", unknown[CHANGE_NAME_BYTES];
     text_add_bytes(&TEXT(metric), requirement->metrics, strcspn(requirement->metrics, "+"));
 
-    for (uint32_t i = 0; i < finder->levels->cause_count && !finding->cause; i++) {
+    for (uint32_t i = 0; i < finder->levels->cause_count; i++) {
         const struct level_cause *cause = &finder->levels->causes[i];
-        finding->cause_value = finding->measured;
-        if (word_listed(metric, cause->metrics) &&
-            (!cause->designs ||
-             template_test_condition(finder->levels, finder->changes, cause->designs, unknown)) &&
-            cause_test_conditions(finder, i, world, recorded, &finding->cause_value))
-            finding->cause = cause;
+        struct value figure = finding->measured;
+        if (!word_listed(metric, cause->metrics) ||
+            (cause->designs &&
+             !template_test_condition(finder->levels, finder->changes, cause->designs, unknown)) ||
+            !cause_test_conditions(finder, i, world, recorded, &figure))
+            continue;
+
+        finding->cause = cause;
+        finding->cause_value = figure;
+        finding->blame = cause_blame(finder, i, world);
+        return;
     }
 }

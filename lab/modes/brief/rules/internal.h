@@ -7,6 +7,7 @@
 #include "lab/base/words/words.h"
 #include "lab/course/lesson/reading.h"
 #include "lab/modes/brief/rules/levels.h"
+#include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
 
 /* The destination for an error message. */
@@ -170,6 +171,40 @@ bool watch_resolve(struct watch *watch, struct world *world, const char *metrics
 /* Returns false if no term has a value. */
 bool watch_read(const struct watch *watch, struct world *world, struct value *sum);
 
+/* --- Goals with a time limit (recovery.c) ----------------------------------------------------- */
+
+struct recovery {
+    int64_t total;           /* A `.since` counts from the last sample, which had this total. */
+    uint64_t holds_since_ns; /* TIME_NEVER while the condition is false. */
+};
+
+/* Updates the finding, and returns whether the condition is false at this sample. */
+bool recovery_sample(struct recovery *recovery, const struct brief_requirement *requirement,
+                     const struct watch *watch, struct world *world, struct brief_finding *finding);
+/* Gives all requirements of a goal its recovery time. The arrays are indexed by requirement. */
+void recovery_finish_goal(const struct brief *brief, uint32_t goal,
+                          const struct recovery *recoveries, struct brief_finding *findings);
+
+/* --- The component behind a failure without a declared cause (blame.c) ------------------------ */
+
+struct blame_tally {
+    struct failure_cause cause;
+    uint32_t votes;
+    bool has_value;
+    int64_t value; /* The requirement's value at its last failing sample. */
+};
+
+void blame_tally_sample(struct blame_tally *tally, const struct watch *watch, struct world *world,
+                        const struct brief_finding *finding);
+/* Fills finding->blame, unless a declared cause has done so. */
+void blame_tally_explain(const struct blame_tally *tally, const struct watch *watch,
+                         struct world *world, const struct brief_run *run,
+                         struct brief_finding *finding);
+/* Returns the main reason for the lost writes and the store that lost them, or LOST_CAUSES and 0.
+ */
+enum ledger_cause blame_find_loss(struct world *world, uint32_t *component);
+void blame_memory(const struct brief_run *run, struct brief_blame *blame);
+
 /* --- The declared causes of a brief with levels (cause.c) ------------------------------------- */
 
 #define CAUSE_DEAD_CONNECTION MISSED_CAUSES /* One more reason for a missed delivery. */
@@ -178,7 +213,9 @@ struct cause_finder {
     const struct brief_levels *levels;
     uint64_t changes;
     struct watch watches[LEVELS_MAX_CAUSES][CAUSE_MAX_CONDITIONS];
+    struct watch blames[LEVELS_MAX_CAUSES];
     uint64_t missed_at_mark[CAUSE_DEAD_CONNECTION + 1];
+    uint64_t missed_at_sample[CAUSE_DEAD_CONNECTION + 1];
 };
 
 enum cause_fact cause_find_fact(const char *word);             /* Any other word is a metric. */
@@ -187,7 +224,10 @@ int cause_find_reason(enum cause_fact fact, const char *word); /* Returns -1 if 
 bool cause_finder_init(struct cause_finder *finder, const struct brief *brief, uint64_t changes,
                        struct world *world, uint32_t *line, struct error *error);
 void cause_finder_mark(struct cause_finder *finder, const struct world *world);
-/* Stores the first cause that explains the failed requirement now, if there is one. */
+/* Ends a second, after its requirements have been explained. */
+void cause_finder_sample(struct cause_finder *finder, const struct world *world);
+/* Stores the first cause that explains the failed requirement now. Without one, the finding keeps
+ * its earlier cause. */
 void cause_finder_explain(const struct cause_finder *finder, struct world *world,
                           const struct brief_requirement *requirement, bool counts_from_mark,
                           struct brief_finding *finding);
@@ -232,6 +272,32 @@ void run_close(struct running_trial *trial);
 /* Returns whether value `a` is worse than `b` for this requirement. */
 bool requirement_value_is_worse(const struct brief_requirement *requirement, int64_t a, int64_t b);
 
+/* --- All runs of a design (trial_runner.c) ---------------------------------------------------- */
+
+struct brief_trying {
+    const struct brief *brief;
+    struct brief_result *result;
+    enum language language;
+    uint64_t seed;
+    char *script;
+    struct run_outcome *outcomes; /* One for each run. */
+    struct runner *runner;
+    const char *rejection; /* The reason for the first rejected run, or NULL. */
+};
+
+/* Lists the trials that apply at a level, and returns their number. The level's own trials come
+ * first, because they are the likeliest to fail. */
+uint32_t brief_order_trials(const struct brief *brief, uint32_t level,
+                            uint32_t trials[BRIEF_MAX_TRIALS]);
+
+/* --- Explaining a failure (messages.c) -------------------------------------------------------- */
+
+/* These append nothing if the run has recorded no cause. */
+void brief_recorded_cause_add(struct text *to, const struct brief_requirement *requirement,
+                              const struct brief_run *run, const struct brief_finding *finding,
+                              enum language language);
+void brief_mark_add(struct text *to, const struct brief_run *run,
+                    const struct brief_finding *finding, enum language language);
 /* Fills in `causes` for a requirement whose findings have been combined. */
 void brief_explain_failure(const struct brief *brief, struct brief_result *result,
                            uint32_t requirement);

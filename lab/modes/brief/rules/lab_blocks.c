@@ -96,6 +96,8 @@ static bool parse_need_line(struct fence *fence)
                                        .from_ns = fence->mark_ns,
                                        .check_ns = fence->now_ns};
         state->brief->requirement_count = state->requirement_count;
+        if (continues_goal && requirement[-1].within_ns)
+            return fence_report_usage(fence, "need ..., and ..., within 45s after 10s");
     }
 
     const char *description = command_word(line, 1);
@@ -154,6 +156,51 @@ static bool parse_note_line(struct fence *fence)
         trial->note_count = fence->note_count;
     }
     return note->time_ns == time_ns || fence_fail(fence, ERROR_LESSON_PARITY, "note", NULL);
+}
+
+static bool parse_name_line(struct fence *fence)
+{
+    const struct command *line = &fence->command;
+    const enum language language = fence->state->language;
+    struct brief_trial *trial = &fence->state->brief->trials[fence->state->trial_count];
+    if (line->count != 3 || !line->words[1].quoted || !line->words[2].quoted)
+        return fence_report_usage(fence, "name \"TITLE\" \"HEADING\"");
+    if (trial->name[language])
+        return fence_fail(fence, ERROR_LESSON_TWICE, "name", NULL);
+
+    trial->name[language] = brief_strdup(command_word(line, 1));
+    trial->heading[language] = brief_strdup(command_word(line, 2));
+    return true;
+}
+
+/* The limit applies to the preceding `need` line and to its `and` lines. */
+static bool parse_within_line(struct fence *fence)
+{
+    const struct command *line = &fence->command;
+    const struct fence_state *state = fence->state;
+    struct error error = {0};
+    uint64_t within_ns, fault_ns;
+    if (line->count != 4 || !word_is(line, 2, "after") ||
+        state->requirement_count == fence->first_requirement)
+        return fence_report_usage(fence, "need ..., within 45s after 10s");
+    if (!value_parse(command_word(line, 1), UNIT_DURATION, NULL, &within_ns, &error) ||
+        !value_parse(command_word(line, 3), UNIT_DURATION, NULL, &fault_ns, &error))
+        return fail_with(fence, &error);
+
+    struct brief_requirement *requirement = &state->brief->requirements[state->requirement_count];
+    if (!within_ns || fault_ns > requirement[-1].check_ns ||
+        within_ns > requirement[-1].check_ns - fault_ns)
+        return fence_report(fence, "the time limit must be over 0, and end before the `need` line",
+                            "제한 시간은 0보다 커야 하고 `need` 줄보다 먼저 끝나야 합니다", NULL);
+    do {
+        requirement--;
+        if (state->language == LANGUAGE_EN) {
+            requirement->within_ns = within_ns;
+            requirement->fault_ns = fault_ns;
+        }
+    } while (requirement->continues_goal);
+    return (requirement->within_ns == within_ns && requirement->fault_ns == fault_ns) ||
+           fence_fail(fence, ERROR_LESSON_PARITY, "within", NULL);
 }
 
 static bool parse_miss_line(struct fence *fence)
@@ -225,6 +272,10 @@ static bool parse_trial_line(struct fence *fence, const char *source, uint32_t n
         return parse_card_line(fence);
     if (word_is(line, 0, "note"))
         return parse_note_line(fence);
+    if (word_is(line, 0, "name"))
+        return parse_name_line(fence);
+    if (word_is(line, 0, "within"))
+        return parse_within_line(fence);
     if (word_is(line, 0, "miss"))
         return parse_miss_line(fence);
     if (word_is(line, 0, "mark")) {
@@ -319,7 +370,8 @@ static bool has_translated_labels(const struct fence *fence, const struct brief_
     for (unsigned i = 0; i < BRIEF_MAX_CARDS; i++)
         if (trial->cards[i].metrics && !trial->cards[i].label[fence->state->language])
             return false;
-    return fence->note_count == trial->note_count;
+    return fence->note_count == trial->note_count &&
+           !trial->name[LANGUAGE_EN] == !trial->name[fence->state->language];
 }
 
 static bool parse_trial(struct fence *fence, char *lines)

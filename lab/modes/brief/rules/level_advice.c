@@ -121,51 +121,52 @@ void levels_append_excess(struct text *to, const struct brief *brief,
                     levels_get(brief, result->level)->max_changes);
 }
 
-static void levels_append_goal(struct text *to, const struct brief *brief,
-                               const struct brief_result *result, uint32_t index,
+static void levels_append_test(struct text *to, const struct brief *brief,
+                               const struct brief_test *test, bool lists_passed,
                                enum language language)
 {
-    const struct brief_requirement *requirement = &brief->requirements[index];
-    const struct brief_finding *finding = &result->requirements[index];
-    const char *verdict = tr(language, "FAIL", "실패");
-    if (finding->passed)
-        verdict = tr(language, "pass", "통과");
-    text_printf(to, "  %s   %s: ", verdict, requirement->description[language]);
+    const char *explained = "";
+    text_printf(to, tr(language, "Level %u: %s\n", "레벨 %u: %s\n"), test->level,
+                test->title[language]);
 
-    if (!finding->passed && finding->since_ns == TIME_NEVER) {
-        brief_finding_add(to, brief, result, index, language);
-    } else {
-        brief_measured_cell_add(to, requirement, finding, language);
-        if (!finding->passed && result->runs[finding->run].component[0])
-            text_printf(to, " (%s)", result->runs[finding->run].component);
+    for (const struct brief_goal *goal = test->goals; goal < test->goals + test->goal_count;
+         goal++) {
+        const char *verdict = tr(language, "FAIL", "실패");
+        if (goal->passed && !lists_passed)
+            continue;
+        if (goal->passed)
+            verdict = tr(language, "pass", "통과");
+        text_printf(to, "  %s   %s", verdict,
+                    brief->requirements[goal->requirement].description[language]);
+        if (goal->figure[language][0])
+            text_printf(to, ": %s", goal->figure[language]);
+        text_add_char(to, '\n');
+
+        if (!goal->cause.sentence[language][0] ||
+            strcmp(goal->cause.sentence[language], explained) == 0)
+            continue;
+        explained = goal->cause.sentence[language];
+        text_printf(to, "         %s", explained);
+        if (goal->cause.declared && goal->cause.component[0])
+            text_printf(to, " (%s: %s)", goal->cause.component, goal->cause.mark[language]);
+        text_add_char(to, '\n');
     }
-    text_add_char(to, '\n');
-
-    const char *reason = brief_failure_reason(brief, result, index, language);
-    if (!finding->passed && reason)
-        text_printf(to, "         %s\n", reason);
 }
 
-void levels_append_report(struct text *to, const struct brief *brief,
-                          const struct brief_result *result, enum language language)
+void levels_append_report(struct text *to, const struct brief_trying *evaluation,
+                          enum language language)
 {
-    const struct brief_trial *titled = NULL;
-    for (uint32_t goal = 0; goal < brief->requirement_count; goal++) {
-        const struct brief_trial *trial = &brief->trials[brief->requirements[goal].trial];
-        const uint32_t index = brief_goal_choose_requirement(brief, result->requirements, goal);
-        if (brief->requirements[goal].continues_goal || !result->requirements[index].done ||
-            (trial->first_level < result->level && result->requirements[index].passed))
-            continue;
-
-        if (trial != titled)
-            text_printf(to, tr(language, "Level %u: %s\n", "레벨 %u: %s\n"), trial->first_level,
-                        trial->title[language]);
-        titled = trial;
-        levels_append_goal(to, brief, result, index, language);
+    struct brief_report *report = brief_report_make(evaluation);
+    for (uint32_t i = 0; i < report->test_count; i++) {
+        const struct brief_test *test = &report->tests[i];
+        const bool is_own = test->level == evaluation->result->level;
+        if (test->done && (is_own || !test->passed))
+            levels_append_test(to, evaluation->brief, test, is_own, language);
     }
+    brief_report_free(report);
 
     const size_t used = to->used;
-    levels_append_excess(to, brief, result, language);
+    levels_append_excess(to, evaluation->brief, evaluation->result, language);
     if (to->used > used)
         text_add_char(to, '\n');
 }

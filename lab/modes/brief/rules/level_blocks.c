@@ -329,6 +329,23 @@ static bool level_fence_read_condition(const struct level_fence *parser)
     return true;
 }
 
+static bool level_fence_read_blame(const struct level_fence *parser)
+{
+    struct fence *fence = parser->fence;
+    const struct command *line = &fence->command;
+    struct level_cause *cause = parser->cause;
+    if (line->count < 3 || line->count > 5 || line->words[1].quoted || !line->words[2].quoted)
+        return fence_report_usage(fence, "blame COMPONENT|METRIC \"MARK\" [METRIC [METRIC]]");
+
+    level_fence_replace(&cause->blamed, command_word(line, 1));
+    level_fence_replace(&cause->mark[fence->state->language], command_word(line, 2));
+    for (unsigned i = 3; i < line->count; i++)
+        level_fence_replace(&cause->mark_metrics[i - 3], command_word(line, i));
+    if (fence->state->language == LANGUAGE_EN)
+        cause->blame_line = line->line;
+    return true;
+}
+
 static bool level_fence_read_cause_line(struct level_fence *parser)
 {
     struct fence *fence = parser->fence;
@@ -337,10 +354,12 @@ static bool level_fence_read_cause_line(struct level_fence *parser)
         return level_fence_read_text(fence, cause->sentence, " ");
     if (word_is(&fence->command, 0, "when"))
         return level_fence_read_condition(parser);
+    if (word_is(&fence->command, 0, "blame"))
+        return level_fence_read_blame(parser);
     if (word_is(&fence->command, 0, "try"))
         return level_fence_read_list(parser, cause->fixes, &cause->fix_count, CAUSE_MAX_FIXES);
     if (!word_is(&fence->command, 0, "if"))
-        return fence_report_usage(fence, "if | when | say | try");
+        return fence_report_usage(fence, "if | when | say | blame | try");
 
     level_fence_store_words(&cause->designs, &fence->command, 1);
     return fence_check_condition(fence, cause->designs);
@@ -480,6 +499,10 @@ void levels_free(struct brief_levels *levels)
     for (struct level_cause *cause = levels->causes; cause < levels->causes + LEVELS_MAX_CAUSES;
          cause++) {
         levels_free_texts(cause->sentence);
+        levels_free_texts(cause->mark);
+        free(cause->blamed);
+        free(cause->mark_metrics[0]);
+        free(cause->mark_metrics[1]);
         free(cause->metrics);
         free(cause->designs);
         for (unsigned i = 0; i < CAUSE_MAX_CONDITIONS; i++) {

@@ -7,11 +7,11 @@
 #ifndef LAB_MODES_BRIEF_RULES_LEVELS_H
 #define LAB_MODES_BRIEF_RULES_LEVELS_H
 
-#include "lab/modes/brief/rules/brief.h"
+#include "lab/modes/brief/rules/report.h"
 
 #define LEVELS_MAX           9
 #define LEVELS_MAX_CHANGES   64 /* A set of changes is a uint64_t with one bit for each. */
-#define LEVELS_MAX_CAUSES    48
+#define LEVELS_MAX_CAUSES    64
 #define LEVEL_MAX_OFFERS     6
 #define LEVEL_MAX_DESIGNS    16
 #define CHANGE_NAME_BYTES    24
@@ -66,6 +66,10 @@ struct level_cause {
     struct cause_condition conditions[CAUSE_MAX_CONDITIONS];
     uint32_t condition_count;
     char *sentence[LANGUAGES];
+    char *blamed;          /* Components, a sum of metrics, `lost` or `waiting`, or NULL. */
+    char *mark[LANGUAGES]; /* What the picture says beside the blamed component. */
+    char *mark_metrics[2]; /* The metrics of that component that the mark quotes, or NULL. */
+    uint32_t blame_line;
     uint8_t fixes[CAUSE_MAX_FIXES]; /* The changes that hints try first. */
     uint32_t fix_count;
 };
@@ -138,9 +142,9 @@ uint64_t levels_find_extras(const struct brief *brief, uint32_t level, uint64_t 
 /* Appends why a design that met its goals has not passed, or nothing. */
 void levels_append_excess(struct text *to, const struct brief *brief,
                           const struct brief_result *result, enum language language);
-/* Appends a line for each goal of the level, and for each earlier goal that has failed. */
-void levels_append_report(struct text *to, const struct brief *brief,
-                          const struct brief_result *result, enum language language);
+/* Appends a line for each goal of the level's tests, and for each earlier goal that has failed. */
+void levels_append_report(struct text *to, const struct brief_trying *evaluation,
+                          enum language language);
 /* Appends the level's lesson, the changes in `unneeded`, and the other declared solutions. */
 void levels_append_review(struct text *to, const struct brief *brief, uint32_t level,
                           uint64_t changes, uint64_t unneeded, enum language language);

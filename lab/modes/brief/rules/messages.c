@@ -167,36 +167,60 @@ static void append_localized_value(struct text *to, const char *value, enum lang
         text_add(to, value);
 }
 
+static void append_cause_template(struct text *to, const char *format, const struct brief_run *run,
+                                  const struct brief_finding *finding, enum language language)
+{
+    const struct value values[] = {finding->cause_value, finding->blame.values[0],
+                                   finding->blame.values[1]};
+    char figures[3][80] = {""};
+    for (size_t i = 0; i < sizeof values / sizeof *values; i++) {
+        char value[80] = "";
+        value_add_screen(&TEXT(value), &values[i]);
+        append_localized_value(&TEXT(figures[i]), value, language);
+    }
+    TEXT_TEMPLATE(to, format, figures[0], run->component, figures[1], figures[2]);
+}
+
 void brief_cause_add(struct text *to, const struct brief_run *run,
                      const struct brief_finding *finding, enum language language)
 {
-    char value[80] = "", figure[80] = "";
-    value_add_screen(&TEXT(value), &finding->cause_value);
-    append_localized_value(&TEXT(figure), value, language);
-    TEXT_TEMPLATE(to, finding->cause->sentence[language], figure, run->component);
+    append_cause_template(to, finding->cause->sentence[language], run, finding, language);
+}
+
+void brief_mark_add(struct text *to, const struct brief_run *run,
+                    const struct brief_finding *finding, enum language language)
+{
+    if (finding->blame.component[0])
+        append_cause_template(to, finding->blame.mark[language], run, finding, language);
+}
+
+void brief_recorded_cause_add(struct text *to, const struct brief_requirement *requirement,
+                              const struct brief_run *run, const struct brief_finding *finding,
+                              enum language language)
+{
+    const struct message_writer writer = {to, language, NULL};
+    if (finding->passed || finding->since_ns == TIME_NEVER)
+        return;
+
+    if (finding->cause)
+        brief_cause_add(to, run, finding, language);
+    else if (run->oom_process[0] && run->oom_ns <= requirement->check_ns)
+        append_out_of_memory(&writer, run);
+    else if (finding->deliveries.is_known)
+        delivery_cause_append(&writer, &finding->deliveries);
+    else if (finding->is_idle)
+        WRITE_MESSAGE(&writer, "No user was served, so the test could not check this requirement.",
+                      "처리된 요청이 없어 이 요구 사항을 검증할 수 없습니다.", NULL);
 }
 
 void brief_explain_failure(const struct brief *brief, struct brief_result *result,
                            uint32_t requirement)
 {
     const struct brief_finding *finding = &result->requirements[requirement];
-    const struct brief_run *run = &result->runs[finding->run];
-    for (unsigned i = 0; i < LANGUAGES; i++) {
-        const struct message_writer writer = {&TEXT_CLEARED(result->causes[requirement][i]),
-                                              (enum language)i, NULL};
-        if (finding->passed || finding->since_ns == TIME_NEVER)
-            continue;
-        if (finding->cause)
-            brief_cause_add(writer.to, run, finding, writer.language);
-        else if (run->oom_process[0] && run->oom_ns <= brief->requirements[requirement].check_ns)
-            append_out_of_memory(&writer, run);
-        else if (finding->deliveries.is_known)
-            delivery_cause_append(&writer, &finding->deliveries);
-        else if (finding->is_idle)
-            WRITE_MESSAGE(&writer,
-                          "No user was served, so the trial could not test this requirement.",
-                          "처리된 요청이 없어 이 요구 사항을 검증할 수 없습니다.", NULL);
-    }
+    for (enum language language = 0; language < LANGUAGES; language++)
+        brief_recorded_cause_add(&TEXT_CLEARED(result->causes[requirement][language]),
+                                 &brief->requirements[requirement], &result->runs[finding->run],
+                                 finding, language);
 }
 
 const char *brief_failure_reason(const struct brief *brief, const struct brief_result *result,
@@ -282,11 +306,24 @@ static const struct subject *subject_of(const struct brief_requirement *requirem
     return NULL;
 }
 
+static void append_recovery(struct text *to, uint64_t recovery_ns, enum language language)
+{
+    if (recovery_ns == TIME_NEVER)
+        text_add(to, tr(language, "never", "끝내 안 됨"));
+    else
+        text_printf(to, tr(language, "%u s", "%u초"), (unsigned)(recovery_ns / SECOND_NS));
+}
+
 void brief_measured_cell_add(struct text *to, const struct brief_requirement *requirement,
                              const struct brief_finding *finding, enum language language)
 {
     const struct subject *subject = subject_of(requirement);
     char value[80] = "", figure[80] = "";
+    if (requirement->within_ns) {
+        append_recovery(to, finding->recovery_ns, language);
+        return;
+    }
+
     brief_measured_add(&TEXT(value), requirement, finding, language);
     append_localized_value(&TEXT(figure), value, language);
 
@@ -330,6 +367,11 @@ void brief_finding_add(struct text *to, const struct brief *brief,
         text_add_decimal(&TEXT(since), (int64_t)(run->now_ns / MS_NS), 3);
         WRITE_MESSAGE(&writer, "Every server had failed at {0} s, so the trial stopped.",
                       "{0}초에 모든 서버가 다운되어 테스트를 중단했습니다.", since);
+        return;
+    }
+    if (brief->requirements[requirement].within_ns) {
+        append_recovery(&TEXT(measured), finding->recovery_ns, language);
+        WRITE_MESSAGE(&writer, "Time needed: {0}.", "걸린 시간: {0}.", measured);
         return;
     }
     brief_measured_add(&TEXT(measured), &brief->requirements[requirement], finding, language);

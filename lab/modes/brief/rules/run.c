@@ -31,6 +31,8 @@ struct running_trial {
     uint64_t sampled_ns, sampled_events;
     struct watch watches[BRIEF_MAX_REQUIREMENTS];
     struct delivery_tally tallies[BRIEF_MAX_REQUIREMENTS];
+    struct recovery recoveries[BRIEF_MAX_REQUIREMENTS];
+    struct blame_tally blames[BRIEF_MAX_REQUIREMENTS];
     struct cause_finder *causes; /* NULL unless the brief has levels. */
     bool has_served;             /* A client has had a response or a long-lived connection. */
     uint32_t server_count;
@@ -160,10 +162,14 @@ static void run_stop_early(struct running_trial *trial)
     struct brief_run *run = trial->run;
     run->done = run->stopped_early = true;
     run->failing_since_ns = run->oom_ns;
-    for (uint32_t i = 0; i < trial->brief->requirement_count; i++)
-        if (trial->brief->requirements[i].trial == run->trial &&
-            trial->brief->requirements[i].check_ns > run->now_ns)
-            trial->findings[i] = (struct brief_finding){.since_ns = run->oom_ns};
+    for (uint32_t i = 0; i < trial->brief->requirement_count; i++) {
+        if (trial->brief->requirements[i].trial != run->trial ||
+            trial->brief->requirements[i].check_ns <= run->now_ns)
+            continue;
+        trial->findings[i] =
+            (struct brief_finding){.since_ns = run->oom_ns, .recovery_ns = TIME_NEVER};
+        blame_memory(run, &trial->findings[i].blame);
+    }
 }
 
 /* A limit on failures or losses proves nothing about a design that did no work. */
@@ -172,8 +178,8 @@ static void run_fail_idle_requirements(struct running_trial *trial)
     for (uint32_t i = 0; i < trial->brief->requirement_count; i++) {
         const struct brief_requirement *requirement = &trial->brief->requirements[i];
         if (requirement->trial == trial->run->trial && trial->findings[i].passed)
-            trial->findings[i] =
-                (struct brief_finding){.is_idle = true, .since_ns = requirement->check_ns};
+            trial->findings[i] = (struct brief_finding){
+                .is_idle = true, .since_ns = requirement->check_ns, .recovery_ns = TIME_NEVER};
     }
 }
 
@@ -203,29 +209,44 @@ static void sample_requirement(struct world *world, const struct watch *watch,
         finding->since_ns = world->now_ns;
 }
 
-static void sample_cause(struct running_trial *trial, uint32_t index)
+static void run_sample_requirement(struct running_trial *trial, uint32_t index)
 {
     const struct brief_requirement *requirement = &trial->brief->requirements[index];
+    const struct watch *watch = &trial->watches[index];
     struct brief_finding *finding = &trial->findings[index];
-    const uint64_t now_ns = trial->world->now_ns;
-    const bool counts_from_mark = trial->watches[index].terms[0].form == METRIC_SINCE;
-    const bool has_failed = now_ns == requirement->check_ns && !finding->passed;
+    struct world *world = trial->world;
+    const bool is_counted = world->now_ns > requirement->from_ns;
+    const bool is_last = world->now_ns == requirement->check_ns;
+    const bool counts_from_mark = watch->terms[0].form == METRIC_SINCE;
+    bool needs_cause = false;
 
-    if (trial->causes) {
-        if (has_failed)
-            cause_finder_explain(trial->causes, trial->world, requirement, counts_from_mark,
-                                 finding);
-        return;
+    /* A goal with a time limit is explained while it fails, because it may still recover late. */
+    if (requirement->within_ns) {
+        needs_cause =
+            recovery_sample(&trial->recoveries[index], requirement, watch, world, finding) &&
+            world->now_ns >= requirement->fault_ns + requirement->within_ns;
+    } else if (is_counted) {
+        sample_requirement(world, watch, finding);
+        needs_cause = is_last && !finding->passed;
     }
 
-    delivery_tally_sample(&trial->tallies[index], trial->world,
-                          !counts_from_mark || now_ns > requirement->from_ns);
-    if (has_failed)
+    if (is_counted)
+        blame_tally_sample(&trial->blames[index], watch, world, finding);
+    if (!trial->causes)
+        delivery_tally_sample(&trial->tallies[index], world, !counts_from_mark || is_counted);
+    else if (needs_cause)
+        cause_finder_explain(trial->causes, world, requirement, counts_from_mark, finding);
+    if (!is_last || finding->passed)
+        return;
+
+    if (!trial->causes)
         delivery_tally_explain(&trial->tallies[index], finding);
+    blame_tally_explain(&trial->blames[index], watch, world, trial->run, finding);
 }
 
 static void sample_requirements(struct running_trial *trial)
 {
+    const struct brief *brief = trial->brief;
     uint64_t now_ns = trial->world->now_ns;
     if (now_ns == trial->sampled_ns)
         return;
@@ -233,16 +254,24 @@ static void sample_requirements(struct running_trial *trial)
     trial->sampled_events = trial->world->events;
     trial->run->failing_since_ns = TIME_NEVER;
     run_sample_service(trial);
-    for (uint32_t i = 0; i < trial->brief->requirement_count; i++) {
-        const struct brief_requirement *requirement = &trial->brief->requirements[i];
-        if (requirement->trial != trial->run->trial)
+
+    for (uint32_t i = 0; i < brief->requirement_count; i++) {
+        if (brief->requirements[i].trial != trial->run->trial)
             continue;
-        if (now_ns > requirement->from_ns && now_ns <= requirement->check_ns)
-            sample_requirement(trial->world, &trial->watches[i], &trial->findings[i]);
-        sample_cause(trial, i);
+        if (now_ns <= brief->requirements[i].check_ns)
+            run_sample_requirement(trial, i);
         if (trial->findings[i].since_ns < trial->run->failing_since_ns)
             trial->run->failing_since_ns = trial->findings[i].since_ns;
     }
+
+    for (uint32_t i = 0; i < brief->requirement_count; i++) {
+        const struct brief_requirement *goal = &brief->requirements[i];
+        if (goal->trial == trial->run->trial && goal->within_ns && !goal->continues_goal &&
+            now_ns == goal->check_ns)
+            recovery_finish_goal(brief, i, trial->recoveries, trial->findings);
+    }
+    if (trial->causes)
+        cause_finder_sample(trial->causes, trial->world);
 }
 
 /* Samples the requirements before the `mark` or `run` command that follows them. */

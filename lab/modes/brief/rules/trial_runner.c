@@ -1,6 +1,7 @@
 /* Executes all runs of a design, either in threads or in time slices. Both give the same result. */
 #include "lab/modes/brief/rules/internal.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -9,7 +10,7 @@
 
 #define REASON_BYTES 512
 
-struct outcome {
+struct run_outcome {
     struct brief_finding findings[BRIEF_MAX_REQUIREMENTS];
     char reason[REASON_BYTES]; /* The reason if the run was rejected. */
 };
@@ -17,17 +18,6 @@ struct outcome {
 struct brief_worker {
     uint32_t index;
     struct running_trial *trial; /* NULL between runs. */
-};
-
-struct brief_trying {
-    const struct brief *brief;
-    struct brief_result *result;
-    enum language language;
-    uint64_t seed;
-    char *script;
-    struct outcome *outcomes; /* One for each run. */
-    struct runner *runner;
-    const char *rejection; /* The reason for the first rejected run, or NULL. */
 };
 
 static bool trial_targets_kind(const struct brief_trial *trial, const struct kind *kind)
@@ -80,15 +70,33 @@ static void plan_trial(struct brief_result *result, const struct brief *brief, u
     }
 }
 
-/* A level's own trials come first, because they are the likeliest to fail. */
+uint32_t brief_order_trials(const struct brief *brief, uint32_t level,
+                            uint32_t trials[BRIEF_MAX_TRIALS])
+{
+    uint32_t count = 0;
+    for (int is_earlier = 0; is_earlier <= 1; is_earlier++)
+        for (uint32_t i = 0; i < brief->trial_count; i++)
+            if (brief_trial_applies(&brief->trials[i], level) &&
+                (brief->trials[i].first_level < level) == is_earlier)
+                trials[count++] = i;
+    return count;
+}
+
 static void plan_runs(struct brief_result *result, const struct brief *brief,
                       const struct world *world, uint64_t changes)
 {
-    for (int is_earlier = 0; is_earlier <= 1; is_earlier++)
-        for (uint32_t i = 0; i < brief->trial_count; i++)
-            if (brief_trial_applies(&brief->trials[i], result->level) &&
-                (brief->trials[i].first_level < result->level) == is_earlier)
-                plan_trial(result, brief, i, world, changes);
+    uint32_t trials[BRIEF_MAX_TRIALS];
+    const uint32_t count = brief_order_trials(brief, result->level, trials);
+    for (uint32_t i = 0; i < count; i++)
+        plan_trial(result, brief, trials[i], world, changes);
+}
+
+static bool finding_is_worse(const struct brief_requirement *requirement,
+                             const struct brief_finding *a, const struct brief_finding *b)
+{
+    if (requirement->within_ns)
+        return a->recovery_ns > b->recovery_ns;
+    return requirement_value_is_worse(requirement, a->measured.number, b->measured.number);
 }
 
 /* Combines a requirement's findings from all runs. If its trial has no component to test, the
@@ -105,10 +113,8 @@ static struct brief_finding combine_findings(const struct brief_trying *evaluati
             continue;
         done = done && result->runs[i].done;
         if (!result->runs[i].done ||
-            (any &&
-             (!combined.passed ||
-              (finding->passed && !requirement_value_is_worse(requirement, finding->measured.number,
-                                                              combined.measured.number)))))
+            (any && (!combined.passed ||
+                     (finding->passed && !finding_is_worse(requirement, finding, &combined)))))
             continue;
         combined = *finding;
         combined.run = i;
@@ -198,7 +204,7 @@ static bool trial_step(void *user, void *state, uint64_t max_events)
 {
     const struct brief_trying *evaluation = user;
     struct brief_worker *worker = state;
-    struct outcome *outcome = &evaluation->outcomes[worker->index];
+    struct run_outcome *outcome = &evaluation->outcomes[worker->index];
     const struct message_writer writer = {&TEXT(outcome->reason), evaluation->language, NULL};
     if (!worker->trial)
         worker->trial =
@@ -247,6 +253,15 @@ enum brief_step brief_evaluation_step(struct brief_trying *evaluation, uint64_t 
     return update_brief_result(evaluation, error_text);
 }
 
+bool brief_evaluation_finish(struct brief_trying *evaluation, unsigned jobs,
+                             struct text *error_text)
+{
+    assert(!evaluation->runner);
+    evaluation->runner = runner_open(&trial_ops, evaluation, jobs);
+    runner_run(evaluation->runner, NULL);
+    return update_brief_result(evaluation, error_text) == BRIEF_DONE;
+}
+
 struct brief_finding brief_evaluation_get_finding(const struct brief_trying *evaluation,
                                                   uint32_t run, uint32_t requirement)
 {
@@ -274,9 +289,7 @@ bool brief_evaluate(const struct brief *brief, const char *design,
         brief_evaluation_open(brief, design, options, result, error_text);
     if (!evaluation)
         return false;
-    evaluation->runner = runner_open(&trial_ops, evaluation, options->jobs);
-    runner_run(evaluation->runner, NULL);
-    bool done = update_brief_result(evaluation, error_text) == BRIEF_DONE;
+    bool done = brief_evaluation_finish(evaluation, options->jobs, error_text);
     brief_evaluation_close(evaluation);
     return done;
 }

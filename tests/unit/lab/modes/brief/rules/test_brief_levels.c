@@ -125,6 +125,15 @@ static void changes_choose_the_lines_of_the_world(void **state)
     brief_close(brief);
 }
 
+static void append_report(struct text *to, const struct brief *brief, uint64_t changes)
+{
+    const struct brief_options options = {.level = 1, .changes = changes};
+    struct brief_trying *evaluation = brief_evaluation_open(brief, NULL, &options, &result, to);
+    assert_true(brief_evaluation_finish(evaluation, 1, to));
+    levels_append_report(to, evaluation, LANGUAGE_EN);
+    brief_evaluation_close(evaluation);
+}
+
 static void a_run_decides_the_verdict_and_the_cause(void **state)
 {
     (void)state;
@@ -133,8 +142,9 @@ static void a_run_decides_the_verdict_and_the_cause(void **state)
     char report[512] = "";
     assert_false(evaluate(brief, 0));
     assert_ptr_equal(result.requirements[0].cause, &brief->levels->causes[1]);
-    levels_append_report(&TEXT(report), brief, &result, LANGUAGE_EN);
-    assert_non_null(strstr(report, " lost (db)\n"));
+    append_report(&TEXT(report), brief, 0);
+    assert_non_null(strstr(report, " (db)\n  FAIL   "));
+    assert_non_null(strstr(report, " lost\n"));
     assert_non_null(strstr(report, " were only in the memory of db."));
     assert_true(evaluate(brief, AOF));
 
