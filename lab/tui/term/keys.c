@@ -37,6 +37,7 @@ static void append_to_paste(const struct output *output, const struct key *key)
 
 static void give(const struct output *output, const struct key *key)
 {
+    output->keys->follows_pasted_cr &= key->code == KEY_CODE_ENTER;
     if (output->keys->pasting)
         append_to_paste(output, key);
     else
@@ -82,6 +83,12 @@ static void give_text(const struct output *output, const unsigned char *bytes, s
 
 static void give_byte(const struct output *output, unsigned char byte)
 {
+    /* In a paste, CRLF is one line break. */
+    const bool ends_crlf = byte == '\n' && output->keys->follows_pasted_cr;
+    output->keys->follows_pasted_cr = byte == '\r' && output->keys->pasting;
+    if (ends_crlf)
+        return;
+
     if (byte == '\r' || byte == '\n') {
         give_code(output, KEY_CODE_ENTER);
     } else if (byte == '\t') {
@@ -188,6 +195,7 @@ static void end_paste(struct keys *keys, const struct output *output)
         .code = KEY_CODE_PASTE, .pasted = true, .text = keys->paste, .length = keys->paste_length};
     bool deliver = keys->pasting && !keys->paste_refused;
     keys->pasting = keys->ending = keys->unmarked = keys->paste_refused = false;
+    keys->follows_pasted_cr = false;
     keys->paste_length = 0;
     if (deliver)
         give(output, &paste);

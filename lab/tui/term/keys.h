@@ -65,7 +65,7 @@ struct key {
 struct keys {
     unsigned char held[32];
     size_t count;
-    bool pasting;
+    bool pasting, follows_pasted_cr;
     /* Set by a reader of a terminal, which may pass on an end mark inside a paste, or mark no paste
      * at all: a paste then lasts until nothing more comes (keys_flush). */
     bool wary;

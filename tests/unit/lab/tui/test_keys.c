@@ -298,6 +298,23 @@ static void what_is_pasted_is_no_key(void **state)
     assert_memory_equal(got.keys[1].text, "q\n", 2);
 }
 
+static void pasted_crlf_is_one_line_break(void **state)
+{
+    (void)state;
+    static const char bytes[] = "\033[200~a\r\nb\r\n\r\nc\r\rd\r한\n\n\033[201~";
+    static const char text[] = "a\nb\n\nc\n\nd\n한\n\n";
+    for (size_t split = 0; split < sizeof bytes; split++) {
+        struct got got = {.count = 0};
+        struct keys keys = {.count = 0};
+        keys_feed(&keys, bytes, split, keep, &got);
+        keys_feed(&keys, bytes + split, sizeof bytes - 1 - split, keep, &got);
+
+        assert_int_equal(got.count, 1);
+        assert_int_equal(got.keys[0].length, sizeof text - 1);
+        assert_memory_equal(got.keys[0].text, text, sizeof text - 1);
+    }
+}
+
 static void a_paste_of_any_size_is_one_event(void **state)
 {
     (void)state;
@@ -338,6 +355,7 @@ int main(void)
         cmocka_unit_test(syllables_are_text_and_flagged),
         cmocka_unit_test(an_escape_waits_for_the_rest_until_it_is_flushed),
         cmocka_unit_test(what_is_pasted_is_no_key),
+        cmocka_unit_test(pasted_crlf_is_one_line_break),
         cmocka_unit_test(a_paste_of_any_size_is_one_event),
         cmocka_unit_test(half_a_syllable_waits_without_a_limit),
         cmocka_unit_test(every_split_gives_the_same_keys),
