@@ -190,7 +190,7 @@ static void content_can_be_opened_by_name(void **state)
     assert_shell(2, "$o --lang ko lesson", "시나리오, 파일이 없습니다. 목록은 `outage list`로");
     assert_shell(2, "$o run lessons/slots", "did you mean `slots`?"); /* Its folder is 06-slots. */
     assert_shell(2, "$o run data", "it is a directory");
-    assert_shell(0, "echo | $o --plain no-login | head -2", "Nobody can log in.");
+    assert_shell(0, "echo | $o --plain no-login | head -2", "Logins hang, and then fail.");
 }
 
 /* The commands that `new` prints work as printed, in a folder that had no lessons. */
@@ -258,7 +258,7 @@ static void a_copied_binary_has_all_its_content(void **state)
                  "cd x/1/2/3 && ./outage run shop --until 1s --quiet && printf ']\\n\\n' | "
                  "./outage --plain plug",
                  "3/7 Guess");
-    assert_shell(0, "cd x/1/2/3 && echo | ./outage --plain no-login", "log in");
+    assert_shell(0, "cd x/1/2/3 && echo | ./outage --plain no-login", "Logins hang");
     assert_shell(
         0,
         "cd x/1/2/3 && ./outage new brief mine && ./outage check --seeds 1 briefs/mine handshake",
