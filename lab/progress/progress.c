@@ -52,6 +52,19 @@ bool progress_takes(const struct progress *progress)
     return progress && progress->writable;
 }
 
+bool progress_test_write(struct progress *progress)
+{
+    char statement[48] = "";
+    if (!store_begin(progress))
+        return false;
+
+    text_printf(&TEXT(statement), "PRAGMA application_id=%d", STORE_APPLICATION);
+    const int code = sqlite3_exec(progress->db, statement, NULL, NULL, NULL);
+    if (code != SQLITE_OK)
+        store_failed(progress, code);
+    return store_end(progress, code == SQLITE_OK);
+}
+
 bool progress_reads(const struct progress *progress)
 {
     return progress && (progress->db || progress->trouble == TROUBLE_NONE);
@@ -62,6 +75,11 @@ const char *progress_path(const struct progress *progress)
     return progress ? progress->path : "";
 }
 
+bool progress_has_words(const struct progress *progress)
+{
+    return progress && progress->trouble != progress->told;
+}
+
 bool progress_words(struct progress *progress, enum language language, struct text *text)
 {
     static const char *const words[TROUBLE_COUNT][2] = {
@@ -70,7 +88,7 @@ bool progress_words(struct progress *progress, enum language language, struct te
 #include "lab/progress/troubles.def"
 #undef TROUBLE
     };
-    if (!progress || progress->trouble == progress->told)
+    if (!progress_has_words(progress))
         return false;
     progress->told = progress->trouble;
     text_clear(text);

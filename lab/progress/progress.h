@@ -37,11 +37,14 @@ void progress_close(struct progress *progress);
 /* What a person has to be told about the file (one sentence), since the last call: it is told once.
  * False when there is nothing to say. */
 bool progress_words(struct progress *progress, enum language language, struct text *text);
+bool progress_has_words(const struct progress *progress); /* progress_words would return true. */
 /* Makes progress_words return its sentence again, for a loss that the user must not miss. */
 void progress_repeat_words(struct progress *progress);
 /* Prints that sentence on standard error. Returns false if there is none. */
 bool progress_print_words(struct progress *progress, enum language language);
 bool progress_takes(const struct progress *progress); /* what is written now would be kept */
+/* Writes to the file without changing a record, which is the only way to notice a full disk. */
+bool progress_test_write(struct progress *progress);
 bool progress_reads(const struct progress *progress); /* no file that is there stays unread */
 const char *progress_path(const struct progress *progress);
 
@@ -210,6 +213,13 @@ bool progress_call(struct progress *progress, const struct saved_call *call, con
 /* Of one incident (NULL: of all), the newest first.  Returns how many there are. */
 uint32_t progress_calls(struct progress *progress, const char *incident, struct saved_call *to,
                         uint32_t most);
+
+/* Stores the pass of a drill or an incident. It is marked as long as every pass has needed hints.
+ */
+bool progress_drill_pass(struct progress *progress, const char *drill, bool used_hints,
+                         uint64_t now_ms);
+/* Returns whether it has been passed. */
+bool progress_drill_find(struct progress *progress, const char *drill, bool *used_hints);
 
 /* --- designs for a brief ---------------------------------------------------------------------- */
 

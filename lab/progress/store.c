@@ -37,8 +37,10 @@ static const char *reason(struct progress *progress, int code)
                                                             : sqlite3_errstr(code);
 }
 
+/* Each lost write is reported, because the next key may have cleared the earlier warning. */
 void store_failed(struct progress *progress, int code)
 {
+    progress->told = TROUBLE_NONE;
     switch (code & 0xff) {
     case SQLITE_BUSY:
     case SQLITE_LOCKED:

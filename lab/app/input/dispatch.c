@@ -3,25 +3,22 @@
 
 #include "lab/app/clock/task.h"
 #include "lab/app/input/keys.h"
+#include "lab/app/model/origin.h"
 
-/* A screen that was not opened from home returns to where it was opened. */
+/* A table binds Esc to keys_home if it leaves the screen. It then leads to the screen's origin. */
 static void redirect_escape(struct action *action, const struct model *model)
 {
     if (action->call != keys_home || action_key(action).code != KEY_CODE_ESCAPE)
         return;
 
-    const struct listener *listener;
-    for (unsigned next = 0; (listener = listener_next(model, &next)) != NULL;) {
-        const struct action *replacement =
-            listener->redirect_escape ? listener->redirect_escape(model) : NULL;
-        if (!replacement)
-            continue;
-        struct action redirected = *replacement;
-        redirected.line = action->line;
-        redirected.group = action->group;
-        *action = redirected;
+    const struct words *label = origin_get_label(model);
+    if (!label)
         return;
-    }
+
+    action->call = keys_leave;
+    action->says = NULL;
+    for (enum language language = 0; language < LANGUAGES; language++)
+        action->words[language] = label->in[language];
 }
 
 static void add_bindings(struct actions *actions, const struct model *model,

@@ -12,6 +12,7 @@
 #include "lab/app/clock/slow.h"
 #include "lab/app/diagram/system.h"
 #include "lab/app/compare/twins.h"
+#include "lab/app/model/origin.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
 #include "lab/tui/term/host.h"
@@ -273,7 +274,14 @@ static const struct action unlisted_steps[] = {
 const struct action select_keys[] = {ARROW_KEYS("select", "선택"), {0}};
 const struct action scroll_keys[] = {ARROW_KEYS("scroll", "스크롤"), {0}};
 
-const struct action escape_keys[] = {{"Esc", ON_LINE, {"back", "뒤로"}, .call = model_back}, {0}};
+static void keys_close_screen(struct model *model)
+{
+    model_back(model);
+    origin_return(model, NULL);
+}
+
+const struct action escape_keys[] = {{"Esc", ON_LINE, {"back", "뒤로"}, .call = keys_close_screen},
+                                     {0}};
 
 static bool switch_tab(struct model *model, const struct key *key)
 {
@@ -315,6 +323,14 @@ void keys_home(struct model *model)
         if (to->holds && to->holds(model))
             return;
     model_home(model);
+}
+
+void keys_leave(struct model *model)
+{
+    const struct screen *screen = model->screen;
+    const uint32_t depth = model->depth;
+    keys_home(model);
+    origin_return(model, model->depth > depth ? screen : NULL);
 }
 
 void keys_quit(struct model *model)

@@ -31,7 +31,8 @@ void keys_slow(struct model *model);
 void keys_open_selected(struct model *model); /* Opens the screen of the selected component. */
 void keys_help(struct model *model);
 void keys_language(struct model *model); /* Switches to the other language and remembers it. */
-void keys_home(struct model *model); /* Goes home, unless a screen has to ask something first. */
+void keys_home(struct model *model);  /* Goes home, unless a screen has to ask something first. */
+void keys_leave(struct model *model); /* Does the same, but goes on to the screen's origin. */
 void keys_quit(struct model *model);
 void keys_leave_field(struct model *model);
 bool keys_can_go_back(const struct model *model);

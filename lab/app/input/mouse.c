@@ -215,4 +215,5 @@ void mouse_handle_input(struct model *model, const struct canvas *canvas, const 
                    tr(model->language,
                       "To select text, hold Shift while you drag, or start with --no-mouse.",
                       "글자를 선택하려면 Shift를 누른 채 드래그하세요. 마우스 끄기: --no-mouse"));
+    update_finish(model);
 }

@@ -9,9 +9,11 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/input/paste.h"
 #include "lab/app/input/timeline_drag.h"
+#include "lab/app/model/origin.h"
 #include "lab/app/model/screens.h"
 #include "lab/app/clock/task.h"
 #include "lab/app/input/prompt.h"
+#include "lab/app/open/save_warning.h"
 #include "lab/session/shell.h"
 #include "sim/engine/ascii.h"
 
@@ -154,11 +156,15 @@ static void keys_ahead(struct model *model)
     }
 }
 
-void update_key(struct model *model, const struct key *key)
+void update_finish(struct model *model)
 {
-    model->redraw = true;
-    model->trouble[0] = 0;
-    NOTIFY_LISTENERS(model, tick, model);
+    origin_update(model);
+    NOTIFY_LISTENERS(model, after_update, model);
+    save_warning_update(model);
+}
+
+static void update_handle_key(struct model *model, const struct key *key)
+{
     if (key->code == KEY_CODE_PASTE) {
         paste_receive(model, key);
         return;
@@ -172,6 +178,16 @@ void update_key(struct model *model, const struct key *key)
     /* What a key did may have changed the screen after something could not be kept. */
     if (model->trouble[0] && !model->message[0])
         model_tell(model, "%s", model->trouble);
+}
+
+void update_key(struct model *model, const struct key *key)
+{
+    model->redraw = true;
+    model->trouble[0] = 0;
+    origin_update(model);
+    NOTIFY_LISTENERS(model, tick, model);
+    update_handle_key(model, key);
+    update_finish(model);
 }
 
 /* The mouse reads the canvas. Scrolling and paging read scroll_most. */
@@ -219,6 +235,7 @@ void update_time(struct model *model, uint64_t elapsed_ns)
         model->drive.since_look_ns += elapsed_ns;
     drive_time(model, elapsed_ns);
     NOTIFY_LISTENERS(model, time, model, elapsed_ns);
+    update_finish(model);
 }
 
 bool update_work(struct model *model)

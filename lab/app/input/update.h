@@ -12,6 +12,9 @@
 bool update_is_too_small(const struct model *model);        /* for the open screen */
 bool update_can_leave_too_small(const struct model *model); /* Home would fit. */
 void update_key(struct model *model, const struct key *key);
+/* Follows up on any change of the screen: it stores the position on the learning path, and warns if
+ * work cannot be saved. update_key and update_time end with it. */
+void update_finish(struct model *model);
 /* Returns true if the key's effect can depend on what was rendered last. Rendering is expensive, so
  * the other keys of a burst are handled without it. */
 bool update_needs_layout(struct model *model, const struct key *key);

@@ -19,6 +19,8 @@
 #define MODE_CHECK(function) (function)
 #endif
 
+struct path_position;
+
 /* The content that is being opened. */
 struct mode_target {
     const char *name; /* As the user typed it. */
@@ -78,6 +80,11 @@ struct mode {
     void (*append_title)(struct text *to, const struct model *model);
     /* Moves to the address without leaving the screen. Returns false if it leads elsewhere. */
     bool (*follow_address)(struct model *model, const struct address *address);
+    /* Describes where on the learning path the screen is. Returns false if it is not on the path.
+     */
+    bool (*get_position)(struct path_position *position, const struct model *model);
+    /* Moves the screen, which has just been opened for that step, to a stored position. */
+    void (*restore_position)(struct model *model, const struct path_position *position);
     /* Called before an address replaces whichever screen is open. */
     void (*prepare_to_leave)(struct model *model);
 };

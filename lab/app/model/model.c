@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "lab/app/model/origin.h"
 #include "lab/app/model/screens.h"
 #include "lab/app/model/variants.h"
 
@@ -52,6 +53,7 @@ void model_show(struct model *model, const struct screen *screen)
 
 void model_show_first(struct model *model, const struct screen *screen)
 {
+    origin_push_stack(model);
     model->depth = 0;
     model->screen = model->screens[0];
     model_show(model, screen);

@@ -23,6 +23,8 @@ enum {
     SHOWS_DETAIL = 1 << 3,     /* The details of something. Esc goes back. */
     SHOWS_LESSONS = 1 << 4,    /* The list of lessons. */
     SHOWS_WORK = 1 << 5,       /* Any screen except a menu. */
+    SHOWS_TAB = 1 << 6,        /* One of the tabs beside home. */
+    SHOWS_SAVED_WORK = 1 << 7, /* Work that is stored, so the screen warns if that would fail. */
     /* An always-open field that gets Ctrl-C, and letters typed over an answer. */
     SHOWS_SHELL = 1 << 8,
     SHOWS_PHONE = 1 << 11,      /* It also works from 40x28. */
@@ -65,8 +67,8 @@ struct listener {
     bool (*rejects_command)(struct model *model, const char *line);
     bool (*intercept_command)(struct model *model, const char *line);
     void (*after_command)(struct model *model, const char *line);
-    /* Returns the action that replaces the Esc that would go home, or NULL. */
-    const struct action *(*redirect_escape)(const struct model *model);
+    /* Called after each key, click, frame and line of --plain. */
+    void (*after_update)(struct model *model);
     /* `extract_error` returns true if a pasted text has an error message, and writes a query in
      * either case. `search` shows the results for the text of the model's field. */
     bool (*extract_error)(struct field *query, const char *text);
@@ -97,6 +99,8 @@ struct screen {
     size_t bytes;     /* The size of its state (screen_state), or 0 if it has none. */
     unsigned shows;
     enum back_target back;
+    /* Esc returns to a list that has this label from whatever was opened there (origin.h). */
+    struct words origin_label;
     void (*draw)(const struct model *model, struct canvas *canvas);
     /* Draws only its picture, for the card on home. May be NULL. */
     void (*draw_preview)(const struct model *model, struct canvas *canvas);

@@ -13,8 +13,10 @@
 #include "lab/app/history/rooms.h"
 #include "lab/app/history/trails.h"
 #include "lab/app/model/guide.h"
+#include "lab/app/model/origin.h"
 #include "lab/app/model/screens.h"
 #include "lab/app/open/linked_run.h"
+#include "lab/app/open/save_warning.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/app/snapshot/variant_snapshots.h"
 #include "lab/session/language/text_file.h"
@@ -270,6 +272,8 @@ void model_show_sandbox(struct model *model, struct sandbox_visit *visit, const 
 
 void model_home(struct model *model)
 {
+    origin_push_stack(model);
+    save_warning_reset(model);
     NOTIFY_LISTENERS(model, left, model);
     model_close_session(model);
     model->depth = 0;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "lab/app/model/guide.h"
+#include "lab/app/input/update.h"
 #include "lab/app/plain/plain_say.h"
 #include "lab/session/console.h"
 #include "lab/tui/term/stdin_reader.h"
@@ -122,6 +123,7 @@ enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigne
 {
     bool accepts_commands = (offers & PLAIN_AT_COMMANDS) != 0;
     for (;;) {
+        update_finish(model);
         plain_print_save_failure(model);
         model->message[0] = 0;
         const char *prompt = session_program_prompt(model->session);

@@ -34,6 +34,7 @@ static void after_update(struct screen_loop *screen)
         if (screen->updated)
             screen->updated(screen);
     } while (paste_run_line(&screen->model));
+    update_finish(&screen->model);
     if (screen->model.quit)
         loop_stop(screen->loop, 0);
     loop_want_frames(screen->loop, needs_frames(screen));

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lab/app/open/save_warning.h"
 #include "lab/course/path/path.h"
 
 _Static_assert(DRILLS_MAX <= PATH_KIND_STEPS, "each drill can be a step");
@@ -66,7 +67,7 @@ void home_mark_drill_passed(struct model *model, uint32_t index)
     drills->is_passed[index] = true;
     if (!path_store_result_text(model, &result, result.words)) {
         progress_repeat_words(model->progress);
-        path_report_save_failure(model);
+        save_warning_report(model);
     }
     if (home_of(model)->cursor == path_make_step(PATH_DRILL, index))
         home_select(model, path_find_next(model, home_of(model)->cursor));

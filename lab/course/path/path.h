@@ -161,8 +161,6 @@ bool path_has_covered(const struct model *model, const struct lesson *lesson, co
 /* Stores a solo learner's guess in a built-in experiment. Only the first guess is kept. */
 void path_store_guess(struct model *model, const struct experiment *experiment,
                       const struct tour_guess *guess, int choice);
-/* Shows any new warning about the progress file. */
-void path_report_save_failure(struct model *model);
 /* Stores a tick, and tells the user if that fails. */
 void path_store_result(struct model *model, const struct saved_result *result);
 bool path_store_result_text(struct model *model, const struct saved_result *result,

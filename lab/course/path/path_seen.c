@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "lab/course/experiment/lesson_names.h"
+#include "lab/app/open/save_warning.h"
 #include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/topics.h"
 #include "lab/course/path/path_items.h"
@@ -136,21 +137,12 @@ bool path_has_covered(const struct model *model, const struct lesson *lesson, co
     return false;
 }
 
-void path_report_save_failure(struct model *model)
-{
-    char trouble[sizeof model->trouble] = "";
-    if (progress_words(model->progress, model->language, &TEXT(trouble))) {
-        memcpy(model->trouble, trouble, sizeof trouble);
-        model_tell(model, "%s", trouble);
-    }
-}
-
 bool path_store_result_text(struct model *model, const struct saved_result *result,
                             const char *text)
 {
     const bool is_stored =
         progress_result_text(model->progress, result, text, model->wall_ms ? model->wall_ms() : 0);
-    path_report_save_failure(model);
+    save_warning_report(model);
     return is_stored;
 }
 

@@ -158,11 +158,11 @@ static const struct action level_keys[] = {
      .shown = "[ ]"},
     {"]", UNLISTED, .step = level_open_neighbor, .by = 1},
     {"M", UNLISTED, .call = level_open_menu},
-    {"Esc", ON_LINE, {"list", "목록"}, .call = design_return_to_list},
+    {"Esc", ON_LINE, {"home", "홈"}, .call = keys_home},
     {0}};
 
 const struct screen level_screen = {.name = "level",
-                                    .shows = SHOWS_WORK | SHOWS_PHONE,
+                                    .shows = SHOWS_WORK | SHOWS_PHONE | SHOWS_SAVED_WORK,
                                     .back = TO_HOME,
                                     .draw = design_draw,
                                     .keys = level_keys,

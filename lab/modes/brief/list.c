@@ -307,8 +307,9 @@ static const struct action offers[] = {
 
 const struct screen briefs_screen = {.name = "briefs",
                                      .bytes = sizeof(struct briefs),
-                                     .shows = SHOWS_WORK | SHOWS_PHONE,
+                                     .shows = SHOWS_WORK | SHOWS_PHONE | SHOWS_TAB,
                                      .back = TO_HOME,
+                                     .origin_label = {{"list", "목록"}},
                                      .draw = draw,
                                      .keys = keys,
                                      .entry_keys = offers,

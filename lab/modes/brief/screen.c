@@ -64,12 +64,6 @@ void design_take_next_step(struct model *model)
         design_enter_stage(model, STAGE_CHANGE);
 }
 
-void design_return_to_list(struct model *model)
-{
-    model_home(model);
-    screen_enter(model, "briefs", 0);
-}
-
 static const char *design_name_play_key(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
@@ -245,12 +239,13 @@ static const struct action keys[] = {
      {"end the replay", "재생 종료"},
      .call = end_replay,
      .here = design_is_replaying},
-    {"Esc", ON_LINE, {"list", "목록"}, .call = design_return_to_list},
+    {"Esc", ON_LINE, {"home", "홈"}, .call = keys_home},
     {0}};
 
 const struct screen design_screen = {.name = "design",
                                      .bytes = sizeof(struct design),
-                                     .shows = SHOWS_COMPONENTS | SHOWS_CLOCK | SHOWS_WORK,
+                                     .shows = SHOWS_COMPONENTS | SHOWS_CLOCK | SHOWS_WORK |
+                                              SHOWS_SAVED_WORK,
                                      .back = TO_HOME,
                                      .draw = design_draw,
                                      .keys = keys,

@@ -171,7 +171,6 @@ bool design_offers_hint(const struct model *model);
 bool design_offers_reference(const struct model *model);
 void design_show_hint(struct model *model);
 void design_take_next_step(struct model *model);
-void design_return_to_list(struct model *model);
 extern const struct action design_replay_keys[], design_page_keys[];
 
 /* --- plain.c ---------------------------------------------------------------------------------- */

@@ -2,7 +2,6 @@
 #include "lab/modes/explore/screen.h"
 
 #include "lab/app/input/keys.h"
-#include "lab/app/input/sandbox_return.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/page.h"
 #include "lab/base/files/alloc.h"
@@ -258,13 +257,13 @@ static enum plain_way run_plain_experiment(struct model *model)
 
 static const struct action experiment_keys[] = {
     {.also = explore_screen_keys, .here = explore_is_shown},
-    {.also = list_return_keys},
     {"Esc", ON_LINE, {"home", "홈"}, .call = keys_home, .group = KEYS_GENERAL},
     {0}};
 
 const struct screen experiment_screen = {.name = "experiment",
                                          .bytes = sizeof(struct sandbox_visit),
-                                         .shows = SHOWS_EXPERIMENT | SHOWS_PHONE | SHOWS_WORK,
+                                         .shows = SHOWS_EXPERIMENT | SHOWS_PHONE | SHOWS_WORK |
+                                                  SHOWS_SAVED_WORK,
                                          .back = TO_HOME,
                                          .draw = draw_experiment,
                                          .keys = experiment_keys,

@@ -457,8 +457,9 @@ static const struct action offers[] = {
 
 const struct screen meeting_screen = {.name = "meeting",
                                       .bytes = sizeof(struct meeting),
-                                      .shows = SHOWS_PHONE,
+                                      .shows = SHOWS_PHONE | SHOWS_TAB | SHOWS_SAVED_WORK,
                                       .back = TO_HOME,
+                                      .origin_label = {{"leave", "나가기"}},
                                       .draw = agenda_draw,
                                       .keys = keys,
                                       .entry_keys = offers,

@@ -1,6 +1,8 @@
 /* Shows the answer to a question: its conclusion, its fix and its trade-off table, if it has one.
  */
 #include "lab/app/clock/drive.h"
+#include "lab/app/input/keys.h"
+#include "lab/app/model/origin.h"
 #include "lab/app/view/page.h"
 #include "lab/course/path/home_drills.h"
 #include "lab/modes/explore/story/story.h"
@@ -178,10 +180,10 @@ void meeting_return_to_why(struct model *model)
 }
 
 /* The key may arrive before the tick that would have stored the numbers. */
-static void leave_conclusion_for_home(struct model *model)
+static void leave_meeting_at_conclusion(struct model *model)
 {
     meeting_record_conclusion(model);
-    model_home(model);
+    keys_leave(model);
 }
 
 static bool shows_answer_table(const struct model *model)
@@ -229,11 +231,19 @@ static bool answer_has_drill(const struct model *model)
     return find_answer_drill(model) >= 0;
 }
 
-/* The meeting stays unfinished, so home offers to resume it at this answer. */
+static void return_from_answer_drill(struct model *model, uint64_t unused)
+{
+    (void)unused;
+    meeting_resume(model);
+}
+
+/* The meeting stays unfinished, so it resumes at this answer. */
 static void open_answer_drill(struct model *model)
 {
+    static const struct words label = {{"answer", "답변"}};
     const int drill = find_answer_drill(model);
     model_home(model);
+    origin_push(model, (struct screen_origin){.open = return_from_answer_drill, .label = &label});
     screen_enter(model, "drill", (uint64_t)drill);
 }
 
@@ -286,15 +296,18 @@ static const char *get_back_key_label(const struct model *model, uint32_t max_sc
                : NULL;
 }
 
-static const struct action answer_exit_keys[] = {
-    {"[",
-     IF_ROOM,
-     {"explain the run", "해설 보기"},
-     .call = meeting_return_to_why,
-     .here = answer_follows_run,
-     .says = get_back_key_label},
-    {"Esc", IN_HELP, {"leave", "나가기"}, .call = leave_conclusion_for_home, .group = KEYS_GENERAL},
-    {0}};
+static const struct action answer_exit_keys[] = {{"[",
+                                                  IF_ROOM,
+                                                  {"explain the run", "해설 보기"},
+                                                  .call = meeting_return_to_why,
+                                                  .here = answer_follows_run,
+                                                  .says = get_back_key_label},
+                                                 {"Esc",
+                                                  IN_HELP,
+                                                  {"leave", "나가기"},
+                                                  .call = leave_meeting_at_conclusion,
+                                                  .group = KEYS_GENERAL},
+                                                 {0}};
 
 static const struct action conclusion_keys[] = {
     {.also = explore_screen_keys, .here = explore_is_shown}, {.also = answer_exit_keys}, {0}};

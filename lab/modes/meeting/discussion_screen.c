@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
+#include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
@@ -59,7 +60,7 @@ static void go_past_discussion(struct model *model)
 static void leave_discussion(struct model *model)
 {
     discussion_keep_draft(model);
-    model_home(model);
+    keys_leave(model);
 }
 
 static void draw_discussion(const struct model *model, struct canvas *canvas)

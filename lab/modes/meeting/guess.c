@@ -106,7 +106,7 @@ static void show_hint(struct model *model)
 static void leave(struct model *model)
 {
     rounds_save(model);
-    keys_home(model);
+    keys_leave(model);
 }
 
 const struct action guess_entry_keys[] = {

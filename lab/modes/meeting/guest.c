@@ -409,7 +409,7 @@ static const struct action keys[] = {{.also = line_keys, .here = flow_active}, {
 
 const struct screen guest_screen = {.name = SHARE_TEXT_SCREEN,
                                     .bytes = sizeof(struct guest),
-                                    .shows = SHOWS_PHONE,
+                                    .shows = SHOWS_PHONE | SHOWS_SAVED_WORK,
                                     .back = TO_HOME,
                                     .draw = draw,
                                     .keys = keys};

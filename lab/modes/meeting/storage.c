@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/open/save_warning.h"
 #include "lab/base/files/alloc.h"
 #include "lab/modes/lesson/flow/save.h"
 #include "lab/modes/meeting/answers.h"
@@ -98,7 +99,7 @@ void store_start(struct model *model)
             progress_result_text(model->progress, &key, meeting->agenda.acts[i], wall_ms(model));
     }
     save_details(model, &meeting->agenda, meeting->started_ms);
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 static const struct saved_result plan_lessons_key = {
@@ -117,7 +118,7 @@ void store_plan(struct model *model)
     progress_result_text(model->progress, &plan_lessons_key, lessons, wall_ms(model));
     progress_result_text(model->progress, &plan_participants_key, participants, wall_ms(model));
     save_details(model, plan, 0);
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void load_plan(struct model *model)
@@ -142,7 +143,7 @@ void store_recaps(struct model *model)
     for (enum language language = 0; language < LANGUAGES; language++)
         recap_store(model->progress, &flow_of(model)->attempt, language, &record->recaps[language],
                     wall_ms(model));
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void meeting_save_numbers(struct model *model, uint32_t position, uint32_t answer,
@@ -150,7 +151,7 @@ void meeting_save_numbers(struct model *model, uint32_t position, uint32_t answe
 {
     conclusion_store_numbers(model->progress, attempt, answer,
                              &meeting_of(model)->records[position].numbers[answer], wall_ms(model));
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void meeting_save_conclusions(struct model *model, uint32_t position, uint32_t answer,
@@ -160,7 +161,7 @@ void meeting_save_conclusions(struct model *model, uint32_t position, uint32_t a
     for (enum language language = 0; language < LANGUAGES; language++)
         conclusion_store(model->progress, attempt, answer, language,
                          &record->conclusions[answer][language], wall_ms(model));
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void meeting_save_due_count(struct model *model)
@@ -168,7 +169,7 @@ void meeting_save_due_count(struct model *model)
     const struct meeting *meeting = meeting_of(model);
     conclusion_store_due_count(model->progress, &flow_of(model)->attempt,
                                agenda_count_answers(&meeting->agenda, meeting->at), wall_ms(model));
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void meeting_save_stage(struct model *model)
@@ -177,7 +178,7 @@ void meeting_save_stage(struct model *model)
     struct saved_result key = make_stage_key(meeting);
     key.number = meeting->stage * STAGE_FACTOR + meeting->stage_index;
     progress_result(model->progress, &key, wall_ms(model));
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void meeting_save_discussions(struct model *model)
@@ -185,7 +186,7 @@ void meeting_save_discussions(struct model *model)
     const struct meeting *meeting = meeting_of(model);
     discussions_store(model->progress, meeting->started_ms, &meeting->agenda.discussions,
                       wall_ms(model));
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void meeting_save_comparison(struct model *model, uint32_t index)
@@ -193,7 +194,7 @@ void meeting_save_comparison(struct model *model, uint32_t index)
     const struct lesson_record *record = &meeting_of(model)->records[meeting_of(model)->at];
     comparison_store(model->progress, &flow_of(model)->attempt, index, &record->comparisons[index],
                      wall_ms(model));
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void store_agenda(struct model *model)
@@ -208,7 +209,7 @@ void store_agenda(struct model *model)
     memcpy(saved.names, agenda->names, sizeof agenda->names);
     memcpy(saved.lessons, agenda->lessons, sizeof agenda->lessons);
     progress_agenda(model->progress, &saved, wall_ms(model));
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void store_finish(struct model *model)
@@ -217,7 +218,7 @@ void store_finish(struct model *model)
     struct saved_meeting saved = {.started_ms = meeting->started_ms, .ended_ms = wall_ms(model)};
     bool stored = progress_meeting(model->progress, &saved, wall_ms(model));
     meeting->number = stored ? progress_meetings(model->progress) : 0;
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void store_pause(struct model *model)
@@ -230,7 +231,7 @@ void store_pause(struct model *model)
         return;
     meeting->pauses[meeting->pause_count++] = pause;
     progress_pause(model->progress, &pause, meeting->now_ms);
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void meeting_save_takeaway_quietly(struct model *model, uint32_t person)
@@ -248,7 +249,7 @@ void meeting_save_takeaway_quietly(struct model *model, uint32_t person)
 void meeting_save_takeaway(struct model *model, uint32_t person)
 {
     meeting_save_takeaway_quietly(model, person);
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 bool store_note(struct model *model, const char *text)
@@ -258,7 +259,7 @@ bool store_note(struct model *model, const char *text)
         text_add(&TEXT(saved.lesson), flow_of(model)->lesson->id);
     text_add(&TEXT(saved.words), text);
     bool stored = progress_note(model->progress, &saved, wall_ms(model));
-    save_trouble(model);
+    save_warning_report(model);
     return stored;
 }
 
@@ -278,7 +279,7 @@ void store_run(struct model *model)
     if (fclose(file) == 0 && complete)
         progress_run(model->progress, &flow_of(model)->attempt, script, wall_ms(model));
     free(script);
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 static struct saved_result draft_key(const struct model *model, uint32_t person)
@@ -303,7 +304,7 @@ void meeting_save_draft_quietly(struct model *model, uint32_t person)
 void meeting_save_draft(struct model *model, uint32_t person)
 {
     meeting_save_draft_quietly(model, person);
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void load_drafts(struct model *model)

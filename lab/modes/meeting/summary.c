@@ -7,6 +7,7 @@
 
 #include "lab/app/messenger/share_text.h"
 #include "lab/app/input/keys.h"
+#include "lab/app/model/origin.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/page.h"
 #include "lab/base/errors.h"
@@ -24,6 +25,9 @@ static void open_summary(struct model *model, uint64_t unused)
 {
     (void)unused;
     model_home(model);
+    /* A reloaded page opens the summary without the tab. */
+    origin_push(model,
+                (struct screen_origin){meeting_screen.open, 0, &meeting_screen.origin_label});
     if (!meeting_recall_last(model))
         meeting_screen.open(model, 0);
     else
@@ -339,7 +343,7 @@ static const struct action keys[] = {
     {"y", IN_HELP, {"copy for the chat", "채팅용으로 복사"}, .call = copy},
     {"1-4", ON_LINE, {"replay a question", "질문 다시 보기"}, .act = replay},
     {.also = scroll_keys},
-    {"Esc", ON_LINE, {"home", "홈"}, .call = model_home},
+    {"Esc", ON_LINE, {"home", "홈"}, .call = keys_home},
     {0}};
 
 const struct screen summary_screen = {.name = "summary",

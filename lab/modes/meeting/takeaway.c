@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
+#include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
@@ -257,7 +258,7 @@ static const struct action keys[] = {
     {"e", ON_LINE, {"edit the takeaways", "한 줄 정리 고치기"}, .call = edit_focused},
     {"Tab", UNLISTED, {"edit the takeaways", "한 줄 정리 고치기"}, .call = edit_focused},
     {"[", ON_LINE, {"previous step", "이전 단계"}, .call = meeting_return_to_why},
-    {"Esc", ON_LINE, {"leave", "나가기"}, .call = model_home},
+    {"Esc", ON_LINE, {"leave", "나가기"}, .call = keys_home},
     {0}};
 
 const struct screen takeaway_screen = {.name = "takeaway",

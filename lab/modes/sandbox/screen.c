@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "lab/app/input/keys.h"
-#include "lab/app/input/sandbox_return.h"
 #include "lab/app/menus/faults.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/open/linked_run.h"
@@ -143,7 +142,6 @@ static const struct action keys[] = {
     {.also = both_variants_keys},
     {.also = sandbox_spof_keys, .group = KEYS_ANALYZE},
     {.also = world_phone_keys},
-    {.also = list_return_keys},
     {"Esc", ON_LINE, {"home", "홈"}, .call = keys_home, .group = KEYS_GENERAL},
     {0}};
 

@@ -106,7 +106,6 @@ static void translate_results(struct model *model)
 {
     struct found *found = found_of(model);
     const uint32_t cursor = found->cursor;
-    const bool is_result_open = found->is_result_open;
     char query[FIELD_BYTES];
     if (!found->count)
         return;
@@ -116,7 +115,6 @@ static void translate_results(struct model *model)
     else
         search_list_answers(model, found);
     found->cursor = cursor < found->count ? cursor : 0;
-    found->is_result_open = is_result_open;
 }
 
 /* A page that was reloaded has no results, so it lists all questions. */
@@ -126,11 +124,6 @@ static void reopen_results(struct model *model, uint64_t unused)
     if (!found_of(model)->count)
         search_list_answers(model, found_of(model));
     model_show(model, PLACE_FOUND);
-}
-
-static void forget_open_result(struct model *model)
-{
-    found_of(model)->is_result_open = false;
 }
 
 static void open_found_system(struct model *model, const char *name)
@@ -168,7 +161,6 @@ void found_open_selected(struct model *model)
         row->scene_number <= explore_get_state(model)->experiment->scene_count)
         explore_enter_scene(model,
                             (struct explore_step){EXPLORE_NEXT_SCENE, row->scene_number - 1});
-    found->is_result_open = model->screen != model->screens[0];
 }
 
 static void open_result(struct model *model)
@@ -227,25 +219,9 @@ static void release_search(struct model *model)
     search_terms_clear_cache();
 }
 
-static void return_to_results(struct model *model)
-{
-    keys_home(model);
-    if (model->screen == model->screens[0])
-        screen_enter(model, "results", 0);
-}
-
-/* Whichever screen a search result has opened, the Esc that leaves it returns to the results. */
-static const struct action *redirect_escape_to_results(const struct model *model)
-{
-    static const struct action escape = {
-        "Esc", ON_LINE, {"results", "검색 결과"}, .call = return_to_results};
-    return found_of(model)->is_result_open ? &escape : NULL;
-}
-
-static const struct listener listener = {.redirect_escape = redirect_escape_to_results,
-                                         .extract_error = symptoms_extract_query,
+static const struct listener listener = {.extract_error = symptoms_extract_query,
                                          .search = submit,
-                                         .left = forget_open_result,
+
                                          .released = release_search,
                                          .language = translate_results,
                                          .intercept_command = handle_help_as_search};
@@ -255,6 +231,7 @@ const struct screen search_entry = {.name = "found", .open = open_search};
 const struct screen found_screen = {.name = "results",
                                     .shows = SHOWS_WORK | SHOWS_PHONE,
                                     .back = TO_HOME,
+                                    .origin_label = {{"results", "검색 결과"}},
                                     .draw = view_found,
                                     .keys = keys,
                                     .step = step,

@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/app/open/save_warning.h"
 #include "lab/modes/lesson/fix/fix.h"
 #include "lab/modes/lesson/flow/save.h"
 
@@ -123,7 +124,7 @@ static void save_custom_fix(struct model *model, const struct trial *trial)
     add_change(&record, model, &trial->change);
     if (!record.cut)
         progress_result(model->progress, &result, model->wall_ms ? model->wall_ms() : 0);
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void fix_save_custom_changes(struct model *model)

@@ -114,9 +114,6 @@ static void open_attempt(struct model *model, uint32_t index, const struct flow_
         group->joined(model);
     if (open_first_scene(model))
         resume_attempt(model, is_on_path);
-    /* Opening the step has cleared a warning that the progress cannot be saved. */
-    if (!model->message[0])
-        save_trouble(model);
 }
 
 void flow_open_group(struct model *model, uint32_t index, const struct flow_group *group)

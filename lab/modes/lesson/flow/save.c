@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/open/save_warning.h"
 #include "lab/course/lesson/wording.h"
 #include "lab/modes/lesson/flow/flow.h"
 #include "lab/course/path/home.h"
@@ -17,16 +18,6 @@
 static uint64_t wall_ms(const struct model *model)
 {
     return model->wall_ms ? model->wall_ms() : 0;
-}
-
-void save_trouble(struct model *model)
-{
-    char words[LINE_BYTES * 4];
-    struct text text = TEXT(words);
-    if (progress_words(model->progress, model->language, &text))
-        snprintf(model->trouble, sizeof model->trouble, "%.*s", LINE_BYTES - 1, words);
-    if (model->trouble[0])
-        model_tell(model, "%s", model->trouble);
 }
 
 /* --- home ------------------------------------------------------------------------------------- */
@@ -109,7 +100,7 @@ void save_open(struct model *model, struct progress *progress, uint64_t (*clock_
                    : home->review  ? home->review - 1
                                    : home_next(model);
     if (!model->message[0])
-        save_trouble(model);
+        save_warning_report(model);
 }
 
 /* --- an attempt ------------------------------------------------------------------------------- */
@@ -173,7 +164,7 @@ void save_step(struct model *model)
     attempt->step = step;
     memcpy(attempt->lines, lines, sizeof lines);
     progress_save(model->progress, attempt, wall_ms(model));
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 static void read_lines(struct flow *flow)
@@ -383,7 +374,7 @@ void save_guess(struct model *model, uint32_t person)
     memcpy(kept.name, flow->names[person], sizeof kept.name);
     progress_guess(model->progress, &kept);
     save_wording(model, kept.question);
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void save_counted(struct model *model)
@@ -404,7 +395,7 @@ void save_counted(struct model *model)
         progress_counted(model->progress, &counted, wall_ms(model));
         save_wording(model, question->name);
     }
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 void save_reflection(struct model *model, const char *words)
@@ -420,7 +411,7 @@ void save_reflection(struct model *model, const char *words)
         snprintf(sentence.question, sizeof sentence.question, "%s",
                  flow_question_at(model, flow_first_question(model))->name);
     progress_sentence(model->progress, &sentence, wall_ms(model));
-    save_trouble(model);
+    save_warning_report(model);
 }
 
 /* A lesson that is gone through again when it is due has been reviewed. */

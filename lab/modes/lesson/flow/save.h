@@ -13,8 +13,7 @@
 /* Progress and a clock for it, from the program: home stands at the lesson that was under way. */
 void save_open(struct model *model, struct progress *progress, uint64_t (*clock_ms)(void));
 
-void save_trouble(struct model *model); /* says what is wrong with the file, once */
-void save_home(struct model *model);    /* done, under way, due */
+void save_home(struct model *model); /* done, under way, due */
 /* Begins an attempt or restores the unfinished one, and returns the step to enter. */
 enum lesson_step save_begin(struct model *model);
 void save_step(struct model *model); /* a step or a change further */

@@ -384,8 +384,9 @@ static const struct action offers[] = {
 
 const struct screen incident_list_screen = {.name = "calls",
                                             .bytes = sizeof(struct on_call),
-                                            .shows = SHOWS_PHONE,
+                                            .shows = SHOWS_PHONE | SHOWS_TAB,
                                             .back = TO_HOME,
+                                            .origin_label = {{"list", "목록"}},
                                             .draw = view_incident_list,
                                             .keys = keys,
                                             .entry_keys = offers,

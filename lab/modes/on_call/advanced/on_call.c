@@ -7,6 +7,7 @@
 #include "lab/app/file_editor/editor.h"
 #include "lab/app/messenger/share_text.h"
 #include "lab/app/open/open.h"
+#include "lab/app/open/save_warning.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/path/home_drills.h"
 #include "lab/course/path/path.h"
@@ -145,7 +146,7 @@ void on_call_store_progress(struct model *model)
     struct on_call *call = on_call_of(model);
     if (call->responses_simulated &&
         !oncall_store_progress(call->oncall, model->progress, call->started_ms, now_ms(model)))
-        path_report_save_failure(model);
+        save_warning_report(model);
 }
 
 static void on_language_changed(struct model *model)

@@ -8,6 +8,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/input/paste.h"
 #include "lab/app/input/prompt.h"
+#include "lab/app/model/origin.h"
 #include "lab/app/open/open.h"
 #include "lab/modes/on_call/advanced/on_call.h"
 #include "lab/modes/on_call/rules/play/program_prompt.h"
@@ -229,7 +230,7 @@ static void press_leave(struct model *model)
     if (warn_before_abandoning(model, model->columns < CANVAS_PHONE_COLUMNS ? "‹" : "Esc"))
         return;
     model_home(model);
-    on_call_list(model); /* Offer the next incident. */
+    origin_return(model, NULL);
 }
 
 /* --- The retrospective ------------------------------------------------------------------------ */
@@ -398,7 +399,7 @@ static const struct action pager_keys[] = {
     {0}};
 
 const struct screen phone_screen = {.name = "phone",
-                                    .shows = SHOWS_WORK | SHOWS_PHONE,
+                                    .shows = SHOWS_WORK | SHOWS_PHONE | SHOWS_SAVED_WORK,
                                     .back = TO_HOME,
                                     .draw = view_pager,
                                     .item_clicked = click_call_button,

@@ -227,16 +227,6 @@ static bool drill_view_hold(struct model *model, const struct key *key)
     return true;
 }
 
-static bool drill_view_return_to_list(struct model *model, const struct key *key)
-{
-    (void)key;
-    if (!drill_view_of(model)->is_from_list)
-        return false;
-    model_home(model);
-    screen_enter(model, "calls", 0);
-    return true;
-}
-
 static const struct action drill_console_keys[] = {
     {"Enter", IN_HELP, {"run, or get a hint", "실행 또는 힌트"}, .call = drill_view_press_enter},
     {"Tab", ON_LINE, {"complete", "자동 완성"}, .call = drill_view_complete},
@@ -247,7 +237,6 @@ static const struct action drill_console_keys[] = {
     {"Ctrl-L", IN_HELP, {"clear the console", "콘솔 지우기"}, .call = drill_view_clear},
     {"?", ON_LINE, {"help", "도움말"}, .call = keys_help, .here = drill_view_is_line_empty},
     {"Esc", UNLISTED, {"leave", "나가기"}, .act = drill_view_hold},
-    {"Esc", UNLISTED, {"leave", "나가기"}, .act = drill_view_return_to_list},
     {"Esc", ON_LINE, {"leave", "나가기"}, .call = keys_home},
     {0}};
 
@@ -283,9 +272,7 @@ bool drill_screen_open(struct model *model, const char *name)
                                      &TEXT_CLEARED(model->message));
     if (!drill)
         return false;
-    bool is_from_list = model->screen == screen_named(model, "calls");
     model_home(model);
-    view->is_from_list = is_from_list;
     view->drill = drill;
     drill_allow_pauses(drill);
     view->index = drill_view_find_index(model, name, drill_about(drill)->id);
@@ -368,7 +355,7 @@ static const struct listener drill_listener = {.closed = drill_view_close,
 
 const struct screen drill_screen = {.name = "drill",
                                     .bytes = sizeof(struct drill_view),
-                                    .shows = SHOWS_WORK | SHOWS_PHONE,
+                                    .shows = SHOWS_WORK | SHOWS_PHONE | SHOWS_SAVED_WORK,
                                     .back = TO_HOME,
                                     .draw = drill_screen_draw,
                                     .draw_preview = drill_view_draw_preview,

@@ -20,7 +20,6 @@ struct drill_view {
     uint32_t entry_count; /* The transcript's length at the last update. */
     int scroll;           /* In lines from the position that the console chooses. */
     bool is_running;      /* The simulated clock advanced in the last frame. */
-    bool is_from_list;    /* It was opened in the On call list, to which Esc returns. */
     bool has_warned;      /* The next Esc abandons the work. */
     bool is_saved;        /* The last attempt to save the journal has succeeded. */
     size_t saved_bytes;   /* The journal's length at that attempt. */

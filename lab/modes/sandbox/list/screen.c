@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "lab/app/input/keys.h"
-#include "lab/app/input/sandbox_return.h"
 #include "lab/app/open/open.h"
 #include "lab/app/plain/plain_say.h"
 #include "lab/pictures/map/sandbox_spofs.h"
@@ -35,7 +34,6 @@ static void open_selected(struct model *model)
 {
     if (!sandbox_open(model, sandbox_of(model)->cursor))
         return;
-    enable_return_to_sandbox_list(model);
     if (model->session)
         model_start_system(model);
     else
@@ -84,12 +82,6 @@ static void release_sandbox_state(struct model *model)
     sandbox_reset_view(model);
 }
 
-static bool do_background_work(struct model *model)
-{
-    finish_return_to_sandbox_list(model);
-    return spof_marks_advance_search(model);
-}
-
 static const struct action keys[] = {
     {.also = select_keys},
     {"Enter", ON_LINE, {"open", "열기"}, .call = open_selected},
@@ -99,15 +91,15 @@ static const struct action keys[] = {
     {0}};
 static const struct action offers[] = {
     {"s", IN_HELP, {"sandbox", "샌드박스"}, .call = show_list, .on = SHOWS_LESSONS}, {0}};
-static const struct listener listener = {.left = disable_return_to_sandbox_list,
-                                         .closed = release_sandbox_state,
+static const struct listener listener = {.closed = release_sandbox_state,
                                          .on_snapshot = sandbox_update_view_after_edit,
-                                         .work = do_background_work};
+                                         .work = spof_marks_advance_search};
 
 const struct screen sandbox_screen = {.name = "sandbox",
                                       .bytes = sizeof(struct sandbox),
-                                      .shows = SHOWS_WORK | SHOWS_PHONE,
+                                      .shows = SHOWS_WORK | SHOWS_PHONE | SHOWS_TAB,
                                       .back = TO_HOME,
+                                      .origin_label = {{"list", "목록"}},
                                       .draw = view_sandbox,
                                       .keys = keys,
                                       .item_clicked = screen_step,

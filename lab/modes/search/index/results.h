@@ -45,7 +45,6 @@ struct found {
     struct found_row rows[FOUND_MAX];
     uint32_t count, cursor;
     bool is_answered;       /* The first results cover the query. */
-    bool is_result_open;    /* Esc then returns to the results instead of home. */
     bool has_literal_match; /* A page or an error has every word, so it may be the answer. */
     bool more;              /* Only the best FOUND_MAX results were kept. */
 };

@@ -64,7 +64,7 @@ static void the_agenda_is_edited_on_the_list_and_names_are_remembered(void **sta
     type(lab, "f");
     assert_shows(lab, "All since the disk slowed");
     press(lab, KEY_CODE_ESCAPE);
-    type(lab, "g");
+    assert_ptr_equal(lab->model.screen, &meeting_screen);
     assert_shows(lab, "Start the meeting");
     assert_shows(lab, "김민수입");
     kill_lab(lab);

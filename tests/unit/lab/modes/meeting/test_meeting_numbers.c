@@ -68,7 +68,7 @@ static void the_numbers_return_whenever_the_answer_opens(void **state)
     go_on_to(lab, &conclusion_screen);
     assert_numbers_are_kept(lab, &location);
     press(lab, KEY_CODE_ESCAPE);
-    type(lab, "g");
+    assert_ptr_equal(lab->model.screen, &meeting_screen);
     press(lab, KEY_CODE_ENTER);
     assert_numbers_are_kept(lab, &location);
     kill_lab(lab);

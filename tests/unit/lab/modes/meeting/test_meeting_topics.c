@@ -182,7 +182,7 @@ static void a_reload_keeps_what_the_host_typed(void **state)
     assert_shows(lab, "half a sen");
     assert_shows(lab, "1 question in 1:00");
     press(lab, KEY_CODE_ESCAPE);
-    type(lab, "g");
+    assert_ptr_equal(lab->model.screen, &meeting_screen);
     assert_shows(lab, "last meeting's summary");
     assert_fits_everywhere(lab);
     type(lab, "ry");

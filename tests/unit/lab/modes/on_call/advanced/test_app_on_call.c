@@ -46,6 +46,7 @@ static void enter_line(struct lab *lab, const char *line)
 static struct lab *open_acknowledged_incident(void)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
+    type(lab, "c");
     if (!on_call_open(&lab->model, incident_folder))
         fail_msg("%s", lab->model.message);
     assert_shows(lab, "No alerts yet.");

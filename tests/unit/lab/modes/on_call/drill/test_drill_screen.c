@@ -418,7 +418,8 @@ static void search_puts_the_drill_first_when_asked_for_its_job(void **state)
         if (strcmp(found->rows[0].kind == FOUND_DRILL ? id : "", queries[i][1]) != 0)
             fail_msg("`%s` finds %s", queries[i][0], found->rows[0].name);
     }
-    found_open_selected(&lab->model);
+    screen_enter(&lab->model, "results", 0);
+    press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "step 1 of 4");
     press(lab, KEY_CODE_ESCAPE);
     assert_string_equal(lab->model.screen->name, "results");
